@@ -95,7 +95,7 @@ export class Preemption {
       const { priority } = pod.spec;
       const promised = nominations.on(row, priority, pod.meta.uid);
       const trial = () =>
-        onlyResources
+        onlyResources && !promised.some(keepsOthersAway)
           ? this.#resourceTrial(pod, row, promised)
           : new CacheTrial(this.#cache, row, algorithm, promised);
       const candidate = this.#victimsOn(pod, algorithm, row, budgets, trial, nowNs);
@@ -142,6 +142,10 @@ export class Preemption {
     victims.sort((a, b) => (isMoreImportant(a, b, nowNs) ? -1 : 1));
     return { row, victims, violations };
   }
+}
+
+function keepsOthersAway({ spec }: Pod): boolean {
+  return (spec.affinity?.antiRequired.length ?? 0) > 0;
 }
 
 /** True where the pod may stay: with it back, the preemptor still fits. */

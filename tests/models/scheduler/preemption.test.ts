@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import {
+  LABEL_ZONE,
   type Labels,
   metaOf,
   type PodDisruptionBudget,
@@ -12,7 +13,7 @@ import {
 import { Preemption } from '../../../models/scheduler/framework/preemption.ts';
 import { slowBest, slowCandidates } from '../../oracles/slow-preemption.ts';
 import { nodeParts, podSpec, roomyNodes, socialSpec } from './arbitrary.ts';
-import { type NodeParts, nodeOf, podOf } from './objects.ts';
+import { affinityOf, type NodeParts, nodeOf, podOf, specOf, termOf } from './objects.ts';
 import { Twin } from './twin.ts';
 
 const test = suite('preemption');
@@ -165,6 +166,21 @@ test('so they are where required spread keeps a pod away from nodes that have ro
     ),
     { numRuns: 200 },
   );
+});
+
+test('nobody is preempted on a node that is promised to a pod which keeps the preemptor away', () => {
+  const placedOf = (spec: PodSpec): Placed => ({
+    spec,
+    app: 'a',
+    node: 0,
+    priority: 0,
+    startNs: 0,
+  });
+  const plain = specOf();
+  const affinity = affinityOf({ antiRequired: [termOf({ app: 'a' }, LABEL_ZONE)] });
+  // Without the victim there would be room for both.
+  const node = { zone: 'z0', maxPods: 2 };
+  compare([node], [placedOf(plain)], plain, { app: 'a' }, [], [placedOf({ ...plain, affinity })]);
 });
 
 test.run();
