@@ -7,7 +7,7 @@
  * Other Nodes come from npm as aliases of node-<platform>-<arch>, into a temporary folder: neither
  * package.json nor the lockfile knows them.
  */
-import { spawnSync } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import {
   existsSync,
   mkdirSync,
@@ -71,9 +71,11 @@ function runsToCompare() {
 }
 
 /** All CSV files of a run as one Node writes them, by name. */
-function run(node, argv, out) {
+async function run(node, argv, out) {
   const args = [CLI, 'run', ...argv, '--out', out];
-  const { status, stderr } = spawnSync(node, args, { encoding: 'utf8' });
+  const { status, stderr } = await new Promise((resolve) => {
+    execFile(node, args, (error, _, stderr) => resolve({ status: error ? error.code : 0, stderr }));
+  });
   if (!RAN.includes(status)) fail(`${node} ${args.join(' ')}: exit code ${status}\n${stderr}`);
   const names = readdirSync(out).filter((name) => name.endsWith('.csv'));
   return new Map(names.sort().map((name) => [name, readFileSync(join(out, name), 'utf8')]));
@@ -97,7 +99,7 @@ export function difference(first, second) {
   return '';
 }
 
-function main() {
+async function main() {
   if (!existsSync(CLI)) fail('build/cli.mjs is missing: npm run build');
   const runs = runsToCompare();
   const folder = mkdtempSync(join(tmpdir(), 'wavetank-versions-'));
@@ -108,8 +110,10 @@ function main() {
     const nodes = [process.execPath, ...fetchNodes(others, join(folder, 'nodes'))];
     const versions = nodes.map(versionOf);
     for (const [name, argv] of runs) {
-      const [first, ...rest] = nodes.map((node, i) =>
-        run(node, [...argv, ...(i === 0 ? THIS_WAY : OTHER_WAY)], join(folder, `${name}-${i}`)),
+      const [first, ...rest] = await Promise.all(
+        nodes.map((node, i) =>
+          run(node, [...argv, ...(i === 0 ? THIS_WAY : OTHER_WAY)], join(folder, `${name}-${i}`)),
+        ),
       );
       rest.forEach((other, i) => {
         const found = difference(first, other);
@@ -126,4 +130,4 @@ function main() {
   process.exitCode = equal ? 0 : 1;
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) main();
+if (process.argv[1] === fileURLToPath(import.meta.url)) await main();
