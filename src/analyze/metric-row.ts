@@ -82,12 +82,7 @@ export function compareRows(
 
 export function counterRow(counter: CounterResult, window: WindowSelection): MetricRow {
   const count = counterSum(counter, window);
-  return {
-    ...identity(counter.name, counter.labels, 'counter', unitOfName(counter.name)),
-    ...NO_FIGURES,
-    count,
-    rate: perSecond(count, window),
-  };
+  return rowOf(counter, 'counter', unitOfName(counter.name), { count }, window);
 }
 
 export function counterSum(counter: CounterResult, window: WindowSelection): number {
@@ -110,23 +105,13 @@ export function levelRow(level: LevelResult, window: WindowSelection): MetricRow
     last = segment.last;
   }
   const known = last !== null && window.durationNs > 0;
-  return {
-    ...identity(level.name, level.labels, 'level', unitOfName(level.name)),
-    ...NO_FIGURES,
-    mean: known ? integral / window.durationNs : null,
-    min: known ? min : null,
-    max: known ? max : null,
-    last: known ? last : null,
-  };
+  const figures = known ? { mean: integral / window.durationNs, min, max, last } : {};
+  return rowOf(level, 'level', unitOfName(level.name), figures, window);
 }
 
 export function tallyRow(tally: TallyResult, window: WindowSelection): MetricRow {
-  const data = tallyData(tally, window);
-  return {
-    ...identity(tally.name, tally.labels, 'tally', tally.unit === 'ns' ? 's' : tally.unit),
-    ...histogramFigures(data, scaleOf(tally.unit)),
-    rate: perSecond(data.total, window),
-  };
+  const figures = histogramFigures(tallyData(tally, window), scaleOf(tally.unit));
+  return rowOf(tally, 'tally', tally.unit === 'ns' ? 's' : tally.unit, figures, window);
 }
 
 export function tallyData(tally: TallyResult, window: WindowSelection): HistogramData {
@@ -165,13 +150,33 @@ export function histogramFigures(data: HistogramData, scale: number): MetricFigu
   };
 }
 
-function identity(
-  name: string,
-  labels: Labels,
+/** Field by field: to spread objects into one took longer than to work the figures out. */
+function rowOf(
+  { name, labels }: Pick<MetricRow, 'name' | 'labels'>,
   kind: MetricKind,
   unit: ExportedUnit,
-): Pick<MetricRow, 'name' | 'labels' | 'labelText' | 'kind' | 'unit'> {
-  return { name, labels, labelText: labelText(labels), kind, unit };
+  figures: Partial<MetricFigures>,
+  window: WindowSelection,
+): MetricRow {
+  const count = figures.count ?? null;
+  return {
+    name,
+    labels,
+    labelText: labelText(labels),
+    kind,
+    unit,
+    count,
+    rate: count === null ? null : perSecond(count, window),
+    sum: figures.sum ?? null,
+    mean: figures.mean ?? null,
+    min: figures.min ?? null,
+    p50: figures.p50 ?? null,
+    p90: figures.p90 ?? null,
+    p99: figures.p99 ?? null,
+    p999: figures.p999 ?? null,
+    max: figures.max ?? null,
+    last: figures.last ?? null,
+  };
 }
 
 /** Counters and levels carry their unit in their name, as Prometheus asks for. */

@@ -16,7 +16,7 @@ import { type ExecuteOptions, execute } from './execute.ts';
 import { EXIT } from './exit-codes.ts';
 import type { Io } from './io.ts';
 import type { Loaded } from './load.ts';
-import { chosenFiles, entriesOf, manifestFile, verdictLine } from './results.ts';
+import { chosenFiles, verdictLine, withManifest } from './results.ts';
 
 export interface AvailabilityJob {
   readonly loaded: Loaded;
@@ -121,8 +121,5 @@ function filesOf(
   const about = { version: VERSION, modelRevision: MODEL_REVISION, command, name };
   const whole = summarize([], loaded.points, { ...about, description, profiles });
   const summary = { ...whole, interrupted, exitStatus };
-  return [
-    ...files,
-    manifestFile(summary, loaded, entriesOf(files), { wallSeconds: wallMs / 1000 }),
-  ];
+  return withManifest(files, summary, loaded, { wallSeconds: wallMs / 1000 });
 }

@@ -1,8 +1,8 @@
 /** What an earlier command left in a folder of results, and what of it new results replace. */
-import { existsSync, readFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { hashText } from '../core/index.ts';
-import { type OutputFile, writeFilesAtomically } from '../host/index.ts';
+import { type OutputFile, readTextChunks, writeFilesAtomically } from '../host/index.ts';
 import type { FileEntry } from '../output/index.ts';
 
 const REPORT = 'report.html';
@@ -29,13 +29,15 @@ function listedFiles(folder: string): readonly FileEntry[] {
 }
 
 /** A file that was changed since is its user's. */
-function isAsWritten(folder: string, { name, hash }: FileEntry): boolean {
+function isAsWritten(folder: string, { name, sha256 }: FileEntry): boolean {
   if (typeof name !== 'string' || basename(name) !== name) return false;
-  const path = join(folder, name);
-  if (!existsSync(path)) return false;
-  if (hash === undefined) return true;
-  const text = textOf(path);
-  return text !== null && hashText(text) === hash;
+  const hash = createHash('sha256');
+  try {
+    for (const piece of readTextChunks(join(folder, name), 'result')) hash.update(piece);
+  } catch {
+    return false;
+  }
+  return hash.digest('hex') === sha256;
 }
 
 /** Files of an earlier command that would stand beside new results as if they were of them. */

@@ -1,13 +1,14 @@
 /** From results to the files of a folder and the text on the screen. */
+import { createHash } from 'node:crypto';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import type { Summary } from '../analyze/index.ts';
+import { assert } from '../core/index.ts';
 import type { OutputFile } from '../host/index.ts';
 import {
   type CsvFile,
   csvFiles,
   type FileEntry,
-  fileEntry,
   manifest,
   type OutputInput,
   renderJson,
@@ -48,48 +49,65 @@ export function outputFiles(
   const diagram = sequenceDiagram(input.results[0]?.timeline?.messages ?? []);
   if (diagram !== '') files.push({ name: 'sequence.mmd', text: [diagram] });
   const volatile = { wallSeconds: executed.wallMs / 1000, executor: executed.executor };
-  return [...files, manifestFile(input.summary, loaded, entriesOf(files), volatile)];
+  return withManifest(files, input.summary, loaded, volatile);
 }
 
-/** A file in pieces, which are there as often as they are looked at. */
-interface WholeFile {
+/** A file whose pieces are made while it is written: it is never in memory as a whole. */
+export interface StreamedFile {
   readonly name: string;
-  readonly text: readonly string[];
+  readonly text: Iterable<string>;
 }
 
 /** Those that were asked for, without their ending; all where nothing was. */
-export function chosenFiles(files: readonly CsvFile[], names?: readonly string[]): WholeFile[] {
+export function chosenFiles(files: readonly CsvFile[], names?: readonly string[]): StreamedFile[] {
   return files
     .filter(({ name }) => names?.includes(name.replace(/\.csv$/, '')) ?? true)
-    .map((csv) => ({ name: csv.name, text: [...csv.chunks()] }));
+    .map((csv) => ({ name: csv.name, text: csv.chunks() }));
 }
 
-export function entriesOf(files: readonly WholeFile[]): FileEntry[] {
-  return files.map(({ name, text }) => fileEntry(name, text));
-}
-
-/** manifest.json, which vouches for `files`; what is volatile gets the machine beside it. */
-export function manifestFile(
+/**
+ * The files and manifest.json, which vouches for them: to be written once, and in this order. What
+ * is volatile gets the machine beside it.
+ */
+export function withManifest(
+  files: readonly StreamedFile[],
   summary: Summary,
   loaded: Loaded,
-  files: readonly FileEntry[],
   volatile: Readonly<Record<string, unknown>>,
-): { readonly name: string; readonly text: string } {
-  const text = manifest({
-    summary,
-    scenario: printedConfig(loaded),
-    profiles: loaded.files,
-    files,
-    volatile: {
-      finishedAt: new Date().toISOString(),
-      ...volatile,
-      node: process.version,
-      platform: `${process.platform} ${process.arch}`,
-      processor: cpus()[0]?.model ?? '',
-      cores: cpus().length,
-    },
-  });
-  return { name: 'manifest.json', text };
+): OutputFile[] {
+  const entries: FileEntry[] = [];
+  function* listed({ name, text }: StreamedFile): Generator<Uint8Array> {
+    const hash = createHash('sha256');
+    let bytes = 0;
+    for (const piece of text) {
+      const encoded = Buffer.from(piece);
+      hash.update(encoded);
+      bytes += encoded.length;
+      yield encoded;
+    }
+    entries.push({ name, bytes, sha256: hash.digest('hex') });
+  }
+  function* manifestText(): Generator<string> {
+    assert(entries.length === files.length, 'a manifest is written after its files');
+    yield manifest({
+      summary,
+      scenario: printedConfig(loaded),
+      profiles: loaded.files,
+      files: entries,
+      volatile: {
+        finishedAt: new Date().toISOString(),
+        ...volatile,
+        node: process.version,
+        platform: `${process.platform} ${process.arch}`,
+        processor: cpus()[0]?.model ?? '',
+        cores: cpus().length,
+      },
+    });
+  }
+  return [
+    ...files.map((file) => ({ name: file.name, text: listed(file) })),
+    { name: 'manifest.json', text: manifestText() },
+  ];
 }
 
 export function render(

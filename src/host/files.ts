@@ -36,7 +36,7 @@ export interface ReadOptions {
 
 export interface OutputFile {
   readonly name: string;
-  readonly text: string | Uint8Array | Iterable<string>;
+  readonly text: string | Uint8Array | Iterable<string | Uint8Array>;
 }
 
 function systemCode(error: unknown): string {
@@ -245,7 +245,8 @@ export function writeFilesAtomically(
     }
   } catch (error) {
     for (const part of parts) rmSync(part, { force: true });
-    throw writeError(current, error);
+    // Texts are made while they are written: a mistake in that is not the folder's.
+    throw systemCode(error) === '' ? error : writeError(current, error);
   }
 }
 

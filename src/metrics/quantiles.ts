@@ -1,6 +1,6 @@
 /** What can be asked of histogram data: merge, quantile, mean, count below a value. */
 import { assert } from '../core/index.ts';
-import { BIN_COUNT_MAX, binIndex, binLower, binWidth, emptyHistogram } from './histogram.ts';
+import { binIndex, binLower, binWidth, emptyHistogram } from './histogram.ts';
 import type { HistogramData } from './result.ts';
 
 const TWO_32 = 4294967296;
@@ -16,14 +16,16 @@ export function mergeHistograms(parts: readonly HistogramData[]): HistogramData 
   const filled = parts.filter((part) => part.total > 0);
   if (filled.length === 0) return emptyHistogram();
   if (filled.length === 1) return filled[0];
-  const dense = new Float64Array(BIN_COUNT_MAX);
+  const first = filled.reduce((bin, { index }) => Math.min(bin, index[0]), Infinity);
+  const last = filled.reduce((bin, { index }) => Math.max(bin, index[index.length - 1]), 0);
+  const dense = new Float64Array(last - first + 1);
   let total = 0;
   let min = Number.POSITIVE_INFINITY;
   let max = -1;
   let sumHigh = 0;
   let sumLow = 0;
   for (const part of filled) {
-    for (let i = 0; i < part.index.length; i += 1) dense[part.index[i]] += part.count[i];
+    for (let i = 0; i < part.index.length; i += 1) dense[part.index[i] - first] += part.count[i];
     total += part.total;
     min = Math.min(min, part.min);
     max = Math.max(max, part.max);
@@ -42,7 +44,7 @@ export function mergeHistograms(parts: readonly HistogramData[]): HistogramData 
   let slot = 0;
   for (let i = 0; i < dense.length; i += 1) {
     if (dense[i] === 0) continue;
-    index[slot] = i;
+    index[slot] = first + i;
     count[slot] = dense[i];
     slot += 1;
   }

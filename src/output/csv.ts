@@ -30,20 +30,65 @@ export interface Table<Row> {
 }
 
 const ROWS_PER_BATCH = 2000;
+const QUOTED_TEXTS_MAX = 50_000;
 
 /** The file in pieces: a sweep's tables may be larger than the longest string of an engine. */
 export function* csvChunks<Row>(table: Table<Row>, rows: Iterable<Row>): Generator<string> {
   const { columns } = table;
   yield stringify([columns.map((column) => column.name)]);
-  let batch: string[][] = [];
+  const lines = new Lines(columns);
+  let batch: string[] = [];
   for (const row of rows) {
-    batch.push(columns.map((column) => cellText(column.cell(row))));
+    batch.push(lines.of(row));
     if (batch.length === ROWS_PER_BATCH) {
-      yield stringify(batch);
+      yield batch.join('');
       batch = [];
     }
   }
-  if (batch.length > 0) yield stringify(batch);
+  if (batch.length > 0) yield batch.join('');
+}
+
+/**
+ * Lines of one table. In a long table millions of rows begin as the one before them, with one of a
+ * few thousand texts: so a text is quoted once, and a line goes on from where it differs.
+ */
+class Lines<Row> {
+  readonly #columns: readonly Column<Row>[];
+  readonly #quoted = new Map<string, string>();
+  /** Of the last row: its cells, and its line up to and with each of them. */
+  readonly #cells: Cell[] = [];
+  readonly #upTo: string[] = [];
+
+  constructor(columns: readonly Column<Row>[]) {
+    this.#columns = columns;
+  }
+
+  of(row: Row): string {
+    const last = this.#columns.length - 1;
+    let line = '';
+    let same = true;
+    for (let i = 0; i <= last; i++) {
+      const cell = this.#columns[i].cell(row);
+      same &&= cell === this.#cells[i];
+      if (!same) {
+        this.#cells[i] = cell;
+        this.#upTo[i] = line + (this.#field(cell) + (i === last ? '\n' : ','));
+      }
+      line = this.#upTo[i];
+    }
+    return line;
+  }
+
+  #field(cell: Cell): string {
+    if (typeof cell !== 'string') return cellText(cell);
+    let field = this.#quoted.get(cell);
+    if (field === undefined) {
+      if (this.#quoted.size === QUOTED_TEXTS_MAX) this.#quoted.clear();
+      field = stringify([[cell]], { eof: false });
+      this.#quoted.set(cell, field);
+    }
+    return field;
+  }
 }
 
 /** A table as plain cells, for formats that keep numbers as they are. */

@@ -1,13 +1,11 @@
 /** manifest.json: everything that repeats a run, and apart from it what varies by machine. */
 import type { Summary } from '../analyze/index.ts';
-import { hashPieces } from '../core/index.ts';
 
 export interface FileEntry {
   readonly name: string;
-  /** Not of files that are written while they are made, those of a sweep. */
-  readonly characters?: number;
-  /** hashText of the whole text: 128 bits, hexadecimal. */
-  readonly hash?: string;
+  readonly bytes: number;
+  /** Hexadecimal, as `sha256sum` prints it. */
+  readonly sha256: string;
 }
 
 export interface ManifestInput {
@@ -25,11 +23,6 @@ export interface ManifestInput {
 
 /** How an interrupted command ends (src/cli/exit-codes.ts), whatever its thresholds say. */
 const INTERRUPTED = 105;
-
-export function fileEntry(name: string, pieces: readonly string[]): FileEntry {
-  const characters = pieces.reduce((sum, piece) => sum + piece.length, 0);
-  return { name, characters, hash: hashPieces(pieces) };
-}
 
 export function manifest(input: ManifestInput): string {
   const { summary } = input;

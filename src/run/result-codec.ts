@@ -26,22 +26,30 @@ export type ReadRun = StoredRun | { readonly error: 'unreadable' | 'other-kind' 
 
 const MARK = '$';
 
-function special(value: number): Json {
-  if (Number.isFinite(value)) return Object.is(value, -0) ? { [MARK]: '-0' } : value;
-  return { [MARK]: String(value) };
+const NAN_TEXT = `{"${MARK}":"NaN"}`;
+
+function numberText(value: number): string {
+  // Most of a time series, where little happens.
+  if (Number.isNaN(value)) return NAN_TEXT;
+  if (Object.is(value, -0)) return `{"${MARK}":"-0"}`;
+  return Number.isFinite(value) ? String(value) : `{"${MARK}":"${value}"}`;
 }
 
-function encode(value: unknown): Json {
-  if (typeof value === 'number') return special(value);
-  if (value === null || typeof value === 'string' || typeof value === 'boolean') return value;
-  if (value instanceof Float64Array) return { [MARK]: 'f64', v: Array.from(value, special) };
-  if (value instanceof Int32Array) return { [MARK]: 'i32', v: Array.from(value) };
-  if (Array.isArray(value)) return value.map(encode);
-  const record: { [key: string]: Json } = {};
-  for (const [key, inner] of Object.entries(value as object)) {
-    if (inner !== undefined) record[key] = encode(inner);
+/** Straight to text: a run has millions of numbers, and an object for each was most of the work. */
+function encode(value: unknown): string {
+  if (typeof value === 'number') return numberText(value);
+  if (value === null || typeof value !== 'object') return JSON.stringify(value);
+  if (value instanceof Int32Array) return `{"${MARK}":"i32","v":[${value.join()}]}`;
+  if (Array.isArray(value)) return `[${value.map(encode).join()}]`;
+  const texts: string[] = [];
+  if (value instanceof Float64Array) {
+    for (let i = 0; i < value.length; i++) texts.push(numberText(value[i]));
+    return `{"${MARK}":"f64","v":[${texts.join()}]}`;
   }
-  return record;
+  for (const [key, inner] of Object.entries(value)) {
+    if (inner !== undefined) texts.push(`${JSON.stringify(key)}:${encode(inner)}`);
+  }
+  return `{${texts.join()}}`;
 }
 
 function decode(value: Json): unknown {
@@ -53,20 +61,16 @@ function decode(value: Json): unknown {
     for (const [key, inner] of Object.entries(value)) record[key] = decode(inner);
     return record;
   }
+  if (mark !== 'f64' && mark !== 'i32') return Number(mark);
   const values = Array.isArray(value.v) ? value.v : [];
-  if (mark === 'f64') return Float64Array.from(values, (v) => decode(v) as number);
-  if (mark === 'i32') return Int32Array.from(values, (v) => v as number);
-  return Number(mark);
+  const array = new (mark === 'f64' ? Float64Array : Int32Array)(values.length);
+  for (let i = 0; i < values.length; i++) array[i] = decode(values[i]) as number;
+  return array;
 }
 
 export function encodeRun(result: RunResult): string {
-  const file: RunFile = {
-    kind: RUN_FILE_KIND,
-    version: VERSION,
-    modelRevision: MODEL_REVISION,
-    result: encode(result),
-  };
-  return `${JSON.stringify(file)}\n`;
+  const file = { kind: RUN_FILE_KIND, version: VERSION, modelRevision: MODEL_REVISION, result };
+  return `${encode(file)}\n`;
 }
 
 export function decodeRun(text: string): ReadRun {

@@ -1,4 +1,5 @@
 import * as assert from 'node:assert';
+import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
@@ -56,6 +57,11 @@ test('a run writes every CSV, its runs and the manifest, and nothing else', asyn
   const manifest = JSON.parse(readFileSync(join(out, 'manifest.json'), 'utf8'));
   assert.strictEqual(manifest.runs.length, 2);
   assert.strictEqual(manifest.files.length, 11);
+  for (const { name, bytes, sha256 } of manifest.files) {
+    const written = readFileSync(join(out, name));
+    assert.strictEqual(bytes, written.length);
+    assert.strictEqual(sha256, createHash('sha256').update(written).digest('hex'));
+  }
 });
 
 test('new results replace those of an earlier run, and leave what others put beside them', async ({

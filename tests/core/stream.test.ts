@@ -2,7 +2,6 @@ import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import {
-  hashPieces,
   hashSeed,
   hashText,
   mixUniform,
@@ -268,7 +267,6 @@ test('hashText gives 32 hex digits that every character moves', () => {
     }
   }
   close(changed / 500, 64, 1.2, 'bits changed');
-  assert.equal(hashPieces(['wave', '', 'tank']), hashText('wavetank'));
 });
 
 test('seeds of replications differ from each other and from those of other experiments', () => {

@@ -115,6 +115,15 @@ test('when one of several files cannot be made, the old ones stay and no part is
   assert.strictEqual(readFileSync(join(folder, 'a.csv'), 'utf8'), 'old');
 });
 
+test('a mistake in making a text is not blamed on the folder', ({ folder }) => {
+  function* broken(): Generator<string> {
+    yield 'half of a ';
+    throw new TypeError('ours');
+  }
+  assert.throws(() => writeFileAtomically(join(folder, 'a.csv'), broken()), TypeError);
+  assert.deepStrictEqual(readdirSync(folder), []);
+});
+
 test('a full device is reported as full', ({ folder }) => {
   if (!existsSync('/dev/full')) return;
   // A link named as the part file makes the write land on a device that is always full.

@@ -2,19 +2,12 @@ import * as assert from 'node:assert/strict';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parse } from 'csv-parse/sync';
+import { stringify } from 'csv-stringify/sync';
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import { sortRuns, summarize } from '../../src/analyze/index.ts';
-import { hashText } from '../../src/core/index.ts';
-import { cellText, column, csvChunks } from '../../src/output/csv.ts';
-import {
-  csvFiles,
-  csvText,
-  fileEntry,
-  manifest,
-  type OutputInput,
-  runsCsv,
-} from '../../src/output/index.ts';
+import { type Cell, cellText, column, csvChunks } from '../../src/output/csv.ts';
+import { csvFiles, csvText, manifest, type OutputInput, runsCsv } from '../../src/output/index.ts';
 import type { RunResult } from '../../src/run/result.ts';
 import { matchesGolden } from '../support/golden.ts';
 import { buildRun, MS, S, type Script, stallRun, stallScenario } from '../support/run-result.ts';
@@ -107,12 +100,11 @@ test('a manifest is as committed', () => {
     summary: input().summary,
     scenario: 'kind: Scenario\n',
     profiles: { 'b.yaml': 'b', 'a.yaml': 'a' },
-    files: files.map((file) => fileEntry(file.name, [file.text])),
+    files: [{ name: 'runs.csv', bytes: 3, sha256: 'ab'.repeat(32) }],
     volatile: { wallSeconds: 1.5 },
   });
   matchesGolden(join(GOLDEN, 'manifest.json'), text);
   const read = JSON.parse(text);
-  assert.equal(read.files[0].hash, hashText(files[0].text));
   assert.deepEqual(read.volatile, { wallSeconds: 1.5 });
 });
 
@@ -172,6 +164,19 @@ test('any text survives, and batches join without a seam', () => {
   const chunks = [...csvChunks(table, many)];
   assert.equal(chunks.length, 4);
   assert.equal(chunks.join('').split('\n').length, 4502);
+});
+
+test('rows that repeat their neighbours are written as csv-stringify writes each by itself', () => {
+  const names = ['a', 'b', 'c'];
+  const columns = names.map((name, i) => column<Cell[]>(name, '', '', (row) => row[i]));
+  const table = { file: 'x.csv', description: '', order: '', columns };
+  const cell = fc.constantFrom<Cell>('', '1', 'a,b', '"', '\r', '\n', 1, 0, -0, NaN, null, true);
+  fc.assert(
+    fc.property(fc.array(fc.tuple(cell, cell, cell), { minLength: 100 }), (rows) => {
+      const expected = stringify([names, ...rows.map((row) => row.map(cellText))]);
+      assert.equal([...csvChunks(table, rows)].join(''), expected);
+    }),
+  );
 });
 
 test.run();

@@ -23,6 +23,9 @@ import {
 import { FolderStore } from '../workbench/run-store.ts';
 import { type UntilOptions, untilArguments, untilDecided } from '../workbench/until.ts';
 
+/** The tables of so long a simulation take seconds as well. */
+const LONG_RUN_MS = 10_000;
+
 export interface RunCommandOptions extends UntilOptions, AlsoWanted {
   readonly set: readonly string[];
   readonly seed?: string;
@@ -128,6 +131,7 @@ async function simulate(
     io.err('wavetank: interrupted before anything was measured; nothing was written\n');
     return { code: EXIT.interrupted, results: [] };
   }
+  if (executed.wallMs > LONG_RUN_MS) io.err(`${asked.name}: writing results to ${folder}\n`);
   const results = sortRuns(executed.results);
   const { name, description, profiles, points } = loaded;
   const whole = summarize(results, points, {

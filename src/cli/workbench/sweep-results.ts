@@ -9,7 +9,6 @@ import {
   type Summary,
   summarize,
 } from '../../analyze/index.ts';
-import type { OutputFile } from '../../host/index.ts';
 import {
   columnsOf,
   csvFiles,
@@ -29,7 +28,7 @@ import {
 import { replaceResults } from '../earlier-results.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, plansOf } from '../load.ts';
-import { manifestFile } from '../results.ts';
+import { type StreamedFile, withManifest } from '../results.ts';
 import type { FolderStore } from './run-store.ts';
 import {
   type Figure,
@@ -161,7 +160,7 @@ export function finishSweep(given: FinishedSweep, io: Io): number {
     digests.map((digest) => digest.figures),
   );
   const summary = wholeSummary(given, axes, digests);
-  const files: OutputFile[] = (given.files ?? DEFAULT_FILES).map((name) => ({
+  const files: StreamedFile[] = (given.files ?? DEFAULT_FILES).map((name) => ({
     name: `${name}.csv`,
     text:
       name === 'runs'
@@ -169,9 +168,8 @@ export function finishSweep(given: FinishedSweep, io: Io): number {
         : tableChunks(given, summary, points, name),
   }));
   files.push({ name: 'sensitivity.csv', text: sensitivityCsv(rows) });
-  const names = files.map(({ name }) => ({ name }));
-  const manifest = manifestFile(summary, loaded, names, { wallSeconds: given.wallMs / 1000 });
-  replaceResults(folder, [...files, manifest]);
+  const volatile = { wallSeconds: given.wallMs / 1000 };
+  replaceResults(folder, withManifest(files, summary, loaded, volatile));
   io.out(screen(axes, figures, digests, rows, io));
   io.err(warmUps.text());
   io.out(`\n${files.length + 1} files in ${folder}\n`);
