@@ -41,7 +41,8 @@ export class ServerProcess implements ReplicaCpu {
   }
 
   execute(workNs: number, doneType: number, a: number, b: number): void {
-    this.host.cpu.execute(this.#cpu, this.#coldness.workNs(workNs), doneType, a, b);
+    const { cpu } = this.host;
+    cpu.execute(this.#cpu, this.#coldness.workNs(workNs, cpu.isHeld(this.#cpu)), doneType, a, b);
   }
 
   /** It stands still, by a signal or with its machine. */

@@ -111,7 +111,8 @@ export class ComponentProcess {
   /** Runs `workNs` of CPU time, in parallel to its other jobs, then (doneType, a, b). */
   execute(workNs: number, doneType: number, a: number, b: number): void {
     if (!this.#isUp) assert(false, `${this.name} is down and cannot execute`);
-    this.host.cpu.execute(this.#cpu, this.#coldness.workNs(workNs), doneType, a, b);
+    const { cpu } = this.host;
+    cpu.execute(this.#cpu, this.#coldness.workNs(workNs, cpu.isHeld(this.#cpu)), doneType, a, b);
   }
 
   /** The same for processes: `yield component.work(50_000)`. */

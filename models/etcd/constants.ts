@@ -177,6 +177,14 @@ export const etcdConstants: readonly ConstantEntry[] = [
     'bare.csv: puts at a 50 ms sync',
   ),
   entry(
+    'etcd.backlogNs',
+    28_000,
+    0,
+    60_000,
+    'fitted',
+    'validation-etcd pauses.csv, 1 member: the first answer after a pause is 20 us later for each put that has waited, on 2 cores, less grpcRequestNs',
+  ),
+  entry(
     'etcd.spinNs',
     100_000,
     0,

@@ -308,7 +308,8 @@ export class EtcdMember {
 
   resume(): void {
     this.process.resume();
-    if (this.process.state === 'up') this.loop.kick();
+    // Time has passed before anything is read: else a deposed leader would count it as a follower.
+    if (this.process.state === 'up') this.loop.wallTicks(0);
   }
 
   #onBooted(incarnation: number): void {

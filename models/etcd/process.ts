@@ -24,6 +24,7 @@ export class EtcdProcess {
   readonly #sim: Simulation;
   readonly #coldNs: number;
   readonly #coldIdleMaxNs: number;
+  readonly #backlogNs: number;
   readonly #wakeNs: number;
   readonly #wakes: Stream;
   readonly #spinNs: number;
@@ -49,6 +50,7 @@ export class EtcdProcess {
     this.#sim = ctx.sim;
     this.#coldNs = ctx.constants.get('etcd.coldNs');
     this.#coldIdleMaxNs = ctx.constants.get('etcd.coldIdleMaxNs');
+    this.#backlogNs = ctx.constants.get('etcd.backlogNs');
     this.#wakeNs = ctx.constants.get('etcd.wakeNs');
     this.#wakes = ctx.sim.stream(`${name}/wake`);
     this.#spinNs = Math.round(ctx.constants.get('etcd.spinNs'));
@@ -60,10 +62,15 @@ export class EtcdProcess {
 
   /** Runs `workNs` of one core, then hands (doneType, a, b); a killed process's jobs never end. */
   execute(workNs: number, doneType: number, a: number, b: number): void {
+    const { cpu } = this.host;
+    if (cpu.isHeld(this.#id)) {
+      // It will be cold once, when it goes on, not for each piece that has waited.
+      cpu.execute(this.#id, workNs + this.#backlogNs, doneType, a, b);
+      return;
+    }
     const now = this.#sim.nowNs;
     let work = workNs;
     const idleNs = now - this.#busyUntilNs;
-    const { cpu } = this.host;
     if (cpu.runnable() < cpu.cores) cpu.spin(this.#id, this.lookingNs(idleNs));
     if (idleNs > 0) {
       // What waits for a core keeps the threads awake (runtime/proc.go `wakep`).

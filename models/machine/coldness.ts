@@ -35,9 +35,12 @@ export class Coldness {
     this.#idleMaxNs = constants.get('machine.coldIdleMaxNs');
   }
 
-  /** What work that starts now takes. */
-  workNs(warmNs: number): number {
-    if (warmNs === 0) return 0;
+  /**
+   * What work that comes now takes. `isHeld`: the process stands still, and will be cold once when
+   * it goes on, not for each piece that has waited.
+   */
+  workNs(warmNs: number, isHeld: boolean): number {
+    if (warmNs === 0 || isHeld) return warmNs;
     const { nowNs } = this.#sim;
     const idleNs = nowNs - this.#busyUntilNs;
     const coldNs = idleNs > 0 ? coldWorkNs(idleNs, this.#perMsNs, this.#idleMaxNs) : 0;

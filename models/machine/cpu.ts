@@ -191,6 +191,11 @@ export class Cpu {
     for (let p = 0; p < this.held.length; p++) this.setHeld(p, this.held[p] & ~FROZEN);
   }
 
+  /** Whether the process stands still, by a signal or with its machine. */
+  isHeld(process: ProcessId): boolean {
+    return this.held[process] !== 0;
+  }
+
   /** Jobs that could run now, running ones included. */
   runnable(): number {
     this.settle();

@@ -73,6 +73,7 @@ export const freeCpu: Readonly<Record<string, number>> = Object.fromEntries(
     'etcd.spinNs',
     'etcd.handOffNs',
     'etcd.coldNs',
+    'etcd.backlogNs',
     'etcd.timersNs',
     'etcd.commitNs',
     'etcd.commitEntryNs',

@@ -45,8 +45,8 @@ test('after a backward step no tick is due until the clock has made up for it', 
   ]);
 });
 
-/** Campaigns and elections after a step at 10 s, in 30 s in which nobody writes. */
-function after(timers: string, version: string, target: string, by: string): string {
+/** Campaigns and elections after a fault at 10 s, in 30 s in which nobody writes. */
+function afterFault(timers: string, version: string, fault: string): string {
   const text = `
 apiVersion: wavetank/v1alpha1
 kind: Scenario
@@ -54,7 +54,7 @@ metadata: { name: wall }
 horizon: 30s
 warmup: 5s
 etcd: { members: 3, version: "${version}", timers: ${timers}, disk: { fsync: 1ms } }
-faults: [{ at: 10s, clockStep: ${target}, by: ${by} }]
+faults: [{ at: 10s, ${fault} }]
 `;
   const parsed = parseScenario(text, { file: 'wall.yaml' });
   assert.deepEqual(parsed.problems, []);
@@ -68,6 +68,17 @@ faults: [{ at: 10s, clockStep: ${target}, by: ${by} }]
   const count = (kind: string) => events.filter((e) => e.kind === kind && e.timeNs > 1e10).length;
   return `${count('campaign') > 0 ? 'campaign' : 'quiet'}, ${count('elected')} elected`;
 }
+
+function after(timers: string, version: string, target: string, by: string): string {
+  return afterFault(timers, version, `clockStep: ${target}, by: ${by}`);
+}
+
+test('a leader that was replaced during a pause does not count the pause as a follower', () => {
+  for (const ms of [3000, 3010, 3020, 3030, 3040]) {
+    const fault = `pause: etcd/leader, for: ${ms}ms`;
+    assert.equal(afterFault('wall', '3.4', fault), 'campaign, 1 elected');
+  }
+});
 
 test('a backward step of the leader past the timeout costs it its leadership, by the wall clock', () => {
   // It sends nothing for 3 s, and the longest timeout is 1.9 s. Go's ticker does not notice.

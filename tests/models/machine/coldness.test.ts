@@ -7,12 +7,14 @@ const test = suite('machine/coldness');
 const MS = 1e6;
 
 /** Work of 100 us at each of these times, with 16 us more after an idle millisecond. */
-function work(atMs: readonly number[]): number[] {
+function work(atMs: readonly number[], heldUntilMs = 0): number[] {
   const sim = new Simulation({ seed: 's', horizonNs: 1000 * MS });
   const constants = new Constants(machineConstants, { 'machine.coldIdleMaxNs': 81 * MS });
   const coldness = new Coldness(sim, constants, 16_000);
   const tookNs: number[] = [];
-  const type = sim.eventType('work', () => tookNs.push(coldness.workNs(100_000)));
+  const type = sim.eventType('work', () =>
+    tookNs.push(coldness.workNs(100_000, sim.nowNs < heldUntilMs * MS)),
+  );
   for (const ms of atMs) sim.scheduleAt(ms * MS, type);
   while (!sim.finished) sim.advance(100);
   return tookNs;
@@ -27,6 +29,10 @@ test('After a longest time nothing more is forgotten.', () => {
   // 81 ms: 16 us x 27.
   assert.deepEqual(work([81]), [532_000]);
   assert.deepEqual(work([500]), [532_000]);
+});
+
+test('A process that stands still is cold once, when it goes on.', () => {
+  assert.deepEqual(work([4, 8, 12, 16], 16), [100_000, 100_000, 100_000, 228_000]);
 });
 
 test.run();
