@@ -105,8 +105,8 @@ test('Ctrl-C ends threads with 105, what there is is whole and marked', async ({
   assert.ok(!files.some((name) => name.endsWith('.part')), files.join(' '));
   const manifest = JSON.parse(readFileSync(join(out, 'manifest.json'), 'utf8'));
   assert.strictEqual(manifest.interrupted, true);
-  for (const { name, characters } of manifest.files) {
-    assert.strictEqual(readFileSync(join(out, name), 'utf8').length, characters, name);
+  for (const { name, bytes } of manifest.files) {
+    assert.strictEqual(readFileSync(join(out, name)).length, bytes, name);
   }
 });
 
