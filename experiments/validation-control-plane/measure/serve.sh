@@ -53,7 +53,8 @@ start api "$bin/kube-apiserver" --etcd-servers=http://127.0.0.1:2379 --secure-po
 export KUBECONFIG=$PWD/pki/admin.conf
 until kubectl get rolebinding -n kube-system system::extension-apiserver-authentication-reader > /dev/null 2>&1; do sleep 1; done
 sleep 2
-start sched "$bin/kube-scheduler" $(identity scheduler) --kube-api-qps=${QPS:-50} --kube-api-burst=${QPS:-100}
+start sched "$bin/kube-scheduler" $(identity scheduler) --kube-api-qps=${QPS:-50} --kube-api-burst=${QPS:-100} \
+  ${SCORES:+--vmodule=schedule_one=10}
 # Nodes that are objects alone must not be found dead.
 if [ "$nodes" -gt 0 ]; then
   start kcm "$bin/kube-controller-manager" $(identity controllers) --root-ca-file=pki/ca.crt \

@@ -1,0 +1,22 @@
+#!/bin/bash
+# dump.sh BIN, after `serve.sh BIN`: real controllers make what shop.yaml asks for, on four nodes
+# that are objects alone; then kubectl prints it, an object a line.
+set -e
+export KUBECONFIG=pki/admin.conf
+for i in 0 1 2 3; do
+  kubectl create -f - >&2 <<K
+apiVersion: v1
+kind: Node
+metadata: { name: node$i, labels: { kubernetes.io/hostname: host$i, topology.kubernetes.io/zone: z$((i / 2)) } }
+status:
+  capacity: { cpu: "4", memory: 16Gi, pods: "110" }
+  conditions: [{ type: Ready, status: "True" }]
+K
+done
+"$1/kube-controller-manager" --kubeconfig=$KUBECONFIG --node-monitor-grace-period=1h > kcm.log 2>&1 &
+echo $! > kcm.pid
+sleep 15
+kubectl create -f "$(dirname "$0")/shop.yaml" >&2
+sleep 25
+kubectl get all,nodes,namespaces,pvc,pv,storageclasses,pdb,resourcequotas,limitranges -A \
+  -o 'jsonpath={range .items[*]}{@}{"\n"}{end}'
