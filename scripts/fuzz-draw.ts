@@ -149,8 +149,8 @@ function kubernetesOf(dice: Dice): Plain {
   }
   const webhook = {
     name: 'policy',
-    resources: ['pods'],
-    verbs: ['create'],
+    resources: [dice.pick(['pods', '*'])],
+    verbs: dice.pick([['create'], ['create', 'update']]),
     latency: '5ms',
     timeout: '2s',
     failurePolicy: dice.pick(['Fail', 'Ignore']),
@@ -162,10 +162,24 @@ function kubernetesOf(dice: Dice): Plain {
       eventsEtcd: dice.chance(0.2),
       ...(dice.chance(0.4) ? { webhooks: [webhook] } : {}),
     },
-    nodeGroups: [{ name: 'worker', count: dice.int(2, 8), zones: ['a', 'b'] }],
-    objects: [{ kind: 'Deployment', name: 'web', replicas: dice.int(1, 6), template }],
+    nodeGroups: [{ name: 'worker', count: dice.int(2, 8), zones: ['a', dice.pick(['b', ''])] }],
+    objects: [
+      { kind: 'Deployment', name: 'web', replicas: dice.int(1, 6), template },
+      ...storageAndQuota(dice),
+    ],
     load,
   };
+}
+
+function storageAndQuota(dice: Dice): Plain[] {
+  const volumeBindingMode = dice.pick(['Immediate', 'WaitForFirstConsumer']);
+  return [
+    { kind: 'StorageClass', name: 'standard', volumeBindingMode },
+    { kind: 'PersistentVolume' },
+    { kind: 'PersistentVolumeClaim', name: 'data-db-1', pending: 1 },
+    { kind: 'StatefulSet', name: 'db', replicas: 2, pending: 1, claims: [{ name: 'data' }] },
+    { kind: 'ResourceQuota', hard: { pods: dice.int(5, 30) } },
+  ].filter(() => dice.chance(0.5));
 }
 
 function faultOf(dice: Dice, targets: TargetNames, random: boolean, horizonS: number): Plain {

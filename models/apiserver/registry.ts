@@ -65,6 +65,13 @@ export class Registry {
     return this.#links.storage.of(call.resource).cacher?.get(path)?.bytes ?? kind.info.typicalBytes;
   }
 
+  /** The version that an update begins with; null: of other verbs, or not known. */
+  cachedFor({ call, kind }: Request): KubeObject | null {
+    if (kind.verb !== 'update' && kind.verb !== 'patch' && kind.verb !== 'apply') return null;
+    const path = call.path ?? call.object?.meta.path ?? '';
+    return this.#links.storage.of(call.resource).cacher?.get(path) ?? null;
+  }
+
   /** The first call of storage. Watches are not served here. */
   start(request: Request): void {
     const { call, kind } = request;

@@ -59,6 +59,12 @@ export interface PathLinks {
   readonly memory: Pick<ServerMemory, 'hold' | 'send'>;
 }
 
+/**
+ * Admission is within `GuaranteedUpdate` (registry/generic/registry/store.go `Update`): who loses
+ * a race to another writer goes through the webhooks again.
+ */
+const NOT_REVIEWED = 'wavetank: webhooks have seen another version';
+
 export class RequestPath implements RequestDriver {
   readonly #sim: Simulation;
   readonly #links: () => PathLinks;
@@ -237,10 +243,16 @@ export class RequestPath implements RequestDriver {
     if (result.fromCache) request.cacheNs += spentNs;
     else request.etcdNs += spentNs;
     request.stepNs = this.#sim.nowNs;
-    this.#links().registry.stored(request, result);
+    if (result.reason === NOT_REVIEWED) this.#callWebhooks(request);
+    else this.#links().registry.stored(request, result);
   }
 
   update(request: Request, current: KubeObject): KubeObject | null | string {
+    const { reviewed } = request;
+    if (reviewed !== null && reviewed.resourceVersion !== current.resourceVersion) {
+      request.reviewed = current;
+      return NOT_REVIEWED;
+    }
     return this.#links().registry.update(request, current);
   }
 
@@ -415,10 +427,11 @@ export class RequestPath implements RequestDriver {
   }
 
   #callWebhooks(request: Request): void {
-    const { webhooks } = this.#links();
+    const { webhooks, registry } = this.#links();
+    request.reviewed ??= registry.cachedFor(request);
     const nowNs = this.#sim.nowNs;
     const { ns, failed } = webhooks.admit(request.kind, nowNs);
-    const leftNs = request.deadlineNs - nowNs;
+    const leftNs = Math.max(0, request.deadlineNs - nowNs);
     request.phase = 'waiting';
     request.reason = failed;
     if (ns > leftNs) request.code = 504;
@@ -426,7 +439,7 @@ export class RequestPath implements RequestDriver {
   }
 
   #webhooksDone(request: Request): void {
-    request.webhookNs = this.#sim.nowNs - request.stepNs;
+    request.webhookNs += this.#sim.nowNs - request.stepNs;
     request.stepNs = this.#sim.nowNs;
     if (request.code === 504) this.#respond(request, 504, 'Timeout', null);
     else if (request.reason !== '') this.#respond(request, 500, 'InternalError', null);

@@ -96,6 +96,8 @@ export class Request implements GetOptions, ListOptions, CreateOptions, Precondi
   step = 0;
   /** Object that the request carries from one step to the next. */
   object: KubeObject | null = null;
+  /** Of an update: the version that webhooks were shown. */
+  reviewed: KubeObject | null = null;
   /** deletecollection: index of the next of `rest`. */
   next = 0;
   // When steps ended, and what was spent where.
@@ -206,6 +208,7 @@ export class RequestPool {
     request.phase = 'free';
     request.source = null;
     request.object = null;
+    request.reviewed = null;
     request.answer = null;
     request.parent = null;
     request.watch = null;

@@ -12,7 +12,7 @@ import type { Stream, Waitable } from '../../src/core/index.ts';
 import { createSampler, type Sampler } from '../../src/dist/index.ts';
 import type { Counter, Tally } from '../../src/metrics/index.ts';
 import { type ModelContext, TokenBucket } from '../../src/resource/index.ts';
-import type { CloudScenario } from '../../src/scenario/types.ts';
+import type { CloudApiScenario } from '../../src/scenario/types.ts';
 
 export const cloudCalls = [
   'describe',
@@ -57,7 +57,7 @@ export class Cloud {
   /** Calls of each kind a second; Infinity: as the scenario says. */
   #throttleQps = Number.POSITIVE_INFINITY;
 
-  constructor(ctx: ModelContext, scenario: CloudScenario) {
+  constructor(ctx: ModelContext, scenario: CloudApiScenario) {
     this.#ctx = ctx;
     const { metrics, sim } = ctx;
     const latencies = {

@@ -1,5 +1,6 @@
 /** Storage of a cluster that has been running, as the CSI driver has left it. */
 import {
+  isShared,
   type KubeObject,
   type Node,
   type PersistentVolume,
@@ -19,7 +20,10 @@ export function leftByDriver(objects: readonly KubeObject[]): KubeObject[] {
   // Each object is of the type that its resource names.
   for (const object of objects) {
     if (object.resource === 'nodes') nodes.set(object.meta.name, object as Node);
-    if (object.resource === 'persistentvolumeclaims') {
+    if (
+      object.resource === 'persistentvolumeclaims' &&
+      !isShared(object as PersistentVolumeClaim)
+    ) {
       chosen.set(object.meta.path, (object as PersistentVolumeClaim).selectedNode);
     }
     if (object.resource !== 'volumeattachments') continue;
@@ -39,7 +43,7 @@ export function leftByDriver(objects: readonly KubeObject[]): KubeObject[] {
       }
       case 'persistentvolumes': {
         const volume = object as PersistentVolume;
-        if (volume.spec.driver === '') return volume;
+        if (volume.spec.driver === '' || volume.spec.nodeAffinity !== null) return volume;
         const nodeAffinity = zoneOf(nodes.get(chosen.get(volume.spec.claim) ?? ''));
         return { ...volume, spec: { ...volume.spec, nodeAffinity } } as PersistentVolume;
       }

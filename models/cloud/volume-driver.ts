@@ -3,7 +3,7 @@
  * makes a volume for a claim that waits for one, external-attacher carries out what the
  * attach/detach controller asks for in VolumeAttachments. The one idea: an attachment that is there
  * carries the attacher's finalizer, so that a deletion waits until the cloud has detached it.
- * A volume can be used in the zone of the node that it was made for, and nowhere else.
+ * A volume that nodes do not share can be used in the zone of the node that it was made for alone.
  *
  * Follows kubernetes-csi/external-provisioner (sig-storage-lib-external-provisioner controller.go:
  * 100 workers, retries after 1 s to 5 min) and kubernetes-csi/external-attacher
@@ -29,8 +29,10 @@ import type { Host } from '../machine/index.ts';
 import {
   type ApiCall,
   isBeingDeleted,
+  isShared,
   LABEL_ZONE,
   metaOf,
+  NO_PROVISIONER,
   type Node,
   type PersistentVolume,
   type PersistentVolumeClaim,
@@ -50,7 +52,6 @@ export interface VolumeDriverOptions {
 }
 
 export const FINALIZER = 'external-attacher';
-const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
 const RETRY_FIRST_NS = 1e9;
 const RETRY_MAX_NS = 300e9;
 const PROVISION_WORKERS = 100;
@@ -194,7 +195,7 @@ export class VolumeDriver {
   #volumeOf(claim: PersistentVolumeClaim, name: string): PersistentVolume {
     const { storageClass, bytes } = claim.spec;
     const driver = this.#classes.get(storageClass)?.provisioner ?? '';
-    const nodeAffinity = zoneOf(this.#nodes.get(claim.selectedNode));
+    const nodeAffinity = isShared(claim) ? null : zoneOf(this.#nodes.get(claim.selectedNode));
     return {
       resource: 'persistentvolumes',
       meta: metaOf(this.#o.uids, this.#ctx.sim.nowNs, { name }),

@@ -13,6 +13,7 @@
  */
 import type { ApiClient, EventRecorder, Informer } from '../client-go/index.ts';
 import {
+  isShared,
   isTerminal,
   metaOf,
   type Node,
@@ -172,9 +173,11 @@ export class AttachDetachController implements Controller {
    * (reconciler.go attachDesiredVolumes, reportMultiAttachError).
    */
   #isElsewhere(entry: Attachment): boolean {
+    const volume = this.#volumes.get(entry.volume);
+    const claim = this.#claims.get(volume?.spec.claim ?? '');
+    if (claim !== undefined && isShared(claim)) return false;
     for (const other of this.#actual.values()) {
       if (other === entry || other.volume !== entry.volume) continue;
-      const volume = this.#volumes.get(entry.volume);
       if (volume !== undefined) this.#recorder.record(volume, 'FailedAttachVolume');
       return true;
     }
@@ -253,7 +256,7 @@ function hasClaims(pod: Pod): boolean {
   return pod.spec.volumes.some((volume) => volume.kind === 'persistentVolumeClaim');
 }
 
-function claimPaths(pod: Pod): string[] {
+export function claimPaths(pod: Pod): string[] {
   const paths: string[] = [];
   for (const volume of pod.spec.volumes) {
     if (volume.kind === 'persistentVolumeClaim') paths.push(siblingPath(pod, volume.claimName));

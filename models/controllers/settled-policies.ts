@@ -24,9 +24,15 @@ import type { SettleOptions } from './settled.ts';
 
 const SYSTEM_NAMESPACES = ['default', 'kube-system', 'kube-public', 'kube-node-lease'];
 
+interface SettledPods {
+  /** Those that run, by namespace. */
+  readonly podsIn: ReadonlyMap<string, readonly Pod[]>;
+  readonly pending: readonly Pod[];
+}
+
 export function settledPolicies(
   given: readonly KubeObject[],
-  podsIn: ReadonlyMap<string, readonly Pod[]>,
+  { podsIn, pending }: SettledPods,
   o: SettleOptions,
 ): KubeObject[] {
   const objects: KubeObject[] = [];
@@ -55,7 +61,7 @@ export function settledPolicies(
       const budget = object as PodDisruptionBudget;
       objects.push(settledBudget(budget, selected(budget, budget.spec.selector)));
     } else if (object.resource === 'resourcequotas') {
-      objects.push(settledQuota(object as ResourceQuota, podsIn.get(object.meta.namespace) ?? []));
+      objects.push(settledQuota(object as ResourceQuota, { podsIn, pending }));
     } else if (object.resource === 'horizontalpodautoscalers') {
       objects.push(settledScaler(object as HorizontalPodAutoscaler, deployments));
     }
@@ -118,7 +124,10 @@ function settledBudget(budget: PodDisruptionBudget, pods: readonly Pod[]): PodDi
   return { ...budget, status };
 }
 
-function settledQuota(quota: ResourceQuota, pods: readonly Pod[]): ResourceQuota {
+function settledQuota(quota: ResourceQuota, { podsIn, pending }: SettledPods): ResourceQuota {
+  const { namespace } = quota.meta;
+  const waiting = pending.filter(({ meta }) => meta.namespace === namespace);
+  const pods = [...(podsIn.get(namespace) ?? []), ...waiting];
   return { ...quota, used: usageOf(pods) };
 }
 

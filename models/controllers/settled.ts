@@ -14,25 +14,20 @@ import {
   metaOf,
   type ObjectMeta,
   ownedBy,
-  type PersistentVolume,
-  type PersistentVolumeClaim,
   type Pod,
   type PodSpec,
   type ReplicaSet,
   type StatefulSet,
-  type StorageClass,
   type Uids,
-  type VolumeAttachment,
   withPodStatus,
 } from '../objects/index.ts';
-import { attachmentOf } from './attach-detach.ts';
 import { daemonPod } from './daemonset.ts';
 import { daemonSpec } from './daemonset-nodes.ts';
-import { volumeOf } from './persistent-volume.ts';
 import { podOf } from './pod-control.ts';
 import { fenceposts } from './rolling-update.ts';
 import { HASH_LABEL, hashedSelector } from './rollout.ts';
 import { settledPolicies } from './settled-policies.ts';
+import { SettledStorage } from './settled-storage.ts';
 import { claimsOf, statefulPod } from './statefulset.ts';
 
 export interface SettleOptions {
@@ -51,15 +46,19 @@ export interface SettleOptions {
   readonly endpoints?: boolean;
   /** All namespaces; those of the system and of the objects where absent. */
   readonly namespaces?: readonly string[];
+  /** Paths of claims that have no volume yet. */
+  readonly unbound?: ReadonlySet<string>;
 }
 
 /** The objects, settled, with everything that follows from them; in an order fit for storing. */
 export function settledObjects(given: readonly KubeObject[], o: SettleOptions): KubeObject[] {
-  const settler = new Settler(o, given);
+  const settler = new Settler(o);
+  const rest = given.filter((object) => !settler.storage.take(object));
   // Their pods are on every node, whatever else runs there.
-  for (const object of given) if (object.resource === 'daemonsets') settler.add(object);
-  for (const object of given) if (object.resource !== 'daemonsets') settler.add(object);
-  for (const object of settledPolicies(given, settler.podsIn, o)) settler.objects.push(object);
+  for (const object of rest) if (object.resource === 'daemonsets') settler.add(object);
+  for (const object of rest) if (object.resource !== 'daemonsets') settler.add(object);
+  for (const object of settler.storage.objects(o)) settler.objects.push(object);
+  for (const object of settledPolicies(given, settler, o)) settler.objects.push(object);
   return settler.objects;
 }
 
@@ -67,16 +66,13 @@ class Settler {
   readonly objects: KubeObject[] = [];
   /** Running pods by namespace. */
   readonly podsIn = new Map<string, Pod[]>();
+  /** Those without a node. */
+  readonly pending: Pod[] = [];
   readonly #o: SettleOptions;
-  /** CSI driver by storage class. */
-  readonly #drivers = new Map<string, string>();
+  readonly storage = new SettledStorage();
 
-  constructor(o: SettleOptions, given: readonly KubeObject[]) {
+  constructor(o: SettleOptions) {
     this.#o = o;
-    for (const object of given) {
-      if (object.resource !== 'storageclasses') continue;
-      this.#drivers.set(object.meta.name, (object as StorageClass).provisioner ?? '');
-    }
   }
 
   add(object: KubeObject): void {
@@ -97,9 +93,6 @@ class Settler {
         return;
       case 'pods':
         this.#run(object as Pod, this.#o.place((object as Pod).spec, object.meta));
-        return;
-      case 'persistentvolumeclaims':
-        this.#bind(object as PersistentVolumeClaim, '');
         return;
       case 'services':
       case 'poddisruptionbudgets':
@@ -174,7 +167,7 @@ class Settler {
     for (let i = 0; i < replicas; i++) {
       const pod = statefulPod(this.#o, given, i);
       const nodeName = this.#o.place(template.spec, pod.meta);
-      for (const claim of claimsOf(this.#o, given, i)) this.#bind(claim, nodeName);
+      for (const claim of claimsOf(this.#o, given, i)) this.storage.take(claim);
       if (this.#run(pod, nodeName)) ready++;
     }
     const settled: StatefulSet = {
@@ -206,29 +199,11 @@ class Settler {
     this.objects.push(settled);
   }
 
-  /** A volume made for the claim; attached where a node uses it. */
-  #bind(claim: PersistentVolumeClaim, nodeName: string): void {
-    const driver = this.#drivers.get(claim.spec.storageClass) ?? '';
-    const made = volumeOf(this.#o.uids, 0, claim, driver);
-    const volume: PersistentVolume = { ...made, phase: 'Bound' };
-    const volumeName = volume.meta.name;
-    const bound: PersistentVolumeClaim = {
-      ...claim,
-      spec: { ...claim.spec, volumeName },
-      selectedNode: nodeName,
-      phase: 'Bound',
-    };
-    this.objects.push(volume, bound);
-    if (driver === '' || nodeName === '') return;
-    const attachment = attachmentOf(this.#o.uids, 0, volumeName, nodeName);
-    const attached: VolumeAttachment = { ...attachment, attached: true };
-    this.objects.push(attached);
-  }
-
   /** True where it runs. */
   #run(pod: Pod, nodeName: string): boolean {
     if (nodeName === '') {
       this.objects.push(pod);
+      this.pending.push(pod);
       return false;
     }
     const { deviceClaims = [] } = pod.spec;
@@ -245,6 +220,7 @@ class Settler {
       nodeName,
     };
     this.objects.push(running);
+    this.storage.mount(running);
     for (const name of deviceClaims) {
       this.objects.push(claimOf(this.#o.uids, 0, running, name, nodeName));
     }

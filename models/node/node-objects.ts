@@ -49,7 +49,11 @@ export function makeNode(
   { name, zone, images }: NodeIdentity,
   joining: null | { readonly cloud: boolean },
 ): Node {
-  const labels = { ...group.labels, [LABEL_HOSTNAME]: name, [LABEL_ZONE]: zone };
+  const labels = {
+    ...group.labels,
+    [LABEL_HOSTNAME]: name,
+    ...(zone === '' ? {} : { [LABEL_ZONE]: zone }),
+  };
   const { capacity, allocatable } = group;
   return {
     resource: 'nodes',

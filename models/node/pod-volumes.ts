@@ -19,6 +19,7 @@ import {
   type ApiCall,
   type ApiResult,
   claimPathOf,
+  type PersistentVolume,
   type PersistentVolumeClaim,
   type PodSpec,
   pathOf,
@@ -122,7 +123,7 @@ export class PodVolumes {
     for (const volume of spec.volumes) {
       if (volume.kind !== 'persistentVolumeClaim') continue;
       worker.volumesMissing++;
-      this.#claim(worker, pathOf(meta.namespace, volume.claimName));
+      this.#read(worker, 'persistentvolumeclaims', pathOf(meta.namespace, volume.claimName));
     }
     // NodePrepareResources: each claim is read again before its driver is asked.
     for (const deviceClass of spec.deviceClaims ?? []) {
@@ -275,17 +276,20 @@ export class PodVolumes {
     }
   }
 
-  #claim(worker: PodWorker, path: string): void {
+  #read(worker: PodWorker, resource: ResourceName, path: string): void {
     const { member, slot, serial } = worker;
     const op = this.#o.ops.begin('claim', member, slot, serial, 0);
-    this.#o.send(member, { verb: 'get', resource: 'persistentvolumeclaims', path }, op);
+    this.#o.send(member, { verb: 'get', resource, path }, op);
   }
 
+  /** A claim names its volume, and that says whether it has to be attached (`createVolumeSpec`). */
   #claimed(worker: PodWorker, result: ApiResult): void {
-    // A GET of a claim answers one.
-    const volume = (result.object as PersistentVolumeClaim).spec.volumeName;
-    if (volume === '') this.#here(worker);
-    else this.attached.want(worker, volume);
+    const object = result.object as PersistentVolumeClaim | PersistentVolume; // What was read.
+    if (object.resource === 'persistentvolumeclaims' && object.spec.volumeName !== '') {
+      this.#read(worker, 'persistentvolumes', object.spec.volumeName);
+    } else if (object.resource === 'persistentvolumes' && object.spec.driver !== '') {
+      this.attached.want(worker, object.meta.name);
+    } else this.#here(worker);
   }
 
   #watchedOf(member: number): Map<string, Watched> {

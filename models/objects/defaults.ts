@@ -78,3 +78,6 @@ export function pendingPod(
   const status = PENDING;
   return { resource: 'pods', meta, bytes, resourceVersion: 0, spec, nodeName: '', status };
 }
+
+/** What a container that requests none counts for in scores (scheduler/util/pod_resources.go). */
+export const SCORED_DEFAULTS = { cpuMilli: 100, memoryBytes: 200 * 1024 * 1024 } as const;

@@ -95,7 +95,7 @@ export interface Container {
   readonly readinessProbe: Probe | null;
   readonly livenessProbe: Probe | null;
   readonly startupProbe: Probe | null;
-  readonly hostPorts: readonly { readonly protocol: string; readonly port: number }[];
+  readonly hostPorts: readonly HostPort[];
   readonly behaviour: ContainerBehaviour;
   /** Of a sidecar (KEP-753) alone: how many `initContainers` of its pod end before it starts. */
   readonly sidecarAfter?: number;
@@ -184,6 +184,11 @@ export interface PodSpec {
   readonly preemptionPolicy: 'PreemptLowerPriority' | 'Never';
   /** Sum of the containers, or the largest init container where that is more, plus overhead. */
   readonly requests: ResourceList;
+  /**
+   * The same with `SCORED_DEFAULTS`, while the pod is scored and once it is on a node. Absent: a
+   * container's 0 means that it requests nothing.
+   */
+  readonly scored?: { readonly incoming: ResourceList; readonly placed: ResourceList };
   /** Sidecars too, first and in the order in which they start. */
   readonly containers: readonly Container[];
   readonly initContainers: readonly Container[];
@@ -204,6 +209,13 @@ export interface PodSpec {
   readonly deviceClaims?: readonly string[];
   /** Annotation cluster-autoscaler.kubernetes.io/safe-to-evict of its pods; absent = not set. */
   readonly safeToEvict?: boolean;
+}
+
+export interface HostPort {
+  readonly protocol: string;
+  readonly port: number;
+  /** Absent: all addresses of the node. */
+  readonly hostIP?: string;
 }
 
 export type PodPhase = 'Pending' | 'Running' | 'Succeeded' | 'Failed';
@@ -269,6 +281,8 @@ export interface Node extends KubeObject {
 }
 
 /** Well-known labels (kubernetes/api core/v1 well_known_labels.go). */
+/** Every namespace has its name as a label. */
+export const LABEL_NAME = 'kubernetes.io/metadata.name';
 export const LABEL_HOSTNAME = 'kubernetes.io/hostname';
 export const LABEL_ZONE = 'topology.kubernetes.io/zone';
 export const LABEL_REGION = 'topology.kubernetes.io/region';

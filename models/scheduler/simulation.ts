@@ -62,7 +62,12 @@ export class SchedulingSimulation {
       podInitialBackoffNs: 0,
       podMaxBackoffNs: 0,
     };
-    const features = { hints: false, asyncPreemption: false, popFromBackoff: false };
+    const features = {
+      hints: false,
+      asyncPreemption: false,
+      popFromBackoff: false,
+      balanceByChange: false,
+    };
     this.#state = new SchedulerState({
       scenario,
       features,

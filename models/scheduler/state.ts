@@ -44,7 +44,8 @@ export class SchedulerState {
         ({ schedulerName }) => (schedulerName ?? profile.schedulerName) === profile.schedulerName,
       );
       const options = { percentageOfNodesToScore, costs: o.costs, plugins };
-      const algorithm = new Algorithm(cache, profileOf(profile), options, rotation, o.ties);
+      const resolved = profileOf(profile, o.features.balanceByChange);
+      const algorithm = new Algorithm(cache, resolved, options, rotation, o.ties);
       this.#algorithms.set(profile.schedulerName, algorithm);
     }
     this.preemption = new Preemption(cache, o.offsets);

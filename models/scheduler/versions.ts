@@ -12,9 +12,16 @@ export interface SchedulerFeatures {
   readonly asyncPreemption: boolean;
   /** SchedulerPopFromBackoffQ. */
   readonly popFromBackoff: boolean;
+  /** NodeResourcesBalancedAllocation scores what a pod does to the balance, not the balance. */
+  readonly balanceByChange: boolean;
 }
 
 export function featuresOf(version: string): SchedulerFeatures {
   const minor = minorVersion(version);
-  return { hints: minor >= 32, asyncPreemption: minor >= 33, popFromBackoff: minor >= 33 };
+  return {
+    hints: minor >= 32,
+    asyncPreemption: minor >= 33,
+    popFromBackoff: minor >= 33,
+    balanceByChange: minor >= 36,
+  };
 }

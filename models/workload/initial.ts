@@ -4,14 +4,14 @@ import {
   type KubeObject,
   type Lease,
   metaOf,
-  type Namespace,
   type Node,
   type Pod,
   type PodSpec,
   pathOf,
+  setsByTarget,
   type Uids,
 } from '../objects/index.ts';
-import { copyNamespace, objectsOf } from './objects.ts';
+import { activeNamespace, copyNamespace, copyPath, objectsOf } from './objects.ts';
 import type { PodMeta } from './own-rules.ts';
 import { Placement } from './placement.ts';
 
@@ -24,15 +24,16 @@ export type Settle = (
     /** Names of nodes on which a DaemonSet's pod runs. */
     placeOnEach(spec: PodSpec): readonly string[];
   },
-  namespaces: readonly string[],
+  /** `unbound`: paths of claims that are to stay so. */
+  known: { readonly namespaces: readonly string[]; readonly unbound: ReadonlySet<string> },
 ) => readonly KubeObject[];
 
 const NAMESPACES = ['default', 'kube-system', 'kube-public', 'kube-node-lease'];
+const NAMESPACE_BYTES = 600;
 
 export class InitialState {
   readonly objects: KubeObject[] = [];
   readonly sets: ReadonlyMap<string, ObjectSetScenario>;
-  readonly #uids: Uids;
 
   constructor(
     kubernetes: KubernetesScenario,
@@ -41,11 +42,13 @@ export class InitialState {
     settle: Settle,
     seed = 0,
   ) {
-    this.#uids = uids;
     const creates = kubernetes.load.flatMap((load) => (load.kind === 'create' ? [load.set] : []));
-    this.sets = new Map([...creates, ...kubernetes.objects].map((set) => [set.name, set]));
-    const namespaces = [...namespacesOf(kubernetes)];
-    for (const name of namespaces) this.objects.push(this.#namespace(name));
+    this.sets = setsByTarget([...kubernetes.objects, ...creates]);
+    const declared = pathsOf(copiesOf(kubernetes, 'Namespace'));
+    const namespaces = [...new Set([...namespacesOf(kubernetes), ...declared])];
+    for (const name of namespaces.filter((name) => !declared.has(name))) {
+      this.objects.push(activeNamespace(metaOf(uids, 0, { name }), NAMESPACE_BYTES));
+    }
     for (const object of ofNodes) this.objects.push(object);
     // By its resource a node.
     const nodes = ofNodes.filter((object) => object.resource === 'nodes') as Node[];
@@ -55,12 +58,12 @@ export class InitialState {
     for (const set of kubernetes.objects) {
       for (let copy = 0; copy < set.copies; copy++) given.push(...objectsOf(set, copy, uids, 0));
     }
-    const claims = new Set<string>();
-    for (const { resource, meta } of given) {
-      if (resource === 'persistentvolumeclaims') claims.add(meta.path);
-    }
-    const places = new KnownPlaces(kubernetes.objects, nodes, placement, claims);
-    for (const object of settle(given, places, namespaces)) this.objects.push(object);
+    const claims = copiesOf(kubernetes, 'PersistentVolumeClaim');
+    const unbound = claims.filter(({ set, copy }) => copy >= set.copies - set.pending);
+    const usable = claims.filter(({ set }) => set.pending === 0 && !set.volume?.nodeAffinity);
+    const places = new KnownPlaces(kubernetes.objects, nodes, placement, pathsOf(usable));
+    const settled = settle(given, places, { namespaces, unbound: pathsOf(unbound) });
+    for (const object of settled) this.objects.push(object);
   }
 
   /** Of a component that leads from the start. */
@@ -77,20 +80,32 @@ export class InitialState {
     const pods = this.objects.filter((object) => object.resource === 'pods') as Pod[];
     return pods.filter(({ nodeName }) => nodeName === '');
   }
+}
 
-  #namespace(name: string): Namespace {
-    return {
-      resource: 'namespaces',
-      meta: metaOf(this.#uids, 0, { name, finalizers: ['kubernetes'] }),
-      bytes: 600,
-      resourceVersion: 0,
-      phase: 'Active',
-    };
-  }
+interface Copy {
+  readonly set: ObjectSetScenario;
+  readonly copy: number;
+}
+
+function copiesOf({ objects }: KubernetesScenario, kind: ObjectSetScenario['kind']): Copy[] {
+  const sets = objects.filter((set) => set.kind === kind);
+  return sets.flatMap((set) => Array.from({ length: set.copies }, (_, copy) => ({ set, copy })));
+}
+
+function pathsOf(copies: readonly Copy[]): Set<string> {
+  return new Set(copies.map(({ set, copy }) => copyPath(set, copy)));
 }
 
 /** Kinds whose pods are there at the start, and each on one node. */
 const PLACED_KINDS = ['Deployment', 'ReplicaSet', 'StatefulSet', 'Pod'];
+
+interface SetPlaces {
+  /** Nodes of the first pods; '': left to the scheduler; null: there is no such node. */
+  readonly names: readonly (string | null)[];
+  /** Pods beyond so many are left to the scheduler. */
+  readonly running: number;
+  next: number;
+}
 
 /**
  * Pods of imported sets run where they ran, in their order, and have taken their room before any
@@ -98,10 +113,10 @@ const PLACED_KINDS = ['Deployment', 'ReplicaSet', 'StatefulSet', 'Pod'];
  */
 class KnownPlaces {
   readonly #placement: Placement;
-  /** Paths of all claims that pods may name. */
+  /** Paths of the claims that are bound, and of use on any node. */
   readonly #claims: ReadonlySet<string>;
-  /** By the spec that all pods of a set share: their nodes, '' where there is no such node. */
-  readonly #known = new Map<PodSpec, { readonly names: readonly string[]; next: number }>();
+  /** By the spec that all pods of a set share. */
+  readonly #known = new Map<PodSpec, SetPlaces>();
 
   constructor(
     sets: readonly ObjectSetScenario[],
@@ -114,24 +129,26 @@ class KnownPlaces {
     const index = new Map(nodes.map((node, i) => [node.meta.name, i]));
     for (const set of sets) {
       const { template, kind } = set;
-      if (template === null || set.nodes.length === 0 || !PLACED_KINDS.includes(kind)) continue;
+      if (template === null || !PLACED_KINDS.includes(kind)) continue;
       const { spec, labels } = template;
       const replicas = kind === 'Pod' ? 1 : set.replicas;
-      const names = set.nodes.slice(0, replicas * set.copies).map((name, i) => {
+      const running = Math.max(0, replicas * set.copies - set.pending);
+      const names = set.nodes.slice(0, running).map((name, i) => {
         const at = index.get(name);
-        if (at === undefined) return '';
+        if (at === undefined) return name === '' ? '' : null;
         const namespace = copyNamespace(set, Math.floor(i / replicas));
         placement.take(at, spec, { namespace, labels });
         return name;
       });
-      this.#known.set(spec, { names, next: 0 });
+      this.#known.set(spec, { names, running, next: 0 });
     }
   }
 
   place(spec: PodSpec, pod: PodMeta): string {
     const known = this.#known.get(spec);
-    const name = known === undefined ? '' : (known.names[known.next++] ?? '');
-    if (name !== '') return name;
+    if (known !== undefined && known.next >= known.running) return '';
+    const name = known?.names[known.next++] ?? null;
+    if (name !== null) return name;
     return this.#waits(spec, pod) ? '' : this.#placement.place(spec, pod);
   }
 
@@ -139,7 +156,7 @@ class KnownPlaces {
     return this.#placement.placeOnEach(spec);
   }
 
-  /** For somebody to open its gates, or to make its claims. */
+  /** For somebody to open its gates, or for the scheduler to see to its claims. */
   #waits({ schedulingGates, volumes }: PodSpec, { namespace }: PodMeta): boolean {
     if (schedulingGates.length > 0) return true;
     return volumes.some(

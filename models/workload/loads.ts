@@ -49,6 +49,8 @@ export interface LoadWorld {
   readonly sets: ReadonlyMap<string, ObjectSetScenario>;
   /** Paths of what was there at the start. */
   pathsOf(resource: ResourceName): string[];
+  /** Of each resource that a load of requests creates: paths of what it has created. */
+  readonly created: Map<ResourceName, string[]>;
   /** Watches that are there from the start. */
   watch(client: ApiClient, resource: ResourceName, options: InformerOptions): void;
 }

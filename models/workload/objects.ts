@@ -8,12 +8,15 @@ import {
   type HorizontalPodAutoscaler,
   type Job,
   type KubeObject,
+  LABEL_NAME,
   type LabelSelector,
   type Labels,
   metaOf,
   type Namespace,
   NEW_JOB_STATUS,
+  NO_RESOURCES,
   type OpaqueObject,
+  type PersistentVolume,
   type PersistentVolumeClaim,
   type Pod,
   type PodDisruptionBudget,
@@ -23,6 +26,7 @@ import {
   type ReplicaSet,
   type ResourceInfo,
   type ResourceName,
+  type ResourceQuota,
   resourceInfo,
   resourceInfos,
   type Service,
@@ -38,13 +42,11 @@ const PROGRESS_DEADLINE_NS = 600 * S;
 const REVISION_HISTORY = 10;
 const QUARTER = { kind: 'fraction', value: 0.25 } as const;
 const JOB_BACKOFF_LIMIT = 6;
-/** The cloud's own; its classes bind when a pod comes, as those that clouds install do. */
-const PROVISIONER = 'csi.cloud';
 
-/** Label that tells copies of one set apart. */
-export const INSTANCE = 'app.kubernetes.io/instance';
+/** Label that tells copies of one set apart; no manifest has it. */
+export const INSTANCE = 'wavetank/copy';
 
-export function copyName(set: ObjectSetScenario, copy: number): string {
+export function copyName(set: Pick<ObjectSetScenario, 'name' | 'copies'>, copy: number): string {
   return set.copies === 1 ? set.name : `${set.name}-${copy}`;
 }
 
@@ -53,7 +55,7 @@ export function copyNamespace(set: ObjectSetScenario, copy: number): string {
 }
 
 /** What the API calls objects of a set. */
-export function resourceOf(set: ObjectSetScenario): ResourceInfo {
+export function resourceOf(set: Pick<ObjectSetScenario, 'kind'>): ResourceInfo {
   const info = resourceInfos.find(({ kind }) => kind === set.kind);
   assert(info !== undefined, `there is a resource of kind ${set.kind}`);
   return info;
@@ -115,6 +117,17 @@ export function newDeployment(
   };
 }
 
+export function activeNamespace(meta: Namespace['meta'], bytes: number): Namespace {
+  const labels = { ...meta.labels, [LABEL_NAME]: meta.name };
+  return {
+    resource: 'namespaces',
+    meta: { ...meta, labels, finalizers: ['kubernetes'] },
+    bytes,
+    resourceVersion: 0,
+    phase: 'Active',
+  };
+}
+
 /** Objects of one copy, in the order in which `kubectl apply` sends them. */
 export function objectsOf(
   set: ObjectSetScenario,
@@ -122,11 +135,11 @@ export function objectsOf(
   uids: Uids,
   nowNs: number,
 ): KubeObject[] {
-  const objects: KubeObject[] = [new CopyMaker(set, copy, uids, nowNs).make()];
-  if (set.service !== null && set.template !== null) {
-    objects.push(new CopyMaker(set, copy, uids, nowNs).service());
-  }
-  return objects;
+  const maker = new CopyMaker(set, copy, uids, nowNs);
+  const object = maker.make();
+  if (set.service !== null && set.template !== null) return [object, maker.service()];
+  const hasVolume = set.kind === 'PersistentVolumeClaim' && set.volume !== null;
+  return hasVolume ? [maker.volume(object), object] : [object];
 }
 
 class CopyMaker {
@@ -162,7 +175,11 @@ class CopyMaker {
       case 'Service':
         return this.service();
       case 'Namespace':
-        return { ...this.#base('namespaces'), phase: 'Active' } as Namespace;
+        return activeNamespace(this.#base('namespaces').meta, set.bytes);
+      case 'ResourceQuota':
+        return this.#quota();
+      case 'PersistentVolume':
+        return this.volume(null);
       case 'PodDisruptionBudget':
         return this.#budget();
       case 'HorizontalPodAutoscaler':
@@ -172,8 +189,8 @@ class CopyMaker {
       case 'StorageClass':
         return {
           ...this.#base('storageclasses'),
-          provisioner: PROVISIONER,
-          bindingMode: 'WaitForFirstConsumer',
+          provisioner: set.storage.provisioner,
+          bindingMode: set.storage.bindingMode,
         } as StorageClass;
       default:
         return { ...this.#base(resourceOf(set).name), data: {} } as OpaqueObject;
@@ -192,6 +209,27 @@ class CopyMaker {
         headless: this.#set.service?.headless ?? false,
       },
       status: { loadBalancerReady: false },
+    };
+  }
+
+  /** A free one, or one that is kept for a claim. */
+  volume(claim: KubeObject | null): PersistentVolume {
+    const { storage, volume } = this.#set;
+    const base = this.#base('persistentvolumes');
+    return {
+      ...base,
+      meta:
+        claim === null
+          ? base.meta
+          : metaOf(this.#uids, this.#nowNs, { name: `pvc-${claim.meta.uid}` }),
+      spec: {
+        storageClass: storage.storageClass,
+        bytes: storage.bytes,
+        claim: claim?.meta.path ?? '',
+        nodeAffinity: volume?.nodeAffinity ?? null,
+        driver: '',
+      },
+      phase: 'Available',
     };
   }
 
@@ -332,8 +370,8 @@ class CopyMaker {
       ...this.#base('horizontalpodautoscalers'),
       spec: {
         target: {
-          resource: 'deployments',
-          path: pathOf(copyNamespace(this.#set, this.#copy), hpa.target),
+          resource: resourceOf(hpa.target).name,
+          path: pathOf(copyNamespace(this.#set, this.#copy), copyName(hpa.target, this.#copy)),
         },
         minReplicas: hpa.minReplicas,
         maxReplicas: hpa.maxReplicas,
@@ -343,15 +381,21 @@ class CopyMaker {
     };
   }
 
+  #quota(): ResourceQuota {
+    const { pods, ...requests } = this.#set.hard;
+    return {
+      ...this.#base('resourcequotas'),
+      hardPods: pods,
+      hardRequests: { ...NO_RESOURCES, ...requests, ephemeralBytes: Infinity },
+      used: { pods: 0, requests: NO_RESOURCES },
+    };
+  }
+
   #claim(): PersistentVolumeClaim {
+    const { storageClass, bytes, accessMode } = this.#set.storage;
     return {
       ...this.#base('persistentvolumeclaims'),
-      spec: {
-        storageClass: 'standard',
-        bytes: 10 * 2 ** 30,
-        volumeName: '',
-        accessMode: 'ReadWriteOnce',
-      },
+      spec: { storageClass, bytes, volumeName: '', accessMode },
       selectedNode: '',
       phase: 'Pending',
     };

@@ -4,6 +4,7 @@
  * Targets of get, update, patch, apply and delete are objects of the start (drawn uniformly) or,
  * where there are none, objects that this load creates; a create makes new objects. Where their
  * content would make controllers act, as that of pods, ConfigMaps of their size stand for them.
+ * Where a load creates objects of a resource, deletes take these and not those of the start.
  *
  * Watches are as many informers as ask for that many: each opens its watch anew after 5 to 10 min.
  * They are there from the start; those with a selector see one object.
@@ -14,6 +15,7 @@ import type { LoadScenario } from '../../src/scenario/types.ts';
 import type { ApiClient, InformerOptions } from '../client-go/index.ts';
 import {
   type ApiCall,
+  type ApiResult,
   type KubeObject,
   metaOf,
   type OpaqueObject,
@@ -44,6 +46,7 @@ const ACTED_ON: ReadonlySet<ResourceName> = new Set<ResourceName>([
   'storageclasses',
   'volumeattachments',
   'resourceclaims',
+  'resourcequotas',
 ]);
 /** Mean time of an informer's watch (client-go tools/cache/reflector.go `minWatchTimeout`). */
 const WATCH_S = 450;
@@ -81,6 +84,7 @@ export class RequestLoad {
     this.#arriveType = ctx.sim.eventType(`${name}/request`, () => this.#onArrival());
     this.#issueType = ctx.sim.eventType(`${name}/issue`, () => this.#issue());
     this.#paths = world.pathsOf(load.resource);
+    if (load.verb === 'create') world.created.set(load.resource, []);
   }
 
   start(): void {
@@ -108,17 +112,25 @@ export class RequestLoad {
     const { sim } = this.#ctx;
     if (sim.nowNs >= this.#load.stopNs) return;
     sim.schedule(this.#gapNs(), this.#arriveType);
-    this.#meter.send(this.#client, this.#call(), sim.nowNs, null);
+    this.#meter.send(this.#client, this.#call(), sim.nowNs, this.#onAnswer);
   }
 
   #issue(): void {
     const { sim } = this.#ctx;
     if (sim.nowNs >= this.#load.stopNs) return;
     this.#meter.send(this.#client, this.#call(), sim.nowNs, (result) => {
+      this.#onAnswer(result);
       const good = result.code >= 200 && result.code < 300;
       sim.schedule(good ? 0 : PAUSE_AFTER_ERROR_NS, this.#issueType);
     });
   }
+
+  /** What was made to be updated is not there to be deleted. */
+  readonly #onAnswer = ({ code, object }: ApiResult): void => {
+    const { verb, resource } = this.#load;
+    if (code !== 201 || object === null || (verb !== 'create' && verb !== 'delete')) return;
+    this.#world.created.get(resource)?.push(object.meta.path);
+  };
 
   #call(): ApiCall {
     const { verb, resource, subresource, consistency, limit, selects, bytes } = this.#load;
@@ -134,7 +146,7 @@ export class RequestLoad {
       case 'create':
         return this.#create();
       case 'delete':
-        return { verb, resource, path: this.#target() };
+        return this.#delete();
       default: {
         const path = this.#target();
         if (path === '') return this.#create();
@@ -150,6 +162,21 @@ export class RequestLoad {
     return length === 0 ? '' : this.#paths[this.#targets.below(length)];
   }
 
+  /** The newest that a load has created; where there is none yet, a write all the same. */
+  #delete(): ApiCall {
+    const { resource } = this.#load;
+    const created = this.#world.created.get(resource);
+    if (created !== undefined) {
+      const path = created.pop();
+      return path === undefined
+        ? this.#create()
+        : { verb: 'delete', resource: storedAs(resource), path };
+    }
+    const { length } = this.#paths;
+    const path = length === 0 ? '' : this.#paths.splice(this.#targets.below(length), 1)[0];
+    return { verb: 'delete', resource, path };
+  }
+
   /** Everything, the namespace of an object, or that object. */
   #scope(scope: Requests['scope']): Pick<InformerOptions, 'namespace' | 'fieldSelector'> {
     const path = this.#target();
@@ -162,17 +189,18 @@ export class RequestLoad {
 
   #create(): ApiCall {
     const { name, bytes } = this.#load;
-    const isActedOn = ACTED_ON.has(this.#load.resource);
-    const resource = isActedOn ? 'configmaps' : this.#load.resource;
+    const resource = storedAs(this.#load.resource);
     const meta = metaOf(this.#world.uids, this.#ctx.sim.nowNs, {
       name: `${name}-${this.#made++}`,
       namespace: 'default',
     });
     const object: OpaqueObject = { resource, meta, bytes, resourceVersion: 0, data: {} };
-    if (!isActedOn) this.#paths.push(meta.path);
+    if (resource === this.#load.resource) this.#paths.push(meta.path);
     return { verb: 'create', resource, namespace: 'default', object };
   }
 }
+
+const storedAs = (resource: ResourceName) => (ACTED_ON.has(resource) ? 'configmaps' : resource);
 
 /** What is applied is there already, as a GitOps controller finds it nearly always. */
 const keep = (current: KubeObject): KubeObject => current;

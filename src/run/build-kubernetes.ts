@@ -86,12 +86,12 @@ export function buildKubernetes(
   const cloud = createCloud(ctx, base, nodes);
   const components: Component[] = [...createComponents(ctx, base, plugins), ...cloud.managers];
   const { maxEndpointsPerSlice, disabledControllers } = kubernetes.controllerManager;
-  const settle: Settle = (given, where, namespaces) =>
+  const settle: Settle = (given, where, known) =>
     settledObjects(given, {
       sim: ctx.sim,
       uids: base.uids,
       maxEndpointsPerSlice,
-      namespaces,
+      ...known,
       endpoints: !disabledControllers.some((name) => /^endpoints(-controller)?$/.test(name)),
       place: (spec, pod) => where.place(spec, pod),
       placeOnEach: (spec) => where.placeOnEach(spec),
@@ -194,7 +194,10 @@ function createOwn(
 /** What stands in the cloud, and orders from it. */
 function createCloud(ctx: ModelContext, base: Base, nodes: Nodes) {
   const { cloud: scenario, autoscaler, nodeGroups } = base.kubernetes;
-  if (scenario === null) return { cloud: null, managers: [], autoscaler: null, driver: null };
+  if (scenario === null) {
+    const driver = createDriver(ctx, base, null);
+    return { cloud: null, managers: [], autoscaler: null, driver };
+  }
   const cloud = new Cloud(ctx, scenario);
   const managers = scenario.replicas.map(
     (component) =>
@@ -204,10 +207,7 @@ function createCloud(ctx: ModelContext, base: Base, nodes: Nodes) {
         exists: (node) => nodes.stateOf(node) !== 'down',
       }),
   );
-  const [first] = scenario.replicas;
-  const driver = hasStorage(base.kubernetes)
-    ? new VolumeDriver(ctx, { ...base.optionsOf(first), cloud })
-    : null;
+  const driver = createDriver(ctx, base, cloud);
   if (autoscaler === null) return { cloud, managers, autoscaler: null, driver };
   return {
     cloud,
@@ -227,9 +227,12 @@ function createCloud(ctx: ModelContext, base: Base, nodes: Nodes) {
 }
 
 /** A driver is installed where there are, or will be, classes of volumes. */
-function hasStorage({ objects, load }: KubernetesScenario): boolean {
+function createDriver(ctx: ModelContext, base: Base, given: Cloud | null): VolumeDriver | null {
+  const { objects, load, controllerManager, storageArray } = base.kubernetes;
   const created = load.flatMap((entry) => (entry.kind === 'create' ? [entry.set] : []));
-  return [...objects, ...created].some((set) => set.kind === 'StorageClass');
+  if (![...objects, ...created].some((set) => set.kind === 'StorageClass')) return null;
+  const cloud = given ?? new Cloud(ctx, storageArray);
+  return new VolumeDriver(ctx, { ...base.optionsOf(controllerManager.replicas[0]), cloud });
 }
 
 /** Machines, network, etcd, API servers, and the client library over them. */
@@ -409,6 +412,7 @@ class Base {
       uids: this.uids,
       timeline: this.timeline,
       sets: initial.sets,
+      created: new Map(),
       pathsOf: (resource: ResourceName) =>
         (this.#preloaded.get(resource) ?? []).map(({ meta }) => meta.path),
       watch: (client: ApiClient, resource: ResourceName, options: InformerOptions) =>

@@ -4,18 +4,21 @@
  */
 import type {
   ClaimTemplate,
-  ContainerImage,
   IntOrFraction,
   Labels,
+  PersistentVolume,
+  PersistentVolumeClaim,
   PodSpec,
-  ResourceList,
   ResourceName,
+  StorageClass,
   Subresource,
-  Taint,
   User,
   Verb,
 } from '../../models/objects/index.ts';
 import type { DistributionSpec } from '../dist/index.ts';
+import type { NodeGroupScenario } from './node-types.ts';
+
+export type * from './node-types.ts';
 
 /** A value of the scenario file, defaults filled in. */
 export type WrittenValue =
@@ -36,6 +39,8 @@ export interface KubernetesScenario {
   readonly controllerManager: ControllerManagerScenario;
   /** null on bare metal. */
   readonly cloud: CloudScenario | null;
+  /** What makes and attaches volumes on bare metal: as fast as a cloud does by default. */
+  readonly storageArray: CloudApiScenario;
   readonly autoscaler: AutoscalerScenario | null;
   readonly nodeGroups: readonly NodeGroupScenario[];
   /** Equal nodes whose heartbeats are one call that stands for each; absent: 1. */
@@ -210,7 +215,7 @@ export interface ControllerManagerScenario {
   readonly hpaDownscaleStabilizationNs: number;
 }
 
-export interface CloudScenario {
+export interface CloudScenario extends CloudApiScenario {
   readonly replicas: readonly ComponentScenario[];
   readonly leaderElection: LeaderElectionScenario;
   readonly qps: number;
@@ -219,6 +224,9 @@ export interface CloudScenario {
   readonly routeReconcilePeriodNs: number;
   readonly nodeSyncPeriodNs: number;
   readonly concurrentServiceSyncs: number;
+}
+
+export interface CloudApiScenario {
   /** Per call type. */
   readonly apiQps: number;
   readonly apiBurst: number;
@@ -250,77 +258,6 @@ export interface AutoscalerScenario {
   /** Nodes with such pods stay. */
   readonly skipSystemPods: boolean;
   readonly skipLocalStorage: boolean;
-}
-
-export interface NodeGroupScenario {
-  readonly name: string;
-  /** Nodes that are registered and ready at the start. */
-  readonly count: number;
-  /** Nodes that join later, at `joinRate` per second from `joinAtNs`. */
-  readonly joining: number;
-  readonly joinAtNs: number;
-  readonly joinRatePerSecond: number;
-  readonly zones: readonly string[];
-  readonly capacity: ResourceList;
-  readonly allocatable: ResourceList;
-  readonly labels: Labels;
-  readonly taints: readonly Taint[];
-  /** Exact names where nodes were imported; else `NAME-0`, `NAME-1`, ... */
-  readonly names: readonly string[];
-  /** Bytes of the Node object, images apart. */
-  readonly objectBytes: number;
-  readonly images: readonly ContainerImage[];
-  readonly kubelet: KubeletScenario;
-  readonly runtime: RuntimeScenario;
-  readonly kubeProxy: KubeProxyScenario;
-}
-
-export interface KubeletScenario {
-  readonly qps: number;
-  readonly burst: number;
-  readonly eventQps: number;
-  readonly eventBurst: number;
-  readonly maxPods: number;
-  readonly leaseDurationNs: number;
-  readonly nodeStatusUpdateNs: number;
-  readonly nodeStatusReportNs: number;
-  readonly syncFrequencyNs: number;
-  readonly serializeImagePulls: boolean;
-  /** 0 = no limit. */
-  readonly maxParallelImagePulls: number;
-  readonly registryQps: number;
-  readonly registryBurst: number;
-  readonly eventedPleg: boolean;
-  readonly runtimeTimeoutNs: number;
-  readonly evictionHardMemoryBytes: number;
-  readonly configMapStrategy: 'Watch' | 'Cache' | 'Get';
-  /** Status says which generation of the pod it is of (KEP-5067). */
-  readonly observedGeneration: boolean;
-}
-
-export interface RuntimeScenario {
-  readonly kind: 'containerd' | 'cri-o';
-  /** Sandbox operations, and so on, at once; 0 = no limit. */
-  readonly parallelism: number;
-  readonly sandbox: DistributionSpec;
-  readonly cni: DistributionSpec;
-  readonly create: DistributionSpec;
-  readonly start: DistributionSpec;
-  readonly stop: DistributionSpec;
-  readonly registryLatency: DistributionSpec;
-  readonly layerBytesPerSecond: number;
-  readonly nodeBytesPerSecond: number;
-  /** Shared by all nodes; Infinity = none. */
-  readonly registryBytesPerSecond: number;
-  readonly unpackBytesPerSecond: number;
-}
-
-export interface KubeProxyScenario {
-  readonly mode: 'iptables' | 'ipvs' | 'nftables' | 'ebpf' | 'none';
-  readonly minSyncPeriodNs: number;
-  readonly syncPeriodNs: number;
-  readonly qps: number;
-  readonly burst: number;
 }
 
 /** Objects of the cluster: `copies` of one that differ in name. */
@@ -374,17 +311,27 @@ export interface ObjectSetScenario {
   readonly minAvailable: IntOrFraction | null;
   readonly podManagementPolicy: 'OrderedReady' | 'Parallel';
   readonly claims: readonly ClaimTemplate[];
+  /** Of a claim, a volume or a class. */
+  readonly storage: Omit<PersistentVolumeClaim['spec'], 'volumeName'> &
+    Pick<StorageClass, 'provisioner' | 'bindingMode'>;
+  /** Where a volume is, or the one that a claim comes with; null: nothing is said. */
+  readonly volume: Pick<PersistentVolume['spec'], 'nodeAffinity'> | null;
+  /** Of a quota; Infinity: no limit. */
+  readonly hard: { readonly pods: number; readonly cpuMilli: number; readonly memoryBytes: number };
   readonly completions: number;
   readonly parallelism: number;
   readonly everyNs: number;
   readonly hpa: {
-    readonly target: string;
+    /** Copy by copy of the autoscaler, those of this set are scaled. */
+    readonly target: Pick<ObjectSetScenario, 'kind' | 'name' | 'copies'>;
     readonly minReplicas: number;
     readonly maxReplicas: number;
     readonly targetCpuUtilization: number;
   } | null;
   /** Pods run on these nodes (imported); in the order of the pods. Empty = placed at the start. */
   readonly nodes: readonly string[];
+  /** So many pods have no node at the start, so many claims no volume: the last ones. */
+  readonly pending: number;
 }
 
 export interface PodTemplateScenario {

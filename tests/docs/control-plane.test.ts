@@ -59,6 +59,7 @@ const described: Readonly<Record<string, string>> = {
   asyncPreemption:
     'kube-scheduler: victims are deleted beside the cycle (SchedulerAsyncPreemption)',
   popFromBackoff: 'kube-scheduler: an idle queue takes from back-off (SchedulerPopFromBackoffQ)',
+  balanceByChange: 'kube-scheduler: the balance score is of what a pod changes',
 };
 
 function scenarioOf(version: string): KubernetesScenario {

@@ -130,7 +130,7 @@ test('what names no namespace is in `default`, with what it refers to', () => {
     const imported = importItems([node('n'), deployment('web'), autoscaler(namespace)]);
     assert.equal(imported.notes, []);
     const [set] = clusterOf(imported).objects.filter(({ hpa }) => hpa !== null);
-    assert.equal([set.namespace, set.hpa?.target], ['default', 'web']);
+    assert.equal([set.namespace, set.hpa?.target.name], ['default', 'web']);
   }
   const secret = (metadata: object) => ({ kind: 'Secret', metadata });
   const secrets = [secret({ name: 'a' }), secret({ name: 'b', namespace: 'default' })];

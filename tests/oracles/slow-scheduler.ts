@@ -151,6 +151,7 @@ function lacking(pod: Pod, node: Node, on: readonly Pod[]): string[] {
 
 /** Pods that a spread constraint counts on a node. */
 function counted(world: SlowWorld, pod: Pod, selector: LabelSelector, node: Node): number {
+  if (selector.requirements.length === 0) return 0;
   return podsOn(world, node).filter(
     (other) =>
       other.meta.namespace === pod.meta.namespace &&

@@ -31,7 +31,6 @@ const special: Readonly<Record<string, fc.Arbitrary<Plain> | null>> = {
   'nodeGroup.memory': fc.constantFrom('16GiB', '31.5GB'),
   'nodeGroup.reservedCpu': fc.constantFrom<Plain>('70m', 0.05),
   'nodeGroup.reservedMemory': fc.constantFrom('1GiB', 0),
-  'objects.target': fc.constant('set0'),
   'scale.target': fc.constant('changing'),
   'scale.replicas': fc.constantFrom(0, 3),
   'scale.replicasMax': fc.constantFrom(3, 9),
@@ -84,6 +83,7 @@ function groupValue(group: Group): fc.Arbitrary<Plain> {
   }
   const rest = withoutRivals(group, fc.record(fields, { requiredKeys: required }));
   const choices = among.filter((name) => special[`${group.name}.${name}`] !== null);
+  if (group.name === 'objects') return rest.map((set) => fitForKind(set as { kind?: string }));
   if (choices.length === 0) return rest;
   const chosen = fc
     .constantFrom(...choices)
@@ -91,6 +91,13 @@ function groupValue(group: Group): fc.Arbitrary<Plain> {
       fieldValue(group.fields[name], `${group.name}.${name}`).map((value) => ({ [name]: value })),
     );
   return fc.tuple(rest, chosen).map(([a, b]) => ({ ...(a as object), ...b }));
+}
+
+/** Namespaces have labels of their own; an autoscaler has something to scale. */
+function fitForKind({ labels, ...set }: { kind?: string; labels?: Plain }): Plain {
+  if (set.kind === 'Namespace') return { ...set, labels: labels ?? {} };
+  const scales = set.kind === 'HorizontalPodAutoscaler';
+  return scales ? { ...set, namespace: 'default', target: 'changing' } : set;
 }
 
 /** What one field stands in place of is not given beside it. */

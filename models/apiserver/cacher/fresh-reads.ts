@@ -1,7 +1,7 @@
 /**
  * Reads that wait until the cache has reached a revision (KEP-2340): while any waits, etcd is asked
- * every 100 ms how far it is; after 3 s the wait has failed (pkg/storage/cacher
- * watch_progress.go, watch_cache.go `blockTimeout`).
+ * how far it is, at once but no sooner than 100 ms after the last time; after 3 s the wait has
+ * failed (pkg/storage/cacher watch_progress.go, watch_cache.go `blockTimeout`).
  */
 import type { Tally } from '../../../src/metrics/index.ts';
 
@@ -44,9 +44,8 @@ export class FreshReads {
       return;
     }
     this.#waiting.push({ revision, sinceNs: nowNs, done });
-    if (this.#ticking) return;
-    this.#ticking = true;
-    this.#host.tickAfter(PROGRESS_NS);
+    // The timer has run out while nobody waited.
+    if (!this.#ticking) this.onTick();
   }
 
   /** The cache moved on. */

@@ -39,6 +39,7 @@ import type {
   StoreOptions,
   StoreResult,
   UpdateFunction,
+  UpdateOptions,
   WatchOptions,
   WatchResult,
 } from './types.ts';
@@ -110,11 +111,11 @@ export class CachedResource implements ResourceStorage, OperationTarget {
     path: string,
     preconditions: Preconditions,
     update: UpdateFunction,
-    o: StoreOptions,
+    o: UpdateOptions,
     done: StoreDone,
   ): void {
     const { deadlineNs, members } = o;
-    const cached = this.#cached(path);
+    const cached = o.reviewed ?? this.#cached(path);
     const operation = new UpdateOperation(
       this,
       path,

@@ -88,6 +88,11 @@ export interface StoreOptions {
   readonly members: number;
 }
 
+export interface UpdateOptions extends StoreOptions {
+  /** The version that webhooks have seen: it begins with that, not with the cached one. */
+  readonly reviewed?: KubeObject | null;
+}
+
 export interface Preconditions {
   /** 0 = any. */
   readonly uid: number;
@@ -167,7 +172,7 @@ export interface ResourceStorage {
     path: string,
     preconditions: Preconditions,
     update: UpdateFunction,
-    options: StoreOptions,
+    options: UpdateOptions,
     done: StoreDone,
   ): void;
   delete(

@@ -2,24 +2,29 @@
  * What the cache keeps of a pod on a node, and what a pod's spec asks of one.
  * Sources: kubernetes/pkg/scheduler/util/pod_resources.go, framework/types.go.
  */
-import type { Container, Pod, PodSpec } from '../../objects/index.ts';
+import {
+  type Container,
+  type HostPort,
+  type Pod,
+  type PodSpec,
+  SCORED_DEFAULTS,
+} from '../../objects/index.ts';
 import type { NodeTable } from './node-table.ts';
 import type { AffinityGroup, PodGroup } from './pod-groups.ts';
-
-/** util/pod_resources.go: what a container that requests none is taken to use, for scores. */
-const DEFAULT_CPU_MILLI = 100;
-const DEFAULT_MEMORY_BYTES = 200 * 1024 * 1024;
 
 export interface PodRequest {
   readonly cpu: number;
   readonly memory: number;
   readonly ephemeral: number;
+  /** What scores count for it on a node, and while it looks for one. */
   readonly nonZeroCpu: number;
   readonly nonZeroMemory: number;
+  readonly incomingCpu: number;
+  readonly incomingMemory: number;
   readonly extended: readonly { readonly index: number; readonly amount: number }[];
   /** Those that ResourceClaims ask for. */
   readonly devices: readonly { readonly index: number; readonly amount: number }[];
-  readonly ports: readonly { readonly protocol: string; readonly port: number }[];
+  readonly ports: readonly HostPort[];
   readonly claims: readonly string[];
 }
 
@@ -41,10 +46,8 @@ const NO_EXTENDED: PodRequest['extended'] = Object.freeze([]);
 
 export function requestOf(spec: PodSpec, table: NodeTable): PodRequest {
   const { cpuMilli, memoryBytes, ephemeralBytes } = spec.requests;
-  const cpu = effective(spec, (c) => c.requests.cpuMilli);
-  const memory = effective(spec, (c) => c.requests.memoryBytes);
-  const nonZeroCpu = effective(spec, (c) => c.requests.cpuMilli || DEFAULT_CPU_MILLI);
-  const nonZeroMemory = effective(spec, (c) => c.requests.memoryBytes || DEFAULT_MEMORY_BYTES);
+  const placed = spec.scored?.placed ?? withDefaults(spec);
+  const incoming = spec.scored?.incoming ?? placed;
   const { deviceClaims = [] } = spec;
   const names = Object.keys(spec.requests.extended);
   const amounts = (claimed: boolean) =>
@@ -64,14 +67,23 @@ export function requestOf(spec: PodSpec, table: NodeTable): PodRequest {
     cpu: cpuMilli,
     memory: memoryBytes,
     ephemeral: ephemeralBytes,
-    // What the spec asks beyond its containers is overhead.
-    nonZeroCpu: nonZeroCpu + Math.max(0, cpuMilli - cpu),
-    nonZeroMemory: nonZeroMemory + Math.max(0, memoryBytes - memory),
+    nonZeroCpu: placed.cpuMilli,
+    nonZeroMemory: placed.memoryBytes,
+    incomingCpu: incoming.cpuMilli,
+    incomingMemory: incoming.memoryBytes,
     extended: names.length === 0 ? NO_EXTENDED : amounts(false),
     devices: deviceClaims.length === 0 ? NO_EXTENDED : amounts(true),
     ports: ports.length === 0 ? NO_PORTS : ports,
     claims: claims.length === 0 ? NO_CLAIMS : claims,
   };
+}
+
+function withDefaults(spec: PodSpec): Record<keyof typeof SCORED_DEFAULTS, number> {
+  const scored = (name: keyof typeof SCORED_DEFAULTS) => {
+    const overhead = Math.max(0, spec.requests[name] - effective(spec, (c) => c.requests[name]));
+    return overhead + effective(spec, (c) => c.requests[name] || SCORED_DEFAULTS[name]);
+  };
+  return { cpuMilli: scored('cpuMilli'), memoryBytes: scored('memoryBytes') };
 }
 
 /** Sum over containers, or the largest init container where that is more. */
@@ -82,10 +94,13 @@ function effective(spec: PodSpec, amount: (container: Container) => number): num
   return sum;
 }
 
-/** True where a container asks for a port that one of these has (same protocol and port). */
+/** True where both want the same port (framework/types.go `CheckConflict`). */
 export function portsConflict(a: PodRequest['ports'], b: PodRequest['ports']): boolean {
   for (const x of a) {
-    for (const y of b) if (x.port === y.port && x.protocol === y.protocol) return true;
+    for (const y of b) {
+      if (x.port !== y.port || x.protocol !== y.protocol) continue;
+      if (x.hostIP === undefined || y.hostIP === undefined || x.hostIP === y.hostIP) return true;
+    }
   }
   return false;
 }

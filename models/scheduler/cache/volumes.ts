@@ -3,11 +3,12 @@
  * that it has assumed but not yet seen.
  * Sources: kubernetes/pkg/scheduler/framework/plugins/volumebinding/assume_cache.go.
  */
-import type {
-  OpaqueObject,
-  PersistentVolume,
-  PersistentVolumeClaim,
-  StorageClass,
+import {
+  NO_PROVISIONER,
+  type OpaqueObject,
+  type PersistentVolume,
+  type PersistentVolumeClaim,
+  type StorageClass,
 } from '../../objects/index.ts';
 
 export class VolumeCache {
@@ -50,5 +51,3 @@ export class VolumeCache {
     return driver === '' || driver === NO_PROVISIONER ? null : { volume: path, driver };
   }
 }
-
-export const NO_PROVISIONER = 'kubernetes.io/no-provisioner';

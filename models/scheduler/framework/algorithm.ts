@@ -37,6 +37,7 @@ import {
   F_SPREAD,
   F_VOLUME_BINDING,
   FEASIBLE,
+  NOT_NAMED,
   Reasons,
   unresolvable,
 } from './verdict.ts';
@@ -265,7 +266,7 @@ export class Algorithm {
     // The others were never candidates: the absent nodes' status of the diagnosis.
     const others = this.decision.total - examined.length;
     for (let i = 0; this.decision.feasible === 0 && i < others; i++) {
-      this.decision.remove(unresolvable(F_AFFINITY));
+      this.decision.remove(unresolvable(F_AFFINITY, NOT_NAMED));
     }
   }
 
@@ -376,7 +377,7 @@ export class Algorithm {
   #evaluateInto(memo: ClassMemo, row: number): number {
     const { table } = this.#cache;
     const { podClass } = this.#shape;
-    const { filters, strategy } = this.profile;
+    const { filters, strategy, balanceByChange } = this.profile;
     if (memo.staticGeneration[row] !== table.staticGeneration[row]) {
       memo.staticGeneration[row] = table.staticGeneration[row];
       const node = table.nodes[row];
@@ -389,9 +390,7 @@ export class Algorithm {
     const verdict = fixed !== FEASIBLE ? fixed : dynamicVerdict(podClass, table, row, filters);
     if (verdict === FEASIBLE) {
       memo.fitScore[row] = fitScore(strategy, podClass.request, table, row);
-      memo.balancedScore[row] = podClass.isBestEffort
-        ? 0
-        : balancedScore(podClass.request, table, row);
+      memo.balancedScore[row] = balancedScore(podClass.request, table, row, balanceByChange);
     }
     return verdict;
   }

@@ -161,6 +161,7 @@ const CLASSES_MAX = 20_000;
 function contentOf(spec: PodSpec): string {
   return JSON.stringify([
     spec.requests,
+    spec.scored,
     spec.containers.map((c) => [c.requests, c.hostPorts, c.image.name]),
     spec.initContainers.map((c) => [c.requests, c.image.name]),
     spec.nodeSelector,

@@ -26,12 +26,14 @@ export interface Profile {
   /** 0 = does not score. */
   readonly weights: Weights;
   readonly strategy: ScoringStrategy;
+  /** See `SchedulerFeatures`. */
+  readonly balanceByChange: boolean;
   readonly defaultSpread: boolean;
   readonly preempts: boolean;
   readonly gates: boolean;
 }
 
-export function profileOf(scenario: SchedulerProfileScenario): Profile {
+export function profileOf(scenario: SchedulerProfileScenario, balanceByChange = false): Profile {
   const disabled = new Set(scenario.disabled);
   const all = disabled.has('*');
   let filters = 0;
@@ -48,6 +50,7 @@ export function profileOf(scenario: SchedulerProfileScenario): Profile {
     filters,
     weights,
     strategy: scenario.scoringStrategy,
+    balanceByChange,
     defaultSpread: scenario.defaultSpread,
     preempts: !all && !disabled.has('DefaultPreemption'),
     gates: !all && !disabled.has('SchedulingGates'),

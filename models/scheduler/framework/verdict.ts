@@ -84,6 +84,8 @@ export const volumeBindingDetail = BINDING;
 
 export const SPREAD_SKEW = 0;
 export const SPREAD_NO_LABEL = 1;
+/** Of NodeAffinity: the pod names other nodes. */
+export const NOT_NAMED = 1;
 export const POD_AFFINITY = 0;
 export const POD_ANTI_AFFINITY = 1;
 export const POD_EXISTING_ANTI_AFFINITY = 2;
@@ -92,7 +94,10 @@ const SPREAD = "node(s) didn't match pod topology spread constraints";
 const texts: Readonly<Record<number, readonly string[]>> = {
   [F_UNSCHEDULABLE]: ['node(s) were unschedulable'],
   [F_NAME]: ["node(s) didn't match the requested node name"],
-  [F_AFFINITY]: ["node(s) didn't match Pod's node affinity/selector"],
+  [F_AFFINITY]: [
+    "node(s) didn't match Pod's node affinity/selector",
+    "node(s) didn't satisfy plugin(s) [NodeAffinity]",
+  ],
   [F_PORTS]: ["node(s) didn't have free ports for the requested pod ports"],
   [F_VOLUME_RESTRICTIONS]: [
     'node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode',
@@ -100,7 +105,7 @@ const texts: Readonly<Record<number, readonly string[]>> = {
   [F_VOLUME_LIMITS]: ['node(s) exceed max volume count'],
   [F_VOLUME_BINDING]: [
     '',
-    'node(s) had volume node affinity conflict',
+    "node(s) didn't match PersistentVolume's node affinity",
     "node(s) didn't find available persistent volumes to bind",
   ],
   [F_VOLUME_ZONE]: ['node(s) had no available volume zone'],

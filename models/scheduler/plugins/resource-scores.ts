@@ -21,12 +21,12 @@ export function fitScore(
   let weight = 0;
   const cpu = table.allocCpu[row];
   if (cpu !== 0) {
-    score += share(strategy, table.nonZeroCpu[row] + request.nonZeroCpu, cpu);
+    score += share(strategy, table.nonZeroCpu[row] + request.incomingCpu, cpu);
     weight++;
   }
   const memory = table.allocMemory[row];
   if (memory !== 0) {
-    score += share(strategy, table.nonZeroMemory[row] + request.nonZeroMemory, memory);
+    score += share(strategy, table.nonZeroMemory[row] + request.incomingMemory, memory);
     weight++;
   }
   return weight === 0 ? 0 : Math.floor(score / weight);
@@ -41,12 +41,26 @@ function share(strategy: ScoringStrategy, requested: number, capacity: number): 
   return Math.floor(((capacity - requested) * MAX_NODE_SCORE) / capacity);
 }
 
-export function balancedScore(request: PodRequest, table: NodeTable, row: number): number {
+/** `byChange`: 75 where the pod leaves the balance as it is. Best-effort pods are not scored. */
+export function balancedScore(
+  request: PodRequest,
+  table: NodeTable,
+  row: number,
+  byChange: boolean,
+): number {
+  if (request.cpu === 0 && request.memory === 0) return 0;
+  const after = balanceWith(request.cpu, request.memory, table, row);
+  if (!byChange) return after;
+  const half = MAX_NODE_SCORE / 2;
+  return half + Math.floor((half + after - balanceWith(0, 0, table, row)) / 2);
+}
+
+function balanceWith(cpuMilli: number, bytes: number, table: NodeTable, row: number): number {
   const cpu = table.allocCpu[row];
   const memory = table.allocMemory[row];
   if (cpu === 0 || memory === 0) return MAX_NODE_SCORE;
-  const cpuFraction = Math.min(1, (table.usedCpu[row] + request.cpu) / cpu);
-  const memoryFraction = Math.min(1, (table.usedMemory[row] + request.memory) / memory);
+  const cpuFraction = Math.min(1, (table.usedCpu[row] + cpuMilli) / cpu);
+  const memoryFraction = Math.min(1, (table.usedMemory[row] + bytes) / memory);
   const std = Math.abs((cpuFraction - memoryFraction) / 2);
   return Math.trunc((1 - std) * MAX_NODE_SCORE);
 }

@@ -56,6 +56,8 @@ export class SpreadMatcher implements PodMatcher {
   }
 
   weightOf(group: PodGroup): number {
+    // An empty one counts none (common.go `countPodsMatchSelector`).
+    if (this.selector.requirements.length === 0) return 0;
     return !group.terminating && matches(this.selector, group.labels) ? 1 : 0;
   }
 }

@@ -11,6 +11,7 @@ import {
   isBeingDeleted,
   LABEL_REGION,
   LABEL_ZONE,
+  NO_PROVISIONER,
   type Node,
   type PersistentVolume,
   type PersistentVolumeClaim,
@@ -19,7 +20,7 @@ import {
 } from '../../objects/index.ts';
 import type { NodeTable } from '../cache/node-table.ts';
 import type { PodRequest } from '../cache/pod-entry.ts';
-import { NO_PROVISIONER, type VolumeCache } from '../cache/volumes.ts';
+import type { VolumeCache } from '../cache/volumes.ts';
 import {
   F_VOLUME_BINDING,
   F_VOLUME_LIMITS,

@@ -8,6 +8,7 @@ import { LimitRanges } from './limit-ranges.ts';
 import { NodeCollector } from './nodes.ts';
 import { type OtherObject, otherOf } from './others.ts';
 import { PriorityClasses } from './priority-classes.ts';
+import { StorageCollector } from './storage.ts';
 import { type Note, Tally } from './tally.ts';
 import { controllerOf, type NamedObject, pathKey, WorkloadCollector } from './workloads.ts';
 
@@ -60,6 +61,7 @@ export class Collector implements ObjectSink {
   readonly priorities = new PriorityClasses();
   readonly limitRanges = new LimitRanges();
   readonly workloads = new WorkloadCollector(this.tally, this.priorities, this.limitRanges);
+  readonly storage = new StorageCollector();
   readonly others: OtherObject[] = [];
   readonly flowSchemas: JsonMap[] = [];
   readonly priorityLevels: JsonMap[] = [];
@@ -210,7 +212,10 @@ export class Collector implements ObjectSink {
     if (kind === 'ConfigMap' && namespace === 'kube-system' && Object.hasOwn(CONFIG_MAPS, name)) {
       this.#embedded(textOf(at(value, 'data', CONFIG_MAPS[name])), object.place);
     }
-    this.others.push(otherOf(kind, object));
+    const note: Note = (reason, detail) =>
+      this.tally.note('warning', object.place, pathKey(kind, namespace, name), reason, detail);
+    const other = otherOf(kind, object, note);
+    this.others.push({ ...other, fields: this.storage.add(kind, name, value) ?? other.fields });
   }
 
   /** A configuration inside of a ConfigMap. */

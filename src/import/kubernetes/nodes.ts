@@ -120,7 +120,7 @@ export class NodeCollector {
       compact({
         name: groups.size === 1 ? 'nodes' : `nodes-${i}`,
         count: names.length,
-        zones: row.zone === '' ? undefined : [row.zone],
+        zones: [row.zone],
         ...row.fields,
         labels,
         names,
@@ -199,7 +199,7 @@ function fieldsOf(
     if (name.startsWith('hugepages-') && amount === 0n) continue;
     extended[name] = unitsOf(amount);
   }
-  const ephemeral = capacity.get('ephemeral-storage');
+  const ephemeral = allocatable.get('ephemeral-storage') ?? capacity.get('ephemeral-storage');
   return compact({
     cpu: formatUnit('cpu', milli(capacity)),
     memory: formatUnit('bytes', memory(capacity)),

@@ -1,4 +1,5 @@
 /** Objects without pods: services, policy, storage, and all that is only a size. */
+import { LABEL_NAME } from '../../../models/objects/index.ts';
 import { formatUnit } from '../../scenario/index.ts';
 import type { Place } from './documents.ts';
 import {
@@ -12,8 +13,9 @@ import {
   textOf,
   textsOf,
 } from './json.ts';
-import type { Tally } from './tally.ts';
-import { controllerOf, type NamedObject, pathKey, type Workload } from './workloads.ts';
+import { quotaFields } from './quotas.ts';
+import type { Note, Tally } from './tally.ts';
+import { type NamedObject, pathKey, type Workload } from './workloads.ts';
 
 export interface OtherObject {
   readonly kind: string;
@@ -25,16 +27,12 @@ export interface OtherObject {
   readonly fields: JsonMap | null;
   /** '': the core group, or one of Kubernetes' own. */
   readonly group: string;
-  readonly owner: string;
 }
 
 /** Kinds that a scenario may have by number and size alone. */
 const BY_SIZE = [
   'ConfigMap',
   'Secret',
-  'PersistentVolume',
-  'StorageClass',
-  'ResourceQuota',
   'LimitRange',
   'NetworkPolicy',
   'Ingress',
@@ -55,7 +53,7 @@ export function isBuiltInGroup(group: string): boolean {
   return BUILT_IN_GROUPS.test(group) && !CUSTOM.test(group);
 }
 
-export function otherOf(kind: string, object: NamedObject): OtherObject {
+export function otherOf(kind: string, object: NamedObject, note: Note): OtherObject {
   const { value, name, namespace, bytes, place } = object;
   const version = textOf(value.apiVersion);
   const group = version.includes('/') ? version.split('/')[0] : '';
@@ -65,16 +63,15 @@ export function otherOf(kind: string, object: NamedObject): OtherObject {
     namespace,
     bytes,
     place,
-    fields: fieldsOf(kind, value),
+    fields: fieldsOf(kind, value, note),
     group: isBuiltInGroup(group) ? '' : group,
-    owner: controllerOf(value)?.kind ?? '',
   };
 }
 
 const quantityText = (value: Json | undefined): string | undefined =>
   typeof value === 'number' || typeof value === 'string' ? String(value) : undefined;
 
-function fieldsOf(kind: string, value: JsonMap): JsonMap | null {
+function fieldsOf(kind: string, value: JsonMap, note: Note): JsonMap | null {
   const spec = value.spec;
   switch (kind) {
     case 'Service': {
@@ -97,8 +94,12 @@ function fieldsOf(kind: string, value: JsonMap): JsonMap | null {
       return autoscalerFields(spec);
     case 'PriorityClass':
       return { value: typeof value.value === 'number' ? value.value : 0 };
-    case 'PersistentVolumeClaim':
-      return {};
+    case 'ResourceQuota':
+      return quotaFields(spec, note);
+    case 'Namespace': {
+      const { [LABEL_NAME]: _, ...labels } = textsOf(at(value, 'metadata', 'labels'));
+      return { labels };
+    }
     default:
       return null;
   }
@@ -110,6 +111,8 @@ function autoscalerFields(spec: Json | undefined): JsonMap {
     at(cpu, 'resource', 'target', 'averageUtilization') ??
     at(cpu, 'resource', 'targetAverageUtilization') ??
     at(spec, 'targetCPUUtilizationPercentage');
+  // It has no target that is modelled.
+  if (percent === undefined && listOf(at(spec, 'metrics')).length > 0) return {};
   return compact({
     target: textOf(at(spec, 'scaleTargetRef', 'name')),
     targetKind: textOf(at(spec, 'scaleTargetRef', 'kind')),
@@ -142,7 +145,11 @@ export function otherSets(
 ): readonly JsonMap[] {
   const buckets = new Map<string, Bucket>();
   const apart = new Map<string, Set<string>>();
-  for (const { kind, namespace } of others) {
+  for (const { kind, namespace, name, place } of others) {
+    if (kind === 'ResourceQuota' && apart.get(kind)?.has(namespace)) {
+      const reason = 'of several quotas in a namespace the last one counts';
+      tally.note('warning', place, pathKey(kind, namespace, name), reason);
+    }
     apart.set(kind, (apart.get(kind) ?? new Set()).add(namespace));
   }
   for (const other of others) {
@@ -180,10 +187,6 @@ export function otherSets(
 /** Kind of the object set; '' where there is none, and it is counted as left out. */
 function kindOf(other: OtherObject, crds: ReadonlySet<string>, tally: Tally): string {
   if (other.fields !== null || BY_SIZE.includes(other.kind)) return other.kind;
-  if (other.kind === 'Namespace') {
-    tally.used('Namespace');
-    return '';
-  }
   if (other.group === '' && !crds.has(other.kind)) {
     tally.skipped(other.kind, 'nothing that is modelled reads this kind');
     return '';
@@ -208,18 +211,18 @@ function isLeftOut(
     tally.skipped(other.kind, 'components make it as a run goes on');
     return true;
   }
-  if (other.kind === 'PersistentVolumeClaim' && other.owner === 'StatefulSet') {
-    tally.skipped(other.kind, 'made by the controller that owns it');
+  if (other.kind !== 'HorizontalPodAutoscaler') return false;
+  const name = `${other.namespace}/${other.name}`;
+  if (other.fields?.target === undefined) {
+    tally.refuse(other.kind, 'it does not go by utilization of CPU', other.place, name);
     return true;
   }
-  if (other.kind !== 'HorizontalPodAutoscaler') return false;
   const target = pathKey(
     textOf(other.fields?.targetKind),
     other.namespace,
     textOf(other.fields?.target),
   );
   if (workloads.has(target)) return false;
-  const name = `${other.namespace}/${other.name}`;
   tally.refuse(other.kind, 'what it scales is not in the dump', other.place, name, target);
   return true;
 }

@@ -83,6 +83,7 @@ function cleanContainer(value: Json, hostNetwork: boolean): Json {
       compact({
         containerPort: at(port, 'containerPort'),
         hostPort: at(port, 'hostPort'),
+        hostIP: at(port, 'hostIP'),
         protocol: at(port, 'protocol') === 'TCP' ? undefined : at(port, 'protocol'),
       }),
     );
@@ -143,6 +144,21 @@ function cleanSource(source: Json): Json {
 export function withNodeNames(spec: JsonMap, nameOfHost: ReadonlyMap<string, string>): JsonMap {
   if (nameOfHost.size === 0) return spec;
   const nameOf = (host: Json) => nameOfHost.get(textOf(host)) ?? host;
+  const selector = mapOf(spec.nodeSelector);
+  const host = selector[LABEL_HOSTNAME];
+  const affinity = mapOf(spec.affinity);
+  return compact({
+    ...spec,
+    nodeSelector: host === undefined ? selector : { ...selector, [LABEL_HOSTNAME]: nameOf(host) },
+    affinity: compact({
+      ...affinity,
+      nodeAffinity: termsWithNodeNames(affinity.nodeAffinity ?? null, nameOfHost),
+    }),
+  });
+}
+
+export function termsWithNodeNames(terms: Json, nameOfHost: ReadonlyMap<string, string>): Json {
+  const nameOf = (host: Json) => nameOfHost.get(textOf(host)) ?? host;
   const renamed = (value: Json): Json => {
     if (Array.isArray(value)) return value.map(renamed);
     if (!isMap(value)) return value;
@@ -152,14 +168,13 @@ export function withNodeNames(spec: JsonMap, nameOfHost: ReadonlyMap<string, str
     const inner = Object.entries(value).map(([key, one]) => [key, renamed(one ?? null)]);
     return Object.fromEntries(inner) as JsonMap;
   };
-  const selector = mapOf(spec.nodeSelector);
-  const host = selector[LABEL_HOSTNAME];
-  const affinity = mapOf(spec.affinity);
-  return compact({
-    ...spec,
-    nodeSelector: host === undefined ? selector : { ...selector, [LABEL_HOSTNAME]: nameOf(host) },
-    affinity: compact({ ...affinity, nodeAffinity: renamed(affinity.nodeAffinity ?? null) }),
-  });
+  return renamed(terms);
+}
+
+export function labelsOfTerms(terms: readonly Json[], into: Set<string>): void {
+  for (const expression of terms.flatMap((term) => listOf(at(term, 'matchExpressions')))) {
+    into.add(textOf(at(expression, 'key')));
+  }
 }
 
 /** Label keys of nodes that specs ask for: those must stay. */
@@ -169,11 +184,7 @@ export function nodeLabelsAskedFor(spec: JsonMap, into: Set<string>): void {
   const required = at(node, 'requiredDuringSchedulingIgnoredDuringExecution', 'nodeSelectorTerms');
   const preferred = at(node, 'preferredDuringSchedulingIgnoredDuringExecution');
   const terms = [...listOf(required), ...listOf(preferred).map((p) => at(p, 'preference') ?? null)];
-  for (const term of terms) {
-    for (const expression of listOf(at(term, 'matchExpressions'))) {
-      into.add(textOf(at(expression, 'key')));
-    }
-  }
+  labelsOfTerms(terms, into);
   for (const constraint of listOf(spec.topologySpreadConstraints)) {
     into.add(textOf(at(constraint, 'topologyKey')));
   }

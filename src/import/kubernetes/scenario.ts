@@ -33,19 +33,24 @@ const TEXT_MAX = 4_000_000;
 const POD_BYTES = 5000;
 
 export function scenarioOf(collector: Collector, options: ScenarioOptions): string | null {
-  const { configuration, tally } = collector;
+  const { configuration, storage, tally } = collector;
   collector.finish();
   const roots = collector.workloads.finish().map((root) => ({
     ...root,
     spec: withNodeNames(root.spec, collector.nodes.nameOfHost),
+    fields: compact({
+      ...root.fields,
+      claims: listOf(root.fields.claims).map((claim) => storage.withClass(mapOf(claim))),
+    }),
   }));
   const nodes = collector.nodes.finish(
-    collector.workloads.asked,
+    new Set([...collector.workloads.asked, ...storage.asked]),
     configuration.kubelet,
     configuration.kubeProxy,
   );
   const byKey = new Map(roots.map((root) => [root.key, root]));
-  const others = withLabelsAsSelectors(collector.others, roots, tally);
+  const stored = storage.finish(collector.others, collector.nodes.nameOfHost, tally);
+  const others = withLabelsAsSelectors(stored, roots, tally);
   noteIdleSelectors(roots, others, tally);
   const sets = [
     ...workloadSets(roots, nodes.names, collector),
@@ -159,7 +164,11 @@ function workloadSets(
       ...root.fields,
       template: { labels: root.labels, spec: root.spec, ...root.annotations },
     });
-    const isNamed = referred.has(root.key) || (root.kind === 'Pod' && own > 1);
+    // Claims are found by the name of their StatefulSet.
+    const isNamed =
+      referred.has(root.key) ||
+      root.fields.claims !== undefined ||
+      (root.kind === 'Pod' && own > 1);
     const apart = isNamed ? root.key : apartAs(root);
     const key = keyOf([set, apart]);
     const known = merged.get(key);
@@ -212,7 +221,7 @@ function placements(
   }
   return (root) => {
     if (root.nodes.length === 0) return false;
-    if (root.nodes.every((name) => nodes.has(name))) return true;
+    if (root.nodes.every((name) => name === '' || nodes.has(name))) return true;
     const reason = 'pods on nodes that are not in the dump are placed anew';
     tally.note('warning', root.place, root.key, reason);
     return false;
@@ -249,7 +258,14 @@ function setOf(
     }),
     size: formatUnit('bytes', Math.max(100, Math.round(bytes / all.length))),
     nodes: isTold ? nodes : undefined,
+    pending: all.reduce((sum, root) => sum + pendingOf(root), 0) || undefined,
   });
+}
+
+/** During a rollout a workload has more pods than replicas: those that run count first. */
+function pendingOf({ kind, fields, nodes, pending }: Workload): number {
+  if (kind === 'Pod') return pending;
+  return Math.max(0, Math.min(pending, numberOf(fields.replicas, 0) - nodes.length));
 }
 
 /**

@@ -21,6 +21,7 @@ import {
 import type { LimitRanges } from './limit-ranges.ts';
 import { cleanSpec, nodeLabelsAskedFor } from './pod-spec.ts';
 import type { PriorityClasses } from './priority-classes.ts';
+import { classOf, storageOf } from './storage.ts';
 import type { Note, Tally } from './tally.ts';
 
 /** An object by kind, namespace and name. */
@@ -87,6 +88,8 @@ export interface Workload {
 interface PodRow {
   readonly owner: string;
   readonly node: string;
+  /** Its number, where a StatefulSet owns it; else NaN. */
+  readonly ordinal: number;
   readonly bytes: number;
 }
 
@@ -149,7 +152,8 @@ export class WorkloadCollector {
     const key = MAKERS.includes(owner.kind)
       ? path
       : `${path} ${hashText(keyOf(cleanSpec(value.spec, 'Always').spec))}`;
-    this.#pods.push({ owner: key, node, bytes });
+    const number = owner.kind === 'StatefulSet' ? /-(\d{1,5})$/.exec(object.name)?.[1] : undefined;
+    this.#pods.push({ owner: key, node, ordinal: Number(number), bytes });
     if (this.#orphans.has(key) || this.#workloads.has(key)) return;
     const made = this.#make('Pod', { ...object, name: owner.name });
     if (made === null) this.#pods.pop();
@@ -158,7 +162,7 @@ export class WorkloadCollector {
 
   /** Workloads that stand by themselves, with the nodes of their pods. */
   finish(): readonly Workload[] {
-    for (const { owner, node, bytes } of this.#pods) {
+    for (const { owner, node, ordinal, bytes } of this.#pods) {
       const workload = this.#workloads.get(owner) ?? this.#orphans.get(owner);
       if (workload === undefined) {
         this.#tally.skipped('Pod', 'its owner was left out');
@@ -167,7 +171,7 @@ export class WorkloadCollector {
       this.#tally.used('Pod');
       const root = this.#rootOf(workload);
       if (node === '') root.pending++;
-      else root.nodes.push(node);
+      else addNode(root, node, ordinal);
       root.pods++;
       root.podBytes += bytes;
     }
@@ -242,6 +246,9 @@ export class WorkloadCollector {
       return null;
     }
     const restart = job && resolved.restartPolicy === 'Never' ? undefined : resolved.restartPolicy;
+    // A claim template takes the place of the volume of its name (statefulset `updateStorage`).
+    const claimed = listOf(fields.claims).map((claim) => at(claim, 'name'));
+    const volumes = listOf(resolved.volumes).filter((one) => !claimed.includes(at(one, 'name')));
     return {
       key: pathKey(kind, namespace, name),
       kind: kind === 'ReplicationController' ? 'ReplicaSet' : kind,
@@ -251,7 +258,7 @@ export class WorkloadCollector {
       place,
       bytes,
       labels,
-      spec: compact({ ...resolved, restartPolicy: restart }),
+      spec: compact({ ...resolved, volumes, restartPolicy: restart }),
       annotations: annotationsOf(template),
       fields,
       nodes: [],
@@ -260,6 +267,14 @@ export class WorkloadCollector {
       pods: kind === 'Pod' ? 1 : 0,
     };
   }
+}
+
+/** Pods of a StatefulSet belong with their volumes: they keep their numbers, '' in the gaps. */
+function addNode({ kind, fields, nodes }: Workload, node: string, ordinal: number): void {
+  if (kind === 'StatefulSet' && ordinal < numberOf(fields.replicas, 0)) {
+    while (nodes.length < ordinal) nodes.push('');
+    nodes[ordinal] = node;
+  } else nodes.push(node);
 }
 
 /** Why no pods are made for it; '' where they are. */
@@ -340,20 +355,9 @@ function jobFields(spec: JsonMap): JsonMap {
 }
 
 function claimOf(template: Json): JsonMap {
-  const size = textOf(at(template, 'spec', 'resources', 'requests', 'storage'), '10Gi');
   return compact({
     name: at(template, 'metadata', 'name'),
-    storageClass: at(template, 'spec', 'storageClassName'),
-    size: storageOf(size),
+    storageClass: classOf(at(template, 'spec')),
+    size: storageOf(at(template, 'spec', 'resources', 'requests', 'storage')),
   });
-}
-
-/** A quantity as bytes of the scenario. */
-export function storageOf(text: string): string | undefined {
-  const { spec, problems } = readPodSpec(
-    { containers: [{ name: 'x', resources: { requests: { memory: text } } }] },
-    {},
-  );
-  const bytes = spec.requests.memoryBytes;
-  return problems.length > 0 || bytes < 1 ? undefined : formatUnit('bytes', bytes);
 }

@@ -3,6 +3,7 @@
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
 import { imageGroup } from './kubernetes-nodes.ts';
+import { storageFields } from './kubernetes-storage.ts';
 
 const labels = (description: string, example: string) =>
   field.map(field.string({ description: 'Value.', example: 'web' }), {
@@ -182,6 +183,14 @@ const claimFields = {
   size: field.bytes({ description: 'Size.', default: '10GiB', min: '1' }),
 };
 
+const NO_LIMIT = { default: 'unlimited', infinite: 'unlimited', min: '0' } as const;
+
+const hardFields = {
+  pods: field.number({ description: 'Pods that have not ended.', ...NO_LIMIT }),
+  cpu: field.cpu({ description: 'CPU that they request together.', ...NO_LIMIT }),
+  memory: field.bytes({ description: 'Memory that they request together.', ...NO_LIMIT }),
+};
+
 export const objectSetFields = {
   kind: field.choice(kinds, {
     description: 'Kind of object.',
@@ -212,6 +221,7 @@ export const objectSetFields = {
     defaultNote: 'typical of its kind',
     min: '100',
   }),
+  labels: labels('Namespace: its labels, which terms of pod affinity select.', '{ team: shop }'),
   selector: labels(
     'Service, PodDisruptionBudget: labels that it selects; none: those of the object set ' +
       'of the same name.',
@@ -224,8 +234,15 @@ export const objectSetFields = {
   nodes: field.list(field.string({ description: 'Name of a node.', example: 'worker-0' }), {
     description:
       'Nodes that the pods run on at the start, in their order, copy by copy; none: where there ' +
-      'is room.',
+      'is room; `""`: this pod is left to the scheduler.',
     example: '[worker-0, worker-1]',
+  }),
+  pending: field.integer({
+    description:
+      'So many of its pods, the last ones, are left to the scheduler at the start; so many ' +
+      'PersistentVolumeClaims are not bound yet.',
+    default: '0',
+    min: '0',
   }),
   claims: field.list(
     field.group(
@@ -233,6 +250,13 @@ export const objectSetFields = {
       { description: 'A volume claim template.' },
     ),
     { description: 'StatefulSet: volume claim templates.' },
+  ),
+  ...storageFields,
+  hard: field.group(
+    () => ({ name: 'hard', description: 'Limits of a quota.', fields: hardFields }),
+    {
+      description: 'ResourceQuota: beyond this, new pods of its namespace are refused.',
+    },
   ),
   value: field.integer({ description: 'PriorityClass: its value.', default: '0' }),
   strategy: field.choice(['RollingUpdate', 'Recreate'], {
@@ -362,7 +386,8 @@ const requestFields = {
 
 const scaleFields = {
   target: field.string({
-    description: 'Name of an object set or of a create load.',
+    description:
+      'NAME or NAMESPACE/NAME of an object set, or of one that a load creates; of several, a workload.',
     required: true,
     example: 'web',
   }),

@@ -208,7 +208,8 @@ export const nodeGroupFields = {
     min: '0.0001/s',
   }),
   zones: field.list(field.string({ description: 'A zone.', example: 'a' }), {
-    description: 'Zones that its nodes are spread over; none: one zone, `a`.',
+    description:
+      'Zones that its nodes are spread over; none: one zone, `a`; `[""]`: they name no zone.',
     example: '[a, b, c]',
   }),
   cpu: field.cpu({ description: 'Cores of a node.', default: '8', min: '1m', example: '4' }),

@@ -364,6 +364,12 @@ export const cloudFields = {
   }),
 };
 
+export const cloudGroup: Group<typeof cloudFields> = {
+  name: 'cloudControllerManager',
+  description: 'A cloud.',
+  fields: cloudFields,
+};
+
 export const controlPlaneFields = {
   replicas: field.integer({
     description: 'Hosts of the control plane: control-plane/0, control-plane/1 and so on.',
@@ -422,10 +428,9 @@ export const kubernetesFields = {
     }),
     { description: 'The controller managers.' },
   ),
-  cloudControllerManager: field.optionalGroup(
-    () => ({ name: 'cloudControllerManager', description: 'A cloud.', fields: cloudFields }),
-    { description: 'The cloud and its controller manager; absent on bare metal.' },
-  ),
+  cloudControllerManager: field.optionalGroup(() => cloudGroup, {
+    description: 'The cloud and its controller manager; absent on bare metal.',
+  }),
   clusterAutoscaler: field.optionalGroup(() => autoscalerGroup, {
     description: 'The cluster autoscaler.',
   }),

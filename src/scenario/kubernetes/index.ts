@@ -2,7 +2,12 @@
 
 import { type ContainerImage, minorVersion } from '../../../models/objects/index.ts';
 import type { Checker } from '../checker.ts';
-import { type KubernetesValue, kubernetesGroup, type WebhookValue } from '../fields/kubernetes.ts';
+import {
+  cloudGroup,
+  type KubernetesValue,
+  kubernetesGroup,
+  type WebhookValue,
+} from '../fields/kubernetes.ts';
 import type {
   ApiServerGate,
   ApiServerScenario,
@@ -13,14 +18,14 @@ import type {
   KubernetesScenario,
   LeaderElectionScenario,
   NodeGroupScenario,
-  ObjectSetScenario,
   SchedulerScenario,
   WebhookScenario,
 } from '../kubernetes-types.ts';
 import { groupNode } from '../print-fields.ts';
+import { cloudApiOf } from './cloud-api.ts';
 import { type ComponentName, FlagReader } from './flags.ts';
 import { agentOf, loadOf } from './load.ts';
-import { checkNames, checkTargets } from './names.ts';
+import { checkNames, checkTargets, withReferences } from './names.ts';
 import { nodeGroupOf } from './nodes.ts';
 import { objectSetOf } from './pods.ts';
 import { type ProbeValues, probesOf } from './probes.ts';
@@ -111,6 +116,7 @@ export function kubernetesOf(
     scheduler: parts.scheduler(),
     controllerManager: parts.controllerManager(),
     cloud: parts.cloud(),
+    storageArray: cloudApiOf(checker.reader.group(cloudGroup, undefined, path)),
     autoscaler: autoscalerOf(value, checker),
     nodeGroups: value.nodeGroups.map((group, i) =>
       nodeGroupOf(group, value.version, `${path}.nodeGroups[${i}]`, checker),
@@ -129,7 +135,7 @@ export function kubernetesOf(
   checkTargets(scenario, checker);
   return {
     ...scenario,
-    ...withSelectors(scenario),
+    ...withReferences(scenario, checker),
     nodeGroups: withImages(scenario).map((group) => autoscaled(group, scenario)),
     flagsWithoutEffect: parts.withoutEffect,
   };
@@ -144,22 +150,6 @@ function cohortOf({ heartbeatCohort, nodeGroups }: KubernetesValue) {
   const byNodes = Math.min(Math.ceil(nodes / COHORT_NODES), COHORT_MAX);
   const size = heartbeatCohort ?? (nodes > COHORT_FROM_NODES ? byNodes : 1);
   return size > 1 ? { heartbeatCohort: size } : {};
-}
-
-/** A Service or a budget without a selector selects the pods of the workload of its name. */
-function withSelectors({ load, objects }: KubernetesScenario) {
-  const sets = [...objects, ...load.flatMap((l) => (l.kind === 'create' ? [l.set] : []))];
-  const workloads = new Map(sets.flatMap((s) => (s.template === null ? [] : [[s.name, s.labels]])));
-  const selecting = (set: ObjectSetScenario): ObjectSetScenario => {
-    const selects = set.kind === 'Service' || set.kind === 'PodDisruptionBudget';
-    // Copies find theirs by the label of the copy.
-    if (!selects || set.copies > 1 || Object.keys(set.selector).length > 0) return set;
-    return { ...set, selector: workloads.get(set.name) ?? {} };
-  };
-  return {
-    objects: objects.map(selecting),
-    load: load.map((l) => (l.kind === 'create' ? { ...l, set: selecting(l.set) } : l)),
-  };
 }
 
 /** Images that templates say are on every node. */
@@ -376,15 +366,7 @@ class Parts {
       routeReconcilePeriodNs: flags.durationNs('route-reconciliation-period', 10 * S),
       nodeSyncPeriodNs: flags.durationNs('node-status-update-frequency', 300 * S),
       concurrentServiceSyncs: flags.number('concurrent-service-syncs', 1, 1),
-      apiQps: v.apiQps,
-      apiBurst: v.apiBurst,
-      describeLatency: v.describe.spec,
-      routeLatency: v.route.spec,
-      loadBalancerLatency: v.loadBalancer.spec,
-      instanceBoot: v.boot.spec,
-      volumeProvision: v.provision.spec,
-      volumeAttach: v.attach.spec,
-      volumeAttachQps: v.attachQps,
+      ...cloudApiOf(v),
     };
     this.withoutEffect.push(...flags.finish());
     return scenario;

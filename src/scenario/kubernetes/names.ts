@@ -1,6 +1,7 @@
-/** Names of object sets: unique, and known where loads refer to them. */
+/** Names of object sets: unique, and known where loads and other sets refer to them. */
+import { setsByTarget } from '../../../models/objects/index.ts';
 import type { Checker } from '../checker.ts';
-import type { KubernetesScenario } from '../kubernetes-types.ts';
+import type { KubernetesScenario, ObjectSetScenario } from '../kubernetes-types.ts';
 
 /** Two objects of a kind and a namespace cannot share a name: the later one would replace it. */
 export function checkNames({ objects }: KubernetesScenario, checker: Checker): void {
@@ -22,15 +23,15 @@ const CHANGED_KINDS: Readonly<Record<'scale' | 'rollout', readonly string[]>> = 
   rollout: ['Deployment', 'StatefulSet', 'DaemonSet'],
 };
 
-/** scale, rollout, delete and autoscalers name an object set or a create load. */
+/** scale, rollout and delete name an object set or a create load. */
 export function checkTargets(scenario: KubernetesScenario, checker: Checker): void {
-  const sets = [...scenario.objects];
-  for (const load of scenario.load) if (load.kind === 'create') sets.push(load.set);
+  const sets = setsOf(scenario);
   const names = sets.map((set) => set.name);
+  const byTarget = setsByTarget(sets);
   scenario.load.forEach((load, i) => {
     if (!('target' in load)) return;
     const where = `kubernetes.load[${i}].${load.kind}.target`;
-    const set = sets.findLast(({ name }) => name === load.target);
+    const set = byTarget.get(load.target);
     if (set === undefined) {
       checker.unknown(where, `there is no object set ${load.target}`, load.target, names, '');
       return;
@@ -42,4 +43,56 @@ export function checkTargets(scenario: KubernetesScenario, checker: Checker): vo
       found: set.kind,
     });
   });
+}
+
+function setsOf({ objects, load }: KubernetesScenario): ObjectSetScenario[] {
+  return [...objects, ...load.flatMap((l) => (l.kind === 'create' ? [l.set] : []))];
+}
+
+/**
+ * A Service or a budget without a selector selects the pods of the workload of its name; an
+ * autoscaler scales the workload that it names.
+ */
+export function withReferences(scenario: KubernetesScenario, checker: Checker) {
+  const sets = setsOf(scenario);
+  const workloads = new Map(sets.flatMap((s) => (s.template === null ? [] : [[s.name, s.labels]])));
+  const resolved = (set: ObjectSetScenario, path: string): ObjectSetScenario => {
+    if (set.kind === 'HorizontalPodAutoscaler') return withTarget(set, sets, path, checker);
+    const selects = set.kind === 'Service' || set.kind === 'PodDisruptionBudget';
+    // Copies find theirs by the label of the copy.
+    if (!selects || set.copies > 1 || Object.keys(set.selector).length > 0) return set;
+    return { ...set, selector: workloads.get(set.name) ?? {} };
+  };
+  return {
+    objects: scenario.objects.map((set, i) => resolved(set, `kubernetes.objects[${i}]`)),
+    load: scenario.load.map((l, i) =>
+      l.kind === 'create' ? { ...l, set: resolved(l.set, `kubernetes.load[${i}].create`) } : l,
+    ),
+  };
+}
+
+function withTarget(
+  set: ObjectSetScenario,
+  sets: readonly ObjectSetScenario[],
+  path: string,
+  checker: Checker,
+): ObjectSetScenario {
+  const { hpa, namespace } = set;
+  if (hpa === null) {
+    const hint = 'the name of the object set that it scales';
+    checker.at(path, 'WT1003', '`target` is missing', { hint });
+    return set;
+  }
+  const { name } = hpa.target;
+  const near = sets.filter(
+    (s) => s.namespace === namespace && CHANGED_KINDS.scale.includes(s.kind),
+  );
+  const found = near.find((s) => s.name === name);
+  if (found === undefined) {
+    const message = `there is no object set ${name} to scale in ${namespace}`;
+    const names = near.map((s) => s.name);
+    checker.unknown(`${path}.target`, message, name, names, '');
+    return set;
+  }
+  return { ...set, hpa: { ...hpa, target: { kind: found.kind, name, copies: found.copies } } };
 }

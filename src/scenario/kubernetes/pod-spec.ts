@@ -1,8 +1,7 @@
 /**
  * A PodSpec in Kubernetes' own syntax to what the models take.
  *
- * Defaults of kubernetes/pkg/apis/core/v1/defaults.go; requests as component-helpers
- * resource/helpers.go adds them up (sidecars, init containers, overhead, pod-level resources).
+ * Defaults of kubernetes/pkg/apis/core/v1/defaults.go.
  * *Left out:* fields of `ignored` and `missing` below.
  */
 
@@ -16,10 +15,14 @@ import type {
   Probe,
   ResourceList,
 } from '../../../models/objects/index.ts';
-import { addResources, maxResources, NO_RESOURCES } from '../../../models/objects/index.ts';
 import type { Cursor } from './cursor.ts';
 import { affinityOf, spreadOf, tolerationOf } from './pod-placement.ts';
-import { milliOf, unitsOf } from './quantity.ts';
+import {
+  amountsOf,
+  type ContainerRequests,
+  podRequestsOf,
+  resourceListOf,
+} from './pod-requests.ts';
 
 const S = 1e9;
 const GRACE_S = 30;
@@ -56,7 +59,7 @@ const PROBE_READ = words(
 );
 const PROBE_IGNORED = words('exec httpGet tcpSocket grpc terminationGracePeriodSeconds');
 
-export type ContainerRole = 'container' | 'init' | 'sidecar';
+export type ContainerRole = ContainerRequests['role'];
 
 /** What a manifest does not say. */
 export interface PodSpecContext {
@@ -87,17 +90,15 @@ export function podSpecOf(spec: Cursor, given: PodSpecContext): PodSpec {
     if (name === '' || names.indexOf(name) === i) return;
     list.wrong('WT1011', `there are two containers called ${name}`);
   });
-  const { requests, sidecars, initContainers } = withInits(containers, inits, context);
-  const total = addResources(requests, resourceListOf(spec.field('overhead')));
+  const all = [...inits.map((item) => containerOf(item, context, roleOfInit(item))), ...containers];
   return {
     schedulerName: spec.field('schedulerName').text('default-scheduler'),
     priority: priorityOf(spec, context),
     preemptionPolicy: spec
       .field('preemptionPolicy')
       .choice(['PreemptLowerPriority', 'Never'], 'PreemptLowerPriority'),
-    requests: withPodLevel(spec.field('resources'), total),
-    containers: [...sidecars, ...containers],
-    initContainers,
+    ...podRequestsOf(spec, all),
+    ...byRole(all),
     nodeSelector: spec.field('nodeSelector').texts(),
     affinity: affinityOf(spec.field('affinity'), context.labels),
     tolerations: spec.field('tolerations').items().map(tolerationOf),
@@ -143,86 +144,41 @@ function priorityOf(spec: Cursor, context: PodSpecContext): number {
   return known ?? 0;
 }
 
-interface WithInits {
-  readonly requests: ResourceList;
-  readonly sidecars: readonly Container[];
-  readonly initContainers: readonly Container[];
+function roleOfInit(item: Cursor): ContainerRole {
+  return item.field('restartPolicy').choice(['Always', ''], '') === 'Always' ? 'sidecar' : 'init';
 }
 
-/** Init containers run one after the other, each beside the sidecars that came before it. */
-function withInits(
-  containers: readonly Container[],
-  inits: readonly Cursor[],
-  context: ContainerContext,
-): WithInits {
-  let running = NO_RESOURCES;
-  let peak = NO_RESOURCES;
-  const sidecars: Container[] = [];
+interface ReadContainer extends ContainerRequests {
+  readonly container: Container;
+}
+
+function byRole(all: readonly ReadContainer[]): Pick<PodSpec, 'containers' | 'initContainers'> {
+  const containers: Container[] = [];
   const initContainers: Container[] = [];
-  for (const item of inits) {
-    const restarts = item.field('restartPolicy').choice(['Always', ''], '') === 'Always';
-    const container = containerOf(item, context, restarts ? 'sidecar' : 'init');
-    if (restarts) {
-      sidecars.push({ ...container, sidecarAfter: initContainers.length });
-      running = addResources(running, container.requests);
-      peak = maxResources(peak, running);
-    } else {
-      initContainers.push(container);
-      peak = maxResources(peak, addResources(running, container.requests));
-    }
+  for (const { container, role } of all) {
+    if (role === 'init') initContainers.push(container);
+    else if (role === 'container') containers.push(container);
+    else containers.push({ ...container, sidecarAfter: initContainers.length });
   }
-  const sum = containers.reduce((total, { requests }) => addResources(total, requests), running);
-  return { requests: maxResources(sum, peak), sidecars, initContainers };
+  return { containers, initContainers };
 }
 
-/** KEP-2837: what the pod itself requests counts in place of its containers' sum. */
-function withPodLevel(resources: Cursor, sum: ResourceList): ResourceList {
-  resources.only(['requests', 'limits', 'claims']);
-  const requests = resources.field('requests');
-  if (!requests.given) return sum;
-  const own = resourceListOf(requests);
-  return {
-    cpuMilli: requests.field('cpu').given ? own.cpuMilli : sum.cpuMilli,
-    memoryBytes: requests.field('memory').given ? own.memoryBytes : sum.memoryBytes,
-    ephemeralBytes: sum.ephemeralBytes,
-    extended: { ...sum.extended, ...own.extended },
-  };
-}
-
-/** Names of resources to amounts; fallback: limits stand for requests that are not given. */
-export function resourceListOf(list: Cursor, fallback?: Cursor): ResourceList {
-  const nano = new Map<string, bigint>();
-  for (const source of fallback === undefined ? [list] : [fallback, list]) {
-    for (const [name, amount] of source.entries()) nano.set(name, amount.quantity() ?? 0n);
-  }
-  const extended: Record<string, number> = {};
-  for (const [name, amount] of nano) {
-    if (!['cpu', 'memory', 'ephemeral-storage', 'pods'].includes(name)) {
-      extended[name] = unitsOf(amount);
-    }
-  }
-  return {
-    cpuMilli: milliOf(nano.get('cpu') ?? 0n),
-    memoryBytes: unitsOf(nano.get('memory') ?? 0n),
-    ephemeralBytes: unitsOf(nano.get('ephemeral-storage') ?? 0n),
-    extended,
-  };
-}
-
-function containerOf(item: Cursor, context: ContainerContext, role: ContainerRole): Container {
+function containerOf(item: Cursor, context: ContainerContext, role: ContainerRole): ReadContainer {
   item.only(containerFields.read, containerFields.ignored);
   const resources = item.field('resources').only(['requests', 'limits'], ['claims']);
   const limits = resources.field('limits');
-  const requests = resourceListOf(resources.field('requests'), limits);
+  // Limits stand for requests that are not given.
+  const amounts = amountsOf(limits, resources.field('requests'));
+  const requests = resourceListOf(amounts);
   const image = item.field('image').text('app:1');
-  return {
+  const container: Container = {
     name: item.field('name').name(),
     image: context.imageOf(image),
     imagePullPolicy: item
       .field('imagePullPolicy')
       .choice(['Always', 'IfNotPresent', 'Never'], isLatest(image) ? 'Always' : 'IfNotPresent'),
     requests,
-    limits: limits.given ? resourceListOf(limits) : null,
+    limits: limits.given ? resourceListOf(amountsOf(limits)) : null,
     readinessProbe: probeOf(item.field('readinessProbe')),
     livenessProbe: probeOf(item.field('livenessProbe')),
     startupProbe: probeOf(item.field('startupProbe')),
@@ -233,15 +189,18 @@ function containerOf(item: Cursor, context: ContainerContext, role: ContainerRol
       .filter(({ port }) => port > 0),
     behaviour: context.behaviourOf(requests, role),
   };
+  return { container, role, amounts };
 }
 
 /** On the host's network a container's port is the host's (defaultHostNetworkPorts). */
 function hostPortOf(item: Cursor, { hostNetwork }: ContainerContext): Container['hostPorts'][0] {
-  item.only(['containerPort', 'hostPort', 'protocol'], ['name', 'hostIP']);
+  item.only(['containerPort', 'hostPort', 'protocol', 'hostIP'], ['name']);
+  const hostIP = item.field('hostIP').text();
   const own = hostNetwork ? item.field('containerPort').integer(0, 0, 65_535) : 0;
   return {
     protocol: item.field('protocol').choice(['TCP', 'UDP', 'SCTP'], 'TCP'),
     port: item.field('hostPort').integer(0, 0, 65_535) || own,
+    ...(hostIP === '' || hostIP === '0.0.0.0' ? {} : { hostIP }),
   };
 }
 

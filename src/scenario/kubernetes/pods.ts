@@ -18,7 +18,6 @@ import {
   type Toleration,
 } from '../../../models/objects/index.ts';
 import type { Checker } from '../checker.ts';
-import type { Node } from '../document.ts';
 import {
   type ObjectSetValue,
   type TemplateValue,
@@ -27,6 +26,7 @@ import {
 import type { ImageValue } from '../fields/kubernetes-nodes.ts';
 import type { ObjectSetScenario, PodTemplateScenario } from '../kubernetes-types.ts';
 import { Cursor } from './cursor.ts';
+import { nodeTermOf } from './pod-placement.ts';
 import { podSpecOf } from './pod-spec.ts';
 
 const S = 1e9;
@@ -64,8 +64,8 @@ export function templateOf(
   place: TemplatePlace,
 ): PodTemplateScenario & { readonly imagePresent: boolean } {
   const labels = Object.keys(value.labels).length > 0 ? value.labels : { app: name };
-  const specNode = place.checker.nodeAt(`${place.path}.spec`);
-  if (specNode !== undefined) return templateWithSpec(value, labels, kind, place, specNode);
+  const hasSpec = place.checker.nodeAt(`${place.path}.spec`) !== undefined;
+  if (hasSpec) return templateWithSpec(value, labels, kind, place);
   const image = imageOf(value.image ?? DEFAULT_IMAGE);
   const requests = {
     cpuMilli: value.cpu,
@@ -139,7 +139,6 @@ function templateWithSpec(
   labels: Readonly<Record<string, string>>,
   kind: string,
   { path, checker, priorities }: TemplatePlace,
-  node: Node,
 ): PodTemplateScenario {
   for (const key of checker.keysAt(path)) {
     if (key === 'spec' || templateGroup.instead?.beside.includes(key)) continue;
@@ -149,10 +148,7 @@ function templateWithSpec(
   }
   const job = kind === 'Job' || kind === 'CronJob';
   const images = new Map(value.images.map((image) => [image.name, imageOf(image)]));
-  const cursor = new Cursor(node, `${path}.spec`, (code, at, span, message, details) =>
-    checker.reader.problem(code, at, span, message, details),
-  );
-  const spec = podSpecOf(cursor, {
+  const spec = podSpecOf(cursorAt(`${path}.spec`, checker), {
     labels,
     priorityOf: (name) => priorities.get(name),
     imageOf: (name) => images.get(name) ?? imageOf({ ...DEFAULT_IMAGE, name }),
@@ -247,6 +243,36 @@ function serviceOf(service: ObjectSetValue['service']): ObjectSetScenario['servi
   return { type: service, headless: false };
 }
 
+/** For what stands there in the syntax of Kubernetes. */
+function cursorAt(path: string, checker: Checker): Cursor {
+  return new Cursor(checker.nodeAt(path), path, (...problem) => checker.reader.problem(...problem));
+}
+
+function volumeOf(path: string, checker: Checker): ObjectSetScenario['volume'] {
+  const node = checker.nodeAt(path);
+  if (node === undefined) return null;
+  if (node.kind === 'scalar' && node.text === 'anywhere') return { nodeAffinity: null };
+  return { nodeAffinity: cursorAt(path, checker).items().map(nodeTermOf) };
+}
+
+function storageOf(value: ObjectSetValue, path: string, checker: Checker) {
+  return {
+    claims: value.claims.map((claim) => ({
+      name: claim.name,
+      storageClass: claim.storageClass,
+      bytes: claim.size,
+    })),
+    storage: {
+      storageClass: value.storageClass,
+      bytes: value.storage,
+      accessMode: value.accessMode,
+      provisioner: value.provisioner,
+      bindingMode: value.volumeBindingMode,
+    },
+    volume: volumeOf(`${path}.volumeNodeAffinity`, checker),
+  };
+}
+
 const WITH_PODS = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob', 'Pod'];
 
 export function objectSetOf(
@@ -263,6 +289,10 @@ export function objectSetOf(
         priorities,
       })
     : null;
+  if (template !== null && Object.keys(value.labels).length > 0) {
+    const hint = 'labels of its pods stand in template.labels';
+    checker.at(`${path}.labels`, 'WT1109', `a ${value.kind} has the labels of its pods`, { hint });
+  }
   const info = resourceInfos.find((i) => i.kind === value.kind);
   return {
     kind: value.kind,
@@ -272,7 +302,7 @@ export function objectSetOf(
     namespaces: value.namespaces,
     replicas: value.replicas,
     template,
-    labels: template?.labels ?? {},
+    labels: template?.labels ?? value.labels,
     bytes: value.size ?? info?.typicalBytes ?? 1000,
     selector: value.selector,
     service: serviceOf(value.service),
@@ -288,11 +318,8 @@ export function objectSetOf(
         ? null
         : intOrFraction(value.minAvailable, `${path}.minAvailable`, checker),
     podManagementPolicy: value.podManagementPolicy,
-    claims: value.claims.map((claim) => ({
-      name: claim.name,
-      storageClass: claim.storageClass,
-      bytes: claim.size,
-    })),
+    ...storageOf(value, path, checker),
+    hard: { pods: value.hard.pods, cpuMilli: value.hard.cpu, memoryBytes: value.hard.memory },
     completions: value.completions ?? value.replicas,
     parallelism: value.parallelism ?? value.replicas,
     everyNs: value.every,
@@ -300,11 +327,12 @@ export function objectSetOf(
       value.target === undefined
         ? null
         : {
-            target: value.target,
+            target: { kind: 'Deployment', name: value.target, copies: 1 },
             minReplicas: value.replicas,
             maxReplicas: value.maxReplicas,
             targetCpuUtilization: value.targetCpuUtilization,
           },
     nodes: value.nodes,
+    pending: value.pending,
   };
 }

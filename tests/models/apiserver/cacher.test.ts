@@ -331,11 +331,18 @@ test('a consistent list waits for the cache, with progress of etcd where nothing
     answer.done(r);
     tookMs = bed.now() - startMs;
   });
-  bed.to(2000);
+  bed.to(1070);
   assert.equal(answer.code, 'ok');
   assert.equal(answer.result?.fromCache, true);
   assert.ok((answer.result?.resourceVersion ?? 0) >= (created.result?.resourceVersion ?? 0));
-  // One tick of 100 ms, and the way to etcd and back.
+  // etcd is asked at once, and the next time 100 ms later.
+  assert.ok(tookMs < 15, `${tookMs} ms`);
+  secrets.create({ ...configMap(ids, 'a/t'), resource: 'secrets' }, FOREVER, () => {});
+  bed.to(1100);
+  maps.list(listOptions(), () => {
+    tookMs = bed.now() - startMs;
+  });
+  bed.to(2000);
   assert.ok(tookMs > 100 && tookMs < 115, `${tookMs} ms`);
 });
 

@@ -8,7 +8,7 @@ import type {
   Pod,
   PodSpec,
 } from '../../../models/objects/index.ts';
-import { metaOf, NO_RESOURCES } from '../../../models/objects/index.ts';
+import { metaOf, NO_RESOURCES, type PersistentVolume } from '../../../models/objects/index.ts';
 import { status } from '../../support/fake-store.ts';
 import {
   APP,
@@ -173,7 +173,20 @@ function withDisk(attachedNs: number) {
     selectedNode: '',
     phase: 'Bound',
   };
-  bed.cluster.store.preload([claim]);
+  const volume: PersistentVolume = {
+    ...claim,
+    resource: 'persistentvolumes',
+    meta: metaOf(bed.cluster.uids, 0, { name: 'pv-1' }),
+    spec: {
+      storageClass: '',
+      bytes: GB,
+      claim: claim.meta.path,
+      nodeAffinity: null,
+      driver: 'csi',
+    },
+    phase: 'Bound',
+  };
+  bed.cluster.store.preload([claim, volume]);
   const volumes = [{ kind: 'persistentVolumeClaim', claimName: 'data', readOnly: false }] as const;
   const pod = bind(bed, 'web', { volumes });
   const statusNs: number[] = [];

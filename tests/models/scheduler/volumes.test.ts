@@ -107,7 +107,7 @@ test('a pod goes where its bound volume is', () => {
   bed.to(1);
   assert.equal(bed.nodeOf('p'), 'n1');
   assert.deepEqual(reasonsOf(bed, pod.meta.uid), [
-    'VolumeBinding 2: node(s) had volume node affinity conflict',
+    "VolumeBinding 2: node(s) didn't match PersistentVolume's node affinity",
   ]);
 });
 

@@ -1,0 +1,20 @@
+/** Which object set a load means by its `target`. */
+
+interface NamedSet {
+  readonly name: string;
+  readonly namespace: string;
+  /** null: it has no pods. */
+  readonly template: object | null;
+}
+
+/**
+ * By `NAME` and by `NAMESPACE/NAME`. Services and budgets are mostly called as their workload is:
+ * then that is meant. Of several workloads the last.
+ */
+export function setsByTarget<T extends NamedSet>(sets: readonly T[]): Map<string, T> {
+  const found = new Map<string, T>();
+  for (const set of [...sets, ...sets.filter(({ template }) => template !== null)]) {
+    found.set(set.name, set).set(`${set.namespace}/${set.name}`, set);
+  }
+  return found;
+}

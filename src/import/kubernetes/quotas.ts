@@ -1,0 +1,22 @@
+/** ResourceQuotas: what they allow of pods, and of the CPU and memory that these request. */
+import { formatUnit, milliOf, parseQuantity, unitsOf } from '../../scenario/index.ts';
+import { at, type Json, type JsonMap, listOf, mapOf, textOf } from './json.ts';
+import type { Note } from './tally.ts';
+
+export function quotaFields(spec: Json | undefined, note: Note): JsonMap {
+  if (listOf(at(spec, 'scopes')).length > 0 || at(spec, 'scopeSelector') !== undefined) {
+    note('a quota with scopes limits nothing here', '');
+    return {};
+  }
+  const hard: Record<string, Json> = {};
+  for (const [key, quantity] of Object.entries(mapOf(at(spec, 'hard')))) {
+    const name = key.replace(/^(requests\.|count\/)/, '');
+    const nano = parseQuantity(textOf(quantity));
+    if (nano === null) note('a malformed quantity limits nothing', `${key}: ${textOf(quantity)}`);
+    else if (name === 'pods') hard.pods = unitsOf(nano);
+    else if (name === 'cpu') hard.cpu = formatUnit('cpu', milliOf(nano));
+    else if (name === 'memory') hard.memory = formatUnit('bytes', unitsOf(nano));
+    else note('quotas limit pods and their requests of cpu and memory here, nothing else', key);
+  }
+  return { hard };
+}

@@ -1,0 +1,97 @@
+/**
+ * Claims, volumes and their classes. A volume that is bound is no object of its own in a scenario:
+ * it says where the pods of its claim can run.
+ */
+import { formatUnit, parseQuantity, unitsOf } from '../../scenario/index.ts';
+import { at, compact, type Json, type JsonMap, listOf, textOf } from './json.ts';
+import type { OtherObject } from './others.ts';
+import { labelsOfTerms, termsWithNodeNames } from './pod-spec.ts';
+import type { Tally } from './tally.ts';
+
+const IS_DEFAULT = 'storageclass.kubernetes.io/is-default-class';
+/** Stands for `storageClassName: ""`, which is not the default class. */
+const NO_CLASS = 'none';
+
+/** A quantity as bytes of the scenario. */
+export function storageOf(quantity: Json | undefined): string | undefined {
+  const nano = parseQuantity(textOf(quantity));
+  return nano === null || nano <= 0n ? undefined : formatUnit('bytes', unitsOf(nano));
+}
+
+export class StorageCollector {
+  #defaultClass: string | undefined;
+  /** Node affinity by name of the volume. */
+  readonly #terms = new Map<string, Json>();
+  /** Volumes that were given to a claim, and those that a claim of the dump names. */
+  readonly #taken = new Set<string>();
+  readonly #claimed = new Set<string>();
+  /** Labels of nodes that volumes ask for. */
+  readonly asked = new Set<string>();
+
+  /** Fields of its object set, until `finish`; null: it is of another kind. */
+  add(kind: string, name: string, value: JsonMap): JsonMap | null {
+    if (kind === 'PersistentVolume') return this.#volume(name, value.spec);
+    if (kind === 'PersistentVolumeClaim') return this.#claim(value);
+    if (kind !== 'StorageClass') return null;
+    if (at(value, 'metadata', 'annotations', IS_DEFAULT) === 'true') this.#defaultClass = name;
+    const { provisioner, volumeBindingMode = 'Immediate' } = value;
+    return compact({ provisioner, volumeBindingMode });
+  }
+
+  /** Claims know where their volumes are; of volumes the free ones are left. */
+  finish(
+    others: readonly OtherObject[],
+    nameOfHost: ReadonlyMap<string, string>,
+    tally: Tally,
+  ): OtherObject[] {
+    const affinityOf = (volume: string) =>
+      termsWithNodeNames(this.#terms.get(volume) ?? null, nameOfHost);
+    return others.flatMap((other) => {
+      const { kind, name } = other;
+      const { volumeName, ...fields } = other.fields ?? {};
+      if (kind === 'PersistentVolumeClaim') {
+        const volumeNodeAffinity = affinityOf(textOf(volumeName));
+        return [{ ...other, fields: this.withClass({ ...fields, volumeNodeAffinity }) }];
+      }
+      if (kind !== 'PersistentVolume') return [other];
+      if (this.#claimed.has(name)) tally.used(kind);
+      else if (this.#taken.has(name)) tally.skipped(kind, 'its claim is not in the dump');
+      else return [{ ...other, fields: { ...fields, volumeNodeAffinity: affinityOf(name) } }];
+      return [];
+    });
+  }
+
+  /** A claim that names no class gets the default one (admission DefaultStorageClass). */
+  withClass(claim: JsonMap): JsonMap {
+    return compact({ ...claim, storageClass: claim.storageClass ?? this.#defaultClass });
+  }
+
+  #volume(name: string, spec: Json | undefined): JsonMap {
+    const terms = listOf(at(spec, 'nodeAffinity', 'required', 'nodeSelectorTerms'));
+    labelsOfTerms(terms, this.asked);
+    this.#terms.set(name, terms.length === 0 ? 'anywhere' : terms);
+    if (at(spec, 'claimRef') !== undefined) this.#taken.add(name);
+    return compact({
+      storageClass: classOf(spec) ?? NO_CLASS,
+      storage: storageOf(at(spec, 'capacity', 'storage')),
+    });
+  }
+
+  #claim({ spec, status }: JsonMap): JsonMap {
+    const modes = listOf(at(spec, 'accessModes'));
+    const volumeName = textOf(at(spec, 'volumeName'));
+    this.#claimed.add(volumeName);
+    return compact({
+      storageClass: classOf(spec),
+      storage: storageOf(at(spec, 'resources', 'requests', 'storage')),
+      accessMode: modes.find((mode) => mode !== 'ReadWriteOnce'),
+      pending: at(status, 'phase') === 'Pending' ? 1 : undefined,
+      volumeName,
+    });
+  }
+}
+
+export function classOf(spec: Json | undefined): Json | undefined {
+  const name = at(spec, 'storageClassName');
+  return name === '' ? NO_CLASS : name;
+}

@@ -1,0 +1,18 @@
+/** Limits and latencies of a cloud's API, as read to what the models take. */
+import type { ValueOf } from '../field.ts';
+import type { cloudFields } from '../fields/kubernetes.ts';
+import type { CloudApiScenario } from '../kubernetes-types.ts';
+
+export function cloudApiOf(v: ValueOf<typeof cloudFields>): CloudApiScenario {
+  return {
+    apiQps: v.apiQps,
+    apiBurst: v.apiBurst,
+    describeLatency: v.describe.spec,
+    routeLatency: v.route.spec,
+    loadBalancerLatency: v.loadBalancer.spec,
+    instanceBoot: v.boot.spec,
+    volumeProvision: v.provision.spec,
+    volumeAttach: v.attach.spec,
+    volumeAttachQps: v.attachQps,
+  };
+}

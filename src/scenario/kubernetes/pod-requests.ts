@@ -1,0 +1,89 @@
+/**
+ * What a pod requests, by its PodSpec in Kubernetes' own syntax. To request nothing is not to
+ * request 0: defaults stand in for the one, and not for the other.
+ *
+ * Sources: component-helpers resource/helpers.go `PodRequests`; kubernetes pkg/apis/core/v1/
+ * defaults.go `defaultPodRequests` (KEP-2837); scheduler/framework/types.go `CalculateResource`.
+ */
+import { type PodSpec, type ResourceList, SCORED_DEFAULTS } from '../../../models/objects/index.ts';
+import type { Cursor } from './cursor.ts';
+import { milliOf, unitsOf } from './quantity.ts';
+
+/** Billionths, by name of the resource. */
+type Amounts = ReadonlyMap<string, bigint>;
+
+const SCORED: Amounts = new Map([
+  ['cpu', BigInt(SCORED_DEFAULTS.cpuMilli) * 1_000_000n],
+  ['memory', BigInt(SCORED_DEFAULTS.memoryBytes) * 1_000_000_000n],
+]);
+
+export interface ContainerRequests {
+  readonly role: 'container' | 'init' | 'sidecar';
+  readonly amounts: Amounts;
+}
+
+/** Of later lists where several name a resource. */
+export function amountsOf(...lists: readonly Cursor[]): Amounts {
+  const entries = lists.flatMap((list) => list.entries());
+  return new Map(entries.map(([name, amount]) => [name, amount.quantity() ?? 0n]));
+}
+
+export function resourceListOf(amounts: Amounts): ResourceList {
+  const extended: Record<string, number> = {};
+  for (const [name, amount] of amounts) {
+    if (!['cpu', 'memory', 'ephemeral-storage', 'pods'].includes(name)) {
+      extended[name] = unitsOf(amount);
+    }
+  }
+  return {
+    cpuMilli: milliOf(amounts.get('cpu') ?? 0n),
+    memoryBytes: unitsOf(amounts.get('memory') ?? 0n),
+    ephemeralBytes: unitsOf(amounts.get('ephemeral-storage') ?? 0n),
+    extended,
+  };
+}
+
+/** `containers`: in the order in which they start. */
+export function podRequestsOf(
+  spec: Cursor,
+  containers: readonly ContainerRequests[],
+): Pick<PodSpec, 'requests' | 'scored'> {
+  const own = podLevelOf(spec.field('resources'), peakOf(containers, new Map()));
+  const overhead = amountsOf(spec.field('overhead'));
+  const total = (defaults: Amounts, podLevel = own) =>
+    combined(new Map([...peakOf(containers, defaults), ...podLevel]), overhead, plus);
+  const requests = total(new Map());
+  const unnamed = new Map([...SCORED].filter(([name]) => !requests.has(name)));
+  // The scorer of NodeResourcesFit is not told of the pod level (noderesources/fit.go, to 1.36).
+  const incoming = resourceListOf(total(SCORED, new Map()));
+  const placed = own.size === 0 ? incoming : resourceListOf(total(unnamed));
+  return { requests: resourceListOf(requests), scored: { incoming, placed } };
+}
+
+/** It counts in place of what the containers request. With limits, requests have defaults. */
+function podLevelOf(resources: Cursor, ofContainers: Amounts): Amounts {
+  resources.only(['requests', 'limits', 'claims']);
+  const limits = amountsOf(resources.field('limits'));
+  const defaults = limits.size === 0 ? [] : [...limits, ...ofContainers];
+  return new Map([...defaults, ...amountsOf(resources.field('requests'))]);
+}
+
+/** Init containers run one after the other, each beside the sidecars that came before it. */
+function peakOf(containers: readonly ContainerRequests[], defaults: Amounts): Amounts {
+  let running: Amounts = new Map();
+  let peak = running;
+  for (const { role, amounts } of containers) {
+    const now = combined(running, new Map([...defaults, ...amounts]), plus);
+    peak = combined(peak, now, (a, b) => (a > b ? a : b));
+    if (role !== 'init') running = now;
+  }
+  return peak;
+}
+
+const plus = (a: bigint, b: bigint) => a + b;
+
+function combined(a: Amounts, b: Amounts, by: (a: bigint, b: bigint) => bigint): Amounts {
+  const all = new Map(a);
+  for (const [name, amount] of b) all.set(name, by(a.get(name) ?? 0n, amount));
+  return all;
+}

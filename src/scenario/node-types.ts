@@ -1,0 +1,74 @@
+/** Nodes of a validated scenario, and what runs on each: plain data. */
+import type { ContainerImage, Labels, ResourceList, Taint } from '../../models/objects/index.ts';
+import type { DistributionSpec } from '../dist/index.ts';
+
+export interface NodeGroupScenario {
+  readonly name: string;
+  /** Nodes that are registered and ready at the start. */
+  readonly count: number;
+  /** Nodes that join later, at `joinRate` per second from `joinAtNs`. */
+  readonly joining: number;
+  readonly joinAtNs: number;
+  readonly joinRatePerSecond: number;
+  readonly zones: readonly string[];
+  readonly capacity: ResourceList;
+  readonly allocatable: ResourceList;
+  readonly labels: Labels;
+  readonly taints: readonly Taint[];
+  /** Exact names where nodes were imported; else `NAME-0`, `NAME-1`, ... */
+  readonly names: readonly string[];
+  /** Bytes of the Node object, images apart. */
+  readonly objectBytes: number;
+  readonly images: readonly ContainerImage[];
+  readonly kubelet: KubeletScenario;
+  readonly runtime: RuntimeScenario;
+  readonly kubeProxy: KubeProxyScenario;
+}
+
+export interface KubeletScenario {
+  readonly qps: number;
+  readonly burst: number;
+  readonly eventQps: number;
+  readonly eventBurst: number;
+  readonly maxPods: number;
+  readonly leaseDurationNs: number;
+  readonly nodeStatusUpdateNs: number;
+  readonly nodeStatusReportNs: number;
+  readonly syncFrequencyNs: number;
+  readonly serializeImagePulls: boolean;
+  /** 0 = no limit. */
+  readonly maxParallelImagePulls: number;
+  readonly registryQps: number;
+  readonly registryBurst: number;
+  readonly eventedPleg: boolean;
+  readonly runtimeTimeoutNs: number;
+  readonly evictionHardMemoryBytes: number;
+  readonly configMapStrategy: 'Watch' | 'Cache' | 'Get';
+  /** Status says which generation of the pod it is of (KEP-5067). */
+  readonly observedGeneration: boolean;
+}
+
+export interface RuntimeScenario {
+  readonly kind: 'containerd' | 'cri-o';
+  /** Sandbox operations, and so on, at once; 0 = no limit. */
+  readonly parallelism: number;
+  readonly sandbox: DistributionSpec;
+  readonly cni: DistributionSpec;
+  readonly create: DistributionSpec;
+  readonly start: DistributionSpec;
+  readonly stop: DistributionSpec;
+  readonly registryLatency: DistributionSpec;
+  readonly layerBytesPerSecond: number;
+  readonly nodeBytesPerSecond: number;
+  /** Shared by all nodes; Infinity = none. */
+  readonly registryBytesPerSecond: number;
+  readonly unpackBytesPerSecond: number;
+}
+
+export interface KubeProxyScenario {
+  readonly mode: 'iptables' | 'ipvs' | 'nftables' | 'ebpf' | 'none';
+  readonly minSyncPeriodNs: number;
+  readonly syncPeriodNs: number;
+  readonly qps: number;
+  readonly burst: number;
+}

@@ -1,0 +1,114 @@
+/** What kubectl printed of a real cluster (measure/shop.yaml beside the data), imported and run. */
+import * as assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { suite } from 'uvu';
+import { countOf } from '../../src/metrics/index.ts';
+import { resultOf } from '../support/result-of.ts';
+import { container, importText, kindOf, list, node, scenarioOf } from './dumps.ts';
+
+const test = suite('import: a real dump runs');
+const DUMP = '../../experiments/validation-control-plane/data/dump.jsonl';
+const imported = importText(readFileSync(new URL(DUMP, import.meta.url), 'utf8'));
+
+function run(...loads: object[]) {
+  const load = loads.map((entry, i) => ({ name: `load${i}`, start: '5s', ...entry }));
+  const overrides = ['horizon=3m', 'warmup=0s', `kubernetes.load=${JSON.stringify(load)}`];
+  const { timeline, metrics } = resultOf(imported.yaml!, overrides);
+  return {
+    ...timeline!,
+    podOf: (name: string) => timeline!.pods.find(({ path }) => path === `shop/${name}`)!,
+    calls(wanted: Record<string, string>) {
+      const has = Object.entries(wanted);
+      const found = metrics.counters.filter(({ labels }) => has.every(([k, v]) => labels[k] === v));
+      return countOf(found, 'apiserver_request_total');
+    },
+  };
+}
+
+const drain = (name: string) => ({ kubectl: `drain ${name} --ignore-daemonsets` });
+
+test('left alone nothing comes or goes, and what was Pending stays so for its reason', () => {
+  const { pods, calls } = run();
+  const reason = "node(s) didn't find available persistent volumes to bind";
+  assert.deepEqual(
+    pods.map(({ path, last }) => [path, last?.removed]),
+    [['shop/log-1', [{ plugin: 'VolumeBinding', reason, nodes: 4 }]]],
+  );
+  assert.equal(calls({ verb: 'DELETE' }), 0);
+  assert.equal(calls({ verb: 'PUT', resource: 'resourcequotas' }), 0);
+  assert.equal(calls({ verb: 'POST', resource: 'volumeattachments' }), 0);
+});
+
+test('a pod follows its disk within the zone, and starts when that is attached', () => {
+  const { podOf, counts, calls } = run(drain('node3'));
+  assert.equal(podOf('db-0').nodeName, 'node2');
+  assert.equal(podOf('db-0').last?.nodesFeasible, 1);
+  // The other one is of web, whose shared files need no attaching.
+  assert.equal(counts.started, 2);
+  assert.equal(calls({ verb: 'POST', resource: 'volumeattachments' }), 1);
+});
+
+test('a pod with a local disk can go nowhere else', () => {
+  const { podOf } = run(drain('node0'));
+  assert.deepEqual(
+    podOf('log-0')
+      .last?.removed.map(({ plugin, nodes }) => `${plugin} ${nodes}`)
+      .sort(),
+    ['NodeUnschedulable 1', 'VolumeBinding 3'],
+  );
+});
+
+test('new claims get volumes of the default class, on bare metal too', () => {
+  assert.equal(run({ scale: { target: 'shop/db', replicas: 3 } }).counts.started, 2);
+});
+
+test('the quota of 20 pods lets 9 come beside the 11', () => {
+  const { counts, calls } = run({ scale: { target: 'web', replicas: 30 } });
+  assert.equal(counts.started, 9);
+  assert.ok(calls({ resource: 'pods', code: '403' }) > 0);
+});
+
+test('a rollout replaces each pod, within the budget of the namespace', () => {
+  const { started, unscheduled } = run({ rollout: { target: 'web' } }).counts;
+  assert.deepEqual([started, unscheduled], [4, 1]);
+});
+
+test('what has no model is said: a quota of services, an autoscaler by a queue', () => {
+  assert.match(imported.notes[0].message, /nothing else: services/);
+  assert.deepEqual(kindOf(imported, 'HorizontalPodAutoscaler')?.skipped, [
+    { reason: 'it does not go by utilization of CPU', count: 1 },
+  ]);
+});
+
+test('pods of a StatefulSet keep their numbers, in whatever order they are listed', () => {
+  const spec = { containers: [container] };
+  const ownerReferences = [{ kind: 'StatefulSet', name: 'db', controller: true }];
+  const pods = Object.entries({ 'db-2': 'b', 'db-1': '', 'db-0': 'a' }).map(([name, nodeName]) => ({
+    kind: 'Pod',
+    metadata: { name, ownerReferences },
+    spec: { ...spec, nodeName },
+  }));
+  const set = {
+    kind: 'StatefulSet',
+    metadata: { name: 'db' },
+    spec: { replicas: 3, template: { spec } },
+  };
+  const dump = importText(list([node('a'), node('b'), set, ...pods]));
+  assert.deepEqual(scenarioOf(dump).objects[0].nodes, ['a', '', 'b']);
+  const scheduled = resultOf(dump.yaml!, ['horizon=5s']).timeline?.pods.map(({ path }) => path);
+  assert.deepEqual(scheduled, ['default/db-1']);
+});
+
+test('a claim template takes the place of the volume of its name', () => {
+  const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
+  const spec = {
+    template: { spec: { containers: [container], volumes } },
+    volumeClaimTemplates: [{ metadata: { name: 'data' } }],
+  };
+  const { yaml } = importText(
+    list([node('a'), { kind: 'StatefulSet', metadata: { name: 'db' }, spec }]),
+  );
+  assert.equal(resultOf(yaml!, ['horizon=5s']).timeline?.counts.unscheduled, 0);
+});
+
+test.run();

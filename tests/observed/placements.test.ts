@@ -1,0 +1,86 @@
+/**
+ * Does a Pending pod of an imported cluster fare as it did with a real kube-scheduler? The whole
+ * way is gone: manifests, scenario, run, and what `explain-pod` would say of the first attempt.
+ */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import {
+  COMMON,
+  drawCluster,
+  type Manifest,
+} from '../../experiments/validation-control-plane/measure/clusters.ts';
+import type { SchedulingAttempt } from '../../models/objects/index.ts';
+import { importCluster } from '../../src/import/index.ts';
+import { type MeasuredRow, measuredRows } from '../support/measured.ts';
+import { resultOf } from '../support/result-of.ts';
+
+const test = suite('placements of a real kube-scheduler');
+const DATA = '../../experiments/validation-control-plane/data/placements.csv';
+/** Each seventh, so that topics take turns. WAVETANK_CLUSTERS=all takes some minutes. */
+const STRIDE = process.env.WAVETANK_CLUSTERS === 'all' ? 1 : 7;
+/** Long enough for one attempt, too short for a second. */
+const OVERRIDES = ['horizon=20ms', 'warmup=0s'];
+
+function attemptIn(objects: readonly Manifest[], version: string): SchedulingAttempt {
+  const chunks = [JSON.stringify({ kind: 'List', items: [...COMMON, ...objects] })];
+  const options = { name: 'drawn', description: '', partial: false };
+  const { yaml } = importCluster([{ name: 'dump.json', chunks }], options);
+  const pods = resultOf(yaml!, [...OVERRIDES, `kubernetes.version="${version}"`]).timeline!.pods;
+  assert.deepEqual(
+    pods.map(({ attempts }) => attempts),
+    [1],
+  );
+  return pods[0].last!;
+}
+
+function isAsAnswered(attempt: SchedulingAttempt, real: MeasuredRow): void {
+  if (real.node === '') isRefused(attempt, real);
+  else if (real.scores !== '') isScored(attempt, real.scores.split(' '));
+  else assert.deepEqual([attempt.nodeName, attempt.nodesFeasible], [real.node, 1]);
+}
+
+/** `real`: `node=score` of all feasible nodes. Of those with the same score one is drawn. */
+function isScored({ top, nodesFeasible }: SchedulingAttempt, real: readonly string[]): void {
+  assert.equal(nodesFeasible, real.length);
+  const scores = real.map((text) => Number(text.split('=')[1])).sort((a, b) => b - a);
+  assert.deepEqual(
+    top.map(({ score }) => score),
+    scores.slice(0, 3),
+  );
+  for (const { nodeName, score } of top) assert.ok(real.includes(`${nodeName}=${score}`));
+}
+
+function isRefused(attempt: SchedulingAttempt, real: MeasuredRow): void {
+  const { removed, nodesFeasible, nodesTotal, preemption } = attempt;
+  // What PreFilter says is of the pod, not of a number of nodes.
+  const isCounted = /available: \d/.test(real.message);
+  const counts = new Map<string, number>();
+  for (const { nodes, reason } of removed) {
+    // The real one keeps to itself which taint it was.
+    const text = reason.replace(/taint \{.*/, 'taint(s)');
+    counts.set(text, nodes + (counts.get(text) ?? 0));
+  }
+  const reasons = [...counts].map(([text, nodes]) => (isCounted ? `${nodes} ${text}` : text));
+  const message = `${nodesFeasible}/${nodesTotal} nodes are available: ${reasons.sort().join(', ')}`;
+  assert.equal(message, real.message);
+  if (real.nominated === '') assert.doesNotMatch(preemption, /nominated/);
+  else assert.equal(preemption, `nominated to ${real.nominated}, ${real.victims} victims`);
+}
+
+test('feasible nodes, best scores, reasons and victims are the same', () => {
+  const differences: string[] = [];
+  const answers = measuredRows(new URL(DATA, import.meta.url)).filter((_, i) => i % STRIDE === 0);
+  assert.ok(answers.length >= 300);
+  for (const real of answers) {
+    const { topic, objects, hash } = drawCluster(Number(real.cluster));
+    assert.equal(hash, real.hash, 'other clusters are drawn now: measure them anew');
+    try {
+      isAsAnswered(attemptIn(objects, real.version), real);
+    } catch (error) {
+      differences.push(`cluster ${real.cluster}, ${topic}: ${error}`.replaceAll(/\s+/g, ' '));
+    }
+  }
+  assert.ok(differences.length === 0, `${differences.length} differ:\n${differences.join('\n')}`);
+});
+
+test.run();

@@ -1,0 +1,116 @@
+/**
+ * Do clients of the simulated kube-apiserver wait as those of a real one, for etcd, for webhooks
+ * and for seats? The table stands in the README beside the data.
+ */
+import * as assert from 'node:assert/strict';
+import { sum } from 'simple-statistics';
+import { suite } from 'uvu';
+import { countOf, meanOf } from '../../src/metrics/index.ts';
+import type { RunResult } from '../../src/run/index.ts';
+import { type MeasuredRow, measuredRows } from '../support/measured.ts';
+import { isTableAsWritten } from '../support/page-part.ts';
+import { resultOf } from '../support/result-of.ts';
+
+const test = suite('waits at a real kube-apiserver');
+const FOLDER = new URL('../../experiments/validation-api-server/', import.meta.url);
+/** A simulated cluster has ConfigMaps of its own, which a load would ask for as well. */
+const SWAPPED: MeasuredRow = { configmaps: 'secrets', secrets: 'configmaps' };
+/** Beyond 0.66 to 1.5 times the measured; the README says what is known of each. */
+const KNOWN_MISSES = [
+  'one object validated; alice: patch, 4 at a time; wait',
+  'a mouse beside an elephant; bob: get, 5/s; wait',
+  'a mouse beside an elephant; apps:bot: get, 5/s; wait',
+  'wide lists; bob: list, 2 at a time; answers',
+  'wide lists; bob: list, 2 at a time; wait',
+  'seats held by a disk; bob: get, 5/s; wait',
+  'a mouse beside an elephant at random; apps:bot: get, 5/s; wait',
+  'wide lists at random; bob: list, 2 at a time; answers',
+  'wide lists at random; bob: list, 2 at a time; wait',
+];
+
+function loadOf({ user, verb, resource, clients, rate }: MeasuredRow, i: number): object {
+  const pace = clients === '0' ? { rate: `${rate}/s` } : { clients: Number(clients) };
+  return { name: `load${i}`, user, requests: { verb, resource: SWAPPED[resource], ...pace } };
+}
+
+function simulate(loads: readonly MeasuredRow[]): RunResult {
+  const [row] = loads;
+  const mutating = Number(row.seats) / 3;
+  const ms = `${row.webhook_ms}ms`;
+  const latency = row.webhook_times === 'exponential' ? `{ exponential: { mean: ${ms} } }` : ms;
+  const hook = `{ name: slow, kind: ${row.webhook}, resources: [secrets], latency: ${latency} }`;
+  return resultOf(`apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: measured }
+horizon: ${Number(row.warmup_s) + Number(row.seconds)}s
+warmup: ${row.warmup_s}s
+etcd: { version: "3.6", members: 1, disk: { fsync: { constant: ${row.fsync_ms}.1ms } } }
+network:
+  pairs: [{ between: [control-plane/0, etcd/0], rtt: ${row.etcd_rtt_ms}.1ms }]
+kubernetes:
+  version: "1.34"
+  controlPlane: { cores: 2, topology: external, supervisor: systemd }
+  kubeAPIServer:
+    webhooks: [${row.webhook === '' ? '' : hook}]
+    extraArgs:
+      max-requests-inflight: "${2 * mutating}"
+      max-mutating-requests-inflight: "${mutating}"
+      enable-priority-and-fairness: "${row.fairness}"
+  nodeGroups: [{ name: node, count: 1 }]
+  objects: [{ kind: Secret, copies: ${row.objects}, size: 1KB }]
+  load: ${JSON.stringify(loads.map(loadOf))}
+`);
+}
+
+/** Predicted and measured, by column. Refusals of all loads stand with the first. */
+function figuresOf({ metrics }: RunResult, loads: readonly MeasuredRow[], i: number) {
+  const { seconds, answered_per_s, mean_ms } = loads[i];
+  const [waits] = metrics.tallies.find(({ labels }) => labels.load === `load${i}`)!.perSegment;
+  const told = metrics.counters.filter(
+    ({ labels }) => labels.code === '429' && labels.component === 'load',
+  );
+  const refusals = [
+    countOf(told, 'rest_client_requests_total') / Number(seconds),
+    sum(loads.map((row) => Number(row.refused_per_s))),
+  ];
+  return {
+    answers: [waits.total / Number(seconds), Number(answered_per_s)],
+    wait: [(meanOf(waits) ?? 0) / 1e6, Number(mean_ms)],
+    refusals: i === 0 ? refusals : [0, 0],
+  };
+}
+
+function nameOf({ user, verb, resource, clients, rate }: MeasuredRow): string {
+  const who = user.replace('system:serviceaccount:', '');
+  const what = resource === 'configmaps' ? verb : `${verb} ${resource}`;
+  return `${who}: ${what}, ${clients === '0' ? `${rate}/s` : `${clients} at a time`}`;
+}
+
+const rounded = (value: number) => Number(value.toPrecision(3));
+
+test('answers, mean waits and refusals are those measured', () => {
+  const rows = measuredRows(new URL('data/waits.csv', FOLDER));
+  const lines: string[] = [];
+  const missed: string[] = [];
+  for (const setting of new Set(rows.map((row) => row.setting))) {
+    const loads = rows.filter((row) => row.setting === setting);
+    const result = simulate(loads);
+    for (const [i, row] of loads.entries()) {
+      const figures = figuresOf(result, loads, i);
+      const cells = Object.entries(figures).map(([column, [predicted, measured]]) => {
+        if (predicted === 0 && measured === 0) return '–';
+        const cell = `${rounded(predicted)} / ${rounded(measured)}`;
+        if (predicted > 0.66 * measured && predicted < 1.5 * measured) return cell;
+        missed.push(`${setting}; ${nameOf(row)}; ${column}`);
+        return `**${cell}**`;
+      });
+      lines.push(`| ${i === 0 ? setting : ''} | ${nameOf(row)} | ${cells.join(' | ')} |`);
+    }
+  }
+  const heads = '| setting | load | answers a second | mean wait, ms | 429 a second |';
+  const page = new URL('README.md', FOLDER);
+  isTableAsWritten(page, 'waits', 'tests/observed/waits.test.ts', [heads, ...lines]);
+  assert.deepEqual(missed, KNOWN_MISSES);
+});
+
+test.run();

@@ -1,0 +1,62 @@
+/** Are silent nodes tainted as fast as by a real controller manager, zone by zone? */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { countOf } from '../../src/metrics/index.ts';
+import { measuredRows } from '../support/measured.ts';
+import { isTableAsWritten } from '../support/page-part.ts';
+import { resultOf } from '../support/result-of.ts';
+
+const test = suite('zones of a real controller manager');
+const FOLDER = new URL('../../experiments/validation-control-plane/', import.meta.url);
+const DEATH_S = 20;
+/** Predicted and measured, of the zone that is all gone: see the README. */
+const KNOWN_MISSES = [
+  [8, 6],
+  [16, 14],
+];
+
+const rows = measuredRows(new URL('data/zones.csv', FOLDER));
+const zones = rows.filter(({ after_s }) => after_s === rows[0].after_s);
+
+/** By zone. */
+function taintedAfter(seconds: string): number[] {
+  const groups = zones.map(({ nodes }, i) => `{ name: z${i}, count: ${nodes}, zones: [z${i}] }`);
+  const faults = zones.flatMap(({ dead }, i) =>
+    Array.from({ length: Number(dead) }, (_, k) => `{ at: ${DEATH_S}s, kill: node/z${i}-${k} }`),
+  );
+  const { metrics } = resultOf(`apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: measured }
+horizon: ${DEATH_S + Number(seconds)}s
+warmup: 0s
+kubernetes: { version: "1.34", nodeGroups: [${groups}] }
+faults: [${faults}]
+`);
+  return zones.map((_, i) => {
+    const own = metrics.counters.filter(({ labels }) => labels.zone?.endsWith(`z${i}`));
+    return countOf(own, 'node_collector_evictions_total');
+  });
+}
+
+test('as many are tainted, give or take one', () => {
+  const times = [...new Set(rows.map(({ after_s }) => after_s))];
+  const columns = times.map((seconds) => {
+    const measured = rows.filter(({ after_s }) => after_s === seconds);
+    return taintedAfter(seconds).map((predicted, i) => [predicted, Number(measured[i].tainted)]);
+  });
+  const lines = zones.map(
+    ({ dead, nodes }, i) =>
+      `| ${dead} of ${nodes} | ${columns.map((c) => c[i].join(' / ')).join(' | ')} |`,
+  );
+  const heads = `| silent nodes of the zone | ${times.map((s) => `after ${s} s`).join(' | ')} |`;
+  isTableAsWritten(new URL('README.md', FOLDER), 'zones', 'tests/observed/zones.test.ts', [
+    heads,
+    ...lines,
+  ]);
+  assert.deepEqual(
+    columns.flat().filter(([a, b]) => Math.abs(a - b) > 1),
+    KNOWN_MISSES,
+  );
+});
+
+test.run();

@@ -1,0 +1,105 @@
+/** Whatever kind or resource a scenario may name, the components can live with its objects. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { resourceInfos } from '../../models/objects/index.ts';
+import { objectSetFields } from '../../src/scenario/fields/kubernetes-load.ts';
+import { parseScenario } from '../../src/scenario/index.ts';
+import { resultOf } from '../support/result-of.ts';
+
+const test = suite('objects of every kind');
+const HPA = 'HorizontalPodAutoscaler';
+
+function textOf(objects: readonly object[], load: readonly object[] = []): string {
+  const kubernetes = { nodeGroups: [{ name: 'node', count: 2 }], objects, load };
+  const head = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'x' } };
+  return JSON.stringify({ ...head, horizon: '25s', kubernetes });
+}
+
+/** A Deployment that comes meanwhile gets its pods. */
+function isLivedWith(objects: readonly object[], load: readonly object[]): void {
+  const late = { name: 'late', start: '4s', create: { name: 'late', replicas: 2 } };
+  const { pods } = resultOf(textOf(objects, [...load, late])).timeline!;
+  const started = pods.filter((pod) => pod.path.includes('/late') && pod.stagesNs.at(-1) !== null);
+  assert.equal(started.length, 2);
+}
+
+const sets = objectSetFields.kind.values!.map((kind) => ({
+  kind,
+  name: kind.toLowerCase(),
+  copies: 2,
+  target: kind === HPA ? 'deployment' : undefined,
+}));
+const deletes = sets.map(({ name }) => ({
+  name: `no-${name}`,
+  start: '9s',
+  delete: { target: name },
+}));
+
+test('are there at the start, and are deleted', () => isLivedWith(sets, deletes));
+
+test('are created, and deleted', () => {
+  isLivedWith(
+    [],
+    [...sets.map((set) => ({ name: set.name, start: '1s', create: set })), ...deletes],
+  );
+});
+
+test('are asked for by loads of requests', () => {
+  for (const verb of ['get', 'list', 'watch', 'create', 'update', 'patch', 'apply']) {
+    const requests = (resource: string) => ({ verb, resource, rate: '0.5/s' });
+    isLivedWith(
+      sets,
+      resourceInfos.map(({ name }) => ({ name, requests: requests(name) })),
+    );
+  }
+});
+
+test('loads delete what loads create, not the pods of the cluster; else each object once', () => {
+  const run = (objects: object[], resource: string, verbs: string[]) => {
+    const load = verbs.map((verb) => ({ name: verb, requests: { verb, resource, rate: '10/s' } }));
+    const { metrics, timeline } = resultOf(textOf(objects, load));
+    const deletes = metrics.counters.filter(
+      ({ labels }) => labels.load && labels.verb === 'delete',
+    );
+    return [deletes.map(({ labels }) => labels.outcome), timeline?.counts.created];
+  };
+  assert.deepEqual(run([{ replicas: 3 }], 'pods', ['delete', 'create']), [['200'], 0]);
+  assert.deepEqual(run([{ kind: 'Secret', copies: 400 }], 'secrets', ['delete']), [['200'], 0]);
+});
+
+test('autoscalers scale StatefulSets too, each copy its own', () => {
+  const both = { name: 'db', copies: 2 };
+  const objects = [
+    { ...both, kind: 'StatefulSet' },
+    { ...both, kind: HPA, target: 'db', replicas: 2 },
+  ];
+  const paths = resultOf(textOf(objects)).timeline?.pods.map(({ path }) => path);
+  assert.deepEqual(paths?.sort(), ['default/db-0-1', 'default/db-1-1']);
+});
+
+test('a volume that is shared is attached to several nodes', () => {
+  const spec = {
+    containers: [{ name: 'app' }],
+    volumes: [{ name: 'files', persistentVolumeClaim: { claimName: 'files' } }],
+  };
+  const started = (accessMode: string) => {
+    const objects = [
+      { kind: 'StorageClass', name: 'standard' },
+      { kind: 'PersistentVolumeClaim', name: 'files', accessMode },
+    ];
+    const load = [{ name: 'all', create: { kind: 'DaemonSet', template: { spec } } }];
+    return resultOf(textOf(objects, load), ['horizon=2m']).timeline?.counts.started;
+  };
+  assert.deepEqual(['ReadWriteOnce', 'ReadWriteMany'].map(started), [1, 2]);
+});
+
+test('mistakes in them are found before the run', () => {
+  const mistake = (set: object) =>
+    parseScenario(textOf([{ name: 'web' }, set]), { file: 'x.yaml' }).problems[0];
+  assert.equal(mistake({ kind: HPA }).message, '`target` is missing');
+  assert.equal(mistake({ kind: HPA, target: 'wbe' }).nearest, 'web');
+  assert.match(mistake({ labels: { a: 'b' } }).hint, /template\.labels/);
+  assert.match(mistake({ kind: 'PersistentVolume', volumeNodeAffinity: 'a' }).expected, /list/);
+});
+
+test.run();
