@@ -1,8 +1,8 @@
 /**
  * Runs the reference scenarios and the quick form of every experiment with the bundled command on
  * every supported Node and compares the bytes of all CSV files: `node scripts/cross-version.mjs`
- * (needs the network and a build). This Node runs them in one thread, the others in two and from
- * the other event queue, which must change nothing either.
+ * (needs the network and a build). This Node runs them in one thread, the others from the other
+ * event queue and, taking turns, in two threads, which must change nothing either.
  *
  * Other Nodes come from npm as aliases of node-<platform>-<arch>, into a temporary folder: neither
  * package.json nor the lockfile knows them.
@@ -20,16 +20,20 @@ import {
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { buildSync } from 'esbuild';
+import { nodeOptions } from './build.mjs';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..');
 const REFERENCES = join(ROOT, 'tests', 'testdata', 'reference');
 const EXPERIMENTS = join(ROOT, 'experiments');
 const CLI = join(ROOT, 'build', 'cli.mjs');
+/** Beside the command, so that it finds the worker of threads. */
+const RUN_EACH = join(ROOT, 'build', 'run-each.mjs');
 const MAJORS = [20, 22, 24];
-/** Exit codes of a run that came to its end; thresholds of the references may be meant to fail. */
-const RAN = [0, 98, 99];
-const THIS_WAY = ['--executor', 'in-process'];
-const OTHER_WAY = ['--executor', 'threads', '--jobs', '2', '--queue', 'fast-priority-queue'];
+const ALONE = ['--executor', 'in-process'];
+const THREADS = ['--executor', 'threads', '--jobs', '2'];
+const OTHER_QUEUE = ['--queue', 'fast-priority-queue'];
 
 function fail(message) {
   console.error(`cross-version: ${message}`);
@@ -70,13 +74,25 @@ function runsToCompare() {
   ];
 }
 
-/** All CSV files of a run as one Node writes them, by name. */
-async function run(node, argv, out) {
-  const args = [CLI, 'run', ...argv, '--out', out];
-  const { status, stderr } = await new Promise((resolve) => {
-    execFile(node, args, (error, _, stderr) => resolve({ status: error ? error.code : 0, stderr }));
+/** How the Node of this index does the run of that one. */
+function wayOf(node, run) {
+  if (node === 0) return ALONE;
+  return [...((node + run) % 2 === 0 ? THREADS : ALONE), ...OTHER_QUEUE];
+}
+
+/** All runs on one Node, each into `folder/NAME-INDEX`; and the command itself starts there. */
+async function runAll(node, index, runs, folder) {
+  const commands = runs.map(([name, argv], i) => {
+    return ['run', ...argv, ...wayOf(index, i), '--out', join(folder, `${name}-${index}`)];
   });
-  if (!RAN.includes(status)) fail(`${node} ${args.join(' ')}: exit code ${status}\n${stderr}`);
+  const execute = (args) =>
+    promisify(execFile)(node, args).catch(({ stderr }) => fail(`${node}:\n${stderr}`));
+  await execute([CLI, 'validate', runs[0][1][0]]);
+  await execute([RUN_EACH, JSON.stringify(commands)]);
+}
+
+/** All CSV files of a run, by name. */
+function filesOf(out) {
   const names = readdirSync(out).filter((name) => name.endsWith('.csv'));
   return new Map(names.sort().map((name) => [name, readFileSync(join(out, name), 'utf8')]));
 }
@@ -109,12 +125,12 @@ async function main() {
     const others = MAJORS.filter((major) => major !== own);
     const nodes = [process.execPath, ...fetchNodes(others, join(folder, 'nodes'))];
     const versions = nodes.map(versionOf);
-    for (const [name, argv] of runs) {
-      const [first, ...rest] = await Promise.all(
-        nodes.map((node, i) =>
-          run(node, [...argv, ...(i === 0 ? THIS_WAY : OTHER_WAY)], join(folder, `${name}-${i}`)),
-        ),
-      );
+    const entryPoints = { 'run-each': 'scripts/run-each.ts' };
+    buildSync({ ...nodeOptions(dirname(CLI)), entryPoints, splitting: false, sourcemap: false });
+    console.log(`${runs.length} runs on each of ${versions.join(', ')}: some minutes`);
+    await Promise.all(nodes.map((node, i) => runAll(node, i, runs, folder)));
+    for (const [name] of runs) {
+      const [first, ...rest] = nodes.map((_, i) => filesOf(join(folder, `${name}-${i}`)));
       rest.forEach((other, i) => {
         const found = difference(first, other);
         if (found === '') return;
@@ -124,6 +140,7 @@ async function main() {
       console.log(`${name}: ${first.size} files on ${versions.join(', ')}`);
     }
   } finally {
+    rmSync(RUN_EACH, { force: true });
     rmSync(folder, { recursive: true, force: true });
   }
   console.log(equal ? 'cross-version: all bytes are equal' : 'cross-version: bytes differ');
