@@ -111,7 +111,9 @@ func each(n, workers int, f func(int)) {
 func main() {
 	nodes := flag.Int("nodes", 0, "make nodes until there are so many")
 	pods := flag.Int("pods", 1000, "")
-	kind := flag.String("kind", "plain", "what pods ask for: plain, spread, spreadhost, antiaffinity, affinity, nodeaffinity, named, toobig, preferred")
+	kind := flag.String("kind", "plain", "what pods ask for: plain, spread, spreadhost, antiaffinity, affinity, nodeaffinity, named, toobig, preferred; in a fresh cluster: bound, unbound, device, preempting, full")
+	existing := flag.Int("existing", 0, "pods that run before, with volumes (bound, unbound) or with all CPU (preempting, full)")
+	budgets := flag.Int("budgets", 0, "PodDisruptionBudgets in their namespace")
 	rate := flag.Float64("rate", 0, "pods a second; 0: as fast as 16 clients can")
 	keep := flag.Bool("keep", false, "keep the pods")
 	flag.Parse()
@@ -141,6 +143,8 @@ func main() {
 	ns := "sched"
 	cs.CoreV1().Namespaces().Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: ns}}, metav1.CreateOptions{})
 	cs.CoreV1().ServiceAccounts(ns).Create(ctx, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Name: "default"}}, metav1.CreateOptions{})
+	ask := surroundings{cs, ns, *nodes, *pods, *existing, *budgets}.prepare(*kind)
+	time.Sleep(2 * time.Second)
 	uniq := strconv.FormatInt(time.Now().UnixNano(), 36)
 	created := make([]time.Time, *pods)
 	acked := make([]time.Time, *pods)
@@ -191,6 +195,7 @@ func main() {
 		case "preferred":
 			p.Spec.Affinity = &corev1.Affinity{PodAntiAffinity: &corev1.PodAntiAffinity{PreferredDuringSchedulingIgnoredDuringExecution: []corev1.WeightedPodAffinityTerm{{Weight: 1, PodAffinityTerm: corev1.PodAffinityTerm{LabelSelector: sel, TopologyKey: "kubernetes.io/hostname"}}}}}
 		}
+		ask(i, p)
 		return p
 	}
 	names := []string{"sched", "api", "etcd", "kcm"}
@@ -223,7 +228,8 @@ func main() {
 	}
 	made := time.Since(t0).Seconds()
 	limit := 100 * time.Second
-	if *kind == "toobig" {
+	// Never bound: they fit nowhere, or nobody provisions their volumes.
+	if *kind == "toobig" || *kind == "full" || *kind == "unbound" {
 		limit = time.Second
 	}
 	select {
