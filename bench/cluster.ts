@@ -38,8 +38,8 @@ interface Entry extends ClusterCase {
 }
 
 const HEAP_MB = 8192;
-/** Where there is more room V8 collects garbage later, and takes a fifth more memory. */
-const BOUNDED_HEAP_MB = 900;
+/** Where there is more room V8 collects garbage later, and takes a third more memory. */
+const BOUNDED_HEAP_MB = 750;
 /** Limits within which a simulated cluster has room. */
 const ROOM = { etcdBytes: 8 * 2 ** 30, memory: '256GiB' };
 const OPENB_NODES = 'openb_node_list_all_node.csv';
@@ -145,7 +145,7 @@ function entriesOf(quick: boolean): Entry[] {
     million(),
     churn(100, 60),
     churn(1000, 60),
-    { ...churn(5000, 600), heapMb: BOUNDED_HEAP_MB },
+    { ...churn(5000, 3600), heapMb: BOUNDED_HEAP_MB },
     churn(15_000, 60),
     scheduling(5000, 10_000),
   ];

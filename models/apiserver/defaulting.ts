@@ -14,14 +14,21 @@ import {
   tolerates,
   withMeta,
 } from '../objects/index.ts';
+import { labelKeysOf, withLabelKeys } from './label-keys.ts';
 
 const TOLERATION_NS = 300 * NS_PER_S;
 const KEYS = ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'] as const;
 export const NAMESPACE_FINALIZER = 'kubernetes';
 
+/** What has become of the spec of a template, by the values of the labels that it depends on. */
+interface Specs {
+  readonly keys: readonly string[];
+  readonly byValues: Map<string, PodSpec>;
+}
+
 /** Shared by all servers of a cluster: pods of one template keep sharing one spec. */
 export class Defaulting {
-  readonly #specs = new WeakMap<PodSpec, PodSpec>();
+  readonly #specs = new WeakMap<PodSpec, Specs>();
   readonly #tolerations: boolean;
 
   /** `plugins`: names of the admission plugins that are on. */
@@ -38,12 +45,24 @@ export class Defaulting {
     return withMeta(object, { finalizers: [...finalizers, NAMESPACE_FINALIZER] });
   }
 
-  #pod(pod: Pod): Pod {
-    let spec = this.#tolerations ? this.#specs.get(pod.spec) : pod.spec;
-    if (spec === undefined) {
-      spec = withTolerations(pod.spec);
-      this.#specs.set(pod.spec, spec);
+  #specOf({ meta: { labels }, spec: given }: Pod): PodSpec {
+    let specs = this.#specs.get(given);
+    if (specs === undefined) {
+      specs = { keys: labelKeysOf(given), byValues: new Map() };
+      this.#specs.set(given, specs);
     }
+    const values = specs.keys.map((key) => labels[key]).join();
+    let spec = specs.byValues.get(values);
+    if (spec === undefined) {
+      spec = specs.keys.length > 0 ? withLabelKeys(given, labels) : given;
+      if (this.#tolerations) spec = withTolerations(spec);
+      specs.byValues.set(values, spec);
+    }
+    return spec;
+  }
+
+  #pod(pod: Pod): Pod {
+    const spec = this.#specOf(pod);
     // pkg/registry/core/pod/strategy.go applySchedulingGatedCondition.
     const isGated = spec.schedulingGates.length > 0 && pod.status.scheduled === '';
     if (!isGated && spec === pod.spec) return pod;

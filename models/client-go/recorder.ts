@@ -135,6 +135,14 @@ export class Recorder implements EventRecorder {
     if (!this.#isSending) this.#send();
   }
 
+  forget({ meta: { uid } }: KubeObject): void {
+    if (!this.#budgets.delete(uid)) return;
+    const prefix = `${uid}/`;
+    for (const cache of [this.#known, this.#similar]) {
+      for (const key of cache.keys()) if (key.startsWith(prefix)) cache.delete(key);
+    }
+  }
+
   /** What events are one: with the message, or for all where more than ten differ. */
   #aggregated(key: string, message: string): string {
     const { nowNs } = this.#ctx.sim;
@@ -199,12 +207,11 @@ export class Recorder implements EventRecorder {
   #callOf(item: Item): ApiCall {
     const { count } = item.known;
     const named = nameOf(item);
-    const path = `${named.namespace}/${named.name}`;
     if (item.isRepeat) {
       return {
         verb: 'patch',
         resource: 'events',
-        path,
+        path: `${named.namespace}/${named.name}`,
         bodyBytes: 100,
         mutate: (current) => {
           const event = current as EventRecord; // A patch of events gets one.
@@ -212,18 +219,18 @@ export class Recorder implements EventRecorder {
         },
       };
     }
-    return { verb: 'create', resource: 'events', path, object: this.#event(item, named) };
+    const object = this.#event(item, named);
+    return { verb: 'create', resource: 'events', path: object.meta.path, object };
   }
 
   #event({ regarding, known, reason }: Item, named: Named): EventRecord {
-    const { resource } = regarding;
     return {
       resource: 'events',
       meta: metaOf(this.#uids, this.#ctx.sim.nowNs, named),
       bytes: resourceInfo('events').typicalBytes,
       resourceVersion: 0,
       reason,
-      regarding: { resource, path: regarding.meta.path },
+      regarding: regarding.meta.path,
       count: known.count,
     };
   }

@@ -133,9 +133,16 @@ export interface WorkQueue {
 }
 
 export interface EventRecorder {
-  /** Aggregated, filtered and sent by the client of events; lost when its queue is full. */
-  /** `message`: its identity; more than ten different ones in ten minutes become one event. */
+  /**
+   * Aggregated, filtered and sent by the client of events; lost when its queue is full.
+   * `message`: its identity; more than ten different ones in ten minutes become one event.
+   */
   record(regarding: KubeObject, reason: string, message?: string): void;
+  /**
+   * No event will be about it any more. Saves memory where there are thousands of recorders; takes
+   * a look at everything that this one remembers.
+   */
+  forget(regarding: KubeObject): void;
 }
 
 /** What an informer's members start with where the cluster has been running. */

@@ -11,9 +11,11 @@ import {
   controllerOf,
   type DaemonSet,
   isBeingDeleted,
+  isTerminal,
   type Node,
   type Pod,
 } from '../objects/index.ts';
+import { ConsistencyStore } from './consistency-store.ts';
 import { cost } from './constants.ts';
 import { boundSpec, daemonSpec, nodeFit, targetNode } from './daemonset-nodes.ts';
 import {
@@ -62,7 +64,8 @@ export class DaemonSetController implements Controller {
 
   constructor(env: ControllerEnvironment) {
     this.#env = env;
-    this.#client = env.client(this.name);
+    const writes = new ConsistencyStore(env, this.name, 'daemonsets');
+    this.#client = writes.client;
     this.#recorder = env.recorder(this.#client);
     this.#sets = env.informer('daemonsets');
     this.#nodes = env.informer('nodes');
@@ -71,7 +74,7 @@ export class DaemonSetController implements Controller {
       name: this.name,
       workers: env.workers(this.name, 2),
       syncNs: cost(env, 'controllers.syncNs'),
-      sync: (key) => this.#sync(key),
+      sync: (key) => writes.ifSeen(key, this.#sync(key)),
     });
     const enqueue = (set: DaemonSet) => this.#queue.add(set.meta.path);
     this.#sets.addHandlers({
@@ -241,6 +244,8 @@ export class DaemonSetController implements Controller {
   #podsByNode(set: DaemonSet): Map<string, Pod[]> {
     const onNode = new Map<string, Pod[]>();
     for (const pod of this.#env.pods.byIndex(INDEX_OWNER, String(set.meta.uid))) {
+      // getNodesToDaemonPods: it has ended, and the next need not wait until it is cleaned up.
+      if (isBeingDeleted(pod) && isTerminal(pod)) continue;
       const name = targetNode(pod);
       const known = onNode.get(name);
       if (known === undefined) onNode.set(name, [pod]);

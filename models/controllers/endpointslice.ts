@@ -26,7 +26,6 @@ import {
   createCall,
   deleteCall,
   errorOf,
-  generatedName,
   type Sync,
   send,
   updateCall,
@@ -193,13 +192,12 @@ export function sliceOf(
   service: Service,
   endpoints: readonly Endpoint[],
 ): EndpointSlice {
-  const { namespace } = service.meta;
-  const labels = { [SERVICE_LABEL]: service.meta.name };
-  const base = metaOf(uids, nowNs, { name: '', namespace, labels, owner: ownedBy(service) });
-  const name = generatedName(service.meta.name, base.uid);
+  const { name, namespace } = service.meta;
+  const labels = { [SERVICE_LABEL]: name };
+  const owner = ownedBy(service);
   return {
     resource: 'endpointslices',
-    meta: { ...base, name, path: `${namespace}/${name}` },
+    meta: metaOf(uids, nowNs, { name, generateName: true, namespace, labels, owner }),
     bytes: sliceBytes(endpoints.length),
     resourceVersion: 0,
     service: service.meta.path,

@@ -45,6 +45,8 @@ export interface ControllerEnvironment {
   readonly uids: Uids;
   readonly observer: ClusterObserver;
   readonly scenario: ControllerManagerScenario;
+  /** Of the version of Kubernetes: 35 of 1.35. */
+  readonly minor: number;
   readonly pods: Informer<'pods'>;
   informer<R extends ResourceName>(resource: R): Informer<R>;
   /** A client of its own, QPS and burst of the scenario times these factors. */
@@ -140,23 +142,6 @@ export function getCall(resource: ResourceName, path: string): ApiCall {
 function named(verb: ApiCall['verb'], object: KubeObject): ApiCall {
   const { resource, meta } = object;
   return { verb, resource, namespace: meta.namespace, path: meta.path, aboutUid: meta.uid };
-}
-
-const SUFFIX_LETTERS = 'bcdfghjklmnpqrstvwxz2456789';
-
-/**
- * generateName: five letters of the alphabet of apimachinery's rand.SafeEncodeString. Ours come
- * from the uid, so no two objects ever collide.
- */
-export function generatedName(base: string, uid: number): string {
-  // Odd and coprime to 27^5, so that neighbours look unlike each other and none repeat.
-  let rest = (uid * 7_654_321) % 14_348_907;
-  let suffix = '';
-  for (let i = 0; i < 5; i++) {
-    suffix += SUFFIX_LETTERS[rest % 27];
-    rest = Math.floor(rest / 27);
-  }
-  return `${base}-${suffix}`;
 }
 
 export function namespaceOf(path: string): string {

@@ -9,6 +9,7 @@
  */
 import type { ApiClient, EventRecorder, Informer, WorkQueue } from '../client-go/index.ts';
 import { controllerOf, isBeingDeleted, type Job, type Pod, withMeta } from '../objects/index.ts';
+import { ConsistencyStore } from './consistency-store.ts';
 import { cost } from './constants.ts';
 import {
   type Controller,
@@ -65,7 +66,8 @@ export class JobController implements Controller {
 
   constructor(env: ControllerEnvironment) {
     this.#env = env;
-    this.#client = env.client(this.name);
+    const writes = new ConsistencyStore(env, this.name, 'jobs');
+    this.#client = writes.client;
     this.#recorder = env.recorder(this.#client);
     this.#jobs = env.informer('jobs');
     const syncNs = cost(env, 'controllers.syncNs');
@@ -74,7 +76,7 @@ export class JobController implements Controller {
       workers: env.workers(this.name, 5),
       syncNs,
       backoffNs: API_BACKOFF,
-      sync: (key) => this.#sync(key),
+      sync: (key) => writes.ifSeen(key, this.#sync(key)),
     });
     this.#orphans = env.queue({
       name: 'job_orphan_pod',

@@ -68,6 +68,19 @@ export class KnownNodes {
     return this.#inOrder;
   }
 
+  /** resourceVersion that the cache of leases has reached. */
+  get leasesVersion(): number {
+    return this.#links.leases.resourceVersion;
+  }
+
+  /** The lease that renews a node: its own, or that of the first of its cohort. */
+  leasePathOf(name: string): string {
+    const { leases } = this.#links;
+    const own = `${LEASE_NAMESPACE}/${name}`;
+    const leader = leases.get(leases.get(own)?.cohort?.leader ?? '');
+    return leader?.cohort?.renews.has(name) === true ? leader.meta.path : own;
+  }
+
   /** classifyNodes: new ones get a zone, gone ones are forgotten. */
   classify(): void {
     if (!this.#isDirty) return;
@@ -100,9 +113,7 @@ export class KnownNodes {
     const { leases } = this.#links;
     const lease = leases.get(`${LEASE_NAMESPACE}/${name}`);
     if (lease === undefined) return Number.NEGATIVE_INFINITY;
-    const leader = leases.get(lease.cohort?.leader ?? '');
-    const isLed = leader?.cohort?.renews.has(name) === true;
-    return isLed ? Math.max(lease.renewNs, leader.renewNs) : lease.renewNs;
+    return Math.max(lease.renewNs, (leases.get(this.leasePathOf(name)) ?? lease).renewNs);
   }
 
   #renewed({ meta, renewNs, cohort }: Lease): void {

@@ -24,6 +24,8 @@ export interface HealthVerdict {
   readonly observed: ConditionStatus;
   /** Ready as we see it now. */
   readonly current: ConditionStatus;
+  /** No sign of life for longer than its grace. */
+  readonly isOverdue: boolean;
   /** To be written; null where nothing changes. */
   readonly conditions: NodeConditions | null;
 }
@@ -32,6 +34,7 @@ export interface HealthVerdict {
 const HEALTHY: HealthVerdict = Object.freeze({
   observed: 'True',
   current: 'True',
+  isOverdue: false,
   conditions: null,
 });
 
@@ -61,7 +64,7 @@ export function lookAt(
   const graceNs = neverReported ? grace.startupNs : grace.monitorNs;
   if (nowNs <= health.probeNs + graceNs) {
     if (observed === 'True') return HEALTHY;
-    return { observed, current: observed, conditions: null };
+    return { observed, current: observed, isOverdue: false, conditions: null };
   }
   const changed: NodeConditions = {
     ...conditions,
@@ -71,7 +74,7 @@ export function lookAt(
     pidPressure: 'Unknown',
   };
   const isNews = observed !== 'Unknown' || neverReported;
-  return { observed, current: 'Unknown', conditions: isNews ? changed : null };
+  return { observed, current: 'Unknown', isOverdue: true, conditions: isNews ? changed : null };
 }
 
 /** A renewal since the last look is a sign of life. */

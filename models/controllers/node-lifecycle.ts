@@ -29,6 +29,7 @@ import {
   statusCall,
 } from './environment.ts';
 import { type KnownNode, KnownNodes } from './known-nodes.ts';
+import { LeaseBreaker } from './lease-breaker.ts';
 import { type Grace, type HealthVerdict, lookAt, seeRenewal } from './node-health.ts';
 import {
   hasTaint,
@@ -45,8 +46,11 @@ const UPDATE_WORKERS = 8;
 const TAINT_PERIOD_NS = 100e6;
 const UPDATE_RETRIES = 5;
 const RETRY_SLEEP_NS = 20e6;
+const LEASE_BREAKER_SINCE = 37;
 
 interface Finding {
+  readonly known: KnownNode;
+  /** Its version that was looked at. */
   readonly node: Node;
   readonly verdict: HealthVerdict;
 }
@@ -58,6 +62,7 @@ export class NodeLifecycleController implements Controller {
   readonly #recorder: EventRecorder;
   readonly #nodes: Informer<'nodes'>;
   readonly #known: KnownNodes;
+  readonly #breaker: LeaseBreaker | null;
   readonly #zones: ZoneTainter;
   readonly #queue: WorkQueue;
   /** Nodes whose pods could not all be marked not ready. */
@@ -80,6 +85,8 @@ export class NodeLifecycleController implements Controller {
         this.#podsToRetry.delete(name);
       },
     });
+    this.#breaker =
+      env.minor >= LEASE_BREAKER_SINCE ? new LeaseBreaker(this.#client, this.#known) : null;
     this.#queue = env.queue({
       name: 'node_lifecycle_controller',
       workers: UPDATE_WORKERS,
@@ -100,6 +107,7 @@ export class NodeLifecycleController implements Controller {
     const env = this.#env;
     this.#known.classify();
     yield env.work(this.#nodeNs * (this.#nodes.size + 1));
+    if (this.#breaker?.isOpen) return;
     const grace = {
       monitorNs: env.scenario.nodeMonitorGracePeriodNs,
       startupNs: env.scenario.nodeStartupGracePeriodNs,
@@ -125,11 +133,10 @@ export class NodeLifecycleController implements Controller {
   #look(known: KnownNode, grace: Grace, findings: Finding[]): void {
     const { name, node, zone, health, renewNs } = known;
     const verdict = lookAt(health, node, renewNs, this.#env.sim.nowNs, grace);
-    const isReady = verdict.current === 'True';
-    this.#zones.count(zone, isReady);
+    if (!verdict.isOverdue) this.#zones.count(zone, verdict.current === 'True');
     const isBusy = needsAction(node, verdict, this.#podsToRetry.has(name));
     known.quiet = isBusy ? null : node;
-    if (isBusy) findings.push({ node, verdict });
+    if (isBusy) findings.push({ known, node, verdict });
     else this.#zones.remove(zone, name);
   }
 
@@ -149,8 +156,12 @@ export class NodeLifecycleController implements Controller {
     yield group;
   }
 
-  *#act({ node, verdict }: Finding): Steps {
+  *#act({ known, node, verdict }: Finding): Steps {
     const { name } = node.meta;
+    if (verdict.isOverdue) {
+      if (this.#breaker !== null && !(yield* this.#breaker.confirms(known))) return;
+      this.#zones.count(known.zone, false);
+    }
     if (verdict.conditions !== null) {
       const written = yield* this.#writeConditions(node, verdict.conditions);
       if (!written) return;

@@ -9,6 +9,7 @@ import {
   type KubeObject,
   type Labels,
   metaOf,
+  type OwnerReference,
   ownedBy,
   type Pod,
   type PodSpec,
@@ -16,14 +17,7 @@ import {
   pendingPod,
   type Uids,
 } from '../objects/index.ts';
-import {
-  createCall,
-  deleteCall,
-  errorOf,
-  generatedName,
-  type Steps,
-  sendAll,
-} from './environment.ts';
+import { createCall, deleteCall, errorOf, type Steps, sendAll } from './environment.ts';
 
 /** SlowStartInitialBatchSize. */
 export const SLOW_START_INITIAL = 1;
@@ -80,6 +74,8 @@ export interface PodOptions {
   readonly name?: string;
   readonly labels?: Labels;
   readonly spec?: PodSpec;
+  /** The reference to the owner, where many pods are to share it. */
+  readonly owners?: readonly OwnerReference[];
   readonly finalizers?: readonly string[];
 }
 
@@ -91,15 +87,14 @@ export function podOf(
   template: PodTemplate,
   o: PodOptions = {},
 ): Pod {
-  const base = metaOf(uids, nowNs, {
+  const meta = metaOf(uids, nowNs, {
     name: o.name ?? owner.meta.name,
+    generateName: o.name === undefined,
     namespace: owner.meta.namespace,
     labels: o.labels ?? template.labels,
-    owner: ownedBy(owner),
+    owners: o.owners ?? [ownedBy(owner)],
     finalizers: o.finalizers,
   });
-  const name = o.name ?? generatedName(owner.meta.name, base.uid);
-  const meta = { ...base, name, path: `${owner.meta.namespace}/${name}` };
   const spec = o.spec ?? template.spec;
   return pendingPod(meta, { spec, bytes: template.bytes });
 }

@@ -8,6 +8,7 @@
  */
 import type { ApiClient, EventRecorder, Informer, WorkQueue } from '../client-go/index.ts';
 import { controllerOf, isBeingDeleted, type Pod, type ReplicaSet } from '../objects/index.ts';
+import { ConsistencyStore } from './consistency-store.ts';
 import { cost } from './constants.ts';
 import {
   type Controller,
@@ -44,14 +45,15 @@ export class ReplicaSetController implements Controller {
     this.#env = env;
     this.#resource = resource;
     this.name = resource === 'replicasets' ? 'replicaset' : 'replicationcontroller';
-    this.#client = env.client(this.name);
+    const writes = new ConsistencyStore(env, this.name, resource);
+    this.#client = writes.client;
     this.#recorder = env.recorder(this.#client);
     this.#sets = env.informer(resource);
     this.#queue = env.queue({
       name: this.name,
       workers: env.workers(this.name, 5),
       syncNs: cost(env, 'controllers.syncNs'),
-      sync: (key) => this.#sync(key),
+      sync: (key) => writes.ifSeen(key, this.#sync(key)),
     });
     this.#sets.addHandlers({
       onAdd: (set) => this.#queue.add(set.meta.path),

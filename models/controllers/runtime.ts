@@ -25,6 +25,7 @@ import {
 import {
   type ClusterObserver,
   controllerOf,
+  minorVersion,
   type ObjectOf,
   type ResourceName,
   type Uids,
@@ -199,6 +200,7 @@ export class Term implements ControllerEnvironment {
   readonly uids: Uids;
   readonly observer: ClusterObserver;
   readonly scenario: ControllerManagerScenario;
+  readonly minor: number;
   readonly pods: Informer<'pods'>;
   readonly #runtime: Runtime;
   readonly #loops: { readonly periodNs: number; readonly pass: () => Steps }[] = [];
@@ -212,6 +214,7 @@ export class Term implements ControllerEnvironment {
     this.uids = options.uids;
     this.observer = options.observer;
     this.scenario = runtime.scenario;
+    this.minor = minorVersion(options.version);
     runtime.forgetHandlers();
     const pods = this.informer('pods');
     pods.addIndex(INDEX_NODE, (pod) => pod.nodeName);

@@ -14,12 +14,13 @@ import {
   metaOf,
   type ObjectMeta,
   ownedBy,
+  PENDING,
   type Pod,
   type PodSpec,
+  type PodStatus,
   type ReplicaSet,
   type StatefulSet,
   type Uids,
-  withPodStatus,
 } from '../objects/index.ts';
 import { daemonPod } from './daemonset.ts';
 import { daemonSpec } from './daemonset-nodes.ts';
@@ -29,6 +30,16 @@ import { HASH_LABEL, hashedSelector } from './rollout.ts';
 import { settledPolicies } from './settled-policies.ts';
 import { SettledStorage } from './settled-storage.ts';
 import { claimsOf, statefulPod } from './statefulset.ts';
+
+const RUNNING: PodStatus = {
+  ...PENDING,
+  phase: 'Running',
+  scheduled: 'True',
+  ready: true,
+  readySinceNs: 0,
+  hasIP: true,
+  startNs: 0,
+};
 
 export interface SettleOptions {
   /** At its start. */
@@ -144,8 +155,9 @@ class Settler {
   #replicaSet(given: ReplicaSet): number {
     const { replicas, template } = given.spec;
     let ready = 0;
+    const owners = [ownedBy(given)];
     for (let i = 0; i < replicas; i++) {
-      const pod = podOf(this.#o.uids, 0, given, template);
+      const pod = podOf(this.#o.uids, 0, given, template, { owners });
       if (this.#run(pod, this.#o.place(template.spec, pod.meta))) ready++;
     }
     const settled: ReplicaSet = {
@@ -207,18 +219,8 @@ class Settler {
       return false;
     }
     const { deviceClaims = [] } = pod.spec;
-    const running: Pod = {
-      ...withPodStatus(pod, {
-        phase: 'Running',
-        scheduled: 'True',
-        ready: true,
-        readySinceNs: 0,
-        hasIP: true,
-        startNs: 0,
-        ...(deviceClaims.length > 0 ? { hasClaims: true } : {}),
-      }),
-      nodeName,
-    };
+    const status = deviceClaims.length > 0 ? { ...RUNNING, hasClaims: true } : RUNNING;
+    const running: Pod = { ...pod, status, nodeName };
     this.objects.push(running);
     this.storage.mount(running);
     for (const name of deviceClaims) {

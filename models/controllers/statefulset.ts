@@ -16,6 +16,7 @@ import {
   type Pod,
   type StatefulSet,
 } from '../objects/index.ts';
+import { ConsistencyStore } from './consistency-store.ts';
 import { cost } from './constants.ts';
 import { REVISION_LABEL } from './daemonset.ts';
 import {
@@ -51,7 +52,8 @@ export class StatefulSetController implements Controller {
 
   constructor(env: ControllerEnvironment) {
     this.#env = env;
-    this.#client = env.client(this.name);
+    const writes = new ConsistencyStore(env, this.name, 'statefulsets');
+    this.#client = writes.client;
     this.#recorder = env.recorder(this.#client);
     this.#sets = env.informer('statefulsets');
     this.#claims = env.informer('persistentvolumeclaims');
@@ -59,7 +61,7 @@ export class StatefulSetController implements Controller {
       name: this.name,
       workers: env.workers(this.name, 5),
       syncNs: cost(env, 'controllers.syncNs'),
-      sync: (key) => this.#sync(key),
+      sync: (key) => writes.ifSeen(key, this.#sync(key)),
     });
     const enqueue = (set: StatefulSet) => this.#queue.add(set.meta.path);
     this.#sets.addHandlers({ onAdd: enqueue, onUpdate: enqueue, onDelete: enqueue });

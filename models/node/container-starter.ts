@@ -224,6 +224,10 @@ export class ContainerStarter {
     links.observer.podStage(worker.pod.meta.uid, 'sandboxReady', this.#sim.nowNs);
     worker.hasSandbox = true;
     worker.state = 'running';
+    if (links.group.kubelet.reportsSandbox) {
+      worker.version++;
+      links.status.update(worker);
+    }
     links.pleg.changed(worker.member, worker.slot);
     this.#pods.next(worker, 0);
   }

@@ -73,6 +73,7 @@ export function makeNode(
       conditions: joining === null ? HEALTHY : REGISTERED,
       images,
       volumesAttached: NO_VOLUMES,
+      volumeLimits: group.volumeLimits,
     },
   };
 }

@@ -13,6 +13,7 @@ import {
   type KubeObject,
   LEASE_NAMESPACE,
   type Lease,
+  type PodStatus,
 } from '../objects/index.ts';
 import type { NodesOptions } from './api.ts';
 import type { DownloadShares } from './download-shares.ts';
@@ -349,6 +350,7 @@ export class NodePool {
         name,
         nodes: count,
         evented: group.kubelet.eventedPleg,
+        onDemand: group.kubelet.onDemandRelist,
         hungUntilNs: (node) => this.#runtime.hungUntilNs(node),
         seen: (_node, slot) => this.pods.seen(slot),
       }),
@@ -357,7 +359,7 @@ export class NodePool {
         ops: this.#ops,
         send,
         workerOf,
-        reported: (worker) => this.#reported(worker),
+        reported: (worker, status) => this.#reported(worker, status),
         gone: (worker) => this.pods.onGone(worker.pod.meta.uid),
       }),
       volumes: new PodVolumes(ctx, stream('volumes'), {
@@ -376,6 +378,7 @@ export class NodePool {
         mounted: (worker) => this.pods.starter.sandbox(worker),
       }),
       record: (worker, reason, container) => this.#record(worker, reason, container),
+      forgetEvents: ({ member, pod }) => this.#recorders.get(member)?.forget(pod),
       hasNetwork: (member) => this.joiner.hasNetwork(member),
       evictionVerdict: (member, pod) => this.evictions.verdict(member, pod),
       memoryChanged: (member) => this.evictions.changed(member, 'memory'),
@@ -448,8 +451,7 @@ export class NodePool {
     }
   }
 
-  #reported(worker: PodWorker): void {
-    const { status, pod } = worker;
+  #reported({ pod }: PodWorker, status: PodStatus): void {
     if (status.phase !== 'Running' || !status.ready) return;
     this.#o.observer.podStage(pod.meta.uid, 'reported', this.#ctx.sim.nowNs);
   }

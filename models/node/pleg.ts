@@ -14,6 +14,8 @@ export interface PlegOptions {
   readonly name: string;
   readonly nodes: number;
   readonly evented: boolean;
+  /** See `KubeletScenario`. */
+  readonly onDemand: boolean;
   /** Until then the runtime of a node answers nothing: relists that are due before end then. */
   readonly hungUntilNs: (node: number) => number;
   /** The kubelet of `node` sees what happened to the pod of `slot`. */
@@ -25,8 +27,8 @@ interface Relist {
   readonly startNs: number;
   event: EventId;
   /** Pods that changed before it began, and after. */
-  readonly slots: number[];
-  readonly late: number[];
+  slots: number[];
+  late: number[];
 }
 
 const CONTAINERS_MAX = 4096;
@@ -72,9 +74,7 @@ export class Pleg {
       { buckets: DEFAULT },
     );
     this.#endType = sim.eventType(`${name}/pleg`, (node) => this.#end(node));
-    this.#eventType = sim.eventType(`${name}/plegEvent`, (node, slot) => {
-      if (this.#running[node] === 1) options.seen(node, slot);
-    });
+    this.#eventType = sim.eventType(`${name}/plegEvent`, (node, slot) => this.#tell(node, slot));
     this.#tickType = sim.eventType(`${name}/plegTick`, () => this.#tick());
   }
 
@@ -134,6 +134,24 @@ export class Pleg {
       this.#sim.cancel(relist.event);
       relist.event = this.#schedule(node, relist.startNs, relist.slots.length);
     }
+  }
+
+  /** A sync has changed the pod of `slot`: it is listed by itself, without waiting for a relist. */
+  requestRelist(node: number, slot: number): void {
+    const { evented, onDemand, hungUntilNs } = this.#o;
+    if (!onDemand || evented || hungUntilNs(node) > this.#sim.nowNs) return;
+    this.#sim.schedule(this.#relistNs + this.#inspectNs, this.#eventType, node, slot);
+  }
+
+  /** One pod, between relists; the next of them finds nothing new about it. */
+  #tell(node: number, slot: number): void {
+    if (this.#running[node] === 0) return;
+    const relist = this.#relists.get(node);
+    if (relist !== undefined) {
+      relist.slots = relist.slots.filter((other) => other !== slot);
+      relist.late = relist.late.filter((other) => other !== slot);
+    }
+    this.#o.seen(node, slot);
   }
 
   #nextStartNs(node: number): number {

@@ -1,6 +1,6 @@
 /**
  * Ending pods: SIGTERM (after preStop, inside the grace period), SIGKILL at its end, the runtime's
- * stop, a relist that shows it, status, volumes and cgroups, and the final DELETE with grace 0
+ * stop, status, a relist that shows it, volumes and cgroups, and the final DELETE with grace 0
  * (pkg/kubelet: SyncTerminatingPod, SyncTerminatedPod). Also pods that end by themselves.
  */
 import { createSampler, type Sampler } from '../../src/dist/index.ts';
@@ -76,14 +76,28 @@ export class PodStopper {
     this.#stopSandbox(worker);
   }
 
-  /** A relist shows that its containers have ended. */
+  /** A relist shows that its containers have ended: the worker may clean up. */
   seen(worker: PodWorker): void {
     if (!worker.stopped) return;
     worker.state = 'finished';
+    this.#schedule(worker, TORN, this.#teardownNs);
+  }
+
+  /** SyncTerminatingPod asks the runtime itself, and reports the end without any relist. */
+  #stopped(worker: PodWorker): void {
+    const { hasSandbox } = worker;
+    worker.hasSandbox = false;
+    worker.stopped = true;
+    if (worker.state === 'finished') {
+      this.#schedule(worker, TORN, this.#teardownNs);
+      return;
+    }
     this.#pods.metrics.ended(worker);
     if (!worker.removed) this.#pods.setStatus(worker);
     this.#pods.leaveNode(worker);
-    this.#schedule(worker, TORN, this.#teardownNs);
+    // Of one that never had a sandbox there is nothing to see.
+    if (hasSandbox) this.#pods.links.pleg.changed(worker.member, worker.slot);
+    else this.seen(worker);
   }
 
   #wait(worker: PodWorker, graceNs: number): void {
@@ -115,10 +129,7 @@ export class PodStopper {
         return;
       case STOPPED:
         this.#pods.metrics.operation('stop_podsandbox', this.#sim.nowNs - worker.operationNs);
-        worker.hasSandbox = false;
-        worker.stopped = true;
-        if (worker.state === 'finished') this.#schedule(worker, TORN, this.#teardownNs);
-        else this.#pods.links.pleg.changed(worker.member, worker.slot);
+        this.#stopped(worker);
         return;
       default:
         this.#torn(worker);
@@ -127,10 +138,7 @@ export class PodStopper {
 
   #stopSandbox(worker: PodWorker): void {
     if (!worker.hasSandbox) {
-      // It never got that far: nothing to stop, nothing to see.
-      worker.stopped = true;
-      if (worker.state === 'finished') this.#schedule(worker, TORN, this.#teardownNs);
-      else this.seen(worker);
+      this.#stopped(worker);
       return;
     }
     worker.step = this.#pods.nextSerial();

@@ -80,7 +80,6 @@ export class PodWorker {
   /** Time spent in pulls, of one pod's start-up. */
   pullSinceNs = Number.NaN;
   pulledUntilNs = Number.NaN;
-  initDoneNs = Number.NaN;
   startedNs = Number.NaN;
   /** Its containers run and are ready. */
   serves = false;
@@ -234,7 +233,7 @@ export function statusOf(
     else if (run.restarts === 0 && run.state !== 'exited') waiting++;
     else running++;
   }
-  const ended = worker.state === 'finished';
+  const ended = worker.state === 'finished' || worker.stopped;
   const phase = ended
     ? failed > 0 || worker.verdict !== ''
       ? 'Failed'

@@ -35,13 +35,7 @@ import { killedAtNs, readyAtNs, startedAtNs } from './probes.ts';
 import { isOverwritten } from './status-manager.ts';
 
 const [BEGIN, RETRY] = [0, 1];
-const EXIT = 0;
-const READY = 1;
-const KILL = 2;
-const OOM = 3;
-const KILLED = 4;
-const CRASH = 5;
-const STARTED = 6;
+const [EXIT, READY, KILL, OOM, KILLED, CRASH, STARTED] = [0, 1, 2, 3, 4, 5, 6];
 /** Room for the kind of an event beside a serial. */
 const KINDS = 8;
 /** A container that uses more memory than its limit is killed this soon after its start. */
@@ -279,6 +273,7 @@ export class PodWorkers {
     else this.metrics.serves(worker, false);
     this.metrics.ended(worker);
     this.leaveNode(worker);
+    this.links.forgetEvents(worker);
     this.#workers[worker.slot] = null;
     this.#free.push(worker.slot);
     this.#byUid.delete(worker.pod.meta.uid);
@@ -387,6 +382,7 @@ export class PodWorkers {
 
   /** A sync in which something failed, or may not start yet, is repeated. */
   endSync(worker: PodWorker): void {
+    if (worker.busy && !worker.retry) this.links.pleg.requestRelist(worker.member, worker.slot);
     worker.busy = false;
     if (worker.retry) {
       worker.retry = false;

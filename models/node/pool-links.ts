@@ -20,6 +20,7 @@ export interface PoolLinks {
   readonly usage: NodeUsage;
   /** An event about the pod, by its kubelet; those of different containers differ. */
   readonly record: (worker: PodWorker, reason: string, container?: string) => void;
+  readonly forgetEvents: (worker: PodWorker) => void;
   /** Its network plugin works. */
   readonly hasNetwork: (member: number) => boolean;
   /** '', or why the eviction manager refuses a pod. */

@@ -1,12 +1,18 @@
 /**
  * Status managers of a pool of kubelets (pkg/kubelet/status): one pod at a time, GET, PATCH of what
- * the kubelet believes now, and the final DELETE where the pod has ended. Changes that come while
- * one is sent are sent as one, later. What failed is tried again with the batch, every 10 s, and
+ * the kubelet believed before that, and the final DELETE where the pod has ended. Changes that come
+ * meanwhile are sent as one, later. What failed is tried again with the batch, every 10 s, and
  * what others have written over (the node controller: not ready) is set right (needsReconcile).
  */
 import type { Tally } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
-import { type ApiCall, type ApiResult, isBeingDeleted, type Pod } from '../objects/index.ts';
+import {
+  type ApiCall,
+  type ApiResult,
+  isBeingDeleted,
+  type Pod,
+  type PodStatus,
+} from '../objects/index.ts';
 import type { Op, OpTable } from './op-table.ts';
 import type { PodWorker } from './pod-worker.ts';
 
@@ -26,15 +32,16 @@ export interface StatusManagerOptions {
   readonly ops: OpTable;
   readonly send: (member: number, call: ApiCall, op: number) => void;
   readonly workerOf: (slot: number) => PodWorker | null;
-  /** A version was stored; `pod` as stored. */
-  readonly reported: (worker: PodWorker, version: number) => void;
+  /** This status was stored. */
+  readonly reported: (worker: PodWorker, status: PodStatus) => void;
   /** The API has forgotten the pod, or another bears its name. */
   readonly gone: (worker: PodWorker) => void;
 }
 
 interface Sender {
   readonly queue: number[];
-  busy: boolean;
+  /** What the calls under way are to write; null: there are none. */
+  status: PodStatus | null;
   /** A batch is planned for what failed. */
   batch: boolean;
 }
@@ -75,11 +82,11 @@ export class StatusManager {
     if (Number.isNaN(worker.dirtySinceNs)) worker.dirtySinceNs = this.#sim.nowNs;
     let sender = this.#senders.get(worker.member);
     if (sender === undefined) {
-      sender = { queue: [], busy: false, batch: false };
+      sender = { queue: [], status: null, batch: false };
       this.#senders.set(worker.member, sender);
     }
     sender.queue.push(worker.slot);
-    if (!sender.busy) this.#next(worker.member, sender);
+    if (sender.status === null) this.#next(worker.member, sender);
   }
 
   /** The API says otherwise of a running pod's readiness: the next batch looks again. */
@@ -116,13 +123,13 @@ export class StatusManager {
   }
 
   #next(member: number, sender: Sender): void {
-    sender.busy = false;
+    sender.status = null;
     while (sender.queue.length > 0) {
       const slot = sender.queue.shift() ?? -1;
       const worker = this.#o.workerOf(slot);
       if (worker === null || !worker.queued || worker.member !== member) continue;
       worker.queued = false;
-      sender.busy = true;
+      sender.status = worker.status;
       const op = this.#o.ops.begin('statusGet', member, slot, worker.serial, worker.version);
       this.#o.send(member, { verb: 'get', resource: 'pods', path: worker.pod.meta.path }, op);
       return;
@@ -141,14 +148,16 @@ export class StatusManager {
       return;
     }
     const sentVersion = op.detail;
+    const status = sender?.status ?? worker.status;
     if (result.code === 404 || (result.code === 409 && kind !== 'statusGet')) {
       this.#o.gone(worker);
     } else if (result.code < 200 || result.code >= 300) {
       this.#retry(worker, sender);
     } else if (kind === 'statusGet') {
-      if (this.#got(worker, result)) return;
+      if (this.#got(worker, result, status, sentVersion)) return;
     } else if (kind === 'statusPatch') {
       this.#patched(worker, sentVersion);
+      this.#o.reported(worker, status);
       if (this.#mayDelete(worker)) {
         this.#delete(worker);
         return;
@@ -160,26 +169,26 @@ export class StatusManager {
   }
 
   /** True: another call of this pod is on its way. */
-  #got(worker: PodWorker, result: ApiResult): boolean {
+  #got(worker: PodWorker, result: ApiResult, status: PodStatus, version: number): boolean {
     // A GET of a pod answers a pod.
     const pod = result.object as Pod;
     if (pod.meta.uid !== worker.pod.meta.uid) {
       this.#o.gone(worker);
       return false;
     }
-    if (worker.sentVersion === worker.version) {
+    if (worker.sentVersion === version) {
       if (this.#mayDelete(worker)) {
         this.#delete(worker);
         return true;
       }
       return false;
     }
-    this.#patch(worker);
+    this.#patch(worker, status, version);
     return true;
   }
 
-  #patch(worker: PodWorker): void {
-    const { status, member, slot, serial, version, pod } = worker;
+  #patch(worker: PodWorker, status: PodStatus, version: number): void {
+    const { member, slot, serial, pod } = worker;
     const op = this.#o.ops.begin('statusPatch', member, slot, serial, version);
     this.#o.send(
       member,
@@ -208,12 +217,11 @@ export class StatusManager {
     }
     worker.sentVersion = version;
     worker.dirtySinceNs = Number.NaN;
-    this.#o.reported(worker, version);
   }
 
-  /** canBeDeleted: asked for, all containers ended, volumes and cgroups gone. */
+  /** canBeDeleted: asked for, its end reported, volumes and cgroups gone. */
   #mayDelete(worker: PodWorker): boolean {
-    return worker.torn && isBeingDeleted(worker.pod);
+    return worker.torn && worker.sentVersion === worker.version && isBeingDeleted(worker.pod);
   }
 
   #delete(worker: PodWorker): void {

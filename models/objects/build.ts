@@ -20,9 +20,13 @@ export class Uids {
 
 export interface MetaOptions {
   readonly name: string;
+  /** `name` gets a suffix of its own. */
+  readonly generateName?: boolean;
   readonly namespace?: string;
   readonly labels?: Labels;
   readonly owner?: OwnerReference;
+  /** In place of `owner`: a list that many objects share. */
+  readonly owners?: readonly OwnerReference[];
   readonly finalizers?: readonly string[];
 }
 
@@ -31,19 +35,41 @@ const NONE: readonly never[] = Object.freeze([]);
 
 export function metaOf(uids: Uids, nowNs: number, o: MetaOptions): ObjectMeta {
   const namespace = o.namespace ?? '';
+  const uid = uids.next();
+  const name = o.generateName === true ? generatedName(o.name, uid) : o.name;
+  // One string and a part of it. Strings that are added up keep all their pieces, 150 bytes more
+  // for each pod and event (bench/cluster.ts).
+  const path = namespace === '' ? name : [namespace, name].join('/');
   return {
-    uid: uids.next(),
-    name: o.name,
+    uid,
+    name: path.slice(path.length - name.length),
     namespace,
-    path: pathOf(namespace, o.name),
+    path,
     labels: o.labels ?? NO_LABELS,
-    owners: o.owner === undefined ? NONE : [o.owner],
+    owners: o.owners ?? (o.owner === undefined ? NONE : [o.owner]),
     finalizers: o.finalizers ?? NONE,
     createdNs: nowNs,
     deletedNs: Number.NaN,
     deletionGraceNs: 0,
     generation: 1,
   };
+}
+
+const SUFFIX_LETTERS = 'bcdfghjklmnpqrstvwxz2456789';
+
+/**
+ * generateName: five letters of the alphabet of apimachinery's rand.SafeEncodeString. Ours come
+ * from the uid, so no two objects ever collide.
+ */
+function generatedName(base: string, uid: number): string {
+  // Odd and coprime to 27^5, so that neighbours look unlike each other and none repeat.
+  let rest = (uid * 7_654_321) % 14_348_907;
+  let suffix = '';
+  for (let i = 0; i < 5; i++) {
+    suffix += SUFFIX_LETTERS[rest % 27];
+    rest = Math.floor(rest / 27);
+  }
+  return `${base}-${suffix}`;
 }
 
 export function pathOf(namespace: string, name: string): string {

@@ -131,6 +131,8 @@ export interface SelectorRequirement {
 /** All requirements hold; one without requirements matches everything. */
 export interface LabelSelector {
   readonly requirements: readonly SelectorRequirement[];
+  /** In a template: further ones, whose value is a label that each pod gets when it is made. */
+  readonly labelKeys?: readonly Omit<SelectorRequirement, 'values'>[];
 }
 
 /** Requirements on labels, and on fields (`metadata.name`). */
@@ -275,6 +277,8 @@ export interface Node extends KubeObject {
     /** Image name to bytes on disk; at most 50 are listed. */
     readonly images: Readonly<Record<string, number>>;
     readonly volumesAttached: readonly string[];
+    /** What its CSINode says: the most volumes that it attaches, by driver. */
+    readonly volumeLimits?: Readonly<Record<string, number>>;
   };
   /** Annotation node.alpha.kubernetes.io/ttl, s: how old kubelets' Secrets may be. */
   readonly ttlS?: number;

@@ -272,7 +272,8 @@ export interface VolumeAttachment extends KubeObject {
 export interface EventRecord extends KubeObject {
   readonly resource: 'events';
   readonly reason: string;
-  readonly regarding: { readonly resource: ResourceName; readonly path: string };
+  /** Path of the object that it is about. */
+  readonly regarding: string;
   readonly count: number;
 }
 

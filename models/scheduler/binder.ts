@@ -38,6 +38,8 @@ export interface Binding {
 
 export interface BinderOwner {
   claimNow(path: string): PersistentVolumeClaim | undefined;
+  /** Its volumes or devices will take a while: others may want to know its node meanwhile. */
+  announce(binding: Binding, then: () => void): void;
   /** `result` null: its volumes were not bound in time. `postedNs`: when its binding was sent. */
   onBound(binding: Binding, result: ApiResult | null, postedNs: number): void;
 }
@@ -80,6 +82,13 @@ export class Binder {
   }
 
   #prepare(slot: number): void {
+    const binding = this.#at(slot);
+    const { deviceClaims = [] } = binding.queued.pod.spec;
+    if (binding.volumes.length + deviceClaims.length === 0) this.#post(slot);
+    else this.#owner.announce(binding, () => this.#bindVolumes(slot));
+  }
+
+  #bindVolumes(slot: number): void {
     const binding = this.#at(slot);
     if (binding.volumes.length === 0) {
       this.#allocate(slot, 0);

@@ -71,6 +71,18 @@ export class ClusterView {
     );
   }
 
+  /** Volumes count against the limit of a node until they are detached. Ask before `attach`. */
+  watchAttachments(): void {
+    this.#watch(
+      'volumeattachments',
+      ({ cache }, attachment) => cache.volumes.attach(attachment),
+      ({ cache }, attachment) => {
+        cache.volumes.detach(attachment);
+        this.#move(STORAGE, null, null);
+      },
+    );
+  }
+
   /** Fills the memory of a scheduler that begins to lead. */
   attach(state: SchedulerState): void {
     this.#state = state;
@@ -155,7 +167,8 @@ export class ClusterView {
       );
     };
     keep('storageclasses', ({ cache }) => cache.volumes.classes);
-    keep('csinodes', ({ cache }) => cache.volumes.csiNodes);
+    // Watched for what that costs; their limits stand in the nodes.
+    this.#factory.informer('csinodes');
     keep(
       'persistentvolumes',
       ({ cache }) => cache.volumes.volumes,

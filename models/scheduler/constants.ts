@@ -4,9 +4,10 @@
  */
 import type { ConstantEntry, Constants } from '../../src/core/index.ts';
 import type { CycleCosts } from './framework/cycle-work.ts';
+import type { SchedulerFeatures } from './versions.ts';
 
-const PERF = 'kubernetes/test/integration/scheduler_perf';
 const REAL = 'experiments/validation-control-plane';
+const HEAVY = `${REAL}: heavy.csv`;
 
 export const schedulerConstants: readonly ConstantEntry[] = [
   entry(
@@ -66,14 +67,45 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     'fitted',
     `${REAL}: Filter of pods for two of three zones`,
   ),
-  entry('scheduler.volumeNodeNs', 13_000, 2_000, 30_000, 'estimate', 'one claim on one node'),
+  entry(
+    'scheduler.volumeNodeNs',
+    5_000,
+    2_000,
+    15_000,
+    'fitted',
+    `${HEAVY}; one claim on one node`,
+  ),
+  entry(
+    'scheduler.mountedVolumeNs',
+    6_000,
+    2_000,
+    15_000,
+    'fitted',
+    `${HEAVY}; a volume that a node has, counted against its limit`,
+  ),
+  entry(
+    'scheduler.attachmentNs',
+    140,
+    50,
+    300,
+    'fitted',
+    `${HEAVY}; a VolumeAttachment listed for a node, 1.32 to 1.35`,
+  ),
+  entry(
+    'scheduler.volumeVisitNs',
+    55,
+    20,
+    150,
+    'fitted',
+    `${HEAVY}; a volume of its class looked at for a claim without one, on one node`,
+  ),
   entry(
     'scheduler.deviceNodeNs',
-    360_000,
+    50_000,
     20_000,
-    1_000_000,
-    'estimate',
-    `${PERF}: DRA steady state, 500 nodes, chosen with its bound in view; allocating one claim on one node`,
+    400_000,
+    'fitted',
+    `${HEAVY}; allocating one claim on one node`,
   ),
   entry(
     'scheduler.spreadNodeNs',
@@ -134,19 +166,27 @@ export const schedulerConstants: readonly ConstantEntry[] = [
   ),
   entry(
     'scheduler.dryRunNodeNs',
-    10_000,
-    3_000,
-    50_000,
-    'estimate',
-    'copy of a node and of the state of the cycle for one dry run of preemption',
+    4_000,
+    2_000,
+    20_000,
+    'fitted',
+    `${HEAVY}; copy of a node and of the state of the cycle for one dry run of preemption`,
   ),
   entry(
     'scheduler.dryRunPodNs',
     3_000,
     1_000,
-    20_000,
-    'estimate',
-    'removing or adding one pod in a dry run, filters included',
+    10_000,
+    'fitted',
+    `${HEAVY}; removing or adding one pod in a dry run, filters included`,
+  ),
+  entry(
+    'scheduler.budgetNs',
+    2_700,
+    1_000,
+    6_000,
+    'fitted',
+    `${HEAVY}; the selector of a PodDisruptionBudget, made anew for a possible victim`,
   ),
   entry('scheduler.moveNs', 1_000, 300, 5_000, 'estimate', 'an unschedulable pod judged by hints'),
   {
@@ -181,7 +221,7 @@ function entry(
   return { name, unit: 'ns', value, low, high, mark, source };
 }
 
-export function cycleCosts(constants: Constants): CycleCosts {
+export function cycleCosts(constants: Constants, features: SchedulerFeatures): CycleCosts {
   return {
     cycleNs: constants.get('scheduler.cycleNs'),
     pointNs: constants.get('scheduler.pointNs'),
@@ -191,6 +231,9 @@ export function cycleCosts(constants: Constants): CycleCosts {
     filterNodeNs: constants.get('scheduler.filterNodeNs'),
     nodeAffinityNs: constants.get('scheduler.nodeAffinityNs'),
     volumeNodeNs: constants.get('scheduler.volumeNodeNs'),
+    mountedVolumeNs: constants.get('scheduler.mountedVolumeNs'),
+    attachmentNs: features.indexesAttachments ? 0 : constants.get('scheduler.attachmentNs'),
+    volumeVisitNs: constants.get('scheduler.volumeVisitNs'),
     deviceNodeNs: constants.get('scheduler.deviceNodeNs'),
     scoreNodeNs: constants.get('scheduler.scoreNodeNs'),
     spreadNodeNs: constants.get('scheduler.spreadNodeNs'),
@@ -202,5 +245,6 @@ export function cycleCosts(constants: Constants): CycleCosts {
     failNs: constants.get('scheduler.failNs'),
     dryRunNodeNs: constants.get('scheduler.dryRunNodeNs'),
     dryRunPodNs: constants.get('scheduler.dryRunPodNs'),
+    budgetNs: constants.get('scheduler.budgetNs'),
   };
 }

@@ -39,15 +39,14 @@ export class FailureHandler {
     );
   }
 
+  /** Writes which node the pod is promised; '' none. Whether that went well changes nothing. */
+  nominate(pod: Pod, nominatedNodeName: string, then: () => void): void {
+    this.#patch(pod, (current) => withPodStatus(current, { nominatedNodeName }), then);
+  }
+
   /** Deletes the victims, and takes back promises to pods of lower priority. */
   evict(victims: readonly Pod[], promised: readonly Pod[], done: (failed: boolean) => void): void {
-    for (const pod of promised) {
-      this.#patch(
-        pod,
-        (current) => withPodStatus(current, { nominatedNodeName: '' }),
-        () => {},
-      );
-    }
+    for (const pod of promised) this.nominate(pod, '', () => {});
     let left = victims.length;
     let failed = false;
     const one = (ok: boolean) => {

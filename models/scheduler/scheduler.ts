@@ -37,6 +37,8 @@ export interface SchedulerOptions {
   readonly servers: readonly string[];
   /** Beside the built-in ones. */
   readonly plugins?: readonly SchedulerPlugin[];
+  /** Some node has a limit of volumes; where none has, attachments are not watched. */
+  readonly hasVolumeLimits?: boolean;
 }
 
 const LEASE = 'kube-scheduler';
@@ -79,7 +81,7 @@ export class Scheduler {
       scenario,
       features,
       plugins: o.plugins ?? [],
-      costs: cycleCosts(ctx.constants),
+      costs: cycleCosts(ctx.constants, features),
       ties: ctx.sim.stream(`${this.name}/ties`),
       offsets: ctx.sim.stream(`${this.name}/preemption`),
     };
@@ -90,7 +92,7 @@ export class Scheduler {
       observer: o.observer,
       metrics: new SchedulerMetrics(ctx, this.name),
       parallelism: scenario.parallelism,
-      asyncPreemption: features.asyncPreemption,
+      features,
       onFirstBound: () => this.#resumed(),
     });
     this.#resumption = ctx.metrics.tally(
@@ -102,6 +104,7 @@ export class Scheduler {
       },
     );
     this.#view = this.#makeView();
+    if (o.hasVolumeLimits && features.countsAttachments) this.#view.watchAttachments();
     // ReleaseOnCancel is fixed in cmd/kube-scheduler/app/options/options.go (kubernetes#100305).
     const election = { ...scenario.leaderElection, releaseOnExit: true };
     this.#elector = new LeaderElector(library, {

@@ -37,6 +37,7 @@ import {
   type SchedulerState,
   tickAtOrAfter,
 } from './state.ts';
+import type { SchedulerFeatures } from './versions.ts';
 
 export interface LoopOptions {
   readonly process: ComponentProcess;
@@ -45,8 +46,7 @@ export interface LoopOptions {
   readonly observer: ClusterObserver;
   readonly metrics: SchedulerMetrics;
   readonly parallelism: number;
-  /** The victims of a preemption are deleted beside the cycle, not in it. */
-  readonly asyncPreemption: boolean;
+  readonly features: SchedulerFeatures;
   /** The first pod since it leads has its node. */
   readonly onFirstBound: () => void;
 }
@@ -128,6 +128,12 @@ export class SchedulingLoop implements BinderOwner {
     return this.#view.claimNow(path);
   }
 
+  announce({ queued, nodeName }: Binding, then: () => void): void {
+    const isNews = queued.pod.status.nominatedNodeName !== nodeName;
+    if (!isNews || !this.#o.features.nominatesBeforeBinding) then();
+    else this.#failures.nominate(queued.pod, nodeName, then);
+  }
+
   /** Something has changed: there may be a pod to take. */
   kick(): void {
     const state = this.#state;
@@ -191,7 +197,7 @@ export class SchedulingLoop implements BinderOwner {
     // What it knows of the nodes leaves the caches between two cycles.
     const idleNs = this.#ctx.sim.nowNs - this.#lastEndNs;
     const cold = 1 + this.#coldRatio * coldShare(idleNs, this.#coldIdleMaxNs);
-    const parallelNs = work.parallelNs * cold;
+    const parallelNs = (work.parallelNs - work.repeatedNs) * cold + work.repeatedNs;
     const serialNs = work.serialNs * cold;
     const worthwhile = Math.ceil(parallelNs / this.#workerMinNs);
     const workers = Math.max(1, Math.min(parallelism, process.host.cpu.cores, worthwhile));
@@ -296,7 +302,7 @@ export class SchedulingLoop implements BinderOwner {
     const { candidate } = outcome;
     const nodeName = state.cache.table.names[candidate.row];
     this.#o.metrics.preemptionVictims.record(candidate.victims.length);
-    const { asyncPreemption } = this.#o;
+    const { asyncPreemption } = this.#o.features;
     queued.isPreempting = asyncPreemption;
     const evict = (done: (failed: boolean) => void) => {
       const lower = state.nominator.below(candidate.row, pod.spec.priority);

@@ -19,6 +19,7 @@ import { Algorithm, type Nominations } from './framework/algorithm.ts';
 import { defaultProfile, defaultWeights, profileOf } from './framework/profile.ts';
 import { admitsNode } from './plugins/volumes.ts';
 import { SchedulerState } from './state.ts';
+import { featuresOf } from './versions.ts';
 
 /** Filters decide alone. */
 const FILTERS = profileOf({
@@ -54,19 +55,15 @@ export class SchedulingSimulation {
       onChange: () => {},
     });
     const ties = sim.stream(`${name}/ties`);
-    const costs = cycleCosts(constants);
+    // Its queue and its scores are not used, so any version will do.
+    const features = featuresOf('1.28');
+    const costs = cycleCosts(constants, features);
     // Without a profile every pod is another scheduler's: nothing is queued.
     const scenario = {
       profiles: [],
       percentageOfNodesToScore: 0,
       podInitialBackoffNs: 0,
       podMaxBackoffNs: 0,
-    };
-    const features = {
-      hints: false,
-      asyncPreemption: false,
-      popFromBackoff: false,
-      balanceByChange: false,
     };
     this.#state = new SchedulerState({
       scenario,

@@ -14,6 +14,12 @@ export interface SchedulerFeatures {
   readonly popFromBackoff: boolean;
   /** NodeResourcesBalancedAllocation scores what a pod does to the balance, not the balance. */
   readonly balanceByChange: boolean;
+  /** NodeVolumeLimits counts VolumeAttachments (nodevolumelimits/csi.go)... */
+  readonly countsAttachments: boolean;
+  /** ...and finds those of a node by an index; without it each node costs a list of them all. */
+  readonly indexesAttachments: boolean;
+  /** NominatedNodeNameForExpectation. */
+  readonly nominatesBeforeBinding: boolean;
 }
 
 export function featuresOf(version: string): SchedulerFeatures {
@@ -23,5 +29,8 @@ export function featuresOf(version: string): SchedulerFeatures {
     asyncPreemption: minor >= 33,
     popFromBackoff: minor >= 33,
     balanceByChange: minor >= 36,
+    countsAttachments: minor >= 32,
+    indexesAttachments: minor >= 36,
+    nominatesBeforeBinding: minor >= 35,
   };
 }

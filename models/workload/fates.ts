@@ -26,11 +26,6 @@ const OUTAGE_BUCKETS = [
   720, 900, 1200, 1800, 3600,
 ];
 
-interface Serving {
-  readonly node: string;
-  readonly app: string;
-}
-
 /** A pod that has stopped to serve. */
 interface Lost {
   readonly kind: string;
@@ -47,7 +42,7 @@ interface Replacement {
 
 export class Fates implements ClusterWitness {
   readonly #ctx: ModelContext;
-  readonly #serving = new Map<number, Serving>();
+  readonly #serving = new Map<number, Pod>();
   readonly #servingOn = new Map<string, Map<number, Pod>>();
   readonly #deadSinceNs = new Map<string, number>();
   readonly #lost = new Map<number, Lost>();
@@ -104,13 +99,12 @@ export class Fates implements ClusterWitness {
 
   #starts(pod: Pod): void {
     const { nowNs } = this.#ctx.sim;
-    const { uid, labels } = pod.meta;
-    const app = labels.app ?? '';
-    this.#serving.set(uid, { node: pod.nodeName, app });
+    const { uid } = pod.meta;
+    this.#serving.set(uid, pod);
     const known = this.#servingOn.get(pod.nodeName);
     if (known === undefined) this.#servingOn.set(pod.nodeName, new Map([[uid, pod]]));
     else known.set(uid, pod);
-    this.#appOf(app).add(nowNs, 1);
+    this.#appOf(pod).add(nowNs, 1);
     this.#moveEntries(uid, 1);
     const lost = this.#lost.get(uid);
     if (lost === undefined) return;
@@ -124,8 +118,8 @@ export class Fates implements ClusterWitness {
     const serving = this.#serving.get(uid);
     if (serving === undefined) return;
     this.#serving.delete(uid);
-    this.#servingOn.get(serving.node)?.delete(uid);
-    this.#appOf(serving.app).add(nowNs, -1);
+    this.#servingOn.get(serving.nodeName)?.delete(uid);
+    this.#appOf(serving).add(nowNs, -1);
     this.#moveEntries(uid, -1);
     // One that ends as it was told to is not lost.
     if (isBeingDeleted(pod)) return;
@@ -201,7 +195,8 @@ export class Fates implements ClusterWitness {
 
   // --- measurement ------------------------------------------------------------------------------
 
-  #appOf(app: string): Level {
+  #appOf({ meta }: Pod): Level {
+    const app = meta.labels.app ?? '';
     let level = this.#apps.get(app);
     if (level === undefined) {
       level = this.#ctx.metrics.level(

@@ -158,11 +158,16 @@ function createComponents(
   base: Base,
   plugins: readonly SchedulerPlugin[],
 ): Component[] {
-  const { scheduler, controllerManager } = base.kubernetes;
+  const { scheduler, controllerManager, nodeGroups } = base.kubernetes;
+  const hasVolumeLimits = nodeGroups.some((group) => group.volumeLimits !== undefined);
   return [
     ...scheduler.replicas.map(
       (component) =>
-        new Scheduler(ctx, scheduler, component, { ...base.optionsOf(component), plugins }),
+        new Scheduler(ctx, scheduler, component, {
+          ...base.optionsOf(component),
+          plugins,
+          hasVolumeLimits,
+        }),
     ),
     ...controllerManager.replicas.map(
       (component) =>

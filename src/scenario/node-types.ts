@@ -13,6 +13,8 @@ export interface NodeGroupScenario {
   readonly zones: readonly string[];
   readonly capacity: ResourceList;
   readonly allocatable: ResourceList;
+  /** The most volumes of a node, by CSI driver; absent: no driver has a limit. */
+  readonly volumeLimits?: Readonly<Record<string, number>>;
   readonly labels: Labels;
   readonly taints: readonly Taint[];
   /** Exact names where nodes were imported; else `NAME-0`, `NAME-1`, ... */
@@ -46,6 +48,10 @@ export interface KubeletScenario {
   readonly configMapStrategy: 'Watch' | 'Cache' | 'Get';
   /** Status says which generation of the pod it is of (KEP-5067). */
   readonly observedGeneration: boolean;
+  /** A pod is relisted as soon as a sync has started its containers (PLEGOnDemandRelist, 1.36). */
+  readonly onDemandRelist: boolean;
+  /** PodReadyToStartContainers is a status of its own (kubelet.go `OnPodSandboxReady`, 1.36). */
+  readonly reportsSandbox: boolean;
 }
 
 export interface RuntimeScenario {

@@ -60,6 +60,14 @@ const described: Readonly<Record<string, string>> = {
     'kube-scheduler: victims are deleted beside the cycle (SchedulerAsyncPreemption)',
   popFromBackoff: 'kube-scheduler: an idle queue takes from back-off (SchedulerPopFromBackoffQ)',
   balanceByChange: 'kube-scheduler: the balance score is of what a pod changes',
+  countsAttachments: 'kube-scheduler: VolumeAttachments count against the limit of a node',
+  indexesAttachments: 'kube-scheduler: it finds them by an index, not among all',
+  nominatesBeforeBinding:
+    'kube-scheduler: pods that wait for volumes or devices are told their node (NominatedNodeNameForExpectation)',
+  OWN_WRITES_SINCE:
+    'kube-controller-manager: owners of pods wait until the caches have their writes (StaleControllerConsistency)',
+  LEASE_BREAKER_SINCE:
+    'kube-controller-manager: a lease that looks expired is asked for (NodeControllerLeaseCircuitBreaker)',
 };
 
 function scenarioOf(version: string): KubernetesScenario {
@@ -79,6 +87,14 @@ const defaults: readonly (readonly [string, (scenario: KubernetesScenario) => st
   [
     'kubelet: `kubeAPIQPS`/`kubeAPIBurst`',
     ({ nodeGroups: [{ kubelet }] }) => `${kubelet.qps}/${kubelet.burst}`,
+  ],
+  [
+    'kubelet: a pod is relisted as soon as its containers are started (PLEGOnDemandRelist)',
+    ({ nodeGroups: [{ kubelet }] }) => (kubelet.onDemandRelist ? 'yes' : ''),
+  ],
+  [
+    'kubelet: a status as soon as the sandbox is there',
+    ({ nodeGroups: [{ kubelet }] }) => (kubelet.reportsSandbox ? 'yes' : ''),
   ],
 ];
 

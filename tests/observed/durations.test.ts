@@ -50,7 +50,7 @@ const LEFT_OUT = new Set([
 ]);
 
 /** A simulated cluster goes through the same acts. */
-function resultOf(rows: readonly MeasuredRow[]): RunResult {
+function resultOf(rows: readonly MeasuredRow[], version = '1.34'): RunResult {
   const acts: Act[] = [];
   for (const { act, from_s } of rows) {
     const atS = BEFORE_S + Number(from_s);
@@ -60,11 +60,11 @@ function resultOf(rows: readonly MeasuredRow[]): RunResult {
   }
   const endS = BEFORE_S + Number(rows[rows.length - 1].to_s);
   const head = `horizon: ${endS.toFixed(2)}s\nseriesInterval: ${1000 * STEP_S}ms`;
-  return hollowCluster(head, acts);
+  return hollowCluster(head, acts, 1, version);
 }
 
 /** Seconds from the begin of an act to the first step with half, and with all, of its requests. */
-function simulated(counts: Float64Array, row: MeasuredRow): { medianS: number; lastS: number } {
+function simulated(counts: Float64Array, row: MeasuredRow) {
   const stepOf = (second: string) => Math.floor((BEFORE_S + Number(second)) / STEP_S);
   const [from, to] = [stepOf(row.from_s), stepOf(row.to_s)];
   const before = counts[from - 1];
@@ -73,31 +73,41 @@ function simulated(counts: Float64Array, row: MeasuredRow): { medianS: number; l
     const step = counts.findIndex((count, i) => i >= from && count >= before + share * made);
     return (step - from + 0.5) * STEP_S;
   };
-  return { medianS: reached(0.5), lastS: reached(1) };
+  return { made, medianS: reached(0.5), lastS: reached(1) };
 }
 
-test('acts on hundreds of pods take about as long', () => {
-  const rows = measuredRows(new URL('data/durations.csv', FOLDER));
-  const counts = answeredCalls(resultOf(rows));
+/** The table `name` has the rows of data/NAME.csv; returns those that the model misses. */
+function missedOf(name: string, version: string): string[] {
+  const rows = measuredRows(new URL(`data/${name}.csv`, FOLDER));
+  const counts = answeredCalls(resultOf(rows, version));
   const lines: string[] = [];
   const missed: string[] = [];
   for (const row of rows) {
-    const { medianS, lastS } = simulated(counts.get(row.request)!, row);
+    const { made, medianS, lastS } = simulated(counts.get(row.request)!, row);
     const [realMedianS, realLastS] = [Number(row.median_s), Number(row.last_s)];
     const line =
-      `| ${row.act} | ${row.request} | ${medianS.toFixed(1)} / ${realMedianS.toFixed(1)} ` +
+      `| ${row.act} | ${row.request} | ${made} / ${row.count} | ${medianS.toFixed(1)} / ${realMedianS.toFixed(1)} ` +
       `| ${lastS.toFixed(1)} / ${realLastS.toFixed(1)} |`;
     lines.push(line);
     // A relist of the kubelets (1 s) and the start of kubectl (0.2 to 0.5 s) are not in step.
     const allowedS = Math.max(1.5, 0.25 * realLastS);
     const isJudged = !LEFT_OUT.has(`${row.act} ${row.request}`);
-    if (isJudged && Math.abs(lastS - realLastS) > allowedS) missed.push(line);
+    if (isJudged && Math.abs(lastS - realLastS) > allowedS)
+      missed.push(`${row.act} ${row.request}`);
   }
   const page = new URL('README.md', FOLDER);
   const heads =
-    '| act | requests | half of them after s, predicted / measured | the last one, predicted / measured |';
-  isTableAsWritten(page, 'durations', 'tests/observed/durations.test.ts', [heads, ...lines]);
-  assert.deepEqual(missed, []);
+    '| act | requests | how many, predicted / measured | half of them after s, predicted / measured | the last one, predicted / measured |';
+  isTableAsWritten(page, name, 'tests/observed/durations.test.ts', [heads, ...lines]);
+  return missed;
+}
+
+test('acts on hundreds of pods take about as long', () => {
+  assert.deepEqual(missedOf('durations', '1.34'), []);
+});
+
+test('so they do with 1.37, whose kubelets do not wait for a relist', () => {
+  assert.deepEqual(missedOf('durations-1.37', '1.37'), []);
 });
 
 /** Columns of the measurement and processes of the simulation. */

@@ -15,25 +15,31 @@ const FOLDER = new URL('../../experiments/validation-control-plane/', import.met
 const START_S = 10;
 
 interface Setting {
+  readonly version: string;
   readonly kind: string;
   readonly nodes: number;
   readonly existing: number;
+  readonly budgets: number;
   readonly pods: number;
   /** Pods a second; 0: as many as 16 clients could make. */
   readonly rate: number;
+  /** Of heavy.csv: whether constants were taken from it. */
+  readonly fitted: string;
   readonly cpuUs: number;
   readonly algorithmUs: number;
 }
 
-function settings(): Setting[] {
-  const rows = measuredRows(new URL('data/scheduling.csv', FOLDER));
-  const settingOf = ({ kind, nodes, rate }: MeasuredRow) => [kind, nodes, Number(rate) > 0].join();
+function settings(file: string, settingOf: (row: MeasuredRow) => string): Setting[] {
+  const rows = measuredRows(new URL(`data/${file}`, FOLDER));
   return repeated(rows, settingOf).map(({ first, of }) => ({
+    version: first.version ?? '1.34',
     kind: first.kind,
     nodes: Number(first.nodes),
     existing: Math.round(of('existing')),
+    budgets: Number(first.budgets ?? 0),
     pods: Number(first.pods),
     rate: Number(first.rate),
+    fitted: first.fitted,
     cpuUs: of('scheduler_us'),
     algorithmUs: of('algorithm_us'),
   }));
@@ -63,12 +69,45 @@ function templateOf(kind: string): string {
   return `{ size: 1500B, labels: { app: x }, spec: { ${asked}${container} } }`;
 }
 
+/** What is there, and what is asked for (measure/surroundings.go). */
+function worldOf({ kind, nodes, existing, budgets, pods, rate }: Setting) {
+  const stream = (template: string) => [
+    `{ name: asked, start: ${START_S}s, rate: ${rate || 300}/s, create: { kind: Pod, copies: ${pods}, template: ${template} } }`,
+  ];
+  const some = (count: number, set: string) => (count > 0 ? [set] : []);
+  const base = (template: string) =>
+    some(existing, `{ kind: Pod, name: base, copies: ${existing}, template: ${template} }`);
+  const small = 'size: 1500B, memory: 10MiB';
+  if (kind === 'preempting' || kind === 'full') {
+    const share = `${small}, cpu: ${Math.floor((64_000 * nodes) / existing)}m, terminationGracePeriodSeconds: 0`;
+    const others = `{ kind: PodDisruptionBudget, copies: ${budgets}, selector: { app: other } }`;
+    return {
+      objects: [...base(`{ ${share} }`), ...some(budgets, others)],
+      load: stream(`{ ${share}, priority: ${kind === 'full' ? 0 : 10} }`),
+    };
+  }
+  if (kind === 'bound' || kind === 'unbound') {
+    const running = `{ kind: StatefulSet, name: base, replicas: ${existing}, claims: [{ name: data }], template: { ${small}, cpu: 10m } }`;
+    const claims = `{ kind: PersistentVolumeClaim, name: own, copies: ${pods}, pending: ${kind === 'bound' ? 0 : pods} }`;
+    const load = Array.from({ length: pods }, (_, i) => {
+      const spec = `{ containers: [{ name: c }], volumes: [{ name: v, persistentVolumeClaim: { claimName: own-${i} } }] }`;
+      const startMs = Math.round(1000 * (START_S + i / rate));
+      return `{ name: p${i}, start: ${startMs}ms, create: { kind: Pod, template: { size: 1500B, spec: ${spec} } } }`;
+    });
+    return { objects: ['{ kind: StorageClass, name: standard }', claims, running], load };
+  }
+  const asked =
+    kind === 'device' ? `{ ${small}, cpu: 10m, devices: { gpu: 1 } }` : templateOf(kind);
+  return { objects: base(templateOf('plain').replace('app: x', 'app: base')), load: stream(asked) };
+}
+
 /**
  * Nodes are objects alone, as in the measurement, and there are no controllers: kubelets and
- * controller manager die before it begins.
+ * controller manager die before it begins. Claims of devices need the latter.
  */
-function simulate({ kind, nodes, existing, pods, rate }: Setting): RunResult {
-  const paced = rate > 0 ? `, rate: ${rate}/s` : ', rate: 300/s';
+function simulate(setting: Setting): RunResult {
+  const { version, kind, nodes, pods, rate } = setting;
+  const { objects, load } = worldOf(setting);
   const text = `apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: measured }
@@ -77,22 +116,24 @@ warmup: ${START_S}s
 replications: 1
 etcd: { version: "3.6", members: 1, disk: { fsync: { constant: 30us } } }
 kubernetes:
-  version: "1.34"
+  version: "${version}"
   controlPlane: { replicas: 1, cores: 2, memory: 24GiB }
   kubeScheduler: { config: { clientConnection: { qps: 5000, burst: 5000 } } }
   nodeGroups:
     - name: node
       count: ${nodes}
       cpu: "64"
+      reservedCpu: "0"
       memory: 256GiB
+      extended: { gpu: 10 }
+      volumeLimits: { csi.cloud: 39 }
       zones: [a, b, c]
       kubelet: { nodeLeaseDurationSeconds: 4000, maxPods: 1000 }
-  objects: [{ kind: Pod, name: base, copies: ${existing}, template: ${templateOf('plain').replace('app: x', 'app: base')} }]
-  load:
-    - { name: asked, start: ${START_S}s, create: { kind: Pod, copies: ${pods}, template: ${templateOf(kind)} }${paced} }
+  objects: [${objects.join(', ')}]
+  load: [${load.join(', ')}]
 faults:
   - { at: 6s, kill: nodes/node }
-  - { at: 6s, kill: kube-controller-manager/0, for: 1h }
+  ${kind === 'device' ? '' : '- { at: 6s, kill: kube-controller-manager/0, for: 1h }'}
 `;
   return resultOf(text);
 }
@@ -116,7 +157,8 @@ function figures(
 test('its CPU time for each pod is predicted, and how long it looks for a node', () => {
   const lines: string[] = [];
   const missed: string[] = [];
-  for (const setting of settings()) {
+  const settingOf = ({ kind, nodes, rate }: MeasuredRow) => [kind, nodes, Number(rate) > 0].join();
+  for (const setting of settings('scheduling.csv', settingOf)) {
     const { algorithmUs, cpuUs, kind, nodes, rate } = setting;
     const [cpu, algorithm] = figures(simulate(setting), setting.pods);
     const us = (value: number) => Math.round(value / 10) * 10;
@@ -133,6 +175,33 @@ test('its CPU time for each pod is predicted, and how long it looks for a node',
     '| pods | nodes | load | CPU, predicted / measured | ratio | algorithm, predicted / measured |';
   isTableAsWritten(page, 'scheduling', 'tests/observed/scheduling.test.ts', [heads, ...lines]);
   assert.deepEqual(missed, []);
+});
+
+/** Predicted at 0.55 to 0.63 of what was measured; the README says why. */
+const KNOWN_MISSES = [
+  '1.34 | unbound | 1000 | 0 | 0',
+  '1.34 | preempting | 1000 | 1000 | 0',
+  '1.36 | plain | 1000 | 0 | 0',
+  '1.36 | preempting | 1000 | 4000 | 0',
+  '1.34 | device | 1000 | 0 | 0',
+];
+
+test('so it is for pods with volumes or devices, and for those that preempt', () => {
+  const settingOf = ({ version, kind, nodes, existing, budgets }: Setting | MeasuredRow) =>
+    [version, kind, nodes, existing, budgets].join(' | ');
+  const missed: string[] = [];
+  const lines = settings('heavy.csv', settingOf).map((setting) => {
+    const [cpuUs] = figures(simulate(setting), setting.pods);
+    const ratio = cpuUs / setting.cpuUs;
+    if (!(ratio >= 0.66 && ratio <= 1.5)) missed.push(settingOf(setting));
+    const ms = [cpuUs, setting.cpuUs].map((us) => (us / 1000).toFixed(1)).join(' / ');
+    return `| ${settingOf(setting)} | ${ms} ms | ${ratio.toFixed(2)} | ${setting.fitted} |`;
+  });
+  const page = new URL('README.md', FOLDER);
+  const heads =
+    '| version | pods | nodes | existing | budgets | CPU, predicted / measured | ratio | fitted to |';
+  isTableAsWritten(page, 'heavy', 'tests/observed/scheduling.test.ts', [heads, ...lines]);
+  assert.deepEqual(missed, KNOWN_MISSES);
 });
 
 test.run();

@@ -157,7 +157,10 @@ test('affinity, tolerations, spread and gates are read with their defaults', () 
       maxSkew: 2,
       topologyKey: 'zone',
       whenUnsatisfiable: 'ScheduleAnyway',
-      labelSelector: { requirements: [own, own] },
+      labelSelector: {
+        requirements: [own, own],
+        labelKeys: [{ key: 'not-there', operator: 'In' }],
+      },
       minDomains: 1,
       nodeAffinityPolicy: 'Honor',
       nodeTaintsPolicy: 'Ignore',

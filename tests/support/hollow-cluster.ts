@@ -19,7 +19,12 @@ export const hollowPod = (fields: string) =>
  * Runs the acts; `head` has the fields of the scenario that say how long, what is kept and what
  * fails.
  */
-export function hollowCluster(head: string, acts: readonly Act[], replicas = 1): RunResult {
+export function hollowCluster(
+  head: string,
+  acts: readonly Act[],
+  replicas = 1,
+  version = '1.34',
+): RunResult {
   const loads = acts.map(({ atS, load }) => `    - { start: ${atS.toFixed(2)}s, ${load} }`);
   return resultOf(`apiVersion: wavetank/v1alpha1
 kind: Scenario
@@ -28,7 +33,7 @@ ${head}
 replications: 1
 etcd: { version: "3.6", members: 1, disk: { fsync: { constant: 30us } } }
 kubernetes:
-  version: "1.34"
+  version: "${version}"
   controlPlane: { replicas: ${replicas}, cores: 2, memory: 24GiB }
   nodeGroups:
     - name: node

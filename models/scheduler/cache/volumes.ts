@@ -1,22 +1,24 @@
 /**
- * What the scheduler knows of storage: claims, volumes, classes, limits of nodes, and the bindings
+ * What the scheduler knows of storage: claims, volumes, classes, attachments, and the bindings
  * that it has assumed but not yet seen.
  * Sources: kubernetes/pkg/scheduler/framework/plugins/volumebinding/assume_cache.go.
  */
 import {
   NO_PROVISIONER,
-  type OpaqueObject,
   type PersistentVolume,
   type PersistentVolumeClaim,
   type StorageClass,
+  type VolumeAttachment,
 } from '../../objects/index.ts';
 
 export class VolumeCache {
   readonly claims = new Map<string, PersistentVolumeClaim>();
   readonly volumes = new Map<string, PersistentVolume>();
   readonly classes = new Map<string, StorageClass>();
-  /** CSINode by node: `data` holds the most volumes of each driver. */
-  readonly csiNodes = new Map<string, OpaqueObject>();
+  /** Empty where no filter looks at them. */
+  readonly attachments = new Set<string>();
+  /** Names of their volumes, by node. */
+  readonly attachedTo = new Map<string, Set<string>>();
   /** Pods on nodes that use a claim, by its path. */
   readonly users = new Map<string, number>();
   /** Volumes that pods were given and that the API does not show as claimed yet: to their claim. */
@@ -26,6 +28,17 @@ export class VolumeCache {
     const count = (this.users.get(path) ?? 0) + delta;
     if (count === 0) this.users.delete(path);
     else this.users.set(path, count);
+  }
+
+  attach({ meta, spec }: VolumeAttachment): void {
+    this.attachments.add(meta.path);
+    const volumes = this.attachedTo.get(spec.nodeName) ?? new Set();
+    this.attachedTo.set(spec.nodeName, volumes.add(spec.volumeName));
+  }
+
+  detach({ meta, spec }: VolumeAttachment): void {
+    this.attachments.delete(meta.path);
+    this.attachedTo.get(spec.nodeName)?.delete(spec.volumeName);
   }
 
   /** Nobody has it, in the API or by assumption. */

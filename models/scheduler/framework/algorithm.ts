@@ -406,7 +406,8 @@ export class Algorithm {
   }
 
   #countFilterWork(): void {
-    this.work.filter(this.decision, this.#shape, this.#hasVolumes, this.#podAffinity !== null);
+    const visits = this.#hasVolumes ? this.volumes.visits : null;
+    this.work.filter(this.decision, this.#shape, visits, this.#podAffinity !== null);
   }
 
   #chooseByScore(pod: Pod): number {

@@ -5,6 +5,7 @@
  * Sources: kubernetes/pkg/scheduler/schedule_one.go, framework/parallelize, plugins.
  */
 import type { NodeTable } from '../cache/node-table.ts';
+import type { VolumeVisits } from '../plugins/volumes.ts';
 import type { Decision } from './decision.ts';
 import type { PodShape } from './pod-shape.ts';
 import { F_FIT, F_POD_AFFINITY, F_SPREAD } from './verdict.ts';
@@ -23,6 +24,10 @@ export interface CycleCosts {
   readonly nodeAffinityNs: number;
   /** Filter of volumes on one node, each claim. */
   readonly volumeNodeNs: number;
+  /** Each of the three kinds of `VolumeVisits`. */
+  readonly mountedVolumeNs: number;
+  readonly attachmentNs: number;
+  readonly volumeVisitNs: number;
   /** Allocating the devices of one claim on one node. */
   readonly deviceNodeNs: number;
   /** A node scored by one plugin. */
@@ -49,6 +54,8 @@ export interface CycleCosts {
   readonly dryRunNodeNs: number;
   /** A pod that is taken off it, or put back, filters included. */
   readonly dryRunPodNs: number;
+  /** Such a pod compared with a PodDisruptionBudget of its namespace. */
+  readonly budgetNs: number;
 }
 
 /** Extension points of a cycle, in their order. */
@@ -64,6 +71,8 @@ export class CycleWork {
   readonly #costs: CycleCosts;
   serialNs = 0;
   parallelNs = 0;
+  /** Its part that reads the same for node after node, and so never finds caches cold. */
+  repeatedNs = 0;
   /** What each extension point had of both. */
   readonly serialOf = new Float64Array(cyclePoints.length);
   readonly parallelOf = new Float64Array(cyclePoints.length);
@@ -75,6 +84,7 @@ export class CycleWork {
   reset(): void {
     this.serialNs = this.#costs.cycleNs;
     this.parallelNs = 0;
+    this.repeatedNs = 0;
     this.serialOf.fill(0);
     this.parallelOf.fill(0);
   }
@@ -115,7 +125,7 @@ export class CycleWork {
     }
   }
 
-  filter(decision: Decision, shape: PodShape, hasVolumes: boolean, byPods: boolean): void {
+  filter(decision: Decision, shape: PodShape, visits: VolumeVisits | null, byPods: boolean): void {
     const costs = this.#costs;
     const { examined, removedBy } = decision;
     const { podClass } = shape;
@@ -127,8 +137,10 @@ export class CycleWork {
     let left = examined;
     for (let plugin = 1; plugin <= F_FIT; plugin++) left -= removedBy[plugin];
     left = Math.max(0, left);
-    if (hasVolumes) {
+    if (visits !== null) {
       this.parallelNs += left * costs.volumeNodeNs * podClass.request.claims.length;
+      this.parallelNs += visits.mounted * costs.mountedVolumeNs;
+      this.#repeat(visits.attachments * costs.attachmentNs + visits.volumes * costs.volumeVisitNs);
     }
     for (let plugin = F_FIT + 1; plugin < F_SPREAD; plugin++) left -= removedBy[plugin];
     left = Math.max(0, left);
@@ -160,7 +172,8 @@ export class CycleWork {
       own > 0 ? table.totalPods * own + table.totalAffinityPods : table.totalAffinityPods;
     this.#pass(nodes);
     this.parallelNs += nodes * costs.affinityNodeNs + pods * costs.podVisitNs;
-    this.#merge(podAffinity.scoreMatched);
+    // Workers sum the scores of each node: interpodaffinity/scoring.go.
+    this.#merge(podAffinity.scoreMatched, Math.min(nodes, podAffinity.scoreMatched));
   }
 
   score({ podClass, spreadScore }: PodShape, feasible: number, byPods: boolean): void {
@@ -184,8 +197,22 @@ export class CycleWork {
     this.serialNs += this.#costs.failNs;
   }
 
-  dryRun(nodes: number, pods: number): void {
-    this.parallelNs += nodes * this.#costs.dryRunNodeNs + pods * this.#costs.dryRunPodNs;
+  /** A candidate of preemption is copied with its pods; so many of them are taken off. */
+  dryRun(pods: number, lifted: number): void {
+    const { dryRunNodeNs, dryRunPodNs, podVisitNs } = this.#costs;
+    this.parallelNs += dryRunNodeNs + pods * podVisitNs + lifted * dryRunPodNs;
+  }
+
+  /** One of these is put back, after a look at all budgets; `own` are of its namespace. */
+  reprieve(budgets: number, own: number): void {
+    const { budgetNs, dryRunPodNs, podSkipNs } = this.#costs;
+    this.parallelNs += dryRunPodNs;
+    this.#repeat(own * budgetNs + (budgets - own) * podSkipNs);
+  }
+
+  #repeat(workNs: number): void {
+    this.parallelNs += workNs;
+    this.repeatedNs += workNs;
   }
 
   /** Workers are started for a pass, as many as have something to do. */
@@ -212,8 +239,8 @@ export class CycleWork {
   }
 
   /** Each match is noted with its topology pair by a worker, and merged by one. */
-  #merge(matched: number): void {
+  #merge(matched: number, notes = matched): void {
     this.parallelNs += matched * this.#costs.matchNs;
-    this.serialNs += matched * this.#costs.mergeNs;
+    this.serialNs += notes * this.#costs.mergeNs;
   }
 }

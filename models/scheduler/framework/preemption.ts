@@ -38,6 +38,9 @@ export type PreemptionOutcome =
   /** It waits for the victims of an earlier preemption. */
   | { readonly kind: 'waits' };
 
+/** By namespace. */
+type Budgets = ReadonlyMap<string, readonly PodDisruptionBudget[]>;
+
 export class Preemption {
   readonly #cache: ClusterCache;
   readonly #offsets: Stream;
@@ -85,7 +88,7 @@ export class Preemption {
       Math.max(CANDIDATES_MIN, Math.trunc((potential.length * CANDIDATES_PERCENTAGE) / 100)),
     );
     const offset = this.#offsets.below(potential.length);
-    const budgets = [...this.#cache.budgets.values()];
+    const budgets = byNamespace(this.#cache.budgets.values());
     // Asked once: a trial on the cache changes the states of plugins until the next.
     const onlyResources = algorithm.onlyResourcesMatter;
     const safe: Candidate[] = [];
@@ -117,13 +120,13 @@ export class Preemption {
     pod: Pod,
     algorithm: Algorithm,
     row: number,
-    budgets: readonly PodDisruptionBudget[],
+    budgets: Budgets,
     begin: () => Trial,
     nowNs: number,
   ): Candidate | null {
     const { table } = this.#cache;
     const lower = table.pods[row].filter((e) => e.pod.spec.priority < pod.spec.priority);
-    algorithm.work.dryRun(1, lower.length);
+    algorithm.work.dryRun(table.pods[row].length, lower.length);
     if (lower.length === 0) return null;
     const trial = begin();
     for (const entry of lower) trial.lift(entry);
@@ -135,7 +138,9 @@ export class Preemption {
       const { violating, others } = splitByBudgets(lower, budgets);
       for (const entry of violating) if (!reprieve(entry, trial, victims)) violations++;
       for (const entry of others) reprieve(entry, trial, victims);
-      algorithm.work.dryRun(0, lower.length);
+      for (const entry of lower) {
+        algorithm.work.reprieve(this.#cache.budgets.size, budgetsOf(entry.pod, budgets).length);
+      }
     }
     trial.end(lower);
     if (!feasible || victims.length === 0) return null;
@@ -170,24 +175,40 @@ function startOf(pod: Pod, nowNs: number): number {
   return Number.isNaN(pod.status.startNs) ? nowNs : pod.status.startNs;
 }
 
+function byNamespace(all: Iterable<PodDisruptionBudget>): Budgets {
+  const budgets = new Map<string, PodDisruptionBudget[]>();
+  for (const budget of all) {
+    const known = budgets.get(budget.meta.namespace);
+    if (known === undefined) budgets.set(budget.meta.namespace, [budget]);
+    else known.push(budget);
+  }
+  return budgets;
+}
+
+/** Those that a pod is compared with: none where it has no labels. */
+function budgetsOf({ meta }: Pod, budgets: Budgets): readonly PodDisruptionBudget[] {
+  const own = budgets.get(meta.namespace);
+  return own === undefined || Object.keys(meta.labels).length === 0 ? [] : own;
+}
+
 /** default_preemption.go `filterPodsWithPDBViolation`; entries by importance. */
 function splitByBudgets(
   entries: readonly PodEntry[],
-  budgets: readonly PodDisruptionBudget[],
+  budgets: Budgets,
 ): { violating: PodEntry[]; others: PodEntry[] } {
-  if (budgets.length === 0) return { violating: [], others: [...entries] };
-  const allowed = budgets.map((budget) => budget.status.disruptionsAllowed);
+  const allowed = new Map<PodDisruptionBudget, number>();
   const violating: PodEntry[] = [];
   const others: PodEntry[] = [];
   for (const entry of entries) {
-    const { labels, name, namespace } = entry.pod.meta;
+    const { labels, name } = entry.pod.meta;
     let violates = false;
-    for (const [i, budget] of budgets.entries()) {
-      if (Object.keys(labels).length === 0) break;
-      if (budget.meta.namespace !== namespace || !matches(budget.spec.selector, labels)) continue;
+    for (const budget of budgetsOf(entry.pod, budgets)) {
+      if (!matches(budget.spec.selector, labels)) continue;
       // Already being disrupted: it counts against nobody.
       if (budget.status.disruptedPods[name] !== undefined) continue;
-      if (--allowed[i] < 0) violates = true;
+      const left = (allowed.get(budget) ?? budget.status.disruptionsAllowed) - 1;
+      allowed.set(budget, left);
+      if (left < 0) violates = true;
     }
     (violates ? violating : others).push(entry);
   }

@@ -6,7 +6,7 @@
  * One idea: the cost of a cycle follows from what exists then, so it is enough to schedule some of
  * the measured pods, evenly spread over the measurement; the others are put on nodes in turn.
  */
-import { type Constants, NS_PER_S, type Simulation } from '../../../src/core/index.ts';
+import { assert, type Constants, NS_PER_S, type Simulation } from '../../../src/core/index.ts';
 import {
   metaOf,
   type Node,
@@ -24,10 +24,13 @@ import { Algorithm } from '../framework/algorithm.ts';
 import { Nominator } from '../framework/nominator.ts';
 import { Preemption } from '../framework/preemption.ts';
 import { defaultProfile, profileOf } from '../framework/profile.ts';
+import { featuresOf } from '../versions.ts';
 import { perfNode, perfPod } from './objects.ts';
 import { PERF_DEVICE, type PerfRow, type PodSet } from './rows.ts';
 
 const GIB = 1024 * 1024 * 1024;
+const DRIVER = 'ebs.csi.aws.com';
+const TAINT = { key: 'foo', value: '', effect: 'NoSchedule', addedNs: 0 } as const;
 /** Client of scheduler_perf. */
 const CLIENT_QPS = 5000;
 /**
@@ -35,6 +38,15 @@ const CLIENT_QPS = 5000;
  * its scheduling cycle (experiments/validation-control-plane: pods that name their node).
  */
 const OTHER_NS = 5_000_000;
+/** That is for three writes: pod, binding, event. */
+const POD_WRITES = 3;
+/** A claim and a volume, each with its status (`CreatePodWithPersistentVolume`). */
+const VOLUME_WRITES = 4;
+/**
+ * The claim, its name and the nominated node in the pod, finalizer and allocation; in the steady
+ * state the pod is deleted, and its claim given back, freed of the finalizer and deleted.
+ */
+const DEVICE_WRITES = 9;
 
 export interface PredictOptions {
   readonly constants: Constants;
@@ -55,11 +67,11 @@ export interface Prediction {
   readonly parallelNs: number;
 }
 
-function withDevices(node: Node, devices: number): Node {
-  if (devices === 0) return node;
-  const extended = { [PERF_DEVICE]: devices };
+function equipped(node: Node, devices = 0, volumesMax = Infinity): Node {
+  const extended: Record<string, number> = devices === 0 ? {} : { [PERF_DEVICE]: devices };
   const allocatable = { ...node.status.allocatable, extended };
-  return { ...node, status: { ...node.status, allocatable } };
+  const volumeLimits = volumesMax === Infinity ? undefined : { [DRIVER]: volumesMax };
+  return { ...node, status: { ...node.status, allocatable, volumeLimits } };
 }
 
 export function predict(row: PerfRow, o: PredictOptions): Prediction {
@@ -80,7 +92,10 @@ export function predict(row: PerfRow, o: PredictOptions): Prediction {
   const cycleNs = serialNs + parallelNs / workers;
   const otherShare = world.preemptionShare(workers);
   const byCycle = ((1 - otherShare) * NS_PER_S) / cycleNs;
-  const byMachine = (cores * NS_PER_S) / (OTHER_NS + serialNs + parallelNs);
+  const writes =
+    POD_WRITES + (row.volumesMax ? VOLUME_WRITES : 0) + (row.devices ? DEVICE_WRITES : 0);
+  const otherNs = (OTHER_NS * writes) / POD_WRITES;
+  const byMachine = (cores * NS_PER_S) / (otherNs + serialNs + parallelNs);
   const podsPerSecond = Math.min(CLIENT_QPS, byCycle, byMachine);
   return { row, podsPerSecond, serialNs, parallelNs };
 }
@@ -100,25 +115,26 @@ class PerfWorld {
     this.#algorithm = new Algorithm(
       this.#cache,
       profileOf(defaultProfile),
-      { percentageOfNodesToScore: 0, costs: cycleCosts(constants) },
+      { percentageOfNodesToScore: 0, costs: cycleCosts(constants, featuresOf('1.37')) },
       { next: 0 },
       stream('ties'),
     );
     this.#preemption = new Preemption(this.#cache, stream('preemption'));
     const { namedNode, nodes, zones } = row;
-    for (let i = 0; i < nodes; i++) {
+    for (let i = 0; i < nodes + (row.taintedNodes ?? 0); i++) {
       const node = perfNode(this.#uids, `node-${i}`, zones[i % zones.length], 110);
-      this.#cache.setNode(withDevices(node, row.devices ?? 0));
+      const spec = { ...node.spec, taints: i < nodes ? [] : [TAINT] };
+      this.#cache.setNode(equipped({ ...node, spec }, row.devices, row.volumesMax));
     }
     if (namedNode !== undefined) {
       const { maxPods, name } = namedNode;
-      this.#cache.setNode(perfNode(this.#uids, name, zones[0], maxPods));
+      this.#cache.setNode(equipped(perfNode(this.#uids, name, zones[0], maxPods), maxPods));
     }
     for (let i = 0; i < 100; i++) {
       this.#cache.setNamespace(`sched-${i}`, { team: 'devops' });
     }
     if (row.service === true) this.#cache.setService(this.#service(row.measured));
-    for (let i = 0; i < row.initPods; i++) this.put(row.init, i);
+    for (const set of row.init) for (let i = 0; i < row.initPods; i++) this.put(set, i);
   }
 
   /** On the next node in turn, where it fits one; what fits none stays Pending. */
@@ -132,7 +148,8 @@ class PerfWorld {
   schedule(set: PodSet, index: number): Algorithm {
     const pod = this.#pod(set, index);
     const { row } = this.#algorithm.schedule(pod, this.#nominator);
-    if (row >= 0) this.#cache.assume(pod, row);
+    assert(row >= 0, 'measured pods fit');
+    this.#cache.assume(pod, row);
     return this.#algorithm;
   }
 
@@ -163,10 +180,10 @@ class PerfWorld {
   #pod(set: PodSet, index: number): Pod {
     const namespace = set.namespaces[index % set.namespaces.length];
     const { labels } = set;
-    if (this.#row.volumes !== true || set !== this.#row.measured) {
+    if (this.#row.volumesMax === undefined) {
       return perfPod(this.#uids, set.spec, { namespace, labels });
     }
-    const claimName = `claim-${index}`;
+    const claimName = `${namespace}-${index}`;
     this.#addVolume(namespace, claimName);
     const volumes = [{ kind: 'persistentVolumeClaim', claimName, readOnly: false }] as const;
     return perfPod(this.#uids, { ...set.spec, volumes }, { namespace, labels });
@@ -184,7 +201,7 @@ class PerfWorld {
         bytes: GIB,
         claim: `${namespace}/${name}`,
         nodeAffinity: null,
-        driver: 'ebs.csi.aws.com',
+        driver: DRIVER,
       },
       phase: 'Bound',
     };

@@ -2,14 +2,18 @@
  * Cases of scheduler_perf with the lower bounds of its CI (pods a second): what is created, what is
  * measured.
  *
- * The bounds are floors on machines that are not specified.
- * Source: kubernetes/test/integration/scheduler_perf/{misc,affinity,topology_spreading,volumes,
- * dra}/performance-config.yaml.
+ * The bounds are floors on machines that are not specified, and all of one release: up to 1.36 they
+ * were a half to a sixth of these, so that bounds of different releases cannot be compared.
+ * Left out: cases about the queues (gates, finalizers, churn), attributes of devices, declared
+ * features, in-tree volumes that are migrated.
+ * Source: kubernetes v1.37.0, performance-config.yaml in test/integration/scheduler_perf/{misc,
+ * affinity,default_preemption,topology_spreading,volumes,dra}.
  */
 import {
   LABEL_HOSTNAME,
   LABEL_ZONE,
   type Labels,
+  type PodAffinityTerm,
   type PodSpec,
   selectorOf,
 } from '../../objects/index.ts';
@@ -27,180 +31,157 @@ export interface PerfRow {
   /** CI lower bound. */
   readonly boundPodsPerSecond: number;
   readonly nodes: number;
+  /** So many more, with a taint. */
+  readonly taintedNodes?: number;
   readonly zones: readonly string[];
+  /** Of each set of `init`. */
   readonly initPods: number;
   readonly measuredPods: number;
-  readonly init: PodSet;
+  readonly init: readonly PodSet[];
   readonly measured: PodSet;
-  /** One more node for pods that name it. */
+  /** One more node, on which alone the pods fit: they name it, or ask for `PERF_DEVICE`. */
   readonly namedNode?: { readonly name: string; readonly maxPods: number };
-  /** Each measured pod has a bound claim of its own. */
-  readonly volumes?: boolean;
+  /** Each pod has a bound claim of its own; a node attaches so many (Infinity: no CSINode). */
+  readonly volumesMax?: number;
   /** Devices of each node; measured pods have a claim for one. */
   readonly devices?: number;
   /** A service selects the measured pods, so that the default constraints apply. */
   readonly service?: boolean;
-  /** Pods of high priority that preempt beside the measured ones, a second. */
+  /** Pods of high priority that come beside the measured ones, a second. */
   readonly preemptors?: { readonly podsPerSecond: number; readonly spec: PodSpec };
-  /**
-   * Its bound says little: a real scheduler on two cores, shared with API server, etcd and client,
-   * comes near it or is above it (experiments/validation-control-plane).
-   */
-  readonly isFloorLow: boolean;
 }
 
-const plain: PodSet = { spec: perfSpec(), labels: {}, namespaces: ['sched-0'] };
 /** Class of the devices. */
 export const PERF_DEVICE = 'test-class';
-const zone1 = ['zone1'];
 const moons = ['moon-1', 'moon-2', 'moon-3'];
+const [blue, green, red, yellow] = ['blue', 'green', 'red', 'yellow'].map((color) => ({ color }));
+const namedNode = { name: 'scheduler-perf-node', maxPods: 90_000 };
 
-function namespaces(count: number): string[] {
-  return Array.from({ length: count }, (_, i) => `sched-${i}`);
+function pods(spec: Partial<PodSpec> = {}, labels: Labels = {}): PodSet {
+  return { spec: perfSpec(spec), labels, namespaces: ['sched-0'] };
 }
 
+/** Measured pods have a namespace of their own. */
 function row(
   name: string,
   boundPodsPerSecond: number,
-  pods: readonly [init: number, measured: number],
+  [initPods, measuredPods]: readonly [init: number, measured: number],
   o: Partial<PerfRow> = {},
 ): PerfRow {
-  const [initPods, measuredPods] = pods;
+  const measured = { namespaces: ['sched-1'], labels: {}, spec: perfSpec() };
+  const cluster = { nodes: 5000, zones: ['zone1'], init: [pods()], measured };
+  return { name, boundPodsPerSecond, initPods, measuredPods, ...cluster, ...o };
+}
+
+function measuring(set: PodSet): Partial<PerfRow> {
+  return { measured: { ...set, namespaces: ['sched-1'] } };
+}
+
+/** Those that are there before are of the same kind, in so many namespaces. */
+function allAre(set: PodSet, namespaceCount = 1): Partial<PerfRow> {
+  const namespaces = Array.from({ length: namespaceCount }, (_, i) => `sched-${i}`);
+  return { init: [{ ...set, namespaces }], ...measuring(set) };
+}
+
+/** Pods that must or should be with their like, or not. */
+function byPods(where: Partial<PodAffinityTerm>) {
+  const wish = (labels: Labels) => [{ weight: 1, term: podTerm(labels, LABEL_HOSTNAME, where) }];
+  const podRequired = [podTerm(blue, LABEL_ZONE, where)];
+  const antiRequired = [podTerm(green, LABEL_HOSTNAME, where)];
   return {
-    name,
-    boundPodsPerSecond,
-    nodes: 5000,
-    zones: zone1,
-    initPods,
-    measuredPods,
-    init: plain,
-    measured: plain,
-    isFloorLow: false,
-    ...o,
+    together: pods({ affinity: affinity({ podRequired }) }, blue),
+    apart: pods({ affinity: affinity({ antiRequired }) }, green),
+    ratherTogether: pods({ affinity: affinity({ podPreferred: wish(red) }) }, red),
+    ratherApart: pods({ affinity: affinity({ antiPreferred: wish(yellow) }) }, yellow),
   };
 }
 
-const daemon = affinity({
-  nodeRequired: [
-    {
-      matchExpressions: [],
-      matchFields: [{ key: 'metadata.name', operator: 'In', values: ['scheduler-perf-node'] }],
-    },
-  ],
-});
-const inZones = affinity({
-  nodeRequired: [
-    {
-      matchExpressions: [{ key: LABEL_ZONE, operator: 'In', values: ['zone1', 'zone2'] }],
-      matchFields: [],
-    },
-  ],
-});
-const green: Labels = { color: 'green' };
-const blue: Labels = { color: 'blue' };
-const twoNamespaces = { namespaces: ['sched-0', 'sched-1'] };
-const devel = {
-  namespaceSelector: {
-    requirements: [{ key: 'team', operator: 'In' as const, values: ['devops'] }],
-  },
-};
-
-function anti(namespace: string): PodSet {
-  const term = podTerm(green, LABEL_HOSTNAME, twoNamespaces);
-  const spec = perfSpec({ affinity: affinity({ antiRequired: [term] }) });
-  return { spec, labels: green, namespaces: [namespace] };
+function spread(o: Partial<PodSpec['topologySpread'][number]> = {}): Partial<PerfRow> {
+  const constraint = {
+    maxSkew: 5,
+    topologyKey: LABEL_ZONE,
+    whenUnsatisfiable: 'DoNotSchedule',
+    labelSelector: selectorOf(blue),
+    minDomains: 1,
+    nodeAffinityPolicy: 'Honor',
+    nodeTaintsPolicy: 'Ignore',
+  } as const;
+  return { zones: moons, ...measuring(pods({ topologySpread: [{ ...constraint, ...o }] }, blue)) };
 }
 
-function together(namespace: string): PodSet {
-  const term = podTerm(blue, LABEL_ZONE, twoNamespaces);
-  const spec = perfSpec({ affinity: affinity({ podRequired: [term] }) });
-  return { spec, labels: blue, namespaces: [namespace] };
+function onNodes(by: 'matchExpressions' | 'matchFields', key: string, values: string[]): PodSet {
+  const term = { matchExpressions: [], matchFields: [], [by]: [{ key, operator: 'In', values }] };
+  return pods({ affinity: affinity({ nodeRequired: [term] }) });
 }
 
-function apartByNamespaces(where: readonly string[]): PodSet {
-  const term = podTerm(green, LABEL_HOSTNAME, devel);
-  const spec = perfSpec({ affinity: affinity({ antiRequired: [term] }) });
-  return { spec, labels: green, namespaces: where };
+function preemptors(cpuMilli: number): Partial<PerfRow> {
+  return { preemptors: { podsPerSecond: 5, spec: perfSpec({ priority: 10 }, cpuMilli) } };
 }
+
+const listed = byPods({ namespaces: ['sched-0', 'sched-1'] });
+const selected = byPods({ namespaceSelector: selectorOf({ team: 'devops' }) });
+const requests = { ...perfSpec().requests, extended: { [PERF_DEVICE]: 1 } };
 
 export const perfRows: readonly PerfRow[] = [
-  row('SchedulingBasic', 680, [1000, 10_000]),
-  row('SchedulingDaemonset', 1100, [0, 30_000], {
+  row('Basic', 680, [1000, 10_000]),
+  row('Basic, 50,000 pods', 790, [5000, 50_000]),
+  row('Daemonset', 1100, [0, 30_000], {
     nodes: 15_000,
-    namedNode: { name: 'scheduler-perf-node', maxPods: 90_000 },
-    measured: { ...plain, spec: perfSpec({ affinity: daemon }) },
+    namedNode,
+    ...measuring(onNodes('matchFields', 'metadata.name', [namedNode.name])),
   }),
-  row('SchedulingSecrets', 790, [5000, 10_000], {
-    measured: { ...plain, spec: perfSpec({ volumes: [{ kind: 'secret', name: 'secret' }] }) },
-  }),
-  row('Unschedulable', 590, [100, 10_000], { init: { ...plain, spec: perfSpec({}, 9000) } }),
+  row('WithExtendedResource', 180, [0, 5000], { namedNode, ...measuring(pods({ requests })) }),
+  row('Unschedulable', 590, [100, 10_000], preemptors(9000)),
+  row('Unschedulable, beside 20,000', 600, [20_000, 10_000], preemptors(9000)),
   row('PreemptionAsync', 570, [20_000, 5000], {
-    init: { ...plain, spec: perfSpec({}, 900) },
-    preemptors: { podsPerSecond: 5, spec: perfSpec({ priority: 10 }, 3000) },
+    init: [{ ...pods(), spec: perfSpec({}, 900) }],
+    ...preemptors(3970),
   }),
-  row('TopologySpreading', 460, [5000, 5000], {
-    zones: moons,
-    measured: {
-      spec: perfSpec({
-        topologySpread: [
-          {
-            maxSkew: 5,
-            topologyKey: LABEL_ZONE,
-            whenUnsatisfiable: 'DoNotSchedule',
-            labelSelector: selectorOf(blue),
-            minDomains: 1,
-            nodeAffinityPolicy: 'Honor',
-            nodeTaintsPolicy: 'Ignore',
-          },
-        ],
-      }),
-      labels: blue,
-      namespaces: ['sched-1'],
-    },
-  }),
-  row('SchedulingInTreePVs', 290, [1000, 2000], {
-    volumes: true,
-    measured: {
-      ...plain,
-      spec: perfSpec({
-        volumes: [{ kind: 'persistentVolumeClaim', claimName: 'claim', readOnly: false }],
-      }),
-    },
-  }),
-  row('SchedulingNodeAffinity', 220, [5000, 10_000], {
-    measured: { ...plain, spec: perfSpec({ affinity: inZones }) },
-    isFloorLow: true,
-  }),
-  row('DefaultTopologySpreading', 160, [0, 50_000], {
+  row('TopologySpreading', 460, [5000, 5000], spread()),
+  row(
+    'PreferredTopologySpreading',
+    340,
+    [5000, 5000],
+    spread({ whenUnsatisfiable: 'ScheduleAnyway' }),
+  ),
+  row('DefaultTopologySpreading', 160, [5000, 50_000], {
     zones: moons,
     service: true,
-    measured: { spec: perfSpec(), labels: blue, namespaces: ['sched-1'] },
+    ...measuring(pods({}, blue)),
   }),
-  row('SteadyStateClusterResourceClaimTemplate', 64, [0, 1000], {
+  row('WithNodeInclusionPolicy', 270, [0, 4000], {
+    nodes: 4000,
+    taintedNodes: 1000,
+    ...spread({ maxSkew: 1, topologyKey: LABEL_HOSTNAME, nodeTaintsPolicy: 'Honor' }),
+  }),
+  row('Secrets', 790, [1000, 10_000], allAre(pods({ volumes: [{ kind: 'secret', name: 's' }] }))),
+  row('InTreePVs', 290, [1000, 2000], { volumesMax: Infinity }),
+  row('CSIPVs', 100, [5000, 5000], { volumesMax: 39 }),
+  row('WithResourceClaimTemplate', 64, [0, 1000], {
     nodes: 500,
     devices: 10,
-    measured: {
-      ...plain,
-      spec: perfSpec({
-        requests: { ...perfSpec().requests, extended: { [PERF_DEVICE]: 1 } },
-        deviceClaims: [PERF_DEVICE],
-      }),
-    },
+    ...measuring(pods({ requests, deviceClaims: [PERF_DEVICE] })),
   }),
-  row('SchedulingPodAntiAffinity', 60, [1000, 2000], {
-    init: anti('sched-0'),
-    measured: anti('sched-1'),
-    isFloorLow: true,
+  row(
+    'NodeAffinity',
+    540,
+    [5000, 10_000],
+    allAre(onNodes('matchExpressions', LABEL_ZONE, ['zone1', 'zone2'])),
+  ),
+  row('PodAntiAffinity', 180, [1000, 2000], allAre(listed.apart)),
+  row('PodMatchingAntiAffinity', 540, [1000, 5000], {
+    init: [listed.apart],
+    ...measuring(pods({}, green)),
   }),
-  row('SchedulingPodAffinity', 35, [5000, 5000], {
-    init: together('sched-0'),
-    measured: together('sched-1'),
-    isFloorLow: true,
-  }),
-  row('RequiredPodAntiAffinityWithNSSelector', 24, [4000, 1000], {
+  row('PodAffinity', 70, [5000, 5000], allAre(listed.together)),
+  row('PreferredPodAffinity', 160, [5000, 5000], allAre(listed.ratherTogether)),
+  row('PreferredPodAntiAffinity', 190, [5000, 5000], allAre(listed.ratherApart)),
+  row('MixedSchedulingBasePod', 540, [2000, 5000], { init: [pods(), ...Object.values(listed)] }),
+  row('RequiredPodAntiAffinityWithNSSelector', 140, [4000, 2000], {
     nodes: 6000,
-    init: apartByNamespaces(namespaces(100)),
-    measured: apartByNamespaces(['sched-0']),
-    isFloorLow: true,
+    ...allAre(selected.apart, 100),
   }),
+  row('PreferredAntiAffinityWithNSSelector', 180, [4000, 2000], allAre(selected.ratherApart, 100)),
+  row('RequiredPodAffinityWithNSSelector', 180, [5000, 2000], allAre(selected.together, 100)),
+  row('PreferredAffinityWithNSSelector', 190, [5000, 5000], allAre(selected.ratherTogether, 100)),
 ];

@@ -39,7 +39,18 @@ export interface VolumeDecision {
   readonly volume: PersistentVolume | null;
 }
 
+/** What the real filters have looked at since PreFilter, beyond the claims of the pod. */
+export interface VolumeVisits {
+  /** Claims of the pods on nodes that have a limit. */
+  mounted: number;
+  /** All VolumeAttachments, for each such node. */
+  attachments: number;
+  /** All volumes of their class, bound or not, for each claim without one on each node. */
+  volumes: number;
+}
+
 export class VolumeState {
+  visits: VolumeVisits = { mounted: 0, attachments: 0, volumes: 0 };
   readonly #volumes: VolumeCache;
   readonly #table: NodeTable;
   #claims: PersistentVolumeClaim[] = [];
@@ -48,6 +59,8 @@ export class VolumeState {
   #candidates: PersistentVolume[] = [];
   #isExclusive = false;
   #paths: string[] = [];
+  /** Volumes of the classes of the unbound claims. */
+  #ofClasses = 0;
 
   constructor(volumes: VolumeCache, table: NodeTable) {
     this.#volumes = volumes;
@@ -56,6 +69,8 @@ export class VolumeState {
 
   /** '' or why no node will do: volume_binding.go PreFilter. */
   preFilter(pod: Pod, request: PodRequest): string {
+    this.visits = { mounted: 0, attachments: 0, volumes: 0 };
+    this.#ofClasses = 0;
     this.#claims = [];
     this.#unbound = [];
     this.#bound = [];
@@ -88,6 +103,9 @@ export class VolumeState {
     if (this.#unbound.length > 0) {
       for (const volume of this.#volumes.volumes.values()) {
         if (this.#volumes.isFree(volume)) this.#candidates.push(volume);
+        for (const { spec } of this.#unbound) {
+          if (spec.storageClass === volume.spec.storageClass) this.#ofClasses++;
+        }
       }
       this.#candidates.sort((a, b) => a.spec.bytes - b.spec.bytes);
     }
@@ -108,6 +126,7 @@ export class VolumeState {
         return unresolvable(F_VOLUME_BINDING, volumeBindingDetail.conflict);
       }
     }
+    this.visits.volumes += this.#ofClasses;
     if (this.decide(node) === null) {
       return unresolvable(F_VOLUME_BINDING, volumeBindingDetail.noVolume);
     }
@@ -145,7 +164,7 @@ export class VolumeState {
 
   /** nodevolumelimits/csi.go: distinct volumes of a driver on the node, those of the pod added. */
   #exceedsLimits(row: number, node: Node): boolean {
-    const limits = this.#volumes.csiNodes.get(node.meta.name);
+    const limits = node.status.volumeLimits;
     if (limits === undefined) return false;
     const wanted = new Map<string, Set<string>>();
     for (const path of this.#paths) this.#addAttachment(wanted, path);
@@ -155,14 +174,19 @@ export class VolumeState {
       for (const name of request.claims) {
         this.#addAttachment(attached, `${pod.meta.namespace}/${name}`);
       }
+      this.visits.mounted += request.claims.length;
     }
+    this.visits.attachments += this.#volumes.attachments.size;
     for (const [driver, volumes] of wanted) {
-      const limit = limits.data[driver];
+      const limit = limits[driver];
       if (limit === undefined) continue;
-      const there = attached.get(driver);
+      const there = attached.get(driver) ?? new Set();
       let fresh = 0;
-      for (const volume of volumes) if (there === undefined || !there.has(volume)) fresh++;
-      if (fresh > 0 && (there?.size ?? 0) + fresh > Number(limit)) return true;
+      for (const volume of volumes) if (!there.has(volume)) fresh++;
+      for (const volume of this.#volumes.attachedTo.get(node.meta.name) ?? []) {
+        if (this.#volumes.volumes.get(volume)?.spec.driver === driver) there.add(volume);
+      }
+      if (fresh > 0 && there.size + fresh > limit) return true;
     }
     return false;
   }

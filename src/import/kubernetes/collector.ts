@@ -28,7 +28,6 @@ const MADE = [
   'EndpointSlice',
   'Lease',
   'ControllerRevision',
-  'CSINode',
   'VolumeAttachment',
   'PodMetrics',
   'NodeMetrics',
@@ -144,6 +143,7 @@ export class Collector implements ObjectSink {
   #named(kind: string, object: NamedObject): void {
     const { value, name, place } = object;
     if (kind === 'Node') this.nodes.add(value, name, place);
+    else if (kind === 'CSINode') this.nodes.addDrivers(value, name);
     else if (kind === 'Pod') this.#pod(object);
     else if (WORKLOADS.includes(kind)) {
       const kept = small(object);

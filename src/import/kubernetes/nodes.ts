@@ -51,6 +51,8 @@ export class NodeCollector {
   readonly #names = new Set<string>();
   /** Names of nodes by their label for the host name, where the two differ. */
   readonly nameOfHost = new Map<string, string>();
+  /** By node, then by driver. */
+  readonly #volumeLimits = new Map<string, JsonMap>();
   readonly #versions = new Map<string, number>();
   readonly #controlPlane: { cpuMilli: number; memoryBytes: number }[] = [];
   readonly #tally: Tally;
@@ -100,6 +102,16 @@ export class NodeCollector {
     this.#tally.used('Node');
   }
 
+  /** A CSINode; it has the name of its node, which may come later. */
+  addDrivers(csiNode: JsonMap, name: string): void {
+    const limits = listOf(at(csiNode, 'spec', 'drivers')).flatMap((driver) => {
+      const count = at(driver, 'allocatable', 'count');
+      return typeof count === 'number' ? [[textOf(at(driver, 'name')), count] as const] : [];
+    });
+    this.#volumeLimits.set(name, Object.fromEntries(limits));
+    this.#tally.used('CSINode');
+  }
+
   finish(asked: ReadonlySet<string>, kubelet: JsonMap, kubeProxy: JsonMap): NodesFound {
     const dropped = this.#uniqueLabels(asked);
     const groups = new Map<
@@ -110,7 +122,8 @@ export class NodeCollector {
       const labels = Object.fromEntries(
         Object.entries(row.labels).filter(([key]) => !dropped.has(key)),
       );
-      const key = keyOf([row.zone, row.fields, labels, row.maxPods, row.runtime]);
+      const limits = this.#volumeLimits.get(row.name) ?? {};
+      const key = keyOf([row.zone, row.fields, labels, limits, row.maxPods, row.runtime]);
       const group = groups.get(key) ?? { row, labels, names: [], bytes: 0 };
       group.names.push(row.name);
       group.bytes += row.bytes;
@@ -122,6 +135,7 @@ export class NodeCollector {
         count: names.length,
         zones: [row.zone],
         ...row.fields,
+        volumeLimits: this.#volumeLimits.get(row.name),
         labels,
         names,
         objectSize: formatUnit('bytes', Math.max(500, Math.round(bytes / names.length))),

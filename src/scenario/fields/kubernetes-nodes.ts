@@ -224,6 +224,13 @@ export const nodeGroupFields = {
     keys: 'resource',
     example: '{ nvidia.com/gpu: 8 }',
   }),
+  volumeLimits: field.map(field.integer({ description: 'Volumes.', min: '0', example: '25' }), {
+    description:
+      'The most volumes that a node attaches, by the provisioner of their StorageClass ' +
+      '(`allocatable.count` of its CSINode).',
+    keys: 'driver',
+    example: '{ csi.cloud: 25 }',
+  }),
   reservedCpu: field.cpu({
     description: 'Cores that pods cannot have.',
     default: '100m',

@@ -37,6 +37,7 @@ export function nodeGroupOf(
     joinAtNs: value.joinAt,
     joinRatePerSecond: value.joinRate,
     zones: value.zones.length === 0 ? ['a'] : value.zones,
+    ...(Object.keys(value.volumeLimits).length > 0 ? { volumeLimits: value.volumeLimits } : {}),
     capacity,
     allocatable: {
       ...capacity,
@@ -82,6 +83,8 @@ function kubeletOf(value: NodeGroupValue['kubelet'], minor: number): KubeletScen
     evictionHardMemoryBytes: EVICTION_MEMORY_BYTES,
     configMapStrategy: value.configMapAndSecretChangeDetectionStrategy,
     observedGeneration: minor >= 34,
+    onDemandRelist: minor >= 36,
+    reportsSandbox: minor >= 36,
   };
 }
 

@@ -2,7 +2,7 @@
  * Where pods may and should run, in Kubernetes' own syntax: affinity, tolerations, spread.
  *
  * kubernetes/api core/v1 types.go. `matchLabelKeys` become requirements for the pod's own labels
- * (KEP-3633, KEP-3243).
+ * (KEP-3633, KEP-3243); those that its template lacks are left to the API server.
  */
 
 import type {
@@ -105,13 +105,15 @@ function withOwnLabels(
   operator: 'In' | 'NotIn',
   labels: Labels,
 ): LabelSelector | null {
-  const requirements = keys
-    .items()
-    .map((key) => key.text())
-    .filter((key) => Object.hasOwn(labels, key))
-    .map((key): SelectorRequirement => ({ key, operator, values: [labels[key]] }));
-  if (selector === null || requirements.length === 0) return selector;
-  return { requirements: [...selector.requirements, ...requirements] };
+  const names = keys.items().map((key) => key.text());
+  if (selector === null || names.length === 0) return selector;
+  const requirements = [...selector.requirements];
+  const labelKeys = [...(selector.labelKeys ?? [])];
+  for (const key of names) {
+    if (Object.hasOwn(labels, key)) requirements.push({ key, operator, values: [labels[key]] });
+    else labelKeys.push({ key, operator });
+  }
+  return labelKeys.length === 0 ? { requirements } : { requirements, labelKeys };
 }
 
 function podTermOf(term: Cursor, labels: Labels): PodAffinityTerm {

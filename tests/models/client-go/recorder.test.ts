@@ -27,12 +27,26 @@ test('what repeats is counted in the event that is there', () => {
   recorder.record(objects[1], 'FailedScheduling');
   c.run(S);
   assert.deepEqual(
-    events().map((e) => [e.regarding.path, e.reason, e.count]),
+    events().map((e) => [e.regarding, e.reason, e.count]),
     [
       ['d/x0', 'FailedScheduling', 5],
       ['d/x0', 'Preempted', 1],
       ['d/x1', 'FailedScheduling', 1],
     ],
+  );
+});
+
+test('forgetting an object leaves what is known of others, whose uid may begin like its own', () => {
+  const c = fakeCluster();
+  const { recorder, objects, events } = recording(c);
+  const both = [objects[0], objects.find(({ meta }) => meta.uid === 10 * objects[0].meta.uid)!];
+  for (const object of both) recorder.record(object, 'Pulled');
+  recorder.forget(both[0]);
+  for (const object of both) recorder.record(object, 'Pulled');
+  c.run(S);
+  assert.deepEqual(
+    events().map((e) => e.count),
+    [1, 2, 1],
   );
 });
 

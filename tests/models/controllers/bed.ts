@@ -62,6 +62,7 @@ export const scenario: ControllerManagerScenario = {
 
 export interface BedOptions {
   readonly scenario?: Partial<ControllerManagerScenario>;
+  readonly version?: string;
   readonly nodes?: number;
   readonly zones?: number;
   readonly preload?: (uids: Uids) => readonly KubeObject[];
@@ -148,7 +149,7 @@ export class Bed {
           host,
           uids,
           observer: silentObserver,
-          version: '1.35',
+          version: o.version ?? '1.35',
           servers: ['kube-apiserver/0'],
           hooks: o.hooks,
         },

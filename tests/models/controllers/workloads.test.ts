@@ -133,6 +133,17 @@ test('A DaemonSet rolls over one node at a time.', () => {
   assert.equal(bed.readyPods.length, 4);
 });
 
+test('A pod of a DaemonSet is replaced when it has ended, before it is gone.', () => {
+  const bed = new Bed({ nodes: 1 }).to(1);
+  bed.apply(daemonSet(bed));
+  const { path } = bed.to(20).pods[0].meta;
+  bed.dead.add('n0');
+  bed.delete('pods', path);
+  assert.equal(bed.to(22).pods.length, 1);
+  bed.patch<Pod>('pods', path, (p) => withPodStatus(p, { phase: 'Succeeded', ready: false }));
+  assert.equal(bed.to(24).pods.length, 2);
+});
+
 // Its pod is on its way out, and nobody is there to end it.
 test('A dead node holds up the rollout of a DaemonSet.', () => {
   const bed = new Bed({ nodes: 5 });

@@ -207,7 +207,7 @@ test('Sharing is what a simulation in small steps finds.', () => {
 /** Relists take 100 ms and 1 ms a container, 10 ms more for each pod that has changed. */
 const relist = { 'kubelet.plegRelistNs': 50 * MS, 'kubelet.plegContainerNs': 1 * MS };
 
-function pleg(evented = false) {
+function pleg(evented = false, onDemand = false) {
   const bed = testBed(1000 * S);
   const ctx = { ...bed, constants: new Constants(nodeConstants, relist) };
   const seen: [number, number][] = [];
@@ -216,6 +216,7 @@ function pleg(evented = false) {
     name: 'pleg',
     nodes: 2,
     evented,
+    onDemand,
     hungUntilNs: () => hungUntilNs,
     seen: (_node, slot) => seen.push([slot, ctx.sim.nowNs / MS]),
   });
@@ -231,6 +232,21 @@ function pleg(evented = false) {
   };
   return { p, at, run, hang };
 }
+
+test('A pod that is relisted on demand is seen at once, and not again; others wait.', () => {
+  const seenWith = (onDemand: boolean) => {
+    const { p, at, run } = pleg(false, onDemand);
+    p.begin(0, 500 * MS);
+    at(100, () => {
+      p.changed(0, 1);
+      p.changed(0, 2);
+      p.requestRelist(0, 1);
+    });
+    return run().join(' ');
+  };
+  // 100 + 50 + 5; 500 + 50 + 2 x 5.
+  assert.deepEqual([true, false].map(seenWith), ['1,155 2,560', '1,560 2,560']);
+});
 
 // Relists begin at 500 and every 1000 + 50 ms after; one with something to tell takes 5 ms more.
 test('A change is seen by the end of the first relist that begins after it.', () => {

@@ -282,6 +282,23 @@ test('Memory that runs out evicts the pod that uses more than it asked for; the 
   assert.equal(pressure(), 'False');
 });
 
+test('The end of a pod is reported without a relist, whenever in the second it comes.', () => {
+  const tookMs = [0, 300, 600].map((phaseMs) => {
+    const bed = steady();
+    const { endpoint, store } = bed.cluster;
+    bind(bed, 'web', {});
+    const fromNs = 20 * S + phaseMs * 1e6;
+    bed.cluster.run(fromNs);
+    endpoint.now({ verb: 'delete', resource: 'pods', path: 'default/web' });
+    const phase = () => store.get<Pod>('pods', 'default/web')?.status.phase;
+    let ms = 0;
+    for (; phase() === 'Running' && ms < 5000; ms += 10) bed.cluster.run(fromNs + (ms + 10) * 1e6);
+    assert.equal(phase(), 'Succeeded');
+    return ms;
+  });
+  assert.equal(new Set(tookMs).size, 1, `${tookMs}`);
+});
+
 test('A pod that is force-deleted is stopped, and nothing more is said to the API.', () => {
   const bed = steady();
   bind(bed, 'web', {});

@@ -21,6 +21,7 @@ import {
   isResolvable,
   pluginOf,
 } from '../../../models/scheduler/framework/verdict.ts';
+import { featuresOf } from '../../../models/scheduler/versions.ts';
 import { Constants, Simulation } from '../../../src/core/index.ts';
 import {
   type SlowVerdict,
@@ -50,7 +51,7 @@ export class Twin {
   constructor() {
     const options = {
       percentageOfNodesToScore: 0,
-      costs: cycleCosts(new Constants(schedulerConstants)),
+      costs: cycleCosts(new Constants(schedulerConstants), featuresOf('1.35')),
     };
     const profile = profileOf(defaultProfile);
     const rotation = { next: 0 };

@@ -5,7 +5,7 @@ import {
   type KubeObject,
   LABEL_ZONE,
   metaOf,
-  type OpaqueObject,
+  type Node,
   type PersistentVolume,
   type PersistentVolumeClaim,
   type StorageClass,
@@ -171,22 +171,21 @@ test('a claim that should be bound already, or is not there, keeps the pod from 
   assert.notEqual(bed.nodeOf('b'), '');
 });
 
+function forOneVolume(uids: Uids, name: string): Node {
+  const node = nodeOf(uids, name);
+  return { ...node, status: { ...node.status, volumeLimits: { 'csi.example.com': 1 } } };
+}
+
 test('a node takes no more volumes of a driver than its CSINode says', () => {
-  const limits = (uids: Uids, name: string): OpaqueObject => ({
-    resource: 'csinodes',
-    meta: metaOf(uids, 0, { name }),
-    bytes: 600,
-    resourceVersion: 0,
-    data: { 'csi.example.com': '1' },
-  });
-  const bed = bedWith((uids) => [
-    ...['n0', 'n1', 'n2'].map((name) => limits(uids, name)),
+  const preload = (uids: Uids) => [
+    ...['n0', 'n1', 'n2'].map((name) => forOneVolume(uids, name)),
     storageClass(uids, {}),
     ...[0, 1, 2, 3].flatMap((i) => [
       volume(uids, `v${i}`, null, { claim: `default/d${i}` }),
       claim(uids, `d${i}`, `v${i}`),
     ]),
-  ]);
+  ];
+  const bed = new Bed({ preload });
   for (const i of [0, 1, 2, 3]) bed.create(podOf(bed.uids, `p${i}`, using(`d${i}`)));
   bed.to(3);
   const used = new Set([0, 1, 2].map((i) => bed.nodeOf(`p${i}`)));

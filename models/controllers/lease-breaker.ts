@@ -1,0 +1,38 @@
+/**
+ * A lease that looks expired may only be late in the cache. So the node lifecycle controller asks
+ * the API for it, in every pass; if it was renewed, no node is judged until the cache has it.
+ *
+ * Follows tryUpdateNodeHealth of kubernetes/pkg/controller/nodelifecycle with
+ * NodeControllerLeaseCircuitBreaker.
+ */
+import type { ApiClient } from '../client-go/index.ts';
+import type { Lease } from '../objects/index.ts';
+import { errorOf, getCall, type Steps, send } from './environment.ts';
+import type { KnownNode, KnownNodes } from './known-nodes.ts';
+
+export class LeaseBreaker {
+  readonly #client: ApiClient;
+  readonly #known: KnownNodes;
+  #awaitedVersion = 0;
+
+  constructor(client: ApiClient, known: KnownNodes) {
+    this.#client = client;
+    this.#known = known;
+  }
+
+  /** The cache of leases is known to be behind. */
+  get isOpen(): boolean {
+    return this.#known.leasesVersion < this.#awaitedVersion;
+  }
+
+  /** Whether the API, too, knows of no later renewal; false where it does not answer. */
+  *confirms({ name, health }: KnownNode): Steps<boolean> {
+    if (this.isOpen) return false;
+    const result = yield* send(this.#client, getCall('leases', this.#known.leasePathOf(name)));
+    if (errorOf(result) !== '') return errorOf(result) === 'NotFound';
+    const live = result.object as Lease; // What was asked for.
+    if (live.renewNs <= health.renewNs) return true;
+    this.#awaitedVersion = Math.max(this.#awaitedVersion, live.resourceVersion);
+    return false;
+  }
+}

@@ -1,0 +1,71 @@
+/** What controllers do when a watch is far behind, by version. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import type { Node, ReplicaSet, ResourceName } from '../../../models/objects/index.ts';
+import { Bed } from './bed.ts';
+import { replicaSet } from './objects.ts';
+
+const test = suite('controllers/stale caches');
+
+/** Watches of a resource bring nothing, until what this returns is called. */
+function hold({ endpoint }: Bed, resource: ResourceName): () => void {
+  const watches = [...endpoint.watches].filter(({ call }) => call.resource === resource);
+  for (const watch of watches) watch.accepted = false;
+  return () => {
+    for (const watch of watches) watch.accept();
+  };
+}
+
+const unknown = (bed: Bed) =>
+  bed
+    .all<Node>('nodes')
+    .filter(({ status }) => status.conditions.ready === 'Unknown')
+    .map(({ meta }) => meta.name);
+
+// Expectations end after 300 s: then the cache shows none of 3 pods, and 4 are wanted.
+test('Pods that the cache lacks are made again after five minutes; since 1.36 they are not.', () => {
+  const created = (version: string) => {
+    const bed = new Bed({ version }).to(1);
+    const release = hold(bed, 'pods');
+    bed.apply(replicaSet(bed.uids, 'web', 3));
+    bed.to(302);
+    bed.patch<ReplicaSet>('replicasets', 'default/web', (set) => ({
+      ...set,
+      resourceVersion: 0,
+      spec: { ...set.spec, replicas: 4 },
+    }));
+    bed.to(304);
+    release();
+    assert.equal(bed.to(320).pods.length, 4);
+    return bed.count('create pods');
+  };
+  assert.deepEqual(['1.35', '1.36'].map(created), [7, 4]);
+});
+
+test('Late leases make all nodes Unknown; 1.37 waits for them, and then finds the dead one.', () => {
+  const run = (version: string) => {
+    const bed = new Bed({ version }).to(21);
+    const release = hold(bed, 'leases');
+    bed.to(31).dead.add('n1');
+    const meanwhile = bed.to(81).count('update nodes/status');
+    bed.to(121);
+    release();
+    return [meanwhile, unknown(bed.to(190))];
+  };
+  assert.deepEqual(run('1.36'), [3, ['n1']]);
+  assert.deepEqual(run('1.37'), [0, ['n1']]);
+});
+
+// Ten passes in 50 s, two dead nodes.
+test('Since 1.37 every pass asks for the lease of every dead node.', () => {
+  const gets = (version: string) => {
+    const bed = new Bed({ version, nodes: 5 }).to(1);
+    bed.dead.add('n1').add('n2');
+    const from = bed.to(102).endpoint.calls.length;
+    const calls = bed.to(152).endpoint.calls.slice(from);
+    return calls.filter(({ path }) => path?.startsWith('kube-node-lease/')).length;
+  };
+  assert.deepEqual(['1.36', '1.37'].map(gets), [0, 20]);
+});
+
+test.run();
