@@ -21,7 +21,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { stringify } from 'csv-stringify/sync';
-import { EXIT } from '../src/cli/exit-codes.ts';
+import { EXIT, RAN } from '../src/cli/exit-codes.ts';
 import { type Io, nodeIo } from '../src/cli/io.ts';
 import { main } from '../src/cli/main.ts';
 
@@ -59,8 +59,6 @@ const KEPT_CALLS =
 const KEPT_FIGURES: readonly string[] = ['mean', 'p50', 'p99'];
 /** A larger file is not committed. */
 const GOLDEN_BYTES_MAX = 130_000;
-/** Exit codes of an experiment that ran to its end; a threshold may well be meant to fail. */
-const RAN: readonly number[] = [EXIT.good, EXIT.inconclusive, EXIT.thresholdFailed];
 
 export interface Difference {
   readonly file: string;

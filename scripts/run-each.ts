@@ -3,11 +3,9 @@
  * quick run is compiling, which so happens once. Ends with the first that does not come to its end;
  * thresholds may well be meant to fail.
  */
-import { EXIT } from '../src/cli/exit-codes.ts';
+import { RAN } from '../src/cli/exit-codes.ts';
 import { nodeIo } from '../src/cli/io.ts';
 import { main } from '../src/cli/main.ts';
-
-const RAN: readonly number[] = [EXIT.good, EXIT.inconclusive, EXIT.thresholdFailed];
 
 const commands: string[][] = JSON.parse(process.argv[2]);
 for (const argv of commands) {

@@ -31,7 +31,8 @@ import { settledPolicies } from './settled-policies.ts';
 import { SettledStorage } from './settled-storage.ts';
 import { claimsOf, statefulPod } from './statefulset.ts';
 
-const RUNNING: PodStatus = {
+/** Of a pod that has been ready since the start. */
+export const RUNNING: PodStatus = {
   ...PENDING,
   phase: 'Running',
   scheduled: 'True',

@@ -37,11 +37,10 @@ export function metaOf(uids: Uids, nowNs: number, o: MetaOptions): ObjectMeta {
   const namespace = o.namespace ?? '';
   const uid = uids.next();
   const name = o.generateName === true ? generatedName(o.name, uid) : o.name;
-  // One string and a part of it. Strings that are added up keep all their pieces, 150 bytes more
-  // for each pod and event (bench/cluster.ts).
-  const path = namespace === '' ? name : [namespace, name].join('/');
+  const path = pathOf(namespace, name);
   return {
     uid,
+    // A part of the path, so that the pieces of the name are not kept either.
     name: path.slice(path.length - name.length),
     namespace,
     path,
@@ -73,7 +72,8 @@ function generatedName(base: string, uid: number): string {
 }
 
 export function pathOf(namespace: string, name: string): string {
-  return namespace === '' ? name : `${namespace}/${name}`;
+  // Strings that are added up keep all their pieces, for each pod and event (bench/cluster.ts).
+  return namespace === '' ? name : [namespace, name].join('/');
 }
 
 /** The controller among the owners; null where there is none. */

@@ -26,3 +26,6 @@ export const EXIT_TEXT: ReadonlyArray<{ readonly code: ExitCode; readonly text: 
   { code: EXIT.interrupted, text: 'Interrupted; what was finished is kept and marked.' },
   { code: EXIT.bug, text: 'A bug of wavetank: an invariant was violated.' },
 ];
+
+/** Exit codes of an experiment that ran to its end; a threshold may well be meant to fail. */
+export const RAN: readonly number[] = [EXIT.good, EXIT.inconclusive, EXIT.thresholdFailed];

@@ -196,6 +196,7 @@ function splitByBudgets(
   entries: readonly PodEntry[],
   budgets: Budgets,
 ): { violating: PodEntry[]; others: PodEntry[] } {
+  if (budgets.size === 0) return { violating: [], others: [...entries] };
   const allowed = new Map<PodDisruptionBudget, number>();
   const violating: PodEntry[] = [];
   const others: PodEntry[] = [];

@@ -1,4 +1,5 @@
 /** Objects by hand, for tests of controllers. */
+import { RUNNING } from '../../../models/controllers/settled.ts';
 import {
   type Deployment,
   type EndpointSlice,
@@ -9,7 +10,6 @@ import {
   NO_RESOURCES,
   type Node,
   type ObjectMeta,
-  PENDING,
   PLAIN_POD_SPEC,
   type Pod,
   type PodSpec,
@@ -54,15 +54,7 @@ export const template = (
   hash,
 });
 
-export const RUNNING: PodStatus = {
-  ...PENDING,
-  phase: 'Running',
-  scheduled: 'True',
-  ready: true,
-  readySinceNs: 0,
-  hasIP: true,
-  startNs: 0,
-};
+export { RUNNING };
 
 let count = 0;
 
