@@ -9,10 +9,12 @@ import {
   type KubeObject,
   type Pod,
   type PodSpec,
+  podVersion,
   type Taint,
   type Toleration,
   tolerates,
   withMeta,
+  withPodStatus,
 } from '../objects/index.ts';
 import { labelKeysOf, withLabelKeys } from './label-keys.ts';
 
@@ -66,8 +68,8 @@ export class Defaulting {
     // pkg/registry/core/pod/strategy.go applySchedulingGatedCondition.
     const isGated = spec.schedulingGates.length > 0 && pod.status.scheduled === '';
     if (!isGated && spec === pod.spec) return pod;
-    const status = isGated ? { ...pod.status, scheduled: 'SchedulingGated' as const } : pod.status;
-    return { ...pod, resourceVersion: 0, spec, status };
+    const defaulted = podVersion(pod, { spec });
+    return isGated ? withPodStatus(defaulted, { scheduled: 'SchedulingGated' }) : defaulted;
   }
 }
 

@@ -6,7 +6,7 @@
  */
 
 import type { ApiCall } from '../objects/index.ts';
-import { isTerminal, type KubeObject, type Pod } from '../objects/index.ts';
+import { isTerminal, type KubeObject, type Pod, withMeta } from '../objects/index.ts';
 
 /** An update function says so where the object is to be removed instead. */
 export const REMOVE = 'wavetank: remove';
@@ -37,16 +37,8 @@ export function markDeleted(
   if (marked && graceNs === meta.deletionGraceNs && finalizers.length === meta.finalizers.length) {
     return object;
   }
-  const after: KubeObject = {
-    ...object,
-    resourceVersion: 0,
-    meta: {
-      ...meta,
-      finalizers,
-      deletedNs: marked ? meta.deletedNs : nowNs,
-      deletionGraceNs: graceNs,
-    },
-  };
+  const deletedNs = marked ? meta.deletedNs : nowNs;
+  const after = withMeta(object, { finalizers, deletedNs, deletionGraceNs: graceNs });
   return object.resource === 'namespaces' ? Object.assign(after, { phase: 'Terminating' }) : after;
 }
 

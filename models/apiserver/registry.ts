@@ -17,6 +17,7 @@ import {
   METADATA_BYTES,
   type Namespace,
   type Pod,
+  withMeta,
 } from '../objects/index.ts';
 import type { Defaulting } from './defaulting.ts';
 import { isReleased, REMOVE } from './deletion.ts';
@@ -301,10 +302,7 @@ function newVersion(before: KubeObject, after: KubeObject, subresource: string):
     (subresource === '' || subresource === 'scale') &&
     specOf(after) !== specOf(before) &&
     after.meta.generation === before.meta.generation;
-  if (changed) {
-    const meta = { ...after.meta, generation: after.meta.generation + 1 };
-    return { ...after, resourceVersion: 0, meta };
-  }
+  if (changed) return withMeta(after, { generation: after.meta.generation + 1 });
   return after.resourceVersion === 0 ? after : { ...after, resourceVersion: 0 };
 }
 

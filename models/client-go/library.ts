@@ -143,8 +143,11 @@ export class ClientLibrary {
   /** `process` pays for decoding, and stops and starts the client with itself. */
   client(o: ClientOptions, process: ComponentProcess | null = null): ApiClient {
     const component = o.name.split('/')[0];
+    const { tokenNs, slackNs } = bucketOf(o);
     const kind: ClientKind = {
-      ...limits(o),
+      tokenNs,
+      slackNs,
+      timeoutNs: o.timeoutNs,
       process,
       metrics: this.#metricsOf(component),
       nameOf: () => o.name,
@@ -161,8 +164,11 @@ export class ClientLibrary {
 
   population(o: PopulationOptions): ClientPopulation {
     const first = o.first ?? 0;
+    const { tokenNs, slackNs } = bucketOf(o);
     const kind: ClientKind = {
-      ...limits(o),
+      tokenNs,
+      slackNs,
+      timeoutNs: o.timeoutNs,
       process: null,
       metrics: this.#metricsOf(o.component),
       nameOf: (member) => `${o.component}/${first + member}`,
@@ -285,9 +291,9 @@ function ownerOf({ name }: User): string {
   return name.replace(/^system:node:/, 'node/');
 }
 
-function limits(o: { readonly qps: number; readonly burst: number; readonly timeoutNs: number }) {
+function bucketOf(o: { readonly qps: number; readonly burst: number }) {
   const tokenNs = o.qps === Infinity ? 0 : 1e9 / o.qps;
-  return { tokenNs, slackNs: tokenNs * (o.burst - 1), timeoutNs: o.timeoutNs };
+  return { tokenNs, slackNs: tokenNs * (o.burst - 1) };
 }
 
 function clientOf(client: ApiClient): LibraryClient {

@@ -19,6 +19,7 @@ import {
   type Uids,
 } from '../objects/index.ts';
 import { keyOf } from './keys.ts';
+import { LruCache } from './lru-cache.ts';
 import type { ComponentProcess } from './process.ts';
 import { isSuccess } from './results.ts';
 import type { ApiClient, EventRecorder } from './types.ts';
@@ -74,10 +75,12 @@ export class Recorder implements EventRecorder {
   readonly #draw: (counter: number) => number;
   readonly #sleep: (delayNs: number, life: number) => void;
   readonly #dropped: Counter;
-  readonly #known = new Map<string, Known>();
-  readonly #similar = new Map<string, Similar>();
+  readonly #known = new LruCache<string, Known>(CACHE_ENTRIES);
+  readonly #similar = new LruCache<string, Similar>(CACHE_ENTRIES);
+  /** Until then none of them is too old. */
+  #expiresNs = Number.NEGATIVE_INFINITY;
   /** By uid. */
-  readonly #budgets = new Map<number, Budget>();
+  readonly #budgets = new LruCache<number, Budget>(CACHE_ENTRIES);
   #queue: Item[] = [];
   #isSending = false;
   #life = 0;
@@ -125,7 +128,7 @@ export class Recorder implements EventRecorder {
     const before = this.#known.get(key);
     const known = before ?? { id: this.#uids.next(), count: 0 };
     known.count++;
-    touch(this.#known, key, known, before === undefined);
+    this.#known.put(key, known);
     if (this.#queue.length >= QUEUE_MAX) {
       this.#dropped.add(1);
       return;
@@ -139,36 +142,41 @@ export class Recorder implements EventRecorder {
     if (!this.#budgets.delete(uid)) return;
     const prefix = `${uid}/`;
     for (const cache of [this.#known, this.#similar]) {
-      for (const key of cache.keys()) if (key.startsWith(prefix)) cache.delete(key);
+      for (const [key] of cache.entries()) if (key.startsWith(prefix)) cache.delete(key);
     }
   }
 
   /** What events are one: with the message, or for all where more than ten differ. */
   #aggregated(key: string, message: string): string {
     const { nowNs } = this.#ctx.sim;
-    // Those that were used longest ago come first.
-    for (const [old, { lastNs }] of this.#similar) {
-      if (nowNs - lastNs <= SIMILAR_NS) break;
-      this.#similar.delete(old);
-    }
-    const before = this.#similar.get(key);
-    const similar: Similar = before ?? { message, others: null, lastNs: nowNs };
+    if (nowNs > this.#expiresNs) this.#expire(nowNs);
+    const similar: Similar = this.#similar.get(key) ?? { message, others: null, lastNs: nowNs };
     similar.lastNs = nowNs;
     if (message !== similar.message) {
       similar.others ??= new Set();
       similar.others.add(message);
     }
-    touch(this.#similar, key, similar, before === undefined);
+    this.#similar.put(key, similar);
     if (similar.others !== null && similar.others.size + 1 >= SIMILAR_MAX)
       return `${key}//combined`;
     return message === '' ? key : `${key}/${message}`;
   }
 
+  #expire(nowNs: number): void {
+    this.#expiresNs = nowNs + SIMILAR_NS;
+    for (const [key, { lastNs }] of this.#similar.entries()) {
+      if (nowNs - lastNs <= SIMILAR_NS) {
+        this.#expiresNs = lastNs + SIMILAR_NS;
+        return;
+      }
+      this.#similar.delete(key);
+    }
+  }
+
   #isWithinBudget(uid: number): boolean {
     const { nowNs } = this.#ctx.sim;
-    const before = this.#budgets.get(uid);
-    const budget = before ?? { fullNs: 0 };
-    touch(this.#budgets, uid, budget, before === undefined);
+    const budget = this.#budgets.get(uid) ?? { fullNs: 0 };
+    this.#budgets.put(uid, budget);
     if (budget.fullNs - SPAM_TOKEN_NS * (SPAM_BURST - 1) > nowNs) return false;
     budget.fullNs = Math.max(budget.fullNs, nowNs) + SPAM_TOKEN_NS;
     return true;
@@ -251,15 +259,4 @@ function nameOf({ regarding: { meta }, known }: Item): Named {
 
 function withCount(event: EventRecord, count: number): EventRecord {
   return { ...event, resourceVersion: 0, count };
-}
-
-/** Puts it last, and forgets the one that was used longest ago where there are too many. */
-function touch<K, V>(map: Map<K, V>, key: K, value: V, isNew: boolean): void {
-  if (!isNew) map.delete(key);
-  map.set(key, value);
-  if (map.size <= CACHE_ENTRIES) return;
-  for (const oldest of map.keys()) {
-    map.delete(oldest);
-    return;
-  }
 }

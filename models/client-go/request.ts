@@ -118,7 +118,7 @@ export class ApiRequest implements ServerRequest, WatchSink {
   }
 
   send(events: readonly WatchEvent[], bytes: number): boolean {
-    return this.#transport.stream(this, events.length === 1 ? [events[0]] : [...events], bytes);
+    return this.#transport.stream(this, events, bytes);
   }
 
   end(reason: string): void {

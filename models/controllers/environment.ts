@@ -17,7 +17,9 @@ import {
   type KubeObject,
   pathOf,
   type ResourceName,
+  type Subresource,
   type Uids,
+  withMeta,
 } from '../objects/index.ts';
 
 /** A reconcile: yields delays (ns) and calls; returns '' or the error that puts its key back. */
@@ -110,12 +112,30 @@ export function createCall(object: KubeObject): ApiCall {
 }
 
 /** PUT of a version that was made from `old`. */
-export function updateCall(object: KubeObject, old: KubeObject): ApiCall {
-  return { ...named('update', object), object, resourceVersion: old.resourceVersion };
+export function updateCall(
+  object: KubeObject,
+  old: KubeObject,
+  subresource: Subresource = '',
+): ApiCall {
+  const {
+    resource,
+    meta: { namespace, path, uid: aboutUid },
+  } = object;
+  const { resourceVersion } = old;
+  return {
+    verb: 'update',
+    resource,
+    subresource,
+    namespace,
+    path,
+    aboutUid,
+    object,
+    resourceVersion,
+  };
 }
 
 export function statusCall(object: KubeObject, old: KubeObject): ApiCall {
-  return { ...updateCall(object, old), subresource: 'status' };
+  return updateCall(object, old, 'status');
 }
 
 export function patchCall<T extends KubeObject>(
@@ -163,8 +183,8 @@ export function withSpec<T extends KubeObject & { readonly spec: object }>(
   object: T,
   spec: Partial<T['spec']>,
 ): T {
-  const meta = { ...object.meta, generation: object.meta.generation + 1 };
-  return { ...object, resourceVersion: 0, meta, spec: { ...object.spec, ...spec } };
+  const next = withMeta(object, { generation: object.meta.generation + 1 });
+  return { ...next, spec: { ...object.spec, ...spec } };
 }
 
 export function withStatus<T extends KubeObject & { readonly status: object }>(

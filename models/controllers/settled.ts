@@ -7,6 +7,7 @@
  */
 import type { Simulation } from '../../src/core/index.ts';
 import {
+  changedStatus,
   claimOf,
   type DaemonSet,
   type Deployment,
@@ -18,6 +19,7 @@ import {
   type Pod,
   type PodSpec,
   type PodStatus,
+  podVersion,
   type ReplicaSet,
   type StatefulSet,
   type Uids,
@@ -32,15 +34,14 @@ import { SettledStorage } from './settled-storage.ts';
 import { claimsOf, statefulPod } from './statefulset.ts';
 
 /** Of a pod that has been ready since the start. */
-export const RUNNING: PodStatus = {
-  ...PENDING,
+export const RUNNING: PodStatus = changedStatus(PENDING, {
   phase: 'Running',
   scheduled: 'True',
   ready: true,
   readySinceNs: 0,
   hasIP: true,
   startNs: 0,
-};
+});
 
 export interface SettleOptions {
   /** At its start. */
@@ -220,8 +221,8 @@ class Settler {
       return false;
     }
     const { deviceClaims = [] } = pod.spec;
-    const status = deviceClaims.length > 0 ? { ...RUNNING, hasClaims: true } : RUNNING;
-    const running: Pod = { ...pod, status, nodeName };
+    const status = deviceClaims.length > 0 ? changedStatus(RUNNING, { hasClaims: true }) : RUNNING;
+    const running = podVersion(pod, { status, nodeName });
     this.objects.push(running);
     this.storage.mount(running);
     for (const name of deviceClaims) {

@@ -79,7 +79,7 @@ export class OutageTracker {
     const now = this.#sim.nowNs;
     const ok = outcome === Outcome.ok || outcome === Outcome.notFound;
     if (ok) this.#lastAckNs = now;
-    const outage = this.#outages[this.#outages.length - 1];
+    const outage = this.#outages.at(-1);
     if (outage === undefined) return;
     if (!ok) {
       if (Number.isNaN(outage.firstErrorNs)) outage.firstErrorNs = now;
@@ -93,19 +93,19 @@ export class OutageTracker {
 
   /** A campaign began: somebody noticed. */
   onCampaign(): void {
-    const outage = this.#outages[this.#outages.length - 1];
+    const outage = this.#outages.at(-1);
     if (outage !== undefined && Number.isNaN(outage.detectedNs))
       outage.detectedNs = this.#sim.nowNs;
   }
 
   onElected(): void {
-    const outage = this.#outages[this.#outages.length - 1];
+    const outage = this.#outages.at(-1);
     if (outage !== undefined) outage.elections++;
   }
 
   /** etcd went back to a snapshot that has no such keys. */
   onObjectsLost(objects: number): void {
-    const outage = this.#outages[this.#outages.length - 1];
+    const outage = this.#outages.at(-1);
     if (outage !== undefined) outage.objectsLost += objects;
   }
 
@@ -117,7 +117,7 @@ export class OutageTracker {
     const now = this.#sim.nowNs;
     const isAnswer = (code >= 200 && code < 429 && code !== 401 && code !== 403) || code === 501;
     if (isAnswer) this.#lastAckNs = now;
-    const outage = this.#outages[this.#outages.length - 1];
+    const outage = this.#outages.at(-1);
     if (outage === undefined) return;
     const { members = 1 } = call;
     if (!isAnswer || code === 409) {

@@ -2,7 +2,7 @@
  * One pod on its node, as its kubelet sees it: what has happened to its containers, what its status
  * says, and which part of it the API has. Plain state; `pod-workers.ts` moves it.
  */
-import type { Container, Pod, PodStatus } from '../objects/index.ts';
+import { type Container, changedStatus, type Pod, type PodStatus } from '../objects/index.ts';
 import type { Backoff } from './backoff.ts';
 
 /**
@@ -98,7 +98,7 @@ export class PodWorker {
   /** Grace of the termination under way. */
   graceNs = Number.POSITIVE_INFINITY;
   /** When the operation of the runtime that is under way was asked for. */
-  operationNs = 0;
+  operationNs = Number.NaN;
 
   /** What the kubelet wants the status to be; `version` counts its changes. */
   status: PodStatus;
@@ -244,15 +244,14 @@ export function statusOf(
         ? 'Running'
         : status.phase;
   const ready = !ended && phase === 'Running' && unready === 0;
-  return {
-    ...status,
+  return changedStatus(status, {
     phase,
     ready,
     readySinceNs: ready ? (status.ready ? status.readySinceNs : nowNs) : Number.NaN,
     hasIP: worker.hasSandbox || status.hasIP,
     restarts: restartCount,
     reason: worker.verdict !== '' ? worker.verdict : reason,
-  };
+  });
 }
 
 /** Whether the API must hear of it. */

@@ -8,7 +8,7 @@
  * workers' periodic resync (it changes nothing), cores of the node.
  */
 import type { ModelContext } from '../../src/resource/index.ts';
-import { isBeingDeleted, isTerminal, type Pod } from '../objects/index.ts';
+import { changedStatus, isBeingDeleted, isTerminal, type Pod } from '../objects/index.ts';
 import { ContainerStarter } from './container-starter.ts';
 import { LeftBehind, ORPHAN_GRACE_NS } from './left-behind.ts';
 import { admissionVerdict } from './node-usage.ts';
@@ -231,7 +231,7 @@ export class PodWorkers {
     this.metrics.running(1);
     // While its kubelet was away the node controller may have called it not ready.
     if (!pod.status.ready) {
-      worker.status = { ...pod.status, ready: true, readySinceNs: this.#sim.nowNs };
+      worker.status = changedStatus(pod.status, { ready: true, readySinceNs: this.#sim.nowNs });
       links.status.disagrees(worker);
     }
     this.metrics.serves(worker, true);
@@ -313,7 +313,7 @@ export class PodWorkers {
     worker.busy = true;
     this.links.observer.podStage(worker.pod.meta.uid, 'started', worker.beganNs);
     this.metrics.began(worker);
-    worker.status = { ...worker.status, startNs: worker.beganNs };
+    worker.status = changedStatus(worker.status, { startNs: worker.beganNs });
     worker.version++;
     this.links.status.update(worker);
     this.links.volumes.begin(worker);

@@ -9,9 +9,11 @@ import type { ModelContext } from '../../src/resource/index.ts';
 import {
   type ApiCall,
   type ApiResult,
+  changedStatus,
   isBeingDeleted,
   type Pod,
   type PodStatus,
+  podVersion,
 } from '../objects/index.ts';
 import type { Op, OpTable } from './op-table.ts';
 import type { PodWorker } from './pod-worker.ts';
@@ -202,9 +204,10 @@ export class StatusManager {
         aboutUid: pod.meta.uid,
         mutate: (current) => {
           // What others write (conditions of the scheduler) stays.
-          const { scheduled, nominatedNodeName } = (current as Pod).status;
-          const merged = { ...status, scheduled, nominatedNodeName };
-          return { ...current, resourceVersion: 0, status: merged };
+          const stored = current as Pod; // The patch is of a pod.
+          const { scheduled, nominatedNodeName } = stored.status;
+          const merged = changedStatus(status, { scheduled, nominatedNodeName });
+          return podVersion(stored, { status: merged });
         },
       },
       op,

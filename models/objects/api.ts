@@ -146,7 +146,7 @@ export interface WatchEvent {
 /** One watch at the server; whoever opened it implements this, transport included. */
 export interface WatchSink {
   /**
-   * The events leave the server now, in order. The caller never keeps the array.
+   * The events leave the server now, in order. The caller never changes the array.
    * False: the connection is gone.
    */
   send(events: readonly WatchEvent[], bytes: number): boolean;

@@ -1,4 +1,4 @@
-/** Making objects and new versions of them. */
+/** Making objects. */
 import type {
   KubeObject,
   Labels,
@@ -49,7 +49,7 @@ export function metaOf(uids: Uids, nowNs: number, o: MetaOptions): ObjectMeta {
     finalizers: o.finalizers ?? NONE,
     createdNs: nowNs,
     deletedNs: Number.NaN,
-    deletionGraceNs: 0,
+    deletionGraceNs: Number.NaN,
     generation: 1,
   };
 }
@@ -111,16 +111,8 @@ export const PENDING: PodStatus = {
   nominatedNodeName: '',
   restarts: 0,
   reason: '',
+  hasClaims: false,
 };
-
-/** A version of a pod with another status; resourceVersion is not known yet. */
-export function withPodStatus(pod: Pod, status: Partial<PodStatus>): Pod {
-  return { ...pod, resourceVersion: 0, status: { ...pod.status, ...status } };
-}
-
-export function withMeta<T extends KubeObject>(object: T, meta: Partial<ObjectMeta>): T {
-  return { ...object, resourceVersion: 0, meta: { ...object.meta, ...meta } };
-}
 
 export const NO_RESOURCES: ResourceList = {
   cpuMilli: 0,

@@ -33,6 +33,7 @@ export interface ObjectMeta {
   readonly createdNs: number;
   /** When `deletionTimestamp` was set; NaN where the object is not being deleted. */
   readonly deletedNs: number;
+  /** NaN where it is not being deleted. */
   readonly deletionGraceNs: number;
   /** Raised by every change of the spec. */
   readonly generation: number;
@@ -237,7 +238,7 @@ export interface PodStatus {
   /** 'CrashLoopBackOff', 'ImagePullBackOff', 'Evicted', 'NodeLost', ...; '' none. */
   readonly reason: string;
   /** `resourceClaimStatuses`: all its ResourceClaims have been made. */
-  readonly hasClaims?: boolean;
+  readonly hasClaims: boolean;
 }
 
 export interface Pod extends KubeObject {

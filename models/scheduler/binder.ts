@@ -11,12 +11,14 @@ import { type ApiClient, type ComponentProcess, isSuccess } from '../client-go/i
 import {
   type ApiResult,
   CLAIM_FINALIZER,
+  changedStatus,
   claimPathOf,
   isBeingDeleted,
   type KubeObject,
   type PersistentVolume,
   type PersistentVolumeClaim,
   type Pod,
+  podVersion,
   type ResourceClaim,
   withMeta,
 } from '../objects/index.ts';
@@ -194,9 +196,8 @@ export class Binder {
       const before = current as Pod; // The binding is of a pod.
       if (before.nodeName !== '') return `pod is already assigned to node "${before.nodeName}"`;
       if (isBeingDeleted(before)) return 'pod is being deleted, cannot be assigned to a host';
-      const status = { ...before.status, scheduled: 'True' as const };
-      const after: Pod = { ...before, resourceVersion: 0, nodeName, status };
-      return after;
+      const status = changedStatus(before.status, { scheduled: 'True' });
+      return podVersion(before, { nodeName, status });
     };
     this.#client.call(
       {

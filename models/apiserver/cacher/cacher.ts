@@ -22,12 +22,12 @@ import type { Cachers } from './cachers.ts';
 import { ConsistencyCheck } from './consistency-check.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { EventRing } from './event-ring.ts';
-import { currentOf } from './event-view.ts';
+import { currentOf, previousOf } from './event-view.ts';
 import { FreshReads } from './fresh-reads.ts';
 import { ObjectIndex } from './object-index.ts';
-import type { Scope } from './scope.ts';
+import { nodeNameOf, type Scope } from './scope.ts';
 import type { Cacher } from './types.ts';
-import { CacheWatcher, type WatchStart } from './watcher.ts';
+import { CacheWatcher, type WatcherHost, type WatchStart } from './watcher.ts';
 import { Watchers } from './watchers.ts';
 
 /** etcd3/store.go `maxLimit`. */
@@ -77,9 +77,12 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   readonly #feed: EtcdFeed;
   readonly #objects = new ObjectIndex();
   readonly #ring = new EventRing();
+  /** By node: revision of the last change of a pod on it. It spares a search of the ring. */
+  readonly #changedOn = new Map<string, number>();
   readonly #watchers: Watchers;
   /** Used within one call. */
   readonly #interested: CacheWatcher[] = [];
+  readonly #watcherHost: WatcherHost;
   readonly #onReady: () => void;
   readonly #jitter: Stream;
   #read: GroupRead | null = null;
@@ -138,6 +141,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     this.#events = metrics.counter('apiserver_watch_cache_events_received_total', labels);
     this.#sent = metrics.counter('apiserver_watch_events_total', labels);
     const waited = seconds('apiserver_watch_cache_read_wait_seconds', BUCKETS_WAIT);
+    this.#watcherHost = this.#createWatcherHost();
     const host = this.#host();
     this.dispatcher = new Dispatcher(host, this.#watchers);
     this.reads = new FreshReads(host, waited, options.asksForProgress);
@@ -239,6 +243,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     this.#read = null;
     this.#objects.clear();
     this.#ring.reset(0);
+    this.#changedOn.clear();
     this.dispatcher.reset();
   }
 
@@ -320,12 +325,19 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
       else if (object === null && event.previous !== null)
         this.#objects.delete((event.previous as KubeObject).meta.path);
       this.#ring.push(event, nowNs);
+      if (this.resource === 'pods') this.#noteNodes(event);
       this.resourceVersion = event.revision;
       this.#events.add(event.copies);
       this.dispatcher.add(event);
     }
     if (this.#ring.capacity !== capacity) this.#capacity.set(nowNs, this.#ring.capacity);
     this.reads.onAdvance();
+  }
+
+  #noteNodes(event: KeyEvent): void {
+    for (const pod of [currentOf(event), previousOf(event)]) {
+      if (pod !== null) this.#changedOn.set(nodeNameOf(pod), event.revision);
+    }
   }
 
   onProgress(revision: number): void {
@@ -349,9 +361,12 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     return this.#open(start, null, events, Math.max(revision, this.resourceVersion));
   }
 
-  /** Of a watch of one object: it is there, and as it was at this revision. */
+  /** A watch of one node's pods, or of one object that is there, has missed nothing since then. */
   #isUnchanged({ fieldSelector, namespace }: Scope, revision: number): boolean {
-    if (fieldSelector === null || fieldSelector.field !== 'metadata.name') return false;
+    if (fieldSelector === null) return false;
+    if (fieldSelector.field === 'spec.nodeName') {
+      return (this.#changedOn.get(fieldSelector.value) ?? 0) <= revision;
+    }
     if (!this.isCache || this.#info.namespaced !== (namespace !== '')) return false;
     const name = fieldSelector.value;
     const object = this.#objects.get(namespace === '' ? name : `${namespace}/${name}`);
@@ -392,20 +407,11 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
 
   // --- Links ------------------------------------------------------------------------------------
 
-  readonly #watcherHost = this.#createWatcherHost();
-
-  #createWatcherHost(): ConstructorParameters<typeof CacheWatcher>[0] {
-    const cache = this;
+  #createWatcherHost(): WatcherHost {
     return {
-      get replica() {
-        return cache.#shared.replica;
-      },
-      get json() {
-        return cache.json;
-      },
-      get costs() {
-        return cache.#shared.costs;
-      },
+      replica: this.#shared.replica,
+      json: this.json,
+      costs: this.#shared.costs,
       execute: (watcher, workNs) => this.#shared.execute(watcher, workNs),
       onRoom: (watcher) => this.dispatcher.onRoom(watcher),
       remove: (watcher) => {
@@ -421,17 +427,12 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
 
   #host(): ConstructorParameters<typeof Dispatcher>[0] &
     ConstructorParameters<typeof FreshReads>[0] {
-    const cache = this;
     const { sim } = this.#shared.ctx;
     const { cpu, dispatchType, budgetType, freshType, costs } = this.#shared;
     return {
       costs,
-      get nowNs() {
-        return sim.nowNs;
-      },
-      get resourceVersion() {
-        return cache.resourceVersion;
-      },
+      clock: sim,
+      cache: this,
       execute: (workNs) => cpu.execute(workNs, dispatchType, this.index, this.life),
       budgetAfter: (delayNs) => sim.schedule(delayNs, budgetType, this.index, this.life),
       cancel: (event) => sim.cancel(event),

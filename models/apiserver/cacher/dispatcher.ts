@@ -14,7 +14,7 @@ import type { CacheWatcher } from './watcher.ts';
 import type { Watchers } from './watchers.ts';
 
 export interface DispatcherHost {
-  readonly nowNs: number;
+  readonly clock: { readonly nowNs: number };
   readonly costs: {
     readonly eventNs: number;
     readonly dispatchNs: number;
@@ -55,7 +55,7 @@ export class Dispatcher {
   /** `#next` when idle: begin. */
   add(event: KeyEvent): void {
     this.#queue.push(event);
-    this.#arrivedNs.push(this.#host.nowNs);
+    this.#arrivedNs.push(this.#host.clock.nowNs);
     if (this.#taken === 0) this.#next();
   }
 
@@ -103,8 +103,8 @@ export class Dispatcher {
     }
     if (this.#blocked.length === 0) this.#end();
     else {
-      const budgetNs = this.#budget.take(this.#host.nowNs);
-      this.#budgetEndNs = this.#host.nowNs + budgetNs;
+      const budgetNs = this.#budget.take(this.#host.clock.nowNs);
+      this.#budgetEndNs = this.#host.clock.nowNs + budgetNs;
       this.#budgetEvent = this.#host.budgetAfter(budgetNs);
     }
   }
@@ -119,7 +119,7 @@ export class Dispatcher {
     if (this.#blocked.length > 0 || this.#budgetEvent === NO_EVENT) return;
     this.#host.cancel(this.#budgetEvent);
     this.#budgetEvent = NO_EVENT;
-    this.#budget.giveBack(this.#budgetEndNs - this.#host.nowNs);
+    this.#budget.giveBack(this.#budgetEndNs - this.#host.clock.nowNs);
     this.#end();
   }
 
@@ -138,7 +138,7 @@ export class Dispatcher {
 
   #shift(): void {
     const { revision } = this.#queue[this.#head];
-    this.#host.onDispatched(revision, this.#host.nowNs - this.#arrivedNs[this.#head]);
+    this.#host.onDispatched(revision, this.#host.clock.nowNs - this.#arrivedNs[this.#head]);
     this.#head++;
     if (this.#head < this.#queue.length && this.#head < 1024) return;
     dropFirst(this.#queue, this.#head);

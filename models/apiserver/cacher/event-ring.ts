@@ -65,7 +65,7 @@ export class EventRing {
     const events: KeyEvent[] = [];
     for (let i = low; i < this.size; i++) {
       const event = this.#at(i);
-      if (event !== events[events.length - 1]) events.push(event);
+      if (event !== events.at(-1)) events.push(event);
     }
     return events;
   }

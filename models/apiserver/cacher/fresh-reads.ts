@@ -15,8 +15,8 @@ interface WaitingRead {
 }
 
 export interface FreshReadsHost {
-  readonly nowNs: number;
-  readonly resourceVersion: number;
+  readonly clock: { readonly nowNs: number };
+  readonly cache: { readonly resourceVersion: number };
   /** Comes back as `onTick` after this. */
   tickAfter(delayNs: number): void;
   requestProgress(): void;
@@ -37,8 +37,8 @@ export class FreshReads {
   }
 
   wait(revision: number, done: (fresh: boolean) => void): void {
-    const { nowNs } = this.#host;
-    if (this.#host.resourceVersion >= revision) {
+    const { nowNs } = this.#host.clock;
+    if (this.#host.cache.resourceVersion >= revision) {
       this.#waited.record(0);
       done(true);
       return;
@@ -51,13 +51,13 @@ export class FreshReads {
   /** The cache moved on. */
   onAdvance(): void {
     if (this.#waiting.length === 0) return;
-    const { resourceVersion } = this.#host;
+    const { resourceVersion } = this.#host.cache;
     this.#end((read) => read.revision <= resourceVersion, true);
   }
 
   onTick(): void {
     this.#ticking = false;
-    const { nowNs } = this.#host;
+    const { nowNs } = this.#host.clock;
     this.#end((read) => nowNs - read.sinceNs >= WAIT_NS_MAX, false);
     if (this.#waiting.length === 0) return;
     this.#ticking = true;
@@ -83,7 +83,7 @@ export class FreshReads {
     for (const read of this.#waiting) (ends(read) ? ended : left).push(read);
     if (ended.length === 0) return;
     this.#waiting = left;
-    const { nowNs } = this.#host;
+    const { nowNs } = this.#host.clock;
     for (const { sinceNs, done } of ended) {
       this.#waited.record(nowNs - sinceNs);
       done(fresh);

@@ -21,6 +21,7 @@ const BATCH_EVENTS = 16;
 const BATCH_OBJECTS = 256;
 /** Frame and type of an event besides its object. */
 const EVENT_BYTES = 40;
+const NO_EVENTS: readonly WatchEvent[] = [];
 
 /** What a watcher needs of the cache that it watches. */
 export interface WatcherHost {
@@ -96,7 +97,7 @@ export class CacheWatcher implements CacheWatch {
   /** Events of the beginning among them: they take no room. */
   #free = 0;
   #isBusy = false;
-  #sending: WatchEvent[] = [];
+  #sending = NO_EVENTS;
   #sendingBytes = 0;
   /** The last one, once it is over. */
   #bookmark: WatchEvent | null = null;
@@ -235,7 +236,7 @@ export class CacheWatcher implements CacheWatch {
     if (!this.isOpen) return;
     const events = this.#sending;
     const bytes = this.#sendingBytes;
-    this.#sending = [];
+    this.#sending = NO_EVENTS;
     this.#sendingBytes = 0;
     if (events.length > 0) {
       this.resourceVersion = events[events.length - 1].resourceVersion;
@@ -255,6 +256,8 @@ export class CacheWatcher implements CacheWatch {
   #takeObjects(objects: readonly KubeObject[]): number {
     const { costs, json } = this.#host;
     const end = Math.min(objects.length, this.#objectsAt + BATCH_OBJECTS);
+    const sending: WatchEvent[] = [];
+    this.#sending = sending;
     let workNs = 0;
     for (; this.#objectsAt < end; this.#objectsAt++) {
       const object = objects[this.#objectsAt];
@@ -262,7 +265,7 @@ export class CacheWatcher implements CacheWatch {
       const bytes = objectBytes + EVENT_BYTES;
       workNs += costs.watcherBatchNs + costs.encode(objectBytes, json) + bytes * costs.sendByteNs;
       this.#sendingBytes += bytes;
-      this.#sending.push(makeEvent('ADDED', object, object.resourceVersion));
+      sending.push(makeEvent('ADDED', object, object.resourceVersion));
     }
     if (end === objects.length) {
       this.#objects = null;
@@ -270,7 +273,7 @@ export class CacheWatcher implements CacheWatch {
         this.#endsInitial = false;
         workNs += costs.watcherNs;
         this.#sendingBytes += BOOKMARK_BYTES;
-        this.#sending.push(makeEvent('BOOKMARK', null, this.#objectsRevision, true));
+        sending.push(makeEvent('BOOKMARK', null, this.#objectsRevision, true));
       }
     }
     return workNs;

@@ -3,7 +3,7 @@
  * concern (pkg/storage/cacher/cacher.go `indexedWatchers`: by trigger value, and by the namespace
  * and name of their scope).
  */
-import type { KubeObject, ResourceInfo } from '../../objects/index.ts';
+import { type KubeObject, pathOf, type ResourceInfo } from '../../objects/index.ts';
 import { nodeNameOf, type Scope } from './scope.ts';
 import type { CacheWatcher } from './watcher.ts';
 
@@ -24,7 +24,7 @@ export class Watchers {
   readonly #info: ResourceInfo;
   readonly #all: Bucket = [];
   readonly #byNamespace = new Map<string, Bucket>();
-  /** Of `metadata.name`: 'namespace/name', or '/name' for all namespaces. */
+  /** Of `metadata.name`: 'namespace/name', or 'name' for all namespaces. */
   readonly #byName = new Map<string, Bucket>();
   readonly #byNode = new Map<string, Bucket>();
 
@@ -75,7 +75,7 @@ export class Watchers {
     const { namespace, name, path } = object.meta;
     if (this.#byNamespace.size > 0) append(this.#byNamespace.get(namespace), into);
     if (this.#byName.size > 0) {
-      append(this.#byName.get(`/${name}`), into);
+      append(this.#byName.get(name), into);
       if (namespace !== '') append(this.#byName.get(path), into);
     }
     if (this.#byNode.size === 0) return;
@@ -101,7 +101,7 @@ export class Watchers {
       return { map: this.#byNode, key: fieldSelector.value };
     }
     if (fieldSelector?.field === 'metadata.name') {
-      return { map: this.#byName, key: `${namespace}/${fieldSelector.value}` };
+      return { map: this.#byName, key: pathOf(namespace, fieldSelector.value) };
     }
     if (namespace !== '') return { map: this.#byNamespace, key: namespace };
     return { map: null, key: '' };
