@@ -51,7 +51,7 @@ const LOOKUP_TRY_NS = 5e9;
 const LOOKUP_TRIES = 2;
 
 /** Shared by the many that have nothing. */
-const NONE: readonly never[] = Object.freeze([]);
+const NONE: readonly never[] = [];
 
 type DialState = 'idle' | 'lookup' | 'syn' | 'answer';
 

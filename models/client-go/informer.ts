@@ -33,7 +33,7 @@ export interface InformerCosts {
   readonly memoryRatio: number;
 }
 
-const NONE: readonly never[] = Object.freeze([]);
+const NONE: readonly never[] = [];
 
 export class CachedInformer<R extends ResourceName> implements Informer<R>, ReflectorSink {
   readonly resource: R;

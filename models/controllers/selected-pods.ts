@@ -28,8 +28,8 @@ export class SelectedPods {
   readonly #owners: SelectingInformer;
   /** Owners by namespace and one `key=value` that their pods must have. */
   readonly #byLabel = new Map<string, Set<string>>();
-  /** Paths of pods by namespace and each `key=value` of theirs. */
-  readonly #podsByLabel = new Map<string, Set<string>>();
+  /** Paths of pods by namespace and each `key=value` of theirs; null until an owner asks. */
+  #podsByLabel: Map<string, Set<string>> | null = null;
   readonly #none = new Map<string, Pod>();
   readonly #members = new Map<string, Map<string, Pod>>();
   readonly #listeners: ((service: string) => void)[] = [];
@@ -84,6 +84,10 @@ export class SelectedPods {
     if (!isOneLabel(owner.spec.selector)) {
       return pods.byIndex(INDEX_NAMESPACE, owner.meta.namespace);
     }
+    if (this.#podsByLabel === null) {
+      this.#podsByLabel = new Map();
+      for (const pod of pods.values()) this.#file(pod);
+    }
     const found: Pod[] = [];
     for (const path of this.#podsByLabel.get(bucketOf(owner)) ?? []) {
       const pod = pods.get(path);
@@ -93,6 +97,7 @@ export class SelectedPods {
   }
 
   #file(pod: Pod): void {
+    if (this.#podsByLabel === null) return;
     const { path } = pod.meta;
     for (const label of bucketsOf(pod)) {
       const paths = this.#podsByLabel.get(label);
@@ -102,6 +107,7 @@ export class SelectedPods {
   }
 
   #unfile(pod: Pod): void {
+    if (this.#podsByLabel === null) return;
     const { path } = pod.meta;
     for (const label of bucketsOf(pod)) {
       const paths = this.#podsByLabel.get(label);
@@ -138,6 +144,7 @@ export class SelectedPods {
 
   #selecting(pod: Pod): string[] {
     const found: string[] = [];
+    if (this.#members.size === 0) return found;
     for (const label of bucketsOf(pod)) {
       const bucket = this.#byLabel.get(label);
       if (bucket === undefined) continue;

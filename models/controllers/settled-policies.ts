@@ -43,8 +43,9 @@ export function settledPolicies(
     if (o.namespaces === undefined && meta.namespace !== '') namespaces.add(meta.namespace);
     if (resource === 'deployments') deployments.set(meta.path, object as Deployment);
   }
-  const byLabel = podsByLabel(podsIn);
+  let byLabel: Map<string, Pod[]> | undefined;
   const selected = (owner: Service | PodDisruptionBudget, selector: LabelSelector) => {
+    byLabel ??= podsByLabel(podsIn);
     const pods = isOneLabel(selector)
       ? byLabel.get(bucketOf(owner))
       : podsIn.get(owner.meta.namespace);

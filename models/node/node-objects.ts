@@ -30,7 +30,7 @@ export interface NodeIdentity {
 
 /** Not ready yet. */
 const REGISTERED: NodeConditions = Object.freeze({ ...HEALTHY, ready: 'False' });
-const NO_VOLUMES: readonly string[] = Object.freeze([]);
+const NO_VOLUMES: readonly string[] = [];
 
 /** What a node lists of the images that its group brings: name and bytes. */
 export function imagesOf(group: NodeGroupScenario): Readonly<Record<string, number>> {
@@ -114,7 +114,7 @@ export function makeCertificateRequest(uids: Uids, nowNs: number, name: string):
 }
 
 /** Shared by all nodes. */
-const NODE_GROUPS: readonly string[] = Object.freeze(['system:nodes']);
+const NODE_GROUPS: readonly string[] = ['system:nodes'];
 
 export function nodeUser(name: string): User {
   return {

@@ -47,6 +47,8 @@ export interface CrashLoops {
   runsNs(pod: Pod): number | null;
 }
 
+const NOT_YET = Number.NaN;
+
 export class PodWorker {
   readonly slot: number;
   readonly member: number;
@@ -76,11 +78,11 @@ export class PodWorker {
   /** Counts against the node's resources. */
   admitted = false;
   readonly receivedNs: number;
-  beganNs = Number.NaN;
+  beganNs: number;
   /** Time spent in pulls, of one pod's start-up. */
-  pullSinceNs = Number.NaN;
-  pulledUntilNs = Number.NaN;
-  startedNs = Number.NaN;
+  pullSinceNs: number;
+  pulledUntilNs: number;
+  startedNs: number;
   /** Its containers run and are ready. */
   serves = false;
   /** It is one of the running pods. */
@@ -96,16 +98,16 @@ export class PodWorker {
   /** The runtime has stopped its containers and sandbox. */
   stopped = false;
   /** Grace of the termination under way. */
-  graceNs = Number.POSITIVE_INFINITY;
+  graceNs: number;
   /** When the operation of the runtime that is under way was asked for. */
-  operationNs = Number.NaN;
+  operationNs: number;
 
   /** What the kubelet wants the status to be; `version` counts its changes. */
   status: PodStatus;
   version = 0;
   /** Version that the API has, and when the first one that it has not was made. */
   sentVersion = 0;
-  dirtySinceNs = Number.NaN;
+  dirtySinceNs: number;
   queued = false;
 
   constructor(slot: number, member: number, serial: number, pod: Pod, nowNs: number) {
@@ -115,6 +117,14 @@ export class PodWorker {
     this.pod = pod;
     this.status = pod.status;
     this.receivedNs = nowNs;
+    // Set here, all workers share these numbers; as first values of fields each would have its own.
+    this.beganNs = NOT_YET;
+    this.pullSinceNs = NOT_YET;
+    this.pulledUntilNs = NOT_YET;
+    this.startedNs = NOT_YET;
+    this.operationNs = NOT_YET;
+    this.dirtySinceNs = NOT_YET;
+    this.graceNs = Number.POSITIVE_INFINITY;
   }
 }
 

@@ -1,4 +1,5 @@
 /** Making objects. */
+import { Meta } from './meta.ts';
 import type {
   KubeObject,
   Labels,
@@ -30,28 +31,36 @@ export interface MetaOptions {
   readonly finalizers?: readonly string[];
 }
 
-const NO_LABELS: Labels = Object.freeze({});
-const NONE: readonly never[] = Object.freeze([]);
+const NEW: ObjectMeta = {
+  uid: 0,
+  name: '',
+  namespace: '',
+  path: '',
+  labels: Object.freeze({}),
+  owners: [],
+  finalizers: [],
+  createdNs: 0,
+  deletedNs: Number.NaN,
+  deletionGraceNs: Number.NaN,
+  generation: 1,
+};
 
 export function metaOf(uids: Uids, nowNs: number, o: MetaOptions): ObjectMeta {
   const namespace = o.namespace ?? '';
   const uid = uids.next();
   const name = o.generateName === true ? generatedName(o.name, uid) : o.name;
   const path = pathOf(namespace, name);
-  return {
+  return new Meta(NEW, {
     uid,
     // A part of the path, so that the pieces of the name are not kept either.
     name: path.slice(path.length - name.length),
     namespace,
     path,
-    labels: o.labels ?? NO_LABELS,
-    owners: o.owners ?? (o.owner === undefined ? NONE : [o.owner]),
-    finalizers: o.finalizers ?? NONE,
+    labels: o.labels,
+    owners: o.owners ?? (o.owner && [o.owner]),
+    finalizers: o.finalizers,
     createdNs: nowNs,
-    deletedNs: Number.NaN,
-    deletionGraceNs: Number.NaN,
-    generation: 1,
-  };
+  });
 }
 
 const SUFFIX_LETTERS = 'bcdfghjklmnpqrstvwxz2456789';

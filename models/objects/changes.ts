@@ -1,10 +1,11 @@
 /**
  * New versions of objects; their resourceVersion is not known yet.
  *
- * One idea: pods, their statuses and all metadata are written out field by field. V8 gives a copy
+ * One idea: pods and their statuses are written out field by field. V8 gives a copy
  * by spread a hidden class of its own, a new one for each copy of a copy, and all code that reads
  * such objects then looks their fields up by name (docs/scale.md).
  */
+import { Meta } from './meta.ts';
 import type { KubeObject, ObjectMeta, Pod, PodStatus } from './types.ts';
 
 type PodChange = Partial<Pick<Pod, 'meta' | 'spec' | 'nodeName' | 'status'>>;
@@ -41,25 +42,9 @@ export function withPodStatus(pod: Pod, change: Partial<PodStatus>): Pod {
 }
 
 export function withMeta<T extends KubeObject>(object: T, change: Partial<ObjectMeta>): T {
-  const meta = changedMeta(object.meta, change);
+  const meta = new Meta(object.meta, change);
   if (!isPod(object)) return { ...object, resourceVersion: 0, meta };
   return podVersion(object, { meta }) as T & Pod; // A version of a pod is a pod.
-}
-
-function changedMeta(meta: ObjectMeta, change: Partial<ObjectMeta>): ObjectMeta {
-  return {
-    uid: change.uid ?? meta.uid,
-    name: change.name ?? meta.name,
-    namespace: change.namespace ?? meta.namespace,
-    path: change.path ?? meta.path,
-    labels: change.labels ?? meta.labels,
-    owners: change.owners ?? meta.owners,
-    finalizers: change.finalizers ?? meta.finalizers,
-    createdNs: change.createdNs ?? meta.createdNs,
-    deletedNs: change.deletedNs ?? meta.deletedNs,
-    deletionGraceNs: change.deletionGraceNs ?? meta.deletionGraceNs,
-    generation: change.generation ?? meta.generation,
-  };
 }
 
 function isPod(object: KubeObject): object is Pod {

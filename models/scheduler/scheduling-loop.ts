@@ -379,4 +379,4 @@ export class SchedulingLoop implements BinderOwner {
   }
 }
 
-const NO_VOLUMES: readonly VolumeDecision[] = Object.freeze([]);
+const NO_VOLUMES: readonly VolumeDecision[] = [];

@@ -36,6 +36,8 @@ export class ClusterCache {
   namespaceVersion = 1;
   /** Changes when a service comes, goes or selects otherwise. */
   serviceVersion = 1;
+  /** No pod on any node has a lower priority. */
+  priorityMin = Number.POSITIVE_INFINITY;
   /** What a controlling owner selects by; null where it is not known. */
   ownerSelector: (owner: OwnerReference) => LabelSelector | null = () => null;
 
@@ -152,7 +154,8 @@ export class ClusterCache {
   }
 
   #insert(pod: Pod, row: number, assumed: boolean): PodEntry {
-    const { affinity } = pod.spec;
+    const { affinity, priority } = pod.spec;
+    this.priorityMin = Math.min(this.priorityMin, priority);
     const { labels, namespace } = pod.meta;
     const entry: PodEntry = {
       pod,

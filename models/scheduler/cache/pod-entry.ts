@@ -40,9 +40,9 @@ export interface PodEntry {
   assumed: boolean;
 }
 
-const NO_PORTS: PodRequest['ports'] = Object.freeze([]);
-const NO_CLAIMS: readonly string[] = Object.freeze([]);
-const NO_EXTENDED: PodRequest['extended'] = Object.freeze([]);
+const NO_PORTS: PodRequest['ports'] = [];
+const NO_CLAIMS: readonly string[] = [];
+const NO_EXTENDED: PodRequest['extended'] = [];
 
 export function requestOf(spec: PodSpec, table: NodeTable): PodRequest {
   const { cpuMilli, memoryBytes, ephemeralBytes } = spec.requests;

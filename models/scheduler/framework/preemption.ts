@@ -96,6 +96,11 @@ export class Preemption {
     for (let i = 0; i < potential.length; i++) {
       const row = potential[(offset + i) % potential.length];
       const { priority } = pod.spec;
+      if (priority <= this.#cache.priorityMin) {
+        // The real one looks at each pod of the node to find none that it may take.
+        algorithm.work.dryRun(this.#cache.table.pods[row].length, 0);
+        continue;
+      }
       const promised = nominations.on(row, priority, pod.meta.uid);
       const trial = () =>
         onlyResources && !promised.some(keepsOthersAway)

@@ -1,0 +1,33 @@
+import type { Labels, ObjectMeta, OwnerReference } from './types.ts';
+
+/**
+ * Metadata that differs from other metadata in some fields. A class, as its fields point to numbers
+ * that many objects share, where those of a literal would each have a copy (docs/scale.md).
+ */
+export class Meta implements ObjectMeta {
+  readonly uid: number;
+  readonly name: string;
+  readonly namespace: string;
+  readonly path: string;
+  readonly labels: Labels;
+  readonly owners: readonly OwnerReference[];
+  readonly finalizers: readonly string[];
+  readonly createdNs: number;
+  readonly deletedNs: number;
+  readonly deletionGraceNs: number;
+  readonly generation: number;
+
+  constructor(meta: ObjectMeta, change: Partial<ObjectMeta>) {
+    this.uid = change.uid ?? meta.uid;
+    this.name = change.name ?? meta.name;
+    this.namespace = change.namespace ?? meta.namespace;
+    this.path = change.path ?? meta.path;
+    this.labels = change.labels ?? meta.labels;
+    this.owners = change.owners ?? meta.owners;
+    this.finalizers = change.finalizers ?? meta.finalizers;
+    this.createdNs = change.createdNs ?? meta.createdNs;
+    this.deletedNs = change.deletedNs ?? meta.deletedNs;
+    this.deletionGraceNs = change.deletionGraceNs ?? meta.deletionGraceNs;
+    this.generation = change.generation ?? meta.generation;
+  }
+}
