@@ -8,8 +8,10 @@
  * replica was away, until GOAWAY.
  * Sources: golang.org/x/net/http2 client_conn_pool.go, client-go transport/cache.go.
  */
+
 import type { Credentials } from '../machine/index.ts';
 import type { HostId } from '../network/index.ts';
+import { NONE } from '../objects/index.ts';
 import type { ClientState } from './client-state.ts';
 import type { EndpointPort } from './endpoint-port.ts';
 import type { HttpConnection } from './http-connection.ts';
@@ -51,7 +53,6 @@ const LOOKUP_TRY_NS = 5e9;
 const LOOKUP_TRIES = 2;
 
 /** Shared by the many that have nothing. */
-const NONE: readonly never[] = [];
 
 type DialState = 'idle' | 'lookup' | 'syn' | 'answer';
 

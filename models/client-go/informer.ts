@@ -13,7 +13,7 @@ import type {
   ResourceName,
   WatchEvent,
 } from '../objects/index.ts';
-import { decodedBytes, resourceInfo, sentBytes } from '../objects/index.ts';
+import { decodedBytes, NONE, resourceInfo, sentBytes } from '../objects/index.ts';
 import type { ComponentProcess } from './process.ts';
 import type { ListWatcher } from './reflector.ts';
 import type { SerialLoop } from './serial-loop.ts';
@@ -32,8 +32,6 @@ export interface InformerCosts {
   /** Bytes in memory for one of fields on the wire. */
   readonly memoryRatio: number;
 }
-
-const NONE: readonly never[] = [];
 
 export class CachedInformer<R extends ResourceName> implements Informer<R>, ReflectorSink {
   readonly resource: R;

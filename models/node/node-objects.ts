@@ -7,6 +7,7 @@ import {
   LEASE_NAMESPACE,
   type Lease,
   metaOf,
+  NONE,
   type Node,
   type NodeConditions,
   type OpaqueObject,
@@ -30,7 +31,6 @@ export interface NodeIdentity {
 
 /** Not ready yet. */
 const REGISTERED: NodeConditions = Object.freeze({ ...HEALTHY, ready: 'False' });
-const NO_VOLUMES: readonly string[] = [];
 
 /** What a node lists of the images that its group brings: name and bytes. */
 export function imagesOf(group: NodeGroupScenario): Readonly<Record<string, number>> {
@@ -72,7 +72,7 @@ export function makeNode(
       maxPods: group.kubelet.maxPods,
       conditions: joining === null ? HEALTHY : REGISTERED,
       images,
-      volumesAttached: NO_VOLUMES,
+      volumesAttached: NONE,
       volumeLimits: group.volumeLimits,
     },
   };

@@ -31,14 +31,17 @@ export interface MetaOptions {
   readonly finalizers?: readonly string[];
 }
 
+/** The empty list. Not frozen: V8 inlines no loop that has ever met a frozen array. */
+export const NONE: readonly never[] = [];
+
 const NEW: ObjectMeta = {
   uid: 0,
   name: '',
   namespace: '',
   path: '',
   labels: Object.freeze({}),
-  owners: [],
-  finalizers: [],
+  owners: NONE,
+  finalizers: NONE,
   createdNs: 0,
   deletedNs: Number.NaN,
   deletionGraceNs: Number.NaN,

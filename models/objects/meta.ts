@@ -1,9 +1,9 @@
-import type { Labels, ObjectMeta, OwnerReference } from './types.ts';
-
 /**
  * Metadata that differs from other metadata in some fields. A class, as its fields point to numbers
  * that many objects share, where those of a literal would each have a copy (docs/scale.md).
  */
+import type { Labels, ObjectMeta, OwnerReference } from './types.ts';
+
 export class Meta implements ObjectMeta {
   readonly uid: number;
   readonly name: string;

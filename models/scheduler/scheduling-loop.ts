@@ -17,6 +17,7 @@ import {
   type ApiResult,
   type ClusterObserver,
   isBeingDeleted,
+  NONE,
   type PersistentVolumeClaim,
   type Pod,
   silentObserver,
@@ -177,7 +178,7 @@ export class SchedulingLoop implements BinderOwner {
       algorithm,
       startNs: nowNs,
       row,
-      volumes: row < 0 ? NO_VOLUMES : this.#volumesFor(state, algorithm, row),
+      volumes: row < 0 ? NONE : this.#volumesFor(state, algorithm, row),
       rejectors: decision.rejectors,
       messageHash: row < 0 ? decision.messageHash : 0,
       outcome,
@@ -187,8 +188,8 @@ export class SchedulingLoop implements BinderOwner {
 
   #volumesFor(state: SchedulerState, algorithm: Algorithm, row: number): readonly VolumeDecision[] {
     const node = state.cache.table.nodes[row];
-    if (!algorithm.usesVolumes || node === null) return NO_VOLUMES;
-    return algorithm.volumes.decide(node) ?? NO_VOLUMES;
+    if (!algorithm.usesVolumes || node === null) return NONE;
+    return algorithm.volumes.decide(node) ?? NONE;
   }
 
   /** One core runs the serial part and its share; helpers run the other shares beside it. */
@@ -378,5 +379,3 @@ export class SchedulingLoop implements BinderOwner {
     queue.visited = 0;
   }
 }
-
-const NO_VOLUMES: readonly VolumeDecision[] = [];

@@ -43,7 +43,7 @@ class OpenWatch implements FakeWatch, ServedWatch {
   accept(): void {
     this.accepted = true;
     const bytes = this.held.reduce((sum, event) => sum + (event.object?.bytes ?? 0) + 50, 0);
-    if (this.held.length > 0) this.request.sink?.send(this.held, bytes);
+    if (this.held.length > 0) this.request.sink?.send([...this.held], bytes);
     this.held.length = 0;
   }
 

@@ -107,6 +107,8 @@ export function checkState(file: SourceFile): Finding[] {
         finding(file, statement, 'state in module scope: put it into an object of the run'),
       );
     for (const declaration of declarationList.declarations) {
+      // Its type lets nothing in.
+      if (declaration.type?.getText() === 'readonly never[]') continue;
       if (declaration.initializer !== undefined && isEmptyContainer(declaration.initializer))
         found.push(finding(file, declaration, 'a container in module scope is state: move it'));
     }

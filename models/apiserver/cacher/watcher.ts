@@ -10,7 +10,7 @@
 import { dropFirst } from '../../../src/core/index.ts';
 import type { KeyEvent } from '../../etcd/index.ts';
 import type { KubeObject, WatchEvent, WatchSink } from '../../objects/index.ts';
-import { sentBytes } from '../../objects/index.ts';
+import { NONE, sentBytes } from '../../objects/index.ts';
 import { BOOKMARK_BYTES } from './cacher-costs.ts';
 import { currentOf, encodesFirst, makeEvent, previousOf, watchEvent } from './event-view.ts';
 import { inScope, type Scope } from './scope.ts';
@@ -21,7 +21,6 @@ const BATCH_EVENTS = 16;
 const BATCH_OBJECTS = 256;
 /** Frame and type of an event besides its object. */
 const EVENT_BYTES = 40;
-const NO_EVENTS: readonly WatchEvent[] = [];
 
 /** What a watcher needs of the cache that it watches. */
 export interface WatcherHost {
@@ -97,7 +96,7 @@ export class CacheWatcher implements CacheWatch {
   /** Events of the beginning among them: they take no room. */
   #free = 0;
   #isBusy = false;
-  #sending = NO_EVENTS;
+  #sending: readonly WatchEvent[] = NONE;
   #sendingBytes = 0;
   /** The last one, once it is over. */
   #bookmark: WatchEvent | null = null;
@@ -236,7 +235,7 @@ export class CacheWatcher implements CacheWatch {
     if (!this.isOpen) return;
     const events = this.#sending;
     const bytes = this.#sendingBytes;
-    this.#sending = NO_EVENTS;
+    this.#sending = NONE;
     this.#sendingBytes = 0;
     if (events.length > 0) {
       this.resourceVersion = events[events.length - 1].resourceVersion;

@@ -5,6 +5,7 @@
 import {
   type Container,
   type HostPort,
+  NONE,
   type Pod,
   type PodSpec,
   SCORED_DEFAULTS,
@@ -40,10 +41,6 @@ export interface PodEntry {
   assumed: boolean;
 }
 
-const NO_PORTS: PodRequest['ports'] = [];
-const NO_CLAIMS: readonly string[] = [];
-const NO_EXTENDED: PodRequest['extended'] = [];
-
 export function requestOf(spec: PodSpec, table: NodeTable): PodRequest {
   const { cpuMilli, memoryBytes, ephemeralBytes } = spec.requests;
   const placed = spec.scored?.placed ?? withDefaults(spec);
@@ -71,10 +68,10 @@ export function requestOf(spec: PodSpec, table: NodeTable): PodRequest {
     nonZeroMemory: placed.memoryBytes,
     incomingCpu: incoming.cpuMilli,
     incomingMemory: incoming.memoryBytes,
-    extended: names.length === 0 ? NO_EXTENDED : amounts(false),
-    devices: deviceClaims.length === 0 ? NO_EXTENDED : amounts(true),
-    ports: ports.length === 0 ? NO_PORTS : ports,
-    claims: claims.length === 0 ? NO_CLAIMS : claims,
+    extended: names.length === 0 ? NONE : amounts(false),
+    devices: deviceClaims.length === 0 ? NONE : amounts(true),
+    ports: ports.length === 0 ? NONE : ports,
+    claims: claims.length === 0 ? NONE : claims,
   };
 }
 

@@ -1,10 +1,8 @@
 /**
  * Pods that were promised room on a node (kubernetes/pkg/scheduler/backend/queue/nominator.go).
  */
-import type { Pod } from '../../objects/index.ts';
+import { NONE, type Pod } from '../../objects/index.ts';
 import type { Nominations } from './algorithm.ts';
-
-const NONE: readonly Pod[] = [];
 
 export class Nominator implements Nominations {
   readonly #byRow = new Map<number, Map<number, Pod>>();

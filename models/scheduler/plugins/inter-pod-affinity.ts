@@ -5,7 +5,13 @@
  * One counter for each topology key and question; a node is asked by reading its value's count.
  * Sources: kubernetes/pkg/scheduler/framework/plugins/interpodaffinity/{filtering,scoring}.go.
  */
-import { type Affinity, type Labels, matches, type PodAffinityTerm } from '../../objects/index.ts';
+import {
+  type Affinity,
+  type Labels,
+  matches,
+  NONE,
+  type PodAffinityTerm,
+} from '../../objects/index.ts';
 import type { NodeTable } from '../cache/node-table.ts';
 import type { AffinityGroup, PodGroup, PodGroups, PodMatcher } from '../cache/pod-groups.ts';
 import { type TopologyColumn, TopologyCounter } from '../cache/topology.ts';
@@ -23,7 +29,6 @@ import { MAX_NODE_SCORE } from './resource-scores.ts';
 /** InterPodAffinityArgs.hardPodAffinityWeight. */
 const HARD_POD_AFFINITY_WEIGHT = 1;
 
-const NO_TERMS: readonly PodAffinityTerm[] = [];
 const NO_LABELS: Labels = Object.freeze({});
 
 export interface PodAffinityContext {
@@ -211,8 +216,8 @@ export class PodAffinityState {
 
   #build(): void {
     const { table } = this.#context;
-    const required = this.#affinity?.podRequired ?? NO_TERMS;
-    const anti = this.#affinity?.antiRequired ?? NO_TERMS;
+    const required = this.#affinity?.podRequired ?? NONE;
+    const anti = this.#affinity?.antiRequired ?? NONE;
     for (const key of keysOf(required)) {
       const counter = this.#watchPods(key, (g) =>
         required.every((term) => this.#matchesGroup(term, g)) ? 1 : 0,
