@@ -93,9 +93,17 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
   }
 
   byIndex(name: string, key: string): Iterable<ObjectOf<R>> {
+    return this.#index(name).byKey.get(key)?.values() ?? NONE;
+  }
+
+  indexKeys(name: string): Iterable<string> {
+    return this.#index(name).byKey.keys();
+  }
+
+  #index(name: string): Index<ObjectOf<R>> {
     const index = this.#indexes.get(name);
     if (index === undefined) throw new Error(`informer of ${this.resource} has no index ${name}`);
-    return index.byKey.get(key)?.values() ?? NONE;
+    return index;
   }
 
   /** The process is gone: a new one begins with nothing. */

@@ -105,6 +105,8 @@ export interface Informer<R extends ResourceName = ResourceName> {
   /** Objects by a key of theirs, kept up to date (client-go Indexer). Ask before `start`. */
   addIndex(name: string, keyOf: (object: ObjectOf<R>) => string): void;
   byIndex(name: string, key: string): Iterable<ObjectOf<R>>;
+  /** The keys of an index that some object has (`ListIndexFuncValues`). */
+  indexKeys(name: string): Iterable<string>;
 }
 
 /** One process's informers: each resource is listed and watched once, whoever asks. */

@@ -20,6 +20,7 @@ import {
   deleteCall,
   errorOf,
   getCall,
+  INDEX_NODE,
   patchCall,
   perform,
   type Steps,
@@ -69,11 +70,16 @@ export class PodGarbageCollector implements Controller {
     const terminated: Pod[] = [];
     const orphans: Pod[] = [];
     const unscheduled: Pod[] = [];
-    for (const pod of this.#env.pods.values()) {
+    const { pods } = this.#env;
+    const unknown = new Set<string>();
+    for (const name of pods.indexKeys(INDEX_NODE)) {
+      if (this.#nodes.get(name) === undefined) unknown.add(name);
+    }
+    for (const pod of pods.values()) {
       if (isTerminal(pod)) terminated.push(pod);
       if (pod.nodeName === '') {
         if (isBeingDeleted(pod)) unscheduled.push(pod);
-      } else if (this.#nodes.get(pod.nodeName) === undefined) orphans.push(pod);
+      } else if (unknown.has(pod.nodeName)) orphans.push(pod);
     }
     yield* this.#collectTerminated(terminated);
     yield* this.#collectOrphans(orphans);

@@ -57,6 +57,10 @@ export class SharedInformer<R extends ResourceName> implements Informer<R> {
     return this.#informer.byIndex(name, key);
   }
 
+  indexKeys(name: string): Iterable<string> {
+    return this.#informer.indexKeys(name);
+  }
+
   forgetHandlers(): void {
     this.#handlers = [];
   }
