@@ -39,7 +39,7 @@ interface Entry extends ClusterCase {
 
 const HEAP_MB = 8192;
 /** Where there is more room V8 collects garbage later, and takes a third more memory. */
-const BOUNDED_HEAP_MB = 750;
+const BOUNDED_HEAP_MB = 680;
 /** Limits within which a simulated cluster has room. */
 const ROOM = { etcdBytes: 8 * 2 ** 30, memory: '256GiB' };
 const OPENB_NODES = 'openb_node_list_all_node.csv';
@@ -146,7 +146,7 @@ function entriesOf(quick: boolean): Entry[] {
     churn(100, 60),
     churn(1000, 60),
     { ...churn(5000, 3600), heapMb: BOUNDED_HEAP_MB },
-    churn(15_000, 60),
+    churn(15_000, 600),
     scheduling(5000, 10_000),
   ];
 }
