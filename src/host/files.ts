@@ -284,22 +284,34 @@ export function createTextFile(path: string, text: string): void {
 /** Bytes of one piece of a file that is read piece by piece. */
 const CHUNK_BYTES = 1024 * 1024;
 
-/** A text file of any size, piece by piece; '-' is standard input. Bad UTF-8 becomes U+FFFD. */
+/** By the first two bytes of a file. Windows PowerShell writes UTF-16 with `>`. */
+function encodingOf(path: string, what: string, head: Buffer): string {
+  const mark = head.toString('hex', 0, 2);
+  if (mark === '1f8b') {
+    throw new UserError({
+      code: 'WT8004',
+      message: `'${path}' is compressed with gzip, expected a ${what}`,
+      path,
+      hint: 'Unpack it, or give `-` in its place: gunzip -c FILE | wavetank ... -',
+    });
+  }
+  return mark === 'fffe' ? 'utf-16le' : mark === 'feff' ? 'utf-16be' : 'utf-8';
+}
+
+/** A text file of any size, piece by piece; '-' is standard input. Bad bytes become U+FFFD. */
 export function* readTextChunks(path: string, what: string): Generator<string, void, void> {
   let file = -1;
   try {
     file = path === '-' ? 0 : openSync(path, 'r');
     if (fstatSync(file).isDirectory()) throw Object.assign(new Error(path), { code: 'EISDIR' });
-    const decoder = new TextDecoder('utf-8');
     const buffer = Buffer.allocUnsafe(CHUNK_BYTES);
-    for (;;) {
-      const count = readSync(file, buffer, 0, CHUNK_BYTES, null);
-      if (count === 0) break;
-      yield decoder.decode(buffer.subarray(0, count), { stream: true });
-    }
+    const next = () => buffer.subarray(0, readSync(file, buffer, 0, CHUNK_BYTES, null));
+    let bytes = next();
+    const decoder = new TextDecoder(encodingOf(path, what, bytes));
+    for (; bytes.length > 0; bytes = next()) yield decoder.decode(bytes, { stream: true });
     yield decoder.decode();
   } catch (error) {
-    if (systemCode(error) === '') throw error;
+    if (error instanceof UserError || systemCode(error) === '') throw error;
     throw readError(path, what, error);
   } finally {
     if (file > 0) closeSync(file);

@@ -12,6 +12,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { suite } from 'uvu';
 import {
   checkWritable,
@@ -199,6 +200,21 @@ test('pieces of what is not there, or is a folder, are refused as whole files ar
     codeOf(() => [...readTextChunks(folder, 'dump')]),
     'WT8005',
   );
+});
+
+test('pieces of UTF-16, as PowerShell writes it, are the same text', ({ folder }) => {
+  const path = join(folder, 'dump.json');
+  const bytes = Buffer.from('\uFEFF{"a":"ä"}', 'utf16le');
+  for (const written of [bytes, Buffer.from(bytes).swap16()]) {
+    writeFileSync(path, written);
+    assert.strictEqual([...readTextChunks(path, 'dump')].join(''), '{"a":"ä"}');
+  }
+});
+
+test('pieces of a file that is compressed are refused, with the way to unpack it', ({ folder }) => {
+  const path = join(folder, 'audit.log.gz');
+  writeFileSync(path, gzipSync('{}'));
+  assert.throws(() => [...readTextChunks(path, 'trace')], /is compressed with gzip/);
 });
 
 test.run();

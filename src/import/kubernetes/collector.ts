@@ -109,7 +109,7 @@ export class Collector implements ObjectSink {
       this.#configure(kind, value, place);
       return;
     }
-    const name = textOf(at(value, 'metadata', 'name'));
+    const name = nameOf(value, place);
     const given = textOf(at(value, 'metadata', 'namespace'));
     const namespace = given === '' && NAMESPACED.has(kind) ? 'default' : given;
     if (name === '') {
@@ -226,6 +226,12 @@ export class Collector implements ObjectSink {
     const kind = textOf(value.kind);
     if (CONFIGURATIONS.includes(kind)) this.#configure(kind, value, place);
   }
+}
+
+/** Where the API would draw the end of a name, the place in the file stands for it. */
+function nameOf({ metadata }: JsonMap, place: Place): string {
+  const stem = textOf(at(metadata, 'generateName'));
+  return textOf(at(metadata, 'name')) || (stem === '' ? '' : `${stem}${place.index}`);
 }
 
 /** Without what takes memory and is not read: managed fields, annotations, status. */

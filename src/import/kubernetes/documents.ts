@@ -3,6 +3,7 @@
  * YAML documents, JSON lines, JSON objects one behind the other.
  */
 
+import { RENDER_HINT } from './breakages.ts';
 import type { Json } from './json.ts';
 import { JsonObjects } from './read-json.ts';
 import { YamlObjects } from './read-yaml.ts';
@@ -53,6 +54,12 @@ const STRAYS: readonly { readonly pattern: RegExp; readonly is: string; readonly
       is: 'an error of kubectl',
       hint: 'Run the command again; `2>` keeps its errors out of the file.',
     },
+    {
+      pattern: /^(Warning: |No resources found|[WE]\d{4} \d\d:)/,
+      is: 'a message of kubectl',
+      hint: 'Take the line out; `2>` keeps such lines out of the file.',
+    },
+    { pattern: /^\s*\{\{/, is: 'a template', hint: RENDER_HINT },
     {
       pattern: /^(NAMESPACE|NAME) +(NAME|READY|STATUS|TYPE|AGE|DATA)/,
       is: 'the table that kubectl prints for people',

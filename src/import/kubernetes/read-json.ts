@@ -3,8 +3,9 @@
  * takes the memory of its largest object.
  */
 import { Tokenizer, TokenParser, TokenType } from '@streamparser/json';
+import { cutAt } from './breakages.ts';
 import type { ObjectReader, ObjectSink, Place } from './documents.ts';
-import { isMap, type Json } from './json.ts';
+import { at, isMap, type Json, textOf } from './json.ts';
 
 export class JsonObjects implements ObjectReader {
   readonly #file: string;
@@ -12,8 +13,6 @@ export class JsonObjects implements ObjectReader {
   readonly #tokenizer = new Tokenizer({ separator: '' });
   readonly #parser = new TokenParser({ paths: ['$', '$.items.*'], separator: '' });
   #index = 0;
-  /** Items of the List that is being read. */
-  #items = 0;
   #open = 0;
   /** Bytes, and lines, of the chunks before this one; where the last token began. */
   #bytes = 0;
@@ -33,8 +32,7 @@ export class JsonObjects implements ObjectReader {
     this.#parser.onValue = ({ value, key, parent, stack }) => {
       // What the parser builds is JSON.
       if (stack.length > 1) {
-        this.#items++;
-        this.#emit(value as Json);
+        this.#emit(asItemOf(stack[1].value as Json, value as Json));
         // The list would hold all of them till its end.
         if (Array.isArray(parent) && typeof key === 'number') parent[key] = null;
       } else this.#whole(value as Json);
@@ -65,8 +63,7 @@ export class JsonObjects implements ObjectReader {
 
   #whole(value: Json): void {
     if (Array.isArray(value)) for (const item of value) this.#emit(item);
-    else if (isMap(value) && Array.isArray(value.items)) this.#items = 0;
-    else this.#emit(value);
+    else if (!Array.isArray(at(value, 'items'))) this.#emit(value);
   }
 
   #emit(value: Json): void {
@@ -75,11 +72,7 @@ export class JsonObjects implements ObjectReader {
   }
 
   #cut(): void {
-    this.#sink.broken({
-      place: { file: this.#file, index: this.#index + 1, line: this.#lines },
-      message: `the file ends in the middle of object ${this.#index + 1}`,
-      hint: 'It is cut off: get it again, or use what is there with --partial.',
-    });
+    this.#sink.broken(cutAt({ file: this.#file, index: this.#index + 1, line: this.#lines }));
   }
 
   #broken(chunk: string, error: unknown): void {
@@ -108,6 +101,13 @@ export class JsonObjects implements ObjectReader {
     }
     return line;
   }
+}
+
+/** The API, and so `kubectl cluster-info dump`, says kind and version once: NodeList, PodList. */
+function asItemOf(list: Json, item: Json): Json {
+  if (!isMap(item) || item.kind !== undefined) return item;
+  const kind = /^(\w+)List$/.exec(textOf(at(list, 'kind')))?.[1];
+  return kind === undefined ? item : { kind, apiVersion: at(list, 'apiVersion'), ...item };
 }
 
 function byteLength(text: string): number {

@@ -4,11 +4,15 @@
  * item is indented more.
  */
 import { parseDocument } from 'yaml';
+import { cutAt, RENDER_HINT } from './breakages.ts';
 import type { ObjectReader, ObjectSink } from './documents.ts';
 import { isMap, type Json } from './json.ts';
 
 /** One object: etcd takes 1.5 MiB; a List whose items stand in brackets may have more. */
 const TEXT_MAX = 64 * 1024 * 1024;
+/** As kubectl reads it: `<<` merges. Errors without their line, which is that of a piece. */
+const OPTIONS = { merge: true, uniqueKeys: false, prettyErrors: false, logLevel: 'error' } as const;
+const HINT = 'Is it whole, and YAML? What came before can be used with --partial.';
 
 export class YamlObjects implements ObjectReader {
   readonly #file: string;
@@ -22,6 +26,8 @@ export class YamlObjects implements ObjectReader {
   #from = 1;
   /** Columns before the dashes of items; -1: outside of a list, -2: before its first dash. */
   #indent = -1;
+  /** Of a List: kubectl prints its `kind` behind the items, so one without is cut off. */
+  #hasKind = false;
   #broken = false;
 
   constructor(file: string, sink: ObjectSink) {
@@ -33,7 +39,7 @@ export class YamlObjects implements ObjectReader {
     const text = this.#rest + chunk;
     let from = 0;
     for (let i = text.indexOf('\n'); i >= 0; i = text.indexOf('\n', from)) {
-      this.#take(text.slice(from, i));
+      this.#take(text.slice(from, text[i - 1] === '\r' ? i - 1 : i));
       from = i + 1;
       if (this.#broken) return false;
     }
@@ -43,17 +49,17 @@ export class YamlObjects implements ObjectReader {
 
   end(): void {
     if (this.#rest !== '') this.#take(this.#rest);
-    this.#finishPiece();
+    this.#finishDocument();
   }
 
   #take(line: string): void {
     this.#line++;
     if (/^(---|\.\.\.)(\s|$)/.test(line)) {
-      this.#finishPiece();
-      this.#indent = -1;
+      this.#finishDocument();
       this.#from = this.#line + 1;
       return;
     }
+    if (/^["']?kind\b/.test(line)) this.#hasKind = true;
     if (this.#indent === -1) {
       if (/^items:\s*$/.test(line)) {
         // What stood before is the List's own head.
@@ -93,17 +99,27 @@ export class YamlObjects implements ObjectReader {
     this.#length = 0;
   }
 
+  #finishDocument(): void {
+    if (this.#indent >= 0 && !this.#hasKind) {
+      this.#broken = true;
+      this.#sink.broken(cutAt({ file: this.#file, index: this.#index + 1, line: this.#line }));
+    } else this.#finishPiece();
+    this.#indent = -1;
+    this.#hasKind = false;
+  }
+
   #finishPiece(): void {
     const text = this.#lines.join('\n');
     this.#clear();
     if (!/^\s*[^#\s]/m.test(text)) return;
     let value: Json;
     try {
-      const document = parseDocument(text, { uniqueKeys: false, logLevel: 'error' });
+      const document = parseDocument(text, OPTIONS);
       const [error] = document.errors;
       if (error !== undefined) {
         const line = text.slice(0, error.pos[0]).split('\n').length - 1;
-        this.#fail(error.message.split('\n')[0], this.#from + line);
+        const isTemplate = text.split('\n', line + 1).some((one) => /^[^"'#]*\{\{/.test(one));
+        this.#fail(error.message, this.#from + line, isTemplate ? RENDER_HINT : HINT);
         return;
       }
       // What YAML without tags gives is JSON.
@@ -121,12 +137,12 @@ export class YamlObjects implements ObjectReader {
     }
   }
 
-  #fail(message: string, line: number): void {
+  #fail(message: string, line: number, hint = HINT): void {
     this.#broken = true;
     this.#sink.broken({
       place: { file: this.#file, index: this.#index + 1, line },
       message: `the YAML is broken in object ${this.#index + 1}: ${message}`,
-      hint: 'Is it whole, and YAML? What came before can be used with --partial.',
+      hint,
     });
   }
 }

@@ -1,0 +1,12 @@
+/** What the readers of several formats say alike. */
+import type { Breakage, Place } from './documents.ts';
+
+export const RENDER_HINT = 'Render it first: helm template CHART > manifests.yaml';
+
+export function cutAt(place: Place): Breakage {
+  return {
+    place,
+    message: `the file ends in the middle of object ${place.index}`,
+    hint: 'It is cut off: get it again, or use what is there with --partial.',
+  };
+}

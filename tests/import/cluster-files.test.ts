@@ -1,0 +1,70 @@
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { stringify } from 'yaml';
+import { deployment, importText, kindOf, list, node, scenarioOf } from './dumps.ts';
+
+const test = suite('import: files as tools and people write them');
+
+/** As kubectl prints it: keys in their order, so that `kind` comes last. */
+const yamlList = (items: readonly object[]) =>
+  stringify(
+    { apiVersion: 'v1', items, kind: 'List', metadata: { resourceVersion: '' } },
+    { aliasDuplicateObjects: false, indentSeq: false },
+  );
+
+test('YAML with the line ends of Windows gives the same scenario', () => {
+  const items = [deployment('x'), node('a'), node('b')];
+  for (const text of [yamlList(items), items.map((item) => stringify(item)).join('---\n')]) {
+    assert.equal(importText(text.replaceAll('\n', '\r\n'), false, 7), importText(text));
+  }
+});
+
+test('a List in YAML that breaks off is no whole dump, though it is YAML', () => {
+  const text = yamlList([node('a'), node('b')]);
+  const cut = text.slice(0, text.lastIndexOf('      pods:'));
+  const { yaml, notes } = importText(cut);
+  assert.is(yaml, null);
+  assert.is(notes[0].message, 'the file ends in the middle of object 2');
+  assert.equal(scenarioOf(importText(cut, true)).nodeGroups[0].names, ['a']);
+  assert.is(importText(cut + text.replace(/^/, '---\n')).yaml, null);
+  const kindFirst = `kind: List\n${cut}`;
+  assert.equal(scenarioOf(importText(kindFirst)).nodeGroups[0].names, ['a', 'b']);
+});
+
+test('merge keys are merged, as kubectl does', () => {
+  const text = `kind: Pod
+metadata: { name: p }
+spec:
+  containers:
+    - &first { name: a, image: i, resources: { requests: { cpu: 300m } } }
+    - { <<: *first, name: b }
+`;
+  assert.is(scenarioOf(importText(text)).objects[0].template?.spec.requests.cpuMilli, 600);
+});
+
+test('items of a list as the API gives it have the kind of the list', () => {
+  const { kind: _, ...bare } = node('a');
+  const text = JSON.stringify({ kind: 'NodeList', apiVersion: 'v1', items: [bare] });
+  assert.equal(scenarioOf(importText(text)).nodeGroups[0].names, ['a']);
+  assert.is(kindOf(importText(list([bare])), '(no kind)')?.read, 1);
+});
+
+test('broken YAML is named by its line in the file alone', () => {
+  const [note] = importText(`${stringify(node('a'))}---\nkind: Pod\n a: b: c\n`).notes;
+  assert.is(note.where, 'line 10, object 2');
+  assert.not.match(note.message, /line/);
+});
+
+test('templates of Helm and what kubectl says beside a dump are told what they are', () => {
+  const hintOf = (text: string) => importText(text).notes[0].hint;
+  assert.match(hintOf('{{- if .Values.enabled }}\nkind: Pod\n'), /helm template/);
+  assert.match(hintOf('kind: Pod\nmetadata:\n  {{- include "x" . }}\n  a: b\n'), /helm template/);
+  assert.match(hintOf(`Warning: v1 Endpoints is deprecated\n${list([node('a')])}`), /2>/);
+});
+
+test('an object whose name the API would make is there all the same', () => {
+  const made = { ...deployment(''), metadata: { generateName: 'migrate-' } };
+  assert.is(kindOf(importText(list([made, made])), 'Deployment')?.used, 2);
+});
+
+test.run();
