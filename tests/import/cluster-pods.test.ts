@@ -178,4 +178,84 @@ test('a budget with expressions covers the same pods by their labels', () => {
   );
 });
 
+/** A pod of the Deployment `web`, with a container for each amount of CPU. */
+const webPod = (name: string, ...cpus: string[]) => ({
+  kind: 'Pod',
+  metadata: {
+    name,
+    labels: { app: 'web', 'pod-template-hash': '7d9f' },
+    ownerReferences: [{ kind: 'ReplicaSet', name: 'web-7d9f', controller: true }],
+  },
+  spec: {
+    nodeName: 'n',
+    containers: cpus.map((cpu, i) => ({ ...containers(cpu)[0], name: i === 0 ? 'app' : 'proxy' })),
+  },
+});
+
+test('pods find their Deployment in a dump without ReplicaSets, and are not there twice', () => {
+  const imported = importItems([node('n'), webPod('web-7d9f-a', '100m'), deployment('web')]);
+  assert.equal(
+    clusterOf(imported).objects.map(({ kind, nodes }) => [kind, nodes]),
+    [['Deployment', ['n']]],
+  );
+  assert.equal(imported.notes, []);
+});
+
+test('what admission has added to most pods of a workload takes its room', () => {
+  const requested = (...pods: object[]) => {
+    const imported = importItems([node('n'), ...pods, deployment('web')]);
+    const [{ template }] = clusterOf(imported).objects;
+    return [template?.spec.requests.cpuMilli, imported.notes.length];
+  };
+  const [plain, meshed] = [['100m'], ['100m', '500m']];
+  const pods = (...all: string[][]) => all.map((cpus, i) => webPod(`web-${i}`, ...cpus));
+  assert.equal(requested(...pods(plain, meshed, meshed)), [600, 1]);
+  assert.equal(requested(...pods(meshed, plain, plain)), [100, 0]);
+  assert.equal(requested(...pods(['0.1'])), [100, 0]);
+});
+
+test('a Job does not do again what it has done', () => {
+  const { spec } = deployment('x');
+  const job = { kind: 'Job', metadata: { name: 'x' }, status: { succeeded: 998 } };
+  const [set] = setsOf([{ ...job, spec: { ...spec, completions: 1000 } }], 'Job');
+  assert.is(set.completions, 2);
+});
+
+test('a custom resource that is called like a kind of Kubernetes is a custom resource', () => {
+  const custom = (apiVersion: string, kind: string) => ({
+    apiVersion,
+    kind,
+    metadata: { name: 'x', namespace: 'a' },
+  });
+  const owner = { apiVersion: 'batch.volcano.sh/v1alpha1', kind: 'Job', name: 'x' };
+  const pod = (name: string, cpu: string) => ({
+    ...ownedPod(name, cpu, '', ''),
+    metadata: { name, namespace: 'a', ownerReferences: [{ ...owner, controller: true }] },
+  });
+  const imported = importItems([
+    node('n'),
+    custom('serving.knative.dev/v1', 'Service'),
+    custom('longhorn.io/v1beta2', 'Node'),
+    custom(owner.apiVersion, owner.kind),
+    pod('x-master-0', '1'),
+    pod('x-worker-0', '2'),
+  ]);
+  assert.equal(
+    imported.kinds.map(({ kind, used }) => `${kind} ${used}`),
+    [
+      'Job.batch.volcano.sh 1',
+      'Node 1',
+      'Node.longhorn.io 1',
+      'Pod 2',
+      'Service.serving.knative.dev 1',
+    ],
+  );
+  assert.equal(
+    clusterOf(imported).objects.map(
+      ({ kind, template }) => template?.spec.requests.cpuMilli ?? kind,
+    ),
+    [1000, 2000, 'CustomResource', 'CustomResource', 'CustomResource'],
+  );
+});
+
 test.run();

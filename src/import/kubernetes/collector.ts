@@ -4,6 +4,7 @@ import { resourceInfos } from '../../../models/objects/index.ts';
 import { Configuration } from './configuration.ts';
 import type { Breakage, ObjectSink, Place } from './documents.ts';
 import { at, isMap, type Json, type JsonMap, jsonBytes, mapOf, textOf } from './json.ts';
+import { groupOf, kindInGroup, kindOf } from './kinds.ts';
 import { LimitRanges } from './limit-ranges.ts';
 import { NodeCollector } from './nodes.ts';
 import { type OtherObject, otherOf } from './others.ts';
@@ -96,7 +97,7 @@ export class Collector implements ObjectSink {
       this.tally.refuse('(no object)', 'it is not a mapping', place, '');
       return;
     }
-    const kind = textOf(value.kind);
+    const kind = kindOf(value);
     if (kind === '') {
       this.tally.read('(no kind)', 0);
       const name = textOf(at(value, 'metadata', 'name'));
@@ -125,10 +126,7 @@ export class Collector implements ObjectSink {
   }
 
   #isTwice(kind: string, namespace: string, name: string, value: JsonMap, place: Place): boolean {
-    const group = textOf(value.apiVersion).includes('/')
-      ? textOf(value.apiVersion).split('/')[0]
-      : '';
-    const key = `${group} ${pathKey(kind, namespace, name)}`;
+    const key = `${groupOf(value)} ${pathKey(kind, namespace, name)}`;
     const here = `${place.file}, object ${place.index}`;
     const first = this.#seen.get(key);
     if (first === undefined) {
@@ -157,7 +155,8 @@ export class Collector implements ObjectSink {
     } else if (kind === 'FlowSchema' || kind === 'PriorityLevelConfiguration') {
       (kind === 'FlowSchema' ? this.flowSchemas : this.priorityLevels).push(value);
     } else if (kind === 'CustomResourceDefinition') {
-      this.crds.add(textOf(at(value, 'spec', 'names', 'kind')));
+      const defined = textOf(at(value, 'spec', 'names', 'kind'));
+      this.crds.add(kindInGroup(defined, textOf(at(value, 'spec', 'group'))));
       this.tally.used(kind);
     } else this.#other(kind, object);
   }
@@ -240,5 +239,6 @@ function small(object: NamedObject): NamedObject {
   const { managedFields: _, annotations: __, ...metadata } = mapOf(value.metadata);
   const phase = at(status, 'phase') ?? null;
   const conditions = value.kind === 'Job' ? (at(status, 'conditions') ?? null) : null;
-  return { ...object, value: { ...value, metadata, status: { phase, conditions } } };
+  const succeeded = at(status, 'succeeded') ?? null;
+  return { ...object, value: { ...value, metadata, status: { phase, conditions, succeeded } } };
 }

@@ -13,6 +13,7 @@ import {
   textOf,
   textsOf,
 } from './json.ts';
+import { groupOf, isBuiltInGroup, kindOf } from './kinds.ts';
 import { quotaFields } from './quotas.ts';
 import type { Note, Tally } from './tally.ts';
 import { type NamedObject, pathKey, type Workload } from './workloads.ts';
@@ -45,18 +46,9 @@ const BY_SIZE = [
 export const SELECTS_NOTHING_LABEL = 'wavetank/none';
 export const SELECTS_NOTHING = { [SELECTS_NOTHING_LABEL]: 'none' };
 
-const BUILT_IN_GROUPS = /^(apps|batch|autoscaling|policy|extensions|events\.k8s\.io|.*\.k8s\.io|)$/;
-/** Groups of Kubernetes' own that are custom resources all the same. */
-const CUSTOM = /^(gateway\.networking|snapshot\.storage|metrics|cluster|.*\.x-k8s\.io$)/;
-
-export function isBuiltInGroup(group: string): boolean {
-  return BUILT_IN_GROUPS.test(group) && !CUSTOM.test(group);
-}
-
 export function otherOf(kind: string, object: NamedObject, note: Note): OtherObject {
   const { value, name, namespace, bytes, place } = object;
-  const version = textOf(value.apiVersion);
-  const group = version.includes('/') ? version.split('/')[0] : '';
+  const group = groupOf(value);
   return {
     kind,
     name,
@@ -115,7 +107,7 @@ function autoscalerFields(spec: Json | undefined): JsonMap {
   if (percent === undefined && listOf(at(spec, 'metrics')).length > 0) return {};
   return compact({
     target: textOf(at(spec, 'scaleTargetRef', 'name')),
-    targetKind: textOf(at(spec, 'scaleTargetRef', 'kind')),
+    targetKind: kindOf(at(spec, 'scaleTargetRef')),
     replicas: Math.max(1, numberOf(at(spec, 'minReplicas'), 1)),
     maxReplicas: Math.max(1, numberOf(at(spec, 'maxReplicas'), 10)),
     targetCpuUtilization: percent === undefined ? undefined : `${numberOf(percent, 80)}%`,
@@ -153,14 +145,14 @@ export function otherSets(
     apart.set(kind, (apart.get(kind) ?? new Set()).add(namespace));
   }
   for (const other of others) {
-    const kind = kindOf(other, crds, tally);
+    const kind = setKindOf(other, crds, tally);
     if (kind === '') continue;
     if (isLeftOut(other, workloads, tally)) continue;
     tally.used(other.kind);
     const many = (apart.get(other.kind)?.size ?? 0) > NAMESPACES_APART_MAX;
     const { targetKind: _, ...fields } = other.fields ?? {};
     const named = other.fields !== null;
-    const name = named ? other.name : `${other.kind.toLowerCase()}s`;
+    const name = named ? other.name : other.kind.toLowerCase().replace(/\.|$/, 's$&');
     const namespace = many && !named ? 'imported' : other.namespace;
     const key = keyOf([kind, other.kind, namespace, named ? name : '', fields]);
     const bucket: Bucket = buckets.get(key) ?? {
@@ -185,7 +177,7 @@ export function otherSets(
 }
 
 /** Kind of the object set; '' where there is none, and it is counted as left out. */
-function kindOf(other: OtherObject, crds: ReadonlySet<string>, tally: Tally): string {
+function setKindOf(other: OtherObject, crds: ReadonlySet<string>, tally: Tally): string {
   if (other.fields !== null || BY_SIZE.includes(other.kind)) return other.kind;
   if (other.group === '' && !crds.has(other.kind)) {
     tally.skipped(other.kind, 'nothing that is modelled reads this kind');

@@ -1,7 +1,7 @@
 /** Resources that the rules of webhooks and flow schemas name, as those of the simulation. */
 import { resourceInfos } from '../../../models/objects/index.ts';
 import { at, type Json, listOf, textOf } from './json.ts';
-import { isBuiltInGroup } from './others.ts';
+import { isBuiltInGroup } from './kinds.ts';
 
 export const textList = (value: Json | undefined): readonly string[] =>
   listOf(value).map((item) => textOf(item));

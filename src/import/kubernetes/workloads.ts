@@ -4,6 +4,7 @@
  */
 import { hashText } from '../../core/index.ts';
 import { formatUnit, readPodSpec } from '../../scenario/index.ts';
+import { type Admitted, AdmittedPods, asAdmitted } from './admitted.ts';
 import { cronPeriodS } from './cron.ts';
 import type { Place } from './documents.ts';
 import {
@@ -18,6 +19,7 @@ import {
   textOf,
   textsOf,
 } from './json.ts';
+import { kindOf } from './kinds.ts';
 import type { LimitRanges } from './limit-ranges.ts';
 import { cleanSpec, nodeLabelsAskedFor } from './pod-spec.ts';
 import type { PriorityClasses } from './priority-classes.ts';
@@ -58,7 +60,7 @@ const MAKERS = [
 export function controllerOf(value: JsonMap): Owner | null {
   for (const owner of listOf(at(value, 'metadata', 'ownerReferences'))) {
     if (at(owner, 'controller') !== true) continue;
-    return { kind: textOf(at(owner, 'kind')), name: textOf(at(owner, 'name')) };
+    return { kind: kindOf(owner), name: textOf(at(owner, 'name')) };
   }
   return null;
 }
@@ -87,6 +89,9 @@ export interface Workload {
 
 interface PodRow {
   readonly owner: string;
+  /** The owner of its ReplicaSet, for dumps without these; '' where there is none. */
+  readonly deployment: string;
+  readonly admitted: Admitted;
   readonly node: string;
   /** Its number, where a StatefulSet owns it; else NaN. */
   readonly ordinal: number;
@@ -99,6 +104,7 @@ export class WorkloadCollector {
   readonly #pods: PodRow[] = [];
   /** Pods whose owner the dump does not hold are kept by the first of them that is like them. */
   readonly #orphans = new Map<string, Workload>();
+  readonly #admitted = new AdmittedPods();
   readonly #priorities: PriorityClasses;
   readonly #limits: LimitRanges;
   /** Labels of nodes that pods ask for. */
@@ -153,7 +159,9 @@ export class WorkloadCollector {
       ? path
       : `${path} ${hashText(keyOf(cleanSpec(value.spec, 'Always').spec))}`;
     const number = owner.kind === 'StatefulSet' ? /-(\d{1,5})$/.exec(object.name)?.[1] : undefined;
-    this.#pods.push({ owner: key, node, ordinal: Number(number), bytes });
+    const admitted = this.#admitted.of(key, value.spec);
+    const deployment = deploymentOf(object, owner);
+    this.#pods.push({ owner: key, deployment, admitted, node, ordinal: Number(number), bytes });
     if (this.#orphans.has(key) || this.#workloads.has(key)) return;
     const made = this.#make('Pod', { ...object, name: owner.name });
     if (made === null) this.#pods.pop();
@@ -162,8 +170,10 @@ export class WorkloadCollector {
 
   /** Workloads that stand by themselves, with the nodes of their pods. */
   finish(): readonly Workload[] {
-    for (const { owner, node, ordinal, bytes } of this.#pods) {
-      const workload = this.#workloads.get(owner) ?? this.#orphans.get(owner);
+    const podsOf = new Map<Workload, Admitted[]>();
+    for (const { owner, deployment, admitted, node, ordinal, bytes } of this.#pods) {
+      const workload =
+        this.#workloads.get(owner) ?? this.#workloads.get(deployment) ?? this.#orphans.get(owner);
       if (workload === undefined) {
         this.#tally.skipped('Pod', 'its owner was left out');
         continue;
@@ -174,20 +184,31 @@ export class WorkloadCollector {
       else addNode(root, node, ordinal);
       root.pods++;
       root.podBytes += bytes;
+      if (podsOf.get(root)?.push(admitted) === undefined) podsOf.set(root, [admitted]);
     }
     const roots: Workload[] = [];
     for (const workload of this.#workloads.values()) {
-      if (this.#rootOf(workload) === workload) roots.push(workload);
+      if (this.#rootOf(workload) === workload)
+        roots.push(this.#withPods(workload, podsOf.get(workload)));
       else this.#tally.skipped(workload.kind, 'made by the controller that owns it');
     }
     for (const [key, workload] of this.#orphans) {
       const { owner, namespace, place, pods } = workload;
       if (this.#workloads.has(key) || pods === 0 || owner === null) continue;
-      const reason = 'pods whose owner is not in the dump stand for themselves';
+      const why = MAKERS.includes(owner.kind) ? 'is not in the dump' : 'has no model here';
+      const reason = `pods whose owner ${why} stand for themselves`;
       this.#tally.note('warning', place, pathKey(owner.kind, namespace, owner.name), reason);
       roots.push(workload);
     }
     return roots;
+  }
+
+  #withPods(workload: Workload, pods: readonly Admitted[] = []): Workload {
+    const spec = asAdmitted(workload.spec, pods);
+    if (spec === null) return workload;
+    const reason = 'its pods ask for other resources than its template, and count as they are';
+    this.#tally.note('warning', workload.place, workload.key, reason);
+    return { ...workload, spec };
   }
 
   /** The owner of the owner, and so on; the workload itself where they go in a circle. */
@@ -269,6 +290,13 @@ export class WorkloadCollector {
   }
 }
 
+/** A ReplicaSet is called as its Deployment, with the hash that its pods have as a label. */
+function deploymentOf({ value, namespace }: NamedObject, owner: Owner): string {
+  const end = `-${textOf(at(value, 'metadata', 'labels', 'pod-template-hash'))}`;
+  if (owner.kind !== 'ReplicaSet' || !owner.name.endsWith(end)) return '';
+  return pathKey('Deployment', namespace, owner.name.slice(0, -end.length));
+}
+
 /** Pods of a StatefulSet belong with their volumes: they keep their numbers, '' in the gaps. */
 function addNode({ kind, fields, nodes }: Workload, node: string, ordinal: number): void {
   if (kind === 'StatefulSet' && ordinal < numberOf(fields.replicas, 0)) {
@@ -331,7 +359,7 @@ function fieldsOf(kind: string, value: JsonMap): JsonMap | null {
         maxUnavailable: amount(at(spec, 'updateStrategy', 'rollingUpdate', 'maxUnavailable')),
       });
     case 'Job':
-      return jobFields(spec);
+      return jobFields(spec, numberOf(at(value, 'status', 'succeeded'), 0));
     case 'CronJob': {
       const seconds = cronPeriodS(textOf(spec.schedule));
       if (seconds === null) return null;
@@ -349,9 +377,10 @@ function unlessDefault(text: string | undefined): string | undefined {
   return text === '25%' ? undefined : text;
 }
 
-function jobFields(spec: JsonMap): JsonMap {
+function jobFields(spec: JsonMap, succeeded = 0): JsonMap {
   const parallelism = Math.max(1, numberOf(spec.parallelism, 1));
-  return { parallelism, completions: Math.max(1, numberOf(spec.completions, parallelism)) };
+  const left = numberOf(spec.completions, parallelism) - succeeded;
+  return { parallelism, completions: Math.max(1, left) };
 }
 
 function claimOf(template: Json): JsonMap {

@@ -1,0 +1,49 @@
+/**
+ * Pods as admission has let them in: with sidecars that a mesh injects, requests that a vertical
+ * autoscaler sets, the overhead of a RuntimeClass. None of it is in the template of their workload.
+ */
+import { readPodSpec } from '../../scenario/index.ts';
+import { at, compact, type Json, type JsonMap, keyOf, listOf } from './json.ts';
+import { cleanSpec } from './pod-spec.ts';
+
+/** The pods of one owner that ask for the same. */
+export interface Admitted {
+  /** Of the same requests the same, whoever the owner. */
+  readonly shape: string;
+  /** The fields of a spec that say what is asked for. */
+  readonly fields: JsonMap;
+}
+
+export class AdmittedPods {
+  readonly #known = new Map<string, Admitted>();
+
+  of(owner: string, spec: Json | undefined): Admitted {
+    const containers = [...listOf(at(spec, 'initContainers')), ...listOf(at(spec, 'containers'))];
+    const shape = JSON.stringify(containers.map((one) => at(one, 'resources', 'requests')));
+    const key = `${owner} ${shape}`;
+    const admitted = this.#known.get(key) ?? { shape, fields: fieldsOf(spec) };
+    this.#known.set(key, admitted);
+    return admitted;
+  }
+}
+
+function fieldsOf(spec: Json | undefined): JsonMap {
+  const { containers, initContainers, overhead } = cleanSpec(spec, 'Always').spec;
+  return { containers, initContainers, overhead };
+}
+
+/** The template with the containers of most of its pods; null where they ask for what it says. */
+export function asAdmitted(template: JsonMap, pods: readonly Admitted[]): JsonMap | null {
+  const counts = new Map<string, number>();
+  let most: Admitted | undefined;
+  for (const pod of pods) {
+    const count = (counts.get(pod.shape) ?? 0) + 1;
+    counts.set(pod.shape, count);
+    if (most === undefined || count > (counts.get(most.shape) ?? 0)) most = pod;
+  }
+  if (most === undefined) return null;
+  const admitted = compact({ ...template, ...most.fields });
+  const [before, after] = [template, admitted].map((spec) => readPodSpec(spec, {}));
+  const isSame = keyOf({ ...before.spec.requests }) === keyOf({ ...after.spec.requests });
+  return isSame || after.problems.length > 0 ? null : admitted;
+}
