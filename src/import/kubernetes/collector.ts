@@ -165,7 +165,9 @@ export class Collector implements ObjectSink {
     const { value } = object;
     const owner = controllerOf(value);
     const labelled = at(value, 'metadata', 'labels', 'tier') === 'control-plane';
-    const isStatic = owner === null || owner.kind === 'Node' || labelled;
+    // Elsewhere an etcd is an application's, and a control plane that of a cluster that is hosted.
+    const isSystem = ['', 'kube-system'].includes(textOf(at(value, 'metadata', 'namespace')));
+    const isStatic = owner?.kind === 'Node' || (isSystem && (owner === null || labelled));
     if (isStatic && this.configuration.component(value)) {
       this.tally.used('Pod');
       return;

@@ -3,8 +3,18 @@
  * KubeSchedulerConfiguration, KubeProxyConfiguration, webhooks. What they say in their own words
  * becomes the fields of the scenario that bear the same names.
  */
-import { at, compact, isMap, type Json, type JsonMap, listOf, numberOf, textOf } from './json.ts';
-import { profileOf } from './scheduler-profile.ts';
+import {
+  at,
+  compact,
+  isMap,
+  type Json,
+  type JsonMap,
+  listOf,
+  numberOf,
+  textOf,
+  textsOf,
+} from './json.ts';
+import { NO_FIELD, profileOf } from './scheduler-profile.ts';
 import type { Note } from './tally.ts';
 import { webhooksOf } from './webhooks.ts';
 
@@ -50,8 +60,11 @@ const KUBELET_DURATIONS = [
 
 export class Configuration {
   readonly flags = new Map<ComponentKey, Record<string, string>>();
-  /** Hosts on which a component was seen, for the number of replicas. */
-  readonly seen = new Map<ComponentKey, number>();
+  /** Of each component: pods that run, and manifests, which may be those of the same pods. */
+  readonly #pods = new Map<ComponentKey, number>();
+  readonly #manifests = new Map<ComponentKey, number>();
+  /** Resources that --etcd-servers-overrides sends to another etcd, as `group/resource`. */
+  storedApart: readonly string[] = [];
   version = '';
   etcdVersion = '';
   externalEtcd = 0;
@@ -59,6 +72,11 @@ export class Configuration {
   kubeProxy: JsonMap = {};
   scheduler: JsonMap = {};
   readonly webhooks: JsonMap[] = [];
+
+  /** Hosts on which a component was seen. */
+  replicasOf(key: ComponentKey): number {
+    return Math.max(this.#pods.get(key) ?? 0, this.#manifests.get(key) ?? 0);
+  }
 
   /** Commands of a static pod, or of any pod that runs a component; true where there was one. */
   component(pod: JsonMap): boolean {
@@ -71,7 +89,8 @@ export class Configuration {
       const key = COMPONENTS.find((name) => name === program);
       if (key === undefined) continue;
       found = true;
-      this.seen.set(key, (this.seen.get(key) ?? 0) + 1);
+      const seen = at(pod, 'spec', 'nodeName') === undefined ? this.#manifests : this.#pods;
+      seen.set(key, (seen.get(key) ?? 0) + 1);
       this.#flagsOf(key, words.slice(1));
       const tag = /:v?(\d+\.\d+(?:\.\d+)?)/.exec(textOf(at(container, 'image')))?.[1];
       if (tag === undefined) continue;
@@ -95,6 +114,7 @@ export class Configuration {
   #merge(key: ComponentKey, flags: Readonly<Record<string, string>>): void {
     const known = this.flags.get(key) ?? {};
     for (const [name, value] of Object.entries(flags)) {
+      if (name === 'etcd-servers-overrides') this.storedApart = value.match(/[^,#]+(?=#)/g) ?? [];
       if (!OF_THE_PLACE.test(name)) known[name] = value;
     }
     this.flags.set(key, known);
@@ -137,6 +157,9 @@ export class Configuration {
   }
 
   schedulerConfiguration(value: JsonMap, note: Note): void {
+    if (listOf(value.extenders).length > 0) note(NO_FIELD, 'extenders');
+    const flags = { ...electionFlagsOf(value.leaderElection), ...this.flags.get('kube-scheduler') };
+    this.flags.set('kube-scheduler', flags);
     const connection = at(value, 'clientConnection');
     this.scheduler = compact({
       clientConnection: compact({
@@ -177,6 +200,16 @@ function extraArgsOf(value: Json | undefined): Record<string, string> {
     for (const item of listOf(value)) flags[textOf(at(item, 'name'))] = textOf(at(item, 'value'));
   }
   return flags;
+}
+
+/** A scenario has the election of schedulers as flags alone. */
+function electionFlagsOf(election: Json | undefined): Record<string, string> {
+  return textsOf({
+    'leader-elect': at(election, 'leaderElect') === false ? 'false' : undefined,
+    'leader-elect-lease-duration': durationOf(at(election, 'leaseDuration')),
+    'leader-elect-renew-deadline': durationOf(at(election, 'renewDeadline')),
+    'leader-elect-retry-period': durationOf(at(election, 'retryPeriod')),
+  });
 }
 
 /** A Go duration; those of no length stand for the default. */

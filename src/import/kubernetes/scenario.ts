@@ -31,6 +31,8 @@ const REPAIRS_MAX = 20;
 /** What `wavetank run` reads of a scenario. */
 const TEXT_MAX = 4_000_000;
 const POD_BYTES = 5000;
+/** As --etcd-servers-overrides names them. */
+const EVENTS = '/events';
 
 export function scenarioOf(collector: Collector, options: ScenarioOptions): string | null {
   const { configuration, storage, tally } = collector;
@@ -52,6 +54,7 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): stri
   const stored = storage.finish(collector.others, collector.nodes.nameOfHost, tally);
   const others = withLabelsAsSelectors(stored, roots, tally);
   noteIdleSelectors(roots, others, tally);
+  noteIdleSettings(collector, nodes.names.size);
   const sets = [
     ...workloadSets(roots, nodes.names, collector),
     ...otherSets(others, byKey, collector.crds, tally),
@@ -61,6 +64,7 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): stri
     controlPlane: controlPlaneOf(collector, nodes.controlPlane),
     kubeAPIServer: compact({
       extraArgs: { ...configuration.flags.get('kube-apiserver') },
+      eventsEtcd: configuration.storedApart.includes(EVENTS) || undefined,
       webhooks: configuration.webhooks,
       priorityLevels: priorityLevelsOf(collector.priorityLevels, tally),
       flowSchemas: flowSchemasOf(collector.flowSchemas, tally),
@@ -109,8 +113,19 @@ function noteIdleSelectors(
   }
 }
 
+function noteIdleSettings({ configuration, tally }: Collector, nodes: number): void {
+  const { kubelet, kubeProxy, storedApart } = configuration;
+  if (nodes === 0 && Object.keys({ ...kubelet, ...kubeProxy }).length > 0) {
+    const reason = 'settings of kubelets and kube-proxies are left out: there are no nodes';
+    tally.note('warning', NOWHERE, '', reason, '', 'Import `kubectl get nodes -o json` with them.');
+  }
+  for (const resource of storedApart.filter((name) => name !== EVENTS)) {
+    tally.note('warning', NOWHERE, '', 'only events can have an etcd of their own here', resource);
+  }
+}
+
 function etcdOf({ configuration }: Collector): JsonMap {
-  const members = configuration.externalEtcd || configuration.seen.get('etcd') || 1;
+  const members = configuration.externalEtcd || configuration.replicasOf('etcd') || 1;
   return compact({
     version: /^3\.[4-7]/.exec(configuration.etcdVersion)?.[0],
     members,
@@ -122,7 +137,7 @@ function controlPlaneOf(
   { configuration }: Collector,
   hosts: readonly { readonly cpuMilli: number; readonly memoryBytes: number }[],
 ): JsonMap {
-  const replicas = Math.max(hosts.length, configuration.seen.get('kube-apiserver') ?? 0);
+  const replicas = Math.max(hosts.length, configuration.replicasOf('kube-apiserver'));
   const [host] = hosts;
   return compact({
     replicas: replicas > 1 ? Math.min(20, replicas) : undefined,

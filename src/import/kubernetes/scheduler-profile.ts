@@ -27,11 +27,19 @@ const PLUGINS: Readonly<Record<string, readonly string[]>> = {
   ImageLocality: ['score'],
 };
 const POINTS = ['preEnqueue', 'filter', 'postFilter', 'score', 'multiPoint'];
+const EMPTY_BY_DEFAULT = [
+  'addedAffinity',
+  'defaultConstraints',
+  'ignoredResources',
+  'ignoredResourceGroups',
+];
 const ALWAYS_ON = ['PrioritySort', 'DefaultBinder'];
+export const NO_FIELD = 'what a scenario cannot say of a scheduler is left out';
 
 export function profileOf(profile: Json, note: Note): JsonMap {
   const plugins = mapOf(at(profile, 'plugins'));
   noteUnknown(plugins, note);
+  noteArguments(profile, note);
   const weights: Record<string, number> = {};
   const disabled: string[] = [];
   for (const [name, points] of Object.entries(PLUGINS)) {
@@ -70,6 +78,32 @@ function settingOf(plugins: JsonMap, point: string, name: string): number | unde
     if (names.includes('*') || names.includes(name)) return 0;
   }
   return undefined;
+}
+
+/** Those that move pods, where they are not as `--write-config-to` prints the defaults. */
+function noteArguments(profile: Json, note: Note): void {
+  if (numberOf(at(profile, 'percentageOfNodesToScore'), 0) > 0) {
+    note(NO_FIELD, 'percentageOfNodesToScore of a profile');
+  }
+  for (const config of listOf(at(profile, 'pluginConfig'))) {
+    const args = at(config, 'args');
+    const leaveOut = (field: string) => note(NO_FIELD, `${textOf(at(config, 'name'))} ${field}`);
+    if (!isCpuAndMemory(at(args, 'scoringStrategy', 'resources'))) {
+      leaveOut('scoringStrategy.resources');
+    }
+    if (!isCpuAndMemory(at(args, 'resources'))) leaveOut('resources');
+    for (const field of Object.keys(compact({ ...mapOf(args) }))) {
+      if (EMPTY_BY_DEFAULT.includes(field)) leaveOut(field);
+    }
+  }
+}
+
+/** With equal weights, as where none are named. */
+function isCpuAndMemory(value: Json | undefined): boolean {
+  const resources = listOf(value);
+  const names = resources.map((resource) => textOf(at(resource, 'name')));
+  const weights = new Set(resources.map((resource) => numberOf(at(resource, 'weight'), 1)));
+  return ['', 'cpu,memory', 'memory,cpu'].includes(names.join()) && weights.size <= 1;
 }
 
 function noteUnknown(plugins: JsonMap, note: Note): void {

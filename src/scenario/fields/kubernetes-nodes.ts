@@ -15,7 +15,7 @@ const kubeletFields = {
     min: '1',
   }),
   eventRecordQPS: field.number({
-    description: 'Events a second.',
+    description: 'Events a second; 0: no limit.',
     defaultNote: '50; 5 before 1.27',
     min: '0',
   }),

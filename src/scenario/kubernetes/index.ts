@@ -290,7 +290,7 @@ class Parts {
     const scenario: SchedulerScenario = {
       replicas: this.#components('kube-scheduler', v, 'kubeScheduler'),
       leaderElection: leaderElectionOf(flags),
-      qps: flags.number('kube-api-qps', config.clientConnection.qps),
+      qps: flags.number('kube-api-qps', config.clientConnection.qps, 0.1),
       burst: flags.number('kube-api-burst', config.clientConnection.burst),
       percentageOfNodesToScore: config.percentageOfNodesToScore,
       parallelism: config.parallelism,

@@ -67,7 +67,7 @@ function kubeletOf(value: NodeGroupValue['kubelet'], minor: number): KubeletScen
   return {
     qps: value.kubeAPIQPS ?? qps,
     burst: value.kubeAPIBurst ?? burst,
-    eventQps: value.eventRecordQPS ?? qps,
+    eventQps: (value.eventRecordQPS ?? qps) || Number.POSITIVE_INFINITY,
     eventBurst: value.eventBurst ?? burst,
     maxPods: value.maxPods,
     leaseDurationNs: value.nodeLeaseDurationSeconds * S,

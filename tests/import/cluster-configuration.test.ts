@@ -1,0 +1,99 @@
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { parse } from 'yaml';
+import { resultOf } from '../support/result-of.ts';
+import { container, importText, list, node, scenarioOf } from './dumps.ts';
+
+const test = suite('import: configuration of components');
+
+const messagesOf = (...items: object[]) => importText(list(items)).notes.map((n) => n.message);
+const etcdPod = (metadata: object, more: object = {}) => ({
+  kind: 'Pod',
+  metadata,
+  spec: { containers: [{ ...container, command: ['etcd', '--snapshot-count=77'] }], ...more },
+});
+const etcdOf = (...items: object[]) => parse(importText(list(items)).yaml ?? '').etcd;
+
+test('a kubelet whose events have no limit runs pods', () => {
+  const pod = { kind: 'Pod', metadata: { name: 'p' }, spec: { containers: [container] } };
+  const kubelet = { kind: 'KubeletConfiguration', eventRecordQPS: 0 };
+  const { yaml } = importText(list([node('n'), pod, kubelet]));
+  assert.is(resultOf(yaml ?? '', ['horizon=10s', 'warmup=0s']).timeline?.counts.started, 1);
+});
+
+test('an etcd that an application runs is a pod, and not that of the cluster', () => {
+  const own = etcdPod({ name: 'etcd', namespace: 'shop' });
+  assert.equal(etcdOf(own), { members: 1 });
+  assert.is(scenarioOf(importText(list([own]))).objects[0].kind, 'Pod');
+});
+
+test('the manifest of a static pod is no member beside its mirror pods', () => {
+  const namespace = 'kube-system';
+  const mirrors = ['a', 'b', 'c'].map((nodeName) =>
+    etcdPod({ name: `etcd-${nodeName}`, namespace }, { nodeName }),
+  );
+  assert.is(etcdOf(...mirrors, etcdPod({ name: 'etcd', namespace })).members, 3);
+});
+
+test('events that are sent to an etcd of their own have one', () => {
+  const withOverrides = (value: string) => ({
+    kind: 'ClusterConfiguration',
+    apiServer: { extraArgs: { 'etcd-servers-overrides': value } },
+  });
+  const events = importText(list([withOverrides('/events#https://a:2383;https://b:2383')]));
+  assert.is(scenarioOf(events).apiServer.eventsEtcd, true);
+  assert.equal(events.notes, []);
+  assert.equal(
+    messagesOf(withOverrides('/events#https://a,coordination.k8s.io/leases#https://b')),
+    ['only events can have an etcd of their own here: coordination.k8s.io/leases'],
+  );
+});
+
+test('the election of schedulers is as their configuration says, unless a flag says otherwise', () => {
+  const leaderElection = { leaseDuration: '60s', renewDeadline: '40s', retryPeriod: '0s' };
+  const extraArgs = { 'leader-elect-lease-duration': '50s' };
+  const items = [
+    { kind: 'ClusterConfiguration', scheduler: { extraArgs } },
+    { kind: 'KubeSchedulerConfiguration', leaderElection },
+  ];
+  const election = scenarioOf(importText(list(items))).scheduler.leaderElection;
+  assert.equal(
+    [election.leaseDurationNs, election.renewDeadlineNs, election.retryPeriodNs],
+    [50e9, 40e9, 2e9],
+  );
+});
+
+test('what decides placements and has no field is named; defaults that are spelt out are not', () => {
+  const fit = (...resources: object[]) => ({
+    name: 'NodeResourcesFit',
+    args: { scoringStrategy: { type: 'MostAllocated', resources } },
+  });
+  const spread = (...defaultConstraints: object[]) => ({
+    name: 'PodTopologySpread',
+    args: { defaultConstraints },
+  });
+  const kind = 'KubeSchedulerConfiguration';
+  const standard = [fit({ name: 'cpu', weight: 1 }, { name: 'memory', weight: 1 }), spread()];
+  assert.equal(messagesOf({ kind, profiles: [{ pluginConfig: standard }] }), []);
+  const pluginConfig = [fit({ name: 'nvidia.com/gpu', weight: 5 }), spread({ maxSkew: 1 })];
+  const profiles = [{ percentageOfNodesToScore: 30, pluginConfig }];
+  assert.equal(
+    messagesOf({ kind, extenders: [{}], profiles }).map((message) => message.split(': ')[1]),
+    [
+      'extenders',
+      'percentageOfNodesToScore of a profile',
+      'NodeResourcesFit scoringStrategy.resources',
+      'PodTopologySpread defaultConstraints',
+    ],
+  );
+});
+
+test('settings of kubelets that have no nodes to go to are not dropped in silence', () => {
+  const kubelet = { kind: 'KubeletConfiguration', maxPods: 250 };
+  assert.equal(messagesOf(kubelet), [
+    'settings of kubelets and kube-proxies are left out: there are no nodes',
+  ]);
+  assert.equal(messagesOf(kubelet, node('n')), []);
+});
+
+test.run();
