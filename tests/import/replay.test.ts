@@ -263,4 +263,81 @@ const readsOpenb = (): void => {
 };
 if (isThere) test('openb as it was published: every pod and node is read', readsOpenb);
 
+test('a CSV may have quotes, semicolons or tabs, and empty rows', () => {
+  const plain = trace('time,name,cpu\n0,a,1\n10,b,2\n');
+  for (const text of [
+    '"time","name","cpu"\r\n0,"a","1"\r\n10,"b","2"\r\n',
+    'time;name;cpu\n0;a;1\n;;\n10;b;2\n',
+    'Time\tName\tCPU\n.0\ta\t1\n\n1e1\tb\t2',
+  ]) {
+    assert.equal(trace(text, {}, 5), plain);
+  }
+});
+
+test('a broken row costs no other row, is counted, and has its line in the file', () => {
+  const read = trace('time,name,cpu\n\n0,a,1\n\n1,"b,1\n2,c,1,more\n3,d,1\n');
+  assert.equal(times(read), ['a 0', 'd 3']);
+  assert.equal(read.counts.skipped, [{ reason: 'a row that is broken', count: 2 }]);
+  assert.equal(
+    read.notes.map(({ where }) => where),
+    ['line 5', 'line 6'],
+  );
+});
+
+test('selectors and resources of a row mean what they say, or the row is refused', () => {
+  const { pods, notes } = trace(
+    'time,cpu,duration_ms,node_selector,example.com/FPGA\n0,1,5,"a=b,c=d",1\n1,1,5,ssd,\n',
+  );
+  assert.equal(pods[0].template.spec.nodeSelector, { a: 'b', c: 'd' });
+  assert.equal(pods[0].template.spec.requests.extended, { 'example.com/FPGA': 1 });
+  assert.equal(
+    notes.map(({ message }) => message),
+    ['labels that are not as a=b;c=d: ssd'],
+  );
+});
+
+test('a torn line of an audit log costs no other line, at its start or in its middle', () => {
+  const lines = [0, 1, 2, 3, 4].map((i) => call(i, 'list', 'alice', { resource: 'pods' }));
+  const torn = [lines[0].slice(20), lines[1], lines[2].slice(0, 30), lines[3], lines[4]];
+  const { counts, notes } = trace(torn.join('\n'), {}, 50);
+  assert.equal(counts, {
+    rows: 5,
+    used: 3,
+    skipped: [{ reason: 'a line that is no whole JSON', count: 2 }],
+  });
+  assert.equal(
+    notes.map(({ where }) => where),
+    ['line 1', 'line 3'],
+  );
+  const batch = `{"kind":"EventList","items":[${lines}]}`;
+  assert.is(trace(`${batch}\n${batch}\n`).counts.used, 10);
+  assert.is(trace(`[\n${lines.join(',\n')}\n]`).counts.used, 5);
+  assert.is(trace(`[\n${lines[0]}\n]`).counts.used, 1);
+});
+
+test('calls of a log do not do to the cluster what they did not do there', () => {
+  const and = (line: string, more: object) => JSON.stringify({ ...JSON.parse(line), ...more });
+  const apply = call(1, 'patch', 'flux', { resource: 'deployments', apiGroup: 'apps', name: 'x' });
+  const { loads, counts } = trace(
+    [
+      and(call(0, 'list', 'scanner', { resource: 'secrets' }), { responseStatus: { code: 403 } }),
+      and(apply, { requestURI: '/apis/apps/v1/deployments/x?dryRun=All&force=true' }),
+      call(2, 'list', 'k9s', { resource: 'pods', apiGroup: 'metrics.k8s.io' }),
+      call(3, 'delete', 'operator', { resource: 'nodes', apiGroup: 'longhorn.io', name: 'n' }),
+      call(4, 'deletecollection', 'ci', { resource: 'pods', namespace: 'build-7' }),
+    ].join('\n'),
+  );
+  assert.equal(counts.skipped, [
+    { reason: 'calls that were refused with 401 or 403', count: 1 },
+    { reason: 'dry runs and metrics, which are never stored', count: 2 },
+  ]);
+  assert.equal(
+    loads.map((load) => load.kind === 'requests' && [load.verb, load.resource]),
+    [
+      ['delete', 'customresources'],
+      ['list', 'pods'],
+    ],
+  );
+});
+
 test.run();

@@ -61,7 +61,8 @@ export class Tally {
   /** Skips an object for something that is wrong with it. */
   refuse(kind: string, reason: string, place: Place, name: string, detail = ''): void {
     this.skipped(kind, reason);
-    this.note('warning', place, `${kind} ${name}`, reason, detail, 'The object is left out.');
+    const object = name === '' ? '' : `${kind} ${name}`;
+    this.note('warning', place, object, reason, detail, 'The object is left out.');
   }
 
   note(

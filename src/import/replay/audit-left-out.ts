@@ -16,12 +16,16 @@ const CONTROLLERS = /^kube-controller-manager\b/;
 /** '': it is replayed. */
 export function whyLeftOut(event: Json, verb: Verb): string {
   const subresource = textOf(at(event, 'objectRef', 'subresource'));
-  if (
-    REVIEWS.test(textOf(at(event, 'objectRef', 'apiGroup'))) ||
-    (verb === 'create' && NOT_STORED.includes(subresource))
-  ) {
+  const group = textOf(at(event, 'objectRef', 'apiGroup'));
+  if (REVIEWS.test(group) || (verb === 'create' && NOT_STORED.includes(subresource))) {
     return 'reviews, tokens and sessions, which are never stored';
   }
+  if (group === 'metrics.k8s.io' || /[?&]dryRun=All/.test(textOf(at(event, 'requestURI')))) {
+    return 'dry runs and metrics, which are never stored';
+  }
+  // Everybody may do everything in a simulated cluster.
+  const code = at(event, 'responseStatus', 'code');
+  if (code === 401 || code === 403) return 'calls that were refused with 401 or 403';
   return isOwnWork(event, verb) ? 'calls that the simulated components make themselves' : '';
 }
 

@@ -9,6 +9,7 @@ import { hashText } from '../../core/index.ts';
 import type { LoadScenario } from '../../scenario/index.ts';
 import type { Place } from '../kubernetes/documents.ts';
 import { at, type Json, jsonBytes, keyOf, listOf, textOf } from '../kubernetes/json.ts';
+import { isBuiltInGroup } from '../kubernetes/kinds.ts';
 import type { Tally } from '../kubernetes/tally.ts';
 import { TRACE_KIND } from './arrivals.ts';
 import { whyLeftOut } from './audit-left-out.ts';
@@ -158,10 +159,12 @@ function kindOf(value: Json, verb: Verb, name: string): Kind {
   const one = query.get('fieldSelector') ?? '';
   // A field selector leaves one object, or those of one node; how many a label leaves is not known.
   const selects = one === '' ? 1 : 0.001;
+  const isBuiltIn = isBuiltInGroup(textOf(at(value, 'objectRef', 'apiGroup')));
   return {
     user: userOf(value),
-    verb,
-    resource: resourceNames.find((known) => known === name) ?? 'customresources',
+    // It would empty a namespace of the scenario, which is none of the log's; a list is its start.
+    verb: verb === 'deletecollection' ? 'list' : verb,
+    resource: resourceNames.find((known) => isBuiltIn && known === name) ?? 'customresources',
     subresource: textOf(at(value, 'objectRef', 'subresource')) === 'status' ? 'status' : '',
     scope: object !== '' ? 'resource' : namespace !== '' ? 'namespace' : 'cluster',
     consistency: version === '' ? 'consistent' : 'any',

@@ -15,16 +15,12 @@ export const GPU = 'alibabacloud.com/gpu-milli';
 export const GPU_MODEL = 'alibabacloud.com/gpu-card-model';
 const CARD_MILLI = 1000;
 
-export function isOpenb(header: string): boolean {
-  return /cpu_milli/.test(header) && /creation_time/.test(header);
+export function isOpenb(columns: readonly string[]): boolean {
+  return columns.includes('cpu_milli') && columns.includes('creation_time');
 }
 
-export function isOwnCsv(header: string): boolean {
-  const names = header
-    .toLowerCase()
-    .split(',')
-    .map((name) => name.trim().replace(/^\uFEFF/, ''));
-  return names.some((name) => /^time(_s|_ms)?$/.test(name)) && names.includes('cpu');
+export function isOwnCsv(columns: readonly string[]): boolean {
+  return columns.some((name) => /^time(_s|_ms)?$/.test(name)) && columns.includes('cpu');
 }
 
 /** A row that cannot be used is said, with its line. */
@@ -77,6 +73,7 @@ const KNOWN = [
   'memory',
   'duration',
   'duration_s',
+  'duration_ms',
   'replicas',
   'priority',
   'labels',
@@ -84,12 +81,8 @@ const KNOWN = [
 ];
 
 /** Columns of a header that nothing reads: others than extended resources. */
-export function unknownColumns(header: string): string[] {
-  return header
-    .trim()
-    .split(',')
-    .map((name) => name.trim().toLowerCase())
-    .filter((name) => !KNOWN.includes(name) && !name.includes('/'));
+export function unknownColumns(columns: readonly string[]): string[] {
+  return columns.filter((name) => name !== '' && !KNOWN.includes(name) && !name.includes('/'));
 }
 
 export function addOwn(row: TraceRow, place: Place, arrivals: Arrivals, tally: Tally): void {
@@ -97,12 +90,12 @@ export function addOwn(row: TraceRow, place: Place, arrivals: Arrivals, tally: T
     tally.refuse(TRACE_KIND, reason, place, row.name ?? '', detail);
   const atNs = timeOf(row, 'time');
   if (atNs === null || Number.isNaN(atNs)) {
-    refuse('a time that cannot be read', timeText(row));
+    refuse('a time that cannot be read', timeText(row, 'time'));
     return;
   }
   const durationNs = timeOf(row, 'duration') ?? Number.POSITIVE_INFINITY;
   if (Number.isNaN(durationNs)) {
-    refuse('a duration that cannot be read', row.duration ?? '');
+    refuse('a duration that cannot be read', timeText(row, 'duration'));
     return;
   }
   const kind = (row.kind ?? '') === '' ? 'Pod' : row.kind;
@@ -124,16 +117,21 @@ export function addOwn(row: TraceRow, place: Place, arrivals: Arrivals, tally: T
     refuse('replicas that are no number of pods', row.replicas);
     return;
   }
+  const [labels, nodeSelector] = [pairsOf(row.labels), pairsOf(row.node_selector)];
+  if (labels === null || nodeSelector === null) {
+    refuse('labels that are not as a=b;c=d', labels === null ? row.labels : row.node_selector);
+    return;
+  }
   const name = (row.name ?? '') === '' ? `pod-${place.line}` : row.name;
   const arrival: Arrival = {
     atNs,
     name,
     namespace: (row.namespace ?? '') === '' ? 'default' : row.namespace,
-    labels: { app: name, ...pairsOf(row.labels) },
+    labels: { app: name, ...labels },
     durationNs,
     spec: {
       containers: [{ name: 'main', image: TRACE_IMAGE, resources: { requests } }],
-      nodeSelector: pairsOf(row.node_selector),
+      nodeSelector,
       ...((row.priority ?? '') === '' ? {} : { priority: row.priority }),
     },
   };
@@ -141,8 +139,8 @@ export function addOwn(row: TraceRow, place: Place, arrivals: Arrivals, tally: T
   if (replicas > 1) tally.read(TRACE_KIND, 0, replicas - 1);
 }
 
-function timeText(row: TraceRow): string {
-  return row.time ?? row.time_s ?? row.time_ms ?? '';
+function timeText(row: TraceRow, name: string): string {
+  return row[name] ?? row[`${name}_s`] ?? row[`${name}_ms`] ?? '';
 }
 
 /** In ns; null where there is none, NaN where it cannot be read. Bare numbers are seconds. */
@@ -154,19 +152,17 @@ function timeOf(row: TraceRow, name: string): number | null {
   ] as const) {
     const text = row[column] ?? '';
     if (text === '') continue;
-    if (/^\d+(\.\d+)?$/.test(text)) return Math.round(Number(text) * unitNs);
+    if (/^(\d+\.?\d*|\.\d+)(e[-+]?\d\d?)?$/i.test(text)) return Math.round(Number(text) * unitNs);
     const parsed = parseUnit('duration', text);
     return 'value' in parsed && parsed.value >= 0 ? Math.round(parsed.value) : Number.NaN;
   }
   return null;
 }
 
-/** 'a=b;c=d'. */
-function pairsOf(text: string | undefined): Record<string, string> {
-  const pairs: Record<string, string> = {};
-  for (const pair of (text ?? '').split(';')) {
-    const at = pair.indexOf('=');
-    if (at > 0) pairs[pair.slice(0, at).trim()] = pair.slice(at + 1).trim();
-  }
-  return pairs;
+/** 'a=b;c=d', or with commas as kubectl prints labels; null: a part is no pair. */
+function pairsOf(text = ''): Record<string, string> | null {
+  const parts = text.split(/[;,]/).filter((part) => part.trim() !== '');
+  const pairs = parts.map((part) => part.split('=').map((side) => side.trim()));
+  const areWhole = pairs.every((pair) => pair.length === 2 && pair[0] !== '');
+  return areWhole ? Object.fromEntries(pairs) : null;
 }

@@ -1,36 +1,41 @@
 /** Traces in, arrivals of pods and loads of requests out. */
 import type { LoadScenario } from '../../scenario/index.ts';
 import type { ImportInput, Place } from '../kubernetes/documents.ts';
-import { JsonObjects } from '../kubernetes/read-json.ts';
 import { Tally } from '../kubernetes/tally.ts';
 import { Arrivals, TRACE_KIND } from './arrivals.ts';
 import { AuditLog } from './audit.ts';
+import { isJsonLines, readAuditJson, readAuditLines } from './audit-file.ts';
 import { addOpenb, addOwn, isOpenb, isOwnCsv, unknownColumns } from './csv-traces.ts';
-import { readRows } from './rows.ts';
+import { columnsOf, readRows } from './rows.ts';
 import type { Trace, TraceOptions } from './types.ts';
 
 export { TRACE_IMAGE } from './arrivals.ts';
 export { nodeGroupsOf } from './node-list.ts';
 export type { Trace, TraceCounts, TraceOptions } from './types.ts';
 
+/** Of two events with their bodies; JSON without line ends is read on as it comes. */
+const HEAD_CHARS_MAX = 16 * 1024 * 1024;
+
 /** Of what is no trace that is known the notes say so, and there is nothing. */
 export function readTrace(input: ImportInput, options: TraceOptions): Trace {
   const tally = new Tally();
   const chunks = input.chunks[Symbol.iterator]();
-  let head = '';
-  while (!head.includes('\n')) {
-    const next = chunks.next();
-    if (next.done === true) break;
-    head += next.value;
-  }
+  const head = headOf(chunks);
   const all = withHead(head, chunks);
   const place = (line: number): Place => ({ file: input.name, index: 0, line });
-  if (/^\s*\{/.test(head)) return auditTrace({ name: input.name, chunks: all }, tally, options);
-  const header = head.split('\n')[0].replace(/^\uFEFF/, '');
+  const lines = head.replace(/^\uFEFF/, '').split(/\r?\n/, 2);
+  const isLines = isJsonLines(lines);
+  if (isLines || /^\s*[{[]/.test(head)) {
+    const log = new AuditLog(tally, options);
+    (isLines ? readAuditLines : readAuditJson)({ name: input.name, chunks: all }, log, tally);
+    return traceOf('audit', [], log.finish(), log.spanNs, tally);
+  }
+  const header = columnsOf(lines[0]);
   const arrivals = new Arrivals(tally, options);
   const openb = isOpenb(header);
   if (!openb && !isOwnCsv(header)) {
-    const hint = 'docs/import.md lists the traces that are understood.';
+    const hint =
+      'Known are audit logs, openb, and a CSV with the columns time and cpu: docs/import.md.';
     tally.note('error', place(1), '', 'this is no trace that is known', '', hint);
     return traceOf('csv', [], [], 0, tally);
   }
@@ -46,29 +51,24 @@ export function readTrace(input: ImportInput, options: TraceOptions): Trace {
       (openb ? addOpenb : addOwn)(row, place(line), arrivals, tally);
     },
     (message, line) => {
-      const hint = 'The rows before it are used.';
-      tally.note('error', place(line), '', 'the CSV is broken', message, hint);
+      tally.read(TRACE_KIND, 0);
+      tally.refuse(TRACE_KIND, 'a row that is broken', place(line), '', message);
     },
   );
   const pods = arrivals.finish();
   return traceOf(openb ? 'openb' : 'csv', pods, [], pods.at(-1)?.atNs ?? 0, tally);
 }
 
-function auditTrace(input: ImportInput, tally: Tally, options: TraceOptions): Trace {
-  const log = new AuditLog(tally, options);
-  const reader = new JsonObjects(input.name, {
-    object: (value, place) => log.add(value, place),
-    broken: ({ place, message }) => {
-      tally.note('error', place, '', message, '', 'The lines before it are used.');
-    },
-  });
-  let whole = true;
-  for (const chunk of input.chunks) {
-    whole = reader.push(chunk);
-    if (!whole) break;
+/** Two lines at least, which tell the format. */
+function headOf(chunks: Iterator<string>): string {
+  let head = '';
+  for (let ends = 0; ends < 2 && head.length < HEAD_CHARS_MAX; ) {
+    const next = chunks.next();
+    if (next.done === true) break;
+    head += next.value;
+    ends += next.value.split('\n', 3).length - 1;
   }
-  if (whole) reader.end();
-  return traceOf('audit', [], log.finish(), log.spanNs, tally);
+  return head;
 }
 
 function* withHead(head: string, rest: Iterator<string>): Generator<string, void, void> {

@@ -4,7 +4,7 @@ import { formatUnit } from '../../scenario/index.ts';
 import { type ImportInput, type ImportNote, importCluster } from '../kubernetes/index.ts';
 import { at, type Json, type JsonMap, keyOf, listOf } from '../kubernetes/json.ts';
 import { GPU, GPU_MODEL } from './csv-traces.ts';
-import { readRows } from './rows.ts';
+import { columnsOf, readRows } from './rows.ts';
 
 export interface NodeList {
   /** As a scenario has them. */
@@ -17,8 +17,9 @@ const MIB = 1024 * 1024;
 
 export function nodeGroupsOf(input: ImportInput): NodeList {
   const chunks = [...input.chunks];
-  const header = (chunks[0] ?? '').split('\n')[0];
-  if (/^\uFEFF?sn,cpu_milli,memory_mib/.test(header)) return openbNodes(input.name, chunks);
+  const columns = columnsOf((chunks[0] ?? '').split(/\r?\n/)[0]);
+  const isOpenb = ['sn', 'cpu_milli', 'memory_mib'].every((name) => columns.includes(name));
+  if (isOpenb) return openbNodes(input.name, chunks);
   const options = { name: 'nodes', description: '', partial: false };
   const { yaml, notes } = importCluster([{ name: input.name, chunks }], options);
   if (yaml === null) return { groups: [], notes };
@@ -45,7 +46,7 @@ function openbNodes(file: string, chunks: readonly string[]): NodeList {
         reservedCpu: '0',
         reservedMemory: '0',
         extended: cards > 0 ? { [GPU]: cards * CARD_MILLI } : {},
-        labels: row.model === '' ? {} : { [GPU_MODEL]: row.model },
+        labels: row.model ? { [GPU_MODEL]: row.model } : {},
       };
       const key = keyOf(fields);
       const group = groups.get(key) ?? { fields, names: [] };

@@ -1,9 +1,14 @@
-/** Rows of a CSV as it comes in, a block of lines at a time. Rows do not span lines. */
+/** Rows of a CSV as it comes in. Rows do not span lines: a broken one costs no other. */
 import { parse } from 'csv-parse/browser/esm/sync';
+import { linesOfChunks } from './lines.ts';
 
 export type TraceRow = Readonly<Record<string, string>>;
 
-const BLOCK_CHARS = 1024 * 1024;
+/** The names in a header, in small letters; extended resources keep their spelling. */
+export function columnsOf(header: string): string[] {
+  const names = cellsOf(header.replace(/^\uFEFF/, ''), delimiterOf(header)) ?? [];
+  return names.map((name) => (name.includes('/') ? name : name.toLowerCase()));
+}
 
 /** Called with each row and its line, from 2 on: the first holds the names of the columns. */
 export function readRows(
@@ -11,40 +16,33 @@ export function readRows(
   onRow: (row: TraceRow, line: number) => void,
   onBroken: (message: string, line: number) => void,
 ): void {
-  let header: string[] | null = null;
+  const lines = linesOfChunks(chunks);
+  const header = lines.next().value ?? '';
+  const names = columnsOf(header);
+  const delimiter = delimiterOf(header);
   let line = 1;
-  let rest = '';
-  const block = (text: string): boolean => {
-    let rows: string[][];
-    try {
-      rows = parse(text, {
-        relax_column_count: true,
-        skip_empty_lines: true,
-        trim: true,
-        bom: true,
-      });
-    } catch (error) {
-      onBroken(error instanceof Error ? error.message : String(error), line);
-      return false;
-    }
-    for (const cells of rows) {
-      if (header === null) header = cells.map((cell) => cell.toLowerCase());
-      else if (cells.length > header.length)
-        onBroken(`${cells.length} columns for ${header.length}`, line);
-      else {
-        const names = header;
-        onRow(Object.fromEntries(names.map((name, i) => [name, cells[i] ?? ''])), line);
-      }
-      line++;
-    }
-    return true;
-  };
-  for (const chunk of chunks) {
-    rest += chunk;
-    if (rest.length < BLOCK_CHARS) continue;
-    const end = rest.lastIndexOf('\n') + 1;
-    if (!block(rest.slice(0, end))) return;
-    rest = rest.slice(end);
+  for (const text of lines) {
+    line++;
+    const cells = cellsOf(text, delimiter);
+    if (cells === null) onBroken('a quote is not closed, or stands inside of a cell', line);
+    else if (cells.every((cell) => cell === '')) continue;
+    else if (cells.length > names.length) {
+      onBroken(`${cells.length} columns for ${names.length}`, line);
+    } else onRow(Object.fromEntries(names.map((name, i) => [name, cells[i] ?? ''])), line);
   }
-  block(rest);
+}
+
+/** Spreadsheets write semicolons where a comma is the decimal point. */
+function delimiterOf(header: string): string {
+  return /[,;\t]/.exec(header)?.[0] ?? ',';
+}
+
+/** null: its quotes are wrong. */
+function cellsOf(line: string, delimiter: string): string[] | null {
+  if (!line.includes('"')) return line.split(delimiter).map((cell) => cell.trim());
+  try {
+    return parse(line, { delimiter, trim: true })[0];
+  } catch {
+    return null;
+  }
 }
