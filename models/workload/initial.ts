@@ -34,6 +34,8 @@ const NAMESPACE_BYTES = 600;
 export class InitialState {
   readonly objects: KubeObject[] = [];
   readonly sets: ReadonlyMap<string, ObjectSetScenario>;
+  /** Names of nodes without room for the pods whose sets name them. */
+  readonly overfull: readonly string[];
 
   constructor(
     kubernetes: KubernetesScenario,
@@ -62,6 +64,7 @@ export class InitialState {
     const unbound = claims.filter(({ set, copy }) => copy >= set.copies - set.pending);
     const usable = claims.filter(({ set }) => set.pending === 0 && !set.volume?.nodeAffinity);
     const places = new KnownPlaces(kubernetes.objects, nodes, placement, pathsOf(usable));
+    this.overfull = placement.overfull();
     const settled = settle(given, places, { namespaces, unbound: pathsOf(unbound) });
     for (const object of settled) this.objects.push(object);
   }

@@ -92,6 +92,14 @@ export class Placement {
     this.#take(at, spec, this.#alikeOf(spec, pod));
   }
 
+  /** Names of the nodes of which more has been taken than they have. */
+  overfull(): string[] {
+    const isOverfull = (_: Node, at: number) =>
+      Math.min(this.#cpuMilli[at], this.#memoryBytes[at], this.#pods[at]) < 0 ||
+      Math.min(...this.#extended[at].values()) < 0;
+    return this.#nodes.filter(isOverfull).map(({ meta }) => meta.name);
+  }
+
   /** Names of the nodes on which a DaemonSet's pod runs, each of which then takes its room. */
   placeOnEach(spec: PodSpec): string[] {
     const alike = this.#newAlike(spec, null);

@@ -23,8 +23,8 @@ import {
 import { basename, dirname, join, resolve } from 'node:path';
 import { UserError } from './user-error.ts';
 
-/** A scenario is written by hand: far below this. */
-export const SCENARIO_BYTES_MAX = 4 * 1024 * 1024;
+/** One that is imported from a cluster of 10,000 different workloads stays below this. */
+export const SCENARIO_BYTES_MAX = 16 * 1024 * 1024;
 /** Latency logs of fio reach hundreds of megabytes; a string of Node ends at 512 MiB. */
 export const DATA_BYTES_MAX = 256 * 1024 * 1024;
 

@@ -56,8 +56,8 @@ import { asObject, Invariants } from './invariants.ts';
 import { machineInterfaces, networkHosts } from './network-hosts.ts';
 import { NodeInterfaces } from './node-interfaces.ts';
 import { clusterAccess, type OwnComponent, type StartedComponent } from './own-components.ts';
-import type { RunWarning } from './result.ts';
 import { spaceWarnings } from './space-warning.ts';
+import { overfullWarning, unplacedWarning } from './start-warnings.ts';
 import { podsNotCreated } from './uncreated-pods.ts';
 
 /** kubeadm sets --watch-progress-notify-interval=5s (kubernetes cmd/kubeadm/app/phases/etcd). */
@@ -100,7 +100,7 @@ export function buildKubernetes(
   const initial = new InitialState(kubernetes, base.uids, nodes.initialObjects(), settle, draws);
   for (const component of components) initial.addLease(component.initialLease());
   base.preload(cloud.driver === null ? initial.objects : leftByDriver(initial.objects));
-  const { unplaced } = initial;
+  const { unplaced, overfull } = initial;
   for (const pod of unplaced) timeline.pendingAtStart(pod);
   const loads = base.createLoads(initial);
   const watcher = new PodWatcher(base.library, timeline, base.frontDoor);
@@ -134,17 +134,11 @@ export function buildKubernetes(
       warnings: [
         ...spaceWarnings(etcd, base.eventsEtcd),
         ...unplacedWarning(unplaced.length),
+        ...overfullWarning(overfull),
         ...base.invariants.finish(base.library.transport.openRequests),
       ],
     }),
   };
-}
-
-function unplacedWarning(unplaced: number): RunWarning[] {
-  if (unplaced === 0) return [];
-  const message = `${unplaced} pods of the start found no node: they begin as Pending`;
-  const hint = 'wavetank explain-pod says why; more nodes, fewer replicas or smaller requests help';
-  return [{ code: 'unplaced', message, hint }];
 }
 
 interface Component extends FaultComponent {

@@ -56,7 +56,7 @@ export interface ClusterAccess extends ModelContext {
   parts(name: string, options?: PartsOptions): ComponentParts;
 }
 
-/** rest.DefaultQPS and DefaultBurst (client-go rest/config.go). */
+/** rest.DefaultQPS and DefaultBurst (client-go rest/config.go), which 0 stands for as well. */
 const QPS = 5;
 const BURST = 10;
 
@@ -82,8 +82,8 @@ export function clusterAccess(
         name,
         user: options.user ?? serviceAccount(name),
         networkHost: hostName,
-        qps: options.qps ?? QPS,
-        burst: options.burst ?? BURST,
+        qps: options.qps || QPS,
+        burst: options.burst || BURST,
         timeoutNs: Infinity,
         servers,
         transport: name,

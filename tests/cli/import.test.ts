@@ -68,6 +68,8 @@ test('pods of a manifest that fit nowhere are counted, and explain-pod says why'
     assert.match(explained.out, /Pending.*one attempt.*Insufficient cpu = 1 node\n/s);
     const gone = await call(['explain-pod', out, 'hugo']);
     assert.match(gone.err, /no pod called 'hugo' had to start in this run\n.*default\/huge/);
+    const other = await call(['explain-pod', out, 'huge-7d9f6c-x2k4p']);
+    assert.match(other.err, /for example default\/huge\n.*created in the run.*names of their own/s);
     const elsewhere = await call(['explain-pod', path, 'huge']);
     assert.match(elsewhere.err, /has no pods\.csv\n.*`kubernetes:`/);
   } finally {
@@ -120,6 +122,39 @@ test('replay says what is no trace, and what options cannot be', async () => {
   assert.notEqual((await call(['replay', 'x', '--scale', '-1'])).code, 0);
   const missing = await call(['replay']);
   assert.match(missing.err, /no trace was given/);
+});
+
+test('import writes no scenario that is too large to be read', async () => {
+  const { path, remove } = temporaryFolder();
+  try {
+    const [dump, out] = [join(path, 'dump.json'), join(path, 'large.yaml')];
+    const importWith = (megabytes: number) => {
+      const containers = [{ name: 'c', image: 'i'.repeat(megabytes * 1e6) }];
+      const pod = { kind: 'Pod', metadata: { name: 'p' }, spec: { containers } };
+      writeFileSync(dump, JSON.stringify(pod));
+      return call(['import', dump, '--out', out]);
+    };
+    assert.match((await importWith(17)).err, /the scenario would have 17 MB/);
+    assert.equal((await importWith(5)).code, 0);
+    assert.equal((await call(['validate', out])).code, 0);
+  } finally {
+    remove();
+  }
+});
+
+test('replay says with which code calls were rejected', async () => {
+  const { path, remove } = temporaryFolder();
+  try {
+    const log = join(path, 'audit.log');
+    writeFileSync(
+      log,
+      readFileSync(example('audit.jsonl'), 'utf8').replaceAll('configmap', 'secret'),
+    );
+    const argv = ['replay', log, '-s', 'horizon=20s', '--out', join(path, 'out')];
+    assert.match((await call(argv)).out, /calls accepted, (\d+) rejected \(404: \1\)\n/);
+  } finally {
+    remove();
+  }
 });
 
 test.run();

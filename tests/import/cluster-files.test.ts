@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { stringify } from 'yaml';
-import { deployment, importText, kindOf, list, node, scenarioOf } from './dumps.ts';
+import { container, deployment, importText, kindOf, list, node, scenarioOf } from './dumps.ts';
 
 const test = suite('import: files as tools and people write them');
 
@@ -28,7 +28,7 @@ test('a List in YAML that breaks off is no whole dump, though it is YAML', () =>
   assert.equal(scenarioOf(importText(cut, true)).nodeGroups[0].names, ['a']);
   assert.is(importText(cut + text.replace(/^/, '---\n')).yaml, null);
   const kindFirst = `kind: List\n${cut}`;
-  assert.equal(scenarioOf(importText(kindFirst)).nodeGroups[0].names, ['a', 'b']);
+  assert.is(kindOf(importText(kindFirst), 'Node')?.used, 2);
 });
 
 test('merge keys are merged, as kubectl does', () => {
@@ -65,6 +65,33 @@ test('templates of Helm and what kubectl says beside a dump are told what they a
 test('an object whose name the API would make is there all the same', () => {
   const made = { ...deployment(''), metadata: { generateName: 'migrate-' } };
   assert.is(kindOf(importText(list([made, made])), 'Deployment')?.used, 2);
+});
+
+const withSpec = (spec: object, more: object = {}) => ({
+  ...deployment('x'),
+  spec: { template: { spec: { containers: [container], ...spec } }, ...more },
+});
+
+test('what a chart leaves at zero or empty has its default, as in the API', () => {
+  const of = (probe: object, toleration: object, more: object) =>
+    withSpec({
+      containers: [{ ...container, livenessProbe: probe }],
+      tolerations: [{ key: 'a', ...toleration }],
+      ...more,
+    });
+  const empty = of({ periodSeconds: 0 }, { operator: '' }, { readinessGates: [], nodeName: '' });
+  const imported = importText(list([empty]));
+  assert.equal(imported.notes, []);
+  assert.equal(
+    scenarioOf(imported).objects[0].template,
+    scenarioOf(importText(list([of({}, {}, {})]))).objects[0].template,
+  );
+});
+
+test('replicas that are no number, and a node that a template names, are not passed over', () => {
+  const messageOf = (object: object) => importText(list([object])).notes[0]?.message ?? '';
+  assert.is(messageOf(withSpec({}, { replicas: '$N' })), 'replicas that are no number: $N');
+  assert.match(messageOf(withSpec({ nodeName: 'n' })), /^nodeName of pods has no model/);
 });
 
 test.run();

@@ -175,7 +175,7 @@ test('what is wrong with an object is said with its place, and the rest is used'
       'object 2 (Node bad): a malformed quantity: cpu: four',
       'object 8 (Deployment a/twice): a name that stands twice: first in dump, object 7',
       'object 9 ((no kind) nothing): it has no kind',
-      'object 10 (Deployment ): it has no name',
+      'object 10 (Deployment): it has no name',
       'object 4 (Deployment a/broken): its pods cannot be read: spec.containers[0].resources.requests.cpu: `1x` is not a quantity',
     ],
   );

@@ -111,4 +111,18 @@ test('a claim template takes the place of the volume of its name', () => {
   assert.equal(resultOf(yaml!, ['horizon=5s']).timeline?.counts.unscheduled, 0);
 });
 
+test('nodes that are smaller than what the pods of the dump ask of them are said', () => {
+  const spec = { nodeName: 'n', containers: [container] };
+  const pods = ['a', 'b'].map((name) => ({ kind: 'Pod', metadata: { name }, spec }));
+  const yaml = importText(list([node('n'), ...pods])).yaml!;
+  const warningsWith = (...sets: string[]) =>
+    resultOf(yaml, ['horizon=1s', 'warmup=0s', ...sets]).warnings.map(({ message }) => message);
+  assert.deepEqual(warningsWith('kubernetes.nodeGroups[0].cpu=200m'), []);
+  for (const set of ['cpu=150m', 'kubelet.maxPods=1']) {
+    assert.deepEqual(warningsWith(`kubernetes.nodeGroups[0].${set}`), [
+      'the pods that name a node need more than it has: n',
+    ]);
+  }
+});
+
 test.run();

@@ -280,7 +280,7 @@ test('a broken row costs no other row, is counted, and has its line in the file'
   assert.equal(read.counts.skipped, [{ reason: 'a row that is broken', count: 2 }]);
   assert.equal(
     read.notes.map(({ where }) => where),
-    ['line 5', 'line 6'],
+    ['line 5 (row)', 'line 6 (row)'],
   );
 });
 
@@ -307,7 +307,7 @@ test('a torn line of an audit log costs no other line, at its start or in its mi
   });
   assert.equal(
     notes.map(({ where }) => where),
-    ['line 1', 'line 3'],
+    ['line 1 (row)', 'line 3 (row)'],
   );
   const batch = `{"kind":"EventList","items":[${lines}]}`;
   assert.is(trace(`${batch}\n${batch}\n`).counts.used, 10);

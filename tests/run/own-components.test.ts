@@ -52,6 +52,20 @@ test('a host that is not there is named with those that are', () => {
   assert.throws(() => run(lost), /no host nowhere; there are control-plane\/0/);
 });
 
+test('a client with a rate of 0 has the default one, as in client-go', () => {
+  const codes: number[] = [];
+  run({
+    name: 'zero',
+    create({ parts }) {
+      const { client } = parts('zero', { qps: 0, burst: 0 });
+      const start = () =>
+        client.call({ verb: 'list', resource: 'pods' }, ({ code }) => codes.push(code));
+      return { start };
+    },
+  });
+  assert.deepEqual(codes, [200]);
+});
+
 test('two components of one name, and components without a cluster, are refused', () => {
   assert.throws(() => run(idle, idle), /two components have the same name/);
   const etcdAlone = () => createRun(makeScenario(), { seed: 'own', components: [idle] });

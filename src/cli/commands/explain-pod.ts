@@ -14,6 +14,7 @@ type PodRow = Readonly<Record<string, string>>;
 const STAGE_COLUMN = /^(\w+)_s$/;
 
 const WHICH = 'It has those that were created in the run, or Pending when it began.';
+const UNTRIED = 'it has scheduling gates, names a scheduler that did not run, or still had to wait';
 
 export interface ExplainPodOptions {
   readonly point?: number;
@@ -51,8 +52,9 @@ export async function explainPodCommand(
       pod,
       ofRun.map((row) => row.pod),
     );
-    const example = nearest === '' ? ofRun[0].pod : nearest;
+    const example = nearest === '' ? longestStart(pod, ofRun) : nearest;
     io.err(`  ${ofRun.length} pods are in ${file}, for example ${example}\n`);
+    io.err(`  ${WHICH} Pods of imported workloads have names of their own.\n`);
     return EXIT.usage;
   }
   found.forEach((row, i) => {
@@ -74,6 +76,16 @@ function readRows(file: string): PodRow[] {
     });
   }
   return rows;
+}
+
+/** The pod whose name begins most as the one that was asked for: of its workload, if any is. */
+function longestStart(asked: string, rows: readonly PodRow[]): string {
+  for (let length = asked.length; length > 0; length--) {
+    const start = asked.slice(0, length);
+    const row = rows.find(({ pod }) => pod.startsWith(start) || pod.includes(`/${start}`));
+    if (row !== undefined) return row.pod;
+  }
+  return rows[0].pod;
 }
 
 /** With or without its namespace. */
@@ -100,7 +112,10 @@ function explainRow(row: PodRow, io: Io): string {
     if (top.length > 1 && scoreOf(top[0]) === scoreOf(top[1]))
       lines.push('    drawn among those that score best');
     if (row.preemption !== '') lines.push(`    preemption: ${row.preemption}`);
-  } else lines.push('  no scheduling attempt was made');
+  } else {
+    lines.push('  no scheduling attempt was made');
+    if (row.node === '') lines.push(`    ${UNTRIED}`);
+  }
   lines.push('', ...stageLines(row, dim));
   return `${lines.join('\n')}\n`;
 }

@@ -39,6 +39,7 @@ kubernetes:
 /** After the last arrival, for the pods that came last. */
 const TAIL_NS = 60e9;
 const NS_PER_S = 1e9;
+const CALLS = 'wavetank_load_requests';
 
 export async function replayCommand(
   given: string | undefined,
@@ -167,17 +168,18 @@ function countsText({ counts, pods, loads }: Trace): string {
 
 /** What became of the trace's pods and requests. */
 function outcomeText(result: RunResult): string {
-  const requests = (outcomes: RegExp) =>
-    countOf(
-      result.metrics.counters,
-      'wavetank_load_requests',
-      ({ load = '', outcome = '' }) => /^(replay|audit-)/.test(load) && outcomes.test(outcome),
-    );
-  const accepted = requests(/^[123]/);
-  const rejected = requests(/^(?![123])/);
+  const counters = result.metrics.counters.filter(
+    ({ name, labels }) => name === CALLS && /^(replay|audit-)/.test(labels.load ?? ''),
+  );
+  const accepted = countOf(counters, CALLS, ({ outcome = '' }) => /^[123]/.test(outcome));
+  const rejected = countOf(counters, CALLS) - accepted;
+  const codes = [...new Set(counters.map(({ labels }) => labels.outcome ?? ''))]
+    .filter((code) => !/^[123]/.test(code))
+    .map((code) => `${code}: ${countOf(counters, CALLS, ({ outcome }) => outcome === code)}`);
+  const why = rejected === 0 ? '' : ` (${codes.join(', ')})`;
   const counts = result.timeline?.counts;
   const lines = [
-    `\nReplay ${result.replication}: ${accepted} calls accepted, ${rejected} rejected`,
+    `\nReplay ${result.replication}: ${accepted} calls accepted, ${rejected} rejected${why}`,
   ];
   if (counts !== undefined && counts.created > 0) {
     const { created, unscheduled, deletedEarly, started, failed } = counts;

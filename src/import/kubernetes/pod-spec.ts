@@ -46,10 +46,11 @@ export function cleanSpec(value: Json | undefined, restartPolicy: string): Clean
   spec.containers = listOf(given.containers).map(clean);
   spec.initContainers = listOf(given.initContainers).map(clean);
   spec.volumes = listOf(given.volumes).flatMap(cleanVolume);
-  spec.tolerations = listOf(given.tolerations).filter((item) => !isAdded(item));
-  const leftOut = Object.keys(podFields.missing).filter(
-    (name) => name !== 'nodeName' && given[name] !== undefined && given[name] !== null,
-  );
+  spec.tolerations = listOf(given.tolerations)
+    .filter((item) => !isAdded(item))
+    .map((item) => (isMap(item) ? compact({ ...item }) : item));
+  const said = compact({ ...given });
+  const leftOut = Object.keys(podFields.missing).filter((name) => Object.hasOwn(said, name));
   return { spec: compact(spec), leftOut };
 }
 
@@ -68,10 +69,9 @@ function cleanContainer(value: Json, hostNetwork: boolean): Json {
   for (const name of PROBES) {
     if (!isMap(value[name])) continue;
     const probe: Record<string, Json | undefined> = {};
-    for (const field of PROBE_FIELDS) probe[field] = value[name][field];
-    kept[name] = Object.fromEntries(
-      Object.entries(probe).filter(([, inner]) => inner !== undefined),
-    );
+    // The API takes 0 for the default.
+    for (const field of PROBE_FIELDS) probe[field] = value[name][field] || undefined;
+    kept[name] = compact(probe);
   }
   kept.resources = compact({
     requests: at(value, 'resources', 'requests'),

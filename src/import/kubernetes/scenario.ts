@@ -28,8 +28,10 @@ export interface ScenarioOptions {
 /** Names of nodes that a scenario is given for its pods; beyond them pods are placed anew. */
 const PLACEMENTS_MAX = 200_000;
 const REPAIRS_MAX = 20;
+/** A scenario that is longer is slow to read: it does without the nodes of its pods. */
+const PLACED_TEXT_MAX = 4_000_000;
 /** What `wavetank run` reads of a scenario. */
-const TEXT_MAX = 4_000_000;
+const TEXT_MAX = 16_000_000;
 const POD_BYTES = 5000;
 /** As --etcd-servers-overrides names them. */
 const EVENTS = '/events';
@@ -292,7 +294,7 @@ function repaired(value: JsonMap, { tally }: Collector): string | null {
   for (let i = 0; i < REPAIRS_MAX; i++) {
     // Compacted JSON has no null.
     const text = printYaml(current as YamlValue);
-    if (text.length > TEXT_MAX && hasPlacements(current)) {
+    if (text.length > PLACED_TEXT_MAX && hasPlacements(current)) {
       tally.note(
         'warning',
         NOWHERE,
@@ -301,6 +303,13 @@ function repaired(value: JsonMap, { tally }: Collector): string | null {
       );
       current = withoutPlacements(current);
       continue;
+    }
+    if (text.length > TEXT_MAX) {
+      const size = `${Math.round(text.length / 1e6)} MB, and may have ${TEXT_MAX / 1e6}`;
+      const hint =
+        'Import the nodes with some of the namespaces, and raise `copies` of their sets.';
+      tally.note('error', NOWHERE, '', `the scenario would have ${size}`, '', hint);
+      return null;
     }
     const { problems } = parseScenario(text, { file: 'the scenario' });
     if (problems.length === 0) return text;

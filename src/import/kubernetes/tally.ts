@@ -61,7 +61,7 @@ export class Tally {
   /** Skips an object for something that is wrong with it. */
   refuse(kind: string, reason: string, place: Place, name: string, detail = ''): void {
     this.skipped(kind, reason);
-    const object = name === '' ? '' : `${kind} ${name}`;
+    const object = `${kind} ${name}`.trim();
     this.note('warning', place, object, reason, detail, 'The object is left out.');
   }
 

@@ -128,6 +128,13 @@ export class WorkloadCollector {
       this.#orphans.delete(pathKey(kind, object.namespace, object.name));
       return;
     }
+    const replicas = at(object.value, 'spec', 'replicas') ?? 1;
+    if (!Number.isInteger(numberOf(replicas, Number.NaN))) {
+      const { place, namespace, name } = object;
+      const reason = 'replicas that are no number';
+      this.#tally.refuse(kind, reason, place, `${namespace}/${name}`, textOf(replicas));
+      return;
+    }
     const made = this.#make(kind, object);
     if (made !== null) this.#workloads.set(made.key, made);
   }
@@ -250,7 +257,8 @@ export class WorkloadCollector {
       this.#tally.refuse(kind, 'its pods cannot be read', place, full, problems[0]);
       return null;
     }
-    for (const field of leftOut) {
+    // The node of a pod is kept; that of a template is not.
+    for (const field of leftOut.filter((name) => kind !== 'Pod' || name !== 'nodeName')) {
       const reason = `${field} of pods has no model here and is left out`;
       this.#tally.note('warning', place, `${kind} ${full}`, reason);
     }
