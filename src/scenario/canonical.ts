@@ -1,5 +1,9 @@
 /** One text for one scenario, whatever file it came from: what the key of a run is the hash of. */
-import type { Scenario } from './types.ts';
+import { hashText } from '../core/index.ts';
+import type { NodeGroupScenario, Scenario } from './types.ts';
+
+/** More images of a node group stand as their hash. */
+const IMAGES_SPELT_MAX = 256;
 
 type Plain =
   | string
@@ -20,6 +24,18 @@ function stringify(value: Plain): string {
   return `{${keys.map((key) => `${JSON.stringify(key)}:${stringify(record[key])}`).join(',')}}`;
 }
 
+/** An imported cluster has hundreds of groups, and each has the same thousands of images. */
+function withImagesHashed(groups: readonly NodeGroupScenario[]): readonly object[] {
+  const hashes = new Map<object, string>();
+  return groups.map((group) => {
+    if (group.images.length <= IMAGES_SPELT_MAX) return group;
+    // Images are plain data.
+    const hash = hashes.get(group.images) ?? hashText(stringify(group.images as unknown as Plain));
+    hashes.set(group.images, hash);
+    return { ...group, images: hash };
+  });
+}
+
 /**
  * The resolved scenario, profiles with their contents, without what no run depends on (name,
  * description, number of replications, how the file writes it) and without the seed, which the key
@@ -28,7 +44,8 @@ function stringify(value: Plain): string {
 export function canonicalScenario(scenario: Scenario): string {
   const { name: _n, description: _d, seed: _s, replications: _r, kubernetes, ...etcd } = scenario;
   if (kubernetes === null) return stringify(etcd as unknown as Plain);
-  const { written: _w, ...cluster } = kubernetes;
+  const { written: _w, ...rest } = kubernetes;
+  const cluster = { ...rest, nodeGroups: withImagesHashed(rest.nodeGroups) };
   // A scenario is plain data by its definition.
   return stringify({ ...etcd, kubernetes: cluster } as unknown as Plain);
 }

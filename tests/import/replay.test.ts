@@ -274,6 +274,14 @@ test('a CSV may have quotes, semicolons or tabs, and empty rows', () => {
   }
 });
 
+test('whole numbers may have a point, as pandas writes columns with gaps', () => {
+  const { pods } = trace('time,cpu,priority,replicas\n0.0,1.0,100.0,2.0\n');
+  assert.equal(
+    pods.map(({ template }) => template.spec.priority),
+    [100, 100],
+  );
+});
+
 test('a broken row costs no other row, is counted, and has its line in the file', () => {
   const read = trace('time,name,cpu\n\n0,a,1\n\n1,"b,1\n2,c,1,more\n3,d,1\n');
   assert.equal(times(read), ['a 0', 'd 3']);

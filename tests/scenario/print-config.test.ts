@@ -53,6 +53,23 @@ test('A printed Kubernetes section reads back to the same cluster, every field o
   );
 });
 
+test('The canonical form does not grow with node groups times images, and tells them apart.', () => {
+  const of = (groups: number, image: string) => {
+    const nodeGroups = Array.from({ length: groups }, (_, i) => ({ name: `g${i}`, count: 1 }));
+    const objects = Array.from({ length: 300 }, (_, i) => ({
+      kind: 'Pod',
+      name: `p${i}`,
+      template: { spec: { containers: [{ name: 'c', image: `${image}${i}` }] } },
+    }));
+    const section = JSON.stringify({ nodeGroups, objects });
+    return canonicalScenario(read(`${TEXT}kubernetes: ${section}\n`));
+  };
+  const one = of(1, 'a');
+  // 300 images take more than 10,000 characters, a group without them less than 3,000.
+  assert.ok(of(11, 'a').length - one.length < 10 * 3000);
+  assert.notEqual(of(1, 'b'), one);
+});
+
 test('How a section is written is not in the canonical form; what it says is.', () => {
   const of = (section: string) => canonicalScenario(read(`${TEXT}kubernetes: ${section}\n`));
   const plain = of('{ nodeGroups: [{ name: a, count: 3 }] }');

@@ -4,7 +4,13 @@ import { readTextChunks, UserError } from '../../host/index.ts';
 import { nodeGroupsOf, readTrace, TRACE_IMAGE, type Trace } from '../../import/index.ts';
 import { countOf } from '../../metrics/index.ts';
 import { knownConstants, type RunResult } from '../../run/index.ts';
-import { type LoadScenario, parseScenario, type Scenario, userOf } from '../../scenario/index.ts';
+import {
+  type LoadScenario,
+  type NodeGroupScenario,
+  parseScenario,
+  type Scenario,
+  userOf,
+} from '../../scenario/index.ts';
 import { quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
@@ -135,11 +141,7 @@ function scenarioWith(scenario: Scenario, trace: Trace): Scenario {
     });
   }
   const image = trace.pods.at(0)?.template.spec.containers.at(0)?.image;
-  const nodeGroups = kubernetes.nodeGroups.map((group) =>
-    image !== undefined && image.name === TRACE_IMAGE
-      ? { ...group, images: [...group.images, image] }
-      : group,
-  );
+  const nodeGroups = withImage(kubernetes.nodeGroups, image?.name === TRACE_IMAGE ? [image] : []);
   const pods: LoadScenario = {
     name: 'replay',
     kind: 'replay',
@@ -156,6 +158,16 @@ function scenarioWith(scenario: Scenario, trace: Trace): Scenario {
     ...trace.loads.map((one) => ({ ...one, startNs: one.startNs + warmupNs })),
   ];
   return { ...scenario, kubernetes: { ...kubernetes, nodeGroups, load } };
+}
+
+/** Groups that share their list of images, which may be long, go on sharing one. */
+function withImage(groups: readonly NodeGroupScenario[], more: NodeGroupScenario['images']) {
+  const lists = new Map<object, NodeGroupScenario['images']>();
+  return groups.map((group) => {
+    const images = lists.get(group.images) ?? [...group.images, ...more];
+    lists.set(group.images, images);
+    return { ...group, images };
+  });
 }
 
 function countsText({ counts, pods, loads }: Trace): string {

@@ -132,7 +132,7 @@ export function addOwn(row: TraceRow, place: Place, arrivals: Arrivals, tally: T
     spec: {
       containers: [{ name: 'main', image: TRACE_IMAGE, resources: { requests } }],
       nodeSelector,
-      ...((row.priority ?? '') === '' ? {} : { priority: row.priority }),
+      ...((row.priority ?? '') === '' ? {} : { priority: row.priority.replace(/\.0+$/, '') }),
     },
   };
   for (let i = 0; i < replicas; i++) arrivals.add(arrival, place);

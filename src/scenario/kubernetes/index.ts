@@ -167,7 +167,9 @@ function withImages({ nodeGroups, objects, load }: KubernetesScenario) {
     const { containers, initContainers } = template.spec;
     for (const { image } of [...initContainers, ...containers]) images.set(image.name, image);
   }
+  const all = [...images.values()];
   return nodeGroups.map((group) => {
+    if (group.images.length === 0) return { ...group, images: all };
     const own = new Map(group.images.map((image) => [image.name, image]));
     return { ...group, images: [...new Map([...images, ...own]).values()] };
   });
