@@ -15,6 +15,10 @@ export function bytesOf({ layers }: Pick<ContainerImage, 'layers'>): number {
   return layers.reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
+function layerIdsOf(images: readonly ContainerImage[]): ReadonlySet<string> {
+  return new Set(images.flatMap(({ layers }) => layers.map(({ id }) => id)));
+}
+
 /** imageMinimumGCAge. */
 const AGE_NS_MIN = 120e9;
 
@@ -27,7 +31,9 @@ interface Stored {
 }
 
 export class ImageStore {
-  readonly #present: ReadonlySet<string>;
+  readonly #present: readonly ContainerImage[];
+  /** Null until a pod starts: an imported cluster has hundreds of groups, thousands of images. */
+  #presentLayers: ReadonlySet<string> | null = null;
   readonly #roomBytes: number;
   /** Of nodes that have pulled. */
   readonly #nodes = new Map<number, Stored>();
@@ -37,12 +43,13 @@ export class ImageStore {
    * here in bytes of compressed layers.
    */
   constructor(present: readonly ContainerImage[], roomBytes: number) {
-    this.#present = new Set(present.flatMap(({ layers }) => layers.map(({ id }) => id)));
+    this.#present = present;
     this.#roomBytes = roomBytes;
   }
 
   has(node: number, layer: string): boolean {
-    return this.#present.has(layer) || this.#nodes.get(node)?.layers.has(layer) === true;
+    this.#presentLayers ??= layerIdsOf(this.#present);
+    return this.#presentLayers.has(layer) || this.#nodes.get(node)?.layers.has(layer) === true;
   }
 
   /** Part of the disk that pulled images take, and `moreBytes` that are still to come. */
@@ -78,7 +85,7 @@ export class ImageStore {
     }
     if (gone.length === 0) return gone;
     const kept = [...used, ...[...stored.images.values()].map(({ image }) => image)];
-    const needed = new Set(kept.flatMap(({ layers }) => layers.map(({ id }) => id)));
+    const needed = layerIdsOf(kept);
     for (const [id, bytes] of stored.layers) {
       if (needed.has(id)) continue;
       stored.layers.delete(id);

@@ -497,4 +497,29 @@ test('pods are fed to the watch of their node alone', () => {
   );
 });
 
+test('a watch of a node that begins in the past is told what it has missed, and no more', () => {
+  const bed = openStorage();
+  const pods = bed.storages[0].of('pods');
+  bed.to(1000);
+  const created = new Answer();
+  const pod = { ...configMap(uids(), 'a/pod'), resource: 'pods' as const, nodeName: 'n1' };
+  pods.create(pod, FOREVER, created.done);
+  bed.to(1100);
+  pods.delete('a/pod', NO_CONDITIONS, null, ANY, new Answer().done);
+  bed.to(1200);
+  const revision = created.result?.resourceVersion ?? 0;
+  const told = (value: string, resourceVersion: number) => {
+    const sink = new TestSink();
+    const fieldSelector = { field: 'spec.nodeName', value } as const;
+    pods.watch(watchOptions(sink, { resourceVersion, fieldSelector }), new Answer().accepted);
+    return sink;
+  };
+  const sinks = [told('n1', 1), told('n1', revision), told('n1', revision + 1), told('n2', 1)];
+  bed.to(1300);
+  assert.deepEqual(
+    sinks.map((s) => s.events.map((e) => e.type)),
+    [['ADDED', 'DELETED'], ['DELETED'], [], []],
+  );
+});
+
 test.run();
