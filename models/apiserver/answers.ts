@@ -139,13 +139,8 @@ export class Answers {
     kind.count(request.code, members);
     if (kind.duration !== null && kind.sliDuration !== null) {
       const sliNs = Math.max(0, totalNs - request.webhookNs - request.apfNs);
-      if (members === 1) {
-        kind.duration.record(totalNs);
-        kind.sliDuration.record(sliNs);
-      } else {
-        kind.duration.recordMany(totalNs, members);
-        kind.sliDuration.recordMany(sliNs, members);
-      }
+      kind.duration.recordMany(totalNs, members);
+      kind.sliDuration.recordMany(sliNs, members);
     }
     if (kind.sizes !== null && request.code === 200) kind.sizes.record(request.responseBytes);
     if (kind.longRunning) return;

@@ -113,8 +113,7 @@ export class RequestKind {
   /** Time of one stage; stages that took none are not recorded. */
   stage(index: number, ns: number, requests: number): void {
     const tally = this.#stages[index] ?? this.#newStage(index);
-    if (requests === 1) tally.record(ns);
-    else tally.recordMany(ns, requests);
+    tally.recordMany(ns, requests);
   }
 
   #newStage(index: number): Tally {

@@ -46,8 +46,7 @@ export class ClientMetrics {
   answered(verb: Verb, code: number, durationNs: number, members: number): void {
     const of = this.#of(verb);
     of.duration ??= this.#tally('rest_client_request_duration_seconds', verb);
-    if (members === 1) of.duration.record(durationNs);
-    else of.duration.recordMany(durationNs, members);
+    of.duration.recordMany(durationNs, members);
     const counter = of.codes[code] ?? this.#counter(of, code);
     counter.add(members);
   }
@@ -55,8 +54,7 @@ export class ClientMetrics {
   limited(verb: Verb, waitNs: number, members: number): void {
     const of = this.#of(verb);
     of.limit ??= this.#tally('rest_client_rate_limiter_duration_seconds', verb);
-    if (members === 1) of.limit.record(waitNs);
-    else of.limit.recordMany(waitNs, members);
+    of.limit.recordMany(waitNs, members);
   }
 
   #of(verb: Verb): VerbMetrics {

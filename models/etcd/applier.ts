@@ -267,8 +267,7 @@ export class Applier {
     this.#appliedTotal.add(count);
     this.#backlog.set(now, this.handedIndex - this.appliedIndex);
     const tookNs = Math.round((now - this.#startNs) / count);
-    if (count === 1) this.#tally.record(tookNs);
-    else this.#tally.recordMany(tookNs, count);
+    this.#tally.recordMany(tookNs, count);
     if (tookNs > SLOW_APPLY_NS) this.#slow.add(count);
     for (let i = 0; i < run.length; i++) {
       const index = this.#runFrom + i;

@@ -61,7 +61,8 @@ export class Tally {
 
   /** Counts 1 to 2^20 equal values: members of a population that are alike. */
   recordMany(value: number, times: number): void {
-    const bin = this.#current.recordMany(value, times);
+    const current = this.#current;
+    const bin = times === 1 ? current.record(value) : current.recordMany(value, times);
     if (this.#divided[bin] !== 0) this.#recordDivided(value, times);
   }
 
