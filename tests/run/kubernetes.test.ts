@@ -80,6 +80,21 @@ for (const [title, kubeAPIServer] of Object.entries(apiServers)) {
   });
 }
 
+for (const version of ['1.30', '1.35']) {
+  test(`without a watch cache a scheduler of ${version} knows the nodes, and again when it restarts`, () => {
+    const kubeAPIServer = { extraArgs: { 'watch-cache': 'false' } };
+    // A pod for each of the four nodes.
+    const late = { ...web, name: 'late', template: { antiAffinity: 'hostname' } };
+    const load = [create(web), create(late, '30s')];
+    const faults = [{ at: '5s', restart: 'kube-scheduler/0' }];
+    const ended = simulate(clusterOf({ version, kubeAPIServer, load }, { faults }));
+    checkStarted(ended, 8);
+    // Nobody is told to wait for a cache.
+    const refused = ended.result.metrics.counters.filter(({ labels }) => labels.code === '429');
+    assert.deepEqual(refused, []);
+  });
+}
+
 test('webhooks that fail closed keep pods out, and those that fail open only slow them', () => {
   const hook = { name: 'policy', resources: ['pods'], verbs: ['create'], timeout: '1s' };
   const start = (changes: Value) => {

@@ -219,7 +219,8 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
       return;
     }
     const { contents, keys } = this.#stored.cluster.shared;
-    this.#fill(contents.valuesOf(this.#stored.group) as KubeObject[], keys.revision);
+    const objects = this.isCache ? contents.valuesOf(this.#stored.group) : [];
+    this.#fill(objects as KubeObject[], keys.revision);
   }
 
   /** Somebody lists or watches what is not cached: from now on its changes are followed. */
@@ -358,7 +359,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   watchAfter(start: WatchStart, revision: number): CacheWatcher {
     const isTold = revision >= this.resourceVersion || this.#isUnchanged(start.scope, revision);
     const events = isTold ? [] : this.#ring.since(revision);
-    return this.#open(start, null, events, Math.max(revision, this.resourceVersion));
+    return this.#open(start, null, events, revision);
   }
 
   /** A watch of one node's pods, or of one object that is there, has missed nothing since then. */
@@ -373,9 +374,10 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     return object !== undefined && object.resourceVersion <= revision;
   }
 
-  /** Begins with these objects, the state as it is now. */
-  watchFromState(start: WatchStart, objects: readonly KubeObject[]): CacheWatcher {
-    return this.#open(start, objects, [], this.resourceVersion);
+  /** Begins with these objects, the state at this revision, and what has changed since. */
+  watchFromState(start: WatchStart, objects: readonly KubeObject[], at: number): CacheWatcher {
+    const events = at < this.resourceVersion ? this.#ring.since(at) : [];
+    return this.#open(start, objects, events, at);
   }
 
   /** `start` of the watch makes it send. */
@@ -383,10 +385,11 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     start: WatchStart,
     objects: readonly KubeObject[] | null,
     events: readonly KeyEvent[],
-    revision: number,
+    objectsRevision: number,
   ): CacheWatcher {
+    const revision = Math.max(objectsRevision, this.resourceVersion);
     const bufferSize = this.#watchers.bufferSize(start.scope, this.#ring.capacity);
-    const rest = { objects, objectsRevision: this.resourceVersion, revision, events, bufferSize };
+    const rest = { objects, objectsRevision, revision, events, bufferSize };
     const watcher = new CacheWatcher(this.#watcherHost, start, rest);
     this.#watchers.add(watcher);
     this.#shared.addWatcher(watcher);

@@ -224,7 +224,8 @@ export class EtcdReplicaStorage implements ReplicaStorage {
       const phaseNs = preloaded ? Math.floor(this.#phase.uniform() * intervalNs) : intervalNs;
       compactor.start(phaseNs, preloaded);
     }
-    for (const cache of this.#cachers.list) if (cache.isCache) cache.start(preloaded);
+    // Cached or not, all but events are watched from the start on.
+    for (const cache of this.#cachers.list) if (cache.resource !== 'events') cache.start(preloaded);
   }
 
   stop(): void {

@@ -355,7 +355,8 @@ export class CachedResource implements ResourceStorage, OperationTarget {
     };
     if (!o.sendInitialEvents && o.resourceVersion > 0) {
       this.#accept(() => this.#watchAfter(cacher, start, o, done));
-    } else if (o.sendInitialEvents && o.consistency === 'consistent') {
+    } else if (!cacher.isCache) this.#watchFromEtcd(cacher, start, done);
+    else if (o.sendInitialEvents && o.consistency === 'consistent') {
       this.#currentRevision(Infinity, (revision, outcome) => {
         if (outcome !== Outcome.ok) this.#refuse('internal', 0, done);
         else this.#watchFrom(cacher, start, revision, done);
@@ -420,12 +421,41 @@ export class CachedResource implements ResourceStorage, OperationTarget {
           return;
         }
         const items = this.#initial(cacher, start.scope);
-        const watch = cacher.watchFromState(start, items);
         const { resourceVersion } = cacher;
+        const watch = cacher.watchFromState(start, items, resourceVersion);
         done({ code: 'ok', watch, retryAfterS: 0, resourceVersion });
         watch.start();
       });
     });
+  }
+
+  /** Without a cache the state is a list of etcd (etcd3/watcher.go `sync`). */
+  #watchFromEtcd(
+    changes: WatchCache,
+    start: WatchStart,
+    done: (result: WatchResult) => void,
+  ): void {
+    const options: ListOptions = {
+      ...start.scope,
+      consistency: 'consistent',
+      resourceVersion: 0,
+      limit: 0,
+      continueAt: 0,
+      wantItems: true,
+      deadlineNs: start.deadlineNs,
+      members: start.members,
+    };
+    const listed = ({ code, items, resourceVersion }: StoreResult) => {
+      if (code !== 'ok') this.#refuse('internal', 0, done);
+      else if (!changes.isReady) this.#refuse('notReady', changes.retryAfterS, done);
+      else if (!changes.reaches(resourceVersion)) this.#refuse('expired', 0, done);
+      else {
+        const watch = changes.watchFromState(start, items ?? [], resourceVersion);
+        done({ code: 'ok', watch, retryAfterS: 0, resourceVersion });
+        watch.start();
+      }
+    };
+    new ListOperation(this, this.#links.store, options, null, listed).start();
   }
 }
 
