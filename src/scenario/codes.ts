@@ -60,7 +60,7 @@ export const problemCodes = {
   WT1017: { title: 'several documents', text: 'The file has more than one YAML document (---).' },
   WT1018: {
     title: 'field without effect here',
-    text: 'The field is for another verb or operation.',
+    text: 'The field is for another verb, operation or kind of object.',
   },
   WT1019: {
     title: 'more mistakes',

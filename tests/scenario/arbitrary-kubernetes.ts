@@ -6,6 +6,7 @@ import fc from 'fast-check';
 import { parse } from 'yaml';
 import type { Field, Group } from '../../src/scenario/field.ts';
 import { kubernetesGroup } from '../../src/scenario/fields/kubernetes.ts';
+import { kindsOfField } from '../../src/scenario/kubernetes/kind-fields.ts';
 import { latency } from './arbitrary.ts';
 
 type Plain = unknown;
@@ -26,6 +27,8 @@ const special: Readonly<Record<string, fc.Arbitrary<Plain> | null>> = {
   'kubeAPIServer.replicas': fc.constant(1),
   'kubeScheduler.replicas': fc.constant(1),
   'kubeControllerManager.replicas': fc.constant(1),
+  'profile.weights': fc.constantFrom({}, { ImageLocality: 3 }),
+  'profile.disabled': fc.constantFrom([], ['ImageLocality']),
   'nodeGroup.names': fc.constant([]),
   'nodeGroup.cpu': fc.constantFrom<Plain>(4, 0.75, '3920m'),
   'nodeGroup.memory': fc.constantFrom('16GiB', '31.5GB'),
@@ -93,11 +96,15 @@ function groupValue(group: Group): fc.Arbitrary<Plain> {
   return fc.tuple(rest, chosen).map(([a, b]) => ({ ...(a as object), ...b }));
 }
 
-/** Namespaces have labels of their own; an autoscaler has something to scale. */
-function fitForKind({ labels, ...set }: { kind?: string; labels?: Plain }): Plain {
-  if (set.kind === 'Namespace') return { ...set, labels: labels ?? {} };
-  const scales = set.kind === 'HorizontalPodAutoscaler';
-  return scales ? { ...set, namespace: 'default', target: 'changing' } : set;
+/** Fields of its kind; namespaces have labels of their own; an autoscaler something to scale. */
+function fitForKind({ labels, ...all }: { kind?: string; labels?: Plain }): Plain {
+  const { kind = 'Deployment' } = all;
+  const set = Object.fromEntries(
+    Object.entries(all).filter(([key]) => kindsOfField[key]?.includes(kind) ?? true),
+  );
+  if (kind === 'Namespace') return { ...set, labels: labels ?? {} };
+  if (kind !== 'HorizontalPodAutoscaler') return set;
+  return { ...set, namespace: 'default', namespaces: 1, copies: 1, target: 'changing' };
 }
 
 /** What one field stands in place of is not given beside it. */

@@ -44,7 +44,8 @@ export const templateFields = {
     default: 'true',
   }),
   readyAfter: field.duration({
-    description: 'From start of the process to readiness.',
+    description:
+      'From start of the process until it answers probes; without one it is ready at once.',
     default: '0s',
     min: '0s',
   }),
@@ -263,7 +264,7 @@ export const objectSetFields = {
     description: 'Deployment: how it is updated.',
     default: 'RollingUpdate',
   }),
-  maxSurge: field.string({ description: 'Pods above the replicas.', default: '25%' }),
+  maxSurge: field.string({ description: 'Deployment: pods above replicas.', default: '25%' }),
   maxUnavailable: field.string({
     description: 'Pods that may be missing.',
     defaultNote: '25%; of a DaemonSet 1',
@@ -297,12 +298,12 @@ export const objectSetFields = {
     example: 'web',
   }),
   maxReplicas: field.integer({
-    description: 'HorizontalPodAutoscaler: most replicas.',
+    description: 'HorizontalPodAutoscaler: most replicas; `replicas` are the fewest.',
     default: '10',
     min: '1',
   }),
   targetCpuUtilization: field.ratio({
-    description: 'HorizontalPodAutoscaler: used CPU over requested CPU.',
+    description: 'HorizontalPodAutoscaler: used CPU over requested; pods always use 50 %.',
     default: '80%',
     min: '0.01',
     max: '10',

@@ -106,10 +106,11 @@ const known: Readonly<Record<ComponentName, string>> = {
     node-status-update-frequency requestheader-uid-headers webhooks`,
 };
 
-/** Gone before a version: using them there is an error. */
+/** Gone before a version, of components that have them no more: using them there is an error. */
 const removed: Readonly<Record<string, { readonly since: string; readonly hint: string }>> = {
-  'cloud-provider': { since: '1.31', hint: 'only `external` is left; leave it out' },
-  'cloud-config': { since: '1.31', hint: 'give it to the cloud-controller-manager' },
+  // Of kube-apiserver: kubernetes#130162.
+  'cloud-provider': { since: '1.33', hint: 'give it to the controller managers' },
+  'cloud-config': { since: '1.33', hint: 'give it to the cloud-controller-manager' },
   'pod-eviction-timeout': { since: '1.27', hint: 'pods tolerate taints for 300 s by default' },
   'enable-taint-manager': { since: '1.27', hint: 'it is always on' },
   'target-ram-mb': { since: '1.26', hint: '' },
@@ -135,7 +136,7 @@ export class FlagReader {
     this.#problem = problem;
     const names = known[component].split(/\s+/);
     for (const name of Object.keys(args)) {
-      const gone = removed[name];
+      const gone = names.includes(name) ? undefined : removed[name];
       if (gone !== undefined && minorVersion(version) >= minorVersion(gone.since)) {
         problem(name, 'WT1202', `${component} ${version} has no flag --${name}`, {
           hint: gone.hint,
@@ -209,6 +210,12 @@ export class FlagReader {
       } else found[gate] = /^true$/i.test(value);
     }
     return found;
+  }
+
+  /** What the component does not start with; told at the first of these flags that was given. */
+  refuse(names: readonly string[], message: string, expected: string): void {
+    const name = names.find((one) => this.has(one)) ?? names[0];
+    this.#problem(name, 'WT1109', message, { expected });
   }
 
   #take(name: string): string | undefined {

@@ -23,12 +23,14 @@ import type {
 } from '../kubernetes-types.ts';
 import { groupNode } from '../print-fields.ts';
 import { cloudApiOf } from './cloud-api.ts';
+import { disabledControllersOf } from './controller-names.ts';
 import { type ComponentName, FlagReader } from './flags.ts';
 import { agentOf, loadOf } from './load.ts';
 import { checkNames, checkTargets, withReferences } from './names.ts';
 import { nodeGroupOf } from './nodes.ts';
 import { objectSetOf } from './pods.ts';
 import { type ProbeValues, probesOf } from './probes.ts';
+import { profilesOf } from './scheduler-profiles.ts';
 
 const S = 1e9;
 const FIRST_MINOR = 28;
@@ -191,10 +193,13 @@ function autoscalerOf(value: KubernetesValue, checker: Checker) {
     });
   }
   const names = value.nodeGroups.map((g) => g.name);
-  clusterAutoscaler.groups.forEach(({ group }, i) => {
+  clusterAutoscaler.groups.forEach(({ group, min, max }, i) => {
+    const path = `kubernetes.clusterAutoscaler.groups[${i}]`;
+    if (min > max) {
+      checker.at(`${path}.min`, 'WT1109', 'it is above max', { expected: `at most ${max}` });
+    }
     if (names.includes(group)) return;
-    const where = `kubernetes.clusterAutoscaler.groups[${i}].group`;
-    checker.unknown(where, `there is no node group ${group}`, group, names, '');
+    checker.unknown(`${path}.group`, `there is no node group ${group}`, group, names, '');
   });
   return {
     scanIntervalNs: clusterAutoscaler.scanInterval,
@@ -274,6 +279,11 @@ class Parts {
       admissionPlugins: plugins,
       featureGates: flags.gates(apiServerGates),
     };
+    const seats = scenario.maxRequestsInFlight + scenario.maxMutatingRequestsInFlight;
+    if (scenario.priorityAndFairness && seats === 0) {
+      const expected = 'a sum above 0, or enable-priority-and-fairness: "false"';
+      flags.refuse(['max-requests-inflight'], 'priority and fairness has no seats', expected);
+    }
     this.withoutEffect.push(...flags.finish());
     return scenario;
   }
@@ -282,34 +292,16 @@ class Parts {
     const v = this.#value.kubeScheduler;
     const flags = this.#flags('kube-scheduler', v.extraArgs, 'kubeScheduler');
     const { config } = v;
-    const profiles = config.profiles.map((profile) => ({
-      schedulerName: profile.schedulerName,
-      weights: profile.weights,
-      disabled: profile.disabled,
-      scoringStrategy: profile.scoringStrategy,
-      defaultSpread: true,
-    }));
     const scenario: SchedulerScenario = {
       replicas: this.#components('kube-scheduler', v, 'kubeScheduler'),
       leaderElection: leaderElectionOf(flags),
       qps: flags.number('kube-api-qps', config.clientConnection.qps, 0.1),
-      burst: flags.number('kube-api-burst', config.clientConnection.burst),
+      burst: flags.number('kube-api-burst', config.clientConnection.burst, 1),
       percentageOfNodesToScore: config.percentageOfNodesToScore,
       parallelism: config.parallelism,
       podInitialBackoffNs: Math.round(config.podInitialBackoffSeconds * S),
       podMaxBackoffNs: Math.round(config.podMaxBackoffSeconds * S),
-      profiles:
-        profiles.length > 0
-          ? profiles
-          : [
-              {
-                schedulerName: 'default-scheduler',
-                weights: {},
-                disabled: [],
-                scoringStrategy: 'LeastAllocated',
-                defaultSpread: true,
-              },
-            ],
+      profiles: profilesOf(config.profiles, this.#checker),
     };
     this.withoutEffect.push(...flags.finish());
     return scenario;
@@ -325,11 +317,7 @@ class Parts {
       qps: flags.number('kube-api-qps', 20, 0.1),
       burst: flags.number('kube-api-burst', 30, 1),
       concurrentSyncs: concurrentSyncs(flags),
-      disabledControllers: flags
-        .text('controllers', '*')
-        .split(',')
-        .filter((name) => name.startsWith('-'))
-        .map((name) => name.slice(1)),
+      disabledControllers: disabledControllersOf(flags),
       nodeMonitorPeriodNs: flags.durationNs('node-monitor-period', 5 * S),
       // kubernetes#126287: 50 s since 1.32.
       nodeMonitorGracePeriodNs: flags.durationNs(
@@ -418,13 +406,24 @@ class Parts {
 
 /** component-base config/v1alpha1 defaults.go `RecommendedDefaultLeaderElectionConfiguration`. */
 function leaderElectionOf(flags: FlagReader): LeaderElectionScenario {
-  return {
+  const election = {
     enabled: flags.boolean('leader-elect', true),
     leaseDurationNs: flags.durationNs('leader-elect-lease-duration', 15 * S),
     renewDeadlineNs: flags.durationNs('leader-elect-renew-deadline', 10 * S),
     retryPeriodNs: flags.durationNs('leader-elect-retry-period', 2 * S),
     releaseOnExit: false,
   };
+  // client-go tools/leaderelection `NewLeaderElector`, with its JitterFactor.
+  const { enabled, leaseDurationNs, renewDeadlineNs, retryPeriodNs } = election;
+  const isOrdered = leaseDurationNs > renewDeadlineNs && renewDeadlineNs > 1.2 * retryPeriodNs;
+  if (enabled && !(isOrdered && retryPeriodNs > 0)) {
+    flags.refuse(
+      ['lease-duration', 'renew-deadline', 'retry-period'].map((name) => `leader-elect-${name}`),
+      `${flags.component} does not start with these times of its election`,
+      'lease-duration (15s) > renew-deadline (10s) > 1.2 x retry-period (2s) > 0',
+    );
+  }
+  return election;
 }
 
 /** Flag to the name of the controller whose workers it counts. */

@@ -55,13 +55,14 @@ function setsOf({ objects, load }: KubernetesScenario): ObjectSetScenario[] {
  */
 export function withReferences(scenario: KubernetesScenario, checker: Checker) {
   const sets = setsOf(scenario);
-  const workloads = new Map(sets.flatMap((s) => (s.template === null ? [] : [[s.name, s.labels]])));
+  const pathOf = ({ namespace, name }: ObjectSetScenario) => `${namespace}/${name}`;
+  const workloads = new Map(sets.flatMap((s) => (s.template ? [[pathOf(s), s.labels]] : [])));
   const resolved = (set: ObjectSetScenario, path: string): ObjectSetScenario => {
     if (set.kind === 'HorizontalPodAutoscaler') return withTarget(set, sets, path, checker);
     const selects = set.kind === 'Service' || set.kind === 'PodDisruptionBudget';
     // Copies find theirs by the label of the copy.
     if (!selects || set.copies > 1 || Object.keys(set.selector).length > 0) return set;
-    return { ...set, selector: workloads.get(set.name) ?? {} };
+    return { ...set, selector: workloads.get(pathOf(set)) ?? {} };
   };
   return {
     objects: scenario.objects.map((set, i) => resolved(set, `kubernetes.objects[${i}]`)),
@@ -93,6 +94,16 @@ function withTarget(
     const names = near.map((s) => s.name);
     checker.unknown(`${path}.target`, message, name, names, '');
     return set;
+  }
+  if (found.copies !== set.copies || found.namespaces !== set.namespaces) {
+    checker.at(`${path}.target`, 'WT1109', `each copy of ${name} has an autoscaler of its own`, {
+      expected: `copies: ${found.copies} and namespaces: ${found.namespaces}, as ${name} has`,
+    });
+  }
+  if (hpa.minReplicas > hpa.maxReplicas) {
+    checker.at(`${path}.replicas`, 'WT1109', 'the fewest replicas are more than maxReplicas', {
+      expected: `at most ${hpa.maxReplicas}`,
+    });
   }
   return { ...set, hpa: { ...hpa, target: { kind: found.kind, name, copies: found.copies } } };
 }

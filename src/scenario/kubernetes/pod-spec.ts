@@ -41,7 +41,7 @@ export const podFields = {
   missing: {
     nodeName: 'pods of an object set run where its `nodes` say',
     activeDeadlineSeconds: 'say with runsFor of the template when pods end',
-    readinessGates: 'say with readyAfter of the template when pods are ready',
+    readinessGates: 'say with a readinessProbe and readyAfter of the template when pods are ready',
     resourceClaims: 'request an extended resource in its place',
   },
 };

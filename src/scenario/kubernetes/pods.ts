@@ -26,6 +26,7 @@ import {
 import type { ImageValue } from '../fields/kubernetes-nodes.ts';
 import type { ObjectSetScenario, PodTemplateScenario } from '../kubernetes-types.ts';
 import { Cursor } from './cursor.ts';
+import { checkKindFields, WITH_PODS } from './kind-fields.ts';
 import { nodeTermOf } from './pod-placement.ts';
 import { podSpecOf } from './pod-spec.ts';
 
@@ -273,14 +274,13 @@ function storageOf(value: ObjectSetValue, path: string, checker: Checker) {
   };
 }
 
-const WITH_PODS = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob', 'Pod'];
-
 export function objectSetOf(
   value: ObjectSetValue,
   path: string,
   checker: Checker,
   priorities: ReadonlyMap<string, number>,
 ): ObjectSetScenario {
+  checkKindFields(value, path, checker);
   const name = value.name ?? value.kind.toLowerCase();
   const template = WITH_PODS.includes(value.kind)
     ? templateOf(value.template, name, value.kind, {

@@ -1,0 +1,51 @@
+/** --controllers: which of the modelled controllers do not run. */
+import type { FlagReader } from './flags.ts';
+
+/** With their names of before 1.28, which still count (cmd/kube-controller-manager/names). */
+export const controllerAliases: Readonly<Record<string, string>> = {
+  'endpoints-controller': 'endpoint',
+  'endpointslice-controller': 'endpointslice',
+  'replicationcontroller-controller': 'replicationcontroller',
+  'pod-garbage-collector-controller': 'podgc',
+  'resourcequota-controller': 'resourcequota',
+  'namespace-controller': 'namespace',
+  'serviceaccount-controller': 'serviceaccount',
+  'garbage-collector-controller': 'garbagecollector',
+  'daemonset-controller': 'daemonset',
+  'job-controller': 'job',
+  'deployment-controller': 'deployment',
+  'replicaset-controller': 'replicaset',
+  'horizontal-pod-autoscaler-controller': 'horizontalpodautoscaling',
+  'disruption-controller': 'disruption',
+  'statefulset-controller': 'statefulset',
+  'cronjob-controller': 'cronjob',
+  'ttl-controller': 'ttl',
+  'node-ipam-controller': 'nodeipam',
+  'node-lifecycle-controller': 'nodelifecycle',
+  'taint-eviction-controller': 'taint-eviction',
+  'persistentvolume-binder-controller': 'persistentvolume-binder',
+  'persistentvolume-attach-detach-controller': 'attachdetach',
+  'resourceclaim-controller': 'resource-claim-controller',
+  'ttl-after-finished-controller': 'ttl-after-finished',
+  'root-ca-certificate-publisher-controller': 'root-ca-cert-publisher',
+};
+
+/**
+ * The first word that names a controller decides; one that none names runs where there is a `*`
+ * (controller-manager app/helper.go `IsControllerEnabled`).
+ */
+export function disabledControllersOf(flags: FlagReader): string[] {
+  const words = flags.text('controllers', '*').split(',');
+  const names = Object.keys(controllerAliases);
+  const means = (word: string, name: string) =>
+    [name, controllerAliases[name], name.replace(/-controller$/, '')].includes(
+      word.replace(/^-/, ''),
+    );
+  for (const word of words) {
+    if (!word.startsWith('-') || names.some((name) => means(word, name))) continue;
+    flags.withoutEffect.push(`${flags.component} controllers=${word}`);
+  }
+  return names.filter(
+    (name) => words.find((word) => means(word, name))?.startsWith('-') ?? !words.includes('*'),
+  );
+}

@@ -1,0 +1,62 @@
+/** Fields of an object set that are of some kinds only: of others they would do nothing. */
+import type { Checker } from '../checker.ts';
+import { type ObjectSetValue, objectSetGroup } from '../fields/kubernetes-load.ts';
+import { groupNode } from '../print-fields.ts';
+
+export const WITH_PODS: readonly string[] = [
+  'Deployment',
+  'ReplicaSet',
+  'StatefulSet',
+  'DaemonSet',
+  'Job',
+  'CronJob',
+  'Pod',
+];
+const JOBS = ['Job', 'CronJob'];
+const VOLUMES = ['PersistentVolume', 'PersistentVolumeClaim'];
+const AUTOSCALER = ['HorizontalPodAutoscaler'];
+
+export const kindsOfField: Readonly<Record<string, readonly string[] | undefined>> = {
+  replicas: ['Deployment', 'ReplicaSet', 'StatefulSet', ...JOBS, ...AUTOSCALER],
+  template: WITH_PODS,
+  service: [...WITH_PODS, 'Service'],
+  nodes: WITH_PODS,
+  pending: [...WITH_PODS, 'PersistentVolumeClaim'],
+  claims: ['StatefulSet'],
+  storageClass: VOLUMES,
+  storage: VOLUMES,
+  accessMode: ['PersistentVolumeClaim'],
+  volumeNodeAffinity: VOLUMES,
+  provisioner: ['StorageClass'],
+  volumeBindingMode: ['StorageClass'],
+  hard: ['ResourceQuota'],
+  value: ['PriorityClass'],
+  strategy: ['Deployment'],
+  maxSurge: ['Deployment'],
+  maxUnavailable: ['Deployment', 'DaemonSet', 'PodDisruptionBudget'],
+  minAvailable: ['PodDisruptionBudget'],
+  podManagementPolicy: ['StatefulSet'],
+  completions: JOBS,
+  parallelism: JOBS,
+  every: ['CronJob'],
+  target: AUTOSCALER,
+  maxReplicas: AUTOSCALER,
+  targetCpuUtilization: AUTOSCALER,
+} satisfies Partial<Record<keyof ObjectSetValue, readonly string[]>>;
+
+/** A field with its default value passes: a scenario is printed with all of them. */
+export function checkKindFields(value: ObjectSetValue, path: string, checker: Checker): void {
+  const { kind } = value;
+  const foreign = checker.keysAt(path).filter((key) => kindsOfField[key]?.includes(kind) === false);
+  if (foreign.length === 0 || checker.bad(`${path}.kind`)) return;
+  const given = groupNode(objectSetGroup, value);
+  const usual = groupNode(objectSetGroup, checker.reader.group(objectSetGroup, undefined, path));
+  for (const key of foreign) {
+    if (JSON.stringify(given[key]) === JSON.stringify(usual[key])) continue;
+    const isCount = key === 'replicas' && kind !== 'DaemonSet';
+    checker.at(`${path}.${key}`, 'WT1018', `${key} means nothing for a ${kind}`, {
+      expected: `${key} goes with ${kindsOfField[key]?.join(', ')}`,
+      hint: isCount ? 'copies says how many objects there are' : '',
+    });
+  }
+}

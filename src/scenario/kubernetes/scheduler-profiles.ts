@@ -1,0 +1,57 @@
+/** Profiles of the scheduler: it does not start with plugins that it does not know. */
+import type { Checker } from '../checker.ts';
+import type { KubernetesValue } from '../fields/kubernetes.ts';
+import type { SchedulerProfileScenario } from '../kubernetes-types.ts';
+
+type ProfileValue = KubernetesValue['kubeScheduler']['config']['profiles'][number];
+
+/** kubernetes/pkg/scheduler/apis/config/v1/default_plugins.go. */
+export const scorePlugins: readonly string[] = [
+  'TaintToleration',
+  'NodeAffinity',
+  'PodTopologySpread',
+  'InterPodAffinity',
+  'NodeResourcesFit',
+  'NodeResourcesBalancedAllocation',
+  'ImageLocality',
+];
+export const schedulerPlugins: readonly string[] = [
+  ...scorePlugins,
+  'SchedulingGates',
+  'NodeUnschedulable',
+  'NodeName',
+  'NodePorts',
+  'VolumeRestrictions',
+  'NodeVolumeLimits',
+  'VolumeBinding',
+  'VolumeZone',
+  'DynamicResources',
+  'DefaultPreemption',
+];
+
+const DEFAULT_PROFILE: ProfileValue = {
+  schedulerName: 'default-scheduler',
+  weights: {},
+  disabled: [],
+  scoringStrategy: 'LeastAllocated',
+};
+
+export function profilesOf(
+  values: readonly ProfileValue[],
+  checker: Checker,
+): SchedulerProfileScenario[] {
+  return (values.length > 0 ? values : [DEFAULT_PROFILE]).map((profile, i) => {
+    const { schedulerName, weights, disabled, scoringStrategy } = profile;
+    const path = `kubernetes.kubeScheduler.config.profiles[${i}]`;
+    for (const name of Object.keys(weights)) {
+      if (scorePlugins.includes(name)) continue;
+      checker.unknown(`${path}.weights.${name}`, `no plugin ${name} scores`, name, scorePlugins);
+    }
+    disabled.forEach((name, k) => {
+      if (name === '*' || schedulerPlugins.includes(name)) return;
+      const message = `there is no plugin ${name}`;
+      checker.unknown(`${path}.disabled[${k}]`, message, name, schedulerPlugins);
+    });
+    return { schedulerName, weights, disabled, scoringStrategy, defaultSpread: true };
+  });
+}
