@@ -6,7 +6,8 @@
  * until they are looked up; addresses of every node again every 5 min, one call each),
  * controllers/nodelifecycle (every 5 s, NotReady nodes only), controllers/route (every 10 s, at
  * most 200 at once), controllers/service (one worker, retries from 5 s to 300 s).
- * Left out: labels of zones and instance types beyond the taint, deletion of load balancers.
+ * Left out: labels of zones and instance types beyond the taint; deletion of load balancers, and
+ * the update of each when nodes come and go (`nodeSyncInternal`).
  */
 import type { Waitable } from '../../src/core/index.ts';
 import type { Counter } from '../../src/metrics/index.ts';

@@ -5,7 +5,14 @@
  * Left out: affinity between pods and spreading, on nodes that are not there yet.
  */
 import type { NodeGroupScenario } from '../../src/scenario/types.ts';
-import { type Pod, type PodSpec, type ResourceList, tolerates } from '../objects/index.ts';
+import {
+  nodeLabels,
+  type Pod,
+  type PodSpec,
+  type ResourceList,
+  selectsNode,
+  tolerates,
+} from '../objects/index.ts';
 
 /** What is left of a node. */
 interface Room {
@@ -15,16 +22,18 @@ interface Room {
   readonly extended: Map<string, number>;
 }
 
-/** By labels, taints and size. */
+/** By labels, in one of its zones, by taints and by size. */
 export function mayRun(spec: PodSpec, group: NodeGroupScenario): boolean {
-  for (const [key, value] of Object.entries(spec.nodeSelector)) {
-    if (group.labels[key] !== value) return false;
-  }
+  const name = `template-node-for-${group.name}`;
+  const isSelected = (zone: string) =>
+    selectsNode(spec, { name, labels: nodeLabels(group.labels, name, zone) });
   return (
+    group.zones.some(isSelected) &&
     group.taints.every(
       (taint) =>
         taint.effect === 'PreferNoSchedule' || spec.tolerations.some((t) => tolerates(t, taint)),
-    ) && take(roomOf(group), spec.requests)
+    ) &&
+    take(roomOf(group), spec.requests)
   );
 }
 

@@ -2,14 +2,13 @@
 import type { NodeGroupScenario } from '../../src/scenario/types.ts';
 import {
   HEALTHY,
-  LABEL_HOSTNAME,
-  LABEL_ZONE,
   LEASE_NAMESPACE,
   type Lease,
   metaOf,
   NONE,
   type Node,
   type NodeConditions,
+  nodeLabels,
   type OpaqueObject,
   resourceInfo,
   type Taint,
@@ -49,11 +48,7 @@ export function makeNode(
   { name, zone, images }: NodeIdentity,
   joining: null | { readonly cloud: boolean },
 ): Node {
-  const labels = {
-    ...group.labels,
-    [LABEL_HOSTNAME]: name,
-    ...(zone === '' ? {} : { [LABEL_ZONE]: zone }),
-  };
+  const labels = nodeLabels(group.labels, name, zone);
   const { capacity, allocatable } = group;
   return {
     resource: 'nodes',

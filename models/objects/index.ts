@@ -5,6 +5,7 @@ export * from './changes.ts';
 export * from './claims.ts';
 export * from './defaults.ts';
 export * from './kubectl-arguments.ts';
+export * from './node-labels.ts';
 export * from './observer.ts';
 export * from './resources.ts';
 export * from './selectors.ts';

@@ -13,9 +13,10 @@ import {
   type ObjectMeta,
   type PodAffinityTerm,
   type PodSpec,
+  selectsNode,
   type TopologySpreadConstraint,
 } from '../objects/index.ts';
-import { selectsNode, toleratesNode } from './node-rules.ts';
+import { toleratesNode } from './node-rules.ts';
 
 export type PodMeta = Pick<ObjectMeta, 'namespace' | 'labels'>;
 
@@ -82,7 +83,7 @@ function domainsOf(
   for (const node of nodes) {
     const { labels } = node.meta;
     if (domains.has(labels[topologyKey]) || keys.some((key) => labels[key] === undefined)) continue;
-    if (nodeAffinityPolicy === 'Honor' && !selectsNode(spec, node)) continue;
+    if (nodeAffinityPolicy === 'Honor' && !selectsNode(spec, node.meta)) continue;
     if (nodeTaintsPolicy === 'Honor' && !toleratesNode(spec, node)) continue;
     domains.add(labels[topologyKey]);
   }

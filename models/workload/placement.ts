@@ -9,8 +9,8 @@
  * free, and the scheduler puts several pods in a row on the node that has most (perf-tests#1311).
  */
 import { assert, mixUniform } from '../../src/core/index.ts';
-import { LABEL_ZONE, type Node, type PodSpec } from '../objects/index.ts';
-import { selectsNode, toleratesNode } from './node-rules.ts';
+import { LABEL_ZONE, type Node, type PodSpec, selectsNode } from '../objects/index.ts';
+import { toleratesNode } from './node-rules.ts';
 import { asksForOthers, hasOwnRules, OwnRules, type PodMeta } from './own-rules.ts';
 
 /** Turns after which a pod is taken to have no room: passed over so often by chance is 1e-6. */
@@ -174,7 +174,7 @@ export class Placement {
 
   #newAlike(spec: PodSpec, rules: OwnRules | null): Alike {
     const may = Uint8Array.from(this.#nodes, (node) =>
-      selectsNode(spec, node) && toleratesNode(spec, node) ? 1 : 0,
+      selectsNode(spec, node.meta) && toleratesNode(spec, node) ? 1 : 0,
     );
     const isOpen = Uint8Array.from(this.#zones, ({ nodes }) =>
       nodes.some((at) => may[at] === 1) ? 1 : 0,

@@ -32,6 +32,7 @@ export class PodWatcher {
     const seen = (pod: Pod) => {
       if (pod.status.phase === 'Failed') timeline.podFailed(pod.meta.uid);
       if (pod.status.phase !== 'Running' && pod.status.phase !== 'Succeeded') return;
+      timeline.podRunning(pod);
       if (!pod.status.ready && pod.status.phase === 'Running') return;
       timeline.podStage(pod.meta.uid, 'observed', sim.nowNs);
     };

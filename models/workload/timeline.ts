@@ -6,11 +6,11 @@
  * a stage; when it has been observed running its row is counted once. The newest rows are kept for
  * the report.
  *
- * The start-up SLI is SIG Scalability's (community sig-scalability/slos/pod_startup_latency.md):
- * from creation to being reported as started to a watcher, of pods that were schedulable when they
- * were created and whose images were there; pods that pulled or had init containers are counted
- * apart. It is told twice: as it is, and as everybody measures it, from the creationTimestamp
- * (perf-tests clusterloader2 pod_startup_latency.go), which has whole seconds.
+ * Start-up is told three times: as it is, until a watcher sees the pod ready; the same from the
+ * creationTimestamp, which has whole seconds, as it is published (perf-tests clusterloader2
+ * pod_startup_latency.go); and as SIG Scalability defines its service level (community
+ * sig-scalability/slos/pod_startup_latency.md): of stateless pods that could be scheduled at once,
+ * until their containers are seen started, without pulls and init containers.
  */
 import { assert } from '../../src/core/index.ts';
 import type { Counter, Tally } from '../../src/metrics/index.ts';
@@ -39,6 +39,9 @@ const START_BUCKETS = [
   0.5, 1, 2, 3, 4, 5, 6, 8, 10, 20, 30, 45, 60, 120, 180, 240, 300, 360, 480, 600, 900, 1200, 1800,
   2700, 3600,
 ];
+
+/** All others are secrets, ConfigMaps, the downward API and emptyDir. */
+const STATEFUL_VOLUMES: readonly string[] = ['persistentVolumeClaim', 'hostPath'];
 
 export interface PodReport {
   readonly uid: number;
@@ -86,6 +89,8 @@ interface Row {
   readonly uid: number;
   readonly path: string;
   readonly stateless: boolean;
+  /** It found a node whenever it was tried, and has not been seen running yet. */
+  isJudged: boolean;
   attempts: number;
   nodeName: string;
   last: SchedulingAttempt | null;
@@ -111,6 +116,7 @@ export class Timeline implements ClusterObserver {
   readonly #startup: Tally;
   readonly #startupOther: Tally;
   readonly #sli: Tally;
+  readonly #schedulable: Tally;
   readonly #stage: readonly Tally[];
   readonly #observed: Counter;
 
@@ -123,7 +129,7 @@ export class Timeline implements ClusterObserver {
         { kind },
         {
           unit: 'ns',
-          help: 'From creation of a pod to a watcher that sees it started (SIG Scalability SLI).',
+          help: 'From creation of a pod to a watcher that sees it ready.',
           buckets: START_BUCKETS,
         },
       );
@@ -135,6 +141,15 @@ export class Timeline implements ClusterObserver {
       {
         unit: 'ns',
         help: 'Start-up of stateless pods as clusterloader2 reports it: from a creationTimestamp.',
+        buckets: START_BUCKETS,
+      },
+    );
+    this.#schedulable = metrics.tally(
+      'wavetank_schedulable_pod_startup_duration_seconds',
+      {},
+      {
+        unit: 'ns',
+        help: 'Start-up of schedulable stateless pods, without pulls and init containers (the SLO).',
         buckets: START_BUCKETS,
       },
     );
@@ -197,6 +212,7 @@ export class Timeline implements ClusterObserver {
       uid,
       path: pod.meta.path,
       stateless,
+      isJudged: true,
       attempts: 0,
       nodeName: pod.nodeName,
       last: null,
@@ -234,6 +250,21 @@ export class Timeline implements ClusterObserver {
     if (stage === 'observed') this.#finish(row);
   }
 
+  /** A watcher sees that its containers have been started, ready or not. */
+  podRunning({ meta, spec }: Pod): void {
+    const at = this.#rows.get(meta.uid);
+    const row = at === undefined ? undefined : this.#table[at];
+    if (at === undefined || row?.isJudged !== true) return;
+    row.isJudged = false;
+    if (spec.volumes.some(({ kind }) => STATEFUL_VOLUMES.includes(kind))) return;
+    const timeNs = (stage: PodStage) => this.#times[at * STAGES + stageIndex[stage]];
+    // Pulls and init containers lie between these two.
+    const excludedNs = timeNs('imagesPulled') - timeNs('sandboxReady');
+    const tookNs = this.#ctx.sim.nowNs - creationTimestampNs(timeNs('created')) - excludedNs;
+    // How long a pod of the start has been waiting nobody knows.
+    if (!Number.isNaN(tookNs)) this.#schedulable.record(tookNs);
+  }
+
   /** A watcher has seen its deletion. */
   podDeleted(uid: number): void {
     const row = this.#rowOf(uid);
@@ -252,6 +283,7 @@ export class Timeline implements ClusterObserver {
     const row = this.#rowOf(uid);
     if (row === undefined) return;
     row.attempts++;
+    if (attempt.nodeName === '') row.isJudged = false;
     row.nodeName = attempt.nodeName;
     row.last = attempt;
   }

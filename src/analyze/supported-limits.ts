@@ -3,8 +3,10 @@
  * them the service levels are not promised (community sig-scalability/configs-and-limits/
  * thresholds.md). By what the scenario says, not by what a run makes of it.
  *
- * *Left out:* events, endpoints of services that select by labels, secrets and tokens of pods.
+ * *Left out:* events, endpoints of services that select by labels, secrets and tokens of pods,
+ * what autoscalers may add.
  */
+import { setsByTarget } from '../../models/objects/index.ts';
 import type {
   KubernetesScenario,
   LoadScenario,
@@ -75,12 +77,10 @@ class Census {
     for (const { capacity } of nodeGroups) cores = Math.min(cores, capacity.cpuMilli / 1000);
     this.podsPerNodeMax = Math.min(PODS_PER_NODE, PODS_PER_CORE * cores);
     this.#raise('nodes', this.nodes);
-    for (const set of objects) this.#add(set);
+    const sets = [...objects, ...load.flatMap((one) => (one.kind === 'create' ? [one.set] : []))];
+    for (const set of atTheirLargest(sets, load, horizonNs)) this.#add(set);
     let churn = 0;
-    for (const entry of load) {
-      if (entry.kind === 'create') this.#add(entry.set);
-      churn += this.#churn(entry, horizonNs);
-    }
+    for (const entry of load) churn += this.#churn(entry, horizonNs);
     this.#raise('pods created and deleted a second', churn);
     this.#raise('pods', this.pods);
     let namespaces = 0;
@@ -133,6 +133,22 @@ class Census {
     this.#addPods((load.podsPerSecond * livesNs) / 1e9, load.name, load.namespaces);
     return load.podsPerSecond * (lastsNs > load.lifetimeNs ? 2 : 1);
   }
+}
+
+/** With the most replicas that loads scale them to; of a range its mean. */
+function atTheirLargest(
+  sets: readonly ObjectSetScenario[],
+  load: readonly LoadScenario[],
+  horizonNs: number,
+): ObjectSetScenario[] {
+  const byTarget = setsByTarget(sets);
+  const most = new Map<ObjectSetScenario | undefined, number>();
+  for (const one of load) {
+    if (one.kind !== 'scale' || one.startNs >= horizonNs) continue;
+    const set = byTarget.get(one.target);
+    most.set(set, Math.max(most.get(set) ?? 0, Math.floor((one.replicas + one.replicasMax) / 2)));
+  }
+  return sets.map((set) => ({ ...set, replicas: Math.max(set.replicas, most.get(set) ?? 0) }));
 }
 
 function podsOfCopy({ kind, replicas }: ObjectSetScenario, nodes: number): number {

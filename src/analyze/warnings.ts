@@ -15,9 +15,9 @@ import { unsettledSeries } from './warm-up.ts';
 
 export interface SummaryWarning {
   /**
-   * Closed set: few-samples, coordinated-omission, overload, missing-pods, dropped, utilization,
-   * warm-up, response-disk, stalls-assumed, interrupted, flags-without-effect, supported-limit, and
-   * the codes of models.
+   * Closed set: few-samples, coordinated-omission, breakdown, overload, missing-pods, dropped,
+   * utilization, warm-up, response-disk, stalls-assumed, interrupted, flags-without-effect,
+   * supported-limit, and the codes of models.
    */
   readonly code: string;
   /** What it is about (a resource, a workload); with `code` it identifies the warning. */
@@ -64,6 +64,7 @@ export function warningsOf(
     const own = runs.filter((run) => run.point === summary.point);
     findings.push(
       ...interrupted(summary),
+      ...breakdowns(summary, scenario, own),
       ...overload(summary),
       ...missingPods(summary),
       ...utilization(summary),
@@ -106,6 +107,7 @@ function merge(findings: readonly Finding[]): SummaryWarning[] {
 const IMPORTANCE = [
   'interrupted',
   'no-space',
+  'breakdown',
   'overload',
   'missing-pods',
   'dropped',
@@ -122,6 +124,36 @@ const IMPORTANCE = [
 function rankOf(code: string): number {
   const rank = IMPORTANCE.indexOf(code);
   return rank < 0 ? IMPORTANCE.length : rank;
+}
+
+/** Rows of events.csv by their kind, and what they say of their subject. */
+const BREAKDOWNS = [
+  { kind: 'exit', detail: 'leader election lost', says: 'lost its lease and exited' },
+  { kind: 'oomKill', says: 'was killed for lack of memory' },
+  { kind: 'unhealthy', says: 'was killed for the failures of a probe' },
+  { kind: 'nodeNotReady', says: 'became NotReady' },
+];
+
+/** What load alone brought down; after a fault its own table tells. */
+function breakdowns(
+  { point }: PointSummary,
+  scenario: Scenario,
+  runs: readonly RunResult[],
+): Finding[] {
+  return runs.flatMap(({ metrics: { events } }) => {
+    if (scenario.faults.length > 0 || events.some(({ kind }) => kind === 'fault')) return [];
+    return BREAKDOWNS.flatMap(({ kind, detail, says }) => {
+      const rows = events.filter(
+        (row) => row.kind === kind && (detail ?? row.detail) === row.detail,
+      );
+      if (rows.length === 0) return [];
+      const [{ subject, timeNs }] = rows;
+      const more = rows.length > 1 ? `; ${rows.length} such events in that run` : '';
+      const message = `Without any fault, ${subject} ${says} at ${short(timeNs / NS_PER_S)} s${more}.`;
+      const hint = 'The cluster does not carry this load; events.csv has what happened when.';
+      return [{ code: 'breakdown', subject: kind, message, hint, point, weight: rows.length }];
+    });
+  });
 }
 
 /** No latency tells of pods that were not made. */

@@ -52,6 +52,7 @@ import type {
   Scenario,
 } from '../scenario/types.ts';
 import type { Cluster } from './cluster.ts';
+import { idleSettings } from './idle-settings.ts';
 import { asObject, Invariants } from './invariants.ts';
 import { machineInterfaces, networkHosts } from './network-hosts.ts';
 import { NodeInterfaces } from './node-interfaces.ts';
@@ -135,6 +136,7 @@ export function buildKubernetes(
         ...spaceWarnings(etcd, base.eventsEtcd),
         ...unplacedWarning(unplaced.length),
         ...overfullWarning(overfull),
+        ...idleSettings(kubernetes, scenario.horizonNs),
         ...base.invariants.finish(base.library.transport.openRequests),
       ],
     }),

@@ -34,9 +34,9 @@ const sigScalability: readonly Omit<ThresholdScenario, 'window'>[] = [
     expect: 'p99 <= 30s',
     each: CALLS,
   },
-  // Stateless pods that could be scheduled when they were created, and whose images were there;
+  // Stateless pods that could be scheduled when they were created, pulls and init containers apart;
   // from their creationTimestamp on, whose whole seconds add half a one on average.
-  { metric: 'wavetank_pod_startup_sli_duration_seconds', expect: 'p99 <= 5s' },
+  { metric: 'wavetank_schedulable_pod_startup_duration_seconds', expect: 'p99 <= 5s' },
   { metric: 'apiserver_request_total', expect: 'availability >= 99.5%' },
 ];
 

@@ -37,6 +37,16 @@ test('Nodes take ten pods a core, and 110 at most.', () => {
   ]);
 });
 
+test('A workload counts with the most replicas that a load scales it to.', () => {
+  const load = (start: string) =>
+    `load: [{ name: up, start: ${start}, scale: { target: web, replicas: 300 } }]`;
+  const web = sets('{ name: web, service: ClusterIP }');
+  assert.deepEqual(exceeded(`{ ${nodes(10)}, ${web}, ${load('1s')} }`), [
+    'backends of one service: 300',
+  ]);
+  assert.deepEqual(exceeded(`{ ${nodes(10)}, ${web}, ${load('60s')} }`), []);
+});
+
 test('What is in one namespace is counted over all sets that are spread alike.', () => {
   const many = sets(
     '{ name: a, copies: 15, replicas: 100 }',

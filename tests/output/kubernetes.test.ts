@@ -157,4 +157,24 @@ test('pods that nobody made are warned of from a tenth on', () => {
   assert.ok(warned(11).includes('missing-pods'));
 });
 
+test('what breaks down where no fault was asked for is warned of', () => {
+  const scenario = makeScenario();
+  const run = buildRun(scenario, {});
+  const events = [
+    { timeNs: 0, kind: 'leading', subject: 'kube-scheduler/0', detail: 'kube-scheduler' },
+    { timeNs: 17e9, kind: 'exit', subject: 'kube-scheduler/0', detail: 'leader election lost' },
+    { timeNs: 20e9, kind: 'exit', subject: 'kube-scheduler/1', detail: 'leader election lost' },
+    { timeNs: 31e9, kind: 'oomKill', subject: 'kube-apiserver/0', detail: '1 bytes' },
+  ];
+  const runs = [{ ...run, metrics: { ...run.metrics, events } }];
+  const { warnings } = summarize(runs, [{ scenario, axes: {} }], OPTIONS);
+  assert.deepEqual(
+    warnings.filter(({ code }) => code === 'breakdown').map(({ message }) => message),
+    [
+      'Without any fault, kube-scheduler/0 lost its lease and exited at 17 s; 2 such events in that run.',
+      'Without any fault, kube-apiserver/0 was killed for lack of memory at 31 s.',
+    ],
+  );
+});
+
 test.run();

@@ -244,7 +244,7 @@ export const nodeGroupFields = {
     flag: 'kubeReserved, systemReserved, evictionHard',
   }),
   labels: field.map(field.string({ description: 'Value.', example: 'ssd' }), {
-    description: 'Labels; those for host name and zone come by themselves.',
+    description: 'Labels; host name, zone, os (linux) and arch (amd64) come by themselves.',
     keys: 'label',
     example: '{ disk: ssd }',
   }),

@@ -1,0 +1,26 @@
+/** Labels that a kubelet gives its node, and whether a pod asks for a node with them. */
+import { termMatches } from './selectors.ts';
+import { LABEL_HOSTNAME, LABEL_ZONE, type Labels, type PodSpec } from './types.ts';
+
+/** `own`: those of its group. kubernetes/pkg/kubelet/kubelet_node_status.go `initialNode`. */
+export function nodeLabels(own: Labels, name: string, zone: string): Labels {
+  return {
+    'kubernetes.io/os': 'linux',
+    'kubernetes.io/arch': 'amd64',
+    ...own,
+    [LABEL_HOSTNAME]: name,
+    ...(zone === '' ? {} : { [LABEL_ZONE]: zone }),
+  };
+}
+
+/** By its node selector and its required node affinity. */
+export function selectsNode(
+  spec: PodSpec,
+  { labels, name }: { readonly labels: Labels; readonly name: string },
+): boolean {
+  for (const key in spec.nodeSelector) {
+    if (labels[key] !== spec.nodeSelector[key]) return false;
+  }
+  const required = spec.affinity?.nodeRequired ?? null;
+  return required === null || required.some((term) => termMatches(term, labels, name));
+}

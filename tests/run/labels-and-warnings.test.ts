@@ -1,0 +1,96 @@
+/** What manifests take for granted of nodes, and what a run says of settings that do nothing. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { clusterOf, pods, simulate, type Value } from './kubernetes-support.ts';
+
+const test = suite('run: labels of nodes, idle settings');
+
+const ZONE = 'topology.kubernetes.io/zone';
+const LINUX = { 'kubernetes.io/os': 'linux', 'kubernetes.io/arch': 'amd64' };
+
+test('Nodes run Linux on amd64, unless their group says otherwise.', () => {
+  const nodeGroups = [
+    { name: 'arm', count: 1, labels: { 'kubernetes.io/arch': 'arm64' } },
+    { name: 'plain', count: 1 },
+  ];
+  const objects = [{ replicas: 2, template: { nodeSelector: LINUX } }];
+  const ended = simulate(clusterOf({ nodeGroups, objects }, { horizon: '5s' }));
+  assert.deepEqual(
+    pods(ended).map((pod) => pod.nodeName),
+    ['plain-0', 'plain-0'],
+  );
+});
+
+const inZoneB = {
+  nodeSelectorTerms: [{ matchExpressions: [{ key: ZONE, operator: 'In', values: ['b'] }] }],
+};
+const wishes: Readonly<Record<string, Value>> = {
+  'node selector': { nodeSelector: { ...LINUX, [ZONE]: 'b' } },
+  'node affinity': {
+    spec: {
+      containers: [{ name: 'app' }],
+      affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: inZoneB } },
+    },
+  },
+};
+for (const [title, template] of Object.entries(wishes)) {
+  test(`The autoscaler orders from the group that a ${title} asks for, and from no other.`, () => {
+    const groups = ['a', 'b'];
+    const kubernetes = {
+      nodeGroups: groups.map((name) => ({ name, zones: [name] })),
+      cloudControllerManager: { boot: '5s' },
+      clusterAutoscaler: { groups: groups.map((group) => ({ group, max: 3 })) },
+      load: [{ name: 'web', create: { template } }],
+    };
+    const ended = simulate(clusterOf(kubernetes, { horizon: '80s' }));
+    assert.deepEqual(
+      ended.objects('nodes').map((node) => node.meta.name),
+      ['b-0'],
+    );
+    assert.equal(pods(ended)[0].nodeName, 'b-0');
+  });
+}
+
+function idle(kubernetes: Value): string[] {
+  const { warnings } = simulate(clusterOf(kubernetes, { horizon: '2s' })).result;
+  return warnings.filter(({ code }) => code === 'idle-setting').map(({ message }) => message);
+}
+
+test('A flow schema that gets no request is warned of.', () => {
+  const all = { users: ['*'], verbs: ['*'], resources: ['*'] };
+  const flowSchemas = [
+    { name: 'built-in', priorityLevel: 'workload-low', ...all },
+    { name: 'own', priorityLevel: 'batch', ...all },
+    { name: 'dangling', priorityLevel: 'bacth', ...all },
+    { name: 'bare', priorityLevel: 'batch', users: ['*'] },
+  ];
+  assert.deepEqual(idle({ kubeAPIServer: { priorityLevels: [{ name: 'batch' }], flowSchemas } }), [
+    'Flow schemas whose priority level is not there get no request: dangling.',
+    'Flow schemas without a subject, a verb or a resource get no request: bare.',
+  ]);
+});
+
+test('readyAfter without a probe, and a load that never begins, are warned of.', () => {
+  const objects = [
+    { name: 'probed', template: { readyAfter: '5s', readinessProbe: '1s' } },
+    { name: 'web', template: { readyAfter: '5s' } },
+  ];
+  const load = [
+    { name: 'late', start: '2s', delete: { target: 'web' } },
+    { name: 'over', start: '1s', stop: '1s', delete: { target: 'web' } },
+  ];
+  assert.deepEqual(idle({ objects, load }), [
+    'Pods without a probe are ready at once, whatever readyAfter says: web.',
+    'Loads that start at the horizon, at their stop or later do nothing: late, over.',
+  ]);
+});
+
+test('Claims of a storage class that is not there are warned of.', () => {
+  const db = { kind: 'StatefulSet', name: 'db', claims: [{ name: 'data' }] };
+  assert.deepEqual(idle({ objects: [db, { kind: 'StorageClass', name: 'standard' }] }), []);
+  assert.deepEqual(idle({ objects: [db] }), [
+    'Volumes of the start move in no time, and new claims stay unbound, without their StorageClass: standard.',
+  ]);
+});
+
+test.run();

@@ -1,0 +1,49 @@
+/** Which pods, and which of their time, the service level of start-up judges. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { mergeHistograms } from '../../src/metrics/index.ts';
+import { clusterOf, simulate, type Value } from './kubernetes-support.ts';
+
+const test = suite('run: service level of start-up');
+
+/** Pods that started, those that the threshold of the profile counts, and their slowest. */
+function judged(create: Value, more: Value = {}) {
+  const load = [{ name: 'web', start: '2s', create: { replicas: 2, ...create } }];
+  const scenario = clusterOf({ load, ...more }, { horizon: '80s', slos: ['sig-scalability'] });
+  const { metric } = scenario.thresholds.filter(({ expect }) => expect === 'p99 <= 5s')[0];
+  const { metrics, timeline } = simulate(scenario).result;
+  const tallies = metrics.tallies.filter(({ name }) => name === metric);
+  const { total: count, max } = mergeHistograms(tallies.flatMap(({ perSegment }) => perSegment));
+  return { started: timeline?.counts.started, count, isWithin: count === 0 || max < 5e9 };
+}
+
+const slowTemplates: Readonly<Record<string, Value>> = {
+  'the pull of an image': { imagePresent: false, image: { name: 'big:1', size: '1GB' } },
+  'a readiness probe': { readyAfter: '20s', readinessProbe: '5s' },
+  'init containers': {
+    spec: { initContainers: [...'abcd'].map((name) => ({ name })), containers: [{ name: 'app' }] },
+  },
+};
+for (const [title, template] of Object.entries(slowTemplates)) {
+  test(`The time of ${title} does not count.`, () => {
+    assert.deepEqual(judged({ template }), { started: 2, count: 2, isWithin: true });
+  });
+}
+
+test('A slow runtime counts.', () => {
+  const nodeGroups = [{ count: 2, runtime: { sandbox: '6s' } }];
+  assert.deepEqual(judged({}, { nodeGroups }), { started: 2, count: 2, isWithin: false });
+});
+
+test('Pods that had to wait for a node do not count.', () => {
+  const nodeGroups = [{ joining: 1, joinAt: '10s' }];
+  assert.deepEqual(judged({}, { nodeGroups }), { started: 2, count: 0, isWithin: true });
+});
+
+test('Pods with a claim are not stateless.', () => {
+  const set = { kind: 'StatefulSet', replicas: 1, claims: [{ name: 'data' }] };
+  const objects = [{ kind: 'StorageClass', name: 'standard' }];
+  assert.deepEqual(judged(set, { objects }), { started: 1, count: 0, isWithin: true });
+});
+
+test.run();
