@@ -14,7 +14,7 @@ import type { Counter } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { AutoscalerScenario, NodeGroupScenario } from '../../src/scenario/types.ts';
 import type { ApiClient, ClientLibrary, Informer, InformerFactory } from '../client-go/index.ts';
-import { isTerminal, type Node, type User } from '../objects/index.ts';
+import { controllerOf, isTerminal, type Node, type User } from '../objects/index.ts';
 import { SchedulingSimulation } from '../scheduler/index.ts';
 import type { Cloud } from './cloud.ts';
 import { isClusterHealthy, isReady } from './cluster-health.ts';
@@ -171,10 +171,14 @@ export class ClusterAutoscaler {
       const templates = [...this.#nodes.values()].filter(
         (node) => isReady(node) && isOf(node.meta.name, scenario),
       );
+      const there =
+        templates.length > 0 ? this.#pods.byIndex(INDEX_NODE, templates[0].meta.name) : [];
+      const daemons = [...there].filter((pod) => controllerOf(pod)?.resource === 'daemonsets');
+      const template = { group: scenario, daemons };
       const fitting = pending.filter(
-        (pod) => mayRun(pod.spec, scenario) && this.#simulation.reachesVolumes(pod, templates),
+        (pod) => mayRun(pod.spec, template) && this.#simulation.reachesVolumes(pod, templates),
       );
-      const needed = nodesFor(fitting, scenario) - upcoming.size;
+      const needed = nodesFor(fitting, template) - upcoming.size;
       const count = Math.min(needed, max - this.#sizeOf(group));
       if (count <= 0 || this.#ctx.sim.nowNs < group.backoffUntilNs) continue;
       if ((yield* this.#o.cloud.call('createInstance')) !== '') {

@@ -14,6 +14,13 @@ import {
   tolerates,
 } from '../objects/index.ts';
 
+/** A node that is not there yet. */
+export interface NodeTemplate {
+  readonly group: NodeGroupScenario;
+  /** Pods of DaemonSets on a node of the group; none where it has no ready node. */
+  readonly daemons: readonly Pod[];
+}
+
 /** What is left of a node. */
 interface Room {
   cpuMilli: number;
@@ -23,7 +30,8 @@ interface Room {
 }
 
 /** By labels, in one of its zones, by taints and by size. */
-export function mayRun(spec: PodSpec, group: NodeGroupScenario): boolean {
+export function mayRun(spec: PodSpec, template: NodeTemplate): boolean {
+  const { group } = template;
   const name = `template-node-for-${group.name}`;
   const isSelected = (zone: string) =>
     selectsNode(spec, { name, labels: nodeLabels(group.labels, name, zone) });
@@ -33,17 +41,19 @@ export function mayRun(spec: PodSpec, group: NodeGroupScenario): boolean {
       (taint) =>
         taint.effect === 'PreferNoSchedule' || spec.tolerations.some((t) => tolerates(t, taint)),
     ) &&
-    take(roomOf(group), spec.requests)
+    take(roomOf(template), spec.requests)
   );
 }
 
-function roomOf({ allocatable, kubelet }: NodeGroupScenario): Room {
-  return {
+function roomOf({ group: { allocatable, kubelet }, daemons }: NodeTemplate): Room {
+  const room = {
     cpuMilli: allocatable.cpuMilli,
     memoryBytes: allocatable.memoryBytes,
     pods: kubelet.maxPods,
     extended: new Map(Object.entries(allocatable.extended)),
   };
+  for (const { spec } of daemons) take(room, spec.requests);
+  return room;
 }
 
 function take(room: Room, requests: ResourceList): boolean {
@@ -62,7 +72,7 @@ function take(room: Room, requests: ResourceList): boolean {
 }
 
 /** First fit, the largest first. */
-export function nodesFor(pods: readonly Pod[], group: NodeGroupScenario): number {
+export function nodesFor(pods: readonly Pod[], template: NodeTemplate): number {
   const bySize = [...pods].sort(
     (a, b) => b.spec.requests.cpuMilli - a.spec.requests.cpuMilli || a.meta.uid - b.meta.uid,
   );
@@ -72,7 +82,7 @@ export function nodesFor(pods: readonly Pod[], group: NodeGroupScenario): number
     let at = first;
     while (at < rooms.length && !take(rooms[at], spec.requests)) at++;
     if (at === rooms.length) {
-      const room = roomOf(group);
+      const room = roomOf(template);
       take(room, spec.requests);
       rooms.push(room);
     }

@@ -65,6 +65,16 @@ export function pendingIndexes(job: Job, active: readonly Pod[], count: number):
   return indexes;
 }
 
+/** The status as it will be when these pods have been counted, as far as they have succeeded. */
+export function withSuccesses(status: Job['status'], ended: readonly Pod[]): Job['status'] {
+  const succeeded = ended.filter(hasSucceeded);
+  if (status.completedIndexes === undefined) {
+    return { ...status, succeeded: status.succeeded + succeeded.length };
+  }
+  const completedIndexes = [...new Set([...status.completedIndexes, ...succeeded.map(indexOf)])];
+  return { ...status, succeeded: completedIndexes.length, completedIndexes };
+}
+
 /** How many pods should be active. */
 export function wantedActive(job: Job, succeeded: number): number {
   return Math.max(0, Math.min(job.spec.parallelism, job.spec.completions - succeeded));

@@ -35,6 +35,7 @@ import {
   pendingIndexes,
   sortPods,
   wantedActive,
+  withSuccesses,
 } from './job-pods.ts';
 import { createPods, deletePods, podOf } from './pod-control.ts';
 import { podsToDelete } from './pod-ranking.ts';
@@ -149,7 +150,9 @@ export class JobController implements Controller {
       error = yield* this.#remove(key, job, active);
       active = [];
     } else if (needsSync && !isBeingDeleted(job)) {
-      const managed = yield* this.#manage(key, job, pods.active, status);
+      // Those that a later sync counts have done their work as well.
+      const done = withSuccesses(status, pods.ended.slice(UNCOUNTED_MAX));
+      const managed = yield* this.#manage(key, job, pods.active, done);
       error = managed.error;
       active = managed.active;
     }

@@ -143,6 +143,8 @@ function breakdowns(
   return runs.flatMap(({ metrics: { events } }) => {
     if (scenario.faults.length > 0 || events.some(({ kind }) => kind === 'fault')) return [];
     return BREAKDOWNS.flatMap(({ kind, detail, says }) => {
+      // So does every node that an autoscaler gives back.
+      if (kind === 'nodeNotReady' && scenario.kubernetes?.autoscaler) return [];
       const rows = events.filter(
         (row) => row.kind === kind && (detail ?? row.detail) === row.detail,
       );

@@ -107,6 +107,17 @@ test('webhooks that fail closed keep pods out, and those that fail open only slo
   assert.equal(pods(closed, 'web').length, 0);
 });
 
+test('a Job makes no pod too many where more have ended than one sync counts', () => {
+  // A sync makes 500 pods and counts 500, in 10 s; meanwhile more than 500 end.
+  const kubernetes = {
+    nodeGroups: [{ count: 200 }],
+    kubeControllerManager: { extraArgs: { 'kube-api-qps': '100', 'kube-api-burst': '100' } },
+    kubeScheduler: { config: { clientConnection: { qps: 5000, burst: 5000 } } },
+    load: [create({ kind: 'Job', name: 'batch', replicas: 1500, template: { runsFor: '1s' } })],
+  };
+  checkStarted(simulate(clusterOf(kubernetes, { horizon: '40s' })), 1500);
+});
+
 test('StatefulSet, DaemonSet, Job and CronJob make their pods', () => {
   const ends = { ...small, runsFor: '1s', restartPolicy: 'Never' };
   const load = [
@@ -290,7 +301,8 @@ type Cluster = typeof cluster extends fc.Arbitrary<infer T> ? T : never;
 function arbitraryScenario(c: Cluster) {
   const { kind, replicas, cpu, scaleTo, isDeleted } = c.load;
   const name = 'any';
-  const set = { kind, name, replicas: Math.max(1, replicas), template: { ...small, cpu } };
+  const count = kind === 'DaemonSet' ? {} : { replicas: Math.max(1, replicas) };
+  const set = { kind, name, ...count, template: { ...small, cpu } };
   const scalable = kind === 'Deployment' || kind === 'StatefulSet';
   const target = { target: name };
   const steps = [

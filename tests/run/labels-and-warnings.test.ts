@@ -51,6 +51,22 @@ for (const [title, template] of Object.entries(wishes)) {
   });
 }
 
+test('The autoscaler orders no node for a pod that does not fit beside its DaemonSets.', () => {
+  const nodesFor = (cpu: string) => {
+    const kubernetes = {
+      nodeGroups: [{ name: 'worker', count: 1, cpu: 4 }],
+      cloudControllerManager: { boot: '5s' },
+      clusterAutoscaler: { groups: [{ group: 'worker', max: 5 }] },
+      objects: [{ kind: 'DaemonSet', template: { cpu: '1500m', priority: 1000 } }],
+      load: [{ name: 'web', create: { replicas: 3, template: { cpu } } }],
+    };
+    return simulate(clusterOf(kubernetes, { horizon: '45s' })).objects('nodes').length;
+  };
+  // 3.9 - 1.5 = 2.4 cores are left of a node: none of 3 cores fits, and one of 1.5, not two.
+  assert.equal(nodesFor('3'), 1);
+  assert.equal(nodesFor('1500m'), 3);
+});
+
 function idle(kubernetes: Value): string[] {
   const { warnings } = simulate(clusterOf(kubernetes, { horizon: '2s' })).result;
   return warnings.filter(({ code }) => code === 'idle-setting').map(({ message }) => message);
