@@ -5,9 +5,8 @@
  * Follows kubernetes/cloud-provider: controllers/node (new nodes carry the taint `uninitialized`
  * until they are looked up; addresses of every node again every 5 min, one call each),
  * controllers/nodelifecycle (every 5 s, NotReady nodes only), controllers/route (every 10 s, at
- * most 200 at once), controllers/service (one worker, retries from 5 s to 300 s).
- * Left out: labels of zones and instance types beyond the taint; deletion of load balancers, and
- * the update of each when nodes come and go (`nodeSyncInternal`).
+ * most 200 at once). Load balancers: `service-controller.ts`.
+ * Left out: labels of zones and instance types beyond the taint.
  */
 import type { Waitable } from '../../src/core/index.ts';
 import type { Counter } from '../../src/metrics/index.ts';
@@ -26,8 +25,9 @@ import {
   Workers,
 } from '../client-go/index.ts';
 import type { Host } from '../machine/index.ts';
-import type { ApiCall, KubeObject, Lease, Node, Service, User } from '../objects/index.ts';
+import type { ApiCall, KubeObject, Lease, Node, User } from '../objects/index.ts';
 import type { Cloud } from './cloud.ts';
+import { ServiceController } from './service-controller.ts';
 
 export interface CloudOptions {
   readonly library: ClientLibrary;
@@ -48,8 +48,6 @@ const USER: User = {
 const TAINT = 'node.cloudprovider.kubernetes.io/uninitialized';
 const LIFECYCLE_PERIOD_NS = 5e9;
 const ROUTES_AT_ONCE = 200;
-const SERVICE_RETRY_FIRST_NS = 5e9;
-const SERVICE_RETRY_MAX_NS = 300e9;
 /** A patch of taints, conditions or status. */
 const PATCH_BYTES = 300;
 
@@ -58,18 +56,15 @@ type Steps = Generator<number | Waitable, void, void>;
 export class CloudControllerManager {
   readonly name: string;
   readonly process: ComponentProcess;
-  readonly #ctx: ModelContext;
   readonly #scenario: CloudScenario;
   readonly #o: CloudOptions;
   readonly #elector: LeaderElector;
   readonly #factory: InformerFactory;
   readonly #nodes: Informer<'nodes'>;
-  readonly #services: Informer<'services'>;
   readonly #nodeClient: ApiClient;
   readonly #routeClient: ApiClient;
-  readonly #serviceClient: ApiClient;
   readonly #newNodes: ItemQueue;
-  readonly #balancers: ItemQueue;
+  readonly #balancers: ServiceController;
   readonly #workers: readonly Workers[];
   /** Nodes whose routes are being made; those that are there, the cloud knows. */
   readonly #making = new Set<string>();
@@ -83,27 +78,27 @@ export class CloudControllerManager {
     o: CloudOptions,
   ) {
     this.name = component.name;
-    this.#ctx = ctx;
     this.#scenario = scenario;
     this.#o = o;
     const { library } = o;
     this.process = library.process(o.host, component);
     this.#factory = library.informers(this.#client('informers', Infinity), this.process);
     this.#nodes = this.#factory.informer('nodes');
-    this.#services = this.#factory.informer('services');
     this.#nodeClient = this.#client('node', Infinity);
     this.#routeClient = this.#client('route', Infinity);
-    this.#serviceClient = this.#client('service', Infinity);
     this.#newNodes = library.queue({ name: 'cloud-node', process: this.process });
-    this.#balancers = library.queue({
-      name: 'service',
+    this.#balancers = new ServiceController(ctx, {
+      library,
       process: this.process,
-      baseDelayNs: SERVICE_RETRY_FIRST_NS,
-      maxDelayNs: SERVICE_RETRY_MAX_NS,
+      client: this.#client('service', Infinity),
+      services: this.#factory.informer('services'),
+      cloud: o.cloud,
+      workers: scenario.concurrentServiceSyncs,
     });
+    const sync = (name: string) => this.#initialize(name);
     this.#workers = [
-      this.#work(this.#newNodes, 1, (key) => this.#initialize(key)),
-      this.#work(this.#balancers, scenario.concurrentServiceSyncs, (key) => this.#balance(key)),
+      new Workers(ctx, { process: this.process, queue: this.#newNodes, count: 1, sync }),
+      ...this.#balancers.workers,
     ];
     this.#routesMade = ctx.metrics.counter(
       'wavetank_cloud_routes_total',
@@ -113,11 +108,13 @@ export class CloudControllerManager {
       },
     );
     this.#nodes.addHandlers({
-      onAdd: (node) => this.#onNode(node),
-      onUpdate: (node) => this.#onNode(node),
-      onDelete: (node) => o.cloud.routes.delete(node.meta.name),
+      onAdd: (node) => this.#onNode(node, null),
+      onUpdate: (node, old) => this.#onNode(node, old),
+      onDelete: (node) => {
+        o.cloud.routes.delete(node.meta.name);
+        this.#balancers.nodesChanged();
+      },
     });
-    this.#services.addHandlers({ onAdd: (s) => this.#onService(s) });
     const election = scenario.leaderElection;
     this.#elector = new LeaderElector(library, {
       process: this.process,
@@ -168,13 +165,10 @@ export class CloudControllerManager {
     );
   }
 
-  #work(queue: ItemQueue, count: number, sync: (key: string) => Sync): Workers {
-    return new Workers(this.#ctx, { process: this.process, queue, count, sync });
-  }
-
   #begin(): void {
     this.#making.clear();
     if (this.#isPreloaded) for (const node of this.#nodes.values()) this.#knowRoute(node);
+    else this.#balancers.nodesChanged();
     for (const workers of this.#workers) workers.start();
     this.process.spawn(this.#every(LIFECYCLE_PERIOD_NS, () => this.#lifecycle()));
     this.process.spawn(this.#every(this.#scenario.nodeSyncPeriodNs, () => this.#addresses()));
@@ -197,8 +191,10 @@ export class CloudControllerManager {
       this.#o.cloud.routes.add(node.meta.name);
   }
 
-  #onNode(node: Node): void {
+  #onNode(node: Node, old: Node | null): void {
     if (isNew(node)) this.#newNodes.add(node.meta.name);
+    const isChange = node.spec.providerID !== (old?.spec.providerID ?? '');
+    if (isChange && this.#nodes.hasSynced) this.#balancers.nodesChanged();
   }
 
   /** syncNode: looked up in the cloud, then its taint goes. */
@@ -278,35 +274,6 @@ export class CloudControllerManager {
       }),
       subresource: 'status',
     });
-  }
-
-  // --- Services --------------------------------------------------
-
-  #onService(service: Service): void {
-    const { spec, status, meta } = service;
-    if (spec.type === 'LoadBalancer' && !status.loadBalancerReady) this.#balancers.add(meta.path);
-  }
-
-  *#balance(path: string): Sync {
-    const service = this.#services.get(path);
-    if (service === undefined || service.status.loadBalancerReady) return true;
-    if ((yield* this.#o.cloud.call('createLoadBalancer')) !== '') return false;
-    const pending = this.#serviceClient.start({
-      verb: 'patch',
-      resource: 'services',
-      subresource: 'status',
-      namespace: service.meta.namespace,
-      path,
-      bodyBytes: PATCH_BYTES,
-      mutate: (current) =>
-        ({ ...current, resourceVersion: 0, status: { loadBalancerReady: true } }) as Service,
-    });
-    yield pending;
-    if ((pending.result?.code ?? 0) >= 300) return false;
-    const { sim, metrics } = this.#ctx;
-    const taken = metrics.tally('wavetank_service_address_duration_seconds');
-    taken.record(sim.nowNs - service.meta.createdNs);
-    return true;
   }
 }
 

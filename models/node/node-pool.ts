@@ -159,6 +159,7 @@ export class NodePool {
     this.tokens = new TokenRefresh(ctx, name, stream('tokens'), {
       pods,
       ops: this.#ops,
+      cohort: o.heartbeatCohort ?? 1,
       send: (member, call, op) => this.#kubelets.call(member, call, op),
     });
     this.joiner = new NodeJoiner(ctx, name, stream('join'), this.#joinLinks());

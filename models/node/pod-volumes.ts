@@ -321,7 +321,7 @@ class FirstList implements ReflectorSink {
 }
 
 /** POST serviceaccounts/token: two or three reads of etcd, no write. */
-export function tokenCall(path: string, aboutUid: number): ApiCall {
+export function tokenCall(path: string, aboutUid: number, members = 1): ApiCall {
   return {
     verb: 'create',
     resource: 'serviceaccounts',
@@ -330,6 +330,7 @@ export function tokenCall(path: string, aboutUid: number): ApiCall {
     namespace: path.split('/')[0],
     bodyBytes: TOKEN_BYTES,
     aboutUid,
+    members,
   };
 }
 

@@ -22,6 +22,8 @@ import type { PodWorkers } from './pod-workers.ts';
 export interface TokenRefreshOptions {
   readonly pods: PodWorkers;
   readonly ops: OpTable;
+  /** Renewals that one call stands for, where nodes have cohorts. */
+  readonly cohort: number;
   readonly send: (member: number, call: ApiCall, op: number) => void;
 }
 
@@ -77,7 +79,7 @@ export class TokenRefresh {
   }
 
   #plan(): void {
-    const count = this.#o.pods.slots;
+    const count = this.#o.pods.slots / this.#o.cohort;
     const gapNs =
       count === 0 ? Infinity : this.#stream.exponentialInverse() * (this.#everyNs / count);
     // The number of pods changes: a long gap is drawn anew on the way, which has no memory.
@@ -92,15 +94,15 @@ export class TokenRefresh {
     if (worker === null) return;
     const behindNs = this.#behindNs(worker.member);
     if (behindNs > 0 && this.#stream.uniform() * (this.#everyNs + behindNs) > this.#everyNs) return;
-    this.#ask(worker);
+    this.#ask(worker, this.#o.cohort);
   }
 
-  #ask(worker: PodWorker): void {
+  #ask(worker: PodWorker, members: number): void {
     if (worker.state !== 'running' || !usesToken(worker.pod.spec)) return;
     const { member, slot, serial, pod } = worker;
     const path = pathOf(pod.meta.namespace, pod.spec.serviceAccount || 'default');
     const op = this.#o.ops.begin('tokenRefresh', member, slot, serial, 0);
-    this.#o.send(member, tokenCall(path, pod.meta.uid), op);
+    this.#o.send(member, tokenCall(path, pod.meta.uid, members), op);
   }
 
   // --- Nodes whose clocks err -------------------------------------------------------------------
@@ -142,7 +144,7 @@ export class TokenRefresh {
     let at = Math.floor(this.#stream.uniform() * pods.size);
     for (const worker of pods) {
       if (at-- > 0) continue;
-      this.#ask(worker);
+      this.#ask(worker, 1);
       return;
     }
   }

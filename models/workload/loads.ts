@@ -4,7 +4,7 @@
  * One idea: a load plans its calls by the clock (open loop) or by its answers (closed loop), and
  * knows of the cluster only what it made itself and what the scenario lists.
  */
-import type { Stream } from '../../src/core/index.ts';
+import { hashText, type Stream } from '../../src/core/index.ts';
 import type { Counter, Tally } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type {
@@ -260,7 +260,7 @@ export class Load {
     const mutate =
       load.kind === 'scale'
         ? scaledTo(this.#replicas(load))
-        : rolledOut(`${load.name} ${nowNs}`, load.template);
+        : rolledOut(templateHash(load.name, nowNs), load.template);
     this.#send({ verb: 'patch', resource, path, mutate, bodyBytes: 500 });
   }
 
@@ -310,6 +310,11 @@ function scaledTo(replicas: number) {
 }
 
 /** Another revision of its template: a new one, with the labels of before, or the same again. */
+/** Ten characters, as pod-template-hash has; names of pods are made of it. */
+function templateHash(load: string, nowNs: number): string {
+  return hashText(`${load} ${nowNs}`).slice(0, 10);
+}
+
 function rolledOut(hash: string, template: PodTemplateScenario | null) {
   return withSpec(({ template: before }) => ({
     template:

@@ -329,7 +329,7 @@ class CopyMaker {
       spec: {
         everyNs: this.#set.everyNs,
         phaseNs: 0,
-        concurrencyPolicy: 'Allow',
+        concurrencyPolicy: this.#set.concurrencyPolicy,
         suspend: false,
         job: this.#jobSpec(),
         successfulJobsHistoryLimit: 3,

@@ -233,6 +233,7 @@ export interface CloudApiScenario {
   readonly describeLatency: DistributionSpec;
   readonly routeLatency: DistributionSpec;
   readonly loadBalancerLatency: DistributionSpec;
+  readonly loadBalancerHostsLatency: DistributionSpec;
   readonly instanceBoot: DistributionSpec;
   readonly volumeProvision: DistributionSpec;
   readonly volumeAttach: DistributionSpec;
@@ -321,6 +322,7 @@ export interface ObjectSetScenario {
   readonly completions: number;
   readonly parallelism: number;
   readonly everyNs: number;
+  readonly concurrencyPolicy: 'Allow' | 'Forbid' | 'Replace';
   readonly hpa: {
     /** Copy by copy of the autoscaler, those of this set are scaled. */
     readonly target: Pick<ObjectSetScenario, 'kind' | 'name' | 'copies'>;

@@ -80,6 +80,20 @@ test('requests and events count for each node, and the store keeps its size', ()
   );
 });
 
+test('renewals of tokens are as many, in fewer calls', () => {
+  // 800 pods renew every 2,886 s: 277 in 1,000 s; 69 calls of four have a deviation of 12 %.
+  const objects = [{ kind: 'Deployment', name: 'web', replicas: 800, template: { cpu: '1m' } }];
+  const tokens = (heartbeatCohort: number) => {
+    const cluster = clusterOf({ nodeGroups, heartbeatCohort, objects }, { horizon: '1000s' });
+    return counted(simulate(cluster), 'apiserver_request_total', { subresource: 'token' });
+  };
+  for (const cohort of [1, 4]) {
+    const found = tokens(cohort);
+    assert.ok(Math.abs(found / 277 - 1) < 0.3, `${found} in cohorts of ${cohort}`);
+    assert.equal(found % cohort, 0);
+  }
+});
+
 test('only clusters of more than 20,000 nodes have cohorts, and their summary says so', () => {
   const sizeOf = (count: number, more: Value = {}) => {
     const scenario = clusterOf({ nodeGroups: [{ name: 'worker', count }], ...more });

@@ -372,7 +372,9 @@ function fieldsOf(kind: string, value: JsonMap): JsonMap | null {
       const seconds = cronPeriodS(textOf(spec.schedule));
       if (seconds === null) return null;
       const every = formatUnit('duration', Math.round(seconds) * 1e9);
-      return { every, ...jobFields(mapOf(at(spec, 'jobTemplate', 'spec'))) };
+      const concurrencyPolicy = ['Forbid', 'Replace'].find((one) => one === spec.concurrencyPolicy);
+      const job = jobFields(mapOf(at(spec, 'jobTemplate', 'spec')));
+      return compact({ every, concurrencyPolicy, ...job });
     }
     case 'Pod':
       return {};

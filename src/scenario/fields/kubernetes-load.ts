@@ -293,6 +293,10 @@ export const objectSetFields = {
     default: '1m',
     min: '1s',
   }),
+  concurrencyPolicy: field.choice(['Allow', 'Forbid', 'Replace'], {
+    description: 'CronJob: whether a job that is due runs beside the last, waits, or ends it.',
+    default: 'Allow',
+  }),
   target: field.string({
     description: 'HorizontalPodAutoscaler: name of the object set that it scales.',
     example: 'web',

@@ -342,8 +342,12 @@ export const cloudFields = {
     default: '{ lognormal: { p50: 3s, p99: 12s } }',
   }),
   loadBalancer: field.distribution('duration', {
-    description: 'Time to make a load balancer.',
+    description: 'Time to make a load balancer, or to delete it.',
     default: '{ lognormal: { p50: 40s, p99: 180s } }',
+  }),
+  loadBalancerHosts: field.distribution('duration', {
+    description: 'Time to tell one load balancer that nodes have come or gone; an estimate.',
+    default: '{ lognormal: { p50: 3s, p99: 12s } }',
   }),
   boot: field.distribution('duration', {
     description: 'From the order of an instance to its kubelet.',
@@ -441,7 +445,8 @@ export const kubernetesFields = {
   heartbeatCohort: field.integer({
     description:
       'Equal nodes whose heartbeats are simulated as one call, which costs and counts as theirs ' +
-      'together; 1: each node by itself. Nodes that a fault touches are by themselves anyway.',
+      'together, and as many renewals of tokens; 1: each node by itself. Nodes that a fault ' +
+      'touches are by themselves anyway.',
     defaultNote: '1 for up to 20,000 nodes, then one for each 5,000, at most 50',
     min: '1',
     max: '1000',

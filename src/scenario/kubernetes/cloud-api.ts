@@ -10,6 +10,7 @@ export function cloudApiOf(v: ValueOf<typeof cloudFields>): CloudApiScenario {
     describeLatency: v.describe.spec,
     routeLatency: v.route.spec,
     loadBalancerLatency: v.loadBalancer.spec,
+    loadBalancerHostsLatency: v.loadBalancerHosts.spec,
     instanceBoot: v.boot.spec,
     volumeProvision: v.provision.spec,
     volumeAttach: v.attach.spec,

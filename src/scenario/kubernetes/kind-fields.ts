@@ -39,6 +39,7 @@ export const kindsOfField: Readonly<Record<string, readonly string[] | undefined
   completions: JOBS,
   parallelism: JOBS,
   every: ['CronJob'],
+  concurrencyPolicy: ['CronJob'],
   target: AUTOSCALER,
   maxReplicas: AUTOSCALER,
   targetCpuUtilization: AUTOSCALER,

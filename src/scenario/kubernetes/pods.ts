@@ -323,6 +323,7 @@ export function objectSetOf(
     completions: value.completions ?? value.replicas,
     parallelism: value.parallelism ?? value.replicas,
     everyNs: value.every,
+    concurrencyPolicy: value.concurrencyPolicy,
     hpa:
       value.target === undefined
         ? null

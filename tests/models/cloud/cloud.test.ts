@@ -127,6 +127,32 @@ kubernetes:
   assert.equal(count('apiserver_request_total', patches), 1);
 });
 
+test('load balancers are told of nodes that come, in rounds, and of none where nothing changes', () => {
+  const updates = (joining: number) =>
+    run(`
+horizon: 120s
+kubernetes:
+  nodeGroups: [{ name: worker, count: 2, joining: ${joining}, joinAt: 5s }]
+  cloudControllerManager: { describe: 100ms, loadBalancerHosts: 10s }
+  objects: [{ kind: Deployment, name: web, copies: 3, service: LoadBalancer }]
+`).count('wavetank_cloud_calls_total', { call: 'updateLoadBalancer' });
+  // The first node makes all three due. The others come while the first is being told, which is
+  // then due once more; the other two have not been told yet.
+  assert.deepEqual([0, 1, 5].map(updates), [0, 3, 4]);
+});
+
+test('a load balancer goes with its service', () => {
+  const { count } = run(`
+horizon: 90s
+kubernetes:
+  nodeGroups: [{ name: worker, count: 2 }]
+  cloudControllerManager: { loadBalancer: 20s }
+  objects: [{ kind: Service, name: shop, copies: 2, service: LoadBalancer }]
+  load: [{ name: end, start: 5s, delete: { target: shop } }]
+`);
+  assert.equal(count('wavetank_cloud_calls_total', { call: 'deleteLoadBalancer' }), 2);
+});
+
 test('calls beyond the rate of the cloud wait', () => {
   // 30 nodes join at once; the cloud allows one call of a kind a second: the last one is looked up
   // after half a minute, so fewer than all have routes within 20 s.

@@ -29,6 +29,7 @@ function bed(o: { readonly apiQps?: number; readonly attachQps?: number } = {}) 
       describeLatency: constant(100 * MS),
       routeLatency: constant(S),
       loadBalancerLatency: constant(30 * S),
+      loadBalancerHostsLatency: constant(3 * S),
       instanceBoot: constant(40 * S),
       volumeProvision: constant(3 * S),
       volumeAttach: constant(6 * S),

@@ -1,0 +1,122 @@
+/**
+ * The service controller of a cloud-controller-manager: a load balancer for each Service that asks
+ * for one, pointed at the nodes that the cloud knows, until the Service goes.
+ *
+ * The one idea: a node that comes or goes makes every load balancer due, and the work queue joins
+ * what is due already; so a storm of nodes costs rounds of calls, not nodes times services.
+ *
+ * Left out: the finalizer (who was away when a Service went leaves its load balancer behind),
+ * events, nodes that are excluded by a label, and by readiness as before 1.27 (KEP-3458).
+ * Source: kubernetes/cloud-provider controllers/service/controller.go.
+ */
+import type { ModelContext } from '../../src/resource/index.ts';
+import {
+  type ApiClient,
+  type ClientLibrary,
+  type ComponentProcess,
+  type Informer,
+  type ItemQueue,
+  type Sync,
+  Workers,
+} from '../client-go/index.ts';
+import type { Service } from '../objects/index.ts';
+import type { Cloud } from './cloud.ts';
+
+/** minRetryDelay, maxRetryDelay. */
+const RETRY = { baseDelayNs: 5e9, maxDelayNs: 300e9 };
+const PATCH_BYTES = 300;
+
+export interface ServiceControllerOptions {
+  readonly library: ClientLibrary;
+  readonly process: ComponentProcess;
+  readonly client: ApiClient;
+  readonly services: Informer<'services'>;
+  readonly cloud: Cloud;
+  /** --concurrent-service-syncs: of services, and as many for their hosts. */
+  readonly workers: number;
+}
+
+export class ServiceController {
+  readonly workers: readonly Workers[];
+  readonly #ctx: ModelContext;
+  readonly #o: ServiceControllerOptions;
+  readonly #queue: ItemQueue;
+  readonly #hostsQueue: ItemQueue;
+  /** Paths of the services that have a load balancer, or are getting one just now. */
+  readonly #balanced = new Set<string>();
+
+  constructor(ctx: ModelContext, o: ServiceControllerOptions) {
+    this.#ctx = ctx;
+    this.#o = o;
+    const { library, process, workers: count } = o;
+    this.#queue = library.queue({ name: 'service', process, ...RETRY });
+    this.#hostsQueue = library.queue({ name: 'node', process, ...RETRY });
+    this.workers = [
+      new Workers(ctx, { process, count, queue: this.#queue, sync: (key) => this.#sync(key) }),
+      new Workers(ctx, {
+        process,
+        count,
+        queue: this.#hostsQueue,
+        sync: (key) => this.#updateHosts(key),
+      }),
+    ];
+    o.services.addHandlers({
+      onAdd: ({ spec, status, meta }) => {
+        if (spec.type !== 'LoadBalancer') return;
+        if (status.loadBalancerReady) this.#balanced.add(meta.path);
+        else this.#queue.add(meta.path);
+      },
+      onDelete: ({ spec, meta }) => {
+        if (spec.type === 'LoadBalancer') this.#queue.add(meta.path);
+      },
+    });
+    process.onStop(() => this.#balanced.clear());
+  }
+
+  /** A node has got its providerID or has gone, or nobody knows what was told last. */
+  nodesChanged(): void {
+    for (const path of this.#balanced) this.#hostsQueue.add(path);
+  }
+
+  *#sync(path: string): Sync {
+    const service = this.#o.services.get(path);
+    if (service === undefined) return yield* this.#delete(path);
+    return service.status.loadBalancerReady || (yield* this.#ensure(service));
+  }
+
+  *#ensure({ meta: { namespace, path, createdNs } }: Service): Sync {
+    this.#balanced.add(path);
+    if ((yield* this.#o.cloud.call('createLoadBalancer')) !== '') {
+      this.#balanced.delete(path);
+      return false;
+    }
+    const pending = this.#o.client.start({
+      verb: 'patch',
+      resource: 'services',
+      subresource: 'status',
+      namespace,
+      path,
+      bodyBytes: PATCH_BYTES,
+      // Of the path of a service.
+      mutate: (current) =>
+        ({ ...current, resourceVersion: 0, status: { loadBalancerReady: true } }) as Service,
+    });
+    yield pending;
+    if ((pending.result?.code ?? 0) >= 300) return false;
+    const { sim, metrics } = this.#ctx;
+    metrics.tally('wavetank_service_address_duration_seconds').record(sim.nowNs - createdNs);
+    return true;
+  }
+
+  *#delete(path: string): Sync {
+    if (!this.#balanced.has(path)) return true;
+    if ((yield* this.#o.cloud.call('deleteLoadBalancer')) !== '') return false;
+    this.#balanced.delete(path);
+    return true;
+  }
+
+  *#updateHosts(path: string): Sync {
+    if (this.#o.services.get(path) === undefined) return true;
+    return (yield* this.#o.cloud.call('updateLoadBalancer')) === '';
+  }
+}
