@@ -13,7 +13,7 @@ base:
   kubernetes:
     version: "1.30"
     # All of the machine is for the API server: 280 MB of it without an object.
-    controlPlane: { replicas: 1, cores: 8, memory: 2432MiB, topology: external }
+    controlPlane: { replicas: 1, cores: 16, memory: 2432MiB, topology: external }
     nodeGroups: [{ name: worker, count: 40 }]
     objects:
       - { kind: Deployment, name: many, copies: 40, replicas: 100, template: { cpu: 1m, memory: 1MB } }

@@ -12,7 +12,7 @@ base:
   etcd: { version: "3.5", members: 1 }
   kubernetes:
     version: "1.30"
-    controlPlane: { replicas: 1, cores: 8, memory: 2600MiB, topology: external }
+    controlPlane: { replicas: 1, cores: 16, memory: 2900MiB, topology: external }
     nodeGroups: [{ name: worker, count: 40 }]
     objects:
       - { kind: Deployment, name: many, copies: 40, replicas: 100, template: { cpu: 1m, memory: 1MB } }
@@ -81,7 +81,7 @@ claims:
     verdict: true only if
     condition: >-
       the memory carries the lists as they come, but not those that have gathered: here flow control
-      lets them in all at once, 9 s after each start. More memory, seats for fewer lists, a second
+      lets them in all at once, 10 s after each start. More memory, seats for fewer lists, a second
       server to go to, or lists that take little memory prevent it.
   - name: probes
     claim: A kubelet may kill an API server again and again before its caches are full.
@@ -149,7 +149,7 @@ thresholds:
     claim: probes
     shows: the same with the probes of kubeadm, with 1.35, or with 60 s of grace
     where: { case: [probes of kubeadm, '3 failures, 1.35', '3 failures, 60 s of grace'] }
-  # For the record: beyond 2.73 GB its machine is full, where it has no more.
+  # For the record: beyond 3.04 GB its machine is full, where it has no more.
   - metric: 'wavetank_memory_resident_bytes{process="kube-apiserver/0"}'
     expect: max < 25GB
 
@@ -164,6 +164,6 @@ quick:
 verdict:
   good: >-
     A server that carried its lists for as long as it lived is killed again and again after one
-    death, or after a storm that is over: 9 s after each start it takes in at once what has gathered.
+    death, or after a storm that is over: 10 s after each start it takes in at once what has gathered.
     Fewer seats prevent that, as do memory, other servers, and lists that need little.
   bad: An overload ends by itself that did not before, or one of the cures cures it no more.

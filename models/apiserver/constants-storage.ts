@@ -1,6 +1,6 @@
 /**
  * Costs of storage and watch cache in one kube-apiserver: CPU time of one core. Encoding is
- * measured (kubernetes#138327); calls to etcd and the fan-out of watches are fitted to a real
+ * measured (kubernetes#138327); calls to etcd, lists and the fan-out of watches are fitted to a real
  * server (experiments/validation-api-server); the rest are estimates.
  */
 import type { ConstantEntry } from '../../src/core/index.ts';
@@ -8,6 +8,7 @@ import type { ConstantEntry } from '../../src/core/index.ts';
 const ENCODE = 'kubernetes#138327: 26.6 us to encode a pod of 9.5 kB';
 const INIT = 'kubernetes#139619: 150,000 pods in 6.1 s (1.36), 2.74 s (1.37), less reading in etcd';
 const REAL = 'experiments/validation-api-server';
+const LISTS = `${REAL}: LIST from etcd`;
 const FAN_OUT = `${REAL}: PUT of leases with 20 and 100 watchers; a watcher: system call, TLS, frame`;
 
 export const storageConstants: readonly ConstantEntry[] = [
@@ -25,6 +26,9 @@ export const storageConstants: readonly ConstantEntry[] = [
   entry('storage.encodeByteNs', 2.4, 1, 6, 'issue', ENCODE),
   entry('storage.decodeNs', 4_000, 1_000, 20_000, 'estimate', 'one object, its bytes apart'),
   entry('storage.decodeByteNs', 2, 1, 8, 'issue', INIT),
+  entry('storage.listFieldByteNs', 3, 0.5, 8, 'fitted', `${LISTS}: on top, a byte of fields`),
+  entry('storage.listGarbageNs', 5_000, 0, 15_000, 'fitted', `${LISTS}: garbage of an object`),
+  entry('storage.listGarbageByteNs', 7, 2, 15, 'fitted', `${LISTS}: garbage of a byte of fields`),
   entry('storage.jsonByteNs', 18, 8, 60, 'estimate', 'custom resources: JSON, either way'),
   entry('storage.watchReadNs', 9_000, 3_000, 20_000, 'measured', 'as client.eventNs'),
   entry('storage.watchBatchReadNs', 1_000, 300, 3_000, 'estimate', 'as client.batchEventNs'),

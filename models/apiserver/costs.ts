@@ -1,6 +1,7 @@
 /** CPU of the steps of a request (ns), from the registry of constants. */
 import type { Constants } from '../../src/core/index.ts';
 import type { ApiServerScenario } from '../../src/scenario/types.ts';
+import { STRUCTURE_BYTES_MAX } from '../objects/index.ts';
 import type { Request } from './request.ts';
 import type { StoreResult } from './storage/types.ts';
 import type { WebhookTable } from './webhooks.ts';
@@ -9,11 +10,6 @@ import type { WebhookTable } from './webhooks.ts';
 const GZIP_BYTES_MIN = 128 * 1024;
 /** Body of a PATCH that says nothing else. */
 const PATCH_BYTES = 300;
-/**
- * So much of an object is structure; beyond are long strings and atomic lists, as a node's images,
- * that field sets take as one.
- */
-const STRUCTURE_BYTES_MAX = 5000;
 /** A line of /metrics: a bucket with all its labels. */
 const METRICS_LINE_BYTES = 250;
 /** A Status, headers apart. */

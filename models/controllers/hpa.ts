@@ -4,7 +4,7 @@
  *
  * Follows kubernetes/pkg/controller/podautoscaler/{horizontal.go,replica_calculator.go}.
  * metrics-server is asked each time; what it would say is what a running pod's containers are said
- * to use.
+ * to use, or its part of a demand.
  * Left out: memory and custom metrics, behaviour policies other than the defaults.
  */
 import type { ApiClient, EventRecorder, Informer, WorkQueue } from '../client-go/index.ts';
@@ -164,9 +164,10 @@ export class HorizontalController implements Controller {
     pods: readonly Pod[],
   ): number {
     const { sim, scenario } = this.#env;
-    const { minReplicas, maxReplicas, targetCpuUtilization } = scaler.spec;
+    const { minReplicas, maxReplicas, targetCpuUtilization, cpuDemandMilli } = scaler.spec;
+    const usage = cpuDemandMilli === undefined ? this.#usage : sharedUsage(cpuDemandMilli, pods);
     const target = { utilization: targetCpuUtilization, tolerance: scenario.hpaTolerance };
-    const { replicas } = calculateReplicas(current, pods, target, this.#usage, sim.nowNs);
+    const { replicas } = calculateReplicas(current, pods, target, usage, sim.nowNs);
     // recordInitialRecommendation: nothing shrinks in the first window.
     const window = this.#recommended.get(key) ?? [{ atNs: sim.nowNs, replicas: current }];
     const fromNs = sim.nowNs - scenario.hpaDownscaleStabilizationNs;
@@ -245,6 +246,15 @@ function isUnready(pod: Pod, nowNs: number): boolean {
   }
   const neverReady = Number.isNaN(pod.status.readySinceNs);
   return !pod.status.ready && neverReady && ageNs < READINESS_DELAY_NS;
+}
+
+/** Requests go to the pods that are ready, to each as many. */
+function sharedUsage(demandMilli: number, pods: readonly Pod[]): CpuUsage {
+  const ready = pods.filter((pod) => pod.status.ready && !isBeingDeleted(pod)).length;
+  return ({ status }) => {
+    if (status.phase !== 'Running') return Number.NaN;
+    return status.ready ? demandMilli / ready : 0;
+  };
 }
 
 /** The stand-in of metrics-server: what running containers are said to use. */

@@ -149,6 +149,12 @@ export function resourceInfo(name: ResourceName): ResourceInfo {
   return info;
 }
 
+/**
+ * So much of an object is structure; beyond are long strings and atomic lists, as a node's images,
+ * that field sets take as one.
+ */
+export const STRUCTURE_BYTES_MAX = 5000;
+
 /** What is sent of an object where only its metadata may be asked for. */
 export function sentBytes({ bytes }: KubeObject, metadataOnly: boolean | undefined): number {
   return metadataOnly === true ? Math.min(bytes, METADATA_BYTES) : bytes;

@@ -168,6 +168,8 @@ export interface HorizontalPodAutoscaler extends KubeObject {
     readonly maxReplicas: number;
     /** Of the requested CPU. */
     readonly targetCpuUtilization: number;
+    /** wavetank's own: CPU that the ready pods share; absent: each uses what it is said to. */
+    readonly cpuDemandMilli?: number;
   };
   readonly status: { readonly currentReplicas: number; readonly desiredReplicas: number };
 }

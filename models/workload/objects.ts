@@ -376,6 +376,7 @@ class CopyMaker {
         minReplicas: hpa.minReplicas,
         maxReplicas: hpa.maxReplicas,
         targetCpuUtilization: hpa.targetCpuUtilization,
+        cpuDemandMilli: hpa.cpuDemandMilli ?? undefined,
       },
       status: { currentReplicas: 0, desiredReplicas: 0 },
     };

@@ -329,6 +329,8 @@ export interface ObjectSetScenario {
     readonly minReplicas: number;
     readonly maxReplicas: number;
     readonly targetCpuUtilization: number;
+    /** Null: pods use what their containers say. */
+    readonly cpuDemandMilli: number | null;
   } | null;
   /** Pods run on these nodes (imported); in the order of the pods. Empty = placed at the start. */
   readonly nodes: readonly string[];

@@ -22,6 +22,7 @@ import {
   type StoredValue,
   TimeoutRing,
 } from '../../etcd/index.ts';
+import { type KubeObject, resourceInfo } from '../../objects/index.ts';
 import type { StorageCosts } from './storage-costs.ts';
 import type { ReplicaCpu, Transformer } from './types.ts';
 
@@ -319,7 +320,7 @@ export class EtcdClient implements PortClients {
     let workNs = this.#costs.receiveNs;
     const json = this.#calls[slot]?.json === true;
     if (read !== null) {
-      workNs += this.#decodePage(read, json, this.#calls[slot]?.decoders ?? 1);
+      workNs += this.#decodePage(read, this.#calls[slot]?.decoders ?? 1);
     } else if (value !== null && this.#objectsIn(slot) > 0) {
       workNs += this.#costs.decode(value.bytes, json) + this.#decryptNs(1, value.bytes);
     }
@@ -335,11 +336,15 @@ export class EtcdClient implements PortClients {
   }
 
   /** What one goroutine does of it; the others run beside it, and nobody waits for them. */
-  #decodePage(read: GroupRead, json: boolean, decoders: number): number {
+  #decodePage(read: GroupRead, decoders: number): number {
     const objects = read.to - read.from;
-    const allNs = this.#costs.decodeMany(objects, read.bytes, json);
-    const ns = allNs + this.#decryptNs(objects, read.bytes);
-    const parts = Math.max(1, Math.min(decoders, objects));
+    if (read.values === null || objects === 0) return 0;
+    // The values of a group are objects of one resource.
+    const info = resourceInfo((read.values[read.from] as KubeObject).resource);
+    const { decodeNs, garbageNs } = this.#costs.page(info, objects, read.bytes);
+    if (garbageNs > 0) this.#cpu.execute(garbageNs, this.#besideType, 0, 0);
+    const ns = decodeNs + this.#decryptNs(objects, read.bytes);
+    const parts = Math.min(decoders, objects);
     for (let i = 1; i < parts; i++) this.#cpu.execute(ns / parts, this.#besideType, 0, 0);
     return ns / parts;
   }

@@ -307,10 +307,16 @@ export const objectSetFields = {
     min: '1',
   }),
   targetCpuUtilization: field.ratio({
-    description: 'HorizontalPodAutoscaler: used CPU over requested; pods always use 50 %.',
+    description: 'HorizontalPodAutoscaler: used CPU over requested.',
     default: '80%',
     min: '0.01',
     max: '10',
+  }),
+  cpuDemand: field.cpu({
+    description: 'HorizontalPodAutoscaler: CPU that the ready pods of its target share.',
+    defaultNote: 'each pod uses half of what it requests, however many there are',
+    min: '0',
+    example: '"4"',
   }),
 };
 

@@ -43,6 +43,7 @@ export const kindsOfField: Readonly<Record<string, readonly string[] | undefined
   target: AUTOSCALER,
   maxReplicas: AUTOSCALER,
   targetCpuUtilization: AUTOSCALER,
+  cpuDemand: AUTOSCALER,
 } satisfies Partial<Record<keyof ObjectSetValue, readonly string[]>>;
 
 /** A field with its default value passes: a scenario is printed with all of them. */

@@ -332,6 +332,7 @@ export function objectSetOf(
             minReplicas: value.replicas,
             maxReplicas: value.maxReplicas,
             targetCpuUtilization: value.targetCpuUtilization,
+            cpuDemandMilli: value.cpuDemand ?? null,
           },
     nodes: value.nodes,
     pending: value.pending,
