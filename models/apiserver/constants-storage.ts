@@ -1,7 +1,7 @@
 /**
  * Costs of storage and watch cache in one kube-apiserver: CPU time of one core. Encoding is
- * measured (kubernetes#138327); calls to etcd, lists and the fan-out of watches are fitted to a real
- * server (experiments/validation-api-server); the rest are estimates.
+ * measured (kubernetes#138327); calls to etcd, lists and the fan-out of watches are fitted to a
+ * real server (experiments/validation-api-server); the rest are estimates.
  */
 import type { ConstantEntry } from '../../src/core/index.ts';
 

@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { resourceInfos } from '../../models/objects/index.ts';
-import { objectSetFields } from '../../src/scenario/fields/kubernetes-load.ts';
+import { objectSetFields } from '../../src/scenario/fields/kubernetes-objects.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
 import { resultOf } from '../support/result-of.ts';
 

@@ -5,8 +5,9 @@ import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
 import { agentGroup } from './kubernetes-agents.ts';
 import { autoscalerGroup } from './kubernetes-autoscaler.ts';
-import { loadGroup, objectSetGroup } from './kubernetes-load.ts';
+import { loadGroup } from './kubernetes-load.ts';
 import { nodeGroupGroup } from './kubernetes-nodes.ts';
+import { objectSetGroup } from './kubernetes-objects.ts';
 import { etcdPod, probesOfComponents, probesOfServers } from './probes.ts';
 
 const extraArgs = (component: string, example: string) =>

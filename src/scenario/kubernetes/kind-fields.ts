@@ -1,6 +1,6 @@
 /** Fields of an object set that are of some kinds only: of others they would do nothing. */
 import type { Checker } from '../checker.ts';
-import { type ObjectSetValue, objectSetGroup } from '../fields/kubernetes-load.ts';
+import { type ObjectSetValue, objectSetGroup } from '../fields/kubernetes-objects.ts';
 import { groupNode } from '../print-fields.ts';
 
 export const WITH_PODS: readonly string[] = [

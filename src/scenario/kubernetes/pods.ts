@@ -18,12 +18,12 @@ import {
   type Toleration,
 } from '../../../models/objects/index.ts';
 import type { Checker } from '../checker.ts';
+import type { ImageValue } from '../fields/kubernetes-nodes.ts';
 import {
   type ObjectSetValue,
   type TemplateValue,
   templateGroup,
-} from '../fields/kubernetes-load.ts';
-import type { ImageValue } from '../fields/kubernetes-nodes.ts';
+} from '../fields/kubernetes-objects.ts';
 import type { ObjectSetScenario, PodTemplateScenario } from '../kubernetes-types.ts';
 import { Cursor } from './cursor.ts';
 import { checkKindFields, WITH_PODS } from './kind-fields.ts';
