@@ -8,7 +8,6 @@
  * replica was away, until GOAWAY.
  * Sources: golang.org/x/net/http2 client_conn_pool.go, client-go transport/cache.go.
  */
-
 import type { Credentials } from '../machine/index.ts';
 import type { HostId } from '../network/index.ts';
 import { NONE } from '../objects/index.ts';
@@ -51,8 +50,6 @@ const TLS_POLL_NS = 1e9;
 /** resolv.conf(5): a question to a resolver is repeated once, after 5 s. */
 const LOOKUP_TRY_NS = 5e9;
 const LOOKUP_TRIES = 2;
-
-/** Shared by the many that have nothing. */
 
 type DialState = 'idle' | 'lookup' | 'syn' | 'answer';
 
