@@ -6,7 +6,7 @@ metadata:
 question: Does a cluster of 100 nodes keep its service levels as it is filled with 30 pods a node, scaled and emptied?
 
 base:
-  horizon: 720s
+  horizon: 980s
   warmup: 5s
   seriesInterval: 10s
   etcd: { version: "3.6", members: 1 }
@@ -19,27 +19,65 @@ base:
     kubeControllerManager: { extraArgs: { kube-api-qps: "100", kube-api-burst: "100" } }
     kubeScheduler: { config: { clientConnection: { qps: 100, burst: 100 } } }
     nodeGroups: [{ name: worker, count: 100, zones: [a, b, c] }]
+    objects: [{ kind: StorageClass, name: standard }]
     load:
-      # 3,000 pods: a quarter in Deployments of 250, a quarter in those of 30, half in those of 5.
+      # 3,000 pods: a quarter in workloads of 250, a quarter in those of 30, half in those of 5.
+      # One of each size is a Job, one of the smaller two a StatefulSet.
+      - name: big-job
+        start: 210s
+        create:
+          kind: Job
+          replicas: 250
+          completions: 750
+          template: &pod
+            cpu: 5m
+            memory: 20MB
+            terminationGracePeriodSeconds: 1
+            runsFor: forever
+            stopsAfter: 0s
+            tolerations:
+              - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 900 }
+              - { key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 900 }
+      - { name: medium-job, start: 70s, create: { kind: Job, replicas: 30, completions: 90, template: *pod } }
+      - { name: small-job, start: 30s, create: { kind: Job, replicas: 5, completions: 15, template: *pod } }
+      - name: medium-set
+        start: 50s
+        create: &set { kind: StatefulSet, replicas: 30, podManagementPolicy: Parallel, service: Headless, claims: [{ name: pv, size: 100MiB }], template: *pod }
+      - { name: small-set, start: 90s, create: { <<: *set, replicas: 5 } }
+      - name: daemon
+        start: 130s
+        create: { kind: DaemonSet, maxUnavailable: "10", template: { <<: *pod, priority: 1000000, tolerations: [] } }
       - name: big
         start: 10s
         rate: 0.01/s
-        create: { kind: Deployment, copies: 3, replicas: 250, service: ClusterIP, template: { cpu: 5m, memory: 20MB } }
-      - name: medium
-        start: 10s
-        rate: 0.083/s
-        create: { kind: Deployment, copies: 25, replicas: 30, service: ClusterIP, template: { cpu: 5m, memory: 20MB } }
-      - name: small
-        start: 10s
-        rate: 1/s
-        create: { kind: Deployment, copies: 300, replicas: 5, service: ClusterIP, template: { cpu: 5m, memory: 20MB } }
-      # Each Deployment to a size from half of its own to one and a half times it.
-      - { name: scale-big, start: 320s, over: 75s, scale: { target: big, replicas: 125, replicasMax: 375 } }
-      - { name: scale-medium, start: 320s, over: 75s, scale: { target: medium, replicas: 15, replicasMax: 45 } }
-      - { name: scale-small, start: 320s, over: 75s, scale: { target: small, replicas: 2, replicasMax: 7 } }
-      - { name: delete-big, start: 410s, over: 300s, delete: { target: big } }
-      - { name: delete-medium, start: 410s, over: 300s, delete: { target: medium } }
-      - { name: delete-small, start: 410s, over: 300s, delete: { target: small } }
+        create: &deployment { kind: Deployment, copies: 2, replicas: 250, service: ClusterIP, template: { <<: *pod, secrets: 1, configMaps: 1 } }
+      - { name: medium, start: 10s, rate: 0.077/s, create: { <<: *deployment, copies: 23, replicas: 30 } }
+      - { name: small, start: 10s, rate: 1/s, create: { <<: *deployment, copies: 298, replicas: 5 } }
+      # Each to a size from half of its own to one and a half times it; the DaemonSet is updated.
+      - { name: scale-big, start: 320s, over: 75s, scale: &big { target: big, replicas: 125, replicasMax: 375 } }
+      - { name: scale-medium, start: 320s, over: 75s, scale: &medium { target: medium, replicas: 15, replicasMax: 45 } }
+      - { name: scale-small, start: 320s, over: 75s, scale: &small { target: small, replicas: 2, replicasMax: 7 } }
+      - { name: scale-big-job, start: 320s, over: 37s, scale: { <<: *big, target: big-job } }
+      - { name: scale-medium-job, start: 320s, over: 37s, scale: { <<: *medium, target: medium-job } }
+      - { name: scale-small-job, start: 320s, over: 37s, scale: { <<: *small, target: small-job } }
+      - { name: scale-medium-set, start: 320s, over: 37s, scale: { <<: *medium, target: medium-set } }
+      - { name: scale-small-set, start: 320s, over: 37s, scale: { <<: *small, target: small-set } }
+      - { name: update-daemon, start: 320s, over: 37s, rollout: { target: daemon } }
+      # The pods whose start-up the CI judges: 500 of them, each alone, into the full cluster.
+      - { name: latency, start: 410s, rate: 5/s, create: { kind: Deployment, namespace: latency, copies: 500, template: { <<: *pod, cpu: 100m, memory: 350MB } } }
+      - { name: delete-latency, start: 520s, over: 100s, delete: { target: latency } }
+      - { name: delete-big, start: 620s, over: 300s, delete: { target: big } }
+      - { name: delete-medium, start: 620s, over: 300s, delete: { target: medium } }
+      - { name: delete-small, start: 620s, over: 300s, delete: { target: small } }
+      - { name: delete-big-job, start: 620s, over: 214s, delete: { target: big-job } }
+      - { name: delete-medium-job, start: 620s, over: 214s, delete: { target: medium-job } }
+      - { name: delete-small-job, start: 620s, over: 214s, delete: { target: small-job } }
+      - { name: delete-medium-set, start: 620s, over: 214s, delete: { target: medium-set } }
+      - { name: delete-small-set, start: 620s, over: 214s, delete: { target: small-set } }
+      - { name: delete-daemon, start: 620s, over: 214s, delete: { target: daemon } }
+  # The chaos monkey: 1 % of the nodes, for ten minutes.
+  faults:
+    - { at: 300s, kill: node/worker-7, for: 10m }
 
 sweep:
   - name: pace
@@ -47,8 +85,9 @@ sweep:
       10 pods/s: {}
       # As the overrides of the CI have it: 20 pods a second, 14 as they are deleted.
       20 pods/s:
+        kubernetes.load.big-job.start: 110s
         kubernetes.load.big.rate: 0.02/s
-        kubernetes.load.medium.rate: 0.166/s
+        kubernetes.load.medium.rate: 0.154/s
         kubernetes.load.small.rate: 2/s
         kubernetes.load.scale-big.over: 37s
         kubernetes.load.scale-medium.over: 37s
@@ -60,7 +99,7 @@ seeds: 1
 
 thresholds:
   - metric: wavetank_pods_started_total
-    expect: count > 2999
+    expect: count > 3599
     where: { pace: [10 pods/s, 20 pods/s] }
   - metric: wavetank_pods_started_total
     expect: count > 109
@@ -81,16 +120,18 @@ quick:
       points:
         20 pods/s, 110 pods:
           kubernetes.nodeGroups.worker.count: 10
-          kubernetes.load.big.create: { kind: Deployment, copies: 1, replicas: 30, service: ClusterIP, template: { cpu: 5m, memory: 20MB } }
-          kubernetes.load.medium.create.copies: 1
-          kubernetes.load.small.rate: 2/s
-          kubernetes.load.small.create.copies: 10
-          kubernetes.load.scale-big: { name: scale-big, start: 18s, over: 4s, scale: { target: big, replicas: 15, replicasMax: 45 } }
-          kubernetes.load.scale-medium: { name: scale-medium, start: 18s, over: 4s, scale: { target: medium, replicas: 15, replicasMax: 45 } }
-          kubernetes.load.scale-small: { name: scale-small, start: 18s, over: 4s, scale: { target: small, replicas: 2, replicasMax: 7 } }
-          kubernetes.load.delete-big: { name: delete-big, start: 25s, over: 4s, delete: { target: big } }
-          kubernetes.load.delete-medium: { name: delete-medium, start: 25s, over: 4s, delete: { target: medium } }
-          kubernetes.load.delete-small: { name: delete-small, start: 25s, over: 4s, delete: { target: small } }
+          kubernetes.load:
+            - { name: job, start: 10s, create: { kind: Job, replicas: 20, completions: 60, template: *pod } }
+            - { name: daemon, start: 12s, create: { kind: DaemonSet, template: *pod } }
+            - { name: medium, start: 11s, create: { <<: *deployment, copies: 1, replicas: 30 } }
+            - { name: small, start: 10s, rate: 2/s, create: { <<: *deployment, copies: 10, replicas: 5 } }
+            - { name: scale-job, start: 18s, over: 4s, scale: { <<: *medium, target: job } }
+            - { name: scale-medium, start: 18s, over: 4s, scale: *medium }
+            - { name: scale-small, start: 18s, over: 4s, scale: *small }
+            - { name: delete-job, start: 25s, over: 4s, delete: { target: job } }
+            - { name: delete-medium, start: 25s, over: 4s, delete: { target: medium } }
+            - { name: delete-small, start: 25s, over: 4s, delete: { target: small } }
+          faults: []
   set: { horizon: 32s }
   seeds: 1
 

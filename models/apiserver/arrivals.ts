@@ -17,6 +17,10 @@ export class Arrival implements ServedWatch {
     this.watch?.stop();
   }
 
+  resume(): void {
+    this.watch?.resume();
+  }
+
   lastBookmark(): WatchEvent | null {
     return this.watch?.lastBookmark() ?? null;
   }

@@ -67,6 +67,14 @@ export class ServerWatch implements ServedWatch, WatchSink {
     return open;
   }
 
+  get isFull(): boolean {
+    return this.sink.isFull === true;
+  }
+
+  resume(): void {
+    this.watch?.resume();
+  }
+
   lastBookmark(): WatchEvent | null {
     return this.watch?.lastBookmark() ?? null;
   }

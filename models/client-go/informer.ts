@@ -17,7 +17,13 @@ import { decodedBytes, NONE, resourceInfo, sentBytes } from '../objects/index.ts
 import type { ComponentProcess } from './process.ts';
 import type { ListWatcher } from './reflector.ts';
 import type { SerialLoop } from './serial-loop.ts';
-import type { Informer, InformerHandlers, InformerOptions, ReflectorSink } from './types.ts';
+import type {
+  Informer,
+  InformerHandlers,
+  InformerOptions,
+  ReflectorSink,
+  ResponseBody,
+} from './types.ts';
 
 interface Index<T> {
   readonly keyOf: (object: T) => string;
@@ -118,10 +124,18 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
 
   // --- ReflectorSink -----------------------------------------------------------------------------
 
-  replace(items: readonly KubeObject[], resourceVersion: number, bytes: number): void {
-    const workNs = items.length * this.#eventNs + bytes * this.#costs.byteNs;
-    if (bytes < 0) this.#replace(items, resourceVersion);
-    else this.#work(workNs, () => this.#replace(items, resourceVersion));
+  /**
+   * A streamed list is read as fast as it is decoded. Changes go into a queue without bound, and
+   * `events` pays for them: only a process that stands still leaves them unread.
+   */
+  read(bytes: number, body: ResponseBody, isList: boolean): void {
+    if (!isList && this.#process?.isFrozen !== true) body.read(bytes);
+    else this.#work(isList ? bytes * this.#costs.byteNs : 0, () => body.read(bytes));
+  }
+
+  replace(items: readonly KubeObject[], resourceVersion: number, preloaded: boolean): void {
+    if (preloaded) this.#replace(items, resourceVersion);
+    else this.#work(items.length * this.#eventNs, () => this.#replace(items, resourceVersion));
   }
 
   events(events: readonly WatchEvent[]): void {

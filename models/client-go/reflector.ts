@@ -12,14 +12,13 @@
  */
 import { assert, HORIZON_NS_MAX } from '../../src/core/index.ts';
 import type { ApiCall, ApiResult, KubeObject, ResourceName, WatchEvent } from '../objects/index.ts';
-import { sentBytes } from '../objects/index.ts';
 import type { LibraryClient, OpenedWatch } from './client.ts';
 import { keyOf } from './keys.ts';
 import type { ClientLibrary } from './library.ts';
 import type { ComponentProcess } from './process.ts';
 import type { WatchHandler } from './request.ts';
 import { isSuccess } from './results.ts';
-import type { InformerOptions, Reflector, ReflectorSink } from './types.ts';
+import type { InformerOptions, Reflector, ReflectorSink, ResponseBody } from './types.ts';
 
 /** Of who watches for the load alone: nobody looks at what comes. */
 export const NO_SINK: ReflectorSink = { replace: () => {}, events: () => {} };
@@ -75,7 +74,6 @@ export class ListWatcher implements Reflector, WatchHandler {
   #watchOnly = false;
   /** Pages, or initial events, until they are complete. */
   #items: Map<string, KubeObject> | null = null;
-  #itemBytes = 0;
 
   constructor(library: ClientLibrary, index: number, parts: ReflectorParts) {
     this.resource = parts.resource;
@@ -137,6 +135,12 @@ export class ListWatcher implements Reflector, WatchHandler {
     }
   }
 
+  onBytes(bytes: number, body: ResponseBody): void {
+    const { sink } = this.#parts;
+    if (sink.read === undefined) body.read(bytes);
+    else sink.read(bytes, body, this.#state === 'streaming');
+  }
+
   onEvents(events: readonly WatchEvent[]): void {
     this.#eventCount += events.length;
     if (this.#state === 'streaming') {
@@ -169,7 +173,8 @@ export class ListWatcher implements Reflector, WatchHandler {
     }
     const { nowNs } = this.#library.ctx.sim;
     const short = nowNs - this.#openedNs < SHORT_WATCH_NS && this.#eventCount === 0;
-    if (this.#state === 'streaming' || short) this.#sleep(false);
+    if (short) this.#sleep(false);
+    else if (this.#state === 'streaming') this.#list();
     else this.#watch(false);
   }
 
@@ -181,14 +186,13 @@ export class ListWatcher implements Reflector, WatchHandler {
     this.resourceVersion = resourceVersion;
     this.hasSynced = true;
     const life = this.#life;
-    sink.replace(items, resourceVersion, -1);
+    sink.replace(items, resourceVersion, true);
     if (life === this.#life) this.#watch(true);
   }
 
   #list(): void {
     this.lists++;
     this.#items = new Map();
-    this.#itemBytes = 0;
     if (this.#library.usesWatchList) this.#stream();
     else this.#page(0, 0);
   }
@@ -217,11 +221,10 @@ export class ListWatcher implements Reflector, WatchHandler {
         if (!event.initialEventsEnd) continue;
         const life = this.#life;
         this.#state = 'watching';
-        this.#complete(event.resourceVersion, this.#itemBytes);
+        this.#complete(event.resourceVersion);
         if (life === this.#life && i + 1 < events.length) this.onEvents(events.slice(i + 1));
         return;
       }
-      this.#itemBytes += sentBytes(event.object, this.#parts.options.metadataOnly);
       if (event.type === 'DELETED') this.#items.delete(event.object.meta.path);
       else this.#items.set(event.object.meta.path, event.object);
     }
@@ -260,17 +263,17 @@ export class ListWatcher implements Reflector, WatchHandler {
       return;
     }
     const life = this.#life;
-    this.#complete(result.resourceVersion, 0);
+    this.#complete(result.resourceVersion);
     if (life === this.#life) this.#watch(false);
   }
 
-  #complete(resourceVersion: number, bytes: number): void {
+  #complete(resourceVersion: number): void {
     const items = this.#items === null ? [] : [...this.#items.values()];
     this.#items = null;
     this.#isExpired = false;
     this.resourceVersion = resourceVersion;
     this.hasSynced = true;
-    this.#parts.sink.replace(items, resourceVersion, bytes);
+    this.#parts.sink.replace(items, resourceVersion, false);
   }
 
   // --- Cohorts: members or watches reopened together > 1 ---------------------------------------

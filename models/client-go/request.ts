@@ -15,7 +15,8 @@ import type {
 import { type ClientState, credentialOf } from './client-state.ts';
 import type { HttpConnection } from './http-connection.ts';
 import type { Transport } from './transport.ts';
-import { hearBookmark } from './watch-order.ts';
+import type { ResponseBody } from './types.ts';
+import { checkOrder, hearBookmark } from './watch-order.ts';
 
 /**
  * throttled: waits for a token; dialing: for a connection; sent: for the answer; answered: for the
@@ -30,19 +31,25 @@ export type RequestState =
   | 'open'
   | 'done';
 
+/** golang.org/x/net/http2 transport.go: transportDefaultStreamFlow. */
+const STREAM_WINDOW_BYTES = 4 * 1024 * 1024;
+const WINDOW_UPDATE_BYTES = 13;
+
 /** Who opened a watch. */
 export interface WatchHandler {
   /** Accepted by the server, or refused (then nothing else comes). */
   onOpen(result: ApiResult): void;
+  /** Before `onEvents`: it is to `read` so many bytes, now or later. Absent: they are read now. */
+  onBytes?(bytes: number, body: ResponseBody): void;
   onEvents(events: readonly WatchEvent[]): void;
   /** The server ended it; 'Reset': the connection is gone. */
   onEnd(reason: string): void;
 }
 
-/** Batches of a watch under way; an array of events, or the end with its reason. */
-type Batch = readonly WatchEvent[] | string;
+/** Batches of a watch under way: events, or the end with its reason. */
+export type Batch = { readonly events: readonly WatchEvent[]; readonly bytes: number } | string;
 
-export class ApiRequest implements ServerRequest, WatchSink {
+export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
   call: ApiCall;
   readonly user: User;
   readonly client: ClientState;
@@ -69,6 +76,8 @@ export class ApiRequest implements ServerRequest, WatchSink {
   result: ApiResult | null = null;
   /** Null until the first. */
   batches: Batch[] | null = null;
+  /** Of a watch, for each member: sent, and not read yet. */
+  #unreadBytes = 0;
   /** Its machine is gone: the server sends on, and does not know that nobody hears. */
   isDeaf = false;
   /** Batches that came before the answer: they wait for it. */
@@ -118,7 +127,32 @@ export class ApiRequest implements ServerRequest, WatchSink {
   }
 
   send(events: readonly WatchEvent[], bytes: number): boolean {
-    return this.#transport.stream(this, events, bytes);
+    this.#unreadBytes += bytes;
+    return this.#transport.stream(this, { events, bytes }, bytes);
+  }
+
+  get isFull(): boolean {
+    return this.#unreadBytes >= STREAM_WINDOW_BYTES;
+  }
+
+  read(bytes: number): void {
+    const wasFull = this.isFull;
+    this.#unreadBytes -= bytes;
+    if (!wasFull || this.isFull) return;
+    this.http?.toServer(
+      WINDOW_UPDATE_BYTES,
+      this.#transport.windowType,
+      this.slot,
+      this.generation,
+    );
+  }
+
+  /** A batch of its watch has arrived. */
+  hand(watch: WatchHandler, events: readonly WatchEvent[], bytes: number): void {
+    checkOrder(this, events);
+    if (watch.onBytes === undefined) this.read(bytes);
+    else watch.onBytes(bytes, this);
+    watch.onEvents(events);
   }
 
   end(reason: string): void {

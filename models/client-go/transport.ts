@@ -26,11 +26,11 @@ import { EndpointPort } from './endpoint-port.ts';
 import { HttpConnection } from './http-connection.ts';
 import { type Ending, Ledger } from './ledger.ts';
 import { LoadBalancer, type LoadBalancerOptions } from './load-balancer.ts';
-import { ApiRequest, type RequestState, type WatchHandler } from './request.ts';
+import { ApiRequest, type Batch, type RequestState, type WatchHandler } from './request.ts';
 import { isSuccess, type NoAnswer, noAnswer } from './results.ts';
 import { Timeouts } from './timeouts.ts';
 import type { TransportEvents } from './transport-events.ts';
-import { checkOrder, hearBookmark } from './watch-order.ts';
+import { hearBookmark } from './watch-order.ts';
 
 /** client-go rest/with_retry.go: maxRetries. */
 const RETRIES_MAX = 10;
@@ -68,6 +68,7 @@ export class Transport implements DialerHost, TransportEvents {
   readonly deadType: number;
   readonly healType: number;
   readonly resetType: number;
+  readonly windowType: number;
   readonly ports: readonly EndpointPort[];
   readonly balancer: LoadBalancer;
   readonly ledger = new Ledger();
@@ -136,6 +137,7 @@ export class Transport implements DialerHost, TransportEvents {
     this.#deliverType = request('deliver', (r) => this.#finish(r, r.result!));
     this.#batchType = request('batch', (r) => this.#batch(r));
     this.#retryType = request('retry', (r) => this.#again(r));
+    this.windowType = request('window', (r) => r.served?.resume());
     const connection = (name: string, handle: (c: HttpConnection) => void) =>
       sim.eventType(`client-go/${name}`, (slot, index) => {
         const c = this.#connections[slot];
@@ -231,7 +233,7 @@ export class Transport implements DialerHost, TransportEvents {
     connection.toClient(bytes, this.#answerType, r.slot, r.generation);
   }
 
-  stream(r: ApiRequest, batch: readonly WatchEvent[] | string, bytes: number): boolean {
+  stream(r: ApiRequest, batch: Batch, bytes: number): boolean {
     const connection = r.http;
     if (connection === null || r.state === 'done') return r.isDeaf;
     if (r.batches === null) r.batches = [batch];
@@ -388,9 +390,8 @@ export class Transport implements DialerHost, TransportEvents {
       watch.onEnd(batch);
       return;
     }
-    if (this.#isObserved) this.#tellEvents(r, batch);
-    checkOrder(r, batch);
-    r.watch.onEvents(batch);
+    if (this.#isObserved) this.#tellEvents(r, batch.events);
+    r.hand(r.watch, batch.events, batch.bytes);
   }
 
   #tellEvents(r: ApiRequest, events: readonly WatchEvent[]): void {

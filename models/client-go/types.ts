@@ -189,15 +189,19 @@ export interface PopulationOptions
   onResult(member: number, tag: number, result: ApiResult): void;
 }
 
+/** What has arrived of a watch; the server sends no more than a window beyond what is read. */
+export interface ResponseBody {
+  read(bytes: number): void;
+}
+
 /**
  * A list and a watch without a cache: what kubelets in great numbers have in place of an Informer.
  */
 export interface ReflectorSink {
-  /**
-   * A complete list: what the cache would be replaced by. `bytes`: what nobody has been charged
-   * for decoding yet.
-   */
-  replace(items: readonly KubeObject[], resourceVersion: number, bytes: number): void;
+  /** So many bytes of a streamed list, or of changes, are to be read. Absent: they are at once. */
+  read?(bytes: number, body: ResponseBody, isList: boolean): void;
+  /** A complete list: what the cache would be replaced by. `preloaded`: it had it at the start. */
+  replace(items: readonly KubeObject[], resourceVersion: number, preloaded: boolean): void;
   /** In order; bookmarks are not among them. */
   events(events: readonly WatchEvent[]): void;
 }

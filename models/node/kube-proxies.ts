@@ -40,6 +40,8 @@ interface Stratum {
   readonly first: number;
   /** Logarithm of how much slower than usual they are. */
   readonly slowness: number;
+  /** When its proxies started: changes of before are not measured (`trackerStartTime`). */
+  startedNs: number;
   /** First change that it has not written. */
   cursor: number;
   /** Runner's bucket: tokens at an instant. */
@@ -215,6 +217,7 @@ export class KubeProxies {
   /** Proxies that start: their first sync writes everything, whatever has changed of late. */
   #addStratum(members: number, first = -1): number {
     const stratum = this.#makeStratum(first, members, 0);
+    stratum.startedNs = this.#ctx.sim.nowNs;
     stratum.cursor = this.table.first;
     stratum.planned = true;
     stratum.lastRunNs = this.#ctx.sim.nowNs;
@@ -241,6 +244,7 @@ export class KubeProxies {
       size: nodes,
       first,
       slowness: this.#spread * normal,
+      startedNs: Number.NEGATIVE_INFINITY,
       cursor: 0,
       tokens: BURST,
       tokensNs: 0,
@@ -383,6 +387,7 @@ export class KubeProxies {
     this.#firstPacket.recordMany(this.#packetNs(), nodes);
     const { triggersNs } = this.table.between(stratum.cursor, stratum.until);
     for (const triggerNs of triggersNs) {
+      if (triggerNs <= stratum.startedNs) continue;
       this.#programming.recordMany(Math.max(0, nowNs - triggerNs), nodes);
     }
     stratum.cursor = stratum.until;

@@ -60,7 +60,9 @@ export class ServiceTable {
     const sum = (this.#endpointsOfService.get(slice.service) ?? 0) + after - before;
     if (sum > 0) this.#endpointsOfService.set(slice.service, sum);
     else this.#endpointsOfService.delete(slice.service);
-    this.#changes.push({ service: slice.service, triggerNs: slice.triggerNs ?? nowNs });
+    // What a deleted slice says is of its last change (pkg/proxy/endpointschangetracker.go).
+    const triggerNs = isGone ? Number.NaN : (slice.triggerNs ?? nowNs);
+    this.#changes.push({ service: slice.service, triggerNs });
   }
 
   /** Changes number `from` up to `to` (not included): each service once, each trigger. */

@@ -150,6 +150,8 @@ export interface WatchSink {
    * False: the connection is gone.
    */
   send(events: readonly WatchEvent[], bytes: number): boolean;
+  /** The client has so much unread that a write blocks, until `ServedWatch.resume`. */
+  readonly isFull?: boolean;
   /** The server ends the watch: timeout, slow watcher, shutdown. */
   end(reason: string): void;
 }
@@ -184,6 +186,8 @@ export interface ServerRequest {
 /** A watch that a replica serves; `stop` when the client goes away. */
 export interface ServedWatch {
   stop(): void;
+  /** Its sink was full, and is not any more. */
+  resume(): void;
   /**
    * The last bookmark that has left for the client, as bookmarks are not `send` one by one; null:
    * none, or events before it have not left yet.

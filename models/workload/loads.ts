@@ -13,11 +13,12 @@ import type {
   PodTemplateScenario,
   TracePod,
 } from '../../src/scenario/types.ts';
-import type { ApiClient, InformerOptions } from '../client-go/index.ts';
+import type { ApiClient, ClientLibrary } from '../client-go/index.ts';
 import {
   type ApiCall,
   type ApiResult,
   type Deployment,
+  type Job,
   type KubeObject,
   metaOf,
   type Pod,
@@ -30,6 +31,7 @@ import {
 import { KubectlLoad } from './kubectl-load.ts';
 import {
   copyPath,
+  hasOwnService,
   INSTANCE,
   newDeployment,
   objectsOf,
@@ -51,8 +53,7 @@ export interface LoadWorld {
   pathsOf(resource: ResourceName): string[];
   /** Of each resource that a load of requests creates: paths of what it has created. */
   readonly created: Map<ResourceName, string[]>;
-  /** Watches that are there from the start. */
-  watch(client: ApiClient, resource: ResourceName, options: InformerOptions): void;
+  readonly library: Pick<ClientLibrary, 'reflector'>;
 }
 
 type Of<K extends LoadScenario['kind']> = Extract<LoadScenario, { readonly kind: K }>;
@@ -79,12 +80,12 @@ export class LoadMeter {
     done: ((result: ApiResult) => void) | null,
   ): void {
     client.call(call, (result) => {
-      this.#record(call, result, this.#ctx.sim.nowNs - plannedNs);
+      this.record(call, result, this.#ctx.sim.nowNs - plannedNs);
       done?.(result);
     });
   }
 
-  #record(call: ApiCall, result: ApiResult, latencyNs: number): void {
+  record(call: ApiCall, result: Pick<ApiResult, 'code' | 'reason'>, latencyNs: number): void {
     const { metrics } = this.#ctx;
     const { verb, resource } = call;
     const key = `${verb} ${resource}`;
@@ -255,11 +256,12 @@ export class Load {
     const path = copyPath(set, copy);
     if (load.kind === 'delete') {
       this.#send({ verb: 'delete', resource, path, propagation: 'Background' });
+      if (hasOwnService(set)) this.#send({ verb: 'delete', resource: 'services', path });
       return;
     }
     const mutate =
       load.kind === 'scale'
-        ? scaledTo(this.#replicas(load))
+        ? scaledTo(this.#replicas(load), set.kind)
         : rolledOut(templateHash(load.name, nowNs), load.template);
     this.#send({ verb: 'patch', resource, path, mutate, bodyBytes: 500 });
   }
@@ -291,30 +293,30 @@ export class Load {
   }
 }
 
-type Spec = Deployment['spec'];
+type Spec = Deployment['spec'] & Job['spec'];
 
-/** A new version of a Deployment or StatefulSet, whose specs are alike in what changes here. */
+/** A new version of a workload; their specs are alike in what changes here. */
 function withSpec(change: (spec: Spec) => Partial<Spec>) {
   return (current: KubeObject): KubeObject => {
     const object = current as Deployment;
     const meta = { generation: object.meta.generation + 1 };
     return {
       ...withMeta(object, meta),
-      spec: { ...object.spec, ...change(object.spec) },
+      spec: { ...object.spec, ...change(object.spec as Spec) },
     } as Deployment;
   };
 }
 
-function scaledTo(replicas: number) {
-  return withSpec(() => ({ replicas }));
+function scaledTo(replicas: number, kind: ObjectSetScenario['kind']) {
+  return withSpec(() => (kind === 'Job' ? { parallelism: replicas } : { replicas }));
 }
 
-/** Another revision of its template: a new one, with the labels of before, or the same again. */
 /** Ten characters, as pod-template-hash has; names of pods are made of it. */
 function templateHash(load: string, nowNs: number): string {
   return hashText(`${load} ${nowNs}`).slice(0, 10);
 }
 
+/** Another revision of its template: a new one, with the labels of before, or the same again. */
 function rolledOut(hash: string, template: PodTemplateScenario | null) {
   return withSpec(({ template: before }) => ({
     template:

@@ -128,6 +128,11 @@ export function activeNamespace(meta: Namespace['meta'], bytes: number): Namespa
   };
 }
 
+/** A workload with a service of its name in front of each copy. */
+export function hasOwnService(set: ObjectSetScenario): boolean {
+  return set.service !== null && set.template !== null;
+}
+
 /** Objects of one copy, in the order in which `kubectl apply` sends them. */
 export function objectsOf(
   set: ObjectSetScenario,
@@ -137,7 +142,7 @@ export function objectsOf(
 ): KubeObject[] {
   const maker = new CopyMaker(set, copy, uids, nowNs);
   const object = maker.make();
-  if (set.service !== null && set.template !== null) return [object, maker.service()];
+  if (hasOwnService(set)) return [object, maker.service()];
   const hasVolume = set.kind === 'PersistentVolumeClaim' && set.volume !== null;
   return hasVolume ? [maker.volume(object), object] : [object];
 }

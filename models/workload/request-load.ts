@@ -7,12 +7,13 @@
  * Where a load creates objects of a resource, deletes take these and not those of the start.
  *
  * Watches are as many informers as ask for that many: each opens its watch anew after 5 to 10 min.
- * They are there from the start; those with a selector see one object.
+ * Those with a selector see one object. They have been running, unless the load begins later: then
+ * they all list at that moment, as their version does, and its latency is until they have synced.
  */
 import type { Stream } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { LoadScenario } from '../../src/scenario/types.ts';
-import type { ApiClient, InformerOptions } from '../client-go/index.ts';
+import { type ApiClient, type InformerOptions, NO_SINK } from '../client-go/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -21,6 +22,7 @@ import {
   type OpaqueObject,
   type ResourceName,
 } from '../objects/index.ts';
+import { DecodingSink } from './decoding-sink.ts';
 import type { LoadMeter, LoadWorld } from './loads.ts';
 
 type Requests = Extract<LoadScenario, { readonly kind: 'requests' }>;
@@ -52,6 +54,7 @@ const ACTED_ON: ReadonlySet<ResourceName> = new Set<ResourceName>([
 const WATCH_S = 450;
 /** A closed loop does not spin on errors. */
 const PAUSE_AFTER_ERROR_NS = 10e6;
+const SYNCED = { code: 200, reason: '' } as const;
 
 export class RequestLoad {
   readonly #ctx: ModelContext;
@@ -89,16 +92,27 @@ export class RequestLoad {
 
   start(): void {
     const { sim } = this.#ctx;
-    const { verb, startNs, ratePerSecond, clients, selects, scope } = this.#load;
-    if (verb === 'watch') {
-      const members = Math.max(1, clients, Math.round(ratePerSecond * WATCH_S));
-      const what = this.#scope(selects < 1 ? 'resource' : scope);
-      this.#world.watch(this.#client, this.#load.resource, { ...what, members });
-      return;
-    }
+    const { verb, startNs, ratePerSecond, clients } = this.#load;
     if (startNs >= sim.horizonNs) return;
-    if (ratePerSecond > 0) sim.scheduleAt(startNs + this.#gapNs(), this.#arriveType);
+    if (verb === 'watch') this.#watch();
+    else if (ratePerSecond > 0) sim.scheduleAt(startNs + this.#gapNs(), this.#arriveType);
     else for (let i = 0; i < clients; i++) sim.scheduleAt(startNs, this.#issueType);
+  }
+
+  #watch(): void {
+    const { sim } = this.#ctx;
+    const { name, resource, startNs, stopNs, ratePerSecond, clients, selects, scope } = this.#load;
+    const members = Math.max(1, clients, Math.round(ratePerSecond * WATCH_S));
+    const options = { ...this.#scope(selects < 1 ? 'resource' : scope), members };
+    const synced = () =>
+      this.#meter.record({ verb: 'watch', resource }, SYNCED, sim.nowNs - startNs);
+    const sink = startNs === 0 ? NO_SINK : new DecodingSink(this.#ctx, `load/${name}`, synced);
+    const reflector = this.#world.library.reflector(this.#client, resource, options, sink);
+    const at = (atNs: number, what: string, act: () => void) =>
+      sim.scheduleAt(atNs, sim.eventType(`load/${name}/${what}`, act));
+    if (startNs === 0) reflector.start(true);
+    else at(startNs, 'list', () => reflector.start(false));
+    if (stopNs < sim.horizonNs) at(Math.max(startNs, stopNs), 'stop', () => reflector.end());
   }
 
   #gapNs(): number {

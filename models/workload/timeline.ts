@@ -207,7 +207,7 @@ export class Timeline implements ClusterObserver {
     const { containers, initContainers } = pod.spec;
     const pulls = containers.some((c) => c.imagePullPolicy === 'Always');
     const isPlain = containers.every((c) => c.sidecarAfter === undefined);
-    const stateless = initContainers.length === 0 && isPlain && !pulls;
+    const stateless = initContainers.length === 0 && isPlain && !pulls && !hasState(pod.spec);
     this.#table[at] = {
       uid,
       path: pod.meta.path,
@@ -256,7 +256,7 @@ export class Timeline implements ClusterObserver {
     const row = at === undefined ? undefined : this.#table[at];
     if (at === undefined || row?.isJudged !== true) return;
     row.isJudged = false;
-    if (spec.volumes.some(({ kind }) => STATEFUL_VOLUMES.includes(kind))) return;
+    if (hasState(spec)) return;
     const timeNs = (stage: PodStage) => this.#times[at * STAGES + stageIndex[stage]];
     // Pulls and init containers lie between these two.
     const excludedNs = timeNs('imagesPulled') - timeNs('sandboxReady');
@@ -360,4 +360,8 @@ export class Timeline implements ClusterObserver {
       before = Number.isNaN(before) ? t : Math.max(before, t);
     }
   }
+}
+
+function hasState({ volumes }: Pod['spec']): boolean {
+  return volumes.some(({ kind }) => STATEFUL_VOLUMES.includes(kind));
 }

@@ -1,11 +1,6 @@
 /** Wires a Kubernetes cluster: etcd, API servers, components, nodes, and what happens to them. */
 import { ApiServers, etcdStorage, ObjectStore } from '../../models/apiserver/index.ts';
-import {
-  type ApiClient,
-  ClientLibrary,
-  type InformerOptions,
-  NO_SINK,
-} from '../../models/client-go/index.ts';
+import { ClientLibrary } from '../../models/client-go/index.ts';
 import {
   Cloud,
   CloudControllerManager,
@@ -416,8 +411,7 @@ class Base {
       created: new Map(),
       pathsOf: (resource: ResourceName) =>
         (this.#preloaded.get(resource) ?? []).map(({ meta }) => meta.path),
-      watch: (client: ApiClient, resource: ResourceName, options: InformerOptions) =>
-        this.library.reflector(client, resource, options, NO_SINK).start(true),
+      library: this.library,
     };
     return load.map((entry) => {
       const client = this.library.client({

@@ -1,6 +1,8 @@
 /** Loads that change what is there: scaled, rolled out, deleted, at once or spread over a time. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { isBeingDeleted } from '../../models/objects/index.ts';
+import { mergeHistograms } from '../../src/metrics/index.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
 import { clusterOf, pods, simulate, type Value } from './kubernetes-support.ts';
 
@@ -60,6 +62,47 @@ test('a delete spread over a time that the load ends in leaves the rest', () => 
   const part = ended({ name: 'gone', start: '5s', stop: '7s', over: '4s', delete: change });
   const left = part.objects('deployments').length;
   assert.ok(left > 0 && left < 4, `${left}`);
+});
+
+test('a Job is scaled by its parallelism', () => {
+  const template = { ...small, runsFor: 'forever' };
+  const job = { kind: 'Job', name: 'batch', replicas: 2, completions: 10, template };
+  const running = (replicas: number) => {
+    const scale = { name: 'scaled', start: '10s', scale: { target: 'batch', replicas } };
+    const run = ended({ name: 'batch', start: '1s', create: job }, scale);
+    return pods(run, 'batch').filter(({ status }) => status.phase === 'Running').length;
+  };
+  assert.deepEqual([1, 5].map(running), [1, 5]);
+});
+
+test('services go with their workloads, and neither that nor a restart counts as programming', () => {
+  const load = [
+    { ...create, create: { ...web, service: 'ClusterIP' } },
+    { name: 'gone', start: '100s', delete: { target: 'web' } },
+  ];
+  const faults = [{ at: '50s', kill: 'kube-proxy/worker-1' }];
+  const run = simulate(clusterOf({ load }, { horizon: '120s', faults }));
+  assert.deepEqual(
+    run.objects('services').filter(({ meta }) => meta.name.startsWith('web')),
+    [],
+  );
+  const programming = run.result.metrics.tallies.find(
+    ({ name }) => name === 'kubeproxy_network_programming_duration_seconds',
+  );
+  const { total, max } = mergeHistograms(programming!.perSegment);
+  assert.ok(total > 0 && max < 3e9, `${max}`);
+});
+
+test('pods stay on a node that is unreachable for as long as they tolerate it', () => {
+  const staying = (tolerationSeconds: number) => {
+    const key = 'node.kubernetes.io/unreachable';
+    const tolerations = [{ key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds }];
+    const objects = [{ ...web, template: { ...small, tolerations } }];
+    const faults = [{ at: '2s', kill: 'node/worker-1' }];
+    const run = simulate(clusterOf({ objects }, { horizon: '100s', faults }));
+    return pods(run).filter((pod) => pod.nodeName === 'worker-1' && !isBeingDeleted(pod)).length;
+  };
+  assert.deepEqual([10, 900].map(staying), [0, 2]);
 });
 
 test('a delete finds objects of every kind', () => {

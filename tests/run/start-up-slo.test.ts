@@ -44,6 +44,17 @@ test('Pods with a claim are not stateless.', () => {
   const set = { kind: 'StatefulSet', replicas: 1, claims: [{ name: 'data' }] };
   const objects = [{ kind: 'StorageClass', name: 'standard' }];
   assert.deepEqual(judged(set, { objects }), { started: 1, count: 0, isWithin: true });
+  const { tallies } = simulate(
+    clusterOf({ objects, load: [{ name: 'db', start: '2s', create: set }] }),
+  ).result.metrics;
+  const counted = tallies.filter(
+    ({ name, perSegment }) =>
+      name === 'wavetank_pod_startup_duration_seconds' && perSegment[0].total > 0,
+  );
+  assert.deepEqual(
+    counted.map(({ labels }) => labels.kind),
+    ['other'],
+  );
 });
 
 test.run();

@@ -47,6 +47,8 @@ class OpenWatch implements FakeWatch, ServedWatch {
     this.held.length = 0;
   }
 
+  resume(): void {}
+
   lastBookmark(): WatchEvent | null {
     return this.accepted ? this.bookmark : null;
   }

@@ -232,7 +232,7 @@ class MemoryResource implements ResourceStorage {
       const resourceVersion = store.revision;
       done({
         code: 'ok',
-        watch: { stop, isOpen: true, resourceVersion, lastBookmark: () => null },
+        watch: { stop, resume: () => {}, isOpen: true, resourceVersion, lastBookmark: () => null },
         retryAfterS: 0,
         resourceVersion,
       });

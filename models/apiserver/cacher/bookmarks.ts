@@ -51,6 +51,11 @@ export class Bookmarks {
   }
 }
 
+/** A second has begun since it was opened: a streamed list gets a bookmark at the first. */
+export function hasMetTick({ bookmarksFromS }: CacheWatcher, nowNs: number): boolean {
+  return nowNs >= bookmarksFromS * 1e9;
+}
+
 function turnOf({ bookmarksFromS }: CacheWatcher): number {
   return (bookmarksFromS + PERIOD_S) % PERIOD_S;
 }

@@ -17,7 +17,7 @@ import { resourceInfo } from '../../objects/index.ts';
 import type { EtcdCall, EtcdClient } from '../storage/etcd-client.ts';
 import { EtcdFeed, type EtcdFeeds, type FeedReader } from '../storage/etcd-feed.ts';
 import type { StoredResource } from '../storage/object-store.ts';
-import { Bookmarks } from './bookmarks.ts';
+import { Bookmarks, hasMetTick } from './bookmarks.ts';
 import type { Cachers } from './cachers.ts';
 import { ConsistencyCheck } from './consistency-check.ts';
 import { Dispatcher } from './dispatcher.ts';
@@ -445,7 +445,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
       },
       onTerminated: (watcher) => {
         this.#terminated.add(watcher.members);
-        watcher.terminate('slow watcher');
+        watcher.drop(hasMetTick(watcher, sim.nowNs));
       },
       tickAfter: (delayNs) => sim.schedule(delayNs, freshType, this.index, this.life),
       requestProgress: () => this.requestProgress(),

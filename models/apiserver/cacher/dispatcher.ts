@@ -97,7 +97,7 @@ export class Dispatcher {
     const event = this.#queue[this.#head];
     this.#watchers.concerned(currentOf(event), previousOf(event), this.#concerned);
     for (const watcher of this.#concerned) {
-      if (event.revision <= watcher.fromRevision) continue;
+      if (!watcher.wants(event.revision)) continue;
       if (watcher.isFull) this.#blocked.push(watcher);
       else watcher.offer(event);
     }

@@ -30,6 +30,8 @@ export interface Cacher {
 export interface CacheWatch {
   /** The client went away, or the server ends it: nothing is sent any more, `end` is not called. */
   stop(): void;
+  /** As `ServedWatch` has it. */
+  resume(): void;
   /** False once it was stopped or terminated (then `sink.end` was called with the reason). */
   readonly isOpen: boolean;
   /** Last resourceVersion that was sent, bookmarks apart. */

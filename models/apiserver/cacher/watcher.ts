@@ -6,6 +6,7 @@
  * and waits nowhere; then what dispatch puts into the buffer. The goroutine takes all that is
  * there, up to a batch, with one piece of work. A watch that stands for `members` identical ones
  * costs that many, spread over the cores, and is told when the last of them would have been.
+ * While its client has a window of HTTP/2 unread the goroutine is blocked, and the buffer fills.
  */
 import { dropFirst } from '../../../src/core/index.ts';
 import type { KeyEvent } from '../../etcd/index.ts';
@@ -19,8 +20,11 @@ import type { CacheWatch } from './types.ts';
 /** Events of one piece of work: buffered ones, and objects of the beginning. */
 const BATCH_EVENTS = 16;
 const BATCH_OBJECTS = 256;
+/** A piece ends with the event that makes it so large: small beside a window. */
+const BATCH_BYTES = 256 * 1024;
 /** Frame and type of an event besides its object. */
 const EVENT_BYTES = 40;
+const TOO_SLOW = 'slow watcher';
 
 /** What a watcher needs of the cache that it watches. */
 export interface WatcherHost {
@@ -75,7 +79,7 @@ export class CacheWatcher implements CacheWatch {
   readonly deadlineNs: number;
   readonly bookmarks: boolean;
   /** Changes up to here are none of dispatch's business. */
-  readonly fromRevision: number;
+  readonly #fromRevision: number;
   /** Where its cache keeps it, and from when its bookmarks are counted; of no meaning to itself. */
   slot = -1;
   bookmarksFromS = 0;
@@ -95,7 +99,11 @@ export class CacheWatcher implements CacheWatch {
   #head = 0;
   /** Events of the beginning among them: they take no room. */
   #free = 0;
+  /** Its goroutine works, or is blocked in a write. */
   #isBusy = false;
+  #isBlocked = false;
+  /** It is too slow and gets no more events, but sends what it has. */
+  #isDraining = false;
   #sending: readonly WatchEvent[] = NONE;
   #sendingBytes = 0;
   /** The last one, once it is over. */
@@ -109,7 +117,7 @@ export class CacheWatcher implements CacheWatch {
     this.members = start.members;
     this.deadlineNs = start.deadlineNs;
     this.bookmarks = start.bookmarks;
-    this.fromRevision = revision;
+    this.#fromRevision = revision;
     this.resourceVersion = objects === null ? 0 : objectsRevision;
     this.#bufferSize = bufferSize;
     this.#objects = objects;
@@ -131,7 +139,8 @@ export class CacheWatcher implements CacheWatch {
   }
 
   get isFull(): boolean {
-    return this.buffered >= this.#bufferSize;
+    // The objects of the beginning fill the second of its two channels.
+    return this.buffered >= (this.#objects === null ? this.#bufferSize : this.#bufferSize / 2);
   }
 
   /** The change, as this watcher sees it; false: it does not. */
@@ -196,7 +205,7 @@ export class CacheWatcher implements CacheWatch {
   lastBookmark(): WatchEvent | null {
     if (!this.isOpen) return this.#bookmark;
     const revision = this.bookmarks && this.#hasSentAll ? this.#host.lastBookmark(this) : 0;
-    const isNews = revision > this.resourceVersion && revision >= this.fromRevision;
+    const isNews = revision > this.resourceVersion && revision >= this.#fromRevision;
     return isNews ? makeEvent('BOOKMARK', null, revision) : null;
   }
 
@@ -217,6 +226,21 @@ export class CacheWatcher implements CacheWatch {
     this.#sink.end(reason);
   }
 
+  /**
+   * Dispatch has waited for it in vain. A streamed list that has had a bookmark is sent to its end
+   * all the same, with what is in the buffer, so that its client can go on from there
+   * (`setDrainInputBufferLocked`).
+   */
+  drop(hadBookmark: boolean): void {
+    if (this.#endsInitial && hadBookmark) this.#isDraining = true;
+    else this.terminate(TOO_SLOW);
+  }
+
+  /** Whether dispatch gives it the change of this revision. */
+  wants(revision: number): boolean {
+    return revision > this.#fromRevision && !this.#isDraining;
+  }
+
   // --- The goroutine ----------------------------------------------------------------------------
 
   #next(): void {
@@ -224,14 +248,16 @@ export class CacheWatcher implements CacheWatch {
     let workNs = 0;
     if (this.#objects !== null) workNs = this.#takeObjects(this.#objects);
     else if (this.#head < this.#pending.length) workNs = this.#takeEvents();
-    else return;
+    else {
+      if (this.#isDraining) this.terminate(TOO_SLOW);
+      return;
+    }
     this.#isBusy = true;
     this.#host.execute(this, workNs);
   }
 
   /** A piece of work ended. */
   onDone(): void {
-    this.#isBusy = false;
     if (!this.isOpen) return;
     const events = this.#sending;
     const bytes = this.#sendingBytes;
@@ -247,6 +273,18 @@ export class CacheWatcher implements CacheWatch {
         return;
       }
     }
+    if (this.#sink.isFull === true) this.#isBlocked = true;
+    else this.#goOn();
+  }
+
+  resume(): void {
+    if (!this.#isBlocked) return;
+    this.#isBlocked = false;
+    this.#goOn();
+  }
+
+  #goOn(): void {
+    this.#isBusy = false;
     this.#next();
     if (this.isOpen && !this.isFull) this.#host.onRoom(this);
   }
@@ -258,7 +296,7 @@ export class CacheWatcher implements CacheWatch {
     const sending: WatchEvent[] = [];
     this.#sending = sending;
     let workNs = 0;
-    for (; this.#objectsAt < end; this.#objectsAt++) {
+    for (; this.#objectsAt < end && this.#sendingBytes < BATCH_BYTES; this.#objectsAt++) {
       const object = objects[this.#objectsAt];
       const objectBytes = sentBytes(object, this.#metadataOnly);
       const bytes = objectBytes + EVENT_BYTES;
@@ -266,7 +304,7 @@ export class CacheWatcher implements CacheWatch {
       this.#sendingBytes += bytes;
       sending.push(makeEvent('ADDED', object, object.resourceVersion));
     }
-    if (end === objects.length) {
+    if (this.#objectsAt === objects.length) {
       this.#objects = null;
       if (this.#endsInitial) {
         this.#endsInitial = false;
@@ -280,12 +318,13 @@ export class CacheWatcher implements CacheWatch {
 
   #takeEvents(): number {
     const { costs } = this.#host;
-    const end = Math.min(this.#pending.length, this.#head + BATCH_EVENTS);
+    const most = Math.min(this.#pending.length, this.#head + BATCH_EVENTS);
     let workNs = costs.watcherNs - costs.watcherBatchNs;
     let onceNs = 0;
-    for (let i = this.#head; i < end; i++) {
-      workNs += this.#workNs(this.#pending[i], this.#sources[i]);
-      onceNs += this.#onceNs(this.#pending[i], this.#sources[i]);
+    let end = this.#head;
+    for (; end < most && this.#sendingBytes < BATCH_BYTES; end++) {
+      workNs += this.#workNs(this.#pending[end], this.#sources[end]);
+      onceNs += this.#onceNs(this.#pending[end], this.#sources[end]);
     }
     this.#sending = this.#pending.slice(this.#head, end);
     this.#free = Math.max(0, this.#free - (end - this.#head));

@@ -155,7 +155,10 @@ function scenarioWith(scenario: Scenario, trace: Trace): Scenario {
   const load = [
     ...kubernetes.load,
     ...(trace.pods.length > 0 ? [pods] : []),
-    ...trace.loads.map((one) => ({ ...one, startNs: one.startNs + warmupNs })),
+    // The informers behind the watches of a log have been running: they do not list.
+    ...trace.loads.map((one) =>
+      'verb' in one && one.verb === 'watch' ? one : { ...one, startNs: one.startNs + warmupNs },
+    ),
   ];
   return { ...scenario, kubernetes: { ...kubernetes, nodeGroups, load } };
 }

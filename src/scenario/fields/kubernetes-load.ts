@@ -34,7 +34,7 @@ const requestFields = {
     ['get', 'list', 'watch', 'create', 'update', 'patch', 'apply', 'delete', 'deletecollection'],
     {
       description:
-        'Verb. watch: as many informers as open that many watches, from the start on. apply: of what is there already, as GitOps does it.',
+        'Verb. watch: `clients` informers, or as many as open `rate` watches; with a `start` they all list then. apply: of what is there already, as GitOps does it.',
       required: true,
       example: 'list',
     },
@@ -80,7 +80,11 @@ const scaleFields = {
     required: true,
     example: 'web',
   }),
-  replicas: field.integer({ description: 'Pods from then on.', default: '1', min: '0' }),
+  replicas: field.integer({
+    description: 'Pods from then on; of a Job those at once.',
+    default: '1',
+    min: '0',
+  }),
   replicasMax: field.integer({
     description: 'Each workload gets a number of its own, from replicas to this one.',
     min: '0',
@@ -111,7 +115,7 @@ export const loadVerbs = {
   requests: group('requests', 'Calls of the API as such.', requestFields),
   scale: group('scale', 'Scales workloads.', scaleFields),
   rollout: group('rollout', 'Changes the template of workloads.', rolloutFields),
-  delete: group('delete', 'Deletes workloads.', targetFields),
+  delete: group('delete', 'Deletes workloads, and the services that they came with.', targetFields),
   kubectl: field.string({
     description: 'A command of kubectl, as its requests: get, describe, top, drain and others.',
     example: 'get pods -A',

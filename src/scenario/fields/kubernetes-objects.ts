@@ -17,6 +17,12 @@ const tolerationFields = {
   operator: field.choice(['Equal', 'Exists'], { description: 'Operator.', default: 'Equal' }),
   value: field.string({ description: 'Value.', default: '' }),
   effect: field.string({ description: 'Effect; none: every effect.', default: '' }),
+  tolerationSeconds: field.integer({
+    description: 'NoExecute: the pod is evicted once its node has had the taint for so long.',
+    defaultNote: 'never',
+    min: '0',
+    example: '900',
+  }),
 };
 
 export const templateFields = {
@@ -57,7 +63,7 @@ export const templateFields = {
   }),
   runsFor: field.duration({
     description: 'Time after which it ends by itself.',
-    default: 'forever',
+    defaultNote: 'forever; 10s for Jobs',
     infinite: 'forever',
     min: '0s',
     example: '5m',

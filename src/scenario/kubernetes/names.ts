@@ -17,9 +17,10 @@ export function checkNames({ objects }: KubernetesScenario, checker: Checker): v
   });
 }
 
+const AUTOSCALED_KINDS: readonly string[] = ['Deployment', 'ReplicaSet', 'StatefulSet'];
 /** What can be scaled, and what has a template that is rolled out. */
 const CHANGED_KINDS: Readonly<Record<'scale' | 'rollout', readonly string[]>> = {
-  scale: ['Deployment', 'ReplicaSet', 'StatefulSet'],
+  scale: [...AUTOSCALED_KINDS, 'Job'],
   rollout: ['Deployment', 'StatefulSet', 'DaemonSet'],
 };
 
@@ -85,9 +86,7 @@ function withTarget(
     return set;
   }
   const { name } = hpa.target;
-  const near = sets.filter(
-    (s) => s.namespace === namespace && CHANGED_KINDS.scale.includes(s.kind),
-  );
+  const near = sets.filter((s) => s.namespace === namespace && AUTOSCALED_KINDS.includes(s.kind));
   const found = near.find((s) => s.name === name);
   if (found === undefined) {
     const message = `there is no object set ${name} to scale in ${namespace}`;

@@ -124,7 +124,7 @@ function behaviourOf(
 ): ContainerBehaviour {
   return {
     readyAfterNs: value.readyAfter,
-    runsForNs: value.runsFor === Infinity && job ? 10 * S : value.runsFor,
+    runsForNs: value.runsFor ?? (job ? 10 * S : Infinity),
     exitCode: value.exitCode,
     stopsAfterNs: value.stopsAfter,
     cpuUseMilli: Math.round(requests.cpuMilli * 0.5),
@@ -179,7 +179,7 @@ function tolerationOf(value: TemplateValue['tolerations'][number]): Toleration {
     operator: value.operator,
     value: value.value,
     effect: value.effect as '' | TaintEffect,
-    tolerationNs: Infinity,
+    tolerationNs: (value.tolerationSeconds ?? Infinity) * S,
   };
 }
 

@@ -339,7 +339,7 @@ test('A watch that had to wait has its bookmarks as any other.', () => {
   const arrival = watch as Arrival;
   assert.equal(arrival.lastBookmark(), null);
   const bookmark = makeEvent('BOOKMARK', null, 7);
-  arrival.watch = { stop: () => {}, lastBookmark: () => bookmark };
+  arrival.watch = { resume: () => {}, stop: () => {}, lastBookmark: () => bookmark };
   assert.equal(arrival.lastBookmark(), bookmark);
 });
 

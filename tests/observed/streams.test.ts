@@ -1,0 +1,87 @@
+/**
+ * What a client that reads slowly does to its watch, on a real kube-apiserver and on the simulated
+ * one; the table stands in the README beside the data.
+ */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { countOf } from '../../src/metrics/index.ts';
+import { type MeasuredRow, measuredRows } from '../support/measured.ts';
+import { isTableAsWritten } from '../support/page-part.ts';
+import { resultOf } from '../support/result-of.ts';
+
+const test = suite('streams of a real kube-apiserver to a slow client');
+const FOLDER = new URL('../../experiments/validation-api-server/', import.meta.url);
+
+/** Measured are bytes of an event, its object and so many. */
+const FRAME_BYTES = 40;
+
+/** Seconds until the server has sent the list and the client has read it; NaN: it broke off. */
+function simulate({ objects, bytes, read_mb_s, writes_s, synced_s }: MeasuredRow) {
+  // Whether a bookmark comes before the buffer is full is chance: as it fell in the measurement.
+  const startS = synced_s === '' ? 20.05 : 20.75;
+  const size = `size: ${Number(bytes) - FRAME_BYTES}B`;
+  // To a watch a new object is what an update is.
+  const writes = `{ verb: create, resource: configmaps, rate: ${writes_s}/s, ${size} }`;
+  const made = `{ kind: ConfigMap, copies: ${objects}, ${size} }`;
+  const { metrics } = resultOf(`apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: measured }
+horizon: 42s
+warmup: 20s
+constants: { clientGo.decodeByteNs: ${1000 / Number(read_mb_s)} }
+etcd: { members: 1, disk: { fsync: { constant: 30us } } }
+kubernetes:
+  version: "1.35"
+  controlPlane: { replicas: 1, cores: 2, memory: 24GiB }
+  nodeGroups: [{ name: node, count: 1 }]
+  load:
+    - { name: made, start: 1s, rate: 250/s, user: kubernetes-super-admin, create: ${made} }
+    - { name: slow, start: ${startS}s, requests: { verb: watch, resource: configmaps, clients: 1 } }
+    ${writes_s === '0' ? '' : `- { name: writes, start: ${startS}s, requests: ${writes} }`}
+`);
+  const secondsOf = (metric: string, label: string, value: string) => {
+    const tally = metrics.tallies.find(
+      ({ name, labels }) =>
+        name === metric && labels[label] === value && labels.scope !== 'resource',
+    );
+    return tally === undefined || tally.perSegment[0].total === 0
+      ? Number.NaN
+      : tally.perSegment[0].max / 1e9;
+  };
+  const sentS = secondsOf('apiserver_watch_list_duration_seconds', 'resource', 'configmaps');
+  const syncedS = secondsOf('wavetank_load_request_duration_seconds', 'load', 'slow');
+  const isDropped = countOf(metrics.counters, 'apiserver_terminated_watchers_total') > 0;
+  // An informer asks again, and reads more than one list; the measured client did not.
+  const isFirst = syncedS < (Number(objects) * Number(bytes)) / Number(read_mb_s) / 1e6 + 1;
+  return isFirst ? { sentS, syncedS, isDropped } : { sentS: NaN, syncedS: NaN, isDropped };
+}
+
+test('the server is a window ahead of its client, and drops one whose buffer runs full', () => {
+  const rows = measuredRows(new URL('data/streams.csv', FOLDER));
+  const compared = rows.map((row) => ({ row, ...simulate(row) }));
+  const word = (isSo: boolean) => (isSo ? 'yes' : 'no');
+  const lines = compared.map(({ row, sentS, syncedS, isDropped }) => {
+    const beside = (seconds: number, digits: number, measured: string) =>
+      `${Number.isNaN(seconds) ? 'never' : seconds.toFixed(digits)} / ${row.synced_s === '' ? 'never' : measured}`;
+    const cells = [
+      ...[row.objects, row.bytes, row.read_mb_s, row.writes_s],
+      beside(sentS, 2, row.sent_s),
+      beside(syncedS, 1, row.synced_s),
+      `${word(isDropped)} / ${word(row.dropped_s !== '')}`,
+    ];
+    return `| ${cells.join(' | ')} |`;
+  });
+  const heads =
+    '| objects | bytes of one | read, MB/s | writes/s | sent after, s | read after, s | dropped |';
+  const page = new URL('README.md', FOLDER);
+  isTableAsWritten(page, 'streams', 'tests/observed/streams.test.ts', [heads, ...lines]);
+  for (const [i, { row, sentS, syncedS, isDropped }] of compared.entries()) {
+    assert.equal(isDropped, row.dropped_s !== '', lines[i]);
+    assert.equal(Number.isNaN(syncedS), row.synced_s === '', lines[i]);
+    if (row.synced_s === '') continue;
+    assert.ok(Math.abs(sentS - Number(row.sent_s)) < 0.25, lines[i]);
+    assert.ok(Math.abs(syncedS - Number(row.synced_s)) < 0.25, lines[i]);
+  }
+});
+
+test.run();

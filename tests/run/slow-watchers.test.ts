@@ -1,0 +1,80 @@
+/** Watches whose client does not read as fast as the server could send. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { countOf, meanOf } from '../../src/metrics/index.ts';
+import { clusterOf, type Ended, simulate, type Value } from './kubernetes-support.ts';
+
+const test = suite('run: slow watchers');
+
+/** 100 MB, of which a client decodes all in a second. */
+const objects = [{ kind: 'Secret', name: 'large', copies: 1000, size: '100kB' }];
+const informers = (more: Value = {}) => ({
+  name: 'informers',
+  start: '2s',
+  requests: { verb: 'watch', resource: 'secrets', clients: 1 },
+  ...more,
+});
+const writes = {
+  name: 'writes',
+  requests: { verb: 'update', resource: 'secrets', rate: '50/s', size: '100kB' },
+};
+
+const count = ({ result }: Ended, name: string, resource = 'secrets') =>
+  countOf(result.metrics.counters, name, (labels) => labels.resource === resource);
+
+function tally({ result }: Ended, name: string) {
+  const found = result.metrics.tallies.find(
+    ({ name: its, labels: { resource, scope, load } }) =>
+      its === name && resource === 'secrets' && (scope === 'cluster' || load === 'informers'),
+  );
+  return found!.perSegment[0];
+}
+
+test('a streamed list takes the server as long as its client needs to decode it, but a window', () => {
+  const run = simulate(clusterOf({ objects, load: [informers()] }, { horizon: '5s' }));
+  const syncedS = meanOf(tally(run, 'wavetank_load_request_duration_seconds')) / 1e9;
+  const sentS = meanOf(tally(run, 'apiserver_watch_list_duration_seconds')) / 1e9;
+  assert.ok(syncedS > 1 && syncedS < 1.05, `${syncedS}`);
+  assert.ok(syncedS - sentS > 0.035 && syncedS - sentS < 0.05, `${sentS}`);
+});
+
+test('one whose buffer runs full meanwhile is sent to its end, and is not asked for again', () => {
+  const load = [informers({ start: '2.95s' }), writes];
+  const run = simulate(clusterOf({ objects, load }, { horizon: '10s' }));
+  assert.equal(count(run, 'apiserver_terminated_watchers_total'), 1);
+  assert.equal(tally(run, 'apiserver_watch_list_duration_seconds').total, 1);
+  assert.ok(meanOf(tally(run, 'wavetank_load_request_duration_seconds')) < 1.1e9);
+});
+
+test('before its first bookmark it breaks off, and its client asks again at once', () => {
+  const load = [informers({ start: '2.05s' }), writes];
+  const run = simulate(clusterOf({ objects, load }, { horizon: '10s' }));
+  assert.ok(count(run, 'apiserver_terminated_watchers_total') > 1);
+  const syncedS = meanOf(tally(run, 'wavetank_load_request_duration_seconds')) / 1e9;
+  assert.ok(syncedS > 1.5 && syncedS < 2.1, `${syncedS}`);
+});
+
+test('informers of an older version list, and those of a load that has stopped hear nothing', () => {
+  const run = (more: Value) =>
+    simulate(
+      clusterOf({ version: '1.33', objects, load: [informers(more), writes] }, { horizon: '12s' }),
+    );
+  const [lasting, stopped] = [run({}), run({ stop: '6s' })];
+  assert.equal(tally(lasting, 'wavetank_load_request_duration_seconds').total, 1);
+  const heard = (ended: Ended) => count(ended, 'apiserver_watch_events_total');
+  const missed = heard(lasting) - heard(stopped);
+  assert.ok(missed > 240 && missed < 360, `${missed}`);
+});
+
+test('a process that stands still loses its watch once a window and the buffer are full', () => {
+  const dropped = (pause: string) => {
+    const faults = [{ at: '2s', pause: 'kube-controller-manager/0', for: pause }];
+    const run = simulate(clusterOf({ objects, load: [writes] }, { horizon: '8s', faults }));
+    return count(run, 'apiserver_terminated_watchers_total');
+  };
+  // 42 events are a window, 20 the buffer.
+  assert.equal(dropped('600ms'), 0);
+  assert.equal(dropped('3s'), 1);
+});
+
+test.run();
