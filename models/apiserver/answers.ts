@@ -5,6 +5,7 @@
 import type { Simulation } from '../../src/core/index.ts';
 import type { Level } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
+import { STREAM_WINDOW_BYTES } from '../objects/index.ts';
 import { NO_LIFE, type Request, type RequestPool } from './request.ts';
 import type { PathLinks } from './request-path.ts';
 import type { StoreResult } from './storage/types.ts';
@@ -27,6 +28,7 @@ export class Answers {
   readonly #encodeType: number;
   readonly #convertedType: number;
   readonly #auditType: number;
+  readonly #writtenType: number;
   readonly #readOnly: Level;
   readonly #mutating: Level;
   /** Requests with a client that are not answered, watches and such apart. */
@@ -45,6 +47,11 @@ export class Answers {
     this.#encodeType = type('encode', (request) => this.#encoded(request));
     this.#convertedType = type('converted', (request) => this.#encode(request));
     this.#auditType = type('audit', (request) => this.#answer(request));
+    this.#writtenType = type('written', (request) => {
+      request.encodeNs += sim.nowNs - request.stepNs;
+      this.#end(request);
+      this.#release(request);
+    });
     const level = (kind: string) =>
       metrics.level('apiserver_current_inflight_requests', { instance, request_kind: kind });
     this.#readOnly = level('readOnly');
@@ -108,13 +115,34 @@ export class Answers {
   }
 
   #answer(request: Request): void {
-    const { kind, answer } = request;
-    const source = request.source!;
+    if (request.responseBytes > STREAM_WINDOW_BYTES) {
+      this.#write(request);
+      return;
+    }
+    this.#end(request);
+    this.#send(request);
+    this.#release(request);
+  }
+
+  /** An answer larger than a window: its handler is blocked, seats held, while it goes out. */
+  #write(request: Request): void {
+    this.#send(request);
+    request.stepNs = this.#sim.nowNs;
+    const leftNs = Math.max(0, request.deadlineNs - request.stepNs);
+    const blockedNs = Math.min(request.source!.blockedNs ?? 0, leftNs);
+    this.#sim.schedule(blockedNs, this.#writtenType, request.slot, this.#life);
+  }
+
+  #end(request: Request): void {
     this.#record(request);
-    if (!kind.longRunning) this.count(request, -1);
+    if (!request.kind.longRunning) this.count(request, -1);
     this.#links().gate.leave(request);
+  }
+
+  #send(request: Request): void {
+    const { answer } = request;
     const ok = request.code < 300 && answer !== null;
-    source.respond({
+    request.source!.respond({
       code: request.code,
       reason: request.reason,
       object: ok ? answer.object : null,
@@ -125,7 +153,11 @@ export class Answers {
       retryAfterS: request.retryAfterS,
       bytes: request.responseBytes,
     });
+  }
+
+  #release(request: Request): void {
     const { watch } = request;
+    const source = request.source!;
     if (watch !== null) watch.refuse();
     this.#pool!.give(request);
     // A watch that was closed meanwhile has said so itself.

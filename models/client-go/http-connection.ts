@@ -10,7 +10,7 @@
  * Where only one direction is cut, the other still carries what its sender may send without an
  * acknowledgement: a write may happen that nobody is told of.
  *
- * Left out: windows other than that of a watch (request.ts); the server's view of a connection that
+ * Left out: windows other than those of streams (request.ts); the server's view of a connection that
  * the client has given up while the path is cut (it is told after `clientGo.serverCloseNs`, or when
  * the path heals).
  * Sources: golang.org/x/net/http2 transport.go, apimachinery pkg/util/net/http.go.
@@ -85,6 +85,11 @@ export class HttpConnection {
 
   get rttNs(): number {
     return this.#to.rttNs;
+  }
+
+  /** When the last frame that has left the server is there. */
+  get lastArrivalNs(): number {
+    return this.#fromArrivalNs;
   }
 
   usesLane(lane: Lane): boolean {

@@ -3,14 +3,15 @@
  *
  * Events carry a slot and a generation; the object itself is the identity that the server answers.
  */
-import type {
-  ApiCall,
-  ApiResult,
-  ServedWatch,
-  ServerRequest,
-  User,
-  WatchEvent,
-  WatchSink,
+import {
+  type ApiCall,
+  type ApiResult,
+  type ServedWatch,
+  type ServerRequest,
+  STREAM_WINDOW_BYTES,
+  type User,
+  type WatchEvent,
+  type WatchSink,
 } from '../objects/index.ts';
 import { type ClientState, credentialOf } from './client-state.ts';
 import type { HttpConnection } from './http-connection.ts';
@@ -31,8 +32,6 @@ export type RequestState =
   | 'open'
   | 'done';
 
-/** golang.org/x/net/http2 transport.go: transportDefaultStreamFlow. */
-const STREAM_WINDOW_BYTES = 4 * 1024 * 1024;
 const WINDOW_UPDATE_BYTES = 13;
 
 /** Who opened a watch. */
@@ -129,6 +128,13 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
   send(events: readonly WatchEvent[], bytes: number): boolean {
     this.#unreadBytes += bytes;
     return this.#transport.stream(this, { events, bytes }, bytes);
+  }
+
+  get blockedNs(): number {
+    const bytes = this.result?.bytes ?? 0;
+    if (this.http === null || bytes <= STREAM_WINDOW_BYTES) return 0;
+    const leftNs = this.http.lastArrivalNs - this.#transport.nowNs;
+    return Math.max(0, Math.round(leftNs * (1 - STREAM_WINDOW_BYTES / bytes)));
   }
 
   get isFull(): boolean {

@@ -156,6 +156,12 @@ export interface WatchSink {
   end(reason: string): void;
 }
 
+/**
+ * What a server may send on a stream of HTTP/2 beyond what its client has read
+ * (golang.org/x/net/http2 transport.go, `transportDefaultStreamFlow`).
+ */
+export const STREAM_WINDOW_BYTES = 4 * 1024 * 1024;
+
 /** A request as a replica gets it. */
 export interface ServerRequest {
   readonly call: ApiCall;
@@ -181,6 +187,8 @@ export interface ServerRequest {
   readonly sink: WatchSink | null;
   /** Exactly once, unless the replica dies first. For a watch: once it is accepted or refused. */
   respond(result: ApiResult): void;
+  /** After `respond`: how long until all of the answer but a window has reached the client. */
+  readonly blockedNs?: number;
 }
 
 /** A watch that a replica serves; `stop` when the client goes away. */

@@ -1,5 +1,5 @@
 /** API objects, and what travels between clients and an API server: plain data, no behaviour. */
-export type * from './api.ts';
+export * from './api.ts';
 export * from './build.ts';
 export * from './changes.ts';
 export * from './claims.ts';

@@ -1,10 +1,10 @@
-/** Watches whose client does not read as fast as the server could send. */
+/** Watches and lists whose client does not get them as fast as the server could send. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { countOf, meanOf } from '../../src/metrics/index.ts';
 import { clusterOf, type Ended, simulate, type Value } from './kubernetes-support.ts';
 
-const test = suite('run: slow watchers');
+const test = suite('run: slow clients');
 
 /** 100 MB, of which a client decodes all in a second. */
 const objects = [{ kind: 'Secret', name: 'large', copies: 1000, size: '100kB' }];
@@ -75,6 +75,26 @@ test('a process that stands still loses its watch once a window and the buffer a
   // 42 events are a window, 20 the buffer.
   assert.equal(dropped('600ms'), 0);
   assert.equal(dropped('3s'), 1);
+});
+
+test('a list over a narrow link holds its handler until all but a window is through', () => {
+  const load = [{ name: 'list', requests: { verb: 'list', resource: 'secrets', clients: 1 } }];
+  const kubeAPIServer = { extraArgs: { 'feature-gates': 'APIResponseCompression=false' } };
+  const seconds = (bandwidth: string) => {
+    const rest = { horizon: '20s', network: { bandwidth } };
+    const run = simulate(clusterOf({ objects, load, kubeAPIServer }, rest));
+    const { tallies } = run.result.metrics;
+    const { perSegment } = tallies.find(
+      ({ name, labels }) =>
+        name === 'apiserver_request_duration_seconds' &&
+        labels.verb === 'LIST' &&
+        labels.resource === 'secrets',
+    )!;
+    return perSegment[0].min / 1e9;
+  };
+  // 95.8 MB at 25 MB/s, less the same at 1,250 MB/s.
+  const longerS = seconds('200Mbit/s') - seconds('10Gbit/s');
+  assert.ok(Math.abs(longerS - 3.76) < 0.02, `${longerS}`);
 });
 
 test.run();
