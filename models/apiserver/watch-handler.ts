@@ -57,7 +57,7 @@ export class WatchHandler implements WatchesOwner {
     const { request } = watch;
     if (request === null) return;
     const { sim, path } = this.#links();
-    request.kind.watchList?.record(sim.nowNs - watch.arrivalNs);
+    request.kind.watchList?.recordMany(sim.nowNs - watch.arrivalNs, watch.members);
     watch.request = null;
     path.release(request);
   }

@@ -61,6 +61,8 @@ export class Dialer {
   /** Names of endpoints, or 'loadBalancer'. */
   readonly servers: readonly string[];
   readonly seed: number;
+  /** Of a part of a cohort: how far round the servers it is from the first part, 0 to below 1. */
+  turn = 0;
   /** Dials so far: by it a client-side list goes on, and a load balancer draws. */
   dials = 0;
   /** Refusals in a row. */

@@ -10,9 +10,9 @@
  * Where only one direction is cut, the other still carries what its sender may send without an
  * acknowledgement: a write may happen that nobody is told of.
  *
- * Left out: windows other than those of streams (request.ts); the server's view of a connection that
- * the client has given up while the path is cut (it is told after `clientGo.serverCloseNs`, or when
- * the path heals).
+ * Left out: windows other than those of streams (request.ts); the server's view of a connection
+ * that the client has given up while the path is cut (it is told after `clientGo.serverCloseNs`, or
+ * when the path heals).
  * Sources: golang.org/x/net/http2 transport.go, apimachinery pkg/util/net/http.go.
  */
 import { AckWindow, type Lane } from '../network/index.ts';

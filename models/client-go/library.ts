@@ -34,6 +34,7 @@ import type {
   ApiClient,
   ClientOptions,
   ClientPopulation,
+  CohortPart,
   ComponentProcessOptions,
   EventRecorder,
   InformerFactory,
@@ -142,6 +143,24 @@ export class ClientLibrary {
 
   /** `process` pays for decoding, and stops and starts the client with itself. */
   client(o: ClientOptions, process: ComponentProcess | null = null): ApiClient {
+    return this.#client(o, process, this.#dialer(o));
+  }
+
+  /**
+   * For so many processes that are alike: a client for each API server, with its part of them. Each
+   * dials another one, as the processes would be spread over those that answer.
+   */
+  cohort(o: ClientOptions, members: number): CohortPart[] {
+    const count = Math.max(1, Math.min(members, this.transport.ports.length));
+    return Array.from({ length: count }, (_, i) => {
+      const dialer = this.#dialer(o);
+      dialer.turn = i / count;
+      const client = this.#client(i === 0 ? o : { ...o, name: `${o.name}/${i}` }, null, dialer);
+      return { client, members: Math.ceil((members - i) / count) };
+    });
+  }
+
+  #client(o: ClientOptions, process: ComponentProcess | null, dialer: Dialer): ApiClient {
     const component = o.name.split('/')[0];
     const { tokenNs, slackNs } = bucketOf(o);
     const kind: ClientKind = {
@@ -153,7 +172,6 @@ export class ClientLibrary {
       nameOf: () => o.name,
       onResult: () => {},
     };
-    const dialer = this.#dialer(o);
     const state = new ClientState(kind, 0, o.user, dialer);
     const client = new Client(this.transport, state);
     this.tokens.add(state);

@@ -246,11 +246,11 @@ export class Transport implements DialerHost, TransportEvents {
   // --- What dialers and connections call --------------------------------------------------------
 
   choose(dialer: Dialer): EndpointPort | null {
-    const { servers } = dialer;
+    const { servers, seed, turn } = dialer;
     if (servers.length === 1 && servers[0] === 'loadBalancer') {
-      return this.balancer.choose(this.draw(dialer.seed, dialer.dials));
+      return this.balancer.choose((this.draw(seed, dialer.dials) + turn) % 1);
     }
-    const first = Math.floor(this.draw(dialer.seed, -1) * servers.length);
+    const first = Math.floor((this.draw(seed, -1) + turn) * servers.length);
     const name = servers[(first + dialer.refusals) % servers.length];
     const port = this.#portsByName.get(name);
     if (port === undefined) throw new Error(`no API server ${name}`);

@@ -37,6 +37,12 @@ export interface ClientOptions {
   readonly transport?: string;
 }
 
+/** Those of a cohort that are connected to the same API server. */
+export interface CohortPart {
+  readonly client: ApiClient;
+  readonly members: number;
+}
+
 /** A call under way: `yield` it in a process, then read `result`. */
 export interface PendingCall extends Waitable {
   /** Null until the process is woken. */

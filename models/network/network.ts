@@ -29,6 +29,8 @@ export type PartitionMode = 'blackhole' | 'reset';
 
 export interface NetworkHost {
   readonly name: string;
+  /** Whose its interface is said to be; absent: its own. */
+  readonly machine?: string;
   readonly zone: string;
   /** Other names under which pairs of the scenario may mean it: its member, 'client'. */
   readonly aliases?: readonly string[];
@@ -74,8 +76,8 @@ export class Network {
     for (let id = 0; id < hosts.length; id++) {
       for (const name of [hosts[id].name, ...(hosts[id].aliases ?? [])]) this.ids.set(name, id);
     }
-    this.out = hosts.map((host) => this.interfaceLink(`${host.name}/nic/out`));
-    this.in = hosts.map((host) => this.interfaceLink(`${host.name}/nic/in`));
+    this.out = hosts.map((host) => this.interfaceLink(`${host.machine ?? host.name}/nic/out`));
+    this.in = hosts.map((host) => this.interfaceLink(`${host.machine ?? host.name}/nic/in`));
     const type = (name: string, handle: (connection: Connection, life: number) => void) =>
       ctx.sim.eventType(`network/${name}`, (index, life) => {
         handle(this.connections[index], life);

@@ -5,19 +5,20 @@
  * sync comes in each syncPeriod, changes or not (ipvs/proxier.go: the runner's longest interval);
  * iptables and nftables look only whether somebody flushed their rules.
  *
- * The one idea: the proxies are alike, so one watch stands for all and is charged for each; their
- * syncs are those of a few strata, each a share of the nodes with its own speed and rhythm, so that
- * every node's programming delay is counted without an event for each. Up to 32 nodes, a stratum is
- * a node.
+ * The one idea: the proxies are alike, so one watch at each API server stands for all that are
+ * there, and is charged for each; their syncs are those of a few strata, each a share of the nodes
+ * with its own speed and rhythm, so that every node's programming delay is counted without an event
+ * for each. Up to 32 nodes, a stratum is a node.
  *
  * *Left out:* proxies of nodes that have crashed go on; retries of failed syncs; endpoints by zone;
- * the watch of a joining node's proxy begins with others of its batch.
+ * the watch of a joining node's proxy begins with others of its batch; all hear of a change when
+ * those at one of the API servers do.
  */
 import { exp, mixUniform, normalQuantile, type Stream } from '../../src/core/index.ts';
 import type { Tally } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { KubeProxyScenario } from '../../src/scenario/types.ts';
-import { type ApiClient, NO_SINK } from '../client-go/index.ts';
+import { type ApiClient, type CohortPart, NO_SINK } from '../client-go/index.ts';
 import { type EndpointSlice, type Service, silentWitness, type User } from '../objects/index.ts';
 import type { NodesOptions } from './api.ts';
 import { LoneProxies } from './lone-proxies.ts';
@@ -74,7 +75,8 @@ export class KubeProxies {
   readonly #ctx: ModelContext;
   readonly #o: KubeProxiesOptions;
   readonly #costs: ProxyCosts;
-  readonly #client: ApiClient;
+  /** By API server; the first part's view stands for all. */
+  readonly #parts: readonly CohortPart[];
   readonly #stream: number;
   readonly #strata: Stratum[];
   readonly #spread: number;
@@ -104,7 +106,7 @@ export class KubeProxies {
     // Half of the variance is the node's, half that of the single sync.
     this.#spread = constants.get('kubeproxy.spread') * Math.sqrt(0.5);
     this.#strata = this.#makeStrata(nodes);
-    this.#client = o.library.client({
+    const clientOptions = {
       name: `kube-proxy/${name}`,
       user: PROXY,
       networkHost: o.networkHostOf?.(o.zone, '') ?? `nodes@${o.zone}`,
@@ -112,7 +114,9 @@ export class KubeProxies {
       qps: scenario.qps,
       burst: scenario.burst,
       timeoutNs: Number.POSITIVE_INFINITY,
-    });
+    };
+    // A pool that begins empty has parts for those that join.
+    this.#parts = o.library.cohort(clientOptions, nodes === 0 ? STRATA_MAX : nodes);
     this.#sync = metrics.tally(
       'kubeproxy_sync_proxy_rules_duration_seconds',
       {},
@@ -136,27 +140,30 @@ export class KubeProxies {
   }
 
   start(preloaded: boolean): void {
-    const { nodes, nodeName, heartbeatCohort: reopened } = this.#o;
+    const { library, nodes, nodeName, heartbeatCohort: reopened } = this.#o;
     if (nodes === 0) return;
     const { sim } = this.#ctx;
-    const informers = this.#o.library.informers(this.#client, null);
-    informers.informer('services', { members: nodes, reopened }).addHandlers({
+    const [{ client, members }, ...others] = this.#parts;
+    const informers = library.informers(client, null);
+    informers.informer('services', { members, reopened }).addHandlers({
       onAdd: (service) => this.#onService(service, false),
       onUpdate: (service) => this.#onService(service, false),
       onDelete: (service) => this.#onService(service, true),
     });
-    informers.informer('endpointslices', { members: nodes, reopened }).addHandlers({
+    informers.informer('endpointslices', { members, reopened }).addHandlers({
       onAdd: (slice) => this.#onSlice(slice, false),
       onUpdate: (slice) => this.#onSlice(slice, false),
       onDelete: (slice) => this.#onSlice(slice, true),
     });
-    informers.informer('nodes', {
-      members: nodes,
-      reopened,
-      fieldSelector: { field: 'metadata.name', value: nodeName },
-    });
+    const fieldSelector = { field: 'metadata.name', value: nodeName } as const;
+    informers.informer('nodes', { members, reopened, fieldSelector });
     informers.onSynced(() => this.#onSynced(preloaded && sim.nowNs === 0));
     informers.start(preloaded);
+    for (const part of others) {
+      this.#watchForLoad(part, preloaded);
+      const options = { members: part.members, reopened, fieldSelector };
+      library.reflector(part.client, 'nodes', options, NO_SINK).start(preloaded);
+    }
   }
 
   /** The proxy of a node that has joined starts. */
@@ -196,7 +203,7 @@ export class KubeProxies {
       events: () => {},
     };
     const watches = (['services', 'endpointslices'] as const).map((resource) =>
-      this.#o.library.reflector(this.#client, resource, {}, sink),
+      this.#o.library.reflector(this.#nextClient, resource, {}, sink),
     );
     for (const watch of watches) watch.start(false);
     return () => {
@@ -207,11 +214,20 @@ export class KubeProxies {
   #joinBatch(): void {
     const members = this.#joining;
     this.#joining = 0;
+    this.#watchForLoad({ client: this.#nextClient, members }, false);
+    this.#addStratum(members);
+  }
+
+  /** Proxies that start take the API servers in turn. */
+  get #nextClient(): ApiClient {
+    return this.#parts[this.#strata.length % this.#parts.length].client;
+  }
+
+  #watchForLoad({ client, members }: CohortPart, preloaded: boolean): void {
     const { library, heartbeatCohort: reopened } = this.#o;
     for (const resource of ['services', 'endpointslices'] as const) {
-      library.reflector(this.#client, resource, { members, reopened }, NO_SINK).start(false);
+      library.reflector(client, resource, { members, reopened }, NO_SINK).start(preloaded);
     }
-    this.#addStratum(members);
   }
 
   /** Proxies that start: their first sync writes everything, whatever has changed of late. */

@@ -2,9 +2,9 @@
  * What lists, watches and scrapes beside the control plane: a log agent on every node, an operator,
  * kube-state-metrics, Prometheus, the agents of a CNI plugin that enforce NetworkPolicies.
  *
- * Members of an agent are alike: where each watches the same, they are one watch that counts for
- * all; lists that come again are spread over their period, as processes that were started at
- * different times spread them.
+ * Members of an agent are alike: where each watches the same, they are one watch at each API
+ * server that counts for all that are there; lists that come again are spread over their period, as
+ * processes that were started at different times spread them.
  * Left out: what agents do with what they learn; scrapes of others than API servers, whose /metrics
  * have some thousand lines.
  */
@@ -13,6 +13,7 @@ import type { AgentScenario } from '../../src/scenario/types.ts';
 import {
   type ApiClient,
   type ClientLibrary,
+  type CohortPart,
   NO_SINK,
   type ReflectorSink,
 } from '../client-go/index.ts';
@@ -40,7 +41,7 @@ export class Agent {
   readonly #ctx: ModelContext;
   readonly #scenario: AgentScenario;
   readonly #library: ClientLibrary;
-  readonly #client: ApiClient;
+  readonly #parts: readonly CohortPart[];
   /** Of a daemon: the node of each member. */
   readonly #nodes: readonly string[];
   readonly #members: number;
@@ -61,19 +62,18 @@ export class Agent {
     this.#library = library;
     this.#nodes = nodes;
     this.#members = scenario.kind === 'daemon' ? nodes.length : scenario.count;
-    const client = (timeoutNs: number, to: readonly string[]) =>
-      library.client({
-        name: `agent/${scenario.name}`,
-        user: scenario.user,
-        networkHost: loadHost,
-        qps: Infinity,
-        burst: 1,
-        timeoutNs,
-        servers: to,
-      });
-    this.#client = client(Infinity, servers.frontDoor);
+    const options = (timeoutNs: number, to: readonly string[]) => ({
+      name: `agent/${scenario.name}`,
+      user: scenario.user,
+      networkHost: loadHost,
+      qps: Infinity,
+      burst: 1,
+      timeoutNs,
+      servers: to,
+    });
+    this.#parts = library.cohort(options(Infinity, servers.frontDoor), this.#members);
     const scraped = scenario.scrapeNs === 0 ? [] : servers.all;
-    this.#scrapers = scraped.map((name) => client(SCRAPE_TIMEOUT_NS, [name]));
+    this.#scrapers = scraped.map((name) => library.client(options(SCRAPE_TIMEOUT_NS, [name])));
     this.#listType = ctx.sim.eventType(`agent/${scenario.name}/list`, (member) =>
       this.#list(member),
     );
@@ -100,13 +100,15 @@ export class Agent {
   #watch(resource: ResourceName): void {
     const sink = this.#sinkOf(resource);
     if (!this.#scenario.ownNodeOnly) {
-      const options = { members: this.#members };
-      this.#library.reflector(this.#client, resource, options, sink).start(true);
+      for (const [i, { client, members }] of this.#parts.entries()) {
+        const its = i === 0 ? sink : NO_SINK;
+        this.#library.reflector(client, resource, { members }, its).start(true);
+      }
       return;
     }
     for (let member = 0; member < this.#members; member++) {
       const options = { fieldSelector: this.#ownNode(member) };
-      this.#library.reflector(this.#client, resource, options, sink).start(true);
+      this.#library.reflector(this.#clientOf(member), resource, options, sink).start(true);
     }
   }
 
@@ -128,7 +130,7 @@ export class Agent {
     if (service?.spec.type !== 'LoadBalancer' || service.status.loadBalancerReady) return;
     const { sim, metrics } = this.#ctx;
     const status = { loadBalancerReady: true };
-    this.#client.call(
+    this.#clientOf(0).call(
       {
         verb: 'patch',
         resource: 'services',
@@ -180,6 +182,10 @@ export class Agent {
     this.#ctx.sim.schedule(this.#scenario.scrapeNs, this.#scrapeType, server);
   }
 
+  #clientOf(member: number): ApiClient {
+    return this.#parts[member % this.#parts.length].client;
+  }
+
   #ownNode(member: number): FieldSelector {
     return { field: 'spec.nodeName', value: this.#nodes[member % this.#nodes.length] };
   }
@@ -187,7 +193,7 @@ export class Agent {
   #list(member: number): void {
     const { lists, consistency, ownNodeOnly, relistNs } = this.#scenario;
     for (const resource of lists) {
-      this.#client.call(
+      this.#clientOf(member).call(
         {
           verb: 'list',
           resource,

@@ -13,7 +13,7 @@ import type {
   PodTemplateScenario,
   TracePod,
 } from '../../src/scenario/types.ts';
-import type { ApiClient, ClientLibrary } from '../client-go/index.ts';
+import type { ApiClient, ClientLibrary, ClientOptions } from '../client-go/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -40,6 +40,7 @@ import {
 } from './objects.ts';
 import { RequestLoad } from './request-load.ts';
 import type { Timeline } from './timeline.ts';
+import { WatchLoad } from './watch-load.ts';
 
 /** A Deployment of the churn, its pods apart. */
 const CHURNED_BYTES = 3000;
@@ -53,7 +54,7 @@ export interface LoadWorld {
   pathsOf(resource: ResourceName): string[];
   /** Of each resource that a load of requests creates: paths of what it has created. */
   readonly created: Map<ResourceName, string[]>;
-  readonly library: Pick<ClientLibrary, 'reflector'>;
+  readonly library: Pick<ClientLibrary, 'client' | 'cohort' | 'reflector'>;
 }
 
 type Of<K extends LoadScenario['kind']> = Extract<LoadScenario, { readonly kind: K }>;
@@ -87,7 +88,7 @@ export class LoadMeter {
 
   record(call: ApiCall, result: Pick<ApiResult, 'code' | 'reason'>, latencyNs: number): void {
     const { metrics } = this.#ctx;
-    const { verb, resource } = call;
+    const { verb, resource, members = 1 } = call;
     const key = `${verb} ${resource}`;
     const labels = { load: this.#load, verb, resource };
     let tally = this.#latency.get(key);
@@ -109,8 +110,8 @@ export class LoadMeter {
       );
       this.#outcomes.set(outcomeKey, counter);
     }
-    counter.add();
-    if (result.code >= 200 && result.code < 300) tally.record(latencyNs);
+    counter.add(members);
+    if (result.code >= 200 && result.code < 300) tally.recordMany(latencyNs, members);
   }
 }
 
@@ -124,14 +125,15 @@ export class Load {
   readonly #nextType: number;
   readonly #endType: number;
   readonly #changeType: number;
-  readonly #requests: RequestLoad | null;
-  readonly #commands: KubectlLoad | null;
+  /** Of the kinds that have a file of their own. */
+  readonly #other: { start(): void } | null;
   /** Index of the next copy, deployment or pod of a trace. */
   #next = 0;
   /** Churn: paths that are to be deleted, in order. */
   readonly #alive: string[] = [];
 
-  constructor(ctx: ModelContext, scenario: LoadScenario, client: ApiClient, world: LoadWorld) {
+  constructor(ctx: ModelContext, scenario: LoadScenario, options: ClientOptions, world: LoadWorld) {
+    const client = world.library.client(options);
     this.scenario = scenario;
     this.#ctx = ctx;
     this.#client = client;
@@ -146,18 +148,17 @@ export class Load {
         this.#changeCopy(scenario, copy);
       }
     });
-    this.#requests =
-      scenario.kind === 'requests'
-        ? new RequestLoad(ctx, scenario, client, world, this.#meter)
-        : null;
-    this.#commands = scenario.kind === 'kubectl' ? new KubectlLoad(ctx, scenario, client) : null;
+    if (scenario.kind === 'kubectl') this.#other = new KubectlLoad(ctx, scenario, client);
+    else if (scenario.kind !== 'requests') this.#other = null;
+    else if (scenario.verb === 'watch') {
+      this.#other = new WatchLoad(ctx, scenario, options, world, this.#meter);
+    } else this.#other = new RequestLoad(ctx, scenario, client, world, this.#meter);
   }
 
   start(): void {
     const { sim } = this.#ctx;
     const { scenario } = this;
-    if (this.#requests !== null) this.#requests.start();
-    else if (this.#commands !== null) this.#commands.start();
+    if (this.#other !== null) this.#other.start();
     else if (scenario.startNs < sim.horizonNs) sim.scheduleAt(scenario.startNs, this.#nextType);
   }
 

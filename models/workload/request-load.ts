@@ -5,15 +5,11 @@
  * where there are none, objects that this load creates; a create makes new objects. Where their
  * content would make controllers act, as that of pods, ConfigMaps of their size stand for them.
  * Where a load creates objects of a resource, deletes take these and not those of the start.
- *
- * Watches are as many informers as ask for that many: each opens its watch anew after 5 to 10 min.
- * Those with a selector see one object. They have been running, unless the load begins later: then
- * they all list at that moment, as their version does, and its latency is until they have synced.
  */
 import type { Stream } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { LoadScenario } from '../../src/scenario/types.ts';
-import { type ApiClient, type InformerOptions, NO_SINK } from '../client-go/index.ts';
+import type { ApiClient, InformerOptions } from '../client-go/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -22,10 +18,9 @@ import {
   type OpaqueObject,
   type ResourceName,
 } from '../objects/index.ts';
-import { DecodingSink } from './decoding-sink.ts';
 import type { LoadMeter, LoadWorld } from './loads.ts';
 
-type Requests = Extract<LoadScenario, { readonly kind: 'requests' }>;
+export type Requests = Extract<LoadScenario, { readonly kind: 'requests' }>;
 
 /** Resources whose content controllers and schedulers act on. */
 const ACTED_ON: ReadonlySet<ResourceName> = new Set<ResourceName>([
@@ -50,11 +45,8 @@ const ACTED_ON: ReadonlySet<ResourceName> = new Set<ResourceName>([
   'resourceclaims',
   'resourcequotas',
 ]);
-/** Mean time of an informer's watch (client-go tools/cache/reflector.go `minWatchTimeout`). */
-const WATCH_S = 450;
 /** A closed loop does not spin on errors. */
 const PAUSE_AFTER_ERROR_NS = 10e6;
-const SYNCED = { code: 200, reason: '' } as const;
 
 export class RequestLoad {
   readonly #ctx: ModelContext;
@@ -92,27 +84,10 @@ export class RequestLoad {
 
   start(): void {
     const { sim } = this.#ctx;
-    const { verb, startNs, ratePerSecond, clients } = this.#load;
+    const { startNs, ratePerSecond, clients } = this.#load;
     if (startNs >= sim.horizonNs) return;
-    if (verb === 'watch') this.#watch();
-    else if (ratePerSecond > 0) sim.scheduleAt(startNs + this.#gapNs(), this.#arriveType);
+    if (ratePerSecond > 0) sim.scheduleAt(startNs + this.#gapNs(), this.#arriveType);
     else for (let i = 0; i < clients; i++) sim.scheduleAt(startNs, this.#issueType);
-  }
-
-  #watch(): void {
-    const { sim } = this.#ctx;
-    const { name, resource, startNs, stopNs, ratePerSecond, clients, selects, scope } = this.#load;
-    const members = Math.max(1, clients, Math.round(ratePerSecond * WATCH_S));
-    const options = { ...this.#scope(selects < 1 ? 'resource' : scope), members };
-    const synced = () =>
-      this.#meter.record({ verb: 'watch', resource }, SYNCED, sim.nowNs - startNs);
-    const sink = startNs === 0 ? NO_SINK : new DecodingSink(this.#ctx, `load/${name}`, synced);
-    const reflector = this.#world.library.reflector(this.#client, resource, options, sink);
-    const at = (atNs: number, what: string, act: () => void) =>
-      sim.scheduleAt(atNs, sim.eventType(`load/${name}/${what}`, act));
-    if (startNs === 0) reflector.start(true);
-    else at(startNs, 'list', () => reflector.start(false));
-    if (stopNs < sim.horizonNs) at(Math.max(startNs, stopNs), 'stop', () => reflector.end());
   }
 
   #gapNs(): number {
@@ -152,7 +127,7 @@ export class RequestLoad {
       case 'list':
       case 'deletecollection': {
         const part = selects < 1 ? { selects } : {};
-        const what = this.#scope(this.#load.scope);
+        const what = scopeAround(this.#target(), this.#load.scope);
         return { verb, resource, ...what, consistency, limit, wantItems: false, ...part };
       }
       case 'get':
@@ -191,16 +166,6 @@ export class RequestLoad {
     return { verb: 'delete', resource, path };
   }
 
-  /** Everything, the namespace of an object, or that object. */
-  #scope(scope: Requests['scope']): Pick<InformerOptions, 'namespace' | 'fieldSelector'> {
-    const path = this.#target();
-    if (scope === 'cluster' || path === '') return { namespace: '' };
-    const slash = path.indexOf('/');
-    const namespace = path.slice(0, Math.max(0, slash));
-    if (scope === 'namespace') return { namespace };
-    return { namespace, fieldSelector: { field: 'metadata.name', value: path.slice(slash + 1) } };
-  }
-
   #create(): ApiCall {
     const { name, bytes } = this.#load;
     const resource = storedAs(this.#load.resource);
@@ -212,6 +177,18 @@ export class RequestLoad {
     if (resource === this.#load.resource) this.#paths.push(meta.path);
     return { verb: 'create', resource, namespace: 'default', object };
   }
+}
+
+/** Everything, the namespace of the object at this path, or that object; '': there is none. */
+export function scopeAround(
+  path: string,
+  scope: Requests['scope'],
+): Pick<InformerOptions, 'namespace' | 'fieldSelector'> {
+  if (scope === 'cluster' || path === '') return { namespace: '' };
+  const slash = path.indexOf('/');
+  const namespace = path.slice(0, Math.max(0, slash));
+  if (scope === 'namespace') return { namespace };
+  return { namespace, fieldSelector: { field: 'metadata.name', value: path.slice(slash + 1) } };
 }
 
 const storedAs = (resource: ResourceName) => (ACTED_ON.has(resource) ? 'configmaps' : resource);

@@ -414,7 +414,7 @@ class Base {
       library: this.library,
     };
     return load.map((entry) => {
-      const client = this.library.client({
+      const client = {
         name: `load/${entry.name}`,
         user: entry.user,
         networkHost: loadHost,
@@ -422,7 +422,7 @@ class Base {
         burst: entry.burst,
         timeoutNs: Infinity,
         servers: this.frontDoor,
-      });
+      };
       return new Load(this.#ctx, entry, client, world);
     });
   }

@@ -65,7 +65,10 @@ function memberHosts(scenario: Scenario): NetworkHost[] {
     if (scenario.kubernetes?.apiServer.eventsEtcd === true) {
       aliases.push(m.name.replace('etcd/', 'etcd-events/'));
     }
-    return { name: m.name, zone: zoneOf.get(m.host) ?? '', aliases };
+    // The interface carries what the API server of the machine sends as well.
+    const machine =
+      first && onPlane.includes(m.host) && scenario.kubernetes !== null ? m.host : m.name;
+    return { name: m.name, machine, zone: zoneOf.get(m.host) ?? '', aliases };
   });
 }
 

@@ -1,0 +1,104 @@
+/**
+ * Watches as a load: as many informers as ask for that many, each of which opens its watch anew
+ * after 5 to 10 min. Those with a selector see one object.
+ *
+ * They have been running, unless the load begins later: then they all list at that moment, as their
+ * version does, and its latency is until they have synced.
+ */
+import type { Simulation } from '../../src/core/index.ts';
+import type { ModelContext } from '../../src/resource/index.ts';
+import {
+  type ClientOptions,
+  NO_SINK,
+  type Reflector,
+  type ReflectorSink,
+  type ResponseBody,
+} from '../client-go/index.ts';
+import type { LoadMeter, LoadWorld } from './loads.ts';
+import { type Requests, scopeAround } from './request-load.ts';
+
+/** Mean time of an informer's watch (client-go tools/cache/reflector.go `minWatchTimeout`). */
+const WATCH_S = 450;
+const SYNCED = { code: 200, reason: '' } as const;
+
+export class WatchLoad {
+  readonly #sim: Simulation;
+  readonly #load: Requests;
+  /** One for each API server. */
+  readonly #reflectors: readonly Reflector[];
+
+  constructor(
+    ctx: ModelContext,
+    load: Requests,
+    options: ClientOptions,
+    world: LoadWorld,
+    meter: LoadMeter,
+  ) {
+    const { sim } = ctx;
+    this.#sim = sim;
+    this.#load = load;
+    const { name, resource, startNs, ratePerSecond, clients, selects, scope } = load;
+    const paths = world.pathsOf(resource);
+    const targets = sim.stream(`load/${name}/target`);
+    const path = paths.length === 0 ? '' : paths[targets.below(paths.length)];
+    const what = scopeAround(path, selects < 1 ? 'resource' : scope);
+    const count = Math.max(1, clients, Math.round(ratePerSecond * WATCH_S));
+    this.#reflectors = world.library.cohort(options, count).map(({ client, members }) => {
+      const synced = () =>
+        meter.record({ verb: 'watch', resource, members }, SYNCED, sim.nowNs - startNs);
+      const sink = startNs === 0 ? NO_SINK : new DecodingSink(ctx, client.name, synced);
+      return world.library.reflector(client, resource, { ...what, members }, sink);
+    });
+  }
+
+  start(): void {
+    const sim = this.#sim;
+    const { name, startNs, stopNs } = this.#load;
+    if (startNs >= Math.min(stopNs, sim.horizonNs)) return;
+    const at = (atNs: number, what: string, act: (reflector: Reflector) => void) => {
+      const type = sim.eventType(`load/${name}/${what}`, () => this.#reflectors.forEach(act));
+      sim.scheduleAt(atNs, type);
+    };
+    if (startNs > 0) at(startNs, 'list', (reflector) => reflector.start(false));
+    else for (const reflector of this.#reflectors) reflector.start(true);
+    if (stopNs < sim.horizonNs) at(stopNs, 'stop', (reflector) => reflector.end());
+  }
+}
+
+/**
+ * An informer on a machine that is not simulated: it has a core to itself, on which it decodes
+ * what it is sent, and does nothing with what it learns.
+ */
+class DecodingSink implements ReflectorSink {
+  readonly #sim: Simulation;
+  readonly #byteNs: number;
+  readonly #decodedType: number;
+  readonly #waiting: (() => void)[] = [];
+  #idleAtNs = 0;
+  /** Null once it has been called. */
+  #onSynced: (() => void) | null;
+
+  constructor({ sim, constants }: ModelContext, name: string, onSynced: () => void) {
+    this.#sim = sim;
+    this.#byteNs = constants.get('clientGo.decodeByteNs');
+    this.#decodedType = sim.eventType(`${name}/decoded`, () => this.#waiting.shift()?.());
+    this.#onSynced = onSynced;
+  }
+
+  read(bytes: number, body: ResponseBody): void {
+    this.#decode(bytes, () => body.read(bytes));
+  }
+
+  replace(): void {
+    if (this.#onSynced !== null) this.#decode(0, this.#onSynced);
+    this.#onSynced = null;
+  }
+
+  events(): void {}
+
+  #decode(bytes: number, then: () => void): void {
+    this.#idleAtNs = Math.max(this.#idleAtNs, this.#sim.nowNs) + Math.round(bytes * this.#byteNs);
+    this.#waiting.push(then);
+    this.#sim.scheduleAt(this.#idleAtNs, this.#decodedType);
+  }
+}

@@ -1,0 +1,46 @@
+/** Equal watchers are simulated as one, and are spread over the API servers all the same. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { countOf } from '../../src/metrics/index.ts';
+import { clusterOf, simulate, type Value } from './kubernetes-support.ts';
+
+const test = suite('run: watchers by API server');
+
+const SERVERS = ['kube-apiserver/0', 'kube-apiserver/1', 'kube-apiserver/2'];
+
+/** CPU seconds of each API server while services come and 300 nodes watch. */
+function cpuOf(kubeProxy: string, more: Value = {}, watches: readonly Value[] = []): number[] {
+  const create = { kind: 'Service', copies: 200 };
+  const cluster = {
+    controlPlane: { replicas: 3 },
+    nodeGroups: [{ name: 'worker', count: 300, kubeProxy: { mode: kubeProxy } }],
+    load: [{ name: 'services', start: '1s', rate: '100/s', create }, ...watches],
+    ...more,
+  };
+  const { result } = simulate(clusterOf(cluster, { horizon: '4s', etcd: { members: 3 } }));
+  const used = (server: string) =>
+    countOf(
+      result.metrics.counters,
+      'wavetank_cpu_used_nanoseconds_total',
+      ({ process }) => process === server,
+    );
+  return SERVERS.map((server) => used(server) / 1e9);
+}
+
+const watch = { name: 'watch', requests: { verb: 'watch', resource: 'services', clients: 300 } };
+const cases: Readonly<Record<string, () => number[]>> = {
+  'kube-proxies': () => cpuOf('iptables'),
+  agents: () => cpuOf('none', { agents: [{ name: 'speaker', lists: ['services'] }] }),
+  'informers of a load': () => cpuOf('none', {}, [watch]),
+};
+for (const [title, run] of Object.entries(cases)) {
+  test(`${title} cost each of three servers a third`, () => {
+    const without = cpuOf('none');
+    const added = run().map((seconds, i) => seconds - without[i]);
+    const mean = added.reduce((sum, seconds) => sum + seconds) / added.length;
+    assert.ok(mean > 0.1, `${added}`);
+    for (const seconds of added) assert.ok(Math.abs(seconds / mean - 1) < 0.3, `${added}`);
+  });
+}
+
+test.run();
