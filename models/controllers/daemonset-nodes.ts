@@ -10,9 +10,9 @@ import {
   type NodeSelectorTerm,
   type Pod,
   type PodSpec,
+  selectsNode,
   type TaintEffect,
   type Toleration,
-  termMatches,
   tolerates,
 } from '../objects/index.ts';
 
@@ -53,7 +53,7 @@ export interface NodeFit {
 
 /** `spec` is that of daemonSpec. */
 export function nodeFit(spec: PodSpec, node: Node): NodeFit {
-  if (!matchesNode(spec, node)) return { shouldRun: false, shouldContinue: false };
+  if (!selectsNode(spec, node.meta)) return { shouldRun: false, shouldContinue: false };
   let shouldRun = true;
   let shouldContinue = true;
   for (const taint of node.spec.taints) {
@@ -63,15 +63,6 @@ export function nodeFit(spec: PodSpec, node: Node): NodeFit {
     if (taint.effect === 'NoExecute') shouldContinue = false;
   }
   return { shouldRun, shouldContinue };
-}
-
-function matchesNode(spec: PodSpec, node: Node): boolean {
-  for (const key in spec.nodeSelector) {
-    if (node.meta.labels[key] !== spec.nodeSelector[key]) return false;
-  }
-  const terms = spec.affinity?.nodeRequired;
-  if (terms === null || terms === undefined) return true;
-  return terms.some((term) => termMatches(term, node.meta.labels, node.meta.name));
 }
 
 /** ReplaceDaemonSetPodNodeNameNodeAffinity: the scheduler may put it on this node alone. */

@@ -22,5 +22,7 @@ export function selectsNode(
     if (labels[key] !== spec.nodeSelector[key]) return false;
   }
   const required = spec.affinity?.nodeRequired ?? null;
-  return required === null || required.some((term) => termMatches(term, labels, name));
+  if (required === null) return true;
+  for (const term of required) if (termMatches(term, labels, name)) return true;
+  return false;
 }

@@ -4,8 +4,8 @@
  * Sources: kubernetes/pkg/scheduler/framework/plugins/{nodeunschedulable,tainttoleration,
  * nodeaffinity,nodeports,noderesources}.
  */
-import type { Labels, Node, PodSpec, Taint, Toleration } from '../../objects/index.ts';
-import { termMatches, tolerates } from '../../objects/index.ts';
+import type { Node, PodSpec, Taint, Toleration } from '../../objects/index.ts';
+import { selectsNode, termMatches, tolerates } from '../../objects/index.ts';
 import type { NodeTable } from '../cache/node-table.ts';
 import { type PodRequest, portsConflict } from '../cache/pod-entry.ts';
 import type { PodClass } from '../framework/pod-class.ts';
@@ -54,7 +54,7 @@ export function staticVerdict(c: PodClass, node: Node, enabled: number, reasons:
     if (taint !== null) return reasons.taintVerdict(taint);
   }
   if (c.hasNodeSelector && (enabled & (1 << F_AFFINITY)) !== 0) {
-    if (!matchesNode(c.spec, node)) return unresolvable(F_AFFINITY);
+    if (!selectsNode(c.spec, node.meta)) return unresolvable(F_AFFINITY);
   }
   return FEASIBLE;
 }
@@ -69,18 +69,6 @@ export function untolerated(
     if (!toleratesAny(tolerations, taint)) return taint;
   }
   return null;
-}
-
-/** Required node selector and affinity (component-helpers nodeaffinity). */
-export function matchesNode(spec: PodSpec, node: Node): boolean {
-  const labels: Labels = node.meta.labels;
-  for (const key of Object.keys(spec.nodeSelector)) {
-    if (labels[key] !== spec.nodeSelector[key]) return false;
-  }
-  const terms = spec.affinity?.nodeRequired ?? null;
-  if (terms === null) return true;
-  for (const term of terms) if (termMatches(term, labels, node.meta.name)) return true;
-  return false;
 }
 
 export function preferredAffinity(spec: PodSpec, node: Node): number {

@@ -13,6 +13,7 @@ import {
   matches,
   type Node,
   type PodSpec,
+  selectsNode,
   type TopologySpreadConstraint,
 } from '../../objects/index.ts';
 import { type NodeTable, ROW_KEY } from '../cache/node-table.ts';
@@ -27,7 +28,7 @@ import {
   SPREAD_SKEW,
   unresolvable,
 } from '../framework/verdict.ts';
-import { matchesNode, untolerated } from './node-filters.ts';
+import { untolerated } from './node-filters.ts';
 import { MAX_NODE_SCORE } from './resource-scores.ts';
 
 /** podtopologyspread/plugin.go `systemDefaultConstraints`. */
@@ -331,7 +332,7 @@ function includesAll(podClass: PodClass, spec: TopologySpreadConstraint): boolea
 
 /** podtopologyspread/common.go `matchNodeInclusionPolicies`. */
 export function isIncluded(pod: PodSpec, spec: TopologySpreadConstraint, node: Node): boolean {
-  if (spec.nodeAffinityPolicy === 'Honor' && !matchesNode(pod, node)) return false;
+  if (spec.nodeAffinityPolicy === 'Honor' && !selectsNode(pod, node.meta)) return false;
   return (
     spec.nodeTaintsPolicy !== 'Honor' || untolerated(node.spec.taints, pod.tolerations) === null
   );

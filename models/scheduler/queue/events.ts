@@ -12,6 +12,7 @@ import {
   type Node,
   type Pod,
   type PodAffinityTerm,
+  selectsNode,
 } from '../../objects/index.ts';
 import { hasPodTerms } from '../cache/pod-groups.ts';
 import {
@@ -32,7 +33,7 @@ import {
   FILTERS,
 } from '../framework/verdict.ts';
 import { termMatchesPod } from '../plugins/inter-pod-affinity.ts';
-import { matchesNode, untolerated } from '../plugins/node-filters.ts';
+import { untolerated } from '../plugins/node-filters.ts';
 
 export const NODE_ADD = 1;
 export const NODE_DELETE = 2;
@@ -110,7 +111,7 @@ function withoutHints(pod: Pod, event: ClusterEvent): boolean {
 
 function admits(pod: Pod, node: Node): boolean {
   return (
-    matchesNode(pod.spec, node) &&
+    selectsNode(pod.spec, node.meta) &&
     untolerated(node.spec.taints, pod.spec.tolerations) === null &&
     !node.spec.unschedulable
   );
@@ -137,7 +138,7 @@ function hint(context: HintContext, plugin: number, pod: Pod, event: ClusterEven
     case F_TAINT:
       return node !== null && untolerated(node.spec.taints, pod.spec.tolerations) === null;
     case F_AFFINITY:
-      return node !== null && matchesNode(pod.spec, node);
+      return node !== null && selectsNode(pod.spec, node.meta);
     case F_PORTS:
       return node !== null || (other !== null && sharesPort(pod, other));
     case F_FIT:
