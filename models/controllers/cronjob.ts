@@ -132,7 +132,7 @@ export class CronJobController implements Controller {
         name,
         namespace,
         labels,
-        owner: ownedBy(cron),
+        owners: [ownedBy(cron)],
       }),
       bytes: cron.bytes,
       resourceVersion: 0,

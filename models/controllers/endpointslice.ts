@@ -194,10 +194,10 @@ export function sliceOf(
 ): EndpointSlice {
   const { name, namespace } = service.meta;
   const labels = { [SERVICE_LABEL]: name };
-  const owner = ownedBy(service);
+  const owners = [ownedBy(service)];
   return {
     resource: 'endpointslices',
-    meta: metaOf(uids, nowNs, { name, generateName: true, namespace, labels, owner }),
+    meta: metaOf(uids, nowNs, { name, generateName: true, namespace, labels, owners }),
     bytes: sliceBytes(endpoints.length),
     resourceVersion: 0,
     service: service.meta.path,

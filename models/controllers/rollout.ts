@@ -127,7 +127,7 @@ export class Rollout {
         name: `${deployment.meta.name}-${template.hash}`,
         namespace: deployment.meta.namespace,
         labels,
-        owner: ownedBy(deployment),
+        owners: [ownedBy(deployment)],
       }),
       bytes: deployment.bytes,
       resourceVersion: 0,

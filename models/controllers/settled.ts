@@ -127,7 +127,7 @@ class Settler {
         name: `${meta.name}-${spec.template.hash}`,
         namespace: meta.namespace,
         labels,
-        owner: ownedBy(given),
+        owners: [ownedBy(given)],
       }),
       bytes: given.bytes,
       resourceVersion: 0,

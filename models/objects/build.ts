@@ -25,8 +25,6 @@ export interface MetaOptions {
   readonly generateName?: boolean;
   readonly namespace?: string;
   readonly labels?: Labels;
-  readonly owner?: OwnerReference;
-  /** In place of `owner`: a list that many objects share. */
   readonly owners?: readonly OwnerReference[];
   readonly finalizers?: readonly string[];
 }
@@ -60,7 +58,7 @@ export function metaOf(uids: Uids, nowNs: number, o: MetaOptions): ObjectMeta {
     namespace,
     path,
     labels: o.labels,
-    owners: o.owners ?? (o.owner && [o.owner]),
+    owners: o.owners,
     finalizers: o.finalizers,
     createdNs: nowNs,
   });

@@ -29,7 +29,7 @@ export function claimOf(
     meta: metaOf(uids, nowNs, {
       name: claimName(pod.meta.name, deviceClass),
       namespace: pod.meta.namespace,
-      owner: ownedBy(pod),
+      owners: [ownedBy(pod)],
       finalizers: nodeName === '' ? [] : [CLAIM_FINALIZER],
     }),
     bytes: CLAIM_BYTES,

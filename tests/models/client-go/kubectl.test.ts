@@ -9,6 +9,7 @@ import {
   metaOf,
   NO_RESOURCES,
   type Node,
+  type OwnerReference,
   PENDING,
   type Pod,
   type PodDisruptionBudget,
@@ -28,8 +29,9 @@ function object(c: FakeCluster, resource: ResourceName, meta: MetaOptions): Kube
 /** The spec of a pod that needs nothing; graceful deletion takes no time here. */
 const SPEC = { terminationGraceNs: 0, requests: NO_RESOURCES } as unknown as PodSpec;
 
-function pod(c: FakeCluster, name: string, nodeName: string, owner?: MetaOptions['owner']): Pod {
-  const meta = metaOf(c.uids, 0, { name, namespace: 'default', labels: { app: 'web' }, owner });
+function pod(c: FakeCluster, name: string, nodeName: string, owner?: OwnerReference): Pod {
+  const owners = owner && [owner];
+  const meta = metaOf(c.uids, 0, { name, namespace: 'default', labels: { app: 'web' }, owners });
   return {
     resource: 'pods',
     meta,

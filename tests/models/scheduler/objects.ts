@@ -109,13 +109,14 @@ export interface PodParts {
 }
 
 export function podOf(uids: Uids, name: string, spec: PodSpec, o: PodParts = {}): Pod {
-  const { labels, owner } = o;
+  const { labels } = o;
+  const owners = o.owner && [o.owner];
   const nodeName = o.nodeName ?? '';
   const running: Partial<PodStatus> =
     nodeName === '' ? {} : { phase: 'Running', scheduled: 'True', startNs: 0 };
   return {
     resource: 'pods',
-    meta: metaOf(uids, 0, { name, namespace: o.namespace ?? 'default', labels, owner }),
+    meta: metaOf(uids, 0, { name, namespace: o.namespace ?? 'default', labels, owners }),
     bytes: 5000,
     resourceVersion: 0,
     spec,
