@@ -227,12 +227,12 @@ export class AttachDetachController implements Controller {
   }
 
   *#patchNode(node: Node, volume: string, attached: boolean): Steps<string> {
-    const call = patchCall(node, STATUS_PATCH_BYTES, (current) => {
+    const change = (current: Node): Node => {
       const others = current.status.volumesAttached.filter((name) => name !== volume);
       const volumesAttached = attached ? [...others, volume] : others;
       return { ...current, resourceVersion: 0, status: { ...current.status, volumesAttached } };
-    });
-    return yield* perform(this.#client, { ...call, subresource: 'status' });
+    };
+    return yield* perform(this.#client, patchCall(node, STATUS_PATCH_BYTES, change, 'status'));
   }
 
   /** An operation in a goroutine of its own; one at a time for each volume and node. */

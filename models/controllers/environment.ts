@@ -142,9 +142,11 @@ export function patchCall<T extends KubeObject>(
   object: T,
   bodyBytes: number,
   mutate: (current: T) => T | null,
+  subresource: Subresource = '',
 ): ApiCall {
   return {
     ...named('patch', object),
+    subresource,
     bodyBytes,
     mutate: (current) => mutate(current as T), // Same resource and path.
   };

@@ -114,13 +114,14 @@ export class HorizontalController implements Controller {
       desired = this.#recommend(key, scaler, current, pods);
     }
     if (desired !== current) {
-      const call = patchCall(object, SCALE_PATCH_BYTES, (latest) => ({
+      const scaled = (latest: typeof object) => ({
         ...latest,
         resourceVersion: 0,
         meta: { ...latest.meta, generation: latest.meta.generation + 1 },
         spec: { ...latest.spec, replicas: desired },
-      }));
-      const error = yield* perform(this.#client, { ...call, subresource: 'scale' });
+      });
+      const call = patchCall(object, SCALE_PATCH_BYTES, scaled, 'scale');
+      const error = yield* perform(this.#client, call);
       this.#recorder.record(
         scaler,
         error === '' ? 'SuccessfulRescale' : 'FailedRescale',

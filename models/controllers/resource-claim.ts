@@ -84,8 +84,8 @@ export class ResourceClaimController implements Controller {
       const error = yield* perform(this.#client, createCall(claim));
       if (error !== '' && error !== 'AlreadyExists') return error;
     }
-    const call = patchCall(pod, PATCH_BYTES, (now) => withPodStatus(now, { hasClaims: true }));
-    const error = yield* perform(this.#client, { ...call, subresource: 'status' });
+    const claimed = (now: Pod) => withPodStatus(now, { hasClaims: true });
+    const error = yield* perform(this.#client, patchCall(pod, PATCH_BYTES, claimed, 'status'));
     return error === 'NotFound' ? '' : error;
   }
 
@@ -93,10 +93,8 @@ export class ResourceClaimController implements Controller {
   *#release(key: string): Sync {
     const claim = this.#claims.get(key);
     if (claim === undefined || claim.meta.finalizers.length === 0) return '';
-    const freed = patchCall(claim, PATCH_BYTES, (now) => {
-      return { ...now, resourceVersion: 0, nodeName: '' };
-    });
-    const error = yield* perform(this.#client, { ...freed, subresource: 'status' });
+    const freed = (now: typeof claim) => ({ ...now, resourceVersion: 0, nodeName: '' });
+    const error = yield* perform(this.#client, patchCall(claim, PATCH_BYTES, freed, 'status'));
     if (error !== '') return error === 'NotFound' ? '' : error;
     const released = patchCall(claim, PATCH_BYTES, (now) =>
       withMeta(now, { finalizers: now.meta.finalizers.filter((name) => name !== CLAIM_FINALIZER) }),

@@ -143,10 +143,8 @@ export class TaintEvictionController implements Controller {
 
   *#evict(pod: Pod): Sync {
     if (!isTerminal(pod)) {
-      const condition = patchCall(pod, CONDITION_BYTES, (current) =>
-        withPodStatus(current, { reason: 'DeletionByTaintManager' }),
-      );
-      const call = { ...condition, subresource: 'status', uid: pod.meta.uid } as const;
+      const mark = (current: Pod) => withPodStatus(current, { reason: 'DeletionByTaintManager' });
+      const call = { ...patchCall(pod, CONDITION_BYTES, mark, 'status'), uid: pod.meta.uid };
       const error = yield* perform(this.#client, call);
       if (error !== '' && error !== 'NotFound') return error;
     }
