@@ -49,6 +49,8 @@ export interface PodReport {
   readonly nodeName: string;
   /** Simulated time by stage, in the order of `podStages`; null where it was not reached. */
   readonly stagesNs: readonly (number | null)[];
+  /** When a watcher saw it gone; null: it is there. */
+  readonly deletedNs: number | null;
   readonly attempts: number;
   readonly last: SchedulingAttempt | null;
 }
@@ -94,7 +96,7 @@ interface Row {
   attempts: number;
   nodeName: string;
   last: SchedulingAttempt | null;
-  deleted: boolean;
+  deletedNs: number | null;
   failed: boolean;
 }
 
@@ -216,7 +218,7 @@ export class Timeline implements ClusterObserver {
       attempts: 0,
       nodeName: pod.nodeName,
       last: null,
-      deleted: false,
+      deletedNs: null,
       failed: false,
     };
     this.#rows.set(uid, at);
@@ -268,7 +270,7 @@ export class Timeline implements ClusterObserver {
   /** A watcher has seen its deletion. */
   podDeleted(uid: number): void {
     const row = this.#rowOf(uid);
-    if (row !== undefined) row.deleted = true;
+    if (row !== undefined) row.deletedNs = this.#ctx.sim.nowNs;
   }
 
   /** A watcher has seen it in phase Failed. */
@@ -308,6 +310,7 @@ export class Timeline implements ClusterObserver {
         path: row.path,
         nodeName: row.nodeName,
         stagesNs: Array.from(times, (t) => (Number.isNaN(t) ? null : t)),
+        deletedNs: row.deletedNs,
         attempts: row.attempts,
         last: row.last,
       });
@@ -325,8 +328,9 @@ export class Timeline implements ClusterObserver {
         !Number.isNaN(this.#times[at * STAGES + stageIndex[stage]]);
       if (reached('observed')) continue;
       const row = this.#table[at];
-      if (row?.deleted) deletedEarly++;
-      else if (row?.failed) continue;
+      assert(row !== undefined, 'a pod of the timeline has no row');
+      if (row.deletedNs !== null) deletedEarly++;
+      else if (row.failed) continue;
       else if (reached('scheduled')) starting++;
       else unscheduled++;
     }

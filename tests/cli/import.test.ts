@@ -77,6 +77,27 @@ test('pods of a manifest that fit nowhere are counted, and explain-pod says why'
   }
 });
 
+test('explain-pod tells a pod that was deleted from one that is Pending or runs', async () => {
+  const { path, remove } = temporaryFolder();
+  try {
+    const load = Object.entries({ huge: 100, small: 1 }).flatMap(([name, cpu]) => [
+      { name, create: { kind: 'Pod', name, template: { cpu } } },
+      { name: `no-${name}`, start: '3s', delete: { target: name } },
+    ]);
+    const head = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', horizon: '9s', warmup: '0s' };
+    const scenario = join(path, 'gone.yaml');
+    const out = join(path, 'out');
+    const kubernetes = { nodeGroups: [{ count: 1 }], load };
+    writeFileSync(scenario, JSON.stringify({ ...head, metadata: { name: 'gone' }, kubernetes }));
+    assert.equal((await call(['run', scenario, '--replications=1', '--out', out])).code, 0);
+    const explained = async (pod: string) => (await call(['explain-pod', out, pod])).out;
+    assert.match(await explained('huge'), /deleted before it was bound\n.*deleted +3\.0/s);
+    assert.match(await explained('small'), /was on node-0, and has been deleted\n/);
+  } finally {
+    remove();
+  }
+});
+
 test('replay runs a trace and says what became of its pods', async () => {
   const { path, remove } = temporaryFolder();
   try {

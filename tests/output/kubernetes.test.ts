@@ -23,7 +23,16 @@ function pod(uid: number, changes: Partial<PodReport> & { readonly boundNs?: num
   const { boundNs = null, ...rest } = changes;
   const stagesNs = podStages.map((stage) => (stage === 'bound' ? boundNs : null));
   const path = `default/web-${uid}`;
-  return { uid, path, nodeName: 'node-0', stagesNs, attempts: 1, last: null, ...rest };
+  return {
+    uid,
+    path,
+    nodeName: 'node-0',
+    stagesNs,
+    deletedNs: null,
+    attempts: 1,
+    last: null,
+    ...rest,
+  };
 }
 
 const nowhere = (uid: number, plugin: string, reason: string): PodReport =>

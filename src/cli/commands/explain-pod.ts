@@ -95,9 +95,7 @@ function matchesName(path: string, asked: string): boolean {
 
 function explainRow(row: PodRow, io: Io): string {
   const { bold, dim } = io.outColors;
-  const lines = [bold(row.pod)];
-  if (row.node !== '') lines.push(`  runs on ${row.node}`);
-  else lines.push('  is Pending: no node was found');
+  const lines = [bold(row.pod), `  ${fateOf(row)}`];
   const attempts = Number(row.attempts);
   if (row.attempt_s !== '') {
     const times = attempts === 1 ? 'one attempt' : `${attempts} attempts, the last`;
@@ -118,6 +116,12 @@ function explainRow(row: PodRow, io: Io): string {
   }
   lines.push('', ...stageLines(row, dim));
   return `${lines.join('\n')}\n`;
+}
+
+function fateOf({ node, bound_s, deleted_s }: PodRow): string {
+  if (!deleted_s) return node === '' ? 'is Pending: no node was found' : `runs on ${node}`;
+  const isBound = node !== '' && bound_s !== '';
+  return isBound ? `was on ${node}, and has been deleted` : 'was deleted before it was bound';
 }
 
 function parts(text: string): string[] {

@@ -45,6 +45,9 @@ export const podsTable: Table<Row> = {
         seconds(r.pod.stagesNs[i] ?? Number.NaN),
       ),
     ),
+    column('deleted_s', 's', 'When a watcher saw it gone; empty where it is still there.', (r) =>
+      seconds(r.pod.deletedNs ?? Number.NaN),
+    ),
     column('attempts', '', 'Scheduling attempts.', (r) => r.pod.attempts),
     column('attempt_s', 's', 'Time of the last one.', (r) =>
       seconds(r.pod.last?.atNs ?? Number.NaN),
