@@ -84,7 +84,7 @@ function isHealthy(pod: Pod): boolean {
 }
 
 /** Pods that it has let go are not its any more. */
-function covers({ meta, spec, status }: PodDisruptionBudget, { meta: pod }: Pod): boolean {
+export function covers({ meta, spec, status }: PodDisruptionBudget, { meta: pod }: Pod): boolean {
   if (pod.namespace !== meta.namespace || pod.name in status.disruptedPods) return false;
   return matches(spec.selector, pod.labels);
 }

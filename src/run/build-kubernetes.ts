@@ -54,7 +54,7 @@ import { NodeInterfaces } from './node-interfaces.ts';
 import { clusterAccess, type OwnComponent, type StartedComponent } from './own-components.ts';
 import { spaceWarnings } from './space-warning.ts';
 import { overfullWarning, unplacedWarning } from './start-warnings.ts';
-import { podsNotCreated } from './uncreated-pods.ts';
+import { podsNotCreated, unfinishedWarnings } from './unfinished.ts';
 
 /** kubeadm sets --watch-progress-notify-interval=5s (kubernetes cmd/kubeadm/app/phases/etcd). */
 const PROGRESS_NOTIFY_NS = 5e9;
@@ -131,6 +131,7 @@ export function buildKubernetes(
         ...spaceWarnings(etcd, base.eventsEtcd),
         ...unplacedWarning(unplaced.length),
         ...overfullWarning(overfull),
+        ...unfinishedWarnings(etcd),
         ...idleSettings(kubernetes, scenario.horizonNs),
         ...base.invariants.finish(base.library.transport.openRequests),
       ],

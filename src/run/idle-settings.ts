@@ -1,9 +1,8 @@
 /** Settings that a real cluster takes as well, and that do there as little as here. */
 import { priorityLevels } from '../../models/apiserver/index.ts';
 import type { KubernetesScenario, PodTemplateScenario } from '../scenario/index.ts';
+import { listWarning } from './list-warning.ts';
 import type { RunWarning } from './result.ts';
-
-const NAMES_MAX = 5;
 
 export function idleSettings(kubernetes: KubernetesScenario, horizonNs: number): RunWarning[] {
   const { apiServer, objects, load } = kubernetes;
@@ -62,9 +61,6 @@ function isNeverAsked(template: PodTemplateScenario | null): boolean {
 }
 
 function warning(what: string, found: readonly { name: string }[], hint: string): RunWarning[] {
-  const names = [...new Set(found.map(({ name }) => name))];
-  if (names.length === 0) return [];
-  const more = names.length > NAMES_MAX ? ` and ${names.length - NAMES_MAX} more` : '';
-  const message = `${what}: ${names.slice(0, NAMES_MAX).join(', ')}${more}.`;
-  return [{ code: 'idle-setting', message, hint }];
+  const names = found.map(({ name }) => name);
+  return listWarning('idle-setting', what, names, hint);
 }

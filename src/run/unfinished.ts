@@ -1,0 +1,87 @@
+/** What is still open when a run ends, by what etcd holds then. */
+import type { EtcdCluster } from '../../models/etcd/index.ts';
+import {
+  controllerOf,
+  type Deployment,
+  isBeingDeleted,
+  isTerminal,
+  type KubeObject,
+  type ObjectTypes,
+  type ResourceName,
+} from '../../models/objects/index.ts';
+import { covers } from './budget-check.ts';
+import { listWarning } from './list-warning.ts';
+import type { RunWarning } from './result.ts';
+
+function stored<R extends ResourceName>(etcd: EtcdCluster, resource: R): ObjectTypes[R][] {
+  const { contents } = etcd.shared;
+  const group = contents.groups.findIndex(({ name }) => name === resource);
+  // What is stored in its group are objects of this resource.
+  return group < 0 ? [] : (contents.valuesOf(group) as ObjectTypes[R][]);
+}
+
+export function unfinishedWarnings(etcd: EtcdCluster): RunWarning[] {
+  return [
+    ...listWarning(
+      'blocked-drain',
+      'Cordoned nodes have pods at the end that their disruption budget does not let go',
+      blockedNodes(etcd),
+      'A drain waits until more pods of the budget are ready than it asks for.',
+    ),
+    ...listWarning(
+      'no-load-balancer',
+      'Services of type LoadBalancer have no address at the end',
+      stored(etcd, 'services')
+        .filter(({ spec, status }) => spec.type === 'LoadBalancer' && !status.loadBalancerReady)
+        .map(({ meta }) => meta.path),
+      'A cloudControllerManager makes them, --concurrent-service-syncs at a time; without a cloud, an agent with assignsAddresses.',
+    ),
+  ];
+}
+
+/** As `NODE (BUDGET)`. */
+function blockedNodes(etcd: EtcdCluster): string[] {
+  const cordoned = new Set(
+    stored(etcd, 'nodes').flatMap(({ meta, spec }) => (spec.unschedulable ? [meta.name] : [])),
+  );
+  const spent = stored(etcd, 'poddisruptionbudgets').filter(
+    ({ status }) => status.disruptionsAllowed === 0,
+  );
+  return stored(etcd, 'pods')
+    .filter((pod) => cordoned.has(pod.nodeName) && pod.status.phase === 'Running')
+    .filter((pod) => !isBeingDeleted(pod) && controllerOf(pod)?.resource !== 'daemonsets')
+    .flatMap((pod) =>
+      spent.filter((one) => covers(one, pod)).map(({ meta }) => `${pod.nodeName} (${meta.path})`),
+    );
+}
+
+/**
+ * Pods that Deployments, ReplicaSets and StatefulSets ask for and that are not there: no controller
+ * has come to create them, or the API refused them.
+ *
+ * *Left out:* Jobs, which may have fewer pods than they allow, and DaemonSets.
+ */
+export function podsNotCreated(etcd: EtcdCluster): number {
+  const all = <R extends ResourceName>(resource: R) => stored(etcd, resource);
+  const active = new Map<number, number>();
+  const add = (object: KubeObject, pods: number) => {
+    const owner = controllerOf(object);
+    if (owner !== null) active.set(owner.uid, (active.get(owner.uid) ?? 0) + pods);
+    return owner !== null;
+  };
+  for (const pod of all('pods')) {
+    if (!isBeingDeleted(pod) && !isTerminal(pod)) add(pod, 1);
+  }
+  let missing = 0;
+  const miss = (object: KubeObject) => {
+    if (isBeingDeleted(object)) return;
+    // The three have their number in the same place.
+    const { replicas } = (object as Deployment).spec;
+    missing += Math.max(0, replicas - (active.get(object.meta.uid) ?? 0));
+  };
+  for (const set of all('replicasets')) {
+    if (!add(set, active.get(set.meta.uid) ?? 0)) miss(set);
+  }
+  for (const object of [...all('deployments'), ...all('statefulsets')]) miss(object);
+  return missing;
+}
