@@ -14,11 +14,11 @@ import type { Counter } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { AutoscalerScenario, NodeGroupScenario } from '../../src/scenario/types.ts';
 import type { ApiClient, ClientLibrary, Informer, InformerFactory } from '../client-go/index.ts';
-import { controllerOf, isTerminal, type Node, type User } from '../objects/index.ts';
+import { isTerminal, type Node, type User } from '../objects/index.ts';
 import { SchedulingSimulation } from '../scheduler/index.ts';
 import type { Cloud } from './cloud.ts';
 import { isClusterHealthy, isReady } from './cluster-health.ts';
-import { mayRun, nodesFor } from './node-estimate.ts';
+import { mayRun, nodesFor, templateOf } from './node-estimate.ts';
 import { NodeRemovals } from './node-removal.ts';
 import { type Candidate, UnneededNodes } from './unneeded-nodes.ts';
 
@@ -69,6 +69,7 @@ export class ClusterAutoscaler {
   readonly #client: ApiClient;
   readonly #pods: Informer<'pods'>;
   readonly #nodes: Informer<'nodes'>;
+  readonly #daemonSets: Informer<'daemonsets'>;
   readonly #simulation: SchedulingSimulation;
   readonly #unneeded: UnneededNodes;
   readonly #removals: NodeRemovals;
@@ -116,6 +117,7 @@ export class ClusterAutoscaler {
         if (this.#removals.forget(meta.name)) o.reuse(meta.name);
       },
     });
+    this.#daemonSets = this.#factory.informer('daemonsets');
     this.#simulation = new SchedulingSimulation(ctx, 'cluster-autoscaler', this.#factory);
     const budgets = this.#factory.informer('poddisruptionbudgets');
     this.#unneeded = new UnneededNodes(ctx, scenario, this.#simulation, budgets);
@@ -171,10 +173,7 @@ export class ClusterAutoscaler {
       const templates = [...this.#nodes.values()].filter(
         (node) => isReady(node) && isOf(node.meta.name, scenario),
       );
-      const there =
-        templates.length > 0 ? this.#pods.byIndex(INDEX_NODE, templates[0].meta.name) : [];
-      const daemons = [...there].filter((pod) => controllerOf(pod)?.resource === 'daemonsets');
-      const template = { group: scenario, daemons };
+      const template = templateOf(scenario, this.#daemonSets.values());
       const fitting = pending.filter(
         (pod) => mayRun(pod.spec, template) && this.#simulation.reachesVolumes(pod, templates),
       );

@@ -6,6 +6,7 @@
  */
 import type { NodeGroupScenario } from '../../src/scenario/types.ts';
 import {
+  type DaemonSet,
   nodeLabels,
   type Pod,
   type PodSpec,
@@ -17,8 +18,8 @@ import {
 /** A node that is not there yet. */
 export interface NodeTemplate {
   readonly group: NodeGroupScenario;
-  /** Pods of DaemonSets on a node of the group; none where it has no ready node. */
-  readonly daemons: readonly Pod[];
+  /** Pods of DaemonSets that it will have. */
+  readonly daemons: readonly PodSpec[];
 }
 
 /** What is left of a node. */
@@ -29,9 +30,18 @@ interface Room {
   readonly extended: Map<string, number>;
 }
 
-/** By labels, in one of its zones, by taints and by size. */
+/** As simulator/node_info_utils.go makes it of the cloud's template and all DaemonSets. */
+export function templateOf(group: NodeGroupScenario, sets: Iterable<DaemonSet>): NodeTemplate {
+  const specs = [...sets].map(({ spec }) => spec.template.spec);
+  return { group, daemons: specs.filter((spec) => isAdmitted(spec, group)) };
+}
+
 export function mayRun(spec: PodSpec, template: NodeTemplate): boolean {
-  const { group } = template;
+  return isAdmitted(spec, template.group) && take(roomOf(template), spec.requests);
+}
+
+/** By labels, in one of its zones, and by taints. */
+function isAdmitted(spec: PodSpec, group: NodeGroupScenario): boolean {
   const name = `template-node-for-${group.name}`;
   const isSelected = (zone: string) =>
     selectsNode(spec, { name, labels: nodeLabels(group.labels, name, zone) });
@@ -40,8 +50,7 @@ export function mayRun(spec: PodSpec, template: NodeTemplate): boolean {
     group.taints.every(
       (taint) =>
         taint.effect === 'PreferNoSchedule' || spec.tolerations.some((t) => tolerates(t, taint)),
-    ) &&
-    take(roomOf(template), spec.requests)
+    )
   );
 }
 
@@ -52,7 +61,7 @@ function roomOf({ group: { allocatable, kubelet }, daemons }: NodeTemplate): Roo
     pods: kubelet.maxPods,
     extended: new Map(Object.entries(allocatable.extended)),
   };
-  for (const { spec } of daemons) take(room, spec.requests);
+  for (const { requests } of daemons) take(room, requests);
   return room;
 }
 

@@ -52,9 +52,9 @@ for (const [title, template] of Object.entries(wishes)) {
 }
 
 test('The autoscaler orders no node for a pod that does not fit beside its DaemonSets.', () => {
-  const nodesFor = (cpu: string) => {
+  const nodesFor = (cpu: string, count = 1) => {
     const kubernetes = {
-      nodeGroups: [{ name: 'worker', count: 1, cpu: 4 }],
+      nodeGroups: [{ name: 'worker', count, cpu: 4 }],
       cloudControllerManager: { boot: '5s' },
       clusterAutoscaler: { groups: [{ group: 'worker', max: 5 }] },
       objects: [{ kind: 'DaemonSet', template: { cpu: '1500m', priority: 1000 } }],
@@ -65,6 +65,8 @@ test('The autoscaler orders no node for a pod that does not fit beside its Daemo
   // 3.9 - 1.5 = 2.4 cores are left of a node: none of 3 cores fits, and one of 1.5, not two.
   assert.equal(nodesFor('3'), 1);
   assert.equal(nodesFor('1500m'), 3);
+  assert.equal(nodesFor('3', 0), 0);
+  assert.equal(nodesFor('1500m', 0), 3);
 });
 
 function idle(kubernetes: Value): string[] {
