@@ -1,7 +1,7 @@
 /**
- * The cluster autoscaler: every scan it counts the nodes that pods without a node would need, by
- * first fit over the template of a group, and orders what is missing; nodes that the cluster could
- * do without for long enough are drained and go. While too many nodes are unready it does nothing.
+ * The cluster autoscaler: every scan it counts the nodes that pods without a node would need, and
+ * orders what is missing; nodes that the cluster could do without for long enough are drained and
+ * go. While too many nodes are unready it does nothing.
  *
  * Follows kubernetes/autoscaler cluster-autoscaler: core/static_autoscaler.go (scan of 10 s), with
  * cluster-health.ts, node-estimate.ts, unneeded-nodes.ts and node-removal.ts. A node that was
@@ -14,11 +14,11 @@ import type { Counter } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { AutoscalerScenario, NodeGroupScenario } from '../../src/scenario/types.ts';
 import type { ApiClient, ClientLibrary, Informer, InformerFactory } from '../client-go/index.ts';
-import { isTerminal, type Node, type User } from '../objects/index.ts';
+import { isTerminal, type Node, type Pod, type User } from '../objects/index.ts';
 import { SchedulingSimulation } from '../scheduler/index.ts';
 import type { Cloud } from './cloud.ts';
-import { isClusterHealthy, isReady } from './cluster-health.ts';
-import { mayRun, nodesFor, templateOf } from './node-estimate.ts';
+import { isClusterHealthy } from './cluster-health.ts';
+import { besideDaemons, type Spare, zonesFor } from './node-estimate.ts';
 import { NodeRemovals } from './node-removal.ts';
 import { type Candidate, UnneededNodes } from './unneeded-nodes.ts';
 
@@ -28,11 +28,19 @@ export interface AutoscalerOptions {
   readonly servers: readonly string[];
   readonly cloud: Cloud;
   readonly groups: readonly NodeGroupScenario[];
+  readonly machines: Machines;
+}
+
+/** What the cloud has for the groups. */
+export interface Machines {
+  spare(group: string): readonly Spare[];
+  /** A node as it would be when it is ready. */
+  template(group: NodeGroupScenario, zone: string, name: string): Node;
   /** The machine boots for so long; its name, or '' where there is no more. */
-  order(group: string, bootNs: number): string;
+  order(group: string, zone: string, bootNs: number): string;
   /** The cloud takes this machine back. */
   release(node: string): void;
-  /** Its Node object has gone as well: its name may come again. */
+  /** Its Node object has gone: where the machine has too, its name may come again. */
   reuse(node: string): void;
 }
 
@@ -48,13 +56,15 @@ const BACKOFF_FIRST_NS = 300e9;
 const BACKOFF_MAX_NS = 1800e9;
 /** --scale-down-delay-after-failure. */
 const DELAY_AFTER_FAILURE_NS = 180e9;
+/** --expendable-pods-priority-cutoff. */
+const PRIORITY_MIN = -10;
 
 interface Group {
   readonly scenario: NodeGroupScenario;
   readonly min: number;
   readonly max: number;
-  /** Ordered and not ready yet, by name. */
-  readonly upcoming: Set<string>;
+  /** Ordered and not ready yet, with their zones. */
+  readonly upcoming: Map<string, string>;
   /** After failed orders: until when nothing is ordered, and how many there were in a row. */
   backoffUntilNs: number;
   failures: number;
@@ -91,7 +101,7 @@ export class ClusterAutoscaler {
               scenario: found,
               min,
               max,
-              upcoming: new Set<string>(),
+              upcoming: new Map<string, string>(),
               backoffUntilNs: 0,
               failures: 0,
             },
@@ -113,9 +123,7 @@ export class ClusterAutoscaler {
     this.#nodes.addHandlers({
       onAdd: (node) => this.#onNode(node),
       onUpdate: (node) => this.#onNode(node),
-      onDelete: ({ meta }) => {
-        if (this.#removals.forget(meta.name)) o.reuse(meta.name);
-      },
+      onDelete: ({ meta }) => this.#onGone(meta.name),
     });
     this.#daemonSets = this.#factory.informer('daemonsets');
     this.#simulation = new SchedulingSimulation(ctx, 'cluster-autoscaler', this.#factory);
@@ -126,7 +134,7 @@ export class ClusterAutoscaler {
       cloud: o.cloud,
       podsOn: (node) => this.#pods.byIndex(INDEX_NODE, node),
       rules: () => this.#unneeded.rules,
-      release: (node) => o.release(node),
+      release: (node) => o.machines.release(node),
     });
     const { metrics } = ctx;
     this.#scaledUp = metrics.counter('cluster_autoscaler_scaled_up_nodes_total');
@@ -161,40 +169,70 @@ export class ClusterAutoscaler {
     for (const group of this.#groups) group.upcoming.delete(node.meta.name);
   }
 
+  #onGone(node: string): void {
+    this.#removals.forget(node);
+    const group = this.#groups.find(({ scenario }) => isOf(node, scenario));
+    if (group === undefined) return;
+    group.upcoming.delete(node);
+    this.#o.machines.reuse(node);
+  }
+
   *#scaleUp(): Generator<number | Waitable, boolean, void> {
-    const unschedulable = [...this.#pods.byIndex(INDEX_NODE, '')].filter(
-      (pod) => pod.status.scheduled === 'Unschedulable' && !isTerminal(pod),
-    );
-    // Some may fit by now: nodes have come, and the scheduler has not tried again.
-    const pending = this.#simulation.withoutRoom(unschedulable);
-    if (pending.length === 0) return false;
-    for (const group of this.#groups) {
-      const { scenario, upcoming, max } = group;
-      const templates = [...this.#nodes.values()].filter(
-        (node) => isReady(node) && isOf(node.meta.name, scenario),
-      );
-      const template = templateOf(scenario, this.#daemonSets.values());
-      const fitting = pending.filter(
-        (pod) => mayRun(pod.spec, template) && this.#simulation.reachesVolumes(pod, templates),
-      );
-      const needed = nodesFor(fitting, template) - upcoming.size;
-      const count = Math.min(needed, max - this.#sizeOf(group));
-      if (count <= 0 || this.#ctx.sim.nowNs < group.backoffUntilNs) continue;
-      if ((yield* this.#o.cloud.call('createInstance')) !== '') {
-        this.#backOff(group);
-        return false;
-      }
-      group.failures = 0;
-      for (let i = 0; i < count; i++) {
-        const name = this.#o.order(scenario.name, this.#o.cloud.bootNs());
-        if (name === '') break;
-        upcoming.add(name);
-        this.#scaledUp.add();
-      }
-      this.#coolDown(this.#scenario.scaleDownDelayAfterAddNs);
-      return true;
+    const plan = this.#plan();
+    this.#simulation.takeBack();
+    if (plan === null) return false;
+    const { group, zones } = plan;
+    if ((yield* this.#o.cloud.call('createInstance')) !== '') {
+      this.#backOff(group);
+      return false;
     }
-    return false;
+    group.failures = 0;
+    for (const zone of zones) {
+      const name = this.#o.machines.order(group.scenario.name, zone, this.#o.cloud.bootNs());
+      if (name === '') continue;
+      group.upcoming.set(name, zone);
+      this.#scaledUp.add();
+    }
+    this.#coolDown(this.#scenario.scaleDownDelayAfterAddNs);
+    return true;
+  }
+
+  /** The first group that would help, and the zones of the nodes to order from it. */
+  #plan(): { readonly group: Group; readonly zones: readonly string[] } | null {
+    const waiting = [...this.#pods.byIndex(INDEX_NODE, '')]
+      .filter((pod) => this.#needsNode(pod))
+      .sort(
+        (a, b) => b.spec.requests.cpuMilli - a.spec.requests.cpuMilli || a.meta.uid - b.meta.uid,
+      );
+    if (waiting.length === 0) return null;
+    const { machines } = this.#o;
+    const nodeOf = (group: NodeGroupScenario, zone: string, name: string) =>
+      besideDaemons(machines.template(group, zone, name), this.#daemonSets.values());
+    for (const { scenario, upcoming } of this.#groups) {
+      for (const [name, zone] of upcoming) {
+        this.#simulation.addNode(nodeOf(scenario, zone, `upcoming-${name}`), name);
+      }
+    }
+    // Some fit by now: nodes have come or will, and the scheduler has not tried again.
+    const pending = this.#simulation.withoutRoom(waiting);
+    for (const group of this.#groups) {
+      const { scenario, max, backoffUntilNs } = group;
+      if (this.#ctx.sim.nowNs < backoffUntilNs) continue;
+      const zones = zonesFor(pending, this.#simulation, {
+        spare: machines.spare(scenario.name),
+        most: max - this.#sizeOf(group),
+        template: (zone, nth) => nodeOf(scenario, zone, `template-for-${scenario.name}-${nth}`),
+      });
+      if (zones.length > 0) return { group, zones };
+    }
+    return null;
+  }
+
+  /** core/utils/expendable.go: not one that may wait, or for which preemption makes room. */
+  #needsNode(pod: Pod): boolean {
+    const { scheduled, nominatedNodeName } = pod.status;
+    if (scheduled !== 'Unschedulable' || isTerminal(pod)) return false;
+    return pod.spec.priority >= PRIORITY_MIN && this.#nodes.get(nominatedNodeName) === undefined;
   }
 
   /** utils/backoff/exponential_backoff.go, which forgets after three hours. */
@@ -244,9 +282,8 @@ export class ClusterAutoscaler {
 }
 
 function isOf(name: string, group: NodeGroupScenario): boolean {
-  return group.names.length > 0
-    ? group.names.includes(name)
-    : name.startsWith(`${group.name}-`) && /^\d+$/.test(name.slice(group.name.length + 1));
+  if (group.names.includes(name)) return true;
+  return name.startsWith(`${group.name}-`) && /^\d+$/.test(name.slice(group.name.length + 1));
 }
 
 /** It carries a taint of nodes that are not in service yet. */

@@ -34,7 +34,7 @@ export function isClusterHealthy(
 }
 
 /** utils/kubernetes/ready.go. */
-export function isReady({ status }: Node): boolean {
+function isReady({ status }: Node): boolean {
   const { ready, networkUnavailable } = status.conditions;
   return ready === 'True' && networkUnavailable !== 'True';
 }

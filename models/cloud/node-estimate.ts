@@ -1,101 +1,80 @@
 /**
- * How many nodes of a group pods would need that fit nowhere: first fit over its template.
+ * Which nodes pods would need that fit nowhere: nodes are made up from the template of a group,
+ * one whenever the scheduler's filters find no room for a pod and would on that one.
  *
- * Follows kubernetes/autoscaler cluster-autoscaler/estimator/binpacking_estimator.go.
- * Left out: affinity between pods and spreading, on nodes that are not there yet.
+ * Follows kubernetes/autoscaler cluster-autoscaler/estimator/binpacking_estimator.go and
+ * simulator/node_info_utils.go. A group over several zones is one in each, and these are kept
+ * equal (--balance-similar-node-groups).
+ * Left out: of the pods of DaemonSets on a new node, all but their requests.
  */
-import type { NodeGroupScenario } from '../../src/scenario/types.ts';
 import {
   type DaemonSet,
-  nodeLabels,
+  type Node,
   type Pod,
   type PodSpec,
-  type ResourceList,
   selectsNode,
   tolerates,
 } from '../objects/index.ts';
+import type { SchedulingSimulation } from '../scheduler/index.ts';
 
-/** A node that is not there yet. */
-export interface NodeTemplate {
-  readonly group: NodeGroupScenario;
-  /** Pods of DaemonSets that it will have. */
-  readonly daemons: readonly PodSpec[];
+/** Machines of a group that may still be ordered in a zone. */
+export interface Spare {
+  readonly zone: string;
+  readonly count: number;
 }
 
-/** What is left of a node. */
-interface Room {
-  cpuMilli: number;
-  memoryBytes: number;
-  pods: number;
-  readonly extended: Map<string, number>;
+/** What is left of a new node for other pods. */
+export function besideDaemons(node: Node, sets: Iterable<DaemonSet>): Node {
+  const { status } = node;
+  const extended = { ...status.allocatable.extended };
+  const allocatable = { ...status.allocatable, extended };
+  let { maxPods } = status;
+  for (const set of sets) {
+    const { spec } = set.spec.template;
+    if (!isAdmitted(spec, node)) continue;
+    maxPods--;
+    allocatable.cpuMilli -= spec.requests.cpuMilli;
+    allocatable.memoryBytes -= spec.requests.memoryBytes;
+    for (const name in extended) extended[name] -= spec.requests.extended[name] ?? 0;
+  }
+  return { ...node, status: { ...status, allocatable, maxPods } };
 }
 
-/** As simulator/node_info_utils.go makes it of the cloud's template and all DaemonSets. */
-export function templateOf(group: NodeGroupScenario, sets: Iterable<DaemonSet>): NodeTemplate {
-  const specs = [...sets].map(({ spec }) => spec.template.spec);
-  return { group, daemons: specs.filter((spec) => isAdmitted(spec, group)) };
-}
-
-export function mayRun(spec: PodSpec, template: NodeTemplate): boolean {
-  return isAdmitted(spec, template.group) && take(roomOf(template), spec.requests);
-}
-
-/** By labels, in one of its zones, and by taints. */
-function isAdmitted(spec: PodSpec, group: NodeGroupScenario): boolean {
-  const name = `template-node-for-${group.name}`;
-  const isSelected = (zone: string) =>
-    selectsNode(spec, { name, labels: nodeLabels(group.labels, name, zone) });
+function isAdmitted(spec: PodSpec, node: Node): boolean {
   return (
-    group.zones.some(isSelected) &&
-    group.taints.every(
+    selectsNode(spec, node.meta) &&
+    node.spec.taints.every(
       (taint) =>
         taint.effect === 'PreferNoSchedule' || spec.tolerations.some((t) => tolerates(t, taint)),
     )
   );
 }
 
-function roomOf({ group: { allocatable, kubelet }, daemons }: NodeTemplate): Room {
-  const room = {
-    cpuMilli: allocatable.cpuMilli,
-    memoryBytes: allocatable.memoryBytes,
-    pods: kubelet.maxPods,
-    extended: new Map(Object.entries(allocatable.extended)),
-  };
-  for (const { requests } of daemons) take(room, requests);
-  return room;
-}
-
-function take(room: Room, requests: ResourceList): boolean {
-  if (room.pods < 1 || room.cpuMilli < requests.cpuMilli) return false;
-  if (room.memoryBytes < requests.memoryBytes) return false;
-  for (const [name, amount] of Object.entries(requests.extended)) {
-    if ((room.extended.get(name) ?? 0) < amount) return false;
-  }
-  room.pods--;
-  room.cpuMilli -= requests.cpuMilli;
-  room.memoryBytes -= requests.memoryBytes;
-  for (const [name, amount] of Object.entries(requests.extended)) {
-    room.extended.set(name, (room.extended.get(name) ?? 0) - amount);
-  }
-  return true;
-}
-
-/** First fit, the largest first. */
-export function nodesFor(pods: readonly Pod[], template: NodeTemplate): number {
-  const bySize = [...pods].sort(
-    (a, b) => b.spec.requests.cpuMilli - a.spec.requests.cpuMilli || a.meta.uid - b.meta.uid,
-  );
-  const rooms: Room[] = [];
-  let first = 0;
-  for (const { spec } of bySize) {
-    let at = first;
-    while (at < rooms.length && !take(rooms[at], spec.requests)) at++;
-    if (at === rooms.length) {
-      const room = roomOf(template);
-      take(room, spec.requests);
-      rooms.push(room);
+/** The zone of each node that is needed, of `most` at most; they stay in the simulation. */
+export function zonesFor(
+  pods: readonly Pod[],
+  simulation: SchedulingSimulation,
+  o: { spare: readonly Spare[]; most: number; template(zone: string, nth: number): Node },
+): string[] {
+  const zones: string[] = [];
+  const left = o.spare.map((one) => ({ ...one }));
+  const refused = new Set<PodSpec>();
+  for (const pod of pods) {
+    if (zones.length >= o.most) break;
+    if (refused.has(pod.spec) || (zones.length > 0 && simulation.fit(pod))) continue;
+    left.sort((a, b) => b.count - a.count);
+    const taken = left.find(({ zone, count }) => {
+      if (count === 0) return false;
+      simulation.addNode(o.template(zone, zones.length));
+      const fits = simulation.fit(pod);
+      if (!fits) simulation.takeBack(1);
+      return fits;
+    });
+    if (taken === undefined) refused.add(pod.spec);
+    else {
+      taken.count--;
+      zones.push(taken.zone);
     }
-    while (first < rooms.length && rooms[first].pods === 0) first++;
   }
-  return rooms.length;
+  return zones;
 }

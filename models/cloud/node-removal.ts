@@ -67,11 +67,9 @@ export class NodeRemovals {
     return [...this.#removals].flatMap(([name, removal]) => (removal === 'draining' ? name : []));
   }
 
-  /** The Node object has gone; true where this was its end. */
-  forget(node: string): boolean {
-    const isOurs = this.#removals.get(node) === 'gone';
-    if (isOurs) this.#removals.delete(node);
-    return isOurs;
+  /** The Node object has gone. */
+  forget(node: string): void {
+    if (this.#removals.get(node) === 'gone') this.#removals.delete(node);
   }
 
   /**

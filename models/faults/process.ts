@@ -16,11 +16,16 @@ import { rollingRestart } from './rolling.ts';
 import { kubernetesOf, resolveTargets, type Target } from './targets.ts';
 import type { FaultComponent, FaultWorld } from './world.ts';
 
+const ZONE = 'zone/';
+
 export const processFaults: FaultHandlers<ProcessAction['kind']> = {
   kill: ({ target, part, loseData, restartAfterNs }, world, forNs) => {
     const awayNs = Number.isNaN(restartAfterNs) ? forNs : restartAfterNs;
     const targets = resolveTargets(target, world, part);
-    const undo = undoAll(targets.map((one) => kill(one, world, awayNs, loseData)));
+    const undo = undoAll([
+      ...targets.map((one) => kill(one, world, awayNs, loseData)),
+      target.startsWith(ZONE) && (part ?? 1) === 1 ? loseZone(target, world) : null,
+    ]);
     if (Number.isNaN(restartAfterNs)) return undo;
     world.after(restartAfterNs, undo);
     return null;
@@ -46,6 +51,16 @@ export const processFaults: FaultHandlers<ProcessAction['kind']> = {
     );
   },
 };
+
+/** Of all that is not there yet, nothing can be had in it. */
+function loseZone(target: string, { holds, kubernetes }: FaultWorld): Undo {
+  const set = (isLost: boolean) => kubernetes?.nodes.setZone(target.slice(ZONE.length), isLost);
+  return holds.hold(
+    `${target}/down`,
+    () => set(true),
+    () => set(false),
+  );
+}
 
 function nameOf(target: Target): string {
   switch (target.kind) {

@@ -35,6 +35,10 @@ export class MachineOrders {
     }
   }
 
+  get spare(): number {
+    return this.#o.count - this.#ordered + this.#released.length;
+  }
+
   /** The member whose kubelet starts after `delayNs`; -1 where all are there or on their way. */
   order(delayNs: number): number {
     const member = this.#ordered < this.#o.count ? this.#ordered++ : this.#released.shift();
@@ -44,6 +48,13 @@ export class MachineOrders {
   }
 
   release(member: number): void {
+    this.withdraw(member);
     this.#released.push(member);
+  }
+
+  /** It comes back by itself. */
+  withdraw(member: number): void {
+    const at = this.#released.indexOf(member);
+    if (at >= 0) this.#released.splice(at, 1);
   }
 }

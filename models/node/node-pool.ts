@@ -73,7 +73,7 @@ export class NodePool {
   readonly pods: PodWorkers;
   readonly images: ImagePuller;
   readonly joiner: NodeJoiner;
-  readonly #orders: MachineOrders;
+  readonly orders: MachineOrders;
   readonly status: NodeStatusKeeper;
   readonly evictions: Evictions;
   readonly #ctx: ModelContext;
@@ -163,7 +163,7 @@ export class NodePool {
       send: (member, call, op) => this.#kubelets.call(member, call, op),
     });
     this.joiner = new NodeJoiner(ctx, name, stream('join'), this.#joinLinks());
-    this.#orders = new MachineOrders(ctx.sim, o, (member, delayNs) => {
+    this.orders = new MachineOrders(ctx.sim, o, (member, delayNs) => {
       if (this.#state[member] === DOWN) this.#begin(member, delayNs);
       else this.joiner.begin(member, delayNs);
     });
@@ -212,7 +212,7 @@ export class NodePool {
     }
     this.#volumes.flush();
     this.#initialLeases.length = 0;
-    this.#orders.plan();
+    this.orders.plan();
   }
 
   // --- what happens to nodes --------------------------------------------------------------------
@@ -283,17 +283,6 @@ export class NodePool {
     this.status.resume(member);
     this.#pleg.begin(member, Math.floor(this.#draw() * 1e9));
     this.#watch(member, true);
-  }
-
-  /** A machine of the group is ordered; its name, or '' where there is no more to have. */
-  order(delayNs: number): string {
-    const member = this.#orders.order(delayNs);
-    return member < 0 ? '' : this.nameOf(member);
-  }
-
-  /** A machine that died is gone for good, and so is its Node object. */
-  reuse(member: number): void {
-    this.#orders.release(member);
   }
 
   #watch(member: number, preloaded: boolean): void {

@@ -6,12 +6,19 @@ import { assert } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { NodeGroupScenario } from '../../src/scenario/types.ts';
 import type { Clock } from '../machine/index.ts';
-import { type ClusterWitness, type KubeObject, silentWitness } from '../objects/index.ts';
+import {
+  type ClusterWitness,
+  type KubeObject,
+  type Node,
+  silentWitness,
+  Uids,
+} from '../objects/index.ts';
 import type { NodesOptions } from './api.ts';
 import { DownloadShares } from './download-shares.ts';
 import type { PressureSignal } from './evictions.ts';
 import { KubeProxies, type KubeProxiesOptions } from './kube-proxies.ts';
 import { Neighbours } from './neighbours.ts';
+import { makeNode } from './node-objects.ts';
 import { NodePool, type NodeState } from './node-pool.ts';
 import { PodMetrics } from './pod-metrics.ts';
 import type { CrashLoops } from './pod-worker.ts';
@@ -21,6 +28,7 @@ export class Nodes {
   readonly #ctx: ModelContext;
   readonly #witness: ClusterWitness;
   readonly #proxiesOf = new Map<NodePool, KubeProxies>();
+  readonly #lostZones = new Set<string>();
   readonly #downloads: DownloadShares;
   readonly #registryBytesPerSecond: number;
   /** Pool and member by node name; made when first asked for. */
@@ -115,6 +123,7 @@ export class Nodes {
   boot(node: string): void {
     const { pool, member } = this.#place(node);
     this.#witness.nodeLives(node, true);
+    pool.orders.withdraw(member);
     pool.boot(member);
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'nodeBoot', node, '');
   }
@@ -171,16 +180,37 @@ export class Nodes {
     pool.leases.tellApart(member);
   }
 
-  /** Orders a machine of a group, of the next zone that has one; its name, or ''. */
-  order(group: string, delayNs: number): string {
-    for (const pool of this.pools) {
-      if (pool.group.name !== group) continue;
-      const name = pool.order(delayNs);
-      if (name === '') continue;
-      this.#witness.nodeLives(name, true);
-      return name;
+  /** How many machines of a group may still be ordered, in each zone that is not lost. */
+  spare(group: string): { readonly zone: string; readonly count: number }[] {
+    return this.#poolsOf(group).map(({ zone, orders }) => ({ zone, count: orders.spare }));
+  }
+
+  /** A node of the group as it would be when it is ready; it is nowhere. */
+  template(group: NodeGroupScenario, zone: string, name: string): Node {
+    return makeNode(new Uids(), 0, group, { name, zone, images: {} }, null);
+  }
+
+  /** Orders a machine; its name, or '' where there is no more to have. */
+  order(group: string, zone: string, delayNs: number): string {
+    for (const pool of this.#poolsOf(group)) {
+      const member = pool.zone === zone ? pool.orders.order(delayNs) : -1;
+      if (member < 0) continue;
+      this.#witness.nodeLives(pool.nameOf(member), true);
+      return pool.nameOf(member);
     }
     return '';
+  }
+
+  /** While a zone is lost no machine is to be had there. */
+  setZone(zone: string, isLost: boolean): void {
+    if (isLost) this.#lostZones.add(zone);
+    else this.#lostZones.delete(zone);
+  }
+
+  #poolsOf(group: string): NodePool[] {
+    return this.pools.filter(
+      (pool) => pool.group.name === group && !this.#lostZones.has(pool.zone),
+    );
   }
 
   /** The machine of a node is given back, with all that runs on it; the API is not told. */
@@ -191,10 +221,10 @@ export class Nodes {
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'nodeReleased', node, '');
   }
 
-  /** A machine that was given back may be ordered again, under its old name. */
+  /** A machine that was given back, or has died, may be ordered again, under its old name. */
   reuse(node: string): void {
     const { pool, member } = this.#place(node);
-    pool.reuse(member);
+    if (pool.stateOf(member) === 'down') pool.orders.release(member);
   }
 
   /** `isGone`: its status call hangs or fails as well, not only what takes locks. */

@@ -1,5 +1,5 @@
 /**
- * The scheduler's own filters, asked "what if": do these pods find room, and without this node?
+ * The scheduler's own filters, asked "what if": do these pods find room, with one node more, or less?
  *
  * One idea: the memory of a scheduler that never schedules, fed by the asker's informers; nodes and
  * pods are moved in it, and moved back before anybody else looks.
@@ -11,13 +11,12 @@
 import { assert } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { InformerFactory } from '../client-go/index.ts';
-import { type Node, type Pod, type PodSpec, pathOf } from '../objects/index.ts';
+import type { Node, Pod, PodSpec } from '../objects/index.ts';
 import type { PodEntry } from './cache/pod-entry.ts';
 import { ClusterView } from './cluster-view.ts';
 import { cycleCosts } from './constants.ts';
 import { Algorithm, type Nominations } from './framework/algorithm.ts';
 import { defaultProfile, defaultWeights, profileOf } from './framework/profile.ts';
-import { admitsNode } from './plugins/volumes.ts';
 import { SchedulerState } from './state.ts';
 import { featuresOf } from './versions.ts';
 
@@ -41,6 +40,9 @@ export class SchedulingSimulation {
   readonly #state: SchedulerState;
   readonly #algorithm: Algorithm;
   readonly #moves: Move[] = [];
+  /** Undoes `addNode` and `fit`, the last one first. */
+  readonly #trial: (() => void)[] = [];
+  #lastTaken = '';
   /** Where a pod found room, by uid: tried first, so that answers do not flap. */
   #hints = new Map<number, string>();
   #newHints = new Map<number, string>();
@@ -97,35 +99,46 @@ export class SchedulingSimulation {
     return Math.max(usedCpu[row] / allocCpu[row], usedMemory[row] / allocMemory[row]);
   }
 
-  /**
-   * Those of these waiting pods that would fit nowhere, side by side with the others. As soon as
-   * one finds no room, none of its template is tried (hinting_simulator.go, similar pods).
-   */
-  withoutRoom(pods: readonly Pod[]): Pod[] {
+  /** As if this node were there, and not the one that it stands for; until `takeBack`. */
+  addNode(node: Node, inPlaceOf = ''): void {
     const { cache } = this.#state;
-    const refused = new Set<PodSpec>();
-    const placed: PodEntry[] = [];
-    const left = pods.filter((pod) => {
-      if (refused.has(pod.spec)) return true;
-      const { row } = this.#algorithm.schedule(pod, NOBODY);
-      if (row >= 0) placed.push(cache.place(pod, row));
-      else refused.add(pod.spec);
-      return row < 0;
+    const hidden = cache.table.nodes[cache.table.rowOf.get(inPlaceOf) ?? -1] ?? null;
+    cache.removeNode(inPlaceOf);
+    cache.setNode(node);
+    this.#lastTaken = node.meta.name;
+    this.#trial.push(() => {
+      cache.removeNode(node.meta.name);
+      if (hidden !== null) cache.setNode(hidden);
     });
-    for (const entry of placed) cache.lift(entry);
-    return left;
   }
 
-  /** False where none of these nodes may use the volumes that the pod's claims are bound to. */
-  reachesVolumes({ meta, spec }: Pod, nodes: readonly Node[]): boolean {
-    const { claims, volumes } = this.#state.cache.volumes;
-    const bound = spec.volumes.flatMap((volume) => {
-      if (volume.kind !== 'persistentVolumeClaim') return [];
-      const claim = claims.get(pathOf(meta.namespace, volume.claimName));
-      return volumes.get(claim?.spec.volumeName ?? '') ?? [];
+  /** Whether a waiting pod finds room, first where the last one did; it has it until `takeBack`. */
+  fit(pod: Pod): boolean {
+    const { cache } = this.#state;
+    const hinted = { ...pod, status: { ...pod.status, nominatedNodeName: this.#lastTaken } };
+    const { row } = this.#algorithm.schedule(hinted, NOBODY);
+    if (row < 0) return false;
+    const entry = cache.place(pod, row);
+    this.#lastTaken = cache.table.names[row];
+    this.#trial.push(() => cache.lift(entry));
+    return true;
+  }
+
+  /**
+   * Those of these waiting pods that do not `fit`, side by side with the others. As soon as one
+   * finds no room, none of its template is tried (hinting_simulator.go, similar pods).
+   */
+  withoutRoom(pods: readonly Pod[]): Pod[] {
+    const refused = new Set<PodSpec>();
+    return pods.filter((pod) => {
+      if (!refused.has(pod.spec) && !this.fit(pod)) refused.add(pod.spec);
+      return refused.has(pod.spec);
     });
-    if (bound.length === 0 || nodes.length === 0) return true;
-    return nodes.some((node) => bound.every((volume) => admitsNode(volume, node)));
+  }
+
+  /** The last so many nodes that were added and pods that were fitted are not there any more. */
+  takeBack(count = this.#trial.length): void {
+    for (let i = 0; i < count; i++) this.#trial.pop()?.();
   }
 
   /**

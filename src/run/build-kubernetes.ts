@@ -216,9 +216,7 @@ function createCloud(ctx: ModelContext, base: Base, nodes: Nodes) {
       servers: base.frontDoor,
       cloud,
       groups: nodeGroups,
-      order: (group, bootNs) => nodes.order(group, bootNs),
-      release: (node) => nodes.release(node),
-      reuse: (node) => nodes.reuse(node),
+      machines: nodes,
     }),
   };
 }

@@ -74,13 +74,14 @@ test('nodes go while the others have room for their pods, and all come back', ()
   assert.deepEqual(state(), before);
 });
 
-test('waiting pods take room from each other, and only while they are asked about', () => {
+test('waiting pods take room from each other, until that is taken back', () => {
   const { simulation, state, waiting } = simulationOf([1000], [2000]);
   const before = state();
   const pods = [3000, 2500, 1500].map(waiting);
   // 3 cores are left, and 2: 3 fit, 2.5 then do not, 1.5 do.
   const left = simulation.withoutRoom(pods).map(({ meta }) => meta.name);
   assert.deepEqual(left, ['w2500']);
+  simulation.takeBack();
   assert.deepEqual(state(), before);
 });
 

@@ -1,0 +1,78 @@
+/** Which nodes the cluster autoscaler orders, and which it does not. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { clusterOf, simulate, type Value } from '../../run/kubernetes-support.ts';
+
+const test = suite('cloud: scale-up');
+
+interface Case {
+  readonly groups: readonly Value[];
+  readonly max?: number;
+  readonly horizon?: string;
+  readonly objects?: readonly Value[];
+  readonly create?: Value;
+  readonly faults?: readonly Value[];
+}
+
+/** Nodes at the end. They have 4 cores; scans are at 10 s, 20 s, ..., and a machine boots in 25 s. */
+function nodesOf({ groups, max = 9, horizon = '60s', objects = [], create, faults = [] }: Case) {
+  const kubernetes = {
+    nodeGroups: groups.map((group) => ({ cpu: 4, ...group })),
+    cloudControllerManager: { boot: '25s' },
+    clusterAutoscaler: { groups: groups.map(({ name }) => ({ group: name, max })) },
+    objects,
+    load: create === undefined ? [] : [{ name: 'web', start: '2s', create }],
+  };
+  const ended = simulate(clusterOf(kubernetes, { horizon, faults }));
+  return ended
+    .objects('nodes')
+    .map(({ meta }) => meta.name)
+    .sort();
+}
+
+const large = (replicas: number) => ({ replicas, template: { cpu: 3 } });
+
+test('pods whose nodes are on their way get none from a second group', () => {
+  const groups = [{ name: 'a' }, { name: 'b' }];
+  assert.deepEqual(nodesOf({ groups, create: large(2) }), ['a-0', 'a-1']);
+  assert.deepEqual(nodesOf({ groups, create: large(3), max: 2 }), ['a-0', 'a-1', 'b-0']);
+});
+
+test('pods that avoid each other get their nodes at once', () => {
+  const create = { replicas: 3, template: { antiAffinity: 'hostname' } };
+  assert.deepEqual(nodesOf({ groups: [{ name: 'w' }], create }), ['w-0', 'w-1', 'w-2']);
+});
+
+test('no node is ordered for a pod that needs a zone more than there are', () => {
+  const groups = [{ name: 'w', count: 2, zones: ['a', 'b'] }];
+  const create = { replicas: 3, template: { antiAffinity: 'zone' } };
+  assert.deepEqual(nodesOf({ groups, create }), ['w-0', 'w-1']);
+});
+
+test('zones grow alike, unless pods ask for one or one is lost', () => {
+  // w-0, w-3, w-6 are in zone a; w-1, w-4, w-7 in zone b.
+  const groups = [{ name: 'w', zones: ['a', 'b', 'c'] }];
+  assert.deepEqual(nodesOf({ groups, create: large(3) }), ['w-0', 'w-1', 'w-2']);
+  const template = { cpu: 3, nodeSelector: { 'topology.kubernetes.io/zone': 'b' } };
+  assert.deepEqual(nodesOf({ groups, create: { replicas: 2, template } }), ['w-1', 'w-4']);
+  const faults = [{ at: '1s', kill: 'zone/b' }];
+  assert.deepEqual(nodesOf({ groups, create: large(2), faults }), ['w-0', 'w-2']);
+});
+
+test('no node is ordered for a pod that preempts, or whose priority is below -10', () => {
+  const groups = [{ name: 'w', count: 1 }];
+  const objects = [{ kind: 'Pod', template: { cpu: 3, stopsAfter: '25s' } }];
+  for (const priority of [10, -11]) {
+    const create = { template: { cpu: 3, priority } };
+    assert.deepEqual(nodesOf({ groups, objects, create }), ['w-0']);
+  }
+});
+
+test('a node that died is replaced though its group was at its maximum', () => {
+  const groups = [{ name: 'w', count: 2 }];
+  const faults = [{ at: '2s', kill: 'node/w-0' }];
+  const nodes = nodesOf({ groups, max: 2, objects: [large(2)], faults, horizon: '180s' });
+  assert.deepEqual(nodes, ['w-0', 'w-1']);
+});
+
+test.run();
