@@ -106,7 +106,8 @@ export class HorizontalController implements Controller {
     const current = object.spec.replicas;
     let desired = current;
     if (current > maxReplicas) desired = maxReplicas;
-    else if (current < minReplicas) desired = minReplicas;
+    // What was scaled to nothing stays so: autoscaling is off (ScalingDisabled).
+    else if (current > 0 && current < minReplicas) desired = minReplicas;
     else if (current > 0) {
       const error = yield* this.#askMetrics(scaler, object.spec.selector);
       if (error !== '') return error;

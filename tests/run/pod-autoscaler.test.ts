@@ -21,4 +21,13 @@ for (const [cpuDemand, expected] of [
   });
 }
 
+test('a workload that was scaled to nothing stays so', () => {
+  const objects = [
+    { kind: 'Deployment', name: 'web', replicas: 2 },
+    { kind: 'HorizontalPodAutoscaler', name: 'scaler', target: 'web', replicas: 2 },
+  ];
+  const load = [{ name: 'off', start: '2s', scale: { target: 'web', replicas: 0 } }];
+  assert.equal(simulate(clusterOf({ objects, load })).objects('pods').length, 0);
+});
+
 test.run();
