@@ -185,6 +185,7 @@ class Kubectl {
   *#drain(node: string): Step {
     const { force, ignoreDaemonSets, timeoutNs } = this.#args;
     yield* this.#cordon(node, true);
+    if (this.#outcome.failures > 0) return;
     const fieldSelector: FieldSelector = { field: 'spec.nodeName', value: node };
     const pods = yield* this.#pages({ verb: 'list', resource: 'pods', fieldSelector });
     const evicted: KubeObject[] = [];
@@ -202,9 +203,10 @@ class Kubectl {
       return;
     }
     let leftNs = timeoutNs;
+    const going = new Set(evicted);
     let waiting: readonly KubeObject[] = evicted;
     for (let i = 0; waiting.length > 0 && i < POLLS_MAX; i++) {
-      waiting = yield* this.#evict(waiting);
+      waiting = yield* this.#evict(waiting, going);
       if (waiting.length === 0) break;
       if (leftNs <= 0) {
         this.#outcome.failures++;
@@ -213,11 +215,11 @@ class Kubectl {
       yield Math.min(leftNs, EVICTION_RETRY_NS);
       leftNs -= EVICTION_RETRY_NS;
     }
-    for (const pod of evicted) yield* this.#untilGone(pod);
+    for (const pod of going) yield* this.#untilGone(pod);
   }
 
-  /** Those whose eviction was refused for now. */
-  *#evict(pods: readonly KubeObject[]): Step<readonly KubeObject[]> {
+  /** Those whose eviction was refused for now; with any other error a pod is not `going`. */
+  *#evict(pods: readonly KubeObject[], going: Set<KubeObject>): Step<readonly KubeObject[]> {
     const { disableEviction, graceNs } = this.#args;
     const pending = pods.map(({ meta }) =>
       this.#client.start({
@@ -233,8 +235,9 @@ class Kubectl {
     );
     const refused: KubeObject[] = [];
     for (let i = 0; i < pods.length; i++) {
-      const { code } = yield* this.#result(pending[i]);
-      if (code === 429 || code >= 500) refused.push(pods[i]);
+      const result = yield* this.#result(pending[i]);
+      if (result.code === 429) refused.push(pods[i]);
+      else if (!isSuccess(result) && result.code !== 404) going.delete(pods[i]);
     }
     return refused;
   }

@@ -1,7 +1,7 @@
 /** What operators do to nodes with kubectl: cordon, uncordon, drain; each command a process. */
-import { NS_PER_S } from '../../src/core/index.ts';
+import { NS_PER_S, type Process } from '../../src/core/index.ts';
 import type { FaultAction } from '../../src/scenario/types.ts';
-import { kubectl, kubectlClient } from '../client-go/index.ts';
+import { type ApiClient, kubectl, kubectlClient } from '../client-go/index.ts';
 import { loadHost } from '../workload/index.ts';
 import type { FaultHandlers } from './handler.ts';
 import { kubernetesOf, nodeNamesOf } from './targets.ts';
@@ -49,6 +49,7 @@ class Commands {
   readonly #command: readonly string[];
   readonly #parallel: number;
   #begun = 0;
+  #isStopped = false;
 
   constructor(
     world: FaultWorld,
@@ -66,11 +67,10 @@ class Commands {
     for (let i = 0; i < this.#parallel; i++) this.#next();
   }
 
-  /** No more are begun; the nodes of those that were. */
+  /** Those that run are broken off, and no more are begun; the nodes of those that were. */
   stop(): readonly string[] {
-    const begun = this.#nodes.slice(0, this.#begun);
-    this.#begun = this.#nodes.length;
-    return begun;
+    this.#isStopped = true;
+    return this.#nodes.slice(0, this.#begun);
   }
 
   #next(): void {
@@ -82,12 +82,20 @@ class Commands {
     const name = `kubectl/${verb}-${node}-${sim.nowNs}`;
     const client = library.client(kubectlClient(name, loadHost, frontDoor));
     client.stop();
-    sim.spawn(
-      name,
-      kubectl(client, [verb, node, ...flags], ({ failures }) => {
-        this.#world.event(verb, node, failures === 0 ? '' : `${failures} requests were refused`);
-        this.#next();
-      }),
-    );
+    const command = kubectl(client, [verb, node, ...flags], ({ failures }) => {
+      this.#world.event(verb, node, failures === 0 ? '' : `${failures} requests were refused`);
+      this.#next();
+    });
+    sim.spawn(name, this.#untilStopped(command, client, node));
+  }
+
+  *#untilStopped(command: Process, client: ApiClient, node: string): Process {
+    for (const step of command) {
+      yield step;
+      if (!this.#isStopped) continue;
+      client.stop();
+      this.#world.event(this.#command[0], node, 'broken off');
+      return;
+    }
   }
 }

@@ -404,4 +404,25 @@ test('a budget holds a drain up: evictions are refused with 429 every 5 s', () =
   assert.ok(refused >= 6 * mine && refused <= 7 * mine, `${refused} of ${mine}`);
 });
 
+const budgetOf = (name: string, minAvailable: string) => ({
+  kind: 'PodDisruptionBudget',
+  name,
+  selector: { app: 'web' },
+  minAvailable,
+});
+
+test('a drain asks for no eviction after its end', () => {
+  const kubernetes = { objects: [{ ...web, replicas: 4 }, budgetOf('web', '4')] };
+  const ended = run([{ at: '5s', drain: 'node/worker-0', for: '8s' }], kubernetes, '36s');
+  // At 5 and 10 s.
+  assert.equal(codesOf(ended).get('429'), 2);
+});
+
+test('a drain gives a pod up whose eviction ends with an error', () => {
+  const objects = [{ ...web, replicas: 4 }, budgetOf('one', '1'), budgetOf('two', '1')];
+  const ended = run([{ at: '5s', drain: 'nodes/worker' }], { objects }, '20s');
+  // Two budgets over one pod are an error of the server: once on each node.
+  assert.equal(codesOf(ended).get('500'), 4);
+});
+
 test.run();
