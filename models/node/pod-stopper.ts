@@ -6,7 +6,7 @@
 import { createSampler, type Sampler } from '../../src/dist/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import { isBeingDeleted } from '../objects/index.ts';
-import type { PodWorker } from './pod-worker.ts';
+import { endsByItself, type PodWorker } from './pod-worker.ts';
 import type { PodWorkers } from './pod-workers.ts';
 
 const EXITED = 0;
@@ -123,7 +123,9 @@ export class PodStopper {
         for (const run of this.#pods.runsOf(worker)) {
           if (run.state !== 'running') continue;
           const killed = run.container.behaviour.stopsAfterNs > worker.graceNs;
-          this.#pods.exited(worker, run, killed ? 137 : 0);
+          // A server that stops has done nothing wrong; work that is broken off is not done.
+          const signalled = endsByItself(run.container) ? 143 : 0;
+          this.#pods.exited(worker, run, killed ? 137 : signalled);
         }
         this.#stopSandbox(worker);
         return;

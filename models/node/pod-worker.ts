@@ -213,6 +213,11 @@ export function restarts(run: ContainerRun, pod: Pod): boolean {
   return restartPolicy === 'Always' || (restartPolicy === 'OnFailure' && run.exitCode !== 0);
 }
 
+/** Of a pod that is new to its kubelet: what ran before the boot may not (`computePodActions`). */
+export function rebootVerdict({ spec, status }: Pod): string {
+  return status.phase === 'Running' && spec.restartPolicy === 'Never' ? 'Unknown' : '';
+}
+
 /** pkg/kubelet getPhase, and what else a status says of the containers. */
 export function statusOf(
   worker: PodWorker,
@@ -222,8 +227,8 @@ export function statusOf(
   const { pod, status } = worker;
   let running = 0;
   let waiting = 0;
-  let failed = 0;
   let unready = 0;
+  let unfinished = 0;
   let restartCount = 0;
   let reason = '';
   let initPending = false;
@@ -232,20 +237,19 @@ export function statusOf(
     if (run.waiting !== '' && reason === '') reason = run.waiting;
     if (run.isInit) {
       if (isFinalInit(run) && !(run.state === 'exited' && run.exitCode === 0)) {
-        if (run.state === 'exited' && !restarts(run, pod)) failed++;
-        else initPending = true;
+        initPending ||= run.state !== 'exited' || restarts(run, pod);
       }
       continue;
     }
     if (!run.ready) unready++;
+    if (!isSidecar(run) && (run.state !== 'exited' || run.exitCode !== 0)) unfinished++;
     if (run.state === 'running' && !Number.isNaN(run.seenNs)) running++;
-    else if (run.state === 'exited' && !restarts(run, pod)) failed += run.exitCode === 0 ? 0 : 1;
     else if (run.restarts === 0 && run.state !== 'exited') waiting++;
-    else running++;
+    else if (run.state !== 'exited' || restarts(run, pod)) running++;
   }
   const ended = worker.state === 'finished' || worker.stopped;
   const phase = ended
-    ? failed > 0 || worker.verdict !== ''
+    ? unfinished > 0 || worker.verdict !== ''
       ? 'Failed'
       : 'Succeeded'
     : initPending || waiting > 0

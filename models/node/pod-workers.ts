@@ -25,6 +25,7 @@ import {
   isSidecar,
   makeRuns,
   PodWorker,
+  rebootVerdict,
   restarts,
   resumeRun,
   sameStatus,
@@ -196,6 +197,7 @@ export class PodWorkers {
       return;
     }
     const verdict =
+      rebootVerdict(pod) ||
       this.links.evictionVerdict(member, pod) ||
       admissionVerdict(this.links.usage, this.links.group, member, pod);
     if (verdict !== '') {

@@ -3,7 +3,7 @@
  * (perf-tests clusterloader2/pkg/measurement/common/slos/pod_startup_latency.go). It is load too.
  */
 import type { ClientLibrary, InformerFactory } from '../client-go/index.ts';
-import type { Pod } from '../objects/index.ts';
+import { isBeingDeleted, isTerminal, type Pod } from '../objects/index.ts';
 import type { Timeline } from './timeline.ts';
 
 /** Host of the network of those who use the cluster from outside. */
@@ -30,6 +30,8 @@ export class PodWatcher {
     this.#factory = library.informers(client, null);
     const { sim } = library.ctx;
     const seen = (pod: Pod) => {
+      // Every pod that is deleted ends in one of these phases, whether it had started or not.
+      if (isBeingDeleted(pod) && isTerminal(pod)) return;
       if (pod.status.phase === 'Failed') timeline.podFailed(pod.meta.uid);
       if (pod.status.phase !== 'Running' && pod.status.phase !== 'Succeeded') return;
       timeline.podRunning(pod);

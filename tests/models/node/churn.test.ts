@@ -84,10 +84,10 @@ function runLives(lives: readonly Life[], { refusedS, crashS }: Faults): void {
     });
   }
   cluster.run(1000 * S);
-  check(bed, lives);
+  check(bed, lives, crashS);
 }
 
-function check(bed: ReturnType<typeof nodeBed>, lives: readonly Life[]): void {
+function check(bed: ReturnType<typeof nodeBed>, lives: readonly Life[], crashS: number): void {
   const pods = bed.cluster.store.all<Pod>('pods');
   const deleted = lives.filter((o) => o.deleteAfterS <= 100).length;
   assert.equal(pods.length, lives.length - deleted, 'who was deleted is gone, and nobody else');
@@ -115,7 +115,11 @@ function check(bed: ReturnType<typeof nodeBed>, lives: readonly Life[]): void {
       pod.spec.restartPolicy === 'Always' ||
       (pod.spec.restartPolicy === 'OnFailure' && exitCode !== 0);
     const expected = !ends || restarts ? 'Running' : exitCode === 0 ? 'Succeeded' : 'Failed';
-    assert.equal(pod.status.phase, expected);
+    // What ran when its machine died, and may not be restarted, has failed with the boot.
+    const { startNs, reason } = pod.status;
+    const mayBeLost = pod.spec.restartPolicy === 'Never' && pod.nodeName === 'workers-0';
+    const isLost = mayBeLost && startNs < crashS * S && reason === 'Unknown';
+    assert.equal(pod.status.phase, isLost ? 'Failed' : expected);
   }
 }
 

@@ -1,0 +1,46 @@
+/** Pods that are ended from outside: what their Jobs and the summary make of them. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import type { Job } from '../../models/objects/index.ts';
+import { clusterOf, simulate, type Value } from './kubernetes-support.ts';
+
+const test = suite('run: ends of pods');
+
+const nodeGroups = [{ name: 'worker', count: 1 }];
+const pulls = { imagePresent: false, image: { name: 'big:1', size: '5GB' } };
+
+test('Pods that are deleted before they are ready have not started, nor failed.', () => {
+  const templates = { pulls, unready: { readyAfter: '100s', readinessProbe: '1s' } };
+  const load = Object.entries(templates).flatMap(([name, template]) => [
+    { name, create: { kind: 'Pod', name, template } },
+    { name: `no-${name}`, start: '5s', delete: { target: name } },
+  ]);
+  const { timeline } = simulate(clusterOf({ nodeGroups, load }, { horizon: '12s' })).result;
+  const { started, deletedEarly, failed } = timeline?.counts ?? {};
+  assert.deepEqual({ started, deletedEarly, failed }, { started: 0, deletedEarly: 2, failed: 0 });
+});
+
+/** Pods of a Job of a minute that have succeeded and failed, 25 s after a fault. */
+function counted(template: Value, fault: Value): number[] {
+  const load = [
+    { name: 'job', create: { kind: 'Job', template: { runsFor: '60s', ...template } } },
+  ];
+  const faults = [{ at: '5s', ...fault }];
+  const ended = simulate(clusterOf({ nodeGroups, load }, { horizon: '30s', faults }));
+  const [{ status }] = ended.objects('jobs') as readonly Job[];
+  return [status.succeeded, status.failed];
+}
+
+test('A pod of a Job that is evicted while it works, or before, is no completion.', () => {
+  assert.deepEqual(counted({ stopsAfter: '0s' }, { drain: 'node/worker-0' }), [0, 1]);
+  assert.deepEqual(counted(pulls, { drain: 'node/worker-0' }), [0, 1]);
+});
+
+test('A boot of its machine fails a pod that is never restarted; a new kubelet does not.', () => {
+  const boot = { kill: 'node/worker-0', for: '2s' };
+  assert.deepEqual(counted({}, boot), [0, 1]);
+  assert.deepEqual(counted({ restartPolicy: 'OnFailure' }, boot), [0, 0]);
+  assert.deepEqual(counted({}, { kill: 'kubelet/worker-0' }), [0, 0]);
+});
+
+test.run();
