@@ -10,7 +10,7 @@
 import type { ModelContext } from '../../src/resource/index.ts';
 import { changedStatus, isBeingDeleted, isTerminal, type Pod } from '../objects/index.ts';
 import { ContainerStarter } from './container-starter.ts';
-import { LeftBehind, ORPHAN_GRACE_NS } from './left-behind.ts';
+import { LeftBehind, ORPHAN_GRACE_NS, resume } from './left-behind.ts';
 import { admissionVerdict } from './node-usage.ts';
 import type { PodMetrics } from './pod-metrics.ts';
 import { PodStopper } from './pod-stopper.ts';
@@ -18,7 +18,6 @@ import {
   beginRun,
   type ContainerRun,
   type CrashLoops,
-  endsByItself,
   hasEnded,
   holdsUpNext,
   isFinalInit,
@@ -132,7 +131,7 @@ export class PodWorkers {
       const { uid } = pod.meta;
       seen.add(uid);
       const runs = pod.status.phase === 'Running' && (!isBeingDeleted(pod) || left.has(uid));
-      if (resumed && runs) this.#resume(member, pod);
+      if (resumed && runs) this.#resume(member, pod, pod.status.ready || left.has(uid));
       if (!resumed || !runs || isBeingDeleted(pod)) this.onPod(member, pod);
     }
     for (const worker of [...this.ofMember(member)]) {
@@ -140,7 +139,7 @@ export class PodWorkers {
     }
     for (const [uid, pod] of left) {
       if (seen.has(uid)) continue;
-      const worker = this.#resume(member, pod);
+      const worker = this.#resume(member, pod, true);
       worker.removed = true;
       this.stopper.terminate(worker, ORPHAN_GRACE_NS);
     }
@@ -169,13 +168,15 @@ export class PodWorkers {
   addCrashes(crashes: CrashLoops): void {
     this.#crashes = [...this.#crashes, crashes];
     for (const worker of this.#workers) {
-      if (worker === null || worker.state !== 'running') continue;
-      const runsNs = crashes.runsNs(worker.pod);
-      if (runsNs === null) continue;
-      for (const run of this.runsOf(worker)) {
-        if (run.state !== 'running') continue;
-        this.#containerAt(worker, run, CRASH, this.#sim.nowNs + runsNs);
-      }
+      if (worker?.state === 'running') this.#crashRunning(worker, crashes);
+    }
+  }
+
+  #crashRunning(worker: PodWorker, crashes: CrashLoops): void {
+    const runsNs = crashes.runsNs(worker.pod);
+    if (runsNs === null) return;
+    for (const run of this.runsOf(worker)) {
+      if (run.state === 'running') this.#containerAt(worker, run, CRASH, this.#sim.nowNs + runsNs);
     }
   }
 
@@ -215,29 +216,10 @@ export class PodWorkers {
     this.#sim.schedule(this.#syncPodNs, this.#stepType, worker.slot, worker.step * KINDS + BEGIN);
   }
 
-  #resume(member: number, pod: Pod): PodWorker {
+  #resume(member: number, pod: Pod, hasServed: boolean): PodWorker {
     const worker = this.#make(member, pod);
-    worker.state = 'running';
-    worker.hasSandbox = true;
-    worker.admitted = true;
-    worker.measured = true;
-    worker.beganNs = Math.max(0, pod.status.startNs) || 0;
-    const { links } = this;
-    links.usage.admit(member, pod.spec.requests);
-    for (const { behaviour } of pod.spec.containers) {
-      links.usage.use(member, behaviour.memoryUseBytes);
-    }
-    links.pleg.containers(member, pod.spec.containers.length);
-    links.volumes.resume(worker);
-    worker.counted = true;
-    this.metrics.running(1);
-    // While its kubelet was away the node controller may have called it not ready.
-    if (!pod.status.ready) {
-      worker.status = changedStatus(pod.status, { ready: true, readySinceNs: this.#sim.nowNs });
-      links.status.disagrees(worker);
-    }
-    this.metrics.serves(worker, true);
-    if (pod.spec.containers.some(endsByItself)) this.runsOf(worker);
+    resume(this, worker, hasServed, this.#sim.nowNs);
+    for (const crashes of this.#crashes) this.#crashRunning(worker, crashes);
     return worker;
   }
 

@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Job } from '../../models/objects/index.ts';
-import { clusterOf, simulate, type Value } from './kubernetes-support.ts';
+import { clusterOf, pods, simulate, type Value } from './kubernetes-support.ts';
 
 const test = suite('run: ends of pods');
 
@@ -41,6 +41,19 @@ test('A boot of its machine fails a pod that is never restarted; a new kubelet d
   assert.deepEqual(counted({}, boot), [0, 1]);
   assert.deepEqual(counted({ restartPolicy: 'OnFailure' }, boot), [0, 0]);
   assert.deepEqual(counted({}, { kill: 'kubelet/worker-0' }), [0, 0]);
+});
+
+// The kubelet is killed at 5 s, begins again 10 s later, and has its pods within 25 s more.
+test('A new kubelet makes no pod ready that is not, and heals no crash loop.', () => {
+  const podAt = (horizon: string, template: Value, more: readonly Value[] = []) => {
+    const load = [{ name: 'web', create: { name: 'web', template } }];
+    const faults = [{ at: '5s', kill: 'kubelet/worker-0' }, ...more];
+    return pods(simulate(clusterOf({ nodeGroups, load }, { horizon, faults })))[0].status;
+  };
+  const slow = { readyAfter: '60s', readinessProbe: '1s' };
+  assert.equal(podAt('55s', slow).ready, false);
+  assert.equal(podAt('65s', slow).ready, true);
+  assert.ok(podAt('80s', {}, [{ at: '4s', crashLoop: 'web' }]).restarts >= 2);
 });
 
 test.run();
