@@ -84,7 +84,7 @@ function runLives(lives: readonly Life[], { refusedS, crashS }: Faults): void {
     });
   }
   cluster.run(1000 * S);
-  check(bed, lives, crashS);
+  check(bed, lives, crashS ?? 0);
 }
 
 function check(bed: ReturnType<typeof nodeBed>, lives: readonly Life[], crashS: number): void {
