@@ -117,6 +117,8 @@ export class LoadMeter {
 
 export class Load {
   readonly scenario: LoadScenario;
+  /** A write of objects was refused, or not answered; none is tried again. */
+  hasFailed = false;
   readonly #ctx: ModelContext;
   readonly #client: ApiClient;
   readonly #world: LoadWorld;
@@ -191,8 +193,10 @@ export class Load {
     return Math.max(1, Math.round(gapNs));
   }
 
-  #send(call: ApiCall, done: ((result: ApiResult) => void) | null = null): void {
-    this.#meter.send(this.#client, call, this.#ctx.sim.nowNs, done);
+  #send(call: ApiCall): void {
+    this.#meter.send(this.#client, call, this.#ctx.sim.nowNs, ({ code }) => {
+      if (code < 200 || code >= 300) this.hasFailed = true;
+    });
   }
 
   #createObject(object: KubeObject): void {

@@ -6,22 +6,37 @@ import {
   isBeingDeleted,
   isTerminal,
   type KubeObject,
-  type ObjectTypes,
+  type ObjectOf,
   type ResourceName,
 } from '../../models/objects/index.ts';
+import type { Load } from '../../models/workload/index.ts';
 import { covers } from './budget-check.ts';
 import { listWarning } from './list-warning.ts';
 import type { RunWarning } from './result.ts';
 
-function stored<R extends ResourceName>(etcd: EtcdCluster, resource: R): ObjectTypes[R][] {
+function stored<R extends ResourceName>(etcd: EtcdCluster, resource: R): ObjectOf<R>[] {
   const { contents } = etcd.shared;
   const group = contents.groups.findIndex(({ name }) => name === resource);
   // What is stored in its group are objects of this resource.
-  return group < 0 ? [] : (contents.valuesOf(group) as ObjectTypes[R][]);
+  return group < 0 ? [] : (contents.valuesOf(group) as ObjectOf<R>[]);
 }
 
-export function unfinishedWarnings(etcd: EtcdCluster): RunWarning[] {
+export function unfinishedWarnings(etcd: EtcdCluster, loads: readonly Load[]): RunWarning[] {
   return [
+    ...listWarning(
+      'failed-load',
+      'Writes of these loads failed and were not tried again, so less happened than was planned',
+      loads.filter(({ hasFailed }) => hasFailed).map(({ scenario }) => scenario.name),
+      'wavetank_load_requests in metrics.csv has their outcomes.',
+    ),
+    ...listWarning(
+      'failed-job',
+      'Jobs have failed',
+      stored(etcd, 'jobs')
+        .filter(({ status }) => status.finished === 'Failed')
+        .map(({ meta }) => meta.path),
+      'Pods that fail, are evicted or are restarted count against their backoffLimit.',
+    ),
     ...listWarning(
       'blocked-drain',
       'Cordoned nodes have pods at the end that their disruption budget does not let go',

@@ -30,4 +30,23 @@ test('A Service that still waits for its load balancer is warned of.', () => {
   assert.deepEqual(made('5s'), []);
 });
 
+test('A rollout that no API server took is warned of.', () => {
+  const load = [{ name: 'update', start: '5s', rollout: { target: 'web' } }];
+  const kubernetes = { objects: [{ name: 'web' }], load };
+  const faults = [{ at: '4s', kill: 'kube-apiserver/0', for: '5s' }];
+  assert.match(warned('failed-load', kubernetes, { faults }).join(), /: update\.$/);
+  assert.deepEqual(warned('failed-load', kubernetes), []);
+});
+
+test('A Job that has failed is warned of.', () => {
+  // Seven pods that fail are more than the backoffLimit of 6.
+  const create = {
+    kind: 'Job',
+    name: 'sum',
+    replicas: 7,
+    template: { runsFor: '1s', exitCode: 1 },
+  };
+  assert.match(warned('failed-job', { load: [{ name: 'sum', create }] }).join(), /default\/sum/);
+});
+
 test.run();
