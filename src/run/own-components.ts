@@ -90,7 +90,9 @@ export function clusterAccess(
       },
       process,
     );
-    return { process, client, informers: library.informers(client, process) };
+    const informers = library.informers(client, process);
+    process.onStart(() => informers.start(false));
+    return { process, client, informers };
   };
   const { sim, metrics, constants, scenario, uids, observer } = o;
   return { sim, metrics, constants, scenario, library, uids, observer, servers, parts };

@@ -1,6 +1,7 @@
 /** Components that a user of the library adds: they change nothing but by what they do. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import type { KubeObject, Pod } from '../../models/objects/index.ts';
 import { createRun, type OwnComponent } from '../../src/run/index.ts';
 import { clusterOf } from './kubernetes-support.ts';
 import { makeScenario } from './support.ts';
@@ -70,6 +71,32 @@ test('two components of one name, and components without a cluster, are refused'
   assert.throws(() => run(idle, idle), /two components have the same name/);
   const etcdAlone = () => createRun(makeScenario(), { seed: 'own', components: [idle] });
   assert.throws(etcdAlone, /no Kubernetes to add components to/);
+});
+
+test('a scheduler of your own goes on after a boot of its host, and its pods have their node', () => {
+  const template = { schedulerName: 'own', readyAfter: '1h', readinessProbe: '1s' };
+  const load = [{ name: 'web', start: '40s', create: { kind: 'Pod', template } }];
+  const faults = [{ at: '2s', kill: 'control-plane/0', for: '2s' }];
+  const own: OwnComponent = {
+    name: 'own',
+    create({ parts }) {
+      const { client, informers } = parts('own');
+      // Of a pod's path: a pod.
+      const mutate = (pod: KubeObject) =>
+        ({ ...pod, resourceVersion: 0, nodeName: 'worker-1' }) as Pod;
+      const binding = { verb: 'create', resource: 'pods', subresource: 'binding', mutate } as const;
+      informers.informer('pods').addHandlers({
+        onAdd: ({ meta: { path, uid } }) => client.call({ ...binding, path, uid }, () => {}),
+      });
+      return { start: (preloaded) => informers.start(preloaded) };
+    },
+  };
+  const cluster = clusterOf({ load }, { horizon: '120s', faults });
+  const created = createRun(cluster, { seed: 'own', components: [own] });
+  while (!created.advance(1 << 20));
+  const { timeline } = created.finish();
+  assert.equal(timeline?.pods[0].nodeName, 'worker-1');
+  assert.deepEqual([timeline?.counts.unscheduled, timeline?.counts.starting], [0, 1]);
 });
 
 test.run();
