@@ -29,7 +29,8 @@ export class PodWatcher {
     });
     this.#factory = library.informers(client, null);
     const { sim } = library.ctx;
-    const seen = (pod: Pod) => {
+    const seen = (pod: Pod, old?: Pod) => {
+      if (pod.nodeName !== (old?.nodeName ?? '')) timeline.podBound(pod);
       // Every pod that is deleted ends in one of these phases, whether it had started or not.
       if (isBeingDeleted(pod) && isTerminal(pod)) return;
       if (pod.status.phase === 'Failed') timeline.podFailed(pod.meta.uid);
@@ -39,8 +40,8 @@ export class PodWatcher {
       timeline.podStage(pod.meta.uid, 'observed', sim.nowNs);
     };
     this.#factory.informer('pods').addHandlers({
-      onAdd: seen,
-      onUpdate: (pod) => seen(pod),
+      onAdd: (pod) => seen(pod),
+      onUpdate: seen,
       onDelete: (pod) => timeline.podDeleted(pod.meta.uid),
     });
   }

@@ -95,6 +95,8 @@ interface Row {
   isJudged: boolean;
   attempts: number;
   nodeName: string;
+  /** The API has said which node; until then it is that of the last attempt. */
+  isBound: boolean;
   last: SchedulingAttempt | null;
   deletedNs: number | null;
   failed: boolean;
@@ -217,6 +219,7 @@ export class Timeline implements ClusterObserver {
       isJudged: true,
       attempts: 0,
       nodeName: pod.nodeName,
+      isBound: pod.nodeName !== '',
       last: null,
       deletedNs: null,
       failed: false,
@@ -267,6 +270,14 @@ export class Timeline implements ClusterObserver {
     if (!Number.isNaN(tookNs)) this.#schedulable.record(tookNs);
   }
 
+  /** A watcher has seen it get its node, by whichever scheduler. */
+  podBound({ meta, nodeName }: Pod): void {
+    const row = this.#rowOf(meta.uid);
+    if (row === undefined) return;
+    row.nodeName = nodeName;
+    row.isBound = true;
+  }
+
   /** A watcher has seen its deletion. */
   podDeleted(uid: number): void {
     const row = this.#rowOf(uid);
@@ -286,7 +297,7 @@ export class Timeline implements ClusterObserver {
     if (row === undefined) return;
     row.attempts++;
     if (attempt.nodeName === '') row.isJudged = false;
-    row.nodeName = attempt.nodeName;
+    if (!row.isBound) row.nodeName = attempt.nodeName;
     row.last = attempt;
   }
 
@@ -331,7 +342,7 @@ export class Timeline implements ClusterObserver {
       assert(row !== undefined, 'a pod of the timeline has no row');
       if (row.deletedNs !== null) deletedEarly++;
       else if (row.failed) continue;
-      else if (reached('scheduled')) starting++;
+      else if (row.isBound || reached('scheduled')) starting++;
       else unscheduled++;
     }
     const [created, started, failed] = [this.#created, this.#started, this.#failed];

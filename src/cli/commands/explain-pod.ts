@@ -118,9 +118,9 @@ function explainRow(row: PodRow, io: Io): string {
   return `${lines.join('\n')}\n`;
 }
 
-function fateOf({ node, bound_s, deleted_s }: PodRow): string {
+function fateOf({ node, attempts, bound_s, deleted_s }: PodRow): string {
   if (!deleted_s) return node === '' ? 'is Pending: no node was found' : `runs on ${node}`;
-  const isBound = node !== '' && bound_s !== '';
+  const isBound = node !== '' && (bound_s !== '' || attempts === '0');
   return isBound ? `was on ${node}, and has been deleted` : 'was deleted before it was bound';
 }
 
