@@ -56,6 +56,8 @@ const BACKOFF_FIRST_NS = 300e9;
 const BACKOFF_MAX_NS = 1800e9;
 /** --scale-down-delay-after-failure. */
 const DELAY_AFTER_FAILURE_NS = 180e9;
+/** --max-node-provision-time: no pod waits for a node any longer. */
+const PROVISION_NS = 900e9;
 /** --expendable-pods-priority-cutoff. */
 const PRIORITY_MIN = -10;
 
@@ -63,8 +65,8 @@ interface Group {
   readonly scenario: NodeGroupScenario;
   readonly min: number;
   readonly max: number;
-  /** Ordered and not ready yet, with their zones. */
-  readonly upcoming: Map<string, string>;
+  /** Ordered and not ready yet, by name. */
+  readonly upcoming: Map<string, { readonly zone: string; readonly dueNs: number }>;
   /** After failed orders: until when nothing is ordered, and how many there were in a row. */
   backoffUntilNs: number;
   failures: number;
@@ -101,7 +103,7 @@ export class ClusterAutoscaler {
               scenario: found,
               min,
               max,
-              upcoming: new Map<string, string>(),
+              upcoming: new Map(),
               backoffUntilNs: 0,
               failures: 0,
             },
@@ -190,7 +192,7 @@ export class ClusterAutoscaler {
     for (const zone of zones) {
       const name = this.#o.machines.order(group.scenario.name, zone, this.#o.cloud.bootNs());
       if (name === '') continue;
-      group.upcoming.set(name, zone);
+      group.upcoming.set(name, { zone, dueNs: this.#ctx.sim.nowNs + PROVISION_NS });
       this.#scaledUp.add();
     }
     this.#coolDown(this.#scenario.scaleDownDelayAfterAddNs);
@@ -209,7 +211,8 @@ export class ClusterAutoscaler {
     const nodeOf = (group: NodeGroupScenario, zone: string, name: string) =>
       besideDaemons(machines.template(group, zone, name), this.#daemonSets.values());
     for (const { scenario, upcoming } of this.#groups) {
-      for (const [name, zone] of upcoming) {
+      for (const [name, { zone, dueNs }] of upcoming) {
+        if (this.#ctx.sim.nowNs > dueNs) continue;
         this.#simulation.addNode(nodeOf(scenario, zone, `upcoming-${name}`), name);
       }
     }

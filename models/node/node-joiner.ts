@@ -5,7 +5,7 @@
  * *Left out:* whoever approves and signs is not waited for: the kubelet goes on when it next looks
  * for its certificate (kubernetes#112170); drivers that register (CSINode).
  */
-import type { Stream } from '../../src/core/index.ts';
+import type { EventId, Stream } from '../../src/core/index.ts';
 import type { Tally } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { ApiCall, ApiResult } from '../objects/index.ts';
@@ -47,6 +47,8 @@ export class NodeJoiner {
   readonly #plegHealthNs: number;
   readonly #runtimeHealthNs: number;
   readonly #tries = new Map<number, number>();
+  /** The next step of those that are not registered yet. */
+  readonly #next = new Map<number, EventId>();
   readonly #beganNs = new Map<number, number>();
   readonly #startup: Tally;
   /** Until when the runtime of a node answers nothing, where it is known by now. */
@@ -99,8 +101,11 @@ export class NodeJoiner {
     return !this.#withoutNetwork.has(member);
   }
 
-  /** The machine died, and with it what hung. */
+  /** The machine died, and with it what hung or was about to join. */
   clear(member: number): void {
+    const next = this.#next.get(member);
+    if (next !== undefined) this.#sim.cancel(next);
+    this.#next.delete(member);
     this.#hungUntilNs.delete(member);
   }
 
@@ -111,7 +116,7 @@ export class NodeJoiner {
       const failed = this.#tries.get(member) ?? 0;
       this.#tries.set(member, failed + 1);
       const delayNs = Math.min(RETRY_FIRST_NS * (1 << Math.min(failed, 7)), RETRY_MAX_NS);
-      this.#sim.schedule(delayNs, this.#type, member, detail);
+      this.#later(delayNs, member, detail);
       return;
     }
     this.#tries.delete(member);
@@ -120,9 +125,10 @@ export class NodeJoiner {
       // Those that are there at the start have had a certificate since before it.
       if (member >= options.present) options.sign?.(pool.nameOf(member));
       const delayNs = Math.floor(this.#stream.uniform() * this.#pollNs);
-      this.#sim.schedule(delayNs, this.#type, member, REGISTER);
+      this.#later(delayNs, member, REGISTER);
       return;
     }
+    this.#next.delete(member);
     this.#links.setState(member, 'up');
     const found = this.#links.pool.status.findings(member);
     found.ready = 'False';
@@ -130,6 +136,10 @@ export class NodeJoiner {
     this.#links.registered(member);
     const delayNs = Math.round(this.#networkNs * (0.5 + this.#stream.uniform()));
     this.#sim.schedule(delayNs, this.#type, member, NETWORK);
+  }
+
+  #later(delayNs: number, member: number, step: number): void {
+    this.#next.set(member, this.#sim.schedule(delayNs, this.#type, member, step));
   }
 
   #step(member: number, step: number): void {
@@ -140,7 +150,7 @@ export class NodeJoiner {
         this.#links.setState(member, 'joining');
         this.#beganNs.set(member, this.#sim.nowNs);
         const delayNs = Math.round(this.#bootstrapNs * (0.5 + this.#stream.uniform()));
-        this.#sim.schedule(delayNs, this.#type, member, REQUEST);
+        this.#later(delayNs, member, REQUEST);
         return;
       }
       case REQUEST:

@@ -42,7 +42,7 @@ import { TokenRefresh } from './token-refresh.ts';
 /** noKubelet: the machine and its containers run, its kubelet does not. */
 export type NodeState = 'absent' | 'joining' | 'up' | 'down' | 'noKubelet';
 const STATES: readonly NodeState[] = ['absent', 'joining', 'up', 'down', 'noKubelet'];
-const [UP, DOWN, NO_KUBELET] = [2, 3, 4];
+const [JOINING, UP, DOWN, NO_KUBELET] = [1, 2, 3, 4];
 
 export interface NodePoolOptions extends NodesOptions {
   readonly group: NodeGroupScenario;
@@ -220,8 +220,9 @@ export class NodePool {
   /** The machine dies: kubelet, runtime and containers; the API is not told. */
   crash(member: number): void {
     const state = this.#state[member];
-    if (state !== UP && state !== NO_KUBELET) return;
+    if (state !== UP && state !== NO_KUBELET && state !== JOINING) return;
     this.#state[member] = DOWN;
+    if (state === JOINING) this.#ops.drop(member);
     if (state === UP) this.#end(member, false, true);
     else this.pods.crash(member);
     this.evictions.clear(member);

@@ -1,5 +1,5 @@
 /**
- * The scheduler's own filters, asked "what if": do these pods find room, with one node more, or less?
+ * The scheduler's own filters, asked "what if": do pods find room, with a node more or less?
  *
  * One idea: the memory of a scheduler that never schedules, fed by the asker's informers; nodes and
  * pods are moved in it, and moved back before anybody else looks.

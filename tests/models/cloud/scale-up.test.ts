@@ -14,7 +14,7 @@ interface Case {
   readonly faults?: readonly Value[];
 }
 
-/** Nodes at the end. They have 4 cores; scans are at 10 s, 20 s, ..., and a machine boots in 25 s. */
+/** Nodes at the end. They have 4 cores; there is a scan every 10 s, and a boot takes 25 s. */
 function nodesOf({ groups, max = 9, horizon = '60s', objects = [], create, faults = [] }: Case) {
   const kubernetes = {
     nodeGroups: groups.map((group) => ({ cpu: 4, ...group })),
@@ -73,6 +73,13 @@ test('a node that died is replaced though its group was at its maximum', () => {
   const faults = [{ at: '2s', kill: 'node/w-0' }];
   const nodes = nodesOf({ groups, max: 2, objects: [large(2)], faults, horizon: '180s' });
   assert.deepEqual(nodes, ['w-0', 'w-1']);
+});
+
+test('a machine that never becomes a node is waited for 15 minutes', () => {
+  // Ordered at 10 s, it boots at 35 s and would register after 40 s.
+  const faults = [{ at: '37s', kill: 'nodes/w' }];
+  const nodes = nodesOf({ groups: [{ name: 'w' }], create: large(1), faults, horizon: '980s' });
+  assert.deepEqual(nodes, ['w-1']);
 });
 
 test.run();

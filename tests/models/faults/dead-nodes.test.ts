@@ -4,6 +4,7 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import type { Node } from '../../../models/objects/index.ts';
 import { clusterOf, type Ended, simulate, type Value } from '../../run/kubernetes-support.ts';
 
 const test = suite('models/faults: nodes that are gone');
@@ -46,6 +47,19 @@ test('they end at last, and a node that boots again has new ones', () => {
   const booted = (horizon: string) =>
     openWatches(run([{ at: '5s', kill: 'node/worker-0', for: '60s' }], horizon));
   assert.equal(booted('120s') - booted('960s'), 2);
+});
+
+test('a machine that is lost while it boots does not join, until it boots again', () => {
+  const readyAt = (horizon: string) => {
+    const faults = [
+      { at: '2s', kill: 'node/worker-0', for: '2s' },
+      { at: '6s', kill: 'node/worker-0', for: '70s' },
+    ];
+    const nodes = run(faults, horizon).objects('nodes') as readonly Node[];
+    return nodes.find(({ meta }) => meta.name === 'worker-0')?.status.conditions.ready;
+  };
+  assert.equal(readyAt('70s'), 'Unknown');
+  assert.equal(readyAt('110s'), 'True');
 });
 
 test.run();
