@@ -30,10 +30,20 @@ interface Stored {
   bytes: number;
 }
 
+/** What the nodes of some groups have from the start. */
+export class PresentImages {
+  /** As a node lists them: bytes by name. */
+  readonly listed: Record<string, number> = {};
+  readonly layers: ReadonlySet<string>;
+
+  constructor(images: readonly ContainerImage[]) {
+    for (const image of images) this.listed[image.name] = bytesOf(image);
+    this.layers = layerIdsOf(images);
+  }
+}
+
 export class ImageStore {
-  readonly #present: readonly ContainerImage[];
-  /** Null until a pod starts: an imported cluster has hundreds of groups, thousands of images. */
-  #presentLayers: ReadonlySet<string> | null = null;
+  readonly #present: PresentImages;
   readonly #roomBytes: number;
   /** Of nodes that have pulled. */
   readonly #nodes = new Map<number, Stored>();
@@ -42,14 +52,13 @@ export class ImageStore {
    * `present`: images that every node has; `roomBytes`: what fits on a disk, counted as all sizes
    * here in bytes of compressed layers.
    */
-  constructor(present: readonly ContainerImage[], roomBytes: number) {
+  constructor(present: PresentImages, roomBytes: number) {
     this.#present = present;
     this.#roomBytes = roomBytes;
   }
 
   has(node: number, layer: string): boolean {
-    this.#presentLayers ??= layerIdsOf(this.#present);
-    return this.#presentLayers.has(layer) || this.#nodes.get(node)?.layers.has(layer) === true;
+    return this.#present.layers.has(layer) || this.#nodes.get(node)?.layers.has(layer) === true;
   }
 
   /** Part of the disk that pulled images take, and `moreBytes` that are still to come. */

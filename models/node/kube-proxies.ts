@@ -1,5 +1,5 @@
 /**
- * kube-proxies of a pool of nodes (pkg/proxy): they watch services and EndpointSlices, and write
+ * kube-proxies of a cohort of nodes (pkg/proxy): they watch services and EndpointSlices, and write
  * what has changed to their node's kernel, at most once in minSyncPeriod with a burst of two
  * (async BoundedFrequencyRunner); what changes during a sync is written by the next. With ipvs a
  * sync comes in each syncPeriod, changes or not (ipvs/proxier.go: the runner's longest interval);
@@ -67,7 +67,7 @@ export interface KubeProxiesOptions extends NodesOptions {
   /** Name of one of them: whose Node they watch. */
   readonly nodeName: string;
   /** Who shares the cores of their nodes. */
-  readonly neighbours: Neighbours;
+  readonly neighbours: Pick<Neighbours, 'sync'>;
 }
 
 export class KubeProxies {

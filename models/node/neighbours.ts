@@ -5,10 +5,12 @@
  */
 
 export class Neighbours {
+  readonly nodes: number;
   readonly #syncing: Uint8Array;
   #changed: (first: number, end: number) => void = () => {};
 
   constructor(nodes: number) {
+    this.nodes = nodes;
     this.#syncing = new Uint8Array(nodes);
   }
 

@@ -9,7 +9,7 @@ import type { EventId, Stream } from '../../src/core/index.ts';
 import type { Tally } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { ApiCall, ApiResult } from '../objects/index.ts';
-import { imagesOf, makeCertificateRequest, makeNode } from './node-objects.ts';
+import { makeCertificateRequest, makeNode } from './node-objects.ts';
 import type { NodePool, NodePoolOptions, NodeState } from './node-pool.ts';
 import type { Op, OpTable } from './op-table.ts';
 
@@ -189,7 +189,7 @@ export class NodeJoiner {
     const object =
       step === REQUEST
         ? makeCertificateRequest(uids, nowNs, name)
-        : makeNode(uids, nowNs, group, { name, zone, images: imagesOf(group) }, { cloud });
+        : makeNode(uids, nowNs, group, { name, zone, images: options.images.listed }, { cloud });
     const op = ops.begin('register', member, -1, -1, step);
     this.#links.send(member, { verb: 'create', resource: object.resource, object }, op);
   }

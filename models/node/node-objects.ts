@@ -31,15 +31,6 @@ export interface NodeIdentity {
 /** Not ready yet. */
 const REGISTERED: NodeConditions = Object.freeze({ ...HEALTHY, ready: 'False' });
 
-/** What a node lists of the images that its group brings: name and bytes. */
-export function imagesOf(group: NodeGroupScenario): Readonly<Record<string, number>> {
-  const images: Record<string, number> = {};
-  for (const image of group.images) {
-    images[image.name] = image.layers.reduce((sum, layer) => sum + layer.bytes, 0);
-  }
-  return images;
-}
-
 /** A node as it is registered (`joining`), or as it is when it has been running. */
 export function makeNode(
   uids: Uids,

@@ -19,12 +19,12 @@ import type { NodesOptions } from './api.ts';
 import type { DownloadShares } from './download-shares.ts';
 import { Evictions } from './evictions.ts';
 import { ImagePuller } from './image-puller.ts';
-import { bytesOf, ImageStore } from './image-store.ts';
+import { bytesOf, ImageStore, type PresentImages } from './image-store.ts';
 import { LEASE_CREATE, LeaseKeeper } from './lease-keeper.ts';
 import { MachineOrders } from './machine-orders.ts';
 import type { Neighbours } from './neighbours.ts';
 import { NodeJoiner } from './node-joiner.ts';
-import { imagesOf, makeLease, makeNode, nodeUser } from './node-objects.ts';
+import { makeLease, makeNode, nodeUser } from './node-objects.ts';
 import { NodeStatusKeeper } from './node-status.ts';
 import { NodeUsage } from './node-usage.ts';
 import { NodeSink, PodSink } from './node-watches.ts';
@@ -59,6 +59,7 @@ export interface NodePoolOptions extends NodesOptions {
   /** Index of the group's limits in `downloads`. */
   readonly limits: number;
   readonly metrics: PodMetrics;
+  readonly images: PresentImages;
   readonly neighbours: Neighbours;
   /** A node has joined and is ready. */
   readonly onJoined: () => void;
@@ -190,7 +191,7 @@ export class NodePool {
     const { uids, group, zone, present } = this.#o;
     const { nowNs } = this.#ctx.sim;
     const objects: KubeObject[] = [];
-    const images = imagesOf(group);
+    const images = this.#o.images.listed;
     for (let member = 0; member < present; member++) {
       const lease = this.leases.make(member);
       this.#initialLeases.push(lease);
@@ -334,7 +335,7 @@ export class NodePool {
         limits,
         kubelet: group.kubelet,
         runtime: group.runtime,
-        store: new ImageStore(group.images, roomBytes || Infinity),
+        store: new ImageStore(this.#o.images, roomBytes || Infinity),
         done: (slot, step, outcome) => this.pods.starter.pulled(slot, step, outcome),
       }),
       pleg: new Pleg(ctx, {

@@ -16,18 +16,22 @@ import {
 import type { NodesOptions } from './api.ts';
 import { DownloadShares } from './download-shares.ts';
 import type { PressureSignal } from './evictions.ts';
-import { KubeProxies, type KubeProxiesOptions } from './kube-proxies.ts';
+import { PresentImages } from './image-store.ts';
+import { KubeProxies } from './kube-proxies.ts';
 import { Neighbours } from './neighbours.ts';
 import { makeNode } from './node-objects.ts';
 import { NodePool, type NodeState } from './node-pool.ts';
 import { PodMetrics } from './pod-metrics.ts';
 import type { CrashLoops } from './pod-worker.ts';
+import { type ProxyCohort, type ProxyPool, proxyCohorts } from './proxy-cohorts.ts';
 
 export class Nodes {
   readonly pools: readonly NodePool[];
   readonly #ctx: ModelContext;
   readonly #witness: ClusterWitness;
-  readonly #proxiesOf = new Map<NodePool, KubeProxies>();
+  readonly #proxies = new Map<ProxyCohort, KubeProxies>();
+  /** With the number that the pool's first node has among them. */
+  readonly #proxiesOf = new Map<NodePool, { proxies: KubeProxies; first: number }>();
   readonly #lostZones = new Set<string>();
   readonly #downloads: DownloadShares;
   readonly #registryBytesPerSecond: number;
@@ -52,38 +56,27 @@ export class Nodes {
       this.#registryBytesPerSecond,
     );
     this.#downloads = downloads;
+    const layouts = groups.flatMap(layoutsOf);
+    const cohorts = proxyCohorts(layouts);
+    // An imported cluster has hundreds of groups, and each has the same thousands of images.
+    const lists = new Set(groups.map(({ images }) => images));
+    const images = new Map([...lists].map((list) => [list, new PresentImages(list)]));
     let firstMember = 0;
-    this.pools = groups.flatMap((group, limits) => {
-      const zones = group.zones.length === 0 ? [''] : group.zones;
-      const step = zones.length;
-      const share = (nodes: number, first: number) =>
-        Math.max(0, Math.floor((nodes - first + step - 1) / step));
-      return zones.map((zone, first) => {
-        const name = step === 1 ? `nodes/${group.name}` : `nodes/${group.name}/${zone}`;
-        const present = share(group.count, first);
-        const count = share(group.count + group.joining, first);
-        const neighbours = new Neighbours(count);
-        const where = { zone, nodes: present, neighbours };
-        const proxies = this.#addProxies(name, group, { ...options, ...where });
-        firstMember += count;
-        const pool = new NodePool(ctx, name, {
-          ...options,
-          group,
-          zone,
-          first,
-          step,
-          count,
-          firstMember: firstMember - count,
-          present,
-          downloads,
-          limits,
-          metrics,
-          neighbours,
-          onJoined: () => proxies?.joined(),
-        });
-        if (proxies !== null) this.#proxiesOf.set(pool, proxies);
-        return pool;
+    this.pools = layouts.map((layout, i) => {
+      const proxies = this.#addProxies(layout, cohorts[i], options);
+      const pool = new NodePool(ctx, layout.name, {
+        ...options,
+        ...layout,
+        firstMember,
+        downloads,
+        metrics,
+        images: images.get(layout.group.images) ?? new PresentImages([]),
+        onJoined: () => proxies?.joined(),
       });
+      firstMember += layout.count;
+      const first = cohorts[i].firstOf.get(layout) ?? 0;
+      if (proxies !== null) this.#proxiesOf.set(pool, { proxies, first });
+      return pool;
     });
   }
 
@@ -94,7 +87,7 @@ export class Nodes {
 
   start(preloaded: boolean): void {
     for (const pool of this.pools) pool.start(preloaded);
-    for (const proxies of this.#proxiesOf.values()) proxies.start(preloaded);
+    for (const proxies of this.#proxies.values()) proxies.start(preloaded);
   }
 
   get nodeNames(): string[] {
@@ -157,13 +150,15 @@ export class Nodes {
   /** The kube-proxy of a node dies: its kernel keeps the rules that it has. */
   killProxy(node: string): void {
     const { pool, member } = this.#place(node);
-    this.#proxiesOf.get(pool)?.kill(member);
+    const own = this.#proxiesOf.get(pool);
+    own?.proxies.kill(own.first + member);
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'exit', `kube-proxy/${node}`, 'killed');
   }
 
   startProxy(node: string): void {
     const { pool, member } = this.#place(node);
-    this.#proxiesOf.get(pool)?.startAgain(member);
+    const own = this.#proxiesOf.get(pool);
+    own?.proxies.startAgain(own.first + member);
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'start', `kube-proxy/${node}`, '');
   }
 
@@ -266,19 +261,22 @@ export class Nodes {
     this.#downloads.setBandwidth(bytesPerSecond ?? this.#registryBytesPerSecond);
   }
 
-  #addProxies(
-    pool: string,
-    group: NodeGroupScenario,
-    o: Omit<KubeProxiesOptions, 'scenario' | 'nodeName'>,
-  ): KubeProxies | null {
+  /** Those of a cohort are called after its first pool. */
+  #addProxies(pool: ProxyPool, cohort: ProxyCohort, o: NodesOptions): KubeProxies | null {
+    const { name, group, zone } = pool;
     if (group.kubeProxy.mode === 'none') return null;
-    const nodeName = group.names[0] ?? `${group.name}-0`;
-    const stream = this.#ctx.sim.stream(`${pool}/proxies`);
-    return new KubeProxies(this.#ctx, pool, stream, {
-      ...o,
-      scenario: group.kubeProxy,
-      nodeName,
-    });
+    const proxies =
+      this.#proxies.get(cohort) ??
+      new KubeProxies(this.#ctx, name, this.#ctx.sim.stream(`${name}/proxies`), {
+        ...o,
+        zone,
+        nodes: cohort.nodes,
+        neighbours: cohort,
+        scenario: group.kubeProxy,
+        nodeName: group.names[0] ?? `${group.name}-0`,
+      });
+    this.#proxies.set(cohort, proxies);
+    return proxies;
   }
 
   #place(node: string) {
@@ -298,4 +296,18 @@ export class Nodes {
     this.#places = places;
     return places;
   }
+}
+
+/** A pool for each zone of a group, which takes its nodes in turn; `limits`: index of the group. */
+function layoutsOf(group: NodeGroupScenario, limits: number) {
+  const zones = group.zones.length === 0 ? [''] : group.zones;
+  const step = zones.length;
+  return zones.map((zone, first) => {
+    const share = (nodes: number) => Math.max(0, Math.floor((nodes - first + step - 1) / step));
+    const name = step === 1 ? `nodes/${group.name}` : `nodes/${group.name}/${zone}`;
+    const present = share(group.count);
+    const count = share(group.count + group.joining);
+    const neighbours = new Neighbours(count);
+    return { name, group, zone, first, step, count, present, limits, neighbours };
+  });
 }

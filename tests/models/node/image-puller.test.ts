@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { DownloadShares } from '../../../models/node/download-shares.ts';
 import { ImagePuller, type PullOutcome } from '../../../models/node/image-puller.ts';
-import { ImageStore } from '../../../models/node/image-store.ts';
+import { ImageStore, PresentImages } from '../../../models/node/image-store.ts';
 import type { ContainerImage } from '../../../models/objects/index.ts';
 import { MS, S, testBed } from '../../resource/bed.ts';
 import { kubelet, runtime } from './bed.ts';
@@ -43,7 +43,7 @@ function pulls(
       registryLatency: { kind: 'constant', value: 100 * MS },
       unpackBytesPerSecond: 50 * MB,
     }),
-    store: new ImageStore(o.present ?? [], Infinity),
+    store: new ImageStore(new PresentImages(o.present ?? []), Infinity),
     done: (a, _b, outcome) => {
       found.push({ name: wanted[a].image.name, atMs: ctx.sim.nowNs / MS, outcome });
     },

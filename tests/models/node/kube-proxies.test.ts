@@ -76,10 +76,21 @@ function slice(c: FakeCluster, name: string, endpoints: number, triggerNs?: numb
   };
 }
 
-function programming(count: number, changes: readonly number[], mode: ProxyMode = 'iptables') {
+function groupsOf(groups: number, count: number, mode: ProxyMode) {
+  return Array.from({ length: groups }, (_, i) =>
+    nodeGroup({ name: i === 0 ? 'workers' : `more-${i}`, count, kubeProxy: kubeProxy({ mode }) }),
+  );
+}
+
+function programming(
+  count: number,
+  changes: readonly number[],
+  mode: ProxyMode = 'iptables',
+  groups = 1,
+) {
   const bed = nodeBed({
     horizonNs: 100 * S,
-    groups: [nodeGroup({ count, kubeProxy: kubeProxy({ mode }) })],
+    groups: groupsOf(groups, count / groups, mode),
     running: (c) => [service(c, 'a'), slice(c, 'a', 1)],
   });
   const { cluster } = bed;
@@ -176,6 +187,37 @@ test('Nodes in strata have the delays that nodes one by one have.', () => {
   // Waits for the sync before, and for its own: between one and two syncs of 0.8 s and a period.
   const median = (quantileOf(each, 0.5) ?? 0) / S;
   assert.ok(median > 0.9 && median < 2.2, `${median} s`);
+});
+
+test('The proxies of a hundred groups of three nodes are those of one group of 300.', () => {
+  const one = programming(300, [50 * S]);
+  const { delay, sync, bed } = programming(300, [50 * S], 'iptables', 100);
+  assert.deepEqual(sync, one.sync);
+  assert.equal(delay.total, 300);
+  const { requests } = bed.cluster.endpoint;
+  const watches = requests.filter(({ call }) => call.resource === 'services' && call.members !== 1);
+  assert.deepEqual(new Set(watches.map(({ call }) => call.members)), new Set([300]));
+});
+
+test('Of many groups, a proxy that is killed is that of its node, and modes stay apart.', () => {
+  const { cluster, nodes } = nodeBed({
+    horizonNs: 20 * S,
+    groups: [
+      ...groupsOf(40, 1, 'iptables'),
+      nodeGroup({ name: 'other', count: 5, kubeProxy: kubeProxy({ mode: 'nftables' }) }),
+    ],
+    running: (c) => [service(c, 'a'), slice(c, 'a', 1)],
+  });
+  cluster.at(5 * S, () => {
+    for (const node of ['more-7-0', 'more-39-0']) nodes.killProxy(node);
+    const object = slice(cluster, 'a', 1, 5 * S);
+    cluster.endpoint.now({ verb: 'update', resource: 'endpointslices', path: 'd/a', object });
+  });
+  cluster.run(19 * S);
+  const { tallies } = cluster.metrics.finish(19 * S);
+  const syncs = tallies.find(({ name }) => name === 'kubeproxy_sync_proxy_rules_duration_seconds');
+  assert.equal(syncs?.perSegment[0].total, 40 + 5 - 2);
+  assert.ok(cluster.endpoint.requests.some(({ call }) => call.members === 5));
 });
 
 test.run();
