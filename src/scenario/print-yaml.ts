@@ -1,5 +1,5 @@
 /** Plain values to YAML: blocks outside, short mappings and lists on one line. */
-import { Document, isCollection, isPair, isSeq, visit } from 'yaml';
+import { Document, isCollection, isPair, isScalar, isSeq } from 'yaml';
 import type { WrittenValue } from './kubernetes-types.ts';
 
 export type YamlValue = WrittenValue;
@@ -16,30 +16,29 @@ export function printYaml(
 ): string {
   const document = new Document(value, { aliasDuplicateObjects: false });
   const commented = Object.keys(comments);
-  visit(document, {
-    Pair(_key, pair, path) {
-      const text = comments[pathOf([...path, pair])];
-      // Keys made from plain strings are scalars, which carry comments.
-      if (text !== undefined) (pair.key as { commentBefore?: string }).commentBefore = ` ${text}`;
-    },
-    Collection(_key, node, path) {
-      const own = pathOf(path);
-      if (commented.some((other) => other.startsWith(`${own}.`))) return undefined;
-      const depth = path.filter((parent) => isCollection(parent)).length;
-      const flat = !node.items.some((item) =>
-        isPair(item) ? isSeq(item.value) && item.value.items.length > 8 : isSeq(item),
-      );
-      const length = JSON.stringify(node.toJSON()).length;
-      if (depth > 0 && length + 2 * depth < LINE_MAX && flat) {
-        node.flow = true;
-        return visit.SKIP;
+  /** Answers how long the node is as JSON. */
+  const layOut = (node: unknown, path: string, depth: number): number => {
+    if (!isCollection(node)) return JSON.stringify(isScalar(node) ? node.value : null).length;
+    let length = Math.max(2, node.items.length + 1);
+    let flat = true;
+    for (const item of node.items) {
+      if (!isPair(item)) {
+        length += layOut(item, path, depth + 1);
+        flat &&= !isSeq(item);
+        continue;
       }
-      return undefined;
-    },
-  });
+      const { key, value: inner } = item;
+      if (!isScalar(key)) continue;
+      const own = path === '' ? `${key.value}` : `${path}.${key.value}`;
+      if (Object.hasOwn(comments, own)) key.commentBefore = ` ${comments[own]}`;
+      length += layOut(key, own, depth) + 1 + layOut(inner, own, depth + 1);
+      flat &&= !(isSeq(inner) && inner.items.length > 8);
+    }
+    const fits = depth > 0 && length + 2 * depth < LINE_MAX && flat;
+    const inside = `${path}.`;
+    if (fits && !commented.some((other) => other.startsWith(inside))) node.flow = true;
+    return length;
+  };
+  layOut(document.contents, '', 0);
   return document.toString({ lineWidth: 0, flowCollectionPadding: true });
-}
-
-function pathOf(path: readonly unknown[]): string {
-  return path.flatMap((part) => (isPair(part) ? [String(part.key)] : [])).join('.');
 }
