@@ -155,7 +155,7 @@ export const templateGroup: Group<typeof templateFields> = {
   },
 };
 
-const kinds = [
+export const kindsWithPods = [
   'Deployment',
   'ReplicaSet',
   'StatefulSet',
@@ -163,6 +163,10 @@ const kinds = [
   'Job',
   'CronJob',
   'Pod',
+] as const;
+
+const kinds = [
+  ...kindsWithPods,
   'Service',
   'ConfigMap',
   'Secret',

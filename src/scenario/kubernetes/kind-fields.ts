@@ -1,17 +1,13 @@
 /** Fields of an object set that are of some kinds only: of others they would do nothing. */
 import type { Checker } from '../checker.ts';
-import { type ObjectSetValue, objectSetGroup } from '../fields/kubernetes-objects.ts';
+import {
+  kindsWithPods,
+  type ObjectSetValue,
+  objectSetGroup,
+} from '../fields/kubernetes-objects.ts';
 import { groupNode } from '../print-fields.ts';
 
-export const WITH_PODS: readonly string[] = [
-  'Deployment',
-  'ReplicaSet',
-  'StatefulSet',
-  'DaemonSet',
-  'Job',
-  'CronJob',
-  'Pod',
-];
+export const WITH_PODS: readonly string[] = kindsWithPods;
 const JOBS = ['Job', 'CronJob'];
 const VOLUMES = ['PersistentVolume', 'PersistentVolumeClaim'];
 const AUTOSCALER = ['HorizontalPodAutoscaler'];
