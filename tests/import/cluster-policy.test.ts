@@ -191,4 +191,19 @@ test('Jobs that have ended or are suspended are left out with their pods, and co
   assert.is(kindOf(imported, 'Pod')?.skipped[0].reason, 'its owner was left out');
 });
 
+test('a CronJob keeps its period and its concurrencyPolicy', () => {
+  const policies = ['Forbid', 'Replace', 'Allow', undefined];
+  const jobTemplate = { spec: { template: { spec: { containers: [container] } } } };
+  const items = policies.map((concurrencyPolicy, i) => ({
+    kind: 'CronJob',
+    metadata: { name: `c${i}`, namespace: `n${i}` },
+    spec: { schedule: '@every 1h30m', concurrencyPolicy, jobTemplate },
+  }));
+  const { objects } = scenarioOf(importText(list(items)));
+  assert.equal(
+    objects.map(({ everyNs, concurrencyPolicy }) => [everyNs, concurrencyPolicy]),
+    policies.map((policy) => [5400e9, policy ?? 'Allow']),
+  );
+});
+
 test.run();

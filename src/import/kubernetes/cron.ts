@@ -1,6 +1,7 @@
 /**
  * The mean time between two runs of a cron expression: how many minutes, hours and days it names.
  */
+import { parseUnit } from '../../scenario/index.ts';
 
 const MACROS: Readonly<Record<string, string>> = {
   '@hourly': '0 * * * *',
@@ -28,9 +29,11 @@ const DAYS_PER_MONTH = 30.4;
 /** Seconds; null where it cannot be read. */
 export function cronPeriodS(text: string): number | null {
   const trimmed = text.trim().replace(/^(CRON_)?TZ=\S+\s+/, '');
-  const every = /^@every (\d+)(s|m|h)$/.exec(trimmed);
-  if (every !== null)
-    return Number(every[1]) * { s: 1, m: 60, h: 3600 }[every[2] as 's' | 'm' | 'h'];
+  if (trimmed.startsWith('@every ')) {
+    const every = parseUnit('duration', trimmed.slice('@every '.length));
+    // robfig/cron `Every`: whole seconds, one at least.
+    return 'value' in every ? Math.max(1, Math.floor(every.value / 1e9)) : null;
+  }
   const fields = (MACROS[trimmed] ?? trimmed).split(/\s+/);
   if (fields.length !== 5) return null;
   const counts = fields.map((field, i) => countOf(field, i));
