@@ -156,6 +156,7 @@ export { type Experiment, type ExperimentPoint, expandExperiment } from './exper
 export { type Explanation, explain } from './explain.ts';
 export * from './expression.ts';
 export { jsonSchema } from './json-schema.ts';
+export { isManifestTrue, MANIFEST_BOOLEAN } from './kubernetes/booleans.ts';
 export { userOf } from './kubernetes/load.ts';
 export { containerFields, podFields } from './kubernetes/pod-spec.ts';
 export { type ReadPodSpec, readPodSpec } from './kubernetes/pod-spec-value.ts';

@@ -94,4 +94,28 @@ test('replicas that are no number, and a node that a template names, are not pas
   assert.match(messageOf(withSpec({ nodeName: 'n' })), /^nodeName of pods has no model/);
 });
 
+test('yes, no, on and off are booleans, as kubectl reads them; in quotes they are texts', () => {
+  const pod = (word: string) => `kind: Pod
+metadata: { name: p, labels: { answer: "no", version: 2 } }
+spec:
+  hostNetwork: ${word}
+  containers: [{ name: a, image: i, ports: [{ containerPort: 80 }] }]
+---
+kind: Job
+metadata: { name: j }
+spec: { suspend: ${word}, template: { spec: { containers: [{ name: a, image: i }] } } }
+`;
+  const yamlOf = (word: string) => importText(pod(word)).yaml;
+  for (const word of ['yes', 'Y', 'On', 'TRUE']) assert.is(yamlOf(word), yamlOf('true'), word);
+  for (const word of ['no', 'n', 'OFF', 'False']) assert.is(yamlOf(word), yamlOf('false'), word);
+  assert.is.not(yamlOf('yes'), yamlOf('no'));
+  const imported = importText(pod('yes'));
+  const [set] = scenarioOf(imported).objects;
+  assert.equal([set.template?.labels.answer, set.template?.labels.version], ['no', '2']);
+  // The same in a spec that is pasted into a scenario.
+  const pasted = imported.yaml?.replace('hostNetwork: true', 'hostNetwork: yes') ?? null;
+  assert.is.not(pasted, imported.yaml);
+  assert.equal(scenarioOf({ ...imported, yaml: pasted }).objects[0].template, set.template);
+});
+
 test.run();

@@ -9,6 +9,7 @@ import { LimitRanges } from './limit-ranges.ts';
 import { NodeCollector } from './nodes.ts';
 import { type OtherObject, otherOf } from './others.ts';
 import { PriorityClasses } from './priority-classes.ts';
+import { MANIFEST_OPTIONS } from './read-yaml.ts';
 import { StorageCollector } from './storage.ts';
 import { type Note, Tally } from './tally.ts';
 import { controllerOf, type NamedObject, pathKey, WorkloadCollector } from './workloads.ts';
@@ -221,7 +222,7 @@ export class Collector implements ObjectSink {
 
   /** A configuration inside of a ConfigMap. */
   #embedded(text: string, place: Place): void {
-    const document = parseDocument(text, { logLevel: 'error' });
+    const document = parseDocument(text, MANIFEST_OPTIONS);
     if (text === '' || document.errors.length > 0) return;
     const value = mapOf(document.toJS() as Json);
     const kind = textOf(value.kind);

@@ -41,11 +41,11 @@ export function numberOf(value: Json | undefined, fallback: number): number {
   return typeof number === 'number' && Number.isFinite(number) && number >= 0 ? number : fallback;
 }
 
-/** Texts by key; what is no text is left out. */
+/** Texts by key, also those that lack their quotes; what is no scalar is left out. */
 export function textsOf(value: Json | undefined): Record<string, string> {
   const texts: Record<string, string> = {};
   for (const [key, text] of Object.entries(mapOf(value))) {
-    if (typeof text === 'string') texts[key] = text;
+    if (text !== undefined && typeof text !== 'object') texts[key] = String(text);
   }
   return texts;
 }

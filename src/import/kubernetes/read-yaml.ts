@@ -3,15 +3,28 @@
  * taken out at the dashes of `items:`, whose lines cannot be anything else, as what is inside of an
  * item is indented more.
  */
-import { parseDocument } from 'yaml';
+import { parseDocument, type ScalarTag, type Tags } from 'yaml';
+import { isManifestTrue, MANIFEST_BOOLEAN } from '../../scenario/index.ts';
 import { cutAt, RENDER_HINT } from './breakages.ts';
 import type { ObjectReader, ObjectSink } from './documents.ts';
 import { isMap, type Json } from './json.ts';
 
 /** One object: etcd takes 1.5 MiB; a List whose items stand in brackets may have more. */
 const TEXT_MAX = 64 * 1024 * 1024;
+const BOOLEAN: ScalarTag = {
+  tag: 'tag:yaml.org,2002:bool',
+  default: true,
+  test: MANIFEST_BOOLEAN,
+  resolve: isManifestTrue,
+};
 /** As kubectl reads it: `<<` merges. Errors without their line, which is that of a piece. */
-const OPTIONS = { merge: true, uniqueKeys: false, prettyErrors: false, logLevel: 'error' } as const;
+export const MANIFEST_OPTIONS = {
+  merge: true,
+  customTags: (tags: Tags) => [BOOLEAN, ...tags],
+  uniqueKeys: false,
+  prettyErrors: false,
+  logLevel: 'error',
+} as const;
 const HINT = 'Is it whole, and YAML? What came before can be used with --partial.';
 
 export class YamlObjects implements ObjectReader {
@@ -114,7 +127,7 @@ export class YamlObjects implements ObjectReader {
     if (!/^\s*[^#\s]/m.test(text)) return;
     let value: Json;
     try {
-      const document = parseDocument(text, OPTIONS);
+      const document = parseDocument(text, MANIFEST_OPTIONS);
       const [error] = document.errors;
       if (error !== undefined) {
         const line = text.slice(0, error.pos[0]).split('\n').length - 1;

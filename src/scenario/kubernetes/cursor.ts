@@ -8,6 +8,7 @@ import { entryOf, type Node } from '../document.ts';
 import { nearestName } from '../nearest.ts';
 import type { ProblemDetails, Span } from '../problem.ts';
 import { describeNode, headSpan } from '../words.ts';
+import { isManifestTrue, MANIFEST_BOOLEAN } from './booleans.ts';
 import { parseQuantity } from './quantity.ts';
 
 const NAMES_SHOWN = 14;
@@ -125,6 +126,8 @@ export class Cursor {
   }
 
   boolean(fallback: boolean): boolean {
+    const text = this.#node?.kind === 'scalar' ? this.#node.text : '';
+    if (MANIFEST_BOOLEAN.test(text)) return isManifestTrue(text);
     return this.choice(['true', 'false'], fallback ? 'true' : 'false') === 'true';
   }
 
