@@ -1,7 +1,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { cronPeriodS } from '../../src/import/kubernetes/cron.ts';
-import { hashedUser, timeOf } from '../../src/import/replay/audit.ts';
+import { hashedUser } from '../../src/import/replay/audit.ts';
+import { timestampNs } from '../../src/import/replay/timestamp.ts';
 
 const test = suite('import: times and names');
 
@@ -40,10 +41,10 @@ test('cron expressions have the mean time between two runs', () => {
 
 test('times of audit logs are those of the calendar', () => {
   // `date -u -d TEXT +%s`.
-  assert.is(timeOf('2026-03-01T12:00:00.250000Z'), 1_772_366_400_250 * 1e6);
-  assert.is(timeOf('2024-02-29T23:59:59Z'), 1_709_251_199_000 * 1e6);
-  assert.is(timeOf('1970-01-01T00:00:00Z'), 0);
-  assert.ok(Number.isNaN(timeOf('yesterday')));
+  assert.is(timestampNs('2026-03-01T12:00:00.250000Z'), 1_772_366_400_250 * 1e6);
+  assert.is(timestampNs('2024-02-29T23:59:59Z'), 1_709_251_199_000 * 1e6);
+  assert.is(timestampNs('1970-01-01T00:00:00Z'), 0);
+  assert.ok(Number.isNaN(timestampNs('yesterday')));
 });
 
 test('names are hashed, those of components of Kubernetes stay', () => {

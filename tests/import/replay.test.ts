@@ -348,4 +348,25 @@ test('calls of a log do not do to the cluster what they did not do there', () =>
   );
 });
 
+test('lines may end with CR alone, and are counted alike wherever the text is cut', () => {
+  const text = 'time,name,cpu\n0,a,1\n\n1,b,much\n10,c,2\n';
+  for (const end of ['\r', '\r\n']) {
+    for (const size of [1, 2, 3, 100]) {
+      assert.equal(trace(text.replaceAll('\n', end), {}, size), trace(text));
+    }
+  }
+});
+
+test('times may be those of ISO 8601, in any zone', () => {
+  const read = trace(`time,name,cpu
+2026-03-01T00:00:10Z,b,1
+2026-02-28 23:59:59.5,a,1
+2026-03-01T01:01+01:00,c,1
+2026-02-28T18:32:00-0530,d,1
+2026-13-01T00:00:00Z,e,1
+`);
+  assert.equal(times(read), ['a 0', 'b 10.5', 'c 60.5', 'd 120.5']);
+  assert.equal(read.counts.skipped, [{ reason: 'a time that cannot be read', count: 1 }]);
+});
+
 test.run();

@@ -13,6 +13,7 @@ import { isBuiltInGroup } from '../kubernetes/kinds.ts';
 import type { Tally } from '../kubernetes/tally.ts';
 import { TRACE_KIND } from './arrivals.ts';
 import { whyLeftOut } from './audit-left-out.ts';
+import { timestampNs } from './timestamp.ts';
 import type { TraceOptions } from './types.ts';
 
 type Requests = Extract<LoadScenario, { readonly kind: 'requests' }>;
@@ -28,7 +29,6 @@ const VERBS: readonly Verb[] = [
 ];
 /** A watch is logged when it begins, everything else when it is answered. */
 const STAGE: Readonly<Record<string, string>> = { watch: 'ResponseStarted' };
-const NS_PER_MS = 1e6;
 const KEPT_NAMESPACES = ['kube-system', 'kube-public', 'kube-node-lease', 'default'];
 
 interface Kind {
@@ -70,7 +70,7 @@ export class AuditLog {
     this.#tally.read(TRACE_KIND, 0);
     const verb = VERBS.find((known) => known === textOf(at(value, 'verb')));
     const name = textOf(at(value, 'objectRef', 'resource'));
-    const atNs = timeOf(textOf(at(value, 'requestReceivedTimestamp')));
+    const atNs = timestampNs(textOf(at(value, 'requestReceivedTimestamp')));
     if (at(value, 'auditID') === undefined || Number.isNaN(atNs)) {
       this.#tally.refuse(TRACE_KIND, 'not an event of an audit log', place, '');
       return;
@@ -211,26 +211,4 @@ function hashedNamespace(namespace: string): string {
 
 function shortHash(text: string): string {
   return hashText(text).slice(0, 8);
-}
-
-/** ns since 1970 of an RFC 3339 time, to the microsecond; the calendar by hand. NaN: none. */
-export function timeOf(text: string): number {
-  const match = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?Z$/.exec(text);
-  if (match === null) return Number.NaN;
-  const [year, month, day, hour, minute, second] = match.slice(1, 7).map(Number);
-  // Days from civil (Howard Hinnant, chrono-Compatible Low-Level Date Algorithms).
-  const y = month <= 2 ? year - 1 : year;
-  const era = Math.floor(y / 400);
-  const ofEra = y - era * 400;
-  const ofYear = Math.floor((153 * (month + (month > 2 ? -3 : 9)) + 2) / 5) + day - 1;
-  const days =
-    era * 146_097 +
-    ofEra * 365 +
-    Math.floor(ofEra / 4) -
-    Math.floor(ofEra / 100) +
-    ofYear -
-    719_468;
-  const seconds = days * 86_400 + hour * 3600 + minute * 60 + second;
-  const micro = Number((match[7] ?? '0').padEnd(6, '0').slice(0, 6));
-  return (seconds * 1000 + micro / 1000) * NS_PER_MS;
 }

@@ -8,6 +8,7 @@ import type { Place } from '../kubernetes/documents.ts';
 import type { Tally } from '../kubernetes/tally.ts';
 import { type Arrivals, TRACE_IMAGE, TRACE_KIND } from './arrivals.ts';
 import type { TraceRow } from './rows.ts';
+import { timestampNs } from './timestamp.ts';
 import type { Arrival } from './types.ts';
 
 const S = 1e9;
@@ -88,7 +89,8 @@ export function unknownColumns(columns: readonly string[]): string[] {
 export function addOwn(row: TraceRow, place: Place, arrivals: Arrivals, tally: Tally): void {
   const refuse = (reason: string, detail: string) =>
     tally.refuse(TRACE_KIND, reason, place, row.name ?? '', detail);
-  const atNs = timeOf(row, 'time');
+  const stampNs = timestampNs(row.time ?? '');
+  const atNs = Number.isNaN(stampNs) ? timeOf(row, 'time') : stampNs;
   if (atNs === null || Number.isNaN(atNs)) {
     refuse('a time that cannot be read', timeText(row, 'time'));
     return;

@@ -6,6 +6,7 @@ import { Arrivals, TRACE_KIND } from './arrivals.ts';
 import { AuditLog } from './audit.ts';
 import { isJsonLines, readAuditJson, readAuditLines } from './audit-file.ts';
 import { addOpenb, addOwn, isOpenb, isOwnCsv, unknownColumns } from './csv-traces.ts';
+import { LINE_END } from './lines.ts';
 import { columnsOf, readRows } from './rows.ts';
 import type { Trace, TraceOptions } from './types.ts';
 
@@ -23,7 +24,7 @@ export function readTrace(input: ImportInput, options: TraceOptions): Trace {
   const head = headOf(chunks);
   const all = withHead(head, chunks);
   const place = (line: number): Place => ({ file: input.name, index: 0, line });
-  const lines = head.replace(/^\uFEFF/, '').split(/\r?\n/, 2);
+  const lines = head.replace(/^\uFEFF/, '').split(LINE_END, 2);
   const isLines = isJsonLines(lines);
   if (isLines || /^\s*[{[]/.test(head)) {
     const log = new AuditLog(tally, options);

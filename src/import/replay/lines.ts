@@ -1,15 +1,19 @@
 /** The lines of a text that comes piece by piece, without their ends and a byte order mark. */
+
+/** Spreadsheets for the Mac end lines with CR alone. */
+export const LINE_END = /\r\n?|\n/;
+
 export function* linesOfChunks(chunks: Iterable<string>): Generator<string, void, void> {
-  const bare = (line: string) => line.replace(/^\uFEFF|\r$/g, '');
+  const bare = (line: string) => line.replace(/^\uFEFF/, '');
   let rest = '';
+  let isAfterReturn = false;
   for (const chunk of chunks) {
-    let from = 0;
-    for (let at = chunk.indexOf('\n'); at >= 0; at = chunk.indexOf('\n', from)) {
-      yield bare(rest + chunk.slice(from, at));
-      rest = '';
-      from = at + 1;
-    }
-    rest += chunk.slice(from);
+    if (chunk === '') continue;
+    const lines = chunk.slice(isAfterReturn && chunk[0] === '\n' ? 1 : 0).split(LINE_END);
+    isAfterReturn = chunk.endsWith('\r');
+    lines[0] = rest + lines[0];
+    rest = lines.pop() ?? '';
+    for (const line of lines) yield bare(line);
   }
   if (rest !== '') yield bare(rest);
 }

@@ -4,6 +4,7 @@ import { formatUnit } from '../../scenario/index.ts';
 import { type ImportInput, type ImportNote, importCluster } from '../kubernetes/index.ts';
 import { at, type Json, type JsonMap, keyOf, listOf } from '../kubernetes/json.ts';
 import { GPU, GPU_MODEL } from './csv-traces.ts';
+import { LINE_END } from './lines.ts';
 import { columnsOf, readRows } from './rows.ts';
 
 export interface NodeList {
@@ -17,7 +18,7 @@ const MIB = 1024 * 1024;
 
 export function nodeGroupsOf(input: ImportInput): NodeList {
   const chunks = [...input.chunks];
-  const columns = columnsOf((chunks[0] ?? '').split(/\r?\n/)[0]);
+  const columns = columnsOf((chunks[0] ?? '').split(LINE_END, 1)[0]);
   const isOpenb = ['sn', 'cpu_milli', 'memory_mib'].every((name) => columns.includes(name));
   if (isOpenb) return openbNodes(input.name, chunks);
   const options = { name: 'nodes', description: '', partial: false };

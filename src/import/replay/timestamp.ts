@@ -1,0 +1,30 @@
+/** Times of ISO 8601, as logs and databases write them; the calendar by hand. */
+
+const numberOf = (digits = '0') => Number(digits);
+const DATE = /^(\d{4})-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])/;
+const CLOCK = /[T ]([01]\d|2[0-3]):([0-5]\d)(?::([0-5]\d|60)(?:\.(\d{1,9}))?)?/;
+const ZONE = / ?(?:Z|UTC|([+-])(\d\d)(?::?(\d\d))?)?$/;
+const TIMESTAMP = new RegExp(DATE.source + CLOCK.source + ZONE.source, 'i');
+
+/** ns since 1970, to the microsecond; without a zone it is of UTC. NaN: it is none. */
+export function timestampNs(text: string): number {
+  const match = TIMESTAMP.exec(text);
+  if (match === null) return Number.NaN;
+  const [year, month, day, hour, minute, second] = match.slice(1, 7).map(numberOf);
+  const ahead = (match[8] === '-' ? -1 : 1) * (numberOf(match[9]) * 60 + numberOf(match[10]));
+  // Days from civil (Howard Hinnant, chrono-Compatible Low-Level Date Algorithms).
+  const y = month <= 2 ? year - 1 : year;
+  const era = Math.floor(y / 400);
+  const ofEra = y - era * 400;
+  const ofYear = Math.floor((153 * (month + (month > 2 ? -3 : 9)) + 2) / 5) + day - 1;
+  const days =
+    era * 146_097 +
+    ofEra * 365 +
+    Math.floor(ofEra / 4) -
+    Math.floor(ofEra / 100) +
+    ofYear -
+    719_468;
+  const seconds = days * 86_400 + hour * 3600 + (minute - ahead) * 60 + second;
+  const micro = Number((match[7] ?? '0').padEnd(6, '0').slice(0, 6));
+  return (seconds * 1000 + micro / 1000) * 1e6;
+}
