@@ -11,7 +11,8 @@ export class JsonObjects implements ObjectReader {
   readonly #file: string;
   readonly #sink: ObjectSink;
   readonly #tokenizer = new Tokenizer({ separator: '' });
-  readonly #parser = new TokenParser({ paths: ['$', '$.items.*'], separator: '' });
+  readonly #lists: readonly string[];
+  readonly #parser: TokenParser;
   #index = 0;
   #open = 0;
   /** Bytes, and lines, of the chunks before this one; where the last token began. */
@@ -19,7 +20,11 @@ export class JsonObjects implements ObjectReader {
   #lines = 1;
   #offset = 0;
 
-  constructor(file: string, sink: ObjectSink) {
+  /** `lists`: the fields whose items are the objects. */
+  constructor(file: string, sink: ObjectSink, lists: readonly string[] = ['items']) {
+    const paths = ['$', ...lists.map((name) => `$.${name}.*`)];
+    this.#parser = new TokenParser({ paths, separator: '' });
+    this.#lists = lists;
     this.#file = file;
     this.#sink = sink;
     this.#tokenizer.onToken = (token) => {
@@ -63,7 +68,7 @@ export class JsonObjects implements ObjectReader {
 
   #whole(value: Json): void {
     if (Array.isArray(value)) for (const item of value) this.#emit(item);
-    else if (!Array.isArray(at(value, 'items'))) this.#emit(value);
+    else if (!this.#lists.some((name) => Array.isArray(at(value, name)))) this.#emit(value);
   }
 
   #emit(value: Json): void {

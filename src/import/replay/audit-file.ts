@@ -2,17 +2,18 @@
  * The events in the file of an audit log. An API server writes one a line, and a line may be torn:
  * by a crash, by rotation, by `tail -c`. Tools print them as JSON of any other shape.
  */
-import type { ImportInput } from '../kubernetes/documents.ts';
-import { at, isMap, type Json, type JsonMap, listOf } from '../kubernetes/json.ts';
+import type { ImportInput, ObjectSink } from '../kubernetes/documents.ts';
+import { type JsonMap, listOf } from '../kubernetes/json.ts';
 import { JsonObjects } from '../kubernetes/read-json.ts';
 import type { Tally } from '../kubernetes/tally.ts';
 import { TRACE_KIND } from './arrivals.ts';
 import type { AuditLog } from './audit.ts';
+import { LISTS, mapIn } from './audit-wrappers.ts';
 import { linesOfChunks } from './lines.ts';
 
 /** By the first two lines of a file. */
 export function isJsonLines([first, second = '']: readonly string[]): boolean {
-  return !/^\s*\[\s*$/.test(first) && (mapIn(first) ?? mapIn(second)) !== null;
+  return !/^\s*\[\s*$/.test(first) && (recordIn(first) ?? recordIn(second)) !== null;
 }
 
 export function readAuditLines({ name, chunks }: ImportInput, log: AuditLog, tally: Tally): void {
@@ -20,34 +21,30 @@ export function readAuditLines({ name, chunks }: ImportInput, log: AuditLog, tal
   for (const text of linesOfChunks(chunks)) {
     const place = { file: name, index: 0, line: ++line };
     if (text.trim() === '') continue;
-    const value = mapIn(text);
+    const value = recordIn(text);
     if (value === null) {
       tally.read(TRACE_KIND, 0);
       tally.refuse(TRACE_KIND, 'a line that is no whole JSON', place, '');
       continue;
     }
-    // A webhook is sent an EventList for each batch.
-    const items = at(value, 'items');
-    for (const event of items === undefined ? [value] : listOf(items)) log.add(event, place);
+    const list = LISTS.find((name) => Array.isArray(value[name]));
+    for (const record of list === undefined ? [value] : listOf(value[list])) log.add(record, place);
   }
 }
 
 export function readAuditJson({ name, chunks }: ImportInput, log: AuditLog, tally: Tally): void {
-  const reader = new JsonObjects(name, {
+  const sink: ObjectSink = {
     object: (value, place) => log.add(value, place),
     broken: ({ place, message }) => {
       tally.note('error', place, '', message, '', 'The events before it are used.');
     },
-  });
+  };
+  const reader = new JsonObjects(name, sink, LISTS);
   for (const chunk of chunks) if (!reader.push(chunk)) return;
   reader.end();
 }
 
-function mapIn(line: string): JsonMap | null {
-  try {
-    const value: Json = JSON.parse(line);
-    return isMap(value) ? value : null;
-  } catch {
-    return null;
-  }
+/** CloudWatch's exports, and `aws logs tail`, put a time and a stream before the event. */
+function recordIn(line: string): JsonMap | null {
+  return mapIn(line.replace(/^\d{4}-\d\d-\d\dT\S+ (?:[^\s{]+ )?(?=\{)/, ''));
 }

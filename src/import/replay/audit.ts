@@ -13,6 +13,7 @@ import { isBuiltInGroup } from '../kubernetes/kinds.ts';
 import type { Tally } from '../kubernetes/tally.ts';
 import { TRACE_KIND } from './arrivals.ts';
 import { whyLeftOut } from './audit-left-out.ts';
+import { isOfCloudLogging, unwrapped } from './audit-wrappers.ts';
 import { timestampNs } from './timestamp.ts';
 import type { TraceOptions } from './types.ts';
 
@@ -60,17 +61,26 @@ export class AuditLog {
   readonly #lines: Line[] = [];
   #first = Number.POSITIVE_INFINITY;
   #last = Number.NEGATIVE_INFINITY;
+  #lacksQueries = false;
 
   constructor(tally: Tally, options: TraceOptions) {
     this.#tally = tally;
     this.#options = options;
   }
 
-  add(value: Json, place: Place): void {
+  add(record: Json, place: Place): void {
     this.#tally.read(TRACE_KIND, 0);
+    if (!this.#lacksQueries && isOfCloudLogging(record)) {
+      this.#lacksQueries = true;
+      const reason = 'Cloud Logging keeps no queries: every list is taken as whole and consistent';
+      this.#tally.note('warning', place, '', reason);
+    }
+    const value = unwrapped(record);
     const verb = VERBS.find((known) => known === textOf(at(value, 'verb')));
     const name = textOf(at(value, 'objectRef', 'resource'));
-    const atNs = timestampNs(textOf(at(value, 'requestReceivedTimestamp')));
+    // Not when it came: an `exec` that ends in the log may have begun days before it.
+    const time = at(value, 'stageTimestamp') ?? at(value, 'requestReceivedTimestamp');
+    const atNs = timestampNs(textOf(time));
     if (at(value, 'auditID') === undefined || Number.isNaN(atNs)) {
       this.#tally.refuse(TRACE_KIND, 'not an event of an audit log', place, '');
       return;

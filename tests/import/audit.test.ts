@@ -1,0 +1,109 @@
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { readTrace, type Trace } from '../../src/import/index.ts';
+
+const test = suite('import: audit logs');
+
+function trace(text: string): Trace {
+  const options = { windowNs: null, timeScale: 1, scale: 1, arrivalsOnly: false };
+  return readTrace({ name: 'log', chunks: text.match(/.{1,100}/gs) ?? [] }, options);
+}
+
+const requestsOf = ({ loads }: Trace) => loads.filter((load) => load.kind === 'requests');
+const lines = (records: readonly object[]) => records.map((one) => JSON.stringify(one)).join('\n');
+const pretty = (value: object) => JSON.stringify(value, null, 2);
+
+const event = (second: number, verb: string, objectRef: object, requestURI = '/api/v1/pods') => ({
+  auditID: `${second}`,
+  stage: verb === 'watch' ? 'ResponseStarted' : 'ResponseComplete',
+  verb,
+  requestURI,
+  user: { username: 'alice' },
+  userAgent: 'kubectl/v1.31.0',
+  objectRef,
+  requestReceivedTimestamp: `2026-03-01T12:00:${second}Z`,
+  stageTimestamp: `2026-03-01T12:00:${second}Z`,
+});
+const events = [
+  event(10, 'list', { resource: 'pods', namespace: 'shop' }),
+  event(15, 'watch', { resource: 'deployments', apiGroup: 'apps' }),
+  event(20, 'patch', { resource: 'pods', namespace: 'shop', name: 'p', subresource: 'status' }),
+];
+const plain = trace(lines(events));
+
+test('events in the records of CloudWatch and of Azure Monitor are the same events', () => {
+  const texts = events.map((one) => JSON.stringify(one));
+  const messages = texts.map((message) => ({ timestamp: 1, message }));
+  const records = texts.map((log) => ({ category: 'kube-audit', properties: { log } }));
+  const columns = events.map((one) => ({
+    AuditId: one.auditID,
+    Stage: one.stage,
+    Verb: one.verb,
+    RequestUri: one.requestURI,
+    User: JSON.stringify(one.user),
+    UserAgent: one.userAgent,
+    ObjectRef: one.objectRef,
+    RequestReceivedTime: one.requestReceivedTimestamp,
+  }));
+  const forms = {
+    filtered: pretty({ events: messages, searchedLogStreams: [] }),
+    compact: JSON.stringify({ events: messages }),
+    subscribed: messages.map((one) => JSON.stringify({ logEvents: [one] })).join(''),
+    queried: pretty({ results: texts.map((value) => [{ field: '@message', value }]) }),
+    downloaded: pretty(events.map((one) => ({ '@message': one }))),
+    exported: texts.map((text) => `2026-03-01T12:00:30.000Z ${text}`).join('\n'),
+    tailed: texts.map((text) => `2026-03-01T12:00:30+00:00 kube-apiserver-1 ${text}`).join('\n'),
+    stored: lines(records),
+    streamed: pretty({ records }),
+    diagnostics: pretty(texts.map((log_s) => ({ log_s }))),
+    table: pretty(columns),
+  };
+  assert.is(plain.loads.length, 3);
+  for (const [form, text] of Object.entries(forms)) assert.equal(trace(text), plain, form);
+  const { counts } = trace(pretty({ events: [{ message: 'I0301 leader elected' }, ...messages] }));
+  assert.equal(counts.skipped, [{ reason: 'not an event of an audit log', count: 1 }]);
+});
+
+test('entries of Cloud Logging are the same calls, and what they lack is said', () => {
+  const entry = (second: number, verb: string, resourceName: string, code = 0) => ({
+    insertId: `${second}`,
+    timestamp: `2026-03-01T12:00:${second}Z`,
+    operation: verb === 'watch' ? { first: true } : { first: true, last: true },
+    protoPayload: {
+      serviceName: 'k8s.io',
+      methodName: `io.k8s.core.v1.pods.${verb}`,
+      resourceName,
+      authenticationInfo: { principalEmail: 'alice' },
+      requestMetadata: { callerSuppliedUserAgent: 'kubectl/v1.31.0' },
+      status: { code },
+    },
+  });
+  const { loads, counts, notes } = trace(
+    pretty([
+      entry(10, 'list', 'core/v1/namespaces/shop/pods'),
+      entry(15, 'watch', 'apps/v1/deployments'),
+      { ...entry(16, 'watch', 'apps/v1/deployments'), operation: { last: true } },
+      entry(17, 'get', 'core/v1/namespaces/shop', 7),
+      entry(20, 'patch', 'core/v1/namespaces/shop/pods/p/status'),
+    ]),
+  );
+  assert.equal(loads, plain.loads);
+  assert.equal([counts.rows, counts.used], [5, 3]);
+  assert.is(notes.length, 1);
+  assert.match(notes[0].message, 'keeps no queries');
+});
+
+test('a port-forward that began hours before the log does not thin its rates', () => {
+  const session = {
+    ...event(12, 'create', { resource: 'pods', name: 'p', subresource: 'portforward' }),
+    requestReceivedTimestamp: '2026-03-01T09:00:00Z',
+  };
+  const read = trace(lines([session, ...events]));
+  // One of each from second 10 to second 20.
+  assert.equal(
+    requestsOf(read).map(({ ratePerSecond }) => ratePerSecond),
+    [0.1, 0.1, 0.1],
+  );
+});
+
+test.run();
