@@ -16,8 +16,8 @@ import type { RunResult } from './result.ts';
 import { MODEL_REVISION, VERSION } from './version.ts';
 
 export interface RunOptions {
-  /** Seed of this very run: of the replication, not of the scenario. */
-  readonly seed: string;
+  /** Seed of this very run: of the replication, not of the scenario. 1 is '1'. */
+  readonly seed: string | number;
   readonly queue?: QueueName;
   readonly point?: number;
   readonly replication?: number;
@@ -109,12 +109,15 @@ class ClusterRun implements Run {
   #result: RunResult | null = null;
 
   constructor(scenario: Scenario, options: RunOptions) {
+    if (!['string', 'number'].includes(typeof options?.seed)) {
+      throw new Error("a run needs a seed, a text or a number: createRun(scenario, { seed: '1' })");
+    }
     const cutsNs = cutsOf(scenario);
     this.#scenario = scenario;
     this.#options = options;
     this.#constants = new Constants(constantsOf(scenario), scenario.constants);
     this.sim = new Simulation({
-      seed: options.seed,
+      seed: String(options.seed),
       horizonNs: scenario.horizonNs,
       queue: options.queue ?? 'two-tier',
       trace: options.trace,
@@ -154,7 +157,8 @@ class ClusterRun implements Run {
   finish(): RunResult {
     if (this.#result !== null) return this.#result;
     const sim = this.sim;
-    const { seed, components, schedulerPlugins } = this.#options;
+    const { seed } = sim;
+    const { components, schedulerPlugins } = this.#options;
     const interrupted = !sim.finished;
     // With nothing left to do the rest of the time passes in silence.
     const endNs = interrupted ? sim.nowNs : sim.horizonNs;

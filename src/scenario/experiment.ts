@@ -318,7 +318,7 @@ function readPoint(
   const scenario = buildScenario({ metadata, base, named: false, node: tree }, checker);
   return {
     ...scenario,
-    seed: options.seed ?? scenario.seed,
+    seed: String(options.seed ?? scenario.seed),
     replications:
       options.replications ??
       (plan.seeds === undefined || scenario.replications === 1

@@ -143,7 +143,7 @@ function readScenario(
   );
   return {
     ...scenario,
-    seed: options.seed ?? scenario.seed,
+    seed: String(options.seed ?? scenario.seed),
     replications: options.replications ?? scenario.replications,
   };
 }

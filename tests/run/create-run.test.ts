@@ -235,4 +235,15 @@ test('verification names the first event that differs', () => {
   );
 });
 
+test('a number is the seed that its text is; a run without a seed is told so', () => {
+  const resultWith = (seed: string | number) => {
+    const run = createRun(makeScenario(), { seed, build: station });
+    run.advance(100);
+    return run.finish();
+  };
+  assert.deepStrictEqual(resultWith(7), resultWith('7'));
+  // As plain JavaScript may call it.
+  assert.throws(() => createRun(makeScenario(), {} as never), /a run needs a seed/);
+});
+
 test.run();
