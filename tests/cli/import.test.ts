@@ -156,6 +156,7 @@ test('import writes no scenario that is too large to be read', async () => {
       return call(['import', dump, '--out', out]);
     };
     assert.match((await importWith(17)).err, /the scenario would have 17 MB/);
+    assert.match((await importWith(9)).err, /would have 9 MB: at most 8 MB\n.*some of the namesp/);
     assert.equal((await importWith(5)).code, 0);
     assert.equal((await call(['validate', out])).code, 0);
   } finally {

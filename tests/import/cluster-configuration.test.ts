@@ -96,4 +96,17 @@ test('settings of kubelets that have no nodes to go to are not dropped in silenc
   assert.equal(messagesOf(kubelet, node('n')), []);
 });
 
+test('a setting that a scenario cannot have is said once, and costs no node', () => {
+  const nodes = Array.from({ length: 120 }, (_, i) =>
+    node(`n${i}`, { capacity: { cpu: '4', memory: `${8000 + i}Mi` } }),
+  );
+  const proxy = { kind: 'KubeProxyConfiguration', mode: 'kernelspace' };
+  const imported = importText(list([...nodes, proxy]));
+  assert.is(scenarioOf(imported).nodeGroups.length, 120);
+  assert.equal(
+    imported.notes.map(({ where }) => where),
+    ['kubernetes.nodeGroups[*].kubeProxy.mode'],
+  );
+});
+
 test.run();

@@ -1,22 +1,12 @@
 /** What was collected to the text of a scenario that reads back. */
-import { formatUnit, parseScenario, printYaml, type YamlValue } from '../../scenario/index.ts';
+import { formatUnit } from '../../scenario/index.ts';
 import { withLabelsAsSelectors } from './budgets.ts';
 import type { Collector } from './collector.ts';
 import { flowSchemasOf, priorityLevelsOf } from './flow-control.ts';
-import {
-  at,
-  compact,
-  isMap,
-  type Json,
-  type JsonMap,
-  keyOf,
-  listOf,
-  mapOf,
-  numberOf,
-  textOf,
-} from './json.ts';
+import { compact, isMap, type JsonMap, keyOf, listOf, mapOf, numberOf, textOf } from './json.ts';
 import { type OtherObject, otherSets, SELECTS_NOTHING_LABEL } from './others.ts';
 import { withNodeNames } from './pod-spec.ts';
+import { repaired } from './repair.ts';
 import { NOWHERE } from './tally.ts';
 import { pathKey, type Workload } from './workloads.ts';
 
@@ -27,11 +17,6 @@ export interface ScenarioOptions {
 
 /** Names of nodes that a scenario is given for its pods; beyond them pods are placed anew. */
 const PLACEMENTS_MAX = 200_000;
-const REPAIRS_MAX = 20;
-/** A scenario that is longer is slow to read: it does without the nodes of its pods. */
-const PLACED_TEXT_MAX = 4_000_000;
-/** What `wavetank run` reads of a scenario. */
-const TEXT_MAX = 16_000_000;
 const POD_BYTES = 5000;
 /** As --etcd-servers-overrides names them. */
 const EVENTS = '/events';
@@ -89,7 +74,7 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): stri
     etcd: etcdOf(collector),
     kubernetes,
   };
-  return repaired(value, collector);
+  return repaired(value, tally);
 }
 
 /** Services and budgets that select no pods of the dump are kept, and said. */
@@ -283,92 +268,4 @@ function setOf(
 function pendingOf({ kind, fields, nodes, pending }: Workload): number {
   if (kind === 'Pod') return pending;
   return Math.max(0, Math.min(pending, numberOf(fields.replicas, 0) - nodes.length));
-}
-
-/**
- * A part that the scenario cannot have is left out, and said: flags that another version has, a
- * quantity out of range.
- */
-function repaired(value: JsonMap, { tally }: Collector): string | null {
-  let current: Json = value;
-  for (let i = 0; i < REPAIRS_MAX; i++) {
-    // Compacted JSON has no null.
-    const text = printYaml(current as YamlValue);
-    if (text.length > PLACED_TEXT_MAX && hasPlacements(current)) {
-      tally.note(
-        'warning',
-        NOWHERE,
-        '',
-        'pods are placed anew: with their nodes the file is too large',
-      );
-      current = withoutPlacements(current);
-      continue;
-    }
-    if (text.length > TEXT_MAX) {
-      const size = `${Math.round(text.length / 1e6)} MB, and may have ${TEXT_MAX / 1e6}`;
-      const hint =
-        'Import the nodes with some of the namespaces, and raise `copies` of their sets.';
-      tally.note('error', NOWHERE, '', `the scenario would have ${size}`, '', hint);
-      return null;
-    }
-    const { problems } = parseScenario(text, { file: 'the scenario' });
-    if (problems.length === 0) return text;
-    const paths = new Set<string>();
-    for (const { path, message } of problems) {
-      const part = partOf(path);
-      if (part === '' || paths.has(part)) continue;
-      paths.add(part);
-      tally.note('warning', NOWHERE, part, 'left out of the scenario', message);
-    }
-    if (paths.size === 0) {
-      for (const { message } of problems) tally.note('error', NOWHERE, '', message);
-      return null;
-    }
-    // From the end, so that the places of what stands before stay as they are.
-    const sorted = [...paths].sort((a, b) => indexOf(b) - indexOf(a));
-    for (const part of sorted) current = without(current, stepsOf(part));
-  }
-  tally.note('error', NOWHERE, '', 'no scenario can be made of this');
-  return null;
-}
-
-function hasPlacements(value: Json): boolean {
-  return listOf(at(value, 'kubernetes', 'objects')).some((set) => at(set, 'nodes') !== undefined);
-}
-
-function withoutPlacements(value: Json): Json {
-  const objects = listOf(at(value, 'kubernetes', 'objects')).map((set) => without(set, ['nodes']));
-  const kubernetes = { ...mapOf(at(value, 'kubernetes')), objects };
-  return { ...mapOf(value), kubernetes };
-}
-
-/** The smallest part that can go: a flag, an object set, a node group, a field of a component. */
-function partOf(path: string): string {
-  const flag = /^(?:kubernetes\.\w+|etcd)\.extraArgs\.[\w-]+/.exec(path);
-  const item =
-    /^kubernetes\.(?:objects|nodeGroups|kubeAPIServer\.\w+)\[\d+\](\.kubelet\.\w+)?/.exec(path);
-  const field =
-    /^(?:kubernetes\.(?:kubeScheduler\.config|controlPlane)\.\w+|kubernetes\.version|etcd\.\w+)/.exec(
-      path,
-    );
-  return (flag ?? item ?? field)?.[0] ?? '';
-}
-
-const indexOf = (path: string) => Number(/\[(\d+)\]/.exec(path)?.[1] ?? -1);
-
-function stepsOf(path: string): readonly string[] {
-  const flag = /^(.*extraArgs)\.(.*)$/.exec(path);
-  const steps = (flag?.[1] ?? path).split(/[.[\]]+/).filter((step) => step !== '');
-  return flag === null ? steps : [...steps, flag[2]];
-}
-
-function without(value: Json | undefined, [step, ...rest]: readonly string[]): Json {
-  if (Array.isArray(value)) {
-    const index = Number(step);
-    if (rest.length === 0) return value.filter((_, i) => i !== index);
-    return value.map((item, i) => (i === index ? without(item, rest) : item));
-  }
-  if (!isMap(value)) return value ?? null;
-  const { [step]: inner, ...others } = value;
-  return rest.length === 0 ? (others as JsonMap) : { ...value, [step]: without(inner, rest) };
 }

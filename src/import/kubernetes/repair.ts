@@ -1,0 +1,92 @@
+/**
+ * The text of a scenario that reads back. A part that it cannot have is left out, and said: flags
+ * that another version has, a quantity out of range.
+ */
+import { parseScenario, printYaml, type YamlValue } from '../../scenario/index.ts';
+import { at, isMap, type Json, type JsonMap, listOf, textOf } from './json.ts';
+import { NOWHERE, type Tally } from './tally.ts';
+import { pathKey } from './workloads.ts';
+
+const REPAIRS_MAX = 20;
+/** Of a text that is too long, or has too many values. */
+const TOO_LARGE = ['WT1013', 'WT1014'];
+/** All groups have the same settings, but for the number of pods. */
+const OF_ALL_GROUPS = /(?<=nodeGroups\[)\d+(?=\]\.(kubelet|kubeProxy)\.(?!maxPods))/;
+
+export function repaired(value: JsonMap, tally: Tally): string | null {
+  let current: Json = value;
+  for (let i = 0; i < REPAIRS_MAX; i++) {
+    // Compacted JSON has no null.
+    const text = printYaml(current as YamlValue);
+    const { problems } = parseScenario(text, { file: 'the scenario' });
+    if (problems.length === 0) return text;
+    const objects = listOf(at(current, 'kubernetes', 'objects'));
+    const [{ code, expected, message }] = problems;
+    if (TOO_LARGE.includes(code)) {
+      if (objects.every((set) => at(set, 'nodes') === undefined)) {
+        const size = `the scenario would have ${Math.round(text.length / 1e6)} MB`;
+        const hint =
+          'Import the nodes with some of the namespaces, and raise `copies` of their sets.';
+        tally.note('error', NOWHERE, '', size, expected || message, hint);
+        return null;
+      }
+      const reason = 'pods are placed anew: with their nodes the file is too large';
+      tally.note('warning', NOWHERE, '', reason);
+      current = without(current, stepsOf('kubernetes.objects[*].nodes'));
+      continue;
+    }
+    const paths = new Set<string>();
+    for (const { path, message } of problems) {
+      const part = partOf(path).replace(OF_ALL_GROUPS, '*');
+      if (part === '' || paths.has(part)) continue;
+      paths.add(part);
+      const name = part.startsWith('kubernetes.objects') ? nameOf(objects[indexOf(part)]) : part;
+      tally.note('warning', NOWHERE, name, 'left out of the scenario', message);
+    }
+    if (paths.size === 0) {
+      for (const { message } of problems) tally.note('error', NOWHERE, '', message);
+      return null;
+    }
+    // From the end, so that the places of what stands before stay as they are.
+    const sorted = [...paths].sort((a, b) => indexOf(b) - indexOf(a));
+    for (const part of sorted) current = without(current, stepsOf(part));
+  }
+  tally.note('error', NOWHERE, '', 'no scenario can be made of this');
+  return null;
+}
+
+function nameOf(set: Json): string {
+  const [kind, namespace, name] = ['kind', 'namespace', 'name'].map((key) => textOf(at(set, key)));
+  return pathKey(kind, namespace, name);
+}
+
+/** The smallest part that can go: a flag, an object set, a node group, a field of a component. */
+function partOf(path: string): string {
+  const flag = /^(?:kubernetes\.\w+|etcd)\.extraArgs\.[\w-]+/.exec(path);
+  const item =
+    /^kubernetes\.(?:objects|nodeGroups|kubeAPIServer\.\w+)\[\d+\](\.kube\w+\.\w+)?/.exec(path);
+  const field =
+    /^(?:kubernetes\.(?:kubeScheduler\.config|controlPlane)\.\w+|kubernetes\.version|etcd\.\w+)/.exec(
+      path,
+    );
+  return (flag ?? item ?? field)?.[0] ?? '';
+}
+
+const indexOf = (path: string) => Number(/\[(\d+)\]/.exec(path)?.[1] ?? -1);
+
+function stepsOf(path: string): readonly string[] {
+  const flag = /^(.*extraArgs)\.(.*)$/.exec(path);
+  const steps = (flag?.[1] ?? path).split(/[.[\]]+/).filter((step) => step !== '');
+  return flag === null ? steps : [...steps, flag[2]];
+}
+
+function without(value: Json | undefined, [step, ...rest]: readonly string[]): Json {
+  if (Array.isArray(value)) {
+    const index = Number(step);
+    if (rest.length === 0) return value.filter((_, i) => i !== index);
+    return value.map((item, i) => (i === index || step === '*' ? without(item, rest) : item));
+  }
+  if (!isMap(value)) return value ?? null;
+  const { [step]: inner, ...others } = value;
+  return rest.length === 0 ? (others as JsonMap) : { ...value, [step]: without(inner, rest) };
+}
