@@ -118,4 +118,14 @@ spec: { suspend: ${word}, template: { spec: { containers: [{ name: a, image: i }
   assert.equal(scenarioOf({ ...imported, yaml: pasted }).objects[0].template, set.template);
 });
 
+test('of the variables out of one Secret the first stands for all', () => {
+  const env = ['s', 't', 's'].map((name, i) => ({
+    name: `V${i}`,
+    valueFrom: { secretKeyRef: { name, key: `${i}` } },
+  }));
+  const spec = { containers: [{ ...container, env }] };
+  const { yaml } = importText(list([{ kind: 'Pod', metadata: { name: 'p' }, spec }]));
+  assert.equal(yaml?.match(/V\d/g), ['V0', 'V1']);
+});
+
 test.run();

@@ -87,7 +87,10 @@ function cleanContainer(value: Json, hostNetwork: boolean): Json {
         protocol: at(port, 'protocol') === 'TCP' ? undefined : at(port, 'protocol'),
       }),
     );
-  kept.env = listOf(value.env).flatMap(referringVariable);
+  // A Secret is fetched once, however many variables come out of it.
+  const variables = listOf(value.env).flatMap(referringVariable);
+  const sources = variables.map((variable) => JSON.stringify(at(variable, 'valueFrom')));
+  kept.env = variables.filter((_, i) => sources.indexOf(sources[i]) === i);
   kept.envFrom = listOf(value.envFrom).map((source) =>
     compact({
       secretRef: named(at(source, 'secretRef', 'name')),
