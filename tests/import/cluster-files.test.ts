@@ -128,4 +128,9 @@ test('of the variables out of one Secret the first stands for all', () => {
   assert.equal(yaml?.match(/V\d/g), ['V0', 'V1']);
 });
 
+test('a document that begins on the line of its dashes is not lost', () => {
+  const text = `--- # nodes\n${stringify(node('a'))}--- ${JSON.stringify(node('b'))}\n`;
+  assert.equal(scenarioOf(importText(text)).nodeGroups[0].names, ['a', 'b']);
+});
+
 test.run();

@@ -70,7 +70,8 @@ export class YamlObjects implements ObjectReader {
     if (/^(---|\.\.\.)(\s|$)/.test(line)) {
       this.#finishDocument();
       this.#from = this.#line + 1;
-      return;
+      // A document may begin on the line of its dashes.
+      if (!/^--- +[^#\s]/.test(line)) return;
     }
     if (/^["']?kind\b/.test(line)) this.#hasKind = true;
     if (this.#indent === -1) {
