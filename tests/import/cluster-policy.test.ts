@@ -5,6 +5,7 @@ import { flowSchemas } from '../../models/apiserver/flow-control/bootstrap.ts';
 import type { ApiCall } from '../../models/objects/index.ts';
 import { profileOf } from '../../models/scheduler/framework/profile.ts';
 import { filterNames } from '../../models/scheduler/framework/verdict.ts';
+import { resultOf } from '../support/result-of.ts';
 import { container, deployment, importText, kindOf, list, node, scenarioOf } from './dumps.ts';
 
 const test = suite('import: policy of clusters');
@@ -204,6 +205,23 @@ test('a CronJob keeps its period and its concurrencyPolicy', () => {
     objects.map(({ everyNs, concurrencyPolicy }) => [everyNs, concurrencyPolicy]),
     policies.map((policy) => [5400e9, policy ?? 'Allow']),
   );
+});
+
+test('an autoscaler that was at rest stays so; one that was not goes where its load takes it', () => {
+  const cpu = (field: string, averageUtilization: number) => [
+    { type: 'Resource', resource: { name: 'cpu', [field]: { averageUtilization } } },
+  ];
+  const createdWith = (status: object) => {
+    const scaleTargetRef = { kind: 'Deployment', name: 'web' };
+    const spec = { scaleTargetRef, maxReplicas: 20, metrics: cpu('target', 30) };
+    const metadata = { name: 'web', namespace: 'a' };
+    const scaler = { kind: 'HorizontalPodAutoscaler', metadata, spec, status };
+    const { yaml } = importText(list([node('n'), deployment('web'), scaler]));
+    return resultOf(yaml ?? '', ['horizon=3m', 'warmup=0s']).timeline?.counts.created ?? 0;
+  };
+  // Two pods at twice their target: two more.
+  assert.is(createdWith({ currentMetrics: cpu('current', 60) }), 2);
+  assert.is(createdWith({}), 0);
 });
 
 test.run();

@@ -1,6 +1,6 @@
 /** Objects without pods: services, policy, storage, and all that is only a size. */
 import { LABEL_NAME } from '../../../models/objects/index.ts';
-import { formatUnit } from '../../scenario/index.ts';
+import { formatUnit, readPodSpec } from '../../scenario/index.ts';
 import type { Place } from './documents.ts';
 import {
   at,
@@ -42,6 +42,8 @@ const BY_SIZE = [
   'ClusterRole',
   'ClusterRoleBinding',
 ];
+/** Of an autoscaler that names no metric. */
+const TARGET_PERCENT = 80;
 /** A label that nothing has: a service without a selector has no pods of its own. */
 export const SELECTS_NOTHING_LABEL = 'wavetank/none';
 export const SELECTS_NOTHING = { [SELECTS_NOTHING_LABEL]: 'none' };
@@ -83,7 +85,7 @@ function fieldsOf(kind: string, value: JsonMap, note: Note): JsonMap | null {
         maxUnavailable: quantityText(at(spec, 'maxUnavailable')),
       });
     case 'HorizontalPodAutoscaler':
-      return autoscalerFields(spec);
+      return autoscalerFields(value);
     case 'PriorityClass':
       return { value: typeof value.value === 'number' ? value.value : 0 };
     case 'ResourceQuota':
@@ -97,21 +99,40 @@ function fieldsOf(kind: string, value: JsonMap, note: Note): JsonMap | null {
   }
 }
 
-function autoscalerFields(spec: Json | undefined): JsonMap {
-  const cpu = listOf(at(spec, 'metrics')).find((m) => at(m, 'resource', 'name') === 'cpu');
+function autoscalerFields({ spec, status }: JsonMap): JsonMap {
+  const cpuOf = (metrics: Json | undefined) =>
+    listOf(metrics).find((metric) => at(metric, 'resource', 'name') === 'cpu');
+  const cpu = cpuOf(at(spec, 'metrics'));
   const percent =
     at(cpu, 'resource', 'target', 'averageUtilization') ??
     at(cpu, 'resource', 'targetAverageUtilization') ??
     at(spec, 'targetCPUUtilizationPercentage');
   // It has no target that is modelled.
   if (percent === undefined && listOf(at(spec, 'metrics')).length > 0) return {};
+  const current =
+    at(cpuOf(at(status, 'currentMetrics')), 'resource', 'current', 'averageUtilization') ??
+    at(status, 'currentCPUUtilizationPercentage');
+  const target = numberOf(percent, TARGET_PERCENT);
   return compact({
+    // Another metric may be what keeps it as large as it is.
+    usedPercent: listOf(at(spec, 'metrics')).length > 1 ? target : numberOf(current, target),
     target: textOf(at(spec, 'scaleTargetRef', 'name')),
     targetKind: kindOf(at(spec, 'scaleTargetRef')),
     replicas: Math.max(1, numberOf(at(spec, 'minReplicas'), 1)),
     maxReplicas: Math.max(1, numberOf(at(spec, 'maxReplicas'), 10)),
-    targetCpuUtilization: percent === undefined ? undefined : `${numberOf(percent, 80)}%`,
+    targetCpuUtilization: percent === undefined ? undefined : `${target}%`,
   });
+}
+
+/** What the pods that an autoscaler scales use together: more of them are less busy. */
+function demandOf({ spec, fields }: Workload, usedPercent: number): string {
+  const { containers } = readPodSpec(spec, {}).spec;
+  const milli = containers.reduce((sum, { requests }) => sum + requests.cpuMilli, 0);
+  return formatUnit('cpu', Math.floor((numberOf(fields.replicas, 1) * milli * usedPercent) / 100));
+}
+
+function targetOf({ namespace, fields }: OtherObject): string {
+  return pathKey(textOf(fields?.targetKind), namespace, textOf(fields?.target));
 }
 
 /** Sets of objects of the same namespace and kind; those of many namespaces share one. */
@@ -150,13 +171,15 @@ export function otherSets(
     if (isLeftOut(other, workloads, tally)) continue;
     tally.used(other.kind);
     const many = (apart.get(other.kind)?.size ?? 0) > NAMESPACES_APART_MAX;
-    const { targetKind: _, ...fields } = other.fields ?? {};
+    const { targetKind: _, usedPercent, ...fields } = other.fields ?? {};
+    const scaled = workloads.get(targetOf(other));
+    const cpuDemand = scaled && demandOf(scaled, numberOf(usedPercent, 0));
     const named = other.fields !== null;
     const name = named ? other.name : other.kind.toLowerCase().replace(/\.|$/, 's$&');
     const namespace = many && !named ? 'imported' : other.namespace;
     const key = keyOf([kind, other.kind, namespace, named ? name : '', fields]);
     const bucket: Bucket = buckets.get(key) ?? {
-      set: compact({ kind, name, namespace, ...fields }) as Record<string, Json>,
+      set: compact({ kind, name, namespace, ...fields, cpuDemand }) as Record<string, Json>,
       namespaces: new Set(),
       copies: 0,
       bytes: 0,
@@ -209,11 +232,7 @@ function isLeftOut(
     tally.refuse(other.kind, 'it does not go by utilization of CPU', other.place, name);
     return true;
   }
-  const target = pathKey(
-    textOf(other.fields?.targetKind),
-    other.namespace,
-    textOf(other.fields?.target),
-  );
+  const target = targetOf(other);
   if (workloads.has(target)) return false;
   tally.refuse(other.kind, 'what it scales is not in the dump', other.place, name, target);
   return true;
