@@ -224,4 +224,23 @@ test('an autoscaler that was at rest stays so; one that was not goes where its l
   assert.is(createdWith({}), 0);
 });
 
+test('requests of an exempt level of any name are exempt', () => {
+  const metadata = { name: 'ours' };
+  const rule = {
+    subjects: [{ kind: 'Group', group: { name: 'ops' } }],
+    resourceRules: [{ apiGroups: ['*'], resources: ['*'], verbs: ['*'] }],
+  };
+  const { yaml } = importText(
+    list([
+      { kind: 'PriorityLevelConfiguration', metadata, spec: { type: 'Exempt' } },
+      {
+        kind: 'FlowSchema',
+        metadata,
+        spec: { priorityLevelConfiguration: metadata, rules: [rule] },
+      },
+    ]),
+  );
+  assert.match(yaml ?? '', 'priorityLevel: exempt');
+});
+
 test.run();

@@ -10,15 +10,21 @@ function isBootstrap(value: JsonMap): boolean {
   return at(value, 'metadata', 'annotations', BOOTSTRAP) === 'true';
 }
 
+/** A scenario has one such level, `exempt`: it takes the requests of all. */
+function isExempt(level: JsonMap): boolean {
+  return at(level, 'spec', 'type') === 'Exempt';
+}
+
 export function priorityLevelsOf(values: readonly JsonMap[], tally: Tally): readonly JsonMap[] {
   const kind = 'PriorityLevelConfiguration';
   return values.flatMap((value) => {
     const limited = at(value, 'spec', 'limited');
-    if (isBootstrap(value) || limited === undefined) {
+    if (isBootstrap(value)) {
       tally.skipped(kind, 'the API server makes it');
       return [];
     }
     tally.used(kind);
+    if (isExempt(value)) return [];
     const queuing = at(limited, 'limitResponse', 'queuing');
     return [
       compact({
@@ -35,7 +41,12 @@ export function priorityLevelsOf(values: readonly JsonMap[], tally: Tally): read
   });
 }
 
-export function flowSchemasOf(values: readonly JsonMap[], tally: Tally): readonly JsonMap[] {
+export function flowSchemasOf(
+  values: readonly JsonMap[],
+  levels: readonly JsonMap[],
+  tally: Tally,
+): readonly JsonMap[] {
+  const exempt = levels.filter(isExempt).map((level) => at(level, 'metadata', 'name'));
   return values.flatMap((value) => {
     if (isBootstrap(value)) {
       tally.skipped('FlowSchema', 'the API server makes it');
@@ -43,9 +54,10 @@ export function flowSchemasOf(values: readonly JsonMap[], tally: Tally): readonl
     }
     const name = textOf(at(value, 'metadata', 'name'));
     const distinguisher = textOf(at(value, 'spec', 'distinguisherMethod', 'type'));
+    const level = textOf(at(value, 'spec', 'priorityLevelConfiguration', 'name'));
     const common = {
       name,
-      priorityLevel: textOf(at(value, 'spec', 'priorityLevelConfiguration', 'name')),
+      priorityLevel: exempt.includes(level) ? 'exempt' : level,
       precedence: numberOf(at(value, 'spec', 'matchingPrecedence'), 1000),
       distinguisher:
         distinguisher === 'ByUser'

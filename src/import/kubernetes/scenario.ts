@@ -54,7 +54,7 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): stri
       eventsEtcd: configuration.storedApart.includes(EVENTS) || undefined,
       webhooks: configuration.webhooks,
       priorityLevels: priorityLevelsOf(collector.priorityLevels, tally),
-      flowSchemas: flowSchemasOf(collector.flowSchemas, tally),
+      flowSchemas: flowSchemasOf(collector.flowSchemas, collector.priorityLevels, tally),
     }),
     kubeScheduler: compact({
       extraArgs: { ...configuration.flags.get('kube-scheduler') },
