@@ -243,4 +243,27 @@ test('requests of an exempt level of any name are exempt', () => {
   assert.match(yaml ?? '', 'priorityLevel: exempt');
 });
 
+test('webhooks that pick their objects, and pods whose scheduler is missing, are warned of', () => {
+  const rules = [{ apiGroups: [''], operations: ['CREATE'], resources: ['pods'] }];
+  const matchExpressions = [{ key: 'system', operator: 'DoesNotExist' }];
+  const webhooks = [
+    { name: 'some', rules, namespaceSelector: { matchLabels: { injection: 'on' } } },
+    { name: 'most', rules, namespaceSelector: { matchExpressions }, objectSelector: {} },
+  ];
+  const spec = { schedulerName: 'batch', containers: [container] };
+  const items = [
+    { kind: 'MutatingWebhookConfiguration', webhooks },
+    { kind: 'Pod', metadata: { name: 'p' }, spec },
+  ];
+  assert.equal(
+    importText(list(items)).notes.map(({ message }) => message),
+    [
+      'a webhook is called whatever its selectors and conditions say: some',
+      'new pods stay Pending, as their scheduler is not there: batch',
+    ],
+  );
+  const scheduler = { kind: 'KubeSchedulerConfiguration', profiles: [{ schedulerName: 'batch' }] };
+  assert.equal(importText(list([items[1], scheduler])).notes, []);
+});
+
 test.run();

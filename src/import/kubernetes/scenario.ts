@@ -3,7 +3,18 @@ import { formatUnit } from '../../scenario/index.ts';
 import { withLabelsAsSelectors } from './budgets.ts';
 import type { Collector } from './collector.ts';
 import { flowSchemasOf, priorityLevelsOf } from './flow-control.ts';
-import { compact, isMap, type JsonMap, keyOf, listOf, mapOf, numberOf, textOf } from './json.ts';
+import {
+  at,
+  compact,
+  isMap,
+  type Json,
+  type JsonMap,
+  keyOf,
+  listOf,
+  mapOf,
+  numberOf,
+  textOf,
+} from './json.ts';
 import { type OtherObject, otherSets, SELECTS_NOTHING_LABEL } from './others.ts';
 import { withNodeNames } from './pod-spec.ts';
 import { repaired } from './repair.ts';
@@ -42,6 +53,7 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): stri
   const others = withLabelsAsSelectors(stored, roots, tally);
   noteIdleSelectors(roots, others, tally);
   noteIdleSettings(collector, nodes.names.size);
+  noteMissingSchedulers(roots, collector);
   const sets = [
     ...workloadSets(roots, nodes.names, collector),
     ...otherSets(others, byKey, collector.crds, tally),
@@ -108,6 +120,17 @@ function noteIdleSettings({ configuration, tally }: Collector, nodes: number): v
   }
   for (const resource of storedApart.filter((name) => name !== EVENTS)) {
     tally.note('warning', NOWHERE, '', 'only events can have an etcd of their own here', resource);
+  }
+}
+
+function noteMissingSchedulers(roots: readonly Workload[], collector: Collector): void {
+  const nameIn = (value: Json) => textOf(at(value, 'schedulerName'), 'default-scheduler');
+  const known = listOf(collector.configuration.scheduler.profiles ?? [{}]).map(nameIn);
+  for (const { spec, place, key } of roots) {
+    if (known.includes(nameIn(spec))) continue;
+    const reason = 'new pods stay Pending, as their scheduler is not there';
+    const hint = 'A profile of that name in kubernetes.kubeScheduler.config stands in for it.';
+    collector.tally.note('warning', place, key, reason, nameIn(spec), hint);
   }
 }
 

@@ -1,5 +1,5 @@
 /** Webhook configurations: who is called, and for which operations on which resources. */
-import { at, compact, type Json, type JsonMap, listOf, numberOf, textOf } from './json.ts';
+import { at, compact, type Json, type JsonMap, listOf, mapOf, numberOf, textOf } from './json.ts';
 import { simulatedResources, textList } from './resource-rules.ts';
 import type { Note } from './tally.ts';
 
@@ -17,6 +17,8 @@ export function webhooksOf(
     const calls = callsOf(listOf(at(webhook, 'rules')));
     if (calls.length === 0) {
       note('a webhook for nothing that is simulated is left out', name);
+    } else if (isSelective(webhook)) {
+      note('a webhook is called whatever its selectors and conditions say', name);
     }
     const timeout = numberOf(at(webhook, 'timeoutSeconds'), 10);
     return calls.map((call) =>
@@ -30,6 +32,20 @@ export function webhooksOf(
       }),
     );
   });
+}
+
+/** Those that only keep some namespaces or objects out (NotIn, DoesNotExist) leave nearly all. */
+function isSelective(webhook: Json): boolean {
+  const picks = (selector: Json | undefined) =>
+    Object.keys(mapOf(at(selector, 'matchLabels'))).length > 0 ||
+    listOf(at(selector, 'matchExpressions')).some((one) =>
+      ['In', 'Exists'].includes(textOf(at(one, 'operator'))),
+    );
+  return (
+    picks(at(webhook, 'namespaceSelector')) ||
+    picks(at(webhook, 'objectSelector')) ||
+    listOf(at(webhook, 'matchConditions')).length > 0
+  );
 }
 
 interface Calls {
