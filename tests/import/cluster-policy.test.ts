@@ -266,4 +266,10 @@ test('webhooks that pick their objects, and pods whose scheduler is missing, are
   assert.equal(importText(list([items[1], scheduler])).notes, []);
 });
 
+test('a Job with a parallelism of 0 makes no pods', () => {
+  const spec = { parallelism: 0, template: { spec: { containers: [container] } } };
+  const imported = importText(list([{ kind: 'Job', metadata: { name: 'j' }, spec }]));
+  assert.equal(kindOf(imported, 'Job')?.skipped, [{ reason: 'it is suspended', count: 1 }]);
+});
+
 test.run();

@@ -322,7 +322,8 @@ function whyIdle(kind: string, value: JsonMap): string {
       at(condition, 'status') === 'True',
   );
   if (kind === 'Job' && ended) return 'it has ended';
-  return at(value, 'spec', 'suspend') === true ? 'it is suspended' : '';
+  const isPaused = at(value, 'spec', 'suspend') === true || at(value, 'spec', 'parallelism') === 0;
+  return isPaused ? 'it is suspended' : '';
 }
 
 function templateOf(kind: string, value: JsonMap): Json | undefined {
