@@ -109,4 +109,19 @@ test('a setting that a scenario cannot have is said once, and costs no node', ()
   );
 });
 
+test('a node takes as many pods as it says are allocatable, whatever a configuration says', () => {
+  const capacity = { cpu: '4', memory: '8Gi' };
+  const items = [
+    node('a', { capacity: { ...capacity, pods: '110' } }),
+    node('b', { allocatable: { ...capacity, pods: '20' } }),
+    node('c', { capacity }),
+    { kind: 'KubeletConfiguration', maxPods: 250 },
+  ];
+  const { nodeGroups } = scenarioOf(importText(list(items)));
+  assert.equal(
+    nodeGroups.map(({ kubelet }) => kubelet.maxPods),
+    [110, 20, 250],
+  );
+});
+
 test.run();

@@ -32,7 +32,8 @@ interface NodeRow {
   readonly labels: Readonly<Record<string, string>>;
   /** Of the group: all but name, zone and labels, as YAML. */
   readonly fields: JsonMap;
-  readonly maxPods: number;
+  /** null: the node does not say. */
+  readonly maxPods: number | null;
   readonly runtime: string;
   readonly bytes: number;
 }
@@ -89,13 +90,14 @@ export class NodeCollector {
     this.#names.add(name);
     const host = labels[LABEL_HOSTNAME] ?? name;
     if (host !== name) this.nameOfHost.set(host, name);
+    const pods = allocatable.nano.get('pods') ?? capacity.nano.get('pods');
     const { images: _, ...status } = mapOf(node.status);
     this.#rows.push({
       name,
       zone: labels[LABEL_ZONE] ?? labels[`${BEFORE_TOPOLOGY}zone`] ?? '',
       labels: withoutOwn(labels),
       fields: fieldsOf(node, capacity.nano, allocatable.nano),
-      maxPods: unitsOf(capacity.nano.get('pods') ?? BigInt(DEFAULT_PODS) * 1_000_000_000n),
+      maxPods: pods === undefined ? null : unitsOf(pods),
       runtime: textOf(at(info, 'containerRuntimeVersion')).startsWith('cri-o') ? 'cri-o' : '',
       bytes: jsonBytes({ ...node, status }),
     });
@@ -141,7 +143,9 @@ export class NodeCollector {
         objectSize: formatUnit('bytes', Math.max(500, Math.round(bytes / names.length))),
         kubelet: {
           ...kubelet,
-          ...(row.maxPods === DEFAULT_PODS ? {} : { maxPods: Math.max(1, row.maxPods) }),
+          ...(row.maxPods === null || row.maxPods === (kubelet.maxPods ?? DEFAULT_PODS)
+            ? {}
+            : { maxPods: Math.max(1, row.maxPods) }),
         },
         runtime: row.runtime === '' ? undefined : { kind: row.runtime },
         kubeProxy,
