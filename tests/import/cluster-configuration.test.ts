@@ -124,4 +124,30 @@ test('a node takes as many pods as it says are allocatable, whatever a configura
   );
 });
 
+test('flags that are lists add up where they are given twice', () => {
+  const pairs = ['feature-gates A=true', 'feature-gates B=false', 'v 2', 'v 4'];
+  const flags = pairs.map((pair) => pair.split(' '));
+  const extraArgs = flags.map(([name, value]) => ({ name, value }));
+  const command = ['kube-apiserver', ...flags.map(([name, value]) => `--${name}=${value}`)];
+  for (const item of [
+    { kind: 'ClusterConfiguration', apiServer: { extraArgs } },
+    { kind: 'Pod', metadata: { name: 'p' }, spec: { containers: [{ ...container, command }] } },
+  ]) {
+    const { kubeAPIServer } = parse(importText(list([item])).yaml ?? '').kubernetes;
+    assert.equal(kubeAPIServer.extraArgs, { 'feature-gates': 'A=true,B=false', v: '4' });
+  }
+});
+
+test('a cluster without kube-proxy writes no iptables; flags of one kubelet are named', () => {
+  const nodeRegistration = { kubeletExtraArgs: { 'max-pods': '250', 'node-ip': '10.0.0.1' } };
+  const init = { kind: 'InitConfiguration', nodeRegistration, skipPhases: ['addon/kube-proxy'] };
+  for (const item of [init, { kind: 'ClusterConfiguration', proxy: { disabled: true } }]) {
+    const imported = importText(list([node('n'), item, { kind: 'KubeProxyConfiguration' }]));
+    assert.is(scenarioOf(imported).nodeGroups[0].kubeProxy.mode, 'ebpf');
+  }
+  assert.equal(messagesOf(node('n'), init).slice(1), [
+    'flags of the kubelet of one node are left out: max-pods',
+  ]);
+});
+
 test.run();

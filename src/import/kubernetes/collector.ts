@@ -189,7 +189,11 @@ export class Collector implements ObjectSink {
       this.tally.note('warning', place, `${kind} ${name}`.trim(), reason, detail);
     switch (kind) {
       case 'ClusterConfiguration':
-        configuration.cluster(value);
+        configuration.cluster(value, note);
+        break;
+      case 'InitConfiguration':
+      case 'JoinConfiguration':
+        configuration.registration(value, note);
         break;
       case 'KubeletConfiguration':
         configuration.kubeletConfiguration(value);

@@ -37,6 +37,12 @@ const COMPONENTS: readonly ComponentKey[] = [
 const OF_THE_PLACE =
   /url|cert|key-file|keyfile|-ca-|ca-file|cafile|kubeconfig|address|-dir$|^name$|initial-|servers|cidr|ip-range|issuer|oidc|headers|header-|signing|-port$|config-file|authorization-mode|allow-privileged|admission-control-config|authentication|^config$|preferred|cluster-name|runtime-config/;
 
+/** Given twice, these add up; of others the last counts. */
+const LIST_FLAGS = /^(feature-gates|controllers|.*-admission-plugins|.*-sizes|.*-overrides)$/;
+/** Flags of kubelets that mean what fields of a scenario do. */
+const KUBELET_FLAGS =
+  /^(max-pods|(kube-api|event|registry)-(qps|burst)|serialize-.*|.*-frequency)$/;
+
 const KUBELET_FIELDS = [
   'kubeAPIQPS',
   'kubeAPIBurst',
@@ -57,6 +63,8 @@ const KUBELET_DURATIONS = [
   'syncFrequency',
   'runtimeRequestTimeout',
 ];
+
+const REPLACED_PROXY: JsonMap = { mode: 'ebpf' };
 
 export class Configuration {
   readonly flags = new Map<ComponentKey, Record<string, string>>();
@@ -106,7 +114,8 @@ export class Configuration {
       const match = /^--?([\w-]+)(?:=(.*))?$/s.exec(word);
       if (match === null) return;
       const next = words[i + 1];
-      flags[match[1]] = match[2] ?? (next === undefined || next.startsWith('-') ? 'true' : next);
+      const apart = next === undefined || next.startsWith('-') ? 'true' : next;
+      addFlag(flags, match[1], match[2] ?? apart);
     });
     this.#merge(key, flags);
   }
@@ -120,8 +129,24 @@ export class Configuration {
     this.flags.set(key, known);
   }
 
+  /** kubeadm InitConfiguration or JoinConfiguration, which are of one node. */
+  registration(value: JsonMap, note: Note): void {
+    if (listOf(value.skipPhases).includes('addon/kube-proxy')) this.#replaceProxy(note);
+    for (const name of Object.keys(
+      extraArgsOf(at(value, 'nodeRegistration', 'kubeletExtraArgs')),
+    )) {
+      if (KUBELET_FLAGS.test(name)) note('flags of the kubelet of one node are left out', name);
+    }
+  }
+
+  #replaceProxy(note: Note): void {
+    this.kubeProxy = REPLACED_PROXY;
+    note('there is no kube-proxy: mode ebpf stands for what does its work', '');
+  }
+
   /** kubeadm ClusterConfiguration, v1beta3 (mappings) and v1beta4 (lists). */
-  cluster(value: JsonMap): void {
+  cluster(value: JsonMap, note: Note): void {
+    if (at(value, 'proxy', 'disabled') === true) this.#replaceProxy(note);
     const version = textOf(value.kubernetesVersion);
     if (/^v?1\.\d+/.test(version)) this.version = minorOf(version);
     const parts: readonly (readonly [ComponentKey, Json | undefined])[] = [
@@ -145,6 +170,7 @@ export class Configuration {
   }
 
   kubeProxyConfiguration(value: JsonMap): void {
+    if (this.kubeProxy === REPLACED_PROXY) return;
     const mode = textOf(value.mode, 'iptables') || 'iptables';
     const part = at(value, mode);
     this.kubeProxy = compact({
@@ -192,12 +218,19 @@ export function minorOf(version: string): string {
   return /^v?(\d+\.\d+)/.exec(version)?.[1] ?? '';
 }
 
+function addFlag(flags: Record<string, string>, name: string, value: string): void {
+  const adds = LIST_FLAGS.test(name) && Object.hasOwn(flags, name);
+  flags[name] = adds ? `${flags[name]},${value}` : value;
+}
+
 function extraArgsOf(value: Json | undefined): Record<string, string> {
   const flags: Record<string, string> = {};
   if (isMap(value)) {
     for (const [name, text] of Object.entries(value)) flags[name] = textOf(text);
   } else {
-    for (const item of listOf(value)) flags[textOf(at(item, 'name'))] = textOf(at(item, 'value'));
+    for (const item of listOf(value)) {
+      addFlag(flags, textOf(at(item, 'name')), textOf(at(item, 'value')));
+    }
   }
   return flags;
 }
