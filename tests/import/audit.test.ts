@@ -106,4 +106,17 @@ test('a port-forward that began hours before the log does not thin its rates', (
   );
 });
 
+test('a field selector leaves few only where it names an object or a node', () => {
+  const selectsOf = (selector: string) => {
+    const list = event(10, 'list', { resource: 'pods' }, `/api/v1/pods?fieldSelector=${selector}`);
+    return requestsOf(trace(lines([list])))[0].selects;
+  };
+  for (const few of ['metadata.name%3Dweb', 'status.phase%3DRunning%2Cspec.nodeName=n1']) {
+    assert.is(selectsOf(few), 0.001, few);
+  }
+  for (const most of ['status.phase%21%3DFailed', 'spec.nodeName%21%3D']) {
+    assert.is(selectsOf(most), 1, most);
+  }
+});
+
 test.run();

@@ -30,6 +30,9 @@ const VERBS: readonly Verb[] = [
 ];
 /** A watch is logged when it begins, everything else when it is answered. */
 const STAGE: Readonly<Record<string, string>> = { watch: 'ResponseStarted' };
+/** A field selector for one object, for the pods of one node, for the events of one object. */
+const OF_FEW =
+  /fieldSelector=[^&]*(metadata\.name|spec\.nodeName|involvedObject\.(name|uid))(=|%3D){1,2}\w/i;
 const KEPT_NAMESPACES = ['kube-system', 'kube-public', 'kube-node-lease', 'default'];
 
 interface Kind {
@@ -166,9 +169,8 @@ function kindOf(value: Json, verb: Verb, name: string): Kind {
   const object = textOf(at(value, 'objectRef', 'name'));
   const namespace = textOf(at(value, 'objectRef', 'namespace'));
   const version = query.get('resourceVersion') ?? '';
-  const one = query.get('fieldSelector') ?? '';
-  // A field selector leaves one object, or those of one node; how many a label leaves is not known.
-  const selects = one === '' ? 1 : 0.001;
+  // How many objects other selectors leave is not known.
+  const selects = OF_FEW.test(uri) ? 0.001 : 1;
   const isBuiltIn = isBuiltInGroup(textOf(at(value, 'objectRef', 'apiGroup')));
   return {
     user: userOf(value),
