@@ -179,4 +179,14 @@ test('replay says with which code calls were rejected', async () => {
   }
 });
 
+test('a long warm-up costs a trace none of its pods; those that a horizon does are counted', async () => {
+  const argv = ['replay', example('arrivals.csv'), '--print-config'];
+  const horizonS = async (warmup: string) =>
+    Number(/^horizon: (\d+)s/m.exec((await call([...argv, '-s', warmup])).out)?.[1]);
+  assert.equal((await horizonS('warmup=65s')) - (await horizonS('warmup=10s')), 55);
+  // Four of fifteen come in the first 4 s.
+  assert.match((await call([...argv, '-s', 'horizon=14s'])).err, /11 pods come after the horizon/);
+  assert.match((await call([...argv, '--nodes', example('kubeadm.yaml')])).err, /no nodes in/);
+});
+
 test.run();

@@ -44,6 +44,7 @@ kubernetes:
 `;
 /** After the last arrival, for the pods that came last. */
 const TAIL_NS = 60e9;
+const WARMUP_NS = 10e9;
 const NS_PER_S = 1e9;
 const CALLS = 'wavetank_load_requests';
 
@@ -72,11 +73,17 @@ export async function replayCommand(
     const name = files.nodes;
     const list = nodeGroupsOf({ name, chunks: readTextChunks(name, 'list of nodes') });
     printNotes(list.notes, io);
-    if (list.groups.length === 0) return EXIT.invalidScenario;
+    if (list.groups.length === 0) {
+      io.err(`wavetank: there are no nodes in ${name}\n`);
+      return EXIT.invalidScenario;
+    }
     set.unshift(`kubernetes.nodeGroups=${JSON.stringify(list.groups)}`);
   }
-  const loaded = load(trace, { ...options, set }, io);
+  const loaded = loadFor(trace, { ...options, set }, io);
   if (loaded === null) return EXIT.invalidScenario;
+  const [{ horizonNs, warmupNs }] = loaded.points.map(({ scenario }) => scenario);
+  const late = trace.pods.filter(({ atNs }) => warmupNs + atNs >= horizonNs).length;
+  if (late > 0) io.err(`  ${late} pods come after the horizon, and are not created\n`);
   const command = repeatCommand(given ?? files.trace, options);
   const ran = await runLoaded(withTrace(loaded, trace), command, options, io);
   if (options.output === 'text') {
@@ -99,10 +106,18 @@ function filesOf(given: string | undefined, { nodes }: ReplayCommandOptions) {
   });
 }
 
-/** The scenario that was given, or a small control plane; as long as the trace. */
-function load(trace: Trace, options: ReplayCommandOptions, io: Io): Loaded | null {
+/** As long as warm-up and trace; how long the first is shows only when the scenario is read. */
+function loadFor({ spanNs }: Trace, options: ReplayCommandOptions, io: Io): Loaded | null {
+  const loaded = load(WARMUP_NS + spanNs, options, io);
+  const warmupNs = Math.max(0, ...(loaded?.points ?? []).map(({ scenario }) => scenario.warmupNs));
+  if (warmupNs <= WARMUP_NS || options.scenario === '-') return loaded;
+  return load(warmupNs + spanNs, options, io);
+}
+
+/** The scenario that was given, or a small control plane. */
+function load(lastNs: number, options: ReplayCommandOptions, io: Io): Loaded | null {
   const { scenario: file } = options;
-  const lasts = `horizon=${Math.ceil((trace.spanNs + TAIL_NS) / NS_PER_S) + 10}s`;
+  const lasts = `horizon=${Math.ceil((lastNs + TAIL_NS) / NS_PER_S)}s`;
   const set = [lasts, ...options.set];
   if (file !== undefined) return loadScenario(file, { ...options, set }, io);
   const { scenario, problems } = parseScenario(DEFAULT_SCENARIO, {
