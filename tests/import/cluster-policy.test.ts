@@ -272,4 +272,25 @@ test('a Job with a parallelism of 0 makes no pods', () => {
   assert.equal(kindOf(imported, 'Job')?.skipped, [{ reason: 'it is suspended', count: 1 }]);
 });
 
+test('pods that are being deleted, and those of a surge, take no places of others', () => {
+  const podOf = (owner: string, nodeName: string, more: object = {}) => {
+    const ownerReferences = [{ kind: 'ReplicaSet', name: `${owner}-h`, controller: true }];
+    const labels = { 'pod-template-hash': 'h' };
+    const metadata = { name: owner + nodeName, namespace: 'a', labels, ownerReferences, ...more };
+    return { kind: 'Pod', metadata, spec: { containers: [container], nodeName } };
+  };
+  const { yaml } = importText(
+    list([
+      ...[...'abcdefg'].map((name) => node(name)),
+      deployment('u'),
+      deployment('v'),
+      podOf('u', 'a', { deletionTimestamp: '2026-03-01T12:00:00Z' }),
+      ...[...'bcd'].map((name) => podOf('u', name)),
+      ...[...'efg'].map((name) => podOf('v', name)),
+    ]),
+  );
+  // Two copies of two replicas.
+  assert.match(yaml ?? '', 'nodes: [ b, c, e, f ]');
+});
+
 test.run();

@@ -267,7 +267,10 @@ function setOf(
     first.kind === 'Pod' ||
     all.length === 1 ||
     (pending === 0 && nodes.length === first.nodes.length);
-  const nodes = all.flatMap((root) => root.nodes);
+  // The surge of a rollout would take the places of the next copy.
+  const nodes = all.flatMap((root) =>
+    root.nodes.slice(0, numberOf(root.fields.replicas, Infinity)),
+  );
   const isTold =
     first.kind !== 'DaemonSet' &&
     nodes.length > 0 &&

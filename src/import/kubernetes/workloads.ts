@@ -146,6 +146,10 @@ export class WorkloadCollector {
       this.#tally.skipped('Pod', 'it has ended');
       return;
     }
+    if (textOf(at(value, 'metadata', 'deletionTimestamp')) !== '') {
+      this.#tally.skipped('Pod', 'it is being deleted');
+      return;
+    }
     const owner = controllerOf(value);
     if (owner !== null && owner.kind === 'Node') {
       this.#tally.skipped('Pod', 'a static pod, which its kubelet runs');
