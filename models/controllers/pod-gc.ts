@@ -120,11 +120,10 @@ export class PodGarbageCollector implements Controller {
   /** markFailedAndDeletePod: one after the other. */
   *#failAndDelete(pod: Pod): Steps {
     if (!isTerminal(pod)) {
-      const failed = patchCall(pod, STATUS_PATCH_BYTES, (current) =>
-        withPodStatus(current, { phase: 'Failed', ready: false, reason: 'DeletionByPodGC' }),
-      );
-      const call = { ...failed, subresource: 'status', uid: pod.meta.uid } as const;
-      const error = yield* perform(this.#client, call);
+      const fail = (current: Pod) =>
+        withPodStatus(current, { phase: 'Failed', ready: false, reason: 'DeletionByPodGC' });
+      const failed = patchCall(pod, STATUS_PATCH_BYTES, fail, 'status');
+      const error = yield* perform(this.#client, { ...failed, uid: pod.meta.uid });
       if (error !== '' && error !== 'NotFound') return;
     }
     yield* perform(this.#client, goneCall(pod));

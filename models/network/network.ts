@@ -34,6 +34,8 @@ export interface NetworkHost {
   readonly zone: string;
   /** Other names under which pairs of the scenario may mean it: its member, 'client'. */
   readonly aliases?: readonly string[];
+  /** It stands for many machines, each with a card of its own: its interface limits nothing. */
+  readonly isCrowd?: boolean;
   /** A host of clients: clientRtt applies to and from it. */
   readonly client?: boolean;
 }
@@ -76,8 +78,8 @@ export class Network {
     for (let id = 0; id < hosts.length; id++) {
       for (const name of [hosts[id].name, ...(hosts[id].aliases ?? [])]) this.ids.set(name, id);
     }
-    this.out = hosts.map((host) => this.interfaceLink(`${host.machine ?? host.name}/nic/out`));
-    this.in = hosts.map((host) => this.interfaceLink(`${host.machine ?? host.name}/nic/in`));
+    this.out = hosts.map((host) => this.interfaceLink(host, 'out'));
+    this.in = hosts.map((host) => this.interfaceLink(host, 'in'));
     const type = (name: string, handle: (connection: Connection, life: number) => void) =>
       ctx.sim.eventType(`network/${name}`, (index, life) => {
         handle(this.connections[index], life);
@@ -286,8 +288,9 @@ export class Network {
     return this.options.bandwidthBytesPerSecond !== Infinity;
   }
 
-  private interfaceLink(name: string): Link {
-    return this.link(name, this.options.bandwidthBytesPerSecond);
+  private interfaceLink({ name, machine = name, isCrowd }: NetworkHost, way: string): Link {
+    const bytesPerSecond = isCrowd === true ? Infinity : this.options.bandwidthBytesPerSecond;
+    return this.link(`${machine}/nic/${way}`, bytesPerSecond);
   }
 
   private link(name: string, bytesPerSecond: number): Link {

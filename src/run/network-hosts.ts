@@ -94,8 +94,8 @@ function clientHosts(scenario: Scenario, nodes: readonly NodeInterface[]): Netwo
     client: true,
   }));
   if (scenario.kubernetes === null) return clients;
-  const ofNodes = nodes.map((node) => ({ ...node, client: true }));
-  return [...clients, ...ofNodes, { name: loadHost, zone: '', client: true }];
+  const crowds = [...nodes, { name: loadHost, zone: '' }];
+  return [...clients, ...crowds.map((host) => ({ ...host, client: true, isCrowd: true }))];
 }
 
 function unique<T>(value: T, index: number, all: readonly T[]): boolean {

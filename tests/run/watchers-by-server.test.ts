@@ -43,4 +43,13 @@ for (const [title, run] of Object.entries(cases)) {
   });
 }
 
+test('what they are sent meets at the cards of the control plane, and nowhere else', () => {
+  const { result } = simulate(clusterOf({}, { horizon: '2s' }));
+  const cards = result.metrics.resources.filter(({ name }) => name.includes('/nic/'));
+  assert.deepEqual(cards.map(({ name }) => name).sort(), [
+    'control-plane/0/nic/in',
+    'control-plane/0/nic/out',
+  ]);
+});
+
 test.run();
