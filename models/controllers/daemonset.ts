@@ -32,7 +32,7 @@ import {
 } from './environment.ts';
 import { Expectations } from './expectations.ts';
 import { createPods, deletePods, podOf } from './pod-control.ts';
-import { isAvailable } from './pod-ranking.ts';
+import { awaitsAvailable, isAvailable } from './pod-ranking.ts';
 import { scaled } from './rolling-update.ts';
 
 /** BurstReplicas of one sync; StatusUpdateRetries. */
@@ -132,6 +132,10 @@ export class DaemonSetController implements Controller {
     if (isBeingDeleted(set)) return '';
     yield this.#env.work(this.#nodeNs * (this.#nodes.size + 1));
     const plan = this.#plan(key, set);
+    const { minReadyNs } = set.spec;
+    const own = this.#env.pods.byIndex(INDEX_OWNER, String(set.meta.uid));
+    if (awaitsAvailable(own, minReadyNs, this.#env.sim.nowNs))
+      this.#queue.addAfter(key, minReadyNs);
     let error = '';
     if (this.#expectations.satisfied(key, this.#env.sim.nowNs)) {
       error = yield* this.#act(key, set, plan);
@@ -139,10 +143,6 @@ export class DaemonSetController implements Controller {
     }
     error = yield* this.#writeStatus(set, plan.status);
     if (error !== '') return error;
-    const { minReadyNs } = set.spec;
-    if (minReadyNs > 0 && plan.status.ready < plan.status.desired) {
-      this.#queue.addAfter(key, minReadyNs);
-    }
     return '';
   }
 

@@ -4,7 +4,8 @@
  * Follows kubernetes/pkg/controller/deployment/{deployment_controller.go,sync.go,recreate.go}; the
  * arithmetic is in rolling-update.ts, the rollout's steps in rollout.ts.
  * Left out: rollback annotations, conditions apart from what their writes cost (a new ReplicaSet
- * is reported by a status write of its own), adoption.
+ * is reported by a status write of its own; ProgressDeadlineExceeded is not written, but follows
+ * from `progressedNs`), adoption.
  */
 import type { ApiClient, Informer, WorkQueue } from '../client-go/index.ts';
 import {

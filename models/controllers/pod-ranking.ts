@@ -16,10 +16,18 @@ export function isActive(pod: Pod): boolean {
   return !isTerminal(pod) && !isBeingDeleted(pod);
 }
 
-/** IsPodAvailable: ready for `minReadyNs`. */
+/** IsPodAvailable: ready for `minReadyNs`; who is ready at the start has been for long. */
 export function isAvailable(pod: Pod, minReadyNs: number, nowNs: number): boolean {
   if (!pod.status.ready) return false;
-  return minReadyNs === 0 || pod.status.readySinceNs + minReadyNs <= nowNs;
+  const { readySinceNs } = pod.status;
+  return minReadyNs === 0 || readySinceNs === 0 || readySinceNs + minReadyNs <= nowNs;
+}
+
+/** Some pod is ready and not available yet: no event will tell when it is. */
+export function awaitsAvailable(pods: Iterable<Pod>, minReadyNs: number, nowNs: number): boolean {
+  if (minReadyNs === 0) return false;
+  for (const pod of pods) if (pod.status.ready && !isAvailable(pod, minReadyNs, nowNs)) return true;
+  return false;
 }
 
 /**

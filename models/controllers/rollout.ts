@@ -143,7 +143,7 @@ export class Rollout {
     if (replicas > 0)
       this.#recorder.record(deployment, 'ScalingReplicaSet', `${set.meta.name} ${replicas}`);
     // Condition Progressing: NewReplicaSetCreated, a status write before that of the sync's end.
-    const reported = withStatus(deployment, {});
+    const reported = withStatus(deployment, { progressedNs: sim.nowNs });
     const status = yield* send(this.#client, statusCall(reported, deployment));
     if (errorOf(status) === '') this.deployment = status.object as Deployment;
     return errorOf(status);
@@ -240,13 +240,31 @@ export class Rollout {
       replicas += set.status.replicas;
       readyReplicas += set.status.readyReplicas;
     }
-    return {
+    const status = {
       observedGeneration: this.deployment.meta.generation,
       replicas,
       updatedReplicas: this.fresh?.status.replicas ?? 0,
       readyReplicas,
       availableReplicas: sumAvailable(all),
     };
+    return { ...status, progressedNs: this.#progressedNs(status) };
+  }
+
+  /** syncRolloutStatus, DeploymentProgressing. Pods that go after a rollout begin no other. */
+  #progressedNs(status: Deployment['status']): number | undefined {
+    const { spec, status: old } = this.deployment;
+    const outdated = status.replicas - status.updatedReplicas;
+    if (spec.paused || isComplete(this.deployment, status)) return undefined;
+    const { nowNs } = this.#env.sim;
+    if (old.progressedNs === undefined) {
+      return outdated > 0 || old.observedGeneration === 0 ? nowNs : undefined;
+    }
+    const isFurther =
+      status.updatedReplicas > old.updatedReplicas ||
+      outdated < old.replicas - old.updatedReplicas ||
+      status.readyReplicas > old.readyReplicas ||
+      status.availableReplicas > old.availableReplicas;
+    return isFurther ? nowNs : old.progressedNs;
   }
 
   #annotations(): { revision: number; desiredReplicas: number; maxReplicas: number } {

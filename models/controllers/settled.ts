@@ -190,7 +190,7 @@ class Settler {
         observedGeneration: given.meta.generation,
         replicas,
         readyReplicas: ready,
-        currentHash: template.hash,
+        current: template,
         updateHash: template.hash,
       },
     };

@@ -35,7 +35,7 @@ import {
   withStatus,
 } from './environment.ts';
 import { podOf } from './pod-control.ts';
-import { isAvailable } from './pod-ranking.ts';
+import { awaitsAvailable, isAvailable } from './pod-ranking.ts';
 
 const POD_NAME_LABEL = 'statefulset.kubernetes.io/pod-name';
 const POD_INDEX_LABEL = 'apps.kubernetes.io/pod-index';
@@ -67,10 +67,7 @@ export class StatefulSetController implements Controller {
     this.#sets.addHandlers({ onAdd: enqueue, onUpdate: enqueue, onDelete: enqueue });
     const ofPod = (pod: Pod) => {
       const owner = controllerOf(pod);
-      if (owner === null || owner.resource !== 'statefulsets') return;
-      this.#queue.add(owner.path);
-      const minReadyNs = this.#sets.get(owner.path)?.spec.minReadyNs ?? 0;
-      if (minReadyNs > 0 && pod.status.ready) this.#queue.addAfter(owner.path, minReadyNs + 1e9);
+      if (owner !== null && owner.resource === 'statefulsets') this.#queue.add(owner.path);
     };
     env.pods.addHandlers({ onAdd: ofPod, onUpdate: ofPod, onDelete: ofPod });
   }
@@ -78,14 +75,15 @@ export class StatefulSetController implements Controller {
   *#sync(key: string): Sync {
     const set = this.#sets.get(key);
     if (set === undefined || isBeingDeleted(set)) return '';
-    const { replicas } = set.spec;
+    const { replicas, minReadyNs } = set.spec;
     const pods: (Pod | undefined)[] = new Array(replicas).fill(undefined);
     const condemned: Pod[] = [];
-    let count = 0;
     let readyReplicas = 0;
-    for (const pod of this.#env.pods.byIndex(INDEX_OWNER, String(set.meta.uid))) {
+    const own = [...this.#env.pods.byIndex(INDEX_OWNER, String(set.meta.uid))];
+    if (awaitsAvailable(own, minReadyNs, this.#env.sim.nowNs))
+      this.#queue.addAfter(key, minReadyNs);
+    for (const pod of own) {
       const ordinal = ordinalOf(pod);
-      count++;
       if (pod.status.ready && !isBeingDeleted(pod)) readyReplicas++;
       if (ordinal < replicas) pods[ordinal] = pod;
       else condemned.push(pod);
@@ -93,7 +91,7 @@ export class StatefulSetController implements Controller {
     condemned.sort((a, b) => ordinalOf(b) - ordinalOf(a));
     const error = yield* this.#act(set, pods, condemned);
     if (error !== '') return error;
-    return yield* this.#writeStatus(set, pods, count, readyReplicas);
+    return yield* this.#writeStatus(set, pods, own.length, readyReplicas);
   }
 
   /** updateStatefulSet: what is done in one sync ends at the first pod to be waited for. */
@@ -198,14 +196,14 @@ export class StatefulSetController implements Controller {
       observedGeneration: set.meta.generation,
       replicas,
       readyReplicas,
-      currentHash: all || old.currentHash === '' ? hash : old.currentHash,
+      current: all || old.current === null ? set.spec.template : old.current,
       updateHash: hash,
     };
     const same =
       old.observedGeneration === status.observedGeneration &&
       old.replicas === replicas &&
       old.readyReplicas === readyReplicas &&
-      old.currentHash === status.currentHash &&
+      old.current?.hash === status.current?.hash &&
       old.updateHash === hash;
     if (same) return '';
     const first = yield* perform(this.#client, statusCall(withStatus(set, status), set));
@@ -227,7 +225,8 @@ export function statefulPod(
   set: StatefulSet,
   ordinal: number,
 ): Pod {
-  const { template, volumeClaimTemplates } = set.spec;
+  const { partition, volumeClaimTemplates } = set.spec;
+  const template = (ordinal < partition ? set.status.current : null) ?? set.spec.template;
   const name = `${set.meta.name}-${ordinal}`;
   const labels = {
     ...template.labels,

@@ -45,6 +45,8 @@ export interface Deployment extends KubeObject {
     readonly updatedReplicas: number;
     readonly readyReplicas: number;
     readonly availableReplicas: number;
+    /** Condition Progressing: when a rollout last got further; absent where none is under way. */
+    readonly progressedNs?: number;
   };
 }
 
@@ -88,7 +90,8 @@ export interface StatefulSet extends KubeObject {
     readonly observedGeneration: number;
     readonly replicas: number;
     readonly readyReplicas: number;
-    readonly currentHash: string;
+    /** What `currentRevision` names: the last template that all pods had; null: none yet. */
+    readonly current: PodTemplate | null;
     readonly updateHash: string;
   };
 }

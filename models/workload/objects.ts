@@ -41,7 +41,6 @@ const S = 1e9;
 const PROGRESS_DEADLINE_NS = 600 * S;
 const REVISION_HISTORY = 10;
 const QUARTER = { kind: 'fraction', value: 0.25 } as const;
-const JOB_BACKOFF_LIMIT = 6;
 
 /** Label that tells copies of one set apart; no manifest has it. */
 export const INSTANCE = 'wavetank/copy';
@@ -261,10 +260,18 @@ class CopyMaker {
 
   #deployment(): Deployment {
     const { replicas, strategy, maxSurge, maxUnavailable, bytes } = this.#set;
-    const selector = this.#selector();
-    const template = this.#template();
-    const spec = { replicas, selector, template, strategy, maxSurge, maxUnavailable };
-    return newDeployment(this.#base('deployments').meta, bytes, spec);
+    const { minReadyNs, paused, progressDeadlineNs } = this.#set;
+    return newDeployment(this.#base('deployments').meta, bytes, {
+      replicas,
+      selector: this.#selector(),
+      template: this.#template(),
+      strategy,
+      maxSurge,
+      maxUnavailable,
+      minReadyNs,
+      paused,
+      progressDeadlineNs,
+    });
   }
 
   #replicaSet(): ReplicaSet {
@@ -274,7 +281,7 @@ class CopyMaker {
         replicas: this.#set.replicas,
         selector: this.#selector(),
         template: this.#template(),
-        minReadyNs: 0,
+        minReadyNs: this.#set.minReadyNs,
       },
       status: { observedGeneration: 0, replicas: 0, readyReplicas: 0, availableReplicas: 0 },
     };
@@ -289,15 +296,15 @@ class CopyMaker {
         selector: this.#selector(),
         template: this.#template(),
         podManagementPolicy: set.podManagementPolicy,
-        partition: 0,
-        minReadyNs: 0,
+        partition: set.partition,
+        minReadyNs: set.minReadyNs,
         volumeClaimTemplates: set.claims,
       },
       status: {
         observedGeneration: 0,
         replicas: 0,
         readyReplicas: 0,
-        currentHash: '',
+        current: null,
         updateHash: '',
       },
     };
@@ -310,7 +317,7 @@ class CopyMaker {
         selector: this.#selector(),
         template: this.#template(),
         maxUnavailable: this.#set.maxUnavailable,
-        minReadyNs: 0,
+        minReadyNs: this.#set.minReadyNs,
       },
       status: { observedGeneration: 0, desired: 0, current: 0, ready: 0 },
     } as KubeObject;
@@ -320,10 +327,10 @@ class CopyMaker {
     return {
       parallelism: this.#set.parallelism,
       completions: this.#set.completions,
-      indexed: false,
-      backoffLimit: JOB_BACKOFF_LIMIT,
-      activeDeadlineNs: Infinity,
-      ttlAfterFinishedNs: Infinity,
+      indexed: this.#set.indexed,
+      backoffLimit: this.#set.backoffLimit,
+      activeDeadlineNs: this.#set.activeDeadlineNs,
+      ttlAfterFinishedNs: this.#set.ttlAfterFinishedNs,
       template: this.#template(),
     };
   }
@@ -335,7 +342,7 @@ class CopyMaker {
         everyNs: this.#set.everyNs,
         phaseNs: 0,
         concurrencyPolicy: this.#set.concurrencyPolicy,
-        suspend: false,
+        suspend: this.#set.suspend,
         job: this.#jobSpec(),
         successfulJobsHistoryLimit: 3,
         failedJobsHistoryLimit: 1,

@@ -131,7 +131,7 @@ export function buildKubernetes(
         ...spaceWarnings(etcd, base.eventsEtcd),
         ...unplacedWarning(unplaced.length),
         ...overfullWarning(overfull),
-        ...unfinishedWarnings(etcd, loads),
+        ...unfinishedWarnings(etcd, loads, ctx.sim.nowNs),
         ...idleSettings(kubernetes, scenario.horizonNs),
         ...base.invariants.finish(base.library.transport.openRequests),
       ],

@@ -21,7 +21,11 @@ function stored<R extends ResourceName>(etcd: EtcdCluster, resource: R): ObjectO
   return group < 0 ? [] : (contents.valuesOf(group) as ObjectOf<R>[]);
 }
 
-export function unfinishedWarnings(etcd: EtcdCluster, loads: readonly Load[]): RunWarning[] {
+export function unfinishedWarnings(
+  etcd: EtcdCluster,
+  loads: readonly Load[],
+  nowNs: number,
+): RunWarning[] {
   return [
     ...listWarning(
       'failed-load',
@@ -35,7 +39,18 @@ export function unfinishedWarnings(etcd: EtcdCluster, loads: readonly Load[]): R
       stored(etcd, 'jobs')
         .filter(({ status }) => status.finished === 'Failed')
         .map(({ meta }) => meta.path),
-      'Pods that fail, are evicted or are restarted count against their backoffLimit.',
+      'Pods that fail, are evicted or are restarted count against their backoffLimit; ' +
+        'a Job also fails at its activeDeadlineSeconds.',
+    ),
+    ...listWarning(
+      'stuck-rollout',
+      'Rollouts have made no progress for their progressDeadlineSeconds',
+      stored(etcd, 'deployments')
+        .filter(
+          ({ spec, status }) => nowNs - (status.progressedNs ?? nowNs) > spec.progressDeadlineNs,
+        )
+        .map(({ meta }) => meta.path),
+      'wavetank explain-pod says what keeps their new pods.',
     ),
     ...listWarning(
       'blocked-drain',

@@ -323,6 +323,16 @@ export interface ObjectSetScenario {
   readonly parallelism: number;
   readonly everyNs: number;
   readonly concurrencyPolicy: 'Allow' | 'Forbid' | 'Replace';
+  readonly minReadyNs: number;
+  readonly paused: boolean;
+  readonly progressDeadlineNs: number;
+  readonly partition: number;
+  readonly indexed: boolean;
+  readonly backoffLimit: number;
+  /** Of a Job, both; Infinity: never. */
+  readonly activeDeadlineNs: number;
+  readonly ttlAfterFinishedNs: number;
+  readonly suspend: boolean;
   readonly hpa: {
     /** Copy by copy of the autoscaler, those of this set are scaled. */
     readonly target: Pick<ObjectSetScenario, 'kind' | 'name' | 'copies'>;

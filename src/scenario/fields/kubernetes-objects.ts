@@ -2,6 +2,7 @@
 
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
+import { controllerFields } from './kubernetes-controllers.ts';
 import { imageGroup } from './kubernetes-nodes.ts';
 import { storageFields } from './kubernetes-storage.ts';
 
@@ -307,6 +308,7 @@ export const objectSetFields = {
     description: 'CronJob: whether a job that is due runs beside the last, waits, or ends it.',
     default: 'Allow',
   }),
+  ...controllerFields,
   target: field.string({
     description: 'HorizontalPodAutoscaler: name of the object set that it scales.',
     example: 'web',

@@ -274,6 +274,20 @@ function storageOf(value: ObjectSetValue, path: string, checker: Checker) {
   };
 }
 
+function controlsOf(value: ObjectSetValue) {
+  return {
+    minReadyNs: value.minReadySeconds * 1e9,
+    paused: value.paused,
+    progressDeadlineNs: value.progressDeadlineSeconds * 1e9,
+    partition: value.partition,
+    indexed: value.completionMode === 'Indexed',
+    backoffLimit: value.backoffLimit,
+    activeDeadlineNs: (value.activeDeadlineSeconds ?? Infinity) * 1e9,
+    ttlAfterFinishedNs: (value.ttlSecondsAfterFinished ?? Infinity) * 1e9,
+    suspend: value.suspend,
+  };
+}
+
 export function objectSetOf(
   value: ObjectSetValue,
   path: string,
@@ -324,6 +338,7 @@ export function objectSetOf(
     parallelism: value.parallelism ?? value.replicas,
     everyNs: value.every,
     concurrencyPolicy: value.concurrencyPolicy,
+    ...controlsOf(value),
     hpa:
       value.target === undefined
         ? null

@@ -46,7 +46,7 @@ function statefulSet(u: Uids): StatefulSet {
       observedGeneration: 0,
       replicas: 0,
       readyReplicas: 0,
-      currentHash: '',
+      current: null,
       updateHash: '',
     },
   };

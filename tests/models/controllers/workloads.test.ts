@@ -82,7 +82,7 @@ function statefulSet(bed: Bed, spec: Partial<StatefulSet['spec']> = {}): Statefu
       observedGeneration: 0,
       replicas: 0,
       readyReplicas: 0,
-      currentHash: '',
+      current: null,
       updateHash: '',
     },
   };

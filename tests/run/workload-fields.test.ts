@@ -1,0 +1,128 @@
+/** Fields of workloads that tell controllers when to go on, to wait and to give up, end to end. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import type { Deployment, Job } from '../../models/objects/index.ts';
+import { clusterOf, type Ended, pods, simulate, type Value } from './kubernetes-support.ts';
+
+const test = suite('run: fields of workloads');
+
+const run = (set: Value, load: readonly Value[], horizon: string) =>
+  simulate(clusterOf({ objects: [{ name: 'app', ...set }], load }, { horizon }));
+const rollout = (template?: Value) => ({
+  name: 'roll',
+  start: '2s',
+  rollout: { target: 'app', template },
+});
+const createdS = (ended: Ended) =>
+  pods(ended)
+    .map(({ meta }) => meta.createdNs / 1e9)
+    .sort((a, b) => a - b);
+const warned = ({ result }: Ended, wanted: string) =>
+  result.warnings.filter(({ code }) => code === wanted).map(({ message }) => message);
+// Objects of these resources.
+const jobs = (ended: Ended) => ended.objects('jobs') as readonly Job[];
+const deployment = (ended: Ended) => ended.objects('deployments')[0] as Deployment;
+
+for (const set of [
+  { kind: 'Deployment', replicas: 4, maxSurge: '0', maxUnavailable: '1' },
+  { kind: 'StatefulSet', replicas: 4 },
+  { kind: 'DaemonSet' },
+]) {
+  test(`a ${set.kind} begins its rollout at once, and waits minReadySeconds a pod`, () => {
+    const times = createdS(run({ ...set, minReadySeconds: 20 }, [rollout()], '100s'));
+    assert.equal(times.length, 4);
+    // Each takes some seconds to stop and to start.
+    assert.ok(times[0] > 2 && times[0] < 8, `${times}`);
+    for (let i = 1; i < 4; i++) {
+      const gapS = times[i] - times[i - 1];
+      assert.ok(gapS > 20 && gapS < 28, `${times}`);
+    }
+  });
+}
+
+test('pods of the start have been ready for minReadySeconds', () => {
+  const ended = run({ replicas: 4, minReadySeconds: 60 }, [], '10s');
+  assert.equal(deployment(ended).status.availableReplicas, 4);
+});
+
+test('a paused Deployment is scaled and not rolled out', () => {
+  const scale = { name: 'more', start: '5s', scale: { target: 'app', replicas: 3 } };
+  const ended = run({ replicas: 2, paused: true }, [rollout({ cpu: '200m' }), scale], '20s');
+  const cpus = pods(ended).map(({ spec }) => spec.requests.cpuMilli);
+  assert.deepEqual(cpus, [100, 100, 100]);
+});
+
+test('a rollout without progress for progressDeadlineSeconds is a warning', () => {
+  const stuck = (set: Value, template: Value) =>
+    warned(run({ replicas: 4, ...set }, [rollout(template)], '40s'), 'stuck-rollout');
+  assert.match(stuck({ progressDeadlineSeconds: 30 }, { cpu: 100 }).join(), /default\/app/);
+  assert.deepEqual(stuck({ progressDeadlineSeconds: 50 }, { cpu: 100 }), []);
+  assert.deepEqual(stuck({ progressDeadlineSeconds: 10 }, { cpu: 1 }), []);
+  // Not through after 38 s, but a pod further every 12 s or so.
+  const slow = { progressDeadlineSeconds: 20, minReadySeconds: 10, maxUnavailable: '0' };
+  assert.deepEqual(stuck(slow, { cpu: 1 }), []);
+});
+
+test('pods that are missing after a complete rollout pass no deadline', () => {
+  const scale = { name: 'more', start: '2s', scale: { target: 'app', replicas: 5 } };
+  const set = { replicas: 4, progressDeadlineSeconds: 10, template: { cpu: 5 } };
+  assert.deepEqual(warned(run(set, [scale], '30s'), 'stuck-rollout'), []);
+});
+
+test('pods below the partition keep their template, also when they are made anew', () => {
+  const scale = (start: string, replicas: number) => ({
+    name: `to-${replicas}`,
+    start,
+    scale: { target: 'app', replicas },
+  });
+  const load = [rollout({ cpu: '200m' }), scale('20s', 1), scale('40s', 4)];
+  const ended = run({ kind: 'StatefulSet', replicas: 4, partition: 2 }, load, '60s');
+  const cpus = pods(ended).map(({ meta, spec }) => `${meta.name} ${spec.requests.cpuMilli}`);
+  assert.deepEqual(cpus.sort(), ['app-0 100', 'app-1 100', 'app-2 200', 'app-3 200']);
+});
+
+test('a Job fails with one pod more than its backoffLimit', () => {
+  const template = { runsFor: '1s', exitCode: 1 };
+  const [{ status }] = jobs(run({ kind: 'Job', backoffLimit: 1, template }, [], '40s'));
+  assert.deepEqual([status.finished, status.failed], ['Failed', 2]);
+});
+
+test('a Job fails at its deadline, and its pods go', () => {
+  const set = { kind: 'Job', replicas: 2, activeDeadlineSeconds: 10, template: { runsFor: '1h' } };
+  const ended = run(set, [], '30s');
+  const [{ status }] = jobs(ended);
+  assert.equal(status.finished, 'Failed');
+  assert.ok(status.finishedNs >= 10e9 && status.finishedNs < 14e9);
+  assert.deepEqual(pods(ended), []);
+});
+
+test('a Job that has ended goes with its pods after ttlSecondsAfterFinished', () => {
+  const set = { kind: 'Job', ttlSecondsAfterFinished: 20, template: { runsFor: '1s' } };
+  const left = (ended: Ended) => [jobs(ended).length, pods(ended).length];
+  assert.deepEqual(left(run(set, [], '20s')), [1, 1]);
+  assert.deepEqual(left(run(set, [], '30s')), [0, 0]);
+});
+
+test('an Indexed Job runs each index once', () => {
+  const set = { kind: 'Job', completionMode: 'Indexed', completions: 5, parallelism: 2 };
+  const ended = run({ ...set, template: { runsFor: '1s' } }, [], '40s');
+  const indexes = pods(ended).map(
+    ({ meta }) => meta.labels['batch.kubernetes.io/job-completion-index'],
+  );
+  assert.deepEqual(indexes.sort(), ['0', '1', '2', '3', '4']);
+  assert.equal(jobs(ended)[0].status.finished, 'Complete');
+});
+
+test('a suspended CronJob makes no Jobs', () => {
+  assert.deepEqual(jobs(run({ kind: 'CronJob', every: '5s', suspend: true }, [], '20s')), []);
+});
+
+test('the longest times that the API takes are never reached', () => {
+  const most = 2 ** 31 - 1;
+  const job = { kind: 'Job', activeDeadlineSeconds: most, ttlSecondsAfterFinished: most };
+  assert.equal(jobs(run(job, [], '20s'))[0].status.finished, 'Complete');
+  const ended = run({ replicas: 4, minReadySeconds: most }, [rollout()], '20s');
+  assert.equal(deployment(ended).status.availableReplicas, 3);
+});
+
+test.run();
