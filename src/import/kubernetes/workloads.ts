@@ -3,9 +3,8 @@
  * its own, but says where one of its owner's pods runs.
  */
 import { hashText } from '../../core/index.ts';
-import { formatUnit, readPodSpec } from '../../scenario/index.ts';
+import { readPodSpec } from '../../scenario/index.ts';
 import { type Admitted, AdmittedPods, asAdmitted } from './admitted.ts';
-import { cronPeriodS } from './cron.ts';
 import type { Place } from './documents.ts';
 import {
   at,
@@ -14,7 +13,6 @@ import {
   type JsonMap,
   keyOf,
   listOf,
-  mapOf,
   numberOf,
   textOf,
   textsOf,
@@ -23,8 +21,8 @@ import { kindOf } from './kinds.ts';
 import type { LimitRanges } from './limit-ranges.ts';
 import { cleanSpec, nodeLabelsAskedFor } from './pod-spec.ts';
 import type { PriorityClasses } from './priority-classes.ts';
-import { classOf, storageOf } from './storage.ts';
 import type { Note, Tally } from './tally.ts';
+import { fieldsOf } from './workload-fields.ts';
 
 /** An object by kind, namespace and name. */
 export const pathKey = (kind: string, namespace: string, name: string) =>
@@ -319,13 +317,13 @@ function addNode({ kind, fields, nodes }: Workload, node: string, ordinal: numbe
 
 /** Why no pods are made for it; '' where they are. */
 function whyIdle(kind: string, value: JsonMap): string {
-  if (kind !== 'Job' && kind !== 'CronJob') return '';
+  if (kind !== 'Job') return '';
   const ended = listOf(at(value, 'status', 'conditions')).some(
     (condition) =>
       ['Complete', 'Failed'].includes(textOf(at(condition, 'type'))) &&
       at(condition, 'status') === 'True',
   );
-  if (kind === 'Job' && ended) return 'it has ended';
+  if (ended) return 'it has ended';
   const isPaused = at(value, 'spec', 'suspend') === true || at(value, 'spec', 'parallelism') === 0;
   return isPaused ? 'it is suspended' : '';
 }
@@ -339,69 +337,4 @@ function templateOf(kind: string, value: JsonMap): Json | undefined {
 function annotationsOf(template: Json | undefined): JsonMap {
   const said = at(template, 'metadata', 'annotations', SAFE_TO_EVICT);
   return said === 'true' || said === 'false' ? { safeToEvict: said === 'true' } : {};
-}
-
-const amount = (value: Json | undefined): string | undefined =>
-  typeof value === 'number' || typeof value === 'string' ? String(value) : undefined;
-
-/** null: the schedule of a CronJob cannot be read. */
-function fieldsOf(kind: string, value: JsonMap): JsonMap | null {
-  const spec = mapOf(value.spec);
-  const replicas = numberOf(spec.replicas, 1);
-  switch (kind) {
-    case 'Deployment': {
-      const recreate = at(spec, 'strategy', 'type') === 'Recreate';
-      const rolling = at(spec, 'strategy', 'rollingUpdate');
-      return compact({
-        replicas,
-        strategy: recreate ? 'Recreate' : undefined,
-        maxSurge: unlessDefault(amount(at(rolling, 'maxSurge'))),
-        maxUnavailable: unlessDefault(amount(at(rolling, 'maxUnavailable'))),
-      });
-    }
-    case 'StatefulSet': {
-      const parallel = spec.podManagementPolicy === 'Parallel';
-      return compact({
-        replicas,
-        podManagementPolicy: parallel ? 'Parallel' : undefined,
-        claims: listOf(spec.volumeClaimTemplates).map(claimOf),
-      });
-    }
-    case 'DaemonSet':
-      return compact({
-        maxUnavailable: amount(at(spec, 'updateStrategy', 'rollingUpdate', 'maxUnavailable')),
-      });
-    case 'Job':
-      return jobFields(spec, numberOf(at(value, 'status', 'succeeded'), 0));
-    case 'CronJob': {
-      const seconds = cronPeriodS(textOf(spec.schedule));
-      if (seconds === null) return null;
-      const every = formatUnit('duration', Math.round(seconds) * 1e9);
-      const concurrencyPolicy = ['Forbid', 'Replace'].find((one) => one === spec.concurrencyPolicy);
-      const job = jobFields(mapOf(at(spec, 'jobTemplate', 'spec')));
-      return compact({ every, concurrencyPolicy, ...job });
-    }
-    case 'Pod':
-      return {};
-    default:
-      return { replicas };
-  }
-}
-
-function unlessDefault(text: string | undefined): string | undefined {
-  return text === '25%' ? undefined : text;
-}
-
-function jobFields(spec: JsonMap, succeeded = 0): JsonMap {
-  const parallelism = Math.max(1, numberOf(spec.parallelism, 1));
-  const left = numberOf(spec.completions, parallelism) - succeeded;
-  return { parallelism, completions: Math.max(1, left) };
-}
-
-function claimOf(template: Json): JsonMap {
-  return compact({
-    name: at(template, 'metadata', 'name'),
-    storageClass: classOf(at(template, 'spec')),
-    size: storageOf(at(template, 'spec', 'resources', 'requests', 'storage')),
-  });
 }

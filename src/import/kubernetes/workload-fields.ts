@@ -1,0 +1,85 @@
+/** The spec of a workload, its template apart, to fields of an object set. */
+import { formatUnit } from '../../scenario/index.ts';
+import { cronPeriodS } from './cron.ts';
+import { at, compact, type Json, type JsonMap, listOf, mapOf, numberOf, textOf } from './json.ts';
+import { classOf, storageOf } from './storage.ts';
+
+const amount = (value: Json | undefined): string | undefined =>
+  typeof value === 'number' || typeof value === 'string' ? String(value) : undefined;
+
+/** null: the schedule of a CronJob cannot be read. */
+export function fieldsOf(kind: string, value: JsonMap): JsonMap | null {
+  const spec = mapOf(value.spec);
+  const replicas = numberOf(spec.replicas, 1);
+  const minReadySeconds = unless(0, spec.minReadySeconds);
+  switch (kind) {
+    case 'Deployment': {
+      const recreate = at(spec, 'strategy', 'type') === 'Recreate';
+      const rolling = at(spec, 'strategy', 'rollingUpdate');
+      return compact({
+        replicas,
+        strategy: recreate ? 'Recreate' : undefined,
+        maxSurge: unless('25%', amount(at(rolling, 'maxSurge'))),
+        maxUnavailable: unless('25%', amount(at(rolling, 'maxUnavailable'))),
+        minReadySeconds,
+        paused: unless(false, spec.paused),
+        progressDeadlineSeconds: unless(600, spec.progressDeadlineSeconds),
+      });
+    }
+    case 'StatefulSet': {
+      const parallel = spec.podManagementPolicy === 'Parallel';
+      return compact({
+        replicas,
+        podManagementPolicy: parallel ? 'Parallel' : undefined,
+        minReadySeconds,
+        partition: unless(0, at(spec, 'updateStrategy', 'rollingUpdate', 'partition')),
+        claims: listOf(spec.volumeClaimTemplates).map(claimOf),
+      });
+    }
+    case 'DaemonSet':
+      return compact({
+        maxUnavailable: amount(at(spec, 'updateStrategy', 'rollingUpdate', 'maxUnavailable')),
+        minReadySeconds,
+      });
+    case 'Job':
+      return jobFields(spec, numberOf(at(value, 'status', 'succeeded'), 0));
+    case 'CronJob': {
+      const seconds = cronPeriodS(textOf(spec.schedule));
+      if (seconds === null) return null;
+      const every = formatUnit('duration', Math.round(seconds) * 1e9);
+      const concurrencyPolicy = ['Forbid', 'Replace'].find((one) => one === spec.concurrencyPolicy);
+      const job = jobFields(mapOf(at(spec, 'jobTemplate', 'spec')));
+      return compact({ every, concurrencyPolicy, suspend: unless(false, spec.suspend), ...job });
+    }
+    case 'Pod':
+      return {};
+    default:
+      return compact({ replicas, minReadySeconds });
+  }
+}
+
+/** What the API fills in is the default of a scenario as well. */
+function unless(standard: Json, value: Json | undefined): Json | undefined {
+  return value === standard ? undefined : value;
+}
+
+function jobFields(spec: JsonMap, succeeded = 0): JsonMap {
+  const parallelism = Math.max(1, numberOf(spec.parallelism, 1));
+  const left = numberOf(spec.completions, parallelism) - succeeded;
+  return compact({
+    parallelism,
+    completions: Math.max(1, left),
+    completionMode: unless('NonIndexed', spec.completionMode),
+    backoffLimit: unless(6, spec.backoffLimit),
+    activeDeadlineSeconds: spec.activeDeadlineSeconds,
+    ttlSecondsAfterFinished: spec.ttlSecondsAfterFinished,
+  });
+}
+
+function claimOf(template: Json): JsonMap {
+  return compact({
+    name: at(template, 'metadata', 'name'),
+    storageClass: classOf(at(template, 'spec')),
+    size: storageOf(at(template, 'spec', 'resources', 'requests', 'storage')),
+  });
+}

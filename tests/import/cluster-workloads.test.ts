@@ -1,0 +1,65 @@
+/** What import keeps of workloads beside their pods, and of pods that have no workload. */
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { container, importText, list, scenarioOf } from './dumps.ts';
+
+const test = suite('import: workloads');
+
+const template = { spec: { containers: [container] } };
+const workload = (kind: string, spec: object, metadata: object = {}) => ({
+  kind,
+  metadata: { name: 'w', ...metadata },
+  spec: { template, ...spec },
+});
+const setsOf = (...items: object[]) => scenarioOf(importText(list(items))).objects;
+
+test('workloads keep what their rollouts go by', () => {
+  const minReadySeconds = 5;
+  const updateStrategy = { rollingUpdate: { partition: 2 } };
+  const sets = setsOf(
+    workload('Deployment', { minReadySeconds, paused: true, progressDeadlineSeconds: 60 }),
+    workload('StatefulSet', { minReadySeconds, updateStrategy }),
+    workload('DaemonSet', { minReadySeconds }),
+    workload('ReplicaSet', { minReadySeconds }),
+  );
+  assert.equal(
+    sets.map(({ minReadyNs }) => minReadyNs),
+    [5e9, 5e9, 5e9, 5e9],
+  );
+  assert.equal([sets[0].paused, sets[0].progressDeadlineNs, sets[1].partition], [true, 60e9, 2]);
+});
+
+test('Jobs and CronJobs keep their limits, also those of 0', () => {
+  const spec = {
+    template,
+    backoffLimit: 0,
+    ttlSecondsAfterFinished: 0,
+    activeDeadlineSeconds: 30,
+    completionMode: 'Indexed',
+  };
+  const cron = workload('CronJob', { schedule: '@hourly', suspend: true, jobTemplate: { spec } });
+  assert.equal(
+    setsOf(workload('Job', spec), cron).map((set) => [
+      set.backoffLimit,
+      set.ttlAfterFinishedNs,
+      set.activeDeadlineNs,
+      set.indexed,
+      set.suspend,
+    ]),
+    [
+      [0, 0, 30e9, true, false],
+      [0, 0, 30e9, true, true],
+    ],
+  );
+});
+
+test('what the API fills in by default is not written', () => {
+  const items = [
+    workload('Deployment', { progressDeadlineSeconds: 600, paused: false }),
+    workload('StatefulSet', { updateStrategy: { rollingUpdate: { partition: 0 } } }),
+    workload('Job', { backoffLimit: 6, completionMode: 'NonIndexed', suspend: false }),
+  ];
+  assert.not.match(importText(list(items)).yaml ?? '', /progress|paused|partition|backoff|Mode/);
+});
+
+test.run();
