@@ -1,7 +1,7 @@
 /** What import keeps of workloads beside their pods, and of pods that have no workload. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { container, importText, list, scenarioOf } from './dumps.ts';
+import { container, importText, list, node, scenarioOf } from './dumps.ts';
 
 const test = suite('import: workloads');
 
@@ -10,6 +10,14 @@ const workload = (kind: string, spec: object, metadata: object = {}) => ({
   kind,
   metadata: { name: 'w', ...metadata },
   spec: { template, ...spec },
+});
+const ownedBy = (kind: string, name: string) => ({
+  ownerReferences: [{ kind, name, controller: true }],
+});
+const pod = (name: string, owner: object, spec: object) => ({
+  kind: 'Pod',
+  metadata: { name, ...owner },
+  spec: { containers: [container], ...spec },
 });
 const setsOf = (...items: object[]) => scenarioOf(importText(list(items))).objects;
 
@@ -60,6 +68,39 @@ test('what the API fills in by default is not written', () => {
     workload('Job', { backoffLimit: 6, completionMode: 'NonIndexed', suspend: false }),
   ];
   assert.not.match(importText(list(items)).yaml ?? '', /progress|paused|partition|backoff|Mode/);
+});
+
+test('pods whose controller is not in the dump keep their own claims', () => {
+  const stateful = (i: number) =>
+    pod(`db-${i}`, ownedBy('StatefulSet', 'db'), {
+      nodeName: `n${i}`,
+      volumes: [{ name: 'data', persistentVolumeClaim: { claimName: `data-db-${i}` } }],
+    });
+  const items = [node('n0'), node('n1'), stateful(0), stateful(1)];
+  const claims = setsOf(...items).map(({ nodes, template }) => [
+    ...nodes,
+    ...(template?.spec.volumes ?? []).flatMap((one) => ('claimName' in one ? [one.claimName] : [])),
+  ]);
+  assert.equal(claims, [
+    ['n0', 'data-db-0'],
+    ['n1', 'data-db-1'],
+  ]);
+  assert.is(importText(list(items)).notes.length, 1);
+});
+
+test('pods whose DaemonSet is not in the dump are one set, not tied to the first node', () => {
+  const daemon = (nodeName: string) => {
+    const matchFields = [{ key: 'metadata.name', operator: 'In', values: [nodeName] }];
+    const required = { nodeSelectorTerms: [{ matchFields }] };
+    const affinity = { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required } };
+    return pod(`log-${nodeName}`, ownedBy('DaemonSet', 'log'), { nodeName, affinity });
+  };
+  const imported = importText(list([node('n0'), node('n1'), daemon('n0'), daemon('n1')]));
+  assert.equal(
+    scenarioOf(imported).objects.map(({ nodes }) => nodes),
+    [['n0', 'n1']],
+  );
+  assert.not.match(imported.yaml ?? '', /matchFields/);
 });
 
 test.run();

@@ -11,8 +11,8 @@ import {
   compact,
   type Json,
   type JsonMap,
-  keyOf,
   listOf,
+  mapOf,
   numberOf,
   textOf,
   textsOf,
@@ -44,6 +44,7 @@ export interface Owner {
 
 /** An annotation of pods. */
 const SAFE_TO_EVICT = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
+const UNREADABLE = 'its pods cannot be read';
 /** Kinds whose objects the modelled controllers make, by the kind that owns them. */
 const MAKERS = [
   'Deployment',
@@ -85,8 +86,18 @@ export interface Workload {
   pods: number;
 }
 
+/** Stands for the pods that are like it, where the dump does not hold their owner. */
+interface FirstPod {
+  readonly object: NamedObject;
+  readonly owner: Owner;
+  /** null: it cannot be read. */
+  made?: Workload | null;
+}
+
 interface PodRow {
   readonly owner: string;
+  /** The first pod of its owner that has the same spec. */
+  readonly first: FirstPod;
   /** The owner of its ReplicaSet, for dumps without these; '' where there is none. */
   readonly deployment: string;
   readonly admitted: Admitted;
@@ -100,8 +111,10 @@ export class WorkloadCollector {
   readonly #tally: Tally;
   readonly #workloads = new Map<string, Workload>();
   readonly #pods: PodRow[] = [];
-  /** Pods whose owner the dump does not hold are kept by the first of them that is like them. */
-  readonly #orphans = new Map<string, Workload>();
+  /** By owner and spec. */
+  readonly #firsts = new Map<string, FirstPod>();
+  /** Owners whose pods are on their way out. */
+  readonly #idle = new Set<string>();
   readonly #admitted = new AdmittedPods();
   readonly #priorities: PriorityClasses;
   readonly #limits: LimitRanges;
@@ -122,8 +135,7 @@ export class WorkloadCollector {
     const idle = whyIdle(kind, object.value);
     if (idle !== '') {
       this.#tally.skipped(kind, idle);
-      // Pods that it has left are on their way out.
-      this.#orphans.delete(pathKey(kind, object.namespace, object.name));
+      this.#idle.add(pathKey(kind, object.namespace, object.name));
       return;
     }
     const replicas = at(object.value, 'spec', 'replicas') ?? 1;
@@ -163,30 +175,24 @@ export class WorkloadCollector {
       return;
     }
     const path = pathKey(owner.kind, namespace, owner.name);
-    // Of other owners, a Workflow or a driver of Spark, each pod may be another.
-    const key = MAKERS.includes(owner.kind)
-      ? path
-      : `${path} ${hashText(keyOf(cleanSpec(value.spec, 'Always').spec))}`;
+    const spec = ownSpecOf(value, owner);
+    const key = `${path} ${hashText(JSON.stringify(cleanSpec(spec, 'Always').spec))}`;
+    const first = this.#firsts.get(key) ?? { object: standIn(object, owner, spec), owner };
+    this.#firsts.set(key, first);
     const number = owner.kind === 'StatefulSet' ? /-(\d{1,5})$/.exec(object.name)?.[1] : undefined;
-    const admitted = this.#admitted.of(key, value.spec);
+    const admitted = this.#admitted.of(path, value.spec);
     const deployment = deploymentOf(object, owner);
-    this.#pods.push({ owner: key, deployment, admitted, node, ordinal: Number(number), bytes });
-    if (this.#orphans.has(key) || this.#workloads.has(key)) return;
-    const made = this.#make('Pod', { ...object, name: owner.name });
-    if (made === null) this.#pods.pop();
-    else this.#orphans.set(key, { ...made, owner, pods: 0, podBytes: 0 });
+    const ordinal = Number(number);
+    this.#pods.push({ owner: path, first, deployment, admitted, node, ordinal, bytes });
   }
 
   /** Workloads that stand by themselves, with the nodes of their pods. */
   finish(): readonly Workload[] {
     const podsOf = new Map<Workload, Admitted[]>();
-    for (const { owner, deployment, admitted, node, ordinal, bytes } of this.#pods) {
-      const workload =
-        this.#workloads.get(owner) ?? this.#workloads.get(deployment) ?? this.#orphans.get(owner);
-      if (workload === undefined) {
-        this.#tally.skipped('Pod', 'its owner was left out');
-        continue;
-      }
+    for (const row of this.#pods) {
+      const { admitted, node, ordinal, bytes } = row;
+      const workload = this.#workloadOf(row);
+      if (workload === null) continue;
       this.#tally.used('Pod');
       const root = this.#rootOf(workload);
       if (node === '') root.pending++;
@@ -201,15 +207,33 @@ export class WorkloadCollector {
         roots.push(this.#withPods(workload, podsOf.get(workload)));
       else this.#tally.skipped(workload.kind, 'made by the controller that owns it');
     }
-    for (const [key, workload] of this.#orphans) {
-      const { owner, namespace, place, pods } = workload;
-      if (this.#workloads.has(key) || pods === 0 || owner === null) continue;
+    const named = new Set<string>();
+    for (const { owner, made } of this.#firsts.values()) {
+      if (made === undefined || made === null || made.pods === 0) continue;
+      roots.push(made);
+      const path = pathKey(owner.kind, made.namespace, owner.name);
+      if (named.has(path)) continue;
+      named.add(path);
       const why = MAKERS.includes(owner.kind) ? 'is not in the dump' : 'has no model here';
-      const reason = `pods whose owner ${why} stand for themselves`;
-      this.#tally.note('warning', place, pathKey(owner.kind, namespace, owner.name), reason);
-      roots.push(workload);
+      this.#tally.note('warning', made.place, path, `pods whose owner ${why} stand for themselves`);
     }
     return roots;
+  }
+
+  /** null: the pod is left out, and has been counted so. */
+  #workloadOf({ owner, deployment, first }: PodRow): Workload | null {
+    // A pod that owns others, as a driver of Spark does, is not their template.
+    const known = this.#workloads.get(owner) ?? this.#workloads.get(deployment);
+    if (known !== undefined && MAKERS.includes(first.owner.kind)) return known;
+    if (this.#idle.has(owner)) {
+      this.#tally.skipped('Pod', 'its owner was left out');
+      return null;
+    }
+    if (first.made === undefined) {
+      const made = this.#make('Pod', first.object);
+      first.made = made && { ...made, owner: first.owner, pods: 0, podBytes: 0 };
+    } else if (first.made === null) this.#tally.skipped('Pod', UNREADABLE);
+    return first.made;
   }
 
   #withPods(workload: Workload, pods: readonly Admitted[] = []): Workload {
@@ -256,7 +280,7 @@ export class WorkloadCollector {
     const labels = textsOf(at(template, 'metadata', 'labels'));
     const { problems } = readPodSpec(resolved, labels);
     if (problems.length > 0) {
-      this.#tally.refuse(kind, 'its pods cannot be read', place, full, problems[0]);
+      this.#tally.refuse(kind, UNREADABLE, place, full, problems[0]);
       return null;
     }
     // The node of a pod is kept; that of a template is not.
@@ -298,6 +322,20 @@ export class WorkloadCollector {
       pods: kind === 'Pod' ? 1 : 0,
     };
   }
+}
+
+/** Without the affinity by which a DaemonSet has brought each pod to its node. */
+function ownSpecOf(pod: JsonMap, owner: Owner): JsonMap {
+  const spec = mapOf(pod.spec);
+  if (owner.kind !== 'DaemonSet' || textOf(spec.nodeName) === '') return spec;
+  return { ...spec, affinity: compact({ ...mapOf(spec.affinity), nodeAffinity: undefined }) };
+}
+
+/** Under the name of its owner, and without what takes memory and is not read. */
+function standIn(pod: NamedObject, { name }: Owner, spec: JsonMap): NamedObject {
+  const annotations = { [SAFE_TO_EVICT]: at(pod.value, 'metadata', 'annotations', SAFE_TO_EVICT) };
+  const metadata = { labels: at(pod.value, 'metadata', 'labels'), annotations };
+  return { ...pod, name, value: { metadata, spec } };
 }
 
 /** A ReplicaSet is called as its Deployment, with the hash that its pods have as a label. */
