@@ -1,7 +1,9 @@
 /** What import keeps of workloads beside their pods, and of pods that have no workload. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { container, importText, list, node, scenarioOf } from './dumps.ts';
+import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import { pods, simulate } from '../run/kubernetes-support.ts';
+import { container, importText, kindOf, list, node, scenarioOf } from './dumps.ts';
 
 const test = suite('import: workloads');
 
@@ -20,6 +22,12 @@ const pod = (name: string, owner: object, spec: object) => ({
   spec: { containers: [container], ...spec },
 });
 const setsOf = (...items: object[]) => scenarioOf(importText(list(items))).objects;
+
+function run(...items: object[]) {
+  const yaml = importText(list(items)).yaml?.replace('horizon: 5m', 'horizon: 10s\nwarmup: 1s');
+  // Import gives only what reads back.
+  return simulate(parseScenario(yaml ?? '', { file: 'x.yaml' }).scenario as Scenario);
+}
 
 test('workloads keep what their rollouts go by', () => {
   const minReadySeconds = 5;
@@ -101,6 +109,33 @@ test('pods whose DaemonSet is not in the dump are one set, not tied to the first
     [['n0', 'n1']],
   );
   assert.not.match(imported.yaml ?? '', /matchFields/);
+});
+
+test('static pods take room on the nodes that they ran on', () => {
+  const mirror = (name: string, nodeName: string) =>
+    pod(`${name}-${nodeName}`, ownedBy('Node', nodeName), { nodeName });
+  const taints = [{ key: 'dedicated', effect: 'NoSchedule' }];
+  const nodes = [{ ...node('n0'), spec: { taints } }, node('n1'), node('n2')];
+  const items = [...nodes, mirror('proxy', 'n0'), mirror('proxy', 'n1'), mirror('vip', 'n2')];
+  const placed = pods(run(...items)).map(
+    ({ meta, nodeName, spec }) =>
+      `${meta.name.split('-')[0]} ${nodeName} ${spec.requests.cpuMilli}`,
+  );
+  assert.equal(placed.sort(), ['proxy n0 100', 'proxy n1 100', 'vip n2 100']);
+  const imported = importText(list(items));
+  assert.equal([kindOf(imported, 'Pod')?.used, kindOf(imported, 'DaemonSet')], [3, undefined]);
+  assert.equal(imported.notes, []);
+});
+
+test('the Job that a CronJob was running runs on', () => {
+  const spec = { schedule: '@daily', jobTemplate: { spec: { template } } };
+  const ended = run(
+    node('n'),
+    workload('CronJob', spec),
+    workload('Job', {}, { name: 'w-29', ...ownedBy('CronJob', 'w') }),
+    pod('w-29-x', ownedBy('Job', 'w-29'), { nodeName: 'n' }),
+  );
+  assert.equal([ended.objects('cronjobs').length, pods(ended, 'w-29').length], [1, 1]);
 });
 
 test.run();

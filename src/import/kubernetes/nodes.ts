@@ -40,7 +40,6 @@ interface NodeRow {
 
 export interface NodesFound {
   readonly groups: readonly JsonMap[];
-  readonly names: ReadonlySet<string>;
   /** Cores and bytes of the nodes of the control plane. */
   readonly controlPlane: readonly { readonly cpuMilli: number; readonly memoryBytes: number }[];
   /** Minor version of most kubelets; '' unknown. */
@@ -49,7 +48,7 @@ export interface NodesFound {
 
 export class NodeCollector {
   readonly #rows: NodeRow[] = [];
-  readonly #names = new Set<string>();
+  readonly names = new Set<string>();
   /** Names of nodes by their label for the host name, where the two differ. */
   readonly nameOfHost = new Map<string, string>();
   /** By node, then by driver. */
@@ -87,7 +86,7 @@ export class NodeCollector {
       this.#versions.set(version, (this.#versions.get(version) ?? 0) + 1);
     }
     this.#noteHealth(node, name, place);
-    this.#names.add(name);
+    this.names.add(name);
     const host = labels[LABEL_HOSTNAME] ?? name;
     if (host !== name) this.nameOfHost.set(host, name);
     const pods = allocatable.nano.get('pods') ?? capacity.nano.get('pods');
@@ -155,7 +154,7 @@ export class NodeCollector {
     for (const [name, count] of this.#versions) {
       if (version === '' || count > (this.#versions.get(version) ?? 0)) version = name;
     }
-    return { groups: list, names: this.#names, controlPlane: this.#controlPlane, version };
+    return { groups: list, controlPlane: this.#controlPlane, version };
   }
 
   #noteHealth(node: JsonMap, name: string, place: Place): void {

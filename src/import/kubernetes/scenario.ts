@@ -35,7 +35,7 @@ const EVENTS = '/events';
 export function scenarioOf(collector: Collector, options: ScenarioOptions): string | null {
   const { configuration, storage, tally } = collector;
   collector.finish();
-  const roots = collector.workloads.finish().map((root) => ({
+  const roots = collector.workloads.finish(collector.nodes.names).map((root) => ({
     ...root,
     spec: withNodeNames(root.spec, collector.nodes.nameOfHost),
     fields: compact({
@@ -52,10 +52,10 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): stri
   const stored = storage.finish(collector.others, collector.nodes.nameOfHost, tally);
   const others = withLabelsAsSelectors(stored, roots, tally);
   noteIdleSelectors(roots, others, tally);
-  noteIdleSettings(collector, nodes.names.size);
+  noteIdleSettings(collector, collector.nodes.names.size);
   noteMissingSchedulers(roots, collector);
   const sets = [
-    ...workloadSets(roots, nodes.names, collector),
+    ...workloadSets(roots, collector.nodes.names, collector),
     ...otherSets(others, byKey, collector.crds, tally),
   ];
   const kubernetes = compact({
@@ -181,7 +181,8 @@ function workloadSets(
   const merged = new Map<string, Merged>();
   for (const root of roots) {
     // Pods with an owner have been counted.
-    if (root.kind !== 'Pod' || root.owner === null) tally.used(root.kind);
+    const isOfPods = root.kind === 'Pod' ? root.owner !== null : root.owner?.kind === 'Node';
+    if (!isOfPods) tally.used(root.kind);
     const own = root.kind === 'Pod' ? root.pods : 1;
     const set = compact({
       kind: root.kind,

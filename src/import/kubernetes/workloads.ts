@@ -21,6 +21,7 @@ import { kindOf } from './kinds.ts';
 import type { LimitRanges } from './limit-ranges.ts';
 import { cleanSpec, nodeLabelsAskedFor } from './pod-spec.ts';
 import type { PriorityClasses } from './priority-classes.ts';
+import { daemonSpecOf, manifestNameOf } from './static-pods.ts';
 import type { Note, Tally } from './tally.ts';
 import { fieldsOf } from './workload-fields.ts';
 
@@ -160,12 +161,10 @@ export class WorkloadCollector {
       this.#tally.skipped('Pod', 'it is being deleted');
       return;
     }
-    const owner = controllerOf(value);
-    if (owner !== null && owner.kind === 'Node') {
-      this.#tally.skipped('Pod', 'a static pod, which its kubelet runs');
-      return;
-    }
     const node = textOf(at(value, 'spec', 'nodeName'));
+    const given = controllerOf(value);
+    const owner =
+      given?.kind === 'Node' ? { ...given, name: manifestNameOf(object.name, node) } : given;
     if (owner === null) {
       const made = this.#make('Pod', object);
       if (made === null) return;
@@ -187,7 +186,7 @@ export class WorkloadCollector {
   }
 
   /** Workloads that stand by themselves, with the nodes of their pods. */
-  finish(): readonly Workload[] {
+  finish(nodes: ReadonlySet<string>): readonly Workload[] {
     const podsOf = new Map<Workload, Admitted[]>();
     for (const row of this.#pods) {
       const { admitted, node, ordinal, bytes } = row;
@@ -210,6 +209,14 @@ export class WorkloadCollector {
     const named = new Set<string>();
     for (const { owner, made } of this.#firsts.values()) {
       if (made === undefined || made === null || made.pods === 0) continue;
+      if (owner.kind === 'Node') {
+        roots.push({
+          ...made,
+          kind: 'DaemonSet',
+          spec: daemonSpecOf(made.spec, made.nodes, nodes),
+        });
+        continue;
+      }
       roots.push(made);
       const path = pathKey(owner.kind, made.namespace, owner.name);
       if (named.has(path)) continue;
@@ -248,7 +255,12 @@ export class WorkloadCollector {
   #rootOf(workload: Workload): Workload {
     const seen = new Set([workload.key]);
     let root = workload;
-    while (root.owner !== null && MAKERS.includes(root.owner.kind)) {
+    // A CronJob makes none of the Jobs of before: they stand by themselves.
+    while (
+      root.owner !== null &&
+      root.owner.kind !== 'CronJob' &&
+      MAKERS.includes(root.owner.kind)
+    ) {
       const key = pathKey(root.owner.kind, root.namespace, root.owner.name);
       if (seen.has(key)) {
         if (this.#circles.has(workload.key)) return workload;

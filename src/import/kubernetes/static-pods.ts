@@ -1,0 +1,31 @@
+/**
+ * Static pods, which a dump has as their mirror pods. Those of one manifest stand as a DaemonSet on
+ * their nodes: as its pods they take room, come back with their node, and keep neither a drain nor
+ * an autoscaler waiting.
+ */
+import { LABEL_HOSTNAME } from '../../../models/objects/index.ts';
+import { compact, type JsonMap } from './json.ts';
+
+/** A mirror pod is called as its manifest says, with its node behind. */
+export function manifestNameOf(pod: string, node: string): string {
+  return pod.endsWith(`-${node}`) ? pod.slice(0, -node.length - 1) : pod;
+}
+
+/** `own` of `all` nodes have the pod; where that is most of them, new nodes get it as well. */
+export function daemonSpecOf(
+  spec: JsonMap,
+  own: readonly string[],
+  all: ReadonlySet<string>,
+): JsonMap {
+  const having = new Set(own);
+  const others = [...all].filter((name) => !having.has(name));
+  const [operator, values] = others.length < own.length ? ['NotIn', others] : ['In', own];
+  const nodeSelectorTerms = [{ matchExpressions: [{ key: LABEL_HOSTNAME, operator, values }] }];
+  const nodeAffinity = { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } };
+  return compact({
+    ...spec,
+    restartPolicy: undefined,
+    tolerations: [{ operator: 'Exists' }],
+    affinity: values.length === 0 ? undefined : { nodeAffinity },
+  });
+}
