@@ -36,6 +36,8 @@ export class InitialState {
   readonly sets: ReadonlyMap<string, ObjectSetScenario>;
   /** Names of nodes without room for the pods whose sets name them. */
   readonly overfull: readonly string[];
+  /** So many pods have no node because their sets leave them to the scheduler. */
+  readonly leftPending: number;
 
   constructor(
     kubernetes: KubernetesScenario,
@@ -66,6 +68,7 @@ export class InitialState {
     const places = new KnownPlaces(kubernetes.objects, nodes, placement, pathsOf(usable));
     this.overfull = placement.overfull();
     const settled = settle(given, places, { namespaces, unbound: pathsOf(unbound) });
+    this.leftPending = places.left;
     for (const object of settled) this.objects.push(object);
   }
 
@@ -77,7 +80,7 @@ export class InitialState {
     if (!taken) this.objects.push(lease);
   }
 
-  /** Pods that found no node. */
+  /** Pods that begin without a node. */
   get unplaced(): readonly Pod[] {
     // By its resource a pod.
     const pods = this.objects.filter((object) => object.resource === 'pods') as Pod[];
@@ -120,6 +123,8 @@ class KnownPlaces {
   readonly #claims: ReadonlySet<string>;
   /** By the spec that all pods of a set share. */
   readonly #known = new Map<PodSpec, SetPlaces>();
+  /** Pods that were left to the scheduler. */
+  left = 0;
 
   constructor(
     sets: readonly ObjectSetScenario[],
@@ -149,8 +154,9 @@ class KnownPlaces {
 
   place(spec: PodSpec, pod: PodMeta): string {
     const known = this.#known.get(spec);
-    if (known !== undefined && known.next >= known.running) return '';
-    const name = known?.names[known.next++] ?? null;
+    const isBeyond = known !== undefined && known.next >= known.running;
+    const name = isBeyond ? '' : (known?.names[known.next++] ?? null);
+    if (name === '') this.left++;
     if (name !== null) return name;
     return this.#waits(spec, pod) ? '' : this.#placement.place(spec, pod);
   }

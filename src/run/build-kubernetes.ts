@@ -129,7 +129,7 @@ export function buildKubernetes(
       timeline: timeline.report(podsNotCreated(etcd)),
       warnings: [
         ...spaceWarnings(etcd, base.eventsEtcd),
-        ...unplacedWarning(unplaced.length),
+        ...unplacedWarning(unplaced.length - initial.leftPending),
         ...overfullWarning(overfull),
         ...unfinishedWarnings(etcd, loads, ctx.sim.nowNs),
         ...idleSettings(kubernetes, scenario.horizonNs),

@@ -138,4 +138,18 @@ test('the Job that a CronJob was running runs on', () => {
   assert.equal([ended.objects('cronjobs').length, pods(ended, 'w-29').length], [1, 1]);
 });
 
+test('pods that were Pending in the dump are not said to have found no node', () => {
+  const large = { containers: [{ ...container, resources: { requests: { cpu: '3' } } }] };
+  const web = (replicas: number) => workload('ReplicaSet', { replicas, template: { spec: large } });
+  const own = (name: string, nodeName?: string) =>
+    pod(name, ownedBy('ReplicaSet', 'w'), { ...large, nodeName });
+  const warned = (replicas: number) =>
+    run(node('n'), web(replicas), own('a', 'n'), own('b'))
+      .result.warnings.filter(({ code }) => code === 'unplaced')
+      .map(({ message }) => message.split(' ')[0]);
+  assert.equal(warned(2), []);
+  // The third was not in the dump at all.
+  assert.equal(warned(3), ['1']);
+});
+
 test.run();
