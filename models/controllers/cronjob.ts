@@ -2,7 +2,7 @@
  * The CronJob controller: makes a Job at each due time, and clears away old ones.
  *
  * Follows kubernetes/pkg/controller/cronjob/cronjob_controllerv2.go. Each key comes back when its
- * next run is due.
+ * next run is due by the wall clock of the host; a step of that clock moves no timer that is set.
  * Left out: time zones, startingDeadlineSeconds and the 100 missed runs.
  */
 import type { ApiClient, EventRecorder, Informer, WorkQueue } from '../client-go/index.ts';
@@ -71,7 +71,8 @@ export class CronJobController implements Controller {
     const cleaned = yield* this.#cleanUp(cron, jobs);
     if (cleaned !== '') return cleaned;
     const active = jobs.filter((job) => job.status.finished === '');
-    const { nowNs } = this.#env.sim;
+    const { clock } = this.#env;
+    const nowNs = clock.wallNs();
     const due = lastDue(cron, nowNs);
     let { lastScheduleNs } = cron.status;
     let count = active.length;
@@ -85,7 +86,7 @@ export class CronJobController implements Controller {
           count = started.active;
         }
       }
-      this.#queue.addAfter(key, waitNs);
+      this.#queue.addAfter(key, clock.toSimDelay(waitNs));
     }
     return yield* this.#writeStatus(cron, lastScheduleNs, count);
   }
@@ -178,8 +179,10 @@ function lastDue(cron: CronJob, nowNs: number): number {
   return due < phaseNs || due <= cron.meta.createdNs ? Number.NaN : due;
 }
 
+/** nextScheduleTimeDuration: after the last run, also where the clock shows an earlier time. */
 function nextDue(cron: CronJob, nowNs: number): number {
   const { everyNs, phaseNs } = cron.spec;
-  if (nowNs < phaseNs) return phaseNs;
-  return phaseNs + (Math.floor((nowNs - phaseNs) / everyNs) + 1) * everyNs;
+  const fromNs = Math.max(nowNs, cron.status.lastScheduleNs || cron.meta.createdNs);
+  if (fromNs < phaseNs) return phaseNs;
+  return phaseNs + (Math.floor((fromNs - phaseNs) / everyNs) + 1) * everyNs;
 }

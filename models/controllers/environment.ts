@@ -9,6 +9,7 @@ import type { Constants, Simulation, Waitable } from '../../src/core/index.ts';
 import type { Metrics } from '../../src/metrics/index.ts';
 import type { ControllerManagerScenario } from '../../src/scenario/types.ts';
 import type { ApiClient, EventRecorder, Informer, WorkQueue } from '../client-go/index.ts';
+import type { Clock } from '../machine/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -42,6 +43,8 @@ export interface QueueOptions {
 
 export interface ControllerEnvironment {
   readonly sim: Simulation;
+  /** Of the host that the process runs on. */
+  readonly clock: Clock;
   readonly constants: Constants;
   readonly metrics: Metrics;
   readonly uids: Uids;

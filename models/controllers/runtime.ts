@@ -22,6 +22,7 @@ import {
   Workers,
   type WorkQueue,
 } from '../client-go/index.ts';
+import type { Clock } from '../machine/index.ts';
 import {
   type ClusterObserver,
   controllerOf,
@@ -195,6 +196,7 @@ function serviceAccount(controller: string): User {
 /** One life's environment. */
 export class Term implements ControllerEnvironment {
   readonly sim: Simulation;
+  readonly clock: Clock;
   readonly constants: Constants;
   readonly metrics: Metrics;
   readonly uids: Uids;
@@ -209,6 +211,7 @@ export class Term implements ControllerEnvironment {
     const { ctx, options } = runtime;
     this.#runtime = runtime;
     this.sim = ctx.sim;
+    this.clock = runtime.process.host.clock;
     this.constants = ctx.constants;
     this.metrics = ctx.metrics;
     this.uids = options.uids;
