@@ -147,7 +147,7 @@ export class JobController implements Controller {
     let error = '';
     let { active } = pods;
     if (failure || status.succeeded >= job.spec.completions) {
-      error = yield* this.#remove(key, job, active);
+      error = yield* failure ? this.#delete(key, job, active) : this.#remove(key, job, active);
       active = [];
     } else if (needsSync && !isBeingDeleted(job)) {
       // Those that a later sync counts have done their work as well.
@@ -309,9 +309,15 @@ export class JobController implements Controller {
   /** deleteJobPods: without their finalizer, so that they are not counted as failed. */
   *#remove(key: string, job: Job, pods: readonly Pod[]): Sync {
     if (pods.length === 0) return '';
+    yield* sendAll(this.#client, pods.map(releaseCall));
+    return yield* this.#delete(key, job, pods);
+  }
+
+  /** deleteActivePods: those that have their finalizer are counted as failed when they are seen. */
+  *#delete(key: string, job: Job, pods: readonly Pod[]): Sync {
+    if (pods.length === 0) return '';
     const removed = pods.map((pod) => pod.meta.uid);
     this.#expectations.expectDeletions(key, removed, this.#env.sim.nowNs);
-    yield* sendAll(this.#client, pods.map(releaseCall));
     return yield* deletePods(this.#client, this.#recorder, job, pods, (pod) =>
       this.#expectations.deletionObserved(key, pod.meta.uid),
     );

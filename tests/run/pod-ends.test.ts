@@ -56,4 +56,14 @@ test('A new kubelet makes no pod ready that is not, and heals no crash loop.', (
   assert.ok(podAt('80s', {}, [{ at: '4s', crashLoop: 'web' }]).restarts >= 2);
 });
 
+// Three pods that are restarted twice each reach the backoffLimit of 6.
+test('The pods that a failed Job deletes count as failed in its status.', () => {
+  const template = { runsFor: '1s', exitCode: 1, restartPolicy: 'OnFailure' };
+  const create = { kind: 'Job', completions: 3, parallelism: 3, template };
+  const ended = simulate(clusterOf({ nodeGroups, load: [{ name: 'job', create }] }));
+  const [{ status }] = ended.objects('jobs') as readonly Job[];
+  assert.deepEqual([status.finished, status.failed, status.active], ['Failed', 3, 0]);
+  assert.deepEqual(pods(ended), []);
+});
+
 test.run();
