@@ -33,7 +33,8 @@ export class PodWatcher {
       if (pod.nodeName !== (old?.nodeName ?? '')) timeline.podBound(pod);
       // Every pod that is deleted ends in one of these phases, whether it had started or not.
       if (isBeingDeleted(pod) && isTerminal(pod)) return;
-      if (pod.status.phase === 'Failed') timeline.podFailed(pod.meta.uid);
+      const hasFailed = pod.status.phase === 'Failed' && old?.status.phase !== 'Failed';
+      if (hasFailed) timeline.podFailed(pod.meta.uid);
       if (pod.status.phase !== 'Running' && pod.status.phase !== 'Succeeded') return;
       timeline.podRunning(pod);
       if (!pod.status.ready && pod.status.phase === 'Running') return;

@@ -74,7 +74,7 @@ export interface PodCounts {
   readonly starting: number;
   /** Deleted before they had started. */
   readonly deletedEarly: number;
-  /** Seen in phase Failed. */
+  /** Seen in phase Failed: also after they had started, and those that ran at the start. */
   readonly failed: number;
   /** Asked for by workloads at the end, and not there: not in `created`. */
   readonly notCreated: number;
@@ -284,11 +284,11 @@ export class Timeline implements ClusterObserver {
     if (row !== undefined) row.deletedNs = this.#ctx.sim.nowNs;
   }
 
-  /** A watcher has seen it in phase Failed. */
+  /** A watcher has seen it enter phase Failed; one that ran at the start has no row. */
   podFailed(uid: number): void {
     const row = this.#rowOf(uid);
-    if (row === undefined || row.failed) return;
-    row.failed = true;
+    if (row?.failed === true) return;
+    if (row !== undefined) row.failed = true;
     this.#failed++;
   }
 

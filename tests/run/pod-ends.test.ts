@@ -66,4 +66,13 @@ test('The pods that a failed Job deletes count as failed in its status.', () => 
   assert.deepEqual(pods(ended), []);
 });
 
+test('Pods of the start that their kubelet evicts have failed, each once.', () => {
+  const objects = [{ kind: 'Deployment', name: 'web', replicas: 2 }];
+  const faults = [{ at: '2s', pressure: 'node/worker-0', of: 'disk', takes: '95%' }];
+  const ended = simulate(clusterOf({ nodeGroups, objects }, { faults }));
+  const evicted = pods(ended).filter(({ status }) => status.phase === 'Failed');
+  assert.ok(evicted.length > 0, 'none was evicted');
+  assert.equal(ended.result.timeline?.counts.failed, evicted.length);
+});
+
 test.run();
