@@ -132,18 +132,12 @@ thresholds:
     cause: lists of its runtime hang (PLEG is not healthy)
     shows: Ready=False after
     where: { cause: runtime's lists hang }
-  - metric: 'wavetank_node_condition_after_fault_seconds{condition="Ready",status="False"}'
-    expect: max < 30s
-    symptom: 'false'
-    cause: its kubelet was restarted
-    shows: Ready=False, for some seconds, after
-    where: { cause: kubelet restarts }
   - metric: wavetank_kubelet_lease_failures_total
     expect: count == 0
     symptom: 'false'
     cause: any of these
     shows: lease renewals that failed
-    where: { cause: [CNI gone, runtime gone, runtime's lists hang, kubelet restarts] }
+    where: { cause: [CNI gone, runtime gone, runtime's lists hang] }
   - metric: 'wavetank_node_condition_after_fault_seconds{condition="MemoryPressure",status="True"}'
     expect: max < 25s
     claim: pressure
@@ -203,6 +197,12 @@ thresholds:
     cause: its clock is an hour behind
     shows: nodes that are NotReady
     where: { cause: clock an hour behind }
+  - metric: node_collector_unhealthy_nodes_in_zone
+    expect: max == 0
+    symptom: silent
+    cause: its kubelet is restarted, and away for 11 s
+    shows: nodes that are NotReady
+    where: { cause: kubelet restarts }
 
 quick:
   set: { horizon: 140s }

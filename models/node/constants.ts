@@ -187,6 +187,14 @@ export const nodeConstants: readonly ConstantEntry[] = [
     'from the start of a new kubelet to its CSR: process, bootstrap kubeconfig, key',
   ),
   entry(
+    'kubelet.restartNs',
+    S,
+    0.4 * S,
+    5 * S,
+    'estimate',
+    'from the start of a kubelet with a certificate to its first status: 0.4 s in kubernetes#122338',
+  ),
+  entry(
     'kubelet.csrPollNs',
     10 * S,
     S,

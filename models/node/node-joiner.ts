@@ -1,9 +1,12 @@
 /**
  * Nodes that join: the kubelet starts and asks for a certificate, registers, renews its lease,
  * reports NotReady until its network is there, then Ready; pods of DaemonSets come by the API.
+ * A kubelet that is started again has its certificate and its network: it registers, which finds
+ * its Node there, and says at once how the node is.
  *
  * *Left out:* whoever approves and signs is not waited for: the kubelet goes on when it next looks
- * for its certificate (kubernetes#112170); drivers that register (CSINode).
+ * for its certificate (kubernetes#112170); drivers that register (CSINode); before 1.31 the first
+ * status of a kubelet that starts again could be NotReady, by a race (kubernetes#124430).
  */
 import type { EventId, Stream } from '../../src/core/index.ts';
 import type { Tally } from '../../src/metrics/index.ts';
@@ -42,12 +45,13 @@ export class NodeJoiner {
   readonly #stream: Stream;
   readonly #type: number;
   readonly #bootstrapNs: number;
+  readonly #restartNs: number;
   readonly #pollNs: number;
   readonly #networkNs: number;
   readonly #plegHealthNs: number;
   readonly #runtimeHealthNs: number;
   readonly #tries = new Map<number, number>();
-  /** The next step of those that are not registered yet. */
+  /** The next step of those that are not registered yet, or wait for their network. */
   readonly #next = new Map<number, EventId>();
   readonly #beganNs = new Map<number, number>();
   readonly #startup: Tally;
@@ -55,14 +59,17 @@ export class NodeJoiner {
   readonly #hungUntilNs = new Map<number, number>();
   /** Nodes whose network plugin is down, or was never up: NetworkReady=false. */
   readonly #withoutNetwork = new Set<number>();
-  /** Joined, and their network is not set up yet. */
+  /** Booted, and their network is not set up yet. */
   readonly #joining = new Set<number>();
+  /** Booted, and they have not got their certificate yet. */
+  readonly #unsigned = new Set<number>();
 
   constructor(ctx: ModelContext, name: string, stream: Stream, links: JoinLinks) {
     this.#sim = ctx.sim;
     this.#links = links;
     this.#stream = stream;
     this.#bootstrapNs = ctx.constants.get('kubelet.bootstrapNs');
+    this.#restartNs = ctx.constants.get('kubelet.restartNs');
     this.#pollNs = ctx.constants.get('kubelet.csrPollNs');
     this.#plegHealthNs = ctx.constants.get('kubelet.plegHealthNs');
     this.#runtimeHealthNs = ctx.constants.get('kubelet.runtimeHealthNs');
@@ -73,6 +80,13 @@ export class NodeJoiner {
 
   begin(member: number, delayNs: number): void {
     this.#sim.schedule(delayNs, this.#type, member, BEGIN);
+  }
+
+  /** A new kubelet on a machine that has been running. */
+  restart(member: number): void {
+    this.#links.setState(member, 'joining');
+    const delayNs = Math.round(this.#restartNs * (0.5 + this.#stream.uniform()));
+    this.#later(delayNs, member, this.#unsigned.has(member) ? REQUEST : REGISTER);
   }
 
   /**
@@ -101,11 +115,16 @@ export class NodeJoiner {
     return !this.#withoutNetwork.has(member);
   }
 
-  /** The machine died, and with it what hung or was about to join. */
-  clear(member: number): void {
+  /** The kubelet ended, and goes no further. */
+  end(member: number): void {
     const next = this.#next.get(member);
     if (next !== undefined) this.#sim.cancel(next);
     this.#next.delete(member);
+    this.#tries.delete(member);
+  }
+
+  /** The machine died, and with it what hung. */
+  clear(member: number): void {
     this.#hungUntilNs.delete(member);
   }
 
@@ -124,18 +143,21 @@ export class NodeJoiner {
       const { pool, options } = this.#links;
       // Those that are there at the start have had a certificate since before it.
       if (member >= options.present) options.sign?.(pool.nameOf(member));
+      this.#unsigned.delete(member);
       const delayNs = Math.floor(this.#stream.uniform() * this.#pollNs);
       this.#later(delayNs, member, REGISTER);
       return;
     }
     this.#next.delete(member);
     this.#links.setState(member, 'up');
-    const found = this.#links.pool.status.findings(member);
-    found.ready = 'False';
-    this.#joining.add(member);
+    const isJoining = this.#joining.has(member);
+    const isWell = !isJoining && this.hasNetwork(member) && !this.#hungUntilNs.has(member);
+    this.#links.pool.status.findings(member).ready = isWell ? 'True' : 'False';
     this.#links.registered(member);
+    if (isWell) this.#measure(member);
+    if (!isJoining) return;
     const delayNs = Math.round(this.#networkNs * (0.5 + this.#stream.uniform()));
-    this.#sim.schedule(delayNs, this.#type, member, NETWORK);
+    this.#later(delayNs, member, NETWORK);
   }
 
   #later(delayNs: number, member: number, step: number): void {
@@ -149,6 +171,8 @@ export class NodeJoiner {
       case BEGIN: {
         this.#links.setState(member, 'joining');
         this.#beganNs.set(member, this.#sim.nowNs);
+        this.#joining.add(member);
+        this.#unsigned.add(member);
         const delayNs = Math.round(this.#bootstrapNs * (0.5 + this.#stream.uniform()));
         this.#later(delayNs, member, REQUEST);
         return;
@@ -167,6 +191,7 @@ export class NodeJoiner {
         if (isUp) this.#update(member);
         return;
       default:
+        this.#next.delete(member);
         this.#joining.delete(member);
         if (isUp) this.#update(member);
     }

@@ -223,15 +223,16 @@ export class NodePool {
     const state = this.#state[member];
     if (state !== UP && state !== NO_KUBELET && state !== JOINING) return;
     this.#state[member] = DOWN;
-    if (state === JOINING) this.#ops.drop(member);
-    if (state === UP) this.#end(member, false, true);
-    else this.pods.crash(member);
+    if (state === NO_KUBELET) this.pods.crash(member);
+    else this.#end(member, false, true);
+    this.#podSinks[member]?.findRunning(false);
     this.evictions.clear(member);
     this.#runtime.hang(member, 0);
     this.joiner.clear(member);
   }
 
   #end(member: number, keepsContainers: boolean, silently: boolean): void {
+    this.joiner.end(member);
     this.leases.end(member);
     this.status.end(member);
     this.#pleg.end(member);
@@ -254,22 +255,28 @@ export class NodePool {
    * reported as Running go on, and the next one finds them (`startKubelet`).
    */
   killKubelet(member: number, silently = false): void {
-    if (this.#state[member] !== UP) return;
+    const state = this.#state[member];
+    if (state !== UP && state !== JOINING) return;
+    if (state === UP) this.#podSinks[member]?.findRunning(true);
     this.#state[member] = NO_KUBELET;
     this.#end(member, true, silently);
   }
 
   startKubelet(member: number): void {
     if (this.#state[member] !== NO_KUBELET) return;
-    this.#podSinks[member]?.findRunning();
-    this.#begin(member);
+    this.#restartClients(member);
+    this.joiner.restart(member);
   }
 
   #begin(member: number, delayNs = 0): void {
+    this.#restartClients(member);
+    this.joiner.begin(member, delayNs);
+  }
+
+  #restartClients(member: number): void {
     this.#heartbeat.restart(member);
     this.#kubelets.restart(member);
     this.#eventClients.restart(member);
-    this.joiner.begin(member, delayNs);
   }
 
   /** The runtime answers nothing for so long; `isGone`: not even for its status. */

@@ -16,9 +16,9 @@ export class PodSink implements ReflectorSink {
     this.#resumed = resumed;
   }
 
-  /** The kubelet starts beside containers that run: the next list shows which. */
-  findRunning(): void {
-    this.#resumed = true;
+  /** Whether the next kubelet starts beside containers that run: its first list shows which. */
+  findRunning(finds: boolean): void {
+    this.#resumed = finds;
   }
 
   replace(items: readonly KubeObject[]): void {

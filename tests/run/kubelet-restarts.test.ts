@@ -1,0 +1,58 @@
+/** Kubelets that begin again on a node that has joined: what they have, and what they do anew. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import type { Lease, Node } from '../../models/objects/index.ts';
+import { clusterOf, type Ended, simulate, type Value } from './kubernetes-support.ts';
+
+const test = suite('run: kubelets that begin again');
+
+function run(faults: readonly Value[], horizon: string, more: Value = {}): Ended {
+  const nodeGroups = [{ name: 'worker', count: 1 }];
+  return simulate(clusterOf({ nodeGroups, ...more }, { horizon, faults }));
+}
+
+function readyOf(ended: Ended): string {
+  return (ended.objects('nodes')[0] as Node).status.conditions.ready;
+}
+
+function renewedS(ended: Ended): number {
+  const leases = ended.objects('leases') as readonly Lease[];
+  return (leases.find(({ holder }) => holder === 'worker-0')?.renewNs ?? 0) / 1e9;
+}
+
+function posts({ result }: Ended, resource: string): number {
+  return result.metrics.counters
+    .filter(({ name }) => name === 'apiserver_request_total')
+    .filter(({ labels }) => labels.verb === 'POST' && labels.resource === resource)
+    .flatMap(({ perSegment }) => [...perSegment])
+    .reduce((sum, count) => sum + count, 0);
+}
+
+// Killed at 5 s, started by systemd at 15 s, at work 0.5 to 1.5 s later.
+test('A new kubelet has its certificate and its network: it registers, and stays Ready.', () => {
+  const faults = [{ at: '5s', kill: 'kubelet/worker-0' }];
+  const ended = run(faults, '17s');
+  assert.ok(renewedS(ended) > 15);
+  assert.equal(readyOf(ended), 'True');
+  assert.equal(posts(ended, 'nodes'), 1);
+  assert.equal(posts(run(faults, '40s'), 'certificatesigningrequests'), 0);
+});
+
+test('A new kubelet says at once what is wrong with its node, and what is well again.', () => {
+  const kill = { at: '20s', kill: 'kubelet/worker-0' };
+  assert.equal(readyOf(run([kill, { at: '22s', cniDown: 'node/worker-0' }], '32s')), 'False');
+  const over = { at: '2s', cniDown: 'node/worker-0', for: '20s' };
+  assert.equal(readyOf(run([kill, over], '32s')), 'True');
+});
+
+test('A kubelet that is killed while it tries to register stays away.', () => {
+  const faults = [
+    { at: '2s', partition: [['node/worker-0'], ['everything']], for: '20s' },
+    { at: '3s', kill: 'kubelet/worker-0' },
+    { at: '18s', kill: 'kubelet/worker-0', for: '60s' },
+  ];
+  assert.ok(renewedS(run(faults, '75s')) < 3);
+  assert.ok(renewedS(run(faults, '85s')) > 78);
+});
+
+test.run();
