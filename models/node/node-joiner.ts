@@ -61,8 +61,10 @@ export class NodeJoiner {
   readonly #withoutNetwork = new Set<number>();
   /** Booted, and their network is not set up yet. */
   readonly #joining = new Set<number>();
-  /** Booted, and they have not got their certificate yet. */
+  /** New machines that have not got their certificate yet. */
   readonly #unsigned = new Set<number>();
+  /** Not there at the start, and ready once since. */
+  readonly #joined = new Set<number>();
 
   constructor(ctx: ModelContext, name: string, stream: Stream, links: JoinLinks) {
     this.#sim = ctx.sim;
@@ -78,14 +80,25 @@ export class NodeJoiner {
     this.#type = ctx.sim.eventType(`${name}/join`, (member, step) => this.#step(member, step));
   }
 
+  /** A new machine boots. */
   begin(member: number, delayNs: number): void {
+    this.#unsigned.add(member);
+    this.boot(member, delayNs);
+  }
+
+  /** What a machine has on its disk stays: its certificate, once it has one. */
+  boot(member: number, delayNs: number): void {
     this.#sim.schedule(delayNs, this.#type, member, BEGIN);
   }
 
   /** A new kubelet on a machine that has been running. */
   restart(member: number): void {
+    this.#startKubelet(member, this.#restartNs);
+  }
+
+  #startKubelet(member: number, meanNs: number): void {
     this.#links.setState(member, 'joining');
-    const delayNs = Math.round(this.#restartNs * (0.5 + this.#stream.uniform()));
+    const delayNs = Math.round(meanNs * (0.5 + this.#stream.uniform()));
     this.#later(delayNs, member, this.#unsigned.has(member) ? REQUEST : REGISTER);
   }
 
@@ -168,15 +181,11 @@ export class NodeJoiner {
     const { pool } = this.#links;
     const isUp = pool.stateOf(member) === 'up';
     switch (step) {
-      case BEGIN: {
-        this.#links.setState(member, 'joining');
+      case BEGIN:
         this.#beganNs.set(member, this.#sim.nowNs);
         this.#joining.add(member);
-        this.#unsigned.add(member);
-        const delayNs = Math.round(this.#bootstrapNs * (0.5 + this.#stream.uniform()));
-        this.#later(delayNs, member, REQUEST);
+        this.#startKubelet(member, this.#bootstrapNs);
         return;
-      }
       case REQUEST:
       case REGISTER:
         if (pool.stateOf(member) === 'joining') this.#create(member, step);
@@ -232,7 +241,9 @@ export class NodeJoiner {
     const beganNs = this.#beganNs.get(member);
     if (beganNs === undefined) return;
     this.#beganNs.delete(member);
-    this.#links.options.onJoined();
     this.#startup.record(this.#sim.nowNs - beganNs);
+    if (member < this.#links.options.present || this.#joined.has(member)) return;
+    this.#joined.add(member);
+    this.#links.options.onJoined();
   }
 }

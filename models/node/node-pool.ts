@@ -61,7 +61,7 @@ export interface NodePoolOptions extends NodesOptions {
   readonly metrics: PodMetrics;
   readonly images: PresentImages;
   readonly neighbours: Neighbours;
-  /** A node has joined and is ready. */
+  /** A node that was not there at the start is ready, for the first time. */
   readonly onJoined: () => void;
 }
 
@@ -165,8 +165,8 @@ export class NodePool {
     });
     this.joiner = new NodeJoiner(ctx, name, stream('join'), this.#joinLinks());
     this.orders = new MachineOrders(ctx.sim, o, (member, delayNs) => {
-      if (this.#state[member] === DOWN) this.#begin(member, delayNs);
-      else this.joiner.begin(member, delayNs);
+      if (this.#state[member] === DOWN) this.#restartClients(member);
+      this.joiner.begin(member, delayNs);
     });
   }
 
@@ -247,7 +247,9 @@ export class NodePool {
 
   /** A machine that died boots again; its kubelet registers as it did before. */
   boot(member: number): void {
-    if (this.#state[member] === DOWN) this.#begin(member);
+    if (this.#state[member] !== DOWN) return;
+    this.#restartClients(member);
+    this.joiner.boot(member, 0);
   }
 
   /**
@@ -266,11 +268,6 @@ export class NodePool {
     if (this.#state[member] !== NO_KUBELET) return;
     this.#restartClients(member);
     this.joiner.restart(member);
-  }
-
-  #begin(member: number, delayNs = 0): void {
-    this.#restartClients(member);
-    this.joiner.begin(member, delayNs);
   }
 
   #restartClients(member: number): void {

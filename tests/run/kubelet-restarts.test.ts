@@ -55,4 +55,15 @@ test('A kubelet that is killed while it tries to register stays away.', () => {
   assert.ok(renewedS(run(faults, '85s')) > 78);
 });
 
+test('A machine that boots again has its certificate, and no second kube-proxy.', () => {
+  const watches = ({ result }: Ended) =>
+    result.metrics.levels
+      .find(({ name, labels }) => name.endsWith('longrunning_requests') && labels.verb === 'WATCH')
+      ?.perSegment.at(-1)?.last ?? 0;
+  const ended = run([{ at: '5s', kill: 'node/worker-0', for: '2s' }], '50s');
+  // Nobody has closed the old watches of its pods and of its Node.
+  assert.equal(watches(ended) - watches(run([], '50s')), 2);
+  assert.equal(posts(ended, 'certificatesigningrequests'), 0);
+});
+
 test.run();

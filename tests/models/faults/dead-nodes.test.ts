@@ -62,4 +62,15 @@ test('a machine that is lost while it boots does not join, until it boots again'
   assert.equal(readyAt('110s'), 'True');
 });
 
+test('machines that are due in a lost zone come when it is back', () => {
+  const nodeGroups = [{ name: 'worker', count: 2, zones: ['a', 'b'], joining: 2, joinAt: '10s' }];
+  const faults = [{ at: '5s', kill: 'zone/b', for: '40s' }];
+  const namesAt = (horizon: string) =>
+    simulate(clusterOf({ nodeGroups }, { horizon, faults }))
+      .objects('nodes')
+      .map(({ meta }) => meta.name);
+  assert.deepEqual(namesAt('44s'), ['worker-0', 'worker-1', 'worker-2']);
+  assert.deepEqual(namesAt('65s'), ['worker-0', 'worker-1', 'worker-2', 'worker-3']);
+});
+
 test.run();
