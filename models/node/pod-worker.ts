@@ -83,6 +83,8 @@ export class PodWorker {
   pullSinceNs: number;
   pulledUntilNs: number;
   startedNs: number;
+  /** Restarts of its containers that `runs` do not count: those before this kubelet's time. */
+  restartsBefore: number;
   /** Its containers run and are ready. */
   serves = false;
   /** It is one of the running pods. */
@@ -117,6 +119,7 @@ export class PodWorker {
     this.pod = pod;
     this.status = pod.status;
     this.receivedNs = nowNs;
+    this.restartsBefore = pod.status.restarts;
     // Set here, all workers share these numbers; as first values of fields each would have its own.
     this.beganNs = NOT_YET;
     this.pullSinceNs = NOT_YET;
@@ -229,7 +232,7 @@ export function statusOf(
   let waiting = 0;
   let unready = 0;
   let unfinished = 0;
-  let restartCount = 0;
+  let restartCount = worker.restartsBefore;
   let reason = '';
   let initPending = false;
   for (const run of runs) {

@@ -212,6 +212,8 @@ export class PodWorkers {
     this.links.usage.admit(member, pod.spec.requests);
     worker.admitted = true;
     worker.runs = makeRuns(pod);
+    // It ran before the boot: each of its containers is started once more.
+    if (pod.status.phase === 'Running') worker.restartsBefore += worker.runs.length;
     worker.step = this.nextSerial();
     this.#sim.schedule(this.#syncPodNs, this.#stepType, worker.slot, worker.step * KINDS + BEGIN);
   }

@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Lease, Node } from '../../models/objects/index.ts';
-import { clusterOf, type Ended, simulate, type Value } from './kubernetes-support.ts';
+import { clusterOf, type Ended, pods, simulate, type Value } from './kubernetes-support.ts';
 
 const test = suite('run: kubelets that begin again');
 
@@ -64,6 +64,19 @@ test('A machine that boots again has its certificate, and no second kube-proxy.'
   // Nobody has closed the old watches of its pods and of its Node.
   assert.equal(watches(ended) - watches(run([], '50s')), 2);
   assert.equal(posts(ended, 'certificatesigningrequests'), 0);
+});
+
+// Crashes at 2 s: restarted at once, after 10 s, after 20 s; the fault is over before the next.
+test('Restarts of containers count on with a new kubelet, and a boot is one more.', () => {
+  const objects = [{ kind: 'Deployment', name: 'web', replicas: 1 }];
+  const loop = { at: '2s', crashLoop: 'web', for: '30s' };
+  const restartsWith = (...more: readonly Value[]) =>
+    pods(run([loop, ...more], '120s', { objects }))[0].status.restarts;
+  const before = restartsWith();
+  assert.ok(before >= 2);
+  const once = { at: '100s', crashLoop: 'web', for: '1ms' };
+  assert.equal(restartsWith({ at: '70s', kill: 'kubelet/worker-0' }, once), before + 1);
+  assert.equal(restartsWith({ at: '70s', kill: 'node/worker-0', for: '2s' }), before + 1);
 });
 
 test.run();
