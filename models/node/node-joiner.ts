@@ -65,6 +65,8 @@ export class NodeJoiner {
   readonly #unsigned = new Set<number>();
   /** Not there at the start, and ready once since. */
   readonly #joined = new Set<number>();
+  /** Machines that should have booted while the zone is lost; null while it is not. */
+  #due: number[] | null = null;
 
   constructor(ctx: ModelContext, name: string, stream: Stream, links: JoinLinks) {
     this.#sim = ctx.sim;
@@ -89,6 +91,12 @@ export class NodeJoiner {
   /** What a machine has on its disk stays: its certificate, once it has one. */
   boot(member: number, delayNs: number): void {
     this.#sim.schedule(delayNs, this.#type, member, BEGIN);
+  }
+
+  /** No machine boots in a zone that is lost; those that were due do when it is back. */
+  setZone(isLost: boolean): void {
+    for (const member of this.#due ?? []) this.boot(member, 0);
+    this.#due = isLost ? [] : null;
   }
 
   /** A new kubelet on a machine that has been running. */
@@ -182,9 +190,7 @@ export class NodeJoiner {
     const isUp = pool.stateOf(member) === 'up';
     switch (step) {
       case BEGIN:
-        this.#beganNs.set(member, this.#sim.nowNs);
-        this.#joining.add(member);
-        this.#startKubelet(member, this.#bootstrapNs);
+        this.#boots(member);
         return;
       case REQUEST:
       case REGISTER:
@@ -204,6 +210,19 @@ export class NodeJoiner {
         this.#joining.delete(member);
         if (isUp) this.#update(member);
     }
+  }
+
+  #boots(member: number): void {
+    const state = this.#links.pool.stateOf(member);
+    // The end of a fault may have booted one that was on order.
+    if (state !== 'absent' && state !== 'down') return;
+    if (this.#due !== null) {
+      this.#due.push(member);
+      return;
+    }
+    this.#beganNs.set(member, this.#sim.nowNs);
+    this.#joining.add(member);
+    this.#startKubelet(member, this.#bootstrapNs);
   }
 
   /** Ready where nothing speaks against it. */

@@ -33,6 +33,8 @@ export class Nodes {
   /** With the number that the pool's first node has among them. */
   readonly #proxiesOf = new Map<NodePool, { proxies: KubeProxies; first: number }>();
   readonly #lostZones = new Set<string>();
+  /** Machines that are no more, until they are ordered again: nothing boots them. */
+  readonly #givenBack = new Set<string>();
   readonly #downloads: DownloadShares;
   readonly #registryBytesPerSecond: number;
   /** Pool and member by node name; made when first asked for. */
@@ -114,6 +116,7 @@ export class Nodes {
   }
 
   boot(node: string): void {
+    if (this.#givenBack.has(node)) return;
     const { pool, member } = this.#place(node);
     this.#witness.nodeLives(node, true);
     pool.orders.withdraw(member);
@@ -190,6 +193,7 @@ export class Nodes {
     for (const pool of this.#poolsOf(group)) {
       const member = pool.zone === zone ? pool.orders.order(delayNs) : -1;
       if (member < 0) continue;
+      this.#givenBack.delete(pool.nameOf(member));
       this.#witness.nodeLives(pool.nameOf(member), true);
       return pool.nameOf(member);
     }
@@ -200,6 +204,7 @@ export class Nodes {
   setZone(zone: string, isLost: boolean): void {
     if (isLost) this.#lostZones.add(zone);
     else this.#lostZones.delete(zone);
+    for (const pool of this.pools) if (pool.zone === zone) pool.joiner.setZone(isLost);
   }
 
   #poolsOf(group: string): NodePool[] {
@@ -212,6 +217,7 @@ export class Nodes {
   release(node: string): void {
     const { pool, member } = this.#place(node);
     this.#witness.nodeLives(node, false);
+    this.#givenBack.add(node);
     pool.crash(member);
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'nodeReleased', node, '');
   }

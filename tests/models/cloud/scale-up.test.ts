@@ -82,4 +82,22 @@ test('a machine that never becomes a node is waited for 15 minutes', () => {
   assert.deepEqual(nodes, ['w-1']);
 });
 
+test('a machine that is ordered does not come up in a zone that is lost meanwhile', () => {
+  const groups = [{ name: 'w', zones: ['b'] }];
+  const faults = [{ at: '20s', kill: 'zone/b', for: '50s' }];
+  assert.deepEqual(nodesOf({ groups, create: large(1), faults }), []);
+  assert.deepEqual(nodesOf({ groups, create: large(1), faults, horizon: '90s' }), ['w-0']);
+});
+
+test('a machine that was given back does not come back with its zone', () => {
+  const nodeGroups = [{ name: 'w', count: 2, zones: ['b'] }];
+  const clusterAutoscaler = { scaleDownUnneeded: '10s', groups: [{ group: 'w', min: 1, max: 2 }] };
+  const kubernetes = { nodeGroups, cloudControllerManager: {}, clusterAutoscaler };
+  const faults = [{ at: '80s', kill: 'zone/b', for: '2s' }];
+  assert.equal(
+    simulate(clusterOf(kubernetes, { horizon: '99s', faults })).objects('nodes').length,
+    1,
+  );
+});
+
 test.run();
