@@ -5,9 +5,6 @@
  * back-off, unless the fault says for how long it stays away; a member of etcd stays away until
  * then. A machine that is lost takes all with it, and its peers are told nothing: they notice by
  * timeouts.
- *
- * *Left out:* a node that stands still keeps what it knew: here its kubelet finds its pods again,
- * as one that was killed does.
  */
 import type { ProcessAction } from '../../src/scenario/types.ts';
 import { type FaultHandlers, type Undo, undoAll } from './handler.ts';
@@ -221,6 +218,7 @@ function pause(target: Target, world: FaultWorld): void {
   else if (target.kind === 'apiServer') target.server.pause();
   else if (target.kind === 'component') target.component.process.pause();
   else if (target.kind === 'node') kubernetesOf(world).nodes.pause(target.node);
+  else if (target.kind === 'kubelet') kubernetesOf(world).nodes.pause(target.node, nameOf(target));
   else takeNodeDown(target, world);
 }
 
@@ -230,5 +228,6 @@ function resume(target: Target, world: FaultWorld): void {
   else if (target.kind === 'apiServer') target.server.resume();
   else if (target.kind === 'component') target.component.process.resume();
   else if (target.kind === 'node') kubernetesOf(world).nodes.resume(target.node);
+  else if (target.kind === 'kubelet') kubernetesOf(world).nodes.resume(target.node, nameOf(target));
   else bringNodeUp(target, world);
 }

@@ -5,7 +5,7 @@
 import { mixUniform, type Stream } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { NodeGroupScenario } from '../../src/scenario/types.ts';
-import type { ClientPopulation, EventRecorder, Reflector } from '../client-go/index.ts';
+import type { ClientPopulation, Reflector } from '../client-go/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -29,7 +29,9 @@ import { NodeStatusKeeper } from './node-status.ts';
 import { NodeUsage } from './node-usage.ts';
 import { NodeSink, PodSink } from './node-watches.ts';
 import { OpTable } from './op-table.ts';
+import { Pauses } from './pauses.ts';
 import { Pleg } from './pleg.ts';
+import { PodEvents } from './pod-events.ts';
 import type { PodMetrics } from './pod-metrics.ts';
 import { PodVolumes } from './pod-volumes.ts';
 import type { PodWorker } from './pod-worker.ts';
@@ -89,8 +91,9 @@ export class NodePool {
   readonly #ops = new OpTable();
   readonly #heartbeat: ClientPopulation;
   readonly #kubelets: ClientPopulation;
-  readonly #eventClients: ClientPopulation;
-  readonly #recorders = new Map<number, EventRecorder>();
+  readonly #send: (member: number, call: ApiCall, op: number) => void;
+  readonly #events: PodEvents;
+  readonly pauses = new Pauses();
   readonly #podSinks: (PodSink | undefined)[] = [];
   readonly #podWatches: (Reflector | undefined)[] = [];
   readonly #nodeWatches: (Reflector | undefined)[] = [];
@@ -118,13 +121,14 @@ export class NodePool {
       timeoutNs: nsOf.kubelet,
     });
     this.#heartbeat = this.#population({ qps: Infinity, burst: 1, timeoutNs: nsOf.heartbeat });
-    this.#eventClients = this.#population({
+    const eventClients = this.#population({
       qps: kubelet.eventQps,
       burst: kubelet.eventBurst,
       timeoutNs: nsOf.kubelet,
     });
-    const beat = (member: number, call: ApiCall, tag: number) =>
-      this.#heartbeat.call(member, call, tag);
+    this.#events = new PodEvents(o.library, eventClients, this.pauses);
+    this.#send = this.pauses.sender(this.#kubelets);
+    const beat = this.pauses.sender(this.#heartbeat);
     this.leases = new LeaseKeeper(ctx, stream('lease'), {
       name,
       count,
@@ -161,7 +165,7 @@ export class NodePool {
       pods,
       ops: this.#ops,
       cohort: o.heartbeatCohort ?? 1,
-      send: (member, call, op) => this.#kubelets.call(member, call, op),
+      send: this.#send,
     });
     this.joiner = new NodeJoiner(ctx, name, stream('join'), this.#joinLinks());
     this.orders = new MachineOrders(ctx.sim, o, (member, delayNs) => {
@@ -224,22 +228,24 @@ export class NodePool {
     if (state !== UP && state !== NO_KUBELET && state !== JOINING) return;
     this.#state[member] = DOWN;
     if (state === NO_KUBELET) this.pods.crash(member);
-    else this.#end(member, false, true);
+    else this.#end(member, true);
     this.#podSinks[member]?.findRunning(false);
     this.evictions.clear(member);
     this.#runtime.hang(member, 0);
     this.joiner.clear(member);
   }
 
-  #end(member: number, keepsContainers: boolean, silently: boolean): void {
+  /** `silently`: with its machine, whose kernel closes nothing. */
+  #end(member: number, silently: boolean): void {
     this.joiner.end(member);
     this.leases.end(member);
     this.status.end(member);
     this.#pleg.end(member);
-    this.pods.crash(member, keepsContainers);
+    this.pods.crash(member, !silently);
     this.#heartbeat.stop(member, silently);
     this.#kubelets.stop(member, silently);
-    if (this.#recorders.delete(member)) this.#eventClients.stop(member, silently);
+    this.#events.stop(member, silently);
+    this.pauses.clear(member);
     this.#podWatches[member]?.stop();
     this.#nodeWatches[member]?.stop();
     this.#ops.drop(member);
@@ -256,12 +262,12 @@ export class NodePool {
    * The kubelet's process ends. What it knew goes with it; the containers of pods that it has
    * reported as Running go on, and the next one finds them (`startKubelet`).
    */
-  killKubelet(member: number, silently = false): void {
+  killKubelet(member: number): void {
     const state = this.#state[member];
     if (state !== UP && state !== JOINING) return;
     if (state === UP) this.#podSinks[member]?.findRunning(true);
     this.#state[member] = NO_KUBELET;
-    this.#end(member, true, silently);
+    this.#end(member, false);
   }
 
   startKubelet(member: number): void {
@@ -273,7 +279,7 @@ export class NodePool {
   #restartClients(member: number): void {
     this.#heartbeat.restart(member);
     this.#kubelets.restart(member);
-    this.#eventClients.restart(member);
+    this.#events.restart(member);
   }
 
   /** The runtime answers nothing for so long; `isGone`: not even for its status. */
@@ -297,7 +303,7 @@ export class NodePool {
     const client = this.#kubelets.client(member);
     const known = this.#podWatches[member];
     if (known === undefined) {
-      const podSink = new PodSink(this.pods, member, preloaded);
+      const podSink = new PodSink(this.pods, this.pauses, member, preloaded);
       this.#podSinks[member] = podSink;
       const reopened = this.#o.heartbeatCohort;
       const byNode = { fieldSelector: { field: 'spec.nodeName', value: name }, reopened } as const;
@@ -319,8 +325,8 @@ export class NodePool {
     const usage = new NodeUsage(count);
     const roomBytes = group.capacity.ephemeralBytes / ctx.constants.get('kubelet.imageDiskRatio');
     const workerOf = (slot: number) => this.pods.workerOf(slot);
-    const send = (member: number, call: ApiCall, op: number) =>
-      this.#kubelets.call(member, call, op);
+    const send = this.#send;
+    const seen = (slot: number) => this.pods.seen(slot);
     return {
       group,
       observer,
@@ -348,7 +354,8 @@ export class NodePool {
         evented: group.kubelet.eventedPleg,
         onDemand: group.kubelet.onDemandRelist,
         hungUntilNs: (node) => this.#runtime.hungUntilNs(node),
-        seen: (_node, slot) => this.pods.seen(slot),
+        seen: (node, slot) =>
+          this.pauses.has(node) ? this.pauses.defer(node, seen, slot) : seen(slot),
       }),
       status: new StatusManager(ctx, {
         name,
@@ -373,8 +380,9 @@ export class NodePool {
         inUseChanged: (member) => this.status.changed(member),
         mounted: (worker) => this.pods.starter.sandbox(worker),
       }),
-      record: (worker, reason, container) => this.#record(worker, reason, container),
-      forgetEvents: ({ member, pod }) => this.#recorders.get(member)?.forget(pod),
+      record: ({ member, pod }, reason, container) =>
+        this.#events.record(member, pod, reason, container),
+      forgetEvents: ({ member, pod }) => this.#events.forget(member, pod),
       hasNetwork: (member) => this.joiner.hasNetwork(member),
       evictionVerdict: (member, pod) => this.evictions.verdict(member, pod),
       memoryChanged: (member) => this.evictions.changed(member, 'memory'),
@@ -388,7 +396,7 @@ export class NodePool {
       pool: this,
       options: this.#o,
       ops: this.#ops,
-      send: (member: number, call: ApiCall, op: number) => this.#kubelets.call(member, call, op),
+      send: this.#send,
       setState: (member: number, state: NodeState) => {
         this.#state[member] = STATES.indexOf(state);
       },
@@ -450,16 +458,6 @@ export class NodePool {
   #reported({ pod }: PodWorker, status: PodStatus): void {
     if (status.phase !== 'Running' || !status.ready) return;
     this.#o.observer.podStage(pod.meta.uid, 'reported', this.#ctx.sim.nowNs);
-  }
-
-  #record(worker: PodWorker, reason: string, container = ''): void {
-    const { member, pod } = worker;
-    let recorder = this.#recorders.get(member);
-    if (recorder === undefined) {
-      recorder = this.#o.library.recorder(this.#eventClients.client(member));
-      this.#recorders.set(member, recorder);
-    }
-    recorder.record(pod, reason, container);
   }
 
   #pulledImage(member: number, image: ContainerImage): void {

@@ -2,16 +2,19 @@
 
 import type { ReflectorSink } from '../client-go/index.ts';
 import type { KubeObject, Node, Pod, WatchEvent } from '../objects/index.ts';
+import type { Pauses } from './pauses.ts';
 import type { PodWorkers } from './pod-workers.ts';
 
 export class PodSink implements ReflectorSink {
   readonly #pods: PodWorkers;
+  readonly #pauses: Pauses;
   readonly #member: number;
   /** The next list is what has been running here. */
   #resumed: boolean;
 
-  constructor(pods: PodWorkers, member: number, resumed: boolean) {
+  constructor(pods: PodWorkers, pauses: Pauses, member: number, resumed: boolean) {
     this.#pods = pods;
+    this.#pauses = pauses;
     this.#member = member;
     this.#resumed = resumed;
   }
@@ -22,12 +25,20 @@ export class PodSink implements ReflectorSink {
   }
 
   replace(items: readonly KubeObject[]): void {
+    if (this.#pauses.has(this.#member)) {
+      this.#pauses.defer(this.#member, this.replace.bind(this), items);
+      return;
+    }
     // A watch of pods brings pods.
     this.#pods.replace(this.#member, items as readonly Pod[], this.#resumed);
     this.#resumed = false;
   }
 
   events(events: readonly WatchEvent[]): void {
+    if (this.#pauses.has(this.#member)) {
+      this.#pauses.defer(this.#member, this.events.bind(this), [...events]);
+      return;
+    }
     for (const { type, object } of events) {
       if (object === null) continue;
       const pod = object as Pod;

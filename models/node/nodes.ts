@@ -131,17 +131,18 @@ export class Nodes {
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'exit', `kubelet/${node}`, 'killed');
   }
 
-  /** The machine stands still: nobody is told, and its kernel answers nothing. */
-  pause(node: string): void {
+  /** The machine stands still, or its kubelet alone (`subject` says so); nobody is told. */
+  pause(node: string, subject = node): void {
     const { pool, member } = this.#place(node);
-    pool.killKubelet(member, true);
-    this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'nodePaused', node, '');
+    pool.pauses.begin(member);
+    pool.leases.tellApart(member);
+    this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'nodePaused', subject, '');
   }
 
-  resume(node: string): void {
+  resume(node: string, subject = node): void {
     const { pool, member } = this.#place(node);
-    pool.startKubelet(member);
-    this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'nodeResumed', node, '');
+    pool.pauses.end(member);
+    this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'nodeResumed', subject, '');
   }
 
   startKubelet(node: string): void {

@@ -79,4 +79,16 @@ test('Restarts of containers count on with a new kubelet, and a boot is one more
   assert.equal(restartsWith({ at: '70s', kill: 'node/worker-0', for: '2s' }), before + 1);
 });
 
+for (const pause of ['node/worker-0', 'kubelet/worker-0']) {
+  test(`After a pause of ${pause} nothing begins anew: what waited goes on at once.`, () => {
+    const load = [{ name: 'web', start: '10s', create: { name: 'web', replicas: 1 } }];
+    const at = (horizon: string) => run([{ at: '5s', pause, for: '70s' }], horizon, { load });
+    const during = at('74s');
+    assert.deepEqual([readyOf(during), pods(during)[0].status.phase], ['Unknown', 'Pending']);
+    const after = at('79s');
+    assert.deepEqual([readyOf(after), pods(after)[0].status.phase], ['True', 'Running']);
+    assert.equal(posts(after, 'nodes'), 0);
+  });
+}
+
 test.run();

@@ -1,0 +1,56 @@
+/**
+ * Kubelets that stand still. The one idea: such a kubelet keeps all that it knows; what it would
+ * say, and what it would learn of pods from the API and from its runtime, waits until it goes on.
+ *
+ * *Left out:* its timers run on, so a start that the runtime has begun goes on; its watches are
+ * opened anew when they end.
+ */
+import type { ClientPopulation } from '../client-go/index.ts';
+import type { ApiCall } from '../objects/index.ts';
+
+interface Pause {
+  /** Faults that hold it: one of its machine, one of its process. */
+  holds: number;
+  waiting: (() => void)[];
+}
+
+export class Pauses {
+  readonly #of = new Map<number, Pause>();
+
+  begin(member: number): void {
+    const pause = this.#of.get(member);
+    if (pause === undefined) this.#of.set(member, { holds: 1, waiting: [] });
+    else pause.holds++;
+  }
+
+  end(member: number): void {
+    const pause = this.#of.get(member);
+    if (pause === undefined || --pause.holds > 0) return;
+    this.#of.delete(member);
+    for (const step of pause.waiting) step();
+  }
+
+  /** The kubelet ended, and with it what waited. */
+  clear(member: number): void {
+    const pause = this.#of.get(member);
+    if (pause !== undefined) pause.waiting = [];
+  }
+
+  has(member: number): boolean {
+    return this.#of.size > 0 && this.#of.has(member);
+  }
+
+  /** Of a member that stands still; arguments apart, so that callers make no closure. */
+  defer<A extends unknown[]>(member: number, step: (...args: A) => void, ...args: A): void {
+    this.#of.get(member)?.waiting.push(() => step(...args));
+  }
+
+  /** How members make calls with these clients. */
+  sender(clients: ClientPopulation): (member: number, call: ApiCall, tag: number) => void {
+    const send = (member: number, call: ApiCall, tag: number): void => {
+      if (this.has(member)) this.defer(member, send, member, call, tag);
+      else clients.call(member, call, tag);
+    };
+    return send;
+  }
+}
