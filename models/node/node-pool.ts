@@ -115,11 +115,8 @@ export class NodePool {
     const stream = (purpose: string): Stream => ctx.sim.stream(`${name}/${purpose}`);
     this.#stream = stream('phases').u32();
     const nsOf = { kubelet: Number.POSITIVE_INFINITY, heartbeat: heartbeatTimeoutNs(group) };
-    this.#kubelets = this.#population({
-      qps: kubelet.qps,
-      burst: kubelet.burst,
-      timeoutNs: nsOf.kubelet,
-    });
+    const { qps, burst } = kubelet;
+    this.#kubelets = this.#population({ qps, burst, timeoutNs: nsOf.kubelet });
     this.#heartbeat = this.#population({ qps: Infinity, burst: 1, timeoutNs: nsOf.heartbeat });
     const eventClients = this.#population({
       qps: kubelet.eventQps,
@@ -326,7 +323,6 @@ export class NodePool {
     const roomBytes = group.capacity.ephemeralBytes / ctx.constants.get('kubelet.imageDiskRatio');
     const workerOf = (slot: number) => this.pods.workerOf(slot);
     const send = this.#send;
-    const seen = (slot: number) => this.pods.seen(slot);
     return {
       group,
       observer,
@@ -354,8 +350,7 @@ export class NodePool {
         evented: group.kubelet.eventedPleg,
         onDemand: group.kubelet.onDemandRelist,
         hungUntilNs: (node) => this.#runtime.hungUntilNs(node),
-        seen: (node, slot) =>
-          this.pauses.has(node) ? this.pauses.defer(node, seen, slot) : seen(slot),
+        seen: (node, slot) => this.#seen(node, slot),
       }),
       status: new StatusManager(ctx, {
         name,
@@ -453,6 +448,11 @@ export class NodePool {
       default:
         this.#statuses.onResult(op, result);
     }
+  }
+
+  #seen(member: number, slot: number): void {
+    if (this.pauses.has(member)) this.pauses.defer(member, this.#seen.bind(this), member, slot);
+    else this.pods.seen(slot);
   }
 
   #reported({ pod }: PodWorker, status: PodStatus): void {
