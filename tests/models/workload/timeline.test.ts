@@ -23,7 +23,7 @@ function newTimeline() {
   const uids = new Uids();
   const create = (): number => {
     const meta = metaOf(uids, 0, { name: `pod`, namespace: 'default', labels: {} });
-    const spec = { containers: [], initContainers: [] };
+    const spec = { containers: [], initContainers: [], volumes: [] };
     // The timeline reads nothing else of it.
     const pod = { resource: 'pods', meta, spec, nodeName: '' } as unknown as Pod & Deployment;
     timeline.created(pod, 0);
