@@ -402,7 +402,9 @@ export class PodWorkers {
     if (sameStatus(before, status)) return;
     worker.status = status;
     worker.version++;
-    if (status.phase === 'Running' && before.phase !== 'Running') this.metrics.started(worker);
+    // After a boot the API has said Running all along.
+    const isNew = before.phase !== 'Running' || (!worker.counted && worker.state === 'running');
+    if (status.phase === 'Running' && isNew) this.metrics.started(worker);
     if (status.ready) this.links.observer.podStage(worker.pod.meta.uid, 'ready', nowNs);
     this.links.status.update(worker);
   }

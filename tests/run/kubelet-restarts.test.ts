@@ -91,4 +91,11 @@ for (const pause of ['node/worker-0', 'kubelet/worker-0']) {
   });
 }
 
+test('Pods that are started anew after a boot are among the running pods of their kubelet.', () => {
+  const objects = [{ kind: 'Deployment', name: 'web', replicas: 2 }];
+  const { result } = run([{ at: '5s', kill: 'node/worker-0', for: '2s' }], '30s', { objects });
+  const running = result.metrics.levels.find(({ name }) => name === 'kubelet_running_pods');
+  assert.equal(running?.perSegment.at(-1)?.last, 2);
+});
+
 test.run();
