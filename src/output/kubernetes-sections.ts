@@ -301,9 +301,9 @@ export const POD_HEADS = ['pods started', 'not started', 'start-up p50', 'p99', 
 export function podSpans(point: PointSummary): Span[] {
   const { pods } = point;
   if (pods === undefined) return POD_HEADS.map(() => span(NONE, 'dim'));
-  const { unscheduled, starting, rejected, failed, notCreated } = pods;
+  const { unscheduled, starting, deletedEarly, rejected, failed, notCreated } = pods;
   // Pods of workloads that were refused are not there either.
-  const missing = unscheduled + starting + failed + Math.max(rejected, notCreated);
+  const missing = unscheduled + starting + deletedEarly + failed + Math.max(rejected, notCreated);
   const startup = metricsNamed(point, POD_STARTUP_METRIC).find(
     (m) => m.labels.kind === 'stateless',
   );

@@ -15,11 +15,15 @@ const BEFORE_S = 10;
 const POD = hollowPod('cpu: 10m, memory: 10MiB');
 
 /** Acts and what they are in a scenario; those of users' namespaces have no counterpart. */
-const ACTS: Readonly<Record<string, string>> = {
-  deploy: `name: web, create: { kind: Deployment, replicas: 20, service: ClusterIP, template: ${POD} }`,
+const ACTS: Readonly<Record<string, string | readonly string[]>> = {
+  deploy: [
+    `name: web, create: { kind: Deployment, replicas: 20, template: ${POD} }`,
+    'name: front, create: { kind: Service, selector: { app: web } }',
+  ],
   scale: 'name: more, scale: { target: web, replicas: 40 }',
   rollout: 'name: again, rollout: { target: web }',
   'delete-deployment': 'name: web-ends, delete: { target: web }',
+  'delete-service': 'name: front-ends, delete: { target: front }',
   bare: `name: alone, create: { kind: Pod, template: ${POD} }`,
   'delete-bare': 'name: alone-ends, delete: { target: alone }',
   statefulset: `name: db, create: { kind: StatefulSet, replicas: 5, template: ${POD} }`,
@@ -60,11 +64,16 @@ function simulated(acts: readonly MeasuredRow[], act: MeasuredRow): Counts {
   const at = (second: string) => BEFORE_S + Number(second);
   const loads = acts
     .filter(({ act: name, from_s }) => name in ACTS && Number(from_s) <= Number(act.from_s))
-    .map(({ act: name, from_s }) => ({ atS: at(from_s), load: ACTS[name] }));
+    .flatMap(({ act: name, from_s }) =>
+      [ACTS[name]].flat().map((load) => ({ atS: at(from_s), load })),
+    );
   const head = `horizon: ${at(act.to_s).toFixed(1)}s\nwarmup: ${at(act.from_s).toFixed(1)}s`;
   const { metrics } = hollowCluster(head, loads);
   const counts: Counts = new Map();
   for (const { labels, name, perSegment } of metrics.counters) {
+    // Those of kubectl are not counted.
+    if (name === 'wavetank_load_requests')
+      add(counts, VERBS[labels.verb], labels.resource, -perSegment[0]);
     if (name !== 'apiserver_request_total' || perSegment[0] === 0) continue;
     const { code, resource, subresource, verb } = labels;
     const isCounted = Number(code) < 300 && Object.values(VERBS).includes(verb);
