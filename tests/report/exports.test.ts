@@ -167,7 +167,13 @@ const trace = JSON.parse([...perfettoTrace(run)].join('')) as { traceEvents: Tra
 
 test('a trace has a process for each component', () => {
   const names = trace.traceEvents.filter(({ ph }) => ph === 'M').map(({ args }) => args?.name);
-  for (const name of ['faults', 'pods', 'control-plane/0', 'kube-apiserver/0', 'kube-scheduler/0']) {
+  for (const name of [
+    'faults',
+    'pods',
+    'control-plane/0',
+    'kube-apiserver/0',
+    'kube-scheduler/0',
+  ]) {
     assert.ok(names.includes(name), `${name} of ${names}`);
   }
   assert.equal(new Set(names).size, names.length);
