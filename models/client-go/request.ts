@@ -127,7 +127,7 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
 
   send(events: readonly WatchEvent[], bytes: number): boolean {
     this.#unreadBytes += bytes;
-    return this.#transport.stream(this, { events, bytes }, bytes);
+    return this.#transport.stream(this, { events, bytes });
   }
 
   get blockedNs(): number {
@@ -162,7 +162,7 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
   }
 
   end(reason: string): void {
-    this.#transport.stream(this, reason, 0);
+    this.#transport.stream(this, reason);
   }
 
   /** Its client ends a watch, or the try that follows it. */

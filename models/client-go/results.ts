@@ -18,6 +18,6 @@ export function noAnswer(reason: NoAnswer): ApiResult {
   };
 }
 
-export function isSuccess(result: ApiResult): boolean {
+export function isSuccess(result: Pick<ApiResult, 'code'>): boolean {
   return result.code >= 200 && result.code < 300;
 }

@@ -233,11 +233,12 @@ export class Transport implements DialerHost, TransportEvents {
     connection.toClient(bytes, this.#answerType, r.slot, r.generation);
   }
 
-  stream(r: ApiRequest, batch: Batch, bytes: number): boolean {
+  stream(r: ApiRequest, batch: Batch): boolean {
     const connection = r.http;
     if (connection === null || r.state === 'done') return r.isDeaf;
     if (r.batches === null) r.batches = [batch];
     else r.batches.push(batch);
+    const bytes = typeof batch === 'string' ? 0 : batch.bytes;
     const size = (50 + bytes) * (r.call.members ?? 1);
     connection.toClient(size, this.#batchType, r.slot, r.generation);
     return true;

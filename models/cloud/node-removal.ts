@@ -12,7 +12,7 @@ import type { Waitable } from '../../src/core/index.ts';
 import type { Counter } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { AutoscalerScenario } from '../../src/scenario/types.ts';
-import type { ApiClient, PendingCall } from '../client-go/index.ts';
+import { type ApiClient, isSuccess, type PendingCall } from '../client-go/index.ts';
 import type { ApiCall, KubeObject, Node, Pod } from '../objects/index.ts';
 import type { Cloud } from './cloud.ts';
 import { type DrainRules, isOfDaemonSet, podsToMove } from './drainability.ts';
@@ -209,5 +209,5 @@ export class NodeRemovals {
 }
 
 function hasSucceeded({ result }: PendingCall): boolean {
-  return result !== null && result.code >= 200 && result.code < 300;
+  return result !== null && isSuccess(result);
 }

@@ -8,7 +8,13 @@
 import type { Constants, Simulation, Waitable } from '../../src/core/index.ts';
 import type { Metrics } from '../../src/metrics/index.ts';
 import type { ControllerManagerScenario } from '../../src/scenario/types.ts';
-import type { ApiClient, EventRecorder, Informer, WorkQueue } from '../client-go/index.ts';
+import {
+  type ApiClient,
+  type EventRecorder,
+  type Informer,
+  isSuccess,
+  type WorkQueue,
+} from '../client-go/index.ts';
 import type { Clock } from '../machine/index.ts';
 import {
   type ApiCall,
@@ -92,7 +98,7 @@ export function* perform(client: ApiClient, call: ApiCall): Sync {
 
 /** '' or metav1.StatusReason. */
 export function errorOf(result: ApiResult): string {
-  if (result.code >= 200 && result.code < 300) return '';
+  if (isSuccess(result)) return '';
   return result.reason === '' ? `HTTP ${result.code}` : result.reason;
 }
 

@@ -8,9 +8,11 @@
  *
  * In very large clusters one PUT may stand for several nodes (`LeaseCohorts`).
  */
+
 import { mixUniform, type Stream } from '../../src/core/index.ts';
 import type { Counter } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
+import { isSuccess } from '../client-go/index.ts';
 import type { ApiCall, ApiResult, KubeObject, Lease } from '../objects/index.ts';
 import { LeaseCohorts } from './lease-cohorts.ts';
 
@@ -133,7 +135,7 @@ export class LeaseKeeper {
   }
 
   onResult(member: number, tag: number, result: ApiResult): void {
-    const ok = result.code >= 200 && result.code < 300;
+    const ok = isSuccess(result);
     if (tag === LEASE_PUT) this.#onPut(member, ok, result);
     else if (ok) this.#ensured(member, result.object, tag === LEASE_CREATE);
     else if (tag === LEASE_GET && result.code === 404) this.#create(member);

@@ -8,9 +8,11 @@
  * for its certificate (kubernetes#112170); drivers that register (CSINode); before 1.31 the first
  * status of a kubelet that starts again could be NotReady, by a race (kubernetes#124430).
  */
+
 import type { EventId, Stream } from '../../src/core/index.ts';
 import type { Tally } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
+import { isSuccess } from '../client-go/index.ts';
 import type { ApiCall, ApiResult } from '../objects/index.ts';
 import { makeCertificateRequest, makeNode } from './node-objects.ts';
 import type { NodePool, NodePoolOptions, NodeState } from './node-pool.ts';
@@ -99,6 +101,10 @@ export class NodeJoiner {
     this.#due = isLost ? [] : null;
   }
 
+  get isZoneLost(): boolean {
+    return this.#due !== null;
+  }
+
   /** A new kubelet on a machine that has been running. */
   restart(member: number): void {
     this.#startKubelet(member, this.#restartNs);
@@ -149,9 +155,9 @@ export class NodeJoiner {
     this.#hungUntilNs.delete(member);
   }
 
-  onResult({ member, detail }: Op, { code }: ApiResult): void {
+  onResult({ member, detail }: Op, result: ApiResult): void {
     // What exists already is this node's own.
-    const ok = (code >= 200 && code < 300) || code === 409;
+    const ok = isSuccess(result) || result.code === 409;
     if (!ok) {
       const failed = this.#tries.get(member) ?? 0;
       this.#tries.set(member, failed + 1);

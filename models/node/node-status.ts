@@ -10,8 +10,10 @@
  * A report that changes nothing tells nobody anything: in very large clusters the members of a
  * cohort make them in turns, each for all.
  */
+
 import { mixUniform, type Stream } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
+import { isSuccess } from '../client-go/index.ts';
 import type { ApiCall, ApiResult, ConditionStatus, KubeObject, Node } from '../objects/index.ts';
 
 export const STATUS_PATCH = 3;
@@ -135,7 +137,7 @@ export class NodeStatusKeeper {
   }
 
   onResult(member: number, tag: number, result: ApiResult): void {
-    const ok = result.code >= 200 && result.code < 300;
+    const ok = isSuccess(result);
     if (ok && tag === STATUS_GET) this.#patch(member);
     else if (ok) this.#reported(member);
     else if (++this.#tries[member] < TRIES_MAX) this.#get(member);

@@ -32,7 +32,6 @@ export class Nodes {
   readonly #proxies = new Map<ProxyCohort, KubeProxies>();
   /** With the number that the pool's first node has among them. */
   readonly #proxiesOf = new Map<NodePool, { proxies: KubeProxies; first: number }>();
-  readonly #lostZones = new Set<string>();
   /** Machines that are no more, until they are ordered again: nothing boots them. */
   readonly #givenBack = new Set<string>();
   readonly #downloads: DownloadShares;
@@ -203,15 +202,11 @@ export class Nodes {
 
   /** While a zone is lost no machine is to be had there. */
   setZone(zone: string, isLost: boolean): void {
-    if (isLost) this.#lostZones.add(zone);
-    else this.#lostZones.delete(zone);
     for (const pool of this.pools) if (pool.zone === zone) pool.joiner.setZone(isLost);
   }
 
   #poolsOf(group: string): NodePool[] {
-    return this.pools.filter(
-      (pool) => pool.group.name === group && !this.#lostZones.has(pool.zone),
-    );
+    return this.pools.filter((pool) => pool.group.name === group && !pool.joiner.isZoneLost);
   }
 
   /** The machine of a node is given back, with all that runs on it; the API is not told. */

@@ -14,7 +14,7 @@
 import { mixUniform, type Stream } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { KubeletScenario } from '../../src/scenario/types.ts';
-import { NO_SINK, type Reflector, type ReflectorSink } from '../client-go/index.ts';
+import { isSuccess, NO_SINK, type Reflector, type ReflectorSink } from '../client-go/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -203,7 +203,7 @@ export class PodVolumes {
   onResult(op: Op, result: ApiResult): void {
     const worker = this.#worker(op.slot, op.serial);
     if (worker === null) return;
-    const ok = result.code >= 200 && result.code < 300;
+    const ok = isSuccess(result);
     if (op.kind === 'token' && !ok && result.code !== 404) {
       worker.tokenTries++;
       this.#sim.schedule(volumeRetryNs(op.detail), this.#retryType, op.slot, op.serial);

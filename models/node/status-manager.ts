@@ -4,8 +4,10 @@
  * meanwhile are sent as one, later. What failed is tried again with the batch, every 10 s, and
  * what others have written over (the node controller: not ready) is set right (needsReconcile).
  */
+
 import type { Tally } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
+import { isSuccess } from '../client-go/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -153,7 +155,7 @@ export class StatusManager {
     const status = sender?.status ?? worker.status;
     if (result.code === 404 || (result.code === 409 && kind !== 'statusGet')) {
       this.#o.gone(worker);
-    } else if (result.code < 200 || result.code >= 300) {
+    } else if (!isSuccess(result)) {
       this.#retry(worker, sender);
     } else if (kind === 'statusGet') {
       if (this.#got(worker, result, status, sentVersion)) return;

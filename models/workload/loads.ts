@@ -13,7 +13,12 @@ import type {
   PodTemplateScenario,
   TracePod,
 } from '../../src/scenario/types.ts';
-import type { ApiClient, ClientLibrary, ClientOptions } from '../client-go/index.ts';
+import {
+  type ApiClient,
+  type ClientLibrary,
+  type ClientOptions,
+  isSuccess,
+} from '../client-go/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -111,7 +116,7 @@ export class LoadMeter {
       this.#outcomes.set(outcomeKey, counter);
     }
     counter.add(members);
-    if (result.code >= 200 && result.code < 300) tally.recordMany(latencyNs, members);
+    if (isSuccess(result)) tally.recordMany(latencyNs, members);
   }
 }
 
@@ -194,8 +199,8 @@ export class Load {
   }
 
   #send(call: ApiCall): void {
-    this.#meter.send(this.#client, call, this.#ctx.sim.nowNs, ({ code }) => {
-      if (code < 200 || code >= 300) this.hasFailed = true;
+    this.#meter.send(this.#client, call, this.#ctx.sim.nowNs, (result) => {
+      if (!isSuccess(result)) this.hasFailed = true;
     });
   }
 

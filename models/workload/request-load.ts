@@ -9,7 +9,7 @@
 import type { Stream } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { LoadScenario } from '../../src/scenario/types.ts';
-import type { ApiClient, InformerOptions } from '../client-go/index.ts';
+import { type ApiClient, type InformerOptions, isSuccess } from '../client-go/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -109,7 +109,7 @@ export class RequestLoad {
     if (sim.nowNs >= this.#load.stopNs) return;
     this.#meter.send(this.#client, this.#call(), sim.nowNs, (result) => {
       this.#onAnswer(result);
-      const good = result.code >= 200 && result.code < 300;
+      const good = isSuccess(result);
       sim.schedule(good ? 0 : PAUSE_AFTER_ERROR_NS, this.#issueType);
     });
   }
