@@ -10,12 +10,14 @@
  * Every eighth scenario runs twice, once from the reference queue in other slices, and must give
  * the same events.
  */
+
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { stringify } from 'yaml';
 import type { EtcdCluster } from '../models/etcd/index.ts';
+import { compareText } from '../src/core/index.ts';
 import { buildKubernetes } from '../src/run/build-kubernetes.ts';
 import { type ClusterBuilder, createRun, type QueueName } from '../src/run/index.ts';
 import { stored } from '../src/run/unfinished.ts';
@@ -193,7 +195,7 @@ function main(): void {
     more: (i) => i < count && (!timed || Date.now() < endMs),
     onFailure: (failure) => report(failure, values.out ?? 'results/fuzz'),
   });
-  const verbs = Object.entries(totals.verbs).sort(([a], [b]) => (a < b ? -1 : 1));
+  const verbs = Object.entries(totals.verbs).sort(([a], [b]) => compareText(a, b));
   process.stdout.write(
     `${totals.scenarios} scenarios, ${(totals.simulatedNs / 3600e9).toFixed(2)} h simulated, ` +
       `${totals.events} events, ${totals.invalid} refused, ${totals.failures.length} failed\n` +

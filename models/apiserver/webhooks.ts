@@ -11,7 +11,7 @@
  * Left out: match conditions, object and namespace selectors, side effects, what a webhook changes,
  * ValidatingAdmissionPolicy (its CPU is in the cost of admission).
  */
-import type { Stream } from '../../src/core/index.ts';
+import { compareText, type Stream } from '../../src/core/index.ts';
 import { createSampler, type DistributionSpec, type Sampler } from '../../src/dist/index.ts';
 import type { Counter, Tally } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
@@ -143,7 +143,7 @@ export class WebhookTable {
   readonly #admission: Admission = { ns: 0, failed: '' };
 
   constructor(ctx: ModelContext, instance: string, scenarios: readonly WebhookScenario[]) {
-    const sorted = [...scenarios].sort((a, b) => (a.name < b.name ? -1 : 1));
+    const sorted = [...scenarios].sort((a, b) => compareText(a.name, b.name));
     this.all = sorted.map((scenario) => new Webhook(ctx, instance, scenario));
     this.#conversions = this.all.filter((w) => w.options.kind === 'conversion').length;
   }

@@ -12,7 +12,7 @@
  * Left out: elections of the sidecars, expansion, snapshots, quotas of volumes a node; the zone of
  * a volume whose node is deleted while it is made.
  */
-import { hashText, type Waitable } from '../../src/core/index.ts';
+import { compareText, hashText, type Waitable } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import {
   type ApiClient,
@@ -218,7 +218,7 @@ export class VolumeDriver {
       const zone = node.meta.labels[LABEL_ZONE];
       if (zone !== undefined) byZone.set(zone, node);
     }
-    const zones = [...byZone.keys()].sort((a, b) => (a < b ? -1 : 1));
+    const zones = [...byZone.keys()].sort(compareText);
     const [, set = meta.name, ordinal = '0'] = /([^-]*)-(\d+)$/.exec(meta.name) ?? [];
     const index = Number.parseInt(hashText(set).slice(0, 8), 16) + Number(ordinal);
     return byZone.get(zones[index % zones.length]);

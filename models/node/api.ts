@@ -1,4 +1,5 @@
 /** What kubelets and kube-proxies are built with. */
+import type { Judged } from '../../src/metrics/index.ts';
 import type { ClientLibrary } from '../client-go/index.ts';
 import type { ClusterObserver, ClusterWitness, Uids } from '../objects/index.ts';
 
@@ -16,8 +17,8 @@ export interface NodesOptions {
   readonly cloud: boolean;
   /** Equal nodes whose heartbeats may be one call that stands for each; default 1. */
   readonly heartbeatCohort?: number;
-  /** Of the metrics that thresholds judge. */
-  readonly selectors?: readonly string[];
+  /** Pools that they select are measured apart, however many there are. */
+  readonly thresholds?: readonly Judged[];
   /** Signs the certificate of a new node; absent: it is good for ever. */
   readonly sign?: (node: string) => void;
   /**

@@ -3,6 +3,7 @@
  * runtimes, the registry that they share, and their kube-proxies.
  */
 import { assert } from '../../src/core/index.ts';
+import { Apart, OTHERS } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { NodeGroupScenario } from '../../src/scenario/types.ts';
 import type { Clock } from '../machine/index.ts';
@@ -24,10 +25,6 @@ import { NodePool, type NodeState } from './node-pool.ts';
 import { PodMetrics } from './pod-metrics.ts';
 import type { CrashLoops } from './pod-worker.ts';
 import { type ProxyCohort, type ProxyPool, proxyCohorts } from './proxy-cohorts.ts';
-
-/** Groups with resources of their own: in an imported cluster each node may be a group. */
-const GROUPS_APART_MAX = 30;
-const OTHER_GROUPS = 'nodes/(others)';
 
 export class Nodes {
   readonly pools: readonly NodePool[];
@@ -67,14 +64,15 @@ export class Nodes {
     // An imported cluster has hundreds of groups, and each has the same thousands of images.
     const lists = new Set(groups.map(({ images }) => images));
     const images = new Map([...lists].map((list) => [list, new PresentImages(list)]));
-    const apart = measuredApart(groups, options.selectors ?? []);
+    const apart = new Apart('wavetank_resource_', 'resource', options.thresholds ?? []);
     let firstMember = 0;
     this.pools = layouts.map((layout, i) => {
       const proxies = this.#addProxies(layout, cohorts[i], options);
-      const pool = new NodePool(ctx, layout.name, {
+      const { name } = layout;
+      const pool = new NodePool(ctx, name, {
         ...options,
         ...layout,
-        measuredAs: apart.has(layout.group) ? layout.name : OTHER_GROUPS,
+        measuredAs: apart.admits([`${name}/runtime`, `${name}/pull`]) ? name : `nodes/${OTHERS}`,
         firstMember,
         downloads,
         metrics,
@@ -317,12 +315,6 @@ export class Nodes {
     this.#places = places;
     return places;
   }
-}
-
-/** The first ones, and those that a threshold names. */
-function measuredApart(groups: readonly NodeGroupScenario[], selectors: readonly string[]) {
-  const isNamed = (name: string) => selectors.some((text) => text.includes(`nodes/${name}/`));
-  return new Set(groups.filter(({ name }, i) => i < GROUPS_APART_MAX || isNamed(name)));
 }
 
 /** A pool for each zone of a group, which takes its nodes in turn; `limits`: index of the group. */

@@ -9,9 +9,8 @@
  * without an owner, and pods that were lost while they started, have none. A pod of a node that
  * stands still counts as serving.
  */
-import { type Level, parseSelector, type Selector, type Tally } from '../../src/metrics/index.ts';
+import { Apart, type Judged, type Level, OTHERS, type Tally } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
-import type { ThresholdScenario } from '../../src/scenario/types.ts';
 import {
   type ClusterWitness,
   controllerOf,
@@ -27,12 +26,6 @@ const OUTAGE_BUCKETS = [
   720, 900, 1200, 1800, 3600,
 ];
 
-/**
- * Apps with a level of their own: the first ones, and those that a threshold names. A series for
- * each of 3,000 made 700 MB of `timeseries.csv`.
- */
-const APPS_MAX = 30;
-const OTHER_APPS = '(others)';
 const SERVING = 'wavetank_pods_serving';
 
 /** A pod that has stopped to serve. */
@@ -62,19 +55,15 @@ export class Fates implements ClusterWitness {
   /** Entries of kernels, by the pod that they point to. */
   readonly #entries = new Map<number, number>();
   readonly #apps = new Map<string, Level>();
-  readonly #asked: readonly Selector[];
+  readonly #apart: Apart;
   readonly #podStages = new Map<string, Tally>();
   readonly #nodeStages = new Map<string, Tally>();
   readonly #endpoints: { readonly serving: Level; readonly gone: Level };
   #namespaceDeletions: Tally | null = null;
 
-  constructor(ctx: ModelContext, thresholds: readonly ThresholdScenario[]) {
+  constructor(ctx: ModelContext, thresholds: readonly Judged[]) {
     this.#ctx = ctx;
-    this.#asked = thresholds.flatMap(({ metric, each = [] }) => {
-      if (!metric.includes(SERVING)) return [];
-      const selector = parseSelector(metric);
-      return selector.matchers.length > 0 || each.includes('app') ? [selector] : [];
-    });
+    this.#apart = new Apart(SERVING, 'app', thresholds);
     const endpoints = (state: string): Level =>
       ctx.metrics.level(
         'wavetank_service_endpoints',
@@ -226,16 +215,12 @@ export class Fates implements ClusterWitness {
     const app = meta.labels.app ?? '';
     const known = this.#apps.get(app);
     if (known !== undefined) return known;
-    const isAsked = this.#asked.some((one) => one.matches({ name: SERVING, labels: { app } }));
-    const label = isAsked || this.#apps.size < APPS_MAX ? app : OTHER_APPS;
-    const level =
-      this.#apps.get(label) ??
-      this.#ctx.metrics.level(
-        SERVING,
-        { app: label },
-        { help: 'Pods whose containers run and are ready, whatever the API says, by label app.' },
-      );
-    this.#apps.set(app, level).set(label, level);
+    const level = this.#ctx.metrics.level(
+      SERVING,
+      { app: this.#apart.admits([app]) ? app : OTHERS },
+      { help: 'Pods whose containers run and are ready, whatever the API says, by label app.' },
+    );
+    this.#apps.set(app, level);
     return level;
   }
 

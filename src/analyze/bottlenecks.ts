@@ -1,7 +1,7 @@
 /** Which resource limits the run: ranked by utilization and by share of all waiting. */
+import { compareText } from '../core/index.ts';
 import type { ResourceResult } from '../metrics/index.ts';
 import { type Estimate, estimate } from './estimate.ts';
-import { compareText } from './labels.ts';
 import type { Independent } from './twins.ts';
 
 export interface ResourceRank {

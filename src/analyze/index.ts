@@ -93,7 +93,7 @@ export {
   ksPValue,
   ksTwoSample,
 } from './kolmogorov-smirnov.ts';
-export { compareText, labelText, logfmt, metricText } from './labels.ts';
+export { labelText, logfmt, metricText } from './labels.ts';
 export {
   compareRows,
   type ExportedUnit,

@@ -1,10 +1,6 @@
 /** Labels as text and in order: logfmt (`op=put workload=writers`), names sorted by code unit. */
+import { compareText } from '../core/index.ts';
 import type { Labels } from '../metrics/index.ts';
-
-/** -1, 0 or 1 by UTF-16 code units: the same on every machine and locale. */
-export function compareText(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
-}
 
 /** Values with a space, a quote, an equals sign or nothing in them are quoted as in JSON. */
 export function logfmt(fields: Readonly<Record<string, string | number>>): string {

@@ -1,4 +1,5 @@
 /** One metric of one run in one window, as figures in exported units: a row of metrics.csv. */
+import { compareText } from '../core/index.ts';
 import {
   type CounterResult,
   type HistogramData,
@@ -11,7 +12,7 @@ import {
   sumOf,
   type TallyResult,
 } from '../metrics/index.ts';
-import { compareText, labelText } from './labels.ts';
+import { labelText } from './labels.ts';
 import type { WindowSelection } from './window.ts';
 
 export type MetricKind = 'counter' | 'level' | 'tally';

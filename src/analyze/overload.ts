@@ -1,9 +1,10 @@
 /** Is a point overloaded: do its queues or its requests in flight still grow at the horizon? */
 
+import { compareText } from '../core/index.ts';
 import type { MetricsResult } from '../metrics/index.ts';
 import type { RunResult } from '../run/index.ts';
 import { cappedGrowth, queueGrowth } from './growth.ts';
-import { compareText, labelText } from './labels.ts';
+import { labelText } from './labels.ts';
 import { counterSum } from './metric-row.ts';
 import { DROPPED, REQUEST_METRIC, REQUESTS_METRIC } from './outcome.ts';
 import { selectSegments } from './window.ts';

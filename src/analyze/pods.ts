@@ -2,10 +2,11 @@
  * What became of the pods of a run: how many started, how many did not and why, how fast they were
  * bound. Counts are of the whole run, means of a replication; nothing is dropped silently.
  */
+
 import { podStages } from '../../models/objects/index.ts';
+import { compareText } from '../core/index.ts';
 import { type CounterResult, sumOf } from '../metrics/index.ts';
 import type { PodCounts, PodReport, RunResult } from '../run/index.ts';
-import { compareText } from './labels.ts';
 import { counterSum, tallyData } from './metric-row.ts';
 import { selectSegments } from './window.ts';
 

@@ -2,6 +2,7 @@
  * Summary: what the results of a scenario or an experiment say. Plain data that every renderer
  * shares.
  */
+import { compareText } from '../core/index.ts';
 import { type HistogramData, type Labels, mergeHistograms } from '../metrics/index.ts';
 import type { OutageResult, RunResult } from '../run/index.ts';
 import type { DiskProfile, Scenario } from '../scenario/index.ts';
@@ -9,7 +10,7 @@ import { backWithin } from './back-within.ts';
 import { type Bottlenecks, rankBottlenecks } from './bottlenecks.ts';
 import { conditionsOf } from './conditions.ts';
 import { countKnown, type Estimate, Estimator } from './estimate.ts';
-import { compareText, labelText } from './labels.ts';
+import { labelText } from './labels.ts';
 import {
   compareRows,
   type ExportedUnit,

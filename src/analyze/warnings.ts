@@ -1,4 +1,5 @@
 /** Warnings: what to keep in mind before believing the figures, each with what to do about it. */
+import { compareText } from '../core/index.ts';
 import { SAMPLES_BEYOND_MIN } from '../metrics/index.ts';
 import type { RunResult } from '../run/index.ts';
 import {
@@ -7,7 +8,6 @@ import {
   WITHOUT_STALLS,
   type WorkloadScenario,
 } from '../scenario/index.ts';
-import { compareText } from './labels.ts';
 import { REQUEST_METRIC } from './outcome.ts';
 import type { PointSummary, ScenarioPoint } from './summary.ts';
 import { exceededLimits } from './supported-limits.ts';

@@ -1,6 +1,8 @@
 /** What ships with wavetank and what the models know, by name. */
+
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { compareText } from '../core/index.ts';
 import { createRun } from '../run/index.ts';
 import { jsonSchema, parseScenario } from '../scenario/index.ts';
 
@@ -86,5 +88,5 @@ export function metricEntries(): Entry[] {
   for (const { name, help: text } of [...counters, ...levels, ...tallies]) help.set(name, text);
   return [...help]
     .map(([name, text]) => ({ name, text }))
-    .sort((a, b) => (a.name < b.name ? -1 : 1));
+    .sort((a, b) => compareText(a.name, b.name));
 }

@@ -2,6 +2,7 @@
  * The core: event loop, random streams, engine-independent mathematics. Knows nothing of
  * Kubernetes.
  */
+export { compareText } from './compare-text.ts';
 export { type ConstantEntry, Constants } from './constants.ts';
 export { CHECKPOINT_EVENTS } from './digest.ts';
 export { dropFirst } from './drop-first.ts';

@@ -2,6 +2,7 @@
  * One histogram of a scrape, checked: a single series whose buckets ascend up to +Inf. Whatever is
  * wrong is told with its line.
  */
+import { compareText } from '../core/index.ts';
 import type { Report } from './problems.ts';
 import { type PrometheusSample, parseValue } from './prometheus-text.ts';
 import type { CalibrateInput } from './types.ts';
@@ -98,7 +99,7 @@ function isOneSeries(
   const series = new Set<string>();
   for (const sample of own) {
     const labels = Object.entries(sample.labels).filter(([label]) => label !== 'le');
-    labels.sort((a, b) => (a[0] < b[0] ? -1 : 1));
+    labels.sort((a, b) => compareText(a[0], b[0]));
     series.add(labels.map(([label, value]) => `${label}="${value}"`).join(','));
   }
   const seen = own.map((sample) => `${sample.name} ${sample.labels.le ?? ''}`);

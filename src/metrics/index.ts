@@ -3,6 +3,7 @@
  * results.
  */
 
+export { Apart, type Judged, OTHERS } from './apart.ts';
 export type { Counter } from './counter.ts';
 export { countOf } from './counts.ts';
 export { MetricsLimitError } from './errors.ts';

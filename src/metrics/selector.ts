@@ -89,7 +89,7 @@ function readMatchers(reader: Reader): LabelMatcher[] {
     matchers.push({ label, operator, value });
     if (reader.takeCharacter(',')) continue;
     if (reader.takeCharacter('}')) break;
-    throw new SelectorError(reader.text, reader.position, ', or }');
+    throw new SelectorError(reader.text, reader.position, 'a comma or }');
   }
   return matchers;
 }
@@ -121,7 +121,8 @@ export function parseSelector(text: string): Selector {
   const reader = new Reader(text);
   const name = reader.take(NAME, 'a metric name')[0];
   const matchers = readMatchers(reader);
-  if (!reader.atEnd) throw new SelectorError(text, reader.position, 'the end, or {');
+  if (!reader.atEnd)
+    throw new SelectorError(text, reader.position, 'labels in { } and then nothing');
   return {
     name,
     matchers,

@@ -3,7 +3,9 @@
  * test clusters alike: the ratio of the means lies within 0.66 and 1.50 for 90 % of the metrics;
  * calls that were counted fewer than ten times are left out (kubernetes/perf-tests, benchmark).
  */
-import { compareText, isClose, labelText, RATIO_SHARE } from '../analyze/index.ts';
+
+import { isClose, labelText, RATIO_SHARE } from '../analyze/index.ts';
+import { compareText } from '../core/index.ts';
 import { type Observation, Questions } from '../import/index.ts';
 import type { RunResult } from '../run/index.ts';
 import {

@@ -10,6 +10,7 @@ import {
   type PodSummary,
   type PointSummary,
 } from '../analyze/index.ts';
+import { compareText } from '../core/index.ts';
 import { figureSpan, figureValue, metricsNamed } from './figures.ts';
 import {
   formatBytes,
@@ -205,7 +206,7 @@ function answers(point: PointSummary): string {
     codes.set(code, (codes.get(code) ?? 0) + count);
   }
   const parts = [...codes]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .sort(([a], [b]) => compareText(a, b))
     .map(([code, count]) => `${formatCount(count)} with ${code}`);
   const rest =
     parts.length === 0 ? 'all answered with 2xx' : `of them answered ${parts.join(', ')}`;
@@ -268,7 +269,7 @@ function hostsSection(point: PointSummary): Section[] {
     of(metric.labels.memory).memory += metric.estimates.max?.mean ?? 0;
   }
   if (hosts.size === 0) return [];
-  const names = [...hosts.keys()].sort((a, b) => (a < b ? -1 : 1)).slice(0, HOST_ROWS);
+  const names = [...hosts.keys()].sort(compareText).slice(0, HOST_ROWS);
   const share = (value: number): Span =>
     span(value === 0 ? NONE : formatShare(value), value > 0.9 ? 'bad' : 'plain');
   const rows = names.map((name) => {

@@ -1,5 +1,7 @@
 /** manifest.json: everything that repeats a run, and apart from it what varies by machine. */
+
 import type { Summary } from '../analyze/index.ts';
+import { compareText } from '../core/index.ts';
 
 export interface FileEntry {
   readonly name: string;
@@ -26,7 +28,7 @@ const INTERRUPTED = 105;
 
 export function manifest(input: ManifestInput): string {
   const { summary } = input;
-  const profiles = Object.keys(input.profiles).sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
+  const profiles = Object.keys(input.profiles).sort(compareText);
   const content = {
     kind: 'wavetank/manifest/v1',
     version: summary.version,

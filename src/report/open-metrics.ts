@@ -8,7 +8,9 @@
  * count is spread over the buckets as the segment's. Warm-up is in no segment, so histograms begin
  * after it.
  */
-import { compareText, scaleOf } from '../analyze/index.ts';
+
+import { scaleOf } from '../analyze/index.ts';
+import { compareText } from '../core/index.ts';
 import { type Labels, type SeriesResult, sumOf, type TallyResult } from '../metrics/index.ts';
 import type { RunResult } from '../run/index.ts';
 

@@ -256,7 +256,7 @@ class Base {
   /** How nodes and people reach the API. */
   readonly frontDoor: readonly string[];
   readonly #ctx: ModelContext;
-  readonly #selectors: readonly string[];
+  readonly #thresholds: Scenario['thresholds'];
   readonly kubernetes: KubernetesScenario;
   readonly #hosts: ReadonlyMap<string, Host>;
   readonly #store: ObjectStore;
@@ -287,7 +287,7 @@ class Base {
     this.#etcdPods = createEtcdPods(ctx, this.etcd, kubernetes);
     this.timeline = new Timeline(ctx);
     this.fates = new Fates(ctx, scenario.thresholds);
-    this.#selectors = scenario.thresholds.map(({ metric }) => metric);
+    this.#thresholds = scenario.thresholds;
     this.outages = new OutageTracker(ctx.sim);
     this.etcd.onCampaign(() => this.outages.onCampaign());
     this.etcd.onLeader(() => this.outages.onElected());
@@ -379,7 +379,7 @@ class Base {
       networkHostOf: (zone, node) => this.interfaces.hostOf(zone, node),
       sign,
       heartbeatCohort,
-      selectors: this.#selectors,
+      thresholds: this.#thresholds,
     });
   }
 

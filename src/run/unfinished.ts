@@ -1,4 +1,5 @@
 /** What is still open when a run ends, by what etcd holds then. */
+
 import type { EtcdCluster } from '../../models/etcd/index.ts';
 import {
   claimPaths,
@@ -13,13 +14,12 @@ import {
   type ResourceName,
 } from '../../models/objects/index.ts';
 import type { Load } from '../../models/workload/index.ts';
+import { compareText } from '../core/index.ts';
 import { covers } from './budget-check.ts';
 import { listWarning } from './list-warning.ts';
 import type { RunWarning } from './result.ts';
 
 const KUBELET_VERDICT = /^(Evicted|OutOf|Unknown)/;
-
-const byText = (a: string, b: string) => (a < b ? -1 : Number(a > b));
 
 /** A volume that goes from one node to the next in good order has left the first by then. */
 const VOLUME_MOVE_NS = 60e9;
@@ -103,7 +103,7 @@ function podWarnings(etcd: EtcdCluster): RunWarning[] {
       placed
         .filter((pod) => !isTerminal(pod))
         .flatMap(ailmentOf)
-        .sort(byText),
+        .sort(compareText),
       'pods.csv and wavetank explain-pod have reason and restarts of those that the run created.',
     ),
     ...listWarning(
@@ -112,7 +112,7 @@ function podWarnings(etcd: EtcdCluster): RunWarning[] {
       placed
         .filter(({ status }) => status.phase === 'Failed' && KUBELET_VERDICT.test(status.reason))
         .map(({ status }) => status.reason)
-        .sort(byText),
+        .sort(compareText),
       'They count as failed; the column reason of pods.csv says which.',
     ),
   ];

@@ -1,5 +1,5 @@
 /** One text for one scenario, whatever file it came from: what the key of a run is the hash of. */
-import { hashText } from '../core/index.ts';
+import { compareText, hashText } from '../core/index.ts';
 import type { NodeGroupScenario, Scenario } from './types.ts';
 
 /** More images of a node group stand as their hash. */
@@ -20,7 +20,7 @@ function stringify(value: Plain): string {
   if (Array.isArray(value)) return `[${value.map(stringify).join(',')}]`;
   const record = value as { readonly [key: string]: Plain };
   const keys = Object.keys(record).filter((key) => record[key] !== undefined);
-  keys.sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
+  keys.sort(compareText);
   return `{${keys.map((key) => `${JSON.stringify(key)}:${stringify(record[key])}`).join(',')}}`;
 }
 

@@ -1,4 +1,5 @@
 /** Checks across fields: times and workloads against the cluster that they are for. */
+import { SERIES_ROWS_MAX } from '../metrics/index.ts';
 import type { Checker } from './checker.ts';
 import type { Fields } from './field.ts';
 import type { BaseValue } from './fields/scenario.ts';
@@ -7,8 +8,6 @@ import type { RunTimes } from './thresholds.ts';
 import type { EtcdScenario, WorkloadScenario } from './types.ts';
 import { formatUnit } from './units.ts';
 
-/** Rows of the time series that a run keeps at most (src/metrics/metrics.ts). */
-const SERIES_ROWS_MAX = 100_000;
 /** Rows where the scenario does not say: each is some 45 KB of CSV, even of a small cluster. */
 const SERIES_ROWS_USUAL = 1_200;
 const ROUND_SECONDS = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800];

@@ -3,9 +3,10 @@
  *
  *     expectation  aggregate operator value         p99 < 50ms, availability > 99.5%, count == 0
  *     metric       name{label="value", ...}         wavetank_client_requests{op="put"}
- *     window       all | before(fault) | during(fault) | after(fault), each with +1s or -1s, |
- * 10s..40s | 10s..
+ *     window       all | 10s..40s | 10s.. | before(fault) | during(fault) | after(fault),
+ *                  the last three with +1s or -1s
  */
+import { parseSelector, type Selector, SelectorError } from '../metrics/index.ts';
 import type { ProblemCode } from './codes.ts';
 import { nearestName } from './nearest.ts';
 import { formatUnit, parseUnit, type UnitKind } from './units.ts';
@@ -23,13 +24,6 @@ export interface Expectation {
   /** In base units: ns, bytes, per second, a ratio, or a plain number. */
   readonly value: number;
   readonly unit: 'ns' | 'bytes' | 'perSecond' | 'ratio' | '1';
-}
-
-export interface MetricSelector {
-  readonly text: string;
-  readonly name: string;
-  /** Those that are asked for by `=`. */
-  readonly labels: Readonly<Record<string, string>>;
 }
 
 /**
@@ -186,45 +180,14 @@ function checkAmount(aggregate: Aggregate, amount: Amount): Amount | BadAmount {
 }
 
 /** `name` or `name{label="value"}`, with =, !=, =~ and !~, as Prometheus writes it. */
-export function parseMetric(text: string): Parsed<MetricSelector> {
-  const expected = 'a metric such as wavetank_client_request_duration_seconds{op="put"}';
-  const head = /^\s*([A-Za-z_:][\w:]*)\s*/.exec(text);
-  if (head === null) return fail('WT1303', 'not a metric name', expected, 0, text.length);
-  const labels: Record<string, string> = {};
-  let at = head[0].length;
-  if (at < text.length) {
-    if (text[at] !== '{') return fail('WT1303', 'not a metric name', expected, at, text.length);
-    at++;
-    const label =
-      /\s*([A-Za-z_]\w*)\s*(=~|!~|!=|=)\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')\s*(,\s*|(?=\}))/y;
-    while (at < text.length && !/^\s*\}/.test(text.slice(at))) {
-      label.lastIndex = at;
-      const match = label.exec(text);
-      if (match === null) {
-        return fail('WT1303', 'not a label', 'label="value", and a } at the end', at, text.length);
-      }
-      const [, name, operator, quoted] = match;
-      const value = quoted.slice(1, -1).replace(/\\(.)/g, '$1');
-      if (operator.endsWith('~') && !isPattern(value)) {
-        const message = `\`${value}\` is not a regular expression`;
-        return fail('WT1303', message, 'such as "GET|LIST"', at, label.lastIndex);
-      }
-      if (operator === '=') labels[name] = value;
-      at = label.lastIndex;
-    }
-    if (!/^\s*\}\s*$/.test(text.slice(at))) {
-      return fail('WT1303', 'the } is missing or not at the end', expected, at, text.length);
-    }
-  }
-  return { value: { text: text.trim(), name: head[1], labels } };
-}
-
-function isPattern(text: string): boolean {
+export function parseMetric(text: string): Parsed<Selector> {
   try {
-    new RegExp(`^(?:${text})$`);
-    return true;
-  } catch {
-    return false;
+    return { value: parseSelector(text) };
+  } catch (error) {
+    if (!(error instanceof SelectorError)) throw error;
+    const expected = `${error.expected}, as in apiserver_request_total{verb=~"GET|LIST"}`;
+    const start = Math.max(0, Math.min(error.position, text.length - 1));
+    return fail('WT1303', 'not a metric with its labels', expected, start, text.length);
   }
 }
 

@@ -3,6 +3,7 @@
  * in it.
  */
 
+import { compareText } from '../core/index.ts';
 import { fileGroups, groupInside } from './explain.ts';
 import type { Field, Group } from './field.ts';
 import { typeWords } from './words.ts';
@@ -30,7 +31,7 @@ const text: JsonSchema = { type: ['string', 'number', 'boolean'] };
 export function jsonSchema(): JsonSchema {
   const definitions = new Map<string, JsonSchema>();
   const kinds = fileGroups.map((group) => reference(group, definitions));
-  const sorted = [...definitions].sort(([a], [b]) => (a < b ? -1 : 1));
+  const sorted = [...definitions].sort(([a], [b]) => compareText(a, b));
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
     title: 'wavetank scenario files',

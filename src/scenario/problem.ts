@@ -1,4 +1,5 @@
 /** One mistake in a scenario: where, what, what was expected, and what to do. */
+import { compareText } from '../core/index.ts';
 import { type ProblemCode, problemCodes } from './codes.ts';
 
 /** A text with a name: a file, or an override of the command line. */
@@ -180,10 +181,6 @@ const NOWHERE = {
   hint: '',
   excerpt: '',
 } as const;
-
-function compareText(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
-}
 
 /**
  * A problem as people read it: code, path and place; the line with carets; what to do. No

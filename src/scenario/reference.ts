@@ -1,4 +1,5 @@
 /** The reference pages of docs/reference, from the tables: scenario.md and errors.md. */
+import { compareText } from '../core/index.ts';
 import { problemCodes } from './codes.ts';
 import { etcdFlags, modelledFlags } from './etcd-flags.ts';
 import { defaultOf, fileGroups, groupInside, typeOf } from './explain.ts';
@@ -172,7 +173,7 @@ function flagSection(): string {
   lines.push(...table(['flag', 'versions', 'default', 'meaning'], rows));
   lines.push('', 'These are known, accepted and listed in the summary as without effect:', '');
   const others = [...etcdFlags.values()].filter((flag) => !Object.hasOwn(modelledFlags, flag.name));
-  others.sort((a, b) => (a.name < b.name ? -1 : 1));
+  others.sort((a, b) => compareText(a.name, b.name));
   const all = others.map(({ name, since, until }) =>
     since === '3.4' && until === '3.7' ? code(name) : `${code(name)} (${since}–${until})`,
   );

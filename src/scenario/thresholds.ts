@@ -3,7 +3,6 @@ import type { Checker } from './checker.ts';
 import {
   type Expectation,
   type ExpressionError,
-  type MetricSelector,
   parseExpectation,
   parseMetric,
   parseWindow,
@@ -37,7 +36,7 @@ export function thresholdsOf(
     const expectation = parseExpectation(threshold.expect);
     if ('error' in expectation && threshold.expect !== '') report('expect', expectation.error);
     if ('value' in metric && 'value' in expectation) {
-      const error = wrongUnit(metric.value, expectation.value, threshold.expect);
+      const error = wrongUnit(metric.value.name, expectation.value, threshold.expect);
       if (error !== null) report('expect', error);
     }
     const window = parseWindow(threshold.window);
@@ -61,7 +60,7 @@ export function thresholdsOf(
 
 /** A time without a unit would be seconds, and a limit of 50 never reached. */
 function wrongUnit(
-  { name }: MetricSelector,
+  name: string,
   { aggregate, unit, value }: Expectation,
   text: string,
 ): ExpressionError | null {

@@ -33,8 +33,8 @@ test('A mistake names its place and what was expected.', () => {
     ['a{', 2, 'a label name or }'],
     ['a{b}', 3, '=, !=, =~ or !~'],
     ['a{b=c}', 4, 'a quoted value'],
-    ['a{b="c"', 7, ', or }'],
-    ['a{b="c"} x', 9, 'the end, or {'],
+    ['a{b="c"', 7, 'a comma or }'],
+    ['a{b="c"} x', 9, 'labels in { } and then nothing'],
     ['a{b=~"("}', 5, 'a regular expression'],
   ];
   for (const [text, position, expected] of mistakes) {

@@ -160,9 +160,9 @@ test('pods that were called not ready while their node was cut off are endpoints
   }
 });
 
-test('node groups after the first 30 share resources, but for those that a threshold names', () => {
+test('node groups after the first 30 share resources, but for those that a threshold selects', () => {
   const nodeGroups = Array.from({ length: 40 }, (_, i) => ({ name: `g${i}`, count: 1 }));
-  const metric = 'wavetank_resource_queue_length{resource="nodes/g35/runtime"}';
+  const metric = 'wavetank_resource_queue_length{resource=~"nodes/g3[5]/.*"}';
   const thresholds = [{ metric, expect: 'max == 0' }];
   const load = [{ name: 'agent', start: '1s', create: { kind: 'DaemonSet', name: 'agent' } }];
   const more = { horizon: '15s', warmup: '0s', thresholds };

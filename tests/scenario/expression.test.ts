@@ -68,10 +68,11 @@ test('A duration in an expectation keeps its value.', () => {
 });
 
 test('Metrics have names and labels as Prometheus writes them.', () => {
-  assert.deepEqual(read(parseMetric('a_b:c{x="1", y_2 = "p q",}')).labels, { x: '1', y_2: 'p q' });
-  assert.deepEqual(read(parseMetric('m{x="a\\"b\\\\c}"}')).labels, { x: 'a"b\\c}' });
-  assert.deepEqual(read(parseMetric(' m ')), { text: 'm', name: 'm', labels: {} });
-  assert.deepEqual(read(parseMetric('m{}')), { text: 'm{}', name: 'm', labels: {} });
+  const values = (text: string) => read(parseMetric(text)).matchers.map(({ value }) => value);
+  assert.deepEqual(values('a_b:c{x="1", y_2 = "p q",}'), ['1', 'p q']);
+  assert.deepEqual(values('m{x="a\\"b\\\\c}"}'), ['a"b\\c}']);
+  assert.deepEqual([values(' m '), values('m{}')], [[], []]);
+  assert.equal(read(parseMetric(' m ')).name, 'm');
 });
 
 test('Windows are read as they are written.', () => {

@@ -123,7 +123,7 @@ export const ROOMS: Readonly<Record<string, Room>> = {
   },
   'src/scenario': {
     what: 'texts to validated plain data',
-    code: ['src/core', 'src/dist', 'models/objects'],
+    code: ['src/core', 'src/dist', 'src/metrics', 'models/objects'],
   },
   'src/import': {
     what: 'measurements, dumps and traces to profiles and scenarios',

@@ -4,6 +4,7 @@
  * them.
  */
 
+import { compareText } from '../../../src/core/index.ts';
 import type { FlowSchemaScenario, PriorityLevelScenario } from '../../../src/scenario/types.ts';
 import type { ApiCall, Subresource, User } from '../../objects/index.ts';
 
@@ -200,7 +201,7 @@ export function flowSchemas(given: readonly FlowSchemaScenario[]): FlowSchema[] 
   );
   const names = new Set(own.map((s) => s.name));
   const all = [...SCHEMAS.filter((s) => !names.has(s.name)), ...own];
-  return all.sort((a, b) => a.precedence - b.precedence || (a.name < b.name ? -1 : 1));
+  return all.sort((a, b) => a.precedence - b.precedence || compareText(a.name, b.name));
 }
 
 /** Namespace that a call is about; '' = none, or all. */

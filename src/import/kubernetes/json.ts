@@ -1,4 +1,5 @@
 /** Plain values, as JSON and YAML give them, and careful looks into them. */
+import { compareText } from '../../core/index.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | JsonMap;
 export interface JsonMap {
@@ -66,7 +67,7 @@ export function compact(value: Record<string, Json | undefined>): JsonMap {
 export function keyOf(value: Json | undefined): string {
   return JSON.stringify(value, (_, inner: Json) => {
     if (!isMap(inner)) return inner;
-    const keys = Object.keys(inner).sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
+    const keys = Object.keys(inner).sort(compareText);
     return Object.fromEntries(keys.map((key) => [key, inner[key]]));
   });
 }

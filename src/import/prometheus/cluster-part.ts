@@ -2,7 +2,9 @@
  * What the API servers' metrics say of a cluster: nodes, objects, pods that come and go, and the
  * calls that remain when the components of the simulated cluster have made theirs.
  */
+
 import { type ResourceName, resourceInfo, resourceNames } from '../../../models/objects/index.ts';
+import { compareText } from '../../core/index.ts';
 import type { YamlValue } from '../../scenario/index.ts';
 import { formatCount, significant } from '../units.ts';
 import type { Draft } from './draft.ts';
@@ -226,7 +228,7 @@ export function addLoad(draft: Draft, ask: Questions, own: OwnWork, notes: Notes
       whole,
     }))
     .filter(({ rate, all }) => rate > LEFT_RATE_MIN && rate > LEFT_SHARE_MIN * all)
-    .sort((a, b) => b.rate - a.rate || (a.key < b.key ? -1 : 1));
+    .sort((a, b) => b.rate - a.rate || compareText(a.key, b.key));
   const loads = left
     .slice(0, LOADS_MAX)
     .map(({ key, rate, all, whole }) => requestsOf(ask, key, rate, 2 * whole >= all));

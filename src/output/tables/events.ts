@@ -1,5 +1,5 @@
 /** events.csv: what happened, one row an event: elections, faults, crashes, alarms. */
-import { compareText } from '../../analyze/index.ts';
+import { compareText } from '../../core/index.ts';
 import type { EventRow } from '../../metrics/index.ts';
 import { column, seconds, type Table } from '../csv.ts';
 import { type OfRun, type OutputInput, runColumns } from './shared.ts';

@@ -1,5 +1,5 @@
 /** resources.csv: every queueing resource of every run, for the ranking of bottlenecks. */
-import { compareText } from '../../analyze/index.ts';
+import { compareText } from '../../core/index.ts';
 import type { ResourceResult } from '../../metrics/index.ts';
 import { column, seconds, type Table } from '../csv.ts';
 import { type OfRun, type OutputInput, runColumns } from './shared.ts';

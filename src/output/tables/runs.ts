@@ -1,12 +1,13 @@
 /** runs.csv: one wide row a run: key columns, then axes and metrics sorted by name. */
+
 import {
-  compareText,
   type FigureName,
   type MetricKind,
   metricRows,
   metricText,
   selectSegments,
 } from '../../analyze/index.ts';
+import { compareText } from '../../core/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import { type Cell, type Column, column, csvChunks, seconds, type Table } from '../csv.ts';
 import { figureName } from './estimates.ts';
