@@ -15,6 +15,8 @@ const REQUIRE_BANNER =
   "import { createRequire as createNodeRequire } from 'node:module';\n" +
   'const require = createNodeRequire(import.meta.url);';
 
+const { resolve } = createRequire(import.meta.url);
+
 const common = {
   absWorkingDir: ROOT,
   bundle: true,
@@ -44,6 +46,8 @@ export function nodeOptions(outdir) {
     // Found beside their modules: the worker file of the one, the WebAssembly of the other. The
     // last two need Redis.
     external: ['tinypool', '@resvg/resvg-wasm', 'bullmq', 'ioredis'],
+    // yaml's build for Node asks the environment at each token whether to print it, which is slow.
+    alias: { yaml: join(dirname(resolve('yaml/package.json')), 'browser/index.js') },
     banner: { js: REQUIRE_BANNER },
   };
 }
@@ -116,13 +120,13 @@ export async function build({ outdir = join(ROOT, 'build'), only = 'all' } = {})
 
 /** What the library's exports are, for programs in TypeScript that import it. */
 export async function declareTypes(outdir = join(ROOT, 'build/types')) {
-  const compiler = createRequire(import.meta.url).resolve('typescript/lib/tsc.js');
+  const compiler = resolve('typescript/lib/tsc.js');
   const project = join(ROOT, 'scripts/declarations.json');
   const argv = [compiler, '-p', project, '--outDir', outdir];
-  const code = await new Promise((resolve, reject) => {
+  const code = await new Promise((onClose, reject) => {
     const child = spawn(process.execPath, argv, { stdio: ['ignore', 2, 2] });
     child.on('error', reject);
-    child.on('close', resolve);
+    child.on('close', onClose);
   });
   if (code !== 0) throw new Error('The declarations of the library were not written.');
 }
@@ -130,7 +134,7 @@ export async function declareTypes(outdir = join(ROOT, 'build/types')) {
 /** Whether the bundler is there; it is not when npx links a clone in which nothing is installed. */
 function isInstalled() {
   try {
-    createRequire(import.meta.url).resolve('esbuild');
+    resolve('esbuild');
     return true;
   } catch {
     return false;

@@ -34,6 +34,8 @@ export class Reader {
   /** Inside a distribution values keep fractions of a ns; elsewhere times are whole. */
   #exact = false;
   readonly #unreadable = new Set<Node>();
+  /** Defaults are parsed once, not for each of thousands of entries. */
+  readonly #defaults = new Map<Field, Node>();
 
   constructor(options: ReadOptions) {
     this.options = options;
@@ -147,6 +149,8 @@ export class Reader {
   }
 
   #defaultNode(field: Field, path: string): Node {
+    const known = this.#defaults.get(field);
+    if (known !== undefined) return known;
     const text = field.default ?? '';
     const source = { file: `default of ${path}`, text };
     const plain: ScalarNode = {
@@ -156,8 +160,9 @@ export class Reader {
       isNull: false,
       span: { source, start: 0, end: text.length },
     };
-    if (!text.startsWith('{')) return plain;
-    return parseTree(source, this.options.problems) ?? plain;
+    const node = text.startsWith('{') ? (parseTree(source, this.options.problems) ?? plain) : plain;
+    this.#defaults.set(field, node);
+    return node;
   }
 
   #single(field: Field, node: Node, path: string): unknown {
