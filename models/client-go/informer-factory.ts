@@ -1,5 +1,6 @@
 /** The informers of one process: each resource is listed and watched once, whoever asks. */
-import type { ResourceName } from '../objects/index.ts';
+import { assert } from '../../src/core/index.ts';
+import { type ResourceName, resourceNames } from '../objects/index.ts';
 import type { LibraryClient } from './client.ts';
 import { CachedInformer } from './informer.ts';
 import type { ClientLibrary } from './library.ts';
@@ -29,6 +30,9 @@ export class Factory implements InformerFactory {
     const known = this.#informers.get(key);
     // One key, one resource: the type follows from it.
     if (known !== undefined) return known as unknown as Informer<R>;
+    if (!resourceNames.includes(resource)) {
+      assert(false, `there is no resource ${resource}; there are ${resourceNames.join(', ')}`);
+    }
     const informer = this.#create(resource, options, key);
     this.#informers.set(key, informer as unknown as CachedInformer<ResourceName>);
     if (this.#isStarted) {

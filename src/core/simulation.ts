@@ -294,7 +294,7 @@ export class Simulation {
     throw new InvariantViolation(
       timeNs < this.nowNs
         ? `${what}, in the past of ${this.nowNs} ns`
-        : `${what}, which is not an integer`,
+        : `${what}, which is not an integer: delays are whole nanoseconds`,
     );
   }
 

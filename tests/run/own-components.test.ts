@@ -91,6 +91,15 @@ test('a client with a rate of 0 has the default one, as in client-go', () => {
   assert.deepEqual(codes, [200]);
 });
 
+test('an informer of no resource is refused, with the names that there are', () => {
+  const create: OwnComponent['create'] = ({ parts }) => {
+    // What a program without types may ask for.
+    parts('typo').informers.informer('pod' as 'pods');
+    return { start: () => {} };
+  };
+  assert.throws(() => run({ name: 'typo', create }), /no resource pod; there are pods, nodes/);
+});
+
 test('two components of one name, and components without a cluster, are refused', () => {
   assert.throws(() => run(idle, idle), /two components have the same name/);
   const etcdAlone = () => createRun(makeScenario(), { seed: 'own', components: [idle] });
