@@ -4,9 +4,9 @@
  *
  * Follows kubernetes/pkg/controller/podautoscaler/{horizontal.go,replica_calculator.go}.
  * metrics-server is asked each time; what it would say is what a running pod's containers are said
- * to use, or its part of a demand.
- * Left out: memory and custom metrics, `behavior`, the status write of each pass in which the use
- * of real pods has moved.
+ * to use, or its part of a demand. Real use is never quite the same twice, and the status shows
+ * it (`currentMetrics`): so each new sample of pods that use anything is a write.
+ * Left out: memory and custom metrics, `behavior`, writes for conditions alone.
  */
 import type { ApiClient, EventRecorder, Informer, WorkQueue } from '../client-go/index.ts';
 import {
@@ -114,14 +114,20 @@ export class HorizontalController implements Controller {
       this.#recommended.set(key, [{ atNs: this.#env.sim.nowNs, replicas: current }]);
     }
     let desired = current;
+    let sampledNs: number | undefined;
     if (current > maxReplicas) desired = maxReplicas;
     // What was scaled to nothing stays so: autoscaling is off (ScalingDisabled).
     else if (current > 0 && current < minReplicas) desired = minReplicas;
     else if (current > 0) {
-      const error = yield* this.#askMetrics(scaler, object.spec.selector);
-      if (error !== '') return error;
+      if ((yield* this.#askMetrics(scaler, object.spec.selector)) !== '') {
+        return yield* this.#writeStatus(scaler, { currentReplicas: current, sampledNs });
+      }
       const pods = yield* this.#podsOf(scaler, object.spec.selector);
-      desired = this.#recommend(key, scaler, current, pods);
+      const { cpuDemandMilli } = scaler.spec;
+      const usage = cpuDemandMilli === undefined ? this.#usage : sharedUsage(cpuDemandMilli, pods);
+      desired = this.#recommend(key, scaler, current, pods, usage);
+      const { nowNs } = this.#env.sim;
+      if (pods.some((pod) => usage(pod, nowNs) > 0)) sampledNs = lastSampleNs(nowNs);
     }
     if (desired !== current) {
       const scaled = (latest: typeof object) => ({
@@ -139,10 +145,21 @@ export class HorizontalController implements Controller {
       );
       if (error !== '') return error;
     }
-    const { currentReplicas, desiredReplicas } = scaler.status;
-    if (currentReplicas === current && desiredReplicas === desired) return '';
-    const next = withStatus(scaler, { currentReplicas: current, desiredReplicas: desired });
-    return yield* perform(this.#client, statusCall(next, scaler));
+    const status = { currentReplicas: current, desiredReplicas: desired, sampledNs };
+    return yield* this.#writeStatus(scaler, status);
+  }
+
+  /** updateStatusIfNeeded. */
+  *#writeStatus(
+    scaler: HorizontalPodAutoscaler,
+    change: Partial<HorizontalPodAutoscaler['status']>,
+  ): Sync {
+    const next = withStatus(scaler, change);
+    const same =
+      next.status.currentReplicas === scaler.status.currentReplicas &&
+      next.status.desiredReplicas === scaler.status.desiredReplicas &&
+      next.status.sampledNs === scaler.status.sampledNs;
+    return same ? '' : yield* perform(this.#client, statusCall(next, scaler));
   }
 
   /** metrics-server says what pods use, where it answers; without it nothing is scaled. */
@@ -173,10 +190,10 @@ export class HorizontalController implements Controller {
     scaler: HorizontalPodAutoscaler,
     current: number,
     pods: readonly Pod[],
+    usage: CpuUsage,
   ): number {
     const { sim, scenario } = this.#env;
-    const { minReplicas, maxReplicas, targetCpuUtilization, cpuDemandMilli } = scaler.spec;
-    const usage = cpuDemandMilli === undefined ? this.#usage : sharedUsage(cpuDemandMilli, pods);
+    const { minReplicas, maxReplicas, targetCpuUtilization } = scaler.spec;
     const target = { utilization: targetCpuUtilization, tolerance: scenario.hpaTolerance };
     const { replicas } = calculateReplicas(current, pods, target, usage, sim.nowNs);
     const window = this.#recommended.get(key) ?? [];
@@ -211,8 +228,9 @@ export function calculateReplicas(
   const missing: Pod[] = [];
   for (const pod of pods) {
     if (isBeingDeleted(pod) || isTerminal(pod)) continue;
-    if (isUnready(pod, nowNs)) unready.push(pod);
+    if (pod.status.phase === 'Pending') unready.push(pod);
     else if (Number.isNaN(usage(pod, nowNs))) missing.push(pod);
+    else if (isUnready(pod, nowNs)) unready.push(pod);
     else measured.push(pod);
   }
   const sum = { usage: 0, request: 0 };
@@ -228,7 +246,8 @@ export function calculateReplicas(
     if (Math.abs(1 - ratio) <= target.tolerance) return { replicas: current, ratio };
     return { replicas: Math.ceil(ratio * measured.length), ratio };
   }
-  // Missing ones use all they request when shrinking, nothing when growing, as unready ones do.
+  // Missing ones use all they request when shrinking (`fallbackUtilization`), nothing when growing,
+  // as unready ones do.
   for (const pod of missing) {
     const { cpuMilli } = pod.spec.requests;
     sum.request += cpuMilli;
@@ -251,29 +270,38 @@ function usageRatio(sum: { usage: number; request: number }, target: Utilization
 
 /** groupPods: not yet to be believed, as it has just started. */
 function isUnready(pod: Pod, nowNs: number): boolean {
-  if (pod.status.phase === 'Pending' || Number.isNaN(pod.status.startNs)) return true;
+  if (Number.isNaN(pod.status.startNs)) return true;
   const ageNs = nowNs - pod.status.startNs;
   if (ageNs < CPU_INITIALIZATION_NS) {
-    const sampledNs = nowNs - (nowNs % METRICS_WINDOW_NS);
     // Its sample must be all of the time since it became ready.
-    return !pod.status.ready || sampledNs < pod.status.readySinceNs + METRICS_WINDOW_NS;
+    return !pod.status.ready || lastSampleNs(nowNs) < pod.status.readySinceNs + METRICS_WINDOW_NS;
   }
-  // Later the real one counts a pod that had been ready once; a status here does not say that.
-  return !pod.status.ready;
+  // Later only one that has never been ready.
+  return !pod.status.ready && Number.isNaN(pod.status.readySinceNs);
+}
+
+function lastSampleNs(nowNs: number): number {
+  return nowNs - (nowNs % METRICS_WINDOW_NS);
+}
+
+/** Not of containers that are down, nor of a pod that was ready until its node was lost. */
+function hasMetrics({ status }: Pod): boolean {
+  if (status.phase !== 'Running' || status.reason === 'CrashLoopBackOff') return false;
+  return status.ready || Number.isNaN(status.readySinceNs);
 }
 
 /** Requests go to the pods that are ready, to each as many. */
 function sharedUsage(demandMilli: number, pods: readonly Pod[]): CpuUsage {
   const ready = pods.filter((pod) => pod.status.ready && !isBeingDeleted(pod)).length;
-  return ({ status }) => {
-    if (status.phase !== 'Running') return Number.NaN;
-    return status.ready ? demandMilli / ready : 0;
+  return (pod) => {
+    if (!hasMetrics(pod)) return Number.NaN;
+    return pod.status.ready ? demandMilli / ready : 0;
   };
 }
 
 /** The stand-in of metrics-server: what running containers are said to use. */
 export function declaredUsage(pod: Pod): number {
-  if (pod.status.phase !== 'Running') return Number.NaN;
+  if (!hasMetrics(pod)) return Number.NaN;
   let milli = 0;
   for (const container of pod.spec.containers) milli += container.behaviour.cpuUseMilli;
   return milli;

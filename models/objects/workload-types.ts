@@ -180,7 +180,12 @@ export interface HorizontalPodAutoscaler extends KubeObject {
     /** wavetank's own: CPU that the ready pods share; absent: each uses what it is said to. */
     readonly cpuDemandMilli?: number;
   };
-  readonly status: { readonly currentReplicas: number; readonly desiredReplicas: number };
+  readonly status: {
+    readonly currentReplicas: number;
+    readonly desiredReplicas: number;
+    /** Stands for `currentMetrics`: when they were sampled; absent: there are none, or no use. */
+    readonly sampledNs?: number;
+  };
 }
 
 export interface PodDisruptionBudget extends KubeObject {

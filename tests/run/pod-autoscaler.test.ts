@@ -1,12 +1,20 @@
 /** A horizontal pod autoscaler whose pods share a demand. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { calculateReplicas } from '../../models/controllers/hpa.ts';
+import { calculateReplicas, declaredUsage } from '../../models/controllers/hpa.ts';
 import type { Deployment, Pod } from '../../models/objects/index.ts';
 import { pod, S } from '../models/controllers/objects.ts';
-import { clusterOf, simulate } from './kubernetes-support.ts';
+import { clusterOf, type Ended, simulate } from './kubernetes-support.ts';
 
 const test = suite('run: pod autoscaler');
+
+function requests({ result }: Ended, resource: string, subresource: string): number {
+  return result.metrics.counters
+    .filter(({ name }) => name === 'apiserver_request_total')
+    .filter(({ labels }) => labels.resource === resource && labels.subresource === subresource)
+    .flatMap(({ perSegment }) => [...perSegment])
+    .reduce((sum, n) => sum + n, 0);
+}
 
 // Pods request 100m and are to use 50m of it: a demand of 600m takes 12, one of 100m takes 2.
 for (const [cpuDemand, expected] of [
@@ -54,16 +62,22 @@ test('scales and metrics are asked for under limits of their own', () => {
     { kind: 'HorizontalPodAutoscaler', name: 'scaler', target: 'web', copies: 28, replicas: 1 },
   ];
   const kubeControllerManager = { extraArgs: { 'kube-api-qps': '2', 'kube-api-burst': '2' } };
-  const { result } = simulate(clusterOf({ objects, kubeControllerManager }, { horizon: '164s' }));
-  const passes = result.metrics.counters
-    .filter(
-      ({ name, labels }) => name === 'apiserver_request_total' && labels.subresource === 'scale',
-    )
-    .flatMap(({ perSegment }) => [...perSegment]);
-  assert.equal(
-    passes.reduce((sum, n) => sum + n, 0),
-    28 * 10,
-  );
+  const ended = simulate(clusterOf({ objects, kubeControllerManager }, { horizon: '164s' }));
+  assert.equal(requests(ended, 'deployments', 'scale'), 28 * 10);
+});
+
+// Passes at 15, 30, ... 90 s. Without metrics from 35 s on: two samples, and that there is none.
+test('each new sample is a write of the status, though nothing is scaled', () => {
+  const objects = [
+    { kind: 'Deployment', name: 'web', replicas: 2 },
+    { kind: 'HorizontalPodAutoscaler', name: 'scaler', target: 'web', replicas: 2 },
+  ];
+  const writes = (faults: readonly object[]) => {
+    const ended = simulate(clusterOf({ objects }, { horizon: '100s', faults }));
+    return requests(ended, 'horizontalpodautoscalers', 'status');
+  };
+  assert.equal(writes([]), 6);
+  assert.equal(writes([{ at: '35s', metricsServer: 'down' }]), 3);
 });
 
 const target = { utilization: 0.5, tolerance: 0.1 };
@@ -77,6 +91,27 @@ test('a pod that has never been ready is not believed, however old it is', () =>
     wanted([...ready(4), stuck], (one) => (one === stuck ? 500 : 50)),
     5,
   );
+});
+
+// (4 x 50m + 500m) / 50m = 14.
+test('an old pod that was ready once counts with what it uses', () => {
+  const once = pod({ status: { ready: false } });
+  assert.equal(
+    wanted([...ready(4), once], (one) => (one === once ? 500 : 50)),
+    14,
+  );
+});
+
+// (5 x 10m + 5 x 100m) / 1,000m = 55 %; the five that live would make it 1 pod.
+test('pods of lost nodes and in a crash loop have no metrics, and keep it from shrinking', () => {
+  const crashing = { readySinceNs: Number.NaN, reason: 'CrashLoopBackOff' };
+  for (const status of [{}, crashing]) {
+    const down = Array.from({ length: 5 }, () => pod({ status: { ready: false, ...status } }));
+    assert.equal(
+      wanted([...ready(5), ...down], (one) => (Number.isNaN(declaredUsage(one)) ? Number.NaN : 10)),
+      10,
+    );
+  }
 });
 
 // (8 x 10m + 2 x 100m) / 50m = 5.6.
