@@ -209,6 +209,7 @@ export function sliceOf(
 export function endpointOf(pod: Pod): Endpoint | null {
   if (isTerminal(pod) || !pod.status.hasIP) return null;
   const terminating = isBeingDeleted(pod);
-  const ready = pod.status.ready && !terminating;
-  return { podUid: pod.meta.uid, nodeName: pod.nodeName, ready, terminating };
+  const serving = pod.status.ready;
+  const ready = serving && !terminating;
+  return { podUid: pod.meta.uid, nodeName: pod.nodeName, ready, serving, terminating };
 }

@@ -53,8 +53,10 @@ const API_BACKOFF = { first: 1e9, max: 60e9 };
 const FINALIZER_PATCH_BYTES = 150;
 /** A uid in a status. */
 const UID_BYTES = 38;
-/** Complete and Failed wait until no pod is terminating (enactJobFinished, KEP-3939). */
+/** Complete and Failed wait until no pod is terminating (enactJobFinished, kubernetes#125510). */
 const AWAITS_PODS_SINCE = 31;
+
+type Failure = Job['status']['failing'];
 
 export class JobController implements Controller {
   readonly name = 'job';
@@ -163,13 +165,12 @@ export class JobController implements Controller {
       startNs,
       active: active.length,
       ready: pods.ready,
-      failing: failure ? true : undefined,
+      failing: failure,
       finished,
       finishedNs: finished === '' ? Number.NaN : sim.nowNs,
     });
     if (written !== '') return written;
-    if (finished !== '')
-      this.#recorder.record(job, finished === 'Complete' ? 'Completed' : 'BackoffLimitExceeded');
+    if (finished !== '') this.#recorder.record(job, failure ?? 'Completed');
     return error;
   }
 
@@ -230,27 +231,28 @@ export class JobController implements Controller {
     return { error: '', status: { ...status, succeeded: completedIndexes.length }, latest };
   }
 
-  /** True where the job has failed: too many failures or restarts, or out of time. */
+  /** Why the job has failed, if it has: too many failures or restarts, or out of time. */
   #failureOf(
     job: Job,
     status: Job['status'] & { startNs: number },
     active: readonly Pod[],
-  ): boolean {
+  ): Failure {
     const { backoffLimit, template } = job.spec;
-    if (status.failing === true || status.failed > backoffLimit) return true;
+    if (status.failing !== undefined) return status.failing;
+    if (status.failed > backoffLimit) return 'BackoffLimitExceeded';
     if (template.spec.restartPolicy === 'OnFailure') {
       // pastBackoffLimitOnFailure
       const restarts = active.reduce((sum, pod) => sum + pod.status.restarts, 0);
-      if (restarts > 0 && restarts >= backoffLimit) return true;
+      if (restarts > 0 && restarts >= backoffLimit) return 'BackoffLimitExceeded';
     }
     const { activeDeadlineNs } = job.spec;
     const leftNs = status.startNs + activeDeadlineNs - this.#env.sim.nowNs;
     if (leftNs > 0 && leftNs < Number.POSITIVE_INFINITY)
       this.#queue.addAfter(job.meta.path, leftNs);
-    return leftNs <= 0;
+    return leftNs <= 0 ? 'DeadlineExceeded' : undefined;
   }
 
-  #verdict(job: Job, status: Job['status'], failure: boolean): Job['status']['finished'] {
+  #verdict(job: Job, status: Job['status'], failure: Failure): Job['status']['finished'] {
     if (failure) return 'Failed';
     return status.succeeded >= job.spec.completions ? 'Complete' : '';
   }

@@ -103,7 +103,12 @@ function keepDesired(slice: EndpointSlice, desired: Map<number, Endpoint>): Endp
 
 /** EndpointsEqualBeyondHash. */
 export function sameEndpoint(a: Endpoint, b: Endpoint): boolean {
-  return a.nodeName === b.nodeName && a.ready === b.ready && a.terminating === b.terminating;
+  return (
+    a.nodeName === b.nodeName &&
+    a.ready === b.ready &&
+    a.serving === b.serving &&
+    a.terminating === b.terminating
+  );
 }
 
 function take(desired: Map<number, Endpoint>, into: Endpoint[], max: number): void {

@@ -142,8 +142,8 @@ export interface Job extends KubeObject {
     readonly finishedNs: number;
     /** startTime: of its first sync; the deadline counts from here. */
     readonly startNs?: number;
-    /** Condition FailureTarget: it has failed, and its last pods go. */
-    readonly failing?: boolean;
+    /** Condition FailureTarget, by its reason: it has failed, and its last pods go. */
+    readonly failing?: 'BackoffLimitExceeded' | 'DeadlineExceeded';
     /** Uids of ended pods that lose their finalizer and are not counted yet. */
     readonly uncounted?: {
       readonly succeeded: readonly number[];
@@ -234,6 +234,8 @@ export interface Endpoint {
   readonly podUid: number;
   readonly nodeName: string;
   readonly ready: boolean;
+  /** Its pod is ready, be it terminating or not. */
+  readonly serving: boolean;
   readonly terminating: boolean;
 }
 

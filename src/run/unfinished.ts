@@ -47,7 +47,7 @@ export function unfinishedWarnings(
       'failed-job',
       'Jobs have failed',
       stored(etcd, 'jobs')
-        .filter(({ status }) => status.failing === true)
+        .filter(({ status }) => status.failing !== undefined)
         .map(({ meta }) => meta.path),
       'Pods that fail, are evicted or are restarted count against their backoffLimit; ' +
         'a Job also fails at its activeDeadlineSeconds.',
@@ -155,7 +155,9 @@ function stuckJobs(etcd: EtcdCluster, nowNs: number): string[] {
   );
   return stored(etcd, 'jobs')
     .filter(({ meta, status }) => status.finished === '' && waiting.has(meta.uid))
-    .filter(({ spec, status }) => status.failing === true || status.succeeded >= spec.completions)
+    .filter(
+      ({ spec, status }) => status.failing !== undefined || status.succeeded >= spec.completions,
+    )
     .map(({ meta }) => meta.path);
 }
 

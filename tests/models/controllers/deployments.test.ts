@@ -8,6 +8,7 @@ import {
   type ReplicaSet,
   type Uids,
   withMeta,
+  withPodStatus,
 } from '../../../models/objects/index.ts';
 import { status } from '../../support/fake-store.ts';
 import { Bed } from './bed.ts';
@@ -348,6 +349,27 @@ test('A garbage collector that takes over finishes what was deleted with orphani
   const bed = new Bed({ preload, preloaded: false }).to(30);
   assert.equal(bed.get('deployments', 'default/web'), undefined);
   assert.deepEqual(bed.get('replicasets', 'default/web-1')?.meta.owners, []);
+});
+
+// As kube-controller-manager 1.34.3 did, step by step.
+test('A pod that ends costs its slice a write as it is deleted, stops serving, and has ended.', () => {
+  const preload = (uids: Uids) => [service(uids, 'web', { app: 'web' })];
+  const bed = new Bed({ preload });
+  bed.to(1).apply(deployment(bed.uids, 'web', 1));
+  const [{ meta, nodeName }] = bed.to(10).pods;
+  for (const name of [nodeName, 'n1', 'n2']) bed.dead.add(name);
+  const steps = [
+    () => bed.delete('pods', meta.path),
+    () => bed.patch<Pod>('pods', meta.path, (p) => withPodStatus(p, { ready: false })),
+    () => bed.patch<Pod>('pods', meta.path, (p) => withPodStatus(p, { phase: 'Succeeded' })),
+    () => bed.delete('pods', meta.path, { graceNs: 0 }),
+  ];
+  const writes = steps.map((step, i) => {
+    const before = bed.count('update endpointslices');
+    step();
+    return bed.to(13 + 3 * i).count('update endpointslices') - before;
+  });
+  assert.deepEqual(writes, [1, 1, 1, 0]);
 });
 
 test.run();

@@ -186,6 +186,7 @@ export function slice(u: Uids, service: string, podUids: readonly number[]): End
       podUid,
       nodeName: 'n0',
       ready: true,
+      serving: true,
       terminating: false,
     })),
   };

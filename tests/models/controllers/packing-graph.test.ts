@@ -17,6 +17,7 @@ const endpoint = (podUid: number, ready = true): Endpoint => ({
   podUid,
   nodeName: 'n0',
   ready,
+  serving: ready,
   terminating: false,
 });
 const wanted = (list: readonly Endpoint[]) => new Map(list.map((e) => [e.podUid, e]));

@@ -5,6 +5,7 @@ import { backoffLeft } from '../../../models/controllers/job-pods.ts';
 import {
   type CronJob,
   type DaemonSet,
+  type EventRecord,
   type Job,
   type KubeObject,
   metaOf,
@@ -415,6 +416,19 @@ test('Pods that a Job leaves as orphans lose its finalizer.', () => {
     bed.to(10).pods.map(({ meta }) => meta.finalizers),
     [[], []],
   );
+});
+
+test('The event of a Job that has failed says why.', () => {
+  const reasons = (spec: Partial<Job['spec']>) => {
+    const bed = new Bed();
+    if (spec.backoffLimit === 0) bed.ends.set('work', 'Failed');
+    bed.to(1).apply(job(bed, 'work', spec));
+    const events = bed.to(30).all<EventRecord>('events');
+    return events.map(({ reason }) => reason).filter((reason) => reason.endsWith('Exceeded'));
+  };
+  assert.deepEqual(reasons({ backoffLimit: 0 }), ['BackoffLimitExceeded']);
+  // Its two pods are deleted and count as failed: more than the limit, but that came later.
+  assert.deepEqual(reasons({ backoffLimit: 1, activeDeadlineNs: 5 * S }), ['DeadlineExceeded']);
 });
 
 test.run();

@@ -70,6 +70,7 @@ function slice(c: FakeCluster, name: string, endpoints: number, triggerNs?: numb
       podUid: c.uids.next(),
       nodeName: 'workers-0',
       ready: true,
+      serving: true,
       terminating: false,
     })),
     triggerNs,
