@@ -9,8 +9,9 @@
  * Follows kubernetes-csi/external-provisioner (sig-storage-lib-external-provisioner controller.go:
  * 100 workers, retries after 1 s to 5 min) and kubernetes-csi/external-attacher
  * (pkg/controller/csi_handler.go: 10 workers, the same retries).
- * Left out: elections of the sidecars, expansion, snapshots, quotas of volumes a node; the zone of
- * a volume whose node is deleted while it is made.
+ * This is one replica; only the one that leads watches and works.
+ * Left out: a lease for each sidecar (they share one), expansion, snapshots, quotas of volumes a
+ * node; the zone of a volume whose node is deleted while it is made.
  */
 import { compareText, hashText, type Waitable } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
@@ -19,10 +20,12 @@ import {
   type ClientLibrary,
   type ComponentProcess,
   type EventRecorder,
+  electorTimeoutNs,
   type Informer,
   type InformerFactory,
   type ItemQueue,
   isSuccess,
+  LeaderElector,
   type Sync,
   Workers,
 } from '../client-go/index.ts';
@@ -32,6 +35,7 @@ import {
   isBeingDeleted,
   isShared,
   LABEL_ZONE,
+  type Lease,
   metaOf,
   NO_PROVISIONER,
   type Node,
@@ -50,6 +54,7 @@ export interface VolumeDriverOptions {
   readonly servers: readonly string[];
   readonly uids: Uids;
   readonly cloud: Cloud;
+  readonly replica: number;
 }
 
 export const FINALIZER = 'external-attacher';
@@ -60,6 +65,14 @@ const ATTACH_WORKERS = 10;
 /** Limits of the sidecars' clients (kube-api-qps, kube-api-burst of both). */
 const QPS = 5;
 const BURST = 10;
+/** Defaults of kubernetes-csi/csi-lib-utils leaderelection. */
+const ELECTION = {
+  enabled: true,
+  leaseDurationNs: 15e9,
+  renewDeadlineNs: 10e9,
+  retryPeriodNs: 5e9,
+  releaseOnExit: false,
+};
 const VOLUME_BYTES = 2000;
 const PATCH_BYTES = 300;
 const USER: User = {
@@ -87,13 +100,14 @@ export class VolumeDriver {
   readonly #toProvision: ItemQueue;
   readonly #toDelete: ItemQueue;
   readonly #toAttach: ItemQueue;
+  readonly #elector: LeaderElector;
 
   constructor(ctx: ModelContext, o: VolumeDriverOptions) {
     this.#ctx = ctx;
     this.#o = o;
     const { library } = o;
     this.#process = library.process(o.host, {
-      name: 'csi-controller',
+      name: `csi-controller/${o.replica}`,
       cpuWeight: 100,
       cpuQuotaCores: Number.POSITIVE_INFINITY,
       memoryLimitBytes: Number.POSITIVE_INFINITY,
@@ -123,24 +137,35 @@ export class VolumeDriver {
       if (!attached || !Number.isNaN(meta.deletedNs)) this.#toAttach.add(meta.name);
     };
     this.#attachments.addHandlers({ onAdd: attachment, onUpdate: attachment });
+    this.#elector = new LeaderElector(library, {
+      process: this.#process,
+      client: this.#client('leader-election', electorTimeoutNs(ELECTION)),
+      election: ELECTION,
+      lease: 'csi-controller',
+      onStartedLeading: () => this.#factory.start(ctx.sim.nowNs === 0),
+    });
     this.#process.onStart(() => this.start(false));
   }
 
-  start(preloaded: boolean): void {
-    this.#factory.start(preloaded);
+  initialLease(): Lease {
+    return this.#elector.initialLease();
   }
 
-  #client(name: string): ApiClient {
+  start(preloaded: boolean): void {
+    this.#elector.start(preloaded);
+  }
+
+  #client(name: string, timeoutNs = Infinity): ApiClient {
     const { library, host, servers } = this.#o;
-    const limits = { qps: QPS, burst: BURST, timeoutNs: Infinity };
-    const transport = name === 'csi-attacher' ? name : 'csi-provisioner';
+    const limits = { qps: QPS, burst: BURST, timeoutNs };
+    const sidecar = name === 'csi-attacher' ? name : 'csi-provisioner';
     return library.client(
       {
-        name: `csi-controller/${name}`,
+        name: `${this.#process.name}/${name}`,
         user: USER,
         networkHost: host.name,
         servers,
-        transport,
+        transport: `${this.#process.name}/${sidecar}`,
         ...limits,
       },
       this.#process,

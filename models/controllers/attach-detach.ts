@@ -5,10 +5,10 @@
  * Follows kubernetes/pkg/controller/volume/attachdetach/{attach_detach_controller.go,
  * reconciler/reconciler.go} and the CSI plugin's attacher (kubernetes/pkg/volume/csi): a
  * VolumeAttachment is made or deleted here, and carried out by the driver's own attacher.
- * A volume is unmounted when the status of a node that lives no longer lists it as in use, up to
- * 10 s after its pod has ended: a pod that is back by then finds it attached. Of a node that is
- * dead or gone nobody can say so: what its pods had, once they were deleted by force or their node
- * was, is taken by the force-detach after 6 min.
+ * A volume is unmounted when the status of its node no longer lists it as in use, up to 10 s after
+ * its pod has ended: a pod that is back by then finds it attached. Of a node that is dead or gone
+ * the last status holds (`processVolumesInUse`): what that lists is taken by the force-detach,
+ * 6 min after its pods were deleted; what it never came to use, at once.
  * Left out: volumes that several nodes may write (they are not checked for multi-attach), the full
  * sync with the cloud every minute.
  */
@@ -60,6 +60,8 @@ interface Attachment {
   unneededNs: number;
   /** Its kubelet has said since then that it is not in use. */
   isUnmounted: boolean;
+  /** Its node as it was when it was deleted. */
+  deletedNode: Node | undefined;
   failures: number;
   retryNs: number;
 }
@@ -97,6 +99,11 @@ export class AttachDetachController implements Controller {
     this.#nodes.addHandlers({
       onAdd: ({ meta }) => {
         if (this.#onNode.has(meta.name)) this.#dirty.add(meta.name);
+      },
+      onDelete: (node) => {
+        for (const entry of this.#onNode.get(node.meta.name)?.values() ?? []) {
+          entry.deletedNode = node;
+        }
       },
     });
     this.#claims.addHandlers({
@@ -140,6 +147,7 @@ export class AttachDetachController implements Controller {
         isWithdrawn: false,
         unneededNs,
         isUnmounted: false,
+        deletedNode: undefined,
         failures: 0,
         retryNs: 0,
       };
@@ -222,7 +230,8 @@ export class AttachDetachController implements Controller {
     const node = this.#nodes.get(entry.nodeName);
     const isHealthy = node?.status.conditions.ready === 'True';
     const claim = this.#volumes.get(entry.volume)?.spec.claim ?? '';
-    if (isHealthy && !node.status.claimsInUse?.includes(claim)) entry.isUnmounted = true;
+    const last = (node ?? entry.deletedNode)?.status;
+    if (last !== undefined && !last.claimsInUse?.includes(claim)) entry.isUnmounted = true;
     const isForced = !isHealthy && nowNs >= entry.unneededNs + FORCE_DETACH_NS;
     if (entry.isAsked && !entry.isUnmounted && !isForced) {
       this.#dirty.add(entry.nodeName);

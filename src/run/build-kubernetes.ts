@@ -99,8 +99,8 @@ export function buildKubernetes(
     });
   const draws = ctx.sim.stream('placement').u32();
   const initial = new InitialState(kubernetes, base.uids, nodes.initialObjects(), settle, draws);
-  for (const component of components) initial.addLease(component.initialLease());
-  base.preload(cloud.driver === null ? initial.objects : leftByDriver(initial.objects));
+  for (const one of [...components, ...cloud.drivers]) initial.addLease(one.initialLease());
+  base.preload(cloud.drivers.length === 0 ? initial.objects : leftByDriver(initial.objects));
   const { unplaced, overfull } = initial;
   for (const pod of unplaced) timeline.pendingAtStart(pod);
   const loads = base.createLoads(initial);
@@ -122,7 +122,7 @@ export function buildKubernetes(
       for (const component of components) component.start(true);
       nodes.start(true);
       cloud.autoscaler?.start(true);
-      cloud.driver?.start(true);
+      for (const driver of cloud.drivers) driver.start(true);
       watcher.start();
       for (const component of added) component.start(true);
       for (const load of loads) load.start();
@@ -197,8 +197,7 @@ function createOwn(
 function createCloud(ctx: ModelContext, base: Base, nodes: Nodes) {
   const { cloud: scenario, autoscaler, nodeGroups } = base.kubernetes;
   if (scenario === null) {
-    const driver = createDriver(ctx, base, null);
-    return { cloud: null, managers: [], autoscaler: null, driver };
+    return { cloud: null, managers: [], autoscaler: null, drivers: createDrivers(ctx, base, null) };
   }
   const cloud = new Cloud(ctx, scenario);
   const managers = scenario.replicas.map(
@@ -209,12 +208,12 @@ function createCloud(ctx: ModelContext, base: Base, nodes: Nodes) {
         exists: (node) => nodes.exists(node),
       }),
   );
-  const driver = createDriver(ctx, base, cloud);
-  if (autoscaler === null) return { cloud, managers, autoscaler: null, driver };
+  const drivers = createDrivers(ctx, base, cloud);
+  if (autoscaler === null) return { cloud, managers, autoscaler: null, drivers };
   return {
     cloud,
     managers,
-    driver,
+    drivers,
     autoscaler: new ClusterAutoscaler(ctx, autoscaler, {
       library: base.library,
       networkHost: scenario.replicas[0].host,
@@ -226,13 +225,15 @@ function createCloud(ctx: ModelContext, base: Base, nodes: Nodes) {
   };
 }
 
-/** A driver is installed where there are, or will be, classes of volumes. */
-function createDriver(ctx: ModelContext, base: Base, given: Cloud | null): VolumeDriver | null {
+/** A driver is installed where there are, or will be, classes of volumes: on two hosts. */
+function createDrivers(ctx: ModelContext, base: Base, given: Cloud | null): VolumeDriver[] {
   const { objects, load, controllerManager, storageArray } = base.kubernetes;
   const created = load.flatMap((entry) => (entry.kind === 'create' ? [entry.set] : []));
-  if (![...objects, ...created].some((set) => set.kind === 'StorageClass')) return null;
+  if (![...objects, ...created].some((set) => set.kind === 'StorageClass')) return [];
   const cloud = given ?? new Cloud(ctx, storageArray);
-  return new VolumeDriver(ctx, { ...base.optionsOf(controllerManager.replicas[0]), cloud });
+  return controllerManager.replicas
+    .slice(0, 2)
+    .map((beside, replica) => new VolumeDriver(ctx, { ...base.optionsOf(beside), cloud, replica }));
 }
 
 /** Machines, network, etcd, API servers, and the client library over them. */

@@ -170,4 +170,29 @@ test('The cloud deletes no node whose machine only reboots.', () => {
   );
 });
 
+// The node is dead before its pod comes; the cloud deletes it after a minute, and its pod follows.
+test('A volume that a dead node never used is detached without the wait of 6 min.', () => {
+  const left = (start: string) => {
+    const load = [{ name: 'a', start, create: user('a', 0) }];
+    const faults = [{ at: '15s', kill: 'node/worker-0' }];
+    const cluster = { ...QUICK, objects: [CLASS, CLAIM], load };
+    const at = (horizon: string) => simulate(clusterOf(cluster, { horizon, faults }));
+    return ['40s', '180s'].map((horizon) => attachments(at(horizon)).length);
+  };
+  assert.deepEqual(left('1s'), [1, 1]);
+  assert.deepEqual(left('16s'), [1, 0]);
+});
+
+test('The second replica of the CSI driver takes over where the host of the first is lost.', () => {
+  const faults = [{ at: '2s', kill: 'control-plane/0' }];
+  const load = [{ name: 'late', start: '40s', create: DB }];
+  const cluster = { ...QUICK, controlPlane: { replicas: 3 }, objects: [CLASS], load };
+  const etcd = { version: '3.6', members: 3 };
+  const ended = simulate(clusterOf(cluster, { horizon: '120s', etcd, faults }));
+  assert.deepEqual(
+    pods(ended).map(({ status }) => status.ready),
+    [true],
+  );
+});
+
 test.run();

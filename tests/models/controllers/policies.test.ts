@@ -396,6 +396,16 @@ function attaching(): Bed {
   return bed;
 }
 
+/** Its kubelet says that it has the volume in use, and is heard of no more. */
+function diesUsing(bed: Bed, name: string): void {
+  bed.patch<Node>('nodes', name, (n) => ({
+    ...n,
+    resourceVersion: 0,
+    status: { ...n.status, claimsInUse: ['default/data'] },
+  }));
+  bed.dead.add(name);
+}
+
 function attach(bed: Bed): void {
   for (const { meta } of bed.all<VolumeAttachment>('volumeattachments')) {
     bed.patch<VolumeAttachment>('volumeattachments', meta.path, (a) => ({
@@ -421,8 +431,7 @@ test('A volume is attached to the node of its pod, and detached when the pod is 
 
 test('From a dead node a volume is taken by force after six minutes, and only then goes elsewhere.', () => {
   const bed = attaching();
-  bed.to(5);
-  bed.dead.add('n1');
+  diesUsing(bed.to(5), 'n1');
   bed.to(100);
   const { spec } = bed.get<Pod>('pods', 'default/db')!;
   bed.delete('pods', 'default/db', { graceNs: 0 });
@@ -439,8 +448,7 @@ test('From a dead node a volume is taken by force after six minutes, and only th
 
 test('What a dead node had is taken after six minutes as well where the node was deleted.', () => {
   const bed = attaching();
-  bed.to(5);
-  bed.dead.add('n1');
+  diesUsing(bed.to(5), 'n1');
   bed.to(100);
   bed.delete('pods', 'default/db', { graceNs: 0 });
   bed.to(110);
