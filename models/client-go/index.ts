@@ -14,5 +14,6 @@ export { NO_SINK } from './reflector.ts';
 export { isSuccess, noAnswer } from './results.ts';
 export { SerialLoop } from './serial-loop.ts';
 export type * from './types.ts';
+export { WaitGroup } from './wait-group.ts';
 export { ItemQueue, type ItemQueueOptions } from './work-queue.ts';
 export { type Sync, Workers, type WorkersOptions } from './workers.ts';

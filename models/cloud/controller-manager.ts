@@ -5,9 +5,8 @@
  * Follows kubernetes/cloud-provider: controllers/node (new nodes carry the taint `uninitialized`
  * until they are looked up; addresses of every node again every 5 min, one call each),
  * controllers/nodelifecycle (every 5 s, NotReady nodes only), controllers/route (every 10 s, at
- * most 200 at once). Load balancers: `service-controller.ts`.
- * Left out: labels of zones and instance types beyond the taint; that a pass over routes ends only
- * with its slowest one, and calls that delete routes.
+ * most 200 at once; a pass ends with its slowest). Load balancers: `service-controller.ts`.
+ * Left out: labels of zones and instance types beyond the taint; calls that delete routes.
  */
 import type { Waitable } from '../../src/core/index.ts';
 import type { Counter } from '../../src/metrics/index.ts';
@@ -23,6 +22,7 @@ import {
   type ItemQueue,
   LeaderElector,
   type Sync,
+  WaitGroup,
   Workers,
 } from '../client-go/index.ts';
 import type { Host } from '../machine/index.ts';
@@ -57,6 +57,7 @@ type Steps = Generator<number | Waitable, void, void>;
 export class CloudControllerManager {
   readonly name: string;
   readonly process: ComponentProcess;
+  readonly #ctx: ModelContext;
   readonly #scenario: CloudScenario;
   readonly #o: CloudOptions;
   readonly #elector: LeaderElector;
@@ -67,9 +68,8 @@ export class CloudControllerManager {
   readonly #newNodes: ItemQueue;
   readonly #balancers: ServiceController;
   readonly #workers: readonly Workers[];
-  /** Nodes whose routes are being made; those that are there, the cloud knows. */
-  readonly #making = new Set<string>();
   readonly #routesMade: Counter;
+  /** It leads from the start of the run; a standby that takes over lists everything. */
   #isPreloaded = false;
 
   constructor(
@@ -79,6 +79,7 @@ export class CloudControllerManager {
     o: CloudOptions,
   ) {
     this.name = component.name;
+    this.#ctx = ctx;
     this.#scenario = scenario;
     this.#o = o;
     const { library } = o;
@@ -122,7 +123,10 @@ export class CloudControllerManager {
       client: this.#client('leader-election', electorTimeoutNs(election)),
       election,
       lease: LEASE,
-      onStartedLeading: () => this.#factory.start(this.#isPreloaded),
+      onStartedLeading: () => {
+        this.#isPreloaded &&= ctx.sim.nowNs === 0;
+        this.#factory.start(this.#isPreloaded);
+      },
     });
     this.#factory.onSynced(() => this.#begin());
     this.process.onStart(() => {
@@ -167,14 +171,12 @@ export class CloudControllerManager {
   }
 
   #begin(): void {
-    this.#making.clear();
     if (this.#isPreloaded) for (const node of this.#nodes.values()) this.#knowRoute(node);
-    else this.#balancers.nodesChanged();
+    else this.#balancers.ensureAll();
     for (const workers of this.#workers) workers.start();
     this.process.spawn(this.#every(LIFECYCLE_PERIOD_NS, () => this.#lifecycle()));
     this.process.spawn(this.#every(this.#scenario.nodeSyncPeriodNs, () => this.#addresses()));
-    if (!this.#scenario.routes) return;
-    this.process.spawn(this.#every(this.#scenario.routeReconcilePeriodNs, () => this.#reconcile()));
+    if (this.#scenario.routes) this.process.spawn(this.#routeLoop());
   }
 
   /** wait.Until: the period counts from the end of a pass. */
@@ -240,34 +242,51 @@ export class CloudControllerManager {
 
   // --- Routes --------------------------------------------------
 
+  /** wait.NonSlidingUntil: the period counts from the start of a pass; the first is at once. */
+  *#routeLoop(): Steps {
+    const { sim } = this.#ctx;
+    const periodNs = this.#scenario.routeReconcilePeriodNs;
+    if (this.#isPreloaded) yield periodNs;
+    for (;;) {
+      const nextNs = sim.nowNs + periodNs;
+      yield* this.#reconcile();
+      yield Math.max(0, nextNs - sim.nowNs);
+    }
+  }
+
+  /** First all routes that are missing; no node is told before the last of them has its answer. */
   *#reconcile(): Steps {
     // ListRoutes: without its answer nothing is done in this pass.
     if ((yield* this.#o.cloud.call('describe')) !== '') return;
     const { routes } = this.#o.cloud;
-    const missing = [...this.#nodes.values()].filter(
-      ({ spec, meta: { name } }) =>
-        spec.podCIDR !== '' && !routes.has(name) && !this.#making.has(name),
+    const due = [...this.#nodes.values()].filter(
+      ({ spec, meta, status }) =>
+        spec.podCIDR !== '' &&
+        (!routes.has(meta.name) || status.conditions.networkUnavailable === 'True'),
     );
-    for (const node of missing.slice(0, ROUTES_AT_ONCE)) {
-      this.#making.add(node.meta.name);
-      this.process.spawn(this.#route(node));
-    }
-    // updateNetworkingCondition is for all nodes in each pass: a patch may have been lost.
-    for (const node of [...this.#nodes.values()]) {
-      const isUntold = node.status.conditions.networkUnavailable === 'True';
-      if (isUntold && routes.has(node.meta.name)) yield* this.#tellNetwork(node, 'False');
-    }
+    const missing = due.filter(({ meta }) => !routes.has(meta.name));
+    const left = missing.values();
+    yield this.#together(missing.slice(0, ROUTES_AT_ONCE).map(() => this.#makeRoutes(left)));
+    // One whose route has failed is said to have no network (NoRouteCreated) until a later pass.
+    yield this.#together(
+      due.map((node) => this.#tellNetwork(node, routes.has(node.meta.name) ? 'False' : 'True')),
+    );
   }
 
-  *#route(node: Node): Steps {
-    const failed = (yield* this.#o.cloud.call('createRoute')) !== '';
-    // The next pass tries again; meanwhile the node is said to have no network (NoRouteCreated).
-    this.#making.delete(node.meta.name);
-    if (!failed) {
-      this.#o.cloud.routes.add(node.meta.name);
+  #together(all: readonly Steps[]): Waitable {
+    const group = new WaitGroup();
+    group.add(all.length);
+    for (const steps of all) this.process.spawn(steps, () => group.done());
+    return group;
+  }
+
+  /** One of several that take from the same nodes. */
+  *#makeRoutes(nodes: Iterable<Node>): Steps {
+    for (const { meta } of nodes) {
+      if ((yield* this.#o.cloud.call('createRoute')) !== '') continue;
+      this.#o.cloud.routes.add(meta.name);
       this.#routesMade.add();
     }
-    yield* this.#tellNetwork(node, failed ? 'True' : 'False');
   }
 
   *#tellNetwork(node: Node, networkUnavailable: 'True' | 'False'): Steps {

@@ -73,7 +73,14 @@ export class ServiceController {
     process.onStop(() => this.#balanced.clear());
   }
 
-  /** A node has got its providerID or has gone, or nobody knows what was told last. */
+  /** A new leader looks at every load balancer; services that come later wait behind them. */
+  ensureAll(): void {
+    for (const { spec, meta } of this.#o.services.values()) {
+      if (spec.type === 'LoadBalancer') this.#queue.add(meta.path);
+    }
+  }
+
+  /** A node has got its providerID or has gone. */
   nodesChanged(): void {
     for (const path of this.#balanced) this.#hostsQueue.add(path);
   }
@@ -81,7 +88,10 @@ export class ServiceController {
   *#sync(path: string): Sync {
     const service = this.#o.services.get(path);
     if (service === undefined) return yield* this.#delete(path);
-    return service.status.loadBalancerReady || (yield* this.#ensure(service));
+    // To ensure one that is there takes what it takes to tell it its hosts.
+    return yield* service.status.loadBalancerReady
+      ? this.#updateHosts(path)
+      : this.#ensure(service);
   }
 
   *#ensure({ meta: { namespace, path, createdNs } }: Service): Sync {

@@ -6,7 +6,13 @@
  * in node-health.ts, zones in zone-state.ts.
  * Left out: labels that it copies (beta.kubernetes.io/os and arch), the node's ErrorOnUnknown.
  */
-import type { ApiClient, EventRecorder, Informer, WorkQueue } from '../client-go/index.ts';
+import {
+  type ApiClient,
+  type EventRecorder,
+  type Informer,
+  WaitGroup,
+  type WorkQueue,
+} from '../client-go/index.ts';
 import {
   LABEL_REGION,
   LABEL_ZONE,
@@ -38,7 +44,6 @@ import {
   TAINT_NOT_READY,
   TAINT_UNREACHABLE,
 } from './node-taints.ts';
-import { WaitGroup } from './wait-group.ts';
 import { ZoneTainter } from './zone-tainter.ts';
 
 /** scheduler.UpdateWorkerSize, NodeEvictionPeriod; nodeHealthUpdateRetry, retrySleepTime. */

@@ -7,7 +7,13 @@
  * Left out: ControllerRevisions (one write per template), retention policy of claims, start
  * ordinals, maxUnavailable.
  */
-import type { ApiClient, EventRecorder, Informer, WorkQueue } from '../client-go/index.ts';
+import {
+  type ApiClient,
+  type EventRecorder,
+  type Informer,
+  WaitGroup,
+  type WorkQueue,
+} from '../client-go/index.ts';
 import {
   controllerOf,
   isBeingDeleted,
@@ -38,7 +44,6 @@ import {
 } from './environment.ts';
 import { podOf, slowStartBatches } from './pod-control.ts';
 import { awaitsAvailable, isAvailable } from './pod-ranking.ts';
-import { WaitGroup } from './wait-group.ts';
 
 const POD_NAME_LABEL = 'statefulset.kubernetes.io/pod-name';
 const POD_INDEX_LABEL = 'apps.kubernetes.io/pod-index';

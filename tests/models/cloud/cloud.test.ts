@@ -167,4 +167,16 @@ kubernetes:
   assert.ok(joining(1) <= 35);
 });
 
+// Nodes join at 2 and 12 s. The pass of 10 s ends at 25 s; only then the second node is seen.
+test('a pass over routes ends with its slowest, and the next one waits for that', () => {
+  const made = (horizon: string) =>
+    run(`
+horizon: ${horizon}
+kubernetes:
+  nodeGroups: [{ name: worker, count: 1, joining: 2, joinAt: 2s, joinRate: 0.1/s }]
+  cloudControllerManager: { describe: 1ms, route: 15s }
+`).count('wavetank_cloud_routes_total');
+  assert.deepEqual(['39s', '41s'].map(made), [1, 2]);
+});
+
 test.run();

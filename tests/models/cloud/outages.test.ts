@@ -6,6 +6,7 @@ import type {
   Node,
   PersistentVolume,
   Pod,
+  Service,
   VolumeAttachment,
 } from '../../../models/objects/index.ts';
 import { Constants, Simulation } from '../../../src/core/index.ts';
@@ -231,6 +232,24 @@ test('a node whose route was made while the API was away gets its network later'
     return nodes.filter(({ status }) => status.conditions.networkUnavailable === 'True').length;
   };
   assert.deepEqual(['46s', '200s'].map(unavailable), [1, 0]);
+});
+
+// The lease is free at about 17 s; 5 x 10 s later the new one has its turn, which takes 5 s.
+test('a new leader ensures every load balancer, and a new service waits behind them', () => {
+  const cluster = {
+    cloudControllerManager: { loadBalancer: '5s', loadBalancerHosts: '10s' },
+    controlPlane: { replicas: 2 },
+    objects: [{ kind: 'Service', name: 'old', copies: 5, service: 'LoadBalancer' }],
+    load: [{ name: 'new', start: '30s', create: { kind: 'Service', service: 'LoadBalancer' } }],
+  };
+  const faults = [{ at: '2s', kill: 'cloud-controller-manager/0' }];
+  const waiting = (horizon: string) => {
+    const services = simulate(clusterOf(cluster, { faults, horizon })).objects('services');
+    return (services as readonly Service[]).filter(
+      ({ spec, status }) => spec.type === 'LoadBalancer' && !status.loadBalancerReady,
+    ).length;
+  };
+  assert.deepEqual(['65s', '85s'].map(waiting), [1, 0]);
 });
 
 test.run();
