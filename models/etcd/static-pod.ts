@@ -69,7 +69,9 @@ export class StaticPod implements Probed {
       if (member.process.isCurrent(life)) cluster.exit(member.index);
     });
     this.#restartType = sim.eventType(`${this.name}/pod/restart`, () => {
-      if (member.mayStart && this.host.state === 'up') cluster.boot(member.index);
+      this.host.whenRunning(() => {
+        if (member.mayStart) cluster.boot(member.index);
+      });
     });
     cluster.onProcess((index, change) => {
       if (index === member.index) this.#onProcess(change);

@@ -171,10 +171,10 @@ function memberLeak(target: MemberOf, world: FaultWorld): Leak {
 
 function killMember({ cluster, member }: MemberOf, world: FaultWorld): void {
   cluster.kill(member.index, false);
-  world.after(RESTART_NS, () => {
-    const isHeld = world.holds.isHeld(`${member.name}/down`);
-    if (member.host.state === 'up' && !isHeld) cluster.boot(member.index);
-  });
+  const restart = (): void => {
+    if (member.mayStart) cluster.boot(member.index);
+  };
+  world.after(RESTART_NS, () => member.host.whenRunning(restart));
 }
 
 function oomKill(target: Target, world: FaultWorld): void {

@@ -17,6 +17,7 @@ export class Host {
   readonly clock: Clock;
   readonly disks: readonly Disk[];
   private readonly listeners: ((state: HostState) => void)[] = [];
+  private due: (() => void)[] = [];
   private current: HostState = 'up';
 
   constructor(ctx: ModelContext, name: string, o: HostScenario) {
@@ -41,6 +42,12 @@ export class Host {
   /** Called after every change of state. The network and the processes of the host follow it. */
   onState(listener: (state: HostState) => void): void {
     this.listeners.push(listener);
+  }
+
+  /** What a supervisor on it does: now, or when a pause is over; never where it goes down. */
+  whenRunning(step: () => void): void {
+    if (this.current === 'up') step();
+    else if (this.current === 'paused') this.due.push(step);
   }
 
   /** Every process of the host stands still (VM pause, live migration); its clocks go on. */
@@ -70,5 +77,6 @@ export class Host {
   private enter(state: HostState): void {
     this.current = state;
     for (const listener of this.listeners) listener(state);
+    for (const step of this.due.splice(0)) this.whenRunning(step);
   }
 }

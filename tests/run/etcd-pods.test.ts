@@ -53,6 +53,15 @@ test('a member that stands still is killed after its grace period, and its kubel
   assert.deepEqual([killed, started], [unhealthy + 30, unhealthy + 32]);
 });
 
+test('a restart that is due while the machine stands still comes when it goes on', () => {
+  const still = { name: 'still', at: '11s', for: '4s', pause: 'control-plane/2' };
+  const killed = ended([{ name: 'oom', at: '10s', oomKill: 'etcd/2' }, still]);
+  assert.deepEqual(life(killed, 'etcd/2'), ['killed 10', 'started 15']);
+  // Here it ends by itself, and its kubelet sees to it.
+  const full = ended([{ name: 'full', at: '10s', for: '1500ms', fullDisk: 'etcd/2' }, still]);
+  assert.deepEqual(life(full, 'etcd/2'), ['killed 10', 'started 15']);
+});
+
 test('a member whose disk was full is back within the back-off of its kubelet', () => {
   const events = life(
     ended([{ name: 'full', at: '10s', for: '5s', fullDisk: 'etcd/2' }]),
