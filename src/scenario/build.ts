@@ -29,7 +29,7 @@ import type {
 } from './types.ts';
 
 const DAY_NS = 86_400e9;
-const HORIZON_DAYS_MAX = 100;
+export const HORIZON_DAYS_MAX = 100;
 const WARMUP_NS = 10e9;
 const HORIZON_UNKNOWN = Number.POSITIVE_INFINITY;
 const CLIENT_HOST = 'client';

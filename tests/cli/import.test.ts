@@ -131,7 +131,7 @@ test('replay runs a trace and says what became of its pods', async () => {
     const argv = ['replay', example('arrivals.csv'), '--window', '0s..4s', '--out', out];
     const printed = await call([...argv, '--files', 'runs,pods', '-s', 'horizon=20s']);
     assert.equal(printed.code, 0, printed.err);
-    assert.match(printed.err, /15 rows, 4 used: 4 pods, 0 loads\n {2}11 skipped: after the window/);
+    assert.match(printed.err, /4 rows, 2 used: 4 pods, 0 loads\n {2}2 skipped: after the window/);
     assert.match(
       printed.out,
       /4 calls accepted, 0 rejected\n {2}4 pods created: 4 placed, 0 unsch/,
@@ -220,6 +220,13 @@ test('a long warm-up costs a trace none of its pods; those that a horizon does a
   // Four of fifteen come in the first 4 s.
   assert.match((await call([...argv, '-s', 'horizon=14s'])).err, /11 pods come after the horizon/);
   assert.match((await call([...argv, '--nodes', example('kubeadm.yaml')])).err, /no nodes in/);
+});
+
+test('a trace that is longer than a run may be is told with the options that help', async () => {
+  // 8.5 s, ten million times slower.
+  const argv = ['replay', example('arrivals.csv'), '--time-scale', '0.0000001', '--print-config'];
+  assert.match((await call(argv)).err, /WT1110 the trace takes 984 days.*\n.*--window/);
+  assert.equal((await call([...argv, '-s', 'horizon=20s'])).code, 0);
 });
 
 test.run();

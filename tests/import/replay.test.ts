@@ -22,7 +22,7 @@ const times = ({ pods }: Trace) => pods.map(({ atNs, name }) => `${name} ${atNs 
 test('a CSV of our own becomes pods in the order of their times', () => {
   const { pods, counts, format } = trace(example('arrivals.csv'), {}, 37);
   assert.is(format, 'csv');
-  assert.equal(counts, { rows: 15, used: 15, skipped: [] });
+  assert.equal(counts, { rows: 4, used: 4, skipped: [] });
   assert.is(pods.length, 15);
   assert.equal(times({ pods } as Trace).slice(0, 5), [
     'web 0',
@@ -367,6 +367,35 @@ test('times may be those of ISO 8601, in any zone', () => {
 `);
   assert.equal(times(read), ['a 0', 'b 10.5', 'c 60.5', 'd 120.5']);
   assert.equal(read.counts.skipped, [{ reason: 'a time that cannot be read', count: 1 }]);
+});
+
+test('a last row that is cut off is not taken for a pod of other requests', () => {
+  const whole = 'time,cpu,memory\n0,1\n1,100m,1Gi';
+  assert.is(trace(whole).pods.length, 2);
+  const { pods, notes } = trace(whole.slice(0, -'m,1Gi'.length), {}, 3);
+  assert.is(pods.length, 1);
+  assert.is(notes[0].message, 'a row that is broken: the file ends in column 2 of 3');
+});
+
+test('between semicolons a comma is the decimal point', () => {
+  assert.equal(
+    trace('time;cpu;memory\n0;0,5;1,5Gi\n2,5;1;\n'),
+    trace('time,cpu,memory\n0,0.5,1.5Gi\n2.5,1,\n'),
+  );
+});
+
+test('a name that stands twice is told, and a mistake once for all replicas of its row', () => {
+  const read = trace('time,name,cpu,replicas\n5,a,1,\n0,a,1,2\n6,b,-1,3\n');
+  assert.equal(times(read), ['a 0', 'a-1 0', 'a-2 5']);
+  assert.equal(
+    read.notes.map(({ where }) => where),
+    ['line 2 (row a)', 'line 4 (row b)'],
+  );
+});
+
+test('rows that differ in names and durations alone have their spec read once', () => {
+  const [a, b] = trace('time,name,cpu,duration\n0,a,1,5\n1,b,1,6\n').pods;
+  assert.is(a.template.spec.requests, b.template.spec.requests);
 });
 
 test.run();

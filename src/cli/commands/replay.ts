@@ -5,6 +5,7 @@ import { nodeGroupsOf, readTrace, TRACE_IMAGE, type Trace } from '../../import/i
 import { countOf } from '../../metrics/index.ts';
 import { knownConstants, type RunResult } from '../../run/index.ts';
 import {
+  HORIZON_DAYS_MAX,
   type LoadScenario,
   type NodeGroupScenario,
   parseScenario,
@@ -13,6 +14,7 @@ import {
 } from '../../scenario/index.ts';
 import { quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
+import { inputsOf } from '../inputs.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, loadScenario, printProblems } from '../load.ts';
 import { printNotes } from '../notes.ts';
@@ -46,6 +48,8 @@ kubernetes:
 const TAIL_NS = 60e9;
 const WARMUP_NS = 10e9;
 const NS_PER_S = 1e9;
+const DAY_NS = 86_400e9;
+const READING = { label: 'replay', what: 'trace', next: 'making the load' };
 const CALLS = 'wavetank_load_requests';
 
 export async function replayCommand(
@@ -55,7 +59,7 @@ export async function replayCommand(
 ): Promise<number> {
   checkFileNames(options.files ?? []);
   const files = filesOf(given, options);
-  const input = { name: files.trace, chunks: readTextChunks(files.trace, 'trace') };
+  const [input] = inputsOf([files.trace], READING, io);
   const trace = readTrace(input, {
     windowNs: options.window ?? null,
     timeScale: options.timeScale,
@@ -117,8 +121,8 @@ function loadFor({ spanNs }: Trace, options: ReplayCommandOptions, io: Io): Load
 /** The scenario that was given, or a small control plane. */
 function load(lastNs: number, options: ReplayCommandOptions, io: Io): Loaded | null {
   const { scenario: file } = options;
-  const lasts = `horizon=${Math.ceil((lastNs + TAIL_NS) / NS_PER_S)}s`;
-  const set = [lasts, ...options.set];
+  const hasHorizon = options.set.some((assignment) => assignment.startsWith('horizon='));
+  const set = hasHorizon ? options.set : [horizonOf(lastNs + TAIL_NS), ...options.set];
   if (file !== undefined) return loadScenario(file, { ...options, set }, io);
   const { scenario, problems } = parseScenario(DEFAULT_SCENARIO, {
     file: 'the scenario of replay',
@@ -134,6 +138,17 @@ function load(lastNs: number, options: ReplayCommandOptions, io: Io): Loaded | n
   const { name, description } = scenario;
   const source = { text: DEFAULT_SCENARIO, files: {}, profiles: [] };
   return { name, description, points: [{ scenario }], experiment: null, ...source };
+}
+
+function horizonOf(lengthNs: number): string {
+  const days = lengthNs / DAY_NS;
+  if (days <= HORIZON_DAYS_MAX) return `horizon=${Math.ceil(lengthNs / NS_PER_S)}s`;
+  throw new UserError({
+    code: 'WT1110',
+    message: `the trace takes ${Math.round(days)} days, a run ${HORIZON_DAYS_MAX} at most`,
+    path: '',
+    hint: 'Take a part with --window 0s..1h, or go faster with --time-scale. Bare numbers are seconds.',
+  });
 }
 
 function withTrace(loaded: Loaded, trace: Trace): Loaded {

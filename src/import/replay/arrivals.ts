@@ -1,7 +1,6 @@
 /** Arrivals of a trace to pods of a replay: the window, the scales, one template for equal pods. */
 import { type PodTemplateScenario, readPodSpec, type TracePod } from '../../scenario/index.ts';
 import type { Place } from '../kubernetes/documents.ts';
-import { keyOf } from '../kubernetes/json.ts';
 import type { Tally } from '../kubernetes/tally.ts';
 import type { Arrival, TraceOptions } from './types.ts';
 
@@ -18,15 +17,16 @@ const pathOf = ({ namespace, name }: Arrival) => `${namespace}/${name}`;
 
 interface Kept {
   readonly arrival: Arrival;
-  readonly template: PodTemplateScenario;
+  readonly place: Place;
 }
 
 export class Arrivals {
   readonly #tally: Tally;
   readonly #options: TraceOptions;
+  /** Reading one is dear, and a trace has few that differ. */
+  readonly #specs = new Map<string, ReturnType<typeof readPodSpec>>();
   readonly #templates = new Map<string, PodTemplateScenario | string>();
   readonly #kept: Kept[] = [];
-  #first = Number.POSITIVE_INFINITY;
 
   constructor(tally: Tally, options: TraceOptions) {
     this.#tally = tally;
@@ -34,11 +34,7 @@ export class Arrivals {
   }
 
   add(arrival: Arrival, place: Place): void {
-    this.#first = Math.min(this.#first, arrival.atNs);
-    const template = this.#templateOf(arrival);
-    if (typeof template === 'string') {
-      this.#tally.refuse(TRACE_KIND, 'a pod that cannot be read', place, arrival.name, template);
-    } else this.#kept.push({ arrival, template });
+    this.#kept.push({ arrival, place });
   }
 
   /** In the order of their times; equal ones in the order of the trace. */
@@ -48,19 +44,26 @@ export class Arrivals {
     const pods: TracePod[] = [];
     const given = new Set(this.#kept.map(({ arrival }) => pathOf(arrival)));
     const names = new Map<string, number>();
-    const inOrder = this.#kept
-      .map((kept, index) => ({ ...kept, index }))
-      .sort((a, b) => a.arrival.atNs - b.arrival.atNs || a.index - b.index);
+    const inOrder = this.#kept.sort((a, b) => a.arrival.atNs - b.arrival.atNs);
     let owed = 0;
-    for (const { arrival, template } of inOrder) {
-      const at = arrival.atNs - this.#first;
+    for (const { arrival, place } of inOrder) {
+      const at = arrival.atNs - inOrder[0].arrival.atNs;
       if (at < from || at >= to) {
         this.#tally.skipped(TRACE_KIND, at < from ? 'before the window' : 'after the window');
         continue;
       }
+      const template = this.#templateOf(arrival);
+      if (typeof template === 'string') {
+        this.#tally.refuse(TRACE_KIND, 'a pod that cannot be read', place, arrival.name, template);
+        continue;
+      }
       this.#tally.used(TRACE_KIND);
-      for (owed += scale; owed >= 1; owed--) {
-        const path = pathOf(arrival);
+      const path = pathOf(arrival);
+      if (names.has(path)) {
+        const reason = 'the name of an earlier row: its pods get a number';
+        this.#tally.note('warning', place, `${TRACE_KIND} ${arrival.name}`, reason);
+      }
+      for (owed += scale * arrival.replicas; owed >= 1; owed--) {
         let count = names.get(path) ?? 0;
         while (count > 0 && given.has(`${path}-${count}`)) count++;
         names.set(path, count + 1);
@@ -84,10 +87,14 @@ export class Arrivals {
   /** Or what is wrong with it. */
   #templateOf(arrival: Arrival): PodTemplateScenario | string {
     const runsForNs = this.#durationOf(arrival);
-    const key = keyOf([arrival.spec as never, arrival.labels, String(runsForNs)]);
+    const specKey = JSON.stringify(arrival.spec);
+    const key = `${specKey}${JSON.stringify(arrival.labels)}${runsForNs}`;
     const known = this.#templates.get(key);
     if (known !== undefined) return known;
-    const { spec, problems } = readPodSpec(arrival.spec, arrival.labels);
+    // No spec of a trace refers to the labels of its pod.
+    const read = this.#specs.get(specKey) ?? readPodSpec(arrival.spec, {});
+    this.#specs.set(specKey, read);
+    const { spec, problems } = read;
     const ends = Number.isFinite(runsForNs);
     const template =
       problems[0] ??

@@ -53,6 +53,7 @@ export function addOpenb(row: TraceRow, place: Place, arrivals: Arrivals, tally:
       name: row.name,
       namespace: 'default',
       labels: { app: 'openb' },
+      replicas: 1,
       durationNs: deleted > began ? (deleted - began) * S : Number.POSITIVE_INFINITY,
       spec: {
         containers: [{ name: 'main', image: TRACE_IMAGE, resources: { requests } }],
@@ -130,6 +131,7 @@ export function addOwn(row: TraceRow, place: Place, arrivals: Arrivals, tally: T
     name,
     namespace: (row.namespace ?? '') === '' ? 'default' : row.namespace,
     labels: { app: name, ...labels },
+    replicas,
     durationNs,
     spec: {
       containers: [{ name: 'main', image: TRACE_IMAGE, resources: { requests } }],
@@ -137,8 +139,7 @@ export function addOwn(row: TraceRow, place: Place, arrivals: Arrivals, tally: T
       ...((row.priority ?? '') === '' ? {} : { priority: row.priority.replace(/\.0+$/, '') }),
     },
   };
-  for (let i = 0; i < replicas; i++) arrivals.add(arrival, place);
-  if (replicas > 1) tally.read(TRACE_KIND, 0, replicas - 1);
+  arrivals.add(arrival, place);
 }
 
 function timeText(row: TraceRow, name: string): string {

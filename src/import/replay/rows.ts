@@ -4,6 +4,8 @@ import { linesOfChunks } from './lines.ts';
 
 export type TraceRow = Readonly<Record<string, string>>;
 
+const DECIMAL_COMMA = /^(\d+),(?=\d+[a-z]*$)/i;
+
 /** The names in a header, in small letters; extended resources keep their spelling. */
 export function columnsOf(header: string): string[] {
   const names = cellsOf(header.replace(/^\uFEFF/, ''), delimiterOf(header)) ?? [];
@@ -16,10 +18,17 @@ export function readRows(
   onRow: (row: TraceRow, line: number) => void,
   onBroken: (message: string, line: number) => void,
 ): void {
-  const lines = linesOfChunks(chunks);
+  // A line that comes when all is read has no end.
+  let isAllRead = false;
+  function* watched() {
+    yield* chunks;
+    isAllRead = true;
+  }
+  const lines = linesOfChunks(watched());
   const header = lines.next().value ?? '';
   const names = columnsOf(header);
   const delimiter = delimiterOf(header);
+  const withPoint = (cell = '') => (delimiter === ';' ? cell.replace(DECIMAL_COMMA, '$1.') : cell);
   let line = 1;
   for (const text of lines) {
     line++;
@@ -28,7 +37,9 @@ export function readRows(
     else if (cells.every((cell) => cell === '')) continue;
     else if (cells.length > names.length) {
       onBroken(`${cells.length} columns for ${names.length}`, line);
-    } else onRow(Object.fromEntries(names.map((name, i) => [name, cells[i] ?? ''])), line);
+    } else if (isAllRead && cells.length < names.length) {
+      onBroken(`the file ends in column ${cells.length} of ${names.length}`, line);
+    } else onRow(Object.fromEntries(names.map((name, i) => [name, withPoint(cells[i])])), line);
   }
 }
 

@@ -38,6 +38,7 @@ export interface Arrival {
   readonly name: string;
   readonly namespace: string;
   readonly labels: Readonly<Record<string, string>>;
+  readonly replicas: number;
   /** PodSpec in the syntax of Kubernetes. */
   readonly spec: object;
   /** Infinity: to the end. */

@@ -1,0 +1,37 @@
+/** Files of any size that tell how far they have been read. */
+import { readTextChunks, sizeOfFile } from '../host/index.ts';
+import type { Io } from './io.ts';
+import { Progress } from './progress.ts';
+
+/** Words for the user: the command, what a file is, and what is done when all is read. */
+interface Reading {
+  readonly label: string;
+  readonly what: string;
+  readonly next: string;
+}
+
+/** What was read for so long takes longer still to be made use of. */
+const LONG_READ_MS = 500;
+
+export function inputsOf(files: readonly string[], { label, what, next }: Reading, io: Io) {
+  const progress = new Progress(io, label);
+  const total = files.reduce((sum, name) => sum + sizeOfFile(name), 0);
+  let read = 0;
+  function* chunksOf(name: string, isLast: boolean): Generator<string> {
+    try {
+      for (const chunk of readTextChunks(name, what)) {
+        yield chunk;
+        read += chunk.length;
+        const fraction = total === 0 ? 0 : Math.min(1, read / total);
+        progress.update(fraction, `${Math.round(read / 1e6)} MB read`);
+      }
+    } finally {
+      progress.stop();
+    }
+    if (isLast && progress.elapsedMs() > LONG_READ_MS) io.err(`${label}: ${next}\n`);
+  }
+  return files.map((name, i) => ({
+    name: name === '-' ? 'standard input' : name,
+    chunks: chunksOf(name, i === files.length - 1),
+  }));
+}
