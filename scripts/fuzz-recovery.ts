@@ -7,6 +7,7 @@ import { TargetNames } from '../src/scenario/faults/targets.ts';
 import { lastingVerbs } from '../src/scenario/fields/faults.ts';
 import type { FaultAction } from '../src/scenario/types.ts';
 import { Dice, givenTo, optionsOf, type Plain, parsed } from './fuzz-draw.ts';
+import { POOL } from './fuzz-undone.ts';
 
 /** Loads and faults begin before this, s. */
 const BEGIN_S = 120;
@@ -20,13 +21,16 @@ const FOR_GOOD: readonly string[] = ['fullDisk', 'leakMemory', 'ntp'];
 const COSTLY: readonly string[] = ['eventStorm', 'noisyNeighbour'];
 const WEBHOOK = { name: 'policy', resources: ['pods'], verbs: ['create', 'update'] };
 const WORKLOADS = ['web', 'db', 'agent'];
+/** Two fill a node, and one alone leaves it underutilized. */
+const HEAVY = { cpu: 3, nodeSelector: { pool: POOL } };
 
 /** The scenario of a seed: always the same one. */
 export function drawRecovery(seed: string): Plain {
   const dice = new Dice(seed);
   const planes = dice.pick([1, 1, 3]);
   const surges = dice.chance(0.4);
-  const hasCloud = dice.chance(0.4);
+  const hasCloud = dice.chance(0.6);
+  const autoscales = hasCloud && dice.chance(0.7);
   const base: Plain = {
     apiVersion: 'wavetank/v1alpha1',
     kind: 'Scenario',
@@ -39,11 +43,24 @@ export function drawRecovery(seed: string): Plain {
     kubernetes: {
       version: dice.pick(['1.28', '1.31', '1.33', '1.35', '1.36', '1.37']),
       controlPlane: { replicas: planes },
-      nodeGroups: [{ name: 'worker', count: dice.int(4, 6), zones: ['a', 'b'] }],
+      nodeGroups: [
+        { name: 'worker', count: dice.int(4, 6), zones: ['a', 'b'] },
+        ...(autoscales
+          ? [{ name: POOL, count: 3, zones: ['a', 'b'], labels: { pool: POOL } }]
+          : []),
+      ],
       ...(hasCloud ? { cloudControllerManager: {} } : {}),
+      ...(autoscales ? { clusterAutoscaler: autoscalerOf(dice) } : {}),
       ...(dice.chance(0.3) ? { kubeAPIServer: { webhooks: [WEBHOOK] } } : {}),
-      objects: objectsOf(dice, surges),
-      load: Array.from({ length: dice.int(1, 5) }, (_, i) => loadOf(dice, i)),
+      objects: [
+        ...objectsOf(dice, surges),
+        ...timedOf(dice),
+        ...(autoscales ? [{ name: 'heavy', replicas: dice.int(0, 6), template: HEAVY }] : []),
+      ],
+      load: [
+        ...Array.from({ length: dice.int(1, 5) }, (_, i) => loadOf(dice, i)),
+        ...Array.from({ length: autoscales ? dice.int(1, 3) : 0 }, (_, i) => waveOf(dice, i)),
+      ],
     },
   };
   const quiet = parsed(base);
@@ -85,6 +102,35 @@ function objectsOf(dice: Dice, surges: boolean): Plain[] {
     },
     { kind: 'DaemonSet', name: 'agent', maxSurge: surges ? '1' : '0' },
   ];
+}
+
+/** What acts by the clock. The horizon is a whole number of periods: the last Job has ended. */
+function timedOf(dice: Dice): Plain[] {
+  return [
+    {
+      kind: 'CronJob',
+      name: 'cron',
+      every: dice.pick(['45s', '90s']),
+      concurrencyPolicy: dice.pick(['Allow', 'Forbid', 'Replace']),
+      template: { runsFor: '15s' },
+    },
+    { name: 'api', replicas: dice.int(1, 6) },
+    { kind: 'HorizontalPodAutoscaler', target: 'api', cpuDemand: `${dice.int(0, 900)}m` },
+  ];
+}
+
+/** So quick that nodes come and go while the faults last. */
+function autoscalerOf(dice: Dice): Plain {
+  return {
+    groups: [{ group: POOL, max: 8 }],
+    scaleDownUnneeded: `${dice.int(5, 60)}s`,
+    scaleDownDelayAfterAdd: `${dice.int(5, 60)}s`,
+  };
+}
+
+function waveOf(dice: Dice, i: number): Plain {
+  const scale = { target: 'heavy', replicas: dice.int(0, 10) };
+  return { name: `wave${i}`, start: `${dice.int(2, BEGIN_S)}s`, scale };
 }
 
 function loadOf(dice: Dice, i: number): Plain {

@@ -14,16 +14,30 @@ import {
 
 export type Stored = <R extends ResourceName>(resource: R) => readonly ObjectOf<R>[];
 
-const OWNERS = ['deployments', 'replicasets', 'statefulsets', 'daemonsets', 'jobs'] as const;
+/** Name of the node group that the cluster autoscaler may take down to nothing. */
+export const POOL = 'pool';
+
+const OWNERS = [
+  'deployments',
+  'replicasets',
+  'statefulsets',
+  'daemonsets',
+  'jobs',
+  'cronjobs',
+] as const;
+/** --horizontal-pod-autoscaler-tolerance, and the whole percents that it is applied to. */
+const TOLERANCE = 0.12;
 
 /** As 'what: of which object'; empty where all is as it was asked for. */
-export function undone(stored: Stored): string[] {
+export function undone(stored: Stored, nowNs: number): string[] {
   const found: string[] = [];
   const expect: Expect = (holds, what, { resource, meta }) => {
     if (!holds) found.push(`${what}: ${resource} ${meta.path}`);
   };
   const live = stored('pods').filter((pod) => !isTerminal(pod));
   for (const look of [nodes, owned, workloads, services, storage]) look(stored, live, expect);
+  autoscaled(stored, live, expect);
+  cronJobs(stored, nowNs, expect);
   return found;
 }
 
@@ -82,6 +96,36 @@ function workloads(stored: Stored, live: readonly Pod[], expect: Expect): void {
   for (const quota of stored('resourcequotas')) {
     const { length } = live.filter(({ meta }) => meta.namespace === quota.meta.namespace);
     expect(quota.used.pods === length, 'stale status', quota);
+  }
+}
+
+function autoscaled(stored: Stored, live: readonly Pod[], expect: Expect): void {
+  if (stored('nodes').some(({ spec }) => spec.unschedulable)) return;
+  const moving = live.filter((pod) => controllerOf(pod)?.resource !== 'daemonsets');
+  for (const node of stored('nodes').filter(({ meta }) => meta.name.startsWith(POOL))) {
+    const isUsed = moving.some(({ nodeName }) => nodeName === node.meta.name);
+    expect(isUsed, 'empty', node);
+  }
+  for (const scaler of stored('horizontalpodautoscalers')) {
+    const { target, minReplicas, maxReplicas, targetCpuUtilization, cpuDemandMilli } = scaler.spec;
+    const { spec } = stored('deployments').find(({ meta }) => meta.path === target.path)!;
+    const needed = cpuDemandMilli! / (spec.template.spec.requests.cpuMilli * targetCpuUtilization);
+    const within = (part: number) => Math.min(maxReplicas, Math.max(minReplicas, needed * part));
+    const [least, most] = [within(1 - TOLERANCE), Math.ceil(within(1 + TOLERANCE))];
+    expect(spec.replicas >= least && spec.replicas <= most, 'not scaled', scaler);
+    expect(scaler.status.currentReplicas === spec.replicas, 'stale status', scaler);
+  }
+}
+
+function cronJobs(stored: Stored, nowNs: number, expect: Expect): void {
+  for (const cron of stored('cronjobs')) {
+    const { meta, spec, status } = cron;
+    const jobs = stored('jobs').filter((job) => controllerOf(job)?.uid === meta.uid);
+    const active = jobs.filter((job) => job.status.finished === '').length;
+    const kept = spec.successfulJobsHistoryLimit + spec.failedJobsHistoryLimit;
+    expect(nowNs - status.lastScheduleNs <= spec.everyNs, 'run missed', cron);
+    expect(status.active === active, 'stale status', cron);
+    expect(jobs.length - active <= kept, 'too many old jobs', cron);
   }
 }
 

@@ -79,7 +79,7 @@ export function checkRecovery(scenario: Scenario): Outcome {
     stores.push(cluster.etcd);
     return cluster;
   });
-  const found = undone((resource) => stored(stores[0], resource));
+  const found = undone((resource) => stored(stores[0], resource), outcome.simulatedNs);
   if (found.length > 0) throw new Error(`${found[0].replace(/ \S+$/, '')}\n${found.join('\n')}`);
   return outcome;
 }
