@@ -170,9 +170,18 @@ export class NodeRemovals {
     return true;
   }
 
-  /** taints.CleanToBeDeleted. */
+  /**
+   * taints.CleanToBeDeleted. The real one tries once; but without an API it loses its lease, and
+   * its successor takes all such taints away (static_autoscaler.go cleanUpIfRequired). Ours has no
+   * election, and asks until it is answered.
+   */
   *#rollBack(node: Node): Steps {
-    yield this.#links.client.start(this.#taint(node, false));
+    for (;;) {
+      const call = this.#links.client.start(this.#taint(node, false));
+      yield call;
+      if (hasSucceeded(call) || call.result?.code === 404) break;
+      yield this.#scenario.scanIntervalNs;
+    }
     this.#removals.delete(node.meta.name);
   }
 

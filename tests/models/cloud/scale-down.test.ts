@@ -25,6 +25,7 @@ function run(
   objects: readonly Value[],
   horizon: string,
   rest: Value = {},
+  faults: readonly Value[] = [],
 ): Ended {
   const clusterAutoscaler = {
     scaleDownUnneeded: '30s',
@@ -34,7 +35,7 @@ function run(
   const nodeGroups = [{ name: 'worker', count: 4, cpu: '4', memory: '16GiB' }];
   const cloudControllerManager = { boot: '20s' };
   const parts = { nodeGroups, cloudControllerManager, clusterAutoscaler, objects, ...rest };
-  return simulate(clusterOf(parts, { horizon }));
+  return simulate(clusterOf(parts, { horizon, faults }));
 }
 
 function sumOf({ result }: Ended, name: string, labels: Record<string, string> = {}): number {
@@ -119,6 +120,15 @@ test('a drain that a budget stops is given up after two minutes, and the taint g
   assert.ok(sumOf(ended, 'apiserver_request_total', refused) >= 12);
   assert.deepEqual(tainted(ended), []);
   assert.equal(ended.objects('nodes').length, 4);
+});
+
+test('a node whose drain failed while the API was away loses its taint when that is back', () => {
+  // Tainted at 50 s, given up at 175 s. Then 36 pods of 400m need all four nodes, 9 on each.
+  const faults = [{ at: '52s', for: '150s', kill: 'kube-apiserver/0' }];
+  const load = [{ name: 'more', start: '230s', scale: { target: 'web', replicas: 36 } }];
+  const ended = run({}, [web], '500s', { load }, faults);
+  assert.deepEqual(tainted(ended), []);
+  assert.equal(pods(ended, 'web').filter(({ status }) => status.ready).length, 36);
 });
 
 test('after nodes were ordered none goes for a while; what went may be ordered again', () => {
