@@ -93,10 +93,13 @@ export class CronJobController implements Controller {
 
   *#start(
     cron: CronJob,
-    active: readonly Job[],
+    running: readonly Job[],
     dueNs: number,
   ): Steps<{ readonly error: string; readonly made: boolean; readonly active: number }> {
     const { concurrencyPolicy } = cron.spec;
+    // The Job of this time is not in `status.active` as long as the time is not in the status.
+    const name = jobName(cron, dueNs);
+    const active = running.filter(({ meta }) => meta.name !== name);
     if (concurrencyPolicy === 'Forbid' && active.length > 0) {
       this.#recorder.record(cron, 'JobAlreadyActive');
       return { error: '', made: false, active: active.length };
@@ -111,7 +114,7 @@ export class CronJobController implements Controller {
         left--;
       }
     }
-    const job = this.#jobOf(cron, dueNs);
+    const job = this.#jobOf(cron, name);
     const error = yield* perform(this.#client, createCall(job));
     if (error === 'NamespaceTerminating') return { error: '', made: false, active: left };
     // AlreadyExists: made in an earlier try, whose status did not get through.
@@ -120,11 +123,8 @@ export class CronJobController implements Controller {
     return { error: '', made: true, active: left + 1 };
   }
 
-  /** getJobFromTemplate2: named by the minute of its time, so that it is made once. */
-  #jobOf(cron: CronJob, dueNs: number): Job {
-    // Ours may come more often than once a minute, and must differ then.
-    const stepNs = Math.min(MINUTE_NS, cron.spec.everyNs);
-    const name = `${cron.meta.name}-${Math.floor(dueNs / stepNs)}`;
+  /** getJobFromTemplate2. */
+  #jobOf(cron: CronJob, name: string): Job {
     const { namespace } = cron.meta;
     const { labels } = cron.spec.job.template;
     return {
@@ -170,6 +170,12 @@ export class CronJobController implements Controller {
     const next = withStatus(cron, { lastScheduleNs, active });
     return yield* perform(this.#client, statusCall(next, cron));
   }
+}
+
+/** By the minute of its time, so that it is made once. */
+function jobName({ meta, spec }: CronJob, dueNs: number): string {
+  // Ours may come more often than once a minute, and must differ then.
+  return `${meta.name}-${Math.floor(dueNs / Math.min(MINUTE_NS, spec.everyNs))}`;
 }
 
 /** The latest scheduled time up to now, after the object was made; NaN none. */

@@ -294,17 +294,14 @@ test('A finished Job is deleted after its time to live, with its pods.', () => {
 });
 
 // Due at 60, 120, 180, 240 and 300 s; three are kept.
-test('A CronJob makes a Job a minute, and keeps three that succeeded.', () => {
-  const bed = new Bed();
-  bed.to(1);
-  bed.ends.set('tick', 'Succeeded');
-  const cron: CronJob = {
+function cronJob(bed: Bed, concurrencyPolicy: CronJob['spec']['concurrencyPolicy']): CronJob {
+  return {
     ...base(bed, 'tick'),
     resource: 'cronjobs',
     spec: {
       everyNs: 60 * S,
       phaseNs: 0,
-      concurrencyPolicy: 'Allow',
+      concurrencyPolicy,
       suspend: false,
       job: jobSpec('tick', { completions: 1, parallelism: 1 }),
       successfulJobsHistoryLimit: 3,
@@ -312,7 +309,13 @@ test('A CronJob makes a Job a minute, and keeps three that succeeded.', () => {
     },
     status: { lastScheduleNs: Number.NaN, active: 0 },
   };
-  bed.apply(cron);
+}
+
+test('A CronJob makes a Job a minute, and keeps three that succeeded.', () => {
+  const bed = new Bed();
+  bed.to(1);
+  bed.ends.set('tick', 'Succeeded');
+  bed.apply(cronJob(bed, 'Allow'));
   bed.to(59);
   assert.equal(bed.all('jobs').length, 0);
   bed.to(65);
@@ -321,6 +324,21 @@ test('A CronJob makes a Job a minute, and keeps three that succeeded.', () => {
   assert.equal(bed.count('create jobs'), 5);
   assert.equal(bed.all('jobs').length, 3);
   assert.equal(bed.get<CronJob>('cronjobs', 'default/tick')?.status.lastScheduleNs, 300 * S);
+});
+
+test('A CronJob whose status was not written does not take its new Job for an old one.', () => {
+  for (const policy of ['Replace', 'Forbid'] as const) {
+    const bed = new Bed();
+    bed.to(1);
+    const cron = cronJob(bed, policy);
+    bed.apply(cron);
+    bed.to(65);
+    bed.patch<CronJob>('cronjobs', 'default/tick', (now) => ({ ...now, status: cron.status }));
+    bed.to(70);
+    assert.equal(bed.count('delete jobs'), 0);
+    const { status } = bed.get<CronJob>('cronjobs', 'default/tick') ?? {};
+    assert.deepEqual(status, { lastScheduleNs: 60 * S, active: 1 });
+  }
 });
 
 test('A StatefulSet starts its pods one after the other, and each has its claim.', () => {
