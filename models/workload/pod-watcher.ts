@@ -31,10 +31,12 @@ export class PodWatcher {
     const { sim } = library.ctx;
     const seen = (pod: Pod, old?: Pod) => {
       if (pod.nodeName !== (old?.nodeName ?? '')) timeline.podBound(pod);
-      const { reason, restarts } = old?.status ?? PENDING;
-      if (pod.status.reason !== reason || pod.status.restarts !== restarts) {
-        timeline.podTroubled(pod);
-      }
+      const reason = reasonOf(pod);
+      const { restarts } = old?.status ?? PENDING;
+      const isNews =
+        reason !== (old === undefined ? '' : reasonOf(old)) || pod.status.restarts !== restarts;
+      const hadEnded = old !== undefined && isTerminal(old);
+      if (isNews && !hadEnded) timeline.podTroubled(pod, reason);
       // Every pod that is deleted ends in one of these phases, whether it had started or not.
       if (isBeingDeleted(pod) && isTerminal(pod)) return;
       const hasFailed = pod.status.phase === 'Failed' && old?.status.phase !== 'Failed';
@@ -54,4 +56,13 @@ export class PodWatcher {
   start(): void {
     this.#factory.start(true);
   }
+}
+
+/** In the words of its status and conditions; '' where it waits or runs as any other. */
+function reasonOf(pod: Pod): string {
+  const { isPreempted, phase, reason, scheduled } = pod.status;
+  if (isPreempted) return 'PreemptionByScheduler';
+  if (scheduled === 'SchedulingGated' && pod.spec.schedulingGates.length > 0) return scheduled;
+  // One that is deleted ends in that phase too, with its work undone.
+  return phase === 'Succeeded' && !isBeingDeleted(pod) ? 'Completed' : reason;
 }

@@ -54,7 +54,7 @@ export interface PodReport {
   readonly stagesNs: readonly (number | null)[];
   /** When a watcher saw it gone; null: it is there. */
   readonly deletedNs: number | null;
-  /** As a watcher last saw its status: why it waits or has failed, '' for nothing. */
+  /** As a watcher last saw its status: why it waits or has ended, '' for nothing. */
   readonly reason: string;
   readonly restarts: number;
   readonly attempts: number;
@@ -88,7 +88,7 @@ export interface PodCounts {
 
 export interface TimelineReport {
   readonly counts: PodCounts;
-  /** The newest. */
+  /** The newest, and before them the oldest of those that wait for a node. */
   readonly pods: readonly PodReport[];
   readonly messages: readonly MessageReport[];
 }
@@ -316,10 +316,10 @@ export class Timeline implements ClusterObserver {
   }
 
   /** A watcher has seen another reason in its status, or more restarts. */
-  podTroubled({ meta, status }: Pod): void {
+  podTroubled({ meta, status }: Pod, reason: string): void {
     const row = this.#rowOf(meta.uid);
     if (row === undefined) return;
-    row.reason = status.reason;
+    row.reason = reason;
     row.restarts = status.restarts;
   }
 
@@ -377,7 +377,9 @@ export class Timeline implements ClusterObserver {
       });
     }
     const messages = [...this.#messages].sort((a, b) => a.atNs - b.atNs);
-    return { counts: this.#counts(notCreated), pods: pods.slice(-PODS_MAX), messages };
+    const waiting = pods.slice(0, -PODS_MAX).filter(waitsForNode).slice(0, PODS_MAX);
+    const kept = [...waiting, ...pods.slice(-PODS_MAX)];
+    return { counts: this.#counts(notCreated), pods: kept, messages };
   }
 
   #counts(notCreated: number): PodCounts {
@@ -425,6 +427,10 @@ export class Timeline implements ClusterObserver {
       before = Number.isNaN(before) ? t : Math.max(before, t);
     }
   }
+}
+
+function waitsForNode({ nodeName, deletedNs }: PodReport): boolean {
+  return nodeName === '' && deletedNs === null;
 }
 
 /**

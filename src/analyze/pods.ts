@@ -131,8 +131,9 @@ function isRefusedPod({ name, labels }: CounterResult): boolean {
 /** The reason that removed the most nodes from each pod that has none, as the scheduler says it. */
 function reasonsOf(pods: readonly PodReport[], replications: number) {
   const counts = new Map<string, number>();
-  for (const { last, nodeName } of pods) {
-    if (last === null || nodeName !== '' || last.removed.length === 0) continue;
+  for (const { last, nodeName, deletedNs } of pods) {
+    if (last === null || nodeName !== '' || deletedNs !== null) continue;
+    if (last.removed.length === 0) continue;
     let worst = last.removed[0];
     for (const part of last.removed) if (part.nodes > worst.nodes) worst = part;
     const reason = `${worst.plugin}: ${worst.reason}`;

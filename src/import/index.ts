@@ -34,6 +34,7 @@ export {
   withoutTarget,
 } from './prometheus/index.ts';
 export {
+  linesOfChunks,
   nodeGroupsOf,
   readTrace,
   TRACE_IMAGE,

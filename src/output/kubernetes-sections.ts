@@ -77,6 +77,10 @@ function podsSection(point: PointSummary, pods: PodSummary): Section {
   for (const { reason, pods: count } of pods.reasons) {
     texts.push(`No node for ${counted(count, 'pod')}, most nodes removed by ${reason}.`);
   }
+  const untold = pods.reasons.reduce((left, told) => left - told.pods, pods.unscheduled);
+  if (pods.reasons.length > 0 && untold >= 1) {
+    texts.push(`No node for ${counted(untold, 'other pod')}: not tried, or for other reasons.`);
+  }
   if (pods.notCreated > 0) {
     texts.push(
       `${formatCount(pods.notCreated)} pods that workloads ask for were not there at the end:` +

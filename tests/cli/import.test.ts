@@ -67,7 +67,7 @@ test('pods of a manifest that fit nowhere are counted, and explain-pod says why'
     const explained = await call(['explain-pod', out, 'huge']);
     assert.match(explained.out, /Pending.*one attempt.*Insufficient cpu = 1 node\n/s);
     const gone = await call(['explain-pod', out, 'hugo']);
-    assert.match(gone.err, /no pod called 'hugo' had to start in this run\n.*default\/huge/);
+    assert.match(gone.err, /no pod called 'hugo' is known of this run\n.*default\/huge/);
     const other = await call(['explain-pod', out, 'huge-7d9f6c-x2k4p']);
     assert.match(other.err, /for example default\/huge\n.*created in the run.*names of their own/s);
     const elsewhere = await call(['explain-pod', path, 'huge']);
@@ -119,6 +119,38 @@ test('explain-pod does not say of a pod that waits for its volume that it runs',
     assert.equal((await call(['run', scenario, '--replications=1', '--out', out])).code, 0);
     const { out: said } = await call(['explain-pod', out, 'db-0']);
     assert.match(said, /has node-0, and waits for its volumes\n/);
+  } finally {
+    remove();
+  }
+});
+
+test('explain-pod tells pods that have completed, were preempted or are gated', async () => {
+  const { path, remove } = temporaryFolder();
+  try {
+    const containers = [{ name: 'c', image: 'i' }];
+    const templates = {
+      done: { runsFor: '2s', restartPolicy: 'Never' },
+      low: { cpu: 5 },
+      high: { cpu: 5, priority: 100 },
+      gated: { spec: { containers, schedulingGates: [{ name: 'quota' }] } },
+    };
+    const load = Object.entries(templates).map(([name, template], i) => ({
+      name,
+      start: `${2 * i}s`,
+      create: { kind: 'Pod', name, template },
+    }));
+    const head = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', horizon: '9s', warmup: '0s' };
+    const scenario = join(path, 'fates.yaml');
+    const out = join(path, 'out');
+    const kubernetes = { nodeGroups: [{ count: 1 }], load };
+    writeFileSync(scenario, JSON.stringify({ ...head, metadata: { name: 'fates' }, kubernetes }));
+    assert.equal((await call(['run', scenario, '--replications=2', '--out', out])).code, 0);
+    const explained = async (pod: string) => (await call(['explain-pod', out, pod])).out;
+    assert.match(await explained('pod/done'), /is on node-0: Completed\n/);
+    assert.match(await explained('low'), /has been deleted: PreemptionByScheduler\n/);
+    assert.match(await explained('gated'), /is Pending: SchedulingGated\n/);
+    const other = await call(['explain-pod', out, 'low', '--replication', '7']);
+    assert.match(other.err, /another run.*add --point 0 --replication 0\n/);
   } finally {
     remove();
   }

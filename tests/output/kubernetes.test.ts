@@ -89,6 +89,17 @@ test('pods without a node are told with the filter that removed most nodes', () 
   assert.ok(text.includes('No node for 3 pods, most nodes removed by NodeResourcesFit'));
 });
 
+test('the reasons are those of pods that still wait, and add up to them', () => {
+  const gone = { ...nowhere(1, 'NodeAffinity', 'no match'), deletedNs: S };
+  const counts = { ...NONE, created: 5, unscheduled: 4, deletedEarly: 1 };
+  const pods = [gone, nowhere(2, 'NodeResourcesFit', 'Insufficient cpu')];
+  const text = renderText(summaryOf({ counts, pods }));
+  assert.deepEqual(text.match(/No node for \d+ \w+/g), [
+    'No node for 1 pod',
+    'No node for 3 other',
+  ]);
+});
+
 test('scheduling throughput is that between the first and the last binding', () => {
   // 11 bindings, 100 ms apart: 10 in 1 s; any second, half open, has 10 of them.
   const pods = Array.from({ length: 11 }, (_, i) => pod(i, { boundNs: 2 * S + i * 100 * MS }));

@@ -2,7 +2,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { DATA_BYTES_MAX, readTextFile, UserError } from '../../host/index.ts';
+import { readTextChunks, UserError } from '../../host/index.ts';
+import { linesOfChunks } from '../../import/index.ts';
 import { PART_SEPARATOR } from '../../output/index.ts';
 import { nearestName } from '../../scenario/index.ts';
 import { EXIT } from '../exit-codes.ts';
@@ -13,8 +14,13 @@ type PodRow = Readonly<Record<string, string>>;
 /** Columns of pods.csv that hold the time of a stage, in causal order. */
 const STAGE_COLUMN = /^(\w+)_s$/;
 
-const WHICH = 'It has those that were created in the run, or Pending when it began.';
-const UNTRIED = 'it has scheduling gates, names a scheduler that did not run, or still had to wait';
+const WHICH =
+  'It has those that were created in the run, or Pending when it began; ' +
+  'of many, the newest and those that wait for a node.';
+const NOT_THERE =
+  'Pods that the API refused were never there. Pods of imported workloads have names of their own.';
+const UNTRIED = 'it names a scheduler that did not run, or still had to wait';
+const UNEXAMINED = 'the others were not: enough were feasible, or its node was named or nominated';
 
 /** What a pod with a node waits for, by the first of these stages that it has not reached. */
 const AWAITED = [
@@ -46,10 +52,12 @@ export async function explainPodCommand(
       hint: 'Runs of a scenario with `kubernetes:` write one, unless --files leaves it out.',
     });
   }
-  const rows = readRows(file);
-  const point = String(options.point ?? 0);
-  const replication = String(options.replication ?? 0);
-  const ofRun = rows.filter((r) => r.point === point && r.replication === replication);
+  const { point = 0, replication = 0 } = options;
+  const { ofRun, elsewhere } = readRows(file, `${point},${replication},`, pod);
+  if (elsewhere !== '' && !ofRun.some((row) => matchesName(row.pod, pod))) {
+    io.err(`'${pod}' is a pod of another run in ${file}: add ${elsewhere}\n`);
+    return EXIT.usage;
+  }
   if (ofRun.length === 0) {
     io.err(`${file} has no pods of point ${point}, replication ${replication}\n`);
     io.err(`  ${WHICH}\n`);
@@ -57,14 +65,14 @@ export async function explainPodCommand(
   }
   const found = ofRun.filter((row) => matchesName(row.pod, pod));
   if (found.length === 0) {
-    io.err(`no pod called '${pod}' had to start in this run\n`);
+    io.err(`no pod called '${pod}' is known of this run\n`);
     const nearest = nearestName(
       pod,
       ofRun.map((row) => row.pod),
     );
     const example = nearest === '' ? longestStart(pod, ofRun) : nearest;
     io.err(`  ${ofRun.length} pods are in ${file}, for example ${example}\n`);
-    io.err(`  ${WHICH} Pods of imported workloads have names of their own.\n`);
+    io.err(`  ${WHICH}\n  ${NOT_THERE}\n`);
     return EXIT.usage;
   }
   found.forEach((row, i) => {
@@ -74,10 +82,14 @@ export async function explainPodCommand(
   return EXIT.good;
 }
 
-function readRows(file: string): PodRow[] {
-  const text = readTextFile(file, { bytesMax: DATA_BYTES_MAX, what: 'table of pods' });
-  const rows = parse(text, { columns: true, skip_empty_lines: true }) as PodRow[];
-  if (rows.length > 0 && !('removed' in rows[0])) {
+/**
+ * The rows that begin with `run`, and the options that lead to another run with that pod, if there
+ * is one. The table of a sweep has hundreds of megabytes: other rows are not parsed.
+ */
+function readRows(file: string, run: string, pod: string) {
+  const lines = linesOfChunks(readTextChunks(file, 'table of pods'));
+  const kept = [lines.next().value ?? ''];
+  if (!kept[0].split(',').includes('removed')) {
     throw new UserError({
       code: 'WT8004',
       message: `'${file}' is not a pods.csv of wavetank`,
@@ -85,7 +97,15 @@ function readRows(file: string): PodRow[] {
       hint: 'Name the folder of a run whose scenario has Kubernetes.',
     });
   }
-  return rows;
+  let elsewhere = '';
+  for (const line of lines) {
+    const [point, replication, path = ''] = line.split(',', 3);
+    if (line.startsWith(run)) kept.push(line);
+    else if (elsewhere === '' && matchesName(path, pod)) {
+      elsewhere = `--point ${point} --replication ${replication}`;
+    }
+  }
+  return { ofRun: parse(kept.join('\n'), { columns: true }) as PodRow[], elsewhere };
 }
 
 /** The pod whose name begins most as the one that was asked for: of its workload, if any is. */
@@ -98,9 +118,10 @@ function longestStart(asked: string, rows: readonly PodRow[]): string {
   return rows[0].pod;
 }
 
-/** With or without its namespace. */
+/** With or without its namespace, or as `kubectl get -o name` prints it. */
 function matchesName(path: string, asked: string): boolean {
-  return path === asked || path.slice(path.indexOf('/') + 1) === asked;
+  const name = path.slice(path.indexOf('/') + 1);
+  return path === asked || name === asked || `pod/${name}` === asked;
 }
 
 function explainRow(row: PodRow, io: Io): string {
@@ -113,6 +134,7 @@ function explainRow(row: PodRow, io: Io): string {
       `  ${times} at ${row.attempt_s} s: ${row.examined} of ${row.nodes} nodes examined, ` +
         `${row.feasible} feasible`,
     );
+    if (row.feasible !== '0' && row.examined !== row.nodes) lines.push(`    ${UNEXAMINED}`);
     for (const part of parts(row.removed))
       lines.push(`    removed  ${part} ${part.endsWith(' = 1') ? 'node' : 'nodes'}`);
     const top = parts(row.top);
@@ -122,7 +144,7 @@ function explainRow(row: PodRow, io: Io): string {
     if (row.preemption !== '') lines.push(`    preemption: ${row.preemption}`);
   } else {
     lines.push('  no scheduling attempt was made');
-    if (row.node === '') lines.push(`    ${UNTRIED}`);
+    if (row.node === '' && !row.reason) lines.push(`    ${UNTRIED}`);
   }
   lines.push('', ...stageLines(row, dim));
   return `${lines.join('\n')}\n`;
@@ -138,7 +160,7 @@ function fateOf(row: PodRow): string {
 function placeOf(row: PodRow): string {
   const { node, attempts, bound_s, deleted_s } = row;
   if (!deleted_s) {
-    if (node === '') return 'is Pending: no node was found';
+    if (node === '') return attempts === '0' ? 'is Pending' : 'is Pending: no node was found';
     if (row.reason) return `is on ${node}`;
     const awaited = row.observed_s ? undefined : AWAITED.find(([stage]) => !row[`${stage}_s`]);
     return awaited === undefined ? `runs on ${node}` : `has ${node}, and waits for ${awaited[1]}`;

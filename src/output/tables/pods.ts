@@ -33,7 +33,7 @@ export const podsTable: Table<Row> = {
   file: 'pods.csv',
   description:
     'Pods created in a run, or Pending when it began: when each reached each stage, and the last ' +
-    'scheduling attempt. ' +
+    'scheduling attempt. Of many pods the newest 20,000, and as many more that wait for a node. ' +
     'Only where the scenario has Kubernetes.',
   order: 'point, replication, creation',
   columns: [
@@ -68,7 +68,7 @@ export const podsTable: Table<Row> = {
       'What preemption found; of a pod with a node, in its last attempt that chose victims.',
       (r) => r.pod.last?.preemption ?? '',
     ),
-    column('reason', '', 'Why it last waited on its node, or has failed.', (r) => r.pod.reason),
+    column('reason', '', 'Why it last waited, or has ended.', (r) => r.pod.reason),
     column('restarts', '', 'Restarts of its containers.', (r) => r.pod.restarts),
   ],
 };

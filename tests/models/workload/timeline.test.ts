@@ -57,13 +57,16 @@ test('Pods on their way keep their rows, however many there are; those that star
   const { timeline, create } = newTimeline();
   const first = create();
   const last = Array.from({ length: ROWS + 5 }, create).at(-1) ?? 0;
+  // The timeline reads nothing else of it.
+  timeline.podBound({ meta: { uid: first }, nodeName: 'n' } as Pod);
   timeline.podStage(first, 'observed', 3);
   timeline.podStage(last, 'observed', 4);
   const { counts, pods } = timeline.report();
   assert.equal(counts.created, ROWS + 6);
   assert.equal(counts.started, 2);
   assert.equal(counts.unscheduled, ROWS + 4);
-  assert.equal(pods.length, ROWS);
+  // Of the six oldest, five wait for a node.
+  assert.equal(pods.length, ROWS + 5);
   assert.equal(pods.at(-1)?.uid, last);
 });
 
