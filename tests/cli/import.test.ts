@@ -261,4 +261,31 @@ test('a trace that is longer than a run may be is told with the options that hel
   assert.equal((await call([...argv, '-s', 'horizon=20s'])).code, 0);
 });
 
+test('of many custom kinds the small ones share a row of the account', async () => {
+  const { path, remove } = temporaryFolder();
+  try {
+    const items = Array.from({ length: 30 }, (_, i) => ({
+      apiVersion: 'example.com/v1',
+      kind: `Thing${i}`,
+      metadata: { name: 'one' },
+      spec: { text: 'x'.repeat(100 * i) },
+    }));
+    const dump = join(path, 'things.json');
+    writeFileSync(dump, JSON.stringify({ kind: 'List', items }));
+    const argv = ['import', dump, '--out', join(path, 'things.yaml')];
+    const { out } = await call(argv);
+    assert.equal(
+      out.match(/^Thing\d+ /gm)?.join(''),
+      items
+        .slice(20)
+        .map(({ kind }) => `${kind} `)
+        .join(''),
+    );
+    assert.match(out, /^30 objects read.*\n20 smaller custom kinds +20 +20 +0 .*--output json/s);
+    assert.equal(JSON.parse((await call([...argv, '--output', 'json'])).out).kinds.length, 30);
+  } finally {
+    remove();
+  }
+});
+
 test.run();

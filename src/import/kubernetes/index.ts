@@ -11,6 +11,7 @@ export interface ClusterImport {
   /** The scenario as YAML; null where there is none. */
   readonly yaml: string | null;
   readonly kinds: readonly KindCount[];
+  readonly customKinds: ReadonlySet<string>;
   readonly notes: readonly ImportNote[];
 }
 
@@ -27,13 +28,30 @@ export function importCluster(
   for (const input of inputs) readObjects(input, collector);
   const broke = collector.broke && !options.partial;
   const yaml = scenarioOf(collector, options);
-  const { kinds } = collector.tally;
+  const { kinds, customKinds, notes } = collector.tally;
   const used = kinds.some((kind) => kind.used > 0);
-  return { yaml: broke || !used ? null : yaml, kinds, notes: collector.tally.notes };
+  return { yaml: broke || !used ? null : yaml, kinds, customKinds, notes };
+}
+
+/** Custom kinds with a row of their own: a cluster with some operators has hundreds. */
+const CUSTOM_ROWS_MAX = 10;
+
+/** The smaller custom kinds of which nothing was skipped share the last row. */
+function rowsOf({ kinds, customKinds }: ClusterImport): readonly KindCount[] {
+  const small = kinds
+    .filter(({ kind, skipped }) => customKinds.has(kind) && skipped.length === 0)
+    .sort((a, b) => b.bytes - a.bytes)
+    .slice(CUSTOM_ROWS_MAX);
+  if (small.length < 2) return kinds;
+  const sum = (of: 'read' | 'used' | 'bytes') => small.reduce((all, kind) => all + kind[of], 0);
+  const kind = `${small.length} smaller custom kinds`;
+  const rest = { kind, read: sum('read'), used: sum('used'), bytes: sum('bytes'), skipped: [] };
+  return [...kinds.filter((one) => !small.includes(one)), rest];
 }
 
 /** The account for people: every kind, with what became of its objects. */
-export function clusterImportText({ kinds, notes }: ClusterImport): string {
+export function clusterImportText(imported: ClusterImport): string {
+  const kinds = rowsOf(imported);
   const lines: string[] = [];
   const sum = (of: (kind: KindCount) => number) => kinds.reduce((all, kind) => all + of(kind), 0);
   const skippedOf = (kind: KindCount) => kind.skipped.reduce((all, { count }) => all + count, 0);
@@ -54,7 +72,8 @@ export function clusterImportText({ kinds, notes }: ClusterImport): string {
     );
     for (const { reason, count } of kind.skipped) lines.push(`  ${count} skipped: ${reason}`);
   }
-  for (const { level, file, where, message, hint } of notes) {
+  if (kinds.length < imported.kinds.length) lines.push('  --output json has each of them');
+  for (const { level, file, where, message, hint } of imported.notes) {
     const place = [file, where].filter((text) => text !== '').join(': ');
     lines.push('', `${level}: ${place === '' ? '' : `${place}: `}${message}`);
     if (hint !== '') lines.push(`  ${hint}`);

@@ -207,6 +207,7 @@ function setKindOf(other: OtherObject, crds: ReadonlySet<string>, tally: Tally):
     const reason = 'a kind that is not known: taken as a custom resource of its size';
     tally.note('warning', other.place, other.kind, reason);
   }
+  tally.customKinds.add(other.kind);
   return 'CustomResource';
 }
 

@@ -39,6 +39,8 @@ interface Counting {
 }
 
 export class Tally {
+  /** Kinds that were taken as custom resources. */
+  readonly customKinds = new Set<string>();
   readonly #kinds = new Map<string, Counting>();
   readonly #notes: ImportNote[] = [];
   readonly #byReason = new Map<string, number>();
