@@ -1,6 +1,6 @@
 /** One text for one scenario, whatever file it came from: what the key of a run is the hash of. */
 import { compareText, hashText } from '../core/index.ts';
-import type { NodeGroupScenario, Scenario } from './types.ts';
+import type { LoadScenario, NodeGroupScenario, Scenario } from './types.ts';
 
 /** More images of a node group stand as their hash. */
 const IMAGES_SPELT_MAX = 256;
@@ -36,6 +36,12 @@ function withImagesHashed(groups: readonly NodeGroupScenario[]): readonly object
   });
 }
 
+/** Spelt out, the pods of a long trace are more than a text may hold. */
+function withPodsHashed(load: LoadScenario): object {
+  if (load.kind !== 'replay') return load;
+  return { ...load, pods: load.pods.reduce((all, pod) => hashText(all + JSON.stringify(pod)), '') };
+}
+
 /**
  * The resolved scenario, profiles with their contents, without what no run depends on (name,
  * description, number of replications, how the file writes it) and without the seed, which the key
@@ -45,7 +51,11 @@ export function canonicalScenario(scenario: Scenario): string {
   const { name: _n, description: _d, seed: _s, replications: _r, kubernetes, ...etcd } = scenario;
   if (kubernetes === null) return stringify(etcd as unknown as Plain);
   const { written: _w, ...rest } = kubernetes;
-  const cluster = { ...rest, nodeGroups: withImagesHashed(rest.nodeGroups) };
+  const cluster = {
+    ...rest,
+    nodeGroups: withImagesHashed(rest.nodeGroups),
+    load: rest.load.map(withPodsHashed),
+  };
   // A scenario is plain data by its definition.
   return stringify({ ...etcd, kubernetes: cluster } as unknown as Plain);
 }

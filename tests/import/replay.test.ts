@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { nodeGroupsOf, readTrace, type Trace, type TraceOptions } from '../../src/import/index.ts';
+import { canonicalScenario, type Scenario } from '../../src/scenario/index.ts';
 
 const test = suite('import: traces');
 const root = new URL('../../', import.meta.url);
@@ -396,6 +397,16 @@ test('a name that stands twice is told, and a mistake once for all replicas of i
 test('rows that differ in names and durations alone have their spec read once', () => {
   const [a, b] = trace('time,name,cpu,duration\n0,a,1,5\n1,b,1,6\n').pods;
   assert.is(a.template.spec.requests, b.template.spec.requests);
+});
+
+test('the text that stands for a replay tells traces apart, and does not grow with them', () => {
+  const textOf = (rows: string) => {
+    const load = [{ kind: 'replay', pods: trace(`time,cpu\n${rows}`).pods }];
+    // Nothing else of it is looked into.
+    return canonicalScenario({ kubernetes: { nodeGroups: [], load } } as unknown as Scenario);
+  };
+  assert.is.not(textOf('0,1\n1,1\n'), textOf('0,2\n1,1\n'));
+  assert.is(textOf('0,1\n'.repeat(100)).length, textOf('0,1\n').length);
 });
 
 test.run();

@@ -29,7 +29,8 @@ test('long after their faults, clusters of fixed seeds have nothing left undone'
 
 test('a node that stays dead is found, with its pods', () => {
   const faults = [{ at: '5s', kill: 'nodes/worker' }];
-  const scenario = parsed({ ...drawRecovery('dead'), horizon: '200s', faults });
+  // A seed without a cloud, which would delete the nodes.
+  const scenario = parsed({ ...drawRecovery('metal'), horizon: '200s', faults });
   assert.throws(() => checkRecovery(scenario!), /not ready: nodes worker-0\n.*not ready: pods/s);
 });
 
