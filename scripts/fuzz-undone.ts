@@ -1,5 +1,5 @@
 /** What controllers and kubelets have left undone, by the objects that etcd holds. */
-import {
+import { LABEL_REVISION,
   claimPaths,
   controllerOf,
   isBeingDeleted,
@@ -70,7 +70,7 @@ function workloads(stored: Stored, live: readonly Pod[], expect: Expect): void {
   const isOf =
     ({ hash }: PodTemplate) =>
     (pod: Pod) =>
-      pod.meta.labels['controller-revision-hash'] === hash;
+      pod.meta.labels[LABEL_REVISION] === hash;
   for (const set of [...stored('replicasets'), ...stored('statefulsets')]) {
     expect(podsOf(set).length === set.spec.replicas, 'other number of pods', set);
     expect(set.status.readyReplicas === set.spec.replicas, 'stale status', set);

@@ -4,11 +4,9 @@
  * Follows kubernetes/pkg/controller/daemon: update.go `rollingUpdate`, and `podsShouldBeOnNode` of
  * daemon_controller.go for nodes that have more than one pod.
  */
-import { type DaemonSet, isBeingDeleted, type Pod } from '../objects/index.ts';
+import { LABEL_REVISION, type DaemonSet, isBeingDeleted, type Pod } from '../objects/index.ts';
 import { isAvailable } from './pod-ranking.ts';
 import { scaled } from './rolling-update.ts';
-
-export const REVISION_LABEL = 'controller-revision-hash';
 
 /** Old pods that are not available count against maxUnavailable (kubernetes#123233). */
 const COUNTS_BROKEN_SINCE = 31;
@@ -26,7 +24,7 @@ export function allowsSurge({ spec }: DaemonSet): boolean {
 }
 
 function isUpdated(set: DaemonSet, pod: Pod): boolean {
-  return pod.meta.labels[REVISION_LABEL] === set.spec.template.hash;
+  return pod.meta.labels[LABEL_REVISION] === set.spec.template.hash;
 }
 
 /**

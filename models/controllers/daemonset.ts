@@ -7,7 +7,7 @@
  * Left out: ControllerRevisions (one write per template).
  */
 import type { ApiClient, EventRecorder, Informer, WorkQueue } from '../client-go/index.ts';
-import {
+import { LABEL_REVISION,
   controllerOf,
   type DaemonSet,
   isBeingDeleted,
@@ -22,7 +22,6 @@ import {
   allowsSurge,
   type DaemonChanges,
   excessPods,
-  REVISION_LABEL,
   rollingUpdate,
 } from './daemonset-update.ts';
 import {
@@ -284,6 +283,6 @@ export function daemonPod(
 ): Pod {
   const { template } = set.spec;
   const spec = boundSpec(daemonSpec(template.spec), nodeName);
-  const labels = { ...template.labels, [REVISION_LABEL]: template.hash };
+  const labels = { ...template.labels, [LABEL_REVISION]: template.hash };
   return podOf(env.uids, env.sim.nowNs, set, template, { labels, spec });
 }

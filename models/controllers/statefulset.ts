@@ -14,7 +14,7 @@ import {
   WaitGroup,
   type WorkQueue,
 } from '../client-go/index.ts';
-import {
+import { LABEL_REVISION,
   controllerOf,
   isBeingDeleted,
   isTerminal,
@@ -25,7 +25,6 @@ import {
 } from '../objects/index.ts';
 import { ConsistencyStore } from './consistency-store.ts';
 import { cost } from './constants.ts';
-import { REVISION_LABEL } from './daemonset-update.ts';
 import {
   type Controller,
   type ControllerEnvironment,
@@ -166,7 +165,7 @@ export class StatefulSetController implements Controller {
     for (let ordinal = pods.length - 1; ordinal >= set.spec.partition; ordinal--) {
       const pod = pods[ordinal];
       if (pod === undefined) return '';
-      const outdated = pod.meta.labels[REVISION_LABEL] !== set.spec.template.hash;
+      const outdated = pod.meta.labels[LABEL_REVISION] !== set.spec.template.hash;
       if (outdated && !isBeingDeleted(pod)) return yield* this.#remove(set, pod);
       if (!this.#isHealthy(set, pod)) return '';
     }
@@ -210,7 +209,7 @@ export class StatefulSetController implements Controller {
     readyReplicas: number,
   ): Sync {
     const { hash } = set.spec.template;
-    const all = pods.every((pod) => pod?.meta.labels[REVISION_LABEL] === hash);
+    const all = pods.every((pod) => pod?.meta.labels[LABEL_REVISION] === hash);
     const old = set.status;
     const status: StatefulSet['status'] = {
       observedGeneration: set.meta.generation,
@@ -252,7 +251,7 @@ export function statefulPod(
     ...template.labels,
     [POD_NAME_LABEL]: name,
     [POD_INDEX_LABEL]: `${ordinal}`,
-    [REVISION_LABEL]: template.hash,
+    [LABEL_REVISION]: template.hash,
   };
   const claimed = volumeClaimTemplates.map(
     (claim) =>

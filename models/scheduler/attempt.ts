@@ -71,5 +71,6 @@ function describeOutcome(outcome: PreemptionOutcome | null, table: NodeTable): s
   if (outcome.kind !== 'nominated') return NO_NOMINATION[outcome.why];
   const { row, victims, violations } = outcome.candidate;
   const against = violations === 0 ? '' : `, ${violations} against a budget`;
-  return `${NOMINATED} ${table.names[row]}, ${victims.length} victims${against}`;
+  const chosen = victims.length === 1 ? '1 victim' : `${victims.length} victims`;
+  return `${NOMINATED} ${table.names[row]}, ${chosen}${against}`;
 }

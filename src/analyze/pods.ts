@@ -37,6 +37,8 @@ export interface PodSummary extends PodCounts {
   readonly bindingsPerSecond: number | null;
   /** Of the busiest second. */
   readonly bindingsPerSecondMax: number;
+  /** There were too many pods to keep: both rates are of the newest. */
+  readonly isOfNewest: boolean;
 }
 
 /** null where there is no Kubernetes. */
@@ -71,6 +73,7 @@ export function podsOf(runs: readonly RunResult[]): PodSummary | null {
     ),
     bindingsPerSecond: known.length === 0 ? null : rateSum / known.length,
     bindingsPerSecondMax: Math.max(...rates.map(({ max }) => max)),
+    isOfNewest: reports.some(({ pods, counts }) => pods.length < counts.created),
   };
 }
 

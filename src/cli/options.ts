@@ -32,9 +32,9 @@ export function seedText(text: string): string {
 
 /** In ns. Units are spelled as in a scenario. */
 export function durationNs(text: string): number {
-  const match = /^([0-9]+(?:\.[0-9]+)?)(us|ms|s|m|h)$/.exec(text);
+  const match = /^([0-9]+(?:\.[0-9]+)?)(us|ms|s|m|h|d)$/.exec(text);
   if (match === null) throw new InvalidArgumentError('Expected a duration such as 250ms or 5m.');
-  const unit = { us: 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3600e9 }[match[2]]!;
+  const unit = { us: 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3600e9, d: 86_400e9 }[match[2]]!;
   return Math.round(Number(match[1]) * unit);
 }
 

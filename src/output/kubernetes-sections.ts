@@ -96,7 +96,8 @@ function podsSection(point: PointSummary, pods: PodSummary): Section {
   }
   if (pods.bindingsPerSecond !== null) {
     texts.push(
-      `Scheduling: ${formatCount(pods.bindingsPerSecond)} bindings a second from the first to ` +
+      `Scheduling${pods.isOfNewest ? ' of the newest pods' : ''}: ` +
+        `${formatCount(pods.bindingsPerSecond)} bindings a second from the first to ` +
         `the last, ${formatCount(pods.bindingsPerSecondMax)} in the busiest second.`,
     );
   }

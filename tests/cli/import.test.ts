@@ -198,6 +198,7 @@ test('replay says what is no trace, and what options cannot be', async () => {
   assert.equal(none.code, 104);
   assert.match(none.err, /this is no trace that is known/);
   assert.notEqual((await call(['replay', 'x', '--window', '2h..1h'])).code, 0);
+  assert.match((await call(['replay', 'x', '--window', '1d..23h'])).err, /begins before it ends/);
   assert.notEqual((await call(['replay', 'x', '--scale', '-1'])).code, 0);
   const missing = await call(['replay']);
   assert.match(missing.err, /no trace was given/);

@@ -109,6 +109,13 @@ test('scheduling throughput is that between the first and the last binding', () 
   assert.equal(summaryOf({ pods: [pods[0]] }).points[0].pods?.bindingsPerSecond, null);
 });
 
+test('where not all pods were kept, the throughput is said to be of the newest', () => {
+  const pods = [pod(0, { boundNs: S }), pod(1, { boundNs: 2 * S })];
+  const textOf = (created: number) => renderText(summaryOf({ pods, counts: { ...NONE, created } }));
+  assert.match(textOf(2), /Scheduling: 1 bindings/);
+  assert.match(textOf(3), /Scheduling of the newest pods: 1 bindings/);
+});
+
 const traffic: Script = (m, advanceTo) => {
   const labels = { verb: 'LIST', resource: 'pods', subresource: '', scope: 'cluster' };
   const list = m.tally('apiserver_request_sli_duration_seconds', labels);

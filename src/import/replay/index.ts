@@ -46,6 +46,9 @@ export function readTrace(input: ImportInput, options: TraceOptions): Trace {
       tally.note('warning', place(1), '', `the column ${name} is not read`);
     }
   }
+  for (const name of header.filter((one, i) => one !== '' && header.indexOf(one) < i)) {
+    tally.note('warning', place(1), '', `the column ${name} stands twice: the last one is read`);
+  }
   readRows(
     all,
     (row, line) => {

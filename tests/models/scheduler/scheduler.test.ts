@@ -160,7 +160,7 @@ test('a pod of higher priority gets the room of those that matter least', () => 
   assert.equal(bed.pod('high')?.status.nominatedNodeName, 'n0');
   assert.ok(!Number.isNaN(bed.pod('l1')?.meta.deletedNs));
   assert.ok(Number.isNaN(bed.pod('l2')?.meta.deletedNs));
-  assert.equal(bed.attempts.get(high.meta.uid)?.preemption, 'nominated to n0, 1 victims');
+  assert.equal(bed.attempts.get(high.meta.uid)?.preemption, 'nominated to n0, 1 victim');
   bed.delete('pods', 'default/l1');
   bed.to(6);
   assert.equal(bed.nodeOf('high'), 'n0');
