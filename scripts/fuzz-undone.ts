@@ -1,10 +1,11 @@
 /** What controllers and kubelets have left undone, by the objects that etcd holds. */
-import { LABEL_REVISION,
+import {
   claimPaths,
   controllerOf,
   isBeingDeleted,
   isTerminal,
   type KubeObject,
+  LABEL_REVISION,
   matches,
   type ObjectOf,
   type Pod,

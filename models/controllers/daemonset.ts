@@ -7,23 +7,19 @@
  * Left out: ControllerRevisions (one write per template).
  */
 import type { ApiClient, EventRecorder, Informer, WorkQueue } from '../client-go/index.ts';
-import { LABEL_REVISION,
+import {
   controllerOf,
   type DaemonSet,
   isBeingDeleted,
   isTerminal,
+  LABEL_REVISION,
   type Node,
   type Pod,
 } from '../objects/index.ts';
 import { ConsistencyStore } from './consistency-store.ts';
 import { cost } from './constants.ts';
 import { boundSpec, daemonSpec, nodeFit, targetNode } from './daemonset-nodes.ts';
-import {
-  allowsSurge,
-  type DaemonChanges,
-  excessPods,
-  rollingUpdate,
-} from './daemonset-update.ts';
+import { allowsSurge, type DaemonChanges, excessPods, rollingUpdate } from './daemonset-update.ts';
 import {
   type Controller,
   type ControllerEnvironment,

@@ -14,10 +14,11 @@ import {
   WaitGroup,
   type WorkQueue,
 } from '../client-go/index.ts';
-import { LABEL_REVISION,
+import {
   controllerOf,
   isBeingDeleted,
   isTerminal,
+  LABEL_REVISION,
   metaOf,
   type PersistentVolumeClaim,
   type Pod,

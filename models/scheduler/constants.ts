@@ -8,6 +8,7 @@ import type { SchedulerFeatures } from './versions.ts';
 
 const REAL = 'experiments/validation-control-plane';
 const HEAVY = `${REAL}: heavy.csv`;
+const BYSTANDERS = `${REAL}: bystanders.csv`;
 
 export const schedulerConstants: readonly ConstantEntry[] = [
   entry(
@@ -125,19 +126,27 @@ export const schedulerConstants: readonly ConstantEntry[] = [
   ),
   entry(
     'scheduler.podVisitNs',
-    250,
-    50,
-    500,
-    'estimate',
-    'a pod compared with one selector: namespace, a few labels in a hash map',
+    750,
+    200,
+    1_200,
+    'fitted',
+    `${BYSTANDERS}; a pod compared with one selector: namespace, a few labels in a hash map`,
   ),
   entry(
     'scheduler.podSkipNs',
-    20,
-    5,
+    140,
+    30,
+    400,
+    'fitted',
+    `${BYSTANDERS}; a pod of another namespace, fetched from memory for a spread constraint`,
+  ),
+  entry(
+    'scheduler.termSkipNs',
+    500,
     100,
-    'estimate',
-    'a pod of another namespace: one pointer and one comparison',
+    800,
+    'fitted',
+    `${BYSTANDERS}; the same for a term of (anti-)affinity, with a look into its set of namespaces`,
   ),
   entry(
     'scheduler.matchNs',
@@ -172,6 +181,7 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     'fitted',
     `${HEAVY}; copy of a node and of the state of the cycle for one dry run of preemption`,
   ),
+  entry('scheduler.dryRunCopyNs', 250, 50, 500, 'estimate', 'a pod in that copy, and its priority'),
   entry(
     'scheduler.dryRunPodNs',
     3_000,
@@ -240,10 +250,12 @@ export function cycleCosts(constants: Constants, features: SchedulerFeatures): C
     affinityNodeNs: constants.get('scheduler.affinityNodeNs'),
     podVisitNs: constants.get('scheduler.podVisitNs'),
     podSkipNs: constants.get('scheduler.podSkipNs'),
+    termSkipNs: constants.get('scheduler.termSkipNs'),
     mergeNs: constants.get('scheduler.mergeNs'),
     matchNs: constants.get('scheduler.matchNs'),
     failNs: constants.get('scheduler.failNs'),
     dryRunNodeNs: constants.get('scheduler.dryRunNodeNs'),
+    dryRunCopyNs: constants.get('scheduler.dryRunCopyNs'),
     dryRunPodNs: constants.get('scheduler.dryRunPodNs'),
     budgetNs: constants.get('scheduler.budgetNs'),
   };

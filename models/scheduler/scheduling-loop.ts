@@ -198,7 +198,7 @@ export class SchedulingLoop implements BinderOwner {
     // What it knows of the nodes leaves the caches between two cycles.
     const idleNs = this.#ctx.sim.nowNs - this.#lastEndNs;
     const cold = 1 + this.#coldRatio * coldShare(idleNs, this.#coldIdleMaxNs);
-    const parallelNs = (work.parallelNs - work.repeatedNs) * cold + work.repeatedNs;
+    const parallelNs = (work.parallelNs - work.steadyNs) * cold + work.steadyNs;
     const serialNs = work.serialNs * cold;
     const worthwhile = Math.ceil(parallelNs / this.#workerMinNs);
     const workers = Math.max(1, Math.min(parallelism, process.host.cpu.cores, worthwhile));

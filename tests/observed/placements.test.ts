@@ -66,8 +66,8 @@ function isRefused(attempt: SchedulingAttempt, real: MeasuredRow): void {
   if (real.nominated === '') assert.doesNotMatch(preemption, /nominated/);
   else {
     // The real one does not say how many victims a budget would have kept.
-    const said = preemption.replace(/, \d+ against a budget$/, '');
-    assert.equal(said, `nominated to ${real.nominated}, ${real.victims} victims`);
+    const said = preemption.replace(/ victims?(, \d+ against a budget)?$/, '');
+    assert.equal(said, `nominated to ${real.nominated}, ${real.victims}`);
   }
 }
 

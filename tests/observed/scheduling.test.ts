@@ -19,11 +19,13 @@ interface Setting {
   readonly kind: string;
   readonly nodes: number;
   readonly existing: number;
+  /** Of bystanders.csv: 'other' where those that exist are not in the namespace of the new. */
+  readonly namespace?: string;
   readonly budgets: number;
   readonly pods: number;
   /** Pods a second; 0: as many as 16 clients could make. */
   readonly rate: number;
-  /** Of heavy.csv: whether constants were taken from it. */
+  /** Of heavy.csv and bystanders.csv: whether constants were taken from it. */
   readonly fitted: string;
   readonly cpuUs: number;
   readonly algorithmUs: number;
@@ -36,6 +38,7 @@ function settings(file: string, settingOf: (row: MeasuredRow) => string): Settin
     kind: first.kind,
     nodes: Number(first.nodes),
     existing: Math.round(of('existing')),
+    namespace: first.namespace,
     budgets: Number(first.budgets ?? 0),
     pods: Number(first.pods),
     rate: Number(first.rate),
@@ -70,13 +73,14 @@ function templateOf(kind: string): string {
 }
 
 /** What is there, and what is asked for (measure/surroundings.go). */
-function worldOf({ kind, nodes, existing, budgets, pods, rate }: Setting) {
+function worldOf({ kind, nodes, existing, namespace, budgets, pods, rate }: Setting) {
   const stream = (template: string) => [
     `{ name: asked, start: ${START_S}s, rate: ${rate || 300}/s, create: { kind: Pod, copies: ${pods}, template: ${template} } }`,
   ];
   const some = (count: number, set: string) => (count > 0 ? [set] : []);
+  const where = namespace === 'other' ? 'namespace: other, ' : '';
   const base = (template: string) =>
-    some(existing, `{ kind: Pod, name: base, copies: ${existing}, template: ${template} }`);
+    some(existing, `{ kind: Pod, name: base, ${where}copies: ${existing}, template: ${template} }`);
   const small = 'size: 1500B, memory: 10MiB';
   if (kind === 'preempting' || kind === 'full') {
     const share = `${small}, cpu: ${Math.floor((64_000 * nodes) / existing)}m, terminationGracePeriodSeconds: 0`;
@@ -186,22 +190,33 @@ const KNOWN_MISSES = [
   '1.34 | device | 1000 | 0 | 0',
 ];
 
-test('so it is for pods with volumes or devices, and for those that preempt', () => {
-  const settingOf = ({ version, kind, nodes, existing, budgets }: Setting | MeasuredRow) =>
-    [version, kind, nodes, existing, budgets].join(' | ');
+/** Writes the table of `NAME.csv`, a row for each setting of `keys`; returns those that miss. */
+function missesOf(name: string, keys: readonly (keyof Setting)[], heads: string): string[] {
+  const settingOf = (row: Setting | MeasuredRow) => keys.map((key) => row[key]).join(' | ');
   const missed: string[] = [];
-  const lines = settings('heavy.csv', settingOf).map((setting) => {
+  const lines = settings(`${name}.csv`, settingOf).map((setting) => {
     const [cpuUs] = figures(simulate(setting), setting.pods);
     const ratio = cpuUs / setting.cpuUs;
     if (!(ratio >= 0.66 && ratio <= 1.5)) missed.push(settingOf(setting));
     const ms = [cpuUs, setting.cpuUs].map((us) => (us / 1000).toFixed(1)).join(' / ');
     return `| ${settingOf(setting)} | ${ms} ms | ${ratio.toFixed(2)} | ${setting.fitted} |`;
   });
-  const page = new URL('README.md', FOLDER);
-  const heads =
-    '| version | pods | nodes | existing | budgets | CPU, predicted / measured | ratio | fitted to |';
-  isTableAsWritten(page, 'heavy', 'tests/observed/scheduling.test.ts', [heads, ...lines]);
+  const table = [`| ${heads} | CPU, predicted / measured | ratio | fitted to |`, ...lines];
+  isTableAsWritten(new URL('README.md', FOLDER), name, 'tests/observed/scheduling.test.ts', table);
+  return missed;
+}
+
+test('so it is for pods with volumes or devices, and for those that preempt', () => {
+  const keys = ['version', 'kind', 'nodes', 'existing', 'budgets'] as const;
+  const missed = missesOf('heavy', keys, 'version | pods | nodes | existing | budgets');
   assert.deepEqual(missed, KNOWN_MISSES);
+});
+
+test('and for pods that look at all others, of which there are up to 150,000', () => {
+  const keys = ['kind', 'nodes', 'existing', 'namespace'] as const;
+  const missed = missesOf('bystanders', keys, 'pods | nodes | existing | their namespace');
+  // The README says what is known of it.
+  assert.deepEqual(missed, ['plain | 5000 | 150000 | same']);
 });
 
 test.run();

@@ -111,11 +111,12 @@ func each(n, workers int, f func(int)) {
 func main() {
 	nodes := flag.Int("nodes", 0, "make nodes until there are so many")
 	pods := flag.Int("pods", 1000, "")
-	kind := flag.String("kind", "plain", "what pods ask for: plain, spread, spreadhost, antiaffinity, affinity, nodeaffinity, named, toobig, preferred; in a fresh cluster: bound, unbound, device, preempting, full")
+	kind := flag.String("kind", "plain", "what pods ask for: plain, spread, spreadhost, antiaffinity, affinity, nodeaffinity, named, toobig, preferred, placed; in a fresh cluster: bound, unbound, device, preempting, full")
 	existing := flag.Int("existing", 0, "pods that run before, with volumes (bound, unbound) or with all CPU (preempting, full)")
 	budgets := flag.Int("budgets", 0, "PodDisruptionBudgets in their namespace")
 	rate := flag.Float64("rate", 0, "pods a second; 0: as fast as 16 clients can")
 	keep := flag.Bool("keep", false, "keep the pods")
+	namespace := flag.String("namespace", "sched", "")
 	flag.Parse()
 	cs := client()
 	q := resource.MustParse
@@ -140,7 +141,7 @@ func main() {
 		})
 		time.Sleep(2 * time.Second)
 	}
-	ns := "sched"
+	ns := *namespace
 	cs.CoreV1().Namespaces().Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: ns}}, metav1.CreateOptions{})
 	cs.CoreV1().ServiceAccounts(ns).Create(ctx, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Name: "default"}}, metav1.CreateOptions{})
 	ask := surroundings{cs, ns, *nodes, *pods, *existing, *budgets}.prepare(*kind)
@@ -190,6 +191,8 @@ func main() {
 			p.Spec.Affinity = &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{RequiredDuringSchedulingIgnoredDuringExecution: &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{MatchExpressions: []corev1.NodeSelectorRequirement{{Key: "topology.kubernetes.io/zone", Operator: "In", Values: []string{"zone-0", "zone-1"}}}}}}}}
 		case "named":
 			p.Spec.Affinity = &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{RequiredDuringSchedulingIgnoredDuringExecution: &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{MatchFields: []corev1.NodeSelectorRequirement{{Key: "metadata.name", Operator: "In", Values: []string{fmt.Sprintf("fake-%d", i%100)}}}}}}}}
+		case "placed":
+			p.Spec.NodeName = fmt.Sprintf("fake-%d", i%*nodes)
 		case "toobig":
 			p.Spec.Containers[0].Resources.Requests["cpu"] = q("100")
 		case "preferred":

@@ -42,8 +42,10 @@ export interface CycleCosts {
   readonly affinityNodeNs: number;
   /** A pod visited there, compared with one selector or term. */
   readonly podVisitNs: number;
-  /** A pod passed over for its namespace. */
+  /** A pod passed over for its namespace by a spread constraint. */
   readonly podSkipNs: number;
+  /** The same by a term of (anti-)affinity, which has a set of namespaces. */
+  readonly termSkipNs: number;
   /** A pod or term that matches: noting its topology pair. */
   readonly matchNs: number;
   /** Merging one such note into the result; serial. */
@@ -52,6 +54,8 @@ export interface CycleCosts {
   readonly failNs: number;
   /** A candidate node of preemption. */
   readonly dryRunNodeNs: number;
+  /** Each pod of that copy, and a look at its priority. */
+  readonly dryRunCopyNs: number;
   /** A pod that is taken off it, or put back, filters included. */
   readonly dryRunPodNs: number;
   /** Such a pod compared with a PodDisruptionBudget of its namespace. */
@@ -71,8 +75,11 @@ export class CycleWork {
   readonly #costs: CycleCosts;
   serialNs = 0;
   parallelNs = 0;
-  /** Its part that reads the same for node after node, and so never finds caches cold. */
-  repeatedNs = 0;
+  /**
+   * Its part that takes no longer after an idle time: it reads the same for node after node, or
+   * all pods, which no cache holds.
+   */
+  steadyNs = 0;
   /** What each extension point had of both. */
   readonly serialOf = new Float64Array(cyclePoints.length);
   readonly parallelOf = new Float64Array(cyclePoints.length);
@@ -84,7 +91,7 @@ export class CycleWork {
   reset(): void {
     this.serialNs = this.#costs.cycleNs;
     this.parallelNs = 0;
-    this.repeatedNs = 0;
+    this.steadyNs = 0;
     this.serialOf.fill(0);
     this.parallelOf.fill(0);
   }
@@ -114,13 +121,13 @@ export class CycleWork {
     if (antiNodes > 0) {
       this.#pass(antiNodes);
       this.parallelNs += antiNodes * costs.affinityNodeNs;
-      this.parallelNs += table.totalAntiAffinityPods * costs.podSkipNs;
+      this.#steady(table.totalAntiAffinityPods * costs.termSkipNs);
       this.#merge(podAffinity.existingMatched);
     }
     if (podAffinity.requiredTerms > 0) {
       this.#pass(nodes);
       this.parallelNs += nodes * costs.affinityNodeNs;
-      this.parallelNs += podAffinity.requiredTerms * this.#podsNs(table, shape);
+      this.#steady(podAffinity.requiredTerms * this.#termNs(table, shape));
       this.#merge(podAffinity.ownMatched);
     }
   }
@@ -140,7 +147,7 @@ export class CycleWork {
     if (visits !== null) {
       this.parallelNs += left * costs.volumeNodeNs * podClass.request.claims.length;
       this.parallelNs += visits.mounted * costs.mountedVolumeNs;
-      this.#repeat(visits.attachments * costs.attachmentNs + visits.volumes * costs.volumeVisitNs);
+      this.#steady(visits.attachments * costs.attachmentNs + visits.volumes * costs.volumeVisitNs);
     }
     for (let plugin = F_FIT + 1; plugin < F_SPREAD; plugin++) left -= removedBy[plugin];
     left = Math.max(0, left);
@@ -168,10 +175,9 @@ export class CycleWork {
     const own = podAffinity.preferredTerms;
     const nodes = own > 0 ? table.order.length : table.nodesWithAffinity;
     if (nodes === 0) return;
-    const pods =
-      own > 0 ? table.totalPods * own + table.totalAffinityPods : table.totalAffinityPods;
     this.#pass(nodes);
-    this.parallelNs += nodes * costs.affinityNodeNs + pods * costs.podVisitNs;
+    this.parallelNs += nodes * costs.affinityNodeNs;
+    this.#steady(own * this.#termNs(table, shape) + table.totalAffinityPods * costs.termSkipNs);
     // Workers sum the scores of each node: interpodaffinity/scoring.go.
     this.#merge(podAffinity.scoreMatched, Math.min(nodes, podAffinity.scoreMatched));
   }
@@ -199,20 +205,20 @@ export class CycleWork {
 
   /** A candidate of preemption is copied with its pods; so many of them are taken off. */
   dryRun(pods: number, lifted: number): void {
-    const { dryRunNodeNs, dryRunPodNs, podVisitNs } = this.#costs;
-    this.parallelNs += dryRunNodeNs + pods * podVisitNs + lifted * dryRunPodNs;
+    const { dryRunNodeNs, dryRunCopyNs, dryRunPodNs } = this.#costs;
+    this.parallelNs += dryRunNodeNs + pods * dryRunCopyNs + lifted * dryRunPodNs;
   }
 
   /** One of these is put back, after a look at all budgets; `own` are of its namespace. */
   reprieve(budgets: number, own: number): void {
     const { budgetNs, dryRunPodNs, podSkipNs } = this.#costs;
     this.parallelNs += dryRunPodNs;
-    this.#repeat(own * budgetNs + (budgets - own) * podSkipNs);
+    this.#steady(own * budgetNs + (budgets - own) * podSkipNs);
   }
 
-  #repeat(workNs: number): void {
+  #steady(workNs: number): void {
     this.parallelNs += workNs;
-    this.repeatedNs += workNs;
+    this.steadyNs += workNs;
   }
 
   /** Workers are started for a pass, as many as have something to do. */
@@ -225,17 +231,17 @@ export class CycleWork {
     const own = shape.group.space.pods;
     this.#pass(table.order.length);
     this.parallelNs += constraints * table.order.length * this.#costs.spreadNodeNs;
-    this.parallelNs += counted * this.#lookNs(own, table.totalPods);
+    this.#steady(counted * this.#lookNs(own, table.totalPods, this.#costs.podSkipNs));
   }
 
   /** All pods for one term of the pod. */
-  #podsNs(table: NodeTable, shape: PodShape): number {
+  #termNs(table: NodeTable, shape: PodShape): number {
     const own = shape.podAffinity.isOwnNamespaceOnly ? shape.group.space.pods : table.totalPods;
-    return this.#lookNs(own, table.totalPods);
+    return this.#lookNs(own, table.totalPods, this.#costs.termSkipNs);
   }
 
-  #lookNs(visited: number, total: number): number {
-    return visited * this.#costs.podVisitNs + (total - visited) * this.#costs.podSkipNs;
+  #lookNs(visited: number, total: number, skipNs: number): number {
+    return visited * this.#costs.podVisitNs + (total - visited) * skipNs;
   }
 
   /** Each match is noted with its topology pair by a worker, and merged by one. */

@@ -48,12 +48,24 @@ const VOLUME_WRITES = 4;
  */
 const DEVICE_WRITES = 9;
 
+export interface PerfMachine {
+  readonly cores: number;
+  /** Of a core, beside one of those on which the constants were measured. */
+  readonly speed: number;
+}
+
+/**
+ * Six cores (test/integration/scheduler_perf/README.md). Their speed is not known, and is all that
+ * is set from a bound: the least with which MixedSchedulingBasePod reaches its own.
+ */
+const CI_MACHINE: PerfMachine = { cores: 6, speed: 1.21 };
+
 export interface PredictOptions {
   readonly constants: Constants;
   /** For streams of its own: 'scheduler-perf/NAME/...'. */
   readonly sim: Simulation;
-  /** Cores of the machine. The CI's are not known; default 8. */
-  readonly cores?: number;
+  /** Default `CI_MACHINE`. */
+  readonly machine?: PerfMachine;
   readonly parallelism?: number;
   /** Pods that are really scheduled; default all that are measured. */
   readonly samples?: number;
@@ -87,7 +99,7 @@ export function predict(row: PerfRow, o: PredictOptions): Prediction {
     serialNs += work.serialNs / samples;
     parallelNs += work.parallelNs / samples;
   }
-  const cores = o.cores ?? 8;
+  const { cores, speed } = o.machine ?? CI_MACHINE;
   const workers = Math.min(o.parallelism ?? 16, cores);
   const cycleNs = serialNs + parallelNs / workers;
   const otherShare = world.preemptionShare(workers);
@@ -96,7 +108,7 @@ export function predict(row: PerfRow, o: PredictOptions): Prediction {
     POD_WRITES + (row.volumesMax ? VOLUME_WRITES : 0) + (row.devices ? DEVICE_WRITES : 0);
   const otherNs = (OTHER_NS * writes) / POD_WRITES;
   const byMachine = (cores * NS_PER_S) / (otherNs + serialNs + parallelNs);
-  const podsPerSecond = Math.min(CLIENT_QPS, byCycle, byMachine);
+  const podsPerSecond = Math.min(CLIENT_QPS, speed * Math.min(byCycle, byMachine));
   return { row, podsPerSecond, serialNs, parallelNs };
 }
 

@@ -2,8 +2,8 @@
  * Cases of scheduler_perf with the lower bounds of its CI (pods a second): what is created, what is
  * measured.
  *
- * The bounds are floors on machines that are not specified, and all of one release: up to 1.36 they
- * were a half to a sixth of these, so that bounds of different releases cannot be compared.
+ * The bounds are the least of 250 runs, and all of one release: up to 1.36 they were a half to a
+ * sixth of these, so that bounds of different releases cannot be compared.
  * Left out: cases about the queues (gates, finalizers, churn), attributes of devices, declared
  * features, in-tree volumes that are migrated.
  * Source: kubernetes v1.37.0, performance-config.yaml in test/integration/scheduler_perf/{misc,

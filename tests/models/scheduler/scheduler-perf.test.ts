@@ -3,15 +3,18 @@
  * the measured pods are scheduled, evenly spread over the measurement.
  */
 import assert from 'node:assert/strict';
+import { sampleRankCorrelation } from 'simple-statistics';
 import { suite } from 'uvu';
 import { perfRows, predict, schedulerConstants } from '../../../models/scheduler/index.ts';
 import { Constants, NS_PER_S, Simulation } from '../../../src/core/index.ts';
+import { measuredRows, repeated } from '../../support/measured.ts';
 import { isTableAsWritten } from '../../support/page-part.ts';
 import { Bed } from './bed.ts';
 import { nodeOf, podOf, S, specOf } from './objects.ts';
 
 const test = suite('scheduler_perf');
 
+const WRITER = 'tests/models/scheduler/scheduler-perf.test.ts';
 const constants = new Constants(schedulerConstants);
 const predicted = perfRows.map((row) => {
   const sim = new Simulation({ seed: 'scheduler-perf', horizonNs: 1 });
@@ -25,7 +28,7 @@ const ordered = predicted
     podsPerSecond,
   }))
   .sort((a, b) => b.bound - a.bound);
-/** Between three and four times their bounds; docs/models/scheduler.md says what is known of it. */
+/** Some three and a half times their bounds; docs/models/scheduler.md says what is known of it. */
 const KNOWN_MISSES = ['CSIPVs', 'WithResourceClaimTemplate'];
 
 test('every case is at or above its bound, and but for two at most three times it', () => {
@@ -34,7 +37,7 @@ test('every case is at or above its bound, and but for two at most three times i
       .filter(({ bound, podsPerSecond }) => podsPerSecond < bound || podsPerSecond > most * bound)
       .map(({ name }) => name);
   assert.deepEqual(outside(3), KNOWN_MISSES);
-  assert.deepEqual(outside(4), []);
+  assert.deepEqual(outside(3.6), []);
 });
 
 test('the page has the predictions, and the pairs that are not in the order of their bounds', () => {
@@ -49,23 +52,41 @@ test('the page has the predictions, and the pairs that are not in the order of t
   const page = new URL('../../../docs/models/scheduler.md', import.meta.url);
   const heads =
     '| case | bound, pods/s | predicted | predicted / bound | faster than so many with a higher bound |';
-  isTableAsWritten(page, 'perf', 'tests/models/scheduler/scheduler-perf.test.ts', [
-    heads,
-    ...lines,
-  ]);
+  isTableAsWritten(page, 'perf', WRITER, [heads, ...lines]);
 });
 
-test('eleven of them are as fast, one after the other, as their bounds say', () => {
+test('ten of them are as fast, one after the other, as their bounds say', () => {
   const names =
     `Daemonset Secrets Basic Unschedulable PreemptionAsync NodeAffinity TopologySpreading
-    InTreePVs DefaultTopologySpreading RequiredPodAntiAffinityWithNSSelector PodAffinity`.split(
-      /\s+/,
-    );
+    InTreePVs DefaultTopologySpreading PodAffinity`.split(/\s+/);
   const chain = ordered.filter(({ name }) => names.includes(name));
   assert.equal(chain.length, names.length);
   for (let i = 1; i < chain.length; i++) {
     assert.ok(chain[i].podsPerSecond <= chain[i - 1].podsPerSecond * 1.001, chain[i].name);
   }
+});
+
+test('beside the real benchmark on two cores, all are too fast, and in nearly the same order', () => {
+  const folder = new URL('../../../experiments/validation-control-plane/', import.meta.url);
+  const machine = { cores: 2, speed: 1 };
+  const rows = measuredRows(new URL('data/scheduler-perf.csv', folder));
+  const cases = repeated(rows, (row) => row.case).map(({ first, of }) => {
+    const row = perfRows.find(({ name }) => name === first.case)!;
+    const sim = new Simulation({ seed: 'scheduler-perf', horizonNs: 1 });
+    const { podsPerSecond } = predict(row, { constants, sim, samples: 20, machine });
+    return { row, podsPerSecond, real: of('pods_per_s') };
+  });
+  const lines = cases.map(({ row: { name, boundPodsPerSecond: bound }, podsPerSecond, real }) => {
+    const [ratio, share] = [podsPerSecond / real, real / bound].map((x) => x.toFixed(2));
+    return `| ${name} | ${Math.round(podsPerSecond)} / ${real} | ${ratio} | ${bound} | ${share} |`;
+  });
+  const heads = '| case | pods/s, predicted / measured | ratio | bound | measured / bound |';
+  isTableAsWritten(new URL('README.md', folder), 'benchmark', WRITER, [heads, ...lines]);
+  assert.ok(
+    cases.every(({ podsPerSecond, real }) => podsPerSecond > real && podsPerSecond < 3 * real),
+  );
+  const [ours, theirs] = [cases.map((one) => one.podsPerSecond), cases.map((one) => one.real)];
+  assert.ok(sampleRankCorrelation(ours, theirs) > 0.85);
 });
 
 test('a scheduler that runs takes the time that was predicted for its cycles', () => {

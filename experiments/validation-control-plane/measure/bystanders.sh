@@ -1,0 +1,23 @@
+#!/bin/bash
+# bystanders.sh BIN: what pods that are there already cost those that come, as rows of
+# data/bystanders.csv. They are in another namespace, or in the same. Needs jq.
+QPS=5000 bash serve.sh "$1"
+existing=0
+grow() {
+  ./schedule -kind placed -namespace same -nodes "$1" -pods $(($2 - existing)) -keep > /dev/null
+  existing=$2
+  sleep 10
+}
+measure() {
+  for kind in plain spread preferred antiaffinity; do
+    ./schedule -kind $kind -namespace "$1" -pods 100 -rate 10 $2 | jq -r --arg where "$existing,$1" \
+      'def point(p): [.mean_us | to_entries[] | select(.key | test("point_duration.*\"" + p + "\"")).value] | max // 0;
+      [.kind, .nodes, $where, .pods, .rate, (.sched_us, point("PreFilter"), point("PreScore") | round)] | join(",")'
+  done
+}
+grow 2000 1 && measure other
+grow 2000 20000 && measure other
+grow 2000 60000 && measure other
+grow 5000 150000 && measure other && measure same -keep
+kill -9 $(cat etcd.pid api.pid sched.pid)
+rm -r "$(grep -o '/dev/shm/tmp[^ ]*' etcd.cmd)"
