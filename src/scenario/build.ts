@@ -2,6 +2,7 @@
  * The values of a scenario, as read, to the resolved scenario: hosts, members, disks, faults,
  * windows.
  */
+import { HORIZON_NS_MAX, NS_PER_DAY } from '../core/index.ts';
 import { type DistributionSpec, isRandom } from '../dist/index.ts';
 import type { Checker } from './checker.ts';
 import { checkTimes, checkWorkloads, seriesIntervalOf } from './checks.ts';
@@ -28,8 +29,6 @@ import type {
   WorkloadScenario,
 } from './types.ts';
 
-const DAY_NS = 86_400e9;
-export const HORIZON_DAYS_MAX = 100;
 const WARMUP_NS = 10e9;
 const HORIZON_UNKNOWN = Number.POSITIVE_INFINITY;
 const CLIENT_HOST = 'client';
@@ -52,9 +51,9 @@ export interface BuildInput {
 export function buildScenario(input: BuildInput, checker: Checker): Scenario {
   const { base, metadata } = input;
   if (input.named) checkName(metadata.name, checker);
-  if (base.horizon > HORIZON_DAYS_MAX * DAY_NS) {
-    checker.at('horizon', 'WT1110', `a run of ${Math.round(base.horizon / DAY_NS)} days`, {
-      expected: `at most ${HORIZON_DAYS_MAX} days`,
+  if (base.horizon > HORIZON_NS_MAX) {
+    checker.at('horizon', 'WT1110', `a run of ${Math.round(base.horizon / NS_PER_DAY)} days`, {
+      expected: `at most ${HORIZON_NS_MAX / NS_PER_DAY} days`,
       hint: 'questions about a year add up independent runs',
     });
   }

@@ -151,7 +151,6 @@ function readScenario(
   };
 }
 
-export { HORIZON_DAYS_MAX } from './build.ts';
 export { canonicalScenario } from './canonical.ts';
 export type { KnownConstants } from './checker.ts';
 export { type ProblemCode, problemCodes } from './codes.ts';

@@ -1,7 +1,9 @@
 /** Kubelets that begin again on a node that has joined: what they have, and what they do anew. */
+
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Lease, Node } from '../../models/objects/index.ts';
+import { countOf } from '../../src/metrics/index.ts';
 import { clusterOf, type Ended, pods, simulate, type Value } from './kubernetes-support.ts';
 
 const test = suite('run: kubelets that begin again');
@@ -25,11 +27,11 @@ function posts(ended: Ended, resource: string): number {
 }
 
 function calls({ result }: Ended, verb: string, resource: string): number {
-  return result.metrics.counters
-    .filter(({ name }) => name === 'apiserver_request_total')
-    .filter(({ labels }) => labels.verb === verb && labels.resource === resource)
-    .flatMap(({ perSegment }) => [...perSegment])
-    .reduce((sum, count) => sum + count, 0);
+  return countOf(
+    result.metrics.counters,
+    'apiserver_request_total',
+    (labels) => labels.verb === verb && labels.resource === resource,
+  );
 }
 
 // Killed at 5 s, started by systemd at 15 s, at work 0.5 to 1.5 s later.

@@ -1,19 +1,21 @@
 /** A horizontal pod autoscaler whose pods share a demand. */
+
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { calculateReplicas, declaredUsage } from '../../models/controllers/hpa.ts';
 import type { Deployment, Pod } from '../../models/objects/index.ts';
+import { countOf } from '../../src/metrics/index.ts';
 import { pod, S } from '../models/controllers/objects.ts';
 import { clusterOf, type Ended, simulate } from './kubernetes-support.ts';
 
 const test = suite('run: pod autoscaler');
 
 function requests({ result }: Ended, resource: string, subresource: string): number {
-  return result.metrics.counters
-    .filter(({ name }) => name === 'apiserver_request_total')
-    .filter(({ labels }) => labels.resource === resource && labels.subresource === subresource)
-    .flatMap(({ perSegment }) => [...perSegment])
-    .reduce((sum, n) => sum + n, 0);
+  return countOf(
+    result.metrics.counters,
+    'apiserver_request_total',
+    (labels) => labels.resource === resource && labels.subresource === subresource,
+  );
 }
 
 // Pods request 100m and are to use 50m of it: a demand of 600m takes 12, one of 100m takes 2.

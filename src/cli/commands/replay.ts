@@ -1,11 +1,12 @@
 /** `wavetank replay`: a cluster under the arrivals of a trace; the same path as `run`. */
+
 import { join } from 'node:path';
+import { HORIZON_NS_MAX, NS_PER_DAY, NS_PER_S } from '../../core/index.ts';
 import { readTextChunks, UserError } from '../../host/index.ts';
 import { nodeGroupsOf, readTrace, TRACE_IMAGE, type Trace } from '../../import/index.ts';
 import { countOf } from '../../metrics/index.ts';
 import { knownConstants, type RunResult } from '../../run/index.ts';
 import {
-  HORIZON_DAYS_MAX,
   type LoadScenario,
   type NodeGroupScenario,
   parseScenario,
@@ -47,8 +48,6 @@ kubernetes:
 /** After the last arrival, for the pods that came last. */
 const TAIL_NS = 60e9;
 const WARMUP_NS = 10e9;
-const NS_PER_S = 1e9;
-const DAY_NS = 86_400e9;
 const READING = { label: 'replay', what: 'trace', next: 'making the load' };
 const CALLS = 'wavetank_load_requests';
 
@@ -141,11 +140,11 @@ function load(lastNs: number, options: ReplayCommandOptions, io: Io): Loaded | n
 }
 
 function horizonOf(lengthNs: number): string {
-  const days = lengthNs / DAY_NS;
-  if (days <= HORIZON_DAYS_MAX) return `horizon=${Math.ceil(lengthNs / NS_PER_S)}s`;
+  if (lengthNs <= HORIZON_NS_MAX) return `horizon=${Math.ceil(lengthNs / NS_PER_S)}s`;
+  const [days, most] = [lengthNs, HORIZON_NS_MAX].map((ns) => Math.round(ns / NS_PER_DAY));
   throw new UserError({
     code: 'WT1110',
-    message: `the trace takes ${Math.round(days)} days, a run ${HORIZON_DAYS_MAX} at most`,
+    message: `the trace takes ${days} days, a run ${most} at most`,
     path: '',
     hint: 'Take a part with --window 0s..1h, or go faster with --time-scale. Bare numbers are seconds.',
   });

@@ -1,5 +1,6 @@
 /** Counts of an import: what was read, what became of it, and why the rest was left out. */
 
+import { compareText } from '../../core/index.ts';
 import type { Place } from './documents.ts';
 
 export interface ImportNote {
@@ -98,7 +99,7 @@ export class Tally {
 
   /** By kind, in code-unit order. */
   get kinds(): readonly KindCount[] {
-    const names = [...this.#kinds.keys()].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
+    const names = [...this.#kinds.keys()].sort(compareText);
     return names.map((kind) => {
       const { read, used, bytes, skipped } = this.#of(kind);
       const reasons = [...skipped].map(([reason, count]) => ({ reason, count }));
