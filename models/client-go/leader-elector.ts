@@ -34,7 +34,8 @@ export interface LeaderElectorOptions {
   readonly election: LeaderElectionScenario;
   /** 'kube-scheduler' in kube-system. */
   readonly lease: string;
-  readonly onStartedLeading: () => void;
+  /** `preloaded`: it has been leading a cluster that has been running, with its caches full. */
+  readonly onStartedLeading: (preloaded: boolean) => void;
   /** Before the process exits. */
   readonly onStoppedLeading?: () => void;
 }
@@ -88,7 +89,7 @@ export class LeaderElector {
   start(preloaded: boolean): void {
     const { process, election } = this.#options;
     if (!election.enabled) {
-      this.#lead();
+      this.#lead(preloaded);
       return;
     }
     if (preloaded) this.#observe(this.#known());
@@ -109,8 +110,9 @@ export class LeaderElector {
 
   *#run(): Process {
     const { election, process } = this.#options;
-    if (this.#observed?.holder !== this.identity) yield* this.#acquire();
-    this.#lead();
+    const hasBeenLeading = this.#observed?.holder === this.identity;
+    if (!hasBeenLeading) yield* this.#acquire();
+    this.#lead(hasBeenLeading);
     yield this.#sleepNs(election.retryPeriodNs);
     while (yield* this.#renew()) yield this.#sleepNs(election.retryPeriodNs);
     this.#setLeader(false);
@@ -219,11 +221,11 @@ export class LeaderElector {
     return (found as Lease | undefined) ?? null; // The items are leases.
   }
 
-  #lead(): void {
+  #lead(preloaded: boolean): void {
     const { sim, metrics } = this.#library.ctx;
     this.#setLeader(true);
     metrics.event(sim.nowNs, 'leading', this.#options.process.name, this.#options.lease);
-    this.#options.onStartedLeading();
+    this.#options.onStartedLeading(preloaded);
   }
 
   #forget(): void {

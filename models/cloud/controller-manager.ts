@@ -123,16 +123,13 @@ export class CloudControllerManager {
       client: this.#client('leader-election', electorTimeoutNs(election)),
       election,
       lease: LEASE,
-      onStartedLeading: () => {
-        this.#isPreloaded &&= ctx.sim.nowNs === 0;
-        this.#factory.start(this.#isPreloaded);
+      onStartedLeading: (preloaded) => {
+        this.#isPreloaded = preloaded;
+        this.#factory.start(preloaded);
       },
     });
     this.#factory.onSynced(() => this.#begin());
-    this.process.onStart(() => {
-      this.#isPreloaded = false;
-      this.#elector.start(false);
-    });
+    this.process.onStart(() => this.start(false));
   }
 
   get isLeader(): boolean {
@@ -149,7 +146,6 @@ export class CloudControllerManager {
   }
 
   start(preloaded: boolean): void {
-    this.#isPreloaded = preloaded;
     this.#elector.start(preloaded);
   }
 

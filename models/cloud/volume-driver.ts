@@ -142,7 +142,7 @@ export class VolumeDriver {
       client: this.#client('leader-election', electorTimeoutNs(ELECTION)),
       election: ELECTION,
       lease: 'csi-controller',
-      onStartedLeading: () => this.#factory.start(ctx.sim.nowNs === 0),
+      onStartedLeading: (preloaded) => this.#factory.start(preloaded),
     });
     this.#process.onStart(() => this.start(false));
   }

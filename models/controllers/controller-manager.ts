@@ -37,13 +37,10 @@ const LEASE = 'kube-controller-manager';
 export class ControllerManager {
   readonly name: string;
   readonly process: ComponentProcess;
-  readonly #ctx: ModelContext;
   readonly #runtime: Runtime;
   readonly #hooks: ControllerHooks;
   readonly #elector: LeaderElector;
   #term: Term;
-  /** When it was started in a cluster that had been running; NaN = it was not. */
-  #preloadedNs = Number.NaN;
 
   constructor(
     ctx: ModelContext,
@@ -52,7 +49,6 @@ export class ControllerManager {
     o: ControllerManagerOptions,
   ) {
     this.name = component.name;
-    this.#ctx = ctx;
     const coldNs = o.library.ctx.constants.get('controllers.coldNs');
     this.process = o.library.process(o.host, { ...component, coldNs });
     this.#hooks = o.hooks ?? {};
@@ -77,14 +73,10 @@ export class ControllerManager {
       client,
       election,
       lease: LEASE,
-      onStartedLeading: () => {
-        // A standby that takes over later lists everything.
-        this.#runtime.factory.start(ctx.sim.nowNs === this.#preloadedNs);
-      },
+      onStartedLeading: (preloaded) => this.#runtime.factory.start(preloaded),
     });
     this.#runtime.factory.onSynced(() => this.#term.start());
     this.process.onStart(() => {
-      this.#preloadedNs = Number.NaN;
       this.#term = this.#newTerm();
       this.#elector.start(false);
     });
@@ -106,7 +98,6 @@ export class ControllerManager {
 
   /** `preloaded`: the cluster has been running, and who leads has its caches full. */
   start(preloaded: boolean): void {
-    this.#preloadedNs = preloaded ? this.#ctx.sim.nowNs : Number.NaN;
     this.#elector.start(preloaded);
   }
 

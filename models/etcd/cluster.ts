@@ -335,6 +335,14 @@ export class EtcdCluster {
     for (const listener of this.#onProcess) listener(index, 'started');
   }
 
+  /** As whoever watches over its process does: once its host runs, unless it is to stay down. */
+  revive(index: number): void {
+    const member = this.members[index];
+    member.host.whenRunning(() => {
+      if (member.mayStart) this.boot(index);
+    });
+  }
+
   bootAfter(index: number, delayNs: number): void {
     this.shared.sim.schedule(delayNs, this.#bootType, index, 0);
   }

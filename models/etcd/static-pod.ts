@@ -68,11 +68,9 @@ export class StaticPod implements Probed {
     this.#endType = sim.eventType(`${this.name}/pod/end`, (_, life) => {
       if (member.process.isCurrent(life)) cluster.exit(member.index);
     });
-    this.#restartType = sim.eventType(`${this.name}/pod/restart`, () => {
-      this.host.whenRunning(() => {
-        if (member.mayStart) cluster.boot(member.index);
-      });
-    });
+    this.#restartType = sim.eventType(`${this.name}/pod/restart`, () =>
+      cluster.revive(member.index),
+    );
     cluster.onProcess((index, change) => {
       if (index === member.index) this.#onProcess(change);
     });

@@ -171,10 +171,7 @@ function memberLeak(target: MemberOf, world: FaultWorld): Leak {
 
 function killMember({ cluster, member }: MemberOf, world: FaultWorld): void {
   cluster.kill(member.index, false);
-  const restart = (): void => {
-    if (member.mayStart) cluster.boot(member.index);
-  };
-  world.after(RESTART_NS, () => member.host.whenRunning(restart));
+  world.after(RESTART_NS, () => cluster.revive(member.index));
 }
 
 function oomKill(target: Target, world: FaultWorld): void {

@@ -3,7 +3,7 @@
  * (perf-tests clusterloader2/pkg/measurement/common/slos/pod_startup_latency.go). It is load too.
  */
 import type { ClientLibrary, InformerFactory } from '../client-go/index.ts';
-import { isBeingDeleted, isTerminal, PENDING, type Pod } from '../objects/index.ts';
+import { isBeingDeleted, isTerminal, type Pod } from '../objects/index.ts';
 import type { Timeline } from './timeline.ts';
 
 /** Host of the network of those who use the cluster from outside. */
@@ -31,12 +31,7 @@ export class PodWatcher {
     const { sim } = library.ctx;
     const seen = (pod: Pod, old?: Pod) => {
       if (pod.nodeName !== (old?.nodeName ?? '')) timeline.podBound(pod);
-      const reason = reasonOf(pod);
-      const { restarts } = old?.status ?? PENDING;
-      const isNews =
-        reason !== (old === undefined ? '' : reasonOf(old)) || pod.status.restarts !== restarts;
-      const hadEnded = old !== undefined && isTerminal(old);
-      if (isNews && !hadEnded) timeline.podTroubled(pod, reason);
+      if (isNews(pod, old)) timeline.podTroubled(pod, reasonOf(pod));
       // Every pod that is deleted ends in one of these phases, whether it had started or not.
       if (isBeingDeleted(pod) && isTerminal(pod)) return;
       const hasFailed = pod.status.phase === 'Failed' && old?.status.phase !== 'Failed';
@@ -56,6 +51,13 @@ export class PodWatcher {
   start(): void {
     this.#factory.start(true);
   }
+}
+
+/** It has another reason, or one more restart, and had not ended before. */
+function isNews(pod: Pod, old: Pod | undefined): boolean {
+  if (old === undefined) return pod.status.restarts > 0 || reasonOf(pod) !== '';
+  if (isTerminal(old)) return false;
+  return pod.status.restarts !== old.status.restarts || reasonOf(pod) !== reasonOf(old);
 }
 
 /** In the words of its status and conditions; '' where it waits or runs as any other. */
