@@ -6,9 +6,9 @@ metadata:
 question: From how many services on does the mode of kube-proxy matter?
 
 base:
-  horizon: 16s
+  horizon: 150s
   warmup: 5s
-  seriesInterval: 5s
+  seriesInterval: 10s
   etcd: { version: "3.6", members: 1 }
   kubernetes:
     version: "1.35"
@@ -25,46 +25,59 @@ sweep:
   - name: services
     path: kubernetes.objects.base.copies
     values: [100, 1000, 10000, 30000]
-  - { name: mode, path: kubernetes.nodeGroups.worker.kubeProxy.mode, values: [iptables, ipvs, nftables, ebpf] }
-seeds: 3
+  - name: mode
+    points:
+      iptables: {}
+      iptables-legacy: { kubernetes.nodeGroups.worker.kubeProxy.iptablesBackend: legacy }
+      ipvs: { kubernetes.nodeGroups.worker.kubeProxy.mode: ipvs }
+      nftables: { kubernetes.nodeGroups.worker.kubeProxy.mode: nftables }
+      nftables of 1.37: { kubernetes.version: "1.37", kubernetes.nodeGroups.worker.kubeProxy.mode: nftables }
+      ebpf: { kubernetes.nodeGroups.worker.kubeProxy.mode: ebpf }
+seeds: 1
 
 claims:
   - name: programming
     claim: Programming a service with iptables is O(n) in the number of services, with IPVS and nftables it is not.
     verdict: 'false'
     condition: >-
-      since 1.26 iptables writes only what changed, and what is left grows with n in all three: the
-      kernel copies the table, ipvs and nftables are listed
+      since 1.26 iptables writes only what changed, and what is left grows with n in all three;
+      until 1.36 nftables lists its tables at each sync, which grows with the square of n
   - name: packets
     claim: Packets pay O(n) with iptables, and with IPVS and nftables they do not.
     verdict: true only if
     condition: >-
       they are the first of their connection, which walks the chain of services (a formula, not a
-      simulation; about 0.125 us for each rule); all others pay conntrack alone in every mode
+      simulation; 55 ns for each rule, 4 with iptables-legacy); all others pay conntrack alone in
+      every mode
   - name: thousands
     claim: A cluster with thousands of services needs IPVS or nftables in place of iptables.
     verdict: true only if
     condition: >-
-      there are some 10,000 services and connections are short: a first packet then costs as much as
-      a round trip in a zone. For programming it makes no difference up to 30,000, where a sync
-      takes half of the second between two
+      there are some 10,000 services: an endpoint then takes seconds to be programmed, and a first
+      packet a quarter of a millisecond. And nftables has to be that of 1.37: earlier ones are slower
+      to program than iptables
 
 thresholds:
   - metric: kubeproxy_sync_proxy_rules_duration_seconds
-    expect: p50 < 40ms
+    expect: p50 < 80ms
     claim: programming
-    shows: one sync at up to 1,000 services, p50
-    where: { services: [100, 1000], mode: [iptables, ipvs, nftables] }
+    shows: one sync at 100 services, p50
+    where: { services: 100 }
   - metric: kubeproxy_sync_proxy_rules_duration_seconds
-    expect: p50 > 300ms
+    expect: p50 > 1s
     claim: programming
-    shows: one sync at 30,000, p50, of iptables and nftables
-    where: { services: 30000, mode: [iptables, nftables] }
+    shows: one sync at 30,000, p50, of iptables
+    where: { services: 30000, mode: [iptables, iptables-legacy] }
   - metric: kubeproxy_sync_proxy_rules_duration_seconds
-    expect: p50 > 60ms
+    expect: p50 > 20s
     claim: programming
-    shows: one sync at 30,000, p50, of ipvs
-    where: { services: 30000, mode: ipvs }
+    shows: the same of nftables
+    where: { services: 30000, mode: nftables }
+  - metric: kubeproxy_sync_proxy_rules_duration_seconds
+    expect: p50 > 200ms
+    claim: programming
+    shows: the same of ipvs, and of nftables of 1.37
+    where: { services: 30000, mode: [ipvs, nftables of 1.37] }
   - metric: kubeproxy_sync_proxy_rules_duration_seconds
     expect: p50 < 20ms
     claim: programming
@@ -76,7 +89,7 @@ thresholds:
     shows: first packet of a connection at 100 services, p50, iptables
     where: { services: 100, mode: iptables }
   - metric: wavetank_kubeproxy_first_packet_duration_seconds
-    expect: p50 > 1ms
+    expect: p50 > 0.5ms
     claim: packets
     shows: the same at 30,000
     where: { services: 30000, mode: iptables }
@@ -86,42 +99,44 @@ thresholds:
     shows: the same, ipvs and nftables
     where: { mode: [ipvs, nftables] }
   - metric: kubeproxy_network_programming_duration_seconds
-    expect: p99 < 1.3s
+    expect: p99 < 1.5s
     claim: thousands
-    shows: programming up to 10,000 services, p99, iptables
-    where: { services: [100, 1000, 10000], mode: iptables }
+    shows: programming up to 1,000 services, p99
+    where: { services: [100, 1000] }
   - metric: kubeproxy_network_programming_duration_seconds
-    expect: p99 > 1.4s
+    expect: p99 > 3s
     claim: thousands
-    shows: the same at 30,000
-    where: { services: 30000, mode: iptables }
+    shows: the same at 10,000, iptables
+    where: { services: 10000, mode: iptables }
   - metric: kubeproxy_network_programming_duration_seconds
-    expect: p99 < 1.25s
+    expect: p99 > 10s
     claim: thousands
-    shows: the same at 30,000, ipvs
-    where: { services: 30000, mode: ipvs }
+    shows: the same, nftables
+    where: { services: 10000, mode: nftables }
+  - metric: kubeproxy_network_programming_duration_seconds
+    expect: p99 < 1.5s
+    claim: thousands
+    shows: the same, ipvs and nftables of 1.37
+    where: { services: 10000, mode: [ipvs, nftables of 1.37] }
   - metric: wavetank_kubeproxy_first_packet_duration_seconds
     expect: p50 < 0.1ms
     claim: thousands
     shows: first packet at 1,000, p50, iptables
     where: { services: 1000, mode: iptables }
   - metric: wavetank_kubeproxy_first_packet_duration_seconds
-    expect: p50 > 0.5ms
+    expect: p50 > 0.2ms
     claim: thousands
     shows: the same at 10,000
     where: { services: 10000, mode: iptables }
-  # What the CI of Kubernetes asks for.
+  # What the CI of Kubernetes asks for, within the 10,000 services that it supports.
   - metric: kubeproxy_network_programming_duration_seconds
     expect: p99 < 30s
-  # One wait of at most 1 s, one sync.
-  - metric: kubeproxy_network_programming_duration_seconds
-    expect: p99 < 1.5s
-    where: { services: [100, 1000] }
+    where: { services: [100, 1000, 10000] }
   - metric: wavetank_pods_started_total
     expect: count == 50
 
 quick:
-  set: { kubernetes.nodeGroups.worker.count: 20 }
+  set: { horizon: 16s, kubernetes.nodeGroups.worker.count: 20 }
   sweep:
     - { name: services, path: kubernetes.objects.base.copies, values: [1000] }
     - { name: mode, path: kubernetes.nodeGroups.worker.kubeProxy.mode, values: [iptables, nftables] }
@@ -129,6 +144,6 @@ quick:
 
 verdict:
   good: >-
-    Up to a thousand services the second between two syncs hides every difference; at 10,000 a sync
-    of iptables takes 0.17 s, at 30,000 0.48 s; of ipvs 0.04 and 0.10 s: still less than that second.
+    Up to a thousand services the second between two syncs hides the differences; at 10,000 a sync
+    of iptables takes 1 s, of nftables 5 s, and 0.1 s since 1.37.
   bad: Programming of endpoints takes longer than it did.

@@ -1,12 +1,12 @@
 /**
  * Costs and periods of kubelets and kube-proxies that no scenario field gives. Periods marked
- * `code` are constants of kubernetes/kubernetes; costs are times of the node itself, whose cores
- * are not modelled.
+ * `code` are constants of kubernetes/kubernetes; costs are times of the node itself.
  */
 import type { ConstantEntry } from '../../src/core/index.ts';
 
 const MS = 1_000_000;
 const S = 1_000_000_000;
+const REAL = 'experiments/validation-node';
 
 export const nodeConstants: readonly ConstantEntry[] = [
   entry('kubelet.leaseJitter', 0.04, 0, 1, 'code', 'component-helpers lease controller', 'ratio'),
@@ -53,29 +53,22 @@ export const nodeConstants: readonly ConstantEntry[] = [
     'pkg/kubelet: maxWaitForContainerRuntime',
   ),
   entry('kubelet.plegHealthNs', 180 * S, 180 * S, 600 * S, 'code', 'relist threshold of PLEG'),
-  entry(
-    'kubelet.plegRelistNs',
-    8 * MS,
-    1 * MS,
-    50 * MS,
-    'estimate',
-    'list of sandboxes and containers over CRI, empty node',
-  ),
+  entry('kubelet.plegRelistNs', 1.1 * MS, MS, 50 * MS, 'measured', `${REAL}: relist, no pods`),
   entry(
     'kubelet.plegContainerNs',
-    400_000,
-    50_000,
+    45_000,
+    30_000,
     3 * MS,
-    'estimate',
-    'the same for each container of the node',
+    'measured',
+    `${REAL}: for each container`,
   ),
   entry(
     'kubelet.plegInspectNs',
-    5 * MS,
+    2 * MS,
     1 * MS,
     50 * MS,
-    'estimate',
-    'status of a pod whose containers changed, over CRI',
+    'measured',
+    `${REAL}: relists while single pods come and go; status of a pod whose containers changed`,
   ),
   entry(
     'kubelet.plegEventNs',
@@ -134,20 +127,29 @@ export const nodeConstants: readonly ConstantEntry[] = [
   ),
   entry(
     'kubelet.upkeepCores',
+    0.01,
+    0.005,
     0.11,
-    0.05,
-    0.3,
-    'code',
-    'test/e2e/node/kubelet_perf.go: limits of kubelet 0.06 and runtime 0.05 cores without pods',
+    'measured',
+    `${REAL}: kubelet and containerd without pods; test/e2e/node/kubelet_perf.go allows 0.11`,
     'ratio',
   ),
   entry(
     'kubelet.upkeepCoresPerPod',
-    0.003,
+    0.0012,
     0.001,
-    0.01,
-    'code',
-    'test/e2e/node/kubelet_perf.go: limit of the kubelet 0.35 cores at 100 pods',
+    0.003,
+    'measured',
+    `${REAL}: with 30 and 100 pods; test/e2e/node/kubelet_perf.go allows 0.003`,
+    'ratio',
+  ),
+  entry(
+    'runtime.slowerPerPod',
+    0.004,
+    0.002,
+    0.006,
+    'fitted',
+    `${REAL}: operations of one pod beside none, 50 and 100`,
     'ratio',
   ),
   entry(
@@ -219,69 +221,38 @@ export const nodeConstants: readonly ConstantEntry[] = [
     'standard deviation of the logarithm of a sync between nodes and syncs',
     'ratio',
   ),
-  entry('kubeproxy.syncNs', 10 * MS, 2 * MS, 50 * MS, 'estimate', 'a sync that changes nothing'),
-  entry(
-    'kubeproxy.iptablesLineNs',
-    18_000,
-    2_000,
-    30_000,
-    'issue',
-    'kubernetes#96018: iptables-restore of 695,992 lines in 12.8 s',
-  ),
-  entry(
-    'kubeproxy.iptablesLinesPerService',
-    4,
-    2,
-    10,
-    'issue',
-    'kubernetes/community#692: 8 rules a service with one endpoint, 4 of them by endpoint',
-    'count',
-  ),
-  entry('kubeproxy.iptablesLinesPerEndpoint', 4, 2, 6, 'issue', 'the same', 'count'),
-  entry(
-    'kubeproxy.iptablesKernelRuleNs',
-    2_000,
-    200,
-    5_000,
-    'estimate',
-    'a partial restore still copies the whole table in and out of the kernel: per rule (KEP-3453)',
-  ),
+  fitted('kubeproxy.syncNs', 17 * MS, 'a sync that changes nothing'),
+  fitted('kubeproxy.objectNs', 4_400, 'a service or an endpoint that kube-proxy walks over'),
+  fitted('kubeproxy.iptablesJumpsNs', 110 * MS, 'a full sync looks for its jumps, one by one'),
+  fitted('kubeproxy.iptablesSaveNs', 29_000, 'a chain in the iptables-save of small clusters'),
+  fitted('kubeproxy.legacyCopyNs', 15_000, 'a chain copied out of the kernel and back'),
+  fitted('kubeproxy.legacyChainNs', 35_000, 'a chain that iptables-legacy writes'),
+  fitted('kubeproxy.nfTablesNs', 28 * MS, 'running iptables-nft or nft'),
+  fitted('kubeproxy.nfTablesChainNs', 96_000, 'a chain, map or rule of dispatch that is written'),
+  fitted('kubeproxy.iptablesPairNs', 40, 'iptables-nft, by the square of the chains written'),
+  fitted('kubeproxy.nftPairNs', 110, 'nftables, by the maps times the chains written'),
+  fitted('kubeproxy.nftListNs', 23_000, 'a chain or a map that nft lists'),
+  fitted('kubeproxy.nftListElementNs', 7_900, 'an endpoint in such a map'),
+  fitted('kubeproxy.nftListPairNs', 39, 'that list, by the square of the maps'),
   entry('kubeproxy.ipvsObjectNs', 20_000, 5_000, 100_000, 'estimate', 'one netlink call'),
   entry(
     'kubeproxy.ipvsListNs',
     1_500,
     300,
-    5_000,
+    50_000,
     'estimate',
     'listing one virtual or real server before a sync',
   ),
-  entry(
-    'kubeproxy.nftObjectNs',
-    500_000,
-    20_000,
-    600_000,
-    'issue',
-    'kubernetes#135639: 5006 services with 250,011 endpoints in 133 s',
-  ),
-  entry(
-    'kubeproxy.nftListNs',
-    13_000,
-    1_000,
-    20_000,
-    'issue',
-    'kubernetes#126013: 141 ms for one new service at 10,000',
-  ),
   entry('kubeproxy.ebpfObjectNs', 10_000, 2_000, 50_000, 'estimate', 'one bpf map update'),
-  entry(
-    'proxypath.iptablesRuleNs',
-    125,
-    50,
-    200,
-    'estimate',
-    'one rule of the chain that a new connection walks (0.1 to 0.15 us)',
-  ),
+  entry('proxypath.nftRuleNs', 55, 40, 200, 'measured', `${REAL}: a rule passed, iptables-nft`),
+  entry('proxypath.legacyRuleNs', 4, 3, 50, 'measured', `${REAL}: the same, iptables-legacy`),
   entry('proxypath.lookupNs', 1_500, 300, 5_000, 'estimate', 'hash or map look-up and DNAT'),
 ];
+
+/** To syncs on a fast core and a new kernel; published ones take up to four times as long. */
+function fitted(name: string, ns: number, what: string): ConstantEntry {
+  return entry(name, ns, ns / 2, 4 * ns, 'fitted', `${REAL}: ${what}`);
+}
 
 function entry(
   name: string,

@@ -3,10 +3,11 @@
  * own waits (volumes polled every 300 ms, containers seen by a relist every second) they make a pod
  * on an idle node Ready after about 1.5 s (p50 1472 ms, kube-burner#200).
  *
- * Evidence: CRI create and start of containerd 1.x 0.78 s (0.61 to 4.5) and 0.17 s
- * (ctr-powertest#3, 2018); CNI alone 1.5 s on a laptop (containerd#6111), 4.8 s of 7.5 s under load
- * (kubernetes#66672). Sandboxes of today's runtimes are not published: estimates, fitted to the
- * 1.5 s in sum.
+ * These are times of a usual machine of a cloud, with a usual network plugin: about twice what was
+ * measured on a fast core with a bridge (experiments/validation-node), which has 135 ms for a
+ * sandbox, 20 for its network, 14 to create a container, 100 to start it, 50 and 100 to stop it and
+ * its sandbox. CNI alone takes 1.5 s on a laptop (containerd#6111), 4.8 s of 7.5 s under load
+ * (kubernetes#66672).
  */
 import type { DistributionSpec } from '../../src/dist/index.ts';
 
@@ -30,15 +31,15 @@ export const runtimeDefaults = {
   },
   /** CreateContainer. */
   create: {
-    distribution: { kind: 'lognormal', p50: 110 * MS, p99: 400 * MS },
-    source: 'estimate; containerd 1.x of 2018 took 0.78 s with its sandbox (ctr-powertest#3)',
+    distribution: { kind: 'lognormal', p50: 25 * MS, p99: 100 * MS },
+    source: 'experiments/validation-node: a seventh of the start',
   },
   /** StartContainer. */
   start: {
-    distribution: { kind: 'lognormal', p50: 75 * MS, p99: 250 * MS },
-    source: 'ctr-powertest#3: 0.17 s (2018), halved',
+    distribution: { kind: 'lognormal', p50: 170 * MS, p99: 500 * MS },
+    source: 'ctr-powertest#3: 0.17 s (2018)',
   },
-  /** StopContainer, apart from the time that the process itself takes. */
+  /** StopContainer, apart from the time that the process itself takes; StopPodSandbox. */
   stop: {
     distribution: { kind: 'lognormal', p50: 120 * MS, p99: 500 * MS },
     source: 'ctr-powertest#3: 0.12 s',

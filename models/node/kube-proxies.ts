@@ -1,9 +1,9 @@
 /**
  * kube-proxies of a cohort of nodes (pkg/proxy): they watch services and EndpointSlices, and write
- * what has changed to their node's kernel, at most once in minSyncPeriod with a burst of two
- * (async BoundedFrequencyRunner); what changes during a sync is written by the next. With ipvs a
- * sync comes in each syncPeriod, changes or not (ipvs/proxier.go: the runner's longest interval);
- * iptables and nftables look only whether somebody flushed their rules.
+ * what has changed to their node's kernel; what changes during a sync is written by the next. That
+ * comes a minSyncPeriod after its end (runner.BoundedFrequencyRunner), before 1.34 after its begin
+ * and with a burst of two. With ipvs a sync comes in each syncPeriod, changes or not (the runner's
+ * longest interval); iptables and nftables look only whether somebody flushed their rules.
  *
  * The one idea: the proxies are alike, so one watch at each API server stands for all that are
  * there, and is charged for each; their syncs are those of a few strata, each a share of the nodes
@@ -23,11 +23,11 @@ import { type EndpointSlice, type Service, silentWitness, type User } from '../o
 import type { NodesOptions } from './api.ts';
 import { LoneProxies } from './lone-proxies.ts';
 import type { Neighbours } from './neighbours.ts';
-import { firstPacketNs, ProxyCosts } from './proxy-costs.ts';
+import { ProxyCosts, type SyncScope } from './proxy-costs.ts';
 import { ServiceTable } from './proxy-tables.ts';
 
 const STRATA_MAX = 32;
-/** BoundedFrequencyRunner: burstSyncs. */
+/** async.BoundedFrequencyRunner: burstSyncs. */
 const BURST = 2;
 /** pkg/proxy/util FullSyncPeriod. */
 const FULL_SYNC_NS = 3600e9;
@@ -48,7 +48,9 @@ interface Stratum {
   /** Runner's bucket: tokens at an instant. */
   tokens: number;
   tokensNs: number;
+  /** From when the runner counts its periods. */
   lastRunNs: number;
+  /** -Infinity: its kernel has no rules yet. */
   lastFullNs: number;
   /** A sync runs, or is planned. */
   busy: boolean;
@@ -104,7 +106,7 @@ export class KubeProxies {
     const { scenario, nodes } = o;
     this.#ctx = ctx;
     this.#o = o;
-    this.#costs = new ProxyCosts(constants);
+    this.#costs = new ProxyCosts(constants, scenario);
     this.#stream = stream.u32();
     // Half of the variance is the node's, half that of the single sync.
     this.#spread = constants.get('kubeproxy.spread') * Math.sqrt(0.5);
@@ -350,13 +352,13 @@ export class KubeProxies {
     if (stratum.busy || stratum.planned || stratum.cursor >= this.table.next) return;
     if (stratum.nodes === 0) return;
     const { sim } = this.#ctx;
-    const { minSyncPeriodNs } = this.#o.scenario;
+    const { minSyncPeriodNs, coolsDown } = this.#o.scenario;
     const period = Math.max(1, minSyncPeriodNs);
     const elapsedNs = sim.nowNs - stratum.tokensNs;
     stratum.tokens = Math.min(BURST, stratum.tokens + elapsedNs / period);
     stratum.tokensNs = sim.nowNs;
     stratum.planned = true;
-    if (stratum.tokens >= 1) {
+    if (!coolsDown && stratum.tokens >= 1) {
       stratum.tokens -= 1;
       sim.schedule(0, this.#runType, index);
     } else {
@@ -397,16 +399,22 @@ export class KubeProxies {
     stratum.busy = true;
     stratum.lastRunNs = nowNs;
     stratum.sinceNs = nowNs;
-    const full = nowNs - stratum.lastFullNs >= FULL_SYNC_NS;
-    if (full) stratum.lastFullNs = nowNs;
     stratum.syncs++;
     stratum.until = this.table.next;
-    const { changed } = this.table.between(stratum.cursor, stratum.until);
-    const usualNs = this.#costs.syncNs(this.#o.scenario.mode, this.table.size, changed, full);
+    const scope = this.#scopeOf(stratum);
+    if (typeof scope === 'string') stratum.lastFullNs = nowNs;
+    const usualNs = this.#costs.syncNs(this.table.size, scope);
     const noise = this.#spread * normalQuantile(this.#draw(index, stratum.syncs));
     const durationNs = Math.round(usualNs * exp(stratum.slowness + noise));
     this.#ctx.sim.schedule(durationNs, this.#endType, index);
     this.#takeCores(stratum);
+  }
+
+  #scopeOf({ lastFullNs, cursor, until }: Stratum): SyncScope {
+    if (lastFullNs === Number.NEGATIVE_INFINITY) return 'first';
+    const isDue = this.#ctx.sim.nowNs - lastFullNs >= FULL_SYNC_NS;
+    if (isDue && this.#costs.rewritesHourly(this.table.size)) return 'full';
+    return this.table.between(cursor, until).changed;
   }
 
   #takeCores({ first, size, busy }: Stratum): void {
@@ -421,8 +429,9 @@ export class KubeProxies {
     // Its last proxy was killed meanwhile.
     if (nodes === 0) return;
     const { nowNs } = this.#ctx.sim;
+    if (this.#o.scenario.coolsDown) stratum.lastRunNs = nowNs;
     this.#sync.recordMany(nowNs - stratum.sinceNs, nodes);
-    this.#firstPacket.recordMany(this.#packetNs(), nodes);
+    this.#firstPacket.recordMany(this.#costs.firstPacketNs(this.table.size.services), nodes);
     const { triggersNs } = this.table.between(stratum.cursor, stratum.until);
     for (const triggerNs of triggersNs) {
       if (triggerNs <= stratum.startedNs) continue;
@@ -435,10 +444,6 @@ export class KubeProxies {
     }
     this.table.forget(oldest);
     this.#plan(index);
-  }
-
-  #packetNs(): number {
-    return firstPacketNs(this.#ctx.constants, this.#o.scenario.mode, this.table.size.services);
   }
 
   #draw(stratum: number, counter: number): number {

@@ -21,6 +21,7 @@ export type RuntimeOperation =
   | 'run_podsandbox'
   | 'create_container'
   | 'start_container'
+  | 'stop_container'
   | 'stop_podsandbox';
 
 export class PodMetrics {
@@ -57,6 +58,7 @@ export class PodMetrics {
       run_podsandbox: operation('run_podsandbox'),
       create_container: operation('create_container'),
       start_container: operation('start_container'),
+      stop_container: operation('stop_container'),
       stop_podsandbox: operation('stop_podsandbox'),
     };
     this.#runningPods = metrics.level('kubelet_running_pods');

@@ -1,7 +1,8 @@
 /**
  * Ending pods: SIGTERM (after preStop, inside the grace period), SIGKILL at its end, the runtime's
- * stop, status, a relist that shows it, volumes and cgroups, and the final DELETE with grace 0
- * (pkg/kubelet: SyncTerminatingPod, SyncTerminatedPod). Also pods that end by themselves.
+ * stop of each container and of the sandbox, status, a relist that shows it, volumes and cgroups,
+ * and the final DELETE with grace 0 (pkg/kubelet: SyncTerminatingPod, SyncTerminatedPod). Also pods
+ * that end by themselves.
  */
 import { createSampler, type Sampler } from '../../src/dist/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
@@ -10,8 +11,9 @@ import { endsByItself, type PodWorker, stopNs } from './pod-worker.ts';
 import type { PodWorkers } from './pod-workers.ts';
 
 const EXITED = 0;
-const STOPPED = 1;
-const TORN = 2;
+const CONTAINER_STOPPED = 1;
+const STOPPED = 2;
+const TORN = 3;
 const KINDS = 8;
 
 export class PodStopper {
@@ -120,15 +122,11 @@ export class PodStopper {
     if (worker === null || worker.step !== Math.floor(code / KINDS)) return;
     switch (code % KINDS) {
       case EXITED:
-        for (const run of this.#pods.runsOf(worker)) {
-          if (run.state !== 'running') continue;
-          const { container } = run;
-          const killed = container.behaviour.stopsAfterNs > stopNs(container, worker.graceNs);
-          // A server that stops has done nothing wrong; work that is broken off is not done.
-          const signalled = endsByItself(container) ? 143 : 0;
-          this.#pods.exited(worker, run, killed ? 137 : signalled);
-        }
-        this.#stopSandbox(worker);
+        this.#stopContainers(worker);
+        return;
+      case CONTAINER_STOPPED:
+        this.#pods.metrics.operation('stop_container', this.#sim.nowNs - worker.operationNs);
+        if (--worker.stopping === 0) this.#stopSandbox(worker);
         return;
       case STOPPED:
         this.#pods.metrics.operation('stop_podsandbox', this.#sim.nowNs - worker.operationNs);
@@ -139,16 +137,35 @@ export class PodStopper {
     }
   }
 
-  #stopSandbox(worker: PodWorker): void {
-    if (!worker.hasSandbox) {
-      this.#stopped(worker);
-      return;
+  /** All at once (`killContainersWithSyncResult`). */
+  #stopContainers(worker: PodWorker): void {
+    const running = this.#pods.runsOf(worker).filter(({ state }) => state === 'running');
+    for (const run of running) {
+      const { container } = run;
+      const killed = container.behaviour.stopsAfterNs > stopNs(container, worker.graceNs);
+      // A server that stops has done nothing wrong; work that is broken off is not done.
+      const signalled = endsByItself(container) ? 143 : 0;
+      this.#pods.exited(worker, run, killed ? 137 : signalled);
     }
+    worker.stopping = running.length;
+    if (running.length === 0) this.#stopSandbox(worker);
+    else this.#request(worker, CONTAINER_STOPPED, running.length);
+  }
+
+  #stopSandbox(worker: PodWorker): void {
+    if (worker.hasSandbox) this.#request(worker, STOPPED, 1);
+    else this.#stopped(worker);
+  }
+
+  #request(worker: PodWorker, kind: number, operations: number): void {
+    const { nowNs } = this.#sim;
+    const { runtime } = this.#pods.links;
     worker.step = this.#pods.nextSerial();
-    worker.operationNs = this.#sim.nowNs;
-    const code = worker.step * KINDS + STOPPED;
-    const serviceNs = this.#stop.next(this.#sim.nowNs);
-    this.#pods.links.runtime.request(worker.member, serviceNs, this.#type, worker.slot, code);
+    worker.operationNs = nowNs;
+    const code = worker.step * KINDS + kind;
+    for (let i = 0; i < operations; i++) {
+      runtime.request(worker.member, this.#stop.next(nowNs), this.#type, worker.slot, code);
+    }
   }
 
   #torn(worker: PodWorker): void {

@@ -244,7 +244,7 @@ export class PodVolumes {
     if (worker.volumesMissing > 0) return;
     worker.volumesMissing = 1;
     const { spec } = worker.pod;
-    const none = spec.volumes.length === 0 && spec.serviceAccount === '';
+    const none = spec.volumes.length === 0 && !usesToken(spec);
     let delayNs = 0;
     if (!none) {
       const phase = mixUniform(this.#stream, worker.serial, this.#draws++ & 0x7fffffff);
@@ -258,7 +258,7 @@ export class PodVolumes {
   #token(worker: PodWorker): void {
     const { member, slot, serial, pod, tokenTries } = worker;
     const op = this.#o.ops.begin('token', member, slot, serial, tokenTries);
-    const path = pathOf(pod.meta.namespace, pod.spec.serviceAccount || 'default');
+    const path = pathOf(pod.meta.namespace, pod.spec.serviceAccount);
     this.#o.send(member, tokenCall(path, pod.meta.uid), op);
   }
 
@@ -355,7 +355,7 @@ export function tokenCall(path: string, aboutUid: number, members = 1): ApiCall 
 }
 
 export function usesToken(spec: PodSpec): boolean {
-  return spec.serviceAccount !== '' || spec.volumes.some(({ kind }) => kind === 'projected');
+  return spec.serviceAccount !== '';
 }
 
 /** ConfigMaps and Secrets of a pod; that of the cluster's CA comes with the token. */

@@ -103,6 +103,8 @@ export class PodWorker {
   graceNs: number;
   /** When the operation of the runtime that is under way was asked for. */
   operationNs: number;
+  /** Containers that the runtime is stopping. */
+  stopping = 0;
 
   /** What the kubelet wants the status to be; `version` counts its changes. */
   status: PodStatus;

@@ -2,83 +2,115 @@
  * What a sync of kube-proxy costs, by mode, size of the tables and size of the change; and what a
  * new connection pays on its way through them.
  *
- * Sources: KEP-3453 (partial restores since 1.26: only chains of changed services are written, but
- * the kernel still copies the table), kubernetes#96018 (18 us a line of a restore),
- * kubernetes/community#692 (rules a service), kubernetes#126013 and #135639 (nftables).
- * *Left out:* contention for the xtables lock, conntrack clean-up, nftables before incremental
- * listing (8 minutes for one service at 10,000).
+ * The one idea: only what has changed is written, but every sync pays for all that is there:
+ * kube-proxy walks it, iptables-legacy copies it out of the kernel and back, iptables-nft writes
+ * the chain of all services anew, `nft` lists it. And in nf_tables a transaction takes time by the
+ * square of its size, which is what a new node waits for.
+ *
+ * Sources: pkg/proxy/{iptables,nftables}/proxier.go, KEP-3453, experiments/validation-node.
+ * *Left out:* contention for the xtables lock, conntrack clean-up, the `iptables-save` of each
+ * syncPeriod in large clusters, nftables before its partial syncs (1.31), session affinity.
  */
 import type { Constants } from '../../src/core/index.ts';
 import type { KubeProxyScenario } from '../../src/scenario/types.ts';
-
-export type ProxyMode = KubeProxyScenario['mode'];
 
 export interface ProxyTables {
   readonly services: number;
   readonly endpoints: number;
 }
 
-export class ProxyCosts {
-  readonly #syncNs: number;
-  readonly #lineNs: number;
-  readonly #linesPerService: number;
-  readonly #linesPerEndpoint: number;
-  readonly #kernelRuleNs: number;
-  readonly #ipvsObjectNs: number;
-  readonly #ipvsListNs: number;
-  readonly #nftObjectNs: number;
-  readonly #nftListNs: number;
-  readonly #ebpfObjectNs: number;
+/** What a sync writes: what has changed; everything anew; everything, into an empty kernel. */
+export type SyncScope = ProxyTables | 'full' | 'first';
 
-  constructor(constants: Constants) {
-    this.#syncNs = constants.get('kubeproxy.syncNs');
-    this.#lineNs = constants.get('kubeproxy.iptablesLineNs');
-    this.#linesPerService = constants.get('kubeproxy.iptablesLinesPerService');
-    this.#linesPerEndpoint = constants.get('kubeproxy.iptablesLinesPerEndpoint');
-    this.#kernelRuleNs = constants.get('kubeproxy.iptablesKernelRuleNs');
-    this.#ipvsObjectNs = constants.get('kubeproxy.ipvsObjectNs');
-    this.#ipvsListNs = constants.get('kubeproxy.ipvsListNs');
-    this.#nftObjectNs = constants.get('kubeproxy.nftObjectNs');
-    this.#nftListNs = constants.get('kubeproxy.nftListNs');
-    this.#ebpfObjectNs = constants.get('kubeproxy.ebpfObjectNs');
+/** iptables/proxier.go: largeClusterEndpointsThreshold. */
+const SMALL_ENDPOINTS_MAX = 1000;
+const NOTHING: ProxyTables = { services: 0, endpoints: 0 };
+
+const objectsOf = ({ services, endpoints }: ProxyTables) => services + endpoints;
+
+export class ProxyCosts {
+  readonly #constants: Constants;
+  readonly #proxy: KubeProxyScenario;
+
+  constructor(constants: Constants, proxy: KubeProxyScenario) {
+    this.#constants = constants;
+    this.#proxy = proxy;
   }
 
-  /**
-   * One sync, in ns. `changed`: services and endpoints of the services that changed (an iptables
-   * chain is written as a whole). `full`: everything is written anew.
-   */
-  syncNs(mode: ProxyMode, all: ProxyTables, changed: ProxyTables, full: boolean): number {
-    const written = full ? all : changed;
-    const objects = written.services + written.endpoints;
-    const known = all.services + all.endpoints;
-    switch (mode) {
-      case 'iptables': {
-        const kernelNs = full ? 0 : this.#rules(all) * this.#kernelRuleNs;
-        return this.#syncNs + this.#rules(written) * this.#lineNs + kernelNs;
-      }
-      case 'ipvs':
-        return this.#syncNs + objects * this.#ipvsObjectNs + known * this.#ipvsListNs;
+  /** Whether a sync writes everything anew where none has for an hour. */
+  rewritesHourly({ endpoints }: ProxyTables): boolean {
+    const { hourlyFullSync } = this.#proxy;
+    if (hourlyFullSync === 'whileSmall') return endpoints <= SMALL_ENDPOINTS_MAX;
+    return hourlyFullSync === 'always';
+  }
+
+  /** One sync, in ns. A service that has changed is written with all its endpoints. */
+  syncNs(all: ProxyTables, scope: SyncScope): number {
+    const written = typeof scope === 'string' ? all : scope;
+    const there = scope === 'first' ? NOTHING : all;
+    const ownNs = this.#ns('syncNs') + objectsOf(all) * this.#ns('objectNs');
+    switch (this.#proxy.mode) {
+      case 'iptables':
+        return ownNs + this.#iptablesNs(there, written, typeof scope === 'string');
       case 'nftables':
-        return this.#syncNs + objects * this.#nftObjectNs + all.services * this.#nftListNs;
+        return ownNs + this.#nftablesNs(there, written);
+      case 'ipvs': {
+        const listNs = objectsOf(there) * this.#ns('ipvsListNs');
+        return ownNs + listNs + objectsOf(written) * this.#ns('ipvsObjectNs');
+      }
       case 'ebpf':
-        return this.#syncNs + objects * this.#ebpfObjectNs;
+        return this.#ns('syncNs') + objectsOf(written) * this.#ns('ebpfObjectNs');
       case 'none':
         return 0;
     }
   }
 
-  #rules({ services, endpoints }: ProxyTables): number {
-    return services * this.#linesPerService + endpoints * this.#linesPerEndpoint;
+  /**
+   * What the first packet of a connection pays to find its endpoint, in ns: a formula, not a
+   * simulation. iptables: half of the chain of services on average, rule by rule; the others: one
+   * look-up whatever the number of services. Other packets pay conntrack alone, in every mode.
+   */
+  firstPacketNs(services: number): number {
+    const { mode, iptablesBackend } = this.#proxy;
+    const lookupNs = this.#constants.get('proxypath.lookupNs');
+    if (mode !== 'iptables') return mode === 'none' ? 0 : lookupNs;
+    const ruleNs = this.#constants.get(`proxypath.${iptablesBackend}RuleNs`);
+    return lookupNs + Math.round((ruleNs * services) / 2);
   }
-}
 
-/**
- * What the first packet of a connection pays to find its endpoint, in ns: a formula, not a
- * simulation. iptables: half of the chain of services on average, rule by rule; the others: one
- * look-up whatever the number of services. Other packets pay conntrack alone, in every mode.
- */
-export function firstPacketNs(constants: Constants, mode: ProxyMode, services: number): number {
-  const lookupNs = constants.get('proxypath.lookupNs');
-  if (mode !== 'iptables') return mode === 'none' ? 0 : lookupNs;
-  return lookupNs + Math.round((constants.get('proxypath.iptablesRuleNs') * services) / 2);
+  /** Each service and each endpoint is a chain. */
+  #iptablesNs(there: ProxyTables, written: ProxyTables, isFull: boolean): number {
+    const chains = objectsOf(written);
+    let ns = isFull ? this.#ns('iptablesJumpsNs') : 0;
+    if (there.endpoints <= SMALL_ENDPOINTS_MAX) ns += objectsOf(there) * this.#ns('iptablesSaveNs');
+    if (this.#proxy.iptablesBackend === 'legacy') {
+      return ns + objectsOf(there) * this.#ns('legacyCopyNs') + chains * this.#ns('legacyChainNs');
+    }
+    const dispatch = isFull ? 0 : there.services;
+    ns += this.#ns('nfTablesNs') + (dispatch + chains) * this.#ns('nfTablesChainNs');
+    return ns + chains * chains * this.#ns('iptablesPairNs');
+  }
+
+  /** Each service is a chain and a map of its endpoints. */
+  #nftablesNs(there: ProxyTables, written: ProxyTables): number {
+    const { hasEndpointChains, usesNetlink } = this.#proxy;
+    const chainsOf = (tables: ProxyTables) =>
+      hasEndpointChains ? objectsOf(tables) : tables.services;
+    const { services, endpoints } = written;
+    // Since 1.37 one endpoint needs no map; each map is taken to have as few as it can.
+    const maps = usesNetlink ? Math.max(0, Math.min(services, endpoints - services)) : services;
+    const chains = chainsOf(written);
+    const writeNs =
+      (chains + maps) * this.#ns('nfTablesChainNs') + maps * chains * this.#ns('nftPairNs');
+    if (usesNetlink) return writeNs;
+    const listNs =
+      (chainsOf(there) + there.services) * this.#ns('nftListNs') +
+      there.endpoints * this.#ns('nftListElementNs') +
+      there.services * there.services * this.#ns('nftListPairNs');
+    return this.#ns('nfTablesNs') + listNs + writeNs;
+  }
+
+  #ns(name: string): number {
+    return this.#constants.get(`kubeproxy.${name}`);
+  }
 }

@@ -1,6 +1,7 @@
 /**
  * Container runtimes of a group of nodes. An operation (sandbox, CNI, create, start, stop) takes as
- * long as the scenario says on an idle node; beside others it is slower.
+ * long as the scenario says on an empty node, a little longer for each pod that is there; beside
+ * others it is slower.
  *
  * The one idea: an operation goes to and fro, finely, between the node's cores, a lock that one
  * operation holds at a time (the metadata store, which syncs at each commit) and waiting of its
@@ -17,7 +18,7 @@
  * Sources: kubernetes-sigs/agent-sandbox#1275 (4.5 pods a second made and deleted on a node of 8
  * cores use 3.3 of them; 28 syncs a pod of 2.9 ms in containerd's bolt store, whose writers wait
  * for each other; a sandbox takes 130 ms alone, 1.0 to 1.2 s under this load), containerd#8980,
- * kubernetes#31143 (105 pods in 60 s on one core).
+ * kubernetes#31143 (105 pods in 60 s on one core); experiments/validation-node.
  * *Left out:* CPU that pods use beyond what kubelet and runtime need, the disk as a device (its
  * syncs are in the share of the lock).
  */
@@ -40,7 +41,7 @@ export interface RuntimeOptions {
   readonly cores: number;
   /** Operations at once on a node; Infinity = no limit. */
   readonly parallelism: number;
-  /** Pods on a node, whose upkeep uses its cores. */
+  /** Pods on a node: their upkeep uses its cores, and operations take longer for each. */
   readonly podsOn: (node: number) => number;
   readonly neighbours: Neighbours;
 }
@@ -77,6 +78,7 @@ export class RuntimeServers {
   readonly #endType: number;
   readonly #cpuShare: number;
   readonly #lockShare: number;
+  readonly #slowerPerPod: number;
   readonly #upkeepCores: number;
   readonly #upkeepCoresPerPod: number;
   #waiting = 0;
@@ -91,6 +93,7 @@ export class RuntimeServers {
     this.#sim = ctx.sim;
     this.#cpuShare = ctx.constants.get('runtime.cpuShare');
     this.#lockShare = ctx.constants.get('runtime.lockShare');
+    this.#slowerPerPod = ctx.constants.get('runtime.slowerPerPod');
     this.#upkeepCores = ctx.constants.get('kubelet.upkeepCores');
     this.#upkeepCoresPerPod = ctx.constants.get('kubelet.upkeepCoresPerPod');
     // As many operations as go at full speed count as its servers.
@@ -108,9 +111,10 @@ export class RuntimeServers {
     return this.#busy.get(node)?.running.length ?? 0;
   }
 
-  /** Runs an operation of `serviceNs` on the node, then schedules (doneType, a, b). */
-  request(node: number, serviceNs: number, doneType: number, a: number, b: number): void {
+  /** Runs an operation that takes `emptyNs` on an empty node, then schedules (doneType, a, b). */
+  request(node: number, emptyNs: number, doneType: number, a: number, b: number): void {
     const { nowNs } = this.#sim;
+    const serviceNs = Math.round(emptyNs * (1 + this.#o.podsOn(node) * this.#slowerPerPod));
     this.#probe.arrive();
     this.#probe.service(serviceNs);
     let busy = this.#busy.get(node);

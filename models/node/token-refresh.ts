@@ -100,7 +100,7 @@ export class TokenRefresh {
   #ask(worker: PodWorker, members: number): void {
     if (worker.state !== 'running' || !usesToken(worker.pod.spec)) return;
     const { member, slot, serial, pod } = worker;
-    const path = pathOf(pod.meta.namespace, pod.spec.serviceAccount || 'default');
+    const path = pathOf(pod.meta.namespace, pod.spec.serviceAccount);
     const op = this.#o.ops.begin('tokenRefresh', member, slot, serial, 0);
     this.#o.send(member, tokenCall(path, pod.meta.uid, members), op);
   }

@@ -204,6 +204,7 @@ export interface PodSpec {
   readonly terminationGraceNs: number;
   readonly restartPolicy: 'Always' | 'OnFailure' | 'Never';
   readonly hostNetwork: boolean;
+  /** Whose token it mounts; '' where it mounts none. */
   readonly serviceAccount: string;
   /**
    * Names among the extended `requests` that are classes of devices: each is asked for by a

@@ -75,8 +75,17 @@ export interface RuntimeScenario {
 
 export interface KubeProxyScenario {
   readonly mode: 'iptables' | 'ipvs' | 'nftables' | 'ebpf' | 'none';
+  readonly iptablesBackend: 'nft' | 'legacy';
   readonly minSyncPeriodNs: number;
   readonly syncPeriodNs: number;
   readonly qps: number;
   readonly burst: number;
+  /** minSyncPeriod counts from the end of a sync, without a burst (pkg/proxy/runner, 1.34). */
+  readonly coolsDown: boolean;
+  /** pkg/proxy/util FullSyncPeriod, 1.33; since 1.37 iptables has it with few endpoints only. */
+  readonly hourlyFullSync: 'never' | 'always' | 'whileSmall';
+  /** nftables has a chain for each endpoint (until 1.35). */
+  readonly hasEndpointChains: boolean;
+  /** nftables lists by netlink, not by running `nft` (NFTablesNetlink, 1.37). */
+  readonly usesNetlink: boolean;
 }

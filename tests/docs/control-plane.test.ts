@@ -107,6 +107,23 @@ const defaults: readonly (readonly [string, (scenario: KubernetesScenario) => st
     'kubelet: a status as soon as the sandbox is there',
     ({ nodeGroups: [{ kubelet }] }) => (kubelet.reportsSandbox ? 'yes' : ''),
   ],
+  [
+    'kube-proxy: `minSyncPeriod` counts from the end of a sync, without a burst',
+    ({ nodeGroups: [{ kubeProxy }] }) => (kubeProxy.coolsDown ? 'yes' : ''),
+  ],
+  [
+    'kube-proxy: iptables is written anew each hour',
+    ({ nodeGroups: [{ kubeProxy }] }) =>
+      ({ never: '', always: 'yes', whileSmall: 'up to 1,000 endpoints' })[kubeProxy.hourlyFullSync],
+  ],
+  [
+    'kube-proxy: nftables has a chain for each endpoint',
+    ({ nodeGroups: [{ kubeProxy }] }) => (kubeProxy.hasEndpointChains ? 'yes' : ''),
+  ],
+  [
+    'kube-proxy: nftables is listed by netlink (NFTablesNetlink)',
+    ({ nodeGroups: [{ kubeProxy }] }) => (kubeProxy.usesNetlink ? 'yes' : ''),
+  ],
 ];
 
 function versionsTable(): string {

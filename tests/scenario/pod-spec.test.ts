@@ -195,6 +195,18 @@ test('Secrets and ConfigMaps that variables and pulls refer to are fetched once 
   ]);
 });
 
+test('a pod has a token unless it says that it wants none, and mounts none itself', () => {
+  const accountOf = (fields: object) =>
+    specOf({ containers: [app], serviceAccountName: 'web', ...fields }).serviceAccount;
+  const mounting = (source: object) => ({
+    automountServiceAccountToken: false,
+    volumes: [{ name: 'a', projected: { sources: [source] } }],
+  });
+  assert.is(accountOf({}), 'web');
+  assert.is(accountOf(mounting({ configMap: { name: 'settings' } })), '');
+  assert.is(accountOf(mounting({ serviceAccountToken: {} })), 'web');
+});
+
 test("on the host's network every port of a container is a port of the host", () => {
   const ports = [{ containerPort: 80 }, { containerPort: 53, protocol: 'UDP' }];
   const { containers } = specOf({ hostNetwork: true, containers: [{ name: 'app', ports }] });

@@ -171,6 +171,7 @@ function cleanVolume(volume: Json): Json[] {
 }
 
 function cleanSource(source: Json): Json {
+  if (at(source, 'serviceAccountToken') !== undefined) return { serviceAccountToken: {} };
   return compact({
     secret: named(at(source, 'secret', 'name')),
     configMap: named(at(source, 'configMap', 'name')),

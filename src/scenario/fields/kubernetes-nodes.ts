@@ -100,14 +100,14 @@ const runtimeFields = {
   }),
   create: field.distribution('duration', {
     description: 'Time to create a container.',
-    default: '{ lognormal: { p50: 110ms, p99: 400ms } }',
+    default: '{ lognormal: { p50: 25ms, p99: 100ms } }',
   }),
   start: field.distribution('duration', {
     description: 'Time to start a container.',
-    default: '{ lognormal: { p50: 75ms, p99: 250ms } }',
+    default: '{ lognormal: { p50: 170ms, p99: 500ms } }',
   }),
   stop: field.distribution('duration', {
-    description: 'Time to stop a container whose process has ended.',
+    description: 'Time to stop a container whose process has ended, or a sandbox.',
     default: '{ lognormal: { p50: 120ms, p99: 500ms } }',
   }),
   registryLatency: field.distribution('duration', {
@@ -142,8 +142,12 @@ const kubeProxyFields = {
     description: 'How services are programmed; none: there is no kube-proxy.',
     default: 'iptables',
   }),
+  iptablesBackend: field.choice(['nft', 'legacy'], {
+    description: 'What the iptables of the nodes talks to, as `iptables --version` tells there.',
+    default: 'nft',
+  }),
   minSyncPeriod: field.duration({
-    description: 'Shortest time between two syncs.',
+    description: 'Shortest time between two syncs; before 1.34 between their begins.',
     default: '1s',
     min: '0s',
   }),

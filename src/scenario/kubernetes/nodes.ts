@@ -3,7 +3,12 @@
 import { minorVersion } from '../../../models/objects/index.ts';
 import type { Checker } from '../checker.ts';
 import type { NodeGroupValue } from '../fields/kubernetes-nodes.ts';
-import type { KubeletScenario, NodeGroupScenario, RuntimeScenario } from '../kubernetes-types.ts';
+import type {
+  KubeletScenario,
+  KubeProxyScenario,
+  NodeGroupScenario,
+  RuntimeScenario,
+} from '../kubernetes-types.ts';
 import { imageOf } from './pods.ts';
 
 const S = 1e9;
@@ -51,13 +56,7 @@ export function nodeGroupOf(
     images: value.images.map(imageOf),
     kubelet: kubeletOf(value.kubelet, minorVersion(version)),
     runtime: runtimeOf(value),
-    kubeProxy: {
-      mode: value.kubeProxy.mode,
-      minSyncPeriodNs: value.kubeProxy.minSyncPeriod,
-      syncPeriodNs: value.kubeProxy.syncPeriod,
-      qps: value.kubeProxy.qps,
-      burst: value.kubeProxy.burst,
-    },
+    kubeProxy: kubeProxyOf(value.kubeProxy, minorVersion(version)),
   };
 }
 
@@ -86,6 +85,24 @@ function kubeletOf(value: NodeGroupValue['kubelet'], minor: number): KubeletScen
     onDemandRelist: minor >= 36,
     shiftsReadiness: minor >= 32,
     reportsSandbox: minor >= 36,
+  };
+}
+
+function kubeProxyOf(value: NodeGroupValue['kubeProxy'], minor: number): KubeProxyScenario {
+  const { mode, iptablesBackend, qps, burst } = value;
+  const hasFullSyncs = minor >= 33 && (mode === 'iptables' || mode === 'nftables');
+  const hourly = minor >= 37 && mode === 'iptables' ? 'whileSmall' : 'always';
+  return {
+    mode,
+    iptablesBackend,
+    minSyncPeriodNs: value.minSyncPeriod,
+    syncPeriodNs: value.syncPeriod,
+    qps,
+    burst,
+    coolsDown: minor >= 34,
+    hourlyFullSync: hasFullSyncs ? hourly : 'never',
+    hasEndpointChains: minor < 36,
+    usesNetlink: minor >= 37,
   };
 }
 

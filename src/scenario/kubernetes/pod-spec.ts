@@ -116,9 +116,21 @@ export function podSpecOf(spec: Cursor, given: PodSpecContext): PodSpec {
       .field('restartPolicy')
       .choice(['Always', 'OnFailure', 'Never'], context.restartPolicy),
     hostNetwork,
-    serviceAccount:
-      spec.field('serviceAccountName').text(spec.field('serviceAccount').text()) || 'default',
+    serviceAccount: tokenAccountOf(spec),
   };
+}
+
+/** Whose token the pod mounts; '' where it mounts none. */
+function tokenAccountOf(spec: Cursor): string {
+  const name = spec.field('serviceAccountName').text(spec.field('serviceAccount').text());
+  const sources = spec
+    .field('volumes')
+    .items()
+    .flatMap((volume) => volume.field('projected').field('sources').items());
+  const hasToken =
+    spec.field('automountServiceAccountToken').boolean(true) ||
+    sources.some((source) => source.field('serviceAccountToken').given);
+  return hasToken ? name || 'default' : '';
 }
 
 /** scheduling/types.go: the two classes that every cluster has. */

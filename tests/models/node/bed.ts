@@ -80,7 +80,19 @@ export function runtime(o: Partial<RuntimeScenario> = {}): RuntimeScenario {
 }
 
 export function kubeProxy(o: Partial<KubeProxyScenario> = {}): KubeProxyScenario {
-  return { mode: 'none', minSyncPeriodNs: S, syncPeriodNs: 30 * S, qps: 5, burst: 10, ...o };
+  return {
+    mode: 'none',
+    iptablesBackend: 'nft',
+    minSyncPeriodNs: S,
+    syncPeriodNs: 30 * S,
+    qps: 5,
+    burst: 10,
+    coolsDown: true,
+    hourlyFullSync: 'never',
+    hasEndpointChains: true,
+    usesNetlink: false,
+    ...o,
+  };
 }
 
 export function nodeGroup(o: Partial<NodeGroupScenario> = {}): NodeGroupScenario {

@@ -76,8 +76,9 @@ test('However short its grace, a container has 2 s until it is killed.', () => {
   bind(bed, 1, 'web', { containers: stopsAfter(20) });
   const remove = { verb: 'delete', resource: 'pods', path: 'default/web', graceNs: S } as const;
   bed.cluster.at(10 * S, () => bed.cluster.endpoint.now(remove));
-  assert.equal(statusAt(bed, 12, 'web')?.phase, 'Running');
-  assert.equal(statusAt(bed, 12.2, 'web')?.phase, 'Failed');
+  // Then the runtime takes 100 ms to stop it, and as much for its sandbox.
+  assert.equal(statusAt(bed, 12.19, 'web')?.phase, 'Running');
+  assert.equal(statusAt(bed, 12.22, 'web')?.phase, 'Failed');
 });
 
 test('Under memory pressure a pod that asks for nothing is admitted if it tolerates that.', () => {

@@ -1,12 +1,7 @@
 /** kube-proxy: what a sync costs, when it runs, and when an endpoint is programmed everywhere. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import {
-  firstPacketNs,
-  nodeConstants,
-  ProxyCosts,
-  type ProxyMode,
-} from '../../../models/node/index.ts';
+import { nodeConstants, ProxyCosts } from '../../../models/node/index.ts';
 import {
   type EndpointSlice,
   metaOf,
@@ -15,37 +10,26 @@ import {
 } from '../../../models/objects/index.ts';
 import { Constants } from '../../../src/core/index.ts';
 import { quantileOf } from '../../../src/metrics/index.ts';
+import type { KubeProxyScenario } from '../../../src/scenario/types.ts';
 import type { FakeCluster } from '../../support/fake-cluster.ts';
 import { kubeProxy, nodeBed, nodeGroup } from './bed.ts';
 
 const test = suite('node/kube-proxies');
 const S = 1e9;
 const MS = 1e6;
-const costs = new ProxyCosts(new Constants(nodeConstants));
+type Proxy = Partial<KubeProxyScenario>;
+const IPTABLES: Proxy = { mode: 'iptables', iptablesBackend: 'legacy' };
+const IPVS: Proxy = { mode: 'ipvs' };
 
-const ms = (mode: ProxyMode, services: number, endpoints: number, full: boolean) =>
-  costs.syncNs(mode, { services, endpoints }, { services: 1, endpoints: 1 }, full) / MS;
-
-// kubernetes#96018: 695,992 lines in 12.8 s. 87,000 services of one endpoint have 696,000.
-test('A full restore of 696,000 lines takes as long as was published, a partial one much less.', () => {
-  assert.ok(Math.abs(ms('iptables', 87_000, 87_000, true) - 12_800) < 300);
-  assert.ok(ms('iptables', 87_000, 87_000, false) < 1500);
-  assert.ok(ms('iptables', 10, 10, false) < 12);
-});
-
-// kubernetes#126013: 141 ms; kubernetes#135639: 133 s.
-test('nftables lists its services, and writes all of a quarter of a million endpoints in minutes.', () => {
-  assert.ok(Math.abs(ms('nftables', 10_000, 10_000, false) - 141) < 10);
-  assert.ok(Math.abs(ms('nftables', 5006, 250_011, true) - 133_000) < 7000);
-});
+const costsOf = (proxy: Proxy) => new ProxyCosts(new Constants(nodeConstants), kubeProxy(proxy));
 
 test('Only iptables makes a first packet dearer with the number of services.', () => {
-  const constants = new Constants(nodeConstants);
-  const cost = (mode: ProxyMode, services: number) => firstPacketNs(constants, mode, services);
-  assert.equal(cost('ipvs', 10), cost('ipvs', 20_000));
-  assert.equal(cost('nftables', 20_000), cost('ebpf', 10));
-  // 20,000 services: 10,000 rules of 125 ns.
-  assert.equal(cost('iptables', 20_000) - cost('iptables', 0), 1.25 * MS);
+  const cost = (proxy: Proxy, services: number) => costsOf(proxy).firstPacketNs(services);
+  assert.equal(cost(IPVS, 10), cost(IPVS, 20_000));
+  assert.equal(cost({ mode: 'nftables' }, 20_000), cost({ mode: 'ebpf' }, 10));
+  // 20,000 services: 10,000 rules of 55 ns, or of 4.
+  assert.equal(cost({ mode: 'iptables' }, 20_000) - cost({ mode: 'iptables' }, 0), 0.55 * MS);
+  assert.equal(cost(IPTABLES, 20_000) - cost(IPTABLES, 0), 0.04 * MS);
 });
 
 function service(c: FakeCluster, name: string): Service {
@@ -77,21 +61,17 @@ function slice(c: FakeCluster, name: string, endpoints: number, triggerNs?: numb
   };
 }
 
-function groupsOf(groups: number, count: number, mode: ProxyMode) {
+function groupsOf(groups: number, count: number, proxy: Proxy) {
   return Array.from({ length: groups }, (_, i) =>
-    nodeGroup({ name: i === 0 ? 'workers' : `more-${i}`, count, kubeProxy: kubeProxy({ mode }) }),
+    nodeGroup({ name: i === 0 ? 'workers' : `more-${i}`, count, kubeProxy: kubeProxy(proxy) }),
   );
 }
 
-function programming(
-  count: number,
-  changes: readonly number[],
-  mode: ProxyMode = 'iptables',
-  groups = 1,
-) {
+function programming(count: number, changes: readonly number[], proxy = IPTABLES, groups = 1) {
+  const endNs = Math.max(99 * S, ...changes.map((atNs) => atNs + S));
   const bed = nodeBed({
-    horizonNs: 100 * S,
-    groups: groupsOf(groups, count / groups, mode),
+    horizonNs: endNs + S,
+    groups: groupsOf(groups, count / groups, proxy),
     running: (c) => [service(c, 'a'), slice(c, 'a', 1)],
   });
   const { cluster } = bed;
@@ -101,8 +81,8 @@ function programming(
       cluster.endpoint.now({ verb: 'update', resource: 'endpointslices', path: 'd/a', object });
     });
   }
-  cluster.run(99 * S);
-  const result = cluster.metrics.finish(99 * S);
+  cluster.run(endNs);
+  const result = cluster.metrics.finish(endNs);
   const of = (name: string) => {
     const tally = result.tallies.find((t) => t.name === name);
     assert.ok(tally);
@@ -115,13 +95,13 @@ function programming(
   };
 }
 
-// The watch 0.5 ms, then a sync of about 10 ms.
+// The watch 0.5 ms, then a sync of about 17 ms.
 test('A single change is programmed on every node within a sync, and counted for each.', () => {
   const { delay, sync, bed } = programming(300, [50 * S]);
   assert.equal(delay.total, 300);
   assert.equal(sync.total, 300);
-  assert.ok(delay.min > 5 * MS && delay.max < 25 * MS);
-  assert.ok(Math.abs((quantileOf(delay, 0.5) ?? 0) - 10.6 * MS) < 1 * MS);
+  assert.ok(delay.min > 8 * MS && delay.max < 42 * MS);
+  assert.ok(Math.abs((quantileOf(delay, 0.5) ?? 0) - 17.7 * MS) < 1.7 * MS);
   // One watch of each resource stands for all.
   const watches = bed.cluster.endpoint.requests.filter(({ call }) => call.members === 300);
   assert.deepEqual(new Set(watches.map(({ call }) => call.resource)).size, 3);
@@ -130,24 +110,45 @@ test('A single change is programmed on every node within a sync, and counted for
 // Every 30 s in 99 s, from somewhere in the first 30 s on: four syncs where nothing ever changes,
 // but the one at 50 s moves the next to 80 s.
 test('With ipvs a sync comes in each syncPeriod, counted from the last.', () => {
-  assert.ok([3, 4].includes(programming(1, [], 'ipvs').sync.total));
-  assert.ok([3, 4].includes(programming(1, [50 * S], 'ipvs').sync.total));
+  assert.ok([3, 4].includes(programming(1, [], IPVS).sync.total));
+  assert.ok([3, 4].includes(programming(1, [50 * S], IPVS).sync.total));
   const { sync } = programming(
     1,
     Array.from({ length: 9 }, (_, i) => (i + 1) * 10 * S),
-    'ipvs',
+    IPVS,
   );
   // One at most before the first change, none between changes.
   assert.ok(sync.total === 9 || sync.total === 10);
   assert.equal(programming(1, [50 * S]).sync.total, 1);
 });
 
-// Bucket of two: at 50.0 and 50.1, the next a second after the second.
-test('Changes beyond the burst wait for the period, and are written together.', () => {
-  const { delay, sync } = programming(1, [50 * S, 50.1 * S, 50.2 * S, 50.3 * S]);
+const QUICK_CHANGES = [50 * S, 50.1 * S, 50.2 * S, 50.3 * S];
+
+// At 50.0; the next a second after its end, some 17 ms later, and takes as long.
+test('Changes that follow a sync wait for the period, and are written together.', () => {
+  const { delay, sync } = programming(1, QUICK_CHANGES);
   assert.equal(delay.total, 4);
+  assert.equal(sync.total, 2);
+  assert.ok(Math.abs(delay.max - (0.9 * S + sync.min + sync.max)) < 2 * MS, `${delay.max}`);
+});
+
+// Bucket of two: at 50.0 and 50.1, the next a second after the begin of the second.
+test('Before 1.34 two syncs come at once.', () => {
+  const { delay, sync } = programming(1, QUICK_CHANGES, { ...IPTABLES, coolsDown: false });
   assert.equal(sync.total, 3);
-  assert.ok(delay.max > 0.9 * S && delay.max < 0.92 * S);
+  assert.ok(delay.max > 0.9 * S && delay.max < 0.93 * S);
+});
+
+// Only a full sync looks for its jumps, which takes 110 ms.
+test('After an hour everything is written anew, where the version does that.', () => {
+  const slowestNs = (hourlyFullSync: KubeProxyScenario['hourlyFullSync']) =>
+    programming(1, [3700 * S], { ...IPTABLES, hourlyFullSync }).sync.max;
+  assert.ok(slowestNs('never') < 40 * MS);
+  assert.ok(slowestNs('always') > 70 * MS);
+  assert.equal(slowestNs('whileSmall'), slowestNs('always'));
+  const large = { services: 1, endpoints: 1001 };
+  assert.equal(costsOf({ hourlyFullSync: 'whileSmall' }).rewritesHourly(large), false);
+  assert.equal(costsOf({ hourlyFullSync: 'always' }).rewritesHourly(large), true);
 });
 
 /** A table that takes most of a second to write, and changes ten times as often. */
@@ -185,14 +186,14 @@ test('Nodes in strata have the delays that nodes one by one have.', () => {
     const [one, many] = [quantileOf(each, p) ?? 0, quantileOf(strata, p) ?? 0];
     assert.ok(Math.abs(one - many) < 0.08 * one, `p${100 * p}: ${one / MS} and ${many / MS} ms`);
   }
-  // Waits for the sync before, and for its own: between one and two syncs of 0.8 s and a period.
+  // Half of a period and of the sync before, and its own of 0.8 s: 1.7 s.
   const median = (quantileOf(each, 0.5) ?? 0) / S;
-  assert.ok(median > 0.9 && median < 2.2, `${median} s`);
+  assert.ok(median > 1.4 && median < 2, `${median} s`);
 });
 
 test('The proxies of a hundred groups of three nodes are those of one group of 300.', () => {
   const one = programming(300, [50 * S]);
-  const { delay, sync, bed } = programming(300, [50 * S], 'iptables', 100);
+  const { delay, sync, bed } = programming(300, [50 * S], IPTABLES, 100);
   assert.deepEqual(sync, one.sync);
   assert.equal(delay.total, 300);
   const { requests } = bed.cluster.endpoint;
@@ -204,7 +205,7 @@ test('Of many groups, a proxy that is killed is that of its node, and modes stay
   const { cluster, nodes } = nodeBed({
     horizonNs: 20 * S,
     groups: [
-      ...groupsOf(40, 1, 'iptables'),
+      ...groupsOf(40, 1, IPTABLES),
       nodeGroup({ name: 'other', count: 5, kubeProxy: kubeProxy({ mode: 'nftables' }) }),
     ],
     running: (c) => [service(c, 'a'), slice(c, 'a', 1)],

@@ -41,14 +41,15 @@ test('A pod comes up through all its stages in order, with two status updates an
     [...times].sort((a, b) => a - b),
   );
   const at = (stage: (typeof podStages)[number]) => ((stamps?.get(stage) ?? 0) - 100 * S) / MS;
-  // Watch 0.5, worker 20; volumes are looked at 300 ms later; four operations of 100 ms.
+  // Watch 0.5, worker 20; volumes are looked at 300 ms later; four operations of 100 ms, and
+  // 0.4 more for the one pod of the node.
   assert.equal(at('received'), 0.5);
   assert.equal(at('started'), 20.5);
   assert.equal(at('volumesMounted'), 320.5);
-  assert.equal(at('sandboxReady'), 520.5);
-  assert.equal(at('containersStarted'), 720.5);
+  assert.equal(at('sandboxReady'), 521.3);
+  assert.equal(at('containersStarted'), 722.1);
   // A relist within a second, then GET and PATCH.
-  assert.ok(at('ready') > 720.5 && at('ready') < 1750);
+  assert.ok(at('ready') > 722.1 && at('ready') < 1750);
   assert.ok(at('reported') - at('ready') < 10);
   const calls = bed.calls();
   assert.equal(calls['get pods'], 2);

@@ -68,6 +68,7 @@ const FREE = {
   'kubelet.upkeepCoresPerPod': 0,
   'runtime.cpuShare': 1e-9,
   'runtime.lockShare': 1e-9,
+  'runtime.slowerPerPod': 0,
 };
 
 function runtime(jobs: readonly Job[], sharing: Sharing): number[] {
@@ -114,6 +115,7 @@ test('Operations of one node share its cores.', () => {
     'kubelet.upkeepCoresPerPod': 0.01,
     'runtime.cpuShare': 0.8,
     'runtime.lockShare': 0.1,
+    'runtime.slowerPerPod': 0,
   };
   const job = { atMs: 0, node: 0, ms: 100 };
   assert.deepEqual(runtime([job], { constants }), [100]);
@@ -134,6 +136,11 @@ test('A kube-proxy that syncs takes a core of its node, of the last one only hal
   const jobs = [job, { ...job, node: 1 }];
   assert.deepEqual(runtime(jobs, { constants, syncMs: [20, 60] }), [115, 100]);
   assert.deepEqual(runtime(jobs, { constants, cores: 2, syncMs: [20, 60] }), [100, 100]);
+});
+
+test('An operation takes longer for each pod of its node.', () => {
+  const constants = { ...FREE, 'runtime.slowerPerPod': 0.02 };
+  assert.deepEqual(runtime([{ atMs: 0, node: 0, ms: 100 }], { constants }), [120]);
 });
 
 test('However many cores a node has, operations wait for the lock of its store.', () => {
@@ -204,8 +211,12 @@ test('Sharing is what a simulation in small steps finds.', () => {
 
 // --- PLEG -------------------------------------------------------------------------------------
 
-/** Relists take 100 ms and 1 ms a container, 10 ms more for each pod that has changed. */
-const relist = { 'kubelet.plegRelistNs': 50 * MS, 'kubelet.plegContainerNs': 1 * MS };
+/** Relists take 50 ms and 1 ms a container, 5 ms more for each pod that has changed. */
+const relist = {
+  'kubelet.plegRelistNs': 50 * MS,
+  'kubelet.plegContainerNs': 1 * MS,
+  'kubelet.plegInspectNs': 5 * MS,
+};
 
 function pleg(evented = false, onDemand = false) {
   const bed = testBed(1000 * S);

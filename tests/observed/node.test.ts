@@ -1,0 +1,127 @@
+/**
+ * Does a node take as long as a real one? Pods that come and go under a real kubelet with
+ * containerd, and syncs of a real kube-proxy; the tables stand in the README beside the data.
+ */
+import * as assert from 'node:assert/strict';
+import { extent } from 'simple-statistics';
+import { suite } from 'uvu';
+import { nodeConstants, ProxyCosts } from '../../models/node/index.ts';
+import { Constants } from '../../src/core/index.ts';
+import { parseScenario } from '../../src/scenario/index.ts';
+import { type MeasuredRow, measuredRows, repeated } from '../support/measured.ts';
+import { predicted } from '../support/measured-node.ts';
+import { isTableAsWritten } from '../support/page-part.ts';
+
+const test = suite('a real node');
+const FOLDER = new URL('../../experiments/validation-node/', import.meta.url);
+
+const isCloseEnough = (ratio: number) => ratio >= 0.66 && ratio <= 1.5;
+const seconds = (ms: number) => (ms / 1e3).toFixed(ms < 1e3 ? 3 : ms < 1e4 ? 2 : 1);
+
+/** A table with cells `predicted / measured`, in bold where they are not close enough. */
+class Comparison {
+  readonly #lines: string[] = [];
+  readonly #ratios: number[] = [];
+
+  add(setting: readonly string[], ...pairsMs: (readonly [number, number])[]): void {
+    const cells = pairsMs.map(([predictedMs, measuredMs]) => {
+      const cell = `${seconds(predictedMs)} / ${seconds(measuredMs)}`;
+      this.#ratios.push(predictedMs / measuredMs);
+      return isCloseEnough(predictedMs / measuredMs) ? cell : `**${cell}**`;
+    });
+    this.#lines.push(`| ${[...setting, ...cells].join(' | ')} |`);
+  }
+
+  /** Checks the part `name` of the page; returns what its text says of the table. */
+  verdict(name: string, heads: string): string {
+    const page = new URL('README.md', FOLDER);
+    isTableAsWritten(page, name, 'tests/observed/node.test.ts', [heads, ...this.#lines]);
+    const ratios = this.#ratios;
+    const [lowest, highest] = extent(ratios).map((ratio) => ratio.toFixed(1));
+    return `${ratios.filter(isCloseEnough).length} of ${ratios.length}, ${lowest} to ${highest}`;
+  }
+}
+
+test('pods come and go as fast, alone and by the hundred', () => {
+  const rows = measuredRows(new URL('data/pods.csv', FOLDER)).filter(({ kind }) => kind !== 'idle');
+  const table = new Comparison();
+  for (const { first, of } of repeated(rows, (r) => [r.cores, r.kind, r.pods, r.existing].join())) {
+    const { readyMs, lastReadyMs, goneMs } = predicted(first);
+    table.add(
+      [first.cores, first.kind, first.pods, first.existing],
+      [readyMs, of('ready_ms')],
+      [lastReadyMs, of('last_ready_ms')],
+      [goneMs, of('gone_ms')],
+    );
+  }
+  const heads = '| cores | kind | at once | beside | Ready, median | last | gone, median |';
+  assert.equal(table.verdict('pods', heads), '71 of 72, 0.8 to 1.5');
+});
+
+/** `mode`: as in the data, `iptables-legacy`, `iptables-nft` or `nftables`. */
+function costsOf(version: string, mode: string): ProxyCosts {
+  const [name, backend = 'nft'] = mode.split('-');
+  const text = `apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: measured }
+horizon: 10s
+kubernetes:
+  version: "${version}"
+  nodeGroups: [{ count: 1, kubeProxy: { mode: ${name}, iptablesBackend: ${backend} } }]
+`;
+  const { scenario } = parseScenario(text, { file: 'x.yaml' });
+  const [{ kubeProxy }] = scenario!.kubernetes!.nodeGroups;
+  return new ProxyCosts(new Constants(nodeConstants), kubeProxy);
+}
+
+function verdictOfSyncs(name: string, fitted: 'yes' | 'no'): string {
+  const rows = measuredRows(new URL('data/proxy.csv', FOLDER)).filter((r) => r.fitted === fitted);
+  const table = new Comparison();
+  const settingOf = (r: MeasuredRow) => [r.mode, r.version, r.services, r.endpoints_each];
+  for (const { first, of } of repeated(rows, (row) => settingOf(row).join())) {
+    const costs = costsOf(first.version, first.mode);
+    const some = (services: number) => ({ services, endpoints: services * of('endpoints_each') });
+    const all = some(of('services'));
+    table.add(
+      settingOf(first),
+      [costs.syncNs(all, 'first') / 1e6, of('first_ms')],
+      [costs.syncNs(all, some(1)) / 1e6, of('one_ms')],
+      [costs.syncNs(all, some(50)) / 1e6, of('fifty_ms')],
+    );
+  }
+  const heads = '| mode | version | services | endpoints of each | first sync | one | fifty |';
+  return table.verdict(name, heads);
+}
+
+test('syncs of kube-proxy take as long as those that its costs were fitted to', () => {
+  assert.equal(verdictOfSyncs('fitted', 'yes'), '94 of 105, 0.5 to 1.6');
+});
+
+test('and as those that were measured afterwards', () => {
+  assert.equal(verdictOfSyncs('afterwards', 'no'), '42 of 54, 0.5 to 2.4');
+});
+
+/** Issue of kubernetes, version, mode, services, endpoints, what is written, seconds. */
+const PUBLISHED = [
+  [130119, '1.33', 'iptables-nft', 10_000, 20_000, 'full', 40.1],
+  [130119, '1.33', 'nftables', 10_000, 20_000, 'full', 194],
+  [135639, '1.34', 'nftables', 5006, 250_011, 'full', 133],
+  [135639, '1.34', 'nftables', 5006, 250_011, 'full', 795],
+  [139513, '1.36', 'nftables', 44_125, 44_152, 'full', 1004],
+  [139513, '1.36', 'nftables', 44_125, 44_152, 'one', 63],
+  [126013, '1.31', 'nftables', 10_000, 20_000, 'one', 0.141],
+] as const;
+
+test('of published syncs three are met, three take four times as long, and one far less', () => {
+  const table = new Comparison();
+  for (const [issue, version, mode, services, endpoints, written, s] of PUBLISHED) {
+    const scope = written === 'full' ? written : { services: 1, endpoints: 2 };
+    const ns = costsOf(version, mode).syncNs({ services, endpoints }, scope);
+    const link = `[kubernetes#${issue}](https://github.com/kubernetes/kubernetes/issues/${issue})`;
+    table.add([link, mode, version, `${services}`, `${endpoints}`, written], [ns / 1e6, s * 1e3]);
+  }
+  const heads = '| source | mode | version | services | endpoints | written | sync |';
+  assert.equal(table.verdict('published', heads), '3 of 7, 0.2 to 36.6');
+});
+
+test.run();
