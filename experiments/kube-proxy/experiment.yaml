@@ -136,7 +136,7 @@ thresholds:
     expect: count == 50
 
 quick:
-  set: { horizon: 16s, kubernetes.nodeGroups.worker.count: 20 }
+  set: { horizon: 16s }
   sweep:
     - { name: services, path: kubernetes.objects.base.copies, values: [1000] }
     - { name: mode, path: kubernetes.nodeGroups.worker.kubeProxy.mode, values: [iptables, nftables] }

@@ -49,5 +49,5 @@ quick:
   seeds: 1
 
 verdict:
-  good: Seven pods a second on four cores; the kubelet's old limit of 5 calls a second makes it two.
+  good: Five pods a second on four cores; the kubelet's old limit of 5 calls a second makes it two.
   bad: A node starts pods more slowly than it did.

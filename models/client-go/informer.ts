@@ -102,6 +102,10 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
     return this.#index(name).byKey.get(key)?.values() ?? NONE;
   }
 
+  countOf(name: string, key: string): number {
+    return this.#index(name).byKey.get(key)?.size ?? 0;
+  }
+
   indexKeys(name: string): Iterable<string> {
     return this.#index(name).byKey.keys();
   }

@@ -111,6 +111,8 @@ export interface Informer<R extends ResourceName = ResourceName> {
   /** Objects by a key of theirs, kept up to date (client-go Indexer). Ask before `start`. */
   addIndex(name: string, keyOf: (object: ObjectOf<R>) => string): void;
   byIndex(name: string, key: string): Iterable<ObjectOf<R>>;
+  /** How many these are. */
+  countOf(name: string, key: string): number;
   /** The keys of an index that some object has (`ListIndexFuncValues`). */
   indexKeys(name: string): Iterable<string>;
 }

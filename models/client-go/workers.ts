@@ -19,6 +19,8 @@ export interface WorkersOptions {
   readonly count: number;
   /** CPU of one pass before its first call; default `clientGo.syncNs`. */
   readonly costNs?: number;
+  /** CPU besides, by its key. */
+  readonly moreNs?: (key: string) => number;
   readonly sync: (key: string) => Sync;
 }
 
@@ -67,8 +69,8 @@ export class Workers {
   }
 
   *#pass(key: string): Process {
-    const { queue, process, sync } = this.#options;
-    yield process.work(this.#costNs);
+    const { queue, process, sync, moreNs } = this.#options;
+    yield process.work(this.#costNs + (moreNs?.(key) ?? 0));
     const steps = sync(key);
     assert(typeof steps?.next === 'function', 'sync is a generator, not async: *sync(key) { … }');
     const outcome = yield* steps;

@@ -1,6 +1,6 @@
 /**
- * CPU time of controllers, of one core. What they do costs little beside the calls they make, and
- * beside the caches that many goroutines with little to do find cold.
+ * CPU time of controllers, of one core. In a small cluster it is mostly that of the caches that
+ * many goroutines with little to do find cold; in a large one that of walks.ts.
  */
 import type { ConstantEntry } from '../../src/core/index.ts';
 import type { ControllerEnvironment } from './environment.ts';
@@ -19,10 +19,12 @@ export const controllerConstants: readonly ConstantEntry[] = [
       'experiments/validation-control-plane: CPU of kube-controller-manager while hundreds of pods come and go; what the first work after 1 ms of idleness costs more, as etcd.coldNs',
   },
   entry('controllers.syncNs', 60_000, 10_000, 500_000, WALK),
-  entry('controllers.podNs', 400, 100, 4_000, 'one pod of a list that is filtered and counted'),
   entry('controllers.nodeHealthNs', 12_000, 3_000, 60_000, 'one node of a monitoring pass'),
-  entry('controllers.daemonNodeNs', 2_500, 500, 15_000, 'one node of a DaemonSet sync'),
-  entry('controllers.endpointNs', 2_000, 300, 10_000, 'hash, compare and place one endpoint'),
+  fitted('controllers.podNs', 700, 'one pod of a list that is filtered and counted'),
+  fitted('controllers.ownPodNs', 1_900, 'one pod that is claimed by its owner'),
+  fitted('controllers.daemonNodeNs', 33_000, 'one node of a DaemonSet sync'),
+  fitted('controllers.endpointNs', 14_000, 'make, hash, compare and place one endpoint'),
+  fitted('controllers.revisionNs', 850_000, 'the revisions and the status of a StatefulSet'),
 ];
 
 function entry(
@@ -33,6 +35,11 @@ function entry(
   source: string,
 ): ConstantEntry {
   return { name, value, unit: 'ns', low, high, mark: 'estimate', source };
+}
+
+function fitted(name: string, value: number, what: string): ConstantEntry {
+  const source = `experiments/validation-control-plane: syncs.csv; ${what}`;
+  return { ...entry(name, value, value / 2, 2 * value, source), mark: 'fitted' };
 }
 
 export function cost(env: ControllerEnvironment, name: string): number {

@@ -73,7 +73,7 @@ export class ControllerManager {
       client,
       election,
       lease: LEASE,
-      onStartedLeading: (preloaded) => this.#runtime.factory.start(preloaded),
+      onStartedLeading: (preloaded) => this.#runtime.startInformers(preloaded),
     });
     this.#runtime.factory.onSynced(() => this.#term.start());
     this.process.onStart(() => {

@@ -35,6 +35,7 @@ import {
 import { Expectations } from './expectations.ts';
 import { createPods, deletePods, podOf } from './pod-control.ts';
 import { awaitsAvailable } from './pod-ranking.ts';
+import { ownerWalkNs } from './walks.ts';
 
 /** BurstReplicas of one sync; StatusUpdateRetries. */
 const BURST = 250;
@@ -58,7 +59,6 @@ export class DaemonSetController implements Controller {
   readonly #expectations = new Expectations();
   /** Last failure and next wait, by set and node. */
   readonly #failures = new Map<string, { readonly atNs: number; readonly waitNs: number }>();
-  readonly #nodeNs: number;
 
   constructor(env: ControllerEnvironment) {
     this.#env = env;
@@ -67,11 +67,11 @@ export class DaemonSetController implements Controller {
     this.#recorder = env.recorder(this.#client);
     this.#sets = env.informer('daemonsets');
     this.#nodes = env.informer('nodes');
-    this.#nodeNs = cost(env, 'controllers.daemonNodeNs');
     this.#queue = env.queue({
       name: this.name,
       workers: env.workers(this.name, 2),
       syncNs: cost(env, 'controllers.syncNs'),
+      walkNs: (key) => ownerWalkNs(env, 'daemonset', this.#sets.get(key), this.#nodes.size),
       sync: (key) => writes.ifSeen(key, this.#sync(key)),
     });
     const enqueue = (set: DaemonSet) => this.#queue.add(set.meta.path);
@@ -128,7 +128,6 @@ export class DaemonSetController implements Controller {
       return '';
     }
     if (isBeingDeleted(set)) return '';
-    yield this.#env.work(this.#nodeNs * (this.#nodes.size + 1));
     const plan = this.#plan(set);
     const { minReadyNs } = set.spec;
     const own = this.#env.pods.byIndex(INDEX_OWNER, String(set.meta.uid));

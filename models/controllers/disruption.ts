@@ -25,6 +25,7 @@ import {
 } from './environment.ts';
 import { scaled } from './rolling-update.ts';
 import { SelectedPods } from './selected-pods.ts';
+import { selectorWalkNs } from './walks.ts';
 
 /** DeletionTimeout: a pod that was to go and is still there after so long counts again. */
 const DELETION_TIMEOUT_NS = 120e9;
@@ -36,14 +37,12 @@ export class DisruptionController implements Controller {
   readonly #budgets: Informer<'poddisruptionbudgets'>;
   readonly #members: SelectedPods;
   readonly #queue: WorkQueue;
-  readonly #podNs: number;
 
   constructor(env: ControllerEnvironment) {
     this.#env = env;
     this.#client = env.client(this.name);
     this.#budgets = env.informer('poddisruptionbudgets');
     this.#members = new SelectedPods(env, this.#budgets);
-    this.#podNs = cost(env, 'controllers.podNs');
     for (const resource of ['replicasets', 'replicationcontrollers', 'statefulsets'] as const) {
       env.informer(resource);
     }
@@ -52,6 +51,7 @@ export class DisruptionController implements Controller {
       name: this.name,
       workers: 1,
       syncNs: cost(env, 'controllers.syncNs'),
+      walkNs: (key) => selectorWalkNs(env, key, 0),
       sync: (key) => this.#sync(key),
     });
     const enqueue = (budget: PodDisruptionBudget) => this.#queue.add(budget.meta.path);
@@ -63,7 +63,6 @@ export class DisruptionController implements Controller {
     const budget = this.#budgets.get(key);
     if (budget === undefined) return '';
     const pods = [...this.#members.of(key).values()];
-    yield this.#env.work(this.#podNs * (pods.length + 1));
     const { nowNs } = this.#env.sim;
     const status = budgetStatus(budget, pods, (pod) => this.#scaleOf(pod), nowNs);
     const promised = Object.values(status.disruptedPods);

@@ -19,6 +19,7 @@ import {
   updateCall,
 } from './environment.ts';
 import type { SelectedPods } from './selected-pods.ts';
+import { selectorWalkNs } from './walks.ts';
 
 const RETRIES_MAX = 15;
 /** maxCapacity: over-capacity Endpoints are truncated. */
@@ -35,7 +36,6 @@ export class EndpointsController implements Controller {
   readonly #endpoints: Informer<'endpoints'>;
   readonly #members: SelectedPods;
   readonly #queue: WorkQueue;
-  readonly #endpointNs: number;
 
   constructor(env: ControllerEnvironment, members: SelectedPods) {
     this.#env = env;
@@ -43,11 +43,11 @@ export class EndpointsController implements Controller {
     this.#services = env.informer('services');
     this.#endpoints = env.informer('endpoints');
     this.#members = members;
-    this.#endpointNs = cost(env, 'controllers.endpointNs');
     this.#queue = env.queue({
       name: this.name,
       workers: env.workers(this.name, 5),
       syncNs: cost(env, 'controllers.syncNs'),
+      walkNs: (key) => selectorWalkNs(env, key, members.of(key).size),
       retriesMax: RETRIES_MAX,
       sync: (key) => this.#sync(key),
     });
@@ -69,7 +69,6 @@ export class EndpointsController implements Controller {
     }
     if (service.spec.type === 'ExternalName' || service.spec.selector === null) return '';
     const { size, data } = contentsOf(this.#members.of(key).values());
-    yield this.#env.work(this.#endpointNs * (size + 1));
     const bytes = endpointsBytes(size);
     if (current === undefined) {
       const object = endpointsOf(this.#env.uids, this.#env.sim.nowNs, service, bytes, data);

@@ -33,6 +33,7 @@ import {
 import type { SelectedPods } from './selected-pods.ts';
 import { packSlices } from './slice-packing.ts';
 import { TriggerTimes } from './trigger-times.ts';
+import { selectorWalkNs } from './walks.ts';
 
 /** maxRetries; defaultSyncBackOff and maxSyncBackOff; endpointSliceChangeMinSyncDelay. */
 const RETRIES_MAX = 15;
@@ -53,7 +54,6 @@ export class EndpointSliceController implements Controller {
   readonly #slices: Informer<'endpointslices'>;
   readonly #members: SelectedPods;
   readonly #queue: WorkQueue;
-  readonly #endpointNs: number;
   readonly #triggers = new TriggerTimes();
   /** Per service, the version of each slice that we wrote last; 0 = we deleted it. */
   readonly #written = new Map<string, Map<number, number>>();
@@ -65,11 +65,11 @@ export class EndpointSliceController implements Controller {
     this.#slices = env.informer('endpointslices');
     this.#slices.addIndex(INDEX_SERVICE, (slice) => slice.service);
     this.#members = members;
-    this.#endpointNs = cost(env, 'controllers.endpointNs');
     this.#queue = env.queue({
       name: this.name,
       workers: env.workers(this.name, 5),
       syncNs: cost(env, 'controllers.syncNs'),
+      walkNs: (key) => selectorWalkNs(env, key, members.of(key).size),
       retriesMax: RETRIES_MAX,
       backoffNs: BACKOFF,
       sync: (key) => this.#sync(key),
@@ -88,6 +88,7 @@ export class EndpointSliceController implements Controller {
 
   /** ShouldSync of the tracker: somebody else wrote it, or we did before this life. */
   #onSlice(slice: EndpointSlice): void {
+    if (this.#env.isPreloading) return;
     const written = this.#written.get(slice.service)?.get(slice.meta.uid);
     if (written !== undefined && slice.resourceVersion <= written) return;
     this.#queue.addAfter(slice.service, SLICE_CHANGE_DELAY_NS);
@@ -115,7 +116,6 @@ export class EndpointSliceController implements Controller {
       const endpoint = endpointOf(pod);
       if (endpoint !== null) desired.set(pod.meta.uid, endpoint);
     }
-    yield this.#env.work(this.#endpointNs * (desired.size + 1));
     const triggerNs = this.#triggers.next(
       key,
       this.#members.of(key).values(),

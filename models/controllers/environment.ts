@@ -40,6 +40,8 @@ export interface QueueOptions {
   readonly workers: number;
   /** CPU time of one sync, calls and cache reads apart, ns. */
   readonly syncNs: number;
+  /** CPU time of those reads, ns (walks.ts). */
+  readonly walkNs?: (key: string) => number;
   /** A key is dropped after so many retries; Infinity = never. */
   readonly retriesMax?: number;
   /** Per-item back-off of the queue; client-go's 5 ms to 1000 s where absent. */
@@ -58,6 +60,8 @@ export interface ControllerEnvironment {
   readonly scenario: ControllerManagerScenario;
   /** Of the version of Kubernetes: 35 of 1.35. */
   readonly minor: number;
+  /** Handlers are being told what a leader that has been running knew before the run began. */
+  readonly isPreloading: boolean;
   readonly pods: Informer<'pods'>;
   informer<R extends ResourceName>(resource: R): Informer<R>;
   /** A client of its own, QPS and burst of the scenario times these factors. */

@@ -5,3 +5,4 @@ export { type ControllerHooks, controllerNames } from './controllers.ts';
 export type { CpuUsage } from './hpa.ts';
 export { type VolumeProvisioner, volumeOf } from './persistent-volume.ts';
 export { type SettleOptions, settledObjects } from './settled.ts';
+export { type Walker, walkNs } from './walks.ts';

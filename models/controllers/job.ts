@@ -44,6 +44,7 @@ import {
 } from './job-pods.ts';
 import { createPods, deletePods, podOf } from './pod-control.ts';
 import { podsToDelete } from './pod-ranking.ts';
+import { ownerWalkNs } from './walks.ts';
 
 /** MaxPodCreateDeletePerSync, MaxUncountedPods, SyncJobBatchPeriod, the queue's back-off. */
 const PODS_PER_SYNC = 500;
@@ -80,6 +81,7 @@ export class JobController implements Controller {
       name: this.name,
       workers: env.workers(this.name, 5),
       syncNs,
+      walkNs: (key) => ownerWalkNs(env, 'job', this.#jobs.get(key)),
       backoffNs: API_BACKOFF,
       sync: (key) => writes.ifSeen(key, this.#sync(key)),
     });

@@ -25,6 +25,7 @@ import {
 import { Expectations } from './expectations.ts';
 import { createPods, deletePods, podOf } from './pod-control.ts';
 import { isActive, isAvailable, podsToDelete } from './pod-ranking.ts';
+import { ownerWalkNs } from './walks.ts';
 
 /** BurstReplicas: creates or deletes of one sync. */
 export const BURST_REPLICAS = 500;
@@ -53,6 +54,7 @@ export class ReplicaSetController implements Controller {
       name: this.name,
       workers: env.workers(this.name, 5),
       syncNs: cost(env, 'controllers.syncNs'),
+      walkNs: (key) => ownerWalkNs(env, 'replicaset', this.#sets.get(key)),
       sync: (key) => writes.ifSeen(key, this.#sync(key)),
     });
     this.#sets.addHandlers({

@@ -64,6 +64,9 @@ interface Lane {
   readonly queue: ItemQueue;
   readonly workers: Workers;
   sync: (key: string) => Sync;
+  walkNs: QueueOptions['walkNs'];
+  /** Keys at the head of its queue that a cluster which has been running synced long ago. */
+  settled: number;
   retriesMax: number;
 }
 
@@ -75,6 +78,8 @@ export class Runtime {
   /** For what the process does that no controller does. */
   readonly user = USER;
   readonly factory: InformerFactory;
+  /** See `ControllerEnvironment`. */
+  isPreloading = false;
   readonly #recorders = new Map<string, EventRecorder>();
   readonly #clients = new Map<string, ApiClient>();
   readonly #informers = new Map<string, SharedInformer<ResourceName>>();
@@ -98,8 +103,18 @@ export class Runtime {
     for (const informer of this.#informers.values()) informer.forgetHandlers();
   }
 
+  /** `preloaded`: it has been leading, and its caches are full; who takes over lists everything. */
+  startInformers(preloaded: boolean): void {
+    this.isPreloading = preloaded;
+    this.factory.start(preloaded);
+  }
+
   startWorkers(): void {
-    for (const lane of this.#lanes.values()) lane.workers.start();
+    for (const lane of this.#lanes.values()) {
+      lane.settled = this.isPreloading ? lane.queue.length : 0;
+      lane.workers.start();
+    }
+    this.isPreloading = false;
   }
 
   /** Each controller has its own rate limit; all share the process's connections. */
@@ -152,6 +167,7 @@ export class Runtime {
     const known = this.#lanes.get(o.name);
     if (known !== undefined) {
       known.sync = o.sync;
+      known.walkNs = o.walkNs;
       return known.queue;
     }
     const { process } = this;
@@ -164,12 +180,15 @@ export class Runtime {
     const lane: Lane = {
       queue,
       sync: o.sync,
+      walkNs: o.walkNs,
+      settled: 0,
       retriesMax: o.retriesMax ?? Number.POSITIVE_INFINITY,
       workers: new Workers(this.ctx, {
         process,
         queue,
         count: o.workers,
         costNs: o.syncNs,
+        moreNs: (key) => (lane.settled-- > 0 ? 0 : (lane.walkNs?.(key) ?? 0)),
         sync: (key) => run(lane, key),
       }),
     };
@@ -256,6 +275,10 @@ export class Term implements ControllerEnvironment {
 
   work(ns: number): Waitable {
     return this.#runtime.process.work(ns);
+  }
+
+  get isPreloading(): boolean {
+    return this.#runtime.isPreloading;
   }
 
   workers(controller: string, fallback: number): number {

@@ -57,6 +57,10 @@ export class SharedInformer<R extends ResourceName> implements Informer<R> {
     return this.#informer.byIndex(name, key);
   }
 
+  countOf(name: string, key: string): number {
+    return this.#informer.countOf(name, key);
+  }
+
   indexKeys(name: string): Iterable<string> {
     return this.#informer.indexKeys(name);
   }

@@ -44,6 +44,7 @@ import {
 } from './environment.ts';
 import { podOf, slowStartBatches } from './pod-control.ts';
 import { awaitsAvailable, isAvailable } from './pod-ranking.ts';
+import { ownerWalkNs } from './walks.ts';
 
 const POD_NAME_LABEL = 'statefulset.kubernetes.io/pod-name';
 const POD_INDEX_LABEL = 'apps.kubernetes.io/pod-index';
@@ -69,6 +70,7 @@ export class StatefulSetController implements Controller {
       name: this.name,
       workers: env.workers(this.name, 5),
       syncNs: cost(env, 'controllers.syncNs'),
+      walkNs: (key) => ownerWalkNs(env, 'statefulset', this.#sets.get(key)),
       sync: (key) => writes.ifSeen(key, this.#sync(key)),
     });
     const enqueue = (set: StatefulSet) => this.#queue.add(set.meta.path);

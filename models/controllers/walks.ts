@@ -1,0 +1,66 @@
+/**
+ * CPU time of the syncs that walk over pods and nodes. The one idea: a lister has no index of
+ * labels, so whoever selects pods looks at all of the namespace. Owners did so too, until they got
+ * an index of their own (pkg/controller `FilterPodsByOwner`).
+ *
+ * Source: experiments/validation-control-plane.
+ * *Left out:* the lists of a ReplicaSet that scales down; that the handlers of pods look at all
+ * services of the namespace.
+ */
+import type { KubeObject } from '../objects/index.ts';
+import {
+  type ControllerEnvironment,
+  INDEX_NAMESPACE,
+  INDEX_OWNER,
+  namespaceOf,
+} from './environment.ts';
+
+/** Controllers that own pods, and the minor version since which they find them by the index. */
+const INDEXED_SINCE = { daemonset: 33, job: 34, replicaset: 34, statefulset: 34 } as const;
+
+export type Walker = keyof typeof INDEXED_SINCE | 'endpoint';
+
+export interface WalkSizes {
+  /** Pods that it owns, or selects. */
+  readonly own: number;
+  readonly inNamespace: number;
+  readonly nodes: number;
+}
+
+/** What a sync takes beyond `controllers.syncNs`, in ns. */
+export function walkNs(
+  { constants, minor }: Pick<ControllerEnvironment, 'constants' | 'minor'>,
+  walker: Walker,
+  { own, inNamespace, nodes }: WalkSizes,
+): number {
+  const listNs = inNamespace * constants.get('controllers.podNs');
+  if (walker === 'endpoint') return listNs + own * constants.get('controllers.endpointNs');
+  let ns = own * constants.get('controllers.ownPodNs');
+  if (minor < INDEXED_SINCE[walker]) ns += listNs;
+  if (walker === 'daemonset') ns += nodes * constants.get('controllers.daemonNodeNs');
+  if (walker === 'statefulset') ns += constants.get('controllers.revisionNs');
+  return ns;
+}
+
+/** Of an owner as the cache has it; nothing where it is gone. */
+export function ownerWalkNs(
+  env: ControllerEnvironment,
+  walker: keyof typeof INDEXED_SINCE,
+  owner: KubeObject | undefined,
+  nodes = 0,
+): number {
+  if (owner === undefined) return 0;
+  const own = env.pods.countOf(INDEX_OWNER, String(owner.meta.uid));
+  const inNamespace = env.pods.countOf(INDEX_NAMESPACE, owner.meta.namespace);
+  return walkNs(env, walker, { own, inNamespace, nodes });
+}
+
+/** Of the service or budget with this path, which makes `endpoints` of the pods that it selects. */
+export function selectorWalkNs(
+  env: ControllerEnvironment,
+  path: string,
+  endpoints: number,
+): number {
+  const inNamespace = env.pods.countOf(INDEX_NAMESPACE, namespaceOf(path));
+  return walkNs(env, 'endpoint', { own: endpoints, inNamespace, nodes: 0 });
+}

@@ -1,0 +1,96 @@
+/**
+ * Do controllers take as long for a sync as real ones, beside thousands of pods and nodes? The
+ * table stands in the README beside the data.
+ */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { controllerConstants, type Walker, walkNs } from '../../models/controllers/index.ts';
+import { minorVersion } from '../../models/objects/index.ts';
+import { Constants } from '../../src/core/index.ts';
+import type { RunResult } from '../../src/run/index.ts';
+import { measuredRows } from '../support/measured.ts';
+import { isTableAsWritten } from '../support/page-part.ts';
+import { resultOf } from '../support/result-of.ts';
+
+const test = suite('syncs of real controllers');
+const FOLDER = new URL('../../experiments/validation-control-plane/', import.meta.url);
+
+test('a sync takes as long as was measured', () => {
+  const constants = new Constants(controllerConstants);
+  // Each came after a pause.
+  const fixedNs = constants.get('controllers.syncNs') + constants.get('controllers.coldNs');
+  const lines = [
+    '| version | queue | own pods | in the namespace | ms, predicted / measured | ratio |',
+  ];
+  const missed: string[] = [];
+  const rows = measuredRows(new URL('data/syncs.csv', FOLDER));
+  for (const { version, queue, own, pods, sync_us } of rows.filter((r) => r.queue !== 'idle')) {
+    const walker = queue.replace('_slice', '') as Walker;
+    const sizes = { own: Number(own), inNamespace: Number(pods), nodes: 5000 };
+    const ms = (fixedNs + walkNs({ constants, minor: minorVersion(version) }, walker, sizes)) / 1e6;
+    const measuredMs = Number(sync_us) / 1e3;
+    const ratio = ms / measuredMs;
+    const cells = [version, queue, own, pods, `${ms.toFixed(2)} / ${measuredMs.toFixed(2)}`];
+    lines.push(`| ${cells.join(' | ')} | ${ratio.toFixed(2)} |`);
+    if (ratio < 0.66 || ratio > 1.5)
+      missed.push(`${cells.slice(0, 4).join(' ')}: ${ratio.toFixed(1)}`);
+  }
+  isTableAsWritten(new URL('README.md', FOLDER), 'syncs', 'tests/observed/syncs.test.ts', lines);
+  assert.deepEqual(missed, [
+    '1.32 replicaset 10 6030: 1.7',
+    '1.32 endpoint_slice 1000 6030: 0.6',
+    '1.34 replicaset 10 26030: 1.6',
+    '1.32 replicaset 1000 26030: 1.6',
+  ]);
+});
+
+const workOf = ({ tallies }: RunResult['metrics'], queue: string) =>
+  tallies.find(
+    ({ name, labels }) => name === 'workqueue_work_duration_seconds' && labels.name === queue,
+  )!;
+
+/** The shortest sync of each queue, in ms, while a Deployment starts beside 4,000 pods. */
+function shortestMs(version: string, namespace: string): (queue: string) => number {
+  const { metrics } = resultOf(`apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: beside }
+horizon: 5s
+warmup: 1s
+kubernetes:
+  version: "${version}"
+  nodeGroups: [{ count: 40, cpu: "64" }]
+  objects: [{ kind: Deployment, name: old, namespace: ${namespace}, replicas: 4000 }]
+  load:
+    - { name: web, start: 2s, create: { name: web, namespace: a, replicas: 3, service: ClusterIP } }
+`);
+  return (queue) => workOf(metrics, queue).perSegment.at(-1)!.min / 1e6;
+}
+
+// 4,000 x 0.7 us.
+test('pods of its namespace slow down the syncs of a service, and until 1.33 of a ReplicaSet', () => {
+  const slowed = (version: string, namespace: string) => {
+    const of = shortestMs(version, namespace);
+    return ['endpointslice', 'replicaset'].filter((queue) => of(queue) > 2.8);
+  };
+  assert.deepEqual(slowed('1.33', 'a'), ['endpointslice', 'replicaset']);
+  assert.deepEqual(slowed('1.34', 'a'), ['endpointslice']);
+  assert.deepEqual(slowed('1.33', 'b'), []);
+});
+
+// A new leader would take 2,000 x 2,000 x 0.7 us: 2.8 s for each of two controllers.
+test('who has been leading does not begin with a walk for every service', () => {
+  const { metrics } = resultOf(`apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: settled }
+horizon: 2s
+warmup: 0s
+kubernetes:
+  nodeGroups: [{ count: 20, cpu: "64" }]
+  objects: [{ kind: Deployment, copies: 2000, replicas: 1, service: ClusterIP }]
+`);
+  const [syncs] = workOf(metrics, 'endpointslice').perSegment;
+  assert.equal(syncs.total, 2000);
+  assert.ok(syncs.min < 0.5e6, `${syncs.min} ns`);
+});
+
+test.run();
