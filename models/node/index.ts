@@ -6,4 +6,4 @@ export { type PressureSignal, pressureSignals } from './evictions.ts';
 export type { NodeState } from './node-pool.ts';
 export { Nodes } from './nodes.ts';
 export type { CrashLoops } from './pod-worker.ts';
-export { ProxyCosts, type ProxyTables, type SyncScope } from './proxy-costs.ts';
+export { ProxyCosts, type ProxyTables } from './proxy-costs.ts';

@@ -6,6 +6,7 @@ import * as assert from 'node:assert/strict';
 import { extent } from 'simple-statistics';
 import { suite } from 'uvu';
 import { nodeConstants, ProxyCosts } from '../../models/node/index.ts';
+import { isClose } from '../../src/analyze/index.ts';
 import { Constants } from '../../src/core/index.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
 import { type MeasuredRow, measuredRows, repeated } from '../support/measured.ts';
@@ -15,7 +16,6 @@ import { isTableAsWritten } from '../support/page-part.ts';
 const test = suite('a real node');
 const FOLDER = new URL('../../experiments/validation-node/', import.meta.url);
 
-const isCloseEnough = (ratio: number) => ratio >= 0.66 && ratio <= 1.5;
 const seconds = (ms: number) => (ms / 1e3).toFixed(ms < 1e3 ? 3 : ms < 1e4 ? 2 : 1);
 
 /** A table with cells `predicted / measured`, in bold where they are not close enough. */
@@ -27,7 +27,7 @@ class Comparison {
     const cells = pairsMs.map(([predictedMs, measuredMs]) => {
       const cell = `${seconds(predictedMs)} / ${seconds(measuredMs)}`;
       this.#ratios.push(predictedMs / measuredMs);
-      return isCloseEnough(predictedMs / measuredMs) ? cell : `**${cell}**`;
+      return isClose(predictedMs / measuredMs) ? cell : `**${cell}**`;
     });
     this.#lines.push(`| ${[...setting, ...cells].join(' | ')} |`);
   }
@@ -38,7 +38,7 @@ class Comparison {
     isTableAsWritten(page, name, 'tests/observed/node.test.ts', [heads, ...this.#lines]);
     const ratios = this.#ratios;
     const [lowest, highest] = extent(ratios).map((ratio) => ratio.toFixed(1));
-    return `${ratios.filter(isCloseEnough).length} of ${ratios.length}, ${lowest} to ${highest}`;
+    return `${ratios.filter(isClose).length} of ${ratios.length}, ${lowest} to ${highest}`;
   }
 }
 

@@ -6,6 +6,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { controllerConstants, type Walker, walkNs } from '../../models/controllers/index.ts';
 import { minorVersion } from '../../models/objects/index.ts';
+import { isClose } from '../../src/analyze/index.ts';
 import { Constants } from '../../src/core/index.ts';
 import type { RunResult } from '../../src/run/index.ts';
 import { measuredRows } from '../support/measured.ts';
@@ -32,8 +33,7 @@ test('a sync takes as long as was measured', () => {
     const ratio = ms / measuredMs;
     const cells = [version, queue, own, pods, `${ms.toFixed(2)} / ${measuredMs.toFixed(2)}`];
     lines.push(`| ${cells.join(' | ')} | ${ratio.toFixed(2)} |`);
-    if (ratio < 0.66 || ratio > 1.5)
-      missed.push(`${cells.slice(0, 4).join(' ')}: ${ratio.toFixed(1)}`);
+    if (!isClose(ratio)) missed.push(`${cells.slice(0, 4).join(' ')}: ${ratio.toFixed(1)}`);
   }
   isTableAsWritten(new URL('README.md', FOLDER), 'syncs', 'tests/observed/syncs.test.ts', lines);
   assert.deepEqual(missed, [
