@@ -17,22 +17,20 @@ export interface WorkersOptions {
   readonly process: ComponentProcess;
   readonly queue: ItemQueue;
   readonly count: number;
-  /** CPU of one pass before its first call; default `clientGo.syncNs`. */
-  readonly costNs?: number;
-  /** CPU besides, by its key. */
-  readonly moreNs?: (key: string) => number;
+  /** CPU of the pass over a key before its first call; default `clientGo.syncNs`. */
+  readonly costNs?: (key: string) => number;
   readonly sync: (key: string) => Sync;
 }
 
 export class Workers {
   readonly #options: WorkersOptions;
-  readonly #costNs: number;
+  readonly #costNs: (key: string) => number;
   #free: number;
   #isRunning = false;
 
   constructor(ctx: ModelContext, o: WorkersOptions) {
     this.#options = o;
-    this.#costNs = o.costNs ?? ctx.constants.get('clientGo.syncNs');
+    this.#costNs = o.costNs ?? (() => ctx.constants.get('clientGo.syncNs'));
     this.#free = o.count;
     o.queue.onItem(() => this.#take());
     o.process.onStop(() => this.stop());
@@ -69,8 +67,8 @@ export class Workers {
   }
 
   *#pass(key: string): Process {
-    const { queue, process, sync, moreNs } = this.#options;
-    yield process.work(this.#costNs + (moreNs?.(key) ?? 0));
+    const { queue, process, sync } = this.#options;
+    yield process.work(this.#costNs(key));
     const steps = sync(key);
     assert(typeof steps?.next === 'function', 'sync is a generator, not async: *sync(key) { … }');
     const outcome = yield* steps;

@@ -32,6 +32,7 @@ import {
   statusCall,
   withStatus,
 } from './environment.ts';
+import { listerNs } from './walks.ts';
 
 /** --horizontal-pod-autoscaler-cpu-initialization-period. */
 const CPU_INITIALIZATION_NS = 300e9;
@@ -180,7 +181,7 @@ export class HorizontalController implements Controller {
     selector: LabelSelector,
   ): Generator<ReturnType<ControllerEnvironment['work']>, Pod[], void> {
     const all = [...this.#env.pods.byIndex(INDEX_NAMESPACE, scaler.meta.namespace)];
-    yield this.#env.work(cost(this.#env, 'controllers.podNs') * (all.length + 1));
+    yield this.#env.work(listerNs(this.#env, all.length + 1));
     return all.filter((pod) => matches(selector, pod.meta.labels));
   }
 

@@ -13,7 +13,6 @@ import {
   type Pod,
   withPodStatus,
 } from '../objects/index.ts';
-import { cost } from './constants.ts';
 import {
   type Controller,
   type ControllerEnvironment,
@@ -28,6 +27,7 @@ import {
   send,
   sendAll,
 } from './environment.ts';
+import { listerNs } from './walks.ts';
 
 /** gcCheckPeriod, quarantineTime. */
 const PERIOD_NS = 20e9;
@@ -43,13 +43,11 @@ export class PodGarbageCollector implements Controller {
   readonly #quarantine: WorkQueue;
   readonly #missing = new Set<string>();
   readonly #ripe = new Set<string>();
-  readonly #podNs: number;
 
   constructor(env: ControllerEnvironment) {
     this.#env = env;
     this.#client = env.client('pod-garbage-collector');
     this.#nodes = env.informer('nodes');
-    this.#podNs = cost(env, 'controllers.podNs');
     this.#quarantine = env.queue({
       name: 'orphaned_pods_nodes',
       workers: 1,
@@ -66,7 +64,7 @@ export class PodGarbageCollector implements Controller {
   }
 
   *#collect(): Steps {
-    yield this.#env.work(this.#podNs * (this.#env.pods.size + 1));
+    yield this.#env.work(listerNs(this.#env, this.#env.pods.size + 1));
     const terminated: Pod[] = [];
     const orphans: Pod[] = [];
     const unscheduled: Pod[] = [];

@@ -24,6 +24,7 @@ import {
   type Sync,
   statusCall,
 } from './environment.ts';
+import { listerNs } from './walks.ts';
 
 /** --resource-quota-sync-period. */
 const RESYNC_NS = 300e9;
@@ -34,14 +35,12 @@ export class ResourceQuotaController implements Controller {
   readonly #client: ApiClient;
   readonly #quotas: Informer<'resourcequotas'>;
   readonly #queue: WorkQueue;
-  readonly #podNs: number;
 
   constructor(env: ControllerEnvironment) {
     this.#env = env;
     this.#client = env.client(this.name);
     this.#quotas = env.informer('resourcequotas');
     this.#quotas.addIndex(INDEX_NAMESPACE, (quota) => quota.meta.namespace);
-    this.#podNs = cost(env, 'controllers.podNs');
     this.#queue = env.queue({
       name: 'resourcequota_primary',
       workers: env.workers(this.name, 5),
@@ -68,7 +67,7 @@ export class ResourceQuotaController implements Controller {
   }
 
   *#enqueueAll(): Steps {
-    yield this.#env.work(this.#podNs * this.#quotas.size);
+    yield this.#env.work(listerNs(this.#env, this.#quotas.size));
     for (const quota of this.#quotas.values()) this.#queue.add(quota.meta.path);
   }
 
@@ -82,7 +81,7 @@ export class ResourceQuotaController implements Controller {
     const quota = this.#quotas.get(key);
     if (quota === undefined) return '';
     const pods = [...this.#env.pods.byIndex(INDEX_NAMESPACE, quota.meta.namespace)];
-    yield this.#env.work(this.#podNs * (pods.length + 1));
+    yield this.#env.work(listerNs(this.#env, pods.length + 1));
     const used = usageOf(pods, this.#env.sim.nowNs);
     const old = quota.used;
     const same =

@@ -187,8 +187,7 @@ export class Runtime {
         process,
         queue,
         count: o.workers,
-        costNs: o.syncNs,
-        moreNs: (key) => (lane.settled-- > 0 ? 0 : (lane.walkNs?.(key) ?? 0)),
+        costNs: (key) => o.syncNs + (lane.settled-- > 0 ? 0 : (lane.walkNs?.(key) ?? 0)),
         sync: (key) => run(lane, key),
       }),
     };

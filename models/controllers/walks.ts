@@ -27,13 +27,19 @@ export interface WalkSizes {
   readonly nodes: number;
 }
 
+/** Looking at so many objects of a lister, in ns. */
+export function listerNs(env: Pick<ControllerEnvironment, 'constants'>, objects: number): number {
+  return objects * env.constants.get('controllers.podNs');
+}
+
 /** What a sync takes beyond `controllers.syncNs`, in ns. */
 export function walkNs(
-  { constants, minor }: Pick<ControllerEnvironment, 'constants' | 'minor'>,
+  env: Pick<ControllerEnvironment, 'constants' | 'minor'>,
   walker: Walker,
   { own, inNamespace, nodes }: WalkSizes,
 ): number {
-  const listNs = inNamespace * constants.get('controllers.podNs');
+  const { constants, minor } = env;
+  const listNs = listerNs(env, inNamespace);
   if (walker === 'endpoint') return listNs + own * constants.get('controllers.endpointNs');
   let ns = own * constants.get('controllers.ownPodNs');
   if (minor < INDEXED_SINCE[walker]) ns += listNs;

@@ -4,6 +4,7 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { isClose } from '../../src/analyze/index.ts';
 import { quantileOf } from '../../src/metrics/index.ts';
 import type { RunResult } from '../../src/run/index.ts';
 import { type MeasuredRow, measuredRows, repeated } from '../support/measured.ts';
@@ -98,7 +99,6 @@ function figures({ metrics }: RunResult): { readonly cpuUs: number; readonly p50
   return { cpuUs, p50Ms: (quantileOf(answers, 0.5) ?? Number.NaN) / 1e6 };
 }
 
-const within = (ratio: number): boolean => ratio > 0.66 && ratio < 1.5;
 const time = (us: number): string =>
   us < 1e4 ? `${Math.round(us / 10) * 10} us` : `${(us / 1000).toFixed(0)} ms`;
 
@@ -125,7 +125,7 @@ test('its CPU time for each request is predicted, and what a lone client waits',
     const { cpuUs, p50Ms } = figures(simulate(setting));
     const line = lineOf(setting, cpuUs, p50Ms);
     lines.push(line);
-    if (!within(cpuUs / setting.cpuUs)) missed.push(line);
+    if (!isClose(cpuUs / setting.cpuUs)) missed.push(line);
   }
   const page = new URL('README.md', FOLDER);
   const heads =

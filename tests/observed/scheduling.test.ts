@@ -4,6 +4,7 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { isClose } from '../../src/analyze/index.ts';
 import { meanOf } from '../../src/metrics/index.ts';
 import type { RunResult } from '../../src/run/index.ts';
 import { type MeasuredRow, measuredRows, repeated } from '../support/measured.ts';
@@ -172,7 +173,7 @@ test('its CPU time for each pod is predicted, and how long it looks for a node',
     const ratio = cpu / cpuUs;
     const line = `| ${kind} | ${nodes} | ${load} | ${us(cpu)} / ${us(cpuUs)} us | ${ratio.toFixed(2)} | ${alone} |`;
     lines.push(line);
-    if (ratio < 0.66 || ratio > 1.5) missed.push(line);
+    if (!isClose(ratio)) missed.push(line);
   }
   const page = new URL('README.md', FOLDER);
   const heads =
@@ -197,7 +198,7 @@ function missesOf(name: string, keys: readonly (keyof Setting)[], heads: string)
   const lines = settings(`${name}.csv`, settingOf).map((setting) => {
     const [cpuUs] = figures(simulate(setting), setting.pods);
     const ratio = cpuUs / setting.cpuUs;
-    if (!(ratio >= 0.66 && ratio <= 1.5)) missed.push(settingOf(setting));
+    if (!isClose(ratio)) missed.push(settingOf(setting));
     const ms = [cpuUs, setting.cpuUs].map((us) => (us / 1000).toFixed(1)).join(' / ');
     return `| ${settingOf(setting)} | ${ms} ms | ${ratio.toFixed(2)} | ${setting.fitted} |`;
   });

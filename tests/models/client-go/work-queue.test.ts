@@ -91,7 +91,7 @@ function working(count: number, passNs: number) {
     process,
     queue: q,
     count,
-    costNs: MS,
+    costNs: () => MS,
     *sync(key) {
       assert.ok(!running.has(key), 'one worker at a time has a key');
       running.add(key);
