@@ -9,6 +9,7 @@ import { STREAM_WINDOW_BYTES } from '../objects/index.ts';
 import { NO_LIFE, type Request, type RequestPool } from './request.ts';
 import type { PathLinks } from './request-path.ts';
 import type { StoreResult } from './storage/types.ts';
+import type { Webhook } from './webhooks.ts';
 
 const STAGE = {
   authn: 0,
@@ -75,19 +76,26 @@ export class Answers {
     request.answer = result;
     request.phase = 'encoding';
     request.stepNs = this.#sim.nowNs;
-    const conversion = result === null || code >= 300 ? null : webhooks.conversionOf(request.kind);
-    if (conversion !== null) {
-      const took = conversion.call(this.#sim.nowNs);
-      const waitNs = took < 0 ? -took - 1 : took;
-      request.converted = true;
-      if (took < 0) {
-        request.code = 500;
-        request.reason = 'InternalError';
-      }
-      this.#sim.schedule(waitNs, this.#convertedType, request.slot, this.#life);
-      return;
+    const conversion = code < 300 ? webhooks.conversionOf(request.kind) : null;
+    const objects = conversion === null ? 0 : decodedObjects(request, result);
+    if (conversion !== null && objects > 0) this.#convert(request, conversion, objects);
+    else this.#encode(request);
+  }
+
+  /** One call for each object, one after the other, until one fails or the time is up. */
+  #convert(request: Request, webhook: Webhook, objects: number): void {
+    const { nowNs } = this.#sim;
+    const leftNs = Math.max(0, request.deadlineNs - nowNs);
+    let waitNs = 0;
+    while (request.conversions < objects && request.code < 300) {
+      const took = webhook.call(nowNs + waitNs);
+      request.conversions++;
+      waitNs += took < 0 ? -took - 1 : took;
+      if (took >= 0 && waitNs <= leftNs) continue;
+      request.code = waitNs > leftNs ? 504 : 500;
+      request.reason = waitNs > leftNs ? 'Timeout' : 'InternalError';
     }
-    this.#encode(request);
+    this.#sim.schedule(Math.min(waitNs, leftNs), this.#convertedType, request.slot, this.#life);
   }
 
   #encode(request: Request): void {
@@ -99,8 +107,9 @@ export class Answers {
       request.heldKilobytes = this.#links().memory.hold(request.kind.info, result, members);
     }
     process.execute(workNs, this.#encodeType, request.slot, this.#life);
-    // Nobody waits for the answers to those beside it.
-    if (abreast > 1) process.execute((abreast - 1) * workNs, this.#encodeType, 0, NO_LIFE);
+    // Nobody waits for the answers to those beside it, nor for the collector.
+    const besideNs = (abreast - 1) * workNs + members * request.garbageNs;
+    if (besideNs > 0) process.execute(besideNs, this.#encodeType, 0, NO_LIFE);
   }
 
   #encoded(request: Request): void {
@@ -194,4 +203,10 @@ export class Answers {
     const level = request.kind.mutating ? this.#mutating : this.#readOnly;
     level.add(this.#sim.nowNs, delta);
   }
+}
+
+/** Objects that came from etcd for it: a watch cache has them in the version that is asked for. */
+function decodedObjects({ kind }: Request, result: StoreResult | null): number {
+  if (result === null || (result.fromCache && !kind.mutating)) return 0;
+  return kind.verb === 'list' ? result.examined : 1;
 }

@@ -29,7 +29,6 @@ export const storageConstants: readonly ConstantEntry[] = [
   entry('storage.listFieldByteNs', 3, 0.5, 8, 'fitted', `${LISTS}: on top, a byte of fields`),
   entry('storage.listGarbageNs', 5_000, 0, 15_000, 'fitted', `${LISTS}: garbage of an object`),
   entry('storage.listGarbageByteNs', 7, 2, 15, 'fitted', `${LISTS}: garbage of a byte of fields`),
-  entry('storage.jsonByteNs', 18, 8, 60, 'estimate', 'custom resources: JSON, either way'),
   entry('storage.watchReadNs', 9_000, 3_000, 20_000, 'measured', 'as client.eventNs'),
   entry('storage.watchBatchReadNs', 1_000, 300, 3_000, 'estimate', 'as client.batchEventNs'),
   entry('cacher.eventNs', 3_000, 1_000, 10_000, 'estimate', 'an event enters store and history'),
@@ -42,14 +41,10 @@ export const storageConstants: readonly ConstantEntry[] = [
     'estimate',
     'dispatch goroutine: filter and a send on a channel, for each watcher that it concerns',
   ),
-  entry('cacher.encodeNs', 6_000, 2_000, 20_000, 'estimate', 'an event, once for all watchers'),
-  entry('cacher.encodeByteNs', 2.2, 1, 6, 'issue', ENCODE),
-  entry('cacher.jsonEncodeByteNs', 12, 6, 30, 'estimate', 'custom resources: JSON at 80 MB/s'),
   entry('cacher.watcherNs', 22_000, 10_000, 35_000, 'measured', FAN_OUT),
   entry('cacher.watcherBatchNs', 9_000, 3_000, 30_000, 'estimate', 'a further event at once'),
-  entry('cacher.sendByteNs', 1.2, 0.5, 3, 'estimate', 'TLS and write(2) of a byte, a watcher'),
   entry('cacher.getNs', 1_500, 500, 5_000, 'estimate', 'look-up of one object'),
-  entry('cacher.listItemNs', 250, 80, 1_500, 'estimate', 'an object looked at for a list'),
+  entry('cacher.listItemNs', 400, 150, 1_000, 'fitted', `${REAL}: a list that selects nothing`),
   entry('cacher.openNs', 8_000, 2_000, 40_000, 'estimate', 'a watch is registered'),
 ];
 

@@ -1,13 +1,13 @@
 /**
- * Costs of one kube-apiserver. Those of requests for single objects are fitted to a real one
- * (experiments/validation-api-server); those of encoding and listing are from measurements of
- * kubernetes#138327; the rest are estimates. Times are CPU time of one core, garbage collection
- * included, unless they are called wait.
+ * Costs of one kube-apiserver. Most are fitted to a real one (experiments/validation-api-server);
+ * the small ones are estimates. Times are CPU time of one core, garbage collection included, unless
+ * they are called wait.
  */
 import type { ConstantEntry } from '../../src/core/index.ts';
 
-const ENCODE = 'kubernetes#138327: 165,492 pods, 1572 MB: 4.4 s to encode, 26.6 us a pod';
 const REAL = 'experiments/validation-api-server';
+const LISTS = `${REAL}: lists from the watch cache`;
+const CUSTOM = `${REAL}: custom resources of 2 and 28 kB`;
 
 export const apiServerConstants: readonly ConstantEntry[] = [
   entry(
@@ -36,11 +36,11 @@ export const apiServerConstants: readonly ConstantEntry[] = [
   ),
   entry(
     'tlsHandshakeNs',
-    1_000_000,
-    150_000,
     2_500_000,
-    'issue',
-    'kubernetes#13671: 25-30 % of CPU without reuse; RSA-2048 1-2 ms, ECDSA 0.2 ms',
+    300_000,
+    3_500_000,
+    'measured',
+    `${REAL}: a GET on a new connection beside one on an old; RSA-2048 on both sides, ECDSA takes less`,
   ),
   entry(
     'authnX509Ns',
@@ -63,7 +63,9 @@ export const apiServerConstants: readonly ConstantEntry[] = [
   entry('authzNs', 15_000, 3_000, 60_000, 'estimate', 'RBAC or Node authorizer, in memory'),
   entry('decodeNs', 10_000, 4_000, 30_000, 'estimate', 'body, defaulting, conversion'),
   entry('decodeByteNs', 4, 2, 10, 'estimate', 'protobuf to an object with its allocations'),
-  entry('jsonDecodeByteNs', 25, 12, 60, 'estimate', 'JSON at 40 MB/s'),
+  entry('jsonDecodeByteNs', 25, 12, 60, 'estimate', 'JSON to a built-in object, at 40 MB/s'),
+  entry('customDecodeByteNs', 85, 10, 130, 'fitted', `${CUSTOM}: JSON to maps, pruning, defaults`),
+  entry('customFieldsByteNs', 300, 10, 500, 'fitted', `${CUSTOM}: schema, copies, managedFields`),
   entry(
     'admissionNs',
     60_000,
@@ -98,6 +100,7 @@ export const apiServerConstants: readonly ConstantEntry[] = [
     `${REAL}: PUT of leases; managedFields are read, compared and written`,
   ),
   entry('updateFieldsByteNs', 340, 150, 600, 'fitted', `${REAL}: PUT of pods of 1.3 and 4.9 kB`),
+  entry('writeTextByteNs', 20, 8, 40, 'fitted', `${REAL}: PUT of ConfigMaps of 100 kB; copies`),
   entry('deleteByteNs', 260, 100, 450, 'fitted', `${REAL}: DELETE of pods of 1.2 and 4.8 kB`),
   entry('patchNs', 400_000, 150_000, 700_000, 'fitted', `${REAL}: PATCH beside PUT of pods`),
   entry(
@@ -109,27 +112,38 @@ export const apiServerConstants: readonly ConstantEntry[] = [
     `${REAL}: PATCH of pods of 1.3 and 4.9 kB; strategic merge: the object to JSON and back`,
   ),
   entry('applyByteNs', 500, 200, 900, 'fitted', `${REAL}: server-side apply to the same pods`),
-  entry('tokenSignNs', 800_000, 100_000, 2_000_000, 'estimate', 'signing a JWT by RSA-2048'),
-  entry('encodeNs', 6_000, 2_000, 20_000, 'estimate', 'one object, its bytes apart'),
-  entry('encodeByteNs', 2.8, 1.5, 6, 'issue', ENCODE),
-  entry('jsonEncodeByteNs', 12, 6, 30, 'estimate', 'JSON at 80 MB/s'),
-  entry('listItemNs', 600, 100, 3_000, 'estimate', 'one item of a list, its bytes apart'),
   entry(
-    'sendByteNs',
-    1.2,
-    0.5,
-    3,
-    'estimate',
-    'TLS and write(2) of a byte: AES-GCM at 2 GB/s and copies',
+    'tokenSignNs',
+    1_700_000,
+    200_000,
+    2_500_000,
+    'measured',
+    `${REAL}: a TokenRequest beside a GET from etcd; RSA-2048`,
   ),
+  entry('encodeNs', 19_000, 6_000, 25_000, 'fitted', `${LISTS}: a pod, its bytes apart`),
+  entry(
+    'encodeByteNs',
+    3,
+    1.5,
+    6,
+    'fitted',
+    `${LISTS}: a byte of fields; kubernetes#138327 waits 26.6 us for a pod of 9.5 kB`,
+  ),
+  entry('encodeTextByteNs', 0.3, 0.1, 1, 'fitted', `${LISTS}: a byte of a long string`),
+  entry('customEncodeByteNs', 19, 3, 30, 'fitted', `${CUSTOM}: maps to JSON`),
+  ratio('jsonEncodeRatio', 2.5, 2, 4, `${LISTS}: CPU of JSON for that of protobuf`),
+  ratio('jsonSizeRatio', 1.4, 1.2, 1.8, `${LISTS}: bytes of JSON for a byte of protobuf's fields`),
+  entry('jsonEventByteNs', 11, 5, 20, 'fitted', `${REAL}: streamed lists beside others, as JSON`),
+  ratio('listGarbageRatio', 0.28, 0.1, 0.4, `${LISTS}: CPU that nobody waits for, of all of it`),
+  entry('sendByteNs', 2.6, 1, 4, 'fitted', `${LISTS}, watches: frames, TLS and write(2) of a byte`),
   entry(
     'gzipByteNs',
-    7,
-    3,
-    15,
-    'measured',
-    'compress/gzip level 1 (kubernetes#112299, 1.26; level 4 before, and before 1.16 none): 12.3 ns a byte of a' +
-      ' protobuf list of pods where its encoding takes 4.8, and 2.8 on the machine of kubernetes#138327',
+    4,
+    1.5,
+    12,
+    'fitted',
+    'compress/gzip level 1 (kubernetes#112299, 1.26; level 4 before): what a LIST of kubernetes#138327 takes' +
+      ` beyond its encoding; ${REAL}: 2 ns where all pods are alike, 12 where they differ`,
   ),
   {
     name: 'apiserver.gzipRatio',
@@ -153,14 +167,14 @@ export const apiServerConstants: readonly ConstantEntry[] = [
   },
   entry(
     'metricsLineNs',
-    1_000,
-    500,
     3_000,
-    'issue',
-    'prometheus/common#943: 0.4 us to write a line; as much again to gather and sort it',
+    1_000,
+    4_000,
+    'measured',
+    `${REAL}: a scrape of 13,700 lines; gathering, sorting and writing one`,
   ),
   entry('watchNs', 40_000, 15_000, 150_000, 'estimate', 'opening a watch: goroutines, buffers'),
-  entry('webhookNs', 80_000, 30_000, 250_000, 'estimate', 'AdmissionReview out and back'),
+  entry('webhookNs', 450_000, 200_000, 900_000, 'fitted', `${REAL}: a review out and back`),
   entry('webhookByteNs', 40, 15, 100, 'estimate', 'the object as JSON, and the answer'),
   entry(
     'metricsServerWaitNs',
@@ -253,6 +267,16 @@ function entry(
   source: string,
 ): ConstantEntry {
   return { name: `apiserver.${name}`, value, unit: 'ns', low, high, mark, source };
+}
+
+function ratio(
+  name: string,
+  value: number,
+  low: number,
+  high: number,
+  source: string,
+): ConstantEntry {
+  return { name: `apiserver.${name}`, value, unit: 'ratio', low, high, mark: 'fitted', source };
 }
 
 function bytes(

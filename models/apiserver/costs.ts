@@ -1,7 +1,8 @@
 /** CPU of the steps of a request (ns), from the registry of constants. */
 import type { Constants } from '../../src/core/index.ts';
 import type { ApiServerScenario } from '../../src/scenario/types.ts';
-import { STRUCTURE_BYTES_MAX } from '../objects/index.ts';
+import { fieldBytes, STRUCTURE_BYTES_MAX } from '../objects/index.ts';
+import { Encoder } from './encoder.ts';
 import type { Request } from './request.ts';
 import type { StoreResult } from './storage/types.ts';
 import type { WebhookTable } from './webhooks.ts';
@@ -10,8 +11,8 @@ import type { WebhookTable } from './webhooks.ts';
 const GZIP_BYTES_MIN = 128 * 1024;
 /** Body of a PATCH that says nothing else. */
 const PATCH_BYTES = 300;
-/** A line of /metrics: a bucket with all its labels. */
-const METRICS_LINE_BYTES = 250;
+/** A line of /metrics, on average. */
+const METRICS_LINE_BYTES = 130;
 /** A Status, headers apart. */
 const STATUS_BYTES = 200;
 
@@ -33,14 +34,15 @@ export class Costs {
   readonly #createFieldsByteNs: number;
   readonly #updateFieldsNs: number;
   readonly #updateFieldsByteNs: number;
+  readonly #writeTextByteNs: number;
   readonly #deleteByteNs: number;
   readonly #patchNs: number;
   readonly #patchByteNs: number;
   readonly #applyByteNs: number;
-  readonly #encodeNs: number;
-  readonly #encodeByteNs: number;
-  readonly #jsonEncodeByteNs: number;
-  readonly #listItemNs: number;
+  readonly #customDecodeByteNs: number;
+  readonly #customFieldsByteNs: number;
+  readonly #encoder: Encoder;
+  readonly #listGarbageRatio: number;
   readonly #sendByteNs: number;
   readonly #gzipBytesMin: number;
   readonly #gzipByteNs: number;
@@ -72,14 +74,15 @@ export class Costs {
     this.#createFieldsByteNs = get('createFieldsByteNs');
     this.#updateFieldsNs = get('updateFieldsNs');
     this.#updateFieldsByteNs = get('updateFieldsByteNs');
+    this.#writeTextByteNs = get('writeTextByteNs');
     this.#deleteByteNs = get('deleteByteNs');
     this.#patchNs = get('patchNs');
     this.#patchByteNs = get('patchByteNs');
     this.#applyByteNs = get('applyByteNs');
-    this.#encodeNs = get('encodeNs');
-    this.#encodeByteNs = get('encodeByteNs');
-    this.#jsonEncodeByteNs = get('jsonEncodeByteNs');
-    this.#listItemNs = get('listItemNs');
+    this.#customDecodeByteNs = get('customDecodeByteNs');
+    this.#customFieldsByteNs = get('customFieldsByteNs');
+    this.#encoder = new Encoder(constants);
+    this.#listGarbageRatio = get('listGarbageRatio');
     this.#sendByteNs = scenario.tls ? get('sendByteNs') : get('sendByteNs') / 2;
     this.#gzipByteNs = get('gzipByteNs');
     this.#gzipRatio = get('gzipRatio');
@@ -102,17 +105,33 @@ export class Costs {
 
   /** Decoding, merging and built-in admission of an object that is changed; 0 of reads. */
   admissionNs(request: Request, objectBytes: number, webhooks: WebhookTable): number {
-    const { call, kind } = request;
+    const { kind } = request;
     if (!kind.mutating) return kind.verb === 'watch' ? this.watchNs : 0;
-    const bodyBytes = call.bodyBytes ?? call.object?.bytes ?? PATCH_BYTES;
-    const byteNs = kind.json ? this.#jsonDecodeByteNs : this.#decodeByteNs;
-    let ns = this.#decodeNs + bodyBytes * byteNs + this.#admissionNs;
+    let ns = this.#decodeNs + this.#bodyNs(request, objectBytes) + this.#admissionNs;
     if (kind.info.name === 'pods') ns += this.#admissionPodNs;
     if (kind.subresource === 'token') ns += this.#tokenSignNs;
     ns += this.#mergeNs(request, objectBytes);
     const calls = webhooks.callsOf(request);
-    if (calls > 0) ns += calls * (this.#webhookNs + objectBytes * this.#webhookByteNs);
-    return ns;
+    return calls > 0 ? ns + this.#webhooksNs(calls, calls * objectBytes) : ns;
+  }
+
+  /**
+   * What is decoded, and the copies of its long strings. A custom resource is read whole, after a
+   * patch too, and held to its schema.
+   */
+  #bodyNs({ call, kind }: Request, objectBytes: number): number {
+    const isKept = kind.verb !== 'delete' && kind.verb !== 'deletecollection';
+    const keptBytes = isKept ? objectBytes : 0;
+    if (kind.json) return keptBytes * (this.#customDecodeByteNs + this.#customFieldsByteNs);
+    const bodyBytes = call.bodyBytes ?? call.object?.bytes ?? PATCH_BYTES;
+    const isJson = (call.encoding ?? 'protobuf') !== 'protobuf';
+    const textNs = (keptBytes - fieldBytes(kind.info, keptBytes)) * this.#writeTextByteNs;
+    return textNs + bodyBytes * (isJson ? this.#jsonDecodeByteNs : this.#decodeByteNs);
+  }
+
+  /** `bytes`: of the objects of all calls. */
+  #webhooksNs(calls: number, bytes: number): number {
+    return calls * this.#webhookNs + bytes * this.#webhookByteNs;
   }
 
   /** What patches, managedFields and deletions take: they walk through all fields of the object. */
@@ -138,21 +157,24 @@ export class Costs {
   }
 
   /**
-   * Encoding, compression and sending; sets the bytes of the response. Those that it has already
-   * come from another server.
+   * Encoding, compression and sending; sets the bytes of the response, and `garbageNs` of a list.
+   * Bytes that it has already come from another server.
    */
   responseNs(request: Request, result: StoreResult | null): number {
-    const { kind } = request;
+    const { kind, call } = request;
     let ns = this.#responseNs + this.#auditNs;
     let bytes = STATUS_BYTES + request.responseBytes;
     if (result !== null && request.code < 300) {
-      const byteNs = kind.json ? this.#jsonEncodeByteNs : this.#encodeByteNs;
+      const { encoding = 'protobuf' } = call;
       const isList = kind.verb === 'list';
-      const objectBytes = isList ? result.bytes : (result.object?.bytes ?? 0);
-      bytes += objectBytes;
-      ns += this.#encodeNs + objectBytes * byteNs;
-      if (isList) ns += result.count * this.#listItemNs;
-      if (request.converted) ns += this.#webhookNs + objectBytes * this.#webhookByteNs;
+      const count = isList ? result.count : 1;
+      const storedBytes = isList ? result.bytes : (result.object?.bytes ?? 0);
+      const eachBytes = storedBytes / Math.max(1, count);
+      const encodeNs = count * this.#encoder.objectNs(kind.info, encoding, eachBytes);
+      request.garbageNs = isList ? encodeNs * this.#listGarbageRatio : 0;
+      ns += encodeNs - request.garbageNs;
+      bytes += Math.round(count * this.#encoder.wireBytes(kind.info, encoding, eachBytes));
+      if (request.conversions > 0) ns += this.#webhooksNs(request.conversions, storedBytes);
     } else if (kind.subresource === 'metrics' && request.code < 300) {
       bytes += this.#metricsLines * METRICS_LINE_BYTES;
       ns += this.#metricsLines * this.#metricsLineNs;

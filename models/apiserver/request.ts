@@ -117,8 +117,10 @@ export class Request implements GetOptions, ListOptions, CreateOptions, Precondi
   reason = '';
   answer: StoreResult | null = null;
   retryAfterS = 0;
-  /** A webhook has converted what it answers with. */
-  converted = false;
+  /** Calls of a webhook that has converted what it answers with. */
+  conversions = 0;
+  /** CPU of its answer that nobody waits for. */
+  garbageNs = 0;
   responseBytes = 0;
   /** Memory that a large answer takes. */
   heldKilobytes = 0;
@@ -174,7 +176,8 @@ export class Request implements GetOptions, ListOptions, CreateOptions, Precondi
     this.reason = '';
     this.answer = null;
     this.retryAfterS = 0;
-    this.converted = false;
+    this.conversions = 0;
+    this.garbageNs = 0;
     this.responseBytes = 0;
     this.heldKilobytes = 0;
   }

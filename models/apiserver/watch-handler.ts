@@ -44,6 +44,7 @@ export class WatchHandler implements WatchesOwner {
         fieldSelector: call.fieldSelector ?? null,
         sendInitialEvents: call.sendInitialEvents ?? false,
         metadataOnly: call.metadataOnly ?? false,
+        encoding: call.encoding ?? 'protobuf',
         allowBookmarks: true,
         deadlineNs,
         members: request.members,

@@ -4,12 +4,13 @@
  * at once, and a failure is known when all have answered. What happens in a webhook is outside of
  * the modelled machines: a distribution, and an outage that somebody may switch on.
  *
- * A webhook for conversion is called once for the objects of an answer that are stored in another
- * version than clients speak (apiextensions pkg/apiserver/conversion): an estimate of its use, as
- * versions are not modelled.
+ * A webhook for conversion stands for custom resources that are stored in another version than
+ * clients speak (apiextensions pkg/apiserver/conversion). It is called for each object that goes to
+ * etcd or comes from there, not for those of the watch cache.
  *
  * Left out: match conditions, object and namespace selectors, side effects, what a webhook changes,
- * ValidatingAdmissionPolicy (its CPU is in the cost of admission).
+ * ValidatingAdmissionPolicy (its CPU is in the cost of admission); the conversions with which a
+ * watch cache is filled and kept up; that the SLI counts the conversion of what is written.
  */
 import { compareText, type Stream } from '../../src/core/index.ts';
 import { createSampler, type DistributionSpec, type Sampler } from '../../src/dist/index.ts';
@@ -125,9 +126,11 @@ interface Matching {
   readonly validating: readonly Webhook[];
   /** Of the changing ones, those that are called again when a later one has run. */
   readonly again: readonly Webhook[];
+  /** To the version that is stored; one at most. */
+  readonly converting: readonly Webhook[];
 }
 
-const NONE: Matching = { mutating: [], validating: [], again: [] };
+const NONE: Matching = { mutating: [], validating: [], again: [], converting: [] };
 
 export interface Admission {
   ns: number;
@@ -162,13 +165,13 @@ export class WebhookTable {
   /** Calls that a request of this kind makes. */
   callsOf(request: Request): number {
     if (this.all.length === 0) return 0;
-    const { mutating, validating, again } = this.#matching(request.kind);
-    return mutating.length + validating.length + again.length;
+    const { mutating, validating, again, converting } = this.#matching(request.kind);
+    return mutating.length + validating.length + again.length + converting.length;
   }
 
   /** Draws how long the webhooks take, and whether one of them fails. Read it at once. */
   admit(kind: RequestKind, nowNs: number): Admission {
-    const { mutating, validating, again } = this.#matching(kind);
+    const { mutating, validating, again, converting } = this.#matching(kind);
     const admission = this.#admission;
     admission.ns = 0;
     admission.failed = '';
@@ -182,6 +185,7 @@ export class WebhookTable {
       longest = Math.max(longest, took < 0 ? -took - 1 : took);
     }
     admission.ns += longest;
+    if (admission.failed === '') this.#serial(converting, nowNs);
     return admission;
   }
 
@@ -202,10 +206,12 @@ export class WebhookTable {
     if (found === undefined) {
       const matching = this.all.filter((webhook) => webhook.matches(kind));
       const mutating = matching.filter((w) => w.options.kind === 'mutating');
+      const conversion = operationOf(kind.verb) === 'delete' ? null : this.conversionOf(kind);
       found = {
         mutating,
         validating: matching.filter((w) => w.options.kind === 'validating'),
         again: mutating.filter((w, i) => w.options.reinvocation && i < mutating.length - 1),
+        converting: conversion === null ? [] : [conversion],
       };
       this.#byKind.set(kind, found);
     }

@@ -3,7 +3,9 @@
  * their answers: pages, evictions that are refused, waiting for deletions.
  *
  * A command is a process of its own: it dials, and its bucket (5/s, burst 10) is full. Lists are
- * consistent (no resourceVersion) in chunks of 500, as `--chunk-size` says.
+ * consistent (no resourceVersion) in chunks of 500, as `--chunk-size` says. `get` asks for a Table,
+ * or with `-o` for whole objects as JSON; the typed clients of the others take protobuf, as they do
+ * since 1.32.
  *
  * Left out: discovery (cached on disk), OpenAPI downloads, printing, the watch of `-w`; events of
  * one object are a list of the namespace's events without a match, which the server scans; `apply`
@@ -18,6 +20,7 @@ import {
   clusterAdmin,
   controllerOf,
   type Deployment,
+  type Encoding,
   type FieldSelector,
   isTerminal,
   type KubectlArguments,
@@ -400,7 +403,14 @@ class Kubectl {
   }
 
   *#ask(call: ApiCall): Step<ApiResult> {
-    return yield* this.#result(this.#client.start(call));
+    return yield* this.#result(this.#client.start({ ...call, encoding: this.#encoding }));
+  }
+
+  get #encoding(): Encoding {
+    const { verb, raw, output } = this.#args;
+    if (raw !== '') return 'json';
+    if (verb !== 'get') return 'protobuf';
+    return output === '' || output === 'wide' ? 'table' : 'json';
   }
 
   *#result(pending: PendingCall): Step<ApiResult> {

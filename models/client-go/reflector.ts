@@ -347,7 +347,8 @@ export class ListWatcher implements Reflector, WatchHandler {
   }
 
   #listCall(): ApiCall {
-    const { namespace, labelSelector, fieldSelector, members, metadataOnly } = this.#parts.options;
+    const { options } = this.#parts;
+    const { namespace, labelSelector, fieldSelector, members, metadataOnly, encoding } = options;
     return {
       verb: 'list',
       resource: this.resource,
@@ -356,13 +357,15 @@ export class ListWatcher implements Reflector, WatchHandler {
       fieldSelector,
       members,
       metadataOnly,
+      encoding,
       wantItems: true,
     };
   }
 
   /** All fields at once: a copy to which some are added is a slow object in V8, one by one. */
   #watchCall(resourceVersion: number, timeoutNs: number): WatchCall {
-    const { namespace, labelSelector, fieldSelector, members, metadataOnly } = this.#parts.options;
+    const { options } = this.#parts;
+    const { namespace, labelSelector, fieldSelector, members, metadataOnly, encoding } = options;
     return {
       verb: 'watch',
       resource: this.resource,
@@ -371,6 +374,7 @@ export class ListWatcher implements Reflector, WatchHandler {
       fieldSelector,
       members,
       metadataOnly,
+      encoding,
       resourceVersion,
       timeoutNs,
       sendInitialEvents: undefined,

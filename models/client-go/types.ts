@@ -6,6 +6,7 @@ import type { ProbesScenario } from '../../src/scenario/types.ts';
 import type {
   ApiCall,
   ApiResult,
+  Encoding,
   KubeObject,
   LabelSelector,
   ObjectOf,
@@ -90,6 +91,8 @@ export interface InformerOptions {
   };
   /** It asks for metadata alone, and keeps no more. */
   readonly metadataOnly?: boolean;
+  /** Default protobuf. */
+  readonly encoding?: Encoding;
   /** Identical members that this informer stands for; each is charged. Default 1. */
   readonly members?: number;
   /** So many watches that end are opened anew as one, which is charged for each. Default 1. */

@@ -47,6 +47,12 @@ export interface User {
  */
 export type ReadConsistency = 'any' | 'notOlderThan' | 'consistent' | 'exact';
 
+/**
+ * What a client sends and accepts; custom resources are JSON even where it would like protobuf.
+ * `table`: the rows that `kubectl get` prints (`application/json;as=Table`).
+ */
+export type Encoding = 'protobuf' | 'json' | 'table';
+
 export interface FieldSelector {
   readonly field: 'spec.nodeName' | 'metadata.name';
   readonly value: string;
@@ -92,6 +98,8 @@ export interface ApiCall {
   readonly wantItems?: boolean;
   /** list, watch: only their metadata is sent (PartialObjectMetadata). */
   readonly metadataOnly?: boolean;
+  /** Absent: protobuf, as all components of Kubernetes ask for. */
+  readonly encoding?: Encoding;
   /** watch: with the initial objects as events and a bookmark at their end (WatchList). */
   readonly sendInitialEvents?: boolean;
   /** Server-side timeout that the client asks for; the API server's default where absent. */

@@ -14,6 +14,8 @@ export interface KubectlArguments {
   readonly labels: Readonly<Record<string, string>>;
   /** `--raw PATH`; '' = none. */
   readonly raw: string;
+  /** `-o FORMAT`; '' = none. */
+  readonly output: string;
   readonly replicas: number;
   readonly chunkSize: number;
   /** drain, delete: `--grace-period`, ns; NaN: what each pod says. */
@@ -142,6 +144,7 @@ export function parseKubectl(command: readonly string[]): KubectlArguments {
     else flags.set(word, 'true');
   }
   const flag = (...names: string[]) => names.map((name) => flags.get(name)).find(Boolean) ?? '';
+  const attached = [...flags.keys()].find((name) => name.startsWith('-o'));
   const isSet = (...names: string[]) => flag(...names) === 'true';
   return {
     verb: words[0] ?? '',
@@ -150,6 +153,7 @@ export function parseKubectl(command: readonly string[]): KubectlArguments {
     allNamespaces: isSet('-A', '--all-namespaces'),
     labels: labelsOf(flag('-l', '--selector')),
     raw: flag('--raw'),
+    output: flag('-o', '--output') || (attached?.slice(2) ?? ''),
     replicas: Number(flag('--replicas') || 1),
     chunkSize: Number(flag('--chunk-size') || 500),
     graceNs: Number(flag('--grace-period') || -1) < 0 ? NaN : Number(flag('--grace-period')) * 1e9,

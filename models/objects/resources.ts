@@ -155,6 +155,12 @@ export function resourceInfo(name: ResourceName): ResourceInfo {
  */
 export const STRUCTURE_BYTES_MAX = 5000;
 
+/** Of the stored bytes of an object, those of short fields; a custom resource is all fields. */
+export function fieldBytes({ encoding, isText }: ResourceInfo, bytes: number): number {
+  if (encoding === 'json') return bytes;
+  return Math.min(bytes, isText ? METADATA_BYTES : STRUCTURE_BYTES_MAX);
+}
+
 /** What is sent of an object where only its metadata may be asked for. */
 export function sentBytes({ bytes }: KubeObject, metadataOnly: boolean | undefined): number {
   return metadataOnly === true ? Math.min(bytes, METADATA_BYTES) : bytes;

@@ -122,6 +122,11 @@ export class RequestLoad {
   };
 
   #call(): ApiCall {
+    const { encoding } = this.#load;
+    return encoding === 'protobuf' ? this.#plainCall() : { ...this.#plainCall(), encoding };
+  }
+
+  #plainCall(): ApiCall {
     const { verb, resource, subresource, consistency, limit, selects, bytes } = this.#load;
     switch (verb) {
       case 'list':

@@ -37,7 +37,7 @@ export class WatchLoad {
     const { sim } = ctx;
     this.#sim = sim;
     this.#load = load;
-    const { name, resource, startNs, ratePerSecond, clients, selects, scope } = load;
+    const { name, resource, startNs, ratePerSecond, clients, selects, scope, encoding } = load;
     const paths = world.pathsOf(resource);
     const targets = sim.stream(`load/${name}/target`);
     const path = paths.length === 0 ? '' : paths[targets.below(paths.length)];
@@ -47,7 +47,7 @@ export class WatchLoad {
       const synced = () =>
         meter.record({ verb: 'watch', resource, members }, SYNCED, sim.nowNs - startNs);
       const sink = startNs === 0 ? NO_SINK : new DecodingSink(ctx, client.name, synced);
-      return world.library.reflector(client, resource, { ...what, members }, sink);
+      return world.library.reflector(client, resource, { ...what, members, encoding }, sink);
     });
   }
 

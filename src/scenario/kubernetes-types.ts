@@ -4,6 +4,7 @@
  */
 import type {
   ClaimTemplate,
+  Encoding,
   IntOrFraction,
   Labels,
   PersistentVolume,
@@ -407,6 +408,7 @@ export type LoadScenario = {
       readonly consistency: 'any' | 'consistent';
       readonly limit: number;
       readonly selects: number;
+      readonly encoding: Encoding;
       readonly ratePerSecond: number;
       readonly clients: number;
       readonly arrivals: 'poisson' | 'constant';

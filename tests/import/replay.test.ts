@@ -324,6 +324,17 @@ test('a torn line of an audit log costs no other line, at its start or in its mi
   assert.is(trace(`[\n${lines[0]}\n]`).counts.used, 1);
 });
 
+test('the user agent of a log tells who speaks JSON', () => {
+  const encodingOf = (userAgent: string) => {
+    const line = JSON.parse(call(0, 'list', 'alice', { resource: 'pods' }));
+    const [load] = trace(JSON.stringify({ ...line, userAgent })).loads;
+    return load.kind === 'requests' && load.encoding;
+  };
+  assert.is(encodingOf('kubectl/v1.31.0 (linux/amd64) kubernetes/9edcffc'), 'table');
+  assert.is(encodingOf('OpenAPI-Generator/31.0.0/python'), 'json');
+  assert.is(encodingOf('kube-state-metrics/v2.13.0 (linux/amd64) kubernetes/'), 'protobuf');
+});
+
 test('calls of a log do not do to the cluster what they did not do there', () => {
   const and = (line: string, more: object) => JSON.stringify({ ...JSON.parse(line), ...more });
   const apply = call(1, 'patch', 'flux', { resource: 'deployments', apiGroup: 'apps', name: 'x' });

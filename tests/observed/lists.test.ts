@@ -4,6 +4,7 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { isClose } from '../../src/analyze/index.ts';
 import { countOf, meanOf } from '../../src/metrics/index.ts';
 import { measuredRows, type Repeated, repeated } from '../support/measured.ts';
 import { isTableAsWritten } from '../support/page-part.ts';
@@ -51,15 +52,13 @@ kubernetes:
   return { cpuMs: usedNs / lists.total / 1e6, waitMs: meanOf(lists) / 1e6 };
 }
 
-const isWithin = (ratio: number): boolean => ratio > 0.66 && ratio < 1.5;
-
 function beside(predicted: number, measured: number): string {
   const ratio = predicted / measured;
-  const text = isWithin(ratio) ? ratio.toFixed(2) : `**${ratio.toFixed(2)}**`;
+  const text = isClose(ratio) ? ratio.toFixed(2) : `**${ratio.toFixed(2)}**`;
   return `${predicted.toFixed(0)} / ${measured.toFixed(0)} | ${text}`;
 }
 
-test('its CPU time is predicted, but for two settings; the page has durations as well', () => {
+test('its CPU time is predicted; the page has durations as well', () => {
   const settings = repeated(measuredRows(new URL('data/lists.csv', FOLDER)), (row) =>
     [row.resource, row.objects, row.selects].join(),
   );
@@ -72,10 +71,10 @@ test('its CPU time is predicted, but for two settings; the page has durations as
     '| objects | bytes of one | selected | CPU, ms, predicted / measured | ratio | duration, ms | ratio |';
   const page = new URL('README.md', FOLDER);
   isTableAsWritten(page, 'lists', 'tests/observed/lists.test.ts', [heads, ...lines]);
-  const missed = compared.filter(({ setting, cpuMs }) => !isWithin(cpuMs / setting.of('api_ms')));
+  const missed = compared.filter(({ setting, cpuMs }) => !isClose(cpuMs / setting.of('api_ms')));
   assert.deepEqual(
     missed.map(({ setting: { first } }) => `${first.selects} of ${first.objects}`),
-    ['all of 300', 'all of 15000'],
+    [],
   );
 });
 

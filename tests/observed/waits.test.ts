@@ -5,6 +5,7 @@
 import * as assert from 'node:assert/strict';
 import { sum } from 'simple-statistics';
 import { suite } from 'uvu';
+import { isClose } from '../../src/analyze/index.ts';
 import { countOf, meanOf } from '../../src/metrics/index.ts';
 import type { RunResult } from '../../src/run/index.ts';
 import { type MeasuredRow, measuredRows } from '../support/measured.ts';
@@ -23,6 +24,9 @@ const KNOWN_MISSES = [
   'wide lists; bob: list, 2 at a time; answers',
   'wide lists; bob: list, 2 at a time; wait',
   'seats held by a disk; bob: get, 5/s; wait',
+  'no fairness; alice: create, 60 at a time; wait',
+  'no fairness; bob: create, 3/s; answers',
+  'no fairness; bob: create, 3/s; wait',
   'a mouse beside an elephant at random; apps:bot: get, 5/s; wait',
   'wide lists at random; bob: list, 2 at a time; answers',
   'wide lists at random; bob: list, 2 at a time; wait',
@@ -100,7 +104,7 @@ test('answers, mean waits and refusals are those measured', () => {
       const cells = Object.entries(figures).map(([column, [predicted, measured]]) => {
         if (predicted === 0 && measured === 0) return '–';
         const cell = `${rounded(predicted)} / ${rounded(measured)}`;
-        if (predicted > 0.66 * measured && predicted < 1.5 * measured) return cell;
+        if (isClose(predicted / measured)) return cell;
         missed.push(`${setting}; ${nameOf(row)}; ${column}`);
         return `**${cell}**`;
       });

@@ -233,7 +233,8 @@ test('a certificate is verified with each request, a token by a webhook once in 
   const authn = (authentication: string) => {
     const requests = { verb: 'list', resource: 'limitranges', rate: '10/s' };
     const load = [{ name: 'ask', start: '2s', user: 'somebody', authentication, requests }];
-    const { metrics } = simulate(clusterOf({ load })).result;
+    // A handshake would count in this stage.
+    const { metrics } = simulate(clusterOf({ load, kubeAPIServer: { tls: false } })).result;
     const found = metrics.tallies.find(
       ({ labels }) => labels.stage === 'authn' && labels.resource === 'limitranges',
     );

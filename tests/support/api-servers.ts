@@ -40,6 +40,12 @@ export const freeServer: Readonly<Record<string, number>> = Object.fromEntries(
   apiServerConstants.filter((c) => c.unit === 'ns').map((c) => [c.name, 0]),
 );
 
+/** Only these constants of `apiserver` cost anything. */
+export function serverCosts(o: Readonly<Record<string, number>>): Readonly<Record<string, number>> {
+  const named = Object.entries(o).map(([name, value]) => [`apiserver.${name}`, value]);
+  return { ...freeServer, ...Object.fromEntries(named) };
+}
+
 export const node: User = {
   name: 'system:node:n1',
   groups: ['system:nodes', 'system:authenticated'],

@@ -216,7 +216,8 @@ class MemoryResource implements ResourceStorage {
           (o.labelSelector === null || matches(o.labelSelector, object.meta.labels)),
       );
       const bytes = items.reduce((sum, object) => sum + object.bytes, 0);
-      return { items, count: items.length, bytes, fromCache: o.consistency !== 'exact' };
+      const count = items.length;
+      return { items, count, examined: count, bytes, fromCache: o.consistency !== 'exact' };
     });
   }
 

@@ -1,5 +1,6 @@
 /** CPU of the watch cache (ns), from the registry of constants. */
 import type { Constants } from '../../../src/core/index.ts';
+import { Encoder } from '../encoder.ts';
 
 /** Frame, type and version: nothing else is in one. */
 export const BOOKMARK_BYTES = 200;
@@ -14,9 +15,7 @@ export class CacherCosts {
   readonly listItemNs: number;
   readonly openNs: number;
   readonly sendByteNs: number;
-  readonly #encodeNs: number;
-  readonly #encodeByteNs: number;
-  readonly #jsonEncodeByteNs: number;
+  readonly encoder: Encoder;
 
   constructor(constants: Constants) {
     const get = (name: string) => constants.get(`cacher.${name}`);
@@ -28,17 +27,11 @@ export class CacherCosts {
     this.getNs = get('getNs');
     this.listItemNs = get('listItemNs');
     this.openNs = get('openNs');
-    this.sendByteNs = get('sendByteNs');
-    this.#encodeNs = get('encodeNs');
-    this.#encodeByteNs = get('encodeByteNs');
-    this.#jsonEncodeByteNs = get('jsonEncodeByteNs');
+    this.sendByteNs = constants.get('apiserver.sendByteNs');
+    this.encoder = new Encoder(constants);
   }
 
   get bookmarkNs(): number {
     return this.watcherNs + BOOKMARK_BYTES * this.sendByteNs;
-  }
-
-  encode(bytes: number, json: boolean): number {
-    return this.#encodeNs + bytes * (json ? this.#jsonEncodeByteNs : this.#encodeByteNs);
   }
 }

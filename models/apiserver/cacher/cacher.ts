@@ -413,7 +413,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   #createWatcherHost(): WatcherHost {
     return {
       replica: this.#shared.replica,
-      json: this.json,
+      info: this.#info,
       costs: this.#shared.costs,
       execute: (watcher, workNs) => this.#shared.execute(watcher, workNs),
       onRoom: (watcher) => this.dispatcher.onRoom(watcher),
@@ -439,6 +439,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
       execute: (workNs) => cpu.execute(workNs, dispatchType, this.index, this.life),
       budgetAfter: (delayNs) => sim.schedule(delayNs, budgetType, this.index, this.life),
       cancel: (event) => sim.cancel(event),
+      hasFreeCore: () => this.#shared.cpu.hasFreeCore,
       onDispatched: (revision, tookNs) => {
         this.#dispatched = revision;
         this.#dispatchTally.record(tookNs);

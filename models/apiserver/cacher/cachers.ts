@@ -8,6 +8,8 @@ import type { CacheWatcher } from './watcher.ts';
 
 /** Bookmarks that are charged as one piece of work, where there are cores enough. */
 const BOOKMARKS_TOGETHER = 16;
+/** Half a turn of Go's scheduler, as a part may begin in the turn of the dispatcher. */
+const PART_NS_MAX = 5e6;
 
 export class Cachers {
   readonly ctx: ModelContext;
@@ -84,10 +86,14 @@ export class Cachers {
     this.#free.push(slot);
   }
 
-  /** Work of one watch; of each of its members, over the cores. */
+  /**
+   * Work of one watch; of each of its members, over the cores. They are goroutines of their own,
+   * all before whoever comes later: so no part is long enough to be sent to the end of the queue.
+   */
   execute(watcher: CacheWatcher, workNs: number): void {
     const { slot, members } = watcher;
-    const parts = Math.min(members, this.cores);
+    const rounds = Math.max(1, Math.ceil((workNs * members) / this.cores / PART_NS_MAX));
+    const parts = Math.min(members, rounds * this.cores);
     const partNs = (workNs * members) / parts;
     const life = this.#lives[slot];
     this.#jobs[slot] = parts;

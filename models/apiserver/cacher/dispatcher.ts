@@ -4,6 +4,10 @@
  *
  * One idea: who has room takes the event at once; for those that have none the goroutine, and so
  * every watch of the resource, waits as long as the time budget allows, then ends them.
+ *
+ * Where goroutines wait for cores, those that it has woken run in its place as soon as it waits
+ * (Go's local run queue), so a few watches are never too slow for lack of CPU; many are, as they
+ * spill into the global queue. Evidence: experiments/validation-api-server/costs.md.
  * Left out: the bound of 100 on events that wait for it, behind which the reflector would wait.
  */
 import { dropFirst, type EventId, NO_EVENT } from '../../../src/core/index.ts';
@@ -13,6 +17,9 @@ import { TimeBudget } from './time-budget.ts';
 import type { CacheWatcher } from './watcher.ts';
 import type { Watchers } from './watchers.ts';
 
+/** What stays in a local run queue that overflows (Go runtime/proc.go `runqputslow`). */
+const LOCAL_GOROUTINES = 128;
+
 export interface DispatcherHost {
   readonly clock: { readonly nowNs: number };
   readonly costs: {
@@ -20,6 +27,7 @@ export interface DispatcherHost {
     readonly dispatchNs: number;
     readonly dispatchWatcherNs: number;
   };
+  hasFreeCore(): boolean;
   /** Work of the goroutine; `onWorked` comes after it. */
   execute(workNs: number): void;
   /** Comes back as `onBudgetSpent`. */
@@ -39,6 +47,7 @@ export class Dispatcher {
   /** Events of the piece of work at hand. */
   #taken = 0;
   readonly #concerned: CacheWatcher[] = [];
+  readonly #offered: CacheWatcher[] = [];
   readonly #blocked: CacheWatcher[] = [];
   #budgetEvent: EventId = NO_EVENT;
   #budgetEndNs = 0;
@@ -95,18 +104,30 @@ export class Dispatcher {
     if (this.#taken === 0) return;
     for (let i = 0; i < this.#taken - 1; i++) this.#shift();
     const event = this.#queue[this.#head];
-    this.#watchers.concerned(currentOf(event), previousOf(event), this.#concerned);
-    for (const watcher of this.#concerned) {
+    const offered = this.#offered;
+    this.#watchers.concerned(currentOf(event), previousOf(event), offered);
+    let goroutines = 0;
+    for (const { members } of offered) goroutines += members;
+    let count = 0;
+    for (const watcher of offered) {
       if (!watcher.wants(event.revision)) continue;
-      if (watcher.isFull) this.#blocked.push(watcher);
-      else watcher.offer(event);
+      if (this.#waitsFor(watcher, goroutines)) this.#blocked.push(watcher);
+      else offered[count++] = watcher;
     }
+    // It keeps its core while there are events: its next work comes before theirs.
     if (this.#blocked.length === 0) this.#end();
     else {
       const budgetNs = this.#budget.take(this.#host.clock.nowNs);
       this.#budgetEndNs = this.#host.clock.nowNs + budgetNs;
       this.#budgetEvent = this.#host.budgetAfter(budgetNs);
     }
+    for (let i = 0; i < count; i++) offered[i].offer(event);
+  }
+
+  /** `goroutines`: of all watches that the event concerns. */
+  #waitsFor(watcher: CacheWatcher, goroutines: number): boolean {
+    if (!watcher.isFull) return false;
+    return watcher.isHeldUp || goroutines > LOCAL_GOROUTINES || this.#host.hasFreeCore();
   }
 
   /** A watcher has room, or is gone. */

@@ -10,8 +10,15 @@
  */
 import { dropFirst } from '../../../src/core/index.ts';
 import type { KeyEvent } from '../../etcd/index.ts';
-import type { KubeObject, WatchEvent, WatchSink } from '../../objects/index.ts';
+import type {
+  Encoding,
+  KubeObject,
+  ResourceInfo,
+  WatchEvent,
+  WatchSink,
+} from '../../objects/index.ts';
 import { NONE, sentBytes } from '../../objects/index.ts';
+import type { Encoder } from '../encoder.ts';
 import { BOOKMARK_BYTES } from './cacher-costs.ts';
 import { currentOf, encodesFirst, makeEvent, previousOf, watchEvent } from './event-view.ts';
 import { inScope, type Scope } from './scope.ts';
@@ -29,12 +36,12 @@ const TOO_SLOW = 'slow watcher';
 /** What a watcher needs of the cache that it watches. */
 export interface WatcherHost {
   readonly replica: number;
-  readonly json: boolean;
+  readonly info: ResourceInfo;
   readonly costs: {
     readonly watcherNs: number;
     readonly watcherBatchNs: number;
     readonly sendByteNs: number;
-    encode(bytes: number, json: boolean): number;
+    readonly encoder: Encoder;
   };
   /** Work of this watcher; `onDone` of it comes. */
   execute(watcher: CacheWatcher, workNs: number): void;
@@ -58,6 +65,7 @@ export interface WatchStart {
   /** After the objects of the beginning comes the bookmark that says so (WatchList). */
   readonly endsInitial: boolean;
   readonly metadataOnly: boolean;
+  readonly encoding: Encoding;
 }
 
 /** What its cache gives it to begin with. */
@@ -93,6 +101,7 @@ export class CacheWatcher implements CacheWatch {
   readonly #objectsRevision: number;
   #endsInitial: boolean;
   readonly #metadataOnly: boolean;
+  readonly #encoding: Encoding;
   /** What dispatch gave, or the beginning: an event, and what it comes from. */
   #pending: WatchEvent[] = [];
   #sources: KeyEvent[] = [];
@@ -124,6 +133,7 @@ export class CacheWatcher implements CacheWatch {
     this.#objectsRevision = objectsRevision;
     this.#endsInitial = start.endsInitial;
     this.#metadataOnly = start.metadataOnly;
+    this.#encoding = start.encoding;
     for (const event of events) this.offer(event);
     this.#free = this.#pending.length;
   }
@@ -141,6 +151,11 @@ export class CacheWatcher implements CacheWatch {
   get isFull(): boolean {
     // The objects of the beginning fill the second of its two channels.
     return this.buffered >= (this.#objects === null ? this.#bufferSize : this.#bufferSize / 2);
+  }
+
+  /** A core would not empty its buffer: its client does not read, or there are objects to send. */
+  get isHeldUp(): boolean {
+    return this.#isBlocked || this.#objects !== null;
   }
 
   /** The change, as this watcher sees it; false: it does not. */
@@ -179,22 +194,30 @@ export class CacheWatcher implements CacheWatch {
   /** CPU of one event for each member; its bytes are added to what is sent. */
   #workNs(event: WatchEvent, source: KeyEvent): number {
     const { costs } = this.#host;
-    const objectBytes = event.object === null ? 0 : sentBytes(event.object, this.#metadataOnly);
-    const bytes = objectBytes + EVENT_BYTES;
+    const bytes = event.object === null ? EVENT_BYTES : this.#wireBytes(event.object);
     this.#sendingBytes += bytes * source.copies;
     return (costs.watcherBatchNs + bytes * costs.sendByteNs) * source.copies;
   }
 
   /** What the first of several members encodes, the others share: CPU of a member, on average. */
   #onceNs(event: WatchEvent, source: KeyEvent): number {
-    const { costs, json, replica } = this.#host;
     if (event.object === null) return 0;
-    // Metadata alone is another encoding: nobody shares it here.
-    if (!this.#metadataOnly && !encodesFirst(source, replica)) return 0;
-    return (
-      (costs.encode(sentBytes(event.object, this.#metadataOnly), json) * source.copies) /
-      this.members
-    );
+    // Nobody shares an encoding other than the usual one here.
+    const isUsual = !this.#metadataOnly && this.#encoding === 'protobuf';
+    if (isUsual && !encodesFirst(source, this.#host.replica)) return 0;
+    return (this.#encodeNs(event.object) * source.copies) / this.members;
+  }
+
+  #encodeNs(object: KubeObject): number {
+    const { costs, info } = this.#host;
+    return costs.encoder.eventNs(info, this.#encoding, sentBytes(object, this.#metadataOnly));
+  }
+
+  /** Of an event with this object. */
+  #wireBytes(object: KubeObject): number {
+    const { costs, info } = this.#host;
+    const bytes = sentBytes(object, this.#metadataOnly);
+    return EVENT_BYTES + costs.encoder.wireBytes(info, this.#encoding, bytes);
   }
 
   /** Neither does its goroutine work nor does anything wait for it. */
@@ -291,16 +314,15 @@ export class CacheWatcher implements CacheWatch {
 
   /** Objects of the beginning, each encoded for this watch alone. */
   #takeObjects(objects: readonly KubeObject[]): number {
-    const { costs, json } = this.#host;
+    const { costs } = this.#host;
     const end = Math.min(objects.length, this.#objectsAt + BATCH_OBJECTS);
     const sending: WatchEvent[] = [];
     this.#sending = sending;
     let workNs = 0;
     for (; this.#objectsAt < end && this.#sendingBytes < BATCH_BYTES; this.#objectsAt++) {
       const object = objects[this.#objectsAt];
-      const objectBytes = sentBytes(object, this.#metadataOnly);
-      const bytes = objectBytes + EVENT_BYTES;
-      workNs += costs.watcherBatchNs + costs.encode(objectBytes, json) + bytes * costs.sendByteNs;
+      const bytes = this.#wireBytes(object);
+      workNs += costs.watcherBatchNs + this.#encodeNs(object) + bytes * costs.sendByteNs;
       this.#sendingBytes += bytes;
       sending.push(makeEvent('ADDED', object, object.resourceVersion));
     }
@@ -318,7 +340,9 @@ export class CacheWatcher implements CacheWatch {
 
   #takeEvents(): number {
     const { costs } = this.#host;
-    const most = Math.min(this.#pending.length, this.#head + BATCH_EVENTS);
+    // One goroutine keeps its core for the next piece; members wait for theirs again, so take all.
+    const batch = this.members === 1 ? BATCH_EVENTS : Infinity;
+    const most = Math.min(this.#pending.length, this.#head + batch);
     let workNs = costs.watcherNs - costs.watcherBatchNs;
     let onceNs = 0;
     let end = this.#head;

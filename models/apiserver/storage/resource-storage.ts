@@ -352,6 +352,7 @@ export class CachedResource implements ResourceStorage, OperationTarget {
       bookmarks: o.allowBookmarks,
       endsInitial: o.sendInitialEvents,
       metadataOnly: o.metadataOnly,
+      encoding: o.encoding,
     };
     if (!o.sendInitialEvents && o.resourceVersion > 0) {
       this.#accept(() => this.#watchAfter(cacher, start, o, done));

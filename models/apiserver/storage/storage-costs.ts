@@ -1,6 +1,6 @@
 /** CPU of storing and loading objects (ns), from the registry of constants. */
 import type { Constants } from '../../../src/core/index.ts';
-import { METADATA_BYTES, type ResourceInfo, STRUCTURE_BYTES_MAX } from '../../objects/index.ts';
+import { fieldBytes, type ResourceInfo } from '../../objects/index.ts';
 
 export interface PageCosts {
   /** The list waits for it. */
@@ -19,7 +19,9 @@ export class StorageCosts {
   readonly #encodeByteNs: number;
   readonly #decodeNs: number;
   readonly #decodeByteNs: number;
-  readonly #jsonByteNs: number;
+  readonly #customEncodeByteNs: number;
+  readonly #customDecodeByteNs: number;
+  readonly #listGarbageRatio: number;
   readonly #listFieldByteNs: number;
   readonly #listGarbageNs: number;
   readonly #listGarbageByteNs: number;
@@ -35,14 +37,16 @@ export class StorageCosts {
     this.#encodeByteNs = get('encodeByteNs');
     this.#decodeNs = get('decodeNs');
     this.#decodeByteNs = get('decodeByteNs');
-    this.#jsonByteNs = get('jsonByteNs');
+    this.#customEncodeByteNs = constants.get('apiserver.customEncodeByteNs');
+    this.#customDecodeByteNs = constants.get('apiserver.customDecodeByteNs');
+    this.#listGarbageRatio = constants.get('apiserver.listGarbageRatio');
     this.#listFieldByteNs = get('listFieldByteNs');
     this.#listGarbageNs = get('listGarbageNs');
     this.#listGarbageByteNs = get('listGarbageByteNs');
   }
 
   encode(bytes: number, json: boolean): number {
-    return this.#encodeNs + bytes * (json ? this.#jsonByteNs : this.#encodeByteNs);
+    return this.#encodeNs + bytes * (json ? this.#customEncodeByteNs : this.#encodeByteNs);
   }
 
   decode(bytes: number, json: boolean): number {
@@ -56,8 +60,11 @@ export class StorageCosts {
   page(info: ResourceInfo, objects: number, bytes: number): PageCosts {
     const json = info.encoding === 'json';
     const decodeNs = this.#decodeMany(objects, bytes, json);
-    if (json) return { decodeNs, garbageNs: 0 };
-    const fields = Math.min(bytes, objects * (info.isText ? METADATA_BYTES : STRUCTURE_BYTES_MAX));
+    if (json) {
+      const garbageNs = decodeNs * this.#listGarbageRatio;
+      return { decodeNs: decodeNs - garbageNs, garbageNs };
+    }
+    const fields = objects * fieldBytes(info, bytes / objects);
     return {
       decodeNs: decodeNs + fields * this.#listFieldByteNs,
       garbageNs: objects * this.#listGarbageNs + fields * this.#listGarbageByteNs,
@@ -66,7 +73,7 @@ export class StorageCosts {
 
   /** `bytes` of all of them. */
   #decodeMany(objects: number, bytes: number, json: boolean): number {
-    const byteNs = (json ? this.#jsonByteNs : this.#decodeByteNs) + this.#receiveByteNs;
+    const byteNs = (json ? this.#customDecodeByteNs : this.#decodeByteNs) + this.#receiveByteNs;
     return objects * this.#decodeNs + bytes * byteNs;
   }
 }

@@ -8,6 +8,7 @@
  * watch events is charged here; encoding of results, admission and the rest are the caller's.
  */
 import type {
+  Encoding,
   FieldSelector,
   KubeObject,
   LabelSelector,
@@ -19,6 +20,8 @@ import type { Cacher, CacheWatch } from '../cacher/types.ts';
 
 /** The replica's CPU: work ends with an event; work of a process that died never ends. */
 export interface ReplicaCpu {
+  /** Work would begin at once. */
+  readonly hasFreeCore: boolean;
   execute(workNs: number, doneType: number, a: number, b: number): void;
 }
 
@@ -140,6 +143,7 @@ export interface WatchOptions {
   readonly sendInitialEvents: boolean;
   /** Objects are sent without what is no metadata. */
   readonly metadataOnly: boolean;
+  readonly encoding: Encoding;
   readonly allowBookmarks: boolean;
   /** When the server will end it (bookmarks come 2 s before). */
   readonly deadlineNs: number;

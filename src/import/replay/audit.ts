@@ -33,6 +33,9 @@ const STAGE: Readonly<Record<string, string>> = { watch: 'ResponseStarted' };
 /** A field selector for one object, for the pods of one node, for the events of one object. */
 const OF_FEW =
   /fieldSelector=[^&]*(metadata\.name|spec\.nodeName|involvedObject\.(name|uid))(=|%3D){1,2}\w/i;
+/** How the user agents of clients without protobuf begin. */
+const JSON_AGENTS =
+  /^(kubectl|curl|python|OpenAPI-Generator|Swagger-Codegen|kopf|okhttp|fabric8|Kubernetes Java|node-fetch|rest-client|Ruby|Mozilla)/i;
 const KEPT_NAMESPACES = ['kube-system', 'kube-public', 'kube-node-lease', 'default'];
 
 /** Loads with metrics of their own: the log of a large cluster makes thousands. */
@@ -47,6 +50,7 @@ interface Kind {
   readonly consistency: Requests['consistency'];
   readonly limit: number;
   readonly selects: number;
+  readonly encoding: Requests['encoding'];
 }
 
 interface Counted {
@@ -188,7 +192,14 @@ function kindOf(value: Json, verb: Verb, name: string): Kind {
     consistency: version === '' ? 'consistent' : 'any',
     limit: Number(query.get('limit') ?? 0) || 0,
     selects,
+    encoding: encodingOf(textOf(at(value, 'userAgent')), verb),
   };
+}
+
+/** A log does not say what was accepted; who is not known to speak JSON is taken for client-go. */
+function encodingOf(agent: string, verb: Verb): Requests['encoding'] {
+  if (agent.startsWith('kubectl') && (verb === 'list' || verb === 'watch')) return 'table';
+  return JSON_AGENTS.test(agent) ? 'json' : 'protobuf';
 }
 
 function userOf(value: Json): Requests['user'] {

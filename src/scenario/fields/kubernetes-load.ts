@@ -59,6 +59,12 @@ const requestFields = {
     min: '0',
     max: '1',
   }),
+  encoding: field.choice(['protobuf', 'json', 'table'], {
+    description:
+      'What the client accepts. json: scripts, dynamic clients and most that are not written in Go; table: as `kubectl get`. Custom resources are never protobuf.',
+    default: 'protobuf',
+    flag: 'the header Accept',
+  }),
   rate: field.rate({
     description: 'Open loop: requests a second.',
     min: '0.000001/s',

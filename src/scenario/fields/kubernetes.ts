@@ -184,7 +184,7 @@ export const apiServerFields = {
     flag: '--etcd-servers-overrides=/events#...',
   }),
   encryption: field.choice(['none', 'aescbc', 'aesgcm', 'secretbox', 'kmsv1', 'kmsv2'], {
-    description: 'Encryption of Secrets at rest.',
+    description: 'Encryption at rest, of all resources.',
     default: 'none',
     flag: '--encryption-provider-config',
   }),

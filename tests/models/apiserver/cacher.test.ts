@@ -413,9 +413,9 @@ test('a watch of a hundred members costs what a hundred watches cost, and encode
   const single = costOf(1, 1) - none;
   const hundred = costOf(100, 1) - none;
   const cohort = costOf(1, 100) - none;
-  // Each: dispatch 350 ns, 22 us, 1040 B at 1.2 ns; once: 6 us + 1000 B at 2.2 ns.
-  const eachNs = 350 + 22_000 + 1040 * 1.2;
-  const onceNs = 6000 + 1000 * 2.2;
+  // Each: dispatch 350 ns, 22 us, 1040 B at 2.6 ns; once: 500 B of fields, 500 B of text.
+  const eachNs = 350 + 22_000 + 1040 * 2.6;
+  const onceNs = 19_000 * (500 / 1300) + 500 * 3 + 500 * 0.3;
   assert.ok(Math.abs(single - (eachNs + onceNs)) < 1, `${single}`);
   assert.ok(Math.abs(hundred - (100 * eachNs + onceNs)) < 1, `${hundred}`);
   assert.ok(Math.abs(cohort - hundred) < 1, `${cohort}`);

@@ -15,8 +15,8 @@ import type { WebhookScenario } from '../../../src/scenario/types.ts';
 import {
   type Answer,
   admin,
-  freeServer,
   node,
+  serverCosts,
   somebody,
   TestServers,
 } from '../../support/api-servers.ts';
@@ -32,11 +32,6 @@ function touch(o: KubeObject): KubeObject {
 function withLease(t: TestServers): TestServers {
   t.store.put(t.object('leases', 'ns/l'));
   return t;
-}
-
-function costs(o: Readonly<Record<string, number>>): Readonly<Record<string, number>> {
-  const named = Object.entries(o).map(([name, value]) => [`apiserver.${name}`, value]);
-  return { ...freeServer, ...Object.fromEntries(named) };
 }
 
 function tally(
@@ -58,21 +53,20 @@ function maxOf(t: TestServers, name: string, labels: Readonly<Record<string, str
 
 // --- CPU and stages ------------------------------------------------------------------------------
 
-const priced = costs({
+const priced = serverCosts({
   httpNs: 50 * US,
   authnX509Ns: 100 * US,
   authzNs: 10 * US,
   decodeNs: 20 * US,
   patchNs: 30 * US,
-  responseNs: 40 * US,
-  encodeNs: 5 * US,
+  responseNs: 45 * US,
 });
 
 test('A patch of a lease takes the CPU of its steps, and the time of its transaction.', () => {
   const t = withLease(new TestServers({ constants: priced }));
   const answer = t.send(PUT);
   t.until(S);
-  // 50 + 100 + 10 + 20 + 30 us, 1 ms, 40 + 5 us.
+  // 50 + 100 + 10 + 20 + 30 us, 1 ms, 45 us.
   assert.equal(answer.atNs, 210 * US + MS + 45 * US);
   const stage = (name: string) =>
     maxOf(t, 'wavetank_api_request_stage_duration_seconds', { verb: 'PATCH', stage: name });
@@ -96,7 +90,7 @@ test('Where the cores are busy, authentication is a step of its own and takes as
 });
 
 test('A TLS handshake is paid once a connection.', () => {
-  const t = withLease(new TestServers({ constants: costs({ tlsHandshakeNs: 2 * MS }) }));
+  const t = withLease(new TestServers({ constants: serverCosts({ tlsHandshakeNs: 2 * MS }) }));
   const first = t.send(PUT, { connection: 5 });
   t.until(S);
   const second = t.send(PUT, { connection: 5 });
@@ -105,7 +99,9 @@ test('A TLS handshake is paid once a connection.', () => {
 });
 
 test('A token is verified once in 10 s, a certificate with each request.', () => {
-  const t = withLease(new TestServers({ constants: costs({ authnTokenNs: MS, authnX509Ns: MS }) }));
+  const t = withLease(
+    new TestServers({ constants: serverCosts({ authnTokenNs: MS, authnX509Ns: MS }) }),
+  );
   const took = (user = somebody) => {
     const from = t.sim.nowNs;
     t.ask(PUT, { user });
@@ -122,7 +118,7 @@ test('Members of a cohort are charged and counted one by one; writes run side by
     [PUT, 10 * US],
     [get, 500 * US],
   ] as const) {
-    const t = withLease(new TestServers({ constants: costs({ httpNs: 10 * US }) }));
+    const t = withLease(new TestServers({ constants: serverCosts({ httpNs: 10 * US }) }));
     const answer = t.send({ ...call, members: 50 });
     t.until(S);
     assert.equal(answer.atNs, httpNs + MS, call.verb);
@@ -132,26 +128,6 @@ test('Members of a cohort are charged and counted one by one; writes run side by
     const busy = levels.find((level) => level.name === 'wavetank_resource_busy_servers');
     assert.equal(busy?.perSegment[0].integral, 500 * US, call.verb);
   }
-});
-
-test('A large list is encoded by its bytes, and compressed above 128 KiB.', () => {
-  const t = new TestServers({ constants: costs({ encodeByteNs: 2, gzipByteNs: 10 }) });
-  for (let i = 0; i < 40; i++) t.store.put(t.object('pods', `default/p${i}`, { bytes: 5000 }));
-  const answer = t.send({ verb: 'list', resource: 'pods' });
-  t.until(S);
-  // 200,200 bytes: 15 % of it is sent. 200,000 x 2 ns to encode, 200,200 x 10 ns to compress.
-  assert.equal(answer.result?.bytes, 30_030);
-  assert.equal(answer.atNs, MS + 400_000 + 2_002_000);
-});
-
-test('Without APIResponseCompression a large list is sent as it is.', () => {
-  const scenario = { featureGates: { APIResponseCompression: false } };
-  const t = new TestServers({ scenario, constants: costs({ encodeByteNs: 2, gzipByteNs: 10 }) });
-  for (let i = 0; i < 40; i++) t.store.put(t.object('pods', `default/p${i}`, { bytes: 5000 }));
-  const answer = t.send({ verb: 'list', resource: 'pods' });
-  t.until(S);
-  assert.equal(answer.result?.bytes, 200_200);
-  assert.equal(answer.atNs, MS + 400_000);
 });
 
 // --- Seats ---------------------------------------------------------------------------------------
@@ -367,17 +343,28 @@ test('A webhook that is slower than the request may take ends it with 504.', () 
   assert.deepEqual([answer.result?.code, answer.atNs], [504, 2 * S]);
 });
 
-test('Custom resources behind a conversion webhook wait for it after storage.', () => {
+test('A conversion webhook is called for each object that goes to etcd or comes from there.', () => {
   const conversion = { kind: 'conversion', resources: ['customresources'] } as const;
   const t = new TestServers({ scenario: { webhooks: [webhook('c', 30, conversion)] } });
-  t.store.put(t.object('customresources', 'default/x'));
-  const list = t.send({ verb: 'list', resource: 'customresources' });
-  const pods = t.send({ verb: 'list', resource: 'pods' });
+  for (const name of ['x', 'y']) t.store.put(t.object('customresources', `default/${name}`));
+  const resource = 'customresources';
+  const object = t.object(resource, 'other/z');
+  const answers = [
+    t.send({ verb: 'list', resource, namespace: 'default', consistency: 'exact' }),
+    t.send({ verb: 'list', resource, namespace: 'default', consistency: 'any' }),
+    t.send({ verb: 'create', resource, object }),
+    t.send({ verb: 'list', resource: 'pods' }),
+  ];
   t.until(S);
-  assert.deepEqual([list.atNs, list.result?.count, pods.atNs], [31 * MS, 1, MS]);
+  assert.deepEqual(
+    answers.map(({ atNs }) => Math.floor(atNs / (30 * MS))),
+    [2, 0, 2, 0],
+  );
   t.servers.setWebhookOutage('c', 'refused');
-  const failed = t.ask({ verb: 'list', resource: 'customresources' });
+  const failed = t.ask({ verb: 'list', resource, consistency: 'exact' });
   assert.deepEqual([failed.code, failed.items], [500, null]);
+  assert.equal(t.ask({ verb: 'create', resource, object: t.object(resource, 'a/b') }).code, 500);
+  assert.equal(t.ask({ verb: 'list', resource, consistency: 'any' }).count, 3);
 });
 
 test('Quotas are written for the pods that came together, and refuse what exceeds them.', () => {
@@ -406,7 +393,7 @@ test('Quotas are written for the pods that came together, and refuse what exceed
 
 test('Blocking audit writes one line after the other; batches hold nobody up.', () => {
   const took = (audit: 'log-blocking' | 'log-batch') => {
-    const constants = costs({ auditWriteNs: 10 * MS });
+    const constants = serverCosts({ auditWriteNs: 10 * MS });
     const t = withLease(new TestServers({ scenario: { audit }, constants }));
     const answers = [1, 2, 3].map(() => t.send(PUT));
     t.until(100 * S);
@@ -417,7 +404,7 @@ test('Blocking audit writes one line after the other; batches hold nobody up.', 
 });
 
 test('A log that is slower than its events drops what its buffer does not hold.', () => {
-  const constants = costs({ auditWriteNs: MS });
+  const constants = serverCosts({ auditWriteNs: MS });
   const t = withLease(new TestServers({ scenario: { audit: 'log-batch' }, constants }));
   t.send({ ...PUT, members: 9_000 });
   t.until(2 * S);
@@ -429,7 +416,7 @@ test('A log that is slower than its events drops what its buffer does not hold.'
 });
 
 test('A full audit buffer drops events.', () => {
-  const constants = costs({ auditWebhookWaitNs: S });
+  const constants = serverCosts({ auditWebhookWaitNs: S });
   const t = withLease(new TestServers({ scenario: { audit: 'webhook-batch' }, constants }));
   t.send({ ...PUT, members: 15_000 });
   t.until(10 * S);

@@ -1,5 +1,6 @@
 /** Replicas' storage over a real etcd, without the request path before it. Times are ms. */
 
+import { apiServerConstants } from '../../../models/apiserver/constants.ts';
 import { storageConstants } from '../../../models/apiserver/constants-storage.ts';
 import { ObjectStore } from '../../../models/apiserver/storage/object-store.ts';
 import {
@@ -44,6 +45,7 @@ const EVENTS_MEMBER = 'events-0';
 
 /** The CPU of one replica, which can be killed. */
 class TestCpu implements ReplicaCpu {
+  readonly hasFreeCore = true;
   readonly #host: Host;
   readonly #id: number;
 
@@ -137,7 +139,13 @@ function replicaOptions(
 export function openStorage(o: StorageBedOptions = {}): StorageBed {
   const servers = Array.from({ length: o.replicas ?? 1 }, (_, i) => `server-${i}`);
   const constants = new Constants(
-    [...machineConstants, ...networkConstants, ...etcdConstants, ...storageConstants],
+    [
+      ...machineConstants,
+      ...networkConstants,
+      ...etcdConstants,
+      ...apiServerConstants,
+      ...storageConstants,
+    ],
     o.constants ?? {},
   );
   const horizonNs = (o.horizon ?? 600_000) * MS;
@@ -241,6 +249,7 @@ export function watchOptions(sink: WatchSink, changes: Partial<WatchOptions> = {
     fieldSelector: null,
     sendInitialEvents: false,
     metadataOnly: false,
+    encoding: 'protobuf',
     allowBookmarks: false,
     deadlineNs: Infinity,
     members: 1,

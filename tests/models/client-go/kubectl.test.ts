@@ -259,4 +259,15 @@ test('a command with a mistake is told what is wrong', () => {
   assert.equal(problem('rollout restart deployment web'), null);
 });
 
+test('get asks for a Table, or for JSON where it prints whole objects', () => {
+  const encodingOf = (command: string) => {
+    const c = fakeCluster();
+    run(c, command);
+    return c.endpoint.calls[0].encoding;
+  };
+  const commands = ['get po', 'get po -o wide', 'get po -o yaml', 'get po -ojson', 'describe po'];
+  assert.deepEqual(commands.map(encodingOf), ['table', 'table', 'json', 'json', 'protobuf']);
+  assert.equal(encodingOf('get --raw /api/v1/pods'), 'json');
+});
+
 test.run();

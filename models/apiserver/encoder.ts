@@ -1,0 +1,72 @@
+/**
+ * What objects cost on their way to a client: CPU time, and bytes on the wire (kubernetes/
+ * apimachinery pkg/runtime/serializer, apiserver pkg/endpoints/handlers/response.go).
+ *
+ * One idea: fields cost, long strings hardly do. A built-in object is a struct that is walked,
+ * by generated code for protobuf and by reflection for JSON; a custom resource is maps, whose keys
+ * are sorted. A row of a Table is the metadata of its object, managedFields included, as JSON.
+ *
+ * Source: experiments/validation-api-server.
+ * *Left out:* CBOR, YAML; that JSON has the text of Secrets in base64; the cells of a Table.
+ */
+import type { Constants } from '../../src/core/index.ts';
+import { type Encoding, fieldBytes, METADATA_BYTES, type ResourceInfo } from '../objects/index.ts';
+
+/** Stored bytes of the smallest pod: less than that is a smaller struct too. */
+const STRUCT_BYTES = 1300;
+/** Of the fields of a built-in object, so much is managedFields and other metadata. */
+const METADATA_SHARE = 0.5;
+
+/** In all methods `bytes` are those of one object as it is stored. */
+export class Encoder {
+  readonly #structNs: number;
+  readonly #fieldByteNs: number;
+  readonly #textByteNs: number;
+  readonly #customByteNs: number;
+  readonly #jsonRatio: number;
+  readonly #jsonSizeRatio: number;
+  readonly #jsonEventByteNs: number;
+
+  constructor(constants: Constants) {
+    const get = (name: string) => constants.get(`apiserver.${name}`);
+    this.#structNs = get('encodeNs');
+    this.#fieldByteNs = get('encodeByteNs');
+    this.#textByteNs = get('encodeTextByteNs');
+    this.#customByteNs = get('customEncodeByteNs');
+    this.#jsonRatio = get('jsonEncodeRatio');
+    this.#jsonSizeRatio = get('jsonSizeRatio');
+    this.#jsonEventByteNs = get('jsonEventByteNs');
+  }
+
+  /** CPU of one object of an answer, garbage collection included. */
+  objectNs(info: ResourceInfo, encoding: Encoding, bytes: number): number {
+    const shown = shownBytes(info, encoding, bytes);
+    const fields = fieldBytes(info, shown);
+    const structNs = this.#structNs * Math.min(1, fields / STRUCT_BYTES);
+    if (info.encoding === 'json') return structNs * this.#jsonRatio + shown * this.#customByteNs;
+    const ns = structNs + fields * this.#fieldByteNs + (shown - fields) * this.#textByteNs;
+    return encoding === 'protobuf' ? ns : ns * this.#jsonRatio;
+  }
+
+  /** CPU of a watch event: JSON is read once more when it is put into one (`json.RawMessage`). */
+  eventNs(info: ResourceInfo, encoding: Encoding, bytes: number): number {
+    const ns = this.objectNs(info, encoding, bytes);
+    if (encoding === 'protobuf' && info.encoding === 'protobuf') return ns;
+    return ns + this.wireBytes(info, encoding, bytes) * this.#jsonEventByteNs;
+  }
+
+  /** Before compression. */
+  wireBytes(info: ResourceInfo, encoding: Encoding, bytes: number): number {
+    if (encoding === 'protobuf') return bytes;
+    const shown = shownBytes(info, encoding, bytes);
+    if (info.encoding === 'json') return shown;
+    return shown + Math.round(fieldBytes(info, shown) * (this.#jsonSizeRatio - 1));
+  }
+}
+
+function shownBytes(info: ResourceInfo, encoding: Encoding, bytes: number): number {
+  if (encoding !== 'table') return bytes;
+  // The lists of a custom resource are atomic as a rule: managedFields do not name their items.
+  const managed = info.encoding === 'json' ? 0 : fieldBytes(info, bytes) * METADATA_SHARE;
+  return Math.min(bytes, Math.max(METADATA_BYTES, Math.round(managed)));
+}

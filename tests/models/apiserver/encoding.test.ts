@@ -1,0 +1,55 @@
+/** Bytes and CPU time of answers, by hand. */
+import assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import type { Encoding, ResourceName } from '../../../models/objects/index.ts';
+import { serverCosts, TestServers } from '../../support/api-servers.ts';
+import { MS, S } from '../../support/scenario.ts';
+
+const test = suite('apiserver/encoding');
+
+const perByte = serverCosts({ encodeByteNs: 2, gzipByteNs: 10, listGarbageRatio: 0.25 });
+
+test('A large list is encoded by its bytes, and compressed above 128 KiB.', () => {
+  const t = new TestServers({ constants: perByte });
+  for (let i = 0; i < 40; i++) t.store.put(t.object('pods', `default/p${i}`, { bytes: 5000 }));
+  const answer = t.send({ verb: 'list', resource: 'pods' });
+  t.until(S);
+  // 200,200 bytes: 15 % of it is sent. 200,000 x 2 ns to encode, of which nobody waits for a
+  // quarter; 200,200 x 10 ns to compress.
+  assert.equal(answer.result?.bytes, 30_030);
+  assert.equal(answer.atNs, MS + 300_000 + 2_002_000);
+});
+
+test('Without APIResponseCompression a large list is sent as it is.', () => {
+  const scenario = { featureGates: { APIResponseCompression: false } };
+  const t = new TestServers({ scenario, constants: perByte });
+  for (let i = 0; i < 40; i++) t.store.put(t.object('pods', `default/p${i}`, { bytes: 5000 }));
+  const answer = t.send({ verb: 'list', resource: 'pods' });
+  t.until(S);
+  assert.equal(answer.result?.bytes, 200_200);
+  assert.equal(answer.atNs, MS + 300_000);
+});
+
+test('JSON is longer and dearer by its fields, not by its text; a Table has their metadata.', () => {
+  const prices = {
+    encodeByteNs: 2,
+    jsonEncodeRatio: 3,
+    jsonSizeRatio: 1.5,
+    customEncodeByteNs: 20,
+  };
+  const asked = (resource: ResourceName, encoding: Encoding) => {
+    const t = new TestServers({ constants: serverCosts(prices) });
+    t.store.put(t.object(resource, 'default/x', { bytes: 4000 }));
+    const answer = t.send({ verb: 'get', resource, path: 'default/x', encoding });
+    t.until(S);
+    return [answer.result!.bytes - 200, answer.atNs - MS];
+  };
+  assert.deepEqual(asked('pods', 'protobuf'), [4000, 8000]);
+  assert.deepEqual(asked('pods', 'json'), [6000, 24_000]);
+  assert.deepEqual(asked('pods', 'table'), [3000, 12_000]);
+  assert.deepEqual(asked('configmaps', 'json'), [4250, 3000]);
+  assert.deepEqual(asked('customresources', 'protobuf'), [4000, 80_000]);
+  assert.deepEqual(asked('customresources', 'table'), [500, 10_000]);
+});
+
+test.run();

@@ -1,0 +1,167 @@
+/**
+ * What requests cost a real kube-apiserver by kind of object, encoding and configuration, and the
+ * simulated one; the tables stand in the page beside the data.
+ */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { isClose } from '../../src/analyze/index.ts';
+import { countOf, quantileOf } from '../../src/metrics/index.ts';
+import { type MeasuredRow, measuredRows, type Repeated, repeated } from '../support/measured.ts';
+import { isTableAsWritten } from '../support/page-part.ts';
+import { resultOf } from '../support/result-of.ts';
+
+const test = suite('encodings and custom resources of a real kube-apiserver');
+const FOLDER = new URL('../../experiments/validation-api-server/', import.meta.url);
+
+/** How the load of a scenario says it; what is not here was measured for one constant each. */
+const LOADS: Readonly<Record<string, string>> = {
+  get: 'verb: get',
+  get0: 'verb: get, consistency: any',
+  bearer: 'verb: get, consistency: any',
+  list0: 'verb: list, consistency: any',
+  none0: 'verb: list, consistency: any, selects: 0%',
+  page: 'verb: list, limit: 500',
+  stream: 'verb: watch',
+  create: 'verb: create',
+  update: 'verb: update',
+  patch: 'verb: patch',
+};
+
+const KINDS: Readonly<Record<string, string>> = {
+  pod: 'Pod',
+  'running pod': 'Pod',
+  configmap: 'ConfigMap',
+  secret: 'Secret',
+  report: 'CustomResource',
+  route: 'CustomResource',
+};
+
+function serverOf({ with: extra, gzip }: MeasuredRow, resource: string): string {
+  const gates = `extraArgs: { feature-gates: "APIResponseCompression=${gzip === 'yes'}" }`;
+  if (extra === '') return gates;
+  if (extra.startsWith('log-')) return `${gates}, audit: ${extra}`;
+  if (/^(aes|secretbox)/.test(extra)) return `${gates}, encryption: ${extra}`;
+  const webhook = `name: hook, kind: ${extra}, resources: [${resource}], latency: 300us`;
+  return `${gates}, webhooks: [{ ${webhook} }]`;
+}
+
+function objectsOf({ kind, verb, objects, stored_bytes: bytes }: MeasuredRow): string {
+  const nodes = (count: string, more: string) =>
+    `nodeGroups: [{ name: node, count: ${count}, cpu: "64", memory: 1TiB, ${more} }]`;
+  if (kind === 'node') return nodes(objects, `objectSize: ${bytes}B`);
+  // Each real client had an object of its own; simulated ones draw theirs.
+  const copies = verb === 'update' || verb === 'patch' ? 5000 : objects;
+  const size = `size: ${bytes}B`;
+  const body = KINDS[kind] === 'Pod' ? `template: { cpu: 1m, memory: 1MiB, ${size} }` : size;
+  return `${nodes('1', 'kubelet: { maxPods: 20000 }')}
+  objects: [{ kind: ${KINDS[kind]}, name: base, copies: ${copies}, ${body} }]`;
+}
+
+/** With the load or without it. */
+function simulate(row: MeasuredRow, seconds: number, isLoaded: boolean) {
+  const { kind, verb, encoding, clients, watchers } = row;
+  const resource = `${(KINDS[kind] ?? 'Node').toLowerCase()}s`;
+  const what = `resource: ${resource}, encoding: ${encoding}`;
+  const size = verb === 'patch' ? 60 : row.stored_bytes;
+  const user = verb === 'bearer' ? 'system:serviceaccount:costs:default' : 'kubernetes-super-admin';
+  const asked = `{ name: asked, start: 1s, user: "${user}",
+      requests: { ${LOADS[verb]}, ${what}, clients: ${clients}, size: ${size}B } }`;
+  const watching = `{ name: watching, requests: { verb: watch, ${what}, clients: ${watchers} } }`;
+  const loads = watchers === '0' ? [asked] : [asked, watching];
+  const { metrics } = resultOf(`apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: measured }
+horizon: ${1 + seconds}s
+warmup: 1s
+etcd: { version: "3.6", members: 1, disk: { fsync: { constant: 30us } } }
+network: { bandwidth: 100Gbit/s }
+kubernetes:
+  version: "${verb === 'stream' ? '1.35' : '1.34'}"
+  controlPlane: { replicas: 1, cores: 2, memory: 24GiB }
+  kubeAPIServer: { ${serverOf(row, resource)} }
+  ${objectsOf(row)}
+  load: [${isLoaded ? loads.join(', ') : ''}]
+`);
+  const { counters, tallies } = metrics;
+  const waits = tallies.find(({ name }) => name === 'wavetank_load_request_duration_seconds');
+  const isServer = ({ process }: Record<string, string>) => process === 'kube-apiserver/0';
+  return {
+    cpuNs: countOf(counters, 'wavetank_cpu_used_nanoseconds_total', isServer),
+    answers: countOf(counters, 'wavetank_load_requests', ({ load }) => load === 'asked'),
+    p50Ms: waits === undefined ? Number.NaN : quantileOf(waits.perSegment[0], 0.5)! / 1e6,
+    events: countOf(counters, 'apiserver_watch_events_total', (of) => of.resource === resource),
+    dropped: countOf(counters, 'apiserver_terminated_watchers_total'),
+  };
+}
+
+/** CPU of one request, us: less what the cluster takes by itself, as the real one had no nodes. */
+function predictedUs({ first, of }: Repeated): number {
+  // Long enough that one list more or less does not count.
+  const seconds = Math.ceil(Math.min(10, 50 / of('per_s')));
+  const { cpuNs, answers } = simulate(first, seconds, true);
+  return (cpuNs - simulate(first, seconds, false).cpuNs) / answers / 1000;
+}
+
+const time = (us: number): string => (us / 1000).toPrecision(us < 1e6 ? 3 : 4);
+
+function nameOf({ verb, encoding, gzip, clients, watchers, with: extra }: MeasuredRow): string {
+  const watched = watchers !== '0' && `${clients} at a time, ${watchers} watchers`;
+  return [verb, encoding, gzip === 'yes' && 'gzip', watched, extra].filter(Boolean).join(', ');
+}
+
+/** Writes the table of the rows of this use, and returns predicted / measured of each. */
+function compare(use: string): { readonly name: string; readonly ratio: number }[] {
+  const rows = measuredRows(new URL('data/costs.csv', FOLDER));
+  const settings = repeated(
+    rows.filter((row) => row.use === use && row.verb in LOADS),
+    (row) => [row.kind, row.fill, row.objects, nameOf(row)].join(),
+  );
+  const compared = settings.map((setting) => {
+    const { first, of } = setting;
+    const predicted = predictedUs(setting);
+    const ratio = predicted / of('api_us');
+    const text = isClose(ratio) ? ratio.toFixed(2) : `**${ratio.toFixed(2)}**`;
+    const what = `${first.objects} ${first.kind}s | ${first.stored_bytes} | ${nameOf(first)}`;
+    const line = `| ${what} | ${time(predicted)} / ${time(of('api_us'))} | ${text} |`;
+    return { name: `${first.kind}: ${nameOf(first)}`, ratio, line };
+  });
+  const heads = '| objects | bytes of one | request | CPU, ms, predicted / measured | ratio |';
+  const lines = [heads, ...compared.map(({ line }) => line)];
+  isTableAsWritten(new URL('costs.md', FOLDER), use, 'tests/observed/costs.test.ts', lines);
+  return compared;
+}
+
+/** Off three times or more; the page says why. */
+const FAR_OFF = { fit: [], check: ['node: list0, table', 'route: list0, table'] };
+
+for (const [use, farOff] of Object.entries(FAR_OFF)) {
+  test(`three in four settings to ${use} are close enough; those far off are known`, () => {
+    const all = compare(use);
+    const close = all.filter(({ ratio }) => isClose(ratio)).length;
+    assert.ok(all.length >= 60 && close >= 0.75 * all.length, `${close} of ${all.length}`);
+    const far = all.filter(({ ratio }) => !(ratio > 1 / 3 && ratio < 3));
+    assert.deepEqual(
+      far.map(({ name }) => name),
+      farOff,
+    );
+  });
+}
+
+test('a server without a free core drops watchers where the real one does, and only there', () => {
+  const rows = measuredRows(new URL('data/busy.csv', FOLDER));
+  const lines = repeated(rows, nameOf).map(({ first, of }) => {
+    const { answers, p50Ms, events, dropped } = simulate(first, 4, true);
+    const [drops, reallyDrops] = [dropped, of('dropped')].map((n) => (n > 0 ? 'yes' : 'no'));
+    assert.equal(drops, reallyDrops, nameOf(first));
+    // Nor do they fall behind.
+    if (dropped === 0) assert.ok(events >= 0.9 * answers * of('watchers'), nameOf(first));
+    const writes = `${(answers / 4).toFixed(0)} / ${of('per_s').toFixed(0)}`;
+    const waits = `${p50Ms.toFixed(0)} / ${of('p50_ms').toFixed(0)}`;
+    return `| ${first.watchers} | ${first.clients} | ${writes} | ${waits} | ${drops} / ${reallyDrops} |`;
+  });
+  const heads = '| watchers | writers | writes a second | median wait, ms | watchers dropped |';
+  const page = new URL('costs.md', FOLDER);
+  isTableAsWritten(page, 'busy', 'tests/observed/costs.test.ts', [heads, ...lines]);
+});
+
+test.run();
