@@ -291,7 +291,9 @@ export class WatchableStore {
   /** Slow watchers have been sent the rows before `row`: in step now, or still behind. */
   settle(stream: WatchStream, count: number, row: number, minRevision: number): void {
     if (minRevision <= this.revision) {
-      addCohort(stream.unsynced, count, row, minRevision);
+      // A restored store has counted again through revisions that they knew of the one before.
+      const from = this.#isAnew ? stream.history.firstAfterRevision(minRevision - 1) : row;
+      addCohort(stream.unsynced, count, Math.max(row, from), minRevision);
       this.#sync.arm();
       return;
     }

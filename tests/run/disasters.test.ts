@@ -4,7 +4,8 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { meanOf, mergeHistograms } from '../../src/metrics/index.ts';
+import { countOf, meanOf, mergeHistograms } from '../../src/metrics/index.ts';
+import { resultOf } from '../support/result-of.ts';
 import {
   clusterOf,
   codesOf,
@@ -87,6 +88,21 @@ test('with the API servers left as they are controllers do not hear of what is c
   const late = ended.objects('deployments').filter(({ meta }) => meta.name === 'late');
   assert.equal(late.length, 1);
   assert.equal(pods(ended, 'late').length, 0);
+});
+
+test('a watch that comes back when the restored store has passed its revision hears nothing older', () => {
+  // The upgrade lets watches back off, and what fills the quota drives the revision on meanwhile.
+  const { metrics } = resultOf(`apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: fuzz }
+seed: 1798292062523-246
+kubernetes: { nodeGroups: [{ count: 7 }] }
+faults:
+  - { at: 21351ms, restoreSnapshot: etcd/all, age: 10m, restarts: none }
+  - { at: 20590ms, upgradeEtcd: 3.6 }
+randomFaults: [{ name: r0, mtbf: 28s, fillQuota: 100% }]
+`);
+  assert.ok(countOf(metrics.counters, 'apiserver_watch_cache_events_received_total') > 0);
 });
 
 /** Pods of an app whose containers serve at the end, whatever the API says. */
