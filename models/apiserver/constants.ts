@@ -131,10 +131,24 @@ export const apiServerConstants: readonly ConstantEntry[] = [
   ),
   entry('encodeTextByteNs', 0.3, 0.1, 1, 'fitted', `${LISTS}: a byte of a long string`),
   entry('customEncodeByteNs', 19, 3, 30, 'fitted', `${CUSTOM}: maps to JSON`),
-  ratio('jsonEncodeRatio', 2.5, 2, 4, `${LISTS}: CPU of JSON for that of protobuf`),
-  ratio('jsonSizeRatio', 1.4, 1.2, 1.8, `${LISTS}: bytes of JSON for a byte of protobuf's fields`),
+  ratio('jsonEncodeRatio', 2.5, 2, 4, 'fitted', `${LISTS}: CPU of JSON for that of protobuf`),
+  ratio(
+    'jsonSizeRatio',
+    1.4,
+    1.2,
+    1.8,
+    'fitted',
+    `${LISTS}: bytes of JSON for a byte of protobuf's fields`,
+  ),
   entry('jsonEventByteNs', 11, 5, 20, 'fitted', `${REAL}: streamed lists beside others, as JSON`),
-  ratio('listGarbageRatio', 0.28, 0.1, 0.4, `${LISTS}: CPU that nobody waits for, of all of it`),
+  ratio(
+    'listGarbageRatio',
+    0.28,
+    0.1,
+    0.4,
+    'fitted',
+    `${LISTS}: CPU that nobody waits for, of all of it`,
+  ),
   entry('sendByteNs', 2.6, 1, 4, 'fitted', `${LISTS}, watches: frames, TLS and write(2) of a byte`),
   entry(
     'gzipByteNs',
@@ -269,23 +283,10 @@ function entry(
   return { name: `apiserver.${name}`, value, unit: 'ns', low, high, mark, source };
 }
 
-function ratio(
-  name: string,
-  value: number,
-  low: number,
-  high: number,
-  source: string,
-): ConstantEntry {
-  return { name: `apiserver.${name}`, value, unit: 'ratio', low, high, mark: 'fitted', source };
+function ratio(...of: Parameters<typeof entry>): ConstantEntry {
+  return { ...entry(...of), unit: 'ratio' };
 }
 
-function bytes(
-  name: string,
-  value: number,
-  low: number,
-  high: number,
-  mark: ConstantEntry['mark'],
-  source: string,
-): ConstantEntry {
-  return { name: `apiserver.${name}`, value, unit: 'bytes', low, high, mark, source };
+function bytes(...of: Parameters<typeof entry>): ConstantEntry {
+  return { ...entry(...of), unit: 'bytes' };
 }

@@ -30,7 +30,8 @@ export class Workers {
 
   constructor(ctx: ModelContext, o: WorkersOptions) {
     this.#options = o;
-    this.#costNs = o.costNs ?? (() => ctx.constants.get('clientGo.syncNs'));
+    const usualNs = ctx.constants.get('clientGo.syncNs');
+    this.#costNs = o.costNs ?? (() => usualNs);
     this.#free = o.count;
     o.queue.onItem(() => this.#take());
     o.process.onStop(() => this.stop());

@@ -176,6 +176,6 @@ export function decodedBytes(
   storedBytes: number,
   ratio: number,
 ): number {
-  const fieldBytes = isText ? Math.min(storedBytes, objects * METADATA_BYTES) : storedBytes;
-  return storedBytes + (ratio - 1) * fieldBytes;
+  const fields = isText ? Math.min(storedBytes, objects * METADATA_BYTES) : storedBytes;
+  return storedBytes + (ratio - 1) * fields;
 }

@@ -6,7 +6,13 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { isClose } from '../../src/analyze/index.ts';
 import { countOf, quantileOf } from '../../src/metrics/index.ts';
-import { type MeasuredRow, measuredRows, type Repeated, repeated } from '../support/measured.ts';
+import {
+  type MeasuredRow,
+  measuredRows,
+  type Repeated,
+  ratioCell,
+  repeated,
+} from '../support/measured.ts';
 import { isTableAsWritten } from '../support/page-part.ts';
 import { resultOf } from '../support/result-of.ts';
 
@@ -120,9 +126,8 @@ function compare(use: string): { readonly name: string; readonly ratio: number }
     const { first, of } = setting;
     const predicted = predictedUs(setting);
     const ratio = predicted / of('api_us');
-    const text = isClose(ratio) ? ratio.toFixed(2) : `**${ratio.toFixed(2)}**`;
     const what = `${first.objects} ${first.kind}s | ${first.stored_bytes} | ${nameOf(first)}`;
-    const line = `| ${what} | ${time(predicted)} / ${time(of('api_us'))} | ${text} |`;
+    const line = `| ${what} | ${time(predicted)} / ${time(of('api_us'))} | ${ratioCell(ratio)} |`;
     return { name: `${first.kind}: ${nameOf(first)}`, ratio, line };
   });
   const heads = '| objects | bytes of one | request | CPU, ms, predicted / measured | ratio |';

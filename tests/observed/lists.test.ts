@@ -6,7 +6,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { isClose } from '../../src/analyze/index.ts';
 import { countOf, meanOf } from '../../src/metrics/index.ts';
-import { measuredRows, type Repeated, repeated } from '../support/measured.ts';
+import { measuredRows, type Repeated, ratioCell, repeated } from '../support/measured.ts';
 import { isTableAsWritten } from '../support/page-part.ts';
 import { resultOf } from '../support/result-of.ts';
 
@@ -53,9 +53,7 @@ kubernetes:
 }
 
 function beside(predicted: number, measured: number): string {
-  const ratio = predicted / measured;
-  const text = isClose(ratio) ? ratio.toFixed(2) : `**${ratio.toFixed(2)}**`;
-  return `${predicted.toFixed(0)} / ${measured.toFixed(0)} | ${text}`;
+  return `${predicted.toFixed(0)} / ${measured.toFixed(0)} | ${ratioCell(predicted / measured)}`;
 }
 
 test('its CPU time is predicted; the page has durations as well', () => {

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
 import { median } from 'simple-statistics';
+import { isClose } from '../../src/analyze/index.ts';
 
 export type MeasuredRow = Readonly<Record<string, string>>;
 
@@ -29,4 +30,9 @@ export function repeated(
     of: (...columns) =>
       median(group.map((row) => columns.reduce((sum, column) => sum + Number(row[column]), 0))),
   }));
+}
+
+/** Predicted / measured for a table: bold where it is not close enough. */
+export function ratioCell(ratio: number): string {
+  return isClose(ratio) ? ratio.toFixed(2) : `**${ratio.toFixed(2)}**`;
 }

@@ -357,9 +357,10 @@ test('A conversion webhook is called for each object that goes to etcd or comes 
   ];
   t.until(S);
   assert.deepEqual(
-    answers.map(({ atNs }) => Math.floor(atNs / (30 * MS))),
-    [2, 0, 2, 0],
+    answers.map(({ atNs }) => atNs),
+    [61 * MS, MS, 61 * MS, MS],
   );
+  assert.equal(answers[0].result?.count, 2);
   t.servers.setWebhookOutage('c', 'refused');
   const failed = t.ask({ verb: 'list', resource, consistency: 'exact' });
   assert.deepEqual([failed.code, failed.items], [500, null]);
