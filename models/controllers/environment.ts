@@ -20,6 +20,7 @@ import {
   type ApiCall,
   type ApiResult,
   type ClusterObserver,
+  changed,
   controllerOf,
   type KubeObject,
   pathOf,
@@ -199,12 +200,12 @@ export function withSpec<T extends KubeObject & { readonly spec: object }>(
   spec: Partial<T['spec']>,
 ): T {
   const next = withMeta(object, { generation: object.meta.generation + 1 });
-  return { ...next, spec: { ...object.spec, ...spec } };
+  return changed(next, { spec: changed(object.spec, spec) });
 }
 
 export function withStatus<T extends KubeObject & { readonly status: object }>(
   object: T,
   status: Partial<T['status']>,
 ): T {
-  return { ...object, resourceVersion: 0, status: { ...object.status, ...status } };
+  return changed(object, { resourceVersion: 0, status: changed(object.status, status) });
 }

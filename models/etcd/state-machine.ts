@@ -82,7 +82,8 @@ function putValue(shared: EtcdShared, row: number, index: number): number {
   const keyBytes = proposals.keyBytes[row];
   const valueBytes = proposals.valueBytes[row];
   const lease = proposals.lease[row];
-  const copies = proposals.count[row];
+  // As a double it would make one of every revision, an object of its own in each stored value.
+  const copies = proposals.count[row] | 0;
   if (lease !== 0 && !leases.isLive(lease)) return Result.notFound;
   keys.put(key, keyBytes, valueBytes, lease, copies);
   leases.attach(key, lease, keyBytes);

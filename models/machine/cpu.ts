@@ -386,14 +386,15 @@ export class Cpu {
   private moveToSharing(i: number): void {
     const { jobs, moved: job } = this;
     const at = i * FIELDS;
-    job.process = jobs[at + OWNER];
+    // Integers again, or all records would hold them as doubles from then on.
+    job.process = jobs[at + OWNER] | 0;
     job.leftNs = jobs[at + END] - this.sim.nowNs;
     job.waitedNs = jobs[at + WAITED];
     job.turnNs = this.ofTurn(job.process, jobs[at + TURNS_FROM]);
     job.order = jobs[at + ORDER];
-    job.doneType = jobs[at + TYPE];
-    job.a = jobs[at + A];
-    job.b = jobs[at + B];
+    job.doneType = jobs[at + TYPE] | 0;
+    job.a = jobs[at + A] | 0;
+    job.b = jobs[at + B] | 0;
     if (this.withdraw(i)) this.sharing.add(job);
   }
 
@@ -471,7 +472,7 @@ export class Cpu {
     const { jobs } = this;
     const at = i * FIELDS;
     const endNs = jobs[at + END];
-    const process = jobs[at + OWNER];
+    const process = jobs[at + OWNER] | 0;
     this.running--;
     this.meter.busy(endNs, this.running);
     this.meter.waited(process, jobs[at + WAITED]);

@@ -38,9 +38,12 @@ export interface SharingOwner {
 }
 
 interface Share {
+  readonly process: number;
   readonly weight: number;
   /** Quota in core-ns per period; Infinity = none. */
   readonly quotaNs: number;
+  /** It is among `busy`. */
+  isBusy: boolean;
   /** Does not run: stopped, or its machine is frozen. */
   held: boolean;
   heldSinceNs: number;
@@ -77,6 +80,8 @@ export class FluidSharing {
   private readonly meter: CpuMeter;
   private readonly owner: SharingOwner;
   private readonly shares: Share[] = [];
+  /** Those that have jobs, in the same order: mostly one or two of a host's many. */
+  private readonly busy: Share[] = [];
   private readonly wakeType: number;
   private wakeId: EventId = 0;
   private wakeAtNs = Infinity;
@@ -113,8 +118,10 @@ export class FluidSharing {
     assert(weight > 0, 'weight must be above 0');
     assert(turnNs > 0, 'a turn must be longer than 0 ns');
     this.shares.push({
+      process: this.shares.length,
       weight,
       quotaNs: quotaCores < this.cores ? quotaCores * this.periodNs : Infinity,
+      isBusy: false,
       held: false,
       heldSinceNs: 0,
       heldNs: 0,
@@ -155,6 +162,7 @@ export class FluidSharing {
     this.advance();
     const share = this.shares[job.process];
     if (share.heap.length === 0) share.virtualNs = 0;
+    if (!share.isBusy) this.enlist(share);
     const { pool } = this;
     const slot = pool.take();
     pool.order[slot] = job.order;
@@ -172,6 +180,14 @@ export class FluidSharing {
     if (!share.held) this.jobCount++;
   }
 
+  private enlist(share: Share): void {
+    const { busy } = this;
+    let at = busy.length;
+    for (; at > 0 && busy[at - 1].process > share.process; at--) busy[at] = busy[at - 1];
+    busy[at] = share;
+    share.isBusy = true;
+  }
+
   /** The job has a thread for so much work. */
   private run(share: Share, slot: number, turnNs: number): void {
     const { pool } = this;
@@ -184,7 +200,7 @@ export class FluidSharing {
 
   /** Threads that nobody goes on with are for the jobs that have waited longest. */
   private fillThreads(): void {
-    for (const share of this.shares) while (this.hasFreeThread(share)) this.runNext(share);
+    for (const share of this.busy) while (this.hasFreeThread(share)) this.runNext(share);
   }
 
   private hasFreeThread(share: Share): boolean {
@@ -192,7 +208,7 @@ export class FluidSharing {
   }
 
   private hasThreadForWaiting(): boolean {
-    for (const share of this.shares) if (!share.held && this.hasFreeThread(share)) return true;
+    for (const share of this.busy) if (!share.held && this.hasFreeThread(share)) return true;
     return false;
   }
 
@@ -255,7 +271,7 @@ export class FluidSharing {
    */
   plan(): void {
     this.advance();
-    for (let p = 0; p < this.shares.length; p++) this.finishDone(p);
+    this.finishAllDone();
     if (this.mayLeave()) {
       this.leave();
       return;
@@ -277,7 +293,7 @@ export class FluidSharing {
     if (elapsedNs === 0) return;
     this.updatedNs = this.sim.nowNs;
     if (this.jobCount === 0) return;
-    for (const share of this.shares) {
+    for (const share of this.busy) {
       if (share.rate === 0) continue;
       share.virtualNs += elapsedNs * share.rate;
       if (share.quotaNs !== Infinity) {
@@ -286,13 +302,25 @@ export class FluidSharing {
     }
   }
 
-  private finishDone(process: number): void {
-    const share = this.shares[process];
+  /** Processes that are left without a job are not busy any more. */
+  private finishAllDone(): void {
+    const { busy } = this;
+    let count = 0;
+    for (const share of busy) {
+      this.finishDone(share);
+      share.isBusy = jobsOf(share) > 0;
+      if (share.isBusy) busy[count++] = share;
+      else share.rate = 0;
+    }
+    while (busy.length > count) busy.pop();
+  }
+
+  private finishDone(share: Share): void {
     if (share.held) return;
     const doneBy = share.virtualNs + EPSILON_NS;
     while (share.heap.length > 0 && this.pool.virtualEnd[share.heap[0]] <= doneBy) {
       if (this.pool.rest[share.heap[0]] > 0) this.endTurn(share);
-      else this.handBack(process, share, 0);
+      else this.handBack(share, 0);
     }
   }
 
@@ -304,7 +332,7 @@ export class FluidSharing {
   }
 
   /** Takes the first job out and gives it back with `leftNs` of work. */
-  private handBack(process: number, share: Share, leftNs: number): void {
+  private handBack(share: Share, leftNs: number): void {
     const slot = this.pool.pop(share.heap);
     this.jobCount--;
     this.pool.give(slot);
@@ -312,7 +340,7 @@ export class FluidSharing {
     const heldNs = this.heldTotalNs(share) - this.pool.heldAtEntryNs[slot];
     const hereNs = this.sim.nowNs - this.pool.enteredNs[slot] - heldNs;
     const { record } = this;
-    record.process = process;
+    record.process = share.process;
     record.leftNs = leftNs;
     record.waitedNs = Math.max(0, Math.round(hereNs - (this.pool.work[slot] - leftNs)));
     record.turnNs = turnLeftNs < share.turnNs ? share.turnNs - turnLeftNs : 0;
@@ -333,7 +361,7 @@ export class FluidSharing {
    */
   private mayLeave(): boolean {
     if (this.jobCount > this.cores >> 1) return false;
-    for (const share of this.shares) {
+    for (const share of this.busy) {
       if (!share.held && share.quotaNs !== Infinity && share.heap.length > 0) return false;
     }
     return true;
@@ -351,19 +379,18 @@ export class FluidSharing {
   }
 
   private drain(): void {
-    for (let p = 0; p < this.shares.length; p++) {
-      const share = this.shares[p];
+    for (const share of this.busy) {
       if (share.held) continue;
       while (share.heap.length > 0) {
         const leftNs = Math.ceil(this.leftOf(share, share.heap[0]) - EPSILON_NS);
-        this.handBack(p, share, Math.max(leftNs, 0));
+        this.handBack(share, Math.max(leftNs, 0));
       }
     }
   }
 
   private refill(): void {
     const nowNs = this.sim.nowNs;
-    for (const share of this.shares) {
+    for (const share of this.busy) {
       if (share.quotaNs === Infinity || share.held || share.heap.length === 0) continue;
       if (nowNs < share.periodEndNs) continue;
       share.periodEndNs = nowNs + this.periodNs;
@@ -374,7 +401,7 @@ export class FluidSharing {
   /** Hands out the cores by weight; whoever has fewer jobs than its part gets one core a job. */
   private fillWater(): void {
     let jobs = 0;
-    for (const share of this.shares) {
+    for (const share of this.busy) {
       const n = share.heap.length;
       const hasBudget = share.quotaNs === Infinity || share.budgetNs > EPSILON_NS;
       share.rate = n > 0 && !share.held && hasBudget ? 1 : 0;
@@ -384,7 +411,7 @@ export class FluidSharing {
     if (jobs < this.cores) return;
     let cores = this.cores;
     let weights = 0;
-    for (const share of this.shares) {
+    for (const share of this.busy) {
       if (share.rate === 0) continue;
       // -1 marks a process whose part is still open.
       share.rate = -1;
@@ -393,7 +420,7 @@ export class FluidSharing {
     for (let again = true; again; ) {
       again = false;
       const perWeight = cores / weights;
-      for (const share of this.shares) {
+      for (const share of this.busy) {
         if (share.rate >= 0 || share.heap.length > perWeight * share.weight) continue;
         share.rate = 1;
         cores -= share.heap.length;
@@ -402,7 +429,7 @@ export class FluidSharing {
       }
     }
     const perWeight = cores / weights;
-    for (const share of this.shares) {
+    for (const share of this.busy) {
       if (share.rate < 0) share.rate = (perWeight * share.weight) / share.heap.length;
     }
   }
@@ -410,7 +437,7 @@ export class FluidSharing {
   private nextChangeNs(): number {
     const nowNs = this.sim.nowNs;
     let nextNs = Infinity;
-    for (const share of this.shares) {
+    for (const share of this.busy) {
       if (share.heap.length === 0 || share.held) continue;
       if (share.rate === 0) {
         if (share.periodEndNs < nextNs) nextNs = share.periodEndNs;
@@ -437,7 +464,7 @@ export class FluidSharing {
 
   private measure(): void {
     let cores = 0;
-    for (const share of this.shares) {
+    for (const share of this.busy) {
       if (share.rate > 0) cores += share.rate * share.heap.length;
     }
     this.measured = true;

@@ -42,9 +42,14 @@ export function withPodStatus(pod: Pod, change: Partial<PodStatus>): Pod {
   return podVersion(pod, { status: changedStatus(pod.status, change) });
 }
 
+/** As `{ ...object, ...change }`; copies of copies share their hidden class. */
+export function changed<T extends object, C extends object>(object: T, change: C): T & C {
+  return Object.assign({}, object, change);
+}
+
 export function withMeta<T extends KubeObject>(object: T, change: Partial<ObjectMeta>): T {
   const meta = new Meta(object.meta, change);
-  if (!isPod(object)) return { ...object, resourceVersion: 0, meta };
+  if (!isPod(object)) return changed(object, { resourceVersion: 0, meta });
   return podVersion(object, { meta }) as T & Pod; // A version of a pod is a pod.
 }
 
