@@ -13,8 +13,10 @@ export class ChangeEvent implements WatchEvent {
   readonly initialEventsEnd: boolean;
   readonly reason = '';
   readonly copies: number;
-  /** Bit i: replica i has encoded the change. */
+  /** Bit i: replica i has encoded the change as it is stored. */
   encodedBy = 0;
+  /** The same of other forms, which few ask for. */
+  otherForms: Map<string, number> | null = null;
   next: ChangeEvent | null = null;
 
   constructor(
@@ -63,11 +65,15 @@ export function makeEvent(
   return new ChangeEvent(type, object, resourceVersion, initialEventsEnd, 1);
 }
 
-/** True the first time that this replica asks, of a change that has events: it has to encode it. */
-export function encodesFirst(event: KeyEvent, replica: number): boolean {
+/**
+ * True the first time that this replica asks for a change in a form ('': as it is stored): it has
+ * to encode it (pkg/storage/cacher/caching_object.go `CacheEncode`). The change has events.
+ */
+export function encodesFirst(event: KeyEvent, replica: number, form: string): boolean {
   const view = event.view as ChangeEvent;
   const bit = 1 << (replica & 31);
-  if ((view.encodedBy & bit) !== 0) return false;
-  view.encodedBy |= bit;
-  return true;
+  const by = form === '' ? view.encodedBy : (view.otherForms?.get(form) ?? 0);
+  if (form === '') view.encodedBy = by | bit;
+  else view.otherForms = (view.otherForms ?? new Map()).set(form, by | bit);
+  return (by & bit) === 0;
 }

@@ -202,10 +202,15 @@ export class CacheWatcher implements CacheWatch {
   /** What the first of several members encodes, the others share: CPU of a member, on average. */
   #onceNs(event: WatchEvent, source: KeyEvent): number {
     if (event.object === null) return 0;
-    // Nobody shares an encoding other than the usual one here.
-    const isUsual = !this.#metadataOnly && this.#encoding === 'protobuf';
-    if (isUsual && !encodesFirst(source, this.#host.replica)) return 0;
+    if (!encodesFirst(source, this.#host.replica, this.#form)) return 0;
     return (this.#encodeNs(event.object) * source.copies) / this.members;
+  }
+
+  /** Watchers of one form share what is encoded. */
+  get #form(): string {
+    if (this.#metadataOnly) return 'metadata';
+    const isAsStored = this.#encoding === 'protobuf' || this.#encoding === this.#host.info.encoding;
+    return isAsStored ? '' : this.#encoding;
   }
 
   #encodeNs(object: KubeObject): number {

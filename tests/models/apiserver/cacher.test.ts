@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { suite } from 'uvu';
-import type { KubeObject } from '../../../models/objects/index.ts';
+import type { Encoding, KubeObject } from '../../../models/objects/index.ts';
 import { matches, selectorOf } from '../../../models/objects/index.ts';
 import { ObjectLog, textOf } from '../../oracles/object-log.ts';
 import {
@@ -419,6 +419,29 @@ test('a watch of a hundred members costs what a hundred watches cost, and encode
   assert.ok(Math.abs(single - (eachNs + onceNs)) < 1, `${single}`);
   assert.ok(Math.abs(hundred - (100 * eachNs + onceNs)) < 1, `${hundred}`);
   assert.ok(Math.abs(cohort - hundred) < 1, `${cohort}`);
+});
+
+test('watches of JSON share their encoding with each other, and not with those of protobuf', () => {
+  const costOf = (...encodings: Encoding[]): number => {
+    const bed = openStorage({ preload: [configMap(uids(), 'a/one')], compaction: 0 });
+    const maps = bed.storages[0].of('configmaps');
+    bed.to(1000);
+    const resourceVersion = bed.etcd.shared.keys.revision;
+    for (const encoding of encodings)
+      maps.watch(
+        watchOptions(new TestSink(), { resourceVersion, encoding }),
+        new Answer().accepted,
+      );
+    bed.to(1200);
+    const before = bed.cpuNs(0);
+    maps.update('a/one', NO_CONDITIONS, touch, ANY, new Answer().done);
+    bed.to(1900);
+    return bed.cpuNs(0) - before;
+  };
+  const first = costOf('json') - costOf();
+  assert.equal(costOf('protobuf', 'json') - costOf('protobuf'), first);
+  // Dispatch 350 ns, 22 us, and its bytes at 2.6 ns: 1040, and 0.4 more of the 500 of fields.
+  assert.equal(costOf('json', 'json') - costOf('json'), Math.round(22_350 + 1240 * 2.6));
 });
 
 test('without a leader for long every cache begins anew, and is ready when there is one', () => {
