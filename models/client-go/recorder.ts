@@ -192,10 +192,10 @@ export class Recorder implements EventRecorder {
     });
   }
 
-  /** Refusals are final; where nobody answered, or the server failed, it is tried again. */
+  /** event.go recordEvent: any status is final; only where nobody answered it is tried again. */
   #sent(item: Item, result: ApiResult): void {
     item.tries++;
-    const isFinal = isSuccess(result) || (result.code >= 400 && result.code < 500);
+    const isFinal = result.code !== 0;
     if (result.code === 404 && item.isRepeat) {
       item.isRepeat = false;
       this.#send();

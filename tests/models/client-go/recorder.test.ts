@@ -7,8 +7,8 @@ import { status } from '../../support/fake-store.ts';
 const test = suite('event recorders');
 const S = 1e9;
 
-function recording(c: FakeCluster) {
-  const client = c.library.client(c.clientOptions('kube-scheduler/events'));
+function recording(c: FakeCluster, timeoutNs = Infinity) {
+  const client = c.library.client(c.clientOptions('kube-scheduler/events', { timeoutNs }));
   const recorder = c.library.recorder(client);
   const objects = Array.from({ length: 2000 }, (_, i) => ({
     resource: 'configmaps' as const,
@@ -85,17 +85,18 @@ test('beyond 1000 that wait events are lost', () => {
 
 test('where nobody answers it is tried 12 times, 10 s apart, the first pause shorter', () => {
   const c = fakeCluster();
-  const { recorder, objects } = recording(c);
+  const { recorder, objects } = recording(c, S);
   const times: number[] = [];
   c.endpoint.intercept = () => {
     times.push(c.sim.nowNs / S);
-    return status(503, 'ServiceUnavailable');
+    return 'never';
   };
   recorder.record(objects[0], 'Created');
   c.run(600 * S);
   assert.equal(times.length, 12);
-  assert.ok(times[1] - times[0] < 10.1);
-  for (let i = 2; i < 12; i++) assert.ok(Math.abs(times[i] - times[i - 1] - 10) < 0.01);
+  // Each try takes the client's timeout of 1 s.
+  assert.ok(times[1] - times[0] < 11.1);
+  for (let i = 2; i < 12; i++) assert.ok(Math.abs(times[i] - times[i - 1] - 11) < 0.01);
 });
 
 test('a refusal is final', () => {
@@ -119,6 +120,17 @@ test('an event that has expired is created anew', () => {
     events().map((e) => e.count),
     [2],
   );
+});
+
+test('an error of the server is final too, and holds up no event behind it', () => {
+  const c = fakeCluster();
+  const { recorder, objects } = recording(c);
+  c.endpoint.intercept = () => status(500, 'InternalError');
+  for (const object of objects.slice(0, 3)) recorder.record(object, 'Created');
+  c.run(S);
+  assert.equal(c.endpoint.calls.length, 3);
+  c.run(600 * S);
+  assert.equal(c.endpoint.calls.length, 3);
 });
 
 test.run();
