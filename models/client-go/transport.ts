@@ -18,7 +18,6 @@ import {
   type ApiResult,
   type ClusterObserver,
   silentObserver,
-  type WatchEvent,
 } from '../objects/index.ts';
 import type { ClientState } from './client-state.ts';
 import { Dialer, type DialerHost, type NotConnected } from './dialer.ts';
@@ -26,7 +25,8 @@ import { EndpointPort } from './endpoint-port.ts';
 import { HttpConnection } from './http-connection.ts';
 import { type Ending, Ledger } from './ledger.ts';
 import { LoadBalancer, type LoadBalancerOptions } from './load-balancer.ts';
-import { ApiRequest, type Batch, type RequestState, type WatchHandler } from './request.ts';
+import { tellAnswer, tellCall, tellEvents } from './messages.ts';
+import { ApiRequest, type Batch, type WatchHandler } from './request.ts';
 import { isSuccess, type NoAnswer, noAnswer } from './results.ts';
 import { Timeouts } from './timeouts.ts';
 import type { TransportEvents } from './transport-events.ts';
@@ -99,6 +99,7 @@ export class Transport implements DialerHost, TransportEvents {
   readonly #deliverType: number;
   readonly #batchType: number;
   readonly #retryType: number;
+  readonly #lateType: number;
   readonly #dialType: number;
   readonly #timeoutType: number;
 
@@ -137,6 +138,7 @@ export class Transport implements DialerHost, TransportEvents {
     this.#deliverType = request('deliver', (r) => this.#finish(r, r.result!));
     this.#batchType = request('batch', (r) => this.#batch(r));
     this.#retryType = request('retry', (r) => this.#again(r));
+    this.#lateType = request('late', (r) => this.#timedOut(r));
     this.windowType = request('window', (r) => r.served?.resume());
     const connection = (name: string, handle: (c: HttpConnection) => void) =>
       sim.eventType(`client-go/${name}`, (slot, index) => {
@@ -325,7 +327,7 @@ export class Transport implements DialerHost, TransportEvents {
 
   #connect(r: ApiRequest): void {
     const { timeoutNs } = r.client.kind;
-    if (timeoutNs !== Infinity && r.watch === null) {
+    if (timeoutNs !== Infinity && r.watch === null && r.attempts === 0) {
       r.deadlineNs = this.#timeoutsOf(timeoutNs).set(r.slot, r.generation);
     }
     r.sentNs = this.sim.nowNs;
@@ -336,11 +338,7 @@ export class Transport implements DialerHost, TransportEvents {
     const connection = r.http;
     if (connection === null || connection.isOrphan) return;
     const { endpoint } = connection.port;
-    const about = r.call.aboutUid;
-    if (about !== undefined && this.#observer.wantsMessages(about)) {
-      const text = `${r.call.verb} ${r.call.resource}${slash(r.call.subresource)}`;
-      this.#observer.message(r.client.name, endpoint.name, text, this.sim.nowNs, about);
-    }
+    if (this.#isObserved) tellCall(this.#observer, r, this.sim.nowNs);
     r.served = endpoint.handle(r);
   }
 
@@ -353,11 +351,7 @@ export class Transport implements DialerHost, TransportEvents {
       const tookNs = this.sim.nowNs - r.sentNs;
       client.kind.metrics.answered(call.verb, result.code, tookNs, call.members ?? 1);
     }
-    const about = call.aboutUid;
-    if (about !== undefined && this.#observer.wantsMessages(about)) {
-      const { name } = http.port.endpoint;
-      this.#observer.message(name, client.name, `${result.code}`, this.sim.nowNs, about);
-    }
+    if (this.#isObserved) tellAnswer(this.#observer, r, result.code, this.sim.nowNs);
     if (r.watch !== null && isSuccess(result)) {
       r.state = 'open';
       r.watch.onOpen(result);
@@ -391,17 +385,8 @@ export class Transport implements DialerHost, TransportEvents {
       watch.onEnd(batch);
       return;
     }
-    if (this.#isObserved) this.#tellEvents(r, batch.events);
+    if (this.#isObserved) tellEvents(this.#observer, r, batch.events, this.sim.nowNs);
     r.hand(r.watch, batch.events, batch.bytes);
-  }
-
-  #tellEvents(r: ApiRequest, events: readonly WatchEvent[]): void {
-    for (const { type, object } of events) {
-      if (object === null || !this.#observer.wantsMessages(object.meta.uid)) continue;
-      const from = r.http?.port.endpoint.name ?? '';
-      const text = `${type} ${object.resource}`;
-      this.#observer.message(from, r.client.name, text, this.sim.nowNs, object.meta.uid);
-    }
   }
 
   #sleep(r: ApiRequest, seconds: number): void {
@@ -410,13 +395,20 @@ export class Transport implements DialerHost, TransportEvents {
     this.sim.schedule(delayNs, this.#retryType, r.slot, r.generation);
   }
 
-  /** A retry is a request of its own: what the server may still say to the last one is void. */
+  /**
+   * A retry is a request of its own: what the server may still say to the last one is void. The
+   * deadline is that of the first try (rest/request.go `request`: one context for all).
+   */
   #again(r: ApiRequest): void {
     this.#leave(r, 'retried', r.result?.code);
     const next = new ApiRequest(this, r.client, r.call, r.startNs, r);
     next.attempts = r.attempts + 1;
+    next.deadlineNs = r.deadlineNs;
+    next.sentNs = r.sentNs;
     r.successor = next;
     this.#throttle(next);
+    if (next.deadlineNs === Infinity) return;
+    this.sim.scheduleAt(next.deadlineNs, this.#lateType, next.slot, next.generation);
   }
 
   #fail(r: ApiRequest, reason: NoAnswer): void {
@@ -450,12 +442,14 @@ export class Transport implements DialerHost, TransportEvents {
   #expire(index: number): void {
     this.#timeouts[index].expire(
       (slot, generation) => isWaiting(this.#at(slot, generation)),
-      (slot, generation) => {
-        const r = this.#at(slot, generation)!;
-        r.http?.cancel(r);
-        this.#fail(r, 'ClientTimeout');
-      },
+      (slot, generation) => this.#timedOut(this.#at(slot, generation)!),
     );
+  }
+
+  #timedOut(r: ApiRequest): void {
+    r.http?.cancel(r);
+    if (r.state === 'dialing' || r.state === 'sent') this.#fail(r, 'ClientTimeout');
+    else if (isWaiting(r)) this.#finish(r, noAnswer('ClientTimeout'));
   }
 
   // --- Slots -----------------------------------------------------------------------------------
@@ -489,10 +483,5 @@ export class Transport implements DialerHost, TransportEvents {
 }
 
 function isWaiting(r: ApiRequest | null): boolean {
-  const waiting: readonly RequestState[] = ['dialing', 'sent'];
-  return r !== null && waiting.includes(r.state);
-}
-
-function slash(subresource: string | undefined): string {
-  return subresource ? `/${subresource}` : '';
+  return r !== null && r.state !== 'answered';
 }

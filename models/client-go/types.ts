@@ -24,7 +24,7 @@ export interface ClientOptions {
   /** Queries per second of the client's own token bucket; Infinity = none. */
   readonly qps: number;
   readonly burst: number;
-  /** Timeout of a whole request, retries apart; Infinity = none. */
+  /** Timeout of a whole request, its retries included; Infinity = none. */
   readonly timeoutNs: number;
   /**
    * Address of the API servers: one name, or several for a client-side list. 'loadBalancer' where

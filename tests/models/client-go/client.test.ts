@@ -104,6 +104,29 @@ test('429 with Retry-After is tried ten more times, without jitter', () => {
   assert.deepEqual(log, [[10_013, 429, 'TooManyRequests']]);
 });
 
+test('the timeout of a client is for all tries of a call together', () => {
+  for (const last of [status(429, 'TooManyRequests', 4), 'never'] as const) {
+    const c = fakeCluster();
+    c.endpoint.intercept = () =>
+      c.endpoint.calls.length < 3 ? status(429, 'TooManyRequests', 4) : last;
+    const { log } = calls(c, { timeoutNs: 10 * S }, 1);
+    c.run(60 * S);
+    // Tries at 0, 4 and 8 s; at 10 s the third waits for its answer, or for the fourth.
+    assert.equal(c.endpoint.calls.length, 3);
+    assert.deepEqual(log, [[10_000, 0, 'ClientTimeout']]);
+    assert.equal(c.library.transport.openRequests, 0);
+  }
+});
+
+test('a Retry-After beyond the timeout of its client is not waited for', () => {
+  const c = fakeCluster();
+  c.endpoint.intercept = () => status(429, 'TooManyRequests', 8);
+  const { log } = calls(c, { timeoutNs: 5 * S }, 1);
+  c.run(100 * S);
+  assert.equal(c.endpoint.calls.length, 1);
+  assert.deepEqual(log, [[5000, 0, 'ClientTimeout']]);
+});
+
 test('an error without Retry-After is handed over at once', () => {
   const c = fakeCluster();
   c.endpoint.intercept = () => status(500, 'InternalError');
