@@ -20,7 +20,7 @@ import type { ServedWatch } from '../objects/index.ts';
 import type { Dialer } from './dialer.ts';
 import type { EndpointPort } from './endpoint-port.ts';
 import type { ApiRequest } from './request.ts';
-import type { TransportEvents } from './transport-events.ts';
+import type { Loss, TransportEvents } from './transport-events.ts';
 
 export class HttpConnection {
   /** Its number among all connections ever: what the server sees. */
@@ -189,7 +189,7 @@ export class HttpConnection {
   deadlinePassed(): void {
     if (this.#events.sim.nowNs < this.#deadNs) return;
     if (!this.isUp) this.#tellServer();
-    else if (this.#cutNs >= 0 || this.port.isFrozen) this.lose();
+    else if (this.#cutNs >= 0 || this.port.isFrozen) this.lose('PingFailed');
   }
 
   /** TCP sends again what waited. */
@@ -221,8 +221,8 @@ export class HttpConnection {
   }
 
   /** The client's side is gone: whatever was on it fails. */
-  lose(): void {
-    this.#end((request) => this.#events.onLost(request));
+  lose(how: Loss = 'Reset'): void {
+    this.#end((request) => this.#events.onLost(request, how));
   }
 
   /** The client closes it; nothing is answered any more. */

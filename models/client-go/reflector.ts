@@ -161,19 +161,24 @@ export class ListWatcher implements Reflector, WatchHandler {
     if (changes.length > 0) this.#hand(changes);
   }
 
-  onEnd(_reason: string): void {
+  /**
+   * A failed ping ("http2: client connection lost") is no end of file but an error of the watch:
+   * apimachinery pkg/watch/streamwatcher.go `receive`.
+   */
+  onEnd(reason: string): void {
     this.#opened = null;
+    const isError = reason === 'PingFailed';
     const { process } = this.#parts;
     if (process?.isFrozen === true) {
       // It will see the end when it goes on.
-      this.#watchOnly = this.#state === 'watching';
+      this.#watchOnly = this.#state === 'watching' && !isError;
       this.#state = 'sleeping';
       process.defer(this.#library.reflectorType, this.#index, this.#life);
       return;
     }
     const { nowNs } = this.#library.ctx.sim;
     const short = nowNs - this.#openedNs < SHORT_WATCH_NS && this.#eventCount === 0;
-    if (short) this.#sleep(false);
+    if (short || isError) this.#sleep(false);
     else if (this.#state === 'streaming') this.#list();
     else this.#watch(false);
   }

@@ -41,7 +41,7 @@ export interface WatchHandler {
   /** Before `onEvents`: it is to `read` so many bytes, now or later. Absent: they are read now. */
   onBytes?(bytes: number, body: ResponseBody): void;
   onEvents(events: readonly WatchEvent[]): void;
-  /** The server ended it; 'Reset': the connection is gone. */
+  /** The server ended it; 'Reset' or 'PingFailed': the connection is gone. */
   onEnd(reason: string): void;
 }
 

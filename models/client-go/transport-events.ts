@@ -3,6 +3,9 @@ import type { Simulation } from '../../src/core/index.ts';
 import type { HttpConnection } from './http-connection.ts';
 import type { ApiRequest } from './request.ts';
 
+/** Calls fail alike; of a watch only a reset looks like an ordinary end. */
+export type Loss = 'Reset' | 'PingFailed';
+
 export interface TransportEvents {
   readonly sim: Simulation;
   readonly readIdleNs: number;
@@ -14,7 +17,7 @@ export interface TransportEvents {
   readonly healType: number;
   readonly resetType: number;
   /** The connection of a request is gone. */
-  onLost(request: ApiRequest): void;
+  onLost(request: ApiRequest, how: Loss): void;
   /** The client closed it: nobody waits for the request. */
   onDropped(request: ApiRequest): void;
   onReleased(connection: HttpConnection): void;

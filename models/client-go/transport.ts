@@ -29,7 +29,7 @@ import { tellAnswer, tellCall, tellEvents } from './messages.ts';
 import { ApiRequest, type Batch, type WatchHandler } from './request.ts';
 import { isSuccess, type NoAnswer, noAnswer } from './results.ts';
 import { Timeouts } from './timeouts.ts';
-import type { TransportEvents } from './transport-events.ts';
+import type { Loss, TransportEvents } from './transport-events.ts';
 import { hearBookmark } from './watch-order.ts';
 
 /** client-go rest/with_retry.go: maxRetries. */
@@ -292,18 +292,18 @@ export class Transport implements DialerHost, TransportEvents {
     this.#fail(r, reason);
   }
 
-  onLost(r: ApiRequest): void {
+  onLost(r: ApiRequest, how: Loss): void {
     if (r.state === 'open') {
       const { watch } = r;
       hearBookmark(r);
       this.#leave(r, 'ended');
-      watch?.onEnd('Reset');
+      watch?.onEnd(how);
     } else if (r.state === 'sent') this.#fail(r, 'Reset');
   }
 
   onDropped(r: ApiRequest): void {
     if (r.client.isStopped) this.#leave(r, 'dropped');
-    else this.onLost(r);
+    else this.onLost(r, 'Reset');
   }
 
   onReleased(connection: HttpConnection): void {

@@ -416,4 +416,20 @@ test('a version that the server has not reached yet is as good as one that it ha
   );
 });
 
+test('a watch whose connection fails its ping is followed by a list, not by another watch', () => {
+  const c = fakeCluster();
+  const { factory } = informed(c);
+  factory.start(false);
+  c.run(10 * S);
+  const [a, b] = [c.network.host('control-plane'), c.network.host('kube-apiserver/0')];
+  const cut = c.network.partition([a], [b], { mode: 'blackhole' });
+  // The ping fails 45 s after the last frame.
+  c.at(46 * S, () => c.network.heal(cut));
+  c.run(60 * S);
+  assert.deepEqual(
+    c.endpoint.calls.map((call) => `${call.verb} ${call.consistency ?? ''}`),
+    ['list any', 'watch ', 'list notOlderThan', 'watch '],
+  );
+});
+
 test.run();
