@@ -16,14 +16,9 @@ export interface OpenedWatch {
 
 /** What reflectors need beside `ApiClient`. */
 export interface LibraryClient extends ApiClient {
-  watch(call: ApiCall, handler: WatchHandler, how: WatchOpening): OpenedWatch;
+  /** `preloaded`: it has been there since before the start. */
+  watch(call: ApiCall, handler: WatchHandler, preloaded: boolean): OpenedWatch;
 }
-
-/**
- * limited: as any call. unlimited: past the rate limit, for a member of a cohort that has a bucket
- * of its own. preloaded: it has been there since before the start.
- */
-export type WatchOpening = 'limited' | 'unlimited' | 'preloaded';
 
 class Pending implements PendingCall {
   result: ApiResult | null = null;
@@ -89,11 +84,11 @@ export class Client implements LibraryClient {
     return pending;
   }
 
-  watch(call: ApiCall, watch: WatchHandler, how: WatchOpening): OpenedWatch {
+  watch(call: ApiCall, watch: WatchHandler, preloaded: boolean): OpenedWatch {
     const to = { done: null, tag: 0, watch };
-    return how === 'preloaded'
+    return preloaded
       ? this.#transport.preload(this.#state, call, to)
-      : this.#transport.submit(this.#state, call, to, how === 'limited');
+      : this.#transport.submit(this.#state, call, to);
   }
 
   closeConnections(): void {

@@ -311,7 +311,7 @@ export class ListWatcher implements Reflector, WatchHandler {
         onEvents: () => {},
         onEnd: () => {},
       },
-      'unlimited',
+      false,
     );
   }
 
@@ -326,7 +326,7 @@ export class ListWatcher implements Reflector, WatchHandler {
   #open(call: ApiCall, preloaded = false): void {
     this.watches++;
     const life = this.#life;
-    const opened = this.#parts.client.watch(call, this, preloaded ? 'preloaded' : 'limited');
+    const opened = this.#parts.client.watch(call, this, preloaded);
     if (life === this.#life && this.#state !== 'sleeping') this.#opened = opened;
   }
 

@@ -178,11 +178,11 @@ export class Transport implements DialerHost, TransportEvents {
     return dialer;
   }
 
-  /** `isLimited` false: it takes no token. */
-  submit(client: ClientState, call: ApiCall, to: Receiver, isLimited = true): ApiRequest {
+  /** The first try of a watch takes no token (rest/request.go `Watch`). */
+  submit(client: ClientState, call: ApiCall, to: Receiver): ApiRequest {
     const r = new ApiRequest(this, client, call, this.sim.nowNs, to);
     if (client.isStopped) r.state = 'done';
-    else if (isLimited) this.#throttle(r);
+    else if (to.watch === null) this.#throttle(r);
     else {
       this.#admit(r);
       this.#connect(r);

@@ -432,4 +432,18 @@ test('a watch whose connection fails its ping is followed by a list, not by anot
   );
 });
 
+test('watches neither wait for a token of their client nor take one', () => {
+  const c = fakeCluster({ version: '1.35' });
+  const client = c.library.client(c.clientOptions('agent/0', { qps: 1, burst: 1 }));
+  const factory = c.library.informers(client, null);
+  for (const resource of ['pods', 'nodes', 'services'] as const) factory.informer(resource);
+  factory.start(false);
+  client.call({ verb: 'get', resource: 'configmaps', path: 'd/a' }, () => {});
+  c.run(10 * MS);
+  assert.deepEqual(
+    c.endpoint.calls.map((call) => call.verb),
+    ['watch', 'watch', 'watch', 'get'],
+  );
+});
+
 test.run();

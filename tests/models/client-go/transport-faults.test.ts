@@ -228,7 +228,7 @@ test('a watch that ends during a short cut ends at the server when the path has 
     const client = c.library.client(c.clientOptions('agent/0')) as LibraryClient;
     const call: ApiCall = { verb: 'watch', resource: 'pods', resourceVersion: 1 };
     const silent = { onOpen() {}, onEvents() {}, onEnd() {} };
-    const watch = client.watch(call, silent, 'limited');
+    const watch = client.watch(call, silent, false);
     c.run(S);
     if (leaves) c.endpoint.goaway(-1);
     const host = (name: string) => [c.network.host(name)];
