@@ -5,7 +5,8 @@
  * timeout at the server drawn anew each time, and again from the last version seen. 410 Gone makes
  * it list again; whatever else fails waits for the back-off (800 ms x 2 to 30 s, up to twice that
  * by jitter, forgotten after 2 min) and lists again, but for a refused connection or 429, after
- * which the watch alone is tried again.
+ * which the watch alone is tried again. A streamed list that fails otherwise is replaced at once by
+ * a plain one.
  *
  * Left out: resync (it does not touch the server), transformers, retries of internal errors.
  * Sources: client-go tools/cache/reflector.go, KEP-3157.
@@ -129,10 +130,9 @@ export class ListWatcher implements Reflector, WatchHandler {
     }
     this.#opened = null;
     if (hasNoSuchVersion(result)) this.#expired();
-    else {
-      const watchOnly = result.reason === 'Refused' || result.code === 429;
-      this.#sleep(watchOnly && this.#state === 'watching');
-    }
+    else if (result.reason === 'Refused' || result.code === 429) {
+      this.#sleep(this.#state === 'watching');
+    } else this.#failed();
   }
 
   onBytes(bytes: number, body: ResponseBody): void {
@@ -154,7 +154,7 @@ export class ListWatcher implements Reflector, WatchHandler {
       this.#opened?.stop();
       this.#opened = null;
       if (last.reason === 'Expired') this.#expired();
-      else this.#sleep(false);
+      else this.#failed();
       return;
     }
     this.resourceVersion = last.resourceVersion;
@@ -178,7 +178,7 @@ export class ListWatcher implements Reflector, WatchHandler {
     }
     const { nowNs } = this.#library.ctx.sim;
     const short = nowNs - this.#openedNs < SHORT_WATCH_NS && this.#eventCount === 0;
-    if (short || isError) this.#sleep(false);
+    if (short || isError) this.#failed();
     else if (this.#state === 'streaming') this.#list();
     else this.#watch(false);
   }
@@ -219,7 +219,7 @@ export class ListWatcher implements Reflector, WatchHandler {
         this.#opened?.stop();
         this.#opened = null;
         if (event.reason === 'Expired') this.#expired();
-        else this.#sleep(false);
+        else this.#failed();
         return;
       }
       if (event.object === null) {
@@ -332,6 +332,14 @@ export class ListWatcher implements Reflector, WatchHandler {
 
   #hand(events: readonly WatchEvent[]): void {
     this.#parts.sink.events(events);
+  }
+
+  /** Of a watch. reflector.go `ListAndWatchWithContext`: a stream falls back to a plain list. */
+  #failed(): void {
+    if (this.#state === 'streaming') {
+      this.#items = null;
+      this.#page(0, 0);
+    } else this.#sleep(false);
   }
 
   #expired(): void {

@@ -446,4 +446,22 @@ test('watches neither wait for a token of their client nor take one', () => {
   );
 });
 
+/** Verb and consistency of the calls that arrive within 100 ms, far less than any back-off. */
+function callsAtOnce(c: FakeCluster): string[] {
+  const before = c.endpoint.calls.length;
+  c.run(c.sim.nowNs + 100 * MS);
+  return c.endpoint.calls.slice(before).map((call) => `${call.verb} ${call.consistency ?? ''}`);
+}
+
+test('a streamed list that fails is replaced at once by a plain one, but not after 429', () => {
+  const after = (code: number, reason: string) => {
+    const c = fakeCluster({ version: '1.35' });
+    c.endpoint.intercept = (r) => (r.call.sendInitialEvents ? status(code, reason) : null);
+    informed(c).factory.start(false);
+    return callsAtOnce(c).slice(1);
+  };
+  assert.deepEqual(after(500, 'InternalError'), ['list any', 'watch ']);
+  assert.deepEqual(after(429, 'TooManyRequests'), []);
+});
+
 test.run();
