@@ -236,14 +236,14 @@ export class ListWatcher implements Reflector, WatchHandler {
   }
 
   #page(continueAt: number, resourceVersion: number): void {
+    if (continueAt === 0) this.#request(this.#freshness());
+    else this.#request({ limit: PAGE, consistency: 'exact', continueAt, resourceVersion });
+  }
+
+  #request(which: Partial<ApiCall>): void {
     this.#state = 'listing';
     const life = this.#life;
-    const call = this.#listCall();
-    const page =
-      continueAt > 0
-        ? { ...call, limit: PAGE, consistency: 'exact' as const, continueAt, resourceVersion }
-        : { ...call, ...this.#freshness() };
-    this.#parts.client.call(page, (result) => {
+    this.#parts.client.call({ ...this.#listCall(), ...which }, (result) => {
       if (life === this.#life) this.#listed(result);
     });
   }
@@ -342,9 +342,16 @@ export class ListWatcher implements Reflector, WatchHandler {
     } else this.#sleep(false);
   }
 
+  /** reflector.go `list` and `watchList` ask for the newest at once; `watch` backs off first. */
   #expired(): void {
+    const isFirst = !this.#isExpired;
     this.#isExpired = this.#state !== 'watching';
-    this.#sleep(false);
+    this.#items = null;
+    if (!this.#isExpired || !isFirst) this.#sleep(false);
+    else if (this.#state === 'streaming') this.#list();
+    // The pager of a list from a version has no page size, and is used again.
+    else if (this.resourceVersion > 0) this.#request({ consistency: 'consistent' });
+    else this.#page(0, 0);
   }
 
   #sleep(watchOnly: boolean): void {

@@ -464,4 +464,26 @@ test('a streamed list that fails is replaced at once by a plain one, but not aft
   assert.deepEqual(after(429, 'TooManyRequests'), []);
 });
 
+test('a list of a version that the server lacks is followed at once by the newest, whole', () => {
+  for (const version of ['1.34', '1.35']) {
+    const c = fakeCluster({ version });
+    c.store.preload([configMap(c, 'a')]);
+    informed(c).factory.start(false);
+    c.run(2 * S);
+    const times: number[] = [];
+    c.endpoint.intercept = (r) => {
+      times.push(c.sim.nowNs);
+      return r.call.consistency === 'consistent' ? null : status(410, 'Expired');
+    };
+    const before = c.endpoint.calls.length;
+    c.endpoint.endWatches();
+    c.run(4 * S);
+    // The watch, after the back-off the list, and one round trip later the next.
+    const [, refused, next] = c.endpoint.calls.slice(before);
+    assert.equal(refused.consistency, 'notOlderThan');
+    assert.deepEqual([next?.consistency, next?.limit], ['consistent', undefined]);
+    assert.ok(times[2] - times[1] < 2 * MS);
+  }
+});
+
 test.run();
