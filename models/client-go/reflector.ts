@@ -205,9 +205,11 @@ export class ListWatcher implements Reflector, WatchHandler {
   #stream(): void {
     this.#state = 'streaming';
     const timeoutNs = this.#watchTimeoutNs();
-    const call = this.#watchCall(this.#isExpired ? 0 : this.resourceVersion, timeoutNs);
+    // reflector.go `rewatchResourceVersion`: without one it is "", where a plain list says "0".
+    const resourceVersion = this.#isExpired ? 0 : this.resourceVersion;
+    const call = this.#watchCall(resourceVersion, timeoutNs);
     call.sendInitialEvents = true;
-    call.consistency = this.#isExpired ? 'consistent' : 'notOlderThan';
+    call.consistency = resourceVersion === 0 ? 'consistent' : 'notOlderThan';
     this.#open(call);
   }
 

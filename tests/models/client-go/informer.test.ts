@@ -486,4 +486,10 @@ test('a list of a version that the server lacks is followed at once by the newes
   }
 });
 
+test('the first streamed list names no version, so it is a consistent read', () => {
+  const c = fakeCluster({ version: '1.35' });
+  informed(c).factory.start(false);
+  assert.deepEqual(callsAtOnce(c), ['watch consistent']);
+});
+
 test.run();
