@@ -5,7 +5,7 @@
  * The one idea: a request is one object that goes through events by its slot, so clients in great
  * numbers cost nothing while they do nothing, and a call costs two events where nothing waits.
  *
- * Left out: HTTP/1.1, redirects, compression, retries of broken watches (they end instead).
+ * Left out: HTTP/1.1, redirects, compression, retries of watches whose dial timed out.
  * Sources: client-go rest/request.go, rest/with_retry.go.
  */
 import { mixUniform } from '../../src/core/index.ts';
@@ -298,7 +298,12 @@ export class Transport implements DialerHost, TransportEvents {
       hearBookmark(r);
       this.#leave(r, 'ended');
       watch?.onEnd(how);
-    } else if (r.state === 'sent') this.#fail(r, 'Reset');
+    } else if (r.state === 'sent') {
+      // rest/request.go: `request` tries a GET again after either loss, `Watch` after a reset.
+      const { verb } = r.call;
+      const mayRetry = verb === 'watch' ? how === 'Reset' : verb === 'get' || verb === 'list';
+      this.#fail(r, 'Reset', mayRetry);
+    }
   }
 
   onDropped(r: ApiRequest): void {
@@ -411,12 +416,11 @@ export class Transport implements DialerHost, TransportEvents {
     this.sim.scheduleAt(next.deadlineNs, this.#lateType, next.slot, next.generation);
   }
 
-  #fail(r: ApiRequest, reason: NoAnswer): void {
+  #fail(r: ApiRequest, reason: NoAnswer, mayRetry = false): void {
     const { verb, members = 1 } = r.call;
     const tookNs = this.sim.nowNs - r.sentNs;
     r.client.kind.metrics.answered(verb, 0, tookNs, members);
-    const isRead = verb === 'get' || verb === 'list';
-    if (reason === 'Reset' && isRead && r.attempts < RETRIES_MAX) this.#sleep(r, RESET_RETRY_S);
+    if (mayRetry && r.attempts < RETRIES_MAX) this.#sleep(r, RESET_RETRY_S);
     else this.#finish(r, noAnswer(reason));
   }
 

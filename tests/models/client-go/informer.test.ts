@@ -492,4 +492,16 @@ test('the first streamed list names no version, so it is a consistent read', () 
   assert.deepEqual(callsAtOnce(c), ['watch consistent']);
 });
 
+test('a watch that is reset before its answer is asked for again after 1 s, without a list', () => {
+  const c = fakeCluster();
+  c.endpoint.intercept = (r) => (r.call.verb === 'watch' ? 'never' : null);
+  informed(c).factory.start(false);
+  c.run(S);
+  c.endpoint.crash();
+  c.endpoint.restart();
+  c.run(2 * S);
+  assert.deepEqual(callsAtOnce(c), ['watch ']);
+  assert.equal(c.endpoint.calls.length, 3);
+});
+
 test.run();
