@@ -1,0 +1,102 @@
+import assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { type FakeCluster, fakeCluster } from '../../support/fake-cluster.ts';
+import { status } from '../../support/fake-store.ts';
+
+const test = suite('what reflectors ask for');
+const MS = 1e6;
+const S = 1e9;
+
+function start(c: FakeCluster): void {
+  const factory = c.library.informers(c.library.client(c.clientOptions('agent/0')), null);
+  factory.informer('configmaps');
+  factory.start(false);
+}
+
+test('a watch whose connection fails its ping is followed by a list, not by another watch', () => {
+  const c = fakeCluster();
+  start(c);
+  c.run(10 * S);
+  const [a, b] = [c.network.host('control-plane'), c.network.host('kube-apiserver/0')];
+  const cut = c.network.partition([a], [b], { mode: 'blackhole' });
+  // The ping fails 45 s after the last frame.
+  c.at(46 * S, () => c.network.heal(cut));
+  c.run(60 * S);
+  assert.deepEqual(
+    c.endpoint.calls.map((call) => `${call.verb} ${call.consistency ?? ''}`),
+    ['list any', 'watch ', 'list notOlderThan', 'watch '],
+  );
+});
+
+test('watches neither wait for a token of their client nor take one', () => {
+  const c = fakeCluster({ version: '1.35' });
+  const client = c.library.client(c.clientOptions('agent/0', { qps: 1, burst: 1 }));
+  const factory = c.library.informers(client, null);
+  for (const resource of ['pods', 'nodes', 'services'] as const) factory.informer(resource);
+  factory.start(false);
+  client.call({ verb: 'get', resource: 'configmaps', path: 'd/a' }, () => {});
+  c.run(10 * MS);
+  assert.deepEqual(
+    c.endpoint.calls.map((call) => call.verb),
+    ['watch', 'watch', 'watch', 'get'],
+  );
+});
+
+/** Verb and consistency of the calls that arrive within 100 ms, far less than any back-off. */
+function callsAtOnce(c: FakeCluster): string[] {
+  const before = c.endpoint.calls.length;
+  c.run(c.sim.nowNs + 100 * MS);
+  return c.endpoint.calls.slice(before).map((call) => `${call.verb} ${call.consistency ?? ''}`);
+}
+
+test('a streamed list that fails is replaced at once by a plain one, but not after 429', () => {
+  const after = (code: number, reason: string) => {
+    const c = fakeCluster({ version: '1.35' });
+    c.endpoint.intercept = (r) => (r.call.sendInitialEvents ? status(code, reason) : null);
+    start(c);
+    return callsAtOnce(c).slice(1);
+  };
+  assert.deepEqual(after(500, 'InternalError'), ['list any', 'watch ']);
+  assert.deepEqual(after(429, 'TooManyRequests'), []);
+});
+
+test('a list of a version that the server lacks is followed at once by the newest, whole', () => {
+  for (const version of ['1.34', '1.35']) {
+    const c = fakeCluster({ version });
+    start(c);
+    c.run(2 * S);
+    const times: number[] = [];
+    c.endpoint.intercept = (r) => {
+      times.push(c.sim.nowNs);
+      return r.call.consistency === 'consistent' ? null : status(410, 'Expired');
+    };
+    const before = c.endpoint.calls.length;
+    c.endpoint.endWatches();
+    c.run(4 * S);
+    // The watch, after the back-off the list, and one round trip later the next.
+    const [, refused, next] = c.endpoint.calls.slice(before);
+    assert.equal(refused.consistency, 'notOlderThan');
+    assert.deepEqual([next?.consistency, next?.limit], ['consistent', undefined]);
+    assert.ok(times[2] - times[1] < 2 * MS);
+  }
+});
+
+test('the first streamed list names no version, so it is a consistent read', () => {
+  const c = fakeCluster({ version: '1.35' });
+  start(c);
+  assert.deepEqual(callsAtOnce(c), ['watch consistent']);
+});
+
+test('a watch that is reset before its answer is asked for again after 1 s, without a list', () => {
+  const c = fakeCluster();
+  c.endpoint.intercept = (r) => (r.call.verb === 'watch' ? 'never' : null);
+  start(c);
+  c.run(S);
+  c.endpoint.crash();
+  c.endpoint.restart();
+  c.run(2 * S);
+  assert.deepEqual(callsAtOnce(c), ['watch ']);
+  assert.equal(c.endpoint.calls.length, 3);
+});
+
+test.run();
