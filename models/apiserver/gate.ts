@@ -14,7 +14,11 @@ import { listSeats, setMutatingSeats } from './flow-control/width.ts';
 import type { Request } from './request.ts';
 import type { ReplicaStorage } from './storage/types.ts';
 
-/** A request waits for its seat for a quarter of what is left of its time, at most a minute. */
+/**
+ * A request waits for its seat for a quarter of what is left of its time, at most a minute; a watch
+ * has no such time, and waits for a quarter of --request-timeout (priority-and-fairness.go
+ * `getRequestWaitContext`).
+ */
 const WAIT_SHARE = 4;
 const WAIT_NS_MAX = 60e9;
 
@@ -31,6 +35,7 @@ export class Gate {
   readonly #ctx: ModelContext;
   readonly #features: ApiServerFeatures;
   readonly #storage: ReplicaStorage;
+  readonly #requestTimeoutNs: number;
   /** What `prepare` found out of the request that asks next. */
   #flow: Flow | null = null;
 
@@ -45,6 +50,7 @@ export class Gate {
     this.#ctx = ctx;
     this.#features = features;
     this.#storage = storage;
+    this.#requestTimeoutNs = scenario.requestTimeoutNs;
     const { maxRequestsInFlight, maxMutatingRequestsInFlight } = scenario;
     this.#inFlight = new MaxInFlight(maxRequestsInFlight, maxMutatingRequestsInFlight);
     this.flowControl = scenario.priorityAndFairness
@@ -91,7 +97,8 @@ export class Gate {
       request.holdsSeat = true;
       return 'run';
     }
-    const leftNs = request.deadlineNs - this.#ctx.sim.nowNs;
+    const { nowNs } = this.#ctx.sim;
+    const leftNs = kind.longRunning ? this.#requestTimeoutNs : request.deadlineNs - nowNs;
     const limitNs = Math.max(0, Math.min(Math.floor(leftNs / WAIT_SHARE), WAIT_NS_MAX));
     const answer = this.flowControl.admit(request.ticket, this.#flow, limitNs);
     if (answer === 'executing') {

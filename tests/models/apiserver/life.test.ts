@@ -381,7 +381,11 @@ test('Large lists at once are killed by the memory limit of the server.', () => 
 
 test('A watch that was refused has no hold on the request that comes after it.', () => {
   const t = new TestServers({
-    scenario: { maxRequestsInFlight: 10, maxMutatingRequestsInFlight: 10 },
+    scenario: {
+      maxRequestsInFlight: 10,
+      maxMutatingRequestsInFlight: 10,
+      requestTimeoutNs: 32 * S,
+    },
   });
   t.storages[0].delayNs = 30 * S;
   const by = (connection: number) => ({ user: somebody, connection });
@@ -389,11 +393,11 @@ test('A watch that was refused has no hold on the request that comes after it.',
   for (let i = 0; i < 12; i++) t.send(GET, by(100 + i));
   t.until(0.5 * S);
   const all: ApiCall = { verb: 'watch', resource: 'leases', sendInitialEvents: true };
-  const watch = t.send(all, { ...by(1), timeoutNs: 8 * S });
-  t.until(5 * S);
+  const watch = t.send(all, by(1));
+  t.until(9 * S);
   assert.equal(watch.result?.code, 429);
   const other = t.send(GET, by(2));
-  t.until(6 * S);
+  t.until(9.5 * S);
   // Its answer was on its way when the client went.
   watch.watch!.stop();
   t.until(100 * S);

@@ -181,6 +181,18 @@ test('A request that is told to be quick waits for a quarter of that.', () => {
   assert.deepEqual([answer.result?.code, answer.atNs], [429, 2.5 * S]);
 });
 
+test('A watch waits for its seat for a quarter of the time that other requests may take.', () => {
+  const t = withLease(new TestServers({ scenario: { requestTimeoutNs: 20 * S } }));
+  t.storages[0].delayNs = 18 * S;
+  crowd(t, 56, { verb: 'get', resource: 'leases', path: 'ns/l' });
+  const answer = t.send(
+    { verb: 'watch', resource: 'leases', timeoutNs: 300 * S },
+    { user: somebody },
+  );
+  t.until(55 * S);
+  assert.deepEqual([answer.result?.code, answer.atNs], [429, 5 * S]);
+});
+
 test('Waiting is in the duration of a request, and not in its SLI.', () => {
   const t = withLease(new TestServers());
   t.storages[0].delayNs = 2 * S;
