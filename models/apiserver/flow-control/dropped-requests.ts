@@ -1,7 +1,8 @@
 /**
  * Retry-After of a level that drops requests (pkg/util/flowcontrol/dropped_requests_tracker.go):
- * doubles while the drops within the last Retry-After are at least three a second of it, else
- * falls by a second; 1 to 32 s.
+ * doubles, once in its own time, while the drops within the last Retry-After are at least three a
+ * second of it; falls by a second with each second of drops while they are fewer than one a second
+ * (`updateRetryAfterIfNeededLocked`); 1 to 32 s.
  */
 import { NS_PER_S } from '../../../src/core/index.ts';
 
@@ -11,7 +12,7 @@ export class DroppedRequests {
   /** Whole seconds in which requests were dropped, ascending, and how many. */
   #seconds: number[] = [];
   #drops: number[] = [];
-  #updatedS = -1;
+  #doubledS = -Infinity;
   retryAfterS = 1;
 
   record(nowNs: number, requests: number): void {
@@ -27,18 +28,20 @@ export class DroppedRequests {
   }
 
   #update(second: number): void {
-    if (this.#updatedS < 0) this.#updatedS = second;
-    while (this.#seconds.length > 0 && second - this.#seconds[0] > this.retryAfterS) {
+    const { retryAfterS } = this;
+    const keptS = Math.min(2 * retryAfterS, RETRY_AFTER_MAX_S);
+    while (this.#seconds.length > 0 && second - this.#seconds[0] > keptS) {
       this.#seconds.shift();
       this.#drops.shift();
     }
-    if (second - this.#updatedS < this.retryAfterS) return;
-    this.#updatedS = second;
     let dropped = 0;
-    for (const n of this.#drops) dropped += n;
-    if (dropped >= 3 * this.retryAfterS) {
-      this.retryAfterS = Math.min(this.retryAfterS * 2, RETRY_AFTER_MAX_S);
-    } else if (this.retryAfterS > 1) {
+    for (let i = 0; i < this.#seconds.length; i++) {
+      if (second - this.#seconds[i] <= retryAfterS) dropped += this.#drops[i];
+    }
+    if (second - this.#doubledS >= retryAfterS && dropped >= 3 * retryAfterS) {
+      this.retryAfterS = Math.min(retryAfterS * 2, RETRY_AFTER_MAX_S);
+      this.#doubledS = second;
+    } else if (dropped < retryAfterS && retryAfterS > 1) {
       this.retryAfterS--;
     }
   }

@@ -454,4 +454,16 @@ test('Retry-After doubles while requests are dropped and falls by a second when 
   assert.equal(dropped.retryAfterS, 15);
 });
 
+test('Retry-After stays while one to three requests are dropped a second, and falls below that.', () => {
+  const dropped = new DroppedRequests();
+  for (let second = 0; second < 8; second++) dropped.record(second * S, 20);
+  assert.equal(dropped.retryAfterS, 8);
+  // At 15 s the 20 drops of second 7 and 7 x 2 are more than 3 x 8; from then on 2 a second.
+  for (let second = 8; second < 100; second++) dropped.record(second * S, 2);
+  assert.equal(dropped.retryAfterS, 16);
+  // Each second with a drop takes one off, once fewer than 16 lie within the last 16 s.
+  for (const second of [120, 122, 124]) dropped.record(second * S, 1);
+  assert.equal(dropped.retryAfterS, 13);
+});
+
 test.run();
