@@ -20,7 +20,8 @@ export function graceOf(object: KubeObject, askedNs: number | undefined): number
 
 /**
  * The version that a delete makes of the current one: marked for deletion, the object itself where
- * that changes nothing, or REMOVE where nothing holds it any more.
+ * that changes nothing, or REMOVE where nothing holds it any more. A pod is always marked first, be
+ * it with a grace of 0 (delete.go `BeforeDelete` calls that graceful too).
  */
 export function markDeleted(
   object: KubeObject,
@@ -30,8 +31,9 @@ export function markDeleted(
   const { meta } = object;
   let graceNs = graceOf(object, call.graceNs);
   const finalizers = finalizersOf(meta.finalizers, call.propagation);
-  if (graceNs === 0 && finalizers.length === 0) return REMOVE;
   const marked = !Number.isNaN(meta.deletedNs);
+  const isGraceful = object.resource === 'pods' && !(marked && meta.deletionGraceNs === 0);
+  if (!isGraceful && finalizers.length === 0) return REMOVE;
   // A grace is only ever shortened.
   if (marked) graceNs = Math.min(graceNs, meta.deletionGraceNs);
   if (marked && graceNs === meta.deletionGraceNs && finalizers.length === meta.finalizers.length) {
@@ -44,12 +46,13 @@ export function markDeleted(
 
 /** An update has taken away the last that held a deleted object (`ShouldDeleteDuringUpdate`). */
 export function isReleased(before: KubeObject, after: KubeObject): boolean {
-  const { meta } = after;
+  return before.meta.finalizers.length > 0 && isDue(after);
+}
+
+/** It is marked, and neither a grace nor a finalizer holds it. */
+export function isDue({ meta }: KubeObject): boolean {
   return (
-    !Number.isNaN(meta.deletedNs) &&
-    meta.finalizers.length === 0 &&
-    meta.deletionGraceNs === 0 &&
-    before.meta.finalizers.length > 0
+    !Number.isNaN(meta.deletedNs) && meta.finalizers.length === 0 && meta.deletionGraceNs === 0
   );
 }
 

@@ -12,7 +12,7 @@ import {
   type Pod,
   type PodDisruptionBudget,
 } from '../objects/index.ts';
-import { markDeleted, REMOVE } from './deletion.ts';
+import { isDue, markDeleted, REMOVE } from './deletion.ts';
 import type { Request } from './request.ts';
 import type { ReplicaStorage, StoreResult } from './storage/types.ts';
 
@@ -71,8 +71,7 @@ export class Removal {
         this.#spent(request, result);
         break;
       case STEP_MARK:
-        if (result.code === 'refused' && result.reason === REMOVE) this.remove(request, false);
-        else this.#owner.finish(request, result);
+        this.#marked(request, result);
         break;
       default:
         // It got a finalizer meanwhile.
@@ -91,8 +90,15 @@ export class Removal {
       request.object = object;
       request.uid = object.meta.uid;
       if (request.kind.subresource === 'eviction') this.#evict(request);
+      else if (this.#isPending(request, object)) this.#owner.finish(request, result);
       else this.#delete(request, object);
     }
+  }
+
+  /** Its grace runs, and is not shortened (`pendingGraceful` of `Store.Delete`). */
+  #isPending({ call }: Request, object: KubeObject): boolean {
+    if (!isBeingDeleted(object) || object.meta.deletionGraceNs === 0) return false;
+    return markDeleted(object, call, this.#sim.nowNs) === object;
   }
 
   #delete(request: Request, object: KubeObject): void {
@@ -106,6 +112,14 @@ export class Removal {
     request.resourceVersion = 0;
     const storage = this.#storage.of(request.call.resource);
     storage.update(request.path, request, request.update, request, request.onStored);
+  }
+
+  /** store.go `updateForGracefulDeletionAndFinalizers`: `deleteImmediately`. */
+  #marked(request: Request, result: StoreResult): void {
+    const { code, reason, object } = result;
+    const goes = code === 'ok' ? object !== null && isDue(object) : reason === REMOVE;
+    if (goes) this.remove(request, false);
+    else this.#owner.finish(request, result);
   }
 
   #evict(request: Request): void {

@@ -103,6 +103,7 @@ test('What one server writes, a watch at another one sees, in order.', () => {
       ['ADDED', '', false],
       ['MODIFIED', 'n1', false],
       ['MODIFIED', 'n1', true],
+      ['MODIFIED', 'n1', true],
       ['DELETED', 'n1', true],
     ],
   );

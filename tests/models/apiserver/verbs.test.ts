@@ -146,6 +146,23 @@ test('An unbound pod goes at once.', () => {
   assert.equal(t.store.of('pods').size, 0);
 });
 
+test('A pod is written with a grace of 0 before it is removed; a longer grace is only read.', () => {
+  const t = new TestServers();
+  t.store.put(t.pod('default/unbound'));
+  t.store.put(t.pod('default/bound', { nodeName: 'n1' }));
+  const steps = (path: string, graceNs: number) => {
+    const { calls } = t.storages[0];
+    const from = calls.length;
+    assert.equal(t.ask({ verb: 'delete', resource: 'pods', path, graceNs }).code, 200);
+    return calls.slice(from).map((call) => call.split(' ')[0]);
+  };
+  assert.deepEqual(steps('default/unbound', 30 * S), ['get', 'update', 'delete']);
+  assert.deepEqual(steps('default/bound', 30 * S), ['get', 'update']);
+  assert.deepEqual(steps('default/bound', 30 * S), ['get']);
+  assert.deepEqual(steps('default/bound', 0), ['get', 'update', 'delete']);
+  assert.equal(t.store.of('pods').size, 0);
+});
+
 test('Finalizers hold what is deleted until the last one is taken away.', () => {
   const t = new TestServers();
   const path = 'default/j';
