@@ -1,7 +1,8 @@
 /**
  * Deletes and evictions, step by step (kubernetes/apiserver pkg/registry/generic/registry/store.go
  * `Delete`; kubernetes pkg/registry/core/pod/storage/eviction.go): the object is read
- * linearizably, then marked or removed; an eviction first takes from a disruption budget.
+ * linearizably, then marked or removed; an eviction first takes from a disruption budget, and
+ * writes a condition.
  */
 import type { Simulation } from '../../src/core/index.ts';
 import {
@@ -21,6 +22,8 @@ const STEP_READ = 1;
 const STEP_BUDGET = 2;
 const STEP_MARK = 3;
 const STEP_REMOVE = 4;
+const STEP_CONDITION = 5;
+const STEP_READ_EVICTED = 6;
 
 export interface RemovalOwner {
   /** The verb ends as storage says. */
@@ -41,11 +44,7 @@ export class Removal {
 
   /** Of the object at the request's path. */
   start(request: Request): void {
-    request.step = STEP_READ;
-    request.consistency = 'consistent';
-    request.resourceVersion = 0;
-    const storage = this.#storage.of(request.call.resource);
-    storage.get(request.path, request, request.onStored);
+    this.#get(request, STEP_READ);
   }
 
   /** Removes it now. `released`: the request itself took away the last finalizer. */
@@ -59,25 +58,39 @@ export class Removal {
 
   update(request: Request, current: KubeObject): KubeObject | string {
     if (request.step === STEP_BUDGET) return spend(current, request, this.#sim.nowNs);
+    if (request.step === STEP_CONDITION) return withCondition(current);
     return markDeleted(current, request.call, this.#sim.nowNs);
   }
 
   stored(request: Request, result: StoreResult): void {
     switch (request.step) {
       case STEP_READ:
+      case STEP_READ_EVICTED:
         this.#read(request, result);
         break;
       case STEP_BUDGET:
         this.#spent(request, result);
+        break;
+      case STEP_CONDITION:
+        if (result.code === 'ok') this.#get(request, STEP_READ_EVICTED);
+        else this.#owner.finish(request, result);
         break;
       case STEP_MARK:
         this.#marked(request, result);
         break;
       default:
         // It got a finalizer meanwhile.
-        if (result.code === 'refused') this.#mark(request);
+        if (result.code === 'refused') this.#write(request, STEP_MARK);
         else this.#owner.finish(request, result);
     }
+  }
+
+  #get(request: Request, step: number): void {
+    request.step = step;
+    request.consistency = 'consistent';
+    request.resourceVersion = 0;
+    const storage = this.#storage.of(request.call.resource);
+    storage.get(request.path, request, request.onStored);
   }
 
   #read(request: Request, result: StoreResult): void {
@@ -89,7 +102,8 @@ export class Removal {
     } else {
       request.object = object;
       request.uid = object.meta.uid;
-      if (request.kind.subresource === 'eviction') this.#evict(request);
+      const isEviction = request.kind.subresource === 'eviction';
+      if (isEviction && request.step === STEP_READ) this.#evict(request);
       else if (this.#isPending(request, object)) this.#owner.finish(request, result);
       else this.#delete(request, object);
     }
@@ -104,11 +118,11 @@ export class Removal {
   #delete(request: Request, object: KubeObject): void {
     const after = markDeleted(object, request.call, this.#sim.nowNs);
     if (after === REMOVE) this.remove(request, false);
-    else this.#mark(request);
+    else this.#write(request, STEP_MARK);
   }
 
-  #mark(request: Request): void {
-    request.step = STEP_MARK;
+  #write(request: Request, step: number): void {
+    request.step = step;
     request.resourceVersion = 0;
     const storage = this.#storage.of(request.call.resource);
     storage.update(request.path, request, request.update, request, request.onStored);
@@ -126,11 +140,11 @@ export class Removal {
     const pod = request.object as Pod; // Only pods are evicted.
     const budgets = this.#budgetsOf(pod);
     if (budgets.length === 0) {
-      this.#delete(request, pod);
+      this.#write(request, STEP_CONDITION);
     } else if (budgets.length > 1) {
       this.#owner.onDone(request, 500, 'InternalError', null);
     } else if (!pod.status.ready && isHealthy(budgets[0])) {
-      this.#delete(request, pod);
+      this.#write(request, STEP_CONDITION);
     } else {
       request.step = STEP_BUDGET;
       request.path = budgets[0].meta.path;
@@ -164,7 +178,7 @@ export class Removal {
       const pod = request.object!;
       request.path = pod.meta.path;
       request.uid = pod.meta.uid;
-      this.#delete(request, pod);
+      this.#write(request, STEP_CONDITION);
     }
   }
 }
@@ -172,6 +186,14 @@ export class Removal {
 /** A pod that is not ready disrupts nobody then (eviction.go, policy IfHealthyBudget). */
 function isHealthy({ status }: PodDisruptionBudget): boolean {
   return status.desiredHealthy > 0 && status.currentHealthy >= status.desiredHealthy;
+}
+
+/**
+ * A version with the condition DisruptionTarget (eviction.go `addConditionAndDeletePod`), which no
+ * model reads; a pod that is going is taken to have it.
+ */
+function withCondition(pod: KubeObject): KubeObject {
+  return isBeingDeleted(pod) ? pod : { ...pod, resourceVersion: 0 };
 }
 
 function heldByFinalizers(current: KubeObject): string | null {

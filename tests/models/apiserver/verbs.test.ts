@@ -230,7 +230,7 @@ test('Evictions take from the disruption budget of their namespace until it is s
   const evict = (path: string) =>
     t.ask({ verb: 'create', resource: 'pods', subresource: 'eviction', path }).code;
   assert.equal(evict('default/p'), 201);
-  assert.equal(t.store.of('pods').get('default/p')?.meta.deletedNs, 3 * MS);
+  assert.equal(t.store.of('pods').get('default/p')?.meta.deletedNs, 5 * MS);
   const spent = t.store.of('poddisruptionbudgets').get('default/b') as PodDisruptionBudget;
   assert.deepEqual(spent.status.disruptedPods, { p: 2 * MS });
   assert.equal(evict('default/q'), 429);
@@ -238,6 +238,19 @@ test('Evictions take from the disruption budget of their namespace until it is s
   assert.equal(evict('default/r'), 201);
   // Nor what is not ready, as long as enough others are.
   assert.equal(evict('default/s'), 201);
+});
+
+test('An eviction writes the condition DisruptionTarget, and then deletes like anybody else.', () => {
+  const t = new TestServers();
+  const path = 'default/p';
+  t.store.put(t.pod(path, { nodeName: 'n1' }));
+  const call = { verb: 'create', resource: 'pods', subresource: 'eviction', path } as const;
+  assert.equal(t.ask(call).code, 201);
+  const steps = t.storages[0].calls.map((c) => c.split(' ')[0]);
+  assert.deepEqual(steps, ['get', 'update', 'get', 'update']);
+  // Created as 2, with the condition 3, marked 4; a second eviction changes nothing.
+  assert.equal(t.ask(call).code, 201);
+  assert.equal(t.store.of('pods').get(path)?.resourceVersion, 4);
 });
 
 test('A collection is deleted one object after the other.', () => {
