@@ -138,7 +138,7 @@ export class Gate {
     ticket.finalSeats = 0;
     ticket.additionalNs = 0;
     ticket.requests = request.abreast;
-    if (control.isExempt(flow.level)) return;
+    // Exempt requests too: their demand is lost to the others (apf_controller.go `startRequest`).
     const widthMax = control.widthMax(flow.level);
     if (kind.mutating) {
       if (this.#features.mutatingSeatsByWatchers) {
@@ -151,7 +151,7 @@ export class Gate {
       const bySize = this.#features.listSeatsBySize;
       ticket.initialSeats = listSeats(call, stats, cached, bySize, widthMax);
     }
-    if (members === 1) return;
+    if (members === 1 || control.isExempt(flow.level)) return;
     // Members ask one by one: together as wide as the level lets them be.
     const most = Math.max(1, control.currentSeats(flow.level));
     ticket.initialSeats = Math.min(ticket.initialSeats * members, most);

@@ -98,7 +98,7 @@ export class FlowControl {
         nominalSeats,
         minSeats: nominalSeats - lent,
         maxSeats: nominalSeats + borrowed,
-        widthMax: seatsMax(nominalSeats, config.handSize),
+        widthMax: seatsMax(nominalSeats, config.queues > 0 ? config.handSize : 0),
         metrics: new LevelMetrics(metrics, instance, config.name),
         queues: this.#newQueues(config, nominalSeats, lent),
         dropped: new DroppedRequests(),

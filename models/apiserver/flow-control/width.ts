@@ -25,10 +25,15 @@ export interface ResourceStats {
   readonly averageBytes: number;
 }
 
-/** A request takes at most 15 % of its level, and no more than one seat of each queue's share. */
+/**
+ * A request takes at most 15 % of its level, and no more than one seat of each queue's share. A
+ * level without queues (`handSize` 0) sets no cap (apf_controller.go
+ * `finishQueueSetReconfigsLocked`).
+ */
 export function seatsMax(levelSeats: number, handSize: number): number {
+  if (handSize === 0) return Infinity;
   const share = Math.ceil(levelSeats * 0.15);
-  const queued = handSize > 0 ? Math.floor(levelSeats / handSize) : share;
+  const queued = Math.floor(levelSeats / handSize);
   return Math.max(1, Math.min(share, queued));
 }
 

@@ -217,6 +217,17 @@ test('system:masters and probes are exempt.', () => {
   assert.deepEqual([mine.atNs, probe.atNs, probe.result?.code], [5 * S, 0, 200]);
 });
 
+test('A list of an exempt user counts with its width, which no level without queues cuts.', () => {
+  const t = new TestServers();
+  for (let i = 0; i < 150; i++) t.store.put(t.object('configmaps', `ns/c${i}`, { bytes: 100_000 }));
+  t.storages[0].delayNs = 2 * S;
+  t.send({ verb: 'list', resource: 'configmaps', consistency: 'exact' }, { user: admin });
+  t.until(S);
+  const labels = { instance: 'kube-apiserver/0', priority_level: 'exempt' };
+  // 15 MB from etcd would be 150 seats; no list has more than 100.
+  assert.equal(t.metrics.level('apiserver_flowcontrol_current_executing_seats', labels).value, 100);
+});
+
 test('A level that uses more than its seats borrows what others do not use.', () => {
   const t = withLease(new TestServers());
   t.storages[0].delayNs = 4 * S;
