@@ -9,7 +9,7 @@ export interface ListSession {
   readonly revision: number;
   /** Of the etcd that has the resource. */
   readonly keys: { readonly compactRevision: number };
-  /** Read from etcd page by page; null where `items` is. */
+  /** Further pages are read from etcd; null where they are cut from `items`. */
   readonly read: GroupRead | null;
   /** From a cache's snapshot: what matches, and how many were given out. */
   readonly items: readonly KubeObject[] | null;

@@ -5,7 +5,7 @@
  * One idea: the cache answers what it may be late with ("0", not older than) and, since 1.31, what
  * must be current: then etcd is asked for its revision alone, and the cache waits until it is
  * there (KEP-2340), which failing etcd answers. Pages come from a snapshot of the cache since 1.34
- * (KEP-4988), from etcd before.
+ * (KEP-4988); before, all but the first come from etcd.
  */
 import type { Tally } from '../../../src/metrics/index.ts';
 import { Outcome, type OutcomeCode } from '../../etcd/index.ts';
@@ -13,6 +13,7 @@ import { type KubeObject, type ResourceName, resourceInfo } from '../../objects/
 import type { WatchCache } from '../cacher/cacher.ts';
 import { EVERYTHING_IN_SCOPE, inScope, isEverything, type Scope } from '../cacher/scope.ts';
 import type { WatchStart } from '../cacher/watcher.ts';
+import { filter, firstPage } from './cached-list.ts';
 import type { CpuTasks } from './cpu-tasks.ts';
 import type { EtcdCall, EtcdClient } from './etcd-client.ts';
 import { ListOperation } from './etcd-list.ts';
@@ -232,8 +233,7 @@ export class CachedResource implements ResourceStorage, OperationTarget {
   #isForEtcd(o: ListOptions): boolean {
     const { minor } = this.#links;
     if (o.consistency === 'exact') return true;
-    const isCurrent = o.consistency === 'consistent';
-    if (isCurrent && minor < CONSISTENT_MINOR) return true;
+    if (o.consistency === 'consistent') return minor < CONSISTENT_MINOR;
     return o.limit > 0 && o.consistency !== 'any' && minor < SNAPSHOT_MINOR;
   }
 
@@ -249,12 +249,15 @@ export class CachedResource implements ResourceStorage, OperationTarget {
   }
 
   #listCached(cacher: WatchCache, o: ListOptions, etcdNs: number, done: StoreDone): void {
-    const hasPages = o.limit > 0 && this.#links.minor >= SNAPSHOT_MINOR && o.consistency !== 'any';
+    const hasPages = o.limit > 0 && o.consistency !== 'any';
     const found = filter(cacher, o, o.wantItems || hasPages);
+    const isCut = hasPages && found.count > o.limit;
+    const hasSnapshots = this.#links.minor >= SNAPSHOT_MINOR;
+    const first = isCut && !hasSnapshots ? firstPage(cacher, this.stored.group, o) : null;
     const { resourceVersion } = cacher;
     const workNs = this.#links.costs.getNs + found.examined * this.#links.costs.listItemNs;
     this.#links.tasks.run(workNs * o.members, () => {
-      if (!hasPages || found.count <= o.limit) {
+      if (!isCut) {
         done(
           storeResult('ok', {
             items: o.wantItems ? found.items : null,
@@ -269,7 +272,8 @@ export class CachedResource implements ResourceStorage, OperationTarget {
         return;
       }
       const { keys } = this.stored.cluster.shared;
-      const session = { revision: resourceVersion, keys, read: null, items: found.items, at: 0 };
+      const { items, read } = first ?? { items: found.items, read: null };
+      const session = { revision: resourceVersion, keys, read, items, at: 0 };
       done(this.#page(session, o, etcdNs));
     });
   }
@@ -287,7 +291,7 @@ export class CachedResource implements ResourceStorage, OperationTarget {
       count: page.length,
       bytes,
       examined: page.length,
-      continueAt: to < all.length ? this.#links.store.addSession(next) : 0,
+      continueAt: to < all.length || session.read !== null ? this.#links.store.addSession(next) : 0,
       resourceVersion: revision,
       fromCache: true,
       etcdNs,
@@ -458,33 +462,6 @@ export class CachedResource implements ResourceStorage, OperationTarget {
     };
     new ListOperation(this, this.#links.store, options, null, listed).start();
   }
-}
-
-interface Filtered {
-  readonly items: KubeObject[];
-  readonly count: number;
-  readonly bytes: number;
-  readonly examined: number;
-}
-
-/** What of the cache is in scope, as it is now. */
-function filter(cacher: WatchCache, scope: Scope, wantItems: boolean): Filtered {
-  if (!wantItems && isEverything(scope)) {
-    return { items: [], count: cacher.size, bytes: cacher.bytes, examined: cacher.size };
-  }
-  const items: KubeObject[] = [];
-  let count = 0;
-  let bytes = 0;
-  let examined = 0;
-  const everything = isEverything(scope);
-  for (const object of cacher.candidates(scope)) {
-    examined++;
-    if (!everything && !inScope(scope, object)) continue;
-    count++;
-    bytes += object.bytes;
-    if (wantItems) items.push(object);
-  }
-  return { items, count, bytes, examined };
 }
 
 function scopeOf(o: Scope): Scope {

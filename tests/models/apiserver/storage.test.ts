@@ -178,6 +178,37 @@ test('lists: of the cache, of a namespace, by label, in pages, consistent', () =
   assert.deepEqual(seen.sort(), preload.map((o) => o.meta.path).sort());
 });
 
+test('from 1.31 to 1.33 the first page of a list comes from the cache, the next from etcd', () => {
+  const ids = uids();
+  const preload = Array.from({ length: 40 }, (_, i) =>
+    configMap(ids, `a/m${i}`, {}, { tenth: String(i % 10) }),
+  );
+  const bed = openStorage({ preload, kubernetes: '1.32' });
+  const labelSelector = {
+    requirements: [{ key: 'tenth', operator: 'In', values: ['9'] }],
+  } as const;
+  const page = (limit: number, continueAt: number) => {
+    const answer = new Answer();
+    const options = listOptions({ limit, labelSelector, continueAt });
+    bed.storages[0].of('configmaps').list(options, answer.done);
+    bed.to(bed.now() + 300);
+    const { items, fromCache, continueAt: next, examined } = answer.result!;
+    return { names: items?.map(({ meta }) => meta.name).join(), fromCache, next, examined };
+  };
+  bed.to(1000);
+  const all = page(500, 0);
+  assert.deepEqual([all.names, all.fromCache, all.next], ['m9,m19,m29,m39', true, 0]);
+  const first = page(2, 0);
+  assert.deepEqual([first.names, first.fromCache], ['m9,m19', true]);
+  // etcd reads all that comes after the last of the first page.
+  assert.deepEqual(page(500, first.next), {
+    names: 'm29,m39',
+    fromCache: false,
+    next: 0,
+    examined: 20,
+  });
+});
+
 test('a list from etcd pages with a selector until its limit is full', () => {
   const ids = uids();
   const preload = Array.from({ length: 40 }, (_, i) =>

@@ -1,0 +1,52 @@
+/** What a list takes from the watch cache (pkg/storage/cacher/cacher.go `GetList`). */
+import { GroupRead } from '../../etcd/index.ts';
+import type { KubeObject } from '../../objects/index.ts';
+import type { WatchCache } from '../cacher/cacher.ts';
+import { EVERYTHING_IN_SCOPE, inScope, isEverything, type Scope } from '../cacher/scope.ts';
+import type { ListOptions } from './types.ts';
+
+interface Filtered {
+  readonly items: KubeObject[];
+  readonly count: number;
+  readonly bytes: number;
+  readonly examined: number;
+}
+
+/** What of the cache is in scope, as it is now. */
+export function filter(cacher: WatchCache, scope: Scope, wantItems: boolean): Filtered {
+  if (!wantItems && isEverything(scope)) {
+    return { items: [], count: cacher.size, bytes: cacher.bytes, examined: cacher.size };
+  }
+  const items: KubeObject[] = [];
+  let count = 0;
+  let bytes = 0;
+  let examined = 0;
+  const everything = isEverything(scope);
+  for (const object of cacher.candidates(scope)) {
+    examined++;
+    if (!everything && !inScope(scope, object)) continue;
+    count++;
+    bytes += object.bytes;
+    if (wantItems) items.push(object);
+  }
+  return { items, count, bytes, examined };
+}
+
+/** The first page of a list, and the read of etcd that goes on after its last object. */
+export function firstPage(
+  cacher: WatchCache,
+  group: number,
+  o: ListOptions,
+): { readonly items: readonly KubeObject[]; readonly read: GroupRead } {
+  const values = filter(cacher, { ...EVERYTHING_IN_SCOPE, namespace: o.namespace }, true).items;
+  const items: KubeObject[] = [];
+  let next = 0;
+  for (; next < values.length && items.length < o.limit; next++) {
+    if (inScope(o, values[next])) items.push(values[next]);
+  }
+  const read = new GroupRead(group, o.limit);
+  read.values = values;
+  read.revision = cacher.resourceVersion;
+  read.advance(next);
+  return { items, read };
+}
