@@ -8,7 +8,6 @@
  * Left out: RangeStream beyond its concurrent decoding; watches of a resourceVersion from the
  * future wait for nothing.
  */
-import type { Stream } from '../../../src/core/index.ts';
 import { assert } from '../../../src/core/index.ts';
 import type { Counter, Level, Tally } from '../../../src/metrics/index.ts';
 import { GroupRead, type KeyEvent, Outcome, type OutcomeCode } from '../../etcd/index.ts';
@@ -32,10 +31,8 @@ import { Watchers } from './watchers.ts';
 
 /** etcd3/store.go `maxLimit`. */
 const PAGE_OBJECTS = 10_000;
-/** cacher.go: reflector's back-off. */
-const BACKOFF_FIRST_NS = 800e6;
-const BACKOFF_MAX_NS = 30e9;
-const BACKOFF_JITTER = 1;
+/** cacher.go `NewCacherFromConfig`: between two runs of `startCaching`, however they ended. */
+const REST_NS = 1e9;
 /** util.go `calculateRetryAfterForUnreadyCache`: e^0.06 a second, within 1 to 30 s. */
 const RETRY_AFTER_BASE = 1.0618365465453596;
 const RETRY_AFTER_MAX_S = 30;
@@ -84,7 +81,6 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   readonly #interested: CacheWatcher[] = [];
   readonly #watcherHost: WatcherHost;
   readonly #onReady: () => void;
-  readonly #jitter: Stream;
   #read: GroupRead | null = null;
   #isRunning = false;
   /** Revision up to which watches have been told. */
@@ -92,7 +88,6 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   readonly #bookmarks = new Bookmarks();
   /** Since when it is not ready. */
   #downSinceNs = 0;
-  #backoffNs = BACKOFF_FIRST_NS;
   readonly #check: ConsistencyCheck | null;
   readonly #initTally: Tally;
   readonly #dispatchTally: Tally;
@@ -120,8 +115,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     shared.list.push(this);
     this.#feed = new EtcdFeed(feeds, stored, this);
     this.#watchers = new Watchers(this.#info);
-    const { sim, metrics } = shared.ctx;
-    this.#jitter = sim.stream(`${shared.name}/cacher/${stored.name}/backoff`);
+    const { metrics } = shared.ctx;
     const labels = { resource: stored.name };
     const seconds = (name: string, buckets: readonly number[]): Tally =>
       metrics.tally(name, labels, { unit: 'ns', buckets });
@@ -211,7 +205,6 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     this.#isRunning = true;
     this.life++;
     this.#downSinceNs = this.#shared.ctx.sim.nowNs;
-    this.#backoffNs = BACKOFF_FIRST_NS;
     this.#feed.pin();
     this.#check?.start(preloaded);
     if (!preloaded) {
@@ -254,6 +247,12 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     this.#clear();
     this.#downSinceNs = sim.nowNs;
     this.reads.fail();
+    this.#feed.stop();
+    if (this.isCache) this.#listLater();
+    else this.#beginAnew();
+  }
+
+  #beginAnew(): void {
     for (const watcher of this.#watchers.list()) watcher.terminate('watch cache began anew');
     this.#feed.pin();
     this.#beginList();
@@ -293,12 +292,8 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   #listLater(): void {
     this.#read = null;
     const { life } = this;
-    const delayNs = this.#backoffNs * (1 + BACKOFF_JITTER * this.#jitter.uniform());
-    this.#backoffNs = Math.min(BACKOFF_MAX_NS, this.#backoffNs * 2);
-    this.#shared.tasks.after(delayNs, () => {
-      if (life !== this.life) return;
-      this.#feed.pin();
-      this.#beginList();
+    this.#shared.tasks.after(REST_NS, () => {
+      if (life === this.life) this.#beginAnew();
     });
   }
 
@@ -307,7 +302,6 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     this.#ring.reset(revision);
     this.resourceVersion = revision;
     this.#dispatched = revision;
-    this.#backoffNs = BACKOFF_FIRST_NS;
     this.isReady = true;
     this.#feed.start(revision);
     this.reads.onAdvance();

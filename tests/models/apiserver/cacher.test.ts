@@ -471,6 +471,19 @@ test('without a leader for long every cache begins anew, and is ready when there
   assert.equal(bed.storages[0].isReady, true);
 });
 
+test('a cache whose etcd watch has ended rests for a second, then ends its watches and lists', () => {
+  const bed = openStorage({ preload: [configMap(uids(), 'a/one')] });
+  const maps = bed.storages[0].of('configmaps');
+  const sink = new TestSink();
+  maps.watch(watchOptions(sink), new Answer().accepted);
+  bed.to(1000);
+  maps.cacher?.onEnd();
+  bed.to(1999);
+  assert.deepEqual([maps.cacher?.isReady, sink.ended], [false, '']);
+  bed.to(2050);
+  assert.deepEqual([maps.cacher?.isReady, sink.ended], [true, 'watch cache began anew']);
+});
+
 test('reads that meet a cache which begins anew are answered by etcd', () => {
   const ids = uids();
   const bed = openStorage({ preload: [configMap(ids, 'a/one')] });
