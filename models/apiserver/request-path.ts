@@ -263,7 +263,9 @@ export class RequestPath implements RequestDriver {
       parent.etcdNs += request.etcdNs;
       parent.stepNs = this.#sim.nowNs;
       this.#pool.give(request);
-      this.#links().registry.childDone(parent);
+      // store.go `DeleteCollection`: what is gone is passed over, a failure ends it.
+      if (code >= 500) this.#respond(parent, code, reason, null);
+      else this.#links().registry.childDone(parent);
       return;
     }
     this.#respond(request, code, reason, result);

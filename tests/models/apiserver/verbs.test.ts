@@ -1,6 +1,7 @@
 /** What the verbs of the API do to objects, over storage in memory that takes 1 ms a call. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { storeResult } from '../../../models/apiserver/storage/results.ts';
 import {
   EVERYTHING,
   type KubeObject,
@@ -263,6 +264,17 @@ test('A collection is deleted one object after the other.', () => {
   // A list, then for each object a read and a delete: 1 + 2 x 2 ms.
   assert.deepEqual([answer.result?.code, answer.result?.count, answer.atNs], [200, 2, 5 * MS]);
   assert.deepEqual([...t.store.of('configmaps').keys()], ['other/c']);
+});
+
+test('The deletion of a collection ends with the first object that etcd fails to delete.', () => {
+  const t = new TestServers();
+  for (const name of ['a', 'b']) t.store.put(t.object('configmaps', `default/${name}`));
+  t.storages[0].of('configmaps').delete = (_path, _conditions, _validate, _options, done) =>
+    t.storages[0].after(() => done(storeResult('internal')));
+  const answer = t.send({ verb: 'deletecollection', resource: 'configmaps', namespace: 'default' });
+  t.until(S);
+  // A list, a read and the delete that fails.
+  assert.deepEqual([answer.result?.code, answer.atNs], [500, 3 * MS]);
 });
 
 test('A token costs two linearizable reads, and one of its node from the cache.', () => {
