@@ -19,10 +19,14 @@ import {
   type Controller,
   type ControllerEnvironment,
   deleteCall,
+  errorOf,
+  getCall,
   INDEX_NODE,
   patchCall,
   perform,
+  type Steps,
   type Sync,
+  send,
 } from './environment.ts';
 
 /** UpdateWorkerSize; retries of a delete, and the pause between them. */
@@ -31,6 +35,7 @@ const RETRIES = 5;
 const RETRY_SLEEP_NS = 10e6;
 /** A patch of one condition (DisruptionTarget). */
 const CONDITION_BYTES = 400;
+const REASON = 'DeletionByTaintManager';
 
 interface Doom {
   readonly createdNs: number;
@@ -119,7 +124,7 @@ export class TaintEvictionController implements Controller {
     this.#timers.addAfter(path, fireNs - nowNs);
   }
 
-  /** deletePodHandler: the condition DisruptionTarget, then the delete; five tries. */
+  // biome-ignore lint/correctness/useYield: a sync without a call.
   *#fire(path: string): Sync {
     const doom = this.#doomed.get(path);
     if (doom === undefined) return '';
@@ -132,24 +137,32 @@ export class TaintEvictionController implements Controller {
     this.#doomed.delete(path);
     const pod = this.#env.pods.get(path);
     if (pod === undefined) return '';
-    this.#recorder.record(pod, 'TaintManagerEviction');
-    for (let i = 0; i < RETRIES; i++) {
-      const error = yield* this.#evict(pod);
-      if (error === '') return '';
-      yield RETRY_SLEEP_NS;
-    }
+    // createWorker of timed_workers.go: a goroutine for each pod, and no pool of workers.
+    this.#env.go('taint-eviction/pod', this.#evict(pod));
     return '';
   }
 
-  *#evict(pod: Pod): Sync {
-    if (!isTerminal(pod)) {
-      const mark = (current: Pod) => withPodStatus(current, { reason: 'DeletionByTaintManager' });
+  /** deletePodHandler: five tries. */
+  *#evict(pod: Pod): Steps {
+    this.#recorder.record(pod, 'TaintManagerEviction');
+    for (let i = 0; i < RETRIES; i++) {
+      if ((yield* this.#markAndDelete(pod.meta.path)) === '') return;
+      yield RETRY_SLEEP_NS;
+    }
+  }
+
+  /** addConditionAndDeletePod: a GET, DisruptionTarget where it is not set yet, the DELETE. */
+  *#markAndDelete(path: string): Sync {
+    const found = yield* send(this.#client, getCall('pods', path));
+    if (errorOf(found) !== '') return errorOf(found);
+    const pod = found.object as Pod; // What was asked for.
+    if (!isTerminal(pod) && pod.status.reason !== REASON) {
+      const mark = (current: Pod) => withPodStatus(current, { reason: REASON });
       const call = { ...patchCall(pod, CONDITION_BYTES, mark, 'status'), uid: pod.meta.uid };
       const error = yield* perform(this.#client, call);
-      if (error !== '' && error !== 'NotFound') return error;
+      if (error !== '') return error;
     }
-    const error = yield* perform(this.#client, { ...deleteCall(pod), uid: pod.meta.uid });
-    return error === 'NotFound' ? '' : error;
+    return yield* perform(this.#client, deleteCall(pod));
   }
 }
 

@@ -140,4 +140,19 @@ test('A large zone in partial disruption is tainted at the secondary rate.', () 
   assert.ok(bed.sim.nowNs >= 400 * S);
 });
 
+// Ten pods on the dead node. Where GETs of pods hang, all ten have asked.
+test('Every evicted pod costs a GET, a PATCH and a DELETE, and none waits for another.', () => {
+  const calls = (hangs: boolean) => {
+    const bed = new Bed({ nodes: 2 });
+    bed.to(1).apply(deployment(bed.uids, 'web', 20));
+    bed.to(20.5).dead.add('n1');
+    bed.endpoint.intercept = ({ call }) =>
+      hangs && call.verb === 'get' && call.resource === 'pods' ? 'never' : null;
+    const ofPods = bed.to(400).endpoint.calls.filter(({ resource }) => resource === 'pods');
+    return ['get', 'patch', 'delete'].map((verb) => ofPods.filter((c) => c.verb === verb).length);
+  };
+  assert.deepEqual(calls(false), [10, 10, 10]);
+  assert.deepEqual(calls(true), [10, 0, 0]);
+});
+
 test.run();
