@@ -69,6 +69,8 @@ export class JobController implements Controller {
   readonly #orphans: WorkQueue;
   readonly #expectations = new Expectations();
   readonly #failures = new Map<string, Failures>();
+  /** finalizerExpectations: uids of pods whose finalizer we took off, until the cache shows it. */
+  readonly #released = new Set<number>();
 
   constructor(env: ControllerEnvironment) {
     this.#env = env;
@@ -102,7 +104,10 @@ export class JobController implements Controller {
     env.pods.addHandlers({
       onAdd: (pod) => this.#onPod(pod, isBeingDeleted(pod) ? 'delete' : 'add'),
       onUpdate: (pod) => this.#onPod(pod, isBeingDeleted(pod) ? 'delete' : 'update'),
-      onDelete: (pod) => this.#onPod(pod, 'delete'),
+      onDelete: (pod) => {
+        this.#released.delete(pod.meta.uid);
+        this.#onPod(pod, 'delete');
+      },
     });
   }
 
@@ -118,6 +123,7 @@ export class JobController implements Controller {
   #onPod(pod: Pod, what: 'add' | 'update' | 'delete'): void {
     const owner = controllerOf(pod);
     if (owner !== null && owner.resource !== 'jobs') return;
+    if (!pod.meta.finalizers.includes(JOB_FINALIZER)) this.#released.delete(pod.meta.uid);
     if (owner === null || this.#jobs.get(owner.path)?.meta.uid !== owner.uid) {
       if (pod.meta.finalizers.includes(JOB_FINALIZER)) this.#orphans.add(pod.meta.path);
       return;
@@ -144,7 +150,8 @@ export class JobController implements Controller {
     if (job.status.finished !== '') return '';
     const { sim, minor } = this.#env;
     const owned = [...this.#env.pods.byIndex(INDEX_OWNER, String(job.meta.uid))];
-    const pods = sortPods(job, owned);
+    const tracked = owned.filter((pod) => !this.#released.has(pod.meta.uid));
+    const pods = sortPods(job, tracked);
     const startNs = job.status.startNs ?? sim.nowNs;
     const done = { ...withEnded(job, pods.ended), startNs };
     const failure = this.#failureOf(job, done, pods.active);
@@ -156,7 +163,7 @@ export class JobController implements Controller {
     } else if (this.#expectations.satisfied(key, sim.nowNs) && !isBeingDeleted(job)) {
       ({ error, active } = yield* this.#manage(key, job, pods, done));
     }
-    const counted = yield* this.#count(job, pods, owned);
+    const counted = yield* this.#count(job, pods, tracked);
     if (counted.error !== '') return counted.error;
     const { status } = counted;
     const waits = minor >= AWAITS_PODS_SINCE && owned.some(isTerminating);
@@ -219,10 +226,8 @@ export class JobController implements Controller {
     const held = owned.filter(
       (pod) => all.has(pod.meta.uid) && pod.meta.finalizers.includes(JOB_FINALIZER),
     );
-    for (const result of yield* sendAll(this.#client, held.map(releaseCall))) {
-      const error = errorOf(result);
-      if (error !== '' && error !== 'NotFound') return { error, status: latest.status, latest };
-    }
+    const error = yield* this.#release(held);
+    if (error !== '') return { error, status: latest.status, latest };
     const status: Job['status'] = {
       ...latest.status,
       succeeded: latest.status.succeeded + uncounted.succeeded.length,
@@ -231,6 +236,19 @@ export class JobController implements Controller {
     };
     if (completedIndexes === undefined) return { error: '', status, latest };
     return { error: '', status: { ...status, succeeded: completedIndexes.length }, latest };
+  }
+
+  /** removeTrackingFinalizerFromPods of job_controller.go; returns the first error. */
+  *#release(pods: readonly Pod[]): Sync {
+    for (const pod of pods) this.#released.add(pod.meta.uid);
+    const results = yield* sendAll(this.#client, pods.map(releaseCall));
+    let first = '';
+    for (let i = 0; i < pods.length; i++) {
+      const error = errorOf(results[i]);
+      if (error !== '') this.#released.delete(pods[i].meta.uid);
+      if (error !== 'NotFound') first ||= error;
+    }
+    return first;
   }
 
   /** Why the job has failed, if it has: too many failures or restarts, or out of time. */

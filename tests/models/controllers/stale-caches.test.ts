@@ -1,9 +1,17 @@
 /** What controllers do when a watch is far behind, by version. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { Node, ReplicaSet, ResourceName } from '../../../models/objects/index.ts';
+import {
+  type Job,
+  type Node,
+  type Pod,
+  type ReplicaSet,
+  type ResourceName,
+  withPodStatus,
+} from '../../../models/objects/index.ts';
 import { Bed } from './bed.ts';
 import { replicaSet } from './objects.ts';
+import { job } from './owners.ts';
 
 const test = suite('controllers/stale caches');
 
@@ -66,6 +74,21 @@ test('Since 1.37 every pass asks for the lease of every dead node.', () => {
     return calls.filter(({ path }) => path?.startsWith('kube-node-lease/')).length;
   };
   assert.deepEqual(['1.36', '1.37'].map(gets), [0, 20]);
+});
+
+// The cache shows the pod that has succeeded with its finalizer for as long as the watch is held.
+test('A Job counts a pod once, though its cache does not show that the finalizer is off.', () => {
+  const bed = new Bed().to(1);
+  bed.apply(job(bed, 'work', { parallelism: 1, completions: 5 }));
+  const [{ meta }] = bed.to(10).pods;
+  bed.patch<Pod>('pods', meta.path, (p) => withPodStatus(p, { phase: 'Succeeded', ready: false }));
+  const release = hold(bed.to(10.5), 'pods');
+  const counted = () => bed.get<Job>('jobs', 'default/work')?.status.succeeded;
+  bed.to(30);
+  assert.equal(counted(), 1);
+  release();
+  bed.to(40);
+  assert.deepEqual([counted(), bed.count('patch pods')], [1, 1]);
 });
 
 test.run();

@@ -8,11 +8,9 @@ import {
   type EventRecord,
   type Job,
   type KubeObject,
-  metaOf,
   type Node,
   type PersistentVolumeClaim,
   type Pod,
-  type PodTemplate,
   type StatefulSet,
   selectorOf,
   withPodStatus,
@@ -20,52 +18,9 @@ import {
 import { status } from '../../support/fake-store.ts';
 import { Bed } from './bed.ts';
 import { node, S, template } from './objects.ts';
+import { base, daemonSet, job, jobSpec } from './owners.ts';
 
 const test = suite('controllers/workloads');
-
-const base = (bed: Bed, name: string) => ({
-  meta: metaOf(bed.uids, bed.sim.nowNs, { name, namespace: 'default', labels: { app: name } }),
-  bytes: 2500,
-  resourceVersion: 0,
-});
-
-function daemonSet(bed: Bed, pods: PodTemplate = template({ app: 'agent' })): DaemonSet {
-  return {
-    ...base(bed, 'agent'),
-    resource: 'daemonsets',
-    spec: {
-      selector: selectorOf({ app: 'agent' }),
-      template: pods,
-      strategy: 'RollingUpdate',
-      maxSurge: { kind: 'number', value: 0 },
-      maxUnavailable: { kind: 'number', value: 1 },
-      minReadyNs: 0,
-    },
-    status: { observedGeneration: 0, desired: 0, current: 0, ready: 0 },
-  };
-}
-
-function jobSpec(name: string, spec: Partial<Job['spec']> = {}): Job['spec'] {
-  return {
-    parallelism: 2,
-    completions: 5,
-    indexed: false,
-    backoffLimit: 6,
-    activeDeadlineNs: Number.POSITIVE_INFINITY,
-    ttlAfterFinishedNs: Number.POSITIVE_INFINITY,
-    template: template({ app: name }, 'h1', { restartPolicy: 'Never' }),
-    ...spec,
-  };
-}
-
-function job(bed: Bed, name: string, spec: Partial<Job['spec']> = {}): Job {
-  return {
-    ...base(bed, name),
-    resource: 'jobs',
-    spec: jobSpec(name, spec),
-    status: { active: 0, succeeded: 0, failed: 0, ready: 0, finished: '', finishedNs: Number.NaN },
-  };
-}
 
 function statefulSet(bed: Bed, spec: Partial<StatefulSet['spec']> = {}): StatefulSet {
   return {

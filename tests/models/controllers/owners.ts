@@ -1,0 +1,54 @@
+/** DaemonSets and Jobs for a bed. */
+import {
+  type DaemonSet,
+  type Job,
+  metaOf,
+  type PodTemplate,
+  selectorOf,
+} from '../../../models/objects/index.ts';
+import type { Bed } from './bed.ts';
+import { template } from './objects.ts';
+
+export const base = (bed: Bed, name: string) => ({
+  meta: metaOf(bed.uids, bed.sim.nowNs, { name, namespace: 'default', labels: { app: name } }),
+  bytes: 2500,
+  resourceVersion: 0,
+});
+
+export function daemonSet(bed: Bed, pods: PodTemplate = template({ app: 'agent' })): DaemonSet {
+  return {
+    ...base(bed, 'agent'),
+    resource: 'daemonsets',
+    spec: {
+      selector: selectorOf({ app: 'agent' }),
+      template: pods,
+      strategy: 'RollingUpdate',
+      maxSurge: { kind: 'number', value: 0 },
+      maxUnavailable: { kind: 'number', value: 1 },
+      minReadyNs: 0,
+    },
+    status: { observedGeneration: 0, desired: 0, current: 0, ready: 0 },
+  };
+}
+
+export function jobSpec(name: string, spec: Partial<Job['spec']> = {}): Job['spec'] {
+  return {
+    parallelism: 2,
+    completions: 5,
+    indexed: false,
+    backoffLimit: 6,
+    activeDeadlineNs: Number.POSITIVE_INFINITY,
+    ttlAfterFinishedNs: Number.POSITIVE_INFINITY,
+    template: template({ app: name }, 'h1', { restartPolicy: 'Never' }),
+    ...spec,
+  };
+}
+
+export function job(bed: Bed, name: string, spec: Partial<Job['spec']> = {}): Job {
+  return {
+    ...base(bed, name),
+    resource: 'jobs',
+    spec: jobSpec(name, spec),
+    status: { active: 0, succeeded: 0, failed: 0, ready: 0, finished: '', finishedNs: Number.NaN },
+  };
+}
