@@ -163,9 +163,10 @@ export class DaemonSetController implements Controller {
       desired++;
       if (pods.some((pod) => !isBeingDeleted(pod) && pod.status.ready)) ready++;
     }
-    // Pods of nodes that do not exist any more.
+    // getUnscheduledPodsWithoutNode: those that were bound are left to the pod garbage collector.
     for (const pods of left.values()) {
-      for (const pod of pods) if (!isBeingDeleted(pod)) plan.remove.push(pod);
+      for (const pod of pods)
+        if (pod.nodeName === '' && !isBeingDeleted(pod)) plan.remove.push(pod);
     }
     // What is made or removed is waited for first.
     const isSettled = plan.create.length + plan.remove.length === 0;

@@ -404,4 +404,14 @@ test('The event of a Job that has failed says why.', () => {
   assert.deepEqual(reasons({ backoffLimit: 1, activeDeadlineNs: 5 * S }), ['DeadlineExceeded']);
 });
 
+// The pod collector looks every 20 s, and a node must be missing for 40 s.
+test('A DaemonSet leaves its pod on a deleted node to the pod garbage collector.', () => {
+  const bed = new Bed().to(1);
+  bed.apply(daemonSet(bed));
+  bed.to(10).dead.add('n1');
+  bed.delete('nodes', 'n1');
+  assert.equal(bed.to(50).count('delete pods'), 0);
+  assert.deepEqual([bed.to(90).count('delete pods'), bed.pods.length], [1, 2]);
+});
+
 test.run();
