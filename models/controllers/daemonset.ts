@@ -39,7 +39,7 @@ import { ownerWalkNs } from './walks.ts';
 
 /** BurstReplicas of one sync; StatusUpdateRetries. */
 const BURST = 250;
-const STATUS_RETRIES = 5;
+const STATUS_RETRIES = 1;
 /** failedPodsBackoff. */
 const FAILED_FIRST_NS = 1e9;
 const FAILED_MAX_NS = 900e9;
@@ -133,14 +133,11 @@ export class DaemonSetController implements Controller {
     const own = this.#env.pods.byIndex(INDEX_OWNER, String(set.meta.uid));
     if (awaitsAvailable(own, minReadyNs, this.#env.sim.nowNs))
       this.#queue.addAfter(key, minReadyNs);
-    let error = '';
-    if (this.#expectations.satisfied(key, this.#env.sim.nowNs)) {
-      error = yield* this.#act(key, set, plan);
-      if (error !== '') return error;
-    }
-    error = yield* this.#writeStatus(set, plan.status);
-    if (error !== '') return error;
-    return '';
+    const mayAct = this.#expectations.satisfied(key, this.#env.sim.nowNs);
+    const error = mayAct ? yield* this.#act(key, set, plan) : '';
+    // syncDaemonSet: the status is written whatever became of the pods.
+    const written = yield* this.#writeStatus(set, plan.status);
+    return error || written;
   }
 
   /** manage and rollingUpdate: what each node lacks or has too much. */
@@ -250,6 +247,7 @@ export class DaemonSetController implements Controller {
     return outcome.error || error;
   }
 
+  /** storeDaemonSetStatus. */
   *#writeStatus(set: DaemonSet, status: DaemonSet['status']): Sync {
     const old = set.status;
     const same =
@@ -259,15 +257,13 @@ export class DaemonSetController implements Controller {
       old.ready === status.ready;
     if (same) return '';
     let current = set;
-    let error = '';
-    for (let i = 0; i < STATUS_RETRIES; i++) {
-      error = yield* perform(this.#client, statusCall(withStatus(current, status), current));
-      if (error === '') return '';
+    for (let i = 0; ; i++) {
+      const error = yield* perform(this.#client, statusCall(withStatus(current, status), current));
+      if (error === '' || i >= STATUS_RETRIES) return error;
       const latest = yield* send(this.#client, getCall('daemonsets', set.meta.path));
       if (errorOf(latest) !== '') return errorOf(latest);
       current = latest.object as DaemonSet; // What was asked for.
     }
-    return error;
   }
 }
 

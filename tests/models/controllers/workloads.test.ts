@@ -414,4 +414,17 @@ test('A DaemonSet leaves its pod on a deleted node to the pod garbage collector.
   assert.deepEqual([bed.to(90).count('delete pods'), bed.pods.length], [1, 2]);
 });
 
+test('A DaemonSet whose pods are refused writes its status all the same, in two tries.', () => {
+  const bed = new Bed().to(1);
+  bed.endpoint.intercept = ({ call }) =>
+    call.verb === 'create' || call.subresource === 'status' ? status(500, 'InternalError') : null;
+  bed.apply(daemonSet(bed));
+  const writes = bed
+    .to(2)
+    .writes()
+    .filter((write) => !write.endsWith('events'));
+  const sync = ['create pods', 'update daemonsets/status', 'update daemonsets/status'];
+  assert.deepEqual(writes.slice(0, 6), [...sync, ...sync]);
+});
+
 test.run();
