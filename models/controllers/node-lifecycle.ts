@@ -277,7 +277,9 @@ export class NodeLifecycleController implements Controller {
     const node = this.#nodes.get(name);
     const change = node === undefined ? null : scheduleTaintChange(node);
     if (node === undefined || change === null) return '';
-    return yield* swapTaints(this.#client, node, change, 'NoSchedule', this.#env.sim.nowNs);
+    // doNodeProcessingPassWorker only logs an error: the node's next update brings it back.
+    yield* swapTaints(this.#client, node, change, 'NoSchedule', this.#env.sim.nowNs);
+    return '';
   }
 
   *#handleDisruption(): Steps {

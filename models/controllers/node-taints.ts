@@ -7,7 +7,7 @@
  */
 import type { ApiClient } from '../client-go/index.ts';
 import type { Node, NodeConditions, Taint, TaintEffect } from '../objects/index.ts';
-import { getCall, patchCall, perform, type Sync, send } from './environment.ts';
+import { getCall, patchCall, perform, type Sync } from './environment.ts';
 
 export const TAINT_NOT_READY = 'node.kubernetes.io/not-ready';
 export const TAINT_UNREACHABLE = 'node.kubernetes.io/unreachable';
@@ -97,7 +97,8 @@ function* patchTaints(
   node: Node,
   change: (taints: readonly Taint[]) => readonly Taint[],
 ): Sync {
-  yield* send(client, { ...getCall('nodes', node.meta.path), consistency: 'any' });
+  const error = yield* perform(client, { ...getCall('nodes', node.meta.path), consistency: 'any' });
+  if (error !== '') return error;
   const call = patchCall(node, TAINT_PATCH_BYTES, (current) => {
     const taints = change(current.spec.taints);
     return { ...current, resourceVersion: 0, spec: { ...current.spec, taints } };

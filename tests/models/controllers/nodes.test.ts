@@ -2,6 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Node, Pod } from '../../../models/objects/index.ts';
+import { status } from '../../support/fake-store.ts';
 import { Bed } from './bed.ts';
 import { deployment, S } from './objects.ts';
 
@@ -153,6 +154,23 @@ test('Every evicted pod costs a GET, a PATCH and a DELETE, and none waits for an
   };
   assert.deepEqual(calls(false), [10, 10, 10]);
   assert.deepEqual(calls(true), [10, 0, 0]);
+});
+
+test('A NoSchedule taint that could not be changed waits for the next update of its node.', () => {
+  const bed = new Bed().to(1);
+  const cordon = (n: Node) => ({
+    ...n,
+    resourceVersion: 0,
+    spec: { ...n.spec, unschedulable: true },
+  });
+  const taints = () => bed.get<Node>('nodes', 'n1')?.spec.taints.length;
+  bed.endpoint.intercept = ({ call }) =>
+    call.verb === 'get' && call.resource === 'nodes' ? status(500, 'InternalError') : null;
+  bed.patch<Node>('nodes', 'n1', cordon);
+  bed.to(2).endpoint.intercept = () => null;
+  assert.deepEqual([bed.to(100).count('patch nodes'), taints()], [0, 0]);
+  bed.setReady('n1', 'True');
+  assert.deepEqual([bed.to(101).count('patch nodes'), taints()], [1, 1]);
 });
 
 test.run();
