@@ -30,6 +30,7 @@ export interface KnownNodesLinks {
   readonly leases: Informer<'leases'>;
   /** The zone of a node, which may be new; always the same string for one zone. */
   readonly zoneOf: (node: Node) => string;
+  readonly came: (node: Node) => void;
   readonly gone: (known: KnownNode) => void;
 }
 
@@ -106,6 +107,7 @@ export class KnownNodes {
     const health = newHealth();
     const known = { name, health, node, zone: '', renewNs, quiet: null, led: null };
     this.#byName.set(name, known);
+    this.#links.came(node);
     return known;
   }
 

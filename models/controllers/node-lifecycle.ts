@@ -72,6 +72,8 @@ export class NodeLifecycleController implements Controller {
   readonly #queue: WorkQueue;
   /** Nodes whose pods could not all be marked not ready. */
   readonly #podsToRetry = new Set<string>();
+  /** Uids of nodes that a leader which has been running registered long ago; until a pass. */
+  readonly #registered = new Set<number>();
   readonly #nodeNs: number;
 
   constructor(env: ControllerEnvironment) {
@@ -85,7 +87,11 @@ export class NodeLifecycleController implements Controller {
       nodes: this.#nodes,
       leases: env.informer('leases'),
       zoneOf: (node) => this.#zones.ensure(zoneOf(node)).name,
-      gone: ({ name, zone }) => {
+      came: (node) => {
+        if (!this.#registered.delete(node.meta.uid)) this.#recorder.record(node, 'RegisteredNode');
+      },
+      gone: ({ name, node, zone }) => {
+        this.#recorder.record(node, 'RemovingNode');
         this.#zones.remove(zone, name);
         this.#podsToRetry.delete(name);
       },
@@ -102,7 +108,11 @@ export class NodeLifecycleController implements Controller {
     const look = (node: Node) => {
       if (scheduleTaintChange(node) !== null) this.#queue.add(node.meta.name);
     };
-    this.#nodes.addHandlers({ onAdd: look, onUpdate: look });
+    const onAdd = (node: Node) => {
+      if (env.isPreloading) this.#registered.add(node.meta.uid);
+      look(node);
+    };
+    this.#nodes.addHandlers({ onAdd, onUpdate: look });
     env.every('node-lifecycle/monitor', env.scenario.nodeMonitorPeriodNs, () => this.#monitor());
     env.every('node-lifecycle/taint', TAINT_PERIOD_NS, () => this.#taintNoExecute());
   }

@@ -1,7 +1,7 @@
 /** Node lifecycle: NotReady, taints at the rate of the zone, evictions, disruptions. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { Node, Pod } from '../../../models/objects/index.ts';
+import type { EventRecord, Node, Pod } from '../../../models/objects/index.ts';
 import { status } from '../../support/fake-store.ts';
 import { Bed } from './bed.ts';
 import { deployment, S } from './objects.ts';
@@ -171,6 +171,19 @@ test('A NoSchedule taint that could not be changed waits for the next update of 
   assert.deepEqual([bed.to(100).count('patch nodes'), taints()], [0, 0]);
   bed.setReady('n1', 'True');
   assert.deepEqual([bed.to(101).count('patch nodes'), taints()], [1, 1]);
+});
+
+test('A new leader records an event for every node, and one for each that goes.', () => {
+  const bed = new Bed({ nodes: 5 }).to(20);
+  const events = () =>
+    ['RegisteredNode', 'RemovingNode'].map(
+      (wanted) => bed.all<EventRecord>('events').filter(({ reason }) => reason === wanted).length,
+    );
+  assert.deepEqual(events(), [0, 0]);
+  bed.managers[0].process.crash();
+  bed.to(60).delete('nodes', 'n1');
+  bed.to(70);
+  assert.deepEqual(events(), [5, 1]);
 });
 
 test.run();

@@ -163,13 +163,13 @@ test('Pods of DaemonSets have their nodes before any other is placed.', () => {
   assert.deepEqual([order[0], order.lastIndexOf('each')], ['each', 0]);
 });
 
-test('It makes none either when everything is listed first, as after a restart.', () => {
+test('After a restart, when everything is listed first, it writes only an event for each node.', () => {
   const bed = new Bed({ nodes: 10, preload: (u) => running(u, 50, 10) });
   bed.to(1);
   bed.managers[0].process.crash();
   bed.to(80);
   assert.equal(bed.managers[0].isLeader, true);
-  assert.deepEqual(bed.writes(), []);
+  assert.deepEqual(bed.writes(), new Array(10).fill('create events'));
 });
 
 test('It goes on from there: a scaled deployment, a lost pod, a new node.', () => {
