@@ -22,6 +22,8 @@ import type { SelectedPods } from './selected-pods.ts';
 import { selectorWalkNs } from './walks.ts';
 
 const RETRIES_MAX = 15;
+/** staleEndpointsTracker of endpoints_tracker.go. */
+const TRACKS_ENDPOINTS_SINCE = 31;
 /** maxCapacity: over-capacity Endpoints are truncated. */
 const CAPACITY = 1000;
 const ENDPOINTS_BYTES = 500;
@@ -36,6 +38,8 @@ export class EndpointsController implements Controller {
   readonly #endpoints: Informer<'endpoints'>;
   readonly #members: SelectedPods;
   readonly #queue: WorkQueue;
+  /** Per service, the version of its Endpoints that our last write replaced. */
+  readonly #replaced = new Map<string, number>();
 
   constructor(env: ControllerEnvironment, members: SelectedPods) {
     this.#env = env;
@@ -63,6 +67,7 @@ export class EndpointsController implements Controller {
     const service = this.#services.get(key);
     const current = this.#endpoints.get(key);
     if (service === undefined) {
+      this.#replaced.delete(key);
       if (current === undefined) return '';
       const error = yield* perform(this.#client, deleteCall(current));
       return error === 'NotFound' ? '' : error;
@@ -75,9 +80,14 @@ export class EndpointsController implements Controller {
       const error = yield* perform(this.#client, createCall(object));
       return error === 'NamespaceTerminating' ? '' : error;
     }
+    if (this.#replaced.get(key) === current.resourceVersion) return 'StaleInformerCache';
     if (current.data.digest === data.digest) return '';
     const next: OpaqueObject = { ...current, resourceVersion: 0, bytes, data };
-    return yield* perform(this.#client, updateCall(next, current));
+    const error = yield* perform(this.#client, updateCall(next, current));
+    if (error === '' && this.#env.minor >= TRACKS_ENDPOINTS_SINCE) {
+      this.#replaced.set(key, current.resourceVersion);
+    }
+    return error;
   }
 }
 

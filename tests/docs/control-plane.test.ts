@@ -69,6 +69,8 @@ const described: Readonly<Record<string, string>> = {
     'kube-controller-manager: old pods of a DaemonSet that are not available count against `maxUnavailable`',
   AWAITS_PODS_SINCE:
     'kube-controller-manager: a Job is finished when none of its pods is terminating',
+  TRACKS_ENDPOINTS_SINCE:
+    'kube-controller-manager: Endpoints wait until the cache has their last write',
   PODS_FIRST_SINCE:
     'kube-controller-manager: of a namespace the pods go first (OrderedNamespaceDeletion)',
   OWN_WRITES_SINCE:

@@ -10,7 +10,7 @@ import {
   withPodStatus,
 } from '../../../models/objects/index.ts';
 import { Bed } from './bed.ts';
-import { replicaSet } from './objects.ts';
+import { replicaSet, service } from './objects.ts';
 import { job } from './owners.ts';
 
 const test = suite('controllers/stale caches');
@@ -89,6 +89,25 @@ test('A Job counts a pod once, though its cache does not show that the finalizer
   release();
   bed.to(40);
   assert.deepEqual([counted(), bed.count('patch pods')], [1, 1]);
+});
+
+// Two pods become unready, a second apart. The back-off is 5 ms x 2^n: 8 tries in a second.
+test('Endpoints are not written over a cache that lacks the last write; before 1.31 they were.', () => {
+  const puts = (version: string) => {
+    const bed = new Bed({ version, preload: (uids) => [service(uids, 'web', { app: 'web' })] });
+    bed.to(1).apply(replicaSet(bed.uids, 'web', 2));
+    const before = bed.to(10).count('update endpoints');
+    const release = hold(bed, 'endpoints');
+    for (const [i, { meta }] of bed.pods.entries()) {
+      bed.patch<Pod>('pods', meta.path, (p) => withPodStatus(p, { ready: false }));
+      bed.to(11 + i);
+    }
+    const meanwhile = bed.count('update endpoints') - before;
+    release();
+    return [meanwhile, bed.to(20).count('update endpoints') - before];
+  };
+  assert.deepEqual(puts('1.30'), [9, 10]);
+  assert.deepEqual(puts('1.31'), [1, 2]);
 });
 
 test.run();
