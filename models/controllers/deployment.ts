@@ -27,6 +27,7 @@ import {
   withStatus,
 } from './environment.ts';
 import { isActive } from './pod-ranking.ts';
+import { terminatingOf } from './rolling-update.ts';
 import { Rollout } from './rollout.ts';
 
 /** maxRetries of the deployment controller. */
@@ -169,6 +170,7 @@ export class DeploymentController implements Controller {
       old.replicas === status.replicas &&
       old.updatedReplicas === status.updatedReplicas &&
       old.readyReplicas === status.readyReplicas &&
+      terminatingOf(old) === terminatingOf(status) &&
       old.availableReplicas === status.availableReplicas;
     if (same && !rollout.reportsProgress) return '';
     return yield* perform(this.#client, statusCall(withStatus(deployment, status), deployment));

@@ -23,12 +23,16 @@ import {
   withStatus,
 } from './environment.ts';
 import { Expectations } from './expectations.ts';
+import { isTerminating } from './job-pods.ts';
 import { createPods, deletePods, podOf } from './pod-control.ts';
 import { isActive, isAvailable, podsToDelete } from './pod-ranking.ts';
+import { type Terminating, terminatingOf } from './rolling-update.ts';
 import { ownerWalkNs } from './walks.ts';
 
 /** BurstReplicas: creates or deletes of one sync. */
 export const BURST_REPLICAS = 500;
+/** DeploymentReplicaSetTerminatingReplicas; a ReplicationController has no such count. */
+const TERMINATING_REPLICAS_SINCE = 35;
 
 export type ReplicaSetResource = 'replicasets' | 'replicationcontrollers';
 
@@ -121,12 +125,14 @@ export class ReplicaSetController implements Controller {
     const { nowNs } = this.#env.sim;
     const needsSync = this.#expectations.satisfied(key, nowNs);
     const active: Pod[] = [];
+    let terminating = 0;
     for (const pod of this.#env.pods.byIndex(INDEX_OWNER, String(set.meta.uid))) {
       if (isActive(pod)) active.push(pod);
+      else if (isTerminating(pod)) terminating++;
     }
     let error = '';
     if (needsSync && !isBeingDeleted(set)) error = yield* this.#manage(key, set, active);
-    const status = this.#statusOf(set, active);
+    const status = this.#statusOf(set, active, terminating);
     const written = yield* this.#writeStatus(set, status);
     if (written !== '') return written;
     if (error !== '') return error;
@@ -182,7 +188,12 @@ export class ReplicaSetController implements Controller {
     }
   }
 
-  #statusOf(set: ReplicaSet, active: readonly Pod[]): ReplicaSet['status'] {
+  /** calculateStatus of replica_set_utils.go. */
+  #statusOf(
+    set: ReplicaSet,
+    active: readonly Pod[],
+    terminating: number,
+  ): ReplicaSet['status'] & Terminating {
     let readyReplicas = 0;
     let availableReplicas = 0;
     for (const pod of active) {
@@ -190,8 +201,15 @@ export class ReplicaSetController implements Controller {
       readyReplicas++;
       if (isAvailable(pod, set.spec.minReadyNs, this.#env.sim.nowNs)) availableReplicas++;
     }
-    const observedGeneration = set.meta.generation;
-    return { observedGeneration, replicas: active.length, readyReplicas, availableReplicas };
+    const counts =
+      this.#env.minor >= TERMINATING_REPLICAS_SINCE && this.#resource === 'replicasets';
+    return {
+      observedGeneration: set.meta.generation,
+      replicas: active.length,
+      readyReplicas,
+      availableReplicas,
+      terminatingReplicas: counts ? terminating : 0,
+    };
   }
 
   /** updateReplicaSetStatus: one retry, from a fresh GET. */
@@ -201,6 +219,7 @@ export class ReplicaSetController implements Controller {
       old.replicas === status.replicas &&
       old.readyReplicas === status.readyReplicas &&
       old.availableReplicas === status.availableReplicas &&
+      terminatingOf(old) === terminatingOf(status) &&
       old.observedGeneration === set.meta.generation
     ) {
       return '';

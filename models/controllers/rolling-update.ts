@@ -137,3 +137,14 @@ export function isComplete(deployment: Deployment, status: Deployment['status'])
     status.observedGeneration >= deployment.meta.generation
   );
 }
+
+/** Of the status of a ReplicaSet or a Deployment; only their controllers read the second count. */
+export interface Terminating {
+  readonly replicas: number;
+  /** Pods that are deleted and have not ended; absent: none. */
+  readonly terminatingReplicas?: number;
+}
+
+export function terminatingOf(status: Terminating): number {
+  return status.terminatingReplicas ?? 0;
+}

@@ -33,6 +33,7 @@ import {
   scaleDownOld,
   sumAvailable,
   sumReplicas,
+  terminatingOf,
 } from './rolling-update.ts';
 
 export interface StepOutcome {
@@ -236,9 +237,11 @@ export class Rollout {
     const all = this.all();
     let replicas = 0;
     let readyReplicas = 0;
+    let terminatingReplicas = 0;
     for (const set of all) {
       replicas += set.status.replicas;
       readyReplicas += set.status.readyReplicas;
+      terminatingReplicas += terminatingOf(set.status);
     }
     const status = {
       observedGeneration: this.deployment.meta.generation,
@@ -246,6 +249,7 @@ export class Rollout {
       updatedReplicas: this.fresh?.status.replicas ?? 0,
       readyReplicas,
       availableReplicas: sumAvailable(all),
+      terminatingReplicas,
     };
     return { ...status, progressedNs: this.#progressedNs(status) };
   }

@@ -73,6 +73,8 @@ const described: Readonly<Record<string, string>> = {
     'kube-controller-manager: Endpoints wait until the cache has their last write',
   PODS_FIRST_SINCE:
     'kube-controller-manager: of a namespace the pods go first (OrderedNamespaceDeletion)',
+  TERMINATING_REPLICAS_SINCE:
+    'kube-controller-manager: statuses count terminating pods (DeploymentReplicaSetTerminatingReplicas)',
   OWN_WRITES_SINCE:
     'kube-controller-manager: owners of pods wait until the caches have their writes (StaleControllerConsistency)',
   LEASE_BREAKER_SINCE:

@@ -372,4 +372,24 @@ test('A pod that ends costs its slice a write as it is deleted, stops serving, a
   assert.deepEqual(writes, [1, 1, 1, 0]);
 });
 
+// Three pods of dead nodes are deleted, and go a second apart.
+test('From 1.35 a terminating pod that goes is a status write of its set and its deployment.', () => {
+  const writes = (version: string) => {
+    const bed = new Bed({ version });
+    bed.to(1).apply(deployment(bed.uids, 'web', 3));
+    const { pods } = bed.to(10);
+    for (const name of ['n0', 'n1', 'n2']) bed.dead.add(name);
+    for (const { meta } of pods) bed.delete('pods', meta.path);
+    const from = bed.to(15).writes().length;
+    for (const [i, { meta }] of pods.entries()) {
+      bed.delete('pods', meta.path, { graceNs: 0 });
+      bed.to(16 + i);
+    }
+    return bed.writes().slice(from);
+  };
+  const both = ['update replicasets/status', 'update deployments/status'];
+  assert.deepEqual(writes('1.34'), []);
+  assert.deepEqual(writes('1.35'), [...both, ...both, ...both]);
+});
+
 test.run();
