@@ -1,8 +1,8 @@
 /**
  * Volumes that must be attached before they can be mounted. Attaching is the attach/detach
- * controller's work; the kubelet reads its node until the volume is listed there. The one idea: it
- * begins to look only when its own status has told that the volume is in use, and that status is
- * computed every 10 s.
+ * controller's work; the kubelet reads its node once its watch shows the volume listed there. The
+ * one idea: it begins to look only when its own status has told that the volume is in use, and that
+ * status is computed every 10 s.
  *
  * Follows pkg/kubelet/volumemanager/reconciler (waitForVolumeAttach) and
  * pkg/volume/util/operationexecutor/operation_generator.go (VerifyControllerAttachedVolume).
@@ -46,6 +46,10 @@ export class AttachedVolumes {
   readonly #untold = new Map<number, Wanted[]>();
   /** What is looked for, by id. */
   readonly #sought = new Map<number, Wanted>();
+  /** By member: the volumes that its watch shows attached, where there are any. */
+  readonly #shown = new Map<number, readonly string[]>();
+  /** By member: ids of what waits for the watch. */
+  readonly #unshown = new Map<number, number[]>();
   #ids = 0;
 
   constructor(ctx: ModelContext, options: AttachedVolumesOptions) {
@@ -83,6 +87,16 @@ export class AttachedVolumes {
     }
   }
 
+  /** The kubelet's own watch shows its node. */
+  onNode(member: number, { status: { volumesAttached } }: Node): void {
+    if (volumesAttached.length > 0) this.#shown.set(member, volumesAttached);
+    else this.#shown.delete(member);
+    const ids = this.#unshown.get(member);
+    if (ids === undefined) return;
+    this.#unshown.delete(member);
+    for (const id of ids) this.#look(id);
+  }
+
   onResult(op: Op, { code, object }: ApiResult): void {
     const wanted = this.#sought.get(op.detail);
     const worker = this.#o.waiting(op.slot, op.serial);
@@ -103,6 +117,8 @@ export class AttachedVolumes {
   /** The kubelet of a member ended, and its pods wait no more. */
   clear(member: number): void {
     this.#untold.delete(member);
+    this.#shown.delete(member);
+    this.#unshown.delete(member);
     for (const { id, slot, serial } of this.#sought.values()) {
       if (this.#o.waiting(slot, serial) === null) this.#sought.delete(id);
     }
@@ -118,6 +134,11 @@ export class AttachedVolumes {
       return;
     }
     const { member, pod } = worker;
+    // GenerateVerifyControllerAttachedVolumeFunc asks the cache first: no call, and no back-off.
+    if (!this.#shown.get(member)?.includes(wanted.volume)) {
+      this.#unshown.set(member, [...(this.#unshown.get(member) ?? []), id]);
+      return;
+    }
     const op = this.#o.ops.begin('attached', member, slot, serial, id);
     this.#o.send(member, { verb: 'get', resource: 'nodes', path: pod.nodeName }, op);
   }

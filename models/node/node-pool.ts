@@ -313,7 +313,10 @@ export class NodePool {
       const byNode = { fieldSelector: { field: 'spec.nodeName', value: name }, reopened } as const;
       this.#podWatches[member] = library.reflector(client, 'pods', byNode, podSink);
       const byName = { fieldSelector: { field: 'metadata.name', value: name }, reopened } as const;
-      const nodeSink = new NodeSink((node) => this.status.onNode(member, node));
+      const nodeSink = new NodeSink((node) => {
+        this.status.onNode(member, node);
+        this.#volumes.attached.onNode(member, node);
+      });
       this.#nodeWatches[member] = library.reflector(client, 'nodes', byName, nodeSink);
     }
     this.#podWatches[member]?.start(preloaded);

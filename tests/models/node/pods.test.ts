@@ -231,16 +231,30 @@ test('An attached volume is mounted only once the status of the node lists it as
   assert.equal(statusNs.length, 2);
 });
 
-test('A volume that is not attached is looked for after 0.5 s, 1 s, 2 s and so on.', () => {
-  const { bed, looksNs, mountedNs } = withDisk(30 * S);
-  bed.cluster.run(29 * S);
+test('A volume that is attached late is asked for once, as soon as the watch of the node shows it.', () => {
+  const { bed, looksNs, mountedNs } = withDisk(100 * S);
+  bed.cluster.run(99 * S);
   assert.equal(podOf(bed, 'web')?.status.phase, 'Pending');
+  bed.cluster.run(200 * S);
+  // Watch 0.5 ms, GET 0.5 ms; the worker has looked every 300 ms since 10.0205 s.
+  assert.deepEqual(looksNs, [100 * S + MS]);
+  assert.equal(mountedNs(), 100 * S + 320.5 * MS);
+});
+
+test('A read of the node that fails is made again after 0.5 s, 1 s, 2 s and so on.', () => {
+  const { bed, looksNs } = withDisk(30 * S);
+  const { endpoint } = bed.cluster;
+  const noted = endpoint.intercept;
+  endpoint.intercept = (request) => {
+    noted(request);
+    const { verb, resource } = request.call;
+    const isRefused = verb === 'get' && resource === 'nodes' && looksNs.length <= 3;
+    return isRefused ? status(500, 'InternalError') : null;
+  };
   bed.cluster.run(60 * S);
-  const waits = looksNs.slice(1).map((atNs, i) => Math.round((atNs - looksNs[i]) / (0.5 * S)));
-  assert.deepEqual(waits, [1, 2, 4, 8, 16, 32].slice(0, waits.length));
-  const last = looksNs[looksNs.length - 1];
-  assert.ok(last >= 30 * S && looksNs[looksNs.length - 2] < 30 * S);
-  assert.ok(mountedNs() > last && mountedNs() < last + 0.6 * S);
+  const waitsMs = looksNs.slice(1).map((atNs, i) => Math.round((atNs - looksNs[i]) / MS));
+  assert.deepEqual(waitsMs, [501, 1001, 2001]);
+  assert.equal(podOf(bed, 'web')?.status.phase, 'Running');
 });
 
 // --- Limits -----------------------------------------------------------------------------------
