@@ -80,12 +80,16 @@ export class PodVolumes {
   readonly #cohorts = new Map<string, { member: number; members: number }>();
   /** Watches of cohorts, by the member whose client has them. */
   readonly #shared = new Map<number, Reflector[]>();
+  /** Reads of claims that failed, by id, until they are made again. */
+  readonly #unread = new Map<number, Op>();
+  readonly #rereadType: number;
   readonly #mountedType: number;
   readonly #retryType: number;
   readonly #mountNs: number;
   readonly #reconcileNs: number;
   readonly #pollNs: number;
   #draws = 0;
+  #unreadIds = 0;
 
   constructor(ctx: ModelContext, stream: Stream, options: VolumesOptions) {
     const { sim, constants } = ctx;
@@ -104,6 +108,7 @@ export class PodVolumes {
       const worker = this.#worker(slot, serial);
       if (worker !== null) options.mounted(worker);
     });
+    this.#rereadType = sim.eventType(`${options.name}/claimRetry`, (id) => this.#reread(id));
     this.#retryType = sim.eventType(`${options.name}/volumeRetry`, (slot, serial) => {
       const worker = this.#worker(slot, serial);
       if (worker !== null) this.#token(worker);
@@ -112,7 +117,7 @@ export class PodVolumes {
 
   /** Asks for everything that the pod's volumes need. */
   begin(worker: PodWorker): void {
-    const { spec, meta } = worker.pod;
+    const { spec } = worker.pod;
     worker.volumesMissing = 1;
     if (usesToken(spec)) {
       worker.volumesMissing++;
@@ -123,10 +128,10 @@ export class PodVolumes {
       worker.volumesMissing++;
       if (this.#object(worker, object)) this.#here(worker);
     }
-    for (const volume of spec.volumes) {
-      if (volume.kind !== 'persistentVolumeClaim') continue;
+    for (let index = 0; index < spec.volumes.length; index++) {
+      if (spec.volumes[index].kind !== 'persistentVolumeClaim') continue;
       worker.volumesMissing++;
-      this.#read(worker, 'persistentvolumeclaims', pathOf(meta.namespace, volume.claimName));
+      this.#readClaim(worker, index);
     }
     // NodePrepareResources: each claim is read again before its driver is asked.
     for (const deviceClass of spec.deviceClaims ?? []) {
@@ -227,7 +232,12 @@ export class PodVolumes {
       worker.tokenTries++;
       this.#sim.schedule(volumeRetryNs(op.detail), this.#retryType, op.slot, op.serial);
     } else if (op.kind === 'claim' && ok && result.object !== null) {
-      this.#claimed(worker, result);
+      this.#claimed(worker, op.detail, result);
+    } else if (op.kind === 'claim' && !ok && result.code !== 404) {
+      // desired_state_of_world_populator.go `processPodVolumes`: again in its next round.
+      this.#unreadIds = (this.#unreadIds + 1) % 2 ** 31;
+      this.#unread.set(this.#unreadIds, { ...op });
+      this.#sim.schedule(this.#reconcileNs, this.#rereadType, this.#unreadIds);
     } else {
       this.#here(worker);
     }
@@ -296,17 +306,32 @@ export class PodVolumes {
     }
   }
 
-  #read(worker: PodWorker, resource: ResourceName, path: string): void {
+  /** `index`: among the volumes of the pod. */
+  #readClaim(worker: PodWorker, index: number): void {
+    const { meta, spec } = worker.pod;
+    const volume = spec.volumes[index];
+    if (volume.kind !== 'persistentVolumeClaim') return;
+    this.#read(worker, index, 'persistentvolumeclaims', pathOf(meta.namespace, volume.claimName));
+  }
+
+  #reread(id: number): void {
+    const { slot, serial, detail } = this.#unread.get(id)!;
+    this.#unread.delete(id);
+    const worker = this.#worker(slot, serial);
+    if (worker !== null) this.#readClaim(worker, detail);
+  }
+
+  #read(worker: PodWorker, index: number, resource: ResourceName, path: string): void {
     const { member, slot, serial } = worker;
-    const op = this.#o.ops.begin('claim', member, slot, serial, 0);
+    const op = this.#o.ops.begin('claim', member, slot, serial, index);
     this.#o.send(member, { verb: 'get', resource, path }, op);
   }
 
   /** A claim names its volume, and that says whether it has to be attached (`createVolumeSpec`). */
-  #claimed(worker: PodWorker, result: ApiResult): void {
+  #claimed(worker: PodWorker, index: number, result: ApiResult): void {
     const object = result.object as PersistentVolumeClaim | PersistentVolume; // What was read.
     if (object.resource === 'persistentvolumeclaims' && object.spec.volumeName !== '') {
-      this.#read(worker, 'persistentvolumes', object.spec.volumeName);
+      this.#read(worker, index, 'persistentvolumes', object.spec.volumeName);
     } else if (object.resource === 'persistentvolumes' && object.spec.driver !== '') {
       this.attached.want(worker, object.meta.name);
     } else this.#here(worker);

@@ -257,6 +257,19 @@ test('A read of the node that fails is made again after 0.5 s, 1 s, 2 s and so o
   assert.equal(podOf(bed, 'web')?.status.phase, 'Running');
 });
 
+test('A claim whose volume cannot be read is read again after 100 ms, and the pod waits.', () => {
+  const { bed, mountedNs } = withDisk(9 * S);
+  bed.cluster.endpoint.intercept = ({ call }) =>
+    call.resource === 'persistentvolumes' && bed.cluster.sim.nowNs < 11 * S
+      ? status(500, 'InternalError')
+      : null;
+  bed.cluster.run(30 * S);
+  // From 10.02 s on, a round of two reads and a sleep takes 102 ms: the eleventh works.
+  assert.equal(bed.calls()['get persistentvolumeclaims'], 11);
+  assert.equal(bed.calls()['get persistentvolumes'], 11);
+  assert.ok(mountedNs() > 11 * S);
+});
+
 // --- Limits -----------------------------------------------------------------------------------
 
 test('The kubelet fails what does not fit, and has room again when a pod ends.', () => {
