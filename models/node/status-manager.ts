@@ -1,8 +1,9 @@
 /**
  * Status managers of a pool of kubelets (pkg/kubelet/status): one pod at a time, GET, PATCH of what
  * the kubelet believed before that, and the final DELETE where the pod has ended. Changes that come
- * meanwhile are sent as one, later. What failed is tried again with the batch, every 10 s, and
- * what others have written over (the node controller: not ready) is set right (needsReconcile).
+ * meanwhile are sent as one, later. What failed is tried again with the next change of any pod of
+ * the node, or at the next tick of 10 s (status_manager.go `Start`, `syncBatch`); at a tick what
+ * others have written over (the node controller: not ready) is set right (needsReconcile).
  */
 
 import type { Tally } from '../../src/metrics/index.ts';
@@ -46,6 +47,8 @@ interface Sender {
   readonly queue: number[];
   /** What the calls under way are to write; null: there are none. */
   status: PodStatus | null;
+  /** When the first of these calls was made. */
+  sinceNs: number;
   /** A batch is planned for what failed. */
   batch: boolean;
 }
@@ -82,15 +85,19 @@ export class StatusManager {
   /** The status of a pod differs from what was sent, or the pod may be deleted. */
   update(worker: PodWorker): void {
     if (worker.queued || worker.removed) return;
+    this.#enqueue(worker);
+    this.#sync(worker.member);
+  }
+
+  #enqueue(worker: PodWorker): void {
     worker.queued = true;
     if (Number.isNaN(worker.dirtySinceNs)) worker.dirtySinceNs = this.#sim.nowNs;
     let sender = this.#senders.get(worker.member);
     if (sender === undefined) {
-      sender = { queue: [], status: null, batch: false };
+      sender = { queue: [], status: null, sinceNs: 0, batch: false };
       this.#senders.set(worker.member, sender);
     }
     sender.queue.push(worker.slot);
-    if (sender.status === null) this.#next(worker.member, sender);
   }
 
   /** The API says otherwise of a running pod's readiness: the next batch looks again. */
@@ -102,9 +109,12 @@ export class StatusManager {
       return;
     }
     this.#disputed.set(member, new Set([slot]));
-    // Batches of kubelets come at times of their own.
-    const phaseNs = (this.#sim.nowNs + member * PHASE_NS) % this.#batchNs;
-    this.#sim.schedule(this.#batchNs - phaseNs, this.#disputeType, member);
+    this.#sim.scheduleAt(this.#tickNs(member, this.#sim.nowNs), this.#disputeType, member);
+  }
+
+  /** The first tick after `afterNs`; those of kubelets come at times of their own. */
+  #tickNs(member: number, afterNs: number): number {
+    return afterNs + this.#batchNs - ((afterNs + member * PHASE_NS) % this.#batchNs);
   }
 
   #settle(member: number): void {
@@ -134,6 +144,7 @@ export class StatusManager {
       if (worker === null || !worker.queued || worker.member !== member) continue;
       worker.queued = false;
       sender.status = worker.status;
+      sender.sinceNs = this.#sim.nowNs;
       const op = this.#o.ops.begin('statusGet', member, slot, worker.serial, worker.version);
       this.#o.send(member, { verb: 'get', resource: 'pods', path: worker.pod.meta.path }, op);
       return;
@@ -246,17 +257,28 @@ export class StatusManager {
     else failed.push(worker.slot);
     if (sender === undefined || sender.batch) return;
     sender.batch = true;
-    this.#sim.schedule(this.#batchNs, this.#batchType, worker.member);
+    // A tick that came during the calls has waited for their end.
+    const atNs = Math.max(this.#sim.nowNs, this.#tickNs(worker.member, sender.sinceNs));
+    this.#sim.scheduleAt(atNs, this.#batchType, worker.member);
   }
 
   #batch(member: number): void {
-    const slots = this.#failed.get(member) ?? [];
-    this.#failed.delete(member);
     const sender = this.#senders.get(member);
     if (sender !== undefined) sender.batch = false;
-    for (const slot of slots) {
-      const worker = this.#o.workerOf(slot);
-      if (worker !== null && worker.member === member) this.update(worker);
+    this.#sync(member);
+  }
+
+  /** Sends what is queued, and what has failed with it. */
+  #sync(member: number): void {
+    const failed = this.#failed.get(member);
+    if (failed !== undefined) {
+      this.#failed.delete(member);
+      for (const slot of failed) {
+        const worker = this.#o.workerOf(slot);
+        if (worker?.member === member && !worker.queued && !worker.removed) this.#enqueue(worker);
+      }
     }
+    const sender = this.#senders.get(member);
+    if (sender?.status === null) this.#next(member, sender);
   }
 }

@@ -1,0 +1,50 @@
+/** What a kubelet does when the API refuses its calls, and when it tries again. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import type { ApiCall } from '../../../models/objects/index.ts';
+import { status } from '../../support/fake-store.ts';
+import { APP, boundPod, type NodeBed, nodeBed, nodeGroup, steadyRuntime } from './bed.ts';
+
+const test = suite('node/retries');
+const S = 1e9;
+const MS = 1e6;
+const NODE = 'workers-0';
+
+const steady = () => nodeBed({ groups: [nodeGroup({ images: [APP], runtime: steadyRuntime() })] });
+
+/** Refuses the calls that `is` picks until `untilNs`; answers when they arrived, in ms. */
+function refuse({ cluster }: NodeBed, untilNs: number, is: (call: ApiCall) => boolean): number[] {
+  const arrivalsMs: number[] = [];
+  const otherwise = cluster.endpoint.intercept;
+  cluster.endpoint.intercept = (request) => {
+    const { nowNs } = cluster.sim;
+    if (!is(request.call)) return otherwise(request);
+    arrivalsMs.push(Math.floor(nowNs / MS));
+    return nowNs < untilNs ? status(500, 'InternalError') : otherwise(request);
+  };
+  return arrivalsMs;
+}
+
+const readsWeb = ({ verb, path }: ApiCall) => verb === 'get' && path === 'default/web';
+
+// The first node's batches come at 10 s, 20 s and so on.
+test('A status that failed is tried again at the next tick of the batches, not 10 s later.', () => {
+  const bed = steady();
+  const readsMs = refuse(bed, 25 * S, readsWeb);
+  bed.bind(16 * S, boundPod(bed.cluster, 'web', NODE));
+  bed.cluster.run(60 * S);
+  // Accepted and Running; then the batches.
+  assert.deepEqual(readsMs.slice(2), [20_000, 30_000]);
+});
+
+test('A status that failed is sent with the next change of any pod of its node.', () => {
+  const bed = steady();
+  const readsMs = refuse(bed, 14 * S, readsWeb);
+  bed.bind(11 * S, boundPod(bed.cluster, 'web', NODE));
+  bed.bind(15 * S, boundPod(bed.cluster, 'other', NODE));
+  bed.cluster.run(60 * S);
+  // The other is accepted after 20.5 ms; its GET and PATCH take 1 ms each.
+  assert.deepEqual(readsMs.slice(2), [15_023]);
+});
+
+test.run();
