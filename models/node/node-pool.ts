@@ -454,6 +454,7 @@ export class NodePool {
         this.joiner.onResult(op, result);
         return;
       case 'tokenRefresh':
+        this.tokens.onResult(op, result);
         return;
       default:
         this.#statuses.onResult(op, result);

@@ -1,7 +1,8 @@
 /**
  * Tokens of running pods are renewed at 80 % of their life (3607 s), less a jitter: about every
  * 48 minutes (pkg/kubelet/token). The one idea: renewals of many pods in a steady state are a
- * Poisson process, so a pool draws when the next one comes and which pod it is of.
+ * Poisson process, so a pool draws when the next one comes and which pod it is of. A renewal that
+ * fails is made again at each sync of its pod (token_manager.go `GetServiceAccountToken`).
  *
  * A kubelet tells the age of a token by its own clock, and its birth by that of the API server. One
  * whose clock is ahead finds tokens old too early: after a jump those that are due by now are asked
@@ -12,9 +13,10 @@
  */
 import { mixUniform, type Stream } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
+import { isSuccess } from '../client-go/index.ts';
 import type { Clock } from '../machine/index.ts';
-import { type ApiCall, pathOf } from '../objects/index.ts';
-import type { OpTable } from './op-table.ts';
+import { type ApiCall, type ApiResult, pathOf } from '../objects/index.ts';
+import type { Op, OpTable } from './op-table.ts';
 import { tokenCall, usesToken } from './pod-volumes.ts';
 import type { PodWorker } from './pod-worker.ts';
 import type { PodWorkers } from './pod-workers.ts';
@@ -51,6 +53,9 @@ export class TokenRefresh {
   /** Between two renewals of one pod. */
   readonly #everyNs: number;
   readonly #followed = new Map<number, Followed>();
+  /** By serial of the worker: the renewals that its next sync makes up for. */
+  readonly #overdue = new Map<number, number>();
+  readonly #againType: number;
   #followedType = -1;
 
   constructor(ctx: ModelContext, name: string, stream: Stream, o: TokenRefreshOptions) {
@@ -61,6 +66,9 @@ export class TokenRefresh {
     const ratio = ctx.constants.get('kubelet.tokenRefreshRatio');
     this.#everyNs = ctx.constants.get('kubelet.tokenLifeNs') * ratio;
     this.#type = ctx.sim.eventType(`${name}/token`, (due) => this.#renew(due));
+    this.#againType = ctx.sim.eventType(`${name}/tokenAgain`, (slot, serial) =>
+      this.#again(slot, serial),
+    );
   }
 
   start(): void {
@@ -76,6 +84,21 @@ export class TokenRefresh {
     }
     this.#followed.set(member, { clock, aheadNs: 0, burstEndNs: 0, burst: 0 });
     this.#planByClock(member);
+  }
+
+  /** An account that does not exist is taken as there, as at the start of a pod. */
+  onResult({ slot, serial, detail: members }: Op, result: ApiResult): void {
+    if (isSuccess(result) || result.code === 404 || this.#overdue.has(serial)) return;
+    this.#overdue.set(serial, members);
+    const delayNs = Math.round(SYNC_NS * (0.8 + 0.4 * this.#stream.uniform()));
+    this.#sim.schedule(delayNs, this.#againType, slot, serial);
+  }
+
+  #again(slot: number, serial: number): void {
+    const members = this.#overdue.get(serial) ?? 1;
+    this.#overdue.delete(serial);
+    const worker = this.#o.pods.workerOf(slot);
+    if (worker?.serial === serial) this.#ask(worker, members);
   }
 
   #plan(): void {
@@ -100,8 +123,9 @@ export class TokenRefresh {
   #ask(worker: PodWorker, members: number): void {
     if (worker.state !== 'running' || !usesToken(worker.pod.spec)) return;
     const { member, slot, serial, pod } = worker;
+    if (this.#overdue.has(serial)) return;
     const path = pathOf(pod.meta.namespace, pod.spec.serviceAccount);
-    const op = this.#o.ops.begin('tokenRefresh', member, slot, serial, 0);
+    const op = this.#o.ops.begin('tokenRefresh', member, slot, serial, members);
     this.#o.send(member, tokenCall(path, pod.meta.uid, members), op);
   }
 

@@ -47,4 +47,23 @@ test('A status that failed is sent with the next change of any pod of its node.'
   assert.deepEqual(readsMs.slice(2), [15_023]);
 });
 
+test('Tokens that could not be renewed are asked for at each sync of their pods, until they are.', () => {
+  const spec = { serviceAccount: 'default' };
+  const running = { phase: 'Running', ready: true, hasIP: true, startNs: 0 } as const;
+  const bed = nodeBed({
+    horizonNs: 5000 * S,
+    running: (c) => [0, 1, 2].map((i) => boundPod(c, `p${i}`, NODE, { spec, status: running })),
+  });
+  const uids: number[] = [];
+  const asksMs = refuse(bed, 4000 * S, ({ subresource, aboutUid = 0 }) => {
+    return subresource === 'token' && uids.push(aboutUid) > 0;
+  });
+  bed.cluster.run(4300 * S);
+  const first = asksMs.filter((_, i) => uids[i] === uids[0]);
+  // Syncs are 60 to 90 s apart, however often the token comes due meanwhile.
+  const gapsMs = first.slice(1).map((atMs, i) => atMs - first[i]);
+  assert.ok(gapsMs.length > 1 && gapsMs.every((ms) => ms >= 60_000 && ms <= 90_001), `${gapsMs}`);
+  assert.equal(first.filter((atMs) => atMs >= 4_000_000).length, 1);
+});
+
 test.run();
