@@ -4,7 +4,7 @@
  * is one event and one call; what a member needs is its last version of the lease and two counters.
  *
  * A PUT that fails is tried again at once, five times in all; a conflict reads the lease first.
- * Then the lease is read (or created) until that works, after 100 ms doubling to 7 s.
+ * Then the lease is read (or created) until that works, after 200 ms doubling to 7 s.
  *
  * In very large clusters one PUT may stand for several nodes (`LeaseCohorts`).
  */
@@ -22,7 +22,8 @@ export const LEASE_GET = 1;
 export const LEASE_CREATE = 2;
 
 const UPDATE_RETRIES_MAX = 5;
-const ENSURE_FIRST_NS = 100e6;
+/** `backoffEnsureLease` doubles its 100 ms before the first sleep. */
+const ENSURE_FIRST_NS = 200e6;
 const ENSURE_MAX_NS = 7e9;
 /** renewInterval = NodeLeaseDurationSeconds x 0.25 (pkg/kubelet/kubelet.go). */
 const RENEW_FRACTION = 0.25;

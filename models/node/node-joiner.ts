@@ -24,9 +24,10 @@ const REGISTER = 2;
 const NETWORK = 3;
 const UNHEALTHY = 4;
 const HEALTHY = 5;
+const READ = 6;
 
-/** Registration is tried again after 100 ms, doubling to 7 s (kubelet_node_status.go). */
-const RETRY_FIRST_NS = 100e6;
+/** Tried again after 200 ms, doubling to 7 s (kubelet_node_status.go `registerWithAPIServer`). */
+const RETRY_FIRST_NS = 200e6;
 const RETRY_MAX_NS = 7e9;
 /** How often the kubelet asks the runtime for its status (kubelet.go updateRuntimeUp). */
 const STATUS_PERIOD_NS = 5e9;
@@ -158,13 +159,19 @@ export class NodeJoiner {
   }
 
   onResult({ member, detail }: Op, result: ApiResult): void {
-    // What exists already is this node's own.
+    // What exists already is this node's own; a Node is read then (`tryRegisterWithAPIServer`).
+    if (detail === REGISTER && result.code === 409) {
+      const { ops, pool, send } = this.#links;
+      const op = ops.begin('register', member, -1, -1, READ);
+      send(member, { verb: 'get', resource: 'nodes', path: pool.nameOf(member) }, op);
+      return;
+    }
     const ok = isSuccess(result) || result.code === 409;
     if (!ok) {
       const failed = this.#tries.get(member) ?? 0;
       this.#tries.set(member, failed + 1);
       const delayNs = Math.min(RETRY_FIRST_NS * (1 << Math.min(failed, 7)), RETRY_MAX_NS);
-      this.#later(delayNs, member, detail);
+      this.#later(delayNs, member, detail === READ ? REGISTER : detail);
       return;
     }
     this.#tries.delete(member);

@@ -66,4 +66,29 @@ test('Tokens that could not be renewed are asked for at each sync of their pods,
   assert.equal(first.filter((atMs) => atMs >= 4_000_000).length, 1);
 });
 
+const gapsOf = (timesMs: readonly number[]) => timesMs.slice(1).map((ms, i) => ms - timesMs[i]);
+
+// A call takes 1 ms.
+test('A lease that cannot be read, and a node that cannot register, wait 0.2 s, doubling to 7 s.', () => {
+  for (const resource of ['leases', 'nodes']) {
+    const bed = nodeBed({ preloaded: false });
+    const callsMs = refuse(bed, 100 * S, (call) => call.resource === resource);
+    bed.cluster.run(60 * S);
+    assert.deepEqual(gapsOf(callsMs).slice(0, 7), [201, 401, 801, 1601, 3201, 6401, 7001]);
+  }
+});
+
+test('A kubelet that finds its node there reads it, and registers anew where that fails.', () => {
+  const bed = steady();
+  let refusals = 1;
+  bed.cluster.endpoint.intercept = ({ call: { verb, resource } }) =>
+    verb === 'get' && resource === 'nodes' && refusals-- > 0 ? status(500, 'InternalError') : null;
+  bed.cluster.at(10 * S, () => bed.nodes.killKubelet(NODE));
+  bed.cluster.at(11 * S, () => bed.nodes.startKubelet(NODE));
+  bed.cluster.run(20 * S);
+  assert.equal(bed.calls()['create nodes'], 2);
+  assert.equal(bed.calls()['get nodes'], 2);
+  assert.equal(bed.nodes.stateOf(NODE), 'up');
+});
+
 test.run();
