@@ -32,11 +32,11 @@ import {
   stopNs,
 } from './pod-worker.ts';
 import type { PoolLinks } from './pool-links.ts';
-import { killedAtNs, readyAtNs, startedAtNs } from './probes.ts';
+import { failuresAtNs, killedAtNs, readyAtNs, startedAtNs } from './probes.ts';
 import { isOverwritten } from './status-manager.ts';
 
 const [BEGIN, RETRY] = [0, 1];
-const [EXIT, READY, KILL, OOM, KILLED, CRASH, STARTED] = [0, 1, 2, 3, 4, 5, 6];
+const [EXIT, READY, KILL, OOM, KILLED, CRASH, STARTED, UNHEALTHY] = [0, 1, 2, 3, 4, 5, 6, 7];
 /** Room for the kind of an event beside a serial. */
 const KINDS = 8;
 /** A container that uses more memory than its limit is killed this soon after its start. */
@@ -322,8 +322,12 @@ export class PodWorkers {
       if (run.state !== 'running' || !Number.isNaN(run.seenNs)) continue;
       run.seenNs = nowNs;
       const times = { workersNs: worker.beganNs, startNs: run.startNs, seenNs: nowNs };
-      const readyNs = readyAtNs(run.container, times, this.links.group.kubelet.shiftsReadiness);
+      const { shiftsReadiness } = this.links.group.kubelet;
+      const readyNs = readyAtNs(run.container, times, shiftsReadiness);
       const killNs = killedAtNs(run.container, times);
+      for (const atNs of failuresAtNs(run.container, times, shiftsReadiness)) {
+        if (atNs <= killNs) this.#containerAt(worker, run, UNHEALTHY, atNs);
+      }
       if (readyNs <= nowNs) run.ready = true;
       else if (readyNs < killNs) this.#containerAt(worker, run, READY, readyNs);
       if (killNs < Number.POSITIVE_INFINITY) this.#containerAt(worker, run, KILL, killNs);
@@ -466,8 +470,10 @@ export class PodWorkers {
         run.started = true;
         this.sync(worker);
         return;
-      case KILL: {
+      case UNHEALTHY:
         this.links.record(worker, 'Unhealthy', run.container.name);
+        return;
+      case KILL: {
         this.links.record(worker, 'Killing', run.container.name);
         const waitNs = stopNs(run.container, worker.pod.spec.terminationGraceNs);
         this.#containerAt(worker, run, KILLED, this.#sim.nowNs + waitNs);

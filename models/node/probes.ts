@@ -8,9 +8,13 @@
  * `readyAfterNs` after its start on, and to all its probes alike.
  *
  * *Left out:* the probes of containers that answer: they cost the node something, and the API
- * nothing. Probes that fail later, answers slower than their timeout.
+ * nothing. Probes that fail later, answers slower than their timeout. Events of failures beyond a
+ * probe's first 25, of which the recorder lets one through in five minutes.
  */
 import type { Container, Probe } from '../objects/index.ts';
+
+/** client-go tools/record/events_cache.go: defaultSpamBurst. */
+const FAILURES_MAX = 25;
 
 export interface ContainerTimes {
   /** The pod's probe workers were made: their period counts from here. */
@@ -50,6 +54,30 @@ export function killedAtNs(container: Container, times: ContainerTimes): number 
   return livenessProbe === null
     ? Number.POSITIVE_INFINITY
     : failureNs(livenessProbe, times, answersNs);
+}
+
+/** When its probes fail, if it lives: each time is an event (prober.go `probe`). */
+export function failuresAtNs(
+  container: Container,
+  times: ContainerTimes,
+  shifts = false,
+): number[] {
+  const { startupProbe, livenessProbe, readinessProbe, behaviour } = container;
+  const answersNs = times.startNs + behaviour.readyAfterNs;
+  const failuresNs: number[] = [];
+  const ticks = (probe: Probe, originNs: number, fromNs: number) => {
+    let atNs = tickAtNs(probe, times, originNs, fromNs);
+    for (let n = 0; n < FAILURES_MAX && atNs < answersNs; n++, atNs += probe.periodNs) {
+      failuresNs.push(atNs);
+    }
+  };
+  const killing = startupProbe ?? livenessProbe;
+  if (killing !== null) ticks(killing, times.workersNs, times.seenNs);
+  if (readinessProbe === null || startupProbe !== null) return failuresNs;
+  const isAskedAtOnce = times.seenNs >= times.startNs + readinessProbe.initialDelayNs;
+  if (isAskedAtOnce && times.seenNs < answersNs) failuresNs.push(times.seenNs);
+  ticks(readinessProbe, shifts ? times.seenNs : times.workersNs, times.seenNs + 1);
+  return failuresNs;
 }
 
 /** First tick at or after `fromNs`, and after its delay; one of the ticks is at `originNs`. */

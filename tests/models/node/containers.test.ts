@@ -2,6 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import {
+  type Container,
   IDLE_BEHAVIOUR,
   NO_RESOURCES,
   type Node,
@@ -113,6 +114,32 @@ test('A machine that boots forgets the pressure that is over, and finds that whi
   };
   assert.deepEqual(diskPressure(true), ['False', 'False']);
   assert.deepEqual(diskPressure(false), ['True', 'False']);
+});
+
+// Started at 1.4 s and seen within a second; it answers from 26.4 s on.
+test('Each probe that fails is an event, of readiness as of startup and liveness.', () => {
+  const probe = {
+    periodNs: 10 * S,
+    timeoutNs: S,
+    initialDelayNs: 0,
+    failureThreshold: 3,
+    successThreshold: 1,
+  };
+  const eventsOf = (probes: Partial<Container>) => {
+    const bed = steady();
+    const behaviour = { ...IDLE_BEHAVIOUR, readyAfterNs: 25 * S };
+    bind(bed, 1, 'web', { containers: [container({ behaviour, ...probes })] });
+    assert.equal(statusAt(bed, 100, 'web')?.ready, true);
+    const calls = bed.calls();
+    // But for Pulled, Created and Started.
+    return calls['create events'] + (calls['patch events'] ?? 0) - 3;
+  };
+  // As soon as it is seen, and 10 and 20 s later.
+  assert.equal(eventsOf({ readinessProbe: probe }), 3);
+  assert.equal(eventsOf({ readinessProbe: { ...probe, initialDelayNs: 30 * S } }), 0);
+  // At 11 and 21 s; the others wait for a startup probe.
+  assert.equal(eventsOf({ livenessProbe: probe }), 2);
+  assert.equal(eventsOf({ startupProbe: probe, readinessProbe: probe, livenessProbe: probe }), 2);
 });
 
 test.run();
