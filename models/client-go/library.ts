@@ -28,6 +28,7 @@ import { type PreloadedList, PreloadIndex } from './preload-index.ts';
 import { ComponentProcess } from './process.ts';
 import { Recorder } from './recorder.ts';
 import { ListWatcher, type ReflectorParts } from './reflector.ts';
+import { SeriesRecorder } from './series-recorder.ts';
 import { TokenHolders } from './token-holders.ts';
 import { type ResultListener, Transport } from './transport.ts';
 import type {
@@ -245,6 +246,12 @@ export class ClientLibrary {
     });
     this.#recorders.push(recorder);
     return recorder;
+  }
+
+  /** The same through events.k8s.io, as the scheduler records. */
+  seriesRecorder(client: ApiClient, process: ComponentProcess): EventRecorder {
+    const seed = keyOf(`${client.name}/events`);
+    return new SeriesRecorder(this.ctx, this.uids, client, process, (n) => this.draw(seed, n));
   }
 
   elector(o: LeaderElectorOptions): LeaderElector {

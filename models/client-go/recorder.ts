@@ -3,21 +3,13 @@
  * (a PATCH), many different messages become one, and each object has a budget; what is left is sent
  * one after the other, and lost where 1000 wait already.
  *
- * Left out: the message's text (its identity counts), series of events.k8s.io, sinks other than the
- * API.
+ * Left out: the message's text (its identity counts), sinks other than the API.
  * Sources: client-go tools/record/event.go (12 tries, 10 s apart), events_cache.go.
  */
 import type { Counter } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
-import {
-  type ApiCall,
-  type ApiResult,
-  type EventRecord,
-  type KubeObject,
-  metaOf,
-  resourceInfo,
-  type Uids,
-} from '../objects/index.ts';
+import type { ApiCall, ApiResult, KubeObject, Uids } from '../objects/index.ts';
+import { creationOfEvent, patchOfEvent } from './event-calls.ts';
 import { keyOf } from './keys.ts';
 import { LruCache } from './lru-cache.ts';
 import type { ComponentProcess } from './process.ts';
@@ -40,11 +32,6 @@ interface Known {
   /** What its name ends with, after that of its object. */
   readonly id: number;
   count: number;
-}
-
-interface Named {
-  readonly namespace: string;
-  readonly name: string;
 }
 
 interface Similar {
@@ -212,35 +199,11 @@ export class Recorder implements EventRecorder {
     this.#send();
   }
 
-  #callOf(item: Item): ApiCall {
-    const { count } = item.known;
-    const named = nameOf(item);
-    if (item.isRepeat) {
-      return {
-        verb: 'patch',
-        resource: 'events',
-        path: `${named.namespace}/${named.name}`,
-        bodyBytes: 100,
-        mutate: (current) => {
-          const event = current as EventRecord; // A patch of events gets one.
-          return event.count >= count ? current : withCount(event, count);
-        },
-      };
-    }
-    const object = this.#event(item, named);
-    return { verb: 'create', resource: 'events', path: object.meta.path, object };
-  }
-
-  #event({ regarding, known, reason }: Item, named: Named): EventRecord {
-    return {
-      resource: 'events',
-      meta: metaOf(this.#uids, this.#ctx.sim.nowNs, named),
-      bytes: resourceInfo('events').typicalBytes,
-      resourceVersion: 0,
-      reason,
-      regarding: regarding.meta.path,
-      count: known.count,
-    };
+  #callOf({ isRepeat, known: { count, id }, reason, regarding }: Item): ApiCall {
+    const event = { regarding: regarding.meta, id, reason };
+    return isRepeat
+      ? patchOfEvent(event, count)
+      : creationOfEvent(event, count, this.#uids, this.#ctx.sim.nowNs);
   }
 
   #clear(): void {
@@ -251,12 +214,4 @@ export class Recorder implements EventRecorder {
     this.#similar.clear();
     this.#budgets.clear();
   }
-}
-
-function nameOf({ regarding: { meta }, known }: Item): Named {
-  return { namespace: meta.namespace || 'default', name: `${meta.name}.${known.id}` };
-}
-
-function withCount(event: EventRecord, count: number): EventRecord {
-  return { ...event, resourceVersion: 0, count };
 }

@@ -88,7 +88,7 @@ export class Scheduler {
     this.#loop = new SchedulingLoop(ctx, {
       process: this.process,
       client,
-      recorder: library.recorder(this.#client('/events', Number.POSITIVE_INFINITY)),
+      recorder: library.seriesRecorder(this.#client('/events', Infinity), this.process),
       observer: o.observer,
       metrics: new SchedulerMetrics(ctx, this.name),
       parallelism: scenario.parallelism,

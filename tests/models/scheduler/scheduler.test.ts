@@ -251,4 +251,21 @@ test('an unschedulable pod is woken by the change of a taint', () => {
   assert.equal(bed.nodeOf('p'), 'n0');
 });
 
+test('a pod that stays unschedulable costs two events and one PATCH in 29 minutes', () => {
+  const bed = new Bed({ preload: nodes(2) });
+  bed.to(1);
+  bed.create(podOf(bed.uids, 'big', specOf({ requests: cpu(6000) })));
+  bed.to(29 * 60);
+  // It is tried every 5 to 5.5 minutes; its condition gave it another version after the first try.
+  assert.deepEqual([bed.count('create events'), bed.count('patch events')], [2, 1]);
+});
+
+test('each of 1500 pods that are bound at once has its event', () => {
+  const bed = new Bed({ preload: nodes(50), scenario: { qps: 5000, burst: 5000 }, delayNs: 5e7 });
+  bed.to(1);
+  for (let i = 0; i < 1500; i++) bed.create(podOf(bed.uids, `p${i}`, specOf()));
+  bed.to(10);
+  assert.deepEqual([bed.bound, bed.count('create events')], [1500, 1500]);
+});
+
 test.run();
