@@ -113,7 +113,8 @@ export class LeaderElector {
     const hasBeenLeading = this.#observed?.holder === this.identity;
     if (!hasBeenLeading) yield* this.#acquire();
     this.#lead(hasBeenLeading);
-    yield this.#sleepNs(election.retryPeriodNs);
+    // leaderelection.go renew: the first renewal follows the acquisition without a pause.
+    if (hasBeenLeading) yield this.#sleepNs(election.retryPeriodNs);
     while (yield* this.#renew()) yield this.#sleepNs(election.retryPeriodNs);
     this.#setLeader(false);
     this.#lost.add(1);

@@ -222,6 +222,19 @@ test('of candidates that begin together exactly one leads', () => {
   }
 });
 
+test('who has taken the lock renews it at once, and then every 2 s', () => {
+  const c = fakeCluster({ hosts: HOSTS });
+  const { all, log } = candidates(c, 2);
+  all[0].remove();
+  while (!log.some((line) => line.endsWith('kcm/1 leads'))) c.sim.advance(1);
+  const [takenNs, before] = [c.sim.nowNs, c.endpoint.calls.length];
+  const verbsUntil = (seconds: number) => {
+    c.run(takenNs + seconds * S);
+    return c.endpoint.calls.slice(before).map((call) => call.verb);
+  };
+  assert.deepEqual([verbsUntil(1.9), verbsUntil(2.1)], [['update'], ['update', 'update']]);
+});
+
 test('without an election everyone leads', () => {
   const c = fakeCluster({ hosts: HOSTS });
   const { log } = candidates(c, 2, { ...ELECTION, enabled: false });
