@@ -146,6 +146,8 @@ export class LeaderElector {
 
   /** tryAcquireOrRenew; gives up at `deadlineNs` of the monotonic clock. */
   *#try(deadlineNs: number): Generator<Wait, boolean, void> {
+    // tryAcquireOrRenew judges the lease by the time at which it began, not that of the answer.
+    const startNs = this.#options.process.host.clock.monotonicNs();
     const known = this.#observed;
     if (this.isLeader && known !== null && known.holder === this.identity) {
       const result = yield* this.#ask(this.#put(this.#next(known), known), deadlineNs);
@@ -164,10 +166,9 @@ export class LeaderElector {
     if (!isSuccess(found)) return false;
     const lease = found.object as Lease; // A GET of leases gives one.
     this.#observe(lease);
-    const { clock } = this.#options.process.host;
     const isHeld = lease.holder !== '' && lease.holder !== this.identity;
     const validNs = this.#observedNs + this.#options.election.leaseDurationNs;
-    if (isHeld && clock.monotonicNs() < validNs) return false;
+    if (isHeld && startNs < validNs) return false;
     return this.#written(yield* this.#ask(this.#put(this.#next(lease), lease), deadlineNs));
   }
 

@@ -235,6 +235,18 @@ test('who has taken the lock renews it at once, and then every 2 s', () => {
   assert.deepEqual([verbsUntil(1.9), verbsUntil(2.1)], [['update'], ['update', 'update']]);
 });
 
+test('a standby judges the lease by the time before its GET, however late the answer', () => {
+  // Answers take 4 s. The first GET leaves at 0 s, when the lease of 3 s is still valid.
+  const c = fakeCluster({ hosts: HOSTS, delayNs: 4 * S });
+  const { all } = candidates(c, 2, { ...ELECTION, leaseDurationNs: 3 * S });
+  all[0].remove();
+  while (c.endpoint.calls.length < 3) c.sim.advance(1);
+  assert.deepEqual(
+    c.endpoint.calls.map((call) => call.verb),
+    ['get', 'get', 'update'],
+  );
+});
+
 test('without an election everyone leads', () => {
   const c = fakeCluster({ hosts: HOSTS });
   const { log } = candidates(c, 2, { ...ELECTION, enabled: false });
