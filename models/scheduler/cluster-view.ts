@@ -19,6 +19,7 @@ import {
 } from '../objects/index.ts';
 import { sameLabels, sameTaints } from './cache/node-table.ts';
 import {
+  type ClusterEvent,
   NODE_ADD,
   NODE_ALLOCATABLE,
   NODE_DELETE,
@@ -255,11 +256,15 @@ export class ClusterView {
     ) {
       kinds |= NODE_TAINT;
     }
-    this.#move(kinds, node, null);
+    this.#tell({ kinds, node, oldNode: old, pod: null });
   }
 
   #move(kinds: number, node: Node | null, pod: Pod | null): void {
-    this.#state?.queue.move({ kinds, node, pod }, this.#listener.nowNs);
+    this.#tell({ kinds, node, pod });
+  }
+
+  #tell(event: ClusterEvent): void {
+    this.#state?.queue.move(event, this.#listener.nowNs);
     this.#listener.onChange();
   }
 

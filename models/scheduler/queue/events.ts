@@ -53,6 +53,8 @@ export interface ClusterEvent {
   /** Several bits for a Node that changed in several ways. */
   readonly kinds: number;
   readonly node: Node | null;
+  /** Of a Node that changed: as it was. */
+  readonly oldNode?: Node;
   readonly pod: Pod | null;
 }
 
@@ -130,19 +132,41 @@ function fitsEmpty(pod: Pod, node: Node): boolean {
   );
 }
 
+/** noderesources/fit.go `haveAnyRequestedResourcesIncreased`. */
+function hasGrown(pod: Pod, old: Node, node: Node): boolean {
+  const before = old.status.allocatable;
+  const after = node.status.allocatable;
+  const { requests } = pod.spec;
+  return (
+    node.status.maxPods > old.status.maxPods ||
+    (requests.cpuMilli > 0 && after.cpuMilli > before.cpuMilli) ||
+    (requests.memoryBytes > 0 && after.memoryBytes > before.memoryBytes) ||
+    (requests.ephemeralBytes > 0 && after.ephemeralBytes > before.ephemeralBytes) ||
+    Object.keys(requests.extended).some(
+      (name) => (after.extended[name] ?? 0) > (before.extended[name] ?? 0),
+    )
+  );
+}
+
+/** `isSchedulableAfterNodeChange`: the node passes the filter, and did not before. */
+function beginsToPass({ node, oldNode }: ClusterEvent, passes: (node: Node) => boolean): boolean {
+  return node !== null && passes(node) && (oldNode === undefined || !passes(oldNode));
+}
+
 function hint(context: HintContext, plugin: number, pod: Pod, event: ClusterEvent): boolean {
-  const { node, pod: other } = event;
+  const { node, oldNode, pod: other } = event;
   switch (plugin) {
     case F_UNSCHEDULABLE:
-      return node !== null && !node.spec.unschedulable;
+      return beginsToPass(event, ({ spec }) => !spec.unschedulable);
     case F_TAINT:
-      return node !== null && untolerated(node.spec.taints, pod.spec.tolerations) === null;
+      return beginsToPass(event, (n) => untolerated(n.spec.taints, pod.spec.tolerations) === null);
     case F_AFFINITY:
-      return node !== null && selectsNode(pod.spec, node.meta);
+      return beginsToPass(event, ({ meta }) => selectsNode(pod.spec, meta));
     case F_PORTS:
       return node !== null || (other !== null && sharesPort(pod, other));
     case F_FIT:
-      return node === null || fitsEmpty(pod, node);
+      if (node === null) return true;
+      return fitsEmpty(pod, node) && (oldNode === undefined || hasGrown(pod, oldNode, node));
     case F_SPREAD:
       return other === null || spreadTouches(pod, other);
     case F_POD_AFFINITY:
