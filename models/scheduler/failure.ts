@@ -2,17 +2,34 @@
  * What a scheduler tells the API about pods that it could not place, and about victims: status
  * patches, events, deletions.
  * Sources: kubernetes/pkg/scheduler/schedule_one.go `handleSchedulingFailure`, `updatePod`,
- * framework/preemption/preemption.go `PreemptPod`, `prepareCandidate`.
+ * framework/preemption/preemption.go `PreemptPod`, `prepareCandidate`,
+ * util/utils.go `PatchPodStatus`.
  */
-import { type ApiClient, type EventRecorder, isSuccess } from '../client-go/index.ts';
-import { isBeingDeleted, type KubeObject, type Pod, withPodStatus } from '../objects/index.ts';
+import type { Stream } from '../../src/core/index.ts';
+import {
+  type ApiClient,
+  type ComponentProcess,
+  type EventRecorder,
+  isSuccess,
+} from '../client-go/index.ts';
+import {
+  type ApiResult,
+  isBeingDeleted,
+  type KubeObject,
+  type Pod,
+  withPodStatus,
+} from '../objects/index.ts';
 import type { QueuedPod } from './queue/scheduling-queue.ts';
 import type { SchedulerFeatures } from './versions.ts';
 
 /** A strategic merge patch of one condition. */
 const PATCH_BYTES = 500;
+/** client-go util/retry `DefaultBackoff`: between four tries, each pause up to a tenth longer. */
+const PATCH_PAUSES_NS = [10e6, 50e6, 250e6] as const;
+const PATCH_JITTER = 0.1;
 
 export interface FailureLinks {
+  readonly process: ComponentProcess;
   readonly client: ApiClient;
   readonly recorder: EventRecorder;
   readonly features: SchedulerFeatures;
@@ -20,8 +37,10 @@ export interface FailureLinks {
 
 export class FailureHandler {
   readonly #links: FailureLinks;
+  readonly #jitter: Stream;
 
-  constructor(links: FailureLinks) {
+  constructor(links: FailureLinks, jitter: Stream) {
+    this.#jitter = jitter;
     this.#links = links;
   }
 
@@ -84,7 +103,7 @@ export class FailureHandler {
     );
   }
 
-  #patch(pod: Pod, change: (current: Pod) => Pod, done: (ok: boolean) => void): void {
+  #patch(pod: Pod, change: (current: Pod) => Pod, done: (ok: boolean) => void, retries = 0): void {
     const { path, uid } = pod.meta;
     this.#links.client.call(
       {
@@ -97,7 +116,21 @@ export class FailureHandler {
         aboutUid: uid,
         mutate: (current: KubeObject) => change(current as Pod), // The patch is of a pod.
       },
-      (result) => done(isSuccess(result) || result.code === 404),
+      (result) => {
+        if (retries < PATCH_PAUSES_NS.length && isRetriable(result)) {
+          const again = () => this.#patch(pod, change, done, retries + 1);
+          this.#links.process.spawn(this.#pause(retries), again);
+        } else done(isSuccess(result) || result.code === 404);
+      },
     );
   }
+
+  *#pause(retries: number): Generator<number, void, void> {
+    yield Math.round(PATCH_PAUSES_NS[retries] * (1 + PATCH_JITTER * this.#jitter.uniform()));
+  }
+}
+
+/** util/utils.go `Retriable`. */
+function isRetriable({ code, reason }: ApiResult): boolean {
+  return code === 500 || code === 503 || reason === 'Refused';
 }

@@ -91,7 +91,7 @@ export class SchedulingLoop implements BinderOwner {
     this.#o = o;
     const { name } = o.process;
     this.#binder = new Binder(ctx, o.process, o.client, this);
-    this.#failures = new FailureHandler(o);
+    this.#failures = new FailureHandler(o, ctx.sim.stream(`${name}/patches`));
     this.#workerMinNs = ctx.constants.get('scheduler.workerMinNs');
     this.#moveNs = ctx.constants.get('scheduler.moveNs');
     this.#coldRatio = ctx.constants.get('scheduler.coldRatio');

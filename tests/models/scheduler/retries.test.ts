@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { NO_RESOURCES, type Node, withMeta } from '../../../models/objects/index.ts';
+import { status } from '../../support/fake-store.ts';
 import { Bed } from './bed.ts';
-import { GI, nodeOf, podOf, specOf } from './objects.ts';
+import { GI, nodeOf, podOf, S, specOf } from './objects.ts';
 
 const test = suite('scheduler: retries');
 
@@ -38,6 +39,24 @@ test('a change of a node wakes a pod only where it takes away what kept the pod 
   }));
   bed.to(5);
   assert.equal(bed.nodeOf('p'), 'n0');
+});
+
+// Pauses of 10, 50 and 250 ms, each up to a tenth longer: 310 to 341 ms, and four round trips.
+test('a status that meets 500 or 503 is patched four times, and the next pod waits for that', () => {
+  const patchesAndWait = (code: number) => {
+    const bed = new Bed({ preload: (uids) => [nodeOf(uids, 'n0')] });
+    bed.endpoint.intercept = ({ call }) =>
+      call.subresource === 'status' ? status(code, '') : null;
+    bed.to(1);
+    bed.create(podOf(bed.uids, 'big', asking(6000)));
+    const { uid } = bed.create(podOf(bed.uids, 'next', specOf())).meta;
+    bed.to(3);
+    const waitedNs = (bed.stages.get(`${uid}/popped`) ?? Number.NaN) - S;
+    return [bed.count('patch pods/status'), Math.floor(waitedNs / 100e6)];
+  };
+  assert.deepEqual(patchesAndWait(500), [4, 3]);
+  assert.deepEqual(patchesAndWait(503), [4, 3]);
+  assert.deepEqual(patchesAndWait(504), [1, 0]);
 });
 
 test.run();
