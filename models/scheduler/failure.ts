@@ -44,19 +44,35 @@ export class FailureHandler {
     this.#links = links;
   }
 
-  /** Event and condition PodScheduled=False; `then` once the patch has an answer. */
+  /**
+   * Event and condition PodScheduled=False; `then` once the patch has an answer. `updatePod` sends
+   * none where the pod says all that already. `message`: equal where its text would be.
+   */
   report(
-    { pod }: QueuedPod,
+    queued: QueuedPod,
     reason: 'Unschedulable' | 'SchedulerError',
+    message: number,
     nominatedNodeName: string,
     then: () => void,
   ): void {
+    const { pod } = queued;
     this.#links.recorder.record(pod, 'FailedScheduling');
     const scheduled = reason === 'Unschedulable' ? reason : pod.status.scheduled;
+    const isKnown =
+      queued.lastMessage === message &&
+      pod.status.scheduled === scheduled &&
+      pod.status.nominatedNodeName === nominatedNodeName;
+    if (isKnown) {
+      then();
+      return;
+    }
     this.#patch(
       pod,
       (current) => withPodStatus(current, { scheduled, nominatedNodeName }),
-      () => then(),
+      (patched) => {
+        if (patched) queued.lastMessage = message;
+        then();
+      },
     );
   }
 

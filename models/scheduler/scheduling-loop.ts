@@ -266,12 +266,14 @@ export class SchedulingLoop implements BinderOwner {
     }
     queue.move({ kinds: POD_DELETE, node: null, pod: queued.pod }, nowNs);
     this.#o.metrics.attempt('error', nowNs - startNs);
-    const now = this.#view.podNow(queued.pod.meta.path);
-    const isGone = now === undefined || now.meta.uid !== queued.pod.meta.uid;
-    if (isGone || now.nodeName !== '') queue.done(queued);
+    const pod = this.#latest(queued);
+    if (pod === null) queue.done(queued);
     else {
+      queued.pod = pod;
       queue.fail(queued, 0, true, nowNs);
-      this.#failures.report(queued, 'SchedulerError', '', () => {});
+      // Answers of one code have one text; that of a broken connection has its port in it.
+      const message = result?.code || Number.NaN;
+      this.#failures.report(queued, 'SchedulerError', message, '', () => {});
     }
     this.kick();
   }
@@ -279,7 +281,7 @@ export class SchedulingLoop implements BinderOwner {
   /** handleSchedulingFailure: the status is patched before the next pod is looked at. */
   #failed(state: SchedulerState, cycle: Cycle): void {
     const { nowNs } = this.#ctx.sim;
-    const { outcome, queued, rejectors, startNs } = cycle;
+    const { messageHash, outcome, queued, rejectors, startNs } = cycle;
     this.#o.metrics.attempt('unschedulable', nowNs - startNs);
     const then = () => {
       if (this.#state !== state || this.#cycle !== cycle) return;
@@ -297,7 +299,7 @@ export class SchedulingLoop implements BinderOwner {
       if (outcome?.kind === 'none') state.nominator.delete(pod.meta.uid);
       state.queue.fail(queued, rejectors, false, nowNs);
       const keeps = outcome?.kind === 'waits' ? pod.status.nominatedNodeName : '';
-      this.#reportOnce(cycle, keeps, then);
+      this.#failures.report(queued, 'Unschedulable', messageHash, keeps, then);
       return;
     }
     const { candidate } = outcome;
@@ -312,7 +314,7 @@ export class SchedulingLoop implements BinderOwner {
     const requeue = () => {
       state.nominator.set(pod, candidate.row);
       state.queue.fail(queued, rejectors, false, this.#ctx.sim.nowNs);
-      this.#reportOnce(cycle, nodeName, then);
+      this.#failures.report(queued, 'Unschedulable', messageHash, nodeName, then);
     };
     if (!asyncPreemption) {
       evict(() => requeue());
@@ -324,22 +326,6 @@ export class SchedulingLoop implements BinderOwner {
       state.queue.endPreemption(queued, failed, this.#ctx.sim.nowNs);
       this.kick();
     });
-  }
-
-  #reportOnce(cycle: Cycle, nominatedNodeName: string, then: () => void): void {
-    const { messageHash, queued } = cycle;
-    const { status } = queued.pod;
-    const same =
-      queued.lastMessage === messageHash &&
-      status.scheduled === 'Unschedulable' &&
-      status.nominatedNodeName === nominatedNodeName;
-    queued.lastMessage = messageHash;
-    if (same) {
-      this.#o.recorder.record(queued.pod, 'FailedScheduling');
-      then();
-      return;
-    }
-    this.#failures.report(queued, 'Unschedulable', nominatedNodeName, then);
   }
 
   /** The pod as the informer has it now; null = gone, or on a node. */

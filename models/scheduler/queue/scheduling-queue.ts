@@ -42,7 +42,7 @@ export interface QueuedPod extends HeapItem {
   isPreempting: boolean;
   /** An event would have let it try again meanwhile. */
   wasHeld: boolean;
-  /** Message of its last failure, as a hash: an equal one is not patched again. */
+  /** The last message that its status was given, as a hash: an equal one is not patched again. */
   lastMessage: number;
 }
 

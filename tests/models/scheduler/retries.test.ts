@@ -59,4 +59,18 @@ test('a status that meets 500 or 503 is patched four times, and the next pod wai
   assert.deepEqual(patchesAndWait(504), [1, 0]);
 });
 
+// Bindings at 0, 2, 5 and 10 s: back-offs of 1, 2 and 4 s, each until the next full second.
+test('a pod whose bindings fail for the same reason is told so once, if that gets through', () => {
+  const calls = (failing: readonly string[]) => {
+    const bed = new Bed({ preload: (uids) => [nodeOf(uids, 'n0')] });
+    bed.endpoint.intercept = ({ call }) =>
+      failing.includes(call.subresource ?? '') ? status(504, 'Timeout') : null;
+    bed.create(podOf(bed.uids, 'p', specOf()));
+    bed.to(11);
+    return [bed.count('create pods/binding'), bed.count('patch pods/status')];
+  };
+  assert.deepEqual(calls(['binding']), [4, 1]);
+  assert.deepEqual(calls(['binding', 'status']), [4, 4]);
+});
+
 test.run();
