@@ -40,9 +40,11 @@ export interface Binding {
 
 export interface BinderOwner {
   claimNow(path: string): PersistentVolumeClaim | undefined;
+  /** Informers have a pod and a node of these names. */
+  hasPodAndNode(binding: Binding): boolean;
   /** Its volumes or devices will take a while: others may want to know its node meanwhile. */
   announce(binding: Binding, then: () => void): void;
-  /** `result` null: its volumes were not bound in time. `postedNs`: when its binding was sent. */
+  /** `result` null: its volumes were not bound. `postedNs`: when its binding was sent. */
   onBound(binding: Binding, result: ApiResult | null, postedNs: number): void;
 }
 
@@ -149,13 +151,13 @@ export class Binder {
     this.#client.call({ verb: 'patch', resource: 'persistentvolumes', path, mutate }, done);
   }
 
+  /** binder.go `checkBindings`: it is an error that pod, node or a claim has gone. */
   #poll(slot: number): void {
-    const { volumes } = this.#at(slot);
-    const bound = volumes.every(({ claim }) => {
-      const now = this.#owner.claimNow(claim.meta.path);
-      return now !== undefined && now.spec.volumeName !== '' && now.phase === 'Bound';
-    });
-    if (bound) this.#allocate(slot, 0);
+    const binding = this.#at(slot);
+    const claims = binding.volumes.map(({ claim }) => this.#owner.claimNow(claim.meta.path));
+    const bound = claims.every((now) => now?.phase === 'Bound' && now.spec.volumeName !== '');
+    if (claims.includes(undefined) || !this.#owner.hasPodAndNode(binding)) this.#end(slot, null);
+    else if (bound) this.#allocate(slot, 0);
     else if (this.#sim.nowNs >= this.#deadlines[slot]) this.#end(slot, null);
     else this.#sim.schedule(VOLUME_POLL_NS, this.#pollType, slot, this.#process.life);
   }

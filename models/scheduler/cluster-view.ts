@@ -102,6 +102,10 @@ export class ClusterView {
     return this.#factory.informer('pods').get(path);
   }
 
+  hasNode(name: string): boolean {
+    return this.#factory.informer('nodes').get(name) !== undefined;
+  }
+
   claimNow(path: string): PersistentVolumeClaim | undefined {
     return this.#factory.informer('persistentvolumeclaims').get(path);
   }

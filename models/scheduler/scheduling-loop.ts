@@ -129,6 +129,10 @@ export class SchedulingLoop implements BinderOwner {
     return this.#view.claimNow(path);
   }
 
+  hasPodAndNode({ queued, nodeName }: Binding): boolean {
+    return this.#view.podNow(queued.pod.meta.path) !== undefined && this.#view.hasNode(nodeName);
+  }
+
   announce({ queued, nodeName }: Binding, then: () => void): void {
     const isNews = queued.pod.status.nominatedNodeName !== nodeName;
     if (!isNews || !this.#o.features.nominatesBeforeBinding) then();

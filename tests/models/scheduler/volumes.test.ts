@@ -213,4 +213,20 @@ test('a ReadWriteOncePod claim is for one pod of the cluster', () => {
   assert.notEqual(bed.nodeOf('second'), '');
 });
 
+// Without that it would wait for 600 s.
+test('a binding stops waiting for a volume within a second when pod, node or claim has gone', () => {
+  for (const gone of ['pods', 'nodes', 'persistentvolumeclaims'] as const) {
+    const preload = (uids: Uids) => [nodeOf(uids, 'n0'), storageClass(uids, {}), claim(uids, 'p')];
+    const bed = new Bed({ preload });
+    bed.create(podOf(bed.uids, 'p', using('p')));
+    bed.to(2.5);
+    bed.delete(gone, gone === 'nodes' ? 'n0' : 'default/p');
+    bed.to(3.5);
+    const errors = bed.metrics
+      .finish(bed.sim.nowNs)
+      .counters.find((c) => c.name.endsWith('_attempts_total') && c.labels.result === 'error');
+    assert.equal(errors?.perSegment[0], 1, gone);
+  }
+});
+
 test.run();
