@@ -197,7 +197,7 @@ export class ClusterView {
     // The informer's selector leaves out pods that have ended.
     if (isTerminal(pod)) this.#podGone(state, pod);
     else if (pod.nodeName !== '') this.#podOnNode(state, pod);
-    else this.#podPending(state, pod);
+    else this.#podPending(state, pod, old);
   }
 
   #podOnNode(state: SchedulerState, pod: Pod): void {
@@ -217,19 +217,22 @@ export class ClusterView {
     else if (labels !== pod.meta.labels) this.#move(POD_UPDATE, null, pod);
   }
 
-  #podPending(state: SchedulerState, pod: Pod): void {
+  #podPending(state: SchedulerState, pod: Pod, old: Pod | null): void {
     const { cache, nominator, queue } = state;
     const { uid } = pod.meta;
     if (state.algorithmOf(pod) === undefined) return;
     if (cache.podOf(uid) !== undefined) return;
     const promised = pod.status.nominatedNodeName;
+    const isChanged = old !== null && old.status.nominatedNodeName !== promised;
     if (promised !== '') nominator.set(pod, cache.table.rowFor(promised));
+    else if (isChanged) nominator.delete(uid);
     if (queue.get(uid) !== undefined) {
       queue.update(pod, state.isGated(pod), this.#listener.nowNs);
     } else {
       queue.add(pod, this.#listener.nowNs, state.isGated(pod));
       this.#listener.onQueued(pod);
     }
+    if (isChanged) this.#endNomination(state, old);
     this.#listener.onChange();
   }
 
@@ -242,6 +245,13 @@ export class ClusterView {
       return;
     }
     queue.remove(uid);
+    this.#endNomination(state, pod);
+  }
+
+  /** `updatePodInSchedulingQueue`, `deletePodFromSchedulingQueue`: the promised room is free. */
+  #endNomination({ features }: SchedulerState, pod: Pod): void {
+    if (pod.status.nominatedNodeName === '' || !features.wakesAfterNomination) return;
+    this.#tell({ kinds: POD_DELETE, node: null, pod, priorityMax: pod.spec.priority });
   }
 
   #setNode(state: SchedulerState, node: Node, old: Node | null): void {

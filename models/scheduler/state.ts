@@ -33,10 +33,12 @@ export class SchedulerState {
   readonly nominator = new Nominator();
   readonly queue: SchedulingQueue;
   readonly preemption: Preemption;
+  readonly features: SchedulerFeatures;
   readonly #algorithms = new Map<string, Algorithm>();
 
   constructor(o: StateOptions) {
     const { cache } = this;
+    this.features = o.features;
     const rotation = { next: 0 };
     for (const profile of o.scenario.profiles) {
       const { percentageOfNodesToScore } = o.scenario;

@@ -14,6 +14,8 @@ export interface SchedulerFeatures {
   readonly skipsDeletedVictims: boolean;
   /** SchedulerPopFromBackoffQ. */
   readonly popFromBackoff: boolean;
+  /** A nomination that ends is an event, as the deletion of a pod from its node is. */
+  readonly wakesAfterNomination: boolean;
   /** NodeResourcesBalancedAllocation scores what a pod does to the balance, not the balance. */
   readonly balanceByChange: boolean;
   /** NodeVolumeLimits counts VolumeAttachments (nodevolumelimits/csi.go)... */
@@ -31,6 +33,7 @@ export function featuresOf(version: string): SchedulerFeatures {
     asyncPreemption: minor >= 33,
     skipsDeletedVictims: minor >= 35,
     popFromBackoff: minor >= 33,
+    wakesAfterNomination: minor >= 33,
     balanceByChange: minor >= 36,
     countsAttachments: minor >= 32,
     indexesAttachments: minor >= 36,

@@ -60,6 +60,7 @@ const described: Readonly<Record<string, string>> = {
     'kube-scheduler: victims are deleted beside the cycle (SchedulerAsyncPreemption)',
   skipsDeletedVictims: 'kube-scheduler: victims that are going already are left alone',
   popFromBackoff: 'kube-scheduler: an idle queue takes from back-off (SchedulerPopFromBackoffQ)',
+  wakesAfterNomination: 'kube-scheduler: a nomination that ends wakes other pods',
   balanceByChange: 'kube-scheduler: the balance score is of what a pod changes',
   countsAttachments: 'kube-scheduler: VolumeAttachments count against the limit of a node',
   indexesAttachments: 'kube-scheduler: it finds them by an index, not among all',

@@ -56,6 +56,8 @@ export interface ClusterEvent {
   /** Of a Node that changed: as it was. */
   readonly oldNode?: Node;
   readonly pod: Pod | null;
+  /** Pods of a higher priority stay where they are. */
+  readonly priorityMax?: number;
 }
 
 const NODE_CHANGE = NODE_ADD | NODE_LABEL | NODE_TAINT;

@@ -244,6 +244,7 @@ export class SchedulingQueue {
       this.visited += pods.size;
       if (!mayHelp(this.#options.hints, sample.pod, sample.rejectors, event)) continue;
       for (const queued of [...pods.values()]) {
+        if (queued.pod.spec.priority > (event.priorityMax ?? Infinity)) continue;
         if (queued.isPreempting) {
           queued.wasHeld = true;
           continue;

@@ -1,7 +1,13 @@
 /** When a scheduler tries again, and when it does not: after events, and after calls that fail. */
 import assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { NO_RESOURCES, type Node, withMeta } from '../../../models/objects/index.ts';
+import {
+  NO_RESOURCES,
+  type Node,
+  type Pod,
+  podVersion,
+  withMeta,
+} from '../../../models/objects/index.ts';
 import { status } from '../../support/fake-store.ts';
 import { Bed } from './bed.ts';
 import { GI, nodeOf, podOf, S, specOf } from './objects.ts';
@@ -71,6 +77,31 @@ test('a pod whose bindings fail for the same reason is told so once, if that get
   };
   assert.deepEqual(calls(['binding']), [4, 1]);
   assert.deepEqual(calls(['binding', 'status']), [4, 4]);
+});
+
+// The victim takes 1 core of 4 and stays; the 3.5 that are promised keep out a pod of 1.
+test('from 1.33 a promise of room that ends wakes the pods that it kept out', () => {
+  const nodeOfSmall = (version: string, ending: 'deleted' | 'withdrawn') => {
+    const bed = new Bed({
+      version,
+      preload: (uids) => [nodeOf(uids, 'n0'), podOf(uids, 'low', asking(1000), { nodeName: 'n0' })],
+    });
+    bed.create(podOf(bed.uids, 'high', asking(3500, 10)));
+    bed.to(2);
+    bed.create(podOf(bed.uids, 'small', asking(1000)));
+    bed.to(4);
+    assert.equal(bed.nodeOf('small'), '');
+    if (ending === 'deleted') bed.delete('pods', 'default/high');
+    else {
+      // It asks for more than any node has, so that it is not promised the room anew.
+      bed.patch<Pod>('pods', 'default/high', (p) => podVersion(p, { spec: asking(9000, 10) }));
+    }
+    bed.to(8);
+    return bed.nodeOf('small');
+  };
+  assert.equal(nodeOfSmall('1.32', 'deleted'), '');
+  assert.equal(nodeOfSmall('1.33', 'deleted'), 'n0');
+  assert.equal(nodeOfSmall('1.33', 'withdrawn'), 'n0');
 });
 
 test.run();
