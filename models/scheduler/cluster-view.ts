@@ -8,6 +8,7 @@
 
 import type { InformerFactory } from '../client-go/index.ts';
 import {
+  isBeingDeleted,
   isTerminal,
   type LabelSelector,
   type Node,
@@ -221,7 +222,10 @@ export class ClusterView {
     const { cache, nominator, queue } = state;
     const { uid } = pod.meta;
     if (state.algorithmOf(pod) === undefined) return;
-    if (cache.podOf(uid) !== undefined) return;
+    if (cache.podOf(uid) !== undefined) {
+      if (isBeingDeleted(pod)) this.#forget(state, pod);
+      return;
+    }
     const promised = pod.status.nominatedNodeName;
     const isChanged = old !== null && old.status.nominatedNodeName !== promised;
     if (promised !== '') nominator.set(pod, cache.table.rowFor(promised));
@@ -245,7 +249,13 @@ export class ClusterView {
       return;
     }
     queue.remove(uid);
-    this.#endNomination(state, pod);
+    if (cache.podOf(uid) === undefined) this.#endNomination(state, pod);
+    else this.#forget(state, pod);
+  }
+
+  /** `handleAssumedPodDeletion`. */
+  #forget({ cache, features }: SchedulerState, pod: Pod): void {
+    if (features.forgetsDeleted && cache.forget(pod.meta.uid)) this.#move(POD_DELETE, null, pod);
   }
 
   /** `updatePodInSchedulingQueue`, `deletePodFromSchedulingQueue`: the promised room is free. */

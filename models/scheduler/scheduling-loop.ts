@@ -264,11 +264,11 @@ export class SchedulingLoop implements BinderOwner {
       this.#o.recorder.record(queued.pod, 'Scheduled');
       return;
     }
-    cache.forget(queued.pod.meta.uid);
+    const wasAssumed = cache.forget(queued.pod.meta.uid);
     for (const { volume } of volumes) {
       if (volume !== null) cache.volumes.assumed.delete(volume.meta.path);
     }
-    queue.move({ kinds: POD_DELETE, node: null, pod: queued.pod }, nowNs);
+    if (wasAssumed) queue.move({ kinds: POD_DELETE, node: null, pod: queued.pod }, nowNs);
     this.#o.metrics.attempt('error', nowNs - startNs);
     const pod = this.#latest(queued);
     if (pod === null) queue.done(queued);

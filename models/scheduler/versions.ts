@@ -22,6 +22,8 @@ export interface SchedulerFeatures {
   readonly countsAttachments: boolean;
   /** ...and finds those of a node by an index; without it each node costs a list of them all. */
   readonly indexesAttachments: boolean;
+  /** A pod that is deleted while it is assumed is forgotten then, not when its binding fails. */
+  readonly forgetsDeleted: boolean;
   /** NominatedNodeNameForExpectation. */
   readonly nominatesBeforeBinding: boolean;
 }
@@ -37,6 +39,7 @@ export function featuresOf(version: string): SchedulerFeatures {
     balanceByChange: minor >= 36,
     countsAttachments: minor >= 32,
     indexesAttachments: minor >= 36,
+    forgetsDeleted: minor >= 35,
     nominatesBeforeBinding: minor >= 35,
   };
 }

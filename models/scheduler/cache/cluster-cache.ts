@@ -69,11 +69,12 @@ export class ClusterCache {
     return this.#insert(pod, row, true);
   }
 
-  /** The binding failed: as if it had never been assumed. */
-  forget(uid: number): void {
+  /** The binding failed: as if it had never been assumed. False: it is not assumed. */
+  forget(uid: number): boolean {
     const entry = this.#pods.get(uid);
-    if (entry === undefined || !entry.assumed) return;
+    if (entry === undefined || !entry.assumed) return false;
     this.#remove(entry);
+    return true;
   }
 
   /** The API shows the pod on a node. */

@@ -104,4 +104,18 @@ test('from 1.33 a promise of room that ends wakes the pods that it kept out', ()
   assert.equal(nodeOfSmall('1.33', 'withdrawn'), 'n0');
 });
 
+test('from 1.35 a pod that is deleted while it is being bound gives up its room at once', () => {
+  const chosenForNext = (version: string) => {
+    const bed = new Bed({ version, preload: (uids) => [nodeOf(uids, 'n0')] });
+    bed.endpoint.intercept = ({ call }) => (call.subresource === 'binding' ? 'never' : null);
+    bed.create(podOf(bed.uids, 'first', asking(3000)));
+    const { uid } = bed.create(podOf(bed.uids, 'next', asking(3000))).meta;
+    bed.to(2);
+    bed.delete('pods', 'default/first');
+    bed.to(3);
+    return bed.attempts.get(uid)?.nodeName;
+  };
+  assert.deepEqual(['1.34', '1.35'].map(chosenForNext), ['', 'n0']);
+});
+
 test.run();
