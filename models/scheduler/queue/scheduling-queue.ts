@@ -22,8 +22,8 @@ export interface QueuedPod extends HeapItem {
   /** Order of arrival in the queue that it is in. */
   timestampNs: number;
   sequence: number;
-  /** First put into activeQ; NaN = never yet. */
-  readonly initialNs: number;
+  /** First put into activeQ (`moveToActiveQ`: InitialAttemptTimestamp); NaN = never yet. */
+  initialNs: number;
   attempts: number;
   unschedulableCount: number;
   errorCount: number;
@@ -124,7 +124,7 @@ export class SchedulingQueue {
       pod,
       timestampNs: nowNs,
       sequence: ++this.#sequence,
-      initialNs: nowNs,
+      initialNs: isGated ? Number.NaN : nowNs,
       attempts: 0,
       unschedulableCount: 0,
       errorCount: 0,
@@ -155,6 +155,7 @@ export class SchedulingQueue {
     queued.pod = pod;
     if (queued.queue === 'gated' && !isGated) {
       this.#gated.delete(pod.meta.uid);
+      queued.initialNs = nowNs;
       queued.timestampNs = nowNs;
       this.#activate(queued);
     } else if (

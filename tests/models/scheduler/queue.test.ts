@@ -171,4 +171,12 @@ test('a heap gives the least of what it holds, also after removals from its midd
   );
 });
 
+test('the time that scheduling takes counts from when the gates of a pod have gone', () => {
+  const { queue } = bed();
+  const pod = podOf(new Uids(), 'p', specOf());
+  const queued = queue.add(pod, S, true);
+  queue.update(pod, false, 5 * S);
+  assert.equal(queued.initialNs, 5 * S);
+});
+
 test.run();
