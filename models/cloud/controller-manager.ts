@@ -20,6 +20,7 @@ import {
   type Informer,
   type InformerFactory,
   type ItemQueue,
+  isSuccess,
   LeaderElector,
   type Sync,
   WaitGroup,
@@ -214,7 +215,7 @@ export class CloudControllerManager {
       })),
     );
     yield pending;
-    return (pending.result?.code ?? 0) < 300;
+    return pending.result !== null && isSuccess(pending.result);
   }
 
   /** Every node, one call each (cloud-provider controllers/node UpdateNodeStatus). */

@@ -16,6 +16,7 @@ import {
   type ComponentProcess,
   type Informer,
   type ItemQueue,
+  isSuccess,
   type Sync,
   Workers,
 } from '../client-go/index.ts';
@@ -112,7 +113,7 @@ export class ServiceController {
         ({ ...current, resourceVersion: 0, status: { loadBalancerReady: true } }) as Service,
     });
     yield pending;
-    if ((pending.result?.code ?? 0) >= 300) return false;
+    if (pending.result === null || !isSuccess(pending.result)) return false;
     const { sim, metrics } = this.#ctx;
     metrics.tally('wavetank_service_address_duration_seconds').record(sim.nowNs - createdNs);
     return true;

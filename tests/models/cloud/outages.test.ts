@@ -252,4 +252,25 @@ test('a new leader ensures every load balancer, and a new service waits behind t
   assert.deepEqual(['65s', '85s'].map(waiting), [1, 0]);
 });
 
+// The cloud answers at about 7 s, when the API server is away: neither patch gets an answer.
+test('patches of the cloud controllers that got no answer are sent again', () => {
+  const cluster = {
+    nodeGroups: [{ name: 'worker', count: 1, joining: 1, joinAt: '2s' }],
+    cloudControllerManager: { describe: '5s', loadBalancer: '5s' },
+    load: [{ name: 'web', start: '2s', create: { kind: 'Service', service: 'LoadBalancer' } }],
+  };
+  const faults = [{ at: '6s', kill: 'kube-apiserver/0', for: '2s' }];
+  const ended = simulate(clusterOf(cluster, { faults, horizon: '40s' }));
+  const nodes = ended.objects('nodes') as readonly Node[];
+  const services = ended.objects('services') as readonly Service[];
+  const taints = nodes.flatMap(({ spec }) => spec.taints.map(({ key }) => key));
+  assert.deepEqual(
+    [
+      taints.filter((key) => key.endsWith('/uninitialized')).length,
+      services.filter(({ status }) => status.loadBalancerReady).length,
+    ],
+    [0, 1],
+  );
+});
+
 test.run();
