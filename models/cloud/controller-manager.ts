@@ -287,6 +287,9 @@ export class CloudControllerManager {
   }
 
   *#tellNetwork(node: Node, networkUnavailable: 'True' | 'False'): Steps {
+    // updateNetworkingCondition: one that says NoRouteCreated already is left alone.
+    const isKnown = node.status.conditions.networkUnavailable === 'True';
+    if (isKnown && networkUnavailable === 'True') return;
     yield this.#routeClient.start({
       ...patch(node, (current) => {
         const { conditions } = current.status;

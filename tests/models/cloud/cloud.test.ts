@@ -179,4 +179,26 @@ kubernetes:
   assert.deepEqual(['39s', '41s'].map(made), [1, 2]);
 });
 
+// The cloud makes one route in each pass. The first pass tells all six nodes; each of the next five
+// tells the one that has got its route, where 5 + 4 + 3 + 2 + 1 would be all that lack one.
+// Six more patches take the taints of new nodes away.
+test('a node that is known to have no route is not told so again in each pass', () => {
+  const patches = (faults: string) =>
+    run(`
+horizon: 200s
+kubernetes:
+  nodeGroups: [{ name: worker, count: 1, joining: 6, joinAt: 1s, joinRate: 100/s }]
+  cloudControllerManager:
+    { describe: 1ms, route: 1ms, extraArgs: { route-reconciliation-period: 30s } }
+faults: [${faults}]
+`).count('rest_client_requests_total', {
+      component: 'cloud-controller-manager',
+      method: 'PATCH',
+    });
+  assert.deepEqual(['', '{ at: 29s, cloudApi: throttled, qps: 0.1 }'].map(patches), [
+    6 + 6,
+    6 + 11,
+  ]);
+});
+
 test.run();
