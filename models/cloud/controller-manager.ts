@@ -6,7 +6,8 @@
  * until they are looked up; addresses of every node again every 5 min, one call each),
  * controllers/nodelifecycle (every 5 s, NotReady nodes only), controllers/route (every 10 s, at
  * most 200 at once; a pass ends with its slowest). Load balancers: `service-controller.ts`.
- * Left out: labels of zones and instance types beyond the taint; calls that delete routes.
+ * Left out: labels of zones and instance types beyond the taint; calls that delete routes; the
+ * taint of machines that are shut down.
  */
 import type { Waitable } from '../../src/core/index.ts';
 import type { Counter } from '../../src/metrics/index.ts';
@@ -232,8 +233,9 @@ export class CloudControllerManager {
       // An error is logged, and the node stays.
       if ((yield* this.#o.cloud.call('describe')) !== '') continue;
       const { name } = node.meta;
-      if (this.#o.exists(name)) continue;
-      yield this.#nodeClient.start({ verb: 'delete', resource: 'nodes', path: name });
+      // MonitorNodes: after InstanceExists it asks InstanceShutdown.
+      if (this.#o.exists(name)) yield* this.#o.cloud.call('describe');
+      else yield this.#nodeClient.start({ verb: 'delete', resource: 'nodes', path: name });
     }
   }
 

@@ -201,4 +201,17 @@ faults: [${faults}]
   ]);
 });
 
+// Both are NotReady long before 100 s; 50 s are ten passes.
+test('the cloud is asked twice in each pass about a node that is not ready and still there', () => {
+  const calls = (horizon: string) =>
+    run(`
+horizon: ${horizon}
+kubernetes:
+  nodeGroups: [{ name: worker, count: 4 }]
+  cloudControllerManager: { describe: 1ms, routes: false }
+faults: [{ at: 2s, partition: [[node/worker-0, node/worker-1]] }]
+`).count('wavetank_cloud_calls_total', { call: 'describe' });
+  assert.equal(calls('152s') - calls('102s'), 10 * 2 * 2);
+});
+
 test.run();
