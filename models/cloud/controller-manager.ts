@@ -177,11 +177,12 @@ export class CloudControllerManager {
     if (this.#scenario.routes) this.process.spawn(this.#routeLoop());
   }
 
-  /** wait.Until: the period counts from the end of a pass. */
+  /** wait.Until: the period counts from the end of a pass; the first is at once. */
   *#every(periodNs: number, pass: () => Steps): Steps {
+    if (this.#isPreloaded) yield periodNs;
     for (;;) {
-      yield periodNs;
       yield* pass();
+      yield periodNs;
     }
   }
 

@@ -214,4 +214,16 @@ faults: [{ at: 2s, partition: [[node/worker-0, node/worker-1]] }]
   assert.equal(calls('152s') - calls('102s'), 10 * 2 * 2);
 });
 
+test('a new leader asks for the addresses of all nodes at once, not after five minutes', () => {
+  const { count } = run(`
+horizon: 40s
+kubernetes:
+  controlPlane: { replicas: 2 }
+  nodeGroups: [{ name: worker, count: 7 }]
+  cloudControllerManager: { routes: false }
+faults: [{ at: 2s, kill: cloud-controller-manager/leader }]
+`);
+  assert.equal(count('wavetank_cloud_calls_total', { call: 'describe' }), 7);
+});
+
 test.run();
