@@ -195,7 +195,8 @@ export class CloudControllerManager {
 
   #onNode(node: Node, old: Node | null): void {
     if (isNew(node)) this.#newNodes.add(node.meta.name);
-    const isChange = node.spec.providerID !== (old?.spec.providerID ?? '');
+    // controllers/service: AddFunc, and shouldSyncUpdatedNode.
+    const isChange = old === null || node.spec.providerID !== old.spec.providerID;
     if (isChange && this.#nodes.hasSynced) this.#balancers.nodesChanged();
   }
 

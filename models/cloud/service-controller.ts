@@ -81,7 +81,7 @@ export class ServiceController {
     }
   }
 
-  /** A node has got its providerID or has gone. */
+  /** A node has come, has got its providerID or has gone. */
   nodesChanged(): void {
     for (const path of this.#balanced) this.#hostsQueue.add(path);
   }

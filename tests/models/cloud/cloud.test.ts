@@ -136,9 +136,9 @@ kubernetes:
   cloudControllerManager: { describe: 100ms, loadBalancerHosts: 10s }
   objects: [{ kind: Deployment, name: web, copies: 3, service: LoadBalancer }]
 `).count('wavetank_cloud_calls_total', { call: 'updateLoadBalancer' });
-  // The first node makes all three due. The others come while the first is being told, which is
-  // then due once more; the other two have not been told yet.
-  assert.deepEqual([0, 1, 5].map(updates), [0, 3, 4]);
+  // The first node makes all three due. Its providerID and the other nodes come while the first is
+  // being told, which is then due once more; the other two have not been told yet.
+  assert.deepEqual([0, 1, 5].map(updates), [0, 4, 4]);
 });
 
 test('a load balancer goes with its service', () => {
