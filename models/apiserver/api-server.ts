@@ -2,10 +2,9 @@
  * One kube-apiserver: an endpoint of the API, its stations, and its life.
  *
  * Starting takes time until it listens; its watch caches fill meanwhile and after. Without etcd it
- * gives up, and whoever started it does so again. Shutting down
- * (pkg/server/genericapiserver.go `PrepareRun`): /readyz fails at once, after --shutdown-delay it
- * no longer listens, tells its connections to go, refuses what still comes, and waits for what is
- * under way, at most a minute. Killed, its connections are reset and nothing is answered.
+ * gives up, and whoever started it does so again. Shutting down, /readyz fails at once, and after
+ * --shutdown-delay-duration it drains (drain.ts). Killed, its connections are reset and nothing is
+ * answered.
  */
 import { NS_PER_S } from '../../src/core/index.ts';
 import type { ApiServerScenario } from '../../src/scenario/types.ts';
@@ -18,6 +17,7 @@ import { BootSequence } from './boot-sequence.ts';
 import { Connections, type ServerConnection } from './connections.ts';
 import { Costs } from './costs.ts';
 import type { Defaulting } from './defaulting.ts';
+import { Drain } from './drain.ts';
 import { transformerOf } from './encryption.ts';
 import { type ApiServerFeatures, featuresOf } from './features.ts';
 import { Gate } from './gate.ts';
@@ -29,6 +29,7 @@ import { Registry } from './registry.ts';
 import { type PathLinks, RequestPath } from './request-path.ts';
 import { ServerMemory } from './server-memory.ts';
 import { ServerProcess } from './server-process.ts';
+import { CpuTasks } from './storage/cpu-tasks.ts';
 import type { ReplicaStorage } from './storage/types.ts';
 import type { ApiServerShared } from './types.ts';
 import { WatchHandler } from './watch-handler.ts';
@@ -39,9 +40,9 @@ export type ServerState = 'down' | 'starting' | 'running' | 'draining';
 /** `reset` with connection -1: all of them. */
 export type DisconnectListener = (kind: 'reset' | 'goaway', connection: number) => void;
 
-/** pkg/server/config.go: how long what is under way may take at shutdown. */
-const DRAIN_NS = 60 * NS_PER_S;
-const SHUTDOWN_RETRY_AFTER_S = 5;
+/** Of what comes while it drains: pkg/server/filters with_retry_after.go, and waitgroup.go. */
+const REFUSING_RETRY_AFTER_S = 5;
+const CLOSED_RETRY_AFTER_S = 1;
 /** pkg/storage/storagebackend/factory/etcd3.go `dialTimeout`: then a process that starts exits. */
 const DIAL_NS_MAX = 20 * NS_PER_S;
 /** How soon it notices an etcd that has come: gRPC's first back-off. */
@@ -67,10 +68,13 @@ export class ApiServer implements ApiEndpoint {
   readonly #listeners: DisconnectListener[] = [];
   readonly #frozenListeners: ((isFrozen: boolean) => void)[] = [];
   readonly #startListeners: (() => void)[] = [];
+  readonly #shutdownListeners: (() => void)[] = [];
   readonly #stopListeners: ((drained: boolean) => void)[] = [];
   readonly #listenType: number;
-  readonly #drainType: number;
-  readonly #drainedType: number;
+  /** Of this life of the process. */
+  readonly #timers: CpuTasks;
+  /** While it drains. */
+  #drain: Drain | null = null;
   /** Requests that came while the process was stopped (SIGSTOP). */
   #deferred: Arrival[] = [];
   /** What the frozen listeners know. */
@@ -107,6 +111,7 @@ export class ApiServer implements ApiEndpoint {
     const transformer = transformerOf(scenario.encryption, costs);
     const { version } = options;
     const cpu = this.process;
+    this.#timers = new CpuTasks(sim, cpu, `${name}/timers`);
     const replicas = { ctx, name, replica: index, host, cpu, scenario, version, transformer };
     this.storage = options.createStorage(replicas);
     const { readyWaitsForCaches } = this.#features;
@@ -127,17 +132,13 @@ export class ApiServer implements ApiEndpoint {
     });
     this.#path = new RequestPath(ctx, name, () => this.#links);
     this.#links = this.#createLinks(costs, defaulting, handler);
-    const type = (what: string, handle: () => void) =>
-      sim.eventType(`${name}/${what}`, (life) => {
-        if (life === this.process.life) handle();
-      });
-    this.#listenType = type('listen', () => this.#listen());
-    this.#drainType = type('drain', () => this.#drain());
-    this.#drainedType = type('drained', () => this.#end(true));
+    this.#listenType = sim.eventType(`${name}/listen`, (life) => {
+      if (life === this.process.life) this.#listen();
+    });
   }
 
   get isListening(): boolean {
-    return this.state === 'running';
+    return this.state === 'running' || this.#drain?.isListening === true;
   }
 
   /** What /readyz says. */
@@ -186,8 +187,8 @@ export class ApiServer implements ApiEndpoint {
     if (this.state !== 'running' || this.#stopping) return;
     this.#stopping = true;
     this.#identity.stop();
-    const { shutdownDelayNs } = this.#shared.scenario;
-    this.#shared.sim.schedule(shutdownDelayNs, this.#drainType, this.process.life, 0);
+    this.#timers.after(this.#shared.scenario.shutdownDelayNs, () => this.#beginDrain());
+    for (const listener of this.#shutdownListeners) listener();
   }
 
   /** SIGKILL, OOM, power: nothing is answered, connections are reset. */
@@ -226,6 +227,11 @@ export class ApiServer implements ApiEndpoint {
     this.#startListeners.push(listener);
   }
 
+  /** It has been sent SIGTERM. */
+  onShutdown(listener: () => void): void {
+    this.#shutdownListeners.push(listener);
+  }
+
   /** The process has ended; `drained` where it was asked to and went by itself. */
   onStop(listener: (drained: boolean) => void): void {
     this.#stopListeners.push(listener);
@@ -249,16 +255,25 @@ export class ApiServer implements ApiEndpoint {
   }
 
   #serve(source: ServerRequest, from: ServerConnection, fresh: boolean): ServedWatch | null {
-    if (this.state === 'draining') {
-      this.#path.refuse(source, 429, 'TooManyRequests', SHUTDOWN_RETRY_AFTER_S);
-      return null;
-    }
+    if (this.#drain !== null && this.#refuses(source)) return null;
     if (this.#connections.drawGoaway()) this.#tell('goaway', source.connection);
     const request = this.#path.begin(source, from, fresh ? this.#links.costs.tlsHandshakeNs : 0);
     if (source.sink === null) return null;
     const watch = new ServerWatch(this.#watches, request, this.#shared.sim.nowNs);
     request.watch = watch;
     return watch;
+  }
+
+  /** While it drains; probes are served for as long as it listens. */
+  #refuses(source: ServerRequest): boolean {
+    if (!this.isListening) {
+      this.#path.refuse(source, 503, 'ServiceUnavailable', CLOSED_RETRY_AFTER_S);
+      return true;
+    }
+    if (source.connection < 0) return false;
+    this.#tell('goaway', source.connection);
+    this.#path.refuse(source, 429, 'TooManyRequests', REFUSING_RETRY_AFTER_S);
+    return true;
   }
 
   /** A watch that has been there since before the start: nothing is charged or counted. */
@@ -272,6 +287,7 @@ export class ApiServer implements ApiEndpoint {
   }
 
   #streamEnded(connection: number): void {
+    this.#drain?.onProgress();
     const arrival = this.#connections.close(connection);
     if (arrival === null || !this.process.alive) return;
     const from = this.#connections.of(connection);
@@ -296,17 +312,24 @@ export class ApiServer implements ApiEndpoint {
     this.#shared.metrics.event(sim.nowNs, 'apiserverListening', this.name, '');
   }
 
-  #drain(): void {
+  #beginDrain(): void {
     this.state = 'draining';
-    this.#tell('goaway', -1);
-    this.#watches.endAll('');
-    if (this.#path.inFlight === 0) this.#end(true);
-    else this.#shared.sim.schedule(DRAIN_NS, this.#drainedType, this.process.life, 0);
+    this.#drain = new Drain({
+      scenario: this.#shared.scenario,
+      timers: this.#timers,
+      watches: this.#watches,
+      path: this.#path,
+      goAway: () => this.#tell('goaway', -1),
+      exit: () => this.#end(true),
+    });
+    this.#drain.start();
   }
 
   #end(drained: boolean): void {
     if (this.state === 'down') return;
     this.state = 'down';
+    this.#drain = null;
+    this.#timers.reset();
     this.#identity.stop();
     this.#watches.drop();
     this.storage.stop();
@@ -378,9 +401,7 @@ export class ApiServer implements ApiEndpoint {
       serveWatch: (request) => handler.serve(request),
       streamEnded: (connection) => this.#streamEnded(connection),
       health: (call) => this.#health(call),
-      onIdle: () => {
-        if (this.state === 'draining') this.#end(true);
-      },
+      onIdle: () => this.#drain?.onProgress(),
       memory: {
         hold: (info, list, members) => this.#memory.hold(info, list, members),
         send: (bytes, kilobytes) => this.#memory.send(bytes, kilobytes),

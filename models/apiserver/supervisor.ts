@@ -1,7 +1,7 @@
 /**
  * Who starts a server again: systemd after its RestartSec, or the kubelet, which runs it as a
  * static pod: with the back-off of its restarts, and killed when its probes fail for too long
- * (kubernetes#57405).
+ * (kubernetes#57405). Both kill one that takes too long to shut down.
  */
 import { NS_PER_S, type Simulation } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
@@ -21,6 +21,8 @@ import type { ApiServer } from './api-server.ts';
 const SYSTEMD_RESTART_NS = 5 * NS_PER_S;
 /** The kubelet notices by its next relist (1 s), and starts the container. */
 const KUBELET_RESTART_NS = 2 * NS_PER_S;
+/** From SIGTERM to SIGKILL: a pod's terminationGracePeriodSeconds, DefaultTimeoutStopSec. */
+const STOP_NS_MAX = { kubelet: 30 * NS_PER_S, systemd: 90 * NS_PER_S } as const;
 /** A number that no client's connection has. */
 const PROBE_CONNECTION = -2;
 
@@ -58,6 +60,12 @@ export class Supervisor implements Probed {
       this.#startedNs = sim.nowNs;
       this.#probes.start(false);
     });
+    const killType = sim.eventType(`${server.name}/stopTimeout`, (life) => {
+      if (life === server.process.life) server.kill();
+    });
+    server.onShutdown(() => {
+      sim.schedule(STOP_NS_MAX[o.supervisor], killType, server.process.life, 0);
+    });
     server.onStop(() => this.#ended());
     this.host.onState((state) => this.#onHost(state));
   }
@@ -70,7 +78,7 @@ export class Supervisor implements Probed {
   /** kubeadm asks /livez at startup too. */
   probe(kind: ProbeKind, timeoutNs: number, answer: (isHealthy: boolean) => void): void {
     const server = this.#server;
-    if (server.state === 'starting') {
+    if (!server.isListening) {
       // Nobody listens: refused.
       answer(false);
       return;

@@ -79,7 +79,7 @@ export class ServerWatch implements ServedWatch, WatchSink {
     return this.watch?.lastBookmark() ?? null;
   }
 
-  /** The cacher ends it: too slow, or the cache is not what it was. */
+  /** It is too slow, the cache is not what it was, or the server shuts down. */
   end(reason: string): void {
     if (this.closed) return;
     this.#table.close(this);
@@ -161,13 +161,9 @@ export class WatchTable {
     this.#owner.onClosed(watch);
   }
 
-  /** The server shuts down: every client is told. */
-  endAll(reason: string): void {
-    for (const watch of [...this.#places]) {
-      if (watch === null) continue;
-      this.close(watch);
-      watch.sink.end(reason);
-    }
+  /** Those that are open. */
+  list(): ServerWatch[] {
+    return this.#places.filter((watch) => watch !== null);
   }
 
   /** The process is gone: nobody is told anything. */

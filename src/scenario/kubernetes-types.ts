@@ -109,6 +109,10 @@ export interface ApiServerScenario {
   readonly requestTimeoutNs: number;
   readonly minRequestTimeoutNs: number;
   readonly shutdownDelayNs: number;
+  /** At shutdown it listens, and answers 429, until nothing is under way. */
+  readonly shutdownSendsRetryAfter: boolean;
+  /** At shutdown watches are ended within this time; 0 = they are not. */
+  readonly shutdownWatchGraceNs: number;
   readonly goawayChance: number;
   /** /livez passes for so long whatever is unfinished of the start. */
   readonly livezGraceNs: number;

@@ -88,6 +88,8 @@ export const apiServerDefaults: ApiServerScenario = {
   requestTimeoutNs: 60 * S,
   minRequestTimeoutNs: 1800 * S,
   shutdownDelayNs: 0,
+  shutdownSendsRetryAfter: false,
+  shutdownWatchGraceNs: 0,
   goawayChance: 0,
   livezGraceNs: 0,
   storageInitializationTimeoutNs: 60 * S,

@@ -254,6 +254,8 @@ class Parts {
       requestTimeoutNs: flags.durationNs('request-timeout', 60 * S),
       minRequestTimeoutNs: flags.number('min-request-timeout', 1800) * S,
       shutdownDelayNs: flags.durationNs('shutdown-delay-duration', 0),
+      shutdownSendsRetryAfter: flags.boolean('shutdown-send-retry-after', false),
+      shutdownWatchGraceNs: flags.durationNs('shutdown-watch-termination-grace-period', 0),
       goawayChance: flags.number('goaway-chance', 0),
       livezGraceNs: flags.durationNs('livez-grace-period', 0),
       storageInitializationTimeoutNs: flags.durationNs('storage-initialization-timeout', 60 * S),

@@ -275,44 +275,6 @@ test('Seats of requests that died with their process are free in the next one.',
   assert.ok(answers.every((a) => a.atNs === 10 * S + MS));
 });
 
-test('A server that shuts down finishes what is under way and refuses what still comes.', () => {
-  const t = new TestServers({ scenario: { shutdownDelayNs: 10 * S } });
-  t.store.put(t.object('leases', 'ns/l'));
-  t.storages[0].delayNs = 5 * S;
-  const [server] = t.servers.replicas;
-  t.servers.setRestart(server.name, false);
-  const stops: string[] = [];
-  server.onStop((drained) => stops.push(`${drained} ${t.sim.nowNs / S}`));
-  const watch = t.send(WATCH);
-  t.until(6 * S);
-  server.shutdown();
-  assert.deepEqual([server.isReady, server.isListening], [false, true]);
-  t.until(14 * S);
-  const last = t.send(GET);
-  t.until(17 * S);
-  assert.deepEqual([server.state, watch.ended], ['draining', '']);
-  const late = t.send(GET);
-  t.until(30 * S);
-  assert.deepEqual([last.result?.code, last.atNs], [200, 19 * S]);
-  assert.deepEqual([late.result?.code, late.result?.retryAfterS], [429, 5]);
-  assert.deepEqual([stops, server.state], [['true 19'], 'down']);
-});
-
-test('What takes longer than a minute is cut off at shutdown.', () => {
-  const t = new TestServers({ scenario: { requestTimeoutNs: 300 * S } });
-  t.store.put(t.object('leases', 'ns/l'));
-  t.storages[0].delayNs = 200 * S;
-  const [server] = t.servers.replicas;
-  t.servers.setRestart(server.name, false);
-  const get = t.send(GET);
-  t.until(S);
-  server.shutdown();
-  t.until(60 * S);
-  assert.equal(server.state, 'draining');
-  t.until(62 * S);
-  assert.deepEqual([server.state, get.result], ['down', null]);
-});
-
 test('A stopped process looks at what came when it goes on.', () => {
   const t = new TestServers();
   t.store.put(t.object('leases', 'ns/l'));

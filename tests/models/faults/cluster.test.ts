@@ -150,13 +150,14 @@ test('a cut that flaps is cut and opened in turn, and open at its end', () => {
 });
 
 test('an API server restart that rolls waits for each to be ready', () => {
-  const ended = run([{ at: '5s', restart: 'kube-apiserver/all', rolling: true }]);
-  const rows = story(ended, 'apiserverStopped', 'apiserverListening');
+  // Each has open watches, and is killed when its 30 s are over.
+  const ended = run([{ at: '5s', restart: 'kube-apiserver/all', rolling: true }], '130s');
+  const rows = story(ended, 'apiserverKilled', 'apiserverListening');
   const names = rows.map((row) => row.replace(/^\d+ /, ''));
   assert.deepEqual(
     names,
     [0, 1, 2].flatMap((i) => [
-      `apiserverStopped kube-apiserver/${i}`,
+      `apiserverKilled kube-apiserver/${i}`,
       `apiserverListening kube-apiserver/${i}`,
     ]),
   );

@@ -1,0 +1,85 @@
+/**
+ * A server that shuts down, from the end of --shutdown-delay-duration to its exit
+ * (pkg/server/genericapiserver.go `RunWithContext`, secure_serving.go `RunServer`).
+ *
+ * One idea: it stops listening and tells its connections to go, but nobody ends their watches, so
+ * it serves them for --request-timeout more. With --shutdown-watch-termination-grace-period they
+ * are ended one by one. With --shutdown-send-retry-after it listens and refuses until nothing is
+ * under way, and watches have 2 s from then.
+ *
+ * Left out: a watch that waits for its turn to be ended is sent nothing more by a real server.
+ * Evidence: kube-apiserver 1.34.3 with one open watch sends GOAWAY and refuses connections at once,
+ * goes on sending events, and exits after 60 s.
+ */
+import { NS_PER_S } from '../../src/core/index.ts';
+import type { ApiServerScenario } from '../../src/scenario/types.ts';
+import type { CpuTasks } from './storage/cpu-tasks.ts';
+import type { ServerWatch, WatchTable } from './watches.ts';
+
+/** What connections have after GOAWAY, with --shutdown-send-retry-after. */
+const LAST_NS = 2 * NS_PER_S;
+const ENDS_PER_SECOND_MIN = 200;
+
+export interface DrainLinks {
+  readonly scenario: ApiServerScenario;
+  /** They are forgotten when the process ends. */
+  readonly timers: CpuTasks;
+  readonly watches: WatchTable;
+  readonly path: { readonly inFlight: number };
+  /** Every connection is told to go. */
+  goAway(): void;
+  exit(): void;
+}
+
+export class Drain {
+  isListening = true;
+  readonly #links: DrainLinks;
+  #isEndingWatches = false;
+
+  constructor(links: DrainLinks) {
+    this.#links = links;
+  }
+
+  start(): void {
+    const { scenario, watches } = this.#links;
+    const graceNs = scenario.shutdownWatchGraceNs;
+    if (!scenario.shutdownSendsRetryAfter) this.#close(scenario.requestTimeoutNs);
+    if (graceNs > 0) {
+      const gapNs = Math.min(graceNs / watches.count, NS_PER_S / ENDS_PER_SECOND_MIN);
+      this.#endNext(watches.list(), gapNs);
+    }
+    this.onProgress();
+  }
+
+  /** A request or a watch has ended. Not at once: who ended it has more to do in this event. */
+  onProgress(): void {
+    if (this.#links.path.inFlight === 0) this.#links.timers.after(0, () => this.#look());
+  }
+
+  #look(): void {
+    const { path, watches } = this.#links;
+    if (path.inFlight > 0 || this.#isEndingWatches) return;
+    if (this.isListening) this.#close(LAST_NS);
+    if (watches.count === 0) this.#links.exit();
+  }
+
+  /** net/http `Server.Shutdown`. */
+  #close(timeoutNs: number): void {
+    this.isListening = false;
+    this.#links.goAway();
+    this.#links.timers.after(timeoutNs, () => this.#links.exit());
+  }
+
+  #endNext(left: ServerWatch[], gapNs: number): void {
+    const watch = left.pop();
+    this.#isEndingWatches = watch !== undefined;
+    if (watch === undefined) {
+      // Those that were admitted meanwhile.
+      for (const late of this.#links.watches.list()) late.end('');
+      this.onProgress();
+      return;
+    }
+    watch.end('');
+    this.#links.timers.after(watch.members * gapNs, () => this.#endNext(left, gapNs));
+  }
+}
