@@ -24,6 +24,7 @@ import { EventRing } from './event-ring.ts';
 import { currentOf, previousOf } from './event-view.ts';
 import { FreshReads } from './fresh-reads.ts';
 import { ObjectIndex } from './object-index.ts';
+import { ReadyWaits } from './ready-waits.ts';
 import { nodeNameOf, type Scope } from './scope.ts';
 import type { Cacher } from './types.ts';
 import { CacheWatcher, type WatcherHost, type WatchStart } from './watcher.ts';
@@ -58,6 +59,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   readonly isCache: boolean;
   readonly dispatcher: Dispatcher;
   readonly reads: FreshReads;
+  readonly readiness: ReadyWaits;
   /** Grows when the process dies or the cache begins anew. */
   life = 0;
   isReady = false;
@@ -139,6 +141,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     const host = this.#host();
     this.dispatcher = new Dispatcher(host, this.#watchers);
     this.reads = new FreshReads(host, waited, options.asksForProgress);
+    this.readiness = new ReadyWaits(shared.ctx.sim, shared.tasks);
     this.#check = options.isChecked ? this.#createCheck() : null;
   }
 
@@ -227,6 +230,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     this.#clear();
     this.#feed.stop();
     this.reads.reset();
+    this.readiness.reset();
     for (const watcher of this.#watchers.list()) watcher.stop();
   }
 
@@ -305,6 +309,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     this.isReady = true;
     this.#feed.start(revision);
     this.reads.onAdvance();
+    this.readiness.release();
     this.#onReady();
   }
 

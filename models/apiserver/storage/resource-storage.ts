@@ -36,6 +36,7 @@ import type {
   ListOptions,
   Preconditions,
   ResourceStorage,
+  StoreCode,
   StoreDone,
   StoreOptions,
   StoreResult,
@@ -174,6 +175,11 @@ export class CachedResource implements ResourceStorage, OperationTarget {
   get(path: string, o: GetOptions, done: StoreDone): void {
     const { cacher } = this;
     const fromEtcd = o.consistency === 'consistent' || o.consistency === 'exact';
+    if (!fromEtcd && o.resourceVersion > 0 && this.#isAwaited(cacher)) {
+      const again = () => this.get(path, o, done);
+      cacher?.readiness.wait(o.deadlineNs, again, () => done(storeResult('timeout')));
+      return;
+    }
     if (cacher === null || !cacher.isReady || fromEtcd) {
       new GetOperation(this, path, o.deadlineNs, o.members, done).start();
       return;
@@ -237,8 +243,18 @@ export class CachedResource implements ResourceStorage, OperationTarget {
     return o.limit > 0 && o.consistency !== 'any' && minor < SNAPSHOT_MINOR;
   }
 
-  /** delegator.go `shouldDelegateListOnNotReadyCache`; before, a list waited for the cache. */
+  /** It fills, and is waited for (cacher.go `Get`, `GetList`, `Watch`: `ready.wait`). */
+  #isAwaited(cacher: WatchCache | null): boolean {
+    return cacher !== null && !cacher.isReady && this.#links.minor < RESILIENT_MINOR;
+  }
+
+  /** delegator.go `shouldDelegateListOnNotReadyCache`. */
   #listNotReady(cacher: WatchCache, o: ListOptions, done: StoreDone): void {
+    if (o.resourceVersion > 0 && this.#isAwaited(cacher)) {
+      const again = () => this.list(o, done);
+      cacher.readiness.wait(o.deadlineNs, again, () => done(storeResult('timeout')));
+      return;
+    }
     const simple = o.labelSelector === null && o.fieldSelector === null && o.limit > 0;
     if (simple || this.#links.minor < RESILIENT_MINOR) {
       new ListOperation(this, this.#links.store, o, null, done).start();
@@ -345,7 +361,7 @@ export class CachedResource implements ResourceStorage, OperationTarget {
     const cacher = this.#changes;
     if (!cacher.isCache) cacher.startOnce();
     if (!cacher.isReady) {
-      this.#refuse('notReady', cacher.retryAfterS, done);
+      this.#watchNotReady(cacher, o, done);
       return;
     }
     const start: WatchStart = {
@@ -369,15 +385,18 @@ export class CachedResource implements ResourceStorage, OperationTarget {
     } else this.#watchFrom(cacher, start, o.resourceVersion, done);
   }
 
+  #watchNotReady(cacher: WatchCache, o: WatchOptions, done: (result: WatchResult) => void): void {
+    if (this.#isAwaited(cacher)) {
+      const again = () => this.watch(o, done);
+      cacher.readiness.wait(o.deadlineNs, again, () => this.#refuse('timeout', 0, done));
+    } else this.#refuse('notReady', cacher.retryAfterS, done);
+  }
+
   #accept(then: () => void): void {
     this.#links.tasks.run(this.#links.costs.openNs, then);
   }
 
-  #refuse(
-    code: 'notReady' | 'internal' | 'expired' | 'tooLargeVersion',
-    retryAfterS: number,
-    done: (result: WatchResult) => void,
-  ): void {
+  #refuse(code: StoreCode, retryAfterS: number, done: (result: WatchResult) => void): void {
     const { tasks } = this.#links;
     tasks.run(0, () => done({ code, watch: null, retryAfterS, resourceVersion: 0 }));
   }

@@ -368,4 +368,30 @@ test('a page of a list is there as often as it is asked for', () => {
   }
 });
 
+test('before 1.31 watches and reads of a version wait for a cache that fills', () => {
+  const ids = uids();
+  const preload = Array.from({ length: 25_000 }, (_, i) => configMap(ids, `a/m${i}`));
+  const bed = openStorage({ preload, preloaded: false, kubernetes: '1.30' });
+  const maps = bed.storages[0].of('configmaps');
+  const answers = [new Answer(), new Answer(), new Answer(), new Answer(), new Answer()];
+  const [watch, list, get, hasty, any] = answers;
+  const known = { consistency: 'notOlderThan', resourceVersion: 1 } as const;
+  bed.to(20);
+  maps.watch(watchOptions(new TestSink()), watch.accepted);
+  maps.list(listOptions(known), list.done);
+  maps.get('a/m1', { ...ANY, ...known }, get.done);
+  maps.list(listOptions({ ...known, deadlineNs: 25e6 }), hasty.done);
+  maps.list(listOptions({ consistency: 'any' }), any.done);
+  bed.to(30);
+  assert.deepEqual(
+    answers.map(({ code }) => code),
+    ['none', 'none', 'none', 'timeout', 'none'],
+  );
+  bed.to(3000);
+  assert.deepEqual(
+    [watch.code, list.result?.fromCache, get.result?.fromCache, any.result?.fromCache],
+    ['ok', true, true, false],
+  );
+});
+
 test.run();
