@@ -7,6 +7,10 @@ export interface ApiServerFeatures {
   readonly retryAfterByDrops: boolean;
   /** Lists are estimated by bytes (SizeBasedListCostEstimate, 1.34). */
   readonly listSeatsBySize: boolean;
+  /** Watches that ask for all objects are as wide as lists (WatchList: 1.32, and from 1.34). */
+  readonly wideWatchLists: boolean;
+  /** So are those from resourceVersion 0 (1.35, kubernetes#134601). */
+  readonly wideWatchesFromZero: boolean;
   /** Lists without resourceVersion come from the cache (ConsistentListFromCache, 1.31). */
   readonly consistentListFromCache: boolean;
   /** Lists are encoded item by item (StreamingCollectionEncoding, 1.33). */
@@ -34,6 +38,8 @@ export function featuresOf(
   const features = {
     retryAfterByDrops: minor >= 27,
     listSeatsBySize: minor >= 34,
+    wideWatchLists: minor === 32 || minor >= 34,
+    wideWatchesFromZero: minor >= 35,
     consistentListFromCache: minor >= 31,
     streamingLists: minor >= 33,
     readyWaitsForCaches: minor >= 36,

@@ -144,7 +144,7 @@ export class Gate {
       if (this.#features.mutatingSeatsByWatchers) {
         setMutatingSeats(ticket, this.#interestedWatchers(request), widthMax);
       }
-    } else if (isList(request) || (kind.verb === 'watch' && asksForAll(request))) {
+    } else if (isList(request) || isWideWatch(request, this.#features)) {
       const storage = this.#storage.of(call.resource);
       const stats = { objectCount: storage.objectCount, averageBytes: storage.averageBytes };
       const cached = kind.verb === 'watch' || (storage.cacher !== null && this.#fromCache(request));
@@ -181,7 +181,9 @@ function isList({ kind }: Request): boolean {
   return kind.verb === 'list' && kind.subresource !== 'metrics.k8s.io';
 }
 
-/** watch requests that begin with a list (list_work_estimator.go). */
-function asksForAll(request: Request): boolean {
-  return request.call.sendInitialEvents === true || (request.call.resourceVersion ?? 0) === 0;
+/** It begins with a list, and that is counted (width.go `estimate`, list_work_estimator.go). */
+function isWideWatch({ kind, call }: Request, features: ApiServerFeatures): boolean {
+  if (kind.verb !== 'watch') return false;
+  if (call.sendInitialEvents === true) return features.wideWatchLists;
+  return features.wideWatchesFromZero && (call.resourceVersion ?? 0) === 0;
 }

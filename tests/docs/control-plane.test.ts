@@ -48,6 +48,9 @@ const described: Readonly<Record<string, string>> = {
     'kube-apiserver: what would wait for a cache that fills is refused (ResilientWatchCacheInitialization)',
   streamingLists: 'kube-apiserver: lists are encoded item by item (StreamingCollectionEncoding)',
   listSeatsBySize: 'kube-apiserver: seats of a list follow its bytes (SizeBasedListCostEstimate)',
+  wideWatchLists:
+    'kube-apiserver: a watch that asks for all objects has the seats of a list (WatchList)',
+  wideWatchesFromZero: 'kube-apiserver: so has a watch from resourceVersion 0',
   SNAPSHOT_MINOR: 'kube-apiserver: pages come from snapshots of the cache (ListFromCacheSnapshot)',
   CONSISTENCY_CHECK_MINOR:
     'kube-apiserver: caches are compared with etcd (DetectCacheInconsistency)',

@@ -82,6 +82,22 @@ test('A watch that begins with all objects holds its seats until they have been 
   assert.deepEqual([seats(t, 'node-high'), answer.events.length], [0, 2]);
 });
 
+test('A watch is as wide as a list where WatchList is on; one from version 0 since 1.35.', () => {
+  const width = (version: string, sendInitialEvents: boolean) => {
+    const t = new TestServers({ version });
+    // 400 objects, 400 kB: four seats by either estimate.
+    for (let i = 0; i < 400; i++) t.store.put(t.object('leases', `ns/l${i}`, { bytes: 1000 }));
+    t.storages[0].delayNs = 5 * S;
+    t.send({ verb: 'watch', resource: 'leases', sendInitialEvents });
+    t.until(S);
+    return seats(t, 'node-high');
+  };
+  const widths = (sendInitialEvents: boolean) =>
+    ['1.31', '1.32', '1.33', '1.34', '1.35'].map((version) => width(version, sendInitialEvents));
+  assert.deepEqual(widths(true), [1, 4, 1, 4, 4]);
+  assert.deepEqual(widths(false), [1, 1, 1, 1, 4]);
+});
+
 test('A watch of before the start is there at once and costs nothing.', () => {
   const t = new TestServers({ constants: {} });
   const [server] = t.servers.replicas;
