@@ -365,7 +365,9 @@ export class ApiServer implements ApiEndpoint {
     const ctx = { sim, metrics, constants };
     const path = this.#path;
     const { storage } = this;
-    const links = { sim, storage, defaulting, observer: options.observer };
+    const timers = this.#timers;
+    const evictionJitter = sim.stream(`${this.name}/eviction`);
+    const links = { sim, storage, timers, evictionJitter, defaulting, observer: options.observer };
     return {
       process: this.process,
       costs,

@@ -9,7 +9,6 @@
  * Left out: dry runs, field validation, managed fields, conversion between versions; memory of
  * whole objects that etcd answers with where only their metadata is asked for.
  */
-import type { Simulation } from '../../src/core/index.ts';
 import {
   type ClusterObserver,
   isBeingDeleted,
@@ -21,10 +20,10 @@ import {
 } from '../objects/index.ts';
 import type { Defaulting } from './defaulting.ts';
 import { isReleased, REMOVE } from './deletion.ts';
-import { Removal } from './removal.ts';
+import { Removal, type RemovalLinks } from './removal.ts';
 import type { Request } from './request.ts';
 import { statusOf } from './storage/status.ts';
-import type { ReplicaStorage, ResourceStorage, StoreResult } from './storage/types.ts';
+import type { ResourceStorage, StoreResult } from './storage/types.ts';
 
 /** An apply that finds its object gone, there, and gone again gives up. */
 const APPLY_TRIES = 5;
@@ -38,9 +37,7 @@ export interface RegistryOwner {
   child(parent: Request, object: KubeObject): Request;
 }
 
-export interface RegistryLinks {
-  readonly sim: Simulation;
-  readonly storage: ReplicaStorage;
+export interface RegistryLinks extends RemovalLinks {
   readonly defaulting: Defaulting;
   readonly observer: ClusterObserver;
   readonly eventTtlNs: number;
@@ -54,7 +51,7 @@ export class Registry {
   constructor(links: RegistryLinks, owner: RegistryOwner) {
     this.#links = links;
     this.#owner = owner;
-    this.#removal = new Removal(links.sim, links.storage, {
+    this.#removal = new Removal(links, {
       finish: (request, result) => this.#done(request, result),
       onDone: owner.onDone,
     });

@@ -4,7 +4,7 @@
  * linearizably, then marked or removed; an eviction first takes from a disruption budget, and
  * writes a condition.
  */
-import type { Simulation } from '../../src/core/index.ts';
+import type { Simulation, Stream } from '../../src/core/index.ts';
 import {
   isBeingDeleted,
   isTerminal,
@@ -15,15 +15,28 @@ import {
 } from '../objects/index.ts';
 import { isDue, markDeleted, REMOVE } from './deletion.ts';
 import type { Request } from './request.ts';
+import type { CpuTasks } from './storage/cpu-tasks.ts';
 import type { ReplicaStorage, StoreResult } from './storage/types.ts';
 
-const BUDGET_SPENT = 'wavetank: no disruption allowed';
 const STEP_READ = 1;
 const STEP_BUDGET = 2;
 const STEP_MARK = 3;
 const STEP_REMOVE = 4;
 const STEP_CONDITION = 5;
 const STEP_READ_EVICTED = 6;
+const STEP_READ_BUDGET = 7;
+/** eviction.go `EvictionsRetry`, of one that loses the race for a budget; its seat is held. */
+const BUDGET_TRIES = 20;
+const BUDGET_SLEEP_NS = 500e6;
+const BUDGET_JITTER = 0.1;
+
+export interface RemovalLinks {
+  readonly sim: Simulation;
+  readonly storage: ReplicaStorage;
+  /** They are forgotten when the process ends. */
+  readonly timers: CpuTasks;
+  readonly evictionJitter: Stream;
+}
 
 export interface RemovalOwner {
   /** The verb ends as storage says. */
@@ -34,11 +47,15 @@ export interface RemovalOwner {
 export class Removal {
   readonly #sim: Simulation;
   readonly #storage: ReplicaStorage;
+  readonly #timers: CpuTasks;
+  readonly #jitter: Stream;
   readonly #owner: RemovalOwner;
 
-  constructor(sim: Simulation, storage: ReplicaStorage, owner: RemovalOwner) {
-    this.#sim = sim;
-    this.#storage = storage;
+  constructor(links: RemovalLinks, owner: RemovalOwner) {
+    this.#sim = links.sim;
+    this.#storage = links.storage;
+    this.#timers = links.timers;
+    this.#jitter = links.evictionJitter;
     this.#owner = owner;
   }
 
@@ -67,6 +84,9 @@ export class Removal {
       case STEP_READ:
       case STEP_READ_EVICTED:
         this.#read(request, result);
+        break;
+      case STEP_READ_BUDGET:
+        this.#spend(request, result);
         break;
       case STEP_BUDGET:
         this.#spent(request, result);
@@ -146,9 +166,30 @@ export class Removal {
     } else if (!pod.status.ready && isHealthy(budgets[0])) {
       this.#write(request, STEP_CONDITION);
     } else {
-      request.step = STEP_BUDGET;
       request.path = budgets[0].meta.path;
       request.uid = 0;
+      this.#readBudget(request);
+    }
+  }
+
+  /** The first time it stands for the consistent list of `getPodDisruptionBudgets`. */
+  #readBudget(request: Request): void {
+    request.step = STEP_READ_BUDGET;
+    request.resourceVersion = 0;
+    this.#storage.of('poddisruptionbudgets').get(request.path, request, request.onStored);
+  }
+
+  /** Only the version that was read is replaced. */
+  #spend(request: Request, result: StoreResult): void {
+    const budget = result.object as PodDisruptionBudget | null; // By its resource.
+    if (result.code !== 'ok' || budget === null) {
+      this.#owner.finish(request, result);
+    } else if (budget.status.disruptionsAllowed < 1) {
+      this.#owner.onDone(request, 429, 'TooManyRequests', null);
+    } else {
+      request.step = STEP_BUDGET;
+      request.resourceVersion = budget.resourceVersion;
+      request.next++;
       const storage = this.#storage.of('poddisruptionbudgets');
       storage.update(request.path, request, request.update, request, request.onStored);
     }
@@ -170,8 +211,10 @@ export class Removal {
   }
 
   #spent(request: Request, result: StoreResult): void {
-    if (result.code === 'refused') {
-      this.#owner.onDone(request, 429, 'TooManyRequests', null);
+    if (result.code === 'conflict' && request.next < BUDGET_TRIES) {
+      const sleepNs = BUDGET_SLEEP_NS * (1 + BUDGET_JITTER * this.#jitter.uniform());
+      const leftNs = Math.max(0, request.deadlineNs - this.#sim.nowNs);
+      this.#timers.after(Math.min(sleepNs, leftNs), () => this.#readBudget(request));
     } else if (result.code !== 'ok') {
       this.#owner.finish(request, result);
     } else {
@@ -201,10 +244,9 @@ function heldByFinalizers(current: KubeObject): string | null {
 }
 
 /** One disruption less, and the pod remembered (eviction.go `checkAndDecrement`). */
-function spend(current: KubeObject, request: Request, nowNs: number): KubeObject | string {
+function spend(current: KubeObject, request: Request, nowNs: number): KubeObject {
   const budget = current as PodDisruptionBudget; // By its resource.
   const { status } = budget;
-  if (status.disruptionsAllowed < 1) return BUDGET_SPENT;
   const after: PodDisruptionBudget = {
     ...budget,
     resourceVersion: 0,

@@ -98,7 +98,7 @@ export class Request implements GetOptions, ListOptions, CreateOptions, Precondi
   object: KubeObject | null = null;
   /** Of an update: the version that webhooks were shown. */
   reviewed: KubeObject | null = null;
-  /** deletecollection: index of the next of `rest`. */
+  /** deletecollection: index of the next of `rest`; of an eviction: its tries so far. */
   next = 0;
   // When steps ended, and what was spent where.
   authnNs = 0;

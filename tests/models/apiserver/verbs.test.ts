@@ -231,14 +231,37 @@ test('Evictions take from the disruption budget of their namespace until it is s
   const evict = (path: string) =>
     t.ask({ verb: 'create', resource: 'pods', subresource: 'eviction', path }).code;
   assert.equal(evict('default/p'), 201);
-  assert.equal(t.store.of('pods').get('default/p')?.meta.deletedNs, 5 * MS);
+  assert.equal(t.store.of('pods').get('default/p')?.meta.deletedNs, 6 * MS);
   const spent = t.store.of('poddisruptionbudgets').get('default/b') as PodDisruptionBudget;
-  assert.deepEqual(spent.status.disruptedPods, { p: 2 * MS });
+  assert.deepEqual(spent.status.disruptedPods, { p: 3 * MS });
   assert.equal(evict('default/q'), 429);
   // What does not run yet is nobody's disruption.
   assert.equal(evict('default/r'), 201);
   // Nor what is not ready, as long as enough others are.
   assert.equal(evict('default/s'), 201);
+});
+
+test('Evictions that lose the race for a budget sleep for 500 to 550 ms, and try 20 times.', () => {
+  const t = new TestServers();
+  t.store.put(budget(t, 'default/b', 100));
+  const ready = { nodeName: 'n1', status: { ...PENDING, phase: 'Running', ready: true } } as const;
+  const evict = (path: string) => {
+    t.store.put(t.pod(path, ready));
+    return t.send({ verb: 'create', resource: 'pods', subresource: 'eviction', path });
+  };
+  const answers = [evict('default/p'), evict('default/q')];
+  t.until(S);
+  // Two reads and the budget, then the condition, a read and the mark; the loser has two more.
+  assert.deepEqual([answers[0].atNs, answers[1].result?.code], [6 * MS, 201]);
+  assert.ok(answers[1].atNs >= 508 * MS && answers[1].atNs <= 558 * MS, `${answers[1].atNs}`);
+  let writes = 0;
+  t.storages[0].of('poddisruptionbudgets').update = (_path, _conditions, _update, _o, done) => {
+    writes++;
+    t.storages[0].after(() => done(storeResult('conflict')));
+  };
+  const unlucky = evict('default/r');
+  t.until(20 * S);
+  assert.deepEqual([writes, unlucky.result?.code], [20, 409]);
 });
 
 test('An eviction writes the condition DisruptionTarget, and then deletes like anybody else.', () => {
