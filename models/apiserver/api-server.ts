@@ -395,7 +395,9 @@ export class ApiServer implements ApiEndpoint {
       ),
       quota: new QuotaAdmission({
         storage,
-        metrics: ctx.metrics,
+        metrics,
+        clock: sim,
+        timers,
         instance: this.name,
         plugins: scenario.admissionPlugins,
         onDecided: (request, verdict) => path.quotaDecided(request, verdict),

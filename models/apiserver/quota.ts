@@ -12,16 +12,22 @@ import type { KubeObject } from '../objects/index.ts';
 import { addResources, type Pod, type ResourceQuota } from '../objects/index.ts';
 import type { Cacher } from './cacher/types.ts';
 import type { Request } from './request.ts';
+import type { CpuTasks } from './storage/cpu-tasks.ts';
 import type { ReplicaStorage, StoreCode, StoreOptions } from './storage/types.ts';
 
 const NO_PRECONDITIONS = { uid: 0, resourceVersion: 0 };
 /** controller.go `checkQuotas`: a write and three retries; then the create is answered with 409. */
 const WRITES_MAX = 4;
 const RACES_LOST = 'the quota has been modified';
+/** controller.go `Evaluate`: then the create is answered with 500, and the evaluation goes on. */
+const WAIT_NS_MAX = 10e9;
 
 export interface QuotaOptions {
   readonly storage: ReplicaStorage;
   readonly metrics: Metrics;
+  readonly clock: { readonly nowNs: number };
+  /** They are forgotten when the process ends. */
+  readonly timers: CpuTasks;
   /** Name of the API server. */
   readonly instance: string;
   /** Names of the admission plugins that are on. */
@@ -30,11 +36,19 @@ export interface QuotaOptions {
   readonly onDecided: (request: Request, verdict: StoreCode) => void;
 }
 
+/** A pod that is to be counted. */
+interface Waiter {
+  readonly pod: Pod;
+  readonly deadlineNs: number;
+  /** null once it has been answered. */
+  request: Request | null;
+}
+
 /** Of one namespace. */
 interface Evaluation {
   /** The writes that are under way count these. */
-  checking: Request[];
-  waiting: Request[];
+  checking: Waiter[];
+  waiting: Waiter[];
 }
 
 export class QuotaAdmission {
@@ -71,7 +85,12 @@ export class QuotaAdmission {
       evaluation = { checking: [], waiting: [] };
       this.#evaluations.set(namespace, evaluation);
     }
-    evaluation.waiting.push(request);
+    const { deadlineNs } = request;
+    const waiter: Waiter = { pod: call.object as Pod, deadlineNs, request }; // By its kind.
+    evaluation.waiting.push(waiter);
+    if (this.#o.clock.nowNs + WAIT_NS_MAX < deadlineNs) {
+      this.#o.timers.after(WAIT_NS_MAX, () => this.#decide(waiter, 'internal'));
+    }
     if (evaluation.checking.length === 0) this.#evaluate(namespace, evaluation);
     return true;
   }
@@ -113,38 +132,44 @@ export class QuotaAdmission {
     const all = evaluation.waiting;
     evaluation.checking = all;
     evaluation.waiting = [];
-    const refusedBy = new Map<Request, string>();
+    const refusedBy = new Map<Waiter, string>();
     this.#charge(this.#quotasOf(namespace) ?? [], all, refusedBy, (code) => {
       evaluation.checking = [];
-      for (const request of all) {
-        const quota = refusedBy.get(request);
-        if (quota !== undefined) this.#refusalsOf(quota).add();
-        this.#o.onDecided(request, quota === undefined ? code : 'refused');
+      for (const waiter of all) {
+        const quota = refusedBy.get(waiter);
+        if (quota !== undefined && waiter.request !== null) this.#refusalsOf(quota).add();
+        this.#decide(waiter, quota === undefined ? code : 'refused');
       }
       if (evaluation.waiting.length > 0) this.#evaluate(namespace, evaluation);
     });
   }
 
+  #decide(waiter: Waiter, verdict: StoreCode): void {
+    const { request } = waiter;
+    waiter.request = null;
+    if (request !== null) this.#o.onDecided(request, verdict);
+  }
+
   /** Writes the first quota for those that fit into it and into the others; then the others. */
   #charge(
     paths: readonly string[],
-    requests: readonly Request[],
-    refusedBy: Map<Request, string>,
+    waiters: readonly Waiter[],
+    refusedBy: Map<Waiter, string>,
     done: (code: StoreCode) => void,
   ): void {
-    if (paths.length === 0 || requests.length === 0) {
+    if (paths.length === 0 || waiters.length === 0) {
       done('ok');
       return;
     }
     const [path, ...others] = paths;
     let deadlineNs = 0;
-    for (const request of requests) deadlineNs = Math.max(deadlineNs, request.deadlineNs);
+    for (const waiter of waiters) deadlineNs = Math.max(deadlineNs, waiter.deadlineNs);
     const options: StoreOptions = { deadlineNs, members: 1 };
     let writes = 0;
     const count = (current: KubeObject) => {
       if (writes === WRITES_MAX) return RACES_LOST;
       const quotas = [current as ResourceQuota, ...others.flatMap((other) => this.#known(other))];
-      const next = take(quotas, requests, refusedBy);
+      const next = take(quotas, waiters, refusedBy);
       if (typeof next !== 'string') writes++;
       return next;
     };
@@ -153,12 +178,12 @@ export class QuotaAdmission {
       if (code === 'notFound') {
         // A quota that is gone has no say, and another one may have come.
         this.#pathsOf = -1;
-        for (const request of requests) refusedBy.delete(request);
+        for (const waiter of waiters) refusedBy.delete(waiter);
       } else if (code !== 'ok') {
         done(reason === RACES_LOST ? 'conflict' : code);
         return;
       } else this.#written.set(path, object as ResourceQuota); // What was sent, as stored.
-      const fitting = requests.filter((request) => !refusedBy.has(request));
+      const fitting = waiters.filter((waiter) => !refusedBy.has(waiter));
       this.#charge(others, fitting, refusedBy, done);
     });
   }
@@ -180,18 +205,17 @@ export class QuotaAdmission {
 /** The first of the quotas with as many of the pods as fit into all, one after the other. */
 function take(
   quotas: readonly ResourceQuota[],
-  requests: readonly Request[],
-  refusedBy: Map<Request, string>,
+  waiters: readonly Waiter[],
+  refusedBy: Map<Waiter, string>,
 ): KubeObject | string {
   let charged = quotas;
-  for (const request of requests) {
-    const pod = request.call.object as Pod; // Only pods come here.
-    const after = charged.map((quota) => withPod(quota, pod));
+  for (const waiter of waiters) {
+    const after = charged.map((quota) => withPod(quota, waiter.pod));
     const full = after.find(isExceeded);
     if (full === undefined) {
       charged = after;
-      refusedBy.delete(request);
-    } else refusedBy.set(request, full.meta.path);
+      refusedBy.delete(waiter);
+    } else refusedBy.set(waiter, full.meta.path);
   }
   return charged === quotas ? 'exceeded quota' : charged[0];
 }

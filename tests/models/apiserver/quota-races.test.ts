@@ -7,6 +7,8 @@ import { storeResult } from '../../../models/apiserver/storage/results.ts';
 import type { StoreDone, UpdateFunction } from '../../../models/apiserver/storage/types.ts';
 import { metaOf, NO_RESOURCES, type ResourceQuota, Uids } from '../../../models/objects/index.ts';
 import { podOf } from '../../run/kubernetes-support.ts';
+import { TestServers } from '../../support/api-servers.ts';
+import { S } from '../../support/scenario.ts';
 
 const test = suite('apiserver: races for a quota');
 
@@ -35,6 +37,8 @@ function verdictAfter(lostRaces: number): string {
   };
   const options = {
     storage: { of: () => ({ cacher, update }) },
+    clock: { nowNs: 0 },
+    timers: { after: () => {} },
     plugins: ['ResourceQuota'],
     onDecided,
   };
@@ -47,6 +51,23 @@ function verdictAfter(lostRaces: number): string {
 
 test('a create that loses four races for its quota is a conflict', () => {
   assert.deepEqual([3, 4].map(verdictAfter), ['ok', 'conflict']);
+});
+
+test('a create that waits 10 s for its quota fails with 500, and is counted all the same', () => {
+  const t = new TestServers();
+  t.store.put(quota);
+  t.storages[0].delayNs = 7 * S;
+  const answers = ['a', 'b'].map((name) =>
+    t.send({ verb: 'create', resource: 'pods', object: t.pod(`default/${name}`) }),
+  );
+  t.until(60 * S);
+  // The quota and the pod of the first take 7 s each; the second waits for two writes of the quota.
+  assert.deepEqual(
+    answers.map(({ result, atNs }) => `${result?.code} ${atNs / S}`),
+    ['201 14', '500 10'],
+  );
+  const stored = t.store.of('resourcequotas').get('default/quota') as ResourceQuota;
+  assert.deepEqual([stored.used.pods, t.store.of('pods').size], [2, 1]);
 });
 
 test.run();
