@@ -165,7 +165,7 @@ export class Gate {
     return this.#features.consistentListFromCache || (limit ?? 0) < 0;
   }
 
-  /** Watchers that a change would be sent to; of indexed fields only those that are known. */
+  /** Watchers that a change would be sent to, but for those of the pods of one node. */
   #interestedWatchers(request: Request): number {
     const { call } = request;
     if (request.kind.subresource === 'token') return 0;

@@ -178,7 +178,10 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   interestedWatchers(object: KubeObject): number {
     this.#watchers.concerned(object, null, this.#interested);
     let members = 0;
-    for (const watcher of this.#interested) members += watcher.members;
+    for (const watcher of this.#interested) {
+      // pkg/util/flowcontrol/watch_tracker.go `updateIndexLocked` passes over those of one node.
+      if (watcher.scope.fieldSelector?.field !== 'spec.nodeName') members += watcher.members;
+    }
     return members;
   }
 

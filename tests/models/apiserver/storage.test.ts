@@ -394,4 +394,16 @@ test('before 1.31 watches and reads of a version wait for a cache that fills', (
   );
 });
 
+test('watches of the pods of one node do not make a write wider', () => {
+  const bed = openStorage();
+  const pods = bed.storages[0].of('pods');
+  const fieldSelector = { field: 'spec.nodeName', value: 'n1' } as const;
+  bed.to(1000);
+  pods.watch(watchOptions(new TestSink(), { members: 3 }), () => {});
+  pods.watch(watchOptions(new TestSink(), { members: 20, fieldSelector }), () => {});
+  bed.to(1100);
+  const pod = { ...configMap(uids(), 'a/p'), resource: 'pods', nodeName: 'n1' } as const;
+  assert.deepEqual([pods.cacher?.watchers, pods.cacher?.interestedWatchers(pod)], [23, 3]);
+});
+
 test.run();
