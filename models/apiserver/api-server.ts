@@ -256,7 +256,9 @@ export class ApiServer implements ApiEndpoint {
 
   #serve(source: ServerRequest, from: ServerConnection, fresh: boolean): ServedWatch | null {
     if (this.#drain !== null && this.#refuses(source)) return null;
-    if (this.#connections.drawGoaway()) this.#tell('goaway', source.connection);
+    // To listeners a number below 0, as probes have, would mean all connections.
+    const { connection } = source;
+    if (connection >= 0 && this.#connections.drawGoaway()) this.#tell('goaway', connection);
     const request = this.#path.begin(source, from, fresh ? this.#links.costs.tlsHandshakeNs : 0);
     if (source.sink === null) return null;
     const watch = new ServerWatch(this.#watches, request, this.#shared.sim.nowNs);

@@ -130,6 +130,15 @@ test('GOAWAY is said to as many requests as was asked for.', () => {
   assert.match(told[0], /^goaway \d+$/);
 });
 
+test('A GOAWAY that a probe draws is not said to the connections of others.', () => {
+  const t = new TestServers({ scenario: { goawayChance: 1 } });
+  const told: number[] = [];
+  t.servers.replicas[0].onDisconnect((_, connection) => told.push(connection));
+  t.send({ verb: 'get', resource: 'pods', subresource: 'healthz' }, { connection: -2 });
+  t.send(GET, { connection: 3 });
+  assert.deepEqual(told, [3]);
+});
+
 // --- Probes --------------------------------------------------------------------------------------
 
 test('/readyz fails without etcd and, since 1.36, until watch caches have been filled.', () => {
