@@ -26,7 +26,7 @@ import { Expectations } from './expectations.ts';
 import { isTerminating } from './job-pods.ts';
 import { createPods, deletePods, podOf } from './pod-control.ts';
 import { isActive, isAvailable, podsToDelete } from './pod-ranking.ts';
-import { type Terminating, terminatingOf } from './rolling-update.ts';
+import { terminatingOf } from './rolling-update.ts';
 import { ownerWalkNs } from './walks.ts';
 
 /** BurstReplicas: creates or deletes of one sync. */
@@ -189,11 +189,7 @@ export class ReplicaSetController implements Controller {
   }
 
   /** calculateStatus of replica_set_utils.go. */
-  #statusOf(
-    set: ReplicaSet,
-    active: readonly Pod[],
-    terminating: number,
-  ): ReplicaSet['status'] & Terminating {
+  #statusOf(set: ReplicaSet, active: readonly Pod[], terminating: number): ReplicaSet['status'] {
     let readyReplicas = 0;
     let availableReplicas = 0;
     for (const pod of active) {

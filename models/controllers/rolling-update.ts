@@ -138,13 +138,6 @@ export function isComplete(deployment: Deployment, status: Deployment['status'])
   );
 }
 
-/** Of the status of a ReplicaSet or a Deployment; only their controllers read the second count. */
-export interface Terminating {
-  readonly replicas: number;
-  /** Pods that are deleted and have not ended; absent: none. */
-  readonly terminatingReplicas?: number;
-}
-
-export function terminatingOf(status: Terminating): number {
+export function terminatingOf(status: (Deployment | ReplicaSet)['status']): number {
   return status.terminatingReplicas ?? 0;
 }

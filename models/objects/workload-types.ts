@@ -45,6 +45,8 @@ export interface Deployment extends KubeObject {
     readonly updatedReplicas: number;
     readonly readyReplicas: number;
     readonly availableReplicas: number;
+    /** Pods that are deleted and have not ended; absent: none. */
+    readonly terminatingReplicas?: number;
     /** Condition Progressing: when a rollout last got further; absent where none is under way. */
     readonly progressedNs?: number;
   };
@@ -63,6 +65,8 @@ export interface ReplicaSet extends KubeObject {
     readonly replicas: number;
     readonly readyReplicas: number;
     readonly availableReplicas: number;
+    /** Pods that are deleted and have not ended; absent: none. */
+    readonly terminatingReplicas?: number;
   };
   /** Annotations of the deployment controller; absent where none owns it. */
   readonly rollout?: {
