@@ -17,7 +17,7 @@ export interface DaemonChanges {
   readonly remove: Pod[];
 }
 
-type PodsByNode = ReadonlyMap<string, readonly Pod[]>;
+export type PodsByNode = ReadonlyMap<string, readonly Pod[]>;
 
 export function allowsSurge({ spec }: DaemonSet): boolean {
   return spec.strategy === 'RollingUpdate' && spec.maxSurge.value > 0;

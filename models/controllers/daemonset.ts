@@ -19,7 +19,13 @@ import {
 import { ConsistencyStore } from './consistency-store.ts';
 import { cost } from './constants.ts';
 import { boundSpec, daemonSpec, nodeFit, targetNode } from './daemonset-nodes.ts';
-import { allowsSurge, type DaemonChanges, excessPods, rollingUpdate } from './daemonset-update.ts';
+import {
+  allowsSurge,
+  type DaemonChanges,
+  excessPods,
+  type PodsByNode,
+  rollingUpdate,
+} from './daemonset-update.ts';
 import {
   type Controller,
   type ControllerEnvironment,
@@ -45,7 +51,9 @@ const FAILED_FIRST_NS = 1e9;
 const FAILED_MAX_NS = 900e9;
 
 interface Plan extends DaemonChanges {
-  readonly status: DaemonSet['status'];
+  /** Names of the nodes that should run a pod, and of the others, as the sync began. */
+  readonly wanted: readonly string[];
+  readonly unwanted: readonly string[];
 }
 
 export class DaemonSetController implements Controller {
@@ -128,37 +136,37 @@ export class DaemonSetController implements Controller {
       return '';
     }
     if (isBeingDeleted(set)) return '';
-    const plan = this.#plan(set);
+    let onNode = this.#podsByNode(set);
+    const plan = this.#plan(set, onNode);
     const { minReadyNs } = set.spec;
     const own = this.#env.pods.byIndex(INDEX_OWNER, String(set.meta.uid));
     if (awaitsAvailable(own, minReadyNs, this.#env.sim.nowNs))
       this.#queue.addAfter(key, minReadyNs);
     const mayAct = this.#expectations.satisfied(key, this.#env.sim.nowNs);
-    const error = mayAct ? yield* this.#act(key, set, plan) : '';
-    // syncDaemonSet: the status is written whatever became of the pods.
-    const written = yield* this.#writeStatus(set, plan.status);
+    let error = '';
+    if (mayAct && plan.create.length + plan.remove.length > 0) {
+      error = yield* this.#act(key, set, plan);
+      onNode = this.#podsByNode(set);
+    }
+    // syncDaemonSet: the status is written whatever became of the pods, from the cache of now.
+    const written = yield* this.#writeStatus(set, statusOf(set, plan, onNode));
     return error || written;
   }
 
   /** manage and rollingUpdate: what each node lacks or has too much. */
-  #plan(set: DaemonSet): Plan {
+  #plan(set: DaemonSet, onNode: PodsByNode): Plan {
     const spec = daemonSpec(set.spec.template.spec);
-    const onNode = this.#podsByNode(set);
     const left = new Map(onNode);
     const plan: DaemonChanges = { create: [], remove: [] };
-    let desired = 0;
-    let current = 0;
-    let ready = 0;
+    const wanted: string[] = [];
+    const unwanted: string[] = [];
     for (const node of this.#nodes.values()) {
       const { name } = node.meta;
       const pods = onNode.get(name) ?? [];
       left.delete(name);
       const fit = nodeFit(spec, node);
       this.#nodePlan(set, name, fit, pods, plan);
-      if (pods.length > 0) current++;
-      if (!fit.shouldRun) continue;
-      desired++;
-      if (pods.some((pod) => !isBeingDeleted(pod) && pod.status.ready)) ready++;
+      (fit.shouldRun ? wanted : unwanted).push(name);
     }
     // getUnscheduledPodsWithoutNode: those that were bound are left to the pod garbage collector.
     for (const pods of left.values()) {
@@ -168,9 +176,8 @@ export class DaemonSetController implements Controller {
     // What is made or removed is waited for first.
     const isSettled = plan.create.length + plan.remove.length === 0;
     const { sim, minor } = this.#env;
-    const changes = isSettled ? rollingUpdate(set, onNode, desired, sim.nowNs, minor) : plan;
-    const { generation } = set.meta;
-    return { ...changes, status: { observedGeneration: generation, desired, current, ready } };
+    const changes = isSettled ? rollingUpdate(set, onNode, wanted.length, sim.nowNs, minor) : plan;
+    return { ...changes, wanted, unwanted };
   }
 
   /** podsShouldBeOnNode. */
@@ -235,7 +242,6 @@ export class DaemonSetController implements Controller {
     const { sim } = this.#env;
     const create = plan.create.slice(0, BURST);
     const remove = plan.remove.slice(0, BURST);
-    if (create.length + remove.length === 0) return '';
     const removed = remove.map((pod) => pod.meta.uid);
     this.#expectations.expect(key, create.length, removed, sim.nowNs);
     const pods = create.map((name) => daemonPod(this.#env, set, name));
@@ -265,6 +271,20 @@ export class DaemonSetController implements Controller {
       current = latest.object as DaemonSet; // What was asked for.
     }
   }
+}
+
+/** updateDaemonSetStatus; `current` has the pods on nodes that should have none, too. */
+function statusOf(set: DaemonSet, plan: Plan, onNode: PodsByNode): DaemonSet['status'] {
+  let current = 0;
+  let ready = 0;
+  for (const name of plan.unwanted) if (onNode.has(name)) current++;
+  for (const name of plan.wanted) {
+    const pods = onNode.get(name);
+    if (pods === undefined) continue;
+    current++;
+    if (pods.some((pod) => !isBeingDeleted(pod) && pod.status.ready)) ready++;
+  }
+  return { observedGeneration: set.meta.generation, desired: plan.wanted.length, current, ready };
 }
 
 /** A daemon pod of that node. */
