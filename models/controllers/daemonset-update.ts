@@ -23,7 +23,7 @@ export function allowsSurge({ spec }: DaemonSet): boolean {
   return spec.strategy === 'RollingUpdate' && spec.maxSurge.value > 0;
 }
 
-function isUpdated(set: DaemonSet, pod: Pod): boolean {
+export function isUpdated(set: DaemonSet, pod: Pod): boolean {
   return pod.meta.labels[LABEL_REVISION] === set.spec.template.hash;
 }
 

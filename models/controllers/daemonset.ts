@@ -23,6 +23,7 @@ import {
   allowsSurge,
   type DaemonChanges,
   excessPods,
+  isUpdated,
   type PodsByNode,
   rollingUpdate,
 } from './daemonset-update.ts';
@@ -40,7 +41,7 @@ import {
 } from './environment.ts';
 import { Expectations } from './expectations.ts';
 import { createPods, deletePods, podOf } from './pod-control.ts';
-import { awaitsAvailable } from './pod-ranking.ts';
+import { awaitsAvailable, isAvailable } from './pod-ranking.ts';
 import { ownerWalkNs } from './walks.ts';
 
 /** BurstReplicas of one sync; StatusUpdateRetries. */
@@ -149,7 +150,7 @@ export class DaemonSetController implements Controller {
       onNode = this.#podsByNode(set);
     }
     // syncDaemonSet: the status is written whatever became of the pods, from the cache of now.
-    const written = yield* this.#writeStatus(set, statusOf(set, plan, onNode));
+    const written = yield* this.#writeStatus(set, statusOf(set, plan, onNode, this.#env.sim.nowNs));
     return error || written;
   }
 
@@ -260,7 +261,9 @@ export class DaemonSetController implements Controller {
       old.observedGeneration === status.observedGeneration &&
       old.desired === status.desired &&
       old.current === status.current &&
-      old.ready === status.ready;
+      old.ready === status.ready &&
+      (old.available ?? 0) === status.available &&
+      (old.updated ?? 0) === status.updated;
     if (same) return '';
     let current = set;
     for (let i = 0; ; i++) {
@@ -274,17 +277,34 @@ export class DaemonSetController implements Controller {
 }
 
 /** updateDaemonSetStatus; `current` has the pods on nodes that should have none, too. */
-function statusOf(set: DaemonSet, plan: Plan, onNode: PodsByNode): DaemonSet['status'] {
+function statusOf(
+  set: DaemonSet,
+  plan: Plan,
+  onNode: PodsByNode,
+  nowNs: number,
+): DaemonSet['status'] {
   let current = 0;
   let ready = 0;
+  let available = 0;
+  let updated = 0;
   for (const name of plan.unwanted) if (onNode.has(name)) current++;
   for (const name of plan.wanted) {
     const pods = onNode.get(name);
     if (pods === undefined) continue;
     current++;
-    if (pods.some((pod) => !isBeingDeleted(pod) && pod.status.ready)) ready++;
+    const pod = pods.reduce(elder);
+    if (pod.status.ready) ready++;
+    if (isAvailable(pod, set.spec.minReadyNs, nowNs)) available++;
+    if (isUpdated(set, pod)) updated++;
   }
-  return { observedGeneration: set.meta.generation, desired: plan.wanted.length, current, ready };
+  const observedGeneration = set.meta.generation;
+  return { observedGeneration, desired: plan.wanted.length, current, ready, available, updated };
+}
+
+/** podByCreationTimestampAndPhase: of a node's pods the oldest that is bound speaks for it. */
+function elder(a: Pod, b: Pod): Pod {
+  if ((a.nodeName === '') !== (b.nodeName === '')) return a.nodeName === '' ? b : a;
+  return b.meta.createdNs < a.meta.createdNs ? b : a;
 }
 
 /** A daemon pod of that node. */

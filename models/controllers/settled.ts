@@ -190,6 +190,9 @@ class Settler {
         observedGeneration: given.meta.generation,
         replicas,
         readyReplicas: ready,
+        availableReplicas: ready,
+        currentReplicas: replicas,
+        updatedReplicas: replicas,
         current: template,
         updateHash: template.hash,
       },
@@ -208,6 +211,8 @@ class Settler {
         desired: count,
         current: count,
         ready: count,
+        available: count,
+        updated: count,
       },
     };
     this.objects.push(settled);

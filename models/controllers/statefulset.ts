@@ -88,20 +88,19 @@ export class StatefulSetController implements Controller {
     const { replicas, minReadyNs } = set.spec;
     const pods: (Pod | undefined)[] = new Array(replicas).fill(undefined);
     const condemned: Pod[] = [];
-    let readyReplicas = 0;
     const own = [...this.#env.pods.byIndex(INDEX_OWNER, String(set.meta.uid))];
     if (awaitsAvailable(own, minReadyNs, this.#env.sim.nowNs))
       this.#queue.addAfter(key, minReadyNs);
     for (const pod of own) {
       const ordinal = ordinalOf(pod);
-      if (pod.status.ready && !isBeingDeleted(pod)) readyReplicas++;
       if (ordinal < replicas) pods[ordinal] = pod;
       else condemned.push(pod);
     }
     condemned.sort((a, b) => ordinalOf(b) - ordinalOf(a));
+    const status = statusOf(set, pods, own, this.#env.sim.nowNs);
     const error = yield* this.#act(set, pods, condemned);
     if (error !== '') return error;
-    return yield* this.#writeStatus(set, pods, own.length, readyReplicas);
+    return yield* this.#writeStatus(set, status);
   }
 
   /** updateStatefulSet: what is done in one sync ends at the first pod to be waited for. */
@@ -205,28 +204,17 @@ export class StatefulSetController implements Controller {
     return error === 'NotFound' ? '' : error;
   }
 
-  *#writeStatus(
-    set: StatefulSet,
-    pods: readonly (Pod | undefined)[],
-    replicas: number,
-    readyReplicas: number,
-  ): Sync {
-    const { hash } = set.spec.template;
-    const all = pods.every((pod) => pod?.meta.labels[LABEL_REVISION] === hash);
+  *#writeStatus(set: StatefulSet, status: StatefulSet['status']): Sync {
     const old = set.status;
-    const status: StatefulSet['status'] = {
-      observedGeneration: set.meta.generation,
-      replicas,
-      readyReplicas,
-      current: all || old.current === null ? set.spec.template : old.current,
-      updateHash: hash,
-    };
     const same =
       old.observedGeneration === status.observedGeneration &&
-      old.replicas === replicas &&
-      old.readyReplicas === readyReplicas &&
+      old.replicas === status.replicas &&
+      old.readyReplicas === status.readyReplicas &&
+      (old.availableReplicas ?? 0) === status.availableReplicas &&
+      (old.currentReplicas ?? 0) === status.currentReplicas &&
+      (old.updatedReplicas ?? 0) === status.updatedReplicas &&
       old.current?.hash === status.current?.hash &&
-      old.updateHash === hash;
+      old.updateHash === status.updateHash;
     if (same) return '';
     const first = yield* perform(this.#client, statusCall(withStatus(set, status), set));
     if (first !== 'Conflict') return first;
@@ -235,6 +223,40 @@ export class StatefulSetController implements Controller {
     const current = latest.object as StatefulSet; // What was asked for.
     return yield* perform(this.#client, statusCall(withStatus(current, status), current));
   }
+}
+
+/** computeReplicaStatus; `pods` are those of `own` that are wanted, by ordinal. */
+function statusOf(
+  set: StatefulSet,
+  pods: readonly (Pod | undefined)[],
+  own: readonly Pod[],
+  nowNs: number,
+): StatefulSet['status'] {
+  const { template, minReadyNs } = set.spec;
+  const all = pods.every((pod) => pod?.meta.labels[LABEL_REVISION] === template.hash);
+  const current = all ? template : (set.status.current ?? template);
+  let readyReplicas = 0;
+  let availableReplicas = 0;
+  let currentReplicas = 0;
+  let updatedReplicas = 0;
+  for (const pod of own) {
+    if (pod.status.ready) readyReplicas++;
+    if (isAvailable(pod, minReadyNs, nowNs)) availableReplicas++;
+    if (isBeingDeleted(pod)) continue;
+    const hash = pod.meta.labels[LABEL_REVISION];
+    if (hash === current.hash) currentReplicas++;
+    if (hash === template.hash) updatedReplicas++;
+  }
+  return {
+    observedGeneration: set.meta.generation,
+    replicas: own.length,
+    readyReplicas,
+    availableReplicas,
+    currentReplicas,
+    updatedReplicas,
+    current,
+    updateHash: template.hash,
+  };
 }
 
 export function ordinalOf(pod: Pod): number {

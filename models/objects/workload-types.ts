@@ -95,6 +95,11 @@ export interface StatefulSet extends KubeObject {
     readonly observedGeneration: number;
     readonly replicas: number;
     readonly readyReplicas: number;
+    /** Absent, as the next two: none. */
+    readonly availableReplicas?: number;
+    /** Pods of `current`, and of `updateHash`, that are not terminating. */
+    readonly currentReplicas?: number;
+    readonly updatedReplicas?: number;
     /** What `currentRevision` names: the last template that all pods had; null: none yet. */
     readonly current: PodTemplate | null;
     readonly updateHash: string;
@@ -123,6 +128,9 @@ export interface DaemonSet extends KubeObject {
     readonly desired: number;
     readonly current: number;
     readonly ready: number;
+    /** Absent, as the next: none. */
+    readonly available?: number;
+    readonly updated?: number;
   };
 }
 

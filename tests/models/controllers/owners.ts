@@ -1,9 +1,10 @@
-/** DaemonSets and Jobs for a bed. */
+/** DaemonSets, StatefulSets and Jobs for a bed. */
 import {
   type DaemonSet,
   type Job,
   metaOf,
   type PodTemplate,
+  type StatefulSet,
   selectorOf,
 } from '../../../models/objects/index.ts';
 import type { Bed } from './bed.ts';
@@ -28,6 +29,31 @@ export function daemonSet(bed: Bed, pods: PodTemplate = template({ app: 'agent' 
       minReadyNs: 0,
     },
     status: { observedGeneration: 0, desired: 0, current: 0, ready: 0 },
+  };
+}
+
+export function statefulSet(bed: Bed, spec: Partial<StatefulSet['spec']> = {}): StatefulSet {
+  return {
+    ...base(bed, 'db'),
+    resource: 'statefulsets',
+    spec: {
+      replicas: 3,
+      selector: selectorOf({ app: 'db' }),
+      template: template({ app: 'db' }),
+      podManagementPolicy: 'OrderedReady',
+      strategy: 'RollingUpdate',
+      partition: 0,
+      minReadyNs: 0,
+      volumeClaimTemplates: [{ name: 'data', storageClass: 'standard', bytes: 1e9 }],
+      ...spec,
+    },
+    status: {
+      observedGeneration: 0,
+      replicas: 0,
+      readyReplicas: 0,
+      current: null,
+      updateHash: '',
+    },
   };
 }
 

@@ -1,9 +1,10 @@
 /** When owners of pods write their status, and what it says. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { DaemonSet } from '../../../models/objects/index.ts';
+import type { DaemonSet, StatefulSet } from '../../../models/objects/index.ts';
 import { Bed } from './bed.ts';
-import { daemonSet } from './owners.ts';
+import { S } from './objects.ts';
+import { daemonSet, statefulSet } from './owners.ts';
 
 const test = suite('controllers/statuses');
 
@@ -20,6 +21,27 @@ test('The first status of a DaemonSet counts the pods of its sync that the cache
   bed.apply(daemonSet(bed));
   const counts = sent<DaemonSet>(bed.to(5), 'daemonsets').map(({ status }) => status.current);
   assert.deepEqual(counts, [4, 7]);
+});
+
+// Ready a second after it was bound, available 10 s later.
+test('DaemonSets and StatefulSets write their status when a pod becomes available.', () => {
+  const bed = new Bed({ nodes: 1 }).to(1);
+  const agent = daemonSet(bed);
+  bed.apply({ ...agent, spec: { ...agent.spec, minReadyNs: 10 * S } } as DaemonSet);
+  bed.apply(statefulSet(bed, { replicas: 1, minReadyNs: 10 * S }));
+  const from = bed.to(5).writes().length;
+  const all = bed.to(20).writes().slice(from);
+  const writes = all.filter((write) => write.endsWith('/status'));
+  assert.deepEqual(writes.sort(), ['update daemonsets/status', 'update statefulsets/status']);
+});
+
+test('A terminating pod of a StatefulSet is still ready, but of no revision.', () => {
+  const bed = new Bed().to(1);
+  bed.apply(statefulSet(bed, { replicas: 1 }));
+  bed.to(5).delete('pods', 'default/db-0');
+  const status = sent<StatefulSet>(bed.to(5.5), 'statefulsets').at(-1)?.status;
+  const counts = [status?.readyReplicas, status?.currentReplicas, status?.updatedReplicas];
+  assert.deepEqual(counts, [1, 0, 0]);
 });
 
 test.run();

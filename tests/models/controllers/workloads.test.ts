@@ -12,40 +12,14 @@ import {
   type PersistentVolumeClaim,
   type Pod,
   type StatefulSet,
-  selectorOf,
   withPodStatus,
 } from '../../../models/objects/index.ts';
 import { status } from '../../support/fake-store.ts';
 import { Bed } from './bed.ts';
 import { node, S, template } from './objects.ts';
-import { base, daemonSet, job, jobSpec } from './owners.ts';
+import { base, daemonSet, job, jobSpec, statefulSet } from './owners.ts';
 
 const test = suite('controllers/workloads');
-
-function statefulSet(bed: Bed, spec: Partial<StatefulSet['spec']> = {}): StatefulSet {
-  return {
-    ...base(bed, 'db'),
-    resource: 'statefulsets',
-    spec: {
-      replicas: 3,
-      selector: selectorOf({ app: 'db' }),
-      template: template({ app: 'db' }),
-      podManagementPolicy: 'OrderedReady',
-      strategy: 'RollingUpdate',
-      partition: 0,
-      minReadyNs: 0,
-      volumeClaimTemplates: [{ name: 'data', storageClass: 'standard', bytes: 1e9 }],
-      ...spec,
-    },
-    status: {
-      observedGeneration: 0,
-      replicas: 0,
-      readyReplicas: 0,
-      current: null,
-      updateHash: '',
-    },
-  };
-}
 
 const change = <T extends KubeObject & { readonly spec: object }>(
   object: T,
