@@ -56,6 +56,8 @@ const FINALIZER_PATCH_BYTES = 150;
 const UID_BYTES = 38;
 /** Complete and Failed wait until no pod is terminating (enactJobFinished, kubernetes#125510). */
 const AWAITS_PODS_SINCE = 31;
+/** JobPodReplacementPolicy: syncJob writes `terminating`. */
+const JOB_TERMINATING_SINCE = 29;
 
 type Failure = Job['status']['failing'];
 
@@ -166,7 +168,9 @@ export class JobController implements Controller {
     const counted = yield* this.#count(job, pods, tracked);
     if (counted.error !== '') return counted.error;
     const { status } = counted;
-    const waits = minor >= AWAITS_PODS_SINCE && owned.some(isTerminating);
+    const deleted = Math.max(0, pods.active.length - active.length);
+    const terminating = owned.filter(isTerminating).length + deleted;
+    const waits = minor >= AWAITS_PODS_SINCE && terminating > 0;
     const ended = pods.active.length === 0 && pods.ended.length <= UNCOUNTED_MAX && !waits;
     const finished = ended ? this.#verdict(job, status, failure) : '';
     const written = yield* this.#writeStatus(job, counted.latest, {
@@ -174,6 +178,7 @@ export class JobController implements Controller {
       startNs,
       active: active.length,
       ready: pods.ready,
+      terminating: minor >= JOB_TERMINATING_SINCE ? terminating : 0,
       failing: failure,
       finished,
       finishedNs: finished === '' ? Number.NaN : sim.nowNs,
@@ -345,6 +350,7 @@ export class JobController implements Controller {
       old.startNs === status.startNs &&
       old.active === status.active &&
       old.ready === status.ready &&
+      (old.terminating ?? 0) === status.terminating &&
       old.succeeded === status.succeeded &&
       old.failed === status.failed &&
       old.finished === status.finished &&

@@ -150,6 +150,8 @@ export interface Job extends KubeObject {
     readonly succeeded: number;
     readonly failed: number;
     readonly ready: number;
+    /** Pods that are deleted and have not ended; absent: none. */
+    readonly terminating?: number;
     readonly finished: '' | 'Complete' | 'Failed';
     readonly finishedNs: number;
     /** startTime: of its first sync; the deadline counts from here. */

@@ -72,6 +72,8 @@ const described: Readonly<Record<string, string>> = {
     'kube-scheduler: pods that wait for volumes or devices are told their node (NominatedNodeNameForExpectation)',
   COUNTS_BROKEN_SINCE:
     'kube-controller-manager: old pods of a DaemonSet that are not available count against `maxUnavailable`',
+  JOB_TERMINATING_SINCE:
+    'kube-controller-manager: the status of a Job counts terminating pods (JobPodReplacementPolicy)',
   AWAITS_PODS_SINCE:
     'kube-controller-manager: a Job is finished when none of its pods is terminating',
   TRACKS_ENDPOINTS_SINCE:

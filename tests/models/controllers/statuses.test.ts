@@ -1,10 +1,10 @@
 /** When owners of pods write their status, and what it says. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { DaemonSet, StatefulSet } from '../../../models/objects/index.ts';
+import type { DaemonSet, Job, Pod, StatefulSet } from '../../../models/objects/index.ts';
 import { Bed } from './bed.ts';
 import { S } from './objects.ts';
-import { daemonSet, statefulSet } from './owners.ts';
+import { daemonSet, job, statefulSet } from './owners.ts';
 
 const test = suite('controllers/statuses');
 
@@ -42,6 +42,23 @@ test('A terminating pod of a StatefulSet is still ready, but of no revision.', (
   const status = sent<StatefulSet>(bed.to(5.5), 'statefulsets').at(-1)?.status;
   const counts = [status?.readyReplicas, status?.currentReplicas, status?.updatedReplicas];
   assert.deepEqual(counts, [1, 0, 0]);
+});
+
+// The deleted pod is counted as failed at once, and hangs until it is removed by force.
+test('From 1.29 a Job writes its status when a terminating pod is gone.', () => {
+  const counts = (version: string) => {
+    const bed = new Bed({ version, kubelets: false }).to(1);
+    bed.apply(job(bed, 'work', { parallelism: 1 }));
+    const { path } = bed.to(3).pods[0].meta;
+    bed.patch<Pod>('pods', path, (pod) => ({ ...pod, resourceVersion: 0, nodeName: 'n0' }));
+    bed.delete('pods', path);
+    const from = sent(bed.to(8), 'jobs').length;
+    bed.delete('pods', path, { graceNs: 0 });
+    return sent<Job>(bed.to(11), 'jobs')
+      .slice(from - 1)
+      .map(({ status }) => status.terminating);
+  };
+  assert.deepEqual(['1.28', '1.29'].map(counts), [[0], [1, 0]]);
 });
 
 test.run();
