@@ -5,7 +5,7 @@
  * One environment is one term of leadership: when the process loses its lease it exits, and the
  * next one builds its controllers anew, with empty queues, graphs and timers.
  */
-import type { Constants, Simulation, Waitable } from '../../src/core/index.ts';
+import type { Constants, Simulation, Stream, Waitable } from '../../src/core/index.ts';
 import type { Metrics } from '../../src/metrics/index.ts';
 import type { ControllerManagerScenario } from '../../src/scenario/types.ts';
 import {
@@ -57,6 +57,8 @@ export interface ControllerEnvironment {
   readonly constants: Constants;
   readonly metrics: Metrics;
   readonly uids: Uids;
+  /** For the sleeps between tries. */
+  readonly jitter: Stream;
   readonly observer: ClusterObserver;
   readonly scenario: ControllerManagerScenario;
   /** Of the version of Kubernetes: 35 of 1.35. */

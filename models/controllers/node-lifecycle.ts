@@ -234,14 +234,13 @@ export class NodeLifecycleController implements Controller {
 
   /** processTaintBaseEviction. */
   *#evictByTaint(node: Node, ready: NodeConditions['ready']): Steps {
-    const { sim } = this.#env;
     const zone = zoneOf(node);
     if (ready === 'True') {
       const remove = [TAINT_UNREACHABLE, TAINT_NOT_READY].filter((key) =>
         hasTaint(node, key, 'NoExecute'),
       );
       if (remove.length > 0) {
-        yield* swapTaints(this.#client, node, { add: [], remove }, 'NoExecute', sim.nowNs);
+        yield* swapTaints(this.#env, this.#client, node, { add: [], remove }, 'NoExecute');
         this.#tell('nodeUntainted', node.meta.name, remove.join(' '));
       }
       this.#zones.remove(zone, node.meta.name);
@@ -254,7 +253,7 @@ export class NodeLifecycleController implements Controller {
     if (hasTaint(node, other, 'NoExecute')) {
       // It is tainted already: the reason changes at once, not at the zone's rate.
       const change = { add: [wanted], remove: [other] };
-      yield* swapTaints(this.#client, node, change, 'NoExecute', sim.nowNs);
+      yield* swapTaints(this.#env, this.#client, node, change, 'NoExecute');
     } else if (!hasTaint(node, wanted, 'NoExecute')) {
       this.#zones.add(zone, node.meta.name);
     }
@@ -274,8 +273,7 @@ export class NodeLifecycleController implements Controller {
       if (ready === 'True') continue;
       const key = ready === 'False' ? TAINT_NOT_READY : TAINT_UNREACHABLE;
       const change = { add: [key], remove: [] };
-      const { nowNs } = this.#env.sim;
-      const error = yield* swapTaints(this.#client, node, change, 'NoExecute', nowNs);
+      const error = yield* swapTaints(this.#env, this.#client, node, change, 'NoExecute');
       if (error === '') {
         this.#zones.countEviction(due.zone);
         this.#tell('nodeTainted', due.name, key);
@@ -288,7 +286,7 @@ export class NodeLifecycleController implements Controller {
     const change = node === undefined ? null : scheduleTaintChange(node);
     if (node === undefined || change === null) return '';
     // doNodeProcessingPassWorker only logs an error: the node's next update brings it back.
-    yield* swapTaints(this.#client, node, change, 'NoSchedule', this.#env.sim.nowNs);
+    yield* swapTaints(this.#env, this.#client, node, change, 'NoSchedule');
     return '';
   }
 

@@ -7,7 +7,16 @@
  */
 import type { ApiClient } from '../client-go/index.ts';
 import type { Node, NodeConditions, Taint, TaintEffect } from '../objects/index.ts';
-import { getCall, patchCall, perform, type Sync } from './environment.ts';
+import { type ConflictBackoff, retryOnConflict } from './conflict-retry.ts';
+import {
+  type ControllerEnvironment,
+  errorOf,
+  getCall,
+  patchCall,
+  perform,
+  type Sync,
+  send,
+} from './environment.ts';
 
 export const TAINT_NOT_READY = 'node.kubernetes.io/not-ready';
 export const TAINT_UNREACHABLE = 'node.kubernetes.io/unreachable';
@@ -27,6 +36,8 @@ const CONTROLLED: ReadonlySet<string> = new Set([
 ]);
 /** A strategic merge patch of a node's taints. */
 const TAINT_PATCH_BYTES = 300;
+/** UpdateTaintBackoff. */
+const TAINT_BACKOFF: ConflictBackoff = { tries: 5, sleepNs: 100e6, jitter: 1 };
 
 export function hasTaint(node: Node, key: string, effect: TaintEffect): boolean {
   for (const taint of node.spec.taints)
@@ -72,14 +83,17 @@ export function scheduleTaintChange(node: Node): TaintChange | null {
  * Returns the first error.
  */
 export function* swapTaints(
+  { sim, jitter }: Pick<ControllerEnvironment, 'sim' | 'jitter'>,
   client: ApiClient,
   node: Node,
   change: TaintChange,
   effect: TaintEffect,
-  nowNs: number,
 ): Sync {
+  const { nowNs } = sim;
+  const patch = (edit: TaintEdit) =>
+    retryOnConflict(TAINT_BACKOFF, jitter, (isFirst) => patchTaints(client, node, edit, isFirst));
   if (change.add.length > 0) {
-    const error = yield* patchTaints(client, node, (taints) => {
+    const error = yield* patch((taints) => {
       const kept = taints.filter((t) => t.effect !== effect || !change.add.includes(t.key));
       const added = change.add.map((key): Taint => ({ key, value: '', effect, addedNs: nowNs }));
       return [...kept, ...added];
@@ -87,21 +101,27 @@ export function* swapTaints(
     if (error !== '') return error;
   }
   if (change.remove.length === 0) return '';
-  return yield* patchTaints(client, node, (taints) =>
-    taints.filter((t) => t.effect !== effect || !change.remove.includes(t.key)),
-  );
+  return yield* patch((taints) => {
+    const kept = taints.filter((t) => t.effect !== effect || !change.remove.includes(t.key));
+    return kept.length === taints.length ? null : kept;
+  });
 }
 
-function* patchTaints(
-  client: ApiClient,
-  node: Node,
-  change: (taints: readonly Taint[]) => readonly Taint[],
-): Sync {
-  const error = yield* perform(client, { ...getCall('nodes', node.meta.path), consistency: 'any' });
-  if (error !== '') return error;
-  const call = patchCall(node, TAINT_PATCH_BYTES, (current) => {
-    const taints = change(current.spec.taints);
-    return { ...current, resourceVersion: 0, spec: { ...current.spec, taints } };
-  });
-  return yield* perform(client, call);
+/** Null: there is nothing to change. */
+type TaintEdit = (taints: readonly Taint[]) => readonly Taint[] | null;
+
+/** One try. PatchNodeTaints sends the version that was read, the first time from the cache. */
+function* patchTaints(client: ApiClient, node: Node, edit: TaintEdit, isFirst: boolean): Sync {
+  const get = getCall('nodes', node.meta.path);
+  const result = yield* send(client, isFirst ? { ...get, consistency: 'any' } : get);
+  if (errorOf(result) !== '') return errorOf(result);
+  const read = result.object as Node; // What was asked for.
+  const taints = edit(read.spec.taints);
+  if (taints === null) return '';
+  const call = patchCall(read, TAINT_PATCH_BYTES, (current) => ({
+    ...current,
+    resourceVersion: 0,
+    spec: { ...current.spec, taints },
+  }));
+  return yield* perform(client, { ...call, resourceVersion: read.resourceVersion });
 }

@@ -7,7 +7,7 @@
  * Follows kubernetes/cmd/kube-controller-manager/app/{controllermanager.go,core.go}: a client for
  * each controller, one shared informer factory.
  */
-import type { Constants, Simulation, Waitable } from '../../src/core/index.ts';
+import type { Constants, Simulation, Stream, Waitable } from '../../src/core/index.ts';
 import type { Metrics } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { ControllerManagerScenario } from '../../src/scenario/types.ts';
@@ -78,6 +78,7 @@ export class Runtime {
   /** For what the process does that no controller does. */
   readonly user = USER;
   readonly factory: InformerFactory;
+  readonly jitter: Stream;
   /** See `ControllerEnvironment`. */
   isPreloading = false;
   readonly #recorders = new Map<string, EventRecorder>();
@@ -95,6 +96,7 @@ export class Runtime {
     this.process = process;
     this.scenario = scenario;
     this.options = options;
+    this.jitter = ctx.sim.stream(`${process.name}/conflict-retries`);
     this.factory = options.library.informers(this.client('shared-informers', 1, 1), process);
   }
 
@@ -223,6 +225,7 @@ export class Term implements ControllerEnvironment {
   readonly observer: ClusterObserver;
   readonly scenario: ControllerManagerScenario;
   readonly minor: number;
+  readonly jitter: Stream;
   readonly pods: Informer<'pods'>;
   readonly #runtime: Runtime;
   readonly #loops: { readonly periodNs: number; readonly pass: () => Steps }[] = [];
@@ -238,6 +241,7 @@ export class Term implements ControllerEnvironment {
     this.observer = options.observer;
     this.scenario = runtime.scenario;
     this.minor = minorVersion(options.version);
+    this.jitter = runtime.jitter;
     runtime.forgetHandlers();
     const pods = this.informer('pods');
     pods.addIndex(INDEX_NODE, (pod) => pod.nodeName);

@@ -69,7 +69,7 @@ export interface ApiCall {
   /** create, update: the version to store. */
   readonly object?: KubeObject;
   /**
-   * update: of the version that it was made from, compared (409); absent or 0 = not compared.
+   * update, patch: of the version that it was made from, compared (409); absent or 0 = not.
    * list, watch, get: with `consistency`; a watch begins after it.
    */
   readonly resourceVersion?: number;

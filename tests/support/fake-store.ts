@@ -187,6 +187,9 @@ export class FakeStore {
       return created ? this.#commit(null, call.object) : status(404, 'NotFound');
     }
     if (call.uid !== undefined && call.uid !== before.meta.uid) return status(409, 'Conflict');
+    if (call.resourceVersion && call.resourceVersion !== before.resourceVersion) {
+      return status(409, 'Conflict');
+    }
     const after = call.mutate?.(before) ?? before;
     if (typeof after === 'string') return status(call.subresource === 'binding' ? 409 : 422, after);
     return after === before ? ok(before, this.revision) : this.#commit(before, after);

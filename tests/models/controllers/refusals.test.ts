@@ -1,0 +1,75 @@
+/** What controllers do when their writes are refused. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import type { ApiCall, Node } from '../../../models/objects/index.ts';
+import { status } from '../../support/fake-store.ts';
+import { Bed } from './bed.ts';
+
+const test = suite('controllers/refusals');
+
+/** Verbs of the calls for a resource, of a get with its consistency. */
+function verbs({ endpoint }: Bed, resource: string): string[] {
+  return endpoint.calls
+    .filter((call) => call.resource === resource && call.verb !== 'watch')
+    .map(({ verb, consistency }) => (consistency === 'any' ? `${verb} any` : verb));
+}
+
+/** Returns the times at which calls were refused, ms. */
+function refuse(bed: Bed, code: 409 | 500, chosen: (call: ApiCall) => boolean): number[] {
+  const timesMs: number[] = [];
+  bed.endpoint.intercept = ({ call }) => {
+    if (!chosen(call)) return null;
+    timesMs.push(bed.sim.nowNs / 1e6);
+    return status(code, code === 409 ? 'Conflict' : 'InternalError');
+  };
+  return timesMs;
+}
+
+function cordon(bed: Bed, unschedulable: boolean): void {
+  bed.patch<Node>('nodes', 'n0', (node) => ({
+    ...node,
+    resourceVersion: 0,
+    spec: { ...node.spec, unschedulable },
+  }));
+}
+
+// Between two PATCHes are a sleep of 100 to 200 ms and a GET of some 1 ms.
+test('A taint that meets conflicts is tried five times, each with the version just read.', () => {
+  const bed = new Bed().to(1);
+  const from = verbs(bed, 'nodes').length;
+  const timesMs = refuse(
+    bed,
+    409,
+    ({ verb, resource }) => verb === 'patch' && resource === 'nodes',
+  );
+  cordon(bed, true);
+  const again = ['get', 'patch'];
+  const expected = ['get any', 'patch', ...again, ...again, ...again, ...again];
+  assert.deepEqual(verbs(bed.to(4), 'nodes').slice(from), expected);
+  const gapsMs = timesMs.slice(1).map((ms, i) => ms - timesMs[i]);
+  assert.ok(
+    gapsMs.every((ms) => ms > 101 && ms < 202),
+    `${gapsMs}`,
+  );
+  const last = bed.endpoint.calls.filter(({ resource }) => resource === 'nodes').at(-1);
+  assert.equal(last?.resourceVersion, bed.get('nodes', 'n0')?.resourceVersion);
+});
+
+test('A taint that is gone when the node is read is not patched away.', () => {
+  const bed = new Bed().to(1);
+  cordon(bed, true);
+  const from = verbs(bed.to(2), 'nodes').length;
+  bed.endpoint.intercept = ({ call }) => {
+    if (call.verb !== 'get' || call.resource !== 'nodes') return null;
+    bed.patch<Node>('nodes', 'n0', (node) => ({
+      ...node,
+      resourceVersion: 0,
+      spec: { ...node.spec, taints: [] },
+    }));
+    return null;
+  };
+  cordon(bed, false);
+  assert.deepEqual(verbs(bed.to(4), 'nodes').slice(from), ['get any']);
+});
+
+test.run();
