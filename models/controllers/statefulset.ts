@@ -24,6 +24,7 @@ import {
   type Pod,
   type StatefulSet,
 } from '../objects/index.ts';
+import { type ConflictBackoff, retryOnConflict } from './conflict-retry.ts';
 import { ConsistencyStore } from './consistency-store.ts';
 import { cost } from './constants.ts';
 import {
@@ -31,13 +32,10 @@ import {
   type ControllerEnvironment,
   createCall,
   deleteCall,
-  errorOf,
-  getCall,
   INDEX_OWNER,
   perform,
   type Steps,
   type Sync,
-  send,
   siblingPath,
   statusCall,
   withStatus,
@@ -49,6 +47,8 @@ import { ownerWalkNs } from './walks.ts';
 const POD_NAME_LABEL = 'statefulset.kubernetes.io/pod-name';
 const POD_INDEX_LABEL = 'apps.kubernetes.io/pod-index';
 const CLAIM_BYTES = 1500;
+/** retry.DefaultRetry. */
+const STATUS_BACKOFF: ConflictBackoff = { tries: 5, sleepNs: 10e6, jitter: 0.1 };
 
 export class StatefulSetController implements Controller {
   readonly name = 'statefulset';
@@ -99,8 +99,9 @@ export class StatefulSetController implements Controller {
     condemned.sort((a, b) => ordinalOf(b) - ordinalOf(a));
     const status = statusOf(set, pods, own, this.#env.sim.nowNs);
     const error = yield* this.#act(set, pods, condemned);
-    if (error !== '') return error;
-    return yield* this.#writeStatus(set, status);
+    // performUpdate: the status is written whatever became of the pods.
+    const written = yield* this.#writeStatus(set, status);
+    return error || written;
   }
 
   /** updateStatefulSet: what is done in one sync ends at the first pod to be waited for. */
@@ -204,6 +205,7 @@ export class StatefulSetController implements Controller {
     return error === 'NotFound' ? '' : error;
   }
 
+  /** UpdateStatefulSetStatus: after a conflict, onto what the cache had when it was told. */
   *#writeStatus(set: StatefulSet, status: StatefulSet['status']): Sync {
     const old = set.status;
     const same =
@@ -216,12 +218,14 @@ export class StatefulSetController implements Controller {
       old.current?.hash === status.current?.hash &&
       old.updateHash === status.updateHash;
     if (same) return '';
-    const first = yield* perform(this.#client, statusCall(withStatus(set, status), set));
-    if (first !== 'Conflict') return first;
-    const latest = yield* send(this.#client, getCall('statefulsets', set.meta.path));
-    if (errorOf(latest) !== '') return errorOf(latest);
-    const current = latest.object as StatefulSet; // What was asked for.
-    return yield* perform(this.#client, statusCall(withStatus(current, status), current));
+    const client = this.#client;
+    const sets = this.#sets;
+    let latest = set;
+    return yield* retryOnConflict(STATUS_BACKOFF, this.#env.jitter, function* () {
+      const error = yield* perform(client, statusCall(withStatus(latest, status), latest));
+      latest = sets.get(set.meta.path) ?? latest;
+      return error;
+    });
   }
 }
 

@@ -4,6 +4,7 @@ import { suite } from 'uvu';
 import type { ApiCall, Node } from '../../../models/objects/index.ts';
 import { status } from '../../support/fake-store.ts';
 import { Bed } from './bed.ts';
+import { statefulSet } from './owners.ts';
 
 const test = suite('controllers/refusals');
 
@@ -70,6 +71,23 @@ test('A taint that is gone when the node is read is not patched away.', () => {
   };
   cordon(bed, false);
   assert.deepEqual(verbs(bed.to(4), 'nodes').slice(from), ['get any']);
+});
+
+// Four sleeps of 10 to 11 ms; then the key comes back after 5 ms.
+test('A StatefulSet tries its status five times on conflicts, and reads nothing for it.', () => {
+  const bed = new Bed().to(1);
+  const timesMs = refuse(bed, 409, ({ resource }) => resource === 'statefulsets');
+  bed.apply(statefulSet(bed, { replicas: 0 }));
+  assert.deepEqual(new Set(verbs(bed.to(2), 'statefulsets')), new Set(['update']));
+  const slept = timesMs.slice(1, 6).map((ms, i) => ms - timesMs[i] >= 10);
+  assert.deepEqual(slept, [true, true, true, true, false]);
+});
+
+test('A StatefulSet whose pods are refused writes its status all the same.', () => {
+  const bed = new Bed().to(1);
+  refuse(bed, 500, ({ resource }) => resource === 'pods');
+  bed.apply(statefulSet(bed));
+  assert.equal(bed.to(2).count('update statefulsets/status'), 1);
 });
 
 test.run();
