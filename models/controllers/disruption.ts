@@ -71,7 +71,11 @@ export class DisruptionController implements Controller {
       this.#queue.addAfter(key, first + DELETION_TIMEOUT_NS - nowNs + 1);
     }
     if (sameStatus(budget.status, status)) return '';
-    return yield* perform(this.#client, statusCall(withStatus(budget, status), budget));
+    const error = yield* perform(this.#client, statusCall(withStatus(budget, status), budget));
+    if (error === '' || error === 'Conflict') return error;
+    // failSafe: no evictions until the sync that this write brings about.
+    const closed = withStatus(budget, { disruptionsAllowed: 0 });
+    return yield* perform(this.#client, statusCall(closed, budget));
   }
 
   /** getExpectedScale: uid and replicas of whoever is in charge of the pod, by its lister. */

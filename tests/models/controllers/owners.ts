@@ -1,8 +1,9 @@
-/** DaemonSets, StatefulSets and Jobs for a bed. */
+/** DaemonSets, StatefulSets, budgets and Jobs for a bed. */
 import {
   type DaemonSet,
   type Job,
   metaOf,
+  type PodDisruptionBudget,
   type PodTemplate,
   type StatefulSet,
   selectorOf,
@@ -53,6 +54,21 @@ export function statefulSet(bed: Bed, spec: Partial<StatefulSet['spec']> = {}): 
       readyReplicas: 0,
       current: null,
       updateHash: '',
+    },
+  };
+}
+
+export function budget(bed: Bed, o: Partial<PodDisruptionBudget['spec']>): PodDisruptionBudget {
+  return {
+    ...base(bed, 'budget'),
+    resource: 'poddisruptionbudgets',
+    spec: { selector: selectorOf({ app: 'web' }), minAvailable: null, maxUnavailable: null, ...o },
+    status: {
+      disruptionsAllowed: 0,
+      currentHealthy: 0,
+      desiredHealthy: 0,
+      expectedPods: 0,
+      disruptedPods: {},
     },
   };
 }

@@ -18,13 +18,13 @@ import {
   type PodDisruptionBudget,
   type ResourceQuota,
   type StorageClass,
-  selectorOf,
   type VolumeAttachment,
   withPodStatus,
 } from '../../../models/objects/index.ts';
 import { status } from '../../support/fake-store.ts';
 import { Bed } from './bed.ts';
 import { deployment, node, pod, replicaSet, S, service, template } from './objects.ts';
+import { budget } from './owners.ts';
 
 const test = suite('controllers/policies');
 
@@ -103,21 +103,6 @@ test('Without metrics-server a namespace is emptied, and stays; a target keeps i
   assert.equal(bed.get('namespaces', 'team'), undefined);
   assert.ok(bed.pods.length > 4);
 });
-
-function budget(bed: Bed, o: Partial<PodDisruptionBudget['spec']>): PodDisruptionBudget {
-  return {
-    ...base(bed, 'budget'),
-    resource: 'poddisruptionbudgets',
-    spec: { selector: selectorOf({ app: 'web' }), minAvailable: null, maxUnavailable: null, ...o },
-    status: {
-      disruptionsAllowed: 0,
-      currentHealthy: 0,
-      desiredHealthy: 0,
-      expectedPods: 0,
-      disruptedPods: {},
-    },
-  };
-}
 
 // 30 % of 10 is 3; after two evictions that are not replaced yet, one is left.
 test('A budget allows what its replicas can spare, and evictions beyond it are refused.', () => {

@@ -1,10 +1,11 @@
 /** What controllers do when their writes are refused. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { ApiCall, Node } from '../../../models/objects/index.ts';
+import type { ApiCall, Node, PodDisruptionBudget } from '../../../models/objects/index.ts';
 import { status } from '../../support/fake-store.ts';
 import { Bed } from './bed.ts';
-import { statefulSet } from './owners.ts';
+import { replicaSet } from './objects.ts';
+import { budget, statefulSet } from './owners.ts';
 
 const test = suite('controllers/refusals');
 
@@ -88,6 +89,22 @@ test('A StatefulSet whose pods are refused writes its status all the same.', () 
   refuse(bed, 500, ({ resource }) => resource === 'pods');
   bed.apply(statefulSet(bed));
   assert.equal(bed.to(2).count('update statefulsets/status'), 1);
+});
+
+// Three pods, of which one must stay.
+test('A budget whose status is refused allows nothing, unless that was for a conflict.', () => {
+  const allowed = (code: 409 | 500) => {
+    const bed = new Bed().to(1);
+    bed.apply(replicaSet(bed.uids, 'web', 3));
+    const isBudget = ({ resource }: ApiCall) => resource === 'poddisruptionbudgets';
+    const from = bed.to(5).endpoint.calls.length;
+    const refused: number[] = refuse(bed, code, (call) => isBudget(call) && refused.length === 0);
+    bed.apply(budget(bed, { minAvailable: { kind: 'number', value: 1 } }));
+    const calls = bed.to(6).endpoint.calls.slice(from).filter(isBudget);
+    return calls.map(({ object }) => (object as PodDisruptionBudget).status.disruptionsAllowed);
+  };
+  assert.deepEqual(allowed(409), [2, 2]);
+  assert.deepEqual(allowed(500), [2, 0, 2]);
 });
 
 test.run();
