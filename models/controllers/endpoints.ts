@@ -5,7 +5,7 @@
  * Follows kubernetes/pkg/controller/endpoint/endpoints_controller.go.
  * Left out: addresses as such (a digest of them tells whether a write is needed), headless labels.
  */
-import type { ApiClient, Informer, WorkQueue } from '../client-go/index.ts';
+import type { ApiClient, EventRecorder, Informer, WorkQueue } from '../client-go/index.ts';
 import { metaOf, type OpaqueObject, type Pod, type Service, type Uids } from '../objects/index.ts';
 import { cost } from './constants.ts';
 import { endpointOf } from './endpointslice.ts';
@@ -34,6 +34,7 @@ export class EndpointsController implements Controller {
   readonly name = 'endpoint';
   readonly #env: ControllerEnvironment;
   readonly #client: ApiClient;
+  readonly #recorder: EventRecorder;
   readonly #services: Informer<'services'>;
   readonly #endpoints: Informer<'endpoints'>;
   readonly #members: SelectedPods;
@@ -44,6 +45,7 @@ export class EndpointsController implements Controller {
   constructor(env: ControllerEnvironment, members: SelectedPods) {
     this.#env = env;
     this.#client = env.client(this.name);
+    this.#recorder = env.recorder(this.#client);
     this.#services = env.informer('services');
     this.#endpoints = env.informer('endpoints');
     this.#members = members;
@@ -78,13 +80,17 @@ export class EndpointsController implements Controller {
     if (current === undefined) {
       const object = endpointsOf(this.#env.uids, this.#env.sim.nowNs, service, bytes, data);
       const error = yield* perform(this.#client, createCall(object));
-      return error === 'NamespaceTerminating' ? '' : error;
+      if (error === '' || error === 'NamespaceTerminating') return '';
+      // The object has no uid yet: repeats are told by the name, which is the service's.
+      this.#recorder.record(service, 'FailedToCreateEndpoint', error);
+      return error;
     }
     if (this.#replaced.get(key) === current.resourceVersion) return 'StaleInformerCache';
     if (current.data.digest === data.digest) return '';
     const next: OpaqueObject = { ...current, resourceVersion: 0, bytes, data };
     const error = yield* perform(this.#client, updateCall(next, current));
-    if (error === '' && this.#env.minor >= TRACKS_ENDPOINTS_SINCE) {
+    if (error !== '') this.#recorder.record(current, 'FailedToUpdateEndpoint', error);
+    else if (this.#env.minor >= TRACKS_ENDPOINTS_SINCE) {
       this.#replaced.set(key, current.resourceVersion);
     }
     return error;

@@ -6,7 +6,7 @@
  * kubernetes/staging/src/k8s.io/endpointslice/{reconciler.go,util/endpointslice_tracker.go}.
  * Left out: topology hints, dual stack, mirroring of custom Endpoints, publishNotReadyAddresses.
  */
-import type { ApiClient, Informer, WorkQueue } from '../client-go/index.ts';
+import type { ApiClient, EventRecorder, Informer, WorkQueue } from '../client-go/index.ts';
 import {
   type ApiCall,
   type Endpoint,
@@ -50,6 +50,7 @@ export class EndpointSliceController implements Controller {
   readonly name = 'endpointslice';
   readonly #env: ControllerEnvironment;
   readonly #client: ApiClient;
+  readonly #recorder: EventRecorder;
   readonly #services: Informer<'services'>;
   readonly #slices: Informer<'endpointslices'>;
   readonly #members: SelectedPods;
@@ -61,6 +62,7 @@ export class EndpointSliceController implements Controller {
   constructor(env: ControllerEnvironment, members: SelectedPods) {
     this.#env = env;
     this.#client = env.client(this.name);
+    this.#recorder = env.recorder(this.#client);
     this.#services = env.informer('services');
     this.#slices = env.informer('endpointslices');
     this.#slices.addIndex(INDEX_SERVICE, (slice) => slice.service);
@@ -121,7 +123,9 @@ export class EndpointSliceController implements Controller {
       this.#members.of(key).values(),
       service.meta.createdNs,
     );
-    return yield* this.#reconcile(service, slices, desired, triggerNs);
+    const error = yield* this.#reconcile(service, slices, desired, triggerNs);
+    if (error !== '') this.#recorder.record(service, 'FailedToUpdateEndpointSlices', error);
+    return error;
   }
 
   /** StaleSlices: the cache has not caught up with what we wrote. */

@@ -139,7 +139,12 @@ export class Rollout {
     const result = yield* send(this.#client, createCall(set));
     const error = errorOf(result);
     // AlreadyExists: our cache is behind; the key comes back when it is not.
-    if (error !== '') return error === 'NamespaceTerminating' ? '' : error;
+    if (error === 'AlreadyExists') return error;
+    if (error === 'NamespaceTerminating') return '';
+    if (error !== '') {
+      this.#recorder.record(deployment, 'ReplicaSetCreateError', error);
+      return error;
+    }
     this.fresh = result.object as ReplicaSet; // What was sent, as stored.
     if (replicas > 0)
       this.#recorder.record(deployment, 'ScalingReplicaSet', `${set.meta.name} ${replicas}`);

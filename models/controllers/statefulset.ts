@@ -187,22 +187,30 @@ export class StatefulSetController implements Controller {
       if (this.#claims.get(claim.meta.path) !== undefined) continue;
       const error = yield* perform(this.#client, createCall(claim));
       if (error === 'NamespaceTerminating') return '';
-      if (error !== '' && error !== 'AlreadyExists') return error;
-      if (error === '') this.#recorder.record(set, 'SuccessfulCreate', claim.meta.name);
+      if (error === 'AlreadyExists') continue;
+      this.#record(set, 'Create', claim.meta.name, error);
+      if (error === '') continue;
+      this.#record(set, 'Create', `${set.meta.name}-${ordinal}`, error);
+      return error;
     }
     const pod = statefulPod(this.#env, set, ordinal);
     this.#env.observer.podStage(pod.meta.uid, 'requested', sim.nowNs);
     const error = yield* perform(this.#client, createCall(pod));
-    if (error === '') this.#recorder.record(set, 'SuccessfulCreate', pod.meta.name);
     // AlreadyExists: our cache is behind, or the old pod of that name is still there.
     if (error === 'AlreadyExists' || error === 'NamespaceTerminating') return '';
+    this.#record(set, 'Create', pod.meta.name, error);
     return error;
   }
 
   *#remove(set: StatefulSet, pod: Pod): Sync {
     const error = yield* perform(this.#client, { ...deleteCall(pod), uid: pod.meta.uid });
-    if (error === '') this.#recorder.record(set, 'SuccessfulDelete', pod.meta.name);
+    this.#record(set, 'Delete', pod.meta.name, error);
     return error === 'NotFound' ? '' : error;
+  }
+
+  /** recordPodEvent, recordClaimEvent. */
+  #record(set: StatefulSet, verb: 'Create' | 'Delete', name: string, error: string): void {
+    this.#recorder.record(set, `${error === '' ? 'Successful' : 'Failed'}${verb}`, name);
   }
 
   /** UpdateStatefulSetStatus: after a conflict, onto what the cache had when it was told. */

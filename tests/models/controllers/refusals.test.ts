@@ -1,10 +1,15 @@
 /** What controllers do when their writes are refused. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { ApiCall, Node, PodDisruptionBudget } from '../../../models/objects/index.ts';
+import type {
+  ApiCall,
+  EventRecord,
+  Node,
+  PodDisruptionBudget,
+} from '../../../models/objects/index.ts';
 import { status } from '../../support/fake-store.ts';
 import { Bed } from './bed.ts';
-import { replicaSet } from './objects.ts';
+import { deployment, replicaSet, service } from './objects.ts';
 import { budget, statefulSet } from './owners.ts';
 
 const test = suite('controllers/refusals');
@@ -105,6 +110,25 @@ test('A budget whose status is refused allows nothing, unless that was for a con
   };
   assert.deepEqual(allowed(409), [2, 2]);
   assert.deepEqual(allowed(500), [2, 0, 2]);
+});
+
+test('Refused writes of ReplicaSets, Endpoints, slices and pods of a StatefulSet are events.', () => {
+  const bed = new Bed().to(1);
+  const refused = ['replicasets', 'endpoints', 'endpointslices', 'pods'];
+  refuse(bed, 500, ({ resource }) => refused.includes(resource));
+  bed.apply(deployment(bed.uids, 'web', 1));
+  bed.apply(service(bed.uids, 'web', { app: 'web' }));
+  bed.apply(statefulSet(bed, { volumeClaimTemplates: [] }));
+  const reasons = bed
+    .to(3)
+    .all<EventRecord>('events')
+    .map(({ reason }) => reason);
+  assert.deepEqual([...new Set(reasons)].sort(), [
+    'FailedCreate',
+    'FailedToCreateEndpoint',
+    'FailedToUpdateEndpointSlices',
+    'ReplicaSetCreateError',
+  ]);
 });
 
 test.run();
