@@ -438,11 +438,13 @@ export class EtcdMember {
 
   #onSoftState(lead: number): void {
     const before = this.#view.see(lead);
-    if (lead !== before && before !== 0) this.readIndex.onLeaderChange();
-    if (lead !== 0 && lead !== before) this.admission.onLeader();
+    const isNew = lead !== 0 && lead !== before;
+    // The leader of the first term stands for one that was there before the run.
+    if (isNew && this.raft.term > 1) this.readIndex.onLeaderChange();
+    if (isNew) this.admission.onLeader();
     if (lead !== this.index + 1) this.lessor.demote();
     if (lead !== before) this.renewals.onLeader();
-    if (lead !== 0 && lead !== before) this.lessor.onLeader();
+    if (isNew) this.lessor.onLeader();
     this.#links.onLeaderSeen(this.index, lead);
   }
   // --- Stations tell each other -----------------------------------------------------------------

@@ -4,7 +4,7 @@
  * etcd server/etcdserver/v3_server.go `linearizableReadLoop`: a read joins the next round; the
  * round costs one heartbeat exchange with a quorum; then the member waits until it has applied
  * what was committed when the round began; then every read of the round goes on.
- * 3.5 and later ask again every 500 ms (`readIndexRetryTime`); a lost leader ends the round with
+ * 3.5 and later ask again every 500 ms (`readIndexRetryTime`); a new leader ends the round with
  * ErrLeaderChanged; a round fails after ReqTimeout.
  */
 
@@ -87,7 +87,7 @@ export class ReadIndexLoop {
     if (this.#waiting.size > 0) this.#begin();
   }
 
-  /** The member lost sight of its leader (etcd 3.4: `leaderChanged` closes). */
+  /** A new leader is known; the loss of one is no change (raft.go `start`, `newLeader`). */
   onLeaderChange(): void {
     if (this.#open && this.#index < 0) this.#endRound(Outcome.leaderChanged);
   }

@@ -120,8 +120,8 @@ test('On a member that is cut off serializable reads go on, linearizable ones fa
     assert.deepEqual(Object.keys(o.outcomes('serializable')), ['ok']);
     const { ok = 0, serverTimeout = 0, leaderChanged = 0 } = o.outcomes('linearizable');
     assert.equal(ok, 0);
-    // At 3.2 s the member still believes in its leader; its first campaign ends that read at once.
-    assert.deepEqual([leaderChanged, serverTimeout], [1, 2]);
+    // At 3.2 s the member still believes in its leader; to lose it ends no read.
+    assert.deepEqual([leaderChanged, serverTimeout], [0, 2]);
   }
 });
 
@@ -197,6 +197,22 @@ test('Since 3.5 reads share a copy until something is written, since 3.6 no empt
   assert.equal(readUs('3.6', 0), 0);
   const some = readUs('3.6', 10_000);
   assert.ok(some > 0 && some < 48, `${some} us`);
+});
+
+// The leader dies at 3 s. The round that is under way outlasts the time without one; the next is
+// asked of the new leader, and waits neither for a retry nor, in 3.4, for its 7 s.
+test('A read that waits during an election ends when the new leader is known.', () => {
+  for (const version of ['3.4', '3.6']) {
+    const steady = { ratePerSecond: 100, arrivals: 'constant', target: 'etcd/2' } as const;
+    const bed = open({ version, workload: [{ ...reads, ...steady }], horizon: 14_000 });
+    bed.to(3000);
+    bed.etcd.kill(0, false);
+    const o = bed.end();
+    const { ok, ...failed } = o.outcomes();
+    assert.deepEqual(failed, { leaderChanged: 1 });
+    // Those behind it began after 3 s, and are answered with the first entry of the term.
+    assert.ok(o.latency().p(0.9999) < o.times('elected')[0] - 3000 + 10);
+  }
 });
 
 test.run();
