@@ -28,7 +28,7 @@ const SNAPSHOT_SYNCS = 2;
 const SNAPSHOT_FILE_BYTES = 4096;
 
 export interface MaintenanceLinks {
-  /** Puts the file on the wire; the receiver's member gets `receiveSnapshot`. */
+  /** Puts the file on the wire; `onSent` tells how it ended. */
   sendSnapshot(message: Message, bytes: number): void;
 }
 
@@ -52,7 +52,6 @@ export class Maintenance {
   readonly #saveType: number;
   readonly #syncType: number;
   readonly #installType: number;
-  readonly #receiveType: number;
   readonly #releaseType: number;
   readonly #saveDone: { startNs: number; then: () => void }[] = [];
   readonly #sendTally: Tally;
@@ -68,9 +67,6 @@ export class Maintenance {
     this.#syncType = sim.eventType(`${name}/snapshot/synced`, (left, i) => this.#onSynced(left, i));
     this.#installType = sim.eventType(`${name}/snapshot/installed`, (index) =>
       this.#onInstalled(index),
-    );
-    this.#receiveType = sim.eventType(`${name}/snapshot/received`, (slot, i) =>
-      this.#onReceived(slot, i),
     );
     this.#releaseType = sim.eventType(`${name}/snapshot/release`, (_, i) => {
       if (member.process.isCurrent(i)) this.sendingSnapshots--;
@@ -222,19 +218,22 @@ export class Maintenance {
     this.#read(() => {
       this.#sendTally.record(this.#shared.sim.nowNs - startNs);
       this.#links.sendSnapshot(message, bytes);
-      const { sim } = this.#shared;
-      sim.schedule(
-        RELEASE_AFTER_SNAPSHOT_NS,
-        this.#releaseType,
-        0,
-        this.#member.process.incarnation,
-      );
     });
   }
 
-  /** The file of a peer's snapshot has arrived; it goes to the disk before raft hears of it. */
-  receive(slot: number, bytes: number): void {
-    this.#member.walDisk.fsync(bytes, this.#receiveType, slot, this.#member.process.incarnation);
+  /** The receiver has the file, or never will (server.go `sendMergedSnap`). */
+  onSent(to: number, ok: boolean): void {
+    const { process, raft } = this.#member;
+    raft.reportSnapshot(to + 1, ok);
+    this.#member.kick();
+    if (!ok) this.sendingSnapshots--;
+    else
+      this.#shared.sim.schedule(
+        RELEASE_AFTER_SNAPSHOT_NS,
+        this.#releaseType,
+        0,
+        process.incarnation,
+      );
   }
 
   /** Raft accepted a snapshot: the store is opened anew; nothing is applied meanwhile. */
@@ -262,12 +261,6 @@ export class Maintenance {
   #onSaved(): void {
     this.#member.backend.unpin();
     this.#saveDone.shift()?.then();
-  }
-
-  #onReceived(slot: number, incarnation: number): void {
-    if (!this.#member.process.isCurrent(incarnation)) return;
-    if (this.#member.process.deferWhilePaused(this.#receiveType, slot)) return;
-    this.#member.stepReceived(slot);
   }
 
   #onInstalled(index: number): void {

@@ -95,7 +95,6 @@ export class EtcdMember {
   readonly #wallTicks: WallTicks | null;
   readonly #bootType: number;
   readonly #requestType: number;
-  readonly #snapshotType: number;
   readonly #logKeeper: LogKeeper;
   /** The group's original configuration, which a member without data starts from. */
   #voters: readonly number[];
@@ -162,10 +161,6 @@ export class EtcdMember {
     this.#requestType = sim.eventType(`${o.name}/grpc/arrive`, (slot, g) => {
       if (this.isListening) this.admission.arrive(slot, g);
     });
-    this.#snapshotType = sim.eventType(`${o.name}/snapshot/arrive`, (slot) => {
-      if (this.isListening) this.maintenance.receive(slot, shared.keys.revisionBytes);
-      else this.#pool.release(this.#pool.get(slot));
-    });
     this.#view = new LeaderView(shared, o.name, index + 1);
     this.#startTicks = new StartTicks(shared, this, () => links.activePeers(index));
   }
@@ -178,11 +173,6 @@ export class EtcdMember {
   /** Event type by which requests arrive; payload: slot and generation. */
   get requestArriveType(): number {
     return this.#requestType;
-  }
-
-  /** Event type by which the file of a snapshot arrives; payload a = slot of its message. */
-  get snapshotArriveType(): number {
-    return this.#snapshotType;
   }
 
   /** Up, and past its start. */

@@ -21,6 +21,14 @@ const ENTRY_BYTES = 24;
 const Stream = { app: 0, general: 1, snapshot: 2, http: 3 } as const;
 const streamNames = ['app', 'general', 'snapshot', 'http'];
 
+/** The file of a snapshot on its way to the receiver's disk. */
+interface Transfer {
+  readonly from: number;
+  readonly to: number;
+  /** Of the sender's process. */
+  readonly incarnation: number;
+}
+
 export class Peers {
   readonly #shared: EtcdShared;
   readonly #members: readonly EtcdMember[];
@@ -28,6 +36,10 @@ export class Peers {
   /** [from][to][stream]. */
   readonly #connections: (Connection[] | null)[][] = [];
   readonly #redialType: number;
+  /** By the slot of the snapshot's message. */
+  readonly #transfers = new Map<number, Transfer>();
+  readonly #arriveType: number;
+  readonly #storedType: number;
 
   constructor(shared: EtcdShared, members: readonly EtcdMember[], pool: MessagePool) {
     this.#shared = shared;
@@ -35,6 +47,12 @@ export class Peers {
     this.#pool = pool;
     this.#redialType = shared.sim.eventType('etcd/peers/redial', (pair, stream) =>
       this.#redial(pair, stream),
+    );
+    this.#arriveType = shared.sim.eventType('etcd/peers/snapshot/arrive', (slot) =>
+      this.#onArrive(slot),
+    );
+    this.#storedType = shared.sim.eventType('etcd/peers/snapshot/stored', (slot, incarnation) =>
+      this.#onStored(slot, incarnation),
     );
     for (let from = 0; from < members.length; from++) {
       this.#connections.push(
@@ -64,13 +82,49 @@ export class Peers {
     this.#members[from].raft.reportUnreachable(to + 1);
   }
 
+  /** Raft hears of it when the receiver has answered (rafthttp snapshot_sender.go `send`). */
   sendSnapshot(from: number, message: Message, bytes: number): void {
+    const { slot } = message;
     const to = message.to - 1;
+    const { incarnation } = this.#members[from].process;
+    this.#transfers.set(slot, { from, to, incarnation });
     const connection = this.#between(from, to)[Stream.snapshot];
-    const sent = connection.send(bytes, this.#members[to].snapshotArriveType, message.slot, 0);
-    if (!sent) this.#pool.release(message);
-    this.#members[from].raft.reportSnapshot(to + 1, sent);
-    this.#members[from].kick();
+    if (!connection.send(bytes, this.#arriveType, slot, 0)) this.#drop(slot);
+  }
+
+  /** The file goes to the disk before the receiver's raft hears of it. */
+  #onArrive(slot: number): void {
+    const { isListening, process, walDisk } = this.#members[this.#pool.get(slot).to - 1];
+    const bytes = this.#shared.keys.revisionBytes;
+    if (!isListening || !walDisk.fsync(bytes, this.#storedType, slot, process.incarnation))
+      this.#drop(slot);
+  }
+
+  #onStored(slot: number, incarnation: number): void {
+    const member = this.#members[this.#pool.get(slot).to - 1];
+    if (!member.process.isCurrent(incarnation)) this.#drop(slot);
+    else if (!member.process.deferWhilePaused(this.#storedType, slot)) {
+      this.#endTransfer(slot, true);
+      member.stepReceived(slot);
+    }
+  }
+
+  #drop(slot: number): void {
+    this.#endTransfer(slot, false);
+    this.#pool.release(this.#pool.get(slot));
+  }
+
+  #endTransfer(slot: number, ok: boolean): void {
+    const transfer = this.#transfers.get(slot);
+    if (transfer === undefined) return;
+    this.#transfers.delete(slot);
+    const { maintenance, process } = this.#members[transfer.from];
+    if (process.isCurrent(transfer.incarnation)) maintenance.onSent(transfer.to, ok);
+  }
+
+  #failTransfers(isHit: (transfer: Transfer) => boolean): void {
+    for (const [slot, transfer] of this.#transfers)
+      if (isHit(transfer)) this.#endTransfer(slot, false);
   }
 
   /** An HTTP request or answer; false where the peer cannot be reached. */
@@ -81,6 +135,7 @@ export class Peers {
   /** The process of this member died: both ends of its connections are gone. */
   onDown(member: number): void {
     this.#forEach(member, (connection) => connection.close());
+    this.#failTransfers(({ from, to }) => from === member || to === member);
   }
 
   /** It listens again: the others' next dial succeeds. */
@@ -101,7 +156,10 @@ export class Peers {
     return network.connect(`${a}->${b}/${streamNames[stream]}`, network.host(a), network.host(b), {
       idleTimeoutNs: IO_TIMEOUT_NS,
       dialTimeoutNs: 1e9 + scenario.electionTimeoutNs,
-      onDown: () => sim.schedule(DIAL_RETRY_NS, this.#redialType, this.#pair(from, to), stream),
+      onDown: () => {
+        if (stream === Stream.snapshot) this.#failTransfers((t) => t.from === from && t.to === to);
+        sim.schedule(DIAL_RETRY_NS, this.#redialType, this.#pair(from, to), stream);
+      },
     });
   }
 

@@ -182,4 +182,43 @@ test('A full disk ends the process, and a restart with room brings it back.', ()
   assertConverged(bed);
 });
 
+/** A follower that missed 6000 entries has just begun to listen; its file needs 8 s on the wire. */
+function farBehind(): Bed {
+  const bed = open({
+    version: '3.6',
+    etcd: { preloadKeys: 200e6 / 10_240, preloadKeyBytes: 80, preloadValueBytes: 8192 },
+    network: { bandwidthBytesPerSecond: 25e6 },
+    workload: [puts(6000)],
+    horizon: 60_000,
+  });
+  bed.to(900);
+  bed.etcd.kill(2, false);
+  bed.to(5000);
+  bed.etcd.boot(2);
+  bed.until(() => bed.member(2).isListening, 'it listens');
+  return bed;
+}
+
+// Raft hears that it was sent when the receiver has it on disk; the log is kept 30 s from then on.
+test('A snapshot that is long on the wire is sent once.', () => {
+  const bed = farBehind();
+  bed.until(() => bed.member(2).raft.log.offset > 5000, 'raft took the snapshot');
+  const takenAt = bed.now();
+  bed.until(() => bed.leader().maintenance.sendingSnapshots === 0, 'the log is let go');
+  assert.equal(Math.round(bed.now() - takenAt), 30_000);
+  assert.equal(bed.end().tally('etcd_network_snapshot_send_total_duration_seconds').total, 1);
+});
+
+test('A snapshot whose receiver dies holds the log no longer, and is sent anew.', () => {
+  const bed = farBehind();
+  bed.to(9000);
+  assert.equal(bed.leader().maintenance.sendingSnapshots, 1);
+  bed.etcd.kill(2, false);
+  assert.equal(bed.leader().maintenance.sendingSnapshots, 0);
+  bed.to(20_000);
+  bed.etcd.boot(2);
+  bed.to(40_000);
+  assertConverged(bed);
+});
+
 test.run();
