@@ -6,6 +6,7 @@
  * grpc/doc/connection-backoff.md); until then requests to that member fail at once (Unavailable).
  * A black hole is not noticed unless the port has an idle timeout: clientv3 sends no keep-alives
  * unless told to (DialKeepAliveTime).
+ * Left out: a dial that hangs at a member that is not ready is not given up after 20 s.
  */
 
 import { assert, type EventId, NO_EVENT, type Stream } from '../../src/core/index.ts';
@@ -22,6 +23,8 @@ const BACKOFF_MAX_NS = 120e9;
 const BACKOFF_JITTER = 0.2;
 /** How long one attempt to connect may take (grpc/doc/connection-backoff.md: 20 s at least). */
 const DIAL_TIMEOUT_NS = 20e9;
+/** A dial hangs at a member that listens and is not ready; so often it is looked at. */
+const READY_LOOK_NS = 50e6;
 /** Frames and headers of a request or an answer. */
 const FRAME_BYTES = 96;
 
@@ -254,10 +257,12 @@ export class ClientPort {
     if (!to.up || !from.up) {
       connection.dialing = true;
       for (const direction of [to, from]) if (direction.isDown) direction.reopen();
-    } else if (this.#isWelcome(this.#members[member])) {
+    } else if (!this.#isWelcome(this.#members[member])) this.#dialLater(member);
+    else if (!this.#members[member].isReady) this.#dialAfter(member, READY_LOOK_NS);
+    else {
       connection.connected = true;
       for (const listener of this.#onConnectedListeners) listener();
-    } else this.#dialLater(member);
+    }
   }
 
   #isWelcome({ isListening, name, host }: EtcdMember): boolean {
@@ -268,12 +273,16 @@ export class ClientPort {
 
   #dialLater(member: number): void {
     const connection = this.#connections[member];
+    const spread = 1 + BACKOFF_JITTER * (2 * this.#jitter.uniform() - 1);
+    this.#dialAfter(member, Math.round(connection.backoffNs * spread));
+    connection.backoffNs = Math.min(BACKOFF_MAX_NS, connection.backoffNs * BACKOFF_FACTOR);
+  }
+
+  #dialAfter(member: number, delayNs: number): void {
+    const connection = this.#connections[member];
     const { sim } = this.#shared;
     if (connection.next !== NO_EVENT) sim.cancel(connection.next);
-    const spread = 1 + BACKOFF_JITTER * (2 * this.#jitter.uniform() - 1);
-    const delayNs = Math.round(connection.backoffNs * spread);
     connection.next = sim.schedule(delayNs, this.#dialType, member);
-    connection.backoffNs = Math.min(BACKOFF_MAX_NS, connection.backoffNs * BACKOFF_FACTOR);
   }
 }
 

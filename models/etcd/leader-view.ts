@@ -33,14 +33,9 @@ export class LeaderView {
     const before = this.lead;
     this.lead = lead;
     if (lead !== 0 && lead !== before) this.#changes.add();
-    this.record(lead);
-    return before;
-  }
-
-  /** Only the gauges: a process that died knows nobody. */
-  record(lead: number): void {
     const now = this.#shared.sim.nowNs;
     this.#isLeader.set(now, lead === this.#id ? 1 : 0);
     this.#hasLeader.set(now, lead !== 0 ? 1 : 0);
+    return before;
   }
 }

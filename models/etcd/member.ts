@@ -105,6 +105,8 @@ export class EtcdMember {
   /** Its data was lost: the leader may count on entries that are gone. */
   #lostData = false;
   #booting = false;
+  /** What it must have applied to be ready; Infinity until it has heard of a leader. */
+  #readyIndex = 0;
   readonly #view: LeaderView;
   readonly #startTicks: StartTicks;
 
@@ -180,6 +182,14 @@ export class EtcdMember {
     return this.isUp && !this.#booting;
   }
 
+  /**
+   * It serves clients (embed/serve.go `serve`) once it has applied its own first proposal
+   * (server.go `publishV3`); here, all that its leader had committed before that one.
+   */
+  get isReady(): boolean {
+    return this.isListening && this.applier.appliedIndex >= this.#readyIndex;
+  }
+
   get isUp(): boolean {
     return this.process.state !== 'down';
   }
@@ -232,7 +242,7 @@ export class EtcdMember {
       this.#lostData = true;
     }
     this.#inbox.reset();
-    this.#view.record(0);
+    this.#view.see(0);
   }
 
   /** Removed for good: its data goes with it, and the next member of this name begins empty. */
@@ -274,6 +284,7 @@ export class EtcdMember {
     if (this.isUp) return;
     this.process.start();
     this.#booting = true;
+    this.#readyIndex = Infinity;
     const { constants, sim } = this.#shared;
     const bytes = this.backend.fileBytes;
     const delay =
@@ -431,6 +442,7 @@ export class EtcdMember {
     const isNew = lead !== 0 && lead !== before;
     // The leader of the first term stands for one that was there before the run.
     if (isNew && this.raft.term > 1) this.readIndex.onLeaderChange();
+    if (isNew && !this.isReady) this.#readyIndex = this.#links.member(lead - 1).raft.committed;
     if (isNew) this.admission.onLeader();
     if (lead !== this.index + 1) this.lessor.demote();
     if (lead !== before) this.renewals.onLeader();

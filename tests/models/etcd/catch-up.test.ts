@@ -221,4 +221,29 @@ test('A snapshot whose receiver dies holds the log no longer, and is sent anew.'
   assertConverged(bed);
 });
 
+// Its port is open, but nothing answers there until what it has published is applied: a dial that
+// hangs is looked at every 50 ms.
+test('A member that starts takes no clients until it has caught up.', () => {
+  const bed = farBehind();
+  const [port] = bed.etcd.ports.values();
+  bed.until(() => port.isConnected(2) || bed.member(2).applier.appliedIndex > 6000, 'caught up');
+  assert.equal(port.isConnected(2), false);
+  bed.to(bed.now() + 50);
+  assert.equal(port.isConnected(2), true);
+});
+
+test('A member that starts without a quorum takes no clients until there is one.', () => {
+  const bed = open({ workload: [puts(100)], horizon: 30_000 });
+  const [port] = bed.etcd.ports.values();
+  bed.to(2000);
+  for (const index of [0, 1, 2]) bed.etcd.kill(index, false);
+  bed.etcd.boot(1);
+  bed.to(15_000);
+  assert.equal(port.isConnected(1), false);
+  bed.etcd.boot(0);
+  bed.until(() => bed.member(1).raft.lead !== 0, 'a leader');
+  bed.to(bed.now() + 60);
+  assert.equal(port.isConnected(1), true);
+});
+
 test.run();
