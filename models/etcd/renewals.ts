@@ -37,6 +37,8 @@ export class Renewals {
   readonly #retryType: number;
   readonly #stuckType: number;
   readonly #waiting = new SlotQueue();
+  /** For each that waits, the index that was committed when it came (server.go `ApplyWait`). */
+  readonly #waitsFor: number[] = [];
   readonly #expired = new SlotQueue();
   readonly #timeouts: TimeoutRing;
   readonly #applyTimeouts: TimeoutRing;
@@ -88,8 +90,14 @@ export class Renewals {
 
   /** The member applied further. */
   onApplied(): void {
-    if (this.#waiting.size === 0 || this.#member.applyGap > 0) return;
-    this.#drain(this.#waiting, (slot, g) => this.#execute(this.#renewNs, this.#renewType, slot, g));
+    const { appliedIndex } = this.#member.applier;
+    while (this.#waiting.size > 0 && this.#waitsFor[0] <= appliedIndex) {
+      this.#waitsFor.shift();
+      this.#waiting.shift();
+      const { slot, generation } = this.#waiting;
+      if (this.#isOpen(slot, generation))
+        this.#execute(this.#renewNs, this.#renewType, slot, generation);
+    }
   }
 
   /** A lease is gone: those that waited for its end hear so. */
@@ -122,6 +130,7 @@ export class Renewals {
 
   reset(): void {
     this.#waiting.clear();
+    this.#waitsFor.length = 0;
     this.#expired.clear();
   }
 
@@ -166,6 +175,7 @@ export class Renewals {
     }
     if (features.renewWaitsForApply && this.#member.applyGap > 0) {
       this.#waiting.push(slot, generation);
+      this.#waitsFor.push(this.#member.raft.committed);
       this.#applyTimeouts.push(slot, generation, sim.nowNs + APPLY_WAIT_NS);
     } else this.#execute(this.#renewNs, this.#renewType, slot, generation);
   }

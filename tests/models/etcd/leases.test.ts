@@ -279,4 +279,21 @@ test('The same seed gives the same events.', () => {
   assert.equal(simulate(options).result.digest, simulate(options).result.digest);
 });
 
+// 8 clients put, and an apply takes 5 ms: 7 or 8 entries are committed and not applied at any time.
+// A keep-alive waits for these, 40 ms at most, and not for those that come after it.
+test('A keep-alive at a leader that always has entries to apply waits for those before it.', () => {
+  const o = simulate({
+    ...calm,
+    constants: { ...calm.constants, 'etcd.applyNs': 5 * MS },
+    workload: [
+      workload({ name: 'puts', clients: 8 }),
+      workload({ name: 'renewals', op: 'lease-keepalive', clients: 1, leaseTtlNs: TTL * S }),
+    ],
+    horizon: 5000,
+    warmup: 2000,
+  });
+  assert.deepEqual(Object.keys(o.outcomes('renewals')), ['ok']);
+  assert.ok(o.latency('renewals').p(0.99) <= 40, `${o.latency('renewals').p(0.99)}`);
+});
+
 test.run();
