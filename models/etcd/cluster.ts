@@ -32,10 +32,6 @@ import { type KeyRange, WatchHistories } from './watch-history.ts';
 const PROPOSALS_IN_FLIGHT = 1 << 16;
 /** Between a stop and the next start of a process: exec and supervisor. */
 const RESTART_NS = 100e6;
-/**
- * A stopping leader waits for the transfer; one election timeout at most, as a rule a round trip.
- */
-const GRACEFUL_STOP_NS = 50e6;
 
 /** --max-request-bytes: no value is larger. */
 const VALUE_BYTES_MAX = 1.5e6;
@@ -83,6 +79,8 @@ export class EtcdCluster {
   /** Campaigns begun since the start, the first one not counted. */
   campaigns = 0;
   readonly #campaignTerm: number[] = [];
+  /** By member: when it last began to listen; absent, before the run. */
+  readonly #bootedNs: number[] = [];
 
   constructor(
     ctx: ModelContext,
@@ -115,10 +113,7 @@ export class EtcdCluster {
     };
     this.shared = shared;
     this.#bootType = ctx.sim.eventType(`${this.name}/boot`, (index) => this.boot(index));
-    this.#stopType = ctx.sim.eventType(`${this.name}/stop`, (index) => {
-      this.kill(index, false);
-      this.bootAfter(index, RESTART_NS);
-    });
+    this.#stopType = ctx.sim.eventType(`${this.name}/stop`, (i, looks) => this.#stop(i, looks));
     if (etcd.preloadKeys > 0) {
       const first = shared.keys.reserve(etcd.preloadKeys);
       shared.keys.preload(first, etcd.preloadKeys, etcd.preloadKeyBytes, etcd.preloadValueBytes);
@@ -349,16 +344,24 @@ export class EtcdCluster {
 
   /** A stop and a start: gracefully the leadership is handed over first (server.go `Stop`). */
   restart(index: number, graceful: boolean): void {
-    const member = this.members[index];
-    if (graceful && member.isLeader) {
-      const to = this.members.find(
-        (m) => m.index !== index && m.isUp && m.inCluster && !m.raft.isLearner,
-      );
-      if (to !== undefined) {
-        this.moveLeader(to.index);
-        this.shared.sim.schedule(GRACEFUL_STOP_NS, this.#stopType, index, 0);
-        return;
-      }
+    const since = (m: EtcdMember): number => this.#bootedNs[m.index] ?? 0;
+    // util.go `longestConnected`.
+    const [to] = this.members
+      .filter((m) => m.index !== index && m.isListening && m.inCluster && !m.raft.isLearner)
+      .sort((a, b) => since(a) - since(b));
+    const handsOver = graceful && this.members[index].isLeader && to !== undefined;
+    if (handsOver) this.moveLeader(to.index);
+    const { requestTimeoutNs, scenario } = this.shared;
+    this.#stop(index, handsOver ? Math.ceil(requestTimeoutNs / scenario.heartbeatIntervalNs) : 0);
+  }
+
+  /** server.go `MoveLeader`: it looks each heartbeat interval, `looks` more times, who leads. */
+  #stop(index: number, looks: number): void {
+    const { isUp, raft } = this.members[index];
+    const { scenario, sim } = this.shared;
+    if (looks > 0 && isUp && (raft.lead === 0 || raft.lead === index + 1)) {
+      sim.schedule(scenario.heartbeatIntervalNs, this.#stopType, index, looks - 1);
+      return;
     }
     this.kill(index, false);
     this.bootAfter(index, RESTART_NS);
@@ -436,6 +439,7 @@ export class EtcdCluster {
   // ---------------------------------------------------------------------------
 
   #onBooted(member: number): void {
+    this.#bootedNs[member] = this.shared.sim.nowNs;
     this.#peers.onUp(member);
     this.#membership.onBooted(member);
   }

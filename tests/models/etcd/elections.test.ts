@@ -277,4 +277,24 @@ test('A hard stop of the leader costs an election timeout.', () => {
   assert.ok(gap > 850 && gap < 2100, `${gap}`);
 });
 
+// Syncs of 100 ms: the vote alone takes longer than the first look, a heartbeat interval later.
+test('A leader that stops gracefully waits until its successor leads, however slow that is.', () => {
+  const restart = fault(3000, { kind: 'restart', target: 'etcd/leader', graceful: true });
+  const o = open({ fsync: 100, workload: [], faults: [restart], horizon: 8000 }).end();
+  const [elected] = o.times('elected');
+  const [killed] = o.times('killed');
+  assert.ok(elected < killed && killed < elected + 200, `${elected}, ${killed}`);
+  assert.equal(killed % 100, 0);
+});
+
+test('A leader that stops gracefully hands over to the peer that is connected longest.', () => {
+  const faults = [
+    fault(2000, { kind: 'restart', target: 'etcd/1', graceful: true }),
+    fault(4000, { kind: 'restart', target: 'etcd/leader', graceful: true }),
+  ];
+  const bed = open({ workload: [], faults, horizon: 8000 });
+  bed.end();
+  assert.equal(bed.etcd.leaderIndex, 2);
+});
+
 test.run();
