@@ -71,6 +71,7 @@ export interface NodePoolOptions extends NodesOptions {
   readonly onJoined: () => void;
   /** A node that has been ready before is so again, after a boot. */
   readonly onRebooted: () => void;
+  readonly onWatching: (isFirst: boolean, preloaded: boolean) => void;
 }
 
 /** A pool of kubelets; `name` is unique among pools. */
@@ -306,6 +307,7 @@ export class NodePool {
     const name = this.nameOf(member);
     const client = this.#kubelets.client(member);
     const known = this.#podWatches[member];
+    this.#o.onWatching(known === undefined, preloaded);
     if (known === undefined) {
       const podSink = new PodSink(this.pods, this.pauses, member, preloaded);
       this.#podSinks[member] = podSink;

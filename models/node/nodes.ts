@@ -25,6 +25,7 @@ import { NodePool, type NodeState } from './node-pool.ts';
 import { PodMetrics } from './pod-metrics.ts';
 import type { CrashLoops } from './pod-worker.ts';
 import { type ProxyCohort, type ProxyPool, proxyCohorts } from './proxy-cohorts.ts';
+import { ServiceWatches } from './service-watches.ts';
 
 export class Nodes {
   readonly pools: readonly NodePool[];
@@ -33,6 +34,8 @@ export class Nodes {
   readonly #proxies = new Map<ProxyCohort, KubeProxies>();
   /** With the number that the pool's first node has among them. */
   readonly #proxiesOf = new Map<NodePool, { proxies: KubeProxies; first: number }>();
+  /** By zone. */
+  readonly #services = new Map<string, ServiceWatches>();
   /** Machines that are no more, until they are ordered again: nothing boots them. */
   readonly #givenBack = new Set<string>();
   readonly #downloads: DownloadShares;
@@ -68,7 +71,9 @@ export class Nodes {
     let firstMember = 0;
     this.pools = layouts.map((layout, i) => {
       const proxies = this.#addProxies(layout, cohorts[i], options);
-      const { name } = layout;
+      const { name, zone } = layout;
+      const services = this.#services.get(zone) ?? new ServiceWatches(ctx, zone, options);
+      this.#services.set(zone, services);
       const pool = new NodePool(ctx, name, {
         ...options,
         ...layout,
@@ -79,6 +84,7 @@ export class Nodes {
         images: images.get(layout.group.images) ?? new PresentImages([]),
         onJoined: () => proxies?.joined(),
         onRebooted: () => proxies?.rebooted(),
+        onWatching: (isFirst, preloaded) => services.add(isFirst, preloaded),
       });
       firstMember += layout.count;
       const first = cohorts[i].firstOf.get(layout) ?? 0;
@@ -94,6 +100,7 @@ export class Nodes {
 
   start(preloaded: boolean): void {
     for (const pool of this.pools) pool.start(preloaded);
+    for (const services of this.#services.values()) services.start();
     for (const proxies of this.#proxies.values()) proxies.start(preloaded);
   }
 

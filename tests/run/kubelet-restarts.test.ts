@@ -132,13 +132,13 @@ test('A new kubelet does not heal a container that its liveness probe keeps kill
   assert.equal(pods(ended)[0].status.restarts, 1);
 });
 
-test('The kube-proxy of a machine that boots again lists services and their endpoints.', () => {
+test('A machine that boots again lists services twice, and its kube-proxy their endpoints.', () => {
   const lists = (faults: readonly Value[]) => {
     const ended = run(faults, '50s', { version: '1.34' });
     return ['services', 'endpointslices'].map((resource) => calls(ended, 'LIST', resource));
   };
   assert.deepEqual(lists([]), [0, 0]);
-  assert.deepEqual(lists([{ at: '5s', kill: 'node/worker-0', for: '2s' }]), [1, 1]);
+  assert.deepEqual(lists([{ at: '5s', kill: 'node/worker-0', for: '2s' }]), [2, 1]);
 });
 
 for (const pause of ['node/worker-0', 'kubelet/worker-0']) {

@@ -61,11 +61,11 @@ test('Nodes join at their rate: certificate, node, lease, NotReady, then Ready.'
   assert.ok(createdS > 106 && createdS < 119, `created at ${createdS} s`);
   assert.ok(renewedS(bed, 'workers-10') > 135);
   assert.equal(bed.nodes.stateOf('workers-10'), 'up');
-  // Proxies of all that joined list and watch together.
+  // Proxies of all that joined list and watch together, and so do their kubelets.
   const members = bed.cluster.endpoint.calls
     .filter(({ resource, verb }) => resource === 'services' && verb === 'list')
     .reduce((sum, call) => sum + (call.members ?? 1), 0);
-  assert.equal(members, 10);
+  assert.equal(members, 20);
 });
 
 test('A cluster that starts cold registers all its nodes.', () => {

@@ -1,0 +1,91 @@
+/**
+ * Every kubelet lists and watches all services, for the environment of its pods (kubelet.go
+ * `NewMainKubelet`). The one idea: only the load matters, so one watch at each API server stands
+ * for the kubelets of a zone that are there, and is charged for each.
+ *
+ * *Left out:* from 1.31 headless services are not sent; the watch of a kubelet that has ended, is
+ * cut off by itself or has a certificate that expired goes on; pods do not wait for the first list.
+ */
+import type { ModelContext } from '../../src/resource/index.ts';
+import { type ApiClient, NO_SINK } from '../client-go/index.ts';
+import type { NodesOptions } from './api.ts';
+import { nodeUser } from './node-objects.ts';
+
+/** Kubelets that start within this share a list and a watch. */
+const BATCH_NS = 5e9;
+/** A batch goes to one more API server for each so many kubelets. */
+const SPREAD_FROM = 32;
+
+export class ServiceWatches {
+  readonly #sim: ModelContext['sim'];
+  readonly #o: NodesOptions;
+  /** One for each API server. */
+  readonly #clients: readonly ApiClient[];
+  readonly #batchType: number;
+  /** Kubelets that have been running, that start for the first time, and that start again. */
+  #resumed = 0;
+  #new = 0;
+  #again = 0;
+  #turn = 0;
+
+  constructor({ sim }: ModelContext, zone: string, o: NodesOptions) {
+    this.#sim = sim;
+    this.#o = o;
+    const options = {
+      name: `kubelet/services@${zone}`,
+      // Of no single node, whose flow and certificate would be those of all.
+      user: nodeUser(`services@${zone}`),
+      networkHost: o.networkHostOf?.(zone, '') ?? `nodes@${zone}`,
+      servers: o.servers,
+      qps: Number.POSITIVE_INFINITY,
+      burst: 1,
+      timeoutNs: Number.POSITIVE_INFINITY,
+    };
+    this.#clients = o.library.cohort(options, SPREAD_FROM).map(({ client }) => client);
+    this.#batchType = sim.eventType(`nodes@${zone}/services`, () => this.#batch());
+  }
+
+  /** A kubelet starts, the first of its node or not; `preloaded`: it has been running. */
+  add(isFirst: boolean, preloaded: boolean): void {
+    if (preloaded) {
+      this.#resumed++;
+      return;
+    }
+    if (this.#new + this.#again === 0) this.#sim.schedule(BATCH_NS, this.#batchType);
+    if (isFirst) this.#new++;
+    else this.#again++;
+  }
+
+  /** Once all that have been running were added. */
+  start(): void {
+    this.#spread(this.#resumed, 1, (client, members) => this.#watch(client, members, true));
+  }
+
+  #batch(): void {
+    this.#spread(this.#new, SPREAD_FROM, (client, members) => this.#watch(client, members, false));
+    this.#spread(this.#again, SPREAD_FROM, (client, members) => this.#list(client, members));
+    this.#new = 0;
+    this.#again = 0;
+  }
+
+  /** Over the API servers in turn, one more for each `step` kubelets. */
+  #spread(kubelets: number, step: number, use: (client: ApiClient, members: number) => void): void {
+    const parts = Math.min(this.#clients.length, Math.ceil(kubelets / step));
+    for (let i = 0; i < parts; i++) {
+      use(this.#clients[this.#turn++ % this.#clients.length], Math.ceil((kubelets - i) / parts));
+    }
+  }
+
+  #watch(client: ApiClient, members: number, preloaded: boolean): void {
+    const { library, heartbeatCohort = 1 } = this.#o;
+    const options = { members, reopened: Math.min(heartbeatCohort, members) };
+    library.reflector(client, 'services', options, NO_SINK).start(preloaded);
+  }
+
+  /** The watches that have stood for them all along do so from then on. */
+  #list(client: ApiClient, members: number): void {
+    const sink = { ...NO_SINK, replace: (): void => lister.end() };
+    const lister = this.#o.library.reflector(client, 'services', { members }, sink);
+    lister.start(false);
+  }
+}

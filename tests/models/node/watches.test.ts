@@ -1,0 +1,48 @@
+/** What kubelets watch beside their pods and their node. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { type NodeBed, nodeBed, nodeGroup } from './bed.ts';
+
+const test = suite('node/watches');
+const S = 1e9;
+
+/** From now on: for how many kubelets each call for services stands. */
+function serviceCalls({ cluster }: NodeBed) {
+  const calls = { lists: [] as number[], watches: [] as number[] };
+  for (const endpoint of cluster.endpoints) {
+    const otherwise = endpoint.intercept;
+    endpoint.intercept = (request) => {
+      const { resource, verb, members = 1 } = request.call;
+      if (resource === 'services' && request.user.groups.includes('system:nodes')) {
+        calls[verb === 'list' ? 'lists' : 'watches'].push(members);
+      }
+      return otherwise(request);
+    };
+  }
+  return calls;
+}
+
+test('Kubelets watch services with one watch at each API server, which stands for all there.', () => {
+  const groups = [nodeGroup({ count: 200 }), nodeGroup({ name: 'others', count: 101 })];
+  const bed = nodeBed({ groups, replicas: 3, preloaded: false });
+  const calls = serviceCalls(bed);
+  bed.cluster.run(60 * S);
+  assert.equal(
+    calls.lists.reduce((sum, members) => sum + members, 0),
+    301,
+  );
+  assert.ok(calls.lists.length <= 9, `${calls.lists}`);
+});
+
+test('A kubelet that starts again lists services, and its watch is not counted twice.', () => {
+  const bed = nodeBed({ groups: [nodeGroup({ count: 2 })], horizonNs: 50_000 * S });
+  const calls = serviceCalls(bed);
+  bed.cluster.at(10 * S, () => bed.nodes.killKubelet('workers-1'));
+  bed.cluster.at(20 * S, () => bed.nodes.startKubelet('workers-1'));
+  bed.cluster.run(45_000 * S);
+  assert.deepEqual(calls.lists, [1]);
+  // Each of two watches is opened anew after 450 s on average.
+  assert.ok(Math.abs(calls.watches.length - 200) <= 10, `${calls.watches.length}`);
+});
+
+test.run();
