@@ -292,7 +292,7 @@ export class ListWatcher implements Reflector, WatchHandler {
   #standInLater(part: number): void {
     if (!this.#isCohort) return;
     const { members = 1, reopened = 1 } = this.#parts.options;
-    const meanNs = (1.5 * WATCH_TIMEOUT_NS * reopened) / members;
+    const meanNs = (1.5 * this.#minTimeoutNs * reopened) / members;
     const delayNs = Math.round(meanNs * part);
     this.#library.ctx.sim.schedule(delayNs, this.#library.standInType, this.#index, this.#life);
   }
@@ -404,19 +404,23 @@ export class ListWatcher implements Reflector, WatchHandler {
     };
   }
 
+  get #minTimeoutNs(): number {
+    return this.#parts.options.minWatchTimeoutNs ?? WATCH_TIMEOUT_NS;
+  }
+
   #watchTimeoutNs(): number {
     return this.#isCohort ? HORIZON_NS_MAX : this.#drawnTimeoutNs();
   }
 
   #drawnTimeoutNs(): number {
-    return Math.round(WATCH_TIMEOUT_NS * (1 + this.#draw()));
+    return Math.round(this.#minTimeoutNs * (1 + this.#draw()));
   }
 
   /** What is left of a watch that is met at a random moment: long ones are met more often. */
   #residualTimeoutNs(): number {
     if (this.#isCohort) return HORIZON_NS_MAX;
     const factor = Math.sqrt(1 + 3 * this.#draw());
-    return Math.max(1, Math.round(WATCH_TIMEOUT_NS * factor * this.#draw()));
+    return Math.max(1, Math.round(this.#minTimeoutNs * factor * this.#draw()));
   }
 
   #draw(): number {

@@ -97,6 +97,8 @@ export interface InformerOptions {
   readonly members?: number;
   /** So many watches that end are opened anew as one, which is charged for each. Default 1. */
   readonly reopened?: number;
+  /** MinWatchTimeout: a watch lasts once to twice as long. Default 5 min. */
+  readonly minWatchTimeoutNs?: number;
 }
 
 /** A local cache, kept up to date by LIST and WATCH: as stale as its watch. */

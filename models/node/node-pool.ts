@@ -29,7 +29,7 @@ import { NodeJoiner } from './node-joiner.ts';
 import { makeLease, makeNode, nodeUser } from './node-objects.ts';
 import { NodeStatusKeeper } from './node-status.ts';
 import { NodeUsage } from './node-usage.ts';
-import { NodeSink, PodSink } from './node-watches.ts';
+import { NodeSink, objectWatch, PodSink } from './node-watches.ts';
 import { OpTable } from './op-table.ts';
 import { Pauses } from './pauses.ts';
 import { Pleg } from './pleg.ts';
@@ -328,7 +328,7 @@ export class NodePool {
   // --- parts ------------------------------------------------------------------------------------
 
   #parts(stream: (purpose: string) => Stream): PoolLinks {
-    const { group, observer, downloads, limits } = this.#o;
+    const { group, observer, downloads, limits, version } = this.#o;
     const { count, name } = this;
     const ctx = this.#ctx;
     const usage = new NodeUsage(count);
@@ -379,10 +379,8 @@ export class NodePool {
         send: this.#send,
         workerOf: (slot) => this.pods.workerOf(slot),
         watch: (member, resource, namespace, value, members, sink) => {
-          const fieldSelector = { field: 'metadata.name', value } as const;
-          const options = { namespace, fieldSelector, members };
-          const client = this.#kubelets.client(member);
-          return this.#o.library.reflector(client, resource, options, sink);
+          const options = { ...objectWatch(version, value), namespace, members };
+          return this.#o.library.reflector(this.#kubelets.client(member), resource, options, sink);
         },
         inUseChanged: (member) => this.status.changed(member),
         mounted: (worker) => this.pods.starter.sandbox(worker),

@@ -1,9 +1,23 @@
-/** What a kubelet does with its watches of pods and of its own node. */
+/** What a kubelet does with its watches of pods and of its own node, and how long others last. */
 
-import type { ReflectorSink } from '../client-go/index.ts';
-import type { KubeObject, Node, Pod, WatchEvent } from '../objects/index.ts';
+import type { InformerOptions, ReflectorSink } from '../client-go/index.ts';
+import {
+  type KubeObject,
+  minorVersion,
+  type Node,
+  type Pod,
+  type WatchEvent,
+} from '../objects/index.ts';
 import type { Pauses } from './pauses.ts';
 import type { PodWorkers } from './pod-workers.ts';
+
+const LONG_WATCHES_SINCE = 31;
+
+/** Of a ConfigMap or Secret: util/manager/watch_based_manager.go `newReflectorLocked`. */
+export function objectWatch(version: string, name: string): InformerOptions {
+  const minWatchTimeoutNs = minorVersion(version) >= LONG_WATCHES_SINCE ? 1800e9 : 300e9;
+  return { fieldSelector: { field: 'metadata.name', value: name }, minWatchTimeoutNs };
+}
 
 export class PodSink implements ReflectorSink {
   readonly #pods: PodWorkers;

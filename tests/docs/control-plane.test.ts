@@ -86,6 +86,7 @@ const described: Readonly<Record<string, string>> = {
     'kube-controller-manager: owners of pods wait until the caches have their writes (StaleControllerConsistency)',
   LEASE_BREAKER_SINCE:
     'kube-controller-manager: a lease that looks expired is asked for (NodeControllerLeaseCircuitBreaker)',
+  LONG_WATCHES_SINCE: 'kubelet: watches of ConfigMaps and Secrets last 30 to 60 min, not 5 to 10',
 };
 
 function scenarioOf(version: string): KubernetesScenario {

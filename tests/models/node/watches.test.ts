@@ -1,7 +1,7 @@
 /** What kubelets watch beside their pods and their node. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { type NodeBed, nodeBed, nodeGroup } from './bed.ts';
+import { boundPod, type NodeBed, nodeBed, nodeGroup } from './bed.ts';
 
 const test = suite('node/watches');
 const S = 1e9;
@@ -43,6 +43,25 @@ test('A kubelet that starts again lists services, and its watch is not counted t
   assert.deepEqual(calls.lists, [1]);
   // Each of two watches is opened anew after 450 s on average.
   assert.ok(Math.abs(calls.watches.length - 200) <= 10, `${calls.watches.length}`);
+});
+
+test('From 1.31 the watch of a ConfigMap lasts 30 to 60 minutes, before that 5 to 10.', () => {
+  for (const [version, leastNs] of [
+    ['1.30', 300 * S],
+    ['1.31', 1800 * S],
+  ] as const) {
+    const bed = nodeBed({ version, groups: [nodeGroup({ count: 10 })] });
+    const spec = { serviceAccount: 'default' };
+    for (let i = 0; i < 10; i++) {
+      bed.bind(10 * S, boundPod(bed.cluster, `web-${i}`, `workers-${i}`, { spec }));
+    }
+    bed.cluster.run(20 * S);
+    const timeoutsNs = bed.cluster.endpoint.calls
+      .filter(({ verb, resource }) => verb === 'watch' && resource === 'configmaps')
+      .map(({ timeoutNs = 0 }) => timeoutNs);
+    assert.equal(timeoutsNs.length, 10);
+    for (const ns of timeoutsNs) assert.ok(ns >= leastNs && ns <= 2 * leastNs, `${version}: ${ns}`);
+  }
 });
 
 test.run();
