@@ -8,6 +8,7 @@
  */
 import { createSampler, type Sampler } from '../../src/dist/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
+import { minorVersion } from '../objects/index.ts';
 import { Backoff } from './backoff.ts';
 import type { PullOutcome } from './image-puller.ts';
 import { type ContainerRun, holdsUpNext, type PodWorker } from './pod-worker.ts';
@@ -19,6 +20,7 @@ const CREATED = 2;
 const STARTED = 3;
 const AGAIN = 4;
 const KINDS = 8;
+const AWAITS_BACKOFF_SINCE = 35;
 
 export class ContainerStarter {
   readonly #pods: PodWorkers;
@@ -32,6 +34,7 @@ export class ContainerStarter {
   readonly #image: { readonly initialNs: number; readonly maxNs: number };
   readonly #timeoutNs: number;
   readonly #transientRetryNs: number;
+  readonly #awaitsBackoff: boolean;
 
   constructor(ctx: ModelContext, name: string, pods: PodWorkers) {
     const { sim, constants } = ctx;
@@ -52,6 +55,7 @@ export class ContainerStarter {
       maxNs: constants.get('kubelet.imageBackoffMaxNs'),
     };
     this.#transientRetryNs = constants.get('kubelet.transientRetryNs');
+    this.#awaitsBackoff = minorVersion(pods.links.version) >= AWAITS_BACKOFF_SINCE;
     this.#doneType = sim.eventType(`${name}/runtimeDone`, (slot, code) => this.#done(slot, code));
   }
 
@@ -91,6 +95,22 @@ export class ContainerStarter {
       return false;
     }
     return true;
+  }
+
+  /**
+   * Until the first back-off of a container that crashed ends, a `syncFrequency` at most, where the
+   * worker waits for that (pod_workers.go `completeWork`). Those of pulls do not tell their ends.
+   */
+  backoffLeftNs(worker: PodWorker): number | undefined {
+    if (!this.#awaitsBackoff) return undefined;
+    let firstNs = Number.POSITIVE_INFINITY;
+    for (const { waiting, backoff, exitedNs } of this.#pods.runsOf(worker)) {
+      if (waiting !== 'CrashLoopBackOff') continue;
+      const leftNs = exitedNs + (backoff?.waitNs(exitedNs) ?? 0) - this.#sim.nowNs;
+      if (leftNs > 0) firstNs = Math.min(firstNs, leftNs);
+    }
+    if (firstNs === Number.POSITIVE_INFINITY) return undefined;
+    return Math.min(firstNs, this.#pods.links.group.kubelet.syncFrequencyNs);
   }
 
   /** Asked before the back-off is: another pod may have got the image (`EnsureImageExists`). */

@@ -335,6 +335,7 @@ export class NodePool {
     const roomBytes = group.capacity.ephemeralBytes / ctx.constants.get('kubelet.imageDiskRatio');
     return {
       group,
+      version,
       observer,
       usage,
       runtime: new RuntimeServers(ctx, {

@@ -389,10 +389,10 @@ export class PodWorkers {
     }
   }
 
-  /** pod_workers.go: a sync that failed is repeated after 10 to 15 s. */
+  /** pod_workers.go: a sync that failed is repeated after 10 to 15 s, or by its back-off. */
   retryLater(worker: PodWorker): void {
     worker.step = this.nextSerial();
-    const delayNs = this.retryDelayNs();
+    const delayNs = this.retryDelayNs(this.starter.backoffLeftNs(worker));
     this.#sim.schedule(delayNs, this.#stepType, worker.slot, worker.step * KINDS + RETRY);
   }
 

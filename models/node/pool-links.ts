@@ -11,6 +11,7 @@ import type { StatusManager } from './status-manager.ts';
 
 export interface PoolLinks {
   readonly group: NodeGroupScenario;
+  readonly version: string;
   readonly observer: ClusterObserver;
   readonly runtime: RuntimeServers;
   readonly images: ImagePuller;

@@ -93,7 +93,7 @@ test('A container that ignores SIGTERM is killed when its grace is over.', () =>
   assert.equal(bed.cluster.store.get('pods', 'default/web'), undefined);
 });
 
-// 10, 20, 40 ... s after each end; retries come every 10 to 15 s.
+// 10, 20, 40 ... s after each end; a retry may come half of what was left of that late.
 test('A container that crashes is restarted at once, then after 10 s, 20 s and so on.', () => {
   const spec = {
     containers: [container({ behaviour: behaviour({ runsForNs: 1 * S, exitCode: 1 }) })],

@@ -198,7 +198,7 @@ test('Containers that crash 2 s after each start wait 10, 20, 40 s and so on, up
   };
   assert.equal(restartsAt(110 * S), 1, 'the first restart is at once');
   assert.equal(podOf(bed, 'web')?.status.reason, 'CrashLoopBackOff');
-  // 102 exit; 104 again: + 10; then + 20, 40, 80, 160, and the worker looks every 10 to 15 s.
+  // 102 exit; 104 again: + 10; then + 20, 40, 80, 160, and the worker looks up to 30 s late.
   const after = restartsAt(500 * S) ?? 0;
   assert.ok(after >= 5 && after <= 7, `${after}`);
   assert.equal(podOf(bed, 'other')?.status.restarts, 0);

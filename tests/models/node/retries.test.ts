@@ -91,4 +91,27 @@ test('A kubelet that finds its node there reads it, and registers anew where tha
   assert.equal(bed.nodes.stateOf(NODE), 'up');
 });
 
+// Its back-off of 300 s: after 60 to 90 s three or four times, and once for what is left.
+test('From 1.35 a crash loop is looked at when its back-off ends, or after a minute.', () => {
+  const looksOf = (version: string): number[] => {
+    const groups = [nodeGroup({ images: [APP], runtime: steadyRuntime() })];
+    const bed = nodeBed({ groups, version, horizonNs: 5000 * S });
+    bed.nodes.addCrashes({ runsNs: () => S });
+    bed.bind(S, boundPod(bed.cluster, 'web', NODE));
+    bed.cluster.run(1000 * S);
+    const { pods } = bed.nodes.pools[0];
+    const looksMs: number[] = [];
+    const sync = pods.sync.bind(pods);
+    pods.sync = (worker) => {
+      looksMs.push(bed.cluster.sim.nowNs / MS);
+      sync(worker);
+    };
+    bed.cluster.run(4000 * S);
+    return gapsOf(looksMs);
+  };
+  assert.ok(Math.max(...looksOf('1.34')) <= 15_000);
+  const longestMs = Math.max(...looksOf('1.35'));
+  assert.ok(longestMs > 80_000 && longestMs <= 90_000, `${longestMs}`);
+});
+
 test.run();
