@@ -285,10 +285,13 @@ function lastSampleNs(nowNs: number): number {
   return nowNs - (nowNs % METRICS_WINDOW_NS);
 }
 
-/** Not of containers that are down, nor of a pod that was ready until its node was lost. */
+/**
+ * Not of containers that are down, nor of a pod that was ready until its node was lost: one that is
+ * ready no more is taken for such, unless a container of it was started again.
+ */
 function hasMetrics({ status }: Pod): boolean {
   if (status.phase !== 'Running' || status.reason === 'CrashLoopBackOff') return false;
-  return status.ready || Number.isNaN(status.readySinceNs);
+  return status.ready || Number.isNaN(status.readySinceNs) || status.restarts > 0;
 }
 
 /** Requests go to the pods that are ready, to each as many. */

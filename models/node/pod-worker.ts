@@ -274,7 +274,8 @@ export function statusOf(
   return changedStatus(status, {
     phase,
     ready,
-    readySinceNs: ready ? (status.ready ? status.readySinceNs : nowNs) : Number.NaN,
+    // status_manager.go `updateLastTransitionTime`: of either change.
+    readySinceNs: ready === status.ready ? status.readySinceNs : nowNs,
     hasIP: worker.hasSandbox || status.hasIP,
     restarts: restartCount,
     reason: worker.verdict !== '' ? worker.verdict : reason,

@@ -116,6 +116,11 @@ test('pods of lost nodes and in a crash loop have no metrics, and keep it from s
   }
 });
 
+test('a pod that was started again has metrics before it is ready', () => {
+  const again = pod({ status: { ready: false, readySinceNs: 990 * S, restarts: 1 } });
+  assert.equal(declaredUsage(again), declaredUsage(pod()));
+});
+
 // (8 x 10m + 2 x 100m) / 50m = 5.6.
 test('pods without metrics count with all that they request where it would shrink', () => {
   const pods = ready(10);

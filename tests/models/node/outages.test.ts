@@ -208,6 +208,30 @@ test('Containers that crash 2 s after each start wait 10, 20, 40 s and so on, up
   assert.equal(podOf(bed, 'web')?.status.ready, true);
 });
 
+test('A pod that stops being ready tells when, and keeps that time through its restarts.', () => {
+  const bed = nodeBed({ groups: [steady()] });
+  const behaviour = { ...container().behaviour, readyAfterNs: 20 * S };
+  const readinessProbe = {
+    periodNs: S,
+    timeoutNs: S,
+    initialDelayNs: 0,
+    failureThreshold: 3,
+    successThreshold: 1,
+  };
+  const spec = { containers: [container({ behaviour, readinessProbe })] };
+  bed.bind(S, boundPod(bed.cluster, 'web', NODE, { spec }));
+  bed.cluster.at(100 * S, () => bed.nodes.addCrashes({ runsNs: () => 2 * S }));
+  const statusAt = (atNs: number) => {
+    bed.cluster.run(atNs);
+    return podOf(bed, 'web')!.status;
+  };
+  assert.equal(statusAt(10 * S).readySinceNs, Number.NaN);
+  // It exits at 102 s, which the next relist shows.
+  const { ready, readySinceNs } = statusAt(104 * S);
+  assert.ok(!ready && readySinceNs > 102 * S && readySinceNs < 103.1 * S, `${readySinceNs}`);
+  assert.equal(statusAt(200 * S).readySinceNs, readySinceNs);
+});
+
 test('Ten minutes without a crash after the back-off, and the next crash waits 10 s again.', () => {
   const bed = started(['web']);
   const crashes: CrashLoops = { runsNs: () => 2 * S };
