@@ -53,6 +53,7 @@ export class EndpointSliceController implements Controller {
   readonly #recorder: EventRecorder;
   readonly #services: Informer<'services'>;
   readonly #slices: Informer<'endpointslices'>;
+  readonly #nodes: Informer<'nodes'>;
   readonly #members: SelectedPods;
   readonly #queue: WorkQueue;
   readonly #triggers = new TriggerTimes();
@@ -66,6 +67,7 @@ export class EndpointSliceController implements Controller {
     this.#services = env.informer('services');
     this.#slices = env.informer('endpointslices');
     this.#slices.addIndex(INDEX_SERVICE, (slice) => slice.service);
+    this.#nodes = env.informer('nodes');
     this.#members = members;
     this.#queue = env.queue({
       name: this.name,
@@ -114,16 +116,20 @@ export class EndpointSliceController implements Controller {
     const slices = [...this.#slices.byIndex(INDEX_SERVICE, key)].filter((s) => !isBeingDeleted(s));
     if (this.#isStale(key, slices)) return 'StaleInformerCache';
     const desired = new Map<number, Endpoint>();
+    let skipped = '';
     for (const pod of this.#members.of(key).values()) {
       const endpoint = endpointOf(pod);
-      if (endpoint !== null) desired.set(pod.meta.uid, endpoint);
+      if (endpoint === null) continue;
+      // reconcileByAddressType: the others are written, and the sync fails.
+      if (this.#nodes.get(pod.nodeName) === undefined) skipped = 'NodeNotFound';
+      else desired.set(pod.meta.uid, endpoint);
     }
     const triggerNs = this.#triggers.next(
       key,
       this.#members.of(key).values(),
       service.meta.createdNs,
     );
-    const error = yield* this.#reconcile(service, slices, desired, triggerNs);
+    const error = (yield* this.#reconcile(service, slices, desired, triggerNs)) || skipped;
     if (error !== '') this.#recorder.record(service, 'FailedToUpdateEndpointSlices', error);
     return error;
   }

@@ -392,4 +392,24 @@ test('From 1.35 a terminating pod that goes is a status write of its set and its
   assert.deepEqual(writes('1.35'), [...both, ...both, ...both]);
 });
 
+const slicesFailed = (bed: Bed) =>
+  bed.endpoint.calls.filter(({ object }) => {
+    const event = object as { reason?: string } | undefined;
+    return event?.reason === 'FailedToUpdateEndpointSlices';
+  }).length;
+
+test('A pod whose node is gone leaves its slice with the next sync, which fails.', () => {
+  const preload = (uids: Uids) => [service(uids, 'web', { app: 'web' })];
+  const bed = new Bed({ preload });
+  bed.to(1).apply(deployment(bed.uids, 'web', 3));
+  const [lost, other] = bed.to(5).pods;
+  const endpoints = () => bed.all<EndpointSlice>('endpointslices')[0].endpoints.length;
+  bed.delete('nodes', lost.nodeName);
+  bed.to(7);
+  assert.equal(endpoints(), 3);
+  bed.patch<Pod>('pods', other.meta.path, (p) => withPodStatus(p, { ready: false }));
+  bed.to(9);
+  assert.deepEqual([endpoints(), slicesFailed(bed)], [2, 1]);
+});
+
 test.run();
