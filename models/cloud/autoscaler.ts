@@ -66,6 +66,8 @@ interface Group {
   readonly max: number;
   /** Ordered and not ready yet, by name. */
   readonly upcoming: Map<string, { readonly zone: string; readonly dueNs: number }>;
+  /** When the nodes of its last order are overdue; Infinity: none is waited for. */
+  dueNs: number;
   /** After failed orders: until when nothing is ordered, and how many there were in a row. */
   backoffUntilNs: number;
   failures: number;
@@ -103,6 +105,7 @@ export class ClusterAutoscaler {
               min,
               max,
               upcoming: new Map(),
+              dueNs: Infinity,
               backoffUntilNs: 0,
               failures: 0,
             },
@@ -158,10 +161,22 @@ export class ClusterAutoscaler {
   *#loop(): Generator<number | Waitable, void, void> {
     for (;;) {
       yield this.#scenario.scanIntervalNs;
+      for (const group of this.#groups) this.#checkOrder(group);
       if (!this.#isHealthy()) this.#unneeded.clear();
       // RunOnce: a scan that ordered nodes ends there.
       else if (!(yield* this.#scaleUp())) yield* this.#scaleDown();
     }
+  }
+
+  /** clusterstate.go updateScaleRequests: an order has succeeded only when its nodes are there. */
+  #checkOrder(group: Group): void {
+    const { dueNs, upcoming } = group;
+    if (dueNs === Infinity) return;
+    const orderedNs = dueNs - PROVISION_NS;
+    if (![...upcoming.values()].some((node) => node.dueNs > orderedNs)) group.failures = 0;
+    else if (this.#ctx.sim.nowNs > dueNs) this.#backOff(group);
+    else return;
+    group.dueNs = Infinity;
   }
 
   #isHealthy(): boolean {
@@ -192,11 +207,11 @@ export class ClusterAutoscaler {
       this.#backOff(group);
       return false;
     }
-    group.failures = 0;
+    group.dueNs = this.#ctx.sim.nowNs + PROVISION_NS;
     for (const zone of zones) {
       const name = this.#o.machines.order(group.scenario.name, zone, this.#o.cloud.bootNs());
       if (name === '') continue;
-      group.upcoming.set(name, { zone, dueNs: this.#ctx.sim.nowNs + PROVISION_NS });
+      group.upcoming.set(name, { zone, dueNs: group.dueNs });
       this.#scaledUp.add();
     }
     this.#coolDown(this.#scenario.scaleDownDelayAfterAddNs);

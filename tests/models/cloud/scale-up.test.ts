@@ -75,11 +75,14 @@ test('a node that died is replaced though its group was at its maximum', () => {
   assert.deepEqual(nodes, ['w-0', 'w-1']);
 });
 
-test('a machine that never becomes a node is waited for 15 minutes', () => {
+test('a machine that never becomes a node is waited for 15 minutes, and its group then left alone for 5', () => {
   // Ordered at 10 s, it boots at 35 s and would register after 40 s.
   const faults = [{ at: '37s', kill: 'nodes/w' }];
-  const nodes = nodesOf({ groups: [{ name: 'w' }], create: large(1), faults, horizon: '980s' });
-  assert.deepEqual(nodes, ['w-1']);
+  const at = (horizon: string, ...names: string[]) =>
+    nodesOf({ groups: names.map((name) => ({ name })), create: large(1), faults, horizon });
+  assert.deepEqual(at('1210s', 'w'), []);
+  assert.deepEqual(at('1280s', 'w'), ['w-1']);
+  assert.deepEqual(at('980s', 'w', 'x'), ['x-0']);
 });
 
 test('a machine that is ordered does not come up in a zone that is lost meanwhile', () => {
