@@ -59,6 +59,10 @@ const BACKOFF_MAX_NS = 1800e9;
 const DELAY_AFTER_FAILURE_NS = 180e9;
 /** --max-node-provision-time: no pod waits for a node any longer. */
 const PROVISION_NS = 900e9;
+/** unschedulablePodTimeBuffer, unschedulablePodWithGpuTimeBuffer: more pods may be to come. */
+const NEW_POD_NS = 2e9;
+const NEW_GPU_POD_NS = 30e9;
+const GPU = 'nvidia.com/gpu';
 
 interface Group {
   readonly scenario: NodeGroupScenario;
@@ -163,7 +167,7 @@ export class ClusterAutoscaler {
       yield this.#scenario.scanIntervalNs;
       for (const group of this.#groups) this.#checkOrder(group);
       if (!this.#isHealthy()) this.#unneeded.clear();
-      // RunOnce: a scan that ordered nodes ends there.
+      // RunOnce: a scan that ordered nodes, or waits for more pods, ends there.
       else if (!(yield* this.#scaleUp())) yield* this.#scaleDown();
     }
   }
@@ -201,7 +205,7 @@ export class ClusterAutoscaler {
   *#scaleUp(): Generator<number | Waitable, boolean, void> {
     const plan = this.#plan();
     this.#simulation.takeBack();
-    if (plan === null) return false;
+    if (plan === null || plan === 'wait') return plan === 'wait';
     const { group, zones } = plan;
     if ((yield* this.#o.cloud.call('createInstance')) !== '') {
       this.#backOff(group);
@@ -219,7 +223,7 @@ export class ClusterAutoscaler {
   }
 
   /** The first group that would help, and the zones of the nodes to order from it. */
-  #plan(): { readonly group: Group; readonly zones: readonly string[] } | null {
+  #plan(): { readonly group: Group; readonly zones: readonly string[] } | 'wait' | null {
     const waiting = [...this.#pods.byIndex(INDEX_NODE, '')]
       .filter((pod) => this.#needsNode(pod))
       .sort(
@@ -237,6 +241,7 @@ export class ClusterAutoscaler {
     }
     // Some fit by now: nodes have come or will, and the scheduler has not tried again.
     const pending = this.#simulation.withoutRoom(waiting);
+    if (areAllNew(pending, this.#ctx.sim.nowNs)) return 'wait';
     for (const group of this.#groups) {
       const { scenario, max, backoffUntilNs } = group;
       if (this.#ctx.sim.nowNs < backoffUntilNs) continue;
@@ -301,6 +306,14 @@ export class ClusterAutoscaler {
   #coolDown(delayNs: number): void {
     this.#cooldownUntilNs = Math.max(this.#cooldownUntilNs, this.#ctx.sim.nowNs + delayNs);
   }
+}
+
+/** static_autoscaler.go allPodsAreNew; those with a GPU hold up the others too. */
+function areAllNew(pods: readonly Pod[], nowNs: number): boolean {
+  const areYounger = (some: readonly Pod[], ageNs: number) =>
+    some.length > 0 && some.every(({ meta }) => meta.createdNs + ageNs > nowNs);
+  const withGpu = pods.filter(({ spec }) => GPU in spec.requests.extended);
+  return areYounger(pods, NEW_POD_NS) || areYounger(withGpu, NEW_GPU_POD_NS);
 }
 
 function isOf(name: string, group: NodeGroupScenario): boolean {

@@ -103,4 +103,28 @@ test('a machine that was given back does not come back with its zone', () => {
   );
 });
 
+/** Nodes that are ordered by then, for pods that are created at `start`. */
+function ordered(horizon: string, start: string, create: Value) {
+  const kubernetes = {
+    nodeGroups: [{ name: 'w', cpu: 4, extended: { 'nvidia.com/gpu': 1 } }],
+    cloudControllerManager: { boot: '100s' },
+    clusterAutoscaler: { groups: [{ group: 'w', max: 9 }] },
+    load: [{ name: 'web', start, create }],
+  };
+  const ended = simulate(clusterOf(kubernetes, { horizon }));
+  const counter = ended.result.metrics.counters.find(
+    ({ name }) => name === 'cluster_autoscaler_scaled_up_nodes_total',
+  );
+  return counter?.perSegment.reduce((sum, n) => sum + n, 0) ?? 0;
+}
+
+test('nothing is ordered until the oldest pod is 2 s old, and the oldest with a GPU 30 s', () => {
+  assert.equal(ordered('15s', '7s', large(1)), 1);
+  assert.equal(ordered('15s', '9s', large(1)), 0);
+  assert.equal(ordered('25s', '9s', large(1)), 1);
+  const gpu = { replicas: 1, template: { extended: { 'nvidia.com/gpu': 1 } } };
+  assert.equal(ordered('35s', '7s', gpu), 0);
+  assert.equal(ordered('45s', '7s', gpu), 1);
+});
+
 test.run();
