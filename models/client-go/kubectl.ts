@@ -187,8 +187,7 @@ class Kubectl {
    */
   *#drain(node: string): Step {
     const { force, ignoreDaemonSets, timeoutNs } = this.#args;
-    yield* this.#cordon(node, true);
-    if (this.#outcome.failures > 0) return;
+    if (!(yield* this.#cordon(node, true))) return;
     const fieldSelector: FieldSelector = { field: 'spec.nodeName', value: node };
     const pods = yield* this.#pages({ verb: 'list', resource: 'pods', fieldSelector });
     const evicted: KubeObject[] = [];
@@ -253,9 +252,11 @@ class Kubectl {
     }
   }
 
-  *#cordon(path: string, unschedulable: boolean): Step {
+  /** Whether the node was found: to RunCordonOrUncordon a patch that fails is no error. */
+  *#cordon(path: string, unschedulable: boolean): Step<boolean> {
     const found = yield* this.#ask({ verb: 'get', resource: 'nodes', path });
-    if (found.object === null) return;
+    if (found.object === null) return false;
+    if ((found.object as Node).spec.unschedulable === unschedulable) return true; // Of nodes.
     yield* this.#patch('nodes', path, (current) => {
       const node = current as Node; // A patch of nodes gets one.
       if (node.spec.unschedulable === unschedulable) return node;
@@ -266,6 +267,7 @@ class Kubectl {
       };
       return changed;
     });
+    return true;
   }
 
   *#scale(): Step {

@@ -18,6 +18,7 @@ import {
   selectorOf,
 } from '../../../models/objects/index.ts';
 import { type FakeCluster, fakeCluster } from '../../support/fake-cluster.ts';
+import { status } from '../../support/fake-store.ts';
 
 const test = suite('kubectl');
 const S = 1e9;
@@ -268,6 +269,27 @@ test('get asks for a Table, or for JSON where it prints whole objects', () => {
   const commands = ['get po', 'get po -o wide', 'get po -o yaml', 'get po -ojson', 'describe po'];
   assert.deepEqual(commands.map(encodingOf), ['table', 'table', 'json', 'json', 'protobuf']);
   assert.equal(encodingOf('get --raw /api/v1/pods'), 'json');
+});
+
+/** A node with pods that take for ever to go. */
+function withLastingPods(unschedulable: boolean, ...names: string[]): FakeCluster {
+  const c = fakeCluster();
+  const spec = { unschedulable, taints: [], podCIDR: '', providerID: '' };
+  const node = { ...object(c, 'nodes', { name: 'n' }), spec };
+  const pods = names.map((name) => ({
+    ...pod(c, name, 'n'),
+    spec: { ...SPEC, terminationGraceNs: 3600 * S },
+  }));
+  c.store.preload([node, ...pods]);
+  return c;
+}
+
+test('a node that is cordoned is not patched again, and a drain goes on where the patch fails', () => {
+  assert.deepEqual(run(withLastingPods(true), 'cordon n').calls, ['get nodes n']);
+  assert.deepEqual(run(withLastingPods(true), 'drain m').calls, ['get nodes m']);
+  const c = withLastingPods(false);
+  c.endpoint.intercept = ({ call }) => (call.verb === 'patch' ? status(500, '') : null);
+  assert.deepEqual(run(c, 'drain n').calls, ['get nodes n', 'patch nodes n', 'list pods']);
 });
 
 test.run();
