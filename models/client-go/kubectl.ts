@@ -9,11 +9,11 @@
  *
  * Left out: discovery (cached on disk), OpenAPI downloads, printing, the watch of `-w`; events of
  * one object are a list of the namespace's events without a match, which the server scans; `apply`
- * of files that a scenario does not have.
+ * of files that a scenario does not have; a bucket for each API group (evictions have their own).
  * Sources: kubernetes/kubectl pkg/cmd (get, describe, drain, scale, rollout), cli-runtime
  * resource.Builder, client-go rest/config.go (default QPS; 50 and 300 are for discovery alone).
  */
-import type { Process, Waitable } from '../../src/core/index.ts';
+import type { Process, Simulation, Waitable } from '../../src/core/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -47,7 +47,7 @@ const BURST = 10;
 const EVICTION_RETRY_NS = 5e9;
 /** pkg/drain waitForDelete polls. */
 const POLL_NS = 1e9;
-/** Polls for a pod of a drain, evictions included, before it gives up. */
+/** Polls for an object that was deleted, before it gives up. */
 const POLLS_MAX = 3600;
 
 export const KUBECTL_USER: User = clusterAdmin('kubectl');
@@ -75,23 +75,26 @@ type Step<T = void> = Generator<number | Waitable, T, void>;
 
 /** One run of a command; `done` with its outcome. The client is dialled anew each time. */
 export function* kubectl(
+  sim: Simulation,
   client: ApiClient,
   command: readonly string[],
   done: (outcome: KubectlOutcome) => void = () => {},
 ): Process {
   const outcome: KubectlOutcome = { requests: 0, failures: 0, failed: '', bytes: 0 };
   client.restart();
-  yield* new Kubectl(client, parseKubectl(command), outcome).run();
+  yield* new Kubectl(sim, client, parseKubectl(command), outcome).run();
   client.stop();
   done(outcome);
 }
 
 class Kubectl {
+  readonly #sim: Simulation;
   readonly #client: ApiClient;
   readonly #args: KubectlArguments;
   readonly #outcome: KubectlOutcome;
 
-  constructor(client: ApiClient, args: KubectlArguments, outcome: KubectlOutcome) {
+  constructor(sim: Simulation, client: ApiClient, args: KubectlArguments, outcome: KubectlOutcome) {
+    this.#sim = sim;
     this.#client = client;
     this.#args = args;
     this.#outcome = outcome;
@@ -186,7 +189,7 @@ class Kubectl {
    * flag says what to do with them (pkg/drain/filters.go).
    */
   *#drain(node: string): Step {
-    const { force, ignoreDaemonSets, timeoutNs } = this.#args;
+    const { force, ignoreDaemonSets } = this.#args;
     if (!(yield* this.#cordon(node, true))) return;
     const fieldSelector: FieldSelector = { field: 'spec.nodeName', value: node };
     const pods = yield* this.#pages({ verb: 'list', resource: 'pods', fieldSelector });
@@ -204,24 +207,54 @@ class Kubectl {
       this.#outcome.failures++;
       return;
     }
-    let leftNs = timeoutNs;
-    const going = new Set(evicted);
-    let waiting: readonly KubeObject[] = evicted;
-    for (let i = 0; waiting.length > 0 && i < POLLS_MAX; i++) {
-      waiting = yield* this.#evict(waiting, going);
-      if (waiting.length === 0) break;
-      if (leftNs <= 0) {
-        this.#outcome.failures++;
-        return;
-      }
-      yield Math.min(leftNs, EVICTION_RETRY_NS);
-      leftNs -= EVICTION_RETRY_NS;
-    }
-    for (const pod of going) yield* this.#untilGone(pod);
+    if (yield* this.#empty(evicted)) return;
+    // deleteOrEvictPodsSimple: it tells which pods are left.
+    yield* this.#pages({ verb: 'list', resource: 'pods', fieldSelector });
   }
 
-  /** Those whose eviction was refused for now; with any other error a pod is not `going`. */
-  *#evict(pods: readonly KubeObject[], going: Set<KubeObject>): Step<readonly KubeObject[]> {
+  /** pkg/drain evictPods, whose goroutine for each pod goes in rounds here; whether all went. */
+  *#empty(pods: readonly KubeObject[]): Step<boolean> {
+    const sim = this.#sim;
+    const untilNs = sim.nowNs + this.#args.timeoutNs;
+    const going = new Set<KubeObject>();
+    const failed: KubeObject[] = [];
+    let refused = yield* this.#evict(pods, going, failed);
+    let retryNs = sim.nowNs + EVICTION_RETRY_NS;
+    while (sim.nowNs < untilNs) {
+      const roundNs = sim.nowNs;
+      if (refused.length > 0 && sim.nowNs >= retryNs) {
+        for (const pending of this.#lookFor(refused)) yield* this.#result(pending);
+        refused = yield* this.#evict(refused, going, failed);
+        retryNs = roundNs + EVICTION_RETRY_NS;
+      }
+      const polled = [...going];
+      for (const [i, pending] of this.#lookFor(polled).entries()) {
+        const found = yield* this.#result(pending);
+        if (found.object?.meta.uid !== polled[i].meta.uid) going.delete(polled[i]);
+        if (!isSuccess(found) && found.code !== 404) failed.push(polled[i]);
+      }
+      if (going.size + refused.length === 0) return failed.length === 0;
+      yield Math.max(
+        0,
+        Math.min(going.size > 0 ? roundNs + POLL_NS : retryNs, untilNs) - sim.nowNs,
+      );
+    }
+    this.#outcome.failures++;
+    return false;
+  }
+
+  #lookFor(pods: readonly KubeObject[]): PendingCall[] {
+    return pods.map(({ meta: { path } }) =>
+      this.#client.start({ verb: 'get', resource: 'pods', path }),
+    );
+  }
+
+  /** Those whose eviction was refused for now; the others are `going`, gone, or have `failed`. */
+  *#evict(
+    pods: readonly KubeObject[],
+    going: Set<KubeObject>,
+    failed: KubeObject[],
+  ): Step<KubeObject[]> {
     const { disableEviction, graceNs } = this.#args;
     const pending = pods.map(({ meta }) =>
       this.#client.start({
@@ -239,7 +272,8 @@ class Kubectl {
     for (let i = 0; i < pods.length; i++) {
       const result = yield* this.#result(pending[i]);
       if (result.code === 429) refused.push(pods[i]);
-      else if (!isSuccess(result) && result.code !== 404) going.delete(pods[i]);
+      else if (isSuccess(result)) going.add(pods[i]);
+      else if (result.code !== 404) failed.push(pods[i]);
     }
     return refused;
   }

@@ -82,7 +82,7 @@ class Commands {
     const name = `kubectl/${verb}-${node}-${sim.nowNs}`;
     const client = library.client(kubectlClient(name, loadHost, frontDoor));
     client.stop();
-    const command = kubectl(client, [verb, node, ...flags], ({ failures }) => {
+    const command = kubectl(sim, client, [verb, node, ...flags], ({ failures }) => {
       this.#world.event(verb, node, failures === 0 ? '' : `${failures} requests were refused`);
       this.#next();
     });

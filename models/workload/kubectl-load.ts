@@ -52,7 +52,7 @@ export class KubectlLoad {
     this.#startNs = sim.nowNs;
     sim.spawn(
       `load/${name}`,
-      kubectl(this.#client, command, ({ requests, failures, failed }) => {
+      kubectl(sim, this.#client, command, ({ requests, failures, failed }) => {
         const durationNs = sim.nowNs - this.#startNs;
         this.#durations.record(durationNs);
         this.#resultsOf(failed === '' ? 'ok' : failed).record(durationNs);

@@ -51,7 +51,7 @@ function run(c: FakeCluster, command: string): { calls: string[]; outcome: Kubec
   let outcome: KubectlOutcome | null = null;
   c.sim.spawn(
     'kubectl',
-    kubectl(client, command.split(' '), (o) => {
+    kubectl(c.sim, client, command.split(' '), (o) => {
       outcome = o;
     }),
   );
@@ -290,6 +290,26 @@ test('a node that is cordoned is not patched again, and a drain goes on where th
   const c = withLastingPods(false);
   c.endpoint.intercept = ({ call }) => (call.verb === 'patch' ? status(500, '') : null);
   assert.deepEqual(run(c, 'drain n').calls, ['get nodes n', 'patch nodes n', 'list pods']);
+});
+
+test('drain looks for every evicted pod each second, and for a refused one, until its timeout', () => {
+  const c = withLastingPods(true, 'a', 'b', 'c');
+  c.endpoint.intercept = ({ call }) =>
+    call.subresource === 'eviction' && call.path === 'default/c' ? status(429, '') : null;
+  const { calls } = run(c, 'drain n --force --timeout=12s');
+  const count = (what: string) => calls.filter((call) => call === what).length;
+  assert.deepEqual(
+    ['a', 'b', 'c'].map((name) => count(`get pods default/${name}`)),
+    [12, 12, 2],
+  );
+  assert.equal(count('create pods/eviction default/c'), 3);
+  // It says which are left.
+  assert.equal(calls.at(-1), 'list pods');
+});
+
+test('the timeout of a drain also ends its wait for pods that were evicted', () => {
+  const { outcome } = run(withLastingPods(true, 'a'), 'drain n --force --timeout=3s');
+  assert.deepEqual([outcome.requests, outcome.failures], [7, 1]);
 });
 
 test.run();
