@@ -19,16 +19,18 @@ export function rollingRestart(
   let index = 0;
   let looks = 0;
   let wasDown = false;
+  let life = 0;
   const look = () => {
     const target = targets[index];
     const ready = isReady(target, world);
-    wasDown ||= !ready;
+    wasDown ||= !ready || lifeOf(target) !== life;
     looks++;
     if ((wasDown && ready) || looks >= LOOKS_MAX) next();
     else world.after(LOOK_NS, look);
   };
   const begin = () => {
     looks = 0;
+    life = lifeOf(targets[index]);
     restart(targets[index], graceful, world);
     wasDown = !isReady(targets[index], world);
     world.after(LOOK_NS, look);
@@ -40,10 +42,15 @@ export function rollingRestart(
   if (targets.length > 0) begin();
 }
 
+/** A leader of etcd hands over first, and may then be down and back between two looks. */
+function lifeOf(target: Target): number {
+  return target.kind === 'member' ? target.member.process.incarnation : 0;
+}
+
 function isReady(target: Target, world: FaultWorld): boolean {
   switch (target.kind) {
     case 'member':
-      return target.member.isListening;
+      return target.member.isReady;
     case 'apiServer':
       return target.server.isReady;
     case 'component':

@@ -163,6 +163,15 @@ test('an API server restart that rolls waits for each to be ready', () => {
   );
 });
 
+test('an etcd restart that rolls goes on after a leader that was back between two looks', () => {
+  const ended = run([{ at: '5s', restart: 'etcd/all', rolling: true }], '15s');
+  assert.deepEqual(story(ended, 'killed'), [
+    '5 killed etcd/0',
+    '6 killed etcd/1',
+    '7 killed etcd/2',
+  ]);
+});
+
 test('nodes reboot one after the other where the restart rolls', () => {
   const ended = run([{ at: '5s', restart: 'nodes/worker', rolling: true }], '230s');
   const names = story(ended, 'nodeCrash', 'nodeBoot').map((row) => row.replace(/^\d+ /, ''));
