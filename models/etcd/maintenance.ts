@@ -1,8 +1,9 @@
 /**
  * What takes the backend away from requests: compaction, defragmentation, snapshots.
  *
- * Compaction removes superseded revisions in batches of 1000, each inside the lock and followed by
- * a forced commit, with 10 ms between (etcd mvcc/kvstore_compaction.go, 3.4+). Defragmentation
+ * Compaction walks all revisions up to its own, live ones too, and removes the superseded: batches
+ * of 1000, each inside the lock and followed by a forced commit, with 10 ms between (etcd
+ * mvcc/kvstore_compaction.go `scheduleCompaction`). Here all batches remove alike. Defragmentation
  * copies what is in use while it holds every lock (backend.go `defrag`). A snapshot commits, then
  * reads in a transaction of its own that pins pages (maintenance.go, snapshot_merge.go).
  */
@@ -33,8 +34,9 @@ export interface MaintenanceLinks {
 }
 
 interface Compaction {
-  readonly revision: number;
+  /** Of those that it walks; the share of them that goes, and the bytes freed for each. */
   revisionsLeft: number;
+  readonly removedShare: number;
   readonly bytesPerRevision: number;
 }
 
@@ -44,6 +46,7 @@ export class Maintenance {
   readonly #links: MaintenanceLinks;
   sendingSnapshots = 0;
   #compactions: Compaction[] = [];
+  #compactedTo = 0;
   #compactionSleeping = false;
   #defrag: (() => void) | null = null;
   #installing = -1;
@@ -85,6 +88,7 @@ export class Maintenance {
   reset(): void {
     this.sendingSnapshots = 0;
     this.#compactions = [];
+    this.#compactedTo = 0;
     this.#compactionSleeping = false;
     this.#defrag = null;
     this.#installing = -1;
@@ -106,13 +110,16 @@ export class Maintenance {
 
   compact(revision: number): void {
     const { keys, contents, sim } = this.#shared;
+    // kvstore.go `updateCompactRev`: "required revision has been compacted".
+    if (revision <= this.#compactedTo) return;
+    this.#compactedTo = revision;
     const plan: CompactionPlan = keys.compactOnce(revision);
     contents.onCompacted(keys.compactRevision, sim.nowNs);
-    if (plan.revisions <= 0) return;
+    if (plan.walked <= 0) return;
     this.#compactions.push({
-      revision,
-      revisionsLeft: plan.revisions,
-      bytesPerRevision: plan.fileBytes / plan.revisions,
+      revisionsLeft: plan.walked,
+      removedShare: plan.revisions / plan.walked,
+      bytesPerRevision: plan.fileBytes / plan.walked,
     });
     this.#tryCompact();
   }
@@ -123,10 +130,12 @@ export class Maintenance {
     const { constants, sim } = this.#shared;
     const { backend, process } = this.#member;
     const batch = Math.min(COMPACT_BATCH, job.revisionsLeft);
-    const work = batch * constants.get('etcd.compactRevisionNs');
+    const removed = Math.round(batch * job.removedShare);
+    const work = removed * constants.get('etcd.compactRevisionNs');
     backend.hold('compaction', work, 0, () => {
       job.revisionsLeft -= batch;
-      backend.write(batch, 0);
+      // A forced commit writes the consistent index at least (batch_tx.go `unsafeCommit`).
+      backend.write(Math.max(1, removed), 0);
       if (job.revisionsLeft <= 0) this.#compactions.shift();
       this.#compactionSleeping = true;
       backend.commitNow(() => {

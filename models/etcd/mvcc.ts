@@ -17,6 +17,8 @@ export interface CompactionPlan {
   /** Revisions that a compaction up to here removes, and their bytes in the file. */
   readonly revisions: number;
   readonly fileBytes: number;
+  /** All revisions up to here, those that stay too: it looks at each. */
+  readonly walked: number;
 }
 
 /** A key space as a snapshot of the store keeps it. */
@@ -185,11 +187,14 @@ export class KeySpace {
     const upTo = Math.min(revision, this.revision);
     let i = this.#curveRevision.length - 1;
     while (i >= 0 && this.#curveRevision[i] > upTo) i--;
+    // Each later revision is taken to be of one key.
+    const walked = Math.max(0, this.revisions - (this.revision - upTo));
     if (upTo >= this.revision) {
-      return { revisions: this.#supersededCount, fileBytes: this.#supersededBytes };
+      return { revisions: this.#supersededCount, fileBytes: this.#supersededBytes, walked };
     }
-    if (i < 0) return { revisions: 0, fileBytes: 0 };
-    return { revisions: this.#curveCount[i], fileBytes: this.#curveBytes[i] };
+    if (i < 0) return { revisions: 0, fileBytes: 0, walked };
+    const revisions = this.#curveCount[i];
+    return { revisions, fileBytes: this.#curveBytes[i], walked: Math.max(walked, revisions) };
   }
 
   /** Takes the planned revisions out of the counts. */

@@ -139,6 +139,26 @@ test('A compaction goes in batches of 1000 revisions with 10 ms between.', () =>
   assert.equal(bed.member(0).backend.fileBytes, before);
 });
 
+// As a real 3.6.4: 30,000 keys without an old revision take 31 batches, 32 commits and 0.41 s.
+test('A compaction walks the live revisions too, and none where its revision is compacted.', () => {
+  const etcd = { preloadKeys: 9500, preloadKeyBytes: 8, preloadValueBytes: 256 };
+  const bed = open({ ...one, etcd, workload: [], horizon: 10_000 });
+  const { backend } = bed.member(0);
+  bed.to(4000);
+  bed.etcd.compact(0);
+  const starts: number[] = [];
+  while (starts.length < 10) {
+    bed.until(() => backend.locked, 'a batch');
+    starts.push(bed.now());
+    bed.until(() => !backend.locked, 'its commit');
+  }
+  assert.equal(Math.round(starts[9] - starts[0]), 9 * 30);
+  bed.to(6000);
+  bed.etcd.compact(0);
+  assert.equal(bed.end().counter('wavetank_etcd_backend_commits_total'), 10);
+  assert.equal(backend.freeBytes, 0);
+});
+
 // 500 puts a second on 10 keys; each second a client compacts what is older: never more than
 // about 500 superseded revisions, and the file stops growing.
 test('Clients that compact keep the file from growing.', () => {
