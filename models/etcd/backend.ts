@@ -249,7 +249,7 @@ export class Backend {
     }
   }
 
-  /** After a defragmentation or an installed snapshot the file is as large as what lives in it. */
+  /** Another file, without free pages, takes the place of this one. */
   replaceFile(bytes: number): void {
     this.fileBytes = Math.max(64 * 1024, bytes);
     this.freeBytes = 0;

@@ -164,7 +164,7 @@ export class EtcdCluster {
   #memberLinks(): MemberLinks {
     return {
       sendPeer: (from, message) => this.#peers.send(from, message),
-      sendSnapshot: (from, message, bytes) => this.#peers.sendSnapshot(from, message, bytes),
+      sendSnapshot: (from, message, file) => this.#peers.sendSnapshot(from, message, file),
       sendResponse: (from, slot, generation) => this.#respond(from, slot, generation),
       onLeaderSeen: (from, lead) => this.#onLeaderSeen(from, lead),
       onExit: (from) => this.exit(from),

@@ -28,9 +28,15 @@ const RELEASE_AFTER_SNAPSHOT_NS = 30e9;
 const SNAPSHOT_SYNCS = 2;
 const SNAPSHOT_FILE_BYTES = 4096;
 
+/** bbolt's file as it is, free pages included (backend.go `Snapshot`, bbolt tx.go `WriteTo`). */
+export interface SnapshotFile {
+  readonly bytes: number;
+  readonly freeBytes: number;
+}
+
 export interface MaintenanceLinks {
   /** Puts the file on the wire; `onSent` tells how it ended. */
-  sendSnapshot(message: Message, bytes: number): void;
+  sendSnapshot(message: Message, file: SnapshotFile): void;
 }
 
 interface Compaction {
@@ -45,6 +51,8 @@ export class Maintenance {
   readonly #member: EtcdMember;
   readonly #links: MaintenanceLinks;
   sendingSnapshots = 0;
+  /** The last file that a leader sent here. */
+  received: SnapshotFile = { bytes: 0, freeBytes: 0 };
   #compactions: Compaction[] = [];
   #compactedTo = 0;
   #compactionSleeping = false;
@@ -222,11 +230,15 @@ export class Maintenance {
   /** A follower needs entries that are compacted: the whole file goes to it. */
   send(message: Message): void {
     const startNs = this.#shared.sim.nowNs;
-    const bytes = this.#member.backend.fileBytes;
+    const { backend } = this.#member;
+    let { freeBytes } = backend;
+    // The receiver ends the compactions that are under way (kvstore.go `restore`); here at once.
+    for (const job of this.#compactions) freeBytes += job.revisionsLeft * job.bytesPerRevision;
+    const file = { bytes: backend.fileBytes, freeBytes };
     this.sendingSnapshots++;
     this.#read(() => {
       this.#sendTally.record(this.#shared.sim.nowNs - startNs);
-      this.#links.sendSnapshot(message, bytes);
+      this.#links.sendSnapshot(message, file);
     });
   }
 
@@ -248,7 +260,7 @@ export class Maintenance {
   /** Raft accepted a snapshot: the store is opened anew; nothing is applied meanwhile. */
   installSnapshot(index: number): void {
     const { constants } = this.#shared;
-    const bytes = this.#shared.keys.revisionBytes;
+    const { bytes } = this.received;
     this.#installing = index;
     const work = (bytes * 1e9) / constants.get('etcd.bootReadBytesPerSecond');
     this.#member.applier.suspend(index);
@@ -277,7 +289,9 @@ export class Maintenance {
     this.#installing = -1;
     const { applier, backend } = this.#member;
     this.#member.watches.restore(index);
-    backend.replaceFile(this.#shared.keys.revisionBytes);
+    this.#compactions = [];
+    backend.replaceFile(this.received.bytes);
+    backend.free(this.received.freeBytes);
     applier.resume(index);
   }
 }

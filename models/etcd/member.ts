@@ -16,7 +16,7 @@ import { Inbox } from './inbox.ts';
 import { LeaderView } from './leader-view.ts';
 import { Lessor } from './lessor.ts';
 import { LogKeeper } from './log-keeper.ts';
-import { Maintenance } from './maintenance.ts';
+import { Maintenance, type SnapshotFile } from './maintenance.ts';
 import { EtcdProcess } from './process.ts';
 import {
   EMPTY_ENTRY,
@@ -53,7 +53,7 @@ export interface MemberLinks {
   member(index: number): EtcdMember;
   /** HTTP to a peer; false where it cannot be reached. */
   http(from: number, to: number, bytes: number, type: number, a: number, b: number): boolean;
-  sendSnapshot(from: number, message: Message, bytes: number): void;
+  sendSnapshot(from: number, message: Message, file: SnapshotFile): void;
   /** Other members whose process listens. */
   activePeers(member: number): number;
   /** It serves again after a start. */
@@ -147,7 +147,7 @@ export class EtcdMember {
       links.sendResponse(index, slot, generation),
     );
     this.maintenance = new Maintenance(shared, this, {
-      sendSnapshot: (message, bytes) => links.sendSnapshot(index, message, bytes),
+      sendSnapshot: (message, file) => links.sendSnapshot(index, message, file),
     });
     this.#logKeeper = new LogKeeper(shared, this);
     this.lessor = new Lessor(shared, this);

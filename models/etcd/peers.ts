@@ -8,6 +8,7 @@
  */
 
 import type { Connection } from '../network/index.ts';
+import type { SnapshotFile } from './maintenance.ts';
 import type { EtcdMember } from './member.ts';
 import type { Message, MessagePool } from './raft/index.ts';
 import { type EtcdShared, shakesHands } from './shared.ts';
@@ -38,6 +39,8 @@ export class Peers {
   readonly #redialType: number;
   /** By the slot of the snapshot's message. */
   readonly #transfers = new Map<number, Transfer>();
+  /** The same way; a file may arrive after its sender has given it up. */
+  readonly #files: SnapshotFile[] = [];
   readonly #arriveType: number;
   readonly #storedType: number;
 
@@ -83,19 +86,20 @@ export class Peers {
   }
 
   /** Raft hears of it when the receiver has answered (rafthttp snapshot_sender.go `send`). */
-  sendSnapshot(from: number, message: Message, bytes: number): void {
+  sendSnapshot(from: number, message: Message, file: SnapshotFile): void {
     const { slot } = message;
     const to = message.to - 1;
     const { incarnation } = this.#members[from].process;
     this.#transfers.set(slot, { from, to, incarnation });
+    this.#files[slot] = file;
     const connection = this.#between(from, to)[Stream.snapshot];
-    if (!connection.send(bytes, this.#arriveType, slot, 0)) this.#drop(slot);
+    if (!connection.send(file.bytes, this.#arriveType, slot, 0)) this.#drop(slot);
   }
 
   /** The file goes to the disk before the receiver's raft hears of it. */
   #onArrive(slot: number): void {
     const { isListening, process, walDisk } = this.#members[this.#pool.get(slot).to - 1];
-    const bytes = this.#shared.keys.revisionBytes;
+    const { bytes } = this.#files[slot];
     if (!isListening || !walDisk.fsync(bytes, this.#storedType, slot, process.incarnation))
       this.#drop(slot);
   }
@@ -105,6 +109,7 @@ export class Peers {
     if (!member.process.isCurrent(incarnation)) this.#drop(slot);
     else if (!member.process.deferWhilePaused(this.#storedType, slot)) {
       this.#endTransfer(slot, true);
+      member.maintenance.received = this.#files[slot];
       member.stepReceived(slot);
     }
   }

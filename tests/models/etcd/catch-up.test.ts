@@ -91,6 +91,24 @@ test('A snapshot takes the time of its bytes.', () => {
   assertConverged(bed);
 });
 
+test('A member that is sent a snapshot has the file of the leader, with its free pages.', () => {
+  const bed = open({ version: '3.6', workload: [puts(6000)], horizon: 60_000 });
+  bed.to(900);
+  bed.etcd.kill(2, false);
+  bed.to(5000);
+  const { backend } = bed.leader();
+  backend.grow(100e6);
+  backend.free(100e6);
+  bed.etcd.boot(2);
+  bed.until(() => bed.member(2).raft.log.offset > 5000, 'raft took the snapshot');
+  const takenAt = bed.now();
+  bed.until(() => bed.member(2).applier.appliedIndex > 5000, 'installed');
+  // Opened at 1 GB/s, as at a start.
+  near(bed.now() - takenAt, backend.fileBytes / 1e6, 0.05);
+  assert.equal(bed.member(2).backend.fileBytes, backend.fileBytes);
+  assert.equal(bed.member(2).backend.freeBytes, 100e6);
+});
+
 // 4.5 s at 1500/s are 6750 entries. While the file is installed more entries are handed over;
 // they must be applied although the load stops right then. And what was waiting for the store,
 // here behind a defragmentation of 4 s, is not in the log any more.
