@@ -19,6 +19,7 @@ const APPLY_GAP_MAX = 5000;
 const LEASE_BYTES = 8;
 /** storage/quota.go: what a put is taken to cost on top of its key and value. */
 const QUOTA_OVERHEAD_BYTES = 256;
+const ALARM_ENTRY_BYTES = 64;
 
 export class Admission {
   readonly #shared: EtcdShared;
@@ -31,7 +32,6 @@ export class Admission {
   /** Requests that wait for a leader, and reads that wait for the store's lock. */
   readonly #leaderless = new SlotQueue();
   readonly #blockedReads = new SlotQueue();
-  #alarmProposed = false;
   readonly #requestNs: number;
   readonly #stackNs: number;
   readonly #responseNs: number;
@@ -117,7 +117,8 @@ export class Admission {
     if (!requests.isCurrent(slot, generation) || !Number.isNaN(requests.responded[slot])) return;
     requests.outcome[slot] = outcome;
     requests.responded[slot] = this.#shared.sim.nowNs;
-    if (outcome !== Outcome.ok && outcome !== Outcome.notFound) this.#failed.add();
+    if (outcome !== Outcome.ok && outcome !== Outcome.notFound && outcome !== Outcome.noSpace)
+      this.#failed.add();
     this.forget(slot);
     this.#execute(this.#responseNs, this.#respondType, slot, generation);
   }
@@ -188,7 +189,6 @@ export class Admission {
   reset(): void {
     this.#leaderless.clear();
     this.#blockedReads.clear();
-    this.#alarmProposed = false;
     this.#countPending(0);
   }
 
@@ -225,29 +225,33 @@ export class Admission {
   }
 
   #admitWrite(slot: number, generation: number): void {
-    const { requests, scenario, keys } = this.#shared;
+    const { requests, scenario } = this.#shared;
     if (this.#member.applyGap > APPLY_GAP_MAX) {
-      this.respond(slot, generation, Outcome.tooManyRequests);
+      this.#refuse(slot, generation, Outcome.tooManyRequests);
       return;
     }
-    const bytes = requests.keyBytes[slot] + requests.valueBytes[slot];
-    if (bytes > scenario.maxRequestBytes) {
+    if (requests.keyBytes[slot] + requests.valueBytes[slot] > scenario.maxRequestBytes) {
       this.respond(slot, generation, Outcome.tooLarge);
       return;
     }
+    this.#propose(slot, generation);
+  }
+
+  /**
+   * api/v3rpc/quota.go `check`: in place of each write that does not fit an alarm is proposed. The
+   * write is refused when that has ended, in whatever way.
+   */
+  #isOverQuota(slot: number): boolean {
+    const { requests, scenario } = this.#shared;
+    const cost = requests.keyBytes[slot] + requests.valueBytes[slot] + QUOTA_OVERHEAD_BYTES;
+    if (this.#member.backend.fileBytes + cost <= scenario.quotaBackendBytes) return false;
     const op = requests.op[slot];
     const deletes = requests.expected[slot] !== NO_COMPARE && requests.value[slot] === null;
-    const grows = op === Op.put || (op === Op.txn && !deletes) || op === Op.leaseGrant;
-    const cost = bytes + QUOTA_OVERHEAD_BYTES;
-    if (
-      grows &&
-      (keys.alarmNoSpace || this.#member.backend.fileBytes + cost > scenario.quotaBackendBytes)
-    ) {
-      this.#raiseAlarm();
-      this.respond(slot, generation, Outcome.noSpace);
-      return;
-    }
-    this.#propose(slot, generation);
+    return op === Op.put || (op === Op.txn && !deletes) || op === Op.leaseGrant;
+  }
+
+  #refuse(slot: number, generation: number, outcome: OutcomeCode): void {
+    this.respond(slot, generation, this.#isOverQuota(slot) ? Outcome.noSpace : outcome);
   }
 
   #propose(slot: number, generation: number): void {
@@ -262,11 +266,16 @@ export class Admission {
       this.#leaderless.push(slot, generation);
       return;
     }
-    const id = this.#createProposal(slot, generation);
-    const entryBytes = walEntryBytes(requests.keyBytes[slot], requests.valueBytes[slot]);
+    const isAlarm = this.#isOverQuota(slot);
+    const id = isAlarm
+      ? this.#createAwaited(Kind.alarm, slot, generation)
+      : this.#createProposal(slot, generation);
+    const entryBytes = isAlarm
+      ? ALARM_ENTRY_BYTES
+      : walEntryBytes(requests.keyBytes[slot], requests.valueBytes[slot]);
     const result = raft.propose(id, entryBytes * requests.copies[slot]);
     if (result === 'noLeader') this.#leaderless.push(slot, generation);
-    else if (result === 'dropped') this.respond(slot, generation, Outcome.noLeader);
+    else if (result === 'dropped') this.#refuse(slot, generation, Outcome.noLeader);
     else {
       requests.waitsIn[slot] = this.#member.process.incarnation;
       this.#countPending(this.#pendingCount + requests.copies[slot]);
@@ -274,15 +283,23 @@ export class Admission {
     }
   }
 
-  #createProposal(slot: number, generation: number): number {
-    const { requests, proposals } = this.#shared;
-    const compares = requests.op[slot] === Op.txn && requests.expected[slot] !== NO_COMPARE;
-    const kind = compares ? comparingKind(requests.value[slot]) : kindOf(requests.op[slot]);
+  /** A proposal whose result this request waits for. */
+  #createAwaited(kind: KindCode, slot: number, generation: number): number {
+    const { proposals } = this.#shared;
     const id = proposals.create(kind, this.#member.index);
     const row = proposals.row(id);
     proposals.request[row] = slot;
     proposals.generation[row] = generation;
     proposals.incarnation[row] = this.#member.process.incarnation;
+    return id;
+  }
+
+  #createProposal(slot: number, generation: number): number {
+    const { requests, proposals } = this.#shared;
+    const compares = requests.op[slot] === Op.txn && requests.expected[slot] !== NO_COMPARE;
+    const kind = compares ? comparingKind(requests.value[slot]) : kindOf(requests.op[slot]);
+    const id = this.#createAwaited(kind, slot, generation);
+    const row = proposals.row(id);
     proposals.key[row] = requests.key[slot];
     proposals.keyBytes[row] = requests.keyBytes[slot];
     proposals.valueBytes[row] = requests.valueBytes[slot];
@@ -302,23 +319,6 @@ export class Admission {
       proposals.value[row] = requests.value[slot];
     }
     return id;
-  }
-
-  /** The first refused write proposes the alarm; every member then refuses at apply. */
-  #raiseAlarm(): void {
-    const { proposals, keys } = this.#shared;
-    const { raft } = this.#member;
-    if (keys.alarmNoSpace || this.#alarmProposed || raft.lead === 0) return;
-    this.#alarmProposed = true;
-    const id = proposals.create(Kind.alarm, this.#member.index);
-    proposals.count[proposals.row(id)] = 1;
-    raft.propose(id, 64);
-    this.#member.kick();
-  }
-
-  /** The operator disarmed the alarm: it may be raised again. */
-  onDisarmed(): void {
-    this.#alarmProposed = false;
   }
 
   /** An expired lease: the leader proposes its revoke. Null where no leader is known. */
@@ -350,7 +350,7 @@ export class Admission {
   }
 
   #onTimeout(slot: number, generation: number): void {
-    this.respond(slot, generation, Outcome.serverTimeout);
+    this.#refuse(slot, generation, Outcome.serverTimeout);
   }
 }
 

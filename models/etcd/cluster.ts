@@ -417,7 +417,6 @@ export class EtcdCluster {
   }
 
   disarm(): void {
-    for (const member of this.members) member.admission.onDisarmed();
     this.#proposeAdmin(Kind.alarm, 0);
   }
 

@@ -30,7 +30,9 @@ export function evaluate(shared: EtcdShared, row: number, index: number): void {
       result = remove(shared, row, index);
       break;
     case Kind.compareAndPut:
-      result = holds(shared, row) ? putValue(shared, row, index) : Result.compareFailed;
+      // apply.go `applierV3Capped.Txn` refuses before it compares.
+      if (keys.alarmNoSpace) result = Result.noSpace;
+      else result = holds(shared, row) ? putValue(shared, row, index) : Result.compareFailed;
       break;
     case Kind.compareAndDelete:
       result = holds(shared, row) ? removeValue(shared, row, index) : Result.compareFailed;
@@ -45,6 +47,8 @@ export function evaluate(shared: EtcdShared, row: number, index: number): void {
       keys.alarmNoSpace = proposals.count[row] > 0;
       if (keys.alarmNoSpace && Number.isNaN(keys.outOfSpaceNs))
         keys.outOfSpaceNs = shared.sim.nowNs;
+      // Who waits for an alarm is the write that did not fit.
+      if (keys.alarmNoSpace) result = Result.noSpace;
       break;
     default:
       break;
@@ -77,7 +81,6 @@ function holds({ proposals, contents }: EtcdShared, row: number): boolean {
 
 function putValue(shared: EtcdShared, row: number, index: number): number {
   const { proposals, keys, leases, contents } = shared;
-  if (keys.alarmNoSpace) return Result.noSpace;
   const key = proposals.key[row];
   const keyBytes = proposals.keyBytes[row];
   const valueBytes = proposals.valueBytes[row];

@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { WorkloadScenario } from '../../../src/scenario/types.ts';
-import { fault, MS, S, workload } from '../../support/scenario.ts';
+import { fault, freeCpu, MS, S, workload } from '../../support/scenario.ts';
 import { type Bed, open } from './bed.ts';
 
 const test = suite('etcd/quota');
@@ -72,6 +72,39 @@ test('The first write that does not fit raises the alarm for all members.', () =
   assert.equal(bed.etcd.shared.keys.alarmNoSpace, false);
   bed.until(() => bed.etcd.shared.keys.alarmNoSpace, 'the alarm');
   assert.ok(bed.now() < 3100, `${bed.now()}`);
+});
+
+// As a real 3.6.4: 20 refused puts are 20 entries more, and no failed proposals.
+test('Each refused write waits for an entry of the log, with or without room in the file.', () => {
+  for (const hasRoom of [false, true]) {
+    const bed = open({
+      members: 1,
+      fsync: 5,
+      constants: freeCpu,
+      etcd: { quotaBackendBytes: QUOTA },
+      workload: [workload({ ...slow, stopNs: 4 * S + 1 })],
+      faults: [fault(2000, { kind: 'fillQuota', toFraction: hasRoom ? 0.5 : 1 })],
+      horizon: 6000,
+    });
+    bed.to(2500);
+    bed.etcd.shared.keys.alarmNoSpace = hasRoom;
+    const before = bed.leader().raft.committed;
+    const o = bed.end();
+    assert.deepEqual(o.outcomes(), { noSpace: 20 });
+    assert.equal(bed.leader().raft.committed - before, 20);
+    assert.equal(o.counter('etcd_server_proposals_failed_total'), 0);
+  }
+});
+
+// quota.go `check` does not look at what became of its alarm.
+test('A full member without a quorum refuses a write when the alarm has timed out.', () => {
+  const bed = full([workload({ ...slow, target: 'etcd/0', timeoutNs: 8 * S, stopNs: 4 * S + 1 })]);
+  bed.to(2900);
+  for (const index of [1, 2]) bed.etcd.kill(index, false);
+  const { requests } = bed.etcd.shared;
+  bed.until(() => requests.responded.some((ns) => ns > 0), 'an answer');
+  assert.equal(Math.round(bed.now()), 3051 + 7000);
+  assert.deepEqual(bed.end().outcomes(), { noSpace: 20 });
 });
 
 test('Disarmed without more room the alarm comes back with the next write.', () => {
