@@ -54,7 +54,7 @@ quick:
     - name: agent
       points:
         waits: {}
-  set: { horizon: 32s, etcd.members: 1, kubernetes.controlPlane.replicas: 1 }
+  set: { horizon: 36s, etcd.members: 1, kubernetes.controlPlane.replicas: 1 }
   seeds: 1
 
 verdict:

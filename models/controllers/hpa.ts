@@ -36,6 +36,8 @@ import { listerNs } from './walks.ts';
 
 /** --horizontal-pod-autoscaler-cpu-initialization-period. */
 const CPU_INITIALIZATION_NS = 300e9;
+/** --horizontal-pod-autoscaler-initial-readiness-delay. */
+const INITIAL_READINESS_NS = 30e9;
 /** metrics-server's --metric-resolution as it is deployed: a sample is over so long. */
 const METRICS_WINDOW_NS = 15e9;
 /** calculateScaleUpLimit, where nothing is said of behaviour. */
@@ -277,8 +279,9 @@ function isUnready(pod: Pod, nowNs: number): boolean {
     // Its sample must be all of the time since it became ready.
     return !pod.status.ready || lastSampleNs(nowNs) < pod.status.readySinceNs + METRICS_WINDOW_NS;
   }
-  // Later only one that has never been ready.
-  return !pod.status.ready && Number.isNaN(pod.status.readySinceNs);
+  // Later only one that has never been ready, or not for long (replica_calculator.go `groupPods`).
+  const { ready, readySinceNs, startNs } = pod.status;
+  return !ready && !(readySinceNs >= startNs + INITIAL_READINESS_NS);
 }
 
 function lastSampleNs(nowNs: number): number {

@@ -224,7 +224,7 @@ export class NodeLifecycleController implements Controller {
     let allWell = true;
     for (const pod of pods) {
       if (!pod.status.ready) continue;
-      const next = withPodStatus(pod, { ready: false });
+      const next = withPodStatus(pod, { ready: false, readySinceNs: this.#env.sim.nowNs });
       const error = yield* perform(this.#client, statusCall(next, pod));
       if (error === '') this.#recorder.record(pod, 'NodeNotReady');
       else if (error !== 'NotFound') allWell = false;

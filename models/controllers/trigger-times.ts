@@ -4,7 +4,6 @@
  *
  * Follows kubernetes/staging/src/k8s.io/endpointslice/trigger_time_tracker.go:
  * the earliest of the readiness transitions that are newer than what was known of their pods.
- * Left out: when a pod stopped being ready is not in its status here; then nobody knows.
  */
 import type { Pod } from '../objects/index.ts';
 

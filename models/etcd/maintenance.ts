@@ -95,6 +95,7 @@ export class Maintenance {
 
   reset(): void {
     this.sendingSnapshots = 0;
+    if (this.#compactions.length > 0) this.#member.backend.free(this.#bytesToFree);
     this.#compactions = [];
     this.#compactedTo = 0;
     this.#compactionSleeping = false;
@@ -130,6 +131,14 @@ export class Maintenance {
       bytesPerRevision: plan.fileBytes / plan.walked,
     });
     this.#tryCompact();
+  }
+
+  /** By compactions under way, which a start ends (kvstore.go `restore`): here at once. */
+  get #bytesToFree(): number {
+    return this.#compactions.reduce(
+      (sum, job) => sum + job.revisionsLeft * job.bytesPerRevision,
+      0,
+    );
   }
 
   #tryCompact(): void {
@@ -231,10 +240,7 @@ export class Maintenance {
   send(message: Message): void {
     const startNs = this.#shared.sim.nowNs;
     const { backend } = this.#member;
-    let { freeBytes } = backend;
-    // The receiver ends the compactions that are under way (kvstore.go `restore`); here at once.
-    for (const job of this.#compactions) freeBytes += job.revisionsLeft * job.bytesPerRevision;
-    const file = { bytes: backend.fileBytes, freeBytes };
+    const file = { bytes: backend.fileBytes, freeBytes: backend.freeBytes + this.#bytesToFree };
     this.sendingSnapshots++;
     this.#read(() => {
       this.#sendTally.record(this.#shared.sim.nowNs - startNs);

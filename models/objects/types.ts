@@ -229,7 +229,7 @@ export interface PodStatus {
   /** Condition PodScheduled: '' unknown yet, 'True', or the reason why not. */
   readonly scheduled: '' | 'True' | 'Unschedulable' | 'SchedulingGated';
   readonly ready: boolean;
-  /** Condition Ready was last false until then; NaN never ready. */
+  /** lastTransitionTime of the condition Ready, either way; NaN while it has never been ready. */
   readonly readySinceNs: number;
   readonly hasIP: boolean;
   /** When the kubelet accepted it; NaN before. */

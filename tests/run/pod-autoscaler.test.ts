@@ -97,7 +97,7 @@ test('a pod that has never been ready is not believed, however old it is', () =>
 
 // (4 x 50m + 500m) / 50m = 14.
 test('an old pod that was ready once counts with what it uses', () => {
-  const once = pod({ status: { ready: false } });
+  const once = pod({ status: { ready: false, readySinceNs: 500 * S } });
   assert.equal(
     wanted([...ready(4), once], (one) => (one === once ? 500 : 50)),
     14,
@@ -114,6 +114,14 @@ test('pods of lost nodes and in a crash loop have no metrics, and keep it from s
       10,
     );
   }
+});
+
+test('an old pod that stopped being ready within 30 s of its start is not believed', () => {
+  const wantedWith = (readySinceNs: number) => {
+    const brief = pod({ status: { ready: false, startNs: 0, readySinceNs } });
+    return wanted([...ready(4), brief], (one) => (one === brief ? 500 : 50));
+  };
+  assert.deepEqual([wantedWith(29 * S), wantedWith(30 * S)], [5, 14]);
 });
 
 test('a pod that was started again has metrics before it is ready', () => {

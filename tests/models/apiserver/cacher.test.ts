@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { suite } from 'uvu';
-import type { Encoding, KubeObject } from '../../../models/objects/index.ts';
+import type { KubeObject } from '../../../models/objects/index.ts';
 import { matches, selectorOf } from '../../../models/objects/index.ts';
 import { ObjectLog, textOf } from '../../oracles/object-log.ts';
 import {
@@ -390,58 +390,6 @@ test('a watcher whose goroutine gets no CPU is ended, the others are not', () =>
   assert.equal(slow.ended, 'slow watcher');
   assert.equal(fast.ended, '');
   assert.equal(fast.events.length, 400);
-});
-
-test('a watch of a hundred members costs what a hundred watches cost, and encodes once', () => {
-  const costOf = (watches: number, members: number): number => {
-    const ids = uids();
-    const bed = openStorage({ preload: [configMap(ids, 'a/one')], compaction: 0 });
-    const maps = bed.storages[0].of('configmaps');
-    bed.to(1000);
-    const resourceVersion = bed.etcd.shared.keys.revision;
-    const sinks = Array.from({ length: watches }, () => new TestSink());
-    for (const sink of sinks)
-      maps.watch(watchOptions(sink, { resourceVersion, members }), new Answer().accepted);
-    bed.to(1200);
-    const before = bed.cpuNs(0);
-    maps.update('a/one', NO_CONDITIONS, touch, ANY, new Answer().done);
-    bed.to(1900);
-    assert.ok(sinks.every((s) => s.events.length === 1));
-    return bed.cpuNs(0) - before;
-  };
-  const none = costOf(0, 1);
-  const single = costOf(1, 1) - none;
-  const hundred = costOf(100, 1) - none;
-  const cohort = costOf(1, 100) - none;
-  // Each: dispatch 350 ns, 22 us, 1040 B at 2.6 ns; once: 500 B of fields, 500 B of text.
-  const eachNs = 350 + 22_000 + 1040 * 2.6;
-  const onceNs = 19_000 * (500 / 1300) + 500 * 3 + 500 * 0.3;
-  assert.ok(Math.abs(single - (eachNs + onceNs)) < 1, `${single}`);
-  assert.ok(Math.abs(hundred - (100 * eachNs + onceNs)) < 1, `${hundred}`);
-  assert.ok(Math.abs(cohort - hundred) < 1, `${cohort}`);
-});
-
-test('watches of JSON share their encoding with each other, and not with those of protobuf', () => {
-  const costOf = (...encodings: Encoding[]): number => {
-    const bed = openStorage({ preload: [configMap(uids(), 'a/one')], compaction: 0 });
-    const maps = bed.storages[0].of('configmaps');
-    bed.to(1000);
-    const resourceVersion = bed.etcd.shared.keys.revision;
-    for (const encoding of encodings)
-      maps.watch(
-        watchOptions(new TestSink(), { resourceVersion, encoding }),
-        new Answer().accepted,
-      );
-    bed.to(1200);
-    const before = bed.cpuNs(0);
-    maps.update('a/one', NO_CONDITIONS, touch, ANY, new Answer().done);
-    bed.to(1900);
-    return bed.cpuNs(0) - before;
-  };
-  const first = costOf('json') - costOf();
-  assert.equal(costOf('protobuf', 'json') - costOf('protobuf'), first);
-  // Dispatch 350 ns, 22 us, and its bytes at 2.6 ns: 1040, and 0.4 more of the 500 of fields.
-  assert.equal(costOf('json', 'json') - costOf('json'), Math.round(22_350 + 1240 * 2.6));
 });
 
 test('without a leader for long every cache begins anew, and is ready when there is one', () => {

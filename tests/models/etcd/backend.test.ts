@@ -159,6 +159,20 @@ test('A compaction walks the live revisions too, and none where its revision is 
   assert.equal(backend.freeBytes, 0);
 });
 
+test('A compaction that a restart cuts short frees as much as a whole one.', () => {
+  const freed = (isCut: boolean) => {
+    const workload = [{ ...puts, ratePerSecond: 2000, keySpace: 10, stopNs: 3 * S }];
+    const bed = open({ ...one, workload, horizon: 10_000 });
+    bed.to(4000);
+    bed.etcd.compact(0);
+    bed.until(() => bed.member(0).backend.freeBytes > 0, 'a batch');
+    if (isCut) bed.etcd.restart(0, false);
+    bed.to(9000);
+    return Math.round(bed.member(0).backend.freeBytes);
+  };
+  assert.equal(freed(true), freed(false));
+});
+
 // 500 puts a second on 10 keys; each second a client compacts what is older: never more than
 // about 500 superseded revisions, and the file stops growing.
 test('Clients that compact keep the file from growing.', () => {
