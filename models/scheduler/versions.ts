@@ -1,6 +1,6 @@
 /**
  * What differs between versions of kube-scheduler (kubernetes/pkg/features/kube_features.go).
- * SchedulerAsyncAPICalls is off by default in all of them: a failed pod's status is patched within
+ * SchedulerAsyncAPICalls is off, as in all of them but 1.35.0: a failed pod's status is patched in
  * its cycle.
  */
 import { minorVersion } from '../objects/index.ts';

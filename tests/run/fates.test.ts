@@ -138,10 +138,9 @@ test('a volume of a node that was deleted is attached elsewhere after 6 min', ()
   const created = outage(ended, 'statefulsets', 'created');
   const ready = outage(ended, 'statefulsets', 'ready');
   assert.deepEqual([created.count, ready.count], [1, 1]);
-  // 360 s, detaching and attaching 1 s each. Then the kubelet looks again, 371.5 s after it first
-  // looked (0.5 s, 1 s, 2 s ... 122 s), which it did within 10 s; and the start of the pod.
+  // 360 s, detaching and attaching 1 s each, which the kubelet's watch shows; the start of the pod.
   const waitedS = ready.meanS - created.meanS;
-  assert.ok(waitedS > 371.5 && waitedS < 385, `${waitedS} s`);
+  assert.ok(waitedS > 362 && waitedS < 365, `${waitedS} s`);
 });
 
 test('pods that were called not ready while their node was cut off are endpoints again', () => {

@@ -74,9 +74,9 @@ test('since 1.35 a pod that waits for a new volume is told its node', () => {
     const load = [{ name: 'db', create: withDisks('db', 3) }];
     const { metrics } = run({ version, nodeGroups: [{ count: 3 }], objects: [standard], load });
     const patches = metrics.counters.filter(
-      ({ labels }) => labels.verb === 'PATCH' && labels.resource === 'pods',
+      ({ labels }) => labels.method === 'PATCH' && labels.component === 'kube-scheduler',
     );
-    return countOf(patches, 'apiserver_request_total');
+    return countOf(patches, 'rest_client_requests_total');
   });
   assert.equal(since - before, 3);
 });
