@@ -41,6 +41,11 @@ sweep:
         kubernetes.kubeAPIServer.extraArgs: { goaway-chance: "0.02" }
         horizon: 400s
         faults: [{ name: roll, at: 20s, restart: kube-apiserver/all, rolling: true }]
+      roll, watches ended:
+        kubernetes.controlPlane.replicas: 3
+        kubernetes.kubeAPIServer.extraArgs: { shutdown-watch-termination-grace-period: 2s }
+        horizon: 400s
+        faults: [{ name: roll, at: 20s, restart: kube-apiserver/all, rolling: true }]
 seeds: 3
 
 claims:
@@ -73,7 +78,7 @@ thresholds:
   - metric: 'wavetank_load_requests{load="probe"}'
     expect: availability > 99%
     window: 20s..400s
-    where: { case: [roll, roll with GOAWAY] }
+    where: { case: [roll, roll with GOAWAY, 'roll, watches ended'] }
   - metric: 'wavetank_load_requests{load="probe"}'
     expect: availability > 80%
     window: 20s..23s
@@ -88,6 +93,20 @@ thresholds:
     expect: count == 0
     claim: stateless
     shows: leaders that are lost by it
+    where:
+      case:
+        - one server, 1.30
+        - one server
+        - one server, 1000 nodes
+        - one server, 5000 nodes
+        - three servers
+  # A server that is stopped takes no requests, and does not end while it has watches.
+  - metric: wavetank_leader_election_lost_total
+    expect: count == 2
+    where: { case: [roll, roll with GOAWAY] }
+  - metric: wavetank_leader_election_lost_total
+    expect: count == 0
+    where: { case: 'roll, watches ended' }
   # Every watch is told 410 Gone: the ring of changes of the new process is empty.
   - metric: 'apiserver_request_total{code="410"}'
     expect: count > 700
@@ -106,13 +125,13 @@ thresholds:
     expect: count > 700
     window: 20s..80s
     where: { case: 'one server, 1.30' }
-  # The last one that is restarted finds all clients elsewhere. An even share is 250 of 750 watches;
+  # The last one that is restarted finds all clients elsewhere. An even share is 280 of 850 watches;
   # how the others share the rest is a matter of the draw.
   - metric: 'apiserver_longrunning_requests{instance="kube-apiserver/2"}'
     expect: mean < 25
     window: 300s..400s
     claim: even
-    shows: watches at the server that was restarted last, 4 to 6 min after the roll, of 750
+    shows: watches at the server that was restarted last, 3 to 5 min after the roll, of 850
     where: { case: roll }
   - metric: 'apiserver_longrunning_requests{instance="kube-apiserver/2"}'
     expect: mean < 125
@@ -132,6 +151,7 @@ quick:
 verdict:
   good: >-
     A server that is killed listens again after 3.4 s; no node and no leader is lost, and every watch
-    begins anew, by a list until 1.34 and by a stream since. After a roll the last server idles:
+    begins anew, by a list until 1.34 and by a stream since. One that is stopped hangs on its
+    watches for 30 s, and the leaders on its host are lost. After a roll the last server idles:
     GOAWAY moves little in minutes.
   bad: The death of an API server costs more or less than it did.

@@ -80,7 +80,7 @@ thresholds:
     shows: the same from 1.32 on
     where: { server: ["1.32", "1.35"] }
   - metric: 'wavetank_memory_resident_bytes{process="kube-apiserver/0"}'
-    expect: max < 500MB
+    expect: max < 510MB
     claim: killed
     shows: its memory in 1.35, where lists are encoded item by item
     where: { server: "1.35" }

@@ -59,6 +59,7 @@ sweep:
       # 1.36 /livez waits for them. The probes of kubeadm, those of kube-up and of many an installer,
       # and these with what helps.
       probes of kubeadm: &big
+        horizon: 220s
         kubernetes.version: "1.36"
         kubernetes.controlPlane.memory: 32GiB
         kubernetes.objects: [{ kind: CustomResource, name: big, copies: 2500, size: 1MB }]
@@ -139,13 +140,13 @@ thresholds:
     where: { case: without flow control }
   - metric: 'wavetank_probe_kills_total{container="kube-apiserver/0"}'
     expect: count > 1
-    window: 81s..200s
+    window: 81s..220s
     claim: probes
     shows: API servers that their kubelet killed after one death, 3 failures from 15 s on, 1.36
     where: { case: 3 failures }
   - metric: 'wavetank_probe_kills_total{container="kube-apiserver/0"}'
     expect: count == 0
-    window: 81s..200s
+    window: 81s..220s
     claim: probes
     shows: the same with the probes of kubeadm, with 1.35, or with 60 s of grace
     where: { case: [probes of kubeadm, '3 failures, 1.35', '3 failures, 60 s of grace'] }

@@ -59,6 +59,6 @@ quick:
 
 verdict:
   good: >-
-    The controllers' own rate limits decide: 20 calls a second are 10 nodes a second that lose their
+    The controllers' own rate limits decide: 20 calls a second are 9 nodes a second that lose their
     taints, and 20 pods a second of a DaemonSet that does not wait for that.
   bad: Nodes that join take longer than they did.

@@ -192,9 +192,10 @@ export class ComponentProcess {
     this.#cancelStart();
   }
 
+  /** Now, or when its host is back. */
   start(): void {
     this.#isStopped = false;
-    if (!this.#isUp) this.#startLater(0);
+    if (!this.#isUp && this.host.state !== 'down') this.#startLater(0);
   }
 
   #end(reason: string): void {

@@ -147,7 +147,7 @@ function bringUp(target: Target, world: FaultWorld): void {
       if (target.server.process.host.state === 'up') target.server.start(false);
       return;
     case 'component':
-      if (target.component.process.host.state !== 'down') target.component.process.start();
+      target.component.process.start();
       return;
     default:
       bringNodeUp(target, world);

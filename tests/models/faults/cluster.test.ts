@@ -57,6 +57,17 @@ test('a scheduler that is killed is started by its supervisor, and another leads
   assert.ok(led[0].timeNs > 17e9 && led[0].timeNs < 27e9);
 });
 
+test('a component whose fault ends while its host is down starts with the host', () => {
+  const ended = run([
+    { at: '5s', kill: 'control-plane/1', for: '20s' },
+    { at: '6s', kill: 'kube-controller-manager/1', for: '4s' },
+  ]);
+  assert.deepEqual(story(ended, 'start').sort(), [
+    '26 start kube-controller-manager/1',
+    '26 start kube-scheduler/1',
+  ]);
+});
+
 // An API server listens 2 s after its start (constants apiserver.startNs and startCpuNs).
 test('what is killed for a while stays away as long, whatever its supervisor would do', () => {
   const ended = run([
