@@ -98,7 +98,7 @@ test('Each refused write waits for an entry of the log, with or without room in 
 
 // quota.go `check` does not look at what became of its alarm.
 test('A full member without a quorum refuses a write when the alarm has timed out.', () => {
-  const bed = full([workload({ ...slow, target: 'etcd/0', timeoutNs: 8 * S, stopNs: 4 * S + 1 })]);
+  const bed = full([workload({ ...slow, target: 'etcd/0', stopNs: 4 * S + 1 })]);
   bed.to(2900);
   for (const index of [1, 2]) bed.etcd.kill(index, false);
   const { requests } = bed.etcd.shared;
