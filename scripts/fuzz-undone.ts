@@ -119,6 +119,8 @@ function autoscaled(stored: Stored, live: readonly Pod[], expect: Expect): void 
 }
 
 function cronJobs(stored: Stored, nowNs: number, expect: Expect): void {
+  // A job that has no node holds up the next ones.
+  if (stored('nodes').every(({ spec }) => spec.unschedulable)) return;
   for (const cron of stored('cronjobs')) {
     const { meta, spec, status } = cron;
     const jobs = stored('jobs').filter((job) => controllerOf(job)?.uid === meta.uid);

@@ -124,12 +124,22 @@ export class DeploymentController implements Controller {
     if (revised !== '') return revised;
     const down = yield* rollout.removeOldReplicas();
     if (down.error !== '' || down.changed) return down.error;
-    if (this.#oldPodsRun(rollout)) return '';
+    if (this.#oldPodsRun(rollout)) {
+      this.#requeueStuck(rollout.deployment);
+      return '';
+    }
     const found = yield* rollout.findNewSet(true);
     if (found !== '') return found;
     const up = yield* rollout.growNewSet();
     if (up.error !== '') return up.error;
     return rollout.isComplete() ? yield* this.#cleanUp(rollout) : '';
+  }
+
+  /** requeueStuckDeployment: beside a pod that has failed nothing else brings the key back. */
+  #requeueStuck({ meta, spec, status }: Deployment): void {
+    const { nowNs } = this.#env.sim;
+    const leftNs = (status.progressedNs ?? nowNs) + spec.progressDeadlineNs - nowNs;
+    if (leftNs >= 0 && leftNs < Infinity) this.#queue.addAfter(meta.path, leftNs + 1e9);
   }
 
   /** oldPodsRunning: a pod that has not ended, though it may be going. */

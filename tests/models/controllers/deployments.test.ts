@@ -97,6 +97,21 @@ test('Recreate takes all old pods away before it makes new ones.', () => {
   assert.equal(bed.readyPods.length, 4);
 });
 
+// The last progress is the end of the old pods' ReplicaSet at 20 s; then 600 s and one more.
+test('Recreate beside a pod that has failed goes on at its progress deadline.', () => {
+  const bed = new Bed({ version: '1.34' });
+  bed.to(1).apply(deployment(bed.uids, 'web', 2, { strategy: 'Recreate' }));
+  const [failed] = bed.to(10).pods;
+  bed.patch<Pod>('pods', failed.meta.path, (p) => withPodStatus(p, { phase: 'Failed' }));
+  bed.to(20).patch<Deployment>('deployments', 'default/web', (d) => ({
+    ...d,
+    resourceVersion: 0,
+    spec: { ...d.spec, template: template({ app: 'web' }, 'h2') },
+  }));
+  assert.deepEqual(sizes(bed.to(620)), [0]);
+  assert.deepEqual(sizes(bed.to(623)), [0, 2]);
+});
+
 test('A deployment is scaled up and down without a new ReplicaSet.', () => {
   const bed = new Bed();
   bed.to(1);
