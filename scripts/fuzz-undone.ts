@@ -120,13 +120,17 @@ function autoscaled(stored: Stored, live: readonly Pod[], expect: Expect): void 
 
 function cronJobs(stored: Stored, nowNs: number, expect: Expect): void {
   // A job that has no node holds up the next ones.
-  if (stored('nodes').every(({ spec }) => spec.unschedulable)) return;
+  const hasNoNode = stored('nodes').every(({ spec }) => spec.unschedulable);
   for (const cron of stored('cronjobs')) {
     const { meta, spec, status } = cron;
     const jobs = stored('jobs').filter((job) => controllerOf(job)?.uid === meta.uid);
     const active = jobs.filter((job) => job.status.finished === '').length;
     const kept = spec.successfulJobsHistoryLimit + spec.failedJobsHistoryLimit;
-    expect(nowNs - status.lastScheduleNs <= spec.everyNs, 'run missed', cron);
+    expect(
+      nowNs - status.lastScheduleNs <= spec.everyNs || (hasNoNode && active > 0),
+      'run missed',
+      cron,
+    );
     expect(status.active === active, 'stale status', cron);
     expect(jobs.length - active <= kept, 'too many old jobs', cron);
   }
