@@ -27,7 +27,6 @@ import {
   type ResourceName,
   type Subresource,
   type Uids,
-  withMeta,
 } from '../objects/index.ts';
 
 /** A reconcile: yields delays (ns) and calls; returns '' or the error that puts its key back. */
@@ -194,15 +193,6 @@ export function nameOf(path: string): string {
 /** Path of another object of the same namespace. */
 export function siblingPath(object: KubeObject, name: string): string {
   return pathOf(object.meta.namespace, name);
-}
-
-/** A version with another spec: its generation is raised. */
-export function withSpec<T extends KubeObject & { readonly spec: object }>(
-  object: T,
-  spec: Partial<T['spec']>,
-): T {
-  const next = withMeta(object, { generation: object.meta.generation + 1 });
-  return changed(next, { spec: changed(object.spec, spec) });
 }
 
 export function withStatus<T extends KubeObject & { readonly status: object }>(

@@ -12,6 +12,7 @@ import {
   ownedBy,
   type ReplicaSet,
   selectorOf,
+  withSpec,
 } from '../objects/index.ts';
 import {
   type ControllerEnvironment,
@@ -22,7 +23,6 @@ import {
   send,
   statusCall,
   updateCall,
-  withSpec,
   withStatus,
 } from './environment.ts';
 import {

@@ -53,6 +53,15 @@ export function withMeta<T extends KubeObject>(object: T, change: Partial<Object
   return podVersion(object, { meta }) as T & Pod; // A version of a pod is a pod.
 }
 
+/** A version with another spec: its generation is raised. */
+export function withSpec<T extends KubeObject & { readonly spec: object }>(
+  object: T,
+  spec: Partial<T['spec']>,
+): T {
+  const next = withMeta(object, { generation: object.meta.generation + 1 });
+  return changed(next, { spec: changed(object.spec, spec) });
+}
+
 function isPod(object: KubeObject): object is Pod {
   return object.resource === 'pods';
 }

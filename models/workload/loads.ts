@@ -31,7 +31,7 @@ import {
   type ResourceName,
   selectorOf,
   type Uids,
-  withMeta,
+  withSpec,
 } from '../objects/index.ts';
 import { KubectlLoad } from './kubectl-load.ts';
 import {
@@ -307,19 +307,15 @@ export class Load {
 type Spec = Deployment['spec'] & Job['spec'];
 
 /** A new version of a workload; their specs are alike in what changes here. */
-function withSpec(change: (spec: Spec) => Partial<Spec>) {
+function specChange(change: (spec: Spec) => Partial<Spec>) {
   return (current: KubeObject): KubeObject => {
     const object = current as Deployment;
-    const meta = { generation: object.meta.generation + 1 };
-    return {
-      ...withMeta(object, meta),
-      spec: { ...object.spec, ...change(object.spec as Spec) },
-    } as Deployment;
+    return withSpec(object, change(object.spec as Spec));
   };
 }
 
 function scaledTo(replicas: number, kind: ObjectSetScenario['kind']) {
-  return withSpec(() => (kind === 'Job' ? { parallelism: replicas } : { replicas }));
+  return specChange(() => (kind === 'Job' ? { parallelism: replicas } : { replicas }));
 }
 
 /** Ten characters, as pod-template-hash has; names of pods are made of it. */
@@ -329,7 +325,7 @@ function templateHash(load: string, nowNs: number): string {
 
 /** Another revision of its template: a new one, with the labels of before, or the same again. */
 function rolledOut(hash: string, template: PodTemplateScenario | null) {
-  return withSpec(({ template: before }) => ({
+  return specChange(({ template: before }) => ({
     template:
       template === null
         ? { ...before, hash }

@@ -14,6 +14,7 @@ import {
   openStorage,
   type StorageBed,
   TestSink,
+  touch,
   uids,
   watchOptions,
 } from './storage-bed.ts';
@@ -21,8 +22,6 @@ import {
 const test = suite('apiserver/cacher');
 const FOREVER = { ...ANY, ttlNs: 0 };
 const RED = selectorOf({ color: 'red' });
-
-const touch = (current: KubeObject): KubeObject => ({ ...current, resourceVersion: 0 });
 
 /** What a sink was told, bookmarks apart. */
 function told(sink: TestSink): { type: string; path: string; revision: number; text: string }[] {

@@ -1,7 +1,7 @@
 /** What a change costs a server for those who watch it. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { Encoding, KubeObject } from '../../../models/objects/index.ts';
+import type { Encoding } from '../../../models/objects/index.ts';
 import {
   ANY,
   Answer,
@@ -9,13 +9,12 @@ import {
   NO_CONDITIONS,
   openStorage,
   TestSink,
+  touch,
   uids,
   watchOptions,
 } from './storage-bed.ts';
 
 const test = suite('apiserver/fan-out');
-
-const touch = (object: KubeObject): KubeObject => ({ ...object, resourceVersion: 0 });
 
 test('a watch of a hundred members costs what a hundred watches cost, and encodes once', () => {
   const costOf = (watches: number, members: number): number => {

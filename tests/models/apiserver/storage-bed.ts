@@ -273,3 +273,6 @@ export class Answer {
     return this.result?.code ?? this.watched?.code ?? 'none';
   }
 }
+
+/** An update that makes a new version, and changes nothing else. */
+export const touch = (current: KubeObject): KubeObject => ({ ...current, resourceVersion: 0 });

@@ -11,6 +11,7 @@ import {
   NO_CONDITIONS,
   openStorage,
   TestSink,
+  touch,
   uids,
   watchOptions,
 } from './storage-bed.ts';
@@ -130,7 +131,6 @@ test('replicas compact once an interval, and keep one to two intervals of histor
   bed.to(1000);
   maps.create(configMap(ids, 'a/one'), FOREVER, new Answer().done);
   const { keys } = bed.etcd.shared;
-  const touch = (current: KubeObject): KubeObject => ({ ...current, resourceVersion: 0 });
   const revisions: number[] = [];
   const compacted = new Set<number>();
   for (let s = 2; s < 900; s++) {

@@ -64,14 +64,13 @@ test('In 3.5 the same follower is sent the log, unless a snapshot came in betwee
   assert.equal(snapshotsAfter(16_000, early), 1);
 });
 
-// The file is read and hashed at 190 MB/s, crosses the wire, is synced and opened anew at 1 GB/s.
-test('A snapshot takes the time of its bytes.', () => {
-  const bytes = 200 * 1e6;
+/** A follower that missed 6000 entries and needs 200 MB has just begun to listen. */
+function farBehind(bandwidthBytesPerSecond = 25e6, disk: { fsync?: number } = {}): Bed {
   const bed = open({
     version: '3.6',
-    etcd: { preloadKeys: bytes / 10_240, preloadKeyBytes: 80, preloadValueBytes: 8192 },
-    network: { bandwidthBytesPerSecond: 125e6 },
-    fsync: 1,
+    etcd: { preloadKeys: 200e6 / 10_240, preloadKeyBytes: 80, preloadValueBytes: 8192 },
+    network: { bandwidthBytesPerSecond },
+    ...disk,
     workload: [puts(6000)],
     horizon: 60_000,
   });
@@ -80,6 +79,13 @@ test('A snapshot takes the time of its bytes.', () => {
   bed.to(5000);
   bed.etcd.boot(2);
   bed.until(() => bed.member(2).isListening, 'it listens');
+  return bed;
+}
+
+// The file is read and hashed at 190 MB/s, crosses the wire, is synced and opened anew at 1 GB/s.
+test('A snapshot takes the time of its bytes.', () => {
+  const bytes = 200 * 1e6;
+  const bed = farBehind(125e6, { fsync: 1 });
   const from = bed.now();
   bed.until(() => bed.member(2).raft.log.offset > 5000, 'raft took the snapshot');
   const readAndSent = bed.now() - from;
@@ -199,23 +205,6 @@ test('A full disk ends the process, and a restart with room brings it back.', ()
   bed.to(15_000);
   assertConverged(bed);
 });
-
-/** A follower that missed 6000 entries has just begun to listen; its file needs 8 s on the wire. */
-function farBehind(): Bed {
-  const bed = open({
-    version: '3.6',
-    etcd: { preloadKeys: 200e6 / 10_240, preloadKeyBytes: 80, preloadValueBytes: 8192 },
-    network: { bandwidthBytesPerSecond: 25e6 },
-    workload: [puts(6000)],
-    horizon: 60_000,
-  });
-  bed.to(900);
-  bed.etcd.kill(2, false);
-  bed.to(5000);
-  bed.etcd.boot(2);
-  bed.until(() => bed.member(2).isListening, 'it listens');
-  return bed;
-}
 
 // Raft hears that it was sent when the receiver has it on disk; the log is kept 30 s from then on.
 test('A snapshot that is long on the wire is sent once.', () => {
