@@ -18,19 +18,25 @@ import type { ThresholdScenario } from './types.ts';
 const DURATION = 'apiserver_request_sli_duration_seconds';
 /** As the project's own measurement groups them (clusterloader2 api_responsiveness). */
 const CALLS = ['resource', 'subresource', 'verb', 'scope'];
+/** "Excluding virtual and aggregated resources and Custom Resource Definitions". */
+const BUILT_IN = 'resource!="customresources",subresource!="metrics.k8s.io"';
 
 const sigScalability: readonly Omit<ThresholdScenario, 'window'>[] = [
   // Mutating calls of one object.
   {
-    metric: `${DURATION}{scope="resource",verb!~"GET|LIST"}`,
+    metric: `${DURATION}{scope="resource",verb!~"GET|LIST",${BUILT_IN}}`,
     expect: 'p99 <= 1s',
     each: CALLS,
   },
   // Reads of one object.
-  { metric: `${DURATION}{scope="resource",verb=~"GET|LIST"}`, expect: 'p99 <= 1s', each: CALLS },
+  {
+    metric: `${DURATION}{scope="resource",verb=~"GET|LIST",${BUILT_IN}}`,
+    expect: 'p99 <= 1s',
+    each: CALLS,
+  },
   // Reads of a namespace or of the cluster.
   {
-    metric: `${DURATION}{scope=~"namespace|cluster",verb="LIST"}`,
+    metric: `${DURATION}{scope=~"namespace|cluster",verb="LIST",${BUILT_IN}}`,
     expect: 'p99 <= 30s',
     each: CALLS,
   },

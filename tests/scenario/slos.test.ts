@@ -1,5 +1,6 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { parseSelector } from '../../src/metrics/index.ts';
 import { parseMetric, parseScenario } from '../../src/scenario/index.ts';
 
 const test = suite('service levels');
@@ -40,6 +41,24 @@ test('Each call belongs to one class of the profile: changes, reads of one objec
   assert.match(changes.metric, /scope="resource",verb!~"GET\|LIST"/);
   assert.match(reads.metric, /scope="resource",verb=~"GET\|LIST"/);
   assert.match(lists.metric, /scope=~"namespace\|cluster",verb="LIST"/);
+});
+
+test('Calls of custom resources and of an aggregated API have no service level.', () => {
+  const { scenario } = parseScenario(`${HEAD}kubernetes: {}\n`, { file: 'a.yaml' });
+  const name = 'apiserver_request_sli_duration_seconds';
+  const classesOf = (resource: string, subresource: string) =>
+    [
+      { verb: 'PUT', scope: 'resource' },
+      { verb: 'GET', scope: 'resource' },
+      { verb: 'LIST', scope: 'cluster' },
+    ].map((call) => {
+      const series = { name, labels: { ...call, resource, subresource } };
+      return scenario?.thresholds.findIndex(({ metric }) => parseSelector(metric).matches(series));
+    });
+  assert.deepEqual(classesOf('pods', ''), [0, 1, 2]);
+  assert.deepEqual(classesOf('pods', 'status'), [0, 1, 2]);
+  assert.deepEqual(classesOf('customresources', ''), [-1, -1, -1]);
+  assert.deepEqual(classesOf('pods', 'metrics.k8s.io'), [-1, -1, -1]);
 });
 
 test('Service levels without a Kubernetes cluster, and labels that are none, are mistakes.', () => {
