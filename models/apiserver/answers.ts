@@ -181,7 +181,8 @@ export class Answers {
     if (kind.duration !== null && kind.sliDuration !== null) {
       const sliNs = Math.max(0, totalNs - request.webhookNs - request.apfNs);
       kind.duration.recordMany(totalNs, members);
-      kind.sliDuration.recordMany(sliNs, members);
+      // endpoints/metrics/metrics.go: `RecordDroppedRequest` only counts, `MonitorRequest` times.
+      if (!request.isDropped) kind.sliDuration.recordMany(sliNs, members);
     }
     if (kind.sizes !== null && request.code === 200) kind.sizes.record(request.responseBytes);
     if (kind.longRunning) return;

@@ -340,6 +340,7 @@ export class RequestPath implements RequestDriver {
 
   #tooMany(request: Request, retryAfterS: number): void {
     request.retryAfterS = retryAfterS;
+    request.isDropped = true;
     this.#respond(request, 429, 'TooManyRequests', null);
   }
 

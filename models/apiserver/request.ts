@@ -100,6 +100,8 @@ export class Request implements GetOptions, ListOptions, CreateOptions, Precondi
   reviewed: KubeObject | null = null;
   /** deletecollection: index of the next of `rest`; of an eviction: its tries so far. */
   next = 0;
+  /** It was refused for want of a seat, and has reached no handler. */
+  isDropped = false;
   // When steps ended, and what was spent where.
   authnNs = 0;
   apfNs = 0;
@@ -162,6 +164,7 @@ export class Request implements GetOptions, ListOptions, CreateOptions, Precondi
     this.parent = null;
     this.connection = null;
     this.path = call.path ?? '';
+    this.isDropped = false;
     this.authnNs = 0;
     this.apfNs = 0;
     this.authzNs = 0;
