@@ -6,8 +6,8 @@
  * a stage; when it has been observed running its row is counted once. The newest rows are kept for
  * the report.
  *
- * Start-up is told three times: as it is, until a watcher sees the pod ready; the same from the
- * creationTimestamp, which has whole seconds, as it is published (perf-tests clusterloader2
+ * Start-up is told three times: as it is, until a watcher sees the pod ready; as it is published,
+ * from a creationTimestamp of whole seconds to phase Running (perf-tests clusterloader2
  * pod_startup_latency.go); and as SIG Scalability defines its service level (community
  * sig-scalability/slos/pod_startup_latency.md): of stateless pods that could be scheduled at once,
  * until their containers are seen started, without pulls and init containers.
@@ -103,8 +103,10 @@ interface Row {
   readonly uid: number;
   readonly path: string;
   readonly stateless: boolean;
-  /** It found a node whenever it was tried, and has not been seen running yet. */
-  isJudged: boolean;
+  /** It found a node whenever it was tried. */
+  isSchedulable: boolean;
+  /** A watcher has seen its containers started. */
+  hasRun: boolean;
   attempts: number;
   nodeName: string;
   /** The API has said which node; until then it is that of the last attempt. */
@@ -250,7 +252,8 @@ export class Timeline implements ClusterObserver {
       uid,
       path: pod.meta.path,
       stateless,
-      isJudged: true,
+      isSchedulable: true,
+      hasRun: false,
       attempts: 0,
       nodeName: pod.nodeName,
       isBound: pod.nodeName !== '',
@@ -296,15 +299,18 @@ export class Timeline implements ClusterObserver {
   podRunning({ meta, spec }: Pod): void {
     const at = this.#rows.get(meta.uid);
     const row = at === undefined ? undefined : this.#table[at];
-    if (at === undefined || row?.isJudged !== true) return;
-    row.isJudged = false;
+    if (at === undefined || row?.hasRun !== false) return;
+    row.hasRun = true;
     if (hasState(spec)) return;
     const timeNs = (stage: PodStage) => this.#times[at * STAGES + stageIndex[stage]];
-    // Pulls and init containers lie between these two.
-    const excludedNs = timeNs('imagesPulled') - timeNs('sandboxReady');
-    const tookNs = this.#ctx.sim.nowNs - creationTimestampNs(timeNs('created')) - excludedNs;
+    const tookNs = this.#ctx.sim.nowNs - creationTimestampNs(timeNs('created'));
     // How long a pod of the start has been waiting nobody knows.
-    if (!Number.isNaN(tookNs)) this.#schedulable.record(tookNs);
+    if (Number.isNaN(tookNs)) return;
+    // pod_startup_latency.go `processEvent`, `isPodStateless`.
+    this.#sli.record(tookNs);
+    // Pulls and init containers lie between these two.
+    const judgedNs = tookNs - (timeNs('imagesPulled') - timeNs('sandboxReady'));
+    if (row.isSchedulable && !Number.isNaN(judgedNs)) this.#schedulable.record(judgedNs);
   }
 
   /** A watcher has seen it get its node, by whichever scheduler. */
@@ -341,7 +347,7 @@ export class Timeline implements ClusterObserver {
     const row = this.#rowOf(uid);
     if (row === undefined) return;
     row.attempts++;
-    if (attempt.nodeName === '') row.isJudged = false;
+    if (attempt.nodeName === '') row.isSchedulable = false;
     if (!row.isBound) row.nodeName = attempt.nodeName;
     if (attempt.preemption.startsWith(NOMINATED)) row.nomination = attempt.preemption;
     // The attempt that finds the room says nothing of how it was made.
@@ -418,7 +424,6 @@ export class Timeline implements ClusterObserver {
     const { nowNs } = this.#ctx.sim;
     const tally = row.stateless ? this.#startup : this.#startupOther;
     tally.record(nowNs - createdNs);
-    if (row.stateless) this.#sli.record(nowNs - creationTimestampNs(createdNs));
     let before = Number.NaN;
     for (let stage = 0; stage < STAGES; stage++) {
       const t = times[stage];

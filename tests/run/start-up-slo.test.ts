@@ -1,6 +1,7 @@
 /** Which pods, and which of their time, the service level of start-up judges. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { POD_STARTUP_SLI_METRIC } from '../../src/analyze/index.ts';
 import { mergeHistograms } from '../../src/metrics/index.ts';
 import { clusterOf, simulate, type Value } from './kubernetes-support.ts';
 
@@ -29,6 +30,19 @@ for (const [title, template] of Object.entries(slowTemplates)) {
     assert.deepEqual(judged({ template }), { started: 2, count: 2, isWithin: true });
   });
 }
+
+test('clusterloader2 reads a pod as started when it is Running, and as stateless by its volumes.', () => {
+  const read = (template: Value) => {
+    const load = [{ name: 'web', start: '2s', create: { replicas: 2, template } }];
+    const { tallies } = simulate(clusterOf({ load })).result.metrics;
+    const ofName = tallies.filter(({ name }) => name === POD_STARTUP_SLI_METRIC);
+    const { total, max } = mergeHistograms(ofName.flatMap(({ perSegment }) => perSegment));
+    return { total, isWithin: max < 5e9 };
+  };
+  assert.deepEqual(read(slowTemplates['a readiness probe']), { total: 2, isWithin: true });
+  // It takes nothing off.
+  assert.deepEqual(read(slowTemplates['init containers']), { total: 2, isWithin: false });
+});
 
 test('A slow runtime counts.', () => {
   const nodeGroups = [{ count: 2, runtime: { sandbox: '6s' } }];
