@@ -64,7 +64,7 @@ class Census {
   readonly most = new Map<string, number>();
   readonly nodes: number;
   pods = 0;
-  /** min(110, 10 a core), over the smallest nodes. */
+  /** min(110, 10 a core), the mean over the nodes. */
   readonly podsPerNodeMax: number;
   /** By kind, by namespace or by both. */
   readonly #sums = new Map<string, number>();
@@ -73,9 +73,12 @@ class Census {
   constructor(kubernetes: KubernetesScenario, horizonNs: number) {
     const { nodeGroups, objects, load } = kubernetes;
     this.nodes = nodeGroups.reduce((sum, group) => sum + group.count + group.joining, 0);
-    let cores = Number.POSITIVE_INFINITY;
-    for (const { capacity } of nodeGroups) cores = Math.min(cores, capacity.cpuMilli / 1000);
-    this.podsPerNodeMax = Math.min(PODS_PER_NODE, PODS_PER_CORE * cores);
+    let room = 0;
+    for (const { count, joining, capacity } of nodeGroups) {
+      const ofOne = Math.min(PODS_PER_NODE, (PODS_PER_CORE * capacity.cpuMilli) / 1000);
+      room += (count + joining) * ofOne;
+    }
+    this.podsPerNodeMax = room / Math.max(1, this.nodes);
     this.#raise('nodes', this.nodes);
     const sets = [...objects, ...load.flatMap((one) => (one.kind === 'create' ? [one.set] : []))];
     for (const set of atTheirLargest(sets, load, horizonNs)) this.#add(set);

@@ -37,6 +37,17 @@ test('Nodes take ten pods a core, and 110 at most.', () => {
   ]);
 });
 
+test('Each node takes pods by its own cores.', () => {
+  // 9 x 110 + 20 = 1010 pods; a group without nodes takes none.
+  const groups =
+    'nodeGroups: [{ name: a, count: 9, cpu: "64" }, { name: b, count: 1, cpu: "2" }, ' +
+    '{ name: c, count: 0, cpu: "1" }]';
+  assert.deepEqual(exceeded(`{ ${groups}, ${sets('{ replicas: 1010 }')} }`), []);
+  assert.deepEqual(exceeded(`{ ${groups}, ${sets('{ replicas: 1020 }')} }`), [
+    'pods per node: 102',
+  ]);
+});
+
 test('A workload counts with the most replicas that a load scales it to.', () => {
   const load = (start: string) =>
     `load: [{ name: up, start: ${start}, scale: { target: web, replicas: 300 } }]`;
