@@ -56,7 +56,7 @@ export function exceededLimits(scenario: Scenario): ExceededLimit[] {
   return exceeded;
 }
 
-const WITH_REPLICAS: readonly string[] = ['Deployment', 'ReplicaSet', 'StatefulSet', 'Job'];
+const WITH_REPLICAS: readonly string[] = ['Deployment', 'ReplicaSet', 'StatefulSet'];
 
 /** Counts what a scenario asks for, at its fullest. */
 class Census {
@@ -104,13 +104,13 @@ class Census {
   #add(set: ObjectSetScenario): void {
     const { kind, copies, namespaces } = set;
     const each = podsOfCopy(set, this.nodes);
-    this.#addPods(copies * each, set.namespace, namespaces);
+    const inOne = Math.ceil(copies / namespaces);
+    this.#addPods(copies * each, inOne * each, set.namespace, namespaces);
     this.#raise('objects of one type', this.#sum(`objects ${kind}`, copies));
     this.#raise('bytes of one object', set.bytes);
     this.#raise('bytes of one type', this.#sum(`bytes ${kind}`, copies * set.bytes));
     if (kind === 'Namespace') this.#namespaces.set(`objects ${set.name}`, copies);
     const here = `${set.namespace} ${namespaces}`;
-    const inOne = Math.ceil(copies / namespaces);
     if (kind === 'Deployment') {
       this.#raise('deployments in one namespace', this.#sum(`deployments ${here}`, inOne));
     }
@@ -120,11 +120,11 @@ class Census {
     this.#raise('backends of one service', each);
   }
 
-  #addPods(pods: number, namespace: string, namespaces: number): void {
+  #addPods(pods: number, inOne: number, namespace: string, namespaces: number): void {
     const here = `${namespace} ${namespaces}`;
     this.#namespaces.set(here, namespaces);
     this.pods += pods;
-    this.#raise('pods in one namespace', this.#sum(`pods ${here}`, Math.ceil(pods / namespaces)));
+    this.#raise('pods in one namespace', this.#sum(`pods ${here}`, inOne));
   }
 
   /** Pods that are created and deleted a second, once the first ones have lived. */
@@ -133,7 +133,8 @@ class Census {
     const lastsNs = Math.min(load.stopNs, horizonNs) - load.startNs;
     const livesNs = Math.min(lastsNs, load.lifetimeNs);
     if (livesNs <= 0) return 0;
-    this.#addPods((load.podsPerSecond * livesNs) / 1e9, load.name, load.namespaces);
+    const pods = (load.podsPerSecond * livesNs) / 1e9;
+    this.#addPods(pods, Math.ceil(pods / load.namespaces), load.name, load.namespaces);
     return load.podsPerSecond * (lastsNs > load.lifetimeNs ? 2 : 1);
   }
 }
@@ -151,10 +152,16 @@ function atTheirLargest(
     const set = byTarget.get(one.target);
     most.set(set, Math.max(most.get(set) ?? 0, Math.floor((one.replicas + one.replicasMax) / 2)));
   }
-  return sets.map((set) => ({ ...set, replicas: Math.max(set.replicas, most.get(set) ?? 0) }));
+  return sets.map((set) => ({
+    ...set,
+    replicas: Math.max(set.replicas, most.get(set) ?? 0),
+    parallelism: Math.max(set.parallelism, most.get(set) ?? 0),
+  }));
 }
 
-function podsOfCopy({ kind, replicas }: ObjectSetScenario, nodes: number): number {
+function podsOfCopy(set: ObjectSetScenario, nodes: number): number {
+  const { kind, replicas, parallelism, completions } = set;
+  if (kind === 'Job') return Math.min(parallelism, completions);
   if (kind === 'DaemonSet') return nodes;
   if (kind === 'Pod') return 1;
   return WITH_REPLICAS.includes(kind) ? replicas : 0;

@@ -68,6 +68,16 @@ test('What is in one namespace is counted over all sets that are spread alike.',
   assert.deepEqual(exceeded(`{ ${nodes(100)}, ${web} }`), ['deployments in one namespace: 2001']);
 });
 
+test('A Job has as many pods as it runs at once, and the pods of a workload are in one namespace.', () => {
+  const job = (completions: number) =>
+    sets(`{ kind: Job, parallelism: 4000, completions: ${completions} }`);
+  assert.deepEqual(exceeded(`{ ${nodes(100)}, ${job(9000)} }`), ['pods in one namespace: 4000']);
+  assert.deepEqual(exceeded(`{ ${nodes(100)}, ${job(3000)} }`), []);
+  // Two of the three are in the first namespace.
+  const web = sets('{ copies: 3, namespaces: 2, replicas: 2000 }');
+  assert.deepEqual(exceeded(`{ ${nodes(100)}, ${web} }`), ['pods in one namespace: 4000']);
+});
+
 test('Services count with their backends, objects by type with their bytes.', () => {
   const web = sets('{ replicas: 251, service: ClusterIP }');
   assert.deepEqual(exceeded(`{ ${nodes(10)}, ${web} }`), ['backends of one service: 251']);
