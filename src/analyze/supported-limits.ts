@@ -4,7 +4,8 @@
  * thresholds.md). By what the scenario says, not by what a run makes of it.
  *
  * *Left out:* events, endpoints of services that select by labels, secrets and tokens of pods,
- * what autoscalers may add.
+ * what autoscalers may add, pods of CronJobs and traces; churn for which no rate is given (bursts,
+ * scalings, rollouts, deletions, closed loops).
  */
 import { setsByTarget } from '../../models/objects/index.ts';
 import type {
@@ -33,7 +34,8 @@ const LIMITS = {
   'objects of one type': 150_000,
   'bytes of one object': 1.5e6,
   'bytes of one type': 1.5e9,
-  'pods created and deleted a second': 20,
+  // slos/slos.md: creations, updates and deletions of pods, and requests that users make.
+  'pod changes and requests of users a second': 20,
 } as const;
 type Limit = keyof typeof LIMITS;
 
@@ -82,9 +84,9 @@ class Census {
     this.#raise('nodes', this.nodes);
     const sets = [...objects, ...load.flatMap((one) => (one.kind === 'create' ? [one.set] : []))];
     for (const set of atTheirLargest(sets, load, horizonNs)) this.#add(set);
-    let churn = 0;
-    for (const entry of load) churn += this.#churn(entry, horizonNs);
-    this.#raise('pods created and deleted a second', churn);
+    for (const one of load) if (one.kind === 'churn') this.#addChurned(one, horizonNs);
+    const flows = load.flatMap((one) => flowsOf(one, this.nodes));
+    this.#raise('pod changes and requests of users a second', peakOf(flows, horizonNs));
     this.#raise('pods', this.pods);
     let namespaces = 0;
     for (const count of this.#namespaces.values()) namespaces += count;
@@ -127,16 +129,47 @@ class Census {
     this.#raise('pods in one namespace', this.#sum(`pods ${here}`, inOne));
   }
 
-  /** Pods that are created and deleted a second, once the first ones have lived. */
-  #churn(load: LoadScenario, horizonNs: number): number {
-    if (load.kind !== 'churn') return 0;
-    const lastsNs = Math.min(load.stopNs, horizonNs) - load.startNs;
-    const livesNs = Math.min(lastsNs, load.lifetimeNs);
-    if (livesNs <= 0) return 0;
+  /** Pods that stand at a time, once the first ones have lived. */
+  #addChurned(load: Extract<LoadScenario, { kind: 'churn' }>, horizonNs: number): void {
+    const livesNs = Math.min(Math.min(load.stopNs, horizonNs) - load.startNs, load.lifetimeNs);
+    if (livesNs <= 0) return;
     const pods = (load.podsPerSecond * livesNs) / 1e9;
     this.#addPods(pods, Math.ceil(pods / load.namespaces), load.name, load.namespaces);
-    return load.podsPerSecond * (lastsNs > load.lifetimeNs ? 2 : 1);
   }
+}
+
+/** Churn at a steady rate. */
+interface Flow {
+  readonly fromNs: number;
+  readonly toNs: number;
+  readonly perSecond: number;
+}
+
+function flowsOf(load: LoadScenario, nodes: number): Flow[] {
+  const { startNs: fromNs, stopNs: toNs } = load;
+  if (load.kind === 'requests') return [{ fromNs, toNs, perSecond: load.ratePerSecond }];
+  if (load.kind === 'churn') {
+    const { lifetimeNs, podsPerSecond: perSecond } = load;
+    const deletions = { fromNs: fromNs + lifetimeNs, toNs: toNs + lifetimeNs, perSecond };
+    return [{ fromNs, toNs, perSecond }, deletions];
+  }
+  if (load.kind !== 'create' || load.ratePerSecond === Number.POSITIVE_INFINITY) return [];
+  const { set, ratePerSecond } = load;
+  const endNs = Math.min(toNs, fromNs + Math.round((set.copies * 1e9) / ratePerSecond));
+  // What brings no pod is one request.
+  return [{ fromNs, toNs: endNs, perSecond: ratePerSecond * Math.max(1, podsOfCopy(set, nodes)) }];
+}
+
+/** The sum rises only where a flow begins. */
+function peakOf(flows: readonly Flow[], horizonNs: number): number {
+  let peak = 0;
+  for (const { fromNs: atNs } of flows) {
+    if (atNs >= horizonNs) continue;
+    let sum = 0;
+    for (const flow of flows) if (flow.fromNs <= atNs && atNs < flow.toNs) sum += flow.perSecond;
+    peak = Math.max(peak, sum);
+  }
+  return peak;
 }
 
 /** With the most replicas that loads scale them to; of a range its mean. */

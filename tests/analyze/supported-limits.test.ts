@@ -18,6 +18,7 @@ kubernetes: ${kubernetes}
   return exceededLimits(scenario).map(({ what, value }) => `${what}: ${value}`);
 }
 
+const CHURN = 'pod changes and requests of users a second';
 const nodes = (count: number) => `nodeGroups: [{ count: ${count} }]`;
 const sets = (...entries: string[]) => `objects: [${entries.join(', ')}]`;
 
@@ -94,9 +95,20 @@ test('Churn counts creations, and deletions once pods have lived long enough.', 
     `load: [{ name: c, churn: { pods: ${pods}/s, lifetime: ${lifetime} } }]`;
   assert.deepEqual(exceeded(`{ ${nodes(100)}, ${churn(20, '2m')} }`), []);
   assert.deepEqual(exceeded(`{ ${nodes(100)}, ${churn(10, '30s')} }`), []);
-  assert.deepEqual(exceeded(`{ ${nodes(100)}, ${churn(11, '30s')} }`), [
-    'pods created and deleted a second: 22',
-  ]);
+  assert.deepEqual(exceeded(`{ ${nodes(100)}, ${churn(11, '30s')} }`), [`${CHURN}: 22`]);
+});
+
+test('Churn has paced creations and the requests of users too, of the loads that run together.', () => {
+  const loads = (...entries: string[]) => exceeded(`{ ${nodes(100)}, load: [${entries.join()}] }`);
+  // 3 workloads of 5 pods a second, from 10 to 20 s.
+  const create = '{ name: a, start: 10s, rate: 3/s, create: { copies: 30, replicas: 5 } }';
+  const reads = (start: string) =>
+    `{ name: b, start: ${start}, requests: { verb: list, resource: pods, rate: 6/s } }`;
+  assert.deepEqual(loads(create, reads('19s')), [`${CHURN}: 21`]);
+  assert.deepEqual(loads(create, reads('20s')), []);
+  const churn = (name: string, start: string, stop: string) =>
+    `{ name: ${name}, start: ${start}, stop: ${stop}, churn: { pods: 15/s, lifetime: 2m } }`;
+  assert.deepEqual(loads(churn('a', '0s', '30s'), churn('b', '30s', '60s')), []);
 });
 
 test.run();
