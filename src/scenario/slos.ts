@@ -5,10 +5,12 @@
  * Calls are judged for each resource and verb by themselves. Of a call the time in webhooks and in
  * the queues of priority and fairness does not count, and neither do WATCH and CONNECT: such is
  * apiserver_request_sli_duration_seconds. The definitions ask for the p99 of five minutes, over a
- * day of the cluster; here it is that of the measured time.
+ * day of the cluster; here it is that of the measured time, as in the measurement by which the load
+ * test of clusterloader2 passes or fails (`useSimpleLatencyQuery`).
  *
- * Availability is what the tests of the project ask for (perf-tests clusterloader2, 99.5 %): calls
- * whose answer is not the server's failure (5xx). Calls without an answer are not among them.
+ * Availability is of calls whose answer is not the server's failure (5xx). Calls without an answer
+ * are not among them, so a server that is down does not lower it. Only its 99.5 % are those of
+ * clusterloader2, which asks /readyz every 5 s (api_availability_measurement.go).
  */
 import type { Checker } from './checker.ts';
 import type { BaseValue } from './fields/scenario.ts';
