@@ -76,6 +76,7 @@ export function resume(
   }
   metrics.serves(worker, true);
   if (pod.spec.containers.some(endsByItself)) pods.runsOf(worker);
+  if (nowNs > 0) pods.firstProbes.begin(worker);
 }
 
 /** Answers the containers that run. */

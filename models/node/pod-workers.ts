@@ -10,6 +10,7 @@
 import type { ModelContext } from '../../src/resource/index.ts';
 import { changedStatus, isBeingDeleted, isTerminal, type Pod } from '../objects/index.ts';
 import { ContainerStarter } from './container-starter.ts';
+import { FirstProbes } from './first-probes.ts';
 import { type Left, LeftBehind, ORPHAN_GRACE_NS, resume } from './left-behind.ts';
 import { admissionVerdict } from './node-usage.ts';
 import type { PodMetrics } from './pod-metrics.ts';
@@ -47,6 +48,7 @@ export class PodWorkers {
   readonly metrics: PodMetrics;
   readonly starter: ContainerStarter;
   readonly stopper: PodStopper;
+  readonly firstProbes: FirstProbes;
   readonly #sim: ModelContext['sim'];
   readonly #workers: (PodWorker | null)[] = [];
   readonly #free: number[] = [];
@@ -70,6 +72,7 @@ export class PodWorkers {
     this.#retryNs = ctx.constants.get('kubelet.workerRetryNs');
     this.starter = new ContainerStarter(ctx, name, this);
     this.stopper = new PodStopper(ctx, name, this);
+    this.firstProbes = new FirstProbes(ctx, name, this);
     this.#stepType = ctx.sim.eventType(`${name}/podStep`, (slot, code) => this.#step(slot, code));
     this.#containerType = ctx.sim.eventType(`${name}/container`, (slot, code) =>
       this.#container(slot, code),
@@ -329,7 +332,7 @@ export class PodWorkers {
         if (atNs <= killNs) this.#containerAt(worker, run, UNHEALTHY, atNs);
       }
       if (readyNs <= nowNs) run.ready = true;
-      else if (readyNs < killNs) this.#containerAt(worker, run, READY, readyNs);
+      else if (readyNs < killNs && !run.ready) this.#containerAt(worker, run, READY, readyNs);
       if (killNs < Number.POSITIVE_INFINITY) this.#containerAt(worker, run, KILL, killNs);
       const startedNs = isSidecar(run) ? startedAtNs(run.container, times) : nowNs;
       if (startedNs <= nowNs) run.started = true;

@@ -1,0 +1,58 @@
+/**
+ * The first probes of a new kubelet, of containers that it finds ready. Until 1.34 each worker
+ * sleeps for a random part of its period, and then sets its initial result before it probes
+ * (pkg/kubelet/prober/worker.go `run`, `doProbe`; ChangeContainerStatusOnKubeletRestart). That of
+ * readiness makes the container not ready for as long as a probe takes (kubernetes#113646). That of
+ * startup still has the status that says started, and probes a period later.
+ *
+ * *Left out:* a sync during the sleep, which makes the container not ready from then on.
+ */
+import type { ModelContext } from '../../src/resource/index.ts';
+import { type Container, minorVersion } from '../objects/index.ts';
+import type { PodWorker } from './pod-worker.ts';
+import type { PodWorkers } from './pod-workers.ts';
+
+const KEEPS_READY_SINCE = 35;
+
+export class FirstProbes {
+  readonly #pods: PodWorkers;
+  readonly #sim: ModelContext['sim'];
+  readonly #type: number;
+  readonly #keepsReady: boolean;
+
+  constructor({ sim }: ModelContext, name: string, pods: PodWorkers) {
+    this.#pods = pods;
+    this.#sim = sim;
+    this.#keepsReady = minorVersion(pods.links.version) >= KEEPS_READY_SINCE;
+    this.#type = sim.eventType(`${name}/firstProbe`, (slot, serial) => this.#probe(slot, serial));
+  }
+
+  /** Of a pod that was ready when the last kubelet ended. */
+  begin(worker: PodWorker): void {
+    if (this.#keepsReady || !worker.pod.spec.containers.some(probeOf)) return;
+    for (const { container, serial } of this.#pods.runsOf(worker)) {
+      const probe = probeOf(container);
+      if (probe === null) continue;
+      const sleepNs = Math.floor(this.#pods.links.draw() * probe.periodNs);
+      this.#sim.schedule(sleepNs, this.#type, worker.slot, serial);
+    }
+  }
+
+  /** Comes twice: with the initial result, and with the probe's. */
+  #probe(slot: number, serial: number): void {
+    const worker = this.#pods.workerOf(slot);
+    if (worker?.state !== 'running') return;
+    const run = worker.runs?.find((one) => one.serial === serial && one.state === 'running');
+    if (run === undefined) return;
+    // What is probed has been seen.
+    if (Number.isNaN(run.seenNs)) this.#pods.seen(slot);
+    run.ready = !run.ready;
+    this.#pods.setStatus(worker);
+    if (run.ready) return;
+    this.#sim.schedule(run.container.startupProbe?.periodNs ?? 0, this.#type, slot, serial);
+  }
+}
+
+function probeOf({ startupProbe, readinessProbe }: Container) {
+  return startupProbe ?? readinessProbe;
+}

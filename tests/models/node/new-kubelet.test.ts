@@ -1,0 +1,60 @@
+/** What a kubelet that is started again makes of the pods that it finds. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import type { Container, Pod } from '../../../models/objects/index.ts';
+import { APP, boundPod, container, nodeBed, nodeGroup, steadyRuntime } from './bed.ts';
+
+const test = suite('node/new-kubelet');
+const S = 1e9;
+const NODE = 'workers-0';
+const PROBE = {
+  periodNs: 10 * S,
+  timeoutNs: S,
+  initialDelayNs: 0,
+  failureThreshold: 3,
+  successThreshold: 1,
+};
+
+/** Patches of a pod after a restart at 30 s, and whole seconds for which it is not ready. */
+function afterRestart(version: string, probes: Partial<Container>, isOfStart = false): number[] {
+  const spec = { containers: [container(probes)] };
+  const status = { phase: 'Running', ready: true, hasIP: true, startNs: 0 } as const;
+  const bed = nodeBed({
+    version,
+    groups: [nodeGroup({ images: [APP], runtime: steadyRuntime() })],
+    running: (cluster) => (isOfStart ? [boundPod(cluster, 'web', NODE, { spec, status })] : []),
+  });
+  const { cluster, nodes } = bed;
+  if (!isOfStart) bed.bind(S, boundPod(cluster, 'web', NODE, { spec }));
+  cluster.run(30 * S);
+  const patches = () => bed.calls()['patch pods/status'] ?? 0;
+  const before = patches();
+  nodes.killKubelet(NODE);
+  nodes.startKubelet(NODE);
+  const isReady = () => cluster.store.get<Pod>('pods', 'default/web')?.status.ready;
+  let unreadyS = 0;
+  for (let atS = 31; atS <= 60; atS++) {
+    cluster.run(atS * S);
+    if (!isReady()) unreadyS++;
+  }
+  assert.equal(isReady(), true);
+  return [patches() - before, unreadyS];
+}
+
+test('Until 1.34 a new kubelet calls a pod with a readiness probe not ready, and ready again.', () => {
+  for (const isOfStart of [false, true]) {
+    assert.deepEqual(afterRestart('1.34', { readinessProbe: PROBE }, isOfStart), [2, 0]);
+    assert.deepEqual(afterRestart('1.34', {}, isOfStart), [0, 0]);
+    assert.deepEqual(afterRestart('1.35', { readinessProbe: PROBE }, isOfStart), [0, 0]);
+  }
+});
+
+test('Until 1.34 a pod with a startup probe is not ready for a period of it after a restart.', () => {
+  const probes = { startupProbe: PROBE, readinessProbe: PROBE };
+  for (const isOfStart of [false, true]) {
+    assert.deepEqual(afterRestart('1.34', probes, isOfStart), [2, 10]);
+    assert.deepEqual(afterRestart('1.35', probes, isOfStart), [0, 0]);
+  }
+});
+
+test.run();
