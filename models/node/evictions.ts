@@ -9,7 +9,8 @@
  *
  * Ranked as the kubelet does: for memory, pods that use more than they asked for, then by priority,
  * then by how much more; for disk and process ids by priority, as pods' own use of these is not
- * modelled. What others than pods take of a node is for faults to say.
+ * modelled. For memory and disk, pods without any container come before all. What others than pods
+ * take of a node is for faults to say.
  * *Left out:* inodes, soft thresholds, dead containers.
  * Sources: eviction_manager.go (Start, synchronize, waitForPodsCleanup, Admit), helpers.go
  * (rankMemoryPressure), defaults of `--eviction-hard` (imagefs.available<15%, which on a node with
@@ -228,7 +229,7 @@ export class Evictions {
   #evict(member: number, signal: PressureSignal): PodWorker | null {
     let worst: PodWorker | null = null;
     for (const worker of this.#pods.ofMember(member)) {
-      if (worker.state !== 'running' || worker.verdict !== '') continue;
+      if (worker.state !== 'running' && worker.state !== 'starting') continue;
       if (worker.pod.spec.priority >= CRITICAL_PRIORITY) continue;
       if (worst === null || goesBefore(worker, worst, signal)) worst = worker;
     }
@@ -250,7 +251,14 @@ function excessBytes({ pod }: PodWorker): number {
   return used - pod.spec.requests.memoryBytes;
 }
 
+/** The stats of a pod are those of its containers (stats/cri_stats_provider.go). */
+function hasStats({ runs }: PodWorker): boolean {
+  return runs === null || runs.some(({ state }) => state !== 'waiting');
+}
+
 function goesBefore(a: PodWorker, b: PodWorker, signal: PressureSignal): boolean {
+  // helpers.go `exceedMemoryRequests`, `exceedDiskRequests`.
+  if (signal !== 'pid' && hasStats(a) !== hasStats(b)) return hasStats(b);
   const priority = a.pod.spec.priority - b.pod.spec.priority;
   if (signal !== 'memory') return priority < 0;
   const [excessA, excessB] = [excessBytes(a), excessBytes(b)];
