@@ -65,6 +65,7 @@ export class Evictions {
   readonly #usage: NodeUsage;
   readonly #status: NodeStatusKeeper;
   readonly #images: ImageStore;
+  readonly #works: (member: number) => boolean;
   readonly #capacityBytes: number;
   readonly #limitBytes: number;
   readonly #periodNs: number;
@@ -89,6 +90,8 @@ export class Evictions {
       readonly usage: NodeUsage;
       readonly status: NodeStatusKeeper;
       readonly images: ImageStore;
+      /** Its kubelet is there, and can look. */
+      readonly works: (member: number) => boolean;
     },
   ) {
     this.#ctx = ctx;
@@ -97,6 +100,7 @@ export class Evictions {
     this.#usage = links.usage;
     this.#status = links.status;
     this.#images = links.images;
+    this.#works = links.works;
     this.#stream = stream.u32();
     this.#capacityBytes = group.capacity.memoryBytes;
     this.#limitBytes = group.capacity.memoryBytes - group.kubelet.evictionHardMemoryBytes;
@@ -138,13 +142,14 @@ export class Evictions {
     return isBestEffort(pod) && !isTolerant ? 'Evicted' : '';
   }
 
-  /** The machine died, and with it what it knew of pressure; its next look finds what is left. */
-  clear(member: number): void {
+  /** A kubelet begins: it knows of no pressure but that which it finds (`Start`). */
+  begin(member: number): void {
     const short = this.#short.get(member);
     if (short === undefined) return;
     for (const signal of pressureSignals) {
-      short[signal] = Number.NEGATIVE_INFINITY;
-      this.#status.findings(member)[CONDITIONS[signal]] = 'False';
+      const isShort = this.#isShort(member, signal);
+      short[signal] = isShort ? this.#sim.nowNs : Number.NEGATIVE_INFINITY;
+      this.#status.findings(member)[CONDITIONS[signal]] = isShort ? 'True' : 'False';
     }
   }
 
@@ -172,7 +177,8 @@ export class Evictions {
     let evicted: PodWorker | null = null;
     let watched = false;
     for (const signal of pressureSignals) {
-      if (this.#isShort(member, signal)) {
+      if (!this.#works(member)) watched ||= this.#isShort(member, signal);
+      else if (this.#isShort(member, signal)) {
         short[signal] = nowNs;
         this.#pressure(member, signal, 'True');
         if (signal === 'disk') this.#removeImages(member);

@@ -54,6 +54,7 @@ export function resume(
   const running = left?.runs ? takeOver(pods, worker, left.runs) : pod.spec.containers;
   if (left !== undefined) worker.restartsBefore = left.restartsBefore;
   for (const { behaviour } of running) links.usage.use(member, behaviour.memoryUseBytes);
+  links.memoryChanged(member);
   links.pleg.containers(member, running.length);
   if (nowNs === 0) links.volumes.resume(worker);
   else {

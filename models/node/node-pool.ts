@@ -164,7 +164,8 @@ export class NodePool {
     this.images = parts.images;
     this.pods = new PodWorkers(ctx, name, parts, o.metrics);
     const { pods, status } = this;
-    const links = { pods, status, usage: parts.usage, images: this.images.store };
+    const works = (member: number) => this.#state[member] === UP && !this.pauses.has(member);
+    const links = { pods, status, works, usage: parts.usage, images: this.images.store };
     this.evictions = new Evictions(ctx, name, stream('eviction'), group, links);
     this.tokens = new TokenRefresh(ctx, name, stream('tokens'), {
       pods,
@@ -235,7 +236,6 @@ export class NodePool {
     if (state === NO_KUBELET) this.pods.crash(member);
     else this.#end(member, true);
     this.#podSinks[member]?.findRunning(false);
-    this.evictions.clear(member);
     this.#runtime.hang(member, 0);
     this.joiner.clear(member);
   }
@@ -408,6 +408,7 @@ export class NodePool {
       },
       registered: (member: number) => {
         this.leases.begin(member);
+        this.evictions.begin(member);
         this.status.begin(member);
         this.#pleg.begin(member, Math.floor(this.#draw() * 1e9));
         this.#watch(member, false);

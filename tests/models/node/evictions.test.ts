@@ -1,8 +1,8 @@
 /** Whom the eviction manager takes, and what it does while its kubelet is away. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { Pod } from '../../../models/objects/index.ts';
-import { APP, boundPod, nodeBed, nodeGroup, steadyRuntime } from './bed.ts';
+import type { Node, Pod } from '../../../models/objects/index.ts';
+import { APP, boundPod, type NodeBed, nodeBed, nodeGroup, steadyRuntime } from './bed.ts';
 
 const test = suite('node/evictions');
 const S = 1e9;
@@ -10,6 +10,7 @@ const NODE = 'workers-0';
 
 const steady = (images = [APP]) =>
   nodeBed({ groups: [nodeGroup({ images, runtime: steadyRuntime() })] });
+const statusOf = (bed: NodeBed) => bed.cluster.store.get<Node>('nodes', NODE)?.status;
 
 // Without a network the late pod gets no sandbox.
 test('For memory and disk a pod that has no container yet goes first, whatever its priority.', () => {
@@ -27,6 +28,33 @@ test('For memory and disk a pod that has no container yet goes first, whatever i
   assert.deepEqual(firstToGo('memory'), ['late']);
   assert.deepEqual(firstToGo('disk'), ['late']);
   assert.deepEqual(firstToGo('pid'), ['old']);
+});
+
+test('A new kubelet knows nothing of a pressure that is over, and finds that which is not.', () => {
+  const diskPressure = (isOver: boolean) => {
+    const bed = steady();
+    const { cluster, nodes } = bed;
+    cluster.at(S, () => nodes.take(NODE, 'disk', 0.95));
+    if (isOver) cluster.at(25 * S, () => nodes.take(NODE, 'disk', -0.95));
+    cluster.at(30 * S, () => nodes.killKubelet(NODE));
+    cluster.at(40 * S, () => nodes.startKubelet(NODE));
+    cluster.run(70 * S);
+    return statusOf(bed)?.conditions.diskPressure;
+  };
+  assert.deepEqual([diskPressure(true), diskPressure(false)], ['False', 'True']);
+});
+
+test('While no kubelet runs no image is removed, and no pressure is noticed.', () => {
+  const bed = steady([]);
+  const { cluster, nodes } = bed;
+  bed.bind(S, boundPod(cluster, 'web', NODE));
+  cluster.at(200 * S, () => nodes.killKubelet(NODE));
+  cluster.at(201 * S, () => nodes.take(NODE, 'disk', 0.95));
+  cluster.at(225 * S, () => nodes.take(NODE, 'disk', -0.95));
+  cluster.at(230 * S, () => nodes.startKubelet(NODE));
+  cluster.run(260 * S);
+  assert.deepEqual(Object.keys(statusOf(bed)?.images ?? {}), [APP.name]);
+  assert.equal(statusOf(bed)?.conditions.diskPressure, 'False');
 });
 
 test.run();
