@@ -97,6 +97,14 @@ export class ContainerStarter {
     return true;
   }
 
+  /** The events of a back-off; that of a pull is an error of `startContainer` too. */
+  recordBackoff(worker: PodWorker, { container, waiting }: ContainerRun): void {
+    const { links } = this.#pods;
+    links.record(worker, 'BackOff', container.name);
+    if (waiting !== 'ImagePullBackOff') return;
+    links.record(worker, 'Failed', `${container.name}/${waiting}`);
+  }
+
   /**
    * Until the first back-off of a container that crashed ends, a `syncFrequency` at most, where the
    * worker waits for that (pod_workers.go `completeWork`). Those of pulls do not tell their ends.
@@ -152,6 +160,8 @@ export class ContainerStarter {
       run.pullBackoff ??= new Backoff(this.#image);
       run.pullBackoff.next(nowNs);
       run.pullFailedNs = nowNs;
+      // image_manager.go `pullImage` says why, and `startContainer` that it has failed.
+      this.#pods.links.record(worker, 'Failed', `${run.container.name}/pull`);
       this.#failed(worker, run, 'ErrImagePull');
       return;
     }

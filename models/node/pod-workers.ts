@@ -370,7 +370,7 @@ export class PodWorkers {
           return;
         }
         worker.retry = true;
-        this.links.record(worker, 'BackOff', run.container.name);
+        this.starter.recordBackoff(worker, run);
       }
       if (holdsUpNext(runs, i)) break;
     }

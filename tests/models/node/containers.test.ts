@@ -3,6 +3,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import {
   type Container,
+  type EventRecord,
   IDLE_BEHAVIOUR,
   NO_RESOURCES,
   type Node,
@@ -140,6 +141,16 @@ test('Each probe that fails is an event, of readiness as of startup and liveness
   // At 11 and 21 s; the others wait for a startup probe.
   assert.equal(eventsOf({ livenessProbe: probe }), 2);
   assert.equal(eventsOf({ startupProbe: probe, readinessProbe: probe, livenessProbe: probe }), 2);
+});
+
+// It fails at 1.5 s, and is looked at again 10 to 15 s after the last sync.
+test('A pull that fails is two events, and so is each look that finds its back-off.', () => {
+  const bed = steady([]);
+  bed.nodes.setRegistry(false, '');
+  bind(bed, 1, 'web');
+  bed.cluster.run(10 * S);
+  const reasons = bed.cluster.store.all<EventRecord>('events').map(({ reason }) => reason);
+  assert.deepEqual(reasons.sort(), ['BackOff', 'Failed', 'Failed', 'Failed', 'Pulling']);
 });
 
 test.run();
