@@ -25,12 +25,15 @@ const NETWORK = 3;
 const UNHEALTHY = 4;
 const HEALTHY = 5;
 const READ = 6;
+const AWAKE = 7;
 
 /** Tried again after 200 ms, doubling to 7 s (kubelet_node_status.go `registerWithAPIServer`). */
 const RETRY_FIRST_NS = 200e6;
 const RETRY_MAX_NS = 7e9;
 /** How often the kubelet asks the runtime for its status (kubelet.go updateRuntimeUp). */
 const STATUS_PERIOD_NS = 5e9;
+/** While its runtime is unhealthy the main loop only sleeps, so long at a time (`syncLoop`). */
+const LOOP_SLEEP_NS = 5e9;
 
 export interface JoinLinks {
   readonly pool: NodePool;
@@ -60,6 +63,8 @@ export class NodeJoiner {
   readonly #startup: Tally;
   /** Until when the runtime of a node answers nothing, where it is known by now. */
   readonly #hungUntilNs = new Map<number, number>();
+  /** Kubelets whose main loop sleeps: they take nothing from their watch of pods. */
+  readonly #asleep = new Set<number>();
   /** Nodes whose network plugin is down, or was never up: NetworkReady=false. */
   readonly #withoutNetwork = new Set<number>();
   /** Booted, and their network is not set up yet. */
@@ -156,6 +161,7 @@ export class NodeJoiner {
   /** The machine died, and with it what hung. */
   clear(member: number): void {
     this.#hungUntilNs.delete(member);
+    this.#wake(member);
   }
 
   onResult({ member, detail }: Op, result: ApiResult): void {
@@ -212,19 +218,35 @@ export class NodeJoiner {
         if (pool.stateOf(member) === 'joining') this.#create(member, step);
         return;
       case UNHEALTHY:
-        if (isUp && this.#hungUntilNs.has(member)) this.#ready(member, 'False');
+        if (!this.#hungUntilNs.has(member)) return;
+        if (isUp) this.#ready(member, 'False');
+        if (!this.#asleep.has(member)) pool.syncLoops.begin(member);
+        this.#asleep.add(member);
         return;
       case HEALTHY:
         // Another hang may have begun, which lasts longer.
         if ((this.#hungUntilNs.get(member) ?? 0) > this.#sim.nowNs) return;
         this.#hungUntilNs.delete(member);
         if (isUp) this.#update(member);
+        this.#sim.schedule(
+          Math.floor(this.#stream.uniform() * LOOP_SLEEP_NS),
+          this.#type,
+          member,
+          AWAKE,
+        );
+        return;
+      case AWAKE:
+        this.#wake(member);
         return;
       default:
         this.#next.delete(member);
         this.#joining.delete(member);
         if (isUp) this.#update(member);
     }
+  }
+
+  #wake(member: number): void {
+    if (this.#asleep.delete(member)) this.#links.pool.syncLoops.end(member);
   }
 
   #boots(member: number): void {

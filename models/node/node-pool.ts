@@ -100,7 +100,8 @@ export class NodePool {
   readonly #kubelets: ClientPopulation;
   readonly #send: (member: number, call: ApiCall, op: number) => void;
   readonly #events: PodEvents;
-  readonly pauses = new Pauses();
+  readonly syncLoops = new Pauses();
+  readonly pauses = new Pauses(this.syncLoops);
   readonly #podSinks: (PodSink | undefined)[] = [];
   readonly #podWatches: (Reflector | undefined)[] = [];
   readonly #nodeWatches: (Reflector | undefined)[] = [];
@@ -164,7 +165,7 @@ export class NodePool {
     this.images = parts.images;
     this.pods = new PodWorkers(ctx, name, parts, o.metrics);
     const { pods, status } = this;
-    const works = (member: number) => this.#state[member] === UP && !this.pauses.has(member);
+    const works = (member: number) => this.#state[member] === UP && !this.syncLoops.has(member);
     const links = { pods, status, works, usage: parts.usage, images: this.images.store };
     this.evictions = new Evictions(ctx, name, stream('eviction'), group, links);
     this.tokens = new TokenRefresh(ctx, name, stream('tokens'), {
@@ -309,7 +310,7 @@ export class NodePool {
     const known = this.#podWatches[member];
     this.#o.onWatching(known === undefined, preloaded);
     if (known === undefined) {
-      const podSink = new PodSink(this.pods, this.pauses, member, preloaded);
+      const podSink = new PodSink(this.pods, this.syncLoops, member, preloaded);
       this.#podSinks[member] = podSink;
       const reopened = this.#o.heartbeatCohort;
       const byNode = { fieldSelector: { field: 'spec.nodeName', value: name }, reopened } as const;

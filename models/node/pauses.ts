@@ -16,8 +16,15 @@ interface Pause {
 
 export class Pauses {
   readonly #of = new Map<number, Pause>();
+  readonly #part: Pauses | null;
+
+  /** `part`: of a part of the kubelets, which stands still with them and also by itself. */
+  constructor(part: Pauses | null = null) {
+    this.#part = part;
+  }
 
   begin(member: number): void {
+    this.#part?.begin(member);
     const pause = this.#of.get(member);
     if (pause === undefined) this.#of.set(member, { holds: 1, waiting: [] });
     else pause.holds++;
@@ -25,13 +32,17 @@ export class Pauses {
 
   end(member: number): void {
     const pause = this.#of.get(member);
-    if (pause === undefined || --pause.holds > 0) return;
-    this.#of.delete(member);
-    for (const step of pause.waiting) step();
+    if (pause === undefined) return;
+    if (--pause.holds === 0) {
+      this.#of.delete(member);
+      for (const step of pause.waiting) step();
+    }
+    this.#part?.end(member);
   }
 
   /** The kubelet ended, and with it what waited. */
   clear(member: number): void {
+    this.#part?.clear(member);
     const pause = this.#of.get(member);
     if (pause !== undefined) pause.waiting = [];
   }

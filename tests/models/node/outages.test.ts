@@ -2,7 +2,13 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { CrashLoops } from '../../../models/node/index.ts';
-import type { Node, Pod } from '../../../models/objects/index.ts';
+import {
+  changedStatus,
+  type KubeObject,
+  type Node,
+  type Pod,
+  podVersion,
+} from '../../../models/objects/index.ts';
 import {
   APP,
   boundPod,
@@ -277,6 +283,37 @@ test('A slow registry makes every pull behind it wait, until it is fast again.',
   bed.cluster.at(200 * S, () => bed.nodes.setRegistryBandwidth(null));
   bed.cluster.run(215 * S);
   assert.equal(podOf(bed, 'web')?.status.phase, 'Running');
+});
+
+// Unhealthy from 130 s at the latest, back at 300 s; the loop sleeps for up to 5 s more.
+test('A kubelet whose runtime is down takes no new pod and ends no old one until it is back.', () => {
+  const bed = started(['old']);
+  const remove = { verb: 'delete', resource: 'pods', path: 'default/old' } as const;
+  bed.cluster.at(100 * S, () => bed.nodes.hangRuntime(NODE, 200 * S, true));
+  bed.cluster.at(150 * S, () => bed.cluster.endpoint.now(remove));
+  bed.bind(150 * S, boundPod(bed.cluster, 'new', NODE));
+  const patchesAt = (atS: number) => {
+    bed.cluster.run(atS * S);
+    return bed.calls()['patch pods/status'];
+  };
+  assert.deepEqual([patchesAt(149), patchesAt(299)], [2, 2]);
+  bed.cluster.run(310 * S);
+  assert.deepEqual([podOf(bed, 'old'), podOf(bed, 'new')?.status.phase], [undefined, 'Running']);
+});
+
+test('A pod that is called not ready stays so for as long as the runtime of its node is down.', () => {
+  const bed = started(['web']);
+  const mutate = (current: KubeObject) => {
+    const pod = current as Pod;
+    return podVersion(pod, { status: changedStatus(pod.status, { ready: false }) });
+  };
+  const call = { verb: 'patch', resource: 'pods', path: 'default/web', mutate } as const;
+  bed.cluster.at(100 * S, () => bed.nodes.hangRuntime(NODE, 200 * S, true));
+  bed.cluster.at(150 * S, () => bed.cluster.endpoint.now({ ...call, subresource: 'status' }));
+  bed.cluster.run(299 * S);
+  assert.equal(podOf(bed, 'web')?.status.ready, false);
+  bed.cluster.run(316 * S);
+  assert.equal(podOf(bed, 'web')?.status.ready, true);
 });
 
 test.run();
