@@ -176,11 +176,14 @@ export class Evictions {
     const { nowNs } = this.#sim;
     let evicted: PodWorker | null = null;
     let watched = false;
+    let isMet = false;
     for (const signal of pressureSignals) {
       if (!this.#works(member)) watched ||= this.#isShort(member, signal);
       else if (this.#isShort(member, signal)) {
         short[signal] = nowNs;
         this.#pressure(member, signal, 'True');
+        if (!isMet) this.#status.record(member, 'EvictionThresholdMet');
+        isMet = true;
         if (signal === 'disk') this.#removeImages(member);
         if (evicted === null && this.#isShort(member, signal)) {
           evicted = this.#evict(member, signal);

@@ -67,6 +67,8 @@ export class NodeJoiner {
   readonly #asleep = new Set<number>();
   /** Nodes whose network plugin is down, or was never up: NetworkReady=false. */
   readonly #withoutNetwork = new Set<number>();
+  /** Kubelets that have said that they are starting. */
+  readonly #announced = new Set<number>();
   /** Booted, and their network is not set up yet. */
   readonly #joining = new Set<number>();
   /** New machines that have not got their certificate yet. */
@@ -120,6 +122,7 @@ export class NodeJoiner {
 
   #startKubelet(member: number, meanNs: number): void {
     this.#links.setState(member, 'joining');
+    this.#announced.delete(member);
     const delayNs = Math.round(meanNs * (0.5 + this.#stream.uniform()));
     this.#later(delayNs, member, this.#unsigned.has(member) ? REQUEST : REGISTER);
   }
@@ -283,6 +286,18 @@ export class NodeJoiner {
         : makeNode(uids, nowNs, group, { name, zone, images: options.images.listed }, { cloud });
     const op = ops.begin('register', member, -1, -1, step);
     this.#links.send(member, { verb: 'create', resource: object.resource, object }, op);
+    if (step === REGISTER) this.#announce(member);
+  }
+
+  /** kubelet.go `BirthCry`, cm/node_container_manager_linux.go `enforceNodeAllocatableCgroups`. */
+  #announce(member: number): void {
+    const { status } = this.#links.pool;
+    if (!this.#announced.has(member)) {
+      this.#announced.add(member);
+      status.record(member, 'Starting');
+      status.record(member, 'NodeAllocatableEnforced');
+    }
+    status.registers(member);
   }
 
   #ready(member: number, ready: 'True' | 'False'): void {

@@ -27,7 +27,7 @@ import { MachineOrders } from './machine-orders.ts';
 import type { Neighbours } from './neighbours.ts';
 import { NodeJoiner } from './node-joiner.ts';
 import { makeLease, makeNode, nodeUser } from './node-objects.ts';
-import { NodeStatusKeeper } from './node-status.ts';
+import { heartbeatTimeoutNs, NodeStatusKeeper } from './node-status.ts';
 import { NodeUsage } from './node-usage.ts';
 import { NodeSink, objectWatch, PodSink } from './node-watches.ts';
 import { OpTable } from './op-table.ts';
@@ -123,15 +123,11 @@ export class NodePool {
     const stream = (purpose: string): Stream => ctx.sim.stream(`${name}/${purpose}`);
     this.#stream = stream('phases').u32();
     const nsOf = { kubelet: Number.POSITIVE_INFINITY, heartbeat: heartbeatTimeoutNs(group) };
-    const { qps, burst } = kubelet;
+    const { qps, burst, eventQps, eventBurst } = kubelet;
     this.#kubelets = this.#population({ qps, burst, timeoutNs: nsOf.kubelet });
     this.#heartbeat = this.#population({ qps: Infinity, burst: 1, timeoutNs: nsOf.heartbeat });
-    const eventClients = this.#population({
-      qps: kubelet.eventQps,
-      burst: kubelet.eventBurst,
-      timeoutNs: nsOf.kubelet,
-    });
-    this.#events = new PodEvents(o.library, eventClients, this.pauses);
+    const events = this.#population({ qps: eventQps, burst: eventBurst, timeoutNs: nsOf.kubelet });
+    this.#events = new PodEvents(o.library, o.uids, events, this.pauses);
     this.#send = this.pauses.sender(this.#kubelets);
     const beat = this.pauses.sender(this.#heartbeat);
     this.leases = new LeaseKeeper(ctx, stream('lease'), {
@@ -154,6 +150,7 @@ export class NodePool {
       nameOf: (member) => this.nameOf(member),
       computed: (member) => this.#volumes.attached.list(member),
       reported: (member) => this.#volumes.attached.reported(member),
+      record: (member, reason) => this.#events.recordOfNode(member, this.nameOf(member), reason),
       claimsInUse: (member) => claimsInUse(this.pods.ofMember(member)),
       cohort: o.heartbeatCohort ?? 1,
     });
@@ -492,9 +489,4 @@ export class NodePool {
     this.#draws = (this.#draws + 1) % 2 ** 31;
     return mixUniform(this.#stream, this.#draws, 0);
   }
-}
-
-/** server.go: the heartbeat client's timeout is a status period, and no longer than the lease. */
-function heartbeatTimeoutNs({ kubelet }: NodeGroupScenario): number {
-  return Math.min(kubelet.nodeStatusUpdateNs, kubelet.leaseDurationNs);
 }

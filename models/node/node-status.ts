@@ -13,6 +13,7 @@
 
 import { mixUniform, type Stream } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
+import type { NodeGroupScenario } from '../../src/scenario/types.ts';
 import { isSuccess } from '../client-go/index.ts';
 import type { ApiCall, ApiResult, ConditionStatus, KubeObject, Node } from '../objects/index.ts';
 
@@ -35,6 +36,8 @@ export interface NodeStatusOptions {
   /** A status is computed and sent; later the API has it. */
   readonly computed: (member: number) => void;
   readonly reported: (member: number) => void;
+  /** An event about the node. */
+  readonly record: (member: number, reason: string) => void;
   /** Paths of the claims whose volumes its pods use. */
   readonly claimsInUse: (member: number) => readonly string[];
   /** Nodes that report in turns while they have nothing to say; 1: each by itself. */
@@ -59,6 +62,19 @@ const WELL = {
   pidPressure: 'False',
 } as const;
 
+/** server.go: the heartbeat client's timeout is a status period, and no longer than the lease. */
+export function heartbeatTimeoutNs({ kubelet }: NodeGroupScenario): number {
+  return Math.min(kubelet.nodeStatusUpdateNs, kubelet.leaseDurationNs);
+}
+
+/** Events of conditions that become True, and False (nodestatus/setters.go). */
+const REASONS = [
+  ['memoryPressure', 'NodeHasInsufficientMemory', 'NodeHasSufficientMemory'],
+  ['diskPressure', 'NodeHasDiskPressure', 'NodeHasNoDiskPressure'],
+  ['pidPressure', 'NodeHasInsufficientPID', 'NodeHasSufficientPID'],
+  ['ready', 'NodeReady', 'NodeNotReady'],
+] as const;
+
 /** Nothing to say but that it lives. */
 function heartbeat(node: KubeObject): KubeObject {
   return { ...node, resourceVersion: 0 };
@@ -71,6 +87,8 @@ export class NodeStatusKeeper {
   readonly #tickType: number;
   /** What differs from Ready without pressure; members that never had anything have no entry. */
   readonly #findings = new Map<number, NodeFindings>();
+  /** What its watch last showed of a node, where that was not Ready without pressure. */
+  readonly #shown = new Map<number, Conditions>();
   readonly #draws: Int32Array;
   readonly #tries: Uint8Array;
   /** Raised by each new plan: timers of before are void. */
@@ -103,6 +121,7 @@ export class NodeStatusKeeper {
   begin(member: number): void {
     this.#busy[member] = 0;
     this.#changed[member] = 1;
+    this.#shown.set(member, { ...this.findings(member) });
     this.#schedule(member, 0);
   }
 
@@ -134,8 +153,20 @@ export class NodeStatusKeeper {
 
   /** The kubelet's own watch shows its node. */
   onNode(member: number, node: Node): void {
-    const mine = this.#findings.get(member) ?? WELL;
-    if (!sameConditions(node.status.conditions, mine)) this.changed(member);
+    const { conditions } = node.status;
+    if (sameConditions(conditions, WELL)) this.#shown.delete(member);
+    else this.#shown.set(member, conditions);
+    if (!sameConditions(conditions, this.#findings.get(member) ?? WELL)) this.changed(member);
+  }
+
+  /** An event about the node. */
+  record(member: number, reason: string): void {
+    this.#o.record(member, reason);
+  }
+
+  /** Each try to register makes the conditions anew (`initialNode`); Ready is no event then. */
+  registers(member: number): void {
+    for (const [key, , reason] of REASONS) if (key !== 'ready') this.record(member, reason);
   }
 
   onResult(member: number, tag: number, result: ApiResult): void {
@@ -175,6 +206,7 @@ export class NodeStatusKeeper {
     const found = this.#findings.get(member);
     const change = found === undefined ? healthy : statusOf(found);
     const claims = this.#o.claimsInUse(member);
+    this.#recordChanges(member, found ?? WELL);
     const call: ApiCall = {
       verb: 'patch',
       resource: 'nodes',
@@ -187,6 +219,15 @@ export class NodeStatusKeeper {
     this.#changed[member] += this.#changed[member] === 1 ? 1 : 0;
     this.#o.computed(member);
     this.#o.send(member, call, STATUS_PATCH);
+  }
+
+  /** At each try, for what differs from the node that it begins with. */
+  #recordChanges(member: number, found: Conditions): void {
+    const shown = this.#shown.get(member) ?? WELL;
+    if (sameConditions(shown, found)) return;
+    for (const [key, ofTrue, ofFalse] of REASONS) {
+      if (shown[key] !== found[key]) this.record(member, found[key] === 'True' ? ofTrue : ofFalse);
+    }
   }
 
   #reported(member: number): void {

@@ -1,29 +1,46 @@
-/** Events of pods, as the kubelets of a pool record them: a recorder for each that has had any. */
+/** Events of pods and nodes, as kubelets record them: a recorder for each that has had any. */
 import type { ClientLibrary, ClientPopulation, EventRecorder } from '../client-go/index.ts';
-import type { Pod } from '../objects/index.ts';
+import { type KubeObject, metaOf, type Pod, type Uids } from '../objects/index.ts';
 import type { Pauses } from './pauses.ts';
 
 export class PodEvents {
   readonly #library: ClientLibrary;
+  readonly #uids: Uids;
   readonly #clients: ClientPopulation;
   readonly #pauses: Pauses;
   readonly #recorders = new Map<number, EventRecorder>();
+  readonly #nodes = new Map<number, KubeObject>();
+  /** Members without a kubelet. */
+  readonly #stopped = new Set<number>();
 
-  constructor(library: ClientLibrary, clients: ClientPopulation, pauses: Pauses) {
+  constructor(library: ClientLibrary, uids: Uids, clients: ClientPopulation, pauses: Pauses) {
     this.#library = library;
+    this.#uids = uids;
     this.#clients = clients;
     this.#pauses = pauses;
   }
 
   /** A kubelet that stands still records nothing. */
-  record(member: number, pod: Pod, reason: string, container = ''): void {
+  record(member: number, regarding: KubeObject, reason: string, container = ''): void {
     if (this.#pauses.has(member)) return;
     let recorder = this.#recorders.get(member);
     if (recorder === undefined) {
       recorder = this.#library.recorder(this.#clients.client(member));
       this.#recorders.set(member, recorder);
     }
-    recorder.record(pod, reason, container);
+    recorder.record(regarding, reason, container);
+  }
+
+  /** kubelet.go `nodeRef`: it knows its node by name alone, whether that exists or not. */
+  recordOfNode(member: number, name: string, reason: string): void {
+    if (this.#stopped.has(member)) return;
+    let node = this.#nodes.get(member);
+    if (node === undefined) {
+      const meta = metaOf(this.#uids, 0, { name });
+      node = { resource: 'nodes', meta, bytes: 0, resourceVersion: 0 };
+      this.#nodes.set(member, node);
+    }
+    this.record(member, node, reason);
   }
 
   forget(member: number, pod: Pod): void {
@@ -31,10 +48,12 @@ export class PodEvents {
   }
 
   stop(member: number, silently: boolean): void {
+    this.#stopped.add(member);
     if (this.#recorders.delete(member)) this.#clients.stop(member, silently);
   }
 
   restart(member: number): void {
+    this.#stopped.delete(member);
     this.#clients.restart(member);
   }
 }

@@ -1,7 +1,7 @@
 /** Whom the eviction manager takes, and what it does while its kubelet is away. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { Node, Pod } from '../../../models/objects/index.ts';
+import type { EventRecord, Node, Pod } from '../../../models/objects/index.ts';
 import { APP, boundPod, type NodeBed, nodeBed, nodeGroup, steadyRuntime } from './bed.ts';
 
 const test = suite('node/evictions');
@@ -55,6 +55,37 @@ test('While no kubelet runs no image is removed, and no pressure is noticed.', (
   cluster.run(260 * S);
   assert.deepEqual(Object.keys(statusOf(bed)?.images ?? {}), [APP.name]);
   assert.equal(statusOf(bed)?.conditions.diskPressure, 'False');
+});
+
+const reasonsOf = ({ cluster }: NodeBed) =>
+  cluster.store
+    .all<EventRecord>('events')
+    .filter(({ regarding }) => regarding === NODE)
+    .map(({ reason, count }) => `${count} ${reason}`)
+    .sort();
+
+test('A node that joins is six events of its kubelet; one that only lives is none.', () => {
+  const [joins, lives] = [nodeBed({ preloaded: false }), nodeBed()];
+  for (const { cluster } of [joins, lives]) cluster.run(700 * S);
+  assert.deepEqual(reasonsOf(joins), [
+    '1 NodeAllocatableEnforced',
+    '1 NodeHasNoDiskPressure',
+    '1 NodeHasSufficientMemory',
+    '1 NodeHasSufficientPID',
+    '1 NodeReady',
+    '1 Starting',
+  ]);
+  assert.deepEqual(reasonsOf(lives), []);
+});
+
+// A look every 10 s, for 30 s.
+test('Each look that finds something short is an event, as are begin and end of the pressure.', () => {
+  const bed = steady();
+  bed.cluster.at(10 * S, () => bed.nodes.take(NODE, 'disk', 0.95));
+  bed.cluster.at(40 * S, () => bed.nodes.take(NODE, 'disk', -0.95));
+  bed.cluster.run(700 * S);
+  const reasons = ['1 NodeHasDiskPressure', '1 NodeHasNoDiskPressure', '3 EvictionThresholdMet'];
+  assert.deepEqual(reasonsOf(bed), reasons);
 });
 
 test.run();
