@@ -1,8 +1,8 @@
 /**
  * kube-proxies of a cohort of nodes (pkg/proxy): they watch services and EndpointSlices, and write
  * what has changed to their node's kernel; what changes during a sync is written by the next. That
- * comes a minSyncPeriod after its end (runner.BoundedFrequencyRunner), before 1.34 after its begin
- * and with a burst of two. With ipvs a sync comes in each syncPeriod, changes or not (the runner's
+ * comes a minSyncPeriod after its end (runner.BoundedFrequencyRunner), before 1.34 also as soon as
+ * a change finds a token. With ipvs a sync comes in each syncPeriod, changes or not (the runner's
  * longest interval); iptables and nftables look only whether somebody flushed their rules.
  *
  * The one idea: the proxies are alike, so one watch at each API server stands for all that are
@@ -48,6 +48,8 @@ interface Stratum {
   /** Runner's bucket: tokens at an instant. */
   tokens: number;
   tokensNs: number;
+  /** For when its timer was set last. */
+  timerNs: number;
   /** From when the runner counts its periods. */
   lastRunNs: number;
   /** -Infinity: its kernel has no rules yet. */
@@ -83,6 +85,7 @@ export class KubeProxies {
   readonly #strata: Stratum[];
   readonly #spread: number;
   readonly #runType: number;
+  readonly #timerType: number;
   readonly #endType: number;
   readonly #joinType: number;
   readonly #rebootType: number;
@@ -139,6 +142,10 @@ export class KubeProxies {
       began: (member) => this.#own.set(member, this.#addStratum(1, member)),
     });
     this.#runType = sim.eventType(`${name}/proxyRun`, (stratum) => this.#run(stratum));
+    this.#timerType = sim.eventType(`${name}/proxyTimer`, (index) => {
+      // Each run sets it anew.
+      if (sim.nowNs === this.#strata[index].lastRunNs + scenario.minSyncPeriodNs) this.#plan(index);
+    });
     this.#endType = sim.eventType(`${name}/proxySynced`, (stratum) => this.#end(stratum));
     this.#resyncType = sim.eventType(`${name}/proxyResync`, (stratum) => this.#resync(stratum));
     this.#joinType = sim.eventType(`${name}/proxyJoin`, () => this.#joinBatch());
@@ -288,6 +295,7 @@ export class KubeProxies {
       cursor: 0,
       tokens: BURST,
       tokensNs: 0,
+      timerNs: 0,
       lastRunNs: Number.NEGATIVE_INFINITY,
       lastFullNs: Number.NEGATIVE_INFINITY,
       busy: false,
@@ -346,7 +354,7 @@ export class KubeProxies {
     for (let i = 0; i < this.#strata.length; i++) this.#plan(i);
   }
 
-  /** The runner: now where its bucket has a token, else a period after the last run. */
+  /** A period after the last run; before 1.34 now, where there is a token (async `tryRun`). */
   #plan(index: number): void {
     const stratum = this.#strata[index];
     if (stratum.busy || stratum.planned || stratum.cursor >= this.table.next) return;
@@ -354,15 +362,17 @@ export class KubeProxies {
     const { sim } = this.#ctx;
     const { minSyncPeriodNs, coolsDown } = this.#o.scenario;
     const period = Math.max(1, minSyncPeriodNs);
+    const dueNs = Math.max(sim.nowNs, stratum.lastRunNs + period);
     const elapsedNs = sim.nowNs - stratum.tokensNs;
     stratum.tokens = Math.min(BURST, stratum.tokens + elapsedNs / period);
     stratum.tokensNs = sim.nowNs;
-    stratum.planned = true;
-    if (!coolsDown && stratum.tokens >= 1) {
-      stratum.tokens -= 1;
-      sim.schedule(0, this.#runType, index);
-    } else {
-      sim.scheduleAt(Math.max(sim.nowNs, stratum.lastRunNs + period), this.#runType, index);
+    if (coolsDown || stratum.tokens >= 1) {
+      if (!coolsDown) stratum.tokens -= 1;
+      stratum.planned = true;
+      sim.scheduleAt(coolsDown ? dueNs : sim.nowNs, this.#runType, index);
+    } else if (stratum.timerNs !== dueNs) {
+      stratum.timerNs = dueNs;
+      sim.scheduleAt(dueNs, this.#timerType, index);
     }
   }
 
@@ -429,7 +439,7 @@ export class KubeProxies {
     // Its last proxy was killed meanwhile.
     if (nodes === 0) return;
     const { nowNs } = this.#ctx.sim;
-    if (this.#o.scenario.coolsDown) stratum.lastRunNs = nowNs;
+    stratum.lastRunNs = nowNs;
     this.#sync.recordMany(nowNs - stratum.sinceNs, nodes);
     this.#firstPacket.recordMany(this.#costs.firstPacketNs(this.table.size.services), nodes);
     const { triggersNs } = this.table.between(stratum.cursor, stratum.until);

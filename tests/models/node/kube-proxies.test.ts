@@ -132,11 +132,19 @@ test('Changes that follow a sync wait for the period, and are written together.'
   assert.ok(Math.abs(delay.max - (0.9 * S + sync.min + sync.max)) < 2 * MS, `${delay.max}`);
 });
 
-// Bucket of two: at 50.0 and 50.1, the next a second after the begin of the second.
+// Bucket of two: at 50.0 and 50.1, the next a second after the end of the second.
 test('Before 1.34 two syncs come at once.', () => {
   const { delay, sync } = programming(1, QUICK_CHANGES, { ...IPTABLES, coolsDown: false });
   assert.equal(sync.total, 3);
-  assert.ok(delay.max > 0.9 * S && delay.max < 0.93 * S);
+  assert.ok(delay.max >= 0.9 * S + 2 * sync.min, `${delay.max}`);
+  assert.ok(delay.max <= 0.9 * S + 2 * sync.max, `${delay.max}`);
+});
+
+// Changes from 50.0 to 69.96: the burst, a token at 51, 52 ... 69, and one sync for what is left.
+test('Before 1.34 changes that keep coming are written once in a period.', () => {
+  const changes = Array.from({ length: 500 }, (_, i) => 50 * S + i * 40 * MS);
+  const { sync } = programming(1, changes, { ...IPTABLES, coolsDown: false });
+  assert.equal(sync.total, 2 + 19 + 1);
 });
 
 // Only a full sync looks for its jumps, which takes 110 ms.
