@@ -2,6 +2,9 @@
  * What kube-proxies know of services and EndpointSlices, and which services have changed: one
  * table for all proxies of a cohort, as they watch the same. A stratum of them keeps a cursor: the
  * number of the last change that it has written.
+ *
+ * Headless services make no rules (pkg/proxy/util `ShouldSkipService`), and their slices are not
+ * selected (cmd/kube-proxy/app/server.go `Run`). *Left out:* the API server does not send these.
  */
 import type { EndpointSlice, Service } from '../objects/index.ts';
 import type { ProxyTables } from './proxy-costs.ts';
@@ -23,6 +26,9 @@ export class ServiceTable {
   readonly #services = new Set<string>();
   readonly #endpointsOfSlice = new Map<string, number>();
   readonly #endpointsOfService = new Map<string, number>();
+  /** Paths whose last service was headless: its slices may outlive it. */
+  readonly #headless = new Set<string>();
+  /** Of all others. */
   #endpoints = 0;
   /** Changes that some stratum has not written, oldest first. */
   #changes: Change[] = [];
@@ -45,6 +51,14 @@ export class ServiceTable {
 
   onService(service: Service, isGone: boolean): void {
     const { path } = service.meta;
+    const endpoints = this.#endpointsOfService.get(path) ?? 0;
+    if (this.#headless.delete(path)) this.#endpoints += endpoints;
+    if (service.spec.headless) {
+      this.#headless.add(path);
+      this.#services.delete(path);
+      this.#endpoints -= endpoints;
+      return;
+    }
     if (isGone) this.#services.delete(path);
     else this.#services.add(path);
     this.#changes.push({ service: path, triggerNs: Number.NaN });
@@ -56,10 +70,11 @@ export class ServiceTable {
     const after = isGone ? 0 : slice.endpoints.length;
     if (isGone) this.#endpointsOfSlice.delete(path);
     else this.#endpointsOfSlice.set(path, after);
-    this.#endpoints += after - before;
     const sum = (this.#endpointsOfService.get(slice.service) ?? 0) + after - before;
     if (sum > 0) this.#endpointsOfService.set(slice.service, sum);
     else this.#endpointsOfService.delete(slice.service);
+    if (this.#headless.has(slice.service)) return;
+    this.#endpoints += after - before;
     // What a deleted slice says is of its last change (pkg/proxy/endpointschangetracker.go).
     const triggerNs = isGone ? Number.NaN : (slice.triggerNs ?? nowNs);
     this.#changes.push({ service: slice.service, triggerNs });

@@ -8,6 +8,7 @@ import {
   type Service,
   selectorOf,
 } from '../../../models/objects/index.ts';
+import { ServiceTable } from '../../../models/node/proxy-tables.ts';
 import { Constants } from '../../../src/core/index.ts';
 import { quantileOf } from '../../../src/metrics/index.ts';
 import type { KubeProxyScenario } from '../../../src/scenario/types.ts';
@@ -120,6 +121,24 @@ test('With ipvs a sync comes in each syncPeriod, counted from the last.', () => 
   // One at most before the first change, none between changes.
   assert.ok(sync.total === 9 || sync.total === 10);
   assert.equal(programming(1, [50 * S]).sync.total, 1);
+});
+
+test('A headless service and its endpoints make no rules and no sync, whichever comes first.', () => {
+  const { cluster: c } = nodeBed();
+  const plain = service(c, 'a');
+  const headless = { ...plain, spec: { ...plain.spec, headless: true } };
+  const table = new ServiceTable();
+  table.onSlice(slice(c, 'a', 3), false, 0);
+  table.onService(headless, false);
+  const { next } = table;
+  table.onSlice(slice(c, 'a', 5), false, 0);
+  assert.deepEqual(table.size, { services: 0, endpoints: 0 });
+  // Its slices outlive it.
+  table.onService(headless, true);
+  table.onSlice(slice(c, 'a', 4), false, 0);
+  assert.equal(table.next, next);
+  table.onService(plain, false);
+  assert.deepEqual(table.size, { services: 1, endpoints: 4 });
 });
 
 const QUICK_CHANGES = [50 * S, 50.1 * S, 50.2 * S, 50.3 * S];
