@@ -18,7 +18,12 @@ import { exp, mixUniform, normalQuantile, type Stream } from '../../src/core/ind
 import type { Tally } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { KubeProxyScenario } from '../../src/scenario/types.ts';
-import { type ApiClient, type CohortPart, NO_SINK } from '../client-go/index.ts';
+import {
+  type ApiClient,
+  type CohortPart,
+  type InformerOptions,
+  NO_SINK,
+} from '../client-go/index.ts';
 import { type EndpointSlice, type Service, silentWitness, type User } from '../objects/index.ts';
 import type { NodesOptions } from './api.ts';
 import { LoneProxies } from './lone-proxies.ts';
@@ -138,8 +143,11 @@ export class KubeProxies {
     this.#firstPacket = metrics.tally('wavetank_kubeproxy_first_packet_duration_seconds');
     this.#lone = new LoneProxies({
       witness: o.witness ?? silentWitness,
-      list: (onListed) => this.#list(onListed),
-      began: (member) => this.#own.set(member, this.#addStratum(1, member)),
+      list: (onListed) => this.#watch(this.#nextClient, {}, false, onListed),
+      began: (member) => {
+        this.#own.set(member, this.#addStratum(1, member));
+        this.#begin(this.#strata.length - 1);
+      },
     });
     this.#runType = sim.eventType(`${name}/proxyRun`, (stratum) => this.#run(stratum));
     this.#timerType = sim.eventType(`${name}/proxyTimer`, (index) => {
@@ -155,8 +163,19 @@ export class KubeProxies {
   start(preloaded: boolean): void {
     const { library, nodes, nodeName, heartbeatCohort: reopened } = this.#o;
     if (nodes === 0) return;
-    const { sim } = this.#ctx;
-    const [{ client, members }, ...others] = this.#parts;
+    const [first, ...others] = this.#parts;
+    this.#inform(first, preloaded, () => this.#onSynced(preloaded && this.#ctx.sim.nowNs === 0));
+    const fieldSelector = { field: 'metadata.name', value: nodeName } as const;
+    for (const { client, members } of others) {
+      this.#watch(client, { members, reopened }, preloaded, () => {});
+      const options = { members, reopened, fieldSelector };
+      library.reflector(client, 'nodes', options, NO_SINK).start(preloaded);
+    }
+  }
+
+  /** The watches that keep the table. */
+  #inform({ client, members }: CohortPart, preloaded: boolean, onSynced: () => void): void {
+    const { library, nodeName, heartbeatCohort: reopened } = this.#o;
     const informers = library.informers(client, null);
     informers.informer('services', { members, reopened }).addHandlers({
       onAdd: (service) => this.#onService(service, false),
@@ -170,13 +189,8 @@ export class KubeProxies {
     });
     const fieldSelector = { field: 'metadata.name', value: nodeName } as const;
     informers.informer('nodes', { members, reopened, fieldSelector });
-    informers.onSynced(() => this.#onSynced(preloaded && sim.nowNs === 0));
+    informers.onSynced(onSynced);
     informers.start(preloaded);
-    for (const part of others) {
-      this.#watchForLoad(part, preloaded);
-      const options = { members: part.members, reopened, fieldSelector };
-      library.reflector(part.client, 'nodes', options, NO_SINK).start(preloaded);
-    }
   }
 
   /** The proxy of a node that has joined starts. */
@@ -211,29 +225,31 @@ export class KubeProxies {
     return index < 0 ? this.#strata.length - 1 : index;
   }
 
-  /** As one process does when it starts. */
-  #list(onListed: () => void): () => void {
-    let missing = 2;
-    const sink = {
-      replace: () => {
-        if (--missing === 0) onListed();
-      },
-      events: () => {},
-    };
-    const watches = (['services', 'endpointslices'] as const).map((resource) =>
-      this.#o.library.reflector(this.#nextClient, resource, {}, sink),
-    );
-    for (const watch of watches) watch.start(false);
+  /** Lists and watches for their load alone; answers how to stop that. */
+  #watch(client: ApiClient, o: InformerOptions, preloaded: boolean, onListed: () => void) {
+    const missing = new Set(['services', 'endpointslices'] as const);
+    const watches = [...missing].map((resource) => {
+      const replace = () => {
+        if (missing.delete(resource) && missing.size === 0) onListed();
+      };
+      return this.#o.library.reflector(client, resource, o, { ...NO_SINK, replace });
+    });
+    for (const watch of watches) watch.start(preloaded);
     return () => {
       for (const watch of watches) watch.stop();
     };
   }
 
+  /** Nothing is written before both lists are there (proxier.go `OnEndpointSlicesSynced`). */
   #joinBatch(): void {
+    const client = this.#nextClient;
     const members = this.#joining;
     this.#joining = 0;
-    this.#watchForLoad({ client: this.#nextClient, members }, false);
-    this.#addStratum(members);
+    const index = this.#addStratum(members);
+    const begin = () => this.#begin(index);
+    // The first proxies of a group that began without nodes.
+    if (index === 0) this.#inform({ client, members }, false, begin);
+    else this.#watch(client, { members, reopened: this.#o.heartbeatCohort }, false, begin);
   }
 
   /** They list; the watches that have stood for them all along do so from then on. */
@@ -253,25 +269,21 @@ export class KubeProxies {
     return this.#parts[this.#strata.length % this.#parts.length].client;
   }
 
-  #watchForLoad({ client, members }: CohortPart, preloaded: boolean): void {
-    const { library, heartbeatCohort: reopened } = this.#o;
-    for (const resource of ['services', 'endpointslices'] as const) {
-      library.reflector(client, resource, { members, reopened }, NO_SINK).start(preloaded);
-    }
-  }
-
   /** Proxies that start: their first sync writes everything, whatever has changed of late. */
   #addStratum(members: number, first = -1): number {
     const stratum = this.#makeStratum(first, members, 0);
-    stratum.startedNs = this.#ctx.sim.nowNs;
     stratum.cursor = this.table.first;
     stratum.planned = true;
-    stratum.lastRunNs = this.#ctx.sim.nowNs;
-    this.#strata.push(stratum);
-    const index = this.#strata.length - 1;
-    this.#ctx.sim.schedule(0, this.#runType, index);
+    return this.#strata.push(stratum) - 1;
+  }
+
+  #begin(index: number): void {
+    const { sim } = this.#ctx;
+    if (this.#o.nodes === 0) this.#synced = true;
+    this.#strata[index].startedNs = sim.nowNs;
+    this.#strata[index].lastRunNs = sim.nowNs;
+    sim.schedule(0, this.#runType, index);
     this.#startResyncs(index);
-    return index;
   }
 
   #makeStrata(nodes: number): Stratum[] {
@@ -320,7 +332,7 @@ export class KubeProxies {
   /** Whom connections go to from now on; the second until that is written is left out. */
   #tell({ meta, endpoints }: EndpointSlice, isGone: boolean): void {
     const { witness, nodes } = this.#o;
-    if (witness === undefined) return;
+    if (witness === undefined || nodes === 0) return;
     const before = this.#told.get(meta.path) ?? new Set<number>();
     const uids = new Set(isGone ? [] : endpoints.filter((e) => e.ready).map((e) => e.podUid));
     const told = (uid: number, by: 1 | -1) => {

@@ -2,17 +2,18 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { nodeConstants, ProxyCosts } from '../../../models/node/index.ts';
+import { ServiceTable } from '../../../models/node/proxy-tables.ts';
 import {
   type EndpointSlice,
   metaOf,
   type Service,
   selectorOf,
 } from '../../../models/objects/index.ts';
-import { ServiceTable } from '../../../models/node/proxy-tables.ts';
 import { Constants } from '../../../src/core/index.ts';
 import { quantileOf } from '../../../src/metrics/index.ts';
 import type { KubeProxyScenario } from '../../../src/scenario/types.ts';
 import type { FakeCluster } from '../../support/fake-cluster.ts';
+import { status } from '../../support/fake-store.ts';
 import { kubeProxy, nodeBed, nodeGroup } from './bed.ts';
 
 const test = suite('node/kube-proxies');
@@ -247,6 +248,41 @@ test('Of many groups, a proxy that is killed is that of its node, and modes stay
   const syncs = tallies.find(({ name }) => name === 'kubeproxy_sync_proxy_rules_duration_seconds');
   assert.equal(syncs?.perSegment[0].total, 40 + 5 - 2);
   assert.ok(cluster.endpoint.requests.some(({ call }) => call.members === 5));
+});
+
+/** Syncs until then of a group that two nodes join at 10 s; a slice changes at 150 s. */
+function syncsOfJoining(count: number, untilNs: number, refusedUntilNs = 0): number {
+  const joins = { joining: 2, joinAtNs: 10 * S, joinRatePerSecond: 100 };
+  const { cluster } = nodeBed({
+    horizonNs: untilNs,
+    groups: [nodeGroup({ count, ...joins, kubeProxy: kubeProxy(IPTABLES) })],
+    running: (c) => [service(c, 'a'), slice(c, 'a', 1)],
+  });
+  cluster.endpoint.intercept = ({ call }) =>
+    call.resource === 'endpointslices' &&
+    cluster.sim.nowNs > S &&
+    cluster.sim.nowNs < refusedUntilNs
+      ? status(500, 'InternalError')
+      : null;
+  cluster.at(150 * S, () => {
+    const object = slice(cluster, 'a', 1, 150 * S);
+    cluster.endpoint.now({ verb: 'update', resource: 'endpointslices', path: 'd/a', object });
+  });
+  cluster.run(untilNs);
+  const { tallies } = cluster.metrics.finish(untilNs);
+  const syncs = tallies.find(({ name }) => name === 'kubeproxy_sync_proxy_rules_duration_seconds');
+  return syncs?.perSegment[0].total ?? 0;
+}
+
+test('The proxy of a node that joins writes nothing before it has listed.', () => {
+  assert.equal(syncsOfJoining(1, 60 * S), 2);
+  assert.equal(syncsOfJoining(1, 60 * S, 60 * S), 0);
+  assert.equal(syncsOfJoining(1, 140 * S, 60 * S), 2);
+});
+
+// A first sync, and one for the change, on each of the two.
+test('Proxies of a group that began without nodes write what changes.', () => {
+  assert.equal(syncsOfJoining(0, 160 * S), 2 + 2);
 });
 
 test.run();
