@@ -5,17 +5,30 @@
  * status is computed every 10 s.
  *
  * Follows pkg/kubelet/volumemanager/reconciler (waitForVolumeAttach) and
- * pkg/volume/util/operationexecutor/operation_generator.go (VerifyControllerAttachedVolume).
- * *Left out:* a volume that another pod of the node has in use already.
+ * pkg/volume/util/operationexecutor/operation_generator.go (VerifyControllerAttachedVolume reads
+ * claim and node) and pkg/volume/csi (WaitForAttach, MountDevice and SetUpAt each read the
+ * VolumeAttachment).
+ * *Left out:* a volume that another pod of the node has in use already; drivers that do not stage.
  */
 import type { ModelContext } from '../../src/resource/index.ts';
-import { type ApiCall, type ApiResult, claimPaths, type Node } from '../objects/index.ts';
+import {
+  type ApiCall,
+  type ApiResult,
+  claimPaths,
+  type Node,
+  type PersistentVolume,
+} from '../objects/index.ts';
 import type { Op, OpTable } from './op-table.ts';
 import type { PodWorker } from './pod-worker.ts';
 
 /** Operations of volumes that fail are tried again after this, doubling (exponentialbackoff). */
 const RETRY_FIRST_NS = 500e6;
 const RETRY_MAX_NS = 122e9;
+/** What is read, in this order. An operation that fails begins anew: the check, or the mount. */
+const READ_CLAIM = 0;
+const READ_NODE = 1;
+const READ_MOUNT = 2;
+const READS = READ_MOUNT + 3;
 
 export interface AttachedVolumesOptions {
   readonly name: string;
@@ -33,6 +46,10 @@ interface Wanted {
   readonly slot: number;
   readonly serial: number;
   readonly volume: string;
+  /** Path of its claim. */
+  readonly claim: string;
+  /** The read that is under way, or next. */
+  read: number;
   /** It is in the status that is being sent. */
   isListed: boolean;
   failures: number;
@@ -59,9 +76,18 @@ export class AttachedVolumes {
   }
 
   /** The pod needs this persistent volume. */
-  want({ member, slot, serial }: PodWorker, volume: string): void {
+  want({ member, slot, serial }: PodWorker, { meta, spec }: PersistentVolume): void {
     this.#ids = (this.#ids + 1) % 2 ** 31;
-    const wanted = { id: this.#ids, slot, serial, volume, isListed: false, failures: 0 };
+    const wanted = {
+      id: this.#ids,
+      slot,
+      serial,
+      volume: meta.name,
+      claim: spec.claim,
+      read: READ_CLAIM,
+      isListed: false,
+      failures: 0,
+    };
     const untold = this.#untold.get(member);
     if (untold === undefined) this.#untold.set(member, [wanted]);
     else untold.push(wanted);
@@ -105,13 +131,19 @@ export class AttachedVolumes {
       return;
     }
     // A GET of a node answers one.
-    const node = code === 200 ? (object as Node) : null;
-    if (node?.status.volumesAttached.includes(wanted.volume)) {
+    const node = code === 200 && wanted.read === READ_NODE ? (object as Node) : null;
+    // A real claim is kept by a finalizer while its pod is there.
+    const isRead = code === 200 || (code === 404 && wanted.read === READ_CLAIM);
+    if (!isRead || node?.status.volumesAttached.includes(wanted.volume) === false) {
+      wanted.read = wanted.read < READ_MOUNT ? READ_CLAIM : READ_MOUNT;
+      this.#sim.schedule(volumeRetryNs(wanted.failures++), this.#lookType, wanted.id);
+    } else if (++wanted.read < READS) {
+      if (wanted.read === READ_MOUNT) wanted.failures = 0;
+      this.#look(wanted.id);
+    } else {
       this.#sought.delete(wanted.id);
       this.#o.attached(worker);
-      return;
     }
-    this.#sim.schedule(volumeRetryNs(wanted.failures++), this.#lookType, wanted.id);
   }
 
   /** The kubelet of a member ended, and its pods wait no more. */
@@ -135,13 +167,20 @@ export class AttachedVolumes {
     }
     const { member, pod } = worker;
     // GenerateVerifyControllerAttachedVolumeFunc asks the cache first: no call, and no back-off.
-    if (!this.#shown.get(member)?.includes(wanted.volume)) {
+    if (wanted.read === READ_CLAIM && !this.#shown.get(member)?.includes(wanted.volume)) {
       this.#unshown.set(member, [...(this.#unshown.get(member) ?? []), id]);
       return;
     }
     const op = this.#o.ops.begin('attached', member, slot, serial, id);
-    this.#o.send(member, { verb: 'get', resource: 'nodes', path: pod.nodeName }, op);
+    this.#o.send(member, readOf(wanted, pod.nodeName), op);
   }
+}
+
+function readOf({ read, claim, volume }: Wanted, nodeName: string): ApiCall {
+  if (read === READ_CLAIM) return { verb: 'get', resource: 'persistentvolumeclaims', path: claim };
+  if (read === READ_NODE) return { verb: 'get', resource: 'nodes', path: nodeName };
+  // As the attach/detach controller names it.
+  return { verb: 'get', resource: 'volumeattachments', path: `csi-${volume}-${nodeName}` };
 }
 
 /** Of pods that have not been torn down (volume_manager.go `GetVolumesInUse`). */

@@ -333,7 +333,7 @@ export class PodVolumes {
     if (object.resource === 'persistentvolumeclaims' && object.spec.volumeName !== '') {
       this.#read(worker, index, 'persistentvolumes', object.spec.volumeName);
     } else if (object.resource === 'persistentvolumes' && object.spec.driver !== '') {
-      this.attached.want(worker, object.meta.name);
+      this.attached.want(worker, object);
     } else this.#here(worker);
   }
 

@@ -1,6 +1,7 @@
 /** What happens to pods on their node beyond a plain start: images, volumes, limits, evictions. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { attachmentOf } from '../../../models/controllers/attach-detach.ts';
 import type {
   EventRecord,
   Node,
@@ -186,7 +187,8 @@ function withDisk(attachedNs: number) {
     },
     phase: 'Bound',
   };
-  bed.cluster.store.preload([claim, volume]);
+  const attachment = { ...attachmentOf(bed.cluster.uids, 0, 'pv-1', 'workers-0'), attached: true };
+  bed.cluster.store.preload([claim, volume, attachment]);
   const volumes = [{ kind: 'persistentVolumeClaim', claimName: 'data', readOnly: false }] as const;
   const pod = bind(bed, 'web', { volumes });
   const statusNs: number[] = [];
@@ -236,8 +238,8 @@ test('A volume that is attached late is asked for once, as soon as the watch of 
   bed.cluster.run(99 * S);
   assert.equal(podOf(bed, 'web')?.status.phase, 'Pending');
   bed.cluster.run(200 * S);
-  // Watch 0.5 ms, GET 0.5 ms; the worker has looked every 300 ms since 10.0205 s.
-  assert.deepEqual(looksNs, [100 * S + MS]);
+  // Watch 0.5 ms, the claim 1 ms, GET 0.5 ms; the worker has looked every 300 ms since 10.0205 s.
+  assert.deepEqual(looksNs, [100 * S + 2 * MS]);
   assert.equal(mountedNs(), 100 * S + 320.5 * MS);
 });
 
@@ -253,8 +255,23 @@ test('A read of the node that fails is made again after 0.5 s, 1 s, 2 s and so o
   };
   bed.cluster.run(60 * S);
   const waitsMs = looksNs.slice(1).map((atNs, i) => Math.round((atNs - looksNs[i]) / MS));
-  assert.deepEqual(waitsMs, [501, 1001, 2001]);
+  assert.deepEqual(waitsMs, [502, 1002, 2002]);
   assert.equal(podOf(bed, 'web')?.status.phase, 'Running');
+});
+
+test('A mount reads its VolumeAttachment three times, and begins anew where a read fails.', () => {
+  const { bed, looksNs, mountedNs } = withDisk(30 * S);
+  const { endpoint, sim } = bed.cluster;
+  const noted = endpoint.intercept;
+  const readsMs: number[] = [];
+  endpoint.intercept = (request) => {
+    if (request.call.resource !== 'volumeattachments') return noted(request);
+    return readsMs.push(sim.nowNs / MS) === 2 ? status(500, 'InternalError') : null;
+  };
+  bed.cluster.run(60 * S);
+  assert.deepEqual(readsMs, [30_003, 30_004, 30_505, 30_506, 30_507]);
+  assert.equal(looksNs.length, 1);
+  assert.ok(mountedNs() > 30_507 * MS);
 });
 
 test('A claim whose volume cannot be read is read again after 100 ms, and the pod waits.', () => {
@@ -265,7 +282,8 @@ test('A claim whose volume cannot be read is read again after 100 ms, and the po
       : null;
   bed.cluster.run(30 * S);
   // From 10.02 s on, a round of two reads and a sleep takes 102 ms: the eleventh works.
-  assert.equal(bed.calls()['get persistentvolumeclaims'], 11);
+  // The claim is read once more before the node.
+  assert.equal(bed.calls()['get persistentvolumeclaims'], 11 + 1);
   assert.equal(bed.calls()['get persistentvolumes'], 11);
   assert.ok(mountedNs() > 11 * S);
 });
