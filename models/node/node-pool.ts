@@ -374,6 +374,7 @@ export class NodePool {
       volumes: new PodVolumes(ctx, stream('volumes'), {
         name,
         strategy: group.kubelet.configMapStrategy,
+        syncFrequencyNs: group.kubelet.syncFrequencyNs,
         ops: this.#ops,
         send: this.#send,
         workerOf: (slot) => this.pods.workerOf(slot),

@@ -3,7 +3,7 @@
  * a token (one call) and the cluster's CA, a ConfigMap; each ConfigMap and Secret is listed and
  * watched by its kubelet while a pod of the node uses it (pkg/kubelet/util/manager
  * watch_based_manager.go), or got every time; a claim is read, and its volume must be attached
- * (attached-volumes.ts).
+ * (attached-volumes.ts), and both are read again while the pod runs (claim-rereads.ts).
  *
  * The one idea: the volume manager looks every 100 ms and the pod worker every 300 ms, so what
  * takes a few milliseconds takes 300.
@@ -27,6 +27,7 @@ import {
   type ResourceName,
 } from '../objects/index.ts';
 import { AttachedVolumes, volumeRetryNs } from './attached-volumes.ts';
+import { ClaimRereads, REREAD } from './claim-rereads.ts';
 import type { Op, OpTable } from './op-table.ts';
 import type { PodWorker } from './pod-worker.ts';
 
@@ -37,6 +38,7 @@ const TOKEN_BYTES = 400;
 export interface VolumesOptions {
   readonly name: string;
   readonly strategy: KubeletScenario['configMapStrategy'];
+  readonly syncFrequencyNs: number;
   readonly ops: OpTable;
   readonly send: (member: number, call: ApiCall, op: number) => void;
   readonly workerOf: (slot: number) => PodWorker | null;
@@ -72,6 +74,7 @@ interface ObjectName {
 
 export class PodVolumes {
   readonly attached: AttachedVolumes;
+  readonly #rereads: ClaimRereads;
   readonly #o: VolumesOptions;
   readonly #sim: ModelContext['sim'];
   readonly #stream: number;
@@ -96,6 +99,7 @@ export class PodVolumes {
     this.#o = options;
     this.#sim = sim;
     this.#stream = stream.u32();
+    this.#rereads = new ClaimRereads(ctx, stream.u32(), options);
     this.#mountNs = constants.get('kubelet.mountNs');
     this.#reconcileNs = constants.get('kubelet.volumeReconcileNs');
     this.#pollNs = constants.get('kubelet.volumePollNs');
@@ -106,7 +110,9 @@ export class PodVolumes {
     });
     this.#mountedType = sim.eventType(`${options.name}/mounted`, (slot, serial) => {
       const worker = this.#worker(slot, serial);
-      if (worker !== null) options.mounted(worker);
+      if (worker === null) return;
+      this.#rereads.follow(worker, 'now');
+      options.mounted(worker);
     });
     this.#rereadType = sim.eventType(`${options.name}/claimRetry`, (id) => this.#reread(id));
     this.#retryType = sim.eventType(`${options.name}/volumeRetry`, (slot, serial) => {
@@ -165,6 +171,7 @@ export class PodVolumes {
 
   /** A pod that has been running: its node watches its objects. `flush` makes the watches. */
   resume(worker: PodWorker): void {
+    this.#rereads.follow(worker, 'earlier');
     if (this.#o.strategy !== 'Watch') return;
     worker.watches = true;
     for (const { resource, name } of objectsOf(worker.pod.spec)) {
@@ -189,6 +196,7 @@ export class PodVolumes {
    */
   remount(worker: PodWorker): void {
     const { pod } = worker;
+    this.#rereads.follow(worker, 'never');
     if (usesToken(pod.spec)) this.#token(worker);
     worker.watches = this.#o.strategy === 'Watch';
     for (const object of objectsOf(pod.spec)) this.#object(worker, object);
@@ -225,6 +233,10 @@ export class PodVolumes {
   }
 
   onResult(op: Op, result: ApiResult): void {
+    if (op.detail === REREAD) {
+      this.#rereads.onResult(op, result);
+      return;
+    }
     const worker = this.#worker(op.slot, op.serial);
     if (worker === null) return;
     const ok = isSuccess(result);

@@ -33,6 +33,17 @@ const attachments = (ended: Ended) =>
 const warned = ({ result }: Ended, code: string) =>
   result.warnings.flatMap((one) => (one.code === code ? [one.message] : [])).join();
 
+function counted({ result }: Ended, name: string, labels: Record<string, string>): number {
+  const pairs = Object.entries(labels);
+  return result.metrics.counters
+    .filter((one) => one.name === name && pairs.every(([key, is]) => one.labels[key] === is))
+    .flatMap(({ perSegment }) => [...perSegment])
+    .reduce((sum, count) => sum + count, 0);
+}
+
+const requests = (ended: Ended, verb: string, resource: string, more = {}) =>
+  counted(ended, 'apiserver_request_total', { verb, resource, ...more });
+
 test('Of two nodes that wait for a volume one gets it, once it is free.', () => {
   const load = [
     { name: 'b', start: '1s', create: user('b', 1) },
@@ -56,6 +67,15 @@ test('A volume is detached when the status of its node says that it is no longer
   const halfway = left('8s');
   assert.ok(halfway >= 5 && halfway <= 15, `${halfway}`);
   assert.equal(left('16s'), 0);
+});
+
+// Syncs are 75 s apart on average: half of the pods have had one.
+test('The kubelets read the claims of pods that have been running, spread over a sync period.', () => {
+  const objects = [CLASS, { ...DB, replicas: 40 }];
+  const ended = simulate(clusterOf({ ...QUICK, objects }, { horizon: '38s' }));
+  const reads = requests(ended, 'GET', 'persistentvolumeclaims');
+  assert.ok(reads >= 12 && reads <= 28, `${reads}`);
+  assert.equal(requests(ended, 'GET', 'persistentvolumes'), reads);
 });
 
 test('A pod that comes back to its node finds its volume still attached.', () => {

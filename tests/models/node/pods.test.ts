@@ -288,6 +288,27 @@ test('A claim whose volume cannot be read is read again after 100 ms, and the po
   assert.ok(mountedNs() > 11 * S);
 });
 
+test('Each sync of a pod reads its claim and the volume of that again, until the pod is gone.', () => {
+  const { bed, mountedNs } = withDisk(9 * S);
+  const { endpoint, sim } = bed.cluster;
+  bed.cluster.run(30 * S);
+  const before = bed.calls()['get persistentvolumes'];
+  const readsNs = [mountedNs()];
+  // The second sync's fails: that waits for the third.
+  endpoint.intercept = ({ call }) =>
+    call.resource === 'persistentvolumeclaims' && readsNs.push(sim.nowNs) === 3
+      ? status(500, 'InternalError')
+      : null;
+  bed.cluster.run(500 * S);
+  const syncs = readsNs.length - 1;
+  const gapsS = readsNs.slice(1).map((atNs, i) => (atNs - readsNs[i]) / S);
+  assert.ok(syncs >= 5 && gapsS.every((gap) => gap >= 60 && gap <= 90.001), `${gapsS}`);
+  assert.equal(bed.calls()['get persistentvolumes'] - before, syncs - 1);
+  endpoint.now({ verb: 'delete', resource: 'pods', path: 'default/web' });
+  bed.cluster.run(800 * S);
+  assert.equal(readsNs.length - 1, syncs);
+});
+
 // --- Limits -----------------------------------------------------------------------------------
 
 test('The kubelet fails what does not fit, and has room again when a pod ends.', () => {

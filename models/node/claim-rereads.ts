@@ -1,0 +1,82 @@
+/**
+ * Each sync of a pod has its volumes processed again (pkg/kubelet/volumemanager: `ReprocessPod` in
+ * `WaitForAttachAndMount`), and the kubelet has no cache of claims and volumes: both are read from
+ * the API (populator `createVolumeSpec`). What fails waits for the next sync (`processPodVolumes`).
+ *
+ * *Left out:* syncs that something other than the period brings; the claims of a pod are read at
+ * once, not in turn.
+ */
+import { mixUniform } from '../../src/core/index.ts';
+import type { ModelContext } from '../../src/resource/index.ts';
+import {
+  type ApiCall,
+  type ApiResult,
+  claimPaths,
+  type PersistentVolumeClaim,
+} from '../objects/index.ts';
+import type { Op, OpTable } from './op-table.ts';
+import type { PodWorker } from './pod-worker.ts';
+
+/** `detail` of these reads; those of a pod that starts have the index of their volume. */
+export const REREAD = -1;
+/** pod_workers.go: workerResyncIntervalJitterFactor. */
+const JITTER = 0.5;
+
+export interface ClaimRereadsOptions {
+  readonly name: string;
+  readonly syncFrequencyNs: number;
+  readonly ops: OpTable;
+  readonly send: (member: number, call: ApiCall, op: number) => void;
+  readonly workerOf: (slot: number) => PodWorker | null;
+}
+
+export class ClaimRereads {
+  readonly #sim: ModelContext['sim'];
+  readonly #o: ClaimRereadsOptions;
+  readonly #stream: number;
+  readonly #syncType: number;
+  #draws = 0;
+
+  constructor({ sim }: ModelContext, stream: number, o: ClaimRereadsOptions) {
+    this.#sim = sim;
+    this.#o = o;
+    this.#stream = stream;
+    this.#syncType = sim.eventType(`${o.name}/claimReread`, (slot, serial) => {
+      const worker = o.workerOf(slot);
+      if (worker?.serial === serial) this.#sync(worker);
+    });
+  }
+
+  /** The pod's last sync was now; or at any time of a period; or a new kubelet makes the first. */
+  follow(worker: PodWorker, synced: 'now' | 'earlier' | 'never'): void {
+    if (!worker.pod.spec.volumes.some(isClaim)) return;
+    let delayNs = synced === 'never' ? 0 : this.#o.syncFrequencyNs * (1 + JITTER * this.#draw());
+    if (synced === 'earlier') delayNs *= this.#draw();
+    this.#sim.schedule(Math.round(delayNs), this.#syncType, worker.slot, worker.serial);
+  }
+
+  onResult(op: Op, { code, object }: ApiResult): void {
+    if (code !== 200 || object?.resource !== 'persistentvolumeclaims') return;
+    const { volumeName } = (object as PersistentVolumeClaim).spec; // By its resource.
+    if (volumeName !== '') this.#read(op, 'persistentvolumes', volumeName);
+  }
+
+  #sync(worker: PodWorker): void {
+    if (worker.state === 'terminating' || worker.state === 'finished') return;
+    for (const path of claimPaths(worker.pod)) this.#read(worker, 'persistentvolumeclaims', path);
+    this.follow(worker, 'now');
+  }
+
+  #read({ member, slot, serial }: Op | PodWorker, resource: ApiCall['resource'], path: string) {
+    const op = this.#o.ops.begin('claim', member, slot, serial, REREAD);
+    this.#o.send(member, { verb: 'get', resource, path }, op);
+  }
+
+  #draw(): number {
+    return mixUniform(this.#stream, 0, this.#draws++ & 0x7fffffff);
+  }
+}
+
+function isClaim({ kind }: { readonly kind: string }): boolean {
+  return kind === 'persistentVolumeClaim';
+}
