@@ -24,6 +24,7 @@ import {
   type Informer,
   type InformerFactory,
   type ItemQueue,
+  type ItemQueueOptions,
   isSuccess,
   LeaderElector,
   type Sync,
@@ -58,8 +59,7 @@ export interface VolumeDriverOptions {
 }
 
 export const FINALIZER = 'external-attacher';
-const RETRY_FIRST_NS = 1e9;
-const RETRY_MAX_NS = 300e9;
+const RETRIES: Partial<ItemQueueOptions> = { baseDelayNs: 1e9, maxDelayNs: 300e9 };
 const PROVISION_WORKERS = 100;
 const ATTACH_WORKERS = 10;
 /** Limits of the sidecars' clients (kube-api-qps, kube-api-burst of both). */
@@ -98,6 +98,9 @@ export class VolumeDriver {
   readonly #attacher: ApiClient;
   readonly #recorder: EventRecorder;
   readonly #toProvision: ItemQueue;
+  /** Volumes that the cloud has made and the API has not taken, by name. */
+  readonly #unsaved = new Map<string, PersistentVolume>();
+  readonly #toSave: ItemQueue;
   readonly #toDelete: ItemQueue;
   readonly #toAttach: ItemQueue;
   readonly #elector: LeaderElector;
@@ -123,6 +126,8 @@ export class VolumeDriver {
     this.#attachments = this.#factory.informer('volumeattachments');
     this.#nodes = this.#factory.informer('nodes');
     this.#toProvision = this.#queue('claims', PROVISION_WORKERS, (key) => this.#provision(key));
+    this.#toSave = this.#queue('unsavedpvs', PROVISION_WORKERS, (key) => this.#save(key), {});
+    this.#process.onStop(() => this.#unsaved.clear());
     this.#toDelete = this.#queue('volumes', PROVISION_WORKERS, (key) => this.#delete(key));
     this.#toAttach = this.#queue('csi-attacher-va', ATTACH_WORKERS, (key) => this.#sync(key));
     const claimed = (claim: PersistentVolumeClaim) => {
@@ -172,14 +177,9 @@ export class VolumeDriver {
     );
   }
 
-  #queue(name: string, count: number, sync: (key: string) => Sync): ItemQueue {
+  #queue(name: string, count: number, sync: (key: string) => Sync, retries = RETRIES): ItemQueue {
     const process = this.#process;
-    const queue = this.#o.library.queue({
-      name: `csi/${name}`,
-      process,
-      baseDelayNs: RETRY_FIRST_NS,
-      maxDelayNs: RETRY_MAX_NS,
-    });
+    const queue = this.#o.library.queue({ name: `csi/${name}`, process, ...retries });
     const workers = new Workers(this.#ctx, { process, queue, count, sync });
     this.#factory.onSynced(() => workers.start());
     return queue;
@@ -208,14 +208,25 @@ export class VolumeDriver {
       this.#recorder.record(claim, 'ProvisioningFailed', error);
       return false;
     }
-    const volume = this.#volumeOf(claim, name);
+    this.#unsaved.set(name, this.#volumeOf(claim, name));
+    if (!(yield* this.#save(name))) this.#toSave.add(name);
+    return true;
+  }
+
+  /** volume_store.go `queueStore`: tried again with the usual back-off of a controller. */
+  *#save(name: string): Sync {
+    const volume = this.#unsaved.get(name);
+    if (volume === undefined) return true;
     const created = yield* ask(this.#provisioner, {
       verb: 'create',
       resource: 'persistentvolumes',
       object: volume,
     });
-    if (created) this.#recorder.record(claim, 'ProvisioningSucceeded');
-    return created;
+    if (!created) return false;
+    this.#unsaved.delete(name);
+    const claim = this.#claims.get(volume.spec.claim);
+    if (claim !== undefined) this.#recorder.record(claim, 'ProvisioningSucceeded');
+    return true;
   }
 
   #volumeOf(claim: PersistentVolumeClaim, name: string): PersistentVolume {

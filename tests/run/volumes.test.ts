@@ -154,6 +154,18 @@ test('A Parallel StatefulSet makes its pods in batches that double.', () => {
   assert.deepEqual(seconds, [2, 3, 3, 4, 4, 4, 4, 5, 5, 5, 5, 5, 5, 5, 5]);
 });
 
+// Made at 2 s, then tries at once and after 5 ms, doubling: the 11th wait ends 10.2 s later.
+test('A volume that the API refuses is offered again, and not made again by the cloud.', () => {
+  const webhooks = [{ name: 'policy', resources: ['persistentvolumes'], latency: '1ms' }];
+  const faults = [{ at: '1s', webhook: 'policy', outage: 'error', for: '9s' }];
+  const load = [{ name: 'db', start: '1s', create: DB }];
+  const cluster = { ...QUICK, kubeAPIServer: { webhooks }, objects: [CLASS], load };
+  const ended = simulate(clusterOf(cluster, { horizon: '15s', faults }));
+  assert.equal(ended.objects('persistentvolumes').length, 1);
+  assert.equal(counted(ended, 'wavetank_cloud_calls_total', { call: 'createVolume' }), 1);
+  assert.equal(requests(ended, 'POST', 'persistentvolumes'), 2 + 11);
+});
+
 test('The CSI driver goes on when its machine has booted again.', () => {
   const faults = [{ at: '2s', kill: 'control-plane/0', for: '5s' }];
   const load = [{ name: 'late', start: '40s', create: DB }];
