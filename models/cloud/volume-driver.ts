@@ -11,7 +11,8 @@
  * (pkg/controller/csi_handler.go: 10 workers, the same retries).
  * This is one replica; only the one that leads watches and works.
  * Left out: a lease for each sidecar (they share one), expansion, snapshots, quotas of volumes a
- * node; the zone of a volume whose node is deleted while it is made.
+ * node; the zone of a volume whose node is deleted while it is made; finalizers of volumes; that a
+ * call of the driver is given up after 10 s (provisioner) or 15 s (attacher).
  */
 import { compareText, hashText, type Waitable } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
@@ -141,7 +142,12 @@ export class VolumeDriver {
     const attachment = ({ attached, meta }: VolumeAttachment) => {
       if (!attached || !Number.isNaN(meta.deletedNs)) this.#toAttach.add(meta.name);
     };
-    this.#attachments.addHandlers({ onAdd: attachment, onUpdate: attachment });
+    this.#attachments.addHandlers({
+      onAdd: attachment,
+      onUpdate: (now, old) => {
+        if (!isErrorAlone(now, old)) attachment(now);
+      },
+    });
     this.#elector = new LeaderElector(library, {
       process: this.#process,
       client: this.#client('leader-election', electorTimeoutNs(ELECTION)),
@@ -278,13 +284,21 @@ export class VolumeDriver {
     if (isBeingDeleted(attachment)) return held ? yield* this.#detach(attachment) : true;
     if (attachment.attached) return true;
     if (!held && !(yield* this.#patch(attachment, hold))) return false;
-    if ((yield* this.#o.cloud.call('attachVolume')) !== '') return false;
+    if ((yield* this.#o.cloud.call('attachVolume')) !== '') return yield* this.#fail(attachment);
     return yield* this.#patch(attachment, attach, 'status');
   }
 
   *#detach(attachment: VolumeAttachment): Sync {
-    if ((yield* this.#o.cloud.call('detachVolume')) !== '') return false;
-    return yield* this.#patch(attachment, release);
+    if ((yield* this.#o.cloud.call('detachVolume')) !== '') return yield* this.#fail(attachment);
+    // util.go `markAsDetached`: the finalizer first, then the status of what is mostly gone.
+    if (!(yield* this.#patch(attachment, release))) return false;
+    return yield* this.#patch(attachment, rewrite, 'status');
+  }
+
+  /** `saveAttachError`, `saveDetachError`. */
+  *#fail(attachment: VolumeAttachment): Sync {
+    yield* this.#patch(attachment, rewrite, 'status');
+    return false;
   }
 
   *#patch(
@@ -320,6 +334,21 @@ function hold(current: VolumeAttachment): VolumeAttachment {
 
 function attach(current: VolumeAttachment): VolumeAttachment {
   return { ...current, resourceVersion: 0, attached: true };
+}
+
+/** Changes a part of the status that is not modelled. */
+function rewrite(current: VolumeAttachment): VolumeAttachment {
+  return { ...current, resourceVersion: 0 };
+}
+
+/** controller.go `shouldEnqueueVAChange`: the error that it has written ends no back-off. */
+function isErrorAlone(now: VolumeAttachment, old: VolumeAttachment): boolean {
+  return (
+    now.meta.uid === old.meta.uid &&
+    now.attached === old.attached &&
+    isBeingDeleted(now) === isBeingDeleted(old) &&
+    now.meta.finalizers.length === old.meta.finalizers.length
+  );
 }
 
 function release(current: VolumeAttachment): VolumeAttachment {

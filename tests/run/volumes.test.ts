@@ -166,6 +166,20 @@ test('A volume that the API refuses is offered again, and not made again by the 
   assert.equal(requests(ended, 'POST', 'persistentvolumes'), 2 + 11);
 });
 
+test('The attacher writes each error to the status, and the status once more after a detach.', () => {
+  const faults = [{ at: '1s', cloudApi: 'down', for: '40s' }];
+  const load = [{ name: 'end', start: '1s', scale: { target: 'db', replicas: 0 } }];
+  const cluster = { ...QUICK, objects: [CLASS, DB], load };
+  const ended = simulate(clusterOf(cluster, { horizon: '80s', faults }));
+  const patches = (code: string) =>
+    requests(ended, 'PATCH', 'volumeattachments', { subresource: 'status', code });
+  // Four tries take some 5 s; between them 1, 2, 4, 8 s, which its own writes do not cut short.
+  assert.equal(patches('200'), 4);
+  // Without its finalizer the attachment is gone.
+  assert.equal(patches('404'), 1);
+  assert.equal(attachments(ended).length, 0);
+});
+
 test('The CSI driver goes on when its machine has booted again.', () => {
   const faults = [{ at: '2s', kill: 'control-plane/0', for: '5s' }];
   const load = [{ name: 'late', start: '40s', create: DB }];
