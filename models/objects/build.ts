@@ -116,6 +116,7 @@ export function isTerminal(pod: Pod): boolean {
 export const PENDING: PodStatus = {
   phase: 'Pending',
   scheduled: '',
+  scheduledMessage: 0,
   ready: false,
   readySinceNs: Number.NaN,
   hasIP: false,

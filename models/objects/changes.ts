@@ -26,6 +26,7 @@ export function changedStatus(status: PodStatus, change: Partial<PodStatus>): Po
   return {
     phase: change.phase ?? status.phase,
     scheduled: change.scheduled ?? status.scheduled,
+    scheduledMessage: change.scheduledMessage ?? status.scheduledMessage,
     ready: change.ready ?? status.ready,
     readySinceNs: change.readySinceNs ?? status.readySinceNs,
     hasIP: change.hasIP ?? status.hasIP,

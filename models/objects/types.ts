@@ -228,6 +228,8 @@ export interface PodStatus {
   readonly phase: PodPhase;
   /** Condition PodScheduled: '' unknown yet, 'True', or the reason why not. */
   readonly scheduled: '' | 'True' | 'Unschedulable' | 'SchedulingGated';
+  /** The message of that condition, as a hash; 0 none, or one that is like no other. */
+  readonly scheduledMessage: number;
   readonly ready: boolean;
   /** lastTransitionTime of the condition Ready, either way; NaN while it has never been ready. */
   readonly readySinceNs: number;

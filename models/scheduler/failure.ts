@@ -19,7 +19,6 @@ import {
   type Pod,
   withPodStatus,
 } from '../objects/index.ts';
-import type { QueuedPod } from './queue/scheduling-queue.ts';
 import type { SchedulerFeatures } from './versions.ts';
 
 /** A strategic merge patch of one condition. */
@@ -46,34 +45,28 @@ export class FailureHandler {
 
   /**
    * Event and condition PodScheduled=False; `then` once the patch has an answer. `updatePod` sends
-   * none where the pod says all that already. `message`: equal where its text would be.
+   * none where the pod says all that already, whoever wrote it. `message`: as `scheduledMessage`.
    */
   report(
-    queued: QueuedPod,
+    pod: Pod,
     reason: 'Unschedulable' | 'SchedulerError',
     message: number,
     nominatedNodeName: string,
     then: () => void,
   ): void {
-    const { pod } = queued;
     this.#links.recorder.record(pod, 'FailedScheduling');
     const scheduled = reason === 'Unschedulable' ? reason : pod.status.scheduled;
     const isKnown =
-      queued.lastMessage === message &&
+      message !== 0 &&
+      pod.status.scheduledMessage === message &&
       pod.status.scheduled === scheduled &&
       pod.status.nominatedNodeName === nominatedNodeName;
     if (isKnown) {
       then();
       return;
     }
-    this.#patch(
-      pod,
-      (current) => withPodStatus(current, { scheduled, nominatedNodeName }),
-      (patched) => {
-        if (patched) queued.lastMessage = message;
-        then();
-      },
-    );
+    const change = { scheduled, scheduledMessage: message, nominatedNodeName };
+    this.#patch(pod, (current) => withPodStatus(current, change), then);
   }
 
   /** Writes which node the pod is promised; '' none. Whether that went well changes nothing. */

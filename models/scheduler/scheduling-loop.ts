@@ -276,8 +276,8 @@ export class SchedulingLoop implements BinderOwner {
       queued.pod = pod;
       queue.fail(queued, 0, true, nowNs);
       // Answers of one code have one text; that of a broken connection has its port in it.
-      const message = result?.code || Number.NaN;
-      this.#failures.report(queued, 'SchedulerError', message, '', () => {});
+      const message = result?.code ?? 0;
+      this.#failures.report(pod, 'SchedulerError', message, '', () => {});
     }
     this.kick();
   }
@@ -303,7 +303,7 @@ export class SchedulingLoop implements BinderOwner {
       if (outcome?.kind === 'none') state.nominator.delete(pod.meta.uid);
       state.queue.fail(queued, rejectors, false, nowNs);
       const keeps = outcome?.kind === 'waits' ? pod.status.nominatedNodeName : '';
-      this.#failures.report(queued, 'Unschedulable', messageHash, keeps, then);
+      this.#failures.report(pod, 'Unschedulable', messageHash, keeps, then);
       return;
     }
     const { candidate } = outcome;
@@ -318,7 +318,7 @@ export class SchedulingLoop implements BinderOwner {
     const requeue = () => {
       state.nominator.set(pod, candidate.row);
       state.queue.fail(queued, rejectors, false, this.#ctx.sim.nowNs);
-      this.#failures.report(queued, 'Unschedulable', messageHash, nodeName, then);
+      this.#failures.report(pod, 'Unschedulable', messageHash, nodeName, then);
     };
     if (!asyncPreemption) {
       evict(() => requeue());

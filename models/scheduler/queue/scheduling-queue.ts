@@ -42,8 +42,6 @@ export interface QueuedPod extends HeapItem {
   isPreempting: boolean;
   /** An event would have let it try again meanwhile. */
   wasHeld: boolean;
-  /** The last message that its status was given, as a hash: an equal one is not patched again. */
-  lastMessage: number;
 }
 
 export interface QueueOptions {
@@ -136,7 +134,6 @@ export class SchedulingQueue {
       seenEvents: 0,
       isPreempting: false,
       wasHeld: false,
-      lastMessage: 0,
       heapIndex: -1,
     };
     this.#pods.set(pod.meta.uid, queued);

@@ -118,4 +118,29 @@ test('from 1.35 a pod that is deleted while it is being bound gives up its room 
   assert.deepEqual(['1.34', '1.35'].map(chosenForNext), ['', 'n0']);
 });
 
+// The standby leads 15 to 18 s after the leader's end. A second node makes "0/1 nodes" "0/2 nodes".
+test('a new leader patches an unschedulable pod only where it has something else to say', () => {
+  const patches = (addsNode: boolean) => {
+    const bed = new Bed({ preload: (uids) => [nodeOf(uids, 'n0')], replicas: 2 });
+    const { uid } = bed.create(podOf(bed.uids, 'big', asking(6000))).meta;
+    bed.to(10);
+    bed.schedulers[0].process.stop();
+    if (addsNode) bed.create(nodeOf(bed.uids, 'n1'));
+    bed.to(34);
+    assert.equal(bed.schedulers[1].queue?.get(uid)?.attempts, 1);
+    return bed.count('patch pods/status');
+  };
+  assert.deepEqual([false, true].map(patches), [1, 2]);
+});
+
+// Bindings at 0, 2, 5 and 10 s, as above; the text of each error has another port in it.
+test('a pod whose bindings get no answer is told so each time', () => {
+  const bed = new Bed({ preload: (uids) => [nodeOf(uids, 'n0')] });
+  bed.endpoint.intercept = ({ call }) =>
+    call.subresource === 'binding' ? status(0, 'Reset') : null;
+  bed.create(podOf(bed.uids, 'p', specOf()));
+  bed.to(11);
+  assert.deepEqual([bed.count('create pods/binding'), bed.count('patch pods/status')], [4, 4]);
+});
+
 test.run();
