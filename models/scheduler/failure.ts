@@ -77,16 +77,26 @@ export class FailureHandler {
   /** Deletes the victims, and takes back promises to pods of lower priority. */
   evict(victims: readonly Pod[], promised: readonly Pod[], done: (failed: boolean) => void): void {
     for (const pod of promised) this.nominate(pod, '', () => {});
+    const { asyncPreemption, skipsDeletedVictims } = this.#links.features;
+    const left = skipsDeletedVictims ? victims.filter((pod) => !isBeingDeleted(pod)) : victims;
+    if (asyncPreemption && left.length > 1) {
+      // `prepareCandidateAsync`: the last one after the others, unless one of them has failed.
+      this.#evictAll(left.slice(0, -1), (failed) => {
+        if (failed) done(true);
+        else this.#evictAll(left.slice(-1), done);
+      });
+    } else this.#evictAll(left, done);
+  }
+
+  #evictAll(victims: readonly Pod[], done: (failed: boolean) => void): void {
     let left = victims.length;
     let failed = false;
     const one = (ok: boolean) => {
       if (!ok) failed = true;
       if (--left === 0) done(failed);
     };
-    for (const victim of victims) {
-      if (isBeingDeleted(victim) && this.#links.features.skipsDeletedVictims) one(true);
-      else this.#evictOne(victim, one);
-    }
+    if (left === 0) done(false);
+    for (const victim of victims) this.#evictOne(victim, one);
   }
 
   /** Condition DisruptionTarget, then DELETE with the pod's own grace. */

@@ -143,4 +143,26 @@ test('a pod whose bindings get no answer is told so each time', () => {
   assert.deepEqual([bed.count('create pods/binding'), bed.count('patch pods/status')], [4, 4]);
 });
 
+// A condition and a deletion for each; three victims of 1.3 cores make room for 3.9.
+test('from 1.33 the last victim is deleted after the others, and stays where one of them fails', () => {
+  const calls = (version: string, isRefused: boolean) => {
+    const bed = new Bed({
+      version,
+      preload: (uids) => [
+        nodeOf(uids, 'n0'),
+        ...[3, 2, 1].map((i) => podOf(uids, `l${i}`, asking(1300, i), { nodeName: 'n0' })),
+      ],
+    });
+    bed.endpoint.intercept = ({ call }) =>
+      isRefused && call.path === 'default/l3' ? status(403, 'Forbidden') : null;
+    bed.create(podOf(bed.uids, 'high', asking(3900, 10)));
+    bed.to(1);
+    const ofVictims = bed.endpoint.calls.filter((call) => /^default\/l\d$/.test(call.path ?? ''));
+    return ofVictims.map((call) => `${call.verb} ${call.path?.slice(-1)}`).join(', ');
+  };
+  assert.equal(calls('1.32', false), 'patch 3, patch 2, patch 1, delete 3, delete 2, delete 1');
+  assert.equal(calls('1.33', false), 'patch 3, patch 2, delete 3, delete 2, patch 1, delete 1');
+  assert.equal(calls('1.33', true), 'patch 3, patch 2, delete 2');
+});
+
 test.run();
