@@ -11,6 +11,8 @@ export interface ApiServerFeatures {
   readonly wideWatchLists: boolean;
   /** So are those from resourceVersion 0 (1.35, kubernetes#134601). */
   readonly wideWatchesFromZero: boolean;
+  /** No flow schema takes Endpoints or ConfigMaps for locks (1.34, kubernetes#131215). */
+  readonly locksAreLeases: boolean;
   /** Lists without resourceVersion come from the cache (ConsistentListFromCache, 1.31). */
   readonly consistentListFromCache: boolean;
   /** Lists are encoded item by item (StreamingCollectionEncoding, 1.33). */
@@ -40,6 +42,7 @@ export function featuresOf(
     listSeatsBySize: minor >= 34,
     wideWatchLists: minor === 32 || minor >= 34,
     wideWatchesFromZero: minor >= 35,
+    locksAreLeases: minor >= 34,
     consistentListFromCache: minor >= 31,
     streamingLists: minor >= 33,
     readyWaitsForCaches: minor >= 36,

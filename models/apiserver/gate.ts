@@ -59,7 +59,7 @@ export class Gate {
           instance,
           {
             levels: priorityLevels(scenario.priorityLevels),
-            schemas: flowSchemas(scenario.flowSchemas),
+            schemas: flowSchemas(scenario.flowSchemas, features),
             seats: maxRequestsInFlight + maxMutatingRequestsInFlight,
           },
           {

@@ -51,6 +51,8 @@ const described: Readonly<Record<string, string>> = {
   wideWatchLists:
     'kube-apiserver: a watch that asks for all objects has the seats of a list (WatchList)',
   wideWatchesFromZero: 'kube-apiserver: so has a watch from resourceVersion 0',
+  locksAreLeases:
+    'kube-apiserver: no flow schemas `endpoint-controller` and `workload-leader-election`',
   SNAPSHOT_MINOR: 'kube-apiserver: pages come from snapshots of the cache (ListFromCacheSnapshot)',
   CONSISTENCY_CHECK_MINOR:
     'kube-apiserver: caches are compared with etcd (DetectCacheInconsistency)',

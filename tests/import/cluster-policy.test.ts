@@ -1,6 +1,7 @@
 /** What a cluster says of its scheduler, webhooks, flows and priorities holds for just that. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { featuresOf } from '../../models/apiserver/features.ts';
 import { flowSchemas } from '../../models/apiserver/flow-control/bootstrap.ts';
 import type { ApiCall } from '../../models/objects/index.ts';
 import { profileOf } from '../../models/scheduler/framework/profile.ts';
@@ -105,7 +106,7 @@ test('a flow schema catches whom its rules name for what the same rule names', (
   const idle = { kind: 'FlowSchema', metadata: { name: 'idle' }, spec: { ...spec, rules: [] } };
   const imported = importText(list([node('n'), { kind: 'FlowSchema', metadata, spec }, idle]));
   assert.equal([kindOf(imported, 'FlowSchema')?.used, imported.notes], [1, []]);
-  const own = flowSchemas(scenarioOf(imported).apiServer.flowSchemas).filter(
+  const own = flowSchemas(scenarioOf(imported).apiServer.flowSchemas, featuresOf('1.35')).filter(
     ({ level, precedence }) => level === 'ops' && precedence === 500,
   );
   const someone = { groups: [], agent: '', authentication: 'x509' } as const;

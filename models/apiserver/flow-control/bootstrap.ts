@@ -6,7 +6,8 @@
 
 import { compareText } from '../../../src/core/index.ts';
 import type { FlowSchemaScenario, PriorityLevelScenario } from '../../../src/scenario/types.ts';
-import type { ApiCall, Subresource, User } from '../../objects/index.ts';
+import type { ApiCall, ResourceName, Subresource, User } from '../../objects/index.ts';
+import type { ApiServerFeatures } from '../features.ts';
 
 export interface PriorityLevel {
   readonly name: string;
@@ -32,9 +33,8 @@ export interface FlowSchema {
   readonly distinguisher: Distinguisher;
   /** Decided once per user. */
   matchesUser(user: User): boolean;
-  /** By its verb, resource and subresource alone, unless `looksAtNamespace`. */
+  /** By its verb, resource and subresource alone. */
   matchesCall(call: ApiCall): boolean;
-  readonly looksAtNamespace: boolean;
 }
 
 const QUEUE_LENGTH_LIMIT = 50;
@@ -72,20 +72,12 @@ const LEVELS: readonly PriorityLevel[] = [
 const everyCall = (): boolean => true;
 const everyUser = (): boolean => true;
 
-function isLeaderElection(call: ApiCall): boolean {
-  const { verb, resource } = call;
-  if (verb !== 'get' && verb !== 'create' && verb !== 'update') return false;
-  if ((call.subresource ?? '') !== '') return false;
-  if (resource === 'leases') return true;
-  if (resource !== 'endpoints' && resource !== 'configmaps') return false;
-  return namespaceOf(call) === 'kube-system';
-}
-
-function isEndpoints(call: ApiCall): boolean {
-  const { verb } = call;
-  return (
-    call.resource === 'endpoints' && (verb === 'get' || verb === 'create' || verb === 'update')
-  );
+/** What a leader does to its lock, in any namespace. */
+function locks(...resources: readonly ResourceName[]) {
+  return ({ verb, resource, subresource = '' }: ApiCall): boolean =>
+    (verb === 'get' || verb === 'create' || verb === 'update') &&
+    subresource === '' &&
+    resources.includes(resource);
 }
 
 const NODE_SUBRESOURCES: readonly (Subresource | undefined)[] = [undefined, '', 'status'];
@@ -123,9 +115,7 @@ function schema(
   matchesUser: (user: User) => boolean,
   matchesCall: (call: ApiCall) => boolean,
 ): FlowSchema {
-  const looksAtNamespace = matchesCall === isLeaderElection;
-  const level = levelName;
-  return { name, level, precedence, distinguisher, matchesUser, matchesCall, looksAtNamespace };
+  return { name, level: levelName, precedence, distinguisher, matchesUser, matchesCall };
 }
 
 const leaders = (user: User): boolean =>
@@ -139,16 +129,7 @@ const endpointsControllers = named(
 const SCHEMAS: readonly FlowSchema[] = [
   schema('exempt', 'exempt', 1, 'none', inGroup('system:masters'), everyCall),
   schema('probes', 'exempt', 2, 'none', everyUser, (call) => call.subresource === 'healthz'),
-  schema('system-leader-election', 'leader-election', 100, 'user', leaders, isLeaderElection),
-  schema('endpoint-controller', 'workload-high', 150, 'user', endpointsControllers, isEndpoints),
-  schema(
-    'workload-leader-election',
-    'leader-election',
-    200,
-    'user',
-    isKubeSystemAccount,
-    isLeaderElection,
-  ),
+  schema('system-leader-election', 'leader-election', 100, 'user', leaders, locks('leases')),
   schema('system-node-high', 'node-high', 400, 'user', inGroup('system:nodes'), isNodeHigh),
   schema('system-nodes', 'system', 500, 'user', inGroup('system:nodes'), everyCall),
   schema('kube-controller-manager', 'workload-high', 800, 'namespace', named(KCM), everyCall),
@@ -164,6 +145,26 @@ const SCHEMAS: readonly FlowSchema[] = [
   schema('service-accounts', 'workload-low', 9000, 'user', isServiceAccount, everyCall),
   schema('global-default', 'global-default', 9900, 'user', everyUser, everyCall),
   schema('catch-all', 'catch-all', 10_000, 'user', everyUser, everyCall),
+];
+
+/** From when Endpoints and ConfigMaps were locks. */
+const OLD_LOCK_SCHEMAS: readonly FlowSchema[] = [
+  schema(
+    'endpoint-controller',
+    'workload-high',
+    150,
+    'user',
+    endpointsControllers,
+    locks('endpoints'),
+  ),
+  schema(
+    'workload-leader-election',
+    'leader-election',
+    200,
+    'user',
+    isKubeSystemAccount,
+    locks('endpoints', 'configmaps', 'leases'),
+  ),
 ];
 
 /** Levels of a server: those of the bootstrap configuration, then the scenario's own. */
@@ -183,7 +184,10 @@ export function priorityLevels(given: readonly PriorityLevelScenario[]): Priorit
 }
 
 /** Schemas in the order in which they are asked. */
-export function flowSchemas(given: readonly FlowSchemaScenario[]): FlowSchema[] {
+export function flowSchemas(
+  given: readonly FlowSchemaScenario[],
+  features: ApiServerFeatures,
+): FlowSchema[] {
   const own = given.map((g) =>
     schema(
       g.name,
@@ -200,7 +204,8 @@ export function flowSchemas(given: readonly FlowSchemaScenario[]): FlowSchema[] 
     ),
   );
   const names = new Set(own.map((s) => s.name));
-  const all = [...SCHEMAS.filter((s) => !names.has(s.name)), ...own];
+  const usual = features.locksAreLeases ? SCHEMAS : [...SCHEMAS, ...OLD_LOCK_SCHEMAS];
+  const all = [...usual.filter((s) => !names.has(s.name)), ...own];
   return all.sort((a, b) => a.precedence - b.precedence || compareText(a.name, b.name));
 }
 

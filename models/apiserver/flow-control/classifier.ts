@@ -87,17 +87,14 @@ export class Classifier {
   }
 
   #find(known: KnownUser, call: ApiCall, kind: number, isNew: boolean): Flow {
-    let depends = false;
     for (const candidate of known.candidates) {
-      const { schema } = candidate;
-      if (schema.looksAtNamespace) depends ||= call.resource !== 'leases';
-      if (!schema.matchesCall(call)) continue;
+      if (!candidate.schema.matchesCall(call)) continue;
       if (candidate.byNamespace !== null) {
         if (isNew) known.byKind[kind] = null;
         return this.#ofNamespace(candidate, namespaceOf(call));
       }
       const flow = this.#ofUser(candidate);
-      if (isNew) known.byKind[kind] = depends ? null : flow;
+      if (isNew) known.byKind[kind] = flow;
       return flow;
     }
     throw new Error('the last flow schema matches every call');

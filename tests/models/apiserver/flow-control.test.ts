@@ -2,6 +2,7 @@
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';
+import { featuresOf } from '../../../models/apiserver/features.ts';
 import { allocateSeats } from '../../../models/apiserver/flow-control/allocation.ts';
 import { flowSchemas, priorityLevels } from '../../../models/apiserver/flow-control/bootstrap.ts';
 import { Classifier } from '../../../models/apiserver/flow-control/classifier.ts';
@@ -24,6 +25,7 @@ import { MS, S } from '../../support/scenario.ts';
 
 const test = suite('apiserver/flow-control');
 const HAND = [0];
+const FEATURES = featuresOf('1.35');
 
 function ticket(owner: number, seats = 1): Ticket {
   const made = new Ticket(owner);
@@ -108,7 +110,7 @@ test('Exempt requests take their seats first; the other levels share what is lef
   const control = new FlowControl(
     { sim, ...ctx },
     'api',
-    { levels: priorityLevels([]), schemas: flowSchemas([]), seats: 600 },
+    { levels: priorityLevels([]), schemas: flowSchemas([], FEATURES), seats: 600 },
     { onDispatch: () => {}, onWaitTooLong: () => {} },
   );
   const create: ApiCall = { verb: 'create', resource: 'configmaps', namespace: 'default' };
@@ -171,7 +173,7 @@ function user(name: string, ...groups: string[]): User {
 
 test('Requests fall under the flow schemas of the bootstrap configuration.', () => {
   const levels = priorityLevels([]);
-  const schemas = flowSchemas([]);
+  const schemas = flowSchemas([], FEATURES);
   const classifier = new Classifier(schemas, levels);
   const kinds: string[] = [];
   const levelOf = (u: User, call: ApiCall) => {
@@ -202,8 +204,23 @@ test('Requests fall under the flow schemas of the bootstrap configuration.', () 
   assert.equal(levelOf(user('a'), probe), 'probes exempt');
 });
 
+test('Until 1.33 ConfigMaps that accounts of kube-system write count as leader election.', () => {
+  const schemaOf = (version: string, account: string, resource: ApiCall['resource']) => {
+    const schemas = flowSchemas([], featuresOf(version));
+    const who = user(`system:serviceaccount:kube-system:${account}`);
+    const call: ApiCall = { verb: 'create', resource, namespace: 'default' };
+    return schemas[new Classifier(schemas, priorityLevels([])).classify(who, call, 0).schema].name;
+  };
+  const both = (version: string) => [
+    schemaOf(version, 'root-ca-cert-publisher', 'configmaps'),
+    schemaOf(version, 'endpoint-controller', 'endpoints'),
+  ];
+  assert.deepEqual(both('1.33'), ['workload-leader-election', 'endpoint-controller']);
+  assert.deepEqual(both('1.34'), new Array(2).fill('kube-system-service-accounts'));
+});
+
 test('The controller manager has a flow for each namespace, nodes one each.', () => {
-  const classifier = new Classifier(flowSchemas([]), priorityLevels([]));
+  const classifier = new Classifier(flowSchemas([], FEATURES), priorityLevels([]));
   const kcm = user('system:kube-controller-manager');
   const of = (u: User, namespace: string) =>
     classifier.classify(u, { verb: 'list', resource: 'pods', namespace }, 0).hand;
@@ -226,18 +243,21 @@ test('A scenario puts schemas and levels beside and over those of the bootstrap.
   const levels = priorityLevels([given, { ...given, name: 'system', shares: 7 }]);
   assert.equal(levels.at(-1)?.queues, 0);
   assert.equal(levels.find((l) => l.name === 'system')?.shares, 7);
-  const schemas = flowSchemas([
-    {
-      name: 'mine',
-      priorityLevel: 'mine',
-      precedence: 50,
-      distinguisher: 'none',
-      users: ['a'],
-      groups: [],
-      verbs: ['list'],
-      resources: ['*'],
-    },
-  ]);
+  const schemas = flowSchemas(
+    [
+      {
+        name: 'mine',
+        priorityLevel: 'mine',
+        precedence: 50,
+        distinguisher: 'none',
+        users: ['a'],
+        groups: [],
+        verbs: ['list'],
+        resources: ['*'],
+      },
+    ],
+    FEATURES,
+  );
   const classifier = new Classifier(schemas, levels);
   const at = (call: ApiCall) =>
     schemas[classifier.classify(user('a'), call, call.verb.length).schema].name;
