@@ -70,6 +70,8 @@ export interface LibraryOptions {
 
 /** client-go features/known_features.go: WatchListClient is on by default since 1.35. */
 const WATCH_LIST_SINCE = 35;
+/** apimachinery wait/backoff.go `DelayWithReset`, in place of `NewExponentialBackoffManager`. */
+const RESETS_BACKOFF_SINCE = 36;
 
 export class ClientLibrary {
   readonly ctx: ModelContext;
@@ -78,6 +80,8 @@ export class ClientLibrary {
   readonly uids: Uids;
   readonly transport: Transport;
   readonly usesWatchList: boolean;
+  /** A reflector's back-off begins anew every 2 min, not only after 2 min without a failure. */
+  readonly resetsBackoff: boolean;
   readonly tokens: TokenHolders;
   /** Those that `process` made, by name: for faults. */
   readonly processes = new Map<string, ComponentProcess>();
@@ -103,6 +107,7 @@ export class ClientLibrary {
     const nothing = () => ({ items: [], resourceVersion: 0 });
     this.#preloaded = new PreloadIndex(o.preloaded ?? nothing);
     this.usesWatchList = minorVersion(o.version) >= WATCH_LIST_SINCE;
+    this.resetsBackoff = minorVersion(o.version) >= RESETS_BACKOFF_SINCE;
     this.#draws = ctx.sim.stream('client-go/reflectors').u32();
     this.reflectorType = ctx.sim.eventType('client-go/reflector', (index, life) => {
       this.#reflectors[index]?.wake(life);

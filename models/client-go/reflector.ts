@@ -65,6 +65,7 @@ export class ListWatcher implements Reflector, WatchHandler {
   #life = 0;
   #draws = 0;
   #backoffNs = 0;
+  /** Of the last back-off; where it is reset by the clock, of the last reset. */
   #backoffAtNs = -BACKOFF_FORGET_NS - 1;
   #opened: OpenedWatch | null = null;
   #openedNs = -Infinity;
@@ -92,6 +93,10 @@ export class ListWatcher implements Reflector, WatchHandler {
     this.hasSynced = false;
     this.resourceVersion = 0;
     this.#isExpired = false;
+    if (!preloaded && this.#library.resetsBackoff) {
+      this.#backoffNs = 0;
+      this.#backoffAtNs = this.#library.ctx.sim.nowNs;
+    }
     // Of watches that are met at a random moment, as many end at each.
     this.#standInLater(this.#draw());
     if (preloaded) this.#preload();
@@ -360,8 +365,9 @@ export class ListWatcher implements Reflector, WatchHandler {
     const { sim } = this.#library.ctx;
     this.#state = 'sleeping';
     this.#watchOnly = watchOnly;
-    if (sim.nowNs - this.#backoffAtNs > BACKOFF_FORGET_NS) this.#backoffNs = 0;
-    this.#backoffAtNs = sim.nowNs;
+    const isForgotten = sim.nowNs - this.#backoffAtNs > BACKOFF_FORGET_NS;
+    if (isForgotten) this.#backoffNs = 0;
+    if (isForgotten || !this.#library.resetsBackoff) this.#backoffAtNs = sim.nowNs;
     const doubled = Math.max(BACKOFF_FIRST_NS, 2 * this.#backoffNs);
     this.#backoffNs = Math.min(BACKOFF_MAX_NS, doubled);
     const delayNs = Math.round(this.#backoffNs * (1 + this.#draw()));

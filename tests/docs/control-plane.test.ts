@@ -60,6 +60,7 @@ const described: Readonly<Record<string, string>> = {
     'kube-apiserver: readyz waits for its caches (WatchCacheInitializationPostStartHook)',
   CONCURRENT_DECODE_MINOR: 'kube-apiserver: ten decoders fill a cache',
   WATCH_LIST_SINCE: 'client-go: informers stream their first list (WatchListClient)',
+  RESETS_BACKOFF_SINCE: 'client-go: the back-off of a reflector begins anew every 2 min',
   hints: 'kube-scheduler: plugins judge events (SchedulerQueueingHints)',
   asyncPreemption:
     'kube-scheduler: victims are deleted beside the cycle (SchedulerAsyncPreemption)',

@@ -99,4 +99,21 @@ test('a watch that is reset before its answer is asked for again after 1 s, with
   assert.equal(c.endpoint.calls.length, 3);
 });
 
+// Pauses are 0.8 s x 2 to 30 s, and up to twice that: only the first of a series is below 1.6 s.
+// A series ends at the first failure after its 120 s, so within 180 s; four more begin in 600 s.
+test('from 1.36 the back-off begins anew every two minutes, though nothing has gone well', () => {
+  const series = (version: string) => {
+    const c = fakeCluster({ version });
+    const times: number[] = [];
+    c.endpoint.intercept = () => {
+      times.push(c.sim.nowNs);
+      return status(429, 'TooManyRequests');
+    };
+    start(c);
+    c.run(600 * S);
+    return times.filter((atNs, i) => times[i + 1] - atNs < 1.6 * S).length;
+  };
+  assert.deepEqual(['1.35', '1.36'].map(series), [1, 5]);
+});
+
 test.run();
