@@ -72,6 +72,8 @@ export interface LibraryOptions {
 const WATCH_LIST_SINCE = 35;
 /** apimachinery wait/backoff.go `DelayWithReset`, in place of `NewExponentialBackoffManager`. */
 const RESETS_BACKOFF_SINCE = 36;
+/** tools/record/events_cache.go `getSpamKey` has the type of the event (kubernetes#124747). */
+const BUDGETS_BY_TYPE_SINCE = 32;
 
 export class ClientLibrary {
   readonly ctx: ModelContext;
@@ -82,6 +84,7 @@ export class ClientLibrary {
   readonly usesWatchList: boolean;
   /** A reflector's back-off begins anew every 2 min, not only after 2 min without a failure. */
   readonly resetsBackoff: boolean;
+  readonly #budgetsByType: boolean;
   readonly tokens: TokenHolders;
   /** Those that `process` made, by name: for faults. */
   readonly processes = new Map<string, ComponentProcess>();
@@ -108,6 +111,7 @@ export class ClientLibrary {
     this.#preloaded = new PreloadIndex(o.preloaded ?? nothing);
     this.usesWatchList = minorVersion(o.version) >= WATCH_LIST_SINCE;
     this.resetsBackoff = minorVersion(o.version) >= RESETS_BACKOFF_SINCE;
+    this.#budgetsByType = minorVersion(o.version) >= BUDGETS_BY_TYPE_SINCE;
     this.#draws = ctx.sim.stream('client-go/reflectors').u32();
     this.reflectorType = ctx.sim.eventType('client-go/reflector', (index, life) => {
       this.#reflectors[index]?.wake(life);
@@ -248,6 +252,7 @@ export class ClientLibrary {
       sleep: (delayNs, life) => {
         this.ctx.sim.schedule(delayNs, this.#recorderType, index, life);
       },
+      budgetsByType: this.#budgetsByType,
     });
     this.#recorders.push(recorder);
     return recorder;

@@ -27,6 +27,17 @@ const QUEUE_MAX = 1000;
 const TRIES_MAX = 12;
 const SLEEP_NS = 10e9;
 
+/** Reasons of the type Warning, besides those that say "Failed". */
+const WARNINGS: readonly string[] = [
+  'BackOff',
+  'BackoffLimitExceeded',
+  'DeadlineExceeded',
+  'Evicted',
+  'NetworkNotReady',
+  'ReplicaSetCreateError',
+  'Unhealthy',
+];
+
 /** The last of an event that was sent, or is to be. */
 interface Known {
   /** What its name ends with, after that of its object. */
@@ -66,7 +77,8 @@ export class Recorder implements EventRecorder {
   readonly #similar = new LruCache<string, Similar>(CACHE_ENTRIES);
   /** Until then none of them is too old. */
   #expiresNs = Number.NEGATIVE_INFINITY;
-  /** By uid. */
+  readonly #budgetsByType: boolean;
+  /** By uid; that of warnings, where they have their own, by its negative. */
   readonly #budgets = new LruCache<number, Budget>(CACHE_ENTRIES);
   #queue: Item[] = [];
   #isSending = false;
@@ -82,6 +94,8 @@ export class Recorder implements EventRecorder {
       readonly draw: (seed: number, counter: number) => number;
       /** Calls `wake` with the life after the delay. */
       readonly sleep: (delayNs: number, life: number) => void;
+      /** Warnings and normal events have a budget each. */
+      readonly budgetsByType: boolean;
     },
   ) {
     this.#ctx = ctx;
@@ -90,6 +104,7 @@ export class Recorder implements EventRecorder {
     const seed = keyOf(`${client.name}/events`);
     this.#draw = (counter) => o.draw(seed, counter);
     this.#sleep = o.sleep;
+    this.#budgetsByType = o.budgetsByType;
     const component = client.name.split('/')[0];
     this.#dropped = ctx.metrics.counter('wavetank_events_dropped_total', { component });
     process?.onStop(() => this.#clear());
@@ -108,7 +123,7 @@ export class Recorder implements EventRecorder {
   record(regarding: KubeObject, reason: string, message = ''): void {
     const { uid } = regarding.meta;
     const key = this.#aggregated(`${uid}/${reason}`, message);
-    if (!this.#isWithinBudget(uid)) {
+    if (!this.#isWithinBudget(this.#budgetsByType && isWarning(reason) ? -uid : uid)) {
       this.#dropped.add(1);
       return;
     }
@@ -126,7 +141,8 @@ export class Recorder implements EventRecorder {
   }
 
   forget({ meta: { uid } }: KubeObject): void {
-    if (!this.#budgets.delete(uid)) return;
+    const hadWarnings = this.#budgets.delete(-uid);
+    if (!this.#budgets.delete(uid) && !hadWarnings) return;
     const prefix = `${uid}/`;
     for (const cache of [this.#known, this.#similar]) {
       for (const [key] of cache.entries()) if (key.startsWith(prefix)) cache.delete(key);
@@ -160,10 +176,10 @@ export class Recorder implements EventRecorder {
     }
   }
 
-  #isWithinBudget(uid: number): boolean {
+  #isWithinBudget(key: number): boolean {
     const { nowNs } = this.#ctx.sim;
-    const budget = this.#budgets.get(uid) ?? { fullNs: 0 };
-    this.#budgets.put(uid, budget);
+    const budget = this.#budgets.get(key) ?? { fullNs: 0 };
+    this.#budgets.put(key, budget);
     if (budget.fullNs - SPAM_TOKEN_NS * (SPAM_BURST - 1) > nowNs) return false;
     budget.fullNs = Math.max(budget.fullNs, nowNs) + SPAM_TOKEN_NS;
     return true;
@@ -214,4 +230,8 @@ export class Recorder implements EventRecorder {
     this.#similar.clear();
     this.#budgets.clear();
   }
+}
+
+function isWarning(reason: string): boolean {
+  return reason.includes('Failed') || WARNINGS.includes(reason);
 }

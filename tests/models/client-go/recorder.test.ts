@@ -61,6 +61,20 @@ test('the tenth different message within ten minutes and all after it are one ev
   );
 });
 
+test('from 1.32 warnings have a budget beside that of normal events', () => {
+  const counts = (version: string) => {
+    const c = fakeCluster({ version });
+    const { recorder, objects, events } = recording(c);
+    for (const reason of ['SuccessfulCreate', 'FailedCreate', 'BackOff', 'SuccessfulDelete']) {
+      for (let i = 0; i < 20; i++) recorder.record(objects[0], reason);
+    }
+    c.run(S);
+    return events().map((e) => e.count);
+  };
+  assert.deepEqual(counts('1.30'), [20, 5]);
+  assert.deepEqual(counts('1.32'), [20, 20, 5, 5]);
+});
+
 test('an object has a budget of 25 events, then one every 5 minutes', () => {
   const c = fakeCluster();
   const { recorder, objects, events } = recording(c);
