@@ -65,6 +65,7 @@ export class HorizontalController implements Controller {
   readonly #metricsClient: ApiClient;
   readonly #recorder: EventRecorder;
   readonly #scalers: Informer<'horizontalpodautoscalers'>;
+  readonly #nodes: Informer<'nodes'>;
   readonly #queue: WorkQueue;
   readonly #usage: CpuUsage;
   /** Recommendations of the stabilization window, by scaler. */
@@ -79,6 +80,7 @@ export class HorizontalController implements Controller {
     this.#metricsClient = env.client('horizontal-pod-autoscaler/metrics');
     this.#recorder = env.recorder(this.#client);
     this.#scalers = env.informer('horizontalpodautoscalers');
+    this.#nodes = env.informer('nodes');
     this.#queue = env.queue({
       name: this.name,
       workers: env.workers('horizontal-pod-autoscaler', 5),
@@ -126,8 +128,7 @@ export class HorizontalController implements Controller {
         return yield* this.#writeStatus(scaler, { currentReplicas: current, sampledNs });
       }
       const pods = yield* this.#podsOf(scaler, object.spec.selector);
-      const { cpuDemandMilli } = scaler.spec;
-      const usage = cpuDemandMilli === undefined ? this.#usage : sharedUsage(cpuDemandMilli, pods);
+      const usage = this.#usageOf(scaler, pods);
       desired = this.#recommend(key, scaler, current, pods, usage);
       const { nowNs } = this.#env.sim;
       if (pods.some((pod) => usage(pod, nowNs) > 0)) sampledNs = lastSampleNs(nowNs);
@@ -176,6 +177,15 @@ export class HorizontalController implements Controller {
     });
     if (errorOf(usage) !== '') this.#recorder.record(scaler, 'FailedGetResourceMetric');
     return errorOf(usage);
+  }
+
+  /** metrics-server has what it scrapes from kubelets: nothing of a node that is lost. */
+  #usageOf({ spec: { cpuDemandMilli } }: HorizontalPodAutoscaler, pods: readonly Pod[]): CpuUsage {
+    const usage = cpuDemandMilli === undefined ? this.#usage : sharedUsage(cpuDemandMilli, pods);
+    return (pod, nowNs) => {
+      const ready = this.#nodes.get(pod.nodeName)?.status.conditions.ready ?? 'Unknown';
+      return ready === 'Unknown' ? Number.NaN : usage(pod, nowNs);
+    };
   }
 
   *#podsOf(
@@ -288,13 +298,9 @@ function lastSampleNs(nowNs: number): number {
   return nowNs - (nowNs % METRICS_WINDOW_NS);
 }
 
-/**
- * Not of containers that are down, nor of a pod that was ready until its node was lost: one that is
- * ready no more is taken for such, unless a container of it was started again.
- */
+/** Not of containers that are down. */
 function hasMetrics({ status }: Pod): boolean {
-  if (status.phase !== 'Running' || status.reason === 'CrashLoopBackOff') return false;
-  return status.ready || Number.isNaN(status.readySinceNs) || status.restarts > 0;
+  return status.phase === 'Running' && status.reason !== 'CrashLoopBackOff';
 }
 
 /** Requests go to the pods that are ready, to each as many. */

@@ -105,15 +105,13 @@ test('an old pod that was ready once counts with what it uses', () => {
 });
 
 // (5 x 10m + 5 x 100m) / 1,000m = 55 %; the five that live would make it 1 pod.
-test('pods of lost nodes and in a crash loop have no metrics, and keep it from shrinking', () => {
-  const crashing = { readySinceNs: Number.NaN, reason: 'CrashLoopBackOff' };
-  for (const status of [{}, crashing]) {
-    const down = Array.from({ length: 5 }, () => pod({ status: { ready: false, ...status } }));
-    assert.equal(
-      wanted([...ready(5), ...down], (one) => (Number.isNaN(declaredUsage(one)) ? Number.NaN : 10)),
-      10,
-    );
-  }
+test('pods in a crash loop have no metrics, and keep it from shrinking', () => {
+  const status = { ready: false, readySinceNs: Number.NaN, reason: 'CrashLoopBackOff' };
+  const down = Array.from({ length: 5 }, () => pod({ status }));
+  assert.equal(
+    wanted([...ready(5), ...down], (one) => (Number.isNaN(declaredUsage(one)) ? Number.NaN : 10)),
+    10,
+  );
 });
 
 test('an old pod that stopped being ready within 30 s of its start is not believed', () => {

@@ -222,6 +222,23 @@ test('An autoscaler shrinks only after five minutes of lower recommendations.', 
   assert.equal(bed.readyPods.length, 2);
 });
 
+// Three pods use 10m; the three of the lost node count with their 100m: 55 % of 50 % is tolerated.
+// With their metrics it would be 10 %, and 2 pods after 5 min.
+test('An autoscaler has no metrics of a lost node, also of pods that have had a restart.', () => {
+  const bed = new Bed({ nodes: 2, scenario: { disabledControllers: ['taint-eviction'] } });
+  bed.to(1);
+  const spec = template({ app: 'web' }, 'h1', usesCpu(10));
+  bed.apply(deployment(bed.uids, 'web', 6, { template: spec }));
+  bed.to(10);
+  for (const { meta } of bed.pods) {
+    bed.patch<Pod>('pods', meta.path, (p) => withPodStatus(p, { restarts: 1 }));
+  }
+  bed.dead.add('n1');
+  bed.apply(scaler(bed));
+  bed.to(420);
+  assert.deepEqual([bed.pods.length, bed.readyPods.length], [6, 3]);
+});
+
 test('Within the tolerance nothing is scaled; pods that just started count as idle when growing.', () => {
   const target = { utilization: 0.5, tolerance: 0.1 };
   const ready = (milli: number) =>
