@@ -1,7 +1,7 @@
 /**
  * Serving watches: from an admitted request to an open watch of the cache, and to its end. A watch
- * holds its seats until everything that there was has been sent (pkg/server/filters
- * priority-and-fairness.go), then none.
+ * holds its seats until everything that there was, or that it has missed, has been sent
+ * (pkg/server/filters priority-and-fairness.go), then none.
  */
 import type { Simulation } from '../../src/core/index.ts';
 import type { Request } from './request.ts';
@@ -58,7 +58,9 @@ export class WatchHandler implements WatchesOwner {
     const { request } = watch;
     if (request === null) return;
     const { sim, path } = this.#links();
-    request.kind.watchList?.recordMany(sim.nowNs - watch.arrivalNs, watch.members);
+    if (request.call.sendInitialEvents === true) {
+      request.kind.watchList?.recordMany(sim.nowNs - watch.arrivalNs, watch.members);
+    }
     watch.request = null;
     path.release(request);
   }
@@ -77,7 +79,7 @@ export class WatchHandler implements WatchesOwner {
   }
 
   #opened(request: Request, watch: ServerWatch, result: WatchResult, deadlineNs: number): void {
-    const { path, table } = this.#links();
+    const { path, storage, table } = this.#links();
     if (watch.closed) {
       result.watch?.stop();
       path.release(request);
@@ -90,6 +92,9 @@ export class WatchHandler implements WatchesOwner {
     }
     watch.watch = result.watch;
     watch.accepted = true;
+    // Without a cache the seats are free at once (etcd3/watcher.go `Watch`).
+    const isBehind = result.watch.isCatchingUp && storage.of(request.call.resource).cacher !== null;
+    if (isBehind) watch.initialized = false;
     table.add(watch, deadlineNs);
     path.acceptWatch(request, result.resourceVersion);
     if (!watch.initialized || watch.request === null) return;

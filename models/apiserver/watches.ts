@@ -32,7 +32,7 @@ export class ServerWatch implements ServedWatch, WatchSink {
   accepted = false;
   /** Its client has been told why not. */
   refused = false;
-  /** All that there was has been sent; true from the start where nothing was asked for. */
+  /** All that there was has been sent; true from the start where there was little or nothing. */
   initialized: boolean;
 
   constructor(table: WatchTable, request: Request, nowNs: number) {
@@ -58,13 +58,18 @@ export class ServerWatch implements ServedWatch, WatchSink {
 
   send(events: readonly WatchEvent[], bytes: number): boolean {
     if (this.closed) return false;
-    if (!this.initialized && hasEnd(events)) {
+    if (!this.initialized && this.#endsBeginning(events)) {
       this.initialized = true;
       this.#table.initialized(this);
     }
     const open = this.sink.send(events, bytes);
     if (!open) this.#table.close(this);
     return open;
+  }
+
+  #endsBeginning(events: readonly WatchEvent[]): boolean {
+    if (this.request?.call.sendInitialEvents === true) return hasEnd(events);
+    return this.watch?.isCatchingUp !== true;
   }
 
   get isFull(): boolean {

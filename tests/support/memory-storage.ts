@@ -233,7 +233,14 @@ class MemoryResource implements ResourceStorage {
       const resourceVersion = store.revision;
       done({
         code: 'ok',
-        watch: { stop, resume: () => {}, isOpen: true, resourceVersion, lastBookmark: () => null },
+        watch: {
+          stop,
+          resume: () => {},
+          isOpen: true,
+          isCatchingUp: false,
+          resourceVersion,
+          lastBookmark: () => null,
+        },
         retryAfterS: 0,
         resourceVersion,
       });

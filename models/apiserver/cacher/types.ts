@@ -34,6 +34,8 @@ export interface CacheWatch {
   resume(): void;
   /** False once it was stopped or terminated (then `sink.end` was called with the reason). */
   readonly isOpen: boolean;
+  /** More of its beginning is left than its channel takes (cache_watcher.go `processInterval`). */
+  readonly isCatchingUp: boolean;
   /** Last resourceVersion that was sent, bookmarks apart. */
   readonly resourceVersion: number;
   /** As `ServedWatch` has it; of one that is not open any more, as it ended. */

@@ -153,6 +153,11 @@ export class CacheWatcher implements CacheWatch {
     return this.buffered >= (this.#objects === null ? this.#bufferSize : this.#bufferSize / 2);
   }
 
+  get isCatchingUp(): boolean {
+    const objects = this.#objects === null ? 0 : this.#objects.length - this.#objectsAt;
+    return objects + this.#free > this.#bufferSize / 2;
+  }
+
   /** A core would not empty its buffer: its client does not read, or there are objects to send. */
   get isHeldUp(): boolean {
     return this.#isBlocked || this.#objects !== null;

@@ -175,4 +175,25 @@ test('The same run gives the same events.', () => {
   assert.equal(digest(), digest());
 });
 
+// The channel of a watcher has 10 places here: what fits into it keeps nobody waiting.
+test('A watch that has missed more than its channel takes holds its seat while that is sent.', () => {
+  const seatsOf = (missed: number) => {
+    const t = open();
+    const create = (i: number) =>
+      t.ask({ verb: 'create', resource: 'leases', object: t.object('leases', `ns/l${i}`) });
+    const { resourceVersion } = create(0);
+    for (let i = 1; i <= missed; i++) create(i);
+    t.until(t.sim.nowNs + S);
+    const labels = { instance: 'kube-apiserver/0', priority_level: 'node-high' };
+    const seats = t.metrics.level('apiserver_flowcontrol_current_executing_seats', labels);
+    const watch = t.send({ verb: 'watch', resource: 'leases', resourceVersion });
+    while (watch.result === null) t.sim.advance(1);
+    const whenOpen = seats.value;
+    while (watch.events.length < missed) t.sim.advance(1);
+    return [whenOpen, seats.value];
+  };
+  assert.deepEqual(seatsOf(10), [0, 0]);
+  assert.deepEqual(seatsOf(40), [1, 0]);
+});
+
 test.run();
