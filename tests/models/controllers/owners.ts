@@ -11,13 +11,16 @@ import {
 import type { Bed } from './bed.ts';
 import { template } from './objects.ts';
 
-export const base = (bed: Bed, name: string) => ({
+/** A bed, or what stands for one before it is made. */
+type Maker = Pick<Bed, 'uids'> & { readonly sim: { readonly nowNs: number } };
+
+export const base = (bed: Maker, name: string) => ({
   meta: metaOf(bed.uids, bed.sim.nowNs, { name, namespace: 'default', labels: { app: name } }),
   bytes: 2500,
   resourceVersion: 0,
 });
 
-export function daemonSet(bed: Bed, pods: PodTemplate = template({ app: 'agent' })): DaemonSet {
+export function daemonSet(bed: Maker, pods: PodTemplate = template({ app: 'agent' })): DaemonSet {
   return {
     ...base(bed, 'agent'),
     resource: 'daemonsets',
@@ -33,7 +36,7 @@ export function daemonSet(bed: Bed, pods: PodTemplate = template({ app: 'agent' 
   };
 }
 
-export function statefulSet(bed: Bed, spec: Partial<StatefulSet['spec']> = {}): StatefulSet {
+export function statefulSet(bed: Maker, spec: Partial<StatefulSet['spec']> = {}): StatefulSet {
   return {
     ...base(bed, 'db'),
     resource: 'statefulsets',
@@ -58,7 +61,7 @@ export function statefulSet(bed: Bed, spec: Partial<StatefulSet['spec']> = {}): 
   };
 }
 
-export function budget(bed: Bed, o: Partial<PodDisruptionBudget['spec']>): PodDisruptionBudget {
+export function budget(bed: Maker, o: Partial<PodDisruptionBudget['spec']>): PodDisruptionBudget {
   return {
     ...base(bed, 'budget'),
     resource: 'poddisruptionbudgets',

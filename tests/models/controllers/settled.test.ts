@@ -3,23 +3,21 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { settledObjects } from '../../../models/controllers/index.ts';
 import {
-  type DaemonSet,
   type EndpointSlice,
   type HorizontalPodAutoscaler,
   type KubeObject,
   metaOf,
   type Namespace,
   type Pod,
-  type PodDisruptionBudget,
   type ResourceQuota,
-  type StatefulSet,
   type StorageClass,
   selectorOf,
   Uids,
 } from '../../../models/objects/index.ts';
 import { Simulation } from '../../../src/core/index.ts';
 import { Bed } from './bed.ts';
-import { deployment, pod, replicaSet, service, template } from './objects.ts';
+import { deployment, pod, replicaSet, service } from './objects.ts';
+import { budget, daemonSet, statefulSet } from './owners.ts';
 
 const test = suite('controllers/settled');
 
@@ -29,44 +27,8 @@ const base = (u: Uids, name: string) => ({
   resourceVersion: 0,
 });
 
-function statefulSet(u: Uids): StatefulSet {
-  return {
-    ...base(u, 'db'),
-    resource: 'statefulsets',
-    spec: {
-      replicas: 3,
-      selector: selectorOf({ app: 'db' }),
-      template: template({ app: 'db' }),
-      podManagementPolicy: 'OrderedReady',
-      strategy: 'RollingUpdate',
-      partition: 0,
-      minReadyNs: 0,
-      volumeClaimTemplates: [{ name: 'data', storageClass: 'standard', bytes: 1e9 }],
-    },
-    status: {
-      observedGeneration: 0,
-      replicas: 0,
-      readyReplicas: 0,
-      current: null,
-      updateHash: '',
-    },
-  };
-}
-
 function others(u: Uids): KubeObject[] {
-  const daemonSet: DaemonSet = {
-    ...base(u, 'agent'),
-    resource: 'daemonsets',
-    spec: {
-      selector: selectorOf({ app: 'agent' }),
-      template: template({ app: 'agent' }),
-      strategy: 'RollingUpdate',
-      maxSurge: { kind: 'number', value: 0 },
-      maxUnavailable: { kind: 'number', value: 1 },
-      minReadyNs: 0,
-    },
-    status: { observedGeneration: 0, desired: 0, current: 0, ready: 0 },
-  };
+  const maker = { uids: u, sim: { nowNs: 0 } };
   const storage: StorageClass = {
     ...base(u, 'standard'),
     meta: metaOf(u, 0, { name: 'standard' }),
@@ -74,22 +36,10 @@ function others(u: Uids): KubeObject[] {
     provisioner: 'csi.example.com',
     bindingMode: 'WaitForFirstConsumer',
   };
-  const budget: PodDisruptionBudget = {
-    ...base(u, 'budget'),
-    resource: 'poddisruptionbudgets',
-    spec: {
-      selector: selectorOf({ app: 'web-0' }),
-      minAvailable: { kind: 'fraction', value: 0.5 },
-      maxUnavailable: null,
-    },
-    status: {
-      disruptionsAllowed: 0,
-      currentHealthy: 0,
-      desiredHealthy: 0,
-      expectedPods: 0,
-      disruptedPods: {},
-    },
-  };
+  const half = budget(maker, {
+    selector: selectorOf({ app: 'web-0' }),
+    minAvailable: { kind: 'fraction', value: 0.5 },
+  });
   const quota: ResourceQuota = {
     ...base(u, 'quota'),
     resource: 'resourcequotas',
@@ -108,7 +58,15 @@ function others(u: Uids): KubeObject[] {
     },
     status: { currentReplicas: 0, desiredReplicas: 0 },
   };
-  return [daemonSet, statefulSet(u), storage, budget, quota, scaler, replicaSet(u, 'lone', 3)];
+  return [
+    daemonSet(maker),
+    statefulSet(maker),
+    storage,
+    half,
+    quota,
+    scaler,
+    replicaSet(u, 'lone', 3),
+  ];
 }
 
 function running(u: Uids, count: number, nodes: number): KubeObject[] {
