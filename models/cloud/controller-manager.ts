@@ -9,7 +9,7 @@
  * Left out: labels of zones and instance types beyond the taint; calls that delete routes; the
  * taint of machines that are shut down.
  */
-import type { Waitable } from '../../src/core/index.ts';
+import type { Stream, Waitable } from '../../src/core/index.ts';
 import type { Counter } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { CloudScenario, ComponentScenario } from '../../src/scenario/types.ts';
@@ -17,6 +17,7 @@ import {
   type ApiClient,
   type ClientLibrary,
   type ComponentProcess,
+  type EventRecorder,
   electorTimeoutNs,
   type Informer,
   type InformerFactory,
@@ -51,7 +52,10 @@ const USER: User = {
 const TAINT = 'node.cloudprovider.kubernetes.io/uninitialized';
 const LIFECYCLE_PERIOD_NS = 5e9;
 const ROUTES_AT_ONCE = 200;
-/** A patch of taints, conditions or status. */
+/** controllers/node UpdateNodeSpecBackoff, with a jitter of as much again. */
+const UPDATE_TRIES = 20;
+const UPDATE_RETRY_NS = 50e6;
+/** A patch of conditions or addresses. */
 const PATCH_BYTES = 300;
 
 type Steps = Generator<number | Waitable, void, void>;
@@ -67,6 +71,8 @@ export class CloudControllerManager {
   readonly #nodes: Informer<'nodes'>;
   readonly #nodeClient: ApiClient;
   readonly #routeClient: ApiClient;
+  readonly #recorder: EventRecorder;
+  readonly #jitter: Stream;
   readonly #newNodes: ItemQueue;
   readonly #balancers: ServiceController;
   readonly #workers: readonly Workers[];
@@ -90,6 +96,8 @@ export class CloudControllerManager {
     this.#nodes = this.#factory.informer('nodes');
     this.#nodeClient = this.#client('node', Infinity);
     this.#routeClient = this.#client('route', Infinity);
+    this.#recorder = library.recorder(this.#nodeClient, this.process);
+    this.#jitter = ctx.sim.stream(`${this.name}/conflicts`);
     this.#newNodes = library.queue({ name: 'cloud-node', process: this.process });
     this.#balancers = new ServiceController(ctx, {
       library,
@@ -200,25 +208,40 @@ export class CloudControllerManager {
     if (isChange && this.#nodes.hasSynced) this.#balancers.nodesChanged();
   }
 
-  /** syncNode: looked up in the cloud, then its taint goes. */
+  /** syncNode: looked up in the cloud, then its taint goes, and it gets its addresses. */
   *#initialize(name: string): Sync {
     const node = this.#nodes.get(name);
     if (node === undefined || !isNew(node)) return true;
     // The queue's back-off takes over (controllers/node syncNode: AddRateLimited).
     if ((yield* this.#o.cloud.call('describe')) !== '') return false;
-    const pending = this.#nodeClient.start(
-      patch(node, (current) => ({
-        ...current,
-        resourceVersion: 0,
-        spec: {
-          ...current.spec,
-          providerID: `cloud://${name}`,
-          taints: current.spec.taints.filter((taint) => taint.key !== TAINT),
-        },
-      })),
-    );
-    yield pending;
-    return pending.result !== null && isSuccess(pending.result);
+    if (!(yield* this.#untaint(name))) return false;
+    // updateNodeAddress: an error is logged.
+    const addressed = patch(node, (current) => ({ ...current, resourceVersion: 0 }));
+    yield this.#nodeClient.start({ ...addressed, subresource: 'status' });
+    this.#recorder.record(node, 'Synced');
+    return true;
+  }
+
+  /** syncNode: the node of the cache is put, and after a conflict what the cache has by then. */
+  *#untaint(name: string): Sync {
+    for (let tries = 1; ; tries++) {
+      const node = this.#nodes.get(name);
+      if (node === undefined) return false;
+      const taints = node.spec.taints.filter(({ key }) => key !== TAINT);
+      const spec = { ...node.spec, providerID: `cloud://${name}`, taints };
+      const object: Node = { ...node, resourceVersion: 0, spec };
+      const pending = this.#nodeClient.start({
+        verb: 'update',
+        resource: 'nodes',
+        path: name,
+        object,
+        resourceVersion: node.resourceVersion,
+      });
+      yield pending;
+      if (pending.result === null) return false;
+      if (pending.result.code !== 409 || tries === UPDATE_TRIES) return isSuccess(pending.result);
+      yield Math.round(UPDATE_RETRY_NS * (1 + this.#jitter.uniform()));
+    }
   }
 
   /** Every node, one call each (cloud-provider controllers/node UpdateNodeStatus). */

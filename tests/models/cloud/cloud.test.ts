@@ -181,7 +181,7 @@ kubernetes:
 
 // The cloud makes one route in each pass. The first pass tells all six nodes; each of the next five
 // tells the one that has got its route, where 5 + 4 + 3 + 2 + 1 would be all that lack one.
-// Six more patches take the taints of new nodes away.
+// Six more patches give new nodes their addresses.
 test('a node that is known to have no route is not told so again in each pass', () => {
   const patches = (faults: string) =>
     run(`
@@ -199,6 +199,20 @@ faults: [${faults}]
     6 + 6,
     6 + 11,
   ]);
+});
+
+test('a new node is initialized by a PUT, a PATCH of its status, and an event', () => {
+  const { count } = run(`
+horizon: 20s
+kubernetes:
+  nodeGroups: [{ name: worker, count: 1, joining: 3, joinAt: 2s }]
+  cloudControllerManager: { routes: false }
+`);
+  const nodes = { resource: 'nodes', verb: 'PUT', code: '200' };
+  assert.equal(count('apiserver_request_total', nodes), 3);
+  const sent = (method: string) =>
+    count('rest_client_requests_total', { component: 'cloud-controller-manager', method });
+  assert.deepEqual(['PATCH', 'POST'].map(sent), [3, 3]);
 });
 
 // Both are NotReady long before 100 s; 50 s are ten passes.
