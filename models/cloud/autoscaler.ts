@@ -4,8 +4,8 @@
  * go. While too many nodes are unready it does nothing.
  *
  * Follows kubernetes/autoscaler cluster-autoscaler: core/static_autoscaler.go (scan of 10 s), with
- * cluster-health.ts, node-estimate.ts, unneeded-nodes.ts and node-removal.ts. A node that was
- * ordered and is not there yet counts as capacity (upcoming nodes).
+ * autoscaler-process.ts, cluster-health.ts, node-estimate.ts, unneeded-nodes.ts and
+ * node-removal.ts. A node that was ordered and is not there yet counts as capacity (upcoming).
  * Left out: expanders (the first group that fits is taken), soft taints of candidates, price, its
  * own CPU.
  */
@@ -13,9 +13,10 @@ import type { Waitable } from '../../src/core/index.ts';
 import type { Counter } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { AutoscalerScenario, NodeGroupScenario } from '../../src/scenario/types.ts';
-import type { ApiClient, ClientLibrary, Informer, InformerFactory } from '../client-go/index.ts';
-import { isTerminal, type Node, type Pod, type User } from '../objects/index.ts';
+import type { Informer, InformerFactory } from '../client-go/index.ts';
+import { isTerminal, type Lease, type Node, type Pod } from '../objects/index.ts';
 import { SchedulingSimulation } from '../scheduler/index.ts';
+import { type AutoscalerPlace, AutoscalerProcess } from './autoscaler-process.ts';
 import type { Cloud } from './cloud.ts';
 import { isClusterHealthy } from './cluster-health.ts';
 import { PRIORITY_MIN } from './drainability.ts';
@@ -23,10 +24,7 @@ import { besideDaemons, type Spare, zonesFor } from './node-estimate.ts';
 import { NodeRemovals } from './node-removal.ts';
 import { type Candidate, UnneededNodes } from './unneeded-nodes.ts';
 
-export interface AutoscalerOptions {
-  readonly library: ClientLibrary;
-  readonly networkHost: string;
-  readonly servers: readonly string[];
+export interface AutoscalerOptions extends AutoscalerPlace {
   readonly cloud: Cloud;
   readonly groups: readonly NodeGroupScenario[];
   readonly machines: Machines;
@@ -45,12 +43,6 @@ export interface Machines {
   reuse(node: string): void;
 }
 
-const USER: User = {
-  name: 'system:serviceaccount:kube-system:cluster-autoscaler',
-  groups: ['system:serviceaccounts', 'system:serviceaccounts:kube-system'],
-  agent: 'cluster-autoscaler',
-  authentication: 'serviceAccountToken',
-};
 const INDEX_NODE = 'nodeName';
 /** --initial-node-group-backoff-duration, --max-...: a group whose order failed is left alone. */
 const BACKOFF_FIRST_NS = 300e9;
@@ -83,7 +75,7 @@ export class ClusterAutoscaler {
   readonly #o: AutoscalerOptions;
   readonly #groups: Group[];
   readonly #factory: InformerFactory;
-  readonly #client: ApiClient;
+  readonly #main: AutoscalerProcess;
   readonly #pods: Informer<'pods'>;
   readonly #nodes: Informer<'nodes'>;
   readonly #daemonSets: Informer<'daemonsets'>;
@@ -92,6 +84,8 @@ export class ClusterAutoscaler {
   readonly #removals: NodeRemovals;
   /** No node is taken away before this. */
   #cooldownUntilNs = 0;
+  /** Nodes that were there when it ended: some may have gone before the next one looks. */
+  readonly #lastSeen = new Set<string>();
   readonly #scaledUp: Counter;
   readonly #failedScaleUps: Counter;
 
@@ -115,16 +109,11 @@ export class ClusterAutoscaler {
             },
           ];
     });
-    this.#client = o.library.client({
-      name: 'cluster-autoscaler',
-      user: USER,
-      networkHost: o.networkHost,
-      qps: 5,
-      burst: 10,
-      timeoutNs: Infinity,
-      servers: o.servers,
-    });
-    this.#factory = o.library.informers(this.#client, null);
+    this.#main = new AutoscalerProcess(ctx, o, (preloaded) => this.#factory.start(preloaded));
+    const { client, process } = this.#main;
+    process.onStop(() => this.#end());
+    this.#factory = o.library.informers(client, null);
+    this.#factory.onSynced(() => this.#begin());
     this.#pods = this.#factory.informer('pods');
     this.#pods.addIndex(INDEX_NODE, (pod) => pod.nodeName);
     this.#nodes = this.#factory.informer('nodes');
@@ -143,7 +132,8 @@ export class ClusterAutoscaler {
     const budgets = this.#factory.informer('poddisruptionbudgets');
     this.#unneeded = new UnneededNodes(ctx, scenario, this.#simulation, budgets);
     this.#removals = new NodeRemovals(ctx, scenario, {
-      client: this.#client,
+      client,
+      process,
       cloud: o.cloud,
       podsOn: (node) => this.#pods.byIndex(INDEX_NODE, node),
       rules: () => this.#unneeded.rules,
@@ -154,12 +144,35 @@ export class ClusterAutoscaler {
     this.#failedScaleUps = metrics.counter('cluster_autoscaler_failed_scale_ups_total');
   }
 
+  initialLease(): Lease {
+    return this.#main.initialLease();
+  }
+
   start(preloaded: boolean): void {
-    this.#factory.onSynced(() => {
-      this.#simulation.start();
-      this.#ctx.sim.spawn('cluster-autoscaler', this.#loop());
-    });
-    this.#factory.start(preloaded);
+    this.#main.start(preloaded);
+  }
+
+  #begin(): void {
+    for (const name of this.#lastSeen) if (this.#nodes.get(name) === undefined) this.#onGone(name);
+    this.#lastSeen.clear();
+    this.#simulation.start();
+    this.#removals.cleanUp(this.#nodes.values());
+    this.#main.process.spawn(this.#loop());
+  }
+
+  /** Only what the cloud knows outlives the process: machines on their way, and those gone. */
+  #end(): void {
+    for (const { meta } of this.#nodes.values()) this.#lastSeen.add(meta.name);
+    this.#factory.stop();
+    this.#simulation.stop();
+    this.#unneeded.forget();
+    this.#removals.abandon();
+    this.#cooldownUntilNs = 0;
+    for (const group of this.#groups) {
+      group.dueNs = Infinity;
+      group.backoffUntilNs = 0;
+      group.failures = 0;
+    }
   }
 
   *#loop(): Generator<number | Waitable, void, void> {
@@ -169,6 +182,7 @@ export class ClusterAutoscaler {
       if (!this.#isHealthy()) this.#unneeded.clear();
       // RunOnce: a scan that ordered nodes, or waits for more pods, ends there.
       else if (!(yield* this.#scaleUp())) yield* this.#scaleDown();
+      yield* this.#main.writeStatus();
     }
   }
 

@@ -12,7 +12,12 @@ import type { Waitable } from '../../src/core/index.ts';
 import type { Counter } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { AutoscalerScenario } from '../../src/scenario/types.ts';
-import { type ApiClient, isSuccess, type PendingCall } from '../client-go/index.ts';
+import {
+  type ApiClient,
+  type ComponentProcess,
+  isSuccess,
+  type PendingCall,
+} from '../client-go/index.ts';
 import type { ApiCall, KubeObject, Node, Pod } from '../objects/index.ts';
 import type { Cloud } from './cloud.ts';
 import { type DrainRules, isOfDaemonSet, podsToMove } from './drainability.ts';
@@ -38,6 +43,7 @@ type Removal = 'empty' | 'draining' | 'gone';
 
 export interface RemovalLinks {
   readonly client: ApiClient;
+  readonly process: ComponentProcess;
   readonly cloud: Cloud;
   podsOn(node: string): Iterable<Pod>;
   rules(): DrainRules;
@@ -72,6 +78,23 @@ export class NodeRemovals {
     if (this.#removals.get(node) === 'gone') this.#removals.delete(node);
   }
 
+  /** The process has ended, and what it had begun; the taints stay. */
+  abandon(): void {
+    for (const [name, removal] of this.#removals) {
+      if (removal !== 'gone') this.#removals.delete(name);
+    }
+  }
+
+  /** static_autoscaler.go cleanUpIfRequired: taints that an earlier process has left go. */
+  cleanUp(nodes: Iterable<Node>): void {
+    for (const node of nodes) {
+      const { meta, spec } = node;
+      if (this.#removals.has(meta.name) || !spec.taints.some(({ key }) => key === TAINT)) continue;
+      this.#removals.set(meta.name, 'empty');
+      this.#links.process.spawn(this.#rollBack(node));
+    }
+  }
+
   /**
    * Begins with as many as may be taken away side by side (budgets.go CropNodes) and returns when
    * they are tainted; false where that failed.
@@ -85,9 +108,8 @@ export class NodeRemovals {
     for (const call of pending) yield call;
     const failed = !pending.every(hasSucceeded);
     for (const unneeded of chosen) {
-      const { name } = unneeded.node.meta;
       const steps = failed ? this.#rollBack(unneeded.node) : this.#remove(unneeded);
-      this.#ctx.sim.spawn(`cluster-autoscaler/${name}`, steps);
+      this.#links.process.spawn(steps);
     }
     return !failed;
   }
@@ -170,11 +192,7 @@ export class NodeRemovals {
     return true;
   }
 
-  /**
-   * taints.CleanToBeDeleted. The real one tries once; but without an API it loses its lease, and
-   * its successor takes all such taints away (static_autoscaler.go cleanUpIfRequired). Ours has no
-   * election, and asks until it is answered.
-   */
+  /** taints.CleanToBeDeleted. The real one gives up at an error; ours asks until it is answered. */
   *#rollBack(node: Node): Steps {
     for (;;) {
       const call = this.#links.client.start(this.#taint(node, false));

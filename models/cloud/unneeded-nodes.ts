@@ -74,6 +74,13 @@ export class UnneededNodes {
     this.#nodes = new Map();
   }
 
+  /** The process has ended. */
+  forget(): void {
+    this.clear();
+    this.#recheckNs.clear();
+    this.#unneeded.set(this.#ctx.sim.nowNs, 0);
+  }
+
   /** planner.go UpdateClusterState; `draining`: nodes whose pods are on their way to others. */
   update(candidates: readonly Candidate[], draining: readonly string[]): void {
     for (const reason of this.#unremovable.values()) reason.count = 0;

@@ -37,8 +37,9 @@ interface Move {
 
 export class SchedulingSimulation {
   readonly #view: ClusterView;
-  readonly #state: SchedulerState;
-  readonly #algorithm: Algorithm;
+  readonly #fresh: () => [SchedulerState, Algorithm];
+  #state: SchedulerState;
+  #algorithm: Algorithm;
   readonly #moves: Move[] = [];
   /** Undoes `addNode` and `fit`, the last one first. */
   readonly #trial: (() => void)[] = [];
@@ -76,21 +77,24 @@ export class SchedulingSimulation {
       podInitialBackoffNs: 0,
       podMaxBackoffNs: 0,
     };
-    this.#state = new SchedulerState({
-      scenario,
-      features,
-      costs,
-      ties,
-      offsets: ties,
-      plugins: [],
-    });
+    const parts = { scenario, features, costs, ties, offsets: ties, plugins: [] };
     const options = { percentageOfNodesToScore: 0, costs };
-    this.#algorithm = new Algorithm(this.#state.cache, FILTERS, options, { next: 0 }, ties);
+    this.#fresh = () => {
+      const state = new SchedulerState(parts);
+      return [state, new Algorithm(state.cache, FILTERS, options, { next: 0 }, ties)];
+    };
+    [this.#state, this.#algorithm] = this.#fresh();
   }
 
   /** The informers are full. */
   start(): void {
     this.#view.attach(this.#state);
+  }
+
+  /** The informers are emptied: so is this, until the next `start`. */
+  stop(): void {
+    this.#view.detach();
+    [this.#state, this.#algorithm] = this.#fresh();
   }
 
   /** Pods that run on the node, those that were moved there included. */

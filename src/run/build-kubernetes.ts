@@ -100,6 +100,7 @@ export function buildKubernetes(
   const draws = ctx.sim.stream('placement').u32();
   const initial = new InitialState(kubernetes, base.uids, nodes.initialObjects(), settle, draws);
   for (const one of [...components, ...cloud.drivers]) initial.addLease(one.initialLease());
+  if (cloud.autoscaler !== null) initial.addLease(cloud.autoscaler.initialLease());
   base.preload(cloud.drivers.length === 0 ? initial.objects : leftByDriver(initial.objects));
   const { unplaced, overfull } = initial;
   for (const pod of unplaced) timeline.pendingAtStart(pod);
@@ -216,7 +217,7 @@ function createCloud(ctx: ModelContext, base: Base, nodes: Nodes) {
     drivers,
     autoscaler: new ClusterAutoscaler(ctx, autoscaler, {
       library: base.library,
-      networkHost: scenario.replicas[0].host,
+      host: base.optionsOf(scenario.replicas[0]).host,
       servers: base.frontDoor,
       cloud,
       groups: nodeGroups,

@@ -123,12 +123,51 @@ test('a drain that a budget stops is given up after two minutes, and the taint g
 });
 
 test('a node whose drain failed while the API was away loses its taint when that is back', () => {
-  // Tainted at 50 s, given up at 175 s. Then 36 pods of 400m need all four nodes, 9 on each.
+  // Tainted at 50 s; its process ends at 62 s. Then 36 pods of 400m need all four nodes.
   const faults = [{ at: '52s', for: '150s', kill: 'kube-apiserver/0' }];
   const load = [{ name: 'more', start: '230s', scale: { target: 'web', replicas: 36 } }];
   const ended = run({}, [web], '500s', { load }, faults);
   assert.deepEqual(tainted(ended), []);
   assert.equal(pods(ended, 'web').filter(({ status }) => status.ready).length, 36);
+});
+
+const eventsOf = ({ result }: Ended, kind: string) =>
+  result.metrics.events
+    .filter((event) => event.kind === kind && event.subject === 'cluster-autoscaler')
+    .map(({ detail }) => detail);
+
+test('the autoscaler renews a lease every 2 s, and writes its status in each scan', () => {
+  // Scans at 10, 20, 30 and 40 s: a GET each; the first creates the status, the others put it.
+  const ended = run({ scaleDownUnneeded: '10m' }, [], '45s');
+  const sent = (method: string) =>
+    sumOf(ended, 'rest_client_requests_total', { component: 'cluster-autoscaler', method });
+  assert.deepEqual(['POST', 'PUT'].map(sent), [1, 22 + 3]);
+  const reads = { resource: 'configmaps', verb: 'GET' };
+  assert.equal(sumOf(ended, 'apiserver_request_total', reads), 4);
+});
+
+test('without an API the autoscaler ends, and the next one counts unneeded time anew', () => {
+  // Empty since the scan of 10 s, three nodes would go after that of 80 s. The lease is lost at
+  // 32 s; starts at 34 and 46 s fail, and that of 68 s leads 15 s later.
+  const faults = [{ at: '21s', for: '30s', kill: 'kube-apiserver/0' }];
+  const at = (horizon: string) => run({ scaleDownUnneeded: '65s' }, [], horizon, {}, faults);
+  const ended = at('160s');
+  assert.deepEqual(eventsOf(ended, 'exit'), [
+    'leader election lost',
+    'nodes not listed',
+    'nodes not listed',
+  ]);
+  assert.deepEqual([removed(ended), removed(at('180s'))], [0, 3]);
+});
+
+test('a machine whose node went while no autoscaler ran can be ordered again', () => {
+  // The autoscaler is away from 12 s to about 190 s; the node is NotReady, and deleted, before.
+  const faults = [
+    { at: '2s', kill: 'node/worker-0' },
+    { at: '2s', for: '90s', kill: 'kube-apiserver/0' },
+  ];
+  const ended = run({}, [{ ...web, replicas: 4, template: { cpu: 3 } }], '300s', {}, faults);
+  assert.equal(sumOf(ended, 'cluster_autoscaler_scaled_up_nodes_total'), 1);
 });
 
 test('after nodes were ordered none goes for a while; what went may be ordered again', () => {

@@ -1,0 +1,124 @@
+/**
+ * The process of the cluster autoscaler, and what ties it to the API: a lease, without which it
+ * ends; a list of all nodes at its start, without which it ends too; a ConfigMap with its status.
+ *
+ * Follows kubernetes/autoscaler cluster-autoscaler: main.go, clusterstate/utils/status.go.
+ * Left out: a second replica, and a new pod where its host is lost; its liveness probe.
+ */
+import type { Waitable } from '../../src/core/index.ts';
+import type { ModelContext } from '../../src/resource/index.ts';
+import {
+  type ApiClient,
+  type ClientLibrary,
+  type ComponentProcess,
+  electorTimeoutNs,
+  isSuccess,
+  LeaderElector,
+} from '../client-go/index.ts';
+import type { Host } from '../machine/index.ts';
+import { type Lease, metaOf, type OpaqueObject, type User } from '../objects/index.ts';
+
+export interface AutoscalerPlace {
+  readonly library: ClientLibrary;
+  readonly host: Host;
+  readonly servers: readonly string[];
+}
+
+const NAME = 'cluster-autoscaler';
+const USER: User = {
+  name: 'system:serviceaccount:kube-system:cluster-autoscaler',
+  groups: ['system:serviceaccounts', 'system:serviceaccounts:kube-system'],
+  agent: NAME,
+  authentication: 'serviceAccountToken',
+};
+/** main.go defaultLeaderElectionConfiguration. */
+const ELECTION = {
+  enabled: true,
+  leaseDurationNs: 15e9,
+  renewDeadlineNs: 10e9,
+  retryPeriodNs: 2e9,
+  releaseOnExit: false,
+};
+const STATUS = { name: 'cluster-autoscaler-status', namespace: 'kube-system' };
+const STATUS_PATH = `${STATUS.namespace}/${STATUS.name}`;
+const STATUS_BYTES = 2000;
+
+type Steps = Generator<number | Waitable, void, void>;
+
+export class AutoscalerProcess {
+  readonly process: ComponentProcess;
+  /** Of all but the election. */
+  readonly client: ApiClient;
+  readonly #ctx: ModelContext;
+  readonly #o: AutoscalerPlace;
+  readonly #elector: LeaderElector;
+
+  constructor(ctx: ModelContext, o: AutoscalerPlace, onLeading: (preloaded: boolean) => void) {
+    this.#ctx = ctx;
+    this.#o = o;
+    this.process = o.library.process(o.host, {
+      name: NAME,
+      cpuWeight: 100,
+      cpuQuotaCores: Infinity,
+      memoryLimitBytes: Infinity,
+      supervisor: 'kubelet',
+    });
+    this.client = this.#client(NAME, Infinity);
+    this.#elector = new LeaderElector(o.library, {
+      process: this.process,
+      client: this.#client(`${NAME}/leader-election`, electorTimeoutNs(ELECTION)),
+      election: ELECTION,
+      lease: NAME,
+      onStartedLeading: onLeading,
+    });
+    this.process.onStart(() => this.process.spawn(this.#startAgain()));
+  }
+
+  initialLease(): Lease {
+    return this.#elector.initialLease();
+  }
+
+  start(preloaded: boolean): void {
+    this.#elector.start(preloaded);
+  }
+
+  /** status.go WriteStatusConfigMap: an error is logged. */
+  *writeStatus(): Steps {
+    const target = { resource: 'configmaps', path: STATUS_PATH } as const;
+    const read = this.client.start({ verb: 'get', ...target });
+    yield read;
+    const { code, object: old } = read.result ?? { code: 0, object: null };
+    if (code !== 200 && code !== 404) return;
+    const object: OpaqueObject = {
+      resource: 'configmaps',
+      meta: old?.meta ?? metaOf(this.#o.library.uids, this.#ctx.sim.nowNs, STATUS),
+      bytes: STATUS_BYTES,
+      resourceVersion: 0,
+      data: {},
+    };
+    const verb = code === 404 ? 'create' : 'update';
+    yield this.client.start({
+      verb,
+      ...target,
+      object,
+      resourceVersion: old?.resourceVersion ?? 0,
+    });
+  }
+
+  /** main.go: "Failed to get nodes from apiserver" is fatal. */
+  *#startAgain(): Steps {
+    const list = this.client.start({ verb: 'list', resource: 'nodes', wantItems: false });
+    yield list;
+    if (list.result !== null && isSuccess(list.result)) this.start(false);
+    else this.process.exit('nodes not listed');
+  }
+
+  #client(name: string, timeoutNs: number): ApiClient {
+    const { library, host, servers } = this.#o;
+    const limits = { qps: 5, burst: 10, timeoutNs };
+    return library.client(
+      { name, user: USER, networkHost: host.name, servers, transport: NAME, ...limits },
+      this.process,
+    );
+  }
+}
