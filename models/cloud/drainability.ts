@@ -60,11 +60,24 @@ export function podsToMove(
   return moving;
 }
 
+/** core/scaledown/pdb/basic.go RemovePods: what the budgets have to spare once these are gone. */
+export function afterEvicting(pods: readonly Pod[], rules: DrainRules): DrainRules {
+  const budgets = rules.budgets.map((budget) => {
+    const { length } = pods.filter((pod) => covers(budget, pod));
+    if (length === 0) return budget;
+    const disruptionsAllowed = budget.status.disruptionsAllowed - length;
+    return { ...budget, status: { ...budget.status, disruptionsAllowed } };
+  });
+  return { ...rules, budgets };
+}
+
+function covers({ meta, spec }: PodDisruptionBudget, pod: Pod): boolean {
+  return meta.namespace === pod.meta.namespace && matches(spec.selector, pod.meta.labels);
+}
+
 function blockingReason(pod: Pod, rules: DrainRules): BlockingReason | null {
   const { meta, spec } = pod;
-  const budgets = rules.budgets.filter(
-    (b) => b.meta.namespace === meta.namespace && matches(b.spec.selector, meta.labels),
-  );
+  const budgets = rules.budgets.filter((budget) => covers(budget, pod));
   if (controllerOf(pod) === null) return 'NotReplicated';
   if (rules.skipSystemPods && meta.namespace === 'kube-system' && budgets.length === 0) {
     return 'UnmovableKubeSystemPod';

@@ -13,7 +13,7 @@ import type { AutoscalerScenario } from '../../src/scenario/types.ts';
 import type { Informer } from '../client-go/index.ts';
 import type { Node } from '../objects/index.ts';
 import type { SchedulingSimulation } from '../scheduler/index.ts';
-import { type DrainRules, isOfDaemonSet, podsToMove } from './drainability.ts';
+import { afterEvicting, type DrainRules, isOfDaemonSet, podsToMove } from './drainability.ts';
 
 /** --unremovable-node-recheck-timeout. */
 const RECHECK_NS = 300e9;
@@ -142,7 +142,7 @@ export class UnneededNodes {
 
   #categorize(candidates: readonly Candidate[], found: Map<string, UnneededNode>): void {
     const { nowNs } = this.#ctx.sim;
-    const { rules } = this;
+    let { rules } = this;
     const limit = this.#limit();
     for (const { group, node } of candidates) {
       if (found.size >= limit) return;
@@ -155,6 +155,7 @@ export class UnneededNodes {
         continue;
       }
       this.#recheckNs.delete(name);
+      if (pods.length > 0) rules = afterEvicting(pods, rules);
       const sinceNs = this.#nodes.get(name)?.sinceNs ?? nowNs;
       found.set(name, { group, node, sinceNs, isEmpty: pods.length === 0 });
     }

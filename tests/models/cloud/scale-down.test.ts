@@ -108,6 +108,13 @@ test('a disruption budget without leave to spare keeps the node untouched', () =
   assert.equal(sumOf(ended, 'apiserver_request_total', { subresource: 'eviction' }), 0);
 });
 
+test('nodes that are unneeded use up a budget between them, so the next has to wait', () => {
+  // Two may be missing, and each node has two: one node is unneeded at 10 s and goes after 50 s;
+  // the others are blocked, and not looked at again before 310 s.
+  const budget = { kind: 'PodDisruptionBudget', name: 'web', minAvailable: '6' };
+  assert.equal(removed(run({}, [web, budget], '200s')), 1);
+});
+
 test('a drain that a budget stops is given up after two minutes, and the taint goes', () => {
   // One may be missing, and who replaces it is not ready for ten minutes: the second pod of the
   // node is refused, 13 times in 120 s.
