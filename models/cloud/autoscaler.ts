@@ -300,6 +300,8 @@ export class ClusterAutoscaler {
     for (const group of this.#groups) {
       const { min, scenario, upcoming } = group;
       let left = this.#sizeOf(group) - min;
+      // processors/nodes/pre_filtering_processor.go GetScaleDownCandidates.
+      if (left <= 0) continue;
       for (const node of this.#nodes.values()) {
         const { name } = node.meta;
         if (!isOf(name, scenario) || upcoming.has(name)) continue;

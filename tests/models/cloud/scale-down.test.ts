@@ -115,6 +115,16 @@ test('nodes that are unneeded use up a budget between them, so the next has to w
   assert.equal(removed(run({}, [web, budget], '200s')), 1);
 });
 
+test('a group at its minimum has no unneeded nodes, and takes the pods of another', () => {
+  // One pod of 400m on each node; that of the second group fits only on a node that is kept.
+  const nodeGroups = ['fixed', 'worker'].map((name) => ({ name, count: 1, cpu: '4' }));
+  const groups = [
+    { group: 'fixed', min: 1, max: 1 },
+    { group: 'worker', min: 0, max: 1 },
+  ];
+  assert.equal(removed(run({ groups }, [{ ...web, replicas: 2 }], '80s', { nodeGroups })), 1);
+});
+
 test('a drain that a budget stops is given up after two minutes, and the taint goes', () => {
   // One may be missing, and who replaces it is not ready for ten minutes: the second pod of the
   // node is refused, 13 times in 120 s.
