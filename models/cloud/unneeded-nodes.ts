@@ -11,7 +11,7 @@ import type { Level } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { AutoscalerScenario } from '../../src/scenario/types.ts';
 import type { Informer } from '../client-go/index.ts';
-import type { Node } from '../objects/index.ts';
+import { isBeingDeleted, type Node } from '../objects/index.ts';
 import type { SchedulingSimulation } from '../scheduler/index.ts';
 import { afterEvicting, type DrainRules, isOfDaemonSet, podsToMove } from './drainability.ts';
 
@@ -114,11 +114,15 @@ export class UnneededNodes {
     return removable;
   }
 
-  /** injectOngoingActuation: where their pods do not fit, no other node can be missed. */
+  /**
+   * podlistprocessor/currently_drained_nodes.go: their pods need room, but for those that end
+   * and have successors. Where they do not fit, no other node can be missed.
+   */
   #hasRoomFor(draining: readonly string[]): boolean {
     const rules = { skipSystemPods: false, skipLocalStorage: false, budgets: [] };
     return draining.every((name) => {
-      const pods = podsToMove(this.#simulation.podsOn(name), rules, this.#ctx.sim.nowNs);
+      const staying = this.#simulation.podsOn(name).filter((pod) => !isBeingDeleted(pod));
+      const pods = podsToMove(staying, rules, this.#ctx.sim.nowNs);
       return typeof pods === 'string' || this.#simulation.moveAway(name, pods);
     });
   }

@@ -125,6 +125,16 @@ test('a group at its minimum has no unneeded nodes, and takes the pods of anothe
   assert.equal(removed(run({ groups }, [{ ...web, replicas: 2 }], '80s', { nodeGroups })), 1);
 });
 
+test('pods that are evicted and take long to end do not count beside their successors', () => {
+  // 9 pods of 400m fit on a node. The evicted ones end after 100 s; meanwhile the last but one
+  // node stays unneeded, though 8 + 2 would not fit on the last: one goes at 150, 270 and 390 s.
+  const slow = {
+    ...web,
+    template: { cpu: '400m', terminationGracePeriodSeconds: 100, stopsAfter: '100s' },
+  };
+  assert.equal(removed(run({}, [slow], '400s')), 3);
+});
+
 test('a drain that a budget stops is given up after two minutes, and the taint goes', () => {
   // One may be missing, and who replaces it is not ready for ten minutes: the second pod of the
   // node is refused, 13 times in 120 s.
