@@ -6,8 +6,8 @@
  * Follows kubernetes/autoscaler cluster-autoscaler: core/static_autoscaler.go (scan of 10 s), with
  * autoscaler-process.ts, cluster-health.ts, node-estimate.ts, unneeded-nodes.ts and
  * node-removal.ts. A node that was ordered and is not there yet counts as capacity (upcoming).
- * Left out: expanders (the first group that fits is taken), soft taints of candidates, price, its
- * own CPU.
+ * Left out: expanders other than least-waste (the default since 1.33, where of equal groups the
+ * first is taken), soft taints of candidates, its own CPU.
  */
 import type { Waitable } from '../../src/core/index.ts';
 import type { Counter } from '../../src/metrics/index.ts';
@@ -20,7 +20,7 @@ import { type AutoscalerPlace, AutoscalerProcess } from './autoscaler-process.ts
 import type { Cloud } from './cloud.ts';
 import { isClusterHealthy } from './cluster-health.ts';
 import { PRIORITY_MIN } from './drainability.ts';
-import { besideDaemons, type Spare, zonesFor } from './node-estimate.ts';
+import { besideDaemons, estimate, type Spare, wasteOf } from './node-estimate.ts';
 import { NodeRemovals } from './node-removal.ts';
 import { type Candidate, UnneededNodes } from './unneeded-nodes.ts';
 
@@ -67,6 +67,13 @@ interface Group {
   /** After failed orders: until when nothing is ordered, and how many there were in a row. */
   backoffUntilNs: number;
   failures: number;
+}
+
+interface Order {
+  readonly group: Group;
+  /** Of each node. */
+  readonly zones: readonly string[];
+  readonly waste: number;
 }
 
 export class ClusterAutoscaler {
@@ -236,8 +243,8 @@ export class ClusterAutoscaler {
     return true;
   }
 
-  /** The first group that would help, and the zones of the nodes to order from it. */
-  #plan(): { readonly group: Group; readonly zones: readonly string[] } | 'wait' | null {
+  /** Of the groups that would help, the one that wastes least. */
+  #plan(): Order | 'wait' | null {
     const waiting = [...this.#pods.byIndex(INDEX_NODE, '')]
       .filter((pod) => this.#needsNode(pod))
       .sort(
@@ -256,17 +263,21 @@ export class ClusterAutoscaler {
     // Some fit by now: nodes have come or will, and the scheduler has not tried again.
     const pending = this.#simulation.withoutRoom(waiting);
     if (areAllNew(pending, this.#ctx.sim.nowNs)) return 'wait';
+    let best: Order | null = null;
     for (const group of this.#groups) {
       const { scenario, max, backoffUntilNs } = group;
       if (this.#ctx.sim.nowNs < backoffUntilNs) continue;
-      const zones = zonesFor(pending, this.#simulation, {
+      const needed = estimate(pending, this.#simulation, {
         spare: machines.spare(scenario.name),
         most: max - this.#sizeOf(group),
         template: (zone, nth) => nodeOf(scenario, zone, `template-for-${scenario.name}-${nth}`),
       });
-      if (zones.length > 0) return { group, zones };
+      const { zones } = needed;
+      if (zones.length === 0) continue;
+      const waste = wasteOf(needed, machines.template(scenario, zones[0], scenario.name));
+      if (best === null || waste < best.waste) best = { group, zones, waste };
     }
-    return null;
+    return best;
   }
 
   /** core/utils/expendable.go: not one that may wait, or for which preemption makes room. */

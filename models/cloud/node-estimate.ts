@@ -50,18 +50,23 @@ function isAdmitted(spec: PodSpec, node: Node): boolean {
   );
 }
 
-/** The zone of each node that is needed, of `most` at most; they stay in the simulation. */
-export function zonesFor(
-  pods: readonly Pod[],
+export interface Estimate {
+  /** Of each node that is needed. */
+  readonly zones: readonly string[];
+  /** Those that would have room then. */
+  readonly pods: readonly Pod[];
+}
+
+/** With `most` nodes at most; the simulation is left as it was. */
+export function estimate(
+  pending: readonly Pod[],
   simulation: SchedulingSimulation,
   o: { spare: readonly Spare[]; most: number; template(zone: string, nth: number): Node },
-): string[] {
+): Estimate {
   const zones: string[] = [];
   const left = o.spare.map((one) => ({ ...one }));
-  const refused = new Set<PodSpec>();
-  for (const pod of pods) {
-    if (zones.length >= o.most) break;
-    if (refused.has(pod.spec) || (zones.length > 0 && simulation.fit(pod))) continue;
+  const fitsOnNew = (pod: Pod) => {
+    if (zones.length >= o.most) return false;
     left.sort((a, b) => b.count - a.count);
     const taken = left.find(({ zone, count }) => {
       if (count === 0) return false;
@@ -70,11 +75,26 @@ export function zonesFor(
       if (!fits) simulation.takeBack(1);
       return fits;
     });
-    if (taken === undefined) refused.add(pod.spec);
-    else {
-      taken.count--;
-      zones.push(taken.zone);
-    }
+    if (taken === undefined) return false;
+    taken.count--;
+    zones.push(taken.zone);
+    return true;
+  };
+  const refused = new Set<PodSpec>();
+  const pods: Pod[] = [];
+  for (const pod of pending) {
+    if (refused.has(pod.spec)) continue;
+    if ((zones.length > 0 && simulation.fit(pod)) || fitsOnNew(pod)) pods.push(pod);
+    else refused.add(pod.spec);
   }
-  return zones;
+  simulation.takeBack(zones.length + pods.length);
+  return { zones, pods };
+}
+
+/** expander/waste/waste.go: the part of the CPU that nobody asks for, plus that of the memory. */
+export function wasteOf({ pods, zones }: Estimate, { status: { capacity } }: Node): number {
+  const unused = (name: 'cpuMilli' | 'memoryBytes') =>
+    1 -
+    pods.reduce((sum, { spec }) => sum + spec.requests[name], 0) / zones.length / capacity[name];
+  return unused('cpuMilli') + unused('memoryBytes');
 }

@@ -11,17 +11,19 @@ interface Case {
   readonly horizon?: string;
   readonly objects?: readonly Value[];
   readonly create?: Value;
+  readonly start?: string;
   readonly faults?: readonly Value[];
 }
 
 /** Nodes at the end. They have 4 cores; there is a scan every 10 s, and a boot takes 25 s. */
-function nodesOf({ groups, max = 9, horizon = '60s', objects = [], create, faults = [] }: Case) {
+function nodesOf({ groups, max = 9, horizon = '60s', objects = [], create, ...rest }: Case) {
+  const { start = '2s', faults = [] } = rest;
   const kubernetes = {
     nodeGroups: groups.map((group) => ({ cpu: 4, ...group })),
     cloudControllerManager: { boot: '25s' },
     clusterAutoscaler: { groups: groups.map(({ name }) => ({ group: name, max })) },
     objects,
-    load: create === undefined ? [] : [{ name: 'web', start: '2s', create }],
+    load: create === undefined ? [] : [{ name: 'web', start, create }],
   };
   const ended = simulate(clusterOf(kubernetes, { horizon, faults }));
   return ended
@@ -36,6 +38,12 @@ test('pods whose nodes are on their way get none from a second group', () => {
   const groups = [{ name: 'a' }, { name: 'b' }];
   assert.deepEqual(nodesOf({ groups, create: large(2) }), ['a-0', 'a-1']);
   assert.deepEqual(nodesOf({ groups, create: large(3), max: 2 }), ['a-0', 'a-1', 'b-0']);
+});
+
+test('of several groups the one is taken whose nodes would be least empty', () => {
+  // 6 cores are asked for: of 64, or of 2 times 4.
+  const groups = [{ name: 'a', cpu: 64 }, { name: 'b' }];
+  assert.deepEqual(nodesOf({ groups, create: large(2) }), ['b-0', 'b-1']);
 });
 
 test('pods that avoid each other get their nodes at once', () => {
