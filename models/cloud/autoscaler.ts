@@ -18,7 +18,7 @@ import { isTerminal, type Lease, type Node, type Pod } from '../objects/index.ts
 import { SchedulingSimulation } from '../scheduler/index.ts';
 import { type AutoscalerPlace, AutoscalerProcess } from './autoscaler-process.ts';
 import type { Cloud } from './cloud.ts';
-import { isClusterHealthy } from './cluster-health.ts';
+import { isClusterHealthy, isZoneHealthy } from './cluster-health.ts';
 import { PRIORITY_MIN } from './drainability.ts';
 import { besideDaemons, estimate, type Spare, wasteOf } from './node-estimate.ts';
 import { NodeRemovals } from './node-removal.ts';
@@ -268,7 +268,7 @@ export class ClusterAutoscaler {
       const { scenario, max, backoffUntilNs } = group;
       if (this.#ctx.sim.nowNs < backoffUntilNs) continue;
       const needed = estimate(pending, this.#simulation, {
-        spare: machines.spare(scenario.name),
+        spare: this.#spareOf(group),
         most: max - this.#sizeOf(group),
         template: (zone, nth) => nodeOf(scenario, zone, `template-for-${scenario.name}-${nth}`),
       });
@@ -278,6 +278,16 @@ export class ClusterAutoscaler {
       if (best === null || waste < best.waste) best = { group, zones, waste };
     }
     return best;
+  }
+
+  /** orchestrator.go IsNodeGroupReadyToScaleUp: nothing is ordered from one that is unhealthy. */
+  #spareOf({ scenario, upcoming }: Group): Spare[] {
+    const nodes = [...this.#nodes.values()].filter(
+      ({ meta }) => isOf(meta.name, scenario) && this.#removals.of(meta.name) !== 'gone',
+    );
+    return this.#o.machines
+      .spare(scenario.name)
+      .filter(({ zone }) => isZoneHealthy(nodes, zone, (name) => upcoming.has(name)));
   }
 
   /** core/utils/expendable.go: not one that may wait, or for which preemption makes room. */

@@ -3,10 +3,9 @@
  * neither orders nor removes any, as more likely the network or the control plane is at fault.
  *
  * Follows kubernetes/autoscaler cluster-autoscaler/clusterstate/clusterstate.go (IsClusterHealthy,
- * updateReadinessStats).
- * Left out: the same question about each group.
+ * IsNodeGroupHealthy, updateReadinessStats).
  */
-import type { Node } from '../objects/index.ts';
+import { LABEL_ZONE, type Node } from '../objects/index.ts';
 
 /** --ok-total-unready-count. */
 const OK_UNREADY = 3;
@@ -30,6 +29,21 @@ export function isClusterHealthy(
     const { createdNs } = node.meta;
     if (createdNs === 0 || createdNs + STARTUP_NS <= nowNs) unready++;
   }
+  return areFew(unready, count);
+}
+
+/** The same about the nodes of a group in one zone; young ones count, unless they are awaited. */
+export function isZoneHealthy(
+  nodes: readonly Node[],
+  zone: string,
+  isUpcoming: (name: string) => boolean,
+): boolean {
+  const there = nodes.filter(({ meta }) => (meta.labels[LABEL_ZONE] ?? '') === zone);
+  const unready = there.filter((node) => !isReady(node) && !isUpcoming(node.meta.name));
+  return areFew(unready.length, there.length);
+}
+
+function areFew(unready: number, count: number): boolean {
   return unready <= OK_UNREADY || unready <= UNREADY_PART_MAX * count;
 }
 

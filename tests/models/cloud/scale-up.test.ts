@@ -46,6 +46,21 @@ test('of several groups the one is taken whose nodes would be least empty', () =
   assert.deepEqual(nodesOf({ groups, create: large(2) }), ['b-0', 'b-1']);
 });
 
+test('no node is ordered where more than three and 45 % of a group are not ready', () => {
+  // w-0, w-2, w-4, w-6 are in zone a, and NotReady when the pods come; the cluster has 10 nodes.
+  const groups = [{ name: 'w', count: 10, zones: ['a', 'b'] }];
+  const objects = [large(10)];
+  const added = (lost: readonly number[]) => {
+    const faults = [{ at: '2s', partition: [lost.map((i) => `node/w-${i}`)] }];
+    const load = { create: large(2), start: '70s' };
+    return nodesOf({ groups, max: 20, objects, ...load, faults, horizon: '120s' }).filter(
+      (name) => name.length > 3,
+    );
+  };
+  assert.deepEqual(added([0, 2, 4]), ['w-10', 'w-11']);
+  assert.deepEqual(added([0, 2, 4, 6]), ['w-11', 'w-13']);
+});
+
 test('pods that avoid each other get their nodes at once', () => {
   const create = { replicas: 3, template: { antiAffinity: 'hostname' } };
   assert.deepEqual(nodesOf({ groups: [{ name: 'w' }], create }), ['w-0', 'w-1', 'w-2']);
