@@ -150,4 +150,20 @@ test('a cluster without kube-proxy writes no iptables; flags of one kubelet are 
   ]);
 });
 
+test('what a KubeletConfiguration leaves out, or at 0, is as the kubelet fills it in', () => {
+  const kubeletOf = (fields: object) =>
+    scenarioOf(importText(list([node('n'), { kind: 'KubeletConfiguration', ...fields }])))
+      .nodeGroups[0].kubelet;
+  const reportNs = (nodeStatusUpdateFrequency: string, nodeStatusReportFrequency: string) =>
+    kubeletOf({ nodeStatusUpdateFrequency, nodeStatusReportFrequency }).nodeStatusReportNs;
+  assert.equal(
+    [reportNs('0s', '0s'), reportNs('10s', '0s'), reportNs('10s', '1m')],
+    [300e9, 10e9, 60e9],
+  );
+  assert.is(kubeletOf({ maxParallelImagePulls: 1 }).serializeImagePulls, true);
+  assert.is(kubeletOf({ maxParallelImagePulls: 2 }).serializeImagePulls, false);
+  const zeros = { kubeAPIBurst: 0, eventBurst: 0, registryBurst: 0, nodeLeaseDurationSeconds: 0 };
+  assert.equal(messagesOf(node('n'), { kind: 'KubeletConfiguration', ...zeros }), []);
+});
+
 test.run();

@@ -45,16 +45,19 @@ const KUBELET_FLAGS =
 
 const KUBELET_FIELDS = [
   'kubeAPIQPS',
-  'kubeAPIBurst',
   'eventRecordQPS',
-  'eventBurst',
-  'maxPods',
-  'nodeLeaseDurationSeconds',
   'serializeImagePulls',
   'maxParallelImagePulls',
   'registryPullQPS',
-  'registryBurst',
   'configMapAndSecretChangeDetectionStrategy',
+];
+/** 0 stands for the default. */
+const KUBELET_COUNTS = [
+  'kubeAPIBurst',
+  'eventBurst',
+  'maxPods',
+  'nodeLeaseDurationSeconds',
+  'registryBurst',
 ];
 /** Durations: 0s stands for the default. */
 const KUBELET_DURATIONS = [
@@ -161,10 +164,14 @@ export class Configuration {
     this.externalEtcd = listOf(at(value, 'etcd', 'external', 'endpoints')).length;
   }
 
+  /** kubernetes pkg/kubelet/apis/config/v1beta1/defaults.go `SetDefaults_KubeletConfiguration`. */
   kubeletConfiguration(value: JsonMap): void {
     const kept: Record<string, Json | undefined> = {};
     for (const name of KUBELET_FIELDS) kept[name] = value[name];
+    for (const name of KUBELET_COUNTS) kept[name] = value[name] || undefined;
     for (const name of KUBELET_DURATIONS) kept[name] = durationOf(value[name]);
+    kept.nodeStatusReportFrequency ??= kept.nodeStatusUpdateFrequency;
+    if (numberOf(value.maxParallelImagePulls, 0) > 1) kept.serializeImagePulls ??= false;
     if (at(value, 'featureGates', 'EventedPLEG') === true) kept.eventedPLEG = true;
     this.kubelet = compact(kept);
   }
