@@ -166,4 +166,20 @@ test('what a KubeletConfiguration leaves out, or at 0, is as the kubelet fills i
   assert.equal(messagesOf(node('n'), { kind: 'KubeletConfiguration', ...zeros }), []);
 });
 
+test('kube-proxy has no shortest time between syncs by default with ipvs alone', () => {
+  const periodNs = (mode: string, minSyncPeriod: string) => {
+    const proxy = { kind: 'KubeProxyConfiguration', mode, [mode]: { minSyncPeriod } };
+    return scenarioOf(importText(list([node('n'), proxy]))).nodeGroups[0].kubeProxy.minSyncPeriodNs;
+  };
+  assert.equal(
+    [
+      periodNs('iptables', '0s'),
+      periodNs('nftables', '0s'),
+      periodNs('ipvs', '0s'),
+      periodNs('ipvs', '2s'),
+    ],
+    [1e9, 1e9, 0, 2e9],
+  );
+});
+
 test.run();

@@ -182,7 +182,8 @@ export class Configuration {
     const part = at(value, mode);
     this.kubeProxy = compact({
       mode: mode === 'iptables' ? undefined : mode,
-      minSyncPeriod: durationOf(at(part, 'minSyncPeriod')),
+      // kubernetes pkg/proxy/apis/config/v1alpha1/defaults.go gives 1 s to the other modes alone.
+      minSyncPeriod: durationOf(at(part, 'minSyncPeriod')) ?? (mode === 'ipvs' ? '0s' : undefined),
       syncPeriod: durationOf(at(part, 'syncPeriod')),
       qps: positive(at(value, 'clientConnection', 'qps')),
       burst: positive(at(value, 'clientConnection', 'burst')),
