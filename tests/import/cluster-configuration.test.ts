@@ -182,4 +182,49 @@ test('kube-proxy has no shortest time between syncs by default with ipvs alone',
   );
 });
 
+test('a scheduler that is given a file takes the rate of its calls from there alone', () => {
+  const cluster = (more: object) => ({
+    kind: 'ClusterConfiguration',
+    scheduler: { extraArgs: { 'kube-api-qps': '500', 'kube-api-burst': '600', ...more } },
+  });
+  const file = { kind: 'KubeSchedulerConfiguration', clientConnection: { qps: 80 } };
+  const rateOf = (...items: object[]) => {
+    const { qps, burst } = scenarioOf(importText(list(items))).scheduler;
+    return [qps, burst];
+  };
+  assert.equal(rateOf(cluster({})), [500, 600]);
+  assert.equal(rateOf(cluster({ config: '/s.yaml' }), file), [80, 100]);
+  assert.equal(messagesOf(cluster({ config: '/s.yaml' }), file), [
+    'a scheduler with --config ignores this flag: kube-api-qps',
+    'a scheduler with --config ignores this flag: kube-api-burst',
+  ]);
+});
+
+test('an API server that has an audit policy and a backend audits', () => {
+  const auditOf = (extraArgs: object) =>
+    scenarioOf(importText(list([{ kind: 'ClusterConfiguration', apiServer: { extraArgs } }])))
+      .apiServer.audit;
+  const policy = { 'audit-policy-file': '/p.yaml' };
+  const log = { 'audit-log-path': '-' };
+  assert.equal([auditOf(policy), auditOf(log)], ['off', 'off']);
+  assert.is(auditOf({ ...policy, ...log }), 'log-blocking');
+  assert.is(auditOf({ ...policy, ...log, 'audit-log-mode': 'batch' }), 'log-batch');
+  assert.is(auditOf({ ...policy, 'audit-webhook-config-file': '/w.yaml' }), 'webhook-batch');
+});
+
+test('files that flags name, and that decide how fast a component is, are missed', () => {
+  const cluster = {
+    kind: 'ClusterConfiguration',
+    apiServer: { extraArgs: { 'encryption-provider-config': '/e.yaml' } },
+    scheduler: { extraArgs: { config: '/s.yaml' } },
+    etcd: { local: { extraArgs: { 'config-file': '/etcd.yaml' } } },
+  };
+  assert.equal(messagesOf(cluster), [
+    'the file of --encryption-provider-config of kube-apiserver is not read',
+    'the file of --config-file of etcd is not read',
+    'the file of --config of kube-scheduler is not read',
+  ]);
+  assert.is(messagesOf(cluster, { kind: 'KubeSchedulerConfiguration' }).length, 2);
+});
+
 test.run();

@@ -35,7 +35,7 @@ const COMPONENTS: readonly ComponentKey[] = [
 
 /** Flags that say where things are and who may: files, addresses, certificates, names. */
 const OF_THE_PLACE =
-  /url|cert|key-file|keyfile|-ca-|ca-file|cafile|kubeconfig|address|-dir$|^name$|initial-|servers|cidr|ip-range|issuer|oidc|headers|header-|signing|-port$|config-file|authorization-mode|allow-privileged|admission-control-config|authentication|^config$|preferred|cluster-name|runtime-config/;
+  /url|cert|key-file|keyfile|client-key|-ca-|ca-file|cafile|kubeconfig|address|-dir$|^name$|initial-|servers|cidr|ip-range|issuer|oidc|headers|header-|signing|-port$|config-file|policy-file|log-path|provider-config$|authorization-mode|allow-privileged|admission-control-config|authentication|^config$|preferred|cluster-name|runtime-config/;
 
 /** Given twice, these add up; of others the last counts. */
 const LIST_FLAGS = /^(feature-gates|controllers|.*-admission-plugins|.*-sizes|.*-overrides)$/;
@@ -71,6 +71,8 @@ const REPLACED_PROXY: JsonMap = { mode: 'ebpf' };
 
 export class Configuration {
   readonly flags = new Map<ComponentKey, Record<string, string>>();
+  /** Flags that have a value, also those that are dropped, as `component flag`. */
+  readonly #given = new Set<string>();
   /** Of each component: pods that run, and manifests, which may be those of the same pods. */
   readonly #pods = new Map<ComponentKey, number>();
   readonly #manifests = new Map<ComponentKey, number>();
@@ -82,11 +84,16 @@ export class Configuration {
   kubelet: JsonMap = {};
   kubeProxy: JsonMap = {};
   scheduler: JsonMap = {};
+  hasSchedulerFile = false;
   readonly webhooks: JsonMap[] = [];
 
   /** Hosts on which a component was seen. */
   replicasOf(key: ComponentKey): number {
     return Math.max(this.#pods.get(key) ?? 0, this.#manifests.get(key) ?? 0);
+  }
+
+  isGiven(key: ComponentKey, flag: string): boolean {
+    return this.#given.has(`${key} ${flag}`);
   }
 
   /** Commands of a static pod, or of any pod that runs a component; true where there was one. */
@@ -127,6 +134,7 @@ export class Configuration {
     const known = this.flags.get(key) ?? {};
     for (const [name, value] of Object.entries(flags)) {
       if (name === 'etcd-servers-overrides') this.storedApart = value.match(/[^,#]+(?=#)/g) ?? [];
+      if (value !== '') this.#given.add(`${key} ${name}`);
       if (!OF_THE_PLACE.test(name)) known[name] = value;
     }
     this.flags.set(key, known);
@@ -191,6 +199,7 @@ export class Configuration {
   }
 
   schedulerConfiguration(value: JsonMap, note: Note): void {
+    this.hasSchedulerFile = true;
     if (listOf(value.extenders).length > 0) note(NO_FIELD, 'extenders');
     const flags = { ...electionFlagsOf(value.leaderElection), ...this.flags.get('kube-scheduler') };
     this.flags.set('kube-scheduler', flags);

@@ -15,6 +15,7 @@ import {
   numberOf,
   textOf,
 } from './json.ts';
+import { auditOf, noteUnreadFiles, schedulerFlagsOf } from './named-files.ts';
 import { type OtherObject, otherSets, SELECTS_NOTHING_LABEL } from './others.ts';
 import { withNodeNames } from './pod-spec.ts';
 import { repaired } from './repair.ts';
@@ -54,6 +55,7 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): stri
   noteIdleSelectors(roots, others, tally);
   noteIdleSettings(collector, collector.nodes.names.size);
   noteMissingSchedulers(roots, collector);
+  noteUnreadFiles(configuration, tally);
   const sets = [
     ...workloadSets(roots, collector.nodes.names, collector),
     ...otherSets(others, byKey, collector.crds, tally),
@@ -64,12 +66,13 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): stri
     kubeAPIServer: compact({
       extraArgs: { ...configuration.flags.get('kube-apiserver') },
       eventsEtcd: configuration.storedApart.includes(EVENTS) || undefined,
+      audit: auditOf(configuration),
       webhooks: configuration.webhooks,
       priorityLevels: priorityLevelsOf(collector.priorityLevels, tally),
       flowSchemas: flowSchemasOf(collector.flowSchemas, collector.priorityLevels, tally),
     }),
     kubeScheduler: compact({
-      extraArgs: { ...configuration.flags.get('kube-scheduler') },
+      extraArgs: schedulerFlagsOf(configuration, tally),
       config: configuration.scheduler,
     }),
     kubeControllerManager: compact({

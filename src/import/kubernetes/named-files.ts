@@ -1,0 +1,40 @@
+/** What follows from flags that name files, though an import has no more than their names. */
+import type { ComponentKey, Configuration } from './configuration.ts';
+import { NOWHERE, type Tally } from './tally.ts';
+
+/** A scheduler with --config ignores them: cmd/kube-scheduler/app/options/options.go `ApplyTo`. */
+const RATE_FLAGS = ['kube-api-qps', 'kube-api-burst'];
+
+/** No policy, no events: apiserver pkg/server/options/audit.go `ApplyTo`, `NewAuditOptions`. */
+export function auditOf(configuration: Configuration): string | undefined {
+  const has = (flag: string) => configuration.isGiven('kube-apiserver', flag);
+  if (!has('audit-policy-file')) return undefined;
+  if (!has('audit-log-path')) return has('audit-webhook-config-file') ? 'webhook-batch' : undefined;
+  const mode = configuration.flags.get('kube-apiserver')?.['audit-log-mode'];
+  return mode === 'batch' ? 'log-batch' : 'log-blocking';
+}
+
+export function schedulerFlagsOf(
+  configuration: Configuration,
+  tally: Tally,
+): Record<string, string> {
+  const hasFile = configuration.isGiven('kube-scheduler', 'config');
+  const flags: Record<string, string> = {};
+  for (const [name, value] of Object.entries(configuration.flags.get('kube-scheduler') ?? {})) {
+    if (hasFile && RATE_FLAGS.includes(name)) {
+      tally.note('warning', NOWHERE, '', 'a scheduler with --config ignores this flag', name);
+    } else flags[name] = value;
+  }
+  return flags;
+}
+
+export function noteUnreadFiles(configuration: Configuration, tally: Tally): void {
+  const miss = (key: ComponentKey, flag: string, hint: string) => {
+    if (!configuration.isGiven(key, flag)) return;
+    tally.note('warning', NOWHERE, '', `the file of --${flag} of ${key} is not read`, '', hint);
+  };
+  miss('kube-apiserver', 'encryption-provider-config', 'Set kubernetes.kubeAPIServer.encryption.');
+  miss('etcd', 'config-file', 'Write its settings into etcd.extraArgs.');
+  if (!configuration.hasSchedulerFile)
+    miss('kube-scheduler', 'config', 'Import it with the others.');
+}
