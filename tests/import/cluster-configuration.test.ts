@@ -227,4 +227,25 @@ test('files that flags name, and that decide how fast a component is, are missed
   assert.is(messagesOf(cluster, { kind: 'KubeSchedulerConfiguration' }).length, 2);
 });
 
+test('the etcd that kubeadm runs is that of its version of Kubernetes', () => {
+  const of = (kubernetesVersion: string, etcd: object = {}) =>
+    etcdOf({ kind: 'ClusterConfiguration', kubernetesVersion, etcd });
+  assert.equal(of('v1.33.2'), {
+    version: '3.5',
+    members: 1,
+    extraArgs: { 'snapshot-count': '10000' },
+  });
+  assert.equal(
+    [of('v1.34.0').version, of('v1.36.1').version, of('v1.37.0').version],
+    ['3.6', '3.6', '3.7'],
+  );
+  const local = { imageTag: '3.6.4-0', extraArgs: { 'snapshot-count': '77' } };
+  assert.equal(of('v1.33.2', { local }), {
+    version: '3.6',
+    members: 1,
+    extraArgs: local.extraArgs,
+  });
+  assert.equal(of('v1.33.2', { external: { endpoints: ['a'] } }), { members: 1 });
+});
+
 test.run();

@@ -3,6 +3,7 @@
  * KubeSchedulerConfiguration, KubeProxyConfiguration, webhooks. What they say in their own words
  * becomes the fields of the scenario that bear the same names.
  */
+import { minorVersion } from '../../../models/objects/index.ts';
 import {
   at,
   compact,
@@ -170,6 +171,10 @@ export class Configuration {
     const tag = /^v?(\d+\.\d+\.\d+)/.exec(textOf(at(value, 'etcd', 'local', 'imageTag')))?.[1];
     if (tag !== undefined) this.etcdVersion = tag;
     this.externalEtcd = listOf(at(value, 'etcd', 'external', 'endpoints')).length;
+    if (this.externalEtcd > 0) return;
+    // kubeadm app/phases/etcd/local.go `getEtcdCommand`; before 3.6 etcd's own is ten times that.
+    this.flags.set('etcd', { 'snapshot-count': '10000', ...this.flags.get('etcd') });
+    if (/^v?1\.\d+/.test(version)) this.etcdVersion ||= etcdOfKubeadm(minorVersion(this.version));
   }
 
   /** kubernetes pkg/kubelet/apis/config/v1beta1/defaults.go `SetDefaults_KubeletConfiguration`. */
@@ -233,6 +238,11 @@ export class Configuration {
 
 export function minorOf(version: string): string {
   return /^v?(\d+\.\d+)/.exec(version)?.[1] ?? '';
+}
+
+/** kubeadm app/constants/constants.go `DefaultEtcdVersion`. */
+function etcdOfKubeadm(minor: number): string {
+  return minor >= 37 ? '3.7' : minor >= 34 ? '3.6' : '3.5';
 }
 
 function addFlag(flags: Record<string, string>, name: string, value: string): void {
