@@ -248,4 +248,25 @@ test('the etcd that kubeadm runs is that of its version of Kubernetes', () => {
   assert.equal(of('v1.33.2', { external: { endpoints: ['a'] } }), { members: 1 });
 });
 
+test('a component behind go-runner is read, and one of a cloud does not tell the version', () => {
+  const pod = (name: string, image: string, command: string[]) => ({
+    kind: 'Pod',
+    metadata: { name, namespace: 'kube-system' },
+    spec: { containers: [{ name, image, command }] },
+  });
+  const command = ['/go-runner', '--log-file=/l', '/bin/kube-apiserver', '--event-ttl=2h'];
+  const imported = importText(
+    list([
+      pod('a', 'kube-apiserver:v1.31.4', command),
+      pod('c', 'gcp:v30.0.0', ['/cloud-controller-manager']),
+    ]),
+  );
+  const { version, apiServer, objects } = scenarioOf(imported);
+  assert.equal([version, apiServer.eventTtlNs, objects], ['1.31', 7200e9, []]);
+  assert.equal(
+    imported.notes.map(({ message }) => message),
+    ['the cloud-controller-manager is left out'],
+  );
+});
+
 test.run();

@@ -15,6 +15,7 @@ import {
   textOf,
   textsOf,
 } from './json.ts';
+import { textList } from './resource-rules.ts';
 import { NO_FIELD, profileOf } from './scheduler-profile.ts';
 import type { Note } from './tally.ts';
 import { webhooksOf } from './webhooks.ts';
@@ -101,9 +102,7 @@ export class Configuration {
   component(pod: JsonMap): boolean {
     let found = false;
     for (const container of listOf(at(pod, 'spec', 'containers'))) {
-      const words = [...listOf(at(container, 'command')), ...listOf(at(container, 'args'))].map(
-        (word) => textOf(word),
-      );
+      const words = commandOf(container);
       const program = words[0]?.split('/').at(-1) ?? '';
       const key = COMPONENTS.find((name) => name === program);
       if (key === undefined) continue;
@@ -114,7 +113,7 @@ export class Configuration {
       const tag = /:v?(\d+\.\d+(?:\.\d+)?)/.exec(textOf(at(container, 'image')))?.[1];
       if (tag === undefined) continue;
       if (key === 'etcd') this.etcdVersion = tag;
-      else this.version = minorOf(tag);
+      else if (key !== 'cloud-controller-manager') this.version = minorOf(tag);
     }
     return found;
   }
@@ -243,6 +242,14 @@ export function minorOf(version: string): string {
 /** kubeadm app/constants/constants.go `DefaultEtcdVersion`. */
 function etcdOfKubeadm(minor: number): string {
   return minor >= 37 ? '3.7' : minor >= 34 ? '3.6' : '3.5';
+}
+
+/** Without the wrapper that writes its log (kubernetes cluster/gce/manifests). */
+function commandOf(container: Json): readonly string[] {
+  const words = [...textList(at(container, 'command')), ...textList(at(container, 'args'))];
+  if (!/(^|\/)(go|kube-log)-runner$/.test(words[0] ?? '')) return words;
+  const first = words.findIndex((word, i) => i > 0 && !word.startsWith('-'));
+  return words.slice(Math.max(0, first));
 }
 
 function addFlag(flags: Record<string, string>, name: string, value: string): void {

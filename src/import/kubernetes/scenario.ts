@@ -121,6 +121,10 @@ function noteIdleSettings({ configuration, tally }: Collector, nodes: number): v
     const reason = 'settings of kubelets and kube-proxies are left out: there are no nodes';
     tally.note('warning', NOWHERE, '', reason, '', 'Import `kubectl get nodes -o json` with them.');
   }
+  if (configuration.replicasOf('cloud-controller-manager') > 0) {
+    const hint = 'Describe the cloud in kubernetes.cloudControllerManager.';
+    tally.note('warning', NOWHERE, '', 'the cloud-controller-manager is left out', '', hint);
+  }
   for (const resource of storedApart.filter((name) => name !== EVENTS)) {
     tally.note('warning', NOWHERE, '', 'only events can have an etcd of their own here', resource);
   }
