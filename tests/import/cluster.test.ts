@@ -408,4 +408,15 @@ test('names that YAML would take for something else survive', () => {
   assert.equal(value.kubernetes.nodeGroups[0].names, ['1e3', 'null', '0x10']);
 });
 
+test('a LimitRange without defaults gives its maximum, or else its minimum', () => {
+  const requestsOf = (item: object) => {
+    const spec = { limits: [{ type: 'Container', ...item }] };
+    const range = { kind: 'LimitRange', metadata: { name: 'l', namespace: 'a' }, spec };
+    const { objects } = scenarioOf(importText(list([deployment('web'), range])));
+    return (objects[0].template?.spec.requests.memoryBytes ?? 0) / 1024 ** 2;
+  };
+  const min = { memory: '64Mi' };
+  assert.equal([requestsOf({ min, max: { memory: '1Gi' } }), requestsOf({ min })], [1024, 64]);
+});
+
 test.run();

@@ -16,9 +16,10 @@ export class LimitRanges {
     for (const item of listOf(at(value, 'spec', 'limits'))) {
       if (at(item, 'type') !== 'Container') continue;
       const before = this.#byNamespace.get(namespace);
-      const limits = { ...before?.limits, ...mapOf(at(item, 'default')) };
-      // The API defaults a default request to the default limit.
-      const own = { ...mapOf(at(item, 'default')), ...mapOf(at(item, 'defaultRequest')) };
+      // kubernetes pkg/apis/core/v1/defaults.go `SetDefaults_LimitRangeItem`.
+      const most = { ...mapOf(at(item, 'max')), ...mapOf(at(item, 'default')) };
+      const own = { ...mapOf(at(item, 'min')), ...most, ...mapOf(at(item, 'defaultRequest')) };
+      const limits = { ...before?.limits, ...most };
       this.#byNamespace.set(namespace, { limits, requests: { ...before?.requests, ...own } });
     }
   }
