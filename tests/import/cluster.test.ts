@@ -419,4 +419,11 @@ test('a LimitRange without defaults gives its maximum, or else its minimum', () 
   assert.equal([requestsOf({ min, max: { memory: '1Gi' } }), requestsOf({ min })], [1024, 64]);
 });
 
+test('a pod without an owner keeps its word that it may be evicted', () => {
+  const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true' };
+  const { spec } = deployment('x').spec.template;
+  const pod = { kind: 'Pod', metadata: { name: 'p', annotations }, spec };
+  assert.is(scenarioOf(importText(list([pod]))).objects[0].template?.spec.safeToEvict, true);
+});
+
 test.run();

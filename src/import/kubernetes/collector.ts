@@ -12,7 +12,13 @@ import { PriorityClasses } from './priority-classes.ts';
 import { MANIFEST_OPTIONS } from './read-yaml.ts';
 import { StorageCollector } from './storage.ts';
 import { type Note, Tally } from './tally.ts';
-import { controllerOf, type NamedObject, pathKey, WorkloadCollector } from './workloads.ts';
+import {
+  controllerOf,
+  type NamedObject,
+  pathKey,
+  SAFE_TO_EVICT,
+  WorkloadCollector,
+} from './workloads.ts';
 
 const WORKLOADS = [
   'Deployment',
@@ -240,10 +246,11 @@ function nameOf({ metadata }: JsonMap, place: Place): string {
   return textOf(at(metadata, 'name')) || (stem === '' ? '' : `${stem}${place.index}`);
 }
 
-/** Without what takes memory and is not read: managed fields, annotations, status. */
+/** Without what takes memory and is not read: managed fields, most annotations, status. */
 function small(object: NamedObject): NamedObject {
   const { status, ...value } = object.value;
-  const { managedFields: _, annotations: __, ...metadata } = mapOf(value.metadata);
+  const { managedFields: _, annotations, ...rest } = mapOf(value.metadata);
+  const metadata = { ...rest, annotations: { [SAFE_TO_EVICT]: at(annotations, SAFE_TO_EVICT) } };
   const phase = at(status, 'phase') ?? null;
   const conditions = value.kind === 'Job' ? (at(status, 'conditions') ?? null) : null;
   const succeeded = at(status, 'succeeded') ?? null;

@@ -44,7 +44,7 @@ export interface Owner {
 }
 
 /** An annotation of pods. */
-const SAFE_TO_EVICT = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
+export const SAFE_TO_EVICT = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
 const UNREADABLE = 'its pods cannot be read';
 /** Kinds whose objects the modelled controllers make, by the kind that owns them. */
 const MAKERS = [
