@@ -40,6 +40,7 @@ export {
   TRACE_IMAGE,
   type Trace,
   type TraceOptions,
+  withHashedSubjects,
 } from './replay/index.ts';
 export { calibrationText, problemText } from './report.ts';
 export type * from './types.ts';

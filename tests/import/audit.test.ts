@@ -1,6 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { readTrace, type Trace } from '../../src/import/index.ts';
+import { flowSchemas } from '../../models/apiserver/flow-control/bootstrap.ts';
+import { readTrace, type Trace, withHashedSubjects } from '../../src/import/index.ts';
 
 const test = suite('import: audit logs');
 
@@ -131,6 +132,26 @@ test('a field selector leaves few only where it names an object or a node', () =
   for (const most of ['status.phase%21%3DFailed', 'spec.nodeName%21%3D']) {
     assert.is(selectsOf(most), 1, most);
   }
+});
+
+test('flow schemas that name users or groups of a log match them, hashed as they are', () => {
+  const user = { username: 'system:serviceaccount:ci:runner', groups: ['builders'] };
+  const [load] = trace(lines([{ ...events[0], user }])).loads;
+  const schemaOf = (users: string[], groups: string[]) => {
+    const given = { name: 'own', priorityLevel: 'p', precedence: 5, users, groups };
+    const schema = withHashedSubjects({
+      ...given,
+      distinguisher: 'none',
+      verbs: [],
+      resources: [],
+    });
+    return flowSchemas([schema]).find(({ name }) => name === 'own');
+  };
+  assert.is(schemaOf([user.username], [])?.matchesUser(load.user), true);
+  assert.is(schemaOf([], ['builders'])?.matchesUser(load.user), true);
+  assert.is(schemaOf(['alice'], ['others'])?.matchesUser(load.user), false);
+  const ofScenario = { ...load.user, name: 'alice' };
+  assert.is(schemaOf(['alice'], [])?.matchesUser(ofScenario), true);
 });
 
 test.run();

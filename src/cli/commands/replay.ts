@@ -3,7 +3,13 @@
 import { join } from 'node:path';
 import { HORIZON_NS_MAX, NS_PER_DAY, NS_PER_S } from '../../core/index.ts';
 import { readTextChunks, UserError } from '../../host/index.ts';
-import { nodeGroupsOf, readTrace, TRACE_IMAGE, type Trace } from '../../import/index.ts';
+import {
+  nodeGroupsOf,
+  readTrace,
+  TRACE_IMAGE,
+  type Trace,
+  withHashedSubjects,
+} from '../../import/index.ts';
 import { countOf } from '../../metrics/index.ts';
 import { knownConstants, type RunResult } from '../../run/index.ts';
 import {
@@ -189,7 +195,9 @@ function scenarioWith(scenario: Scenario, trace: Trace): Scenario {
       'verb' in one && one.verb === 'watch' ? one : { ...one, startNs: one.startNs + warmupNs },
     ),
   ];
-  return { ...scenario, kubernetes: { ...kubernetes, nodeGroups, load } };
+  const flowSchemas = kubernetes.apiServer.flowSchemas.map(withHashedSubjects);
+  const apiServer = { ...kubernetes.apiServer, flowSchemas };
+  return { ...scenario, kubernetes: { ...kubernetes, apiServer, nodeGroups, load } };
 }
 
 /** Groups that share their list of images, which may be long, go on sharing one. */

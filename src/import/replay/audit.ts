@@ -6,7 +6,7 @@
 
 import { type ResourceName, resourceNames, type Verb } from '../../../models/objects/index.ts';
 import { hashText } from '../../core/index.ts';
-import type { LoadScenario } from '../../scenario/index.ts';
+import type { KubernetesScenario, LoadScenario } from '../../scenario/index.ts';
 import type { Place } from '../kubernetes/documents.ts';
 import { at, type Json, jsonBytes, keyOf, listOf, textOf } from '../kubernetes/json.ts';
 import { isBuiltInGroup } from '../kubernetes/kinds.ts';
@@ -18,6 +18,7 @@ import { timestampNs } from './timestamp.ts';
 import type { TraceOptions } from './types.ts';
 
 type Requests = Extract<LoadScenario, { readonly kind: 'requests' }>;
+type FlowSchemaScenario = KubernetesScenario['apiServer']['flowSchemas'][number];
 const VERBS: readonly Verb[] = [
   'get',
   'list',
@@ -214,7 +215,17 @@ function userOf(value: Json): Requests['user'] {
   };
 }
 
-export function hashedUser(name: string): string {
+/** Whom it names it also knows by the names that a log is given. */
+export function withHashedSubjects(schema: FlowSchemaScenario): FlowSchemaScenario {
+  const { users, groups } = schema;
+  return {
+    ...schema,
+    users: [...users, ...users.map(hashedUser)],
+    groups: [...groups, ...groups.map(hashedGroup)],
+  };
+}
+
+function hashedUser(name: string): string {
   const account = /^system:serviceaccount:([^:]+):(.*)$/.exec(name);
   if (account !== null) {
     const [, namespace, own] = account;

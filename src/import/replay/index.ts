@@ -11,6 +11,7 @@ import { columnsOf, readRows } from './rows.ts';
 import type { Trace, TraceOptions } from './types.ts';
 
 export { TRACE_IMAGE } from './arrivals.ts';
+export { withHashedSubjects } from './audit.ts';
 export { linesOfChunks } from './lines.ts';
 export { nodeGroupsOf } from './node-list.ts';
 export type { Trace, TraceCounts, TraceOptions } from './types.ts';
