@@ -154,4 +154,26 @@ test('flow schemas that name users or groups of a log match them, hashed as they
   assert.is(schemaOf(['alice'], [])?.matchesUser(ofScenario), true);
 });
 
+test('a call is of the user that it impersonates, and verified as that of the one who made it', () => {
+  const user = { username: 'system:serviceaccount:kube-system:portal', groups: ['system:masters'] };
+  const impersonatedUser = { username: 'system:bob', groups: ['system:authenticated'] };
+  const [load] = trace(lines([{ ...events[0], user, impersonatedUser }])).loads;
+  assert.equal(
+    [load.user.name, load.user.groups, load.user.authentication],
+    ['system:bob', ['system:authenticated'], 'serviceAccountToken'],
+  );
+});
+
+test('where a log has no groups, users are in those that their names tell', () => {
+  const groupsOf = (username: string) =>
+    trace(lines([{ ...events[2], user: { username } }])).loads[0].user.groups;
+  assert.equal(groupsOf('alice'), ['system:authenticated']);
+  assert.equal(groupsOf('system:node:n'), ['system:nodes', 'system:authenticated']);
+  assert.equal(groupsOf('system:serviceaccount:default:x'), [
+    'system:serviceaccounts',
+    'system:serviceaccounts:default',
+    'system:authenticated',
+  ]);
+});
+
 test.run();

@@ -55,6 +55,7 @@ function ofColumns(row: Json): JsonMap {
     requestReceivedTimestamp: at(row, 'RequestReceivedTime'),
     stageTimestamp: at(row, 'StageReceivedTime'),
     user: decoded(at(row, 'User')),
+    impersonatedUser: decoded(at(row, 'ImpersonatedUser')),
     objectRef: decoded(at(row, 'ObjectRef')),
     responseStatus: decoded(at(row, 'ResponseStatus')),
     requestObject: decoded(at(row, 'RequestObject')),

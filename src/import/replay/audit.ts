@@ -203,16 +203,31 @@ function encodingOf(agent: string, verb: Verb): Requests['encoding'] {
   return JSON_AGENTS.test(agent) ? 'json' : 'protobuf';
 }
 
+/** Flow control comes after impersonation: apiserver pkg/server `DefaultBuildHandlerChain`. */
 function userOf(value: Json): Requests['user'] {
-  const name = textOf(at(value, 'user', 'username'));
-  const groups = listOf(at(value, 'user', 'groups')).map((group) => textOf(group));
+  const caller = textOf(at(value, 'user', 'username'));
+  const user = at(value, 'impersonatedUser') ?? at(value, 'user');
+  const name = textOf(at(user, 'username'));
+  const groups = listOf(at(user, 'groups') ?? groupsByName(name)).map((group) => textOf(group));
   const agent = textOf(at(value, 'userAgent')).split(/[ /]/)[0];
   return {
     name: hashedUser(name),
     groups: groups.map(hashedGroup),
     agent: `agent-${shortHash(agent)}`,
-    authentication: name.startsWith('system:serviceaccount:') ? 'serviceAccountToken' : 'x509',
+    authentication: caller.startsWith('system:serviceaccount:') ? 'serviceAccountToken' : 'x509',
   };
+}
+
+/** For a log without groups: apiserver pkg/authentication/serviceaccount `MakeGroupNames`. */
+function groupsByName(name: string): string[] {
+  const namespace = /^system:serviceaccount:([^:]+):/.exec(name)?.[1];
+  const ofAccount = namespace
+    ? ['system:serviceaccounts', `system:serviceaccounts:${namespace}`]
+    : [];
+  return [
+    ...(name.startsWith('system:node:') ? ['system:nodes'] : ofAccount),
+    'system:authenticated',
+  ];
 }
 
 /** Whom it names it also knows by the names that a log is given. */
