@@ -176,4 +176,26 @@ test('where a log has no groups, users are in those that their names tell', () =
   ]);
 });
 
+test('a list at an exact version is not one that any cache can answer', () => {
+  const consistencyOf = (query: string) => {
+    const list = event(10, 'list', { resource: 'pods' }, `/api/v1/pods?resourceVersion=${query}`);
+    return requestsOf(trace(lines([list])))[0].consistency;
+  };
+  for (const query of ['', '7&limit=500', '7&resourceVersionMatch=Exact']) {
+    assert.is(consistencyOf(query), 'consistent', query);
+  }
+  for (const query of ['7', '0&limit=500', '7&limit=500&resourceVersionMatch=NotOlderThan']) {
+    assert.is(consistencyOf(query), 'any', query);
+  }
+});
+
+test('a call that ends in a panic counts, and a session over a WebSocket does not', () => {
+  const exec = event(12, 'get', { resource: 'pods', name: 'p', subresource: 'exec' });
+  assert.equal(
+    trace(lines([{ ...events[0], stage: 'Panic' }, events[1], exec, events[2]])).loads,
+    plain.loads,
+  );
+  assert.is(trace(lines([{ ...events[1], stage: 'Panic' }])).counts.used, 0);
+});
+
 test.run();

@@ -4,7 +4,7 @@ import { at, type Json, textOf } from '../kubernetes/json.ts';
 
 /** All that these groups serve is answered and forgotten: TokenReview, SubjectAccessReview, ... */
 const REVIEWS = /^(authentication|authorization)\.k8s\.io$/;
-/** A POST to them makes no object either. */
+/** They make no object either, by a POST or by the GET of a WebSocket. */
 const NOT_STORED = ['token', 'exec', 'attach', 'portforward', 'proxy'];
 
 /** Users of the components that every simulated cluster has. */
@@ -17,7 +17,7 @@ const CONTROLLERS = /^kube-controller-manager\b/;
 export function whyLeftOut(event: Json, verb: Verb): string {
   const subresource = textOf(at(event, 'objectRef', 'subresource'));
   const group = textOf(at(event, 'objectRef', 'apiGroup'));
-  if (REVIEWS.test(group) || (verb === 'create' && NOT_STORED.includes(subresource))) {
+  if (REVIEWS.test(group) || NOT_STORED.includes(subresource)) {
     return 'reviews, tokens and sessions, which are never stored';
   }
   if (group === 'metrics.k8s.io' || /[?&]dryRun=All/.test(textOf(at(event, 'requestURI')))) {

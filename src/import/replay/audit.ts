@@ -29,8 +29,8 @@ const VERBS: readonly Verb[] = [
   'delete',
   'deletecollection',
 ];
-/** A watch is logged when it begins, everything else when it is answered. */
-const STAGE: Readonly<Record<string, string>> = { watch: 'ResponseStarted' };
+/** A request ends with one of them (apiserver pkg/endpoints/filters/audit.go `WithAudit`). */
+const LAST_STAGES = ['ResponseComplete', 'Panic'];
 /** A field selector for one object, for the pods of one node, for the events of one object. */
 const OF_FEW =
   /fieldSelector=[^&]*(metadata\.name|spec\.nodeName|involvedObject\.(name|uid))(=|%3D){1,2}\w/i;
@@ -101,7 +101,7 @@ export class AuditLog {
       return;
     }
     const stage = textOf(at(value, 'stage'));
-    if (stage !== (STAGE[verb] ?? 'ResponseComplete')) {
+    if (verb === 'watch' ? stage !== 'ResponseStarted' : !LAST_STAGES.includes(stage)) {
       this.#tally.skipped(TRACE_KIND, 'another stage of a request that is counted');
       return;
     }
@@ -179,7 +179,7 @@ function kindOf(value: Json, verb: Verb, name: string): Kind {
   );
   const object = textOf(at(value, 'objectRef', 'name'));
   const namespace = textOf(at(value, 'objectRef', 'namespace'));
-  const version = query.get('resourceVersion') ?? '';
+  const limit = Number(query.get('limit') ?? 0) || 0;
   // How many objects other selectors leave is not known.
   const selects = OF_FEW.test(uri) ? 0.001 : 1;
   const isBuiltIn = isBuiltInGroup(textOf(at(value, 'objectRef', 'apiGroup')));
@@ -190,11 +190,22 @@ function kindOf(value: Json, verb: Verb, name: string): Kind {
     resource: resourceNames.find((known) => isBuiltIn && known === name) ?? 'customresources',
     subresource: textOf(at(value, 'objectRef', 'subresource')) === 'status' ? 'status' : '',
     scope: object !== '' ? 'resource' : namespace !== '' ? 'namespace' : 'cluster',
-    consistency: version === '' ? 'consistent' : 'any',
-    limit: Number(query.get('limit') ?? 0) || 0,
+    consistency: consistencyOf(query, limit),
+    limit,
     selects,
     encoding: encodingOf(textOf(at(value, 'userAgent')), verb),
   };
+}
+
+/**
+ * A list at an exact version is paged, and read where the pages of a consistent one are: apiserver
+ * pkg/storage/cacher/delegator `ShouldDelegateList`.
+ */
+function consistencyOf(query: ReadonlyMap<string, string>, limit: number): Requests['consistency'] {
+  const version = query.get('resourceVersion') ?? '';
+  const match = query.get('resourceVersionMatch') ?? '';
+  const isExact = match === 'Exact' || (match === '' && limit > 0 && version !== '0');
+  return version === '' || isExact ? 'consistent' : 'any';
 }
 
 /** A log does not say what was accepted; who is not known to speak JSON is taken for client-go. */
