@@ -420,4 +420,11 @@ test('the text that stands for a replay tells traces apart, and does not grow wi
   assert.is(textOf('0,1\n'.repeat(100)).length, textOf('0,1\n').length);
 });
 
+test('a row is refused whose name or namespace the API would refuse', () => {
+  const rows = ['web.1,shop', 'Web_1,', 'a/b,', 'a..b,', `${'a'.repeat(254)},`, 'a,my.shop'];
+  const read = trace(`time,cpu,name,namespace\n${rows.map((row) => `0,1,${row}\n`).join('')}`);
+  assert.equal(times(read), ['web.1 0']);
+  assert.equal(read.counts.skipped, [{ reason: 'a name that the API refuses', count: 5 }]);
+});
+
 test.run();

@@ -13,6 +13,10 @@ const STOPS_AFTER_NS = 1e9;
 const CPU_USE = 0.5;
 const MEMORY_USE = 0.8;
 
+/** apimachinery pkg/util/validation `IsDNS1123Subdomain`, `IsDNS1123Label`. */
+const POD_NAME = /^(?=.{1,253}$)[a-z\d]([-a-z\d]*[a-z\d])?(\.[a-z\d]([-a-z\d]*[a-z\d])?)*$/;
+const NAMESPACE = /^[a-z\d]([-a-z\d]{0,61}[a-z\d])?$/;
+
 const pathOf = ({ namespace, name }: Arrival) => `${namespace}/${name}`;
 
 interface Kept {
@@ -34,7 +38,14 @@ export class Arrivals {
   }
 
   add(arrival: Arrival, place: Place): void {
-    this.#kept.push({ arrival, place });
+    const reason = 'a name that the API refuses';
+    if (!POD_NAME.test(arrival.name)) {
+      const expected = 'a pod has up to 253 of a-z, 0-9, and - or . between them';
+      this.#tally.refuse(TRACE_KIND, reason, place, arrival.name, expected);
+    } else if (!NAMESPACE.test(arrival.namespace)) {
+      const expected = 'a namespace has up to 63 of a-z, 0-9, and - between them';
+      this.#tally.refuse(TRACE_KIND, reason, place, pathOf(arrival), expected);
+    } else this.#kept.push({ arrival, place });
   }
 
   /** In the order of their times; equal ones in the order of the trace. */
