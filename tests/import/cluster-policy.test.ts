@@ -294,4 +294,18 @@ test('pods that are being deleted, and those of a surge, take no places of other
   assert.match(yaml ?? '', 'nodes: [ b, c, e, f ]');
 });
 
+test('a flow schema that is only for calls with a namespace, or only without, is warned of', () => {
+  const warningsOf = (rule: object) => {
+    const resourceRules = [{ verbs: ['list'], apiGroups: [''], resources: ['pods'], ...rule }];
+    const rules = [{ subjects: [{ user: { name: 'u' } }], resourceRules }];
+    const spec = { priorityLevelConfiguration: { name: 'workload-low' }, rules };
+    return importText(list([{ kind: 'FlowSchema', metadata: { name: 's' }, spec }])).notes.length;
+  };
+  assert.is(warningsOf({ namespaces: ['*'], clusterScope: true }), 0);
+  assert.is(warningsOf({ namespaces: ['*'] }), 1);
+  assert.is(warningsOf({ namespaces: ['*'], verbs: ['create'] }), 0);
+  assert.is(warningsOf({ clusterScope: true }), 1);
+  assert.is(warningsOf({ clusterScope: true, resources: ['nodes'] }), 0);
+});
+
 test.run();

@@ -1,4 +1,5 @@
 /** FlowSchemas and priority levels of a dump: those that the API server does not make itself. */
+import { resourceInfos } from '../../../models/objects/index.ts';
 import { at, compact, type Json, type JsonMap, listOf, numberOf, textOf } from './json.ts';
 import { simulatedResources, textList } from './resource-rules.ts';
 import { NOWHERE, type Tally } from './tally.ts';
@@ -73,7 +74,7 @@ export function flowSchemasOf(
     }
     tally.used('FlowSchema');
     if (rules.some((rule) => rule.isNarrower)) {
-      const reason = 'rules for some namespaces or subresources count for all of them';
+      const reason = 'rules for some namespaces, scopes or subresources count for all of them';
       tally.note('warning', NOWHERE, `FlowSchema ${name}`, reason);
     }
     return rules.map(({ fields }) => compact({ ...common, ...fields }));
@@ -93,7 +94,6 @@ function rulesOf(rule: Json): readonly Rule[] {
     const names = textList(at(resourceRule, 'resources'));
     const resources = names.flatMap((name) => simulatedResources(resourceRule, name.split('/')[0]));
     if (resources.length === 0) return [];
-    const namespaces = textList(at(resourceRule, 'namespaces'));
     const fields = {
       users: subjects.flatMap(userOf),
       groups: subjects.flatMap(groupOf),
@@ -101,10 +101,25 @@ function rulesOf(rule: Json): readonly Rule[] {
       resources: [...new Set(resources)],
     };
     const isNarrower =
-      (namespaces.length > 0 && !namespaces.includes('*')) ||
-      names.some((name) => name.includes('/'));
+      isOfSomeScopes(resourceRule, resources) || names.some((name) => name.includes('/'));
     return [{ fields, isNarrower }];
   });
+}
+
+/**
+ * `*` is no list of all namespaces: that takes `clusterScope` (apiserver pkg/util/flowcontrol
+ * `matchesResourcePolicyRule`).
+ */
+function isOfSomeScopes(rule: Json, resources: readonly string[]): boolean {
+  const namespaces = textList(at(rule, 'namespaces'));
+  const hasCluster = at(rule, 'clusterScope') === true;
+  if (namespaces.includes('*')) {
+    const verbs = textList(at(rule, 'verbs'));
+    return !hasCluster && verbs.some((verb) => ['*', 'list', 'watch'].includes(verb));
+  }
+  const isNamespaced = (name: string) =>
+    resourceInfos.find((info) => info.name === name)?.namespaced ?? true;
+  return namespaces.length > 0 || (hasCluster && resources.some(isNamespaced));
 }
 
 function userOf(subject: Json): string[] {
