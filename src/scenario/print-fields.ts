@@ -10,12 +10,17 @@ import { formatUnit, type UnitKind } from './units.ts';
 
 type Values = Readonly<Record<string, unknown>>;
 
-/** A mapping by its group. */
-export function groupNode(group: Group, values: Values): Readonly<Record<string, WrittenValue>> {
+/** A mapping by its group; without what is not required and the very value that `usual` has. */
+export function groupNode(
+  group: Group,
+  values: Values,
+  usual?: Values,
+): Readonly<Record<string, WrittenValue>> {
   const node: Record<string, WrittenValue> = {};
   const instead = values[group.instead?.field ?? ''] === undefined ? undefined : group.instead;
   for (const [name, field] of Object.entries(group.fields)) {
     const value = values[name];
+    if (value === usual?.[name] && field.required !== true) continue;
     // A field of another form of the group (a rate of what is created) says nothing here.
     const idle = field.only?.every((other) => values[other] === undefined) ?? false;
     const hidden = instead && name !== instead.field && !instead.beside.includes(name);

@@ -35,6 +35,8 @@ export class Reader {
   #exact = false;
   readonly #unreadable = new Set<Node>();
   /** Defaults are parsed once, not for each of thousands of entries. */
+  /** Values of fields that are left out: an imported cluster leaves out a million. */
+  readonly #absent = new Map<Field, unknown>();
   readonly #defaults = new Map<Field, Node>();
 
   constructor(options: ReadOptions) {
@@ -123,6 +125,12 @@ export class Reader {
    * read.
    */
   value(field: Field, node: Node | undefined, path: string): unknown {
+    if (node !== undefined || this.#exact) return this.#value(field, node, path);
+    if (!this.#absent.has(field)) this.#absent.set(field, this.#value(field, node, path));
+    return this.#absent.get(field);
+  }
+
+  #value(field: Field, node: Node | undefined, path: string): unknown {
     switch (field.type) {
       case 'group':
         if (field.deferred === true) return undefined;

@@ -133,4 +133,11 @@ test('a document that begins on the line of its dashes is not lost', () => {
   assert.equal(scenarioOf(importText(text)).nodeGroups[0].names, ['a', 'b']);
 });
 
+test('the defaults of a scenario are read once, however many sets leave them out', () => {
+  const { nodeGroups } = scenarioOf(
+    importText(list([node('a'), node('b', { capacity: { cpu: '9', memory: '9Gi' } })])),
+  );
+  assert.is(nodeGroups[0].labels, nodeGroups[1].labels);
+});
+
 test.run();

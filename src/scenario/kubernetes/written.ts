@@ -19,8 +19,9 @@ const SPELT_OUT_MAX = 50;
 export function writtenOf(value: KubernetesValue, reader: Reader): Written {
   const list = (group: Group, entries: readonly Values[]) => {
     if (entries.length <= SPELT_OUT_MAX) return entries.map((entry) => groupNode(group, entry));
-    const usual = groupNode(group, reader.group(group, undefined, 'kubernetes'));
-    return entries.map((entry) => withoutDefaults(group, groupNode(group, entry), usual));
+    const defaults = reader.group(group, undefined, 'kubernetes');
+    const usual = groupNode(group, defaults);
+    return entries.map((entry) => withoutDefaults(group, groupNode(group, entry, defaults), usual));
   };
   return {
     ...groupNode(kubernetesGroup, { ...value, nodeGroups: [], objects: [] }),
