@@ -154,7 +154,7 @@ test('flow schemas that name users or groups of a log match them, hashed as they
   assert.is(schemaOf(['alice'], [])?.matchesUser(ofScenario), true);
 });
 
-test('a call is of the user that it impersonates, and verified as that of the one who made it', () => {
+test('a call is of the user that it impersonates, and is verified as its maker is', () => {
   const user = { username: 'system:serviceaccount:kube-system:portal', groups: ['system:masters'] };
   const impersonatedUser = { username: 'system:bob', groups: ['system:authenticated'] };
   const [load] = trace(lines([{ ...events[0], user, impersonatedUser }])).loads;
