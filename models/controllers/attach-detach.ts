@@ -14,6 +14,7 @@
  */
 import type { ApiClient, EventRecorder, Informer } from '../client-go/index.ts';
 import {
+  attachmentName,
   claimPaths,
   isBeingDeleted,
   isShared,
@@ -306,11 +307,6 @@ function drop(entries: Entries, first: string, second: string): void {
 
 function hasClaims(pod: Pod): boolean {
   return pod.spec.volumes.some((volume) => volume.kind === 'persistentVolumeClaim');
-}
-
-/** 'csi-' and a hash of driver, volume and node in the real one. */
-export function attachmentName(o: { readonly volume: string; readonly nodeName: string }): string {
-  return `csi-${o.volume}-${o.nodeName}`;
 }
 
 export function attachmentOf(

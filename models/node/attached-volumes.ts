@@ -14,6 +14,7 @@ import type { ModelContext } from '../../src/resource/index.ts';
 import {
   type ApiCall,
   type ApiResult,
+  attachmentName,
   claimPaths,
   type Node,
   type PersistentVolume,
@@ -179,8 +180,7 @@ export class AttachedVolumes {
 function readOf({ read, claim, volume }: Wanted, nodeName: string): ApiCall {
   if (read === READ_CLAIM) return { verb: 'get', resource: 'persistentvolumeclaims', path: claim };
   if (read === READ_NODE) return { verb: 'get', resource: 'nodes', path: nodeName };
-  // As the attach/detach controller names it.
-  return { verb: 'get', resource: 'volumeattachments', path: `csi-${volume}-${nodeName}` };
+  return { verb: 'get', resource: 'volumeattachments', path: attachmentName({ volume, nodeName }) };
 }
 
 /** Of pods that have not been torn down (volume_manager.go `GetVolumesInUse`). */

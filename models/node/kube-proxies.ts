@@ -205,6 +205,8 @@ export class KubeProxies {
 
   /** The proxy of a node ends; the kernel keeps its rules. */
   kill(member: number): void {
+    // None of its group has begun.
+    if (this.#strata.length === 0) return;
     if (!this.#lone.isAway(member)) this.#strata[this.#stratumOf(member)].nodes--;
     this.#lone.kill(member);
   }

@@ -20,3 +20,8 @@ export function claimPaths({ meta, spec }: Pod): string[] {
   }
   return paths;
 }
+
+/** Of a VolumeAttachment: 'csi-' and a hash of driver, volume and node in the real one. */
+export function attachmentName(o: { readonly volume: string; readonly nodeName: string }): string {
+  return `csi-${o.volume}-${o.nodeName}`;
+}

@@ -34,9 +34,9 @@ export class Reader {
   /** Inside a distribution values keep fractions of a ns; elsewhere times are whole. */
   #exact = false;
   readonly #unreadable = new Set<Node>();
-  /** Defaults are parsed once, not for each of thousands of entries. */
   /** Values of fields that are left out: an imported cluster leaves out a million. */
   readonly #absent = new Map<Field, unknown>();
+  /** Defaults are parsed once, not for each of thousands of entries. */
   readonly #defaults = new Map<Field, Node>();
 
   constructor(options: ReadOptions) {

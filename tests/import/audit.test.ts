@@ -1,5 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { featuresOf } from '../../models/apiserver/features.ts';
 import { flowSchemas } from '../../models/apiserver/flow-control/bootstrap.ts';
 import { readTrace, type Trace, withHashedSubjects } from '../../src/import/index.ts';
 
@@ -145,7 +146,7 @@ test('flow schemas that name users or groups of a log match them, hashed as they
       verbs: [],
       resources: [],
     });
-    return flowSchemas([schema]).find(({ name }) => name === 'own');
+    return flowSchemas([schema], featuresOf('1.35')).find(({ name }) => name === 'own');
   };
   assert.is(schemaOf([user.username], [])?.matchesUser(load.user), true);
   assert.is(schemaOf([], ['builders'])?.matchesUser(load.user), true);

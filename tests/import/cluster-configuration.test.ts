@@ -14,7 +14,7 @@ const etcdPod = (metadata: object, more: object = {}) => ({
 });
 const etcdOf = (...items: object[]) => parse(importText(list(items)).yaml ?? '').etcd;
 
-test('a kubelet whose events have no limit runs pods', () => {
+test('a kubelet whose eventRecordQPS is 0 runs pods', () => {
   const pod = { kind: 'Pod', metadata: { name: 'p' }, spec: { containers: [container] } };
   const kubelet = { kind: 'KubeletConfiguration', eventRecordQPS: 0 };
   const { yaml } = importText(list([node('n'), pod, kubelet]));

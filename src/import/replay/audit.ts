@@ -251,7 +251,7 @@ export function withHashedSubjects(schema: FlowSchemaScenario): FlowSchemaScenar
   };
 }
 
-function hashedUser(name: string): string {
+export function hashedUser(name: string): string {
   const account = /^system:serviceaccount:([^:]+):(.*)$/.exec(name);
   if (account !== null) {
     const [, namespace, own] = account;

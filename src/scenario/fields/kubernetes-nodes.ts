@@ -15,7 +15,7 @@ const kubeletFields = {
     min: '1',
   }),
   eventRecordQPS: field.number({
-    description: 'Events a second; 0: no limit.',
+    description: 'Events a second. 0 is documented as no limit, but client-go makes 5 of it.',
     defaultNote: '50; 5 before 1.27',
     min: '0',
   }),
@@ -43,8 +43,7 @@ const kubeletFields = {
   }),
   syncFrequency: field.duration({
     description:
-      'How often every pod is looked at. Known, without effect here: nothing changes behind the' +
-      " kubelet's back, and a look takes its node about a millisecond.",
+      'How often every pod is looked at: its claims and their volumes are read again each time.',
     default: '1m',
     min: '1s',
   }),

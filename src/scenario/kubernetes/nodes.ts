@@ -66,7 +66,8 @@ function kubeletOf(value: NodeGroupValue['kubelet'], minor: number): KubeletScen
   return {
     qps: value.kubeAPIQPS ?? qps,
     burst: value.kubeAPIBurst ?? burst,
-    eventQps: (value.eventRecordQPS ?? qps) || Number.POSITIVE_INFINITY,
+    // The kubelet passes 0 on, and client-go takes it for its own default (rest/config.go).
+    eventQps: (value.eventRecordQPS ?? qps) || 5,
     eventBurst: value.eventBurst ?? burst,
     maxPods: value.maxPods,
     leaseDurationNs: value.nodeLeaseDurationSeconds * S,

@@ -1,10 +1,10 @@
 /** Namespaces, budgets, quotas, autoscaling, pod garbage, node addresses, volumes, end to end. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { attachmentName } from '../../../models/controllers/attach-detach.ts';
 import { calculateReplicas } from '../../../models/controllers/hpa.ts';
 import { rangeName, rangeNumber } from '../../../models/controllers/node-ipam.ts';
 import {
+  attachmentName,
   type Deployment,
   type EndpointSlice,
   type HorizontalPodAutoscaler,

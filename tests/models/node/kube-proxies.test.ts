@@ -285,4 +285,15 @@ test('Proxies of a group that began without nodes write what changes.', () => {
   assert.equal(syncsOfJoining(0, 160 * S), 2 + 2);
 });
 
+test('To kill the proxy of a node before any of its group has begun does nothing.', () => {
+  const joins = { joining: 1, joinAtNs: 10 * S, joinRatePerSecond: 100 };
+  const group = nodeGroup({ name: 'late', count: 0, ...joins, kubeProxy: kubeProxy(IPTABLES) });
+  const { cluster, nodes } = nodeBed({ horizonNs: 60 * S, groups: [group] });
+  cluster.at(S, () => nodes.killProxy('late-0'));
+  cluster.run(60 * S);
+  const { tallies } = cluster.metrics.finish(60 * S);
+  const syncs = tallies.find(({ name }) => name === 'kubeproxy_sync_proxy_rules_duration_seconds');
+  assert.equal(syncs?.perSegment[0].total, 1);
+});
+
 test.run();
