@@ -100,12 +100,8 @@ export class LeaderElector {
   release(done: () => void): void {
     const { client, election } = this.#options;
     const observed = this.#observed;
-    if (!this.isLeader || !election.releaseOnExit || observed === null) {
-      done();
-      return;
-    }
-    const released: Lease = { ...this.#next(observed), holder: '', durationNs: 1e9 };
-    client.call(this.#put(released, observed), () => done());
+    if (!this.isLeader || !election.releaseOnExit || observed === null) done();
+    else client.call(this.#released(observed), () => done());
   }
 
   *#run(): Process {
@@ -116,6 +112,7 @@ export class LeaderElector {
     // leaderelection.go renew: the first renewal follows the acquisition without a pause.
     if (hasBeenLeading) yield this.#sleepNs(election.retryPeriodNs);
     while (yield* this.#renew()) yield this.#sleepNs(election.retryPeriodNs);
+    if (election.releaseOnExit) yield* this.#giveBack();
     this.#setLeader(false);
     this.#lost.add(1);
     this.#options.onStoppedLeading?.();
@@ -128,6 +125,14 @@ export class LeaderElector {
       const factor = 1 + JITTER_FACTOR * this.#library.draw(this.#seed, this.#draws++);
       yield this.#sleepNs(retryPeriodNs * factor);
     }
+  }
+
+  /** `release`, also of a lock that could not be renewed; until then its holder works on. */
+  *#giveBack(): Process {
+    const found = yield* this.#ask({ verb: 'get', resource: 'leases', path: this.path }, Infinity);
+    if (found === null || !isSuccess(found)) return;
+    const lease = found.object as Lease; // A GET of leases gives one.
+    if (lease.holder === this.identity) yield* this.#ask(this.#released(lease), Infinity);
   }
 
   /** Tries until the deadline; true where it was renewed. */
@@ -197,6 +202,10 @@ export class LeaderElector {
   #put(object: Lease, before: Lease): ApiCall {
     const { resourceVersion } = before;
     return { verb: 'update', resource: 'leases', path: this.path, object, resourceVersion };
+  }
+
+  #released(before: Lease): ApiCall {
+    return this.#put({ ...this.#next(before), holder: '', durationNs: 1e9 }, before);
   }
 
   #next(before: Lease | null): Lease {

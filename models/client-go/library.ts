@@ -70,6 +70,8 @@ export interface LibraryOptions {
 
 /** client-go features/known_features.go: WatchListClient is on by default since 1.35. */
 const WATCH_LIST_SINCE = 35;
+/** Before, kube-controller-manager turned it on for itself in these (app/options/options.go). */
+const WATCH_LIST_OF_CONTROLLERS: readonly number[] = [32, 34];
 /** apimachinery wait/backoff.go `DelayWithReset`, in place of `NewExponentialBackoffManager`. */
 const RESETS_BACKOFF_SINCE = 36;
 /** tools/record/events_cache.go `getSpamKey` has the type of the event (kubernetes#124747). */
@@ -81,10 +83,9 @@ export class ClientLibrary {
   readonly observer: ClusterObserver;
   readonly uids: Uids;
   readonly transport: Transport;
-  readonly usesWatchList: boolean;
   /** A reflector's back-off begins anew every 2 min, not only after 2 min without a failure. */
   readonly resetsBackoff: boolean;
-  readonly #budgetsByType: boolean;
+  readonly #minor: number;
   readonly tokens: TokenHolders;
   /** Those that `process` made, by name: for faults. */
   readonly processes = new Map<string, ComponentProcess>();
@@ -109,9 +110,8 @@ export class ClientLibrary {
     this.uids = o.uids ?? new Uids();
     const nothing = () => ({ items: [], resourceVersion: 0 });
     this.#preloaded = new PreloadIndex(o.preloaded ?? nothing);
-    this.usesWatchList = minorVersion(o.version) >= WATCH_LIST_SINCE;
-    this.resetsBackoff = minorVersion(o.version) >= RESETS_BACKOFF_SINCE;
-    this.#budgetsByType = minorVersion(o.version) >= BUDGETS_BY_TYPE_SINCE;
+    this.#minor = minorVersion(o.version);
+    this.resetsBackoff = this.#minor >= RESETS_BACKOFF_SINCE;
     this.#draws = ctx.sim.stream('client-go/reflectors').u32();
     this.reflectorType = ctx.sim.eventType('client-go/reflector', (index, life) => {
       this.#reflectors[index]?.wake(life);
@@ -133,6 +133,12 @@ export class ClientLibrary {
     });
     const draw = (seed: number, counter: number) => this.draw(seed, counter);
     this.tokens = new TokenHolders(ctx, o.credentials ?? null, this.transport.ports, draw);
+  }
+
+  /** Whether the informers of this program ask for their lists as streams. */
+  usesWatchList({ agent }: User): boolean {
+    if (this.#minor >= WATCH_LIST_SINCE) return true;
+    return agent === 'kube-controller-manager' && WATCH_LIST_OF_CONTROLLERS.includes(this.#minor);
   }
 
   /** Of all that stand for a lease of kube-system. */
@@ -252,7 +258,7 @@ export class ClientLibrary {
       sleep: (delayNs, life) => {
         this.ctx.sim.schedule(delayNs, this.#recorderType, index, life);
       },
-      budgetsByType: this.#budgetsByType,
+      budgetsByType: this.#minor >= BUDGETS_BY_TYPE_SINCE,
     });
     this.#recorders.push(recorder);
     return recorder;

@@ -203,7 +203,7 @@ export class ListWatcher implements Reflector, WatchHandler {
   #list(): void {
     this.lists++;
     this.#items = new Map();
-    if (this.#library.usesWatchList) this.#stream();
+    if (this.#library.usesWatchList(this.#parts.client.user)) this.#stream();
     else this.#page(0, 0);
   }
 

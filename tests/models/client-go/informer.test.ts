@@ -239,6 +239,20 @@ test('a streamed list brings what a list does, and goes on as a watch', () => {
   );
 });
 
+test('kube-controller-manager alone streams its lists in 1.32 and 1.34', () => {
+  const streaming = (agent: string) =>
+    ['1.31', '1.32', '1.33', '1.34', '1.35'].filter((version) =>
+      fakeCluster({ version }).library.usesWatchList({
+        name: 'a',
+        groups: [],
+        agent,
+        authentication: 'x509',
+      }),
+    );
+  assert.deepEqual(streaming('kube-controller-manager'), ['1.32', '1.34', '1.35']);
+  assert.deepEqual(streaming('kube-scheduler'), ['1.35']);
+});
+
 test('watches end at the server after 5 to 10 minutes, and are opened again at once', () => {
   const c = fakeCluster();
   const { factory } = informed(c);

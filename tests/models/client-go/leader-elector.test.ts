@@ -135,6 +135,19 @@ test('calls of 5 s that hang are given up, and two fit into a deadline', () => {
   assert.ok(hanging >= 2 && hanging <= 4, `${hanging}`);
 });
 
+test('one that releases its lock tries that after the deadline too, and leads so long', () => {
+  const run = (hangsUntilS: number) => {
+    const c = fakeCluster({ hosts: HOSTS });
+    const { log } = candidates(c, 1, { ...ELECTION, releaseOnExit: true });
+    c.endpoint.intercept = () =>
+      c.sim.nowNs > 59 * S && c.sim.nowNs < hangsUntilS * S ? 'never' : null;
+    c.run(hangsUntilS * S + 1.5 * S);
+    return [log[1], lease(c).holder];
+  };
+  assert.deepEqual(run(75), ['75.0 kcm/0 stops', 'kcm/0_0']);
+  assert.deepEqual(run(69), ['70.0 kcm/0 stops', '']);
+});
+
 test('clocks that are apart by hours change nothing, for nobody compares them', () => {
   const c = fakeCluster({
     hosts: HOSTS,
