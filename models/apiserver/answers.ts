@@ -178,11 +178,11 @@ export class Answers {
     const { kind, members } = request;
     const totalNs = this.#sim.nowNs - request.arrivalNs;
     kind.count(request.code, members);
-    if (kind.duration !== null && kind.sliDuration !== null) {
+    // endpoints/metrics/metrics.go: `RecordDroppedRequest` only counts, `MonitorRequest` times.
+    if (kind.duration !== null && kind.sliDuration !== null && !request.isDropped) {
       const sliNs = Math.max(0, totalNs - request.webhookNs - request.apfNs);
       kind.duration.recordMany(totalNs, members);
-      // endpoints/metrics/metrics.go: `RecordDroppedRequest` only counts, `MonitorRequest` times.
-      if (!request.isDropped) kind.sliDuration.recordMany(sliNs, members);
+      kind.sliDuration.recordMany(sliNs, members);
     }
     if (kind.sizes !== null && request.code === 200) kind.sizes.record(request.responseBytes);
     if (kind.longRunning) return;

@@ -204,15 +204,17 @@ test('Waiting is in the duration of a request, and not in its SLI.', () => {
   assert.equal(maxOf(t, 'apiserver_request_sli_duration_seconds', labels), 2 * S);
 });
 
-test('A request that is refused for want of a seat is no sample of the SLI.', () => {
+test('A request that is refused for want of a seat is no sample of a duration.', () => {
   const t = withLease(new TestServers());
   t.storages[0].delayNs = 20 * S;
   // 56 get a seat, 44 are refused after 7.5 s.
   crowd(t, 100, { ...PUT, timeoutNs: 30 * S });
   t.until(50 * S);
   const labels = { verb: 'PATCH', resource: 'leases' };
-  const { total, min } = tally(t, 'apiserver_request_sli_duration_seconds', labels).perSegment[0];
-  assert.deepEqual([total, min], [56, 20 * S]);
+  for (const name of ['duration', 'sli_duration']) {
+    const { total, min } = tally(t, `apiserver_request_${name}_seconds`, labels).perSegment[0];
+    assert.deepEqual([total, min], [56, 20 * S], name);
+  }
 });
 
 test('system:masters and probes are exempt.', () => {
