@@ -5,6 +5,7 @@ export { InitialState, type Settle } from './initial.ts';
 export { Load, type LoadWorld } from './loads.ts';
 export { copyName, copyNamespace, copyPath, objectsOf } from './objects.ts';
 export { loadHost, PodWatcher } from './pod-watcher.ts';
+export { startReadyzPoller } from './readyz-poller.ts';
 export {
   type MessageReport,
   type PodCounts,

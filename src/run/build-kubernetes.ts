@@ -37,6 +37,7 @@ import {
   loadHost,
   PodWatcher,
   type Settle,
+  startReadyzPoller,
   Timeline,
 } from '../../models/workload/index.ts';
 import type { ModelContext } from '../resource/index.ts';
@@ -463,6 +464,7 @@ class Base {
     this.eventsEtcd?.start();
     for (const pod of this.#etcdPods) pod.start();
     this.servers.start();
+    startReadyzPoller(this.library, this.frontDoor, this.#thresholds);
   }
 }
 

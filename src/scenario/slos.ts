@@ -8,9 +8,8 @@
  * day of the cluster; here it is that of the measured time, as in the measurement by which the load
  * test of clusterloader2 passes or fails (`useSimpleLatencyQuery`).
  *
- * Availability is of calls whose answer is not the server's failure (5xx). Calls without an answer
- * are not among them, so a server that is down does not lower it. Only its 99.5 % are those of
- * clusterloader2, which asks /readyz every 5 s (api_availability_measurement.go).
+ * Availability is none of the official service levels. It is that of the same load test: the share
+ * of polls of /readyz that are answered with 200 (models/workload/readyz-poller.ts).
  */
 import type { Checker } from './checker.ts';
 import type { BaseValue } from './fields/scenario.ts';
@@ -45,7 +44,7 @@ const sigScalability: readonly Omit<ThresholdScenario, 'window'>[] = [
   // Stateless pods that could be scheduled when they were created, pulls and init containers apart;
   // from their creationTimestamp on, whose whole seconds add half a one on average.
   { metric: 'wavetank_schedulable_pod_startup_duration_seconds', expect: 'p99 <= 5s' },
-  { metric: 'apiserver_request_total', expect: 'availability >= 99.5%' },
+  { metric: 'wavetank_readyz_polls_total', expect: 'availability >= 99.5%' },
 ];
 
 export function sloThresholds(

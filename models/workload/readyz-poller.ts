@@ -1,0 +1,49 @@
+/**
+ * Availability of the API as clusterloader2 measures it for a whole cluster (perf-tests
+ * clusterloader2/pkg/measurement/common/api_availability_measurement.go
+ * `updateClusterAvailabilityMetrics`): GET /readyz through the front door, of which only 200 is
+ * good. A poll has no timeout, and the pause begins when it has ended.
+ *
+ * It is load too, so it is there only where a threshold names its metric.
+ *
+ * *Left out:* the polls of each host, which are reported and not judged.
+ */
+import { NS_PER_S } from '../../src/core/index.ts';
+import { parseSelector } from '../../src/metrics/index.ts';
+import type { ThresholdScenario } from '../../src/scenario/types.ts';
+import type { ClientLibrary } from '../client-go/index.ts';
+import { type ApiCall, clusterAdmin } from '../objects/index.ts';
+import { loadHost } from './pod-watcher.ts';
+
+const POLLS = 'wavetank_readyz_polls_total';
+/** clusterloader2/testing/load/modules/measurements.yaml `pollFrequency`. */
+const PAUSE_NS = 5 * NS_PER_S;
+const READYZ: ApiCall = { verb: 'get', resource: 'namespaces', subresource: 'healthz' };
+
+export function startReadyzPoller(
+  library: ClientLibrary,
+  servers: readonly string[],
+  thresholds: readonly ThresholdScenario[],
+): void {
+  if (!thresholds.some(({ metric }) => parseSelector(metric).name === POLLS)) return;
+  const { sim, metrics } = library.ctx;
+  const client = library.client({
+    name: 'readyz-poller',
+    user: clusterAdmin('clusterloader'),
+    networkHost: loadHost,
+    qps: Infinity,
+    burst: 1,
+    timeoutNs: Infinity,
+    servers,
+  });
+  const help = 'Polls of /readyz from outside of the cluster; ok are those answered with 200.';
+  const ok = metrics.counter(POLLS, { outcome: 'ok' }, { help });
+  const failed = metrics.counter(POLLS, { outcome: 'failed' }, { help });
+  const pollType = sim.eventType('readyz-poller/poll', () =>
+    client.call(READYZ, ({ code }) => {
+      (code === 200 ? ok : failed).add();
+      sim.schedule(PAUSE_NS, pollType);
+    }),
+  );
+  sim.schedule(PAUSE_NS, pollType);
+}
