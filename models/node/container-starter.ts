@@ -11,7 +11,7 @@ import type { ModelContext } from '../../src/resource/index.ts';
 import { minorVersion } from '../objects/index.ts';
 import { Backoff } from './backoff.ts';
 import type { PullOutcome } from './image-puller.ts';
-import { type ContainerRun, holdsUpNext, type PodWorker } from './pod-worker.ts';
+import { type ContainerRun, holdsUpNext, isFinalInit, type PodWorker } from './pod-worker.ts';
 import type { PodWorkers } from './pod-workers.ts';
 
 const SANDBOX = 0;
@@ -143,6 +143,7 @@ export class ContainerStarter {
     } else if (needsPull) {
       links.record(worker, 'Pulling', run.container.name);
       if (Number.isNaN(worker.pullSinceNs)) worker.pullSinceNs = this.#sim.nowNs;
+      if (Number.isNaN(worker.pullingSinceNs)) worker.pullingSinceNs = this.#sim.nowNs;
       worker.step = this.#pods.nextSerial();
       links.images.pull(worker.member, image, worker.slot, worker.step);
     } else {
@@ -185,11 +186,34 @@ export class ContainerStarter {
   #createNext(worker: PodWorker): void {
     const runs = this.#pods.runsOf(worker);
     this.#pods.links.record(worker, 'Pulled', runs[worker.starting].container.name);
+    if (!Number.isNaN(worker.pullingSinceNs)) this.#hasImage(worker, runs);
     if (worker.starting === runs.length - 1) {
       const { observer } = this.#pods.links;
       observer.podStage(worker.pod.meta.uid, 'imagesPulled', this.#sim.nowNs);
     }
     this.#run(worker, CREATED, this.#create);
+  }
+
+  /**
+   * A pull counts from its first try until the image is there, whoever has got it; the tries for
+   * another container go on (pod_startup_latency_tracker.go `RecordImageFinishedPulling`).
+   */
+  #hasImage(worker: PodWorker, runs: readonly ContainerRun[]): void {
+    const { nowNs } = this.#sim;
+    this.#pods.links.observer.podExcused(worker.pod.meta.uid, nowNs - worker.pullingSinceNs);
+    const goesOn = runs.some(
+      ({ state, pullBackoff }, i) =>
+        i !== worker.starting && state === 'waiting' && pullBackoff !== null,
+    );
+    worker.pullingSinceNs = goesOn ? nowNs : Number.NaN;
+  }
+
+  /** An init container is followed by the next container, or by itself where it has failed. */
+  #excuseInit(worker: PodWorker, runs: readonly ContainerRun[], index: number): void {
+    const before = runs[index].state === 'exited' ? index : index - 1;
+    if (before < 0 || !isFinalInit(runs[before])) return;
+    const ranNs = runs[before].exitedNs - runs[before].startNs;
+    if (ranNs > 0) this.#pods.links.observer.podExcused(worker.pod.meta.uid, ranNs);
   }
 
   #run(worker: PodWorker, kind: number, sampler: Sampler): void {
@@ -274,6 +298,7 @@ export class ContainerStarter {
     const index = worker.starting;
     const run = runs[index];
     worker.starting = -1;
+    this.#excuseInit(worker, runs, index);
     if (run.state === 'exited') run.restarts++;
     this.#pods.running(worker, run);
     if (index === runs.length - 1 && Number.isNaN(worker.startedNs)) {

@@ -82,6 +82,8 @@ export class PodWorker {
   /** Time spent in pulls, of one pod's start-up. */
   pullSinceNs: number;
   pulledUntilNs: number;
+  /** Since when it waits for an image, failed pulls and their back-offs included; else NaN. */
+  pullingSinceNs: number;
   startedNs: number;
   /** Restarts of its containers that `runs` do not count: those before this kubelet's time. */
   restartsBefore: number;
@@ -126,6 +128,7 @@ export class PodWorker {
     this.beganNs = NOT_YET;
     this.pullSinceNs = NOT_YET;
     this.pulledUntilNs = NOT_YET;
+    this.pullingSinceNs = NOT_YET;
     this.startedNs = NOT_YET;
     this.operationNs = NOT_YET;
     this.dirtySinceNs = NOT_YET;

@@ -41,6 +41,8 @@ export interface ClusterObserver {
   created(object: KubeObject, atNs: number): void;
   /** The first stamp of a stage counts, but for 'popped', whose last one does. */
   podStage(uid: number, stage: PodStage, atNs: number): void;
+  /** So long a pull of the pod has taken, or a run of an init container: not its start-up's. */
+  podExcused(uid: number, durationNs: number): void;
   /** A message of a call or a watch about one object, for the sequence diagram. */
   message(from: string, to: string, text: string, atNs: number, aboutUid: number): void;
   /** True where somebody wants messages about this object: ask before building text. */
@@ -89,6 +91,7 @@ export const silentWitness: ClusterWitness = {
 export const silentObserver: ClusterObserver = {
   created: () => {},
   podStage: () => {},
+  podExcused: () => {},
   message: () => {},
   wantsMessages: () => false,
   schedulingAttempt: () => {},

@@ -107,6 +107,8 @@ interface Row {
   isSchedulable: boolean;
   /** A watcher has seen its containers started. */
   hasRun: boolean;
+  /** Time of its pulls and init containers so far. */
+  excusedNs: number;
   attempts: number;
   nodeName: string;
   /** The API has said which node; until then it is that of the last attempt. */
@@ -254,6 +256,7 @@ export class Timeline implements ClusterObserver {
       stateless,
       isSchedulable: true,
       hasRun: false,
+      excusedNs: 0,
       attempts: 0,
       nodeName: pod.nodeName,
       isBound: pod.nodeName !== '',
@@ -295,6 +298,11 @@ export class Timeline implements ClusterObserver {
     if (stage === 'observed') this.#finish(row);
   }
 
+  podExcused(uid: number, durationNs: number): void {
+    const row = this.#rowOf(uid);
+    if (row !== undefined) row.excusedNs += durationNs;
+  }
+
   /** A watcher sees that its containers have been started, ready or not. */
   podRunning({ meta, spec }: Pod): void {
     const at = this.#rows.get(meta.uid);
@@ -302,15 +310,13 @@ export class Timeline implements ClusterObserver {
     if (at === undefined || row?.hasRun !== false) return;
     row.hasRun = true;
     if (hasState(spec)) return;
-    const timeNs = (stage: PodStage) => this.#times[at * STAGES + stageIndex[stage]];
-    const tookNs = this.#ctx.sim.nowNs - creationTimestampNs(timeNs('created'));
+    const createdNs = this.#times[at * STAGES + stageIndex.created];
+    const tookNs = this.#ctx.sim.nowNs - creationTimestampNs(createdNs);
     // How long a pod of the start has been waiting nobody knows.
     if (Number.isNaN(tookNs)) return;
     // pod_startup_latency.go `processEvent`, `isPodStateless`.
     this.#sli.record(tookNs);
-    // Pulls and init containers lie between these two.
-    const judgedNs = tookNs - (timeNs('imagesPulled') - timeNs('sandboxReady'));
-    if (row.isSchedulable && !Number.isNaN(judgedNs)) this.#schedulable.record(judgedNs);
+    if (row.isSchedulable) this.#schedulable.record(Math.max(0, tookNs - row.excusedNs));
   }
 
   /** A watcher has seen it get its node, by whichever scheduler. */

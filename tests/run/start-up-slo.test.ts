@@ -21,9 +21,9 @@ function judged(create: Value, more: Value = {}) {
 const slowTemplates: Readonly<Record<string, Value>> = {
   'the pull of an image': { imagePresent: false, image: { name: 'big:1', size: '1GB' } },
   'a readiness probe': { readyAfter: '20s', readinessProbe: '5s' },
-  'init containers': {
-    spec: { initContainers: [...'abcd'].map((name) => ({ name })), containers: [{ name: 'app' }] },
-  },
+};
+const fourInits = {
+  spec: { initContainers: [...'abcd'].map((name) => ({ name })), containers: [{ name: 'app' }] },
 };
 for (const [title, template] of Object.entries(slowTemplates)) {
   test(`The time of ${title} does not count.`, () => {
@@ -41,7 +41,12 @@ test('clusterloader2 reads a pod as started when it is Running, and as stateless
   };
   assert.deepEqual(read(slowTemplates['a readiness probe']), { total: 2, isWithin: true });
   // It takes nothing off.
-  assert.deepEqual(read(slowTemplates['init containers']), { total: 2, isWithin: false });
+  assert.deepEqual(read(fourInits), { total: 2, isWithin: false });
+});
+
+// About a second each, until the kubelet has seen it end and has started the next.
+test('The time between init containers counts.', () => {
+  assert.deepEqual(judged({ template: fourInits }), { started: 2, count: 2, isWithin: false });
 });
 
 test('A slow runtime counts.', () => {

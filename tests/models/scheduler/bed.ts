@@ -128,6 +128,8 @@ export class Bed implements ClusterObserver {
     this.stages.set(`${uid}/${stage}`, atNs);
   }
 
+  podExcused(): void {}
+
   message(): void {}
 
   wantsMessages(): boolean {

@@ -1,0 +1,69 @@
+/** To the millisecond, what is taken off the start-up of a pod. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { meanOf, mergeHistograms } from '../../src/metrics/index.ts';
+import { clusterOf, simulate, type Value } from './kubernetes-support.ts';
+
+const test = suite('run: what start-up leaves out');
+
+const named = (names: string) => [...names].map((name) => ({ name }));
+const withInits = (names: string) => ({
+  spec: { initContainers: named(names), containers: named('z') },
+});
+const TWO_PULLS = {
+  imagePresent: false,
+  spec: { containers: [...'ab'].map((name) => ({ name, image: `${name}:1` })) },
+};
+
+/** Metrics of the start of one pod, in ms; null for one that it is not in. */
+function started(create: Value, more: Value = {}, faults: readonly Value[] = []) {
+  const load = [{ name: 'web', start: '2s', create: { replicas: 1, ...create } }];
+  const scenario = clusterOf({ load, ...more }, { horizon: '80s', faults });
+  const { tallies } = simulate(scenario).result.metrics;
+  const ms = (metric: string) => {
+    const ofName = tallies.filter(({ name }) => name === metric);
+    const all = mergeHistograms(ofName.flatMap(({ perSegment }) => perSegment));
+    return all.total === 0 ? null : (all.total * meanOf(all)) / 1e6;
+  };
+  const less = (whole: string, part: string) => {
+    const partMs = ms(part);
+    return partMs === null ? null : Math.round(Number(ms(whole)) - partMs);
+  };
+  return {
+    pullsMs: Math.round(ms('kubelet_image_pull_duration_seconds') ?? 0),
+    sloMs: ms('wavetank_schedulable_pod_startup_duration_seconds'),
+    offSloMs: less(
+      'wavetank_pod_startup_sli_duration_seconds',
+      'wavetank_schedulable_pod_startup_duration_seconds',
+    ),
+  };
+}
+
+test('The service level takes nothing off for containers whose images are there.', () => {
+  for (const names of ['a', 'abc']) {
+    assert.equal(started({ template: { spec: { containers: named(names) } } }).offSloMs, 0, names);
+  }
+});
+
+// Each runs for 1 s.
+test('It takes off the time that init containers run, and not that between them.', () => {
+  assert.equal(started({ template: withInits('a') }).offSloMs, 1000);
+  assert.equal(started({ template: withInits('abc') }).offSloMs, 3000);
+});
+
+test('It takes off two pulls, and not the start of the container between them.', () => {
+  const { pullsMs, offSloMs } = started({ template: TWO_PULLS });
+  assert.ok(pullsMs > 0);
+  assert.equal(offSloMs, pullsMs);
+});
+
+// The first try is between 2 and 4 s, and the registry is away until 20 s.
+test('A pull that fails is taken off with its back-offs.', () => {
+  const faults = [{ at: '1s', for: '19s', registry: 'down' }];
+  for (const template of [{ imagePresent: false }, TWO_PULLS]) {
+    const { offSloMs, sloMs } = started({ template }, {}, faults);
+    assert.ok(Number(offSloMs) > 16_000 && Number(sloMs) < 3000, `${offSloMs} and ${sloMs} ms`);
+  }
+});
+
+test.run();
