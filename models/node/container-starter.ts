@@ -200,7 +200,9 @@ export class ContainerStarter {
    */
   #hasImage(worker: PodWorker, runs: readonly ContainerRun[]): void {
     const { nowNs } = this.#sim;
-    this.#pods.links.observer.podExcused(worker.pod.meta.uid, nowNs - worker.pullingSinceNs);
+    const tookNs = nowNs - worker.pullingSinceNs;
+    worker.pullsNs += tookNs;
+    this.#pods.links.observer.podExcused(worker.pod.meta.uid, tookNs);
     const goesOn = runs.some(
       ({ state, pullBackoff }, i) =>
         i !== worker.starting && state === 'waiting' && pullBackoff !== null,

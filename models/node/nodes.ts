@@ -47,7 +47,7 @@ export class Nodes {
   constructor(ctx: ModelContext, groups: readonly NodeGroupScenario[], options: NodesOptions) {
     this.#ctx = ctx;
     this.#witness = options.witness ?? silentWitness;
-    const metrics = new PodMetrics(ctx, this.#witness);
+    const metrics = new PodMetrics(ctx, this.#witness, options.version);
     this.#registryBytesPerSecond = Math.min(
       Infinity,
       ...groups.map(({ runtime }) => runtime.registryBytesPerSecond),

@@ -1,8 +1,13 @@
 /** Metrics of pods as kubelets measure them (pkg/kubelet/metrics, pkg/kubelet/util). */
 import type { Counter, Level, Tally } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
-import { type ClusterWitness, creationTimestampNs } from '../objects/index.ts';
-import type { PodWorker } from './pod-worker.ts';
+import {
+  type ClusterWitness,
+  creationTimestampNs,
+  hasState,
+  minorVersion,
+} from '../objects/index.ts';
+import { isFinalInit, type PodWorker } from './pod-worker.ts';
 
 /** metrics.go podStartupDurationBuckets. */
 const START = [
@@ -16,6 +21,7 @@ const RUNTIME: readonly number[] = [
   0.005, 0.0125, 0.03125, 0.078125, 0.1953125, 0.48828125, 1.220703125, 3.0517578125, 7.62939453125,
   19.073486328125, 47.6837158203125, 119.20928955078125, 298.0232238769531, 745.0580596923828,
 ];
+const STATELESS_SLI_SINCE = 36;
 
 export type RuntimeOperation =
   | 'run_podsandbox'
@@ -34,10 +40,12 @@ export class PodMetrics {
   readonly #runningPods: Level;
   readonly #startedPods: Counter;
   readonly #witness: ClusterWitness;
+  readonly #isOfStateless: boolean;
   #running = 0;
 
-  constructor({ sim, metrics }: ModelContext, witness: ClusterWitness) {
+  constructor({ sim, metrics }: ModelContext, witness: ClusterWitness, version: string) {
     this.#sim = sim;
+    this.#isOfStateless = minorVersion(version) >= STATELESS_SLI_SINCE;
     this.#witness = witness;
     const starts = { buckets: START };
     this.#sli = metrics.tally('kubelet_pod_start_sli_duration_seconds', {}, starts);
@@ -111,8 +119,26 @@ export class PodMetrics {
     worker.measured = true;
     // pod_startup_latency_tracker.go counts from the creationTimestamp.
     const totalNs = nowNs - creationTimestampNs(pod.meta.createdNs);
-    const pullNs = Number.isNaN(pulledUntilNs) ? 0 : pulledUntilNs - pullSinceNs;
     this.#total.record(totalNs);
-    this.#sli.record(Math.max(0, totalNs - pullNs));
+    if (!this.#isOfStateless) {
+      const pullNs = Number.isNaN(pulledUntilNs) ? 0 : pulledUntilNs - pullSinceNs;
+      this.#sli.record(Math.max(0, totalNs - pullNs));
+    } else if (!hasState(pod.spec)) {
+      // `isPodUnschedulable` excludes none: the binding that shows a kubelet the pod also sets
+      // PodScheduled (pkg/registry/core/pod/storage `setPodNodeAndMetadata`).
+      this.#sli.record(Math.max(0, totalNs - worker.pullsNs - initNs(worker)));
+    }
   }
+}
+
+/**
+ * The tracker keeps one start, and kuberuntime_manager.go `SyncPod` tells it of the next init
+ * container before the end of the last, which wipes that start (`RecordInitContainerFinished`). So
+ * it has the time of a single one that ran once, and of no others.
+ */
+function initNs({ runs }: PodWorker): number {
+  const inits = runs?.filter(isFinalInit) ?? [];
+  if (inits.length !== 1 || inits[0].restarts > 0) return 0;
+  const ranNs = inits[0].exitedNs - inits[0].startNs;
+  return Number.isNaN(ranNs) ? 0 : ranNs;
 }

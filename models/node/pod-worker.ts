@@ -84,6 +84,8 @@ export class PodWorker {
   pulledUntilNs: number;
   /** Since when it waits for an image, failed pulls and their back-offs included; else NaN. */
   pullingSinceNs: number;
+  /** Those waits together, as far as they have ended. */
+  pullsNs: number;
   startedNs: number;
   /** Restarts of its containers that `runs` do not count: those before this kubelet's time. */
   restartsBefore: number;
@@ -129,6 +131,7 @@ export class PodWorker {
     this.pullSinceNs = NOT_YET;
     this.pulledUntilNs = NOT_YET;
     this.pullingSinceNs = NOT_YET;
+    this.pullsNs = 0;
     this.startedNs = NOT_YET;
     this.operationNs = NOT_YET;
     this.dirtySinceNs = NOT_YET;

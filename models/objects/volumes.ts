@@ -6,6 +6,11 @@ import type { PersistentVolumeClaim } from './workload-types.ts';
 /** Provisioner of a class whose volumes somebody has to bring, as local disks. */
 export const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
 
+/** Not stateless: it mounts more than secrets, ConfigMaps, the downward API and emptyDir. */
+export function hasState({ volumes }: Pod['spec']): boolean {
+  return volumes.some(({ kind }) => kind === 'persistentVolumeClaim' || kind === 'hostPath');
+}
+
 /** Several nodes may use it at once. */
 export function isShared({ spec }: PersistentVolumeClaim): boolean {
   return spec.accessMode === 'ReadWriteMany' || spec.accessMode === 'ReadOnlyMany';

@@ -19,6 +19,7 @@ import {
   type ClusterObserver,
   controllerOf,
   creationTimestampNs,
+  hasState,
   type Job,
   type KubeObject,
   NOMINATED,
@@ -42,9 +43,6 @@ const START_BUCKETS = [
   0.5, 1, 2, 3, 4, 5, 6, 8, 10, 20, 30, 45, 60, 120, 180, 240, 300, 360, 480, 600, 900, 1200, 1800,
   2700, 3600,
 ];
-
-/** All others are secrets, ConfigMaps, the downward API and emptyDir. */
-const STATEFUL_VOLUMES: readonly string[] = ['persistentVolumeClaim', 'hostPath'];
 
 export interface PodReport {
   readonly uid: number;
@@ -464,8 +462,4 @@ function broughtBy(object: KubeObject): number {
     default:
       return 0;
   }
-}
-
-function hasState({ volumes }: Pod['spec']): boolean {
-  return volumes.some(({ kind }) => STATEFUL_VOLUMES.includes(kind));
 }

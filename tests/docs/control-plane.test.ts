@@ -92,6 +92,7 @@ const described: Readonly<Record<string, string>> = {
     'kube-controller-manager: a lease that looks expired is asked for (NodeControllerLeaseCircuitBreaker)',
   LONG_WATCHES_SINCE: 'kubelet: watches of ConfigMaps and Secrets last 30 to 60 min, not 5 to 10',
   AWAITS_BACKOFF_SINCE: 'kubelet: a crash loop is looked at when its back-off ends',
+  STATELESS_SLI_SINCE: 'kubelet: its SLI of start-up is of stateless pods alone',
   KEEPS_READY_SINCE:
     'kubelet: pods with probes stay ready when it restarts (ChangeContainerStatusOnKubeletRestart off)',
 };

@@ -32,6 +32,10 @@ function started(create: Value, more: Value = {}, faults: readonly Value[] = [])
   return {
     pullsMs: Math.round(ms('kubelet_image_pull_duration_seconds') ?? 0),
     sloMs: ms('wavetank_schedulable_pod_startup_duration_seconds'),
+    offKubeletMs: less(
+      'kubelet_pod_start_total_duration_seconds',
+      'kubelet_pod_start_sli_duration_seconds',
+    ),
     offSloMs: less(
       'wavetank_pod_startup_sli_duration_seconds',
       'wavetank_schedulable_pod_startup_duration_seconds',
@@ -64,6 +68,29 @@ test('A pull that fails is taken off with its back-offs.', () => {
     const { offSloMs, sloMs } = started({ template }, {}, faults);
     assert.ok(Number(offSloMs) > 16_000 && Number(sloMs) < 3000, `${offSloMs} and ${sloMs} ms`);
   }
+});
+
+const offKubeletMs = (create: Value, more: Value = {}) =>
+  ['1.35', '1.36'].map((version) => started(create, { ...more, version }).offKubeletMs);
+
+test('From 1.36 the SLI of a kubelet takes off an init container, where it is the only one.', () => {
+  assert.deepEqual(offKubeletMs({ template: withInits('a') }), [0, 1000]);
+  assert.deepEqual(offKubeletMs({ template: withInits('ab') }), [0, 0]);
+});
+
+test('From 1.36 it takes off each pull, and before that all from the first to the last.', () => {
+  const [old, exact] = ['1.35', '1.36'].map((version) =>
+    started({ template: TWO_PULLS }, { version }),
+  );
+  assert.ok(Number(old.offKubeletMs) > old.pullsMs + 100);
+  assert.equal(exact.offKubeletMs, exact.pullsMs);
+});
+
+test('From 1.36 a pod with a claim is not in it; one that had to wait for a node still is.', () => {
+  const set = { kind: 'StatefulSet', claims: [{ name: 'data' }] };
+  const objects = [{ kind: 'StorageClass', name: 'standard' }];
+  assert.deepEqual(offKubeletMs(set, { objects }), [0, null]);
+  assert.deepEqual(offKubeletMs({}, { nodeGroups: [{ joining: 1, joinAt: '10s' }] }), [0, 0]);
 });
 
 test.run();
