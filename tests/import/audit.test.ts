@@ -199,4 +199,20 @@ test('a call that ends in a panic counts, and a session over a WebSocket does no
   assert.is(trace(lines([{ ...events[1], stage: 'Panic' }])).counts.used, 0);
 });
 
+test('a call that was told to come again counts once, and a watch that was refused not at all', () => {
+  const answered = (one: object, code: number, retryAfterSeconds?: number) => ({
+    ...one,
+    responseStatus: { code, details: { retryAfterSeconds } },
+  });
+  const [list, watch, patch] = events;
+  const again = [answered(list, 429), answered(watch, 429, 1), answered(patch, 504, 1)];
+  const { loads, counts } = trace(lines([...events, ...again, answered(watch, 404)]));
+  assert.equal(loads, plain.loads);
+  assert.equal(counts.skipped, [
+    { reason: 'attempts that were told to come again (429), as simulated clients do', count: 3 },
+    { reason: 'watches that were refused', count: 1 },
+  ]);
+  assert.is(trace(lines([answered(patch, 504)])).counts.used, 1);
+});
+
 test.run();

@@ -1,6 +1,6 @@
 /** Calls of an audit log that a replay must not make: nothing stores them, or the cluster does. */
 import type { Verb } from '../../../models/objects/index.ts';
-import { at, type Json, textOf } from '../kubernetes/json.ts';
+import { at, type Json, numberOf, textOf } from '../kubernetes/json.ts';
 
 /** All that these groups serve is answered and forgotten: TokenReview, SubjectAccessReview, ... */
 const REVIEWS = /^(authentication|authorization)\.k8s\.io$/;
@@ -24,9 +24,21 @@ export function whyLeftOut(event: Json, verb: Verb): string {
     return 'dry runs and metrics, which are never stored';
   }
   // Everybody may do everything in a simulated cluster.
-  const code = at(event, 'responseStatus', 'code');
+  const code = numberOf(at(event, 'responseStatus', 'code'), 0);
   if (code === 401 || code === 403) return 'calls that were refused with 401 or 403';
-  return isOwnWork(event, verb) ? 'calls that the simulated components make themselves' : '';
+  if (isOwnWork(event, verb)) return 'calls that the simulated components make themselves';
+  if (isRetried(event))
+    return 'attempts that were told to come again (429), as simulated clients do';
+  return verb === 'watch' && code >= 400 ? 'watches that were refused' : '';
+}
+
+/** Each attempt is an event of its own: client-go rest/with_retry.go `checkWait`. */
+function isRetried(event: Json): boolean {
+  const status = at(event, 'responseStatus');
+  const code = numberOf(at(status, 'code'), 0);
+  return (
+    code === 429 || (code >= 500 && numberOf(at(status, 'details', 'retryAfterSeconds'), 0) > 0)
+  );
 }
 
 /**

@@ -9,8 +9,8 @@ import { at, isMap, type Json, type JsonMap, listOf, textOf } from '../kubernete
 
 /** Fields that hold many records; `items`: the EventList that a webhook is sent. */
 export const LISTS: readonly string[] = ['items', 'events', 'logEvents', 'results', 'records'];
-/** google.rpc.Code: PERMISSION_DENIED, UNAUTHENTICATED. */
-const REFUSED: Readonly<Record<string, number>> = { 7: 403, 16: 401 };
+/** google.rpc.Code: PERMISSION_DENIED, RESOURCE_EXHAUSTED, UNAUTHENTICATED. */
+const REFUSED: Readonly<Record<string, number>> = { 7: 403, 8: 429, 16: 401 };
 
 export function mapIn(text: string): JsonMap | null {
   try {
