@@ -28,7 +28,7 @@ const event = (second: number, verb: string, objectRef: object, requestURI = '/a
 });
 const events = [
   event(10, 'list', { resource: 'pods', namespace: 'shop' }),
-  event(15, 'watch', { resource: 'deployments', apiGroup: 'apps' }),
+  event(15, 'watch', { resource: 'deployments', apiGroup: 'apps' }, '/?resourceVersion=7'),
   event(20, 'patch', { resource: 'pods', namespace: 'shop', name: 'p', subresource: 'status' }),
 ];
 const plain = trace(lines(events));
@@ -213,6 +213,31 @@ test('a call that was told to come again counts once, and a watch that was refus
     { reason: 'watches that were refused', count: 1 },
   ]);
   assert.is(trace(lines([answered(patch, 504)])).counts.used, 1);
+});
+
+test('a watch that begins with all objects is a list as well', () => {
+  const read = (query: string) =>
+    trace(lines([event(10, 'watch', { resource: 'pods' }, `/api/v1/pods?watch=true&${query}`)]));
+  const listsOf = (query: string) =>
+    requestsOf(read(query))
+      .filter(({ verb }) => verb === 'list')
+      .map(({ consistency, limit, ratePerSecond }) => [consistency, limit, ratePerSecond]);
+  const streamed = 'resourceVersionMatch=NotOlderThan&sendInitialEvents';
+  for (const query of ['', 'resourceVersion=', 'limit=500', `${streamed}=true`]) {
+    assert.equal(listsOf(query), [['consistent', 0, 1]], query);
+  }
+  for (const query of ['resourceVersion=0', `resourceVersion=7&${streamed}=true`]) {
+    assert.equal(listsOf(query), [['any', 0, 1]], query);
+  }
+  for (const query of ['resourceVersion=7', `${streamed}=false`]) {
+    assert.equal(listsOf(query), [], query);
+  }
+  const { loads, counts, notes } = read('');
+  assert.equal([loads.length, counts.used], [2, 1]);
+  assert.equal(
+    notes.map(({ message }) => message),
+    ['watches that begin with all objects are replayed as a list and a watch: 1'],
+  );
 });
 
 test.run();

@@ -10,7 +10,7 @@ import type { KubernetesScenario, LoadScenario } from '../../scenario/index.ts';
 import type { Place } from '../kubernetes/documents.ts';
 import { at, type Json, jsonBytes, keyOf, listOf, textOf } from '../kubernetes/json.ts';
 import { isBuiltInGroup } from '../kubernetes/kinds.ts';
-import type { Tally } from '../kubernetes/tally.ts';
+import { NOWHERE, type Tally } from '../kubernetes/tally.ts';
 import { TRACE_KIND } from './arrivals.ts';
 import { whyLeftOut } from './audit-left-out.ts';
 import { isOfCloudLogging, unwrapped } from './audit-wrappers.ts';
@@ -62,7 +62,9 @@ interface Counted {
 
 interface Line {
   readonly atNs: number;
-  readonly key: string;
+  readonly counted: Counted;
+  /** What stands for the objects that a watch begins with. */
+  readonly list: Counted | null;
 }
 
 export class AuditLog {
@@ -113,13 +115,25 @@ export class AuditLog {
       return;
     }
     const kind = kindOf(value, verb, name);
+    const body = at(value, 'requestObject');
+    const bytes = body === undefined ? 1000 : jsonBytes(body);
+    // Watches are informers, whatever version they began with.
+    const counted = this.#counted(
+      kind.verb === 'watch' ? { ...kind, consistency: 'any' } : kind,
+      bytes,
+    );
+    const isList = verb === 'watch' && beginsWithAll(value);
+    const list = isList ? this.#counted({ ...kind, verb: 'list', limit: 0 }, bytes) : null;
+    this.#lines.push({ atNs, counted, list });
+  }
+
+  #counted(kind: Kind, bytes: number): Counted {
     const key = keyOf(kind as never);
     const counted = this.#kinds.get(key) ?? { kind, count: 0, bytes: 0 };
     counted.count++;
-    const body = at(value, 'requestObject');
-    counted.bytes += body === undefined ? 1000 : jsonBytes(body);
+    counted.bytes += bytes;
     this.#kinds.set(key, counted);
-    this.#lines.push({ atNs, key });
+    return counted;
   }
 
   get spanNs(): number {
@@ -132,28 +146,37 @@ export class AuditLog {
   finish(): LoadScenario[] {
     const { windowNs, scale } = this.#options;
     const [from, to] = windowNs ?? [0, Number.POSITIVE_INFINITY];
-    const counts = new Map<string, number>();
-    for (const { atNs, key } of this.#lines) {
+    const counts = new Map<Counted, number>();
+    let streamed = 0;
+    for (const { atNs, counted, list } of this.#lines) {
       const offset = atNs - this.#first;
       if (offset < from || offset >= to) {
         this.#tally.skipped(TRACE_KIND, offset < from ? 'before the window' : 'after the window');
         continue;
       }
       this.#tally.used(TRACE_KIND);
-      counts.set(key, (counts.get(key) ?? 0) + 1);
+      counts.set(counted, (counts.get(counted) ?? 0) + 1);
+      if (list === null) continue;
+      counts.set(list, (counts.get(list) ?? 0) + 1);
+      streamed++;
+    }
+    if (streamed > 0) {
+      const reason = 'watches that begin with all objects are replayed as a list and a watch';
+      this.#tally.note('warning', NOWHERE, '', reason, `${streamed}`);
     }
     // Of a log of one moment the rate is not known: a second stands for it.
     const seconds = this.spanNs > 0 ? this.spanNs / 1e9 : 1;
     const busiest = [...counts].sort((a, b) => b[1] - a[1]).slice(0, LOADS_APART_MAX);
-    const apart = new Set(busiest.map(([key]) => key));
-    return [...this.#kinds].flatMap(([key, { kind, count: all, bytes }], i): LoadScenario[] => {
-      const count = counts.get(key) ?? 0;
+    const apart = new Set(busiest.map(([counted]) => counted));
+    return [...this.#kinds.values()].flatMap((counted, i): LoadScenario[] => {
+      const { kind, count: all, bytes } = counted;
+      const count = counts.get(counted) ?? 0;
       if (count === 0) return [];
       return [
         {
           ...kind,
           name: `audit-${i}-${kind.verb}-${kind.resource}`,
-          ...(apart.has(key) ? {} : { measuredAs: 'audit-(others)' }),
+          ...(apart.has(counted) ? {} : { measuredAs: 'audit-(others)' }),
           kind: 'requests',
           startNs: 0,
           stopNs: Number.POSITIVE_INFINITY,
@@ -169,14 +192,28 @@ export class AuditLog {
   }
 }
 
-function kindOf(value: Json, verb: Verb, name: string): Kind {
-  const uri = textOf(at(value, 'requestURI'));
-  const query = new Map(
+function queryOf(uri: string): ReadonlyMap<string, string> {
+  return new Map(
     (uri.split('?')[1] ?? '').split('&').map((pair): [string, string] => {
       const [key, text = ''] = pair.split('=');
       return [key, text];
     }),
   );
+}
+
+/** apimachinery pkg/apis/meta/internalversion/defaults.go `SetListOptionsDefaults`. */
+function beginsWithAll(watch: Json): boolean {
+  const uri = textOf(at(watch, 'requestURI'));
+  if (uri === '') return false;
+  const query = queryOf(uri);
+  const asked = query.get('sendInitialEvents');
+  if (asked !== undefined) return !/^(0|false)$/i.test(asked);
+  return ['', '0'].includes(query.get('resourceVersion') ?? '');
+}
+
+function kindOf(value: Json, verb: Verb, name: string): Kind {
+  const uri = textOf(at(value, 'requestURI'));
+  const query = queryOf(uri);
   const object = textOf(at(value, 'objectRef', 'name'));
   const namespace = textOf(at(value, 'objectRef', 'namespace'));
   const limit = Number(query.get('limit') ?? 0) || 0;
