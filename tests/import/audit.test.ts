@@ -240,4 +240,32 @@ test('a watch that begins with all objects is a list as well', () => {
   );
 });
 
+test('watches count by their ends where the log has no beginning of theirs', () => {
+  const [list, watch, patch] = events;
+  const end = { ...watch, stage: 'ResponseComplete' };
+  const read = trace(lines([list, patch, end]));
+  const { counts, notes } = read;
+  assert.equal(
+    requestsOf(read).map(({ verb, ratePerSecond }) => [verb, ratePerSecond]),
+    [
+      ['list', 0.1],
+      ['patch', 0.1],
+      ['watch', 0.1],
+    ],
+  );
+  assert.equal(counts, { rows: 3, used: 3, skipped: [] });
+  assert.equal(
+    notes.map(({ message }) => message),
+    ['watches without the stage ResponseStarted count when they end: 1'],
+  );
+  // An informer whose watch began before the log, and that watches again.
+  const renewed = trace(lines([list, end, watch, patch, end]));
+  assert.equal([renewed.loads, renewed.notes], [plain.loads, []]);
+  assert.equal(renewed.counts.skipped, [
+    { reason: 'another stage of a request that is counted', count: 2 },
+  ]);
+  // Each rule of a policy has stages of its own.
+  assert.is(trace(lines([watch, { ...end, user: { username: 'bob' } }])).counts.used, 2);
+});
+
 test.run();

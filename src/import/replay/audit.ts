@@ -31,6 +31,7 @@ const VERBS: readonly Verb[] = [
 ];
 /** A request ends with one of them (apiserver pkg/endpoints/filters/audit.go `WithAudit`). */
 const LAST_STAGES = ['ResponseComplete', 'Panic'];
+const OTHER_STAGE = 'another stage of a request that is counted';
 /** A field selector for one object, for the pods of one node, for the events of one object. */
 const OF_FEW =
   /fieldSelector=[^&]*(metadata\.name|spec\.nodeName|involvedObject\.(name|uid))(=|%3D){1,2}\w/i;
@@ -54,6 +55,12 @@ interface Kind {
   readonly encoding: Requests['encoding'];
 }
 
+/** What is kept of an event: why it is left out, or what is replayed. */
+type Call = { readonly atNs: number } & (
+  | { readonly reason: string }
+  | { readonly kind: Kind; readonly bytes: number; readonly isList: boolean }
+);
+
 interface Counted {
   readonly kind: Kind;
   count: number;
@@ -72,6 +79,10 @@ export class AuditLog {
   readonly #options: TraceOptions;
   readonly #kinds = new Map<string, Counted>();
   readonly #lines: Line[] = [];
+  /** Users, each with a resource, of whose watches the log has a beginning. */
+  readonly #begun = new Set<string>();
+  /** Ends of watches that came before any such beginning. */
+  readonly #ends: { readonly watcher: string; readonly call: Call }[] = [];
   #first = Number.POSITIVE_INFINITY;
   #last = Number.NEGATIVE_INFINITY;
   #lacksQueries = false;
@@ -103,26 +114,52 @@ export class AuditLog {
       return;
     }
     const stage = textOf(at(value, 'stage'));
-    if (verb === 'watch' ? stage !== 'ResponseStarted' : !LAST_STAGES.includes(stage)) {
-      this.#tally.skipped(TRACE_KIND, 'another stage of a request that is counted');
-      return;
+    if (verb === 'watch') this.#addWatch(value, stage, atNs);
+    else if (LAST_STAGES.includes(stage)) this.#count(callOf(value, verb, atNs));
+    else this.#tally.skipped(TRACE_KIND, OTHER_STAGE);
+  }
+
+  /** A policy may omit stages, for all or in a rule for some users and resources. */
+  #addWatch(value: Json, stage: string, atNs: number): void {
+    const watcher = keyOf([
+      at(value, 'user', 'username') ?? '',
+      at(value, 'objectRef', 'resource') ?? '',
+    ]);
+    if (stage === 'ResponseStarted') {
+      this.#begun.add(watcher);
+      this.#count(callOf(value, 'watch', atNs));
+    } else if (stage === 'ResponseComplete' && !this.#begun.has(watcher)) {
+      this.#ends.push({ watcher, call: callOf(value, 'watch', atNs) });
+    } else this.#tally.skipped(TRACE_KIND, OTHER_STAGE);
+  }
+
+  #countEnds(): void {
+    const before = this.#lines.length;
+    for (const { watcher, call } of this.#ends) {
+      if (this.#begun.has(watcher)) this.#tally.skipped(TRACE_KIND, OTHER_STAGE);
+      else this.#count(call);
     }
+    const count = this.#lines.length - before;
+    if (count === 0) return;
+    const reason = 'watches without the stage ResponseStarted count when they end';
+    const hint = 'Those that are open when the log ends are missing.';
+    this.#tally.note('warning', NOWHERE, '', reason, `${count}`, hint);
+  }
+
+  #count(call: Call): void {
+    const { atNs } = call;
     this.#first = Math.min(this.#first, atNs);
     this.#last = Math.max(this.#last, atNs);
-    const reason = whyLeftOut(value, verb);
-    if (reason !== '') {
-      this.#tally.skipped(TRACE_KIND, reason);
+    if ('reason' in call) {
+      this.#tally.skipped(TRACE_KIND, call.reason);
       return;
     }
-    const kind = kindOf(value, verb, name);
-    const body = at(value, 'requestObject');
-    const bytes = body === undefined ? 1000 : jsonBytes(body);
+    const { kind, bytes, isList } = call;
     // Watches are informers, whatever version they began with.
     const counted = this.#counted(
       kind.verb === 'watch' ? { ...kind, consistency: 'any' } : kind,
       bytes,
     );
-    const isList = verb === 'watch' && beginsWithAll(value);
     const list = isList ? this.#counted({ ...kind, verb: 'list', limit: 0 }, bytes) : null;
     this.#lines.push({ atNs, counted, list });
   }
@@ -144,6 +181,7 @@ export class AuditLog {
   }
 
   finish(): LoadScenario[] {
+    this.#countEnds();
     const { windowNs, scale } = this.#options;
     const [from, to] = windowNs ?? [0, Number.POSITIVE_INFINITY];
     const counts = new Map<Counted, number>();
@@ -190,6 +228,18 @@ export class AuditLog {
       ];
     });
   }
+}
+
+function callOf(value: Json, verb: Verb, atNs: number): Call {
+  const reason = whyLeftOut(value, verb);
+  if (reason !== '') return { atNs, reason };
+  const body = at(value, 'requestObject');
+  return {
+    atNs,
+    kind: kindOf(value, verb, textOf(at(value, 'objectRef', 'resource'))),
+    bytes: body === undefined ? 1000 : jsonBytes(body),
+    isList: verb === 'watch' && beginsWithAll(value),
+  };
 }
 
 function queryOf(uri: string): ReadonlyMap<string, string> {
