@@ -268,4 +268,18 @@ test('watches count by their ends where the log has no beginning of theirs', () 
   assert.is(trace(lines([watch, { ...end, user: { username: 'bob' } }])).counts.used, 2);
 });
 
+test('resources of Kubernetes that have no model are named, and those of others are not', () => {
+  const of = (resource: string, apiGroup: string) => event(10, 'list', { resource, apiGroup });
+  const revisions = of('controllerrevisions', 'apps');
+  const { notes } = trace(
+    lines([of('podtemplates', ''), revisions, revisions, of('orders', 'shop.example'), events[0]]),
+  );
+  assert.equal(
+    notes.map(({ message }) => message),
+    [
+      'resources without a model are replayed as custom resources: controllerrevisions (2), podtemplates (1)',
+    ],
+  );
+});
+
 test.run();

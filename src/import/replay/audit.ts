@@ -58,7 +58,13 @@ interface Kind {
 /** What is kept of an event: why it is left out, or what is replayed. */
 type Call = { readonly atNs: number } & (
   | { readonly reason: string }
-  | { readonly kind: Kind; readonly bytes: number; readonly isList: boolean }
+  | {
+      readonly kind: Kind;
+      readonly bytes: number;
+      readonly isList: boolean;
+      /** Its resource, where that is one of Kubernetes' own without a model; else ''. */
+      readonly unmodelled: string;
+    }
 );
 
 interface Counted {
@@ -83,6 +89,8 @@ export class AuditLog {
   readonly #begun = new Set<string>();
   /** Ends of watches that came before any such beginning. */
   readonly #ends: { readonly watcher: string; readonly call: Call }[] = [];
+  /** Calls by resource. */
+  readonly #unmodelled = new Map<string, number>();
   #first = Number.POSITIVE_INFINITY;
   #last = Number.NEGATIVE_INFINITY;
   #lacksQueries = false;
@@ -146,6 +154,16 @@ export class AuditLog {
     this.#tally.note('warning', NOWHERE, '', reason, `${count}`, hint);
   }
 
+  #tellUnmodelled(): void {
+    if (this.#unmodelled.size === 0) return;
+    const names = [...this.#unmodelled]
+      .sort((a, b) => b[1] - a[1])
+      .map(([name, count]) => `${name} (${count})`);
+    const reason = 'resources without a model are replayed as custom resources';
+    const hint = 'A list or a watch of one of them is of all custom resources of the scenario.';
+    this.#tally.note('warning', NOWHERE, '', reason, names.join(', '), hint);
+  }
+
   #count(call: Call): void {
     const { atNs } = call;
     this.#first = Math.min(this.#first, atNs);
@@ -154,7 +172,9 @@ export class AuditLog {
       this.#tally.skipped(TRACE_KIND, call.reason);
       return;
     }
-    const { kind, bytes, isList } = call;
+    const { kind, bytes, isList, unmodelled } = call;
+    if (unmodelled !== '')
+      this.#unmodelled.set(unmodelled, (this.#unmodelled.get(unmodelled) ?? 0) + 1);
     // Watches are informers, whatever version they began with.
     const counted = this.#counted(
       kind.verb === 'watch' ? { ...kind, consistency: 'any' } : kind,
@@ -182,6 +202,7 @@ export class AuditLog {
 
   finish(): LoadScenario[] {
     this.#countEnds();
+    this.#tellUnmodelled();
     const { windowNs, scale } = this.#options;
     const [from, to] = windowNs ?? [0, Number.POSITIVE_INFINITY];
     const counts = new Map<Counted, number>();
@@ -234,9 +255,13 @@ function callOf(value: Json, verb: Verb, atNs: number): Call {
   const reason = whyLeftOut(value, verb);
   if (reason !== '') return { atNs, reason };
   const body = at(value, 'requestObject');
+  const name = textOf(at(value, 'objectRef', 'resource'));
+  const isBuiltIn = isBuiltInGroup(textOf(at(value, 'objectRef', 'apiGroup')));
+  const resource = resourceNames.find((known) => isBuiltIn && known === name);
   return {
     atNs,
-    kind: kindOf(value, verb, textOf(at(value, 'objectRef', 'resource'))),
+    kind: kindOf(value, verb, resource ?? 'customresources'),
+    unmodelled: isBuiltIn && resource === undefined ? name : '',
     bytes: body === undefined ? 1000 : jsonBytes(body),
     isList: verb === 'watch' && beginsWithAll(value),
   };
@@ -261,7 +286,7 @@ function beginsWithAll(watch: Json): boolean {
   return ['', '0'].includes(query.get('resourceVersion') ?? '');
 }
 
-function kindOf(value: Json, verb: Verb, name: string): Kind {
+function kindOf(value: Json, verb: Verb, resource: ResourceName): Kind {
   const uri = textOf(at(value, 'requestURI'));
   const query = queryOf(uri);
   const object = textOf(at(value, 'objectRef', 'name'));
@@ -269,12 +294,11 @@ function kindOf(value: Json, verb: Verb, name: string): Kind {
   const limit = Number(query.get('limit') ?? 0) || 0;
   // How many objects other selectors leave is not known.
   const selects = OF_FEW.test(uri) ? 0.001 : 1;
-  const isBuiltIn = isBuiltInGroup(textOf(at(value, 'objectRef', 'apiGroup')));
   return {
     user: userOf(value),
     // It would empty a namespace of the scenario, which is none of the log's; a list is its start.
     verb: verb === 'deletecollection' ? 'list' : verb,
-    resource: resourceNames.find((known) => isBuiltIn && known === name) ?? 'customresources',
+    resource,
     subresource: textOf(at(value, 'objectRef', 'subresource')) === 'status' ? 'status' : '',
     scope: object !== '' ? 'resource' : namespace !== '' ? 'namespace' : 'cluster',
     consistency: consistencyOf(query, limit),
