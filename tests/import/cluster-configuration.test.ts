@@ -269,4 +269,18 @@ test('a component behind go-runner is read, and one of a cloud does not tell the
   );
 });
 
+test('a negative qps is no limit, and not the default', () => {
+  const clientConnection = { qps: -1 };
+  const kinds = ['KubeSchedulerConfiguration', 'KubeProxyConfiguration'];
+  const imported = importText(
+    list([node('n'), ...kinds.map((kind) => ({ kind, clientConnection }))]),
+  );
+  scenarioOf(imported);
+  assert.is(imported.yaml?.match(/qps: 1000000\b/g)?.length, 2);
+  assert.equal(
+    imported.notes.map(({ message }) => message),
+    kinds.map(() => 'a negative qps is no limit: 1000000 stands for it'),
+  );
+});
+
 test.run();

@@ -208,7 +208,7 @@ export class Collector implements ObjectSink {
         configuration.schedulerConfiguration(value, note);
         break;
       case 'KubeProxyConfiguration':
-        configuration.kubeProxyConfiguration(value);
+        configuration.kubeProxyConfiguration(value, note);
         break;
       case 'MutatingWebhookConfiguration':
         configuration.webhookConfiguration('mutating', value, note);

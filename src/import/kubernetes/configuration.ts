@@ -69,6 +69,9 @@ const KUBELET_DURATIONS = [
   'runtimeRequestTimeout',
 ];
 
+/** More calls a second than any client makes. */
+const UNLIMITED_QPS = 1e6;
+
 const REPLACED_PROXY: JsonMap = { mode: 'ebpf' };
 
 export class Configuration {
@@ -188,7 +191,7 @@ export class Configuration {
     this.kubelet = compact(kept);
   }
 
-  kubeProxyConfiguration(value: JsonMap): void {
+  kubeProxyConfiguration(value: JsonMap, note: Note): void {
     if (this.kubeProxy === REPLACED_PROXY) return;
     const mode = textOf(value.mode, 'iptables') || 'iptables';
     const part = at(value, mode);
@@ -197,7 +200,7 @@ export class Configuration {
       // kubernetes pkg/proxy/apis/config/v1alpha1/defaults.go gives 1 s to the other modes alone.
       minSyncPeriod: durationOf(at(part, 'minSyncPeriod')) ?? (mode === 'ipvs' ? '0s' : undefined),
       syncPeriod: durationOf(at(part, 'syncPeriod')),
-      qps: positive(at(value, 'clientConnection', 'qps')),
+      qps: qpsOf(at(value, 'clientConnection'), note),
       burst: positive(at(value, 'clientConnection', 'burst')),
     });
   }
@@ -210,7 +213,7 @@ export class Configuration {
     const connection = at(value, 'clientConnection');
     this.scheduler = compact({
       clientConnection: compact({
-        qps: positive(at(connection, 'qps')),
+        qps: qpsOf(connection, note),
         burst: positive(at(connection, 'burst')),
       }),
       percentageOfNodesToScore: value.percentageOfNodesToScore,
@@ -284,6 +287,14 @@ function durationOf(value: Json | undefined): string | undefined {
   const text = textOf(value);
   const zero = /^0[a-zµ]*$/.test(text) || /^(0[hms])+$/.test(text);
   return text === '' || zero ? undefined : text;
+}
+
+/** client-go rest/config.go `RESTClientForConfigAndClient`. */
+function qpsOf(connection: Json | undefined, note: Note): number | undefined {
+  const qps = at(connection, 'qps');
+  if (typeof qps !== 'number' || qps >= 0) return positive(qps);
+  note('a negative qps is no limit', `${UNLIMITED_QPS} stands for it`);
+  return UNLIMITED_QPS;
 }
 
 function positive(value: Json | undefined): number | undefined {
