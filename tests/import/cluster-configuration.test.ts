@@ -283,4 +283,16 @@ test('a negative qps is no limit, and not the default', () => {
   );
 });
 
+test('the conversion webhook of a custom resource is named as left out', () => {
+  const crd = (strategy: string) => ({
+    kind: 'CustomResourceDefinition',
+    metadata: { name: 'orders.shop.example' },
+    spec: { group: 'shop.example', names: { kind: 'Order' }, conversion: { strategy } },
+  });
+  assert.equal(messagesOf(node('n'), crd('None')), []);
+  assert.equal(messagesOf(node('n'), crd('Webhook')), [
+    'a conversion webhook has no model here and is left out',
+  ]);
+});
+
 test.run();

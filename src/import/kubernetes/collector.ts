@@ -165,6 +165,10 @@ export class Collector implements ObjectSink {
       const defined = textOf(at(value, 'spec', 'names', 'kind'));
       this.crds.add(kindInGroup(defined, textOf(at(value, 'spec', 'group'))));
       this.tally.used(kind);
+      if (at(value, 'spec', 'conversion', 'strategy') === 'Webhook') {
+        const reason = 'a conversion webhook has no model here and is left out';
+        this.tally.note('warning', place, `${kind} ${name}`, reason);
+      }
     } else this.#other(kind, object);
   }
 
