@@ -295,4 +295,19 @@ test('the conversion webhook of a custom resource is named as left out', () => {
   ]);
 });
 
+test('the old field serviceAccount names the account where serviceAccountName does not', () => {
+  const accountOf = (more: object) => {
+    const pod = {
+      kind: 'Pod',
+      metadata: { name: 'p' },
+      spec: { containers: [container], ...more },
+    };
+    const { yaml } = importText(list([node('n'), pod]));
+    return /serviceAccount\w*: (\w+)/.exec(yaml ?? '')?.[1];
+  };
+  assert.is(accountOf({ serviceAccount: 'old' }), 'old');
+  assert.is(accountOf({ serviceAccount: 'old', serviceAccountName: 'new' }), 'new');
+  assert.is(accountOf({ serviceAccount: 'old', serviceAccountName: 'default' }), undefined);
+});
+
 test.run();

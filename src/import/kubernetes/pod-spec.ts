@@ -35,6 +35,8 @@ export function cleanSpec(value: Json | undefined, restartPolicy: string): Clean
   const given = mapOf(value);
   const spec: Record<string, Json | undefined> = {};
   for (const name of podFields.read) spec[name] = given[name];
+  // kubernetes pkg/apis/core/v1/defaults.go `SetDefaults_PodSpec`.
+  spec.serviceAccountName ||= given.serviceAccount;
   for (const [name, standard] of Object.entries(DEFAULTS)) {
     if (spec[name] === standard) spec[name] = undefined;
   }
