@@ -310,4 +310,27 @@ test('the old field serviceAccount names the account where serviceAccountName do
   assert.is(accountOf({ serviceAccount: 'old', serviceAccountName: 'default' }), undefined);
 });
 
+test('the class of a claim is that of its beta annotation, its own, or the newest default', () => {
+  const ofClass = (name: string, year: number, domain = 'kubernetes.io') => ({
+    kind: 'StorageClass',
+    metadata: {
+      name,
+      creationTimestamp: `${year}-01-01T00:00:00Z`,
+      annotations: { [`storageclass.${domain}/is-default-class`]: 'true' },
+    },
+    provisioner: 'disk.example',
+  });
+  const classOf = (classes: object[], annotations = {}, spec = {}) => {
+    const claim = { kind: 'PersistentVolumeClaim', metadata: { name: 'c', annotations }, spec };
+    const { yaml } = importText(list([node('n'), ...classes, claim]));
+    return /storageClass: (\w+)/.exec(yaml ?? '')?.[1];
+  };
+  const classes = [ofClass('b', 2025), ofClass('a', 2025), ofClass('c', 2025), ofClass('d', 2024)];
+  assert.is(classOf(classes), 'a');
+  assert.is(classOf([ofClass('e', 2026, 'beta.kubernetes.io'), ...classes]), 'e');
+  const own = { storageClassName: 'c' };
+  assert.is(classOf(classes, {}, own), 'c');
+  assert.is(classOf(classes, { 'volume.beta.kubernetes.io/storage-class': 'b' }, own), 'b');
+});
+
 test.run();

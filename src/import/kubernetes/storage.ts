@@ -8,7 +8,11 @@ import type { OtherObject } from './others.ts';
 import { labelsOfTerms, termsWithNodeNames } from './pod-spec.ts';
 import type { Tally } from './tally.ts';
 
-const IS_DEFAULT = 'storageclass.kubernetes.io/is-default-class';
+const IS_DEFAULT = [
+  'storageclass.kubernetes.io/is-default-class',
+  'storageclass.beta.kubernetes.io/is-default-class',
+];
+const BETA_CLASS = 'volume.beta.kubernetes.io/storage-class';
 /** Stands for `storageClassName: ""`, which is not the default class. */
 const NO_CLASS = 'none';
 
@@ -19,7 +23,7 @@ export function storageOf(quantity: Json | undefined): string | undefined {
 }
 
 export class StorageCollector {
-  #defaultClass: string | undefined;
+  #defaultClass: { readonly name: string; readonly created: string } | undefined;
   /** Node affinity by name of the volume. */
   readonly #terms = new Map<string, Json>();
   /** Volumes that were given to a claim, and those that a claim of the dump names. */
@@ -30,10 +34,10 @@ export class StorageCollector {
 
   /** Fields of its object set, until `finish`; null: it is of another kind. */
   add(kind: string, name: string, value: JsonMap): JsonMap | null {
-    if (kind === 'PersistentVolume') return this.#volume(name, value.spec);
+    if (kind === 'PersistentVolume') return this.#volume(name, value);
     if (kind === 'PersistentVolumeClaim') return this.#claim(value);
     if (kind !== 'StorageClass') return null;
-    if (at(value, 'metadata', 'annotations', IS_DEFAULT) === 'true') this.#defaultClass = name;
+    this.#class(name, value);
     const { provisioner, volumeBindingMode = 'Immediate' } = value;
     return compact({ provisioner, volumeBindingMode });
   }
@@ -63,26 +67,42 @@ export class StorageCollector {
 
   /** A claim that names no class gets the default one (admission DefaultStorageClass). */
   withClass(claim: JsonMap): JsonMap {
-    return compact({ ...claim, storageClass: claim.storageClass ?? this.#defaultClass });
+    return compact({ ...claim, storageClass: claim.storageClass ?? this.#defaultClass?.name });
   }
 
-  #volume(name: string, spec: Json | undefined): JsonMap {
+  /** The newest, then the first by name: kubernetes pkg/volume/util `GetDefaultClass`. */
+  #class(name: string, { metadata }: JsonMap): void {
+    if (!IS_DEFAULT.some((key) => at(metadata, 'annotations', key) === 'true')) return;
+    // That of a manifest is yet to be made.
+    const created = textOf(at(metadata, 'creationTimestamp')) || '9999';
+    const known = this.#defaultClass;
+    if (
+      known === undefined ||
+      (created === known.created ? name < known.name : created > known.created)
+    ) {
+      this.#defaultClass = { name, created };
+    }
+  }
+
+  #volume(name: string, value: JsonMap): JsonMap {
+    const { spec } = value;
     const terms = listOf(at(spec, 'nodeAffinity', 'required', 'nodeSelectorTerms'));
     labelsOfTerms(terms, this.asked);
     this.#terms.set(name, terms.length === 0 ? 'anywhere' : terms);
     if (at(spec, 'claimRef') !== undefined) this.#taken.add(name);
     return compact({
-      storageClass: classOf(spec) ?? NO_CLASS,
+      storageClass: classOf(value) ?? NO_CLASS,
       storage: storageOf(at(spec, 'capacity', 'storage')),
     });
   }
 
-  #claim({ spec, status }: JsonMap): JsonMap {
+  #claim(value: JsonMap): JsonMap {
+    const { spec, status } = value;
     const modes = listOf(at(spec, 'accessModes'));
     const volumeName = textOf(at(spec, 'volumeName'));
     this.#claimed.add(volumeName);
     return compact({
-      storageClass: classOf(spec),
+      storageClass: classOf(value),
       storage: storageOf(at(spec, 'resources', 'requests', 'storage')),
       accessMode: modes.find((mode) => mode !== 'ReadWriteOnce'),
       pending: at(status, 'phase') === 'Pending' ? 1 : undefined,
@@ -91,7 +111,9 @@ export class StorageCollector {
   }
 }
 
-export function classOf(spec: Json | undefined): Json | undefined {
-  const name = at(spec, 'storageClassName');
+/** Of a claim or a volume: kubernetes pkg/apis/core/helper `GetPersistentVolumeClaimClass`. */
+export function classOf(value: Json): Json | undefined {
+  const name =
+    at(value, 'metadata', 'annotations', BETA_CLASS) ?? at(value, 'spec', 'storageClassName');
   return name === '' ? NO_CLASS : name;
 }

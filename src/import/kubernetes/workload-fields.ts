@@ -99,7 +99,7 @@ function jobFields(spec: JsonMap, succeeded = 0): JsonMap {
 function claimOf(template: Json): JsonMap {
   return compact({
     name: at(template, 'metadata', 'name'),
-    storageClass: classOf(at(template, 'spec')),
+    storageClass: classOf(template),
     size: storageOf(at(template, 'spec', 'resources', 'requests', 'storage')),
   });
 }
