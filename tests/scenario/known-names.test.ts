@@ -4,6 +4,7 @@ import { controllerNames } from '../../models/controllers/index.ts';
 import { defaultWeights } from '../../models/scheduler/framework/profile.ts';
 import { filterNames } from '../../models/scheduler/framework/verdict.ts';
 import { controllerAliases } from '../../src/scenario/kubernetes/controller-names.ts';
+import { type ComponentName, FlagReader } from '../../src/scenario/kubernetes/flags.ts';
 import {
   schedulerPlugins,
   scorePlugins,
@@ -19,6 +20,20 @@ test('The plugins are those of the scheduler.', () => {
   assert.deepEqual(scorePlugins, Object.keys(defaultWeights));
   const unknown = filterNames.filter((name) => !schedulerPlugins.includes(name));
   assert.deepEqual(unknown, ['', 'OwnPlugins']);
+});
+
+test('Flags that components have and no model reads are listed, and not refused.', () => {
+  const flags: readonly [ComponentName, string][] = [
+    ['kube-apiserver', 'audit-webhook-truncate-enabled'],
+    ['kube-apiserver', 'enable-logs-handler'],
+    ['kube-controller-manager', 'legacy-service-account-token-clean-up-period'],
+    ['kube-scheduler', 'authentication-tolerate-lookup-failure'],
+    ['cloud-controller-manager', 'allow-untagged-cloud'],
+  ];
+  for (const [component, flag] of flags) {
+    const reader = new FlagReader(component, { [flag]: 'x' }, '1.34', (name) => assert.fail(name));
+    assert.deepEqual(reader.finish(), [`${component} ${flag}=x`]);
+  }
 });
 
 test.run();

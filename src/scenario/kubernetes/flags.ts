@@ -1,8 +1,8 @@
 /**
  * Flags of the control plane's components: which exist, which the models read.
  *
- * Names from `--help` of kubernetes 1.28 to 1.35 (kubernetes/website reference pages
- * command-line-tools-reference). A known flag that no model reads is listed as without effect.
+ * Names from `--help` of kubernetes 1.34, and from the packages `options` of 1.28 to 1.37, whatever
+ * the version of a scenario. A known flag that no model reads is listed as without effect.
  */
 
 import { minorVersion } from '../../../models/objects/index.ts';
@@ -24,18 +24,21 @@ export type FlagProblem = (
   details?: ProblemDetails,
 ) => void;
 
-const common = `authentication-kubeconfig authentication-skip-lookup
-  authentication-token-webhook-cache-ttl authorization-always-allow-paths
-  authorization-kubeconfig authorization-webhook-cache-authorized-ttl
-  authorization-webhook-cache-unauthorized-ttl bind-address cert-dir client-ca-file
-  contention-profiling emulated-version feature-gates http2-max-streams-per-connection kubeconfig
-  leader-elect leader-elect-lease-duration leader-elect-renew-deadline leader-elect-resource-lock
+const common = `allow-metric-labels allow-metric-labels-manifest authentication-kubeconfig
+  authentication-skip-lookup authentication-token-webhook-cache-ttl
+  authentication-tolerate-lookup-failure authorization-always-allow-paths authorization-kubeconfig
+  authorization-webhook-cache-authorized-ttl authorization-webhook-cache-unauthorized-ttl
+  bind-address cert-dir client-ca-file contention-profiling disable-http2-serving disabled-metrics
+  emulated-version feature-gates help http2-max-streams-per-connection kubeconfig leader-elect
+  leader-elect-lease-duration leader-elect-renew-deadline leader-elect-resource-lock
   leader-elect-resource-name leader-elect-resource-namespace leader-elect-retry-period
-  log-flush-frequency log-json-info-buffer-size log-json-split-stream logging-format master
-  profiling requestheader-allowed-names requestheader-client-ca-file
-  requestheader-extra-headers-prefix requestheader-group-headers requestheader-username-headers
-  secure-port show-hidden-metrics-for-version tls-cert-file tls-cipher-suites tls-min-version
-  tls-private-key-file tls-sni-cert-key v version vmodule`;
+  log-flush-frequency log-json-info-buffer-size log-json-split-stream log-text-info-buffer-size
+  log-text-split-stream logging-format master min-compatibility-version permit-address-sharing
+  permit-port-sharing profiling requestheader-allowed-names requestheader-client-ca-file
+  requestheader-extra-headers-prefix requestheader-group-headers requestheader-uid-headers
+  requestheader-username-headers secure-port show-hidden-metrics-for-version tls-cert-file
+  tls-cipher-suites tls-curve-preferences tls-min-version tls-private-key-file tls-sni-cert-key v
+  version vmodule`;
 
 const controllers = `allocate-node-cidrs cidr-allocator-type cloud-config cloud-provider
   cluster-cidr cluster-name concurrent-service-syncs configure-cloud-routes
@@ -44,66 +47,88 @@ const controllers = `allocate-node-cidrs cidr-allocator-type cloud-config cloud-
   node-monitor-period node-sync-period route-reconciliation-period use-service-account-credentials`;
 
 const known: Readonly<Record<ComponentName, string>> = {
-  'kube-apiserver': `${common} admission-control-config-file advertise-address
-    aggregator-reject-forwarding-redirect allow-metric-labels allow-privileged anonymous-auth
-    api-audiences apiserver-count audit-log-batch-buffer-size audit-log-batch-max-size
-    audit-log-batch-max-wait audit-log-batch-throttle-burst audit-log-batch-throttle-enable
-    audit-log-batch-throttle-qps audit-log-compress audit-log-format audit-log-maxage
-    audit-log-maxbackup audit-log-maxsize audit-log-mode audit-log-path
-    audit-log-truncate-enabled audit-policy-file audit-webhook-batch-buffer-size
+  'kube-apiserver': `${common} admission-control admission-control-config-file advertise-address
+    aggregator-reject-forwarding-redirect allow-privileged anonymous-auth api-audiences
+    apiserver-count audit-log-batch-buffer-size audit-log-batch-max-size audit-log-batch-max-wait
+    audit-log-batch-throttle-burst audit-log-batch-throttle-enable audit-log-batch-throttle-qps
+    audit-log-compress audit-log-format audit-log-maxage audit-log-maxbackup audit-log-maxsize
+    audit-log-mode audit-log-path audit-log-truncate-enabled audit-log-truncate-max-batch-size
+    audit-log-truncate-max-event-size audit-log-version audit-policy-file
+    audit-webhook-batch-buffer-size audit-webhook-batch-initial-backoff
     audit-webhook-batch-max-size audit-webhook-batch-max-wait audit-webhook-batch-throttle-burst
-    audit-webhook-batch-throttle-qps audit-webhook-config-file audit-webhook-initial-backoff
-    audit-webhook-mode authentication-config authentication-token-webhook-config-file
-    authorization-config authorization-mode authorization-policy-file
-    authorization-webhook-config-file cors-allowed-origins default-not-ready-toleration-seconds
-    default-unreachable-toleration-seconds default-watch-cache-size
-    delete-collection-workers disable-admission-plugins disable-http2-serving
-    egress-selector-config-file enable-admission-plugins enable-aggregator-routing
-    enable-bootstrap-token-auth enable-garbage-collector enable-priority-and-fairness
-    encryption-provider-config encryption-provider-config-automatic-reload
-    endpoint-reconciler-type etcd-cafile etcd-certfile etcd-compaction-interval
-    etcd-count-metric-poll-period etcd-db-metric-poll-interval etcd-healthcheck-timeout
-    etcd-keyfile etcd-prefix etcd-readycheck-timeout etcd-servers etcd-servers-overrides event-ttl
-    external-hostname goaway-chance kubelet-certificate-authority kubelet-client-certificate
-    kubelet-client-key kubelet-preferred-address-types kubelet-timeout lease-reuse-duration-seconds
-    livez-grace-period max-connection-bytes-per-sec max-mutating-requests-inflight
-    max-requests-inflight min-request-timeout oidc-ca-file oidc-client-id oidc-groups-claim
-    oidc-groups-prefix oidc-issuer-url oidc-required-claim oidc-signing-algs oidc-username-claim
-    oidc-username-prefix peer-advertise-ip peer-advertise-port peer-ca-file
-    permit-address-sharing permit-port-sharing proxy-client-cert-file proxy-client-key-file
-    request-timeout runtime-config service-account-extend-token-expiration service-account-issuer
-    service-account-jwks-uri service-account-key-file service-account-lookup
-    service-account-max-token-expiration service-account-signing-key-file
-    service-cluster-ip-range service-node-port-range shutdown-delay-duration
-    shutdown-send-retry-after shutdown-watch-termination-grace-period storage-backend
-    storage-initialization-timeout storage-media-type strict-transport-security-directives
-    token-auth-file tracing-config-file watch-cache watch-cache-sizes`,
+    audit-webhook-batch-throttle-enable audit-webhook-batch-throttle-qps audit-webhook-config-file
+    audit-webhook-initial-backoff audit-webhook-mode audit-webhook-truncate-enabled
+    audit-webhook-truncate-max-batch-size audit-webhook-truncate-max-event-size
+    audit-webhook-version authentication-config authentication-token-webhook-config-file
+    authentication-token-webhook-version authorization-config authorization-mode
+    authorization-policy-file authorization-webhook-config-file authorization-webhook-version
+    coordinated-leadership-lease-duration coordinated-leadership-renew-deadline
+    coordinated-leadership-retry-period cors-allowed-origins debug-socket-path
+    default-not-ready-toleration-seconds default-unreachable-toleration-seconds
+    default-watch-cache-size delete-collection-workers disable-admission-plugins
+    egress-selector-config-file emulation-forward-compatible enable-admission-plugins
+    enable-aggregator-routing enable-bootstrap-token-auth enable-garbage-collector
+    enable-logs-handler enable-priority-and-fairness encryption-provider-config
+    encryption-provider-config-automatic-reload endpoint-reconciler-type etcd-cafile etcd-certfile
+    etcd-compaction-interval etcd-count-metric-poll-period etcd-db-metric-poll-interval
+    etcd-healthcheck-timeout etcd-keyfile etcd-prefix etcd-readycheck-timeout etcd-servers
+    etcd-servers-overrides event-ttl external-hostname goaway-chance kubelet-certificate-authority
+    kubelet-client-certificate kubelet-client-key kubelet-port kubelet-preferred-address-types
+    kubelet-read-only-port kubelet-timeout kubernetes-service-node-port
+    lease-reuse-duration-seconds livez-grace-period max-connection-bytes-per-sec
+    max-mutating-requests-inflight max-requests-inflight min-request-timeout oidc-ca-file
+    oidc-client-id oidc-groups-claim oidc-groups-prefix oidc-issuer-url oidc-required-claim
+    oidc-signing-algs oidc-username-claim oidc-username-prefix peer-advertise-ip
+    peer-advertise-port peer-ca-file proxy-client-cert-file proxy-client-key-file request-timeout
+    runtime-config runtime-config-emulation-forward-compatible
+    service-account-extend-token-expiration service-account-issuer service-account-jwks-uri
+    service-account-key-file service-account-lookup service-account-max-token-expiration
+    service-account-signing-endpoint service-account-signing-key-file service-cluster-ip-range
+    service-node-port-range shutdown-delay-duration shutdown-send-retry-after
+    shutdown-watch-termination-grace-period storage-backend storage-initialization-timeout
+    storage-media-type strict-transport-security-directives token-auth-file tracing-config-file
+    watch-cache watch-cache-sizes`,
   'kube-controller-manager': `${common} ${controllers} attach-detach-reconcile-sync-period
     cluster-signing-cert-file cluster-signing-duration cluster-signing-key-file
+    cluster-signing-kube-apiserver-client-cert-file cluster-signing-kube-apiserver-client-key-file
+    cluster-signing-kubelet-client-cert-file cluster-signing-kubelet-client-key-file
+    cluster-signing-kubelet-serving-cert-file cluster-signing-kubelet-serving-key-file
+    cluster-signing-legacy-unknown-cert-file cluster-signing-legacy-unknown-key-file
     concurrent-cron-job-syncs concurrent-daemonset-syncs concurrent-deployment-syncs
-    concurrent-endpoint-syncs concurrent-ephemeralvolume-syncs concurrent-gc-syncs
+    concurrent-device-taint-eviction-syncs concurrent-disruption-syncs concurrent-endpoint-syncs
+    concurrent-ephemeralvolume-syncs concurrent-gc-syncs
     concurrent-horizontal-pod-autoscaler-syncs concurrent-job-syncs concurrent-namespace-syncs
     concurrent-rc-syncs concurrent-replicaset-syncs concurrent-resource-quota-syncs
-    concurrent-service-endpoint-syncs concurrent-serviceaccount-token-syncs
-    concurrent-statefulset-syncs concurrent-ttl-after-finished-syncs
-    disable-attach-detach-reconcile-sync disable-force-detach-on-timeout
-    enable-dynamic-provisioning enable-garbage-collector endpoint-updates-batch-period
-    endpointslice-updates-batch-period external-cloud-volume-plugin flex-volume-plugin-dir
-    horizontal-pod-autoscaler-cpu-initialization-period
+    concurrent-resourceclaim-syncs concurrent-service-endpoint-syncs
+    concurrent-serviceaccount-token-syncs concurrent-statefulset-syncs
+    concurrent-ttl-after-finished-syncs concurrent-validating-admission-policy-status-syncs
+    controller-shutdown-timeout disable-attach-detach-reconcile-sync
+    disable-force-detach-on-timeout enable-dynamic-provisioning enable-garbage-collector
+    enable-hostpath-provisioner endpoint-updates-batch-period endpointslice-updates-batch-period
+    external-cloud-volume-plugin flex-volume-plugin-dir
+    horizontal-pod-autoscaler-cpu-initialization-period horizontal-pod-autoscaler-downscale-delay
     horizontal-pod-autoscaler-downscale-stabilization
     horizontal-pod-autoscaler-initial-readiness-delay horizontal-pod-autoscaler-sync-period
-    horizontal-pod-autoscaler-tolerance large-cluster-size-threshold max-endpoints-per-slice
-    mirroring-concurrent-service-endpoint-syncs mirroring-endpointslice-updates-batch-period
-    mirroring-max-endpoints-per-subset namespace-sync-period node-cidr-mask-size
-    node-cidr-mask-size-ipv4 node-cidr-mask-size-ipv6 node-eviction-rate
-    node-monitor-grace-period node-startup-grace-period pv-recycler-increment-timeout-nfs
-    pvclaimbinder-sync-period resource-quota-sync-period root-ca-file
-    secondary-node-eviction-rate service-account-private-key-file service-cluster-ip-range
-    terminated-pod-gc-threshold unhealthy-zone-threshold volume-host-allow-local-loopback`,
+    horizontal-pod-autoscaler-tolerance horizontal-pod-autoscaler-upscale-delay
+    large-cluster-size-threshold legacy-service-account-token-clean-up-period
+    max-endpoints-per-slice mirroring-concurrent-service-endpoint-syncs
+    mirroring-endpointslice-updates-batch-period mirroring-max-endpoints-per-subset
+    namespace-sync-period node-cidr-mask-size node-cidr-mask-size-ipv4 node-cidr-mask-size-ipv6
+    node-eviction-rate node-monitor-grace-period node-startup-grace-period
+    pv-recycler-increment-timeout-nfs pv-recycler-minimum-timeout-hostpath
+    pv-recycler-minimum-timeout-nfs pv-recycler-pod-template-filepath-hostpath
+    pv-recycler-pod-template-filepath-nfs pv-recycler-timeout-increment-hostpath
+    pvclaimbinder-sync-period resource-quota-sync-period root-ca-file secondary-node-eviction-rate
+    service-account-private-key-file service-cluster-ip-range terminated-pod-gc-threshold
+    unhealthy-zone-threshold volume-host-allow-local-loopback volume-host-cidr-denylist`,
   'kube-scheduler': `${common} config kube-api-burst kube-api-content-type kube-api-qps
     pod-max-in-unschedulable-pods-duration write-config-to`,
-  'cloud-controller-manager': `${common} ${controllers} concurrent-node-syncs
-    node-status-update-frequency requestheader-uid-headers webhooks`,
+  'cloud-controller-manager': `${common} ${controllers} allow-untagged-cloud
+    concurrent-node-lifecycle-syncs concurrent-node-status-updates concurrent-node-syncs
+    external-cloud-volume-plugin node-status-update-frequency webhook-bind-address
+    webhook-cert-dir webhook-disable-http2-serving webhook-secure-port webhook-tls-cert-file
+    webhook-tls-cipher-suites webhook-tls-curve-preferences webhook-tls-min-version
+    webhook-tls-private-key-file webhook-tls-sni-cert-key webhooks`,
 };
 
 /** Gone before a version, of components that have them no more: using them there is an error. */
