@@ -239,7 +239,10 @@ test('replay says with which code calls were rejected', async () => {
       readFileSync(example('audit.jsonl'), 'utf8').replaceAll('configmap', 'secret'),
     );
     const argv = ['replay', log, '-s', 'horizon=20s', '--out', join(path, 'out')];
-    assert.match((await call(argv)).out, /calls accepted, (\d+) rejected \(404: \1\)\n/);
+    assert.match(
+      (await call(argv)).out,
+      /calls accepted, (\d+) rejected \(404: \1\)\n {2}404 is no overload/,
+    );
   } finally {
     remove();
   }

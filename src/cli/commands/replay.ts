@@ -233,6 +233,11 @@ function outcomeText(result: RunResult): string {
   const lines = [
     `\nReplay ${result.replication}: ${accepted} calls accepted, ${rejected} rejected${why}`,
   ];
+  if (counters.some(({ labels }) => labels.outcome === '404')) {
+    lines.push(
+      '  404 is no overload: the scenario has no such objects; import them for --scenario',
+    );
+  }
   if (counts !== undefined && counts.created > 0) {
     const { created, unscheduled, deletedEarly, started, failed } = counts;
     const placed = created - unscheduled - deletedEarly;
