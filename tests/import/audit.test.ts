@@ -199,7 +199,7 @@ test('a call that ends in a panic counts, and a session over a WebSocket does no
   assert.is(trace(lines([{ ...events[1], stage: 'Panic' }])).counts.used, 0);
 });
 
-test('a call that was told to come again counts once, and a watch that was refused not at all', () => {
+test('a call that was told to come again counts once, and a refused watch not at all', () => {
   const answered = (one: object, code: number, retryAfterSeconds?: number) => ({
     ...one,
     responseStatus: { code, details: { retryAfterSeconds } },
@@ -277,7 +277,8 @@ test('resources of Kubernetes that have no model are named, and those of others 
   assert.equal(
     notes.map(({ message }) => message),
     [
-      'resources without a model are replayed as custom resources: controllerrevisions (2), podtemplates (1)',
+      'resources without a model are replayed as custom resources: ' +
+        'controllerrevisions (2), podtemplates (1)',
     ],
   );
 });
