@@ -190,7 +190,7 @@ test('a list at an exact version is not one that any cache can answer', () => {
   }
 });
 
-test('a call that ends in a panic counts, and a session over a WebSocket does not', () => {
+test('a call that ends in a panic counts, and an exec over a WebSocket does not', () => {
   const exec = event(12, 'get', { resource: 'pods', name: 'p', subresource: 'exec' });
   assert.equal(
     trace(lines([{ ...events[0], stage: 'Panic' }, events[1], exec, events[2]])).loads,
