@@ -9,8 +9,9 @@
  * takes a few milliseconds takes 300.
  *
  * *Left out:* an object that does not exist is taken as there; device paths, resizing, and what
- * mounting costs the disk. The nodes of the start have one watch of an object for all of them, on
- * the connection of the first: it ends with that kubelet, and counts the others until then.
+ * mounting costs the disk; the event of a mount that fails; that token and CA share a back-off.
+ * The nodes of the start have one watch of an object for all of them, on the connection of the
+ * first: it ends with that kubelet, and counts the others until then.
  */
 import { mixUniform, type Stream } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
@@ -34,6 +35,8 @@ import type { PodWorker } from './pod-worker.ts';
 const ROOT_CA = 'kube-root-ca.crt';
 /** Bytes of a TokenRequest. */
 const TOKEN_BYTES = 400;
+/** A mount waits so long for the list of its object (watch_based_manager.go `Get`). */
+const LIST_WAIT_NS = 1e9;
 
 export interface VolumesOptions {
   readonly name: string;
@@ -88,6 +91,7 @@ export class PodVolumes {
   readonly #rereadType: number;
   readonly #mountedType: number;
   readonly #retryType: number;
+  readonly #foundType: number;
   readonly #mountNs: number;
   readonly #reconcileNs: number;
   readonly #pollNs: number;
@@ -118,6 +122,10 @@ export class PodVolumes {
     this.#retryType = sim.eventType(`${options.name}/volumeRetry`, (slot, serial) => {
       const worker = this.#worker(slot, serial);
       if (worker !== null) this.#token(worker);
+    });
+    this.#foundType = sim.eventType(`${options.name}/volumeFound`, (slot, serial) => {
+      const worker = this.#worker(slot, serial);
+      if (worker !== null) this.#here(worker);
     });
   }
 
@@ -314,7 +322,10 @@ export class PodVolumes {
     object.waiting = [];
     for (let i = 0; i < waiting.length; i += 2) {
       const worker = this.#worker(waiting[i], waiting[i + 1]);
-      if (worker !== null) this.#here(worker);
+      if (worker === null) continue;
+      const delayNs = untilMountNs(this.#sim.nowNs - worker.beganNs);
+      if (delayNs === 0) this.#here(worker);
+      else this.#sim.schedule(delayNs, this.#foundType, worker.slot, worker.serial);
     }
   }
 
@@ -375,6 +386,15 @@ class FirstList implements ReflectorSink {
   }
 
   events(): void {}
+}
+
+/** What is left of the back-off of a mount that has found no list for so long; 0 during a try. */
+function untilMountNs(waitedNs: number): number {
+  let tryNs = 0;
+  for (let failures = 0; tryNs + LIST_WAIT_NS < waitedNs; failures++) {
+    tryNs += LIST_WAIT_NS + volumeRetryNs(failures);
+  }
+  return Math.max(0, tryNs - waitedNs);
 }
 
 /** POST serviceaccounts/token: two or three reads of etcd, no write. */

@@ -1,7 +1,7 @@
 /** What a kubelet does when the API refuses its calls, and when it tries again. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import type { ApiCall } from '../../../models/objects/index.ts';
+import type { ApiCall, PodSpec } from '../../../models/objects/index.ts';
 import { status } from '../../support/fake-store.ts';
 import { APP, boundPod, type NodeBed, nodeBed, nodeGroup, steadyRuntime } from './bed.ts';
 
@@ -112,6 +112,29 @@ test('From 1.35 a crash loop is looked at when its back-off ends, or after a min
   assert.ok(Math.max(...looksOf('1.34')) <= 15_000);
   const longestMs = Math.max(...looksOf('1.35'));
   assert.ok(longestMs > 80_000 && longestMs <= 90_000, `${longestMs}`);
+});
+
+const SECRETS = [
+  { kind: 'secret', name: 'a' },
+  { kind: 'secret', name: 'b' },
+] as const;
+
+/** Binds a pod at 10 s; answers how long after its worker began its volumes were mounted, in ms. */
+function mountedAfterMs(bed: NodeBed, spec: Partial<PodSpec>): number {
+  const pod = boundPod(bed.cluster, 'web', NODE, { spec });
+  bed.bind(10 * S, pod);
+  bed.cluster.run(120 * S);
+  const stages = bed.stages.get(pod.meta.uid)!;
+  return (stages.get('volumesMounted')! - stages.get('started')!) / MS;
+}
+
+// Tries of 1 s begin at 0, 1.5, 3.5, 6.5 and 11.5 s; the worker looks every 300 ms.
+test('A mount fails where its Secret is not listed within a second, and backs off.', () => {
+  const afterMs = (listMs: number) => {
+    const bed = nodeBed({ delayNs: listMs * MS });
+    return mountedAfterMs(bed, { volumes: [SECRETS[0]] });
+  };
+  assert.deepEqual([700, 1050, 1900, 4600, 7600].map(afterMs), [900, 1800, 2100, 6600, 11_700]);
 });
 
 test.run();
