@@ -50,9 +50,14 @@ export class ClaimRereads {
   /** The pod's last sync was now; or at any time of a period; or a new kubelet makes the first. */
   follow(worker: PodWorker, synced: 'now' | 'earlier' | 'never'): void {
     if (!worker.pod.spec.volumes.some(isClaim)) return;
-    let delayNs = synced === 'never' ? 0 : this.#o.syncFrequencyNs * (1 + JITTER * this.#draw());
+    let delayNs = synced === 'never' ? 0 : this.periodNs();
     if (synced === 'earlier') delayNs *= this.#draw();
     this.#sim.schedule(Math.round(delayNs), this.#syncType, worker.slot, worker.serial);
+  }
+
+  /** From one sync of a pod to its next; not rounded. */
+  periodNs(): number {
+    return this.#o.syncFrequencyNs * (1 + JITTER * this.#draw());
   }
 
   onResult(op: Op, { code, object }: ApiResult): void {

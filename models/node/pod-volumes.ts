@@ -23,6 +23,7 @@ import {
   claimPathOf,
   type PersistentVolume,
   type PersistentVolumeClaim,
+  type Pod,
   type PodSpec,
   pathOf,
   type ResourceName,
@@ -86,7 +87,7 @@ export class PodVolumes {
   readonly #cohorts = new Map<string, { member: number; members: number }>();
   /** Watches of cohorts, by the member whose client has them. */
   readonly #shared = new Map<number, Reflector[]>();
-  /** Reads of claims that failed, by id, until they are made again. */
+  /** Reads that failed, by id, until they are made again. */
   readonly #unread = new Map<number, Op>();
   readonly #rereadType: number;
   readonly #mountedType: number;
@@ -138,9 +139,10 @@ export class PodVolumes {
       this.#token(worker);
     }
     worker.watches = this.#o.strategy === 'Watch';
-    for (const object of objectsOf(spec)) {
+    const objects = objectsOf(spec);
+    for (let index = 0; index < objects.length; index++) {
       worker.volumesMissing++;
-      if (this.#object(worker, object)) this.#here(worker);
+      if (this.#object(worker, objects[index], index)) this.#here(worker);
     }
     for (let index = 0; index < spec.volumes.length; index++) {
       if (spec.volumes[index].kind !== 'persistentVolumeClaim') continue;
@@ -148,11 +150,9 @@ export class PodVolumes {
       this.#readClaim(worker, index);
     }
     // NodePrepareResources: each claim is read again before its driver is asked.
-    for (const deviceClass of spec.deviceClaims ?? []) {
+    for (let index = 0; index < (spec.deviceClaims?.length ?? 0); index++) {
       worker.volumesMissing++;
-      const path = claimPathOf(worker.pod, deviceClass);
-      const op = this.#o.ops.begin('config', worker.member, worker.slot, worker.serial, 0);
-      this.#o.send(worker.member, { verb: 'get', resource: 'resourceclaims', path }, op);
+      this.#get(worker, objects.length + index);
     }
     this.#here(worker);
   }
@@ -207,7 +207,8 @@ export class PodVolumes {
     this.#rereads.follow(worker, 'never');
     if (usesToken(pod.spec)) this.#token(worker);
     worker.watches = this.#o.strategy === 'Watch';
-    for (const object of objectsOf(pod.spec)) this.#object(worker, object);
+    for (const [index, object] of objectsOf(pod.spec).entries())
+      this.#object(worker, object, index);
   }
 
   /** One watch for all nodes that have been using an object. */
@@ -255,9 +256,9 @@ export class PodVolumes {
       this.#claimed(worker, op.detail, result);
     } else if (op.kind === 'claim' && !ok && result.code !== 404) {
       // desired_state_of_world_populator.go `processPodVolumes`: again in its next round.
-      this.#unreadIds = (this.#unreadIds + 1) % 2 ** 31;
-      this.#unread.set(this.#unreadIds, { ...op });
-      this.#sim.schedule(this.#reconcileNs, this.#rereadType, this.#unreadIds);
+      this.#rereadAfter(this.#reconcileNs, { ...op });
+    } else if (op.kind === 'config' && !ok && result.code !== 404) {
+      this.#notGot(worker, op);
     } else {
       this.#here(worker);
     }
@@ -293,13 +294,12 @@ export class PodVolumes {
   }
 
   /** True: the kubelet has it already. */
-  #object(worker: PodWorker, { resource, name }: ObjectName): boolean {
+  #object(worker: PodWorker, { resource, name }: ObjectName, index: number): boolean {
     const { member, slot, serial, pod } = worker;
     const { namespace } = pod.meta;
     const path = pathOf(namespace, name);
     if (this.#o.strategy !== 'Watch') {
-      const op = this.#o.ops.begin('config', member, slot, serial, 0);
-      this.#o.send(member, { verb: 'get', resource, path }, op);
+      this.#get(worker, index);
       return false;
     }
     const watched = this.#watchedOf(member);
@@ -337,11 +337,39 @@ export class PodVolumes {
     this.#read(worker, index, 'persistentvolumeclaims', pathOf(meta.namespace, volume.claimName));
   }
 
+  /** `detail`: index among `getsOf` the pod, and their number more for each failure. */
+  #get({ member, slot, serial, pod }: PodWorker, detail: number): void {
+    const gets = getsOf(pod);
+    const op = this.#o.ops.begin('config', member, slot, serial, detail);
+    this.#o.send(member, gets[detail % gets.length], op);
+  }
+
+  /**
+   * A mount backs off. A resource claim waits for the pod's next sync, as the one that could not
+   * prepare it ends without an error (kuberuntime_manager.go `SyncPod`).
+   */
+  #notGot(worker: PodWorker, op: Op): void {
+    const gets = getsOf(worker.pod);
+    const delayNs =
+      gets[op.detail % gets.length].resource === 'resourceclaims'
+        ? this.#rereads.periodNs()
+        : volumeRetryNs(Math.floor(op.detail / gets.length));
+    this.#rereadAfter(Math.round(delayNs), { ...op, detail: op.detail + gets.length });
+  }
+
+  #rereadAfter(delayNs: number, op: Op): void {
+    this.#unreadIds = (this.#unreadIds + 1) % 2 ** 31;
+    this.#unread.set(this.#unreadIds, op);
+    this.#sim.schedule(delayNs, this.#rereadType, this.#unreadIds);
+  }
+
   #reread(id: number): void {
-    const { slot, serial, detail } = this.#unread.get(id)!;
+    const { kind, slot, serial, detail } = this.#unread.get(id)!;
     this.#unread.delete(id);
     const worker = this.#worker(slot, serial);
-    if (worker !== null) this.#readClaim(worker, detail);
+    if (worker === null) return;
+    if (kind === 'claim') this.#readClaim(worker, detail);
+    else this.#get(worker, detail);
   }
 
   #read(worker: PodWorker, index: number, resource: ResourceName, path: string): void {
@@ -424,4 +452,16 @@ function objectsOf(spec: PodSpec): ObjectName[] {
     if (volume.kind === 'secret') found.push({ resource: 'secrets', name: volume.name });
   }
   return found;
+}
+
+/** Of its ConfigMaps and Secrets, then of its resource claims. */
+function getsOf(pod: Pod): ApiCall[] {
+  const gets: ApiCall[] = [];
+  for (const { resource, name } of objectsOf(pod.spec)) {
+    gets.push({ verb: 'get', resource, path: pathOf(pod.meta.namespace, name) });
+  }
+  for (const deviceClass of pod.spec.deviceClaims ?? []) {
+    gets.push({ verb: 'get', resource: 'resourceclaims', path: claimPathOf(pod, deviceClass) });
+  }
+  return gets;
 }

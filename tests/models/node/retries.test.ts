@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { ApiCall, PodSpec } from '../../../models/objects/index.ts';
 import { status } from '../../support/fake-store.ts';
-import { APP, boundPod, type NodeBed, nodeBed, nodeGroup, steadyRuntime } from './bed.ts';
+import { APP, boundPod, kubelet, type NodeBed, nodeBed, nodeGroup, steadyRuntime } from './bed.ts';
 
 const test = suite('node/retries');
 const S = 1e9;
@@ -135,6 +135,25 @@ test('A mount fails where its Secret is not listed within a second, and backs of
     return mountedAfterMs(bed, { volumes: [SECRETS[0]] });
   };
   assert.deepEqual([700, 1050, 1900, 4600, 7600].map(afterMs), [900, 1800, 2100, 6600, 11_700]);
+});
+
+test('A Secret that cannot be got is asked for again after 0.5 s, doubling, and its pod waits.', () => {
+  for (const configMapStrategy of ['Get', 'Cache'] as const) {
+    const bed = nodeBed({ groups: [nodeGroup({ kubelet: kubelet({ configMapStrategy }) })] });
+    const getsMs = refuse(bed, 15 * S, ({ path }) => path === 'default/b');
+    // 7.5 s of back-offs, and the worker's next look.
+    assert.equal(mountedAfterMs(bed, { volumes: SECRETS }), 7800);
+    assert.deepEqual(gapsOf(getsMs), [501, 1001, 2001, 4001]);
+    assert.equal(bed.calls()['get secrets'], 6);
+  }
+});
+
+test('A resource claim that cannot be read is read at the next sync of its pod, which waits.', () => {
+  const bed = steady();
+  const getsMs = refuse(bed, 15 * S, ({ resource }) => resource === 'resourceclaims');
+  const afterMs = mountedAfterMs(bed, { deviceClaims: ['gpu'] });
+  assert.equal(getsMs.length, 2);
+  assert.ok(afterMs > 60_000 && afterMs <= 90_002, `${afterMs}`);
 });
 
 test.run();
