@@ -13,6 +13,7 @@ import {
   type EndpointSlice,
   isBeingDeleted,
   isTerminal,
+  LABEL_HEADLESS,
   metaOf,
   ownedBy,
   type Pod,
@@ -203,7 +204,9 @@ export function sliceOf(
   endpoints: readonly Endpoint[],
 ): EndpointSlice {
   const { name, namespace } = service.meta;
-  const labels = { [SERVICE_LABEL]: name };
+  const labels: Record<string, string> = { [SERVICE_LABEL]: name };
+  // utils.go `setEndpointSliceLabels`.
+  if (service.spec.headless) labels[LABEL_HEADLESS] = '';
   const owners = [ownedBy(service)];
   return {
     resource: 'endpointslices',

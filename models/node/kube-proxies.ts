@@ -29,7 +29,7 @@ import type { NodesOptions } from './api.ts';
 import { LoneProxies } from './lone-proxies.ts';
 import type { Neighbours } from './neighbours.ts';
 import { ProxyCosts, type SyncScope } from './proxy-costs.ts';
-import { ServiceTable } from './proxy-tables.ts';
+import { proxied, ServiceTable } from './proxy-tables.ts';
 
 const STRATA_MAX = 32;
 /** async.BoundedFrequencyRunner: burstSyncs. */
@@ -177,12 +177,12 @@ export class KubeProxies {
   #inform({ client, members }: CohortPart, preloaded: boolean, onSynced: () => void): void {
     const { library, nodeName, heartbeatCohort: reopened } = this.#o;
     const informers = library.informers(client, null);
-    informers.informer('services', { members, reopened }).addHandlers({
+    informers.informer('services', proxied({ members, reopened })).addHandlers({
       onAdd: (service) => this.#onService(service, false),
       onUpdate: (service) => this.#onService(service, false),
       onDelete: (service) => this.#onService(service, true),
     });
-    informers.informer('endpointslices', { members, reopened }).addHandlers({
+    informers.informer('endpointslices', proxied({ members, reopened })).addHandlers({
       onAdd: (slice) => this.#onSlice(slice, false),
       onUpdate: (slice) => this.#onSlice(slice, false),
       onDelete: (slice) => this.#onSlice(slice, true),
@@ -234,7 +234,7 @@ export class KubeProxies {
       const replace = () => {
         if (missing.delete(resource) && missing.size === 0) onListed();
       };
-      return this.#o.library.reflector(client, resource, o, { ...NO_SINK, replace });
+      return this.#o.library.reflector(client, resource, proxied(o), { ...NO_SINK, replace });
     });
     for (const watch of watches) watch.start(preloaded);
     return () => {
@@ -261,7 +261,7 @@ export class KubeProxies {
     const { client } = this.#parts[this.#rebootBatches++ % this.#parts.length];
     for (const resource of ['services', 'endpointslices'] as const) {
       const sink = { ...NO_SINK, replace: (): void => lister.end() };
-      const lister = this.#o.library.reflector(client, resource, { members }, sink);
+      const lister = this.#o.library.reflector(client, resource, proxied({ members }), sink);
       lister.start(false);
     }
   }

@@ -4,10 +4,25 @@
  * number of the last change that it has written.
  *
  * Headless services make no rules (pkg/proxy/util `ShouldSkipService`), and their slices are not
- * selected (cmd/kube-proxy/app/server.go `Run`). *Left out:* the API server does not send these.
+ * selected. *Left out:* the field selector that keeps the services themselves away.
  */
-import type { EndpointSlice, Service } from '../objects/index.ts';
+import type { InformerOptions } from '../client-go/index.ts';
+import {
+  type EndpointSlice,
+  LABEL_HEADLESS,
+  type LabelSelector,
+  type Service,
+} from '../objects/index.ts';
 import type { ProxyTables } from './proxy-costs.ts';
+
+const NOT_HEADLESS: LabelSelector = {
+  requirements: [{ key: LABEL_HEADLESS, operator: 'DoesNotExist', values: [] }],
+};
+
+/** How a proxy asks for services and slices (cmd/kube-proxy/app/server.go `Run`). */
+export function proxied(options: InformerOptions): InformerOptions {
+  return { ...options, labelSelector: NOT_HEADLESS };
+}
 
 /** A change of one service's endpoints, or of the service. */
 interface Change {
@@ -26,9 +41,6 @@ export class ServiceTable {
   readonly #services = new Set<string>();
   readonly #endpointsOfSlice = new Map<string, number>();
   readonly #endpointsOfService = new Map<string, number>();
-  /** Paths whose last service was headless: its slices may outlive it. */
-  readonly #headless = new Set<string>();
-  /** Of all others. */
   #endpoints = 0;
   /** Changes that some stratum has not written, oldest first. */
   #changes: Change[] = [];
@@ -51,12 +63,8 @@ export class ServiceTable {
 
   onService(service: Service, isGone: boolean): void {
     const { path } = service.meta;
-    const endpoints = this.#endpointsOfService.get(path) ?? 0;
-    if (this.#headless.delete(path)) this.#endpoints += endpoints;
     if (service.spec.headless) {
-      this.#headless.add(path);
       this.#services.delete(path);
-      this.#endpoints -= endpoints;
       return;
     }
     if (isGone) this.#services.delete(path);
@@ -73,7 +81,6 @@ export class ServiceTable {
     const sum = (this.#endpointsOfService.get(slice.service) ?? 0) + after - before;
     if (sum > 0) this.#endpointsOfService.set(slice.service, sum);
     else this.#endpointsOfService.delete(slice.service);
-    if (this.#headless.has(slice.service)) return;
     this.#endpoints += after - before;
     // What a deleted slice says is of its last change (pkg/proxy/endpointschangetracker.go).
     const triggerNs = isGone ? Number.NaN : (slice.triggerNs ?? nowNs);

@@ -298,6 +298,8 @@ export const LABEL_NAME = 'kubernetes.io/metadata.name';
 export const LABEL_HOSTNAME = 'kubernetes.io/hostname';
 export const LABEL_ZONE = 'topology.kubernetes.io/zone';
 export const LABEL_REGION = 'topology.kubernetes.io/region';
+/** Of the EndpointSlices of a headless service. */
+export const LABEL_HEADLESS = 'service.kubernetes.io/headless';
 /** Of pods of StatefulSets and DaemonSets: the template that they were made of. */
 export const LABEL_REVISION = 'controller-revision-hash';
 

@@ -1,10 +1,12 @@
 /** kube-proxy: what a sync costs, when it runs, and when an endpoint is programmed everywhere. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { sliceOf } from '../../../models/controllers/endpointslice.ts';
 import { nodeConstants, ProxyCosts } from '../../../models/node/index.ts';
-import { ServiceTable } from '../../../models/node/proxy-tables.ts';
 import {
   type EndpointSlice,
+  EVERYTHING,
+  matches,
   metaOf,
   type Service,
   selectorOf,
@@ -124,22 +126,31 @@ test('With ipvs a sync comes in each syncPeriod, counted from the last.', () => 
   assert.equal(programming(1, [50 * S]).sync.total, 1);
 });
 
-test('A headless service and its endpoints make no rules and no sync, whichever comes first.', () => {
-  const { cluster: c } = nodeBed();
-  const plain = service(c, 'a');
+test('A headless service makes no rules and no sync, and its slices are sent to no proxy.', () => {
+  const { cluster } = nodeBed({ groups: groupsOf(1, 3, IPTABLES), replicas: 2 });
+  const plain = service(cluster, 'a');
   const headless = { ...plain, spec: { ...plain.spec, headless: true } };
-  const table = new ServiceTable();
-  table.onSlice(slice(c, 'a', 3), false, 0);
-  table.onService(headless, false);
-  const { next } = table;
-  table.onSlice(slice(c, 'a', 5), false, 0);
-  assert.deepEqual(table.size, { services: 0, endpoints: 0 });
-  // Its slices outlive it.
-  table.onService(headless, true);
-  table.onSlice(slice(c, 'a', 4), false, 0);
-  assert.equal(table.next, next);
-  table.onService(plain, false);
-  assert.deepEqual(table.size, { services: 1, endpoints: 4 });
+  const [hidden, shown] = [headless, plain].map((one) => sliceOf(cluster.uids, 0, one, []));
+  for (const object of [headless, hidden]) {
+    cluster.at(S, () =>
+      cluster.endpoint.now({ verb: 'create', resource: object.resource, object }),
+    );
+  }
+  cluster.run(10 * S);
+  const { tallies } = cluster.metrics.finish(10 * S);
+  const syncs = tallies.find(({ name }) => name === 'kubeproxy_sync_proxy_rules_duration_seconds');
+  assert.equal(syncs?.perSegment[0].total ?? 0, 0);
+  const selected = cluster.endpoints
+    .flatMap(({ calls }) => calls)
+    .filter(({ resource, verb }) => resource === 'endpointslices' && verb === 'watch')
+    .map(({ labelSelector = EVERYTHING }) =>
+      [hidden, shown].map(({ meta }) => matches(labelSelector, meta.labels)),
+    );
+  // One watch at each API server.
+  assert.deepEqual(selected, [
+    [false, true],
+    [false, true],
+  ]);
 });
 
 const QUICK_CHANGES = [50 * S, 50.1 * S, 50.2 * S, 50.3 * S];
