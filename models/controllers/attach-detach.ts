@@ -10,7 +10,7 @@
  * the last status holds (`processVolumesInUse`): what that lists is taken by the force-detach,
  * 6 min after its pods were deleted; what it never came to use, at once.
  * Left out: volumes that several nodes may write (they are not checked for multi-attach), the full
- * sync with the cloud every minute.
+ * sync with the cloud every minute; that an error of the driver ends the wait for it.
  */
 import type { ApiClient, EventRecorder, Informer } from '../client-go/index.ts';
 import {
@@ -42,6 +42,8 @@ const PERIOD_NS = 100e6;
 const FORCE_DETACH_NS = 360e9;
 const BACKOFF_FIRST_NS = 500e6;
 const BACKOFF_MAX_NS = 122e9;
+/** csi_attacher.go `waitForVolumeAttachDetachStatusWithLister`; csiTimeout comes before its cap. */
+const POLL = { firstNs: 500e6, factor: 1.05, jitter: 0.1, timeoutNs: 120e9 };
 const ATTACHMENT_BYTES = 1000;
 const STATUS_PATCH_BYTES = 300;
 
@@ -51,6 +53,10 @@ interface Attachment {
   readonly nodeName: string;
   /** An operation is under way. */
   isBusy: boolean;
+  /** That operation waits for the driver; its node is looked at when it ends. */
+  isPolling: boolean;
+  /** Its pods have been told that it is attached elsewhere (`MultiAttachErrorReported`). */
+  isRefused: boolean;
   /** It is attached, or has been asked for; else the node only waits for it. */
   isAsked: boolean;
   /** It was attached before the run began, and its node was told then. */
@@ -143,6 +149,8 @@ export class AttachDetachController implements Controller {
         volume,
         nodeName,
         isBusy: false,
+        isPolling: false,
+        isRefused: false,
         isAsked: false,
         isOfStart: false,
         isWithdrawn: false,
@@ -171,6 +179,7 @@ export class AttachDetachController implements Controller {
     for (const volume of wanted) this.#entry(volume.meta.name, name);
     const names = new Set(wanted.map((volume) => volume.meta.name));
     for (const entry of this.#onNode.get(name)?.values() ?? []) {
+      if (entry.isPolling) continue;
       if (entry.isBusy || this.#env.sim.nowNs < entry.retryNs) this.#dirty.add(name);
       else if (names.has(entry.volume)) this.#attach(entry);
       else this.#detach(entry);
@@ -195,11 +204,12 @@ export class AttachDetachController implements Controller {
     entry.isUnmounted = false;
     const attachment = this.#attachments.get(attachmentName(entry));
     // One that is being detached is attached anew when it is gone.
-    if (attachment?.attached && !isBeingDeleted(attachment)) this.#report(entry);
-    if (attachment !== undefined) return;
-    if (this.#isElsewhere(entry)) return;
-    entry.isAsked = true;
-    this.#run(entry, this.#create(entry));
+    if (attachment !== undefined && isBeingDeleted(attachment)) return;
+    if (attachment?.attached) this.#report(entry);
+    else if (attachment !== undefined || !this.#isElsewhere(entry)) {
+      entry.isAsked = true;
+      this.#run(entry, this.#attachVolume(entry, attachment !== undefined));
+    }
   }
 
   /**
@@ -212,10 +222,49 @@ export class AttachDetachController implements Controller {
     if (claim !== undefined && isShared(claim)) return false;
     for (const other of this.#ofVolume.get(entry.volume)?.values() ?? []) {
       if (other === entry || !other.isAsked) continue;
-      if (volume !== undefined) this.#recorder.record(volume, 'FailedAttachVolume');
+      if (!entry.isRefused) this.#tell(entry, 'FailedAttachVolume');
+      entry.isRefused = true;
       return true;
     }
     return false;
+  }
+
+  /** An event of each pod of the node that needs the volume. */
+  #tell({ volume, nodeName }: Attachment, reason: string): void {
+    const claim = this.#volumes.get(volume)?.spec.claim ?? '';
+    for (const pod of this.#env.pods.byIndex(INDEX_NODE, nodeName)) {
+      if (isTerminal(pod) || !claimPaths(pod).includes(claim)) continue;
+      this.#recorder.record(pod, reason, volume);
+    }
+  }
+
+  /** operation_generator.go `GenerateAttachVolumeFunc`. */
+  *#attachVolume(entry: Attachment, exists: boolean): Steps<string> {
+    let error = exists ? '' : yield* this.#create(entry);
+    if (error === '') error = yield* this.#poll(entry, (found) => found?.attached === true);
+    this.#tell(entry, error === '' ? 'SuccessfulAttachVolume' : 'FailedAttachVolume');
+    return error;
+  }
+
+  *#detachVolume(entry: Attachment, attachment: VolumeAttachment): Steps<string> {
+    const error = yield* perform(this.#client, deleteCall(attachment));
+    return error === '' ? yield* this.#poll(entry, (found) => found === undefined) : error;
+  }
+
+  /** What the driver has done is seen at the next look into the cache. */
+  *#poll(entry: Attachment, isDone: (found?: VolumeAttachment) => boolean): Steps<string> {
+    const name = attachmentName(entry);
+    let leftNs = POLL.timeoutNs;
+    entry.isPolling = true;
+    for (let waitNs = POLL.firstNs; leftNs > 0; waitNs *= POLL.factor) {
+      const sleepNs = Math.round(waitNs * (1 + POLL.jitter * this.#env.jitter.uniform()));
+      yield Math.min(sleepNs, leftNs);
+      leftNs -= sleepNs;
+      if (isDone(this.#attachments.get(name))) break;
+    }
+    entry.isPolling = false;
+    this.#dirty.add(entry.nodeName);
+    return leftNs > 0 ? '' : 'Timeout';
   }
 
   *#create(entry: Attachment): Steps<string> {
@@ -244,9 +293,7 @@ export class AttachDetachController implements Controller {
       this.#run(entry, this.#patchNode(node, entry, false));
       this.#dirty.add(entry.nodeName);
     } else if (attachment === undefined) this.#forget(entry);
-    else if (!isBeingDeleted(attachment)) {
-      this.#run(entry, perform(this.#client, deleteCall(attachment)));
-    }
+    else if (!isBeingDeleted(attachment)) this.#run(entry, this.#detachVolume(entry, attachment));
   }
 
   /** Who waits for the volume elsewhere may have it now. */

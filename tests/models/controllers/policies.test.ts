@@ -4,7 +4,6 @@ import { suite } from 'uvu';
 import { calculateReplicas } from '../../../models/controllers/hpa.ts';
 import { rangeName, rangeNumber } from '../../../models/controllers/node-ipam.ts';
 import {
-  attachmentName,
   type Deployment,
   type EndpointSlice,
   type HorizontalPodAutoscaler,
@@ -17,22 +16,15 @@ import {
   type Pod,
   type PodDisruptionBudget,
   type ResourceQuota,
-  type StorageClass,
-  type VolumeAttachment,
   withPodStatus,
 } from '../../../models/objects/index.ts';
 import { status } from '../../support/fake-store.ts';
 import { Bed } from './bed.ts';
 import { deployment, node, pod, replicaSet, S, service, template } from './objects.ts';
 import { budget } from './owners.ts';
+import { base, claim, storage } from './storage.ts';
 
 const test = suite('controllers/policies');
-
-const base = (bed: Bed, name: string, namespace = 'default') => ({
-  meta: metaOf(bed.uids, bed.sim.nowNs, { name, namespace }),
-  bytes: 1000,
-  resourceVersion: 0,
-});
 
 function namespace(bed: Bed, name: string): Namespace {
   return {
@@ -310,30 +302,6 @@ test('New nodes get ranges of their own, and the annotation of their time to liv
   assert.equal(rangeNumber(rangeName(777)), 777);
 });
 
-function storage(bed: Bed, bindingMode: StorageClass['bindingMode'], driver: string): StorageClass {
-  return {
-    ...base(bed, 'standard', ''),
-    resource: 'storageclasses',
-    provisioner: driver,
-    bindingMode,
-  };
-}
-
-function claim(bed: Bed, name: string): PersistentVolumeClaim {
-  return {
-    ...base(bed, name),
-    resource: 'persistentvolumeclaims',
-    spec: {
-      storageClass: 'standard',
-      bytes: 1e9,
-      volumeName: '',
-      accessMode: 'ReadWriteOnce',
-    },
-    selectedNode: '',
-    phase: 'Pending',
-  };
-}
-
 const PROVISION_NS = 3 * S;
 
 test('A claim is provisioned and bound at once, or when a node was chosen for it.', () => {
@@ -379,86 +347,6 @@ test('A volume without a claim is released and deleted.', () => {
   bed.delete('persistentvolumeclaims', 'default/data');
   bed.to(10);
   assert.equal(bed.all('persistentvolumes').length, 0);
-});
-
-/** A pod with the claim, and the driver's attacher: attached 200 ms after it is asked. */
-function attaching(): Bed {
-  const bed = new Bed({ hooks: { provisioner: { latencyNs: () => 0 } } });
-  bed.to(0.9);
-  bed.apply(storage(bed, 'Immediate', 'csi.example.com'));
-  bed.to(1);
-  bed.apply(claim(bed, 'data'));
-  bed.to(2);
-  const volumes = [
-    { kind: 'persistentVolumeClaim', claimName: 'data', readOnly: false },
-  ] as const satisfies Pod['spec']['volumes'];
-  bed.apply(pod({ name: 'db', uid: bed.uids.next(), nodeName: 'n1', spec: { volumes } }));
-  bed.to(2.5);
-  attach(bed);
-  return bed;
-}
-
-/** Its kubelet says that it has the volume in use, and is heard of no more. */
-function diesUsing(bed: Bed, name: string): void {
-  bed.patch<Node>('nodes', name, (n) => ({
-    ...n,
-    resourceVersion: 0,
-    status: { ...n.status, claimsInUse: ['default/data'] },
-  }));
-  bed.dead.add(name);
-}
-
-function attach(bed: Bed): void {
-  for (const { meta } of bed.all<VolumeAttachment>('volumeattachments')) {
-    bed.patch<VolumeAttachment>('volumeattachments', meta.path, (a) => ({
-      ...a,
-      resourceVersion: 0,
-      attached: true,
-    }));
-  }
-}
-
-test('A volume is attached to the node of its pod, and detached when the pod is gone.', () => {
-  const bed = attaching();
-  bed.to(4);
-  const [volume] = bed.all<PersistentVolume>('persistentvolumes');
-  const name = attachmentName({ volume: volume.meta.name, nodeName: 'n1' });
-  assert.notEqual(bed.get('volumeattachments', name), undefined);
-  assert.deepEqual(bed.get<Node>('nodes', 'n1')?.status.volumesAttached, [volume.meta.name]);
-  bed.delete('pods', 'default/db', { graceNs: 0 });
-  bed.to(6);
-  assert.equal(bed.all('volumeattachments').length, 0);
-  assert.deepEqual(bed.get<Node>('nodes', 'n1')?.status.volumesAttached, []);
-});
-
-test('From a dead node a volume is taken by force after six minutes, and only then goes elsewhere.', () => {
-  const bed = attaching();
-  diesUsing(bed.to(5), 'n1');
-  bed.to(100);
-  const { spec } = bed.get<Pod>('pods', 'default/db')!;
-  bed.delete('pods', 'default/db', { graceNs: 0 });
-  const replaced = pod({ name: 'db', uid: bed.uids.next(), nodeName: 'n2' });
-  const again: Pod = { ...replaced, spec };
-  bed.apply(again);
-  const on = (nodeName: string) =>
-    bed.all<VolumeAttachment>('volumeattachments').some((a) => a.spec.nodeName === nodeName);
-  bed.to(455);
-  assert.deepEqual([on('n1'), on('n2')], [true, false]);
-  bed.to(600);
-  assert.deepEqual([on('n1'), on('n2')], [false, true]);
-});
-
-test('What a dead node had is taken after six minutes as well where the node was deleted.', () => {
-  const bed = attaching();
-  diesUsing(bed.to(5), 'n1');
-  bed.to(100);
-  bed.delete('pods', 'default/db', { graceNs: 0 });
-  bed.to(110);
-  bed.delete('nodes', 'n1');
-  bed.to(450);
-  assert.equal(bed.all('volumeattachments').length, 1);
-  bed.to(480);
-  assert.equal(bed.all('volumeattachments').length, 0);
 });
 
 test('Endpoints, where they are on, follow the slices in one object.', () => {
