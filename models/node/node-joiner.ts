@@ -32,6 +32,8 @@ const RETRY_FIRST_NS = 200e6;
 const RETRY_MAX_NS = 7e9;
 /** How often the kubelet asks the runtime for its status (kubelet.go updateRuntimeUp). */
 const STATUS_PERIOD_NS = 5e9;
+/** kubelet.go `eventedPlegRelistThreshold`; from the last relist (pleg/generic.go `Healthy`). */
+const EVENTED_HEALTH_NS = 600e9;
 /** While its runtime is unhealthy the main loop only sleeps, so long at a time (`syncLoop`). */
 const LOOP_SLEEP_NS = 5e9;
 
@@ -55,6 +57,8 @@ export class NodeJoiner {
   readonly #pollNs: number;
   readonly #networkNs: number;
   readonly #plegHealthNs: number;
+  /** From one relist to the next, where that is long: with evented PLEG; else 0. */
+  readonly #relistPeriodNs: number;
   readonly #runtimeHealthNs: number;
   readonly #tries = new Map<number, number>();
   /** The next step of those that are not registered yet, or wait for their network. */
@@ -87,7 +91,11 @@ export class NodeJoiner {
     this.#bootstrapNs = ctx.constants.get('kubelet.bootstrapNs');
     this.#restartNs = ctx.constants.get('kubelet.restartNs');
     this.#pollNs = ctx.constants.get('kubelet.csrPollNs');
-    this.#plegHealthNs = ctx.constants.get('kubelet.plegHealthNs');
+    const { eventedPleg } = links.options.group.kubelet;
+    this.#plegHealthNs = eventedPleg
+      ? EVENTED_HEALTH_NS
+      : ctx.constants.get('kubelet.plegHealthNs');
+    this.#relistPeriodNs = eventedPleg ? ctx.constants.get('kubelet.eventedPlegPeriodNs') : 0;
     this.#runtimeHealthNs = ctx.constants.get('kubelet.runtimeHealthNs');
     this.#networkNs = ctx.constants.get('kubelet.networkReadyNs');
     this.#startup = ctx.metrics.tally('kubelet_node_startup_duration_seconds');
@@ -132,8 +140,9 @@ export class NodeJoiner {
    * runtime no status (runtimeState.runtimeErrors); that was last asked for up to a period ago.
    */
   hang(member: number, isGone: boolean, untilNs: number): void {
-    const sinceNs = isGone ? this.#stream.uniform() * STATUS_PERIOD_NS : 0;
-    const afterNs = isGone ? Math.round(this.#runtimeHealthNs - sinceNs) : this.#plegHealthNs;
+    const periodNs = isGone ? STATUS_PERIOD_NS : this.#relistPeriodNs;
+    const sinceNs = periodNs > 0 ? this.#stream.uniform() * periodNs : 0;
+    const afterNs = Math.round((isGone ? this.#runtimeHealthNs : this.#plegHealthNs) - sinceNs);
     if (this.#sim.nowNs + afterNs >= untilNs) return;
     this.#sim.schedule(afterNs, this.#type, member, UNHEALTHY);
     this.#hungUntilNs.set(member, untilNs);

@@ -177,6 +177,22 @@ test('A runtime whose lists hang makes its node NotReady after three minutes, th
   assert.equal(ready(), 'True');
 });
 
+// The last relist was up to 300 s before the hang at 20 s; a status follows within 10 s.
+test('With evented PLEG it is NotReady ten minutes after its last relist.', () => {
+  const groups = [nodeGroup({ count: 20, kubelet: kubelet({ eventedPleg: true }) })];
+  const bed = nodeBed({ groups, horizonNs: 1000 * S });
+  const names = Array.from({ length: 20 }, (_, i) => `workers-${i}`);
+  for (const name of names) bed.cluster.at(20 * S, () => bed.nodes.hangRuntime(name, 900 * S));
+  const notReadyAt = (atS: number) => {
+    bed.cluster.run(atS * S);
+    return names.filter((name) => nodeOf(bed, name)?.status.conditions.ready === 'False').length;
+  };
+  assert.equal(notReadyAt(319), 0);
+  const half = notReadyAt(475);
+  assert.ok(half > 0 && half < 20, `${half}`);
+  assert.equal(notReadyAt(631), 20);
+});
+
 test('A call to the runtime that takes longer than its timeout has failed, and is made again.', () => {
   const startedS = (timeoutS: number) => {
     const bed = nodeBed({
