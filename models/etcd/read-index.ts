@@ -4,7 +4,7 @@
  * etcd server/etcdserver/v3_server.go `linearizableReadLoop`: a read joins the next round; the
  * round costs one heartbeat exchange with a quorum; then the member waits until it has applied
  * what was committed when the round began; then every read of the round goes on.
- * 3.5 and later ask again every 500 ms (`readIndexRetryTime`); a new leader ends the round with
+ * 3.4.20 and later ask again every 500 ms (`readIndexRetryTime`); a new leader ends the round with
  * ErrLeaderChanged; a round fails after ReqTimeout.
  */
 

@@ -26,7 +26,7 @@ export interface EtcdFeatures {
    * `snapshot`); before, a goroutine beside it.
    */
   readonly snapshotStopsApply: boolean;
-  /** ReadIndex is retried every 500 ms (v3_server.go `readIndexRetryTime`, 3.5). */
+  /** ReadIndex is retried every 500 ms (v3_server.go `readIndexRetryTime`; 3.4.20, 3.5). */
   readonly readIndexRetry: boolean;
   /**
    * Keep-alive answers wait until the leader has applied what it committed (CHANGELOG 3.4.20,
@@ -69,7 +69,7 @@ export function etcdFeatures(version: string): EtcdFeatures {
     revokeCommits: minor >= 6 || (minor === 5 && patch >= 12) || (minor === 4 && patch >= 38),
     compactLogOften: minor >= 6,
     snapshotStopsApply: minor >= 6,
-    readIndexRetry: minor >= 5,
+    readIndexRetry: minor >= 5 || (minor === 4 && patch >= 20),
     renewWaitsForApply: minor === 6 || (minor === 5 && patch >= 3) || (minor === 4 && patch >= 20),
     leaseLivenessCheck: minor >= 6 || (minor === 5 && patch >= 13),
     leaseQueueWallClock: minor <= 4,

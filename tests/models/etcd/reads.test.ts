@@ -103,9 +103,9 @@ const cutOff = fault(
   60_000,
 );
 
-// 3.4 tries once; since 3.5 the member asks again each 500 ms. Both give up after 5 s + 2 x 1 s.
+// 3.4.19 tries once; later a member asks again each 500 ms. Both give up after 5 s + 2 x 1 s.
 test('On a member that is cut off serializable reads go on, linearizable ones fail after 7 s.', () => {
-  for (const version of ['3.4', '3.5']) {
+  for (const version of ['3.4.19', '3.5']) {
     const one = { ...reads, target: 'etcd/2', clients: 1, startNs: 3.2 * S };
     const bed = open({
       version,
@@ -126,9 +126,9 @@ test('On a member that is cut off serializable reads go on, linearizable ones fa
 });
 
 // Connections of a follower are reset for 300 ms, too short for an election. The request that was
-// on its way is lost: 3.5 asks again after 500 ms, in 3.4 it and all behind it wait for its 7 s to
-// pass.
-test('A request for a read index that got lost is repeated from 3.5 on.', () => {
+// on its way is lost: 3.4.20 asks again after 500 ms, before it and all behind it wait for its 7 s
+// to pass.
+test('A request for a read index that got lost is repeated from 3.4.20 on.', () => {
   const others = ['etcd/0', 'etcd/1'];
   const reset = {
     kind: 'partition',
@@ -142,11 +142,12 @@ test('A request for a read index that got lost is repeated from 3.5 on.', () => 
     const o = simulate({ version, workload: [{ ...reads, ...steady }], faults, horizon: 14_000 });
     return { worst: o.latency().p(0.9999), outcomes: o.outcomes() };
   };
-  const [before, after] = [run('3.4'), run('3.5')];
+  const [before, after] = [run('3.4.19'), run('3.4.20')];
   assert.equal(before.outcomes.serverTimeout, 1);
   near(before.worst, 7000, 0.01);
   assert.deepEqual(Object.keys(after.outcomes), ['ok']);
   near(after.worst, 500, 0.02);
+  near(run('3.5').worst, 500, 0.02);
 });
 
 // 1 + 999 x 1.2 us of bolt and filter for a thousand keys, and their bytes.
@@ -200,9 +201,9 @@ test('Since 3.5 reads share a copy until something is written, since 3.6 no empt
 });
 
 // The leader dies at 3 s. The round that is under way outlasts the time without one; the next is
-// asked of the new leader, and waits neither for a retry nor, in 3.4, for its 7 s.
+// asked of the new leader, and waits neither for a retry nor, in 3.4.19, for its 7 s.
 test('A read that waits during an election ends when the new leader is known.', () => {
-  for (const version of ['3.4', '3.6']) {
+  for (const version of ['3.4.19', '3.6']) {
     const steady = { ratePerSecond: 100, arrivals: 'constant', target: 'etcd/2' } as const;
     const bed = open({ version, workload: [{ ...reads, ...steady }], horizon: 14_000 });
     bed.to(3000);
