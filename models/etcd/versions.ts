@@ -35,7 +35,7 @@ export interface EtcdFeatures {
   readonly renewWaitsForApply: boolean;
   /**
    * A leader stuck in a sync looks whether it still leads before it revokes or renews (etcd#15247;
-   * CHANGELOG 3.5.13).
+   * CHANGELOG 3.4.31, 3.5.13).
    */
   readonly leaseLivenessCheck: boolean;
   /**
@@ -71,7 +71,7 @@ export function etcdFeatures(version: string): EtcdFeatures {
     snapshotStopsApply: minor >= 6,
     readIndexRetry: minor >= 5 || (minor === 4 && patch >= 20),
     renewWaitsForApply: minor === 6 || (minor === 5 && patch >= 3) || (minor === 4 && patch >= 20),
-    leaseLivenessCheck: minor >= 6 || (minor === 5 && patch >= 13),
+    leaseLivenessCheck: minor >= 6 || (minor === 5 && patch >= 13) || (minor === 4 && patch >= 31),
     leaseQueueWallClock: minor <= 4,
     readCopies: readCopiesOf(minor, patch),
     txnCopies: minor === 4,

@@ -191,6 +191,8 @@ test('A keep-alive waits for a leader, and is answered by the next one.', () => 
 // itself the lessor, because that changes in its raft loop, which is stuck; the leases, renewed
 // elsewhere, end at its own clock and their revokes go to the new leader (etcd#15247).
 for (const [version, lost] of [
+  ['3.4.30', true],
+  ['3.4.31', false],
   ['3.5.12', true],
   ['3.5.13', false],
 ] as const) {
