@@ -226,6 +226,7 @@ export class Admission {
 
   #admitWrite(slot: number, generation: number): void {
     const { requests, scenario } = this.#shared;
+    requests.overQuota[slot] = this.#isOverQuota(slot) ? 1 : 0;
     if (this.#member.applyGap > APPLY_GAP_MAX) {
       this.#refuse(slot, generation, Outcome.tooManyRequests);
       return;
@@ -238,8 +239,8 @@ export class Admission {
   }
 
   /**
-   * api/v3rpc/quota.go `check`: in place of each write that does not fit an alarm is proposed. The
-   * write is refused when that has ended, in whatever way.
+   * api/v3rpc/quota.go `check`: in place of each write that does not fit when it comes an alarm is
+   * proposed. The write is refused when that has ended, in whatever way.
    */
   #isOverQuota(slot: number): boolean {
     const { requests, scenario } = this.#shared;
@@ -251,7 +252,8 @@ export class Admission {
   }
 
   #refuse(slot: number, generation: number, outcome: OutcomeCode): void {
-    this.respond(slot, generation, this.#isOverQuota(slot) ? Outcome.noSpace : outcome);
+    const isAlarm = this.#shared.requests.overQuota[slot] === 1;
+    this.respond(slot, generation, isAlarm ? Outcome.noSpace : outcome);
   }
 
   #propose(slot: number, generation: number): void {
@@ -266,7 +268,7 @@ export class Admission {
       this.#leaderless.push(slot, generation);
       return;
     }
-    const isAlarm = this.#isOverQuota(slot);
+    const isAlarm = requests.overQuota[slot] === 1;
     const id = isAlarm
       ? this.#createAwaited(Kind.alarm, slot, generation)
       : this.#createProposal(slot, generation);

@@ -113,6 +113,8 @@ export class RequestTable {
   expected = new Float64Array(SLOTS_AT_START).fill(NO_COMPARE);
   /** Identical requests that this one stands for: each is charged. */
   copies = new Int32Array(SLOTS_AT_START).fill(1);
+  /** A write that did not fit when its member looked at it. */
+  overQuota = new Uint8Array(SLOTS_AT_START);
   /** The compare held. */
   matched = new Uint8Array(SLOTS_AT_START);
   /** Revision of the answer: of the write, or of the store that was read. */
@@ -238,6 +240,7 @@ export class RequestTable {
     this.compareFails = grown(u8, this.compareFails);
     this.expected = grown(f64, this.expected);
     this.copies = grown(i32, this.copies);
+    this.overQuota = grown(u8, this.overQuota);
     this.matched = grown(u8, this.matched);
     this.revision = grown(f64, this.revision);
     this.client = grown(i32, this.client);

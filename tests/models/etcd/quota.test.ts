@@ -151,4 +151,17 @@ test('Compact, defragment, disarm: then puts are accepted again.', () => {
   assert.ok(accepted() > before + 190, `${accepted() - before} puts`);
 });
 
+// 20 puts from 3 s on find room and no quorum; the file fills at 5 s, they time out from 10 s on.
+test('A write that had room when it came times out, though the file has filled since.', () => {
+  const bed = open({
+    etcd: { quotaBackendBytes: QUOTA },
+    workload: [workload({ ...slow, target: 'etcd/0', stopNs: 4 * S + 1 })],
+    faults: [fault(5000, { kind: 'fillQuota', toFraction: 1 })],
+    horizon: 12_000,
+  });
+  bed.to(2900);
+  for (const index of [1, 2]) bed.etcd.kill(index, false);
+  assert.deepEqual(bed.end().outcomes(), { serverTimeout: 20 });
+});
+
 test.run();
