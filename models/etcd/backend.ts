@@ -60,6 +60,8 @@ export class Backend {
   /** Read transactions that pin pages: a snapshot being streamed. Freed pages wait for them. */
   #pinned = 0;
   #pinnedFree = 0;
+  /** A defragmentation has its copy and waits for them (backend.go `defrag`, bbolt `Close`). */
+  #closing = false;
   readonly #timerType: number;
   readonly #stepType: number;
   readonly #holdEndType: number;
@@ -142,6 +144,7 @@ export class Backend {
     this.#holder = 'none';
     this.#commitWanted = false;
     this.#afterCommit = [];
+    this.#closing = false;
     this.#pinned = 0;
     this.freeBytes += this.#pinnedFree;
     this.#pinnedFree = 0;
@@ -217,6 +220,8 @@ export class Backend {
         if (!accepted) this.#links.onFailure();
         return;
       }
+      this.#closing = holder === 'defrag' && this.#pinned > 0;
+      if (this.#closing) return;
       then();
       if (holder === 'defrag') this.#defragTally.record(this.#shared.sim.nowNs - startNs);
       this.#unlock();
@@ -246,6 +251,7 @@ export class Backend {
     if (--this.#pinned === 0) {
       this.freeBytes += this.#pinnedFree;
       this.#pinnedFree = 0;
+      if (this.#closing) this.#holdEnd();
     }
   }
 

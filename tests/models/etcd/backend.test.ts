@@ -259,6 +259,22 @@ test('A disk of 250 MB/s makes that eight seconds for each gigabyte in use.', ()
   near(defragmented({ fsync: 0.5, bandwidthBytesPerSecond: 250e6 }), expected, 0.02);
 });
 
+// A snapshot of 190 MB, read at 19 MB/s from 3 s on, ends at 13 s. The copy that begins at 4 s is
+// done in less than a second, but the old file cannot be closed before.
+test('A defragmentation keeps its locks until a snapshot that is being read has ended.', () => {
+  const constants = { ...freeCpu, 'etcd.snapshotBytesPerSecond': 19e6 };
+  const bed = open({ ...one, backendFsync: 0, constants, workload: [], horizon: 15_000 });
+  const { backend, maintenance } = bed.member(0);
+  bed.to(3000);
+  backend.replaceFile(190e6);
+  bed.etcd.saveSnapshot(0);
+  bed.to(4000);
+  maintenance.defrag();
+  bed.until(() => !backend.locked, 'its end');
+  assert.equal(Math.round(bed.now()), 13_000);
+  assert.equal(bed.end().times('defrag').length, 1);
+});
+
 // One client, no round trip, bbolt's syncs cost nothing. A put takes its own sync of 7 ms; the one
 // after a snapshot waits for the two syncs of that, 14 ms.
 test('From 3.6 on nothing is applied while a disk snapshot is written.', () => {
