@@ -29,9 +29,10 @@ export class Admission {
   readonly #readType: number;
   readonly #respondType: number;
   readonly #timeouts: TimeoutRing;
-  /** Requests that wait for a leader, and reads that wait for the store's lock. */
+  /** Requests that wait for a leader, and reads and keep-alives that wait for the store's lock. */
   readonly #leaderless = new SlotQueue();
   readonly #blockedReads = new SlotQueue();
+  readonly #blockedRenewals = new SlotQueue();
   readonly #requestNs: number;
   readonly #stackNs: number;
   readonly #responseNs: number;
@@ -173,6 +174,12 @@ export class Admission {
       this.#blockedReads.shift();
       this.serveRead(this.#blockedReads.slot, this.#blockedReads.generation);
     }
+    while (this.#blockedRenewals.size > 0) {
+      this.#blockedRenewals.shift();
+      const { slot, generation } = this.#blockedRenewals;
+      if (this.#shared.requests.isCurrent(slot, generation))
+        this.#member.renewals.add(slot, generation);
+    }
   }
 
   /** A leader is known: proposals that waited for one go on. */
@@ -189,6 +196,7 @@ export class Admission {
   reset(): void {
     this.#leaderless.clear();
     this.#blockedReads.clear();
+    this.#blockedRenewals.clear();
     this.#countPending(0);
   }
 
@@ -217,7 +225,9 @@ export class Admission {
         else this.#member.readIndex.add(slot, generation);
         return;
       case Op.leaseKeepAlive:
-        this.#member.renewals.add(slot, generation);
+        // api/v3rpc/lease.go `leaseKeepAlive` first reads the store's revision, for its header.
+        if (this.#member.backend.isDefragmenting) this.#blockedRenewals.push(slot, generation);
+        else this.#member.renewals.add(slot, generation);
         return;
       default:
         this.#admitWrite(slot, generation);

@@ -132,6 +132,10 @@ export class Backend {
     return this.#holder !== 'none';
   }
 
+  get isDefragmenting(): boolean {
+    return this.#holder === 'defrag';
+  }
+
   get inUseBytes(): number {
     return this.fileBytes - this.freeBytes;
   }

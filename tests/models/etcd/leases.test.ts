@@ -175,6 +175,20 @@ test('A follower forwards a keep-alive to the leader, which costs a round trip.'
   assert.equal(latency.p(1), 3);
 });
 
+// A follower is defragmented from 5.5 s to 10.5 s. The last renewal was at 5 s; the keep-alives of
+// 6 s wait for the store's revision, and the leases of 3 s are gone when they get to the leader.
+test('A member that is defragmented holds up the keep-alives of its clients.', () => {
+  const o = simulate({
+    ...calm,
+    constants: { ...calm.constants, 'etcd.defragNs': 5 * S },
+    horizon: 11_000,
+    workload: [{ ...agents, target: 'etcd/1' }],
+    faults: [fault(5500, { kind: 'defrag', target: 'etcd/1' })],
+  });
+  assert.equal(o.times('lease expired').length, 5);
+  assert.equal(o.outcomes('agents').notFound, 5);
+});
+
 // The connection of a follower's client holds while the leader is killed at 5000 ms. The request of
 // the moment and those that follow wait for the next leader; no lease is lost.
 test('A keep-alive waits for a leader, and is answered by the next one.', () => {
