@@ -44,6 +44,8 @@ interface Compaction {
   revisionsLeft: number;
   readonly removedShare: number;
   readonly bytesPerRevision: number;
+  /** The last beat of its ticker that it has taken, or its beginning. */
+  beatNs: number;
 }
 
 export class Maintenance {
@@ -129,6 +131,7 @@ export class Maintenance {
       revisionsLeft: plan.walked,
       removedShare: plan.revisions / plan.walked,
       bytesPerRevision: plan.fileBytes / plan.walked,
+      beatNs: sim.nowNs,
     });
     this.#tryCompact();
   }
@@ -157,14 +160,18 @@ export class Maintenance {
       this.#compactionSleeping = true;
       backend.commitNow(() => {
         backend.free(batch * job.bytesPerRevision);
-        sim.schedule(
-          process.localDelay(COMPACT_SLEEP_NS),
-          this.#compactType,
-          0,
-          process.incarnation,
-        );
+        sim.schedule(this.#pauseNs(job), this.#compactType, 0, process.incarnation);
       });
     });
+  }
+
+  /** Until the next batch: a sleep, or the beat of a ticker whose channel holds one. */
+  #pauseNs(job: Compaction): number {
+    const { features, sim } = this.#shared;
+    const periodNs = this.#member.process.localDelay(COMPACT_SLEEP_NS);
+    if (!features.compactionTicks) return periodNs;
+    job.beatNs += Math.max(1, Math.floor((sim.nowNs - job.beatNs) / periodNs)) * periodNs;
+    return Math.max(0, job.beatNs - sim.nowNs);
   }
 
   #onCompactWake(incarnation: number): void {

@@ -26,6 +26,11 @@ export interface EtcdFeatures {
    * `snapshot`); before, a goroutine beside it.
    */
   readonly snapshotStopsApply: boolean;
+  /**
+   * Between its batches a compaction waits for a ticker, and so not at all after a long one
+   * (kvstore_compaction.go `batchTicker`, etcd#19406; 3.5.16 to 3.5.18).
+   */
+  readonly compactionTicks: boolean;
   /** ReadIndex is retried every 500 ms (v3_server.go `readIndexRetryTime`; 3.4.20, 3.5). */
   readonly readIndexRetry: boolean;
   /**
@@ -69,6 +74,7 @@ export function etcdFeatures(version: string): EtcdFeatures {
     revokeCommits: minor >= 6 || (minor === 5 && patch >= 12) || (minor === 4 && patch >= 38),
     compactLogOften: minor >= 6,
     snapshotStopsApply: minor >= 6,
+    compactionTicks: minor === 5 && patch >= 16 && patch <= 18,
     readIndexRetry: minor >= 5 || (minor === 4 && patch >= 20),
     renewWaitsForApply: minor === 6 || (minor === 5 && patch >= 3) || (minor === 4 && patch >= 20),
     leaseLivenessCheck: minor >= 6 || (minor === 5 && patch >= 13) || (minor === 4 && patch >= 31),

@@ -159,6 +159,29 @@ test('A compaction walks the live revisions too, and none where its revision is 
   assert.equal(backend.freeBytes, 0);
 });
 
+// A batch is its commit of two syncs: 2 x 12 ms, or 2 x 2 ms. A sleep adds 10 ms to it; a ticker of
+// 10 ms adds nothing to the first and 6 ms to the second.
+test('From 3.5.16 to 3.5.18 the batches of a compaction follow a ticker, not a sleep.', () => {
+  const periodMs = (version: string, backendFsync: number): number => {
+    const etcd = { preloadKeys: 9500, preloadKeyBytes: 8, preloadValueBytes: 256 };
+    const bed = open({ ...one, version, backendFsync, etcd, workload: [] });
+    const { backend } = bed.member(0);
+    bed.to(4000);
+    bed.etcd.compact(0);
+    const starts: number[] = [];
+    while (starts.length < 10) {
+      bed.until(() => backend.locked, 'a batch');
+      starts.push(bed.now());
+      bed.until(() => !backend.locked, 'its commit');
+    }
+    return Math.round((starts[9] - starts[0]) / 9);
+  };
+  const periods = (backendFsync: number): number[] =>
+    ['3.5.15', '3.5.16', '3.5.18', '3.5.19'].map((version) => periodMs(version, backendFsync));
+  assert.deepEqual(periods(12), [34, 24, 24, 34]);
+  assert.deepEqual(periods(2), [14, 10, 10, 14]);
+});
+
 test('A compaction that a restart cuts short frees as much as a whole one.', () => {
   const freed = (isCut: boolean) => {
     const workload = [{ ...puts, ratePerSecond: 2000, keySpace: 10, stopNs: 3 * S }];
