@@ -54,6 +54,11 @@ export interface EtcdFeatures {
    * buffer (3.6, etcd#16508).
    */
   readonly readCopies: 'never' | 'each' | 'first' | 'used';
+  /**
+   * Watchers that are behind are served from the events of the round before (watchable_store.go
+   * `rangeEventsWithReuse`; 3.6.0, reverted in 3.6.9).
+   */
+  readonly syncReusesEvents: boolean;
   /** What a txn compares it reads in such a transaction (3.5 shares the buffer). */
   readonly txnCopies: boolean;
   /**
@@ -80,6 +85,7 @@ export function etcdFeatures(version: string): EtcdFeatures {
     leaseLivenessCheck: minor >= 6 || (minor === 5 && patch >= 13) || (minor === 4 && patch >= 31),
     leaseQueueWallClock: minor <= 4,
     readCopies: readCopiesOf(minor, patch),
+    syncReusesEvents: minor === 6 && patch <= 8,
     txnCopies: minor === 4,
     deepCalls: minor >= 6,
   };

@@ -32,6 +32,9 @@ export class WatchSync {
   #waitingSinceNs = 0;
   /** Streams take turns to be first. */
   #turn = 0;
+  /** Revisions that the last round has read and kept: from the one, and below the other. */
+  #keptFrom = 0;
+  #keptTo = 0;
 
   constructor(shared: EtcdShared, member: EtcdMember, store: WatchableStore) {
     this.#shared = shared;
@@ -52,6 +55,7 @@ export class WatchSync {
   reset(): void {
     this.#armed = false;
     this.#waiting = false;
+    this.#keptTo = 0;
   }
 
   /** There is an unsynced watcher: the ticker's next beat looks at it. */
@@ -66,8 +70,14 @@ export class WatchSync {
   /** The store may be free. */
   tryRun(): void {
     if (!this.#waiting) return;
-    const workNs = this.#workNs();
+    const { from, events } = this.#missed();
+    const to = this.#store.revision + 1;
+    const kept = Math.max(0, Math.min(to, this.#keptTo) - Math.max(from, this.#keptFrom));
+    const workNs = (to - from - kept) * this.#readKeyNs + events * this.#notifyNs;
     this.#waiting = !this.#member.backend.hold('watch', workNs, 0, () => this.#round());
+    if (this.#waiting || !this.#shared.features.syncReusesEvents) return;
+    this.#keptFrom = from;
+    this.#keptTo = to;
   }
 
   #schedule(delayNs: number): void {
@@ -85,8 +95,8 @@ export class WatchSync {
     this.tryRun();
   }
 
-  /** Reads from the oldest revision missed; every event is looked up for every watcher. */
-  #workNs(): number {
+  /** The oldest revision missed, from which it reads; events, each looked up for every watcher. */
+  #missed(): { from: number; events: number } {
     const { revision } = this.#store;
     let minRevision = revision + 1;
     let events = 0;
@@ -97,7 +107,7 @@ export class WatchSync {
       minRevision = Math.min(minRevision, cohort.minRevision);
       events += cohort.count * this.#rowsFor(stream, cohort.row);
     });
-    return (revision + 1 - minRevision) * this.#readKeyNs + events * this.#notifyNs;
+    return { from: minRevision, events };
   }
 
   #rowsFor(stream: WatchStream, row: number): number {

@@ -52,15 +52,21 @@ class Recorder implements WatchSubscriber {
 
 const prefix = '/w';
 /** One member; `revisions` puts in the first half second, watched by nobody but the recorder. */
-function store(revisions: number, horizon = 20_000): { bed: Bed; recorder: Recorder } {
+function store(
+  revisions: number,
+  horizon = 20_000,
+  version = '3.5',
+  readKeyNs = 0,
+): { bed: Bed; recorder: Recorder } {
   const rate = Math.max(1, 2 * revisions);
   const bed = open({
     members: 1,
-    version: '3.5',
+    version,
     fsync: 0.01,
     horizon,
     constants: {
       ...freeCpu,
+      'etcd.readKeyNs': readKeyNs,
       'etcd.watchEventNs': 0,
       'etcd.watchBatchEventNs': 0,
       'etcd.watchNotifyNs': 0,
@@ -105,6 +111,24 @@ test('A watcher that is behind is sent at most a thousand revisions at once.', (
     ],
   );
   assert.equal(stream.synced, 1);
+});
+
+// A revision is read in 10 us. Three rounds read 2500, 1500 and 500; or the first all and no more.
+test('From 3.6.0 to 3.6.8 a round of catching up does not read what the last one has read.', () => {
+  const heldMs = (version: string): number[] => {
+    const { bed, recorder } = store(2500, 20_000, version, 10_000);
+    const { backend } = bed.member(0);
+    bed.to(3000);
+    fromTheStart(bed, recorder, 1);
+    return [1, 2, 3].map(() => {
+      bed.until(() => backend.locked, 'a round');
+      const startMs = bed.now();
+      bed.until(() => !backend.locked, 'its end');
+      return Math.round(bed.now() - startMs);
+    });
+  };
+  assert.deepEqual(heldMs('3.6.8'), [25, 0, 0]);
+  for (const version of ['3.5', '3.6.9']) assert.deepEqual(heldMs(version), [25, 15, 5]);
 });
 
 // Twenty streams of 60: the first round takes 512 watchers, the second 512, the third 176.
