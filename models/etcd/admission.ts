@@ -253,12 +253,15 @@ export class Admission {
    * proposed. The write is refused when that has ended, in whatever way.
    */
   #isOverQuota(slot: number): boolean {
-    const { requests, scenario } = this.#shared;
+    const { features, requests, scenario } = this.#shared;
+    const { fileBytes } = this.#member.backend;
     const cost = requests.keyBytes[slot] + requests.valueBytes[slot] + QUOTA_OVERHEAD_BYTES;
-    if (this.#member.backend.fileBytes + cost <= scenario.quotaBackendBytes) return false;
+    if (fileBytes + cost <= scenario.quotaBackendBytes) return false;
     const op = requests.op[slot];
     const deletes = requests.expected[slot] !== NO_COMPARE && requests.value[slot] === null;
-    return op === Op.put || (op === Op.txn && !deletes) || op === Op.leaseGrant;
+    if (op === Op.txn && deletes)
+      return !features.deletesPassQuota && fileBytes >= scenario.quotaBackendBytes;
+    return op === Op.put || op === Op.txn || op === Op.leaseGrant;
   }
 
   #refuse(slot: number, generation: number, outcome: OutcomeCode): void {

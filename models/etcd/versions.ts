@@ -31,6 +31,8 @@ export interface EtcdFeatures {
    * (kvstore_compaction.go `batchTicker`, etcd#19406; 3.5.16 to 3.5.18).
    */
   readonly compactionTicks: boolean;
+  /** A txn that puts nothing passes a full quota (quota.go `Available`; 3.4.20, 3.5.7). */
+  readonly deletesPassQuota: boolean;
   /** ReadIndex is retried every 500 ms (v3_server.go `readIndexRetryTime`; 3.4.20, 3.5). */
   readonly readIndexRetry: boolean;
   /**
@@ -80,6 +82,7 @@ export function etcdFeatures(version: string): EtcdFeatures {
     compactLogOften: minor >= 6,
     snapshotStopsApply: minor >= 6,
     compactionTicks: minor === 5 && patch >= 16 && patch <= 18,
+    deletesPassQuota: minor >= 6 || (minor === 5 && patch >= 7) || (minor === 4 && patch >= 20),
     readIndexRetry: minor >= 5 || (minor === 4 && patch >= 20),
     renewWaitsForApply: minor === 6 || (minor === 5 && patch >= 3) || (minor === 4 && patch >= 20),
     leaseLivenessCheck: minor >= 6 || (minor === 5 && patch >= 13) || (minor === 4 && patch >= 31),

@@ -1,6 +1,7 @@
 /** A full store: who is refused, who passes, and how an operator gets out of it. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { Op, Outcome } from '../../../models/etcd/requests.ts';
 import type { WorkloadScenario } from '../../../src/scenario/types.ts';
 import { fault, freeCpu, MS, S, workload } from '../../support/scenario.ts';
 import { type Bed, open } from './bed.ts';
@@ -162,6 +163,34 @@ test('A write that had room when it came times out, though the file has filled s
   bed.to(2900);
   for (const index of [1, 2]) bed.etcd.kill(index, false);
   assert.deepEqual(bed.end().outcomes(), { serverTimeout: 20 });
+});
+
+// As the API server deletes: a txn that compares the revision of a key, and puts nothing.
+test('Before 3.4.20 and 3.5.7 a full store also refuses a txn that deletes.', () => {
+  const isRefused = (version: string): boolean => {
+    const bed = open({ version, etcd: { quotaBackendBytes: QUOTA }, workload: [], horizon: 4000 });
+    const { contents, requests } = bed.etcd.shared;
+    const client = bed.etcd.nextClient();
+    let isAnswered = false;
+    bed.etcd.registerWorkload(client, {
+      answer: () => {
+        isAnswered = true;
+      },
+    });
+    bed.to(2000);
+    bed.etcd.fillQuota(1);
+    const slot = requests.acquire();
+    requests.op[slot] = Op.txn;
+    requests.workload[slot] = client;
+    requests.member[slot] = 0;
+    requests.key[slot] = contents.acquire(contents.addGroup('pods'), 'web', 2 * S);
+    requests.expected[slot] = 1;
+    bed.member(0).admission.arrive(slot, requests.generation[slot]);
+    bed.until(() => isAnswered, 'an answer');
+    return requests.outcome[slot] === Outcome.noSpace;
+  };
+  const versions = ['3.4.19', '3.4.20', '3.5.6', '3.5.7', '3.6'];
+  assert.deepEqual(versions.filter(isRefused), ['3.4.19', '3.5.6']);
 });
 
 test.run();
