@@ -11,6 +11,12 @@ export interface Act {
   readonly load: string;
 }
 
+const AT_ONCE = ['sandbox', 'cni', 'create', 'start', 'stop']
+  .map((step) => `${step}: { constant: 1ms }`)
+  .join(', ');
+/** Fields of their group. */
+export const HOLLOW_NODES = `name: node, cpu: "64", memory: 256GiB, runtime: { ${AT_ONCE} }`;
+
 /** Pods that stop at once, with these fields besides. */
 export const hollowPod = (fields: string) =>
   `{ ${fields}, stopsAfter: 0s, terminationGracePeriodSeconds: 1 }`;
@@ -35,17 +41,7 @@ etcd: { version: "3.6", members: 1, disk: { fsync: { constant: 30us } } }
 kubernetes:
   version: "${version}"
   controlPlane: { replicas: ${replicas}, cores: 2, memory: 24GiB }
-  nodeGroups:
-    - name: node
-      count: 10
-      cpu: "64"
-      memory: 256GiB
-      runtime:
-        sandbox: { constant: 1ms }
-        cni: { constant: 1ms }
-        create: { constant: 1ms }
-        start: { constant: 1ms }
-        stop: { constant: 1ms }
+  nodeGroups: [{ ${HOLLOW_NODES}, count: 10 }]
   load:
 ${loads.join('\n')}
 `);

@@ -1,0 +1,153 @@
+/**
+ * What does an outage do to a cluster of three hosts? Real ones met each (measure/outages.sh), the
+ * simulated ones at other moments of all periods, and with other servers drawn for their kubelets.
+ * The table stands in the README beside the data.
+ */
+import * as assert from 'node:assert/strict';
+import { extent, sum } from 'simple-statistics';
+import { suite } from 'uvu';
+import type { RunResult } from '../../src/run/index.ts';
+import { HOLLOW_NODES, hollowPod } from '../support/hollow-cluster.ts';
+import { type MeasuredRow, measuredRows } from '../support/measured.ts';
+import { isTableAsWritten } from '../support/page-part.ts';
+import { resultOf } from '../support/result-of.ts';
+
+const test = suite('outages of a real cluster');
+const FOLDER = new URL('../../experiments/validation-control-plane/', import.meta.url);
+const TRIALS = 8;
+/** For so long after the end of an outage it is looked at. */
+const AFTER_S = 120;
+const STREAMS = 'apiserver_watch_list_duration_seconds';
+const WATCH_GRACE = 'shutdown-watch-termination-grace-period';
+
+/** By the columns of data/outages.csv. */
+const HEADS = {
+  exits: 'exits',
+  controllers_exit_s: 'controllers exit, s',
+  scheduler_exit_s: 'scheduler exits, s',
+  next_leader_s: 'next leader, s',
+  nodes_unknown: 'nodes Unknown',
+  first_unknown_s: 'the first, s',
+  last_taint_change_s: 'untainted, s',
+  lease_writes: 'writes of leases',
+  pod_lists: 'lists of pods',
+  pod_streams: 'streamed',
+} as const;
+type Column = keyof typeof HEADS;
+const columns = Object.keys(HEADS) as Column[];
+
+/** Cells that are bold on the page, which says why. */
+const MISSED: readonly string[] = [];
+
+const ROLL = ['restart: kube-apiserver/all, rolling: true'];
+const nodesCut = (forS: number) => [
+  `partition: [[node/node-0, node/node-1, node/node-2, node/node-3], [everything]], for: ${forS}s`,
+];
+const OUTAGES: Readonly<Record<string, readonly string[]>> = {
+  roll: ROLL,
+  'roll-watches-ended': ROLL,
+  'nodes-cut-20s': nodesCut(20),
+  'nodes-cut-90s': nodesCut(90),
+  'host-cut': ['partition: [[control-plane/0], [everything]], for: 60s'],
+  'other-host-cut': ['partition: [[control-plane/1], [everything]], for: 60s'],
+  'server-frozen': ['pause: kube-apiserver/0, for: 60s'],
+  'member-frozen': ['pause: etcd/0, for: 60s'],
+  'other-member-frozen': ['pause: etcd/1, for: 65s'],
+  'quorum-frozen': ['pause: etcd/1, for: 60s', 'pause: etcd/2, for: 60s'],
+};
+
+function run(row: MeasuredRow, atS: number, seed: number): RunResult {
+  const { outage, version, lasts_s } = row;
+  const faults = OUTAGES[outage].map((fault, i) => `{ name: f${i}, at: ${atS}s, ${fault} }`);
+  const flags = outage === 'roll-watches-ended' ? `${WATCH_GRACE}: 2s` : '';
+  const pods = `replicas: 36, template: ${hollowPod('cpu: 1m')}`;
+  return resultOf(`apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: measured }
+warmup: ${atS}s
+horizon: ${atS + Math.round(Number(lasts_s)) + AFTER_S}s
+seed: ${seed}
+replications: 1
+faults: [${faults.join(', ')}]
+etcd: { version: "3.6", members: 3, disk: { fsync: { constant: 30us } } }
+kubernetes:
+  version: "${version}"
+  controlPlane: { replicas: 3, cores: 2, memory: 24GiB }
+  kubeAPIServer: { extraArgs: { ${flags} } }
+  nodeGroups: [{ ${HOLLOW_NODES}, count: 12, kubeProxy: { mode: none } }]
+  objects: [{ kind: Deployment, name: base, service: ClusterIP, ${pods} }]
+`);
+}
+
+/** A row as measure/outages.ts makes it; undefined: it did not happen. */
+function simulated(row: MeasuredRow, trial: number): Record<Column, number | undefined> {
+  const atS = 10 + 1.7 * trial;
+  const { counters, events, tallies } = run(row, atS, trial + 1).metrics;
+  const answered = (verb: string, resource: string) =>
+    counters
+      .filter(({ name, labels }) => name === 'apiserver_request_total' && labels.code === '200')
+      .filter(({ labels }) => labels.verb === verb && labels.resource === resource)
+      .reduce((total, { perSegment }) => total + sum([...perSegment]), 0);
+  const times = (kind: string, subject = /./) =>
+    events
+      .filter((event) => event.kind === kind && subject.test(event.subject))
+      .map(({ timeNs }) => timeNs / 1e9 - atS)
+      .filter((afterS) => afterS >= 0);
+  return {
+    exits: times('exit', /^kube-(scheduler|controller-manager)/).length,
+    controllers_exit_s: times('exit', /^kube-controller-manager/)[0],
+    scheduler_exit_s: times('exit', /^kube-scheduler/)[0],
+    next_leader_s: times('leading', /^kube-controller-manager\/[12]/)[0],
+    nodes_unknown: times('nodeNotReady').length,
+    first_unknown_s: times('nodeNotReady')[0],
+    last_taint_change_s: times('nodeUntainted').at(-1),
+    lease_writes: answered('PUT', 'leases'),
+    pod_lists: answered('LIST', 'pods'),
+    pod_streams: tallies
+      .filter(({ name, labels }) => name === STREAMS && labels.resource === 'pods')
+      .reduce((total, { perSegment }) => total + sum(perSegment.map((part) => part.total)), 0),
+  };
+}
+
+type Values = readonly (number | undefined)[];
+
+function rangeOf(values: Values): string {
+  const known = values.filter((value) => value !== undefined);
+  if (known.length === 0) return '–';
+  const [low, high] = extent(known).map(Math.round);
+  return `${low === high ? low : `${low} to ${high}`}${known.length < values.length ? ' or –' : ''}`;
+}
+
+/** To a second, or to one of what is counted; or it has not happened in a trial either. */
+function isAmong(real: number | undefined, trials: Values): boolean {
+  if (real === undefined) return trials.includes(undefined);
+  const known = trials.filter((value) => value !== undefined);
+  return known.some((value) => value <= real + 1) && known.some((value) => value >= real - 1);
+}
+
+test('an outage does to a cluster what it did to real ones', () => {
+  const lines: string[] = [];
+  const missed: string[] = [];
+  const rows = measuredRows(new URL(process.env.F ?? 'data/outages.csv', FOLDER));
+  const nameOf = ({ outage, version }: MeasuredRow) => `${outage}, ${version}`;
+  for (const name of new Set(rows.map(nameOf))) {
+    const runs = rows.filter((row) => nameOf(row) === name);
+    const trials = Array.from({ length: TRIALS }, (_, trial) => simulated(runs[0], trial));
+    const cells = columns.map((column) => {
+      const predicted = trials.map((trial) => trial[column]);
+      const real = runs.map((row) => (row[column] === '' ? undefined : Number(row[column])));
+      const cell = `${rangeOf(predicted)} / ${rangeOf(real)}`;
+      if (real.every((value) => isAmong(value, predicted))) return cell === '– / –' ? '' : cell;
+      missed.push(`${name}: ${column}`);
+      return `**${cell}**`;
+    });
+    lines.push(`| ${name} | ${cells.join(' | ')} |`);
+  }
+  const page = new URL('README.md', FOLDER);
+  const heads = `| outage | ${Object.values(HEADS).join(' | ')} |`;
+  if (process.env.F) console.log([heads, ...lines].join('\n')); else
+  isTableAsWritten(page, 'outages', 'tests/observed/outages.test.ts', [heads, ...lines]);
+  assert.deepEqual(missed, MISSED);
+});
+
+test.run();
