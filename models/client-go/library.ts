@@ -53,7 +53,7 @@ export interface LibraryOptions {
   readonly hosts: ReadonlyMap<string, Host>;
   readonly endpoints: readonly ApiEndpoint[];
   readonly loadBalancer: LoadBalancerOptions;
-  /** '1.28' ... '1.37': informers stream their lists (WatchList) from 1.35. */
+  /** '1.28' ... '1.37': which informers stream their lists, among other things. */
   readonly version: string;
   /** Default true. */
   readonly tls?: boolean;

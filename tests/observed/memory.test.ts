@@ -13,14 +13,14 @@ const DATA = '../../experiments/validation-api-server/data/kinds-memory.csv';
 /** The heap doubles before it is collected. */
 const HEAP_GROWTH = 2;
 
-function run(objects: string, rest = 'horizon: 1s'): RunResult {
+function run(objects: string, rest = 'horizon: 1s', version = '1.34'): RunResult {
   return resultOf(`apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: memory }
 ${rest}
 etcd: { version: "3.6", members: 1, extraArgs: { quota-backend-bytes: "8589934592" } }
 kubernetes:
-  version: "1.34"
+  version: "${version}"
   controlPlane: { replicas: 1, cores: 8, memory: 64GiB }
   objects: [${objects}]`);
 }
@@ -66,6 +66,8 @@ test('controllers that start anew list as little of custom resources', () => {
     '{ kind: CustomResource, copies: 500, size: 100kB }',
     `horizon: 40s
 faults: [{ name: death, at: 1s, kill: kube-controller-manager/0 }]`,
+    // The last one in which they ask for lists, not for streams.
+    '1.33',
   );
   const listed = metrics.tallies
     .filter(({ name, labels }) => name === 'apiserver_response_sizes' && labels.verb === 'LIST')

@@ -36,9 +36,6 @@ const HEADS = {
 type Column = keyof typeof HEADS;
 const columns = Object.keys(HEADS) as Column[];
 
-/** Cells that are bold on the page, which says why. */
-const MISSED: readonly string[] = [];
-
 const ROLL = ['restart: kube-apiserver/all, rolling: true'];
 const nodesCut = (forS: number) => [
   `partition: [[node/node-0, node/node-1, node/node-2, node/node-3], [everything]], for: ${forS}s`,
@@ -118,11 +115,17 @@ function rangeOf(values: Values): string {
   return `${low === high ? low : `${low} to ${high}`}${known.length < values.length ? ' or –' : ''}`;
 }
 
-/** To a second, or to one of what is counted; or it has not happened in a trial either. */
-function isAmong(real: number | undefined, trials: Values): boolean {
+/**
+ * Within the range of the trials, to a second or to one of what is counted, and so many of its
+ * widths beside it; or it has not happened in a trial either.
+ */
+function isNear(real: number | undefined, trials: Values, widths: number): boolean {
   if (real === undefined) return trials.includes(undefined);
   const known = trials.filter((value) => value !== undefined);
-  return known.some((value) => value <= real + 1) && known.some((value) => value >= real - 1);
+  if (known.length === 0) return false;
+  const [low, high] = extent(known);
+  const slack = 1 + widths * (high - low);
+  return real >= low - slack && real <= high + slack;
 }
 
 test('an outage does to a cluster what it did to real ones', () => {
@@ -137,9 +140,10 @@ test('an outage does to a cluster what it did to real ones', () => {
       const predicted = trials.map((trial) => trial[column]);
       const real = runs.map((row) => (row[column] === '' ? undefined : Number(row[column])));
       const cell = `${rangeOf(predicted)} / ${rangeOf(real)}`;
-      if (real.every((value) => isAmong(value, predicted))) return cell === '– / –' ? '' : cell;
-      missed.push(`${name}: ${column}`);
-      return `**${cell}**`;
+      // Of a perfect model, too, two in nine would be outside the range of eight trials.
+      if (!real.every((value) => isNear(value, predicted, 1))) missed.push(`${name}: ${column}`);
+      if (!real.every((value) => isNear(value, predicted, 0))) return `**${cell}**`;
+      return cell === '– / –' ? '' : cell;
     });
     lines.push(`| ${name} | ${cells.join(' | ')} |`);
   }
@@ -147,7 +151,7 @@ test('an outage does to a cluster what it did to real ones', () => {
   const heads = `| outage | ${Object.values(HEADS).join(' | ')} |`;
   if (process.env.F) console.log([heads, ...lines].join('\n')); else
   isTableAsWritten(page, 'outages', 'tests/observed/outages.test.ts', [heads, ...lines]);
-  assert.deepEqual(missed, MISSED);
+  assert.deepEqual(missed, []);
 });
 
 test.run();
