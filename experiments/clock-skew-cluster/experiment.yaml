@@ -227,7 +227,7 @@ thresholds:
     where: { clock: nodes 1 h ahead }
 
 quick:
-  set: { horizon: 75s, kubernetes.objects.base.copies: 1 }
+  set: { horizon: 80s, kubernetes.objects.base.copies: 1 }
   sweep:
     - name: clock
       points:

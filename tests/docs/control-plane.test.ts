@@ -59,7 +59,8 @@ const described: Readonly<Record<string, string>> = {
   readyWaitsForCaches:
     'kube-apiserver: readyz waits for its caches (WatchCacheInitializationPostStartHook)',
   CONCURRENT_DECODE_MINOR: 'kube-apiserver: ten decoders fill a cache',
-  WATCH_LIST_SINCE: 'client-go: informers stream their first list (WatchListClient; those of kube-controller-manager in 1.32 and 1.34 too)',
+  WATCH_LIST_SINCE:
+    'client-go: informers stream their first list (WatchListClient; those of kube-controller-manager in 1.32 and 1.34 too)',
   RESETS_BACKOFF_SINCE: 'client-go: the back-off of a reflector begins anew every 2 min',
   BUDGETS_BY_TYPE_SINCE: 'client-go: warnings about an object have a budget of their own',
   hints: 'kube-scheduler: plugins judge events (SchedulerQueueingHints)',

@@ -15,8 +15,8 @@ import { resultOf } from '../support/result-of.ts';
 const test = suite('outages of a real cluster');
 const FOLDER = new URL('../../experiments/validation-control-plane/', import.meta.url);
 const TRIALS = 8;
-/** For so long after the end of an outage it is looked at. */
-const AFTER_S = 120;
+/** As measure/outages.ts has it. */
+const WINDOW_S = 130;
 const STREAMS = 'apiserver_watch_list_duration_seconds';
 const WATCH_GRACE = 'shutdown-watch-termination-grace-period';
 
@@ -53,8 +53,7 @@ const OUTAGES: Readonly<Record<string, readonly string[]>> = {
   'quorum-frozen': ['pause: etcd/1, for: 60s', 'pause: etcd/2, for: 60s'],
 };
 
-function run(row: MeasuredRow, atS: number, seed: number): RunResult {
-  const { outage, version, lasts_s } = row;
+function run({ outage, version }: MeasuredRow, atS: number, seed: number): RunResult {
   const faults = OUTAGES[outage].map((fault, i) => `{ name: f${i}, at: ${atS}s, ${fault} }`);
   const flags = outage === 'roll-watches-ended' ? `${WATCH_GRACE}: 2s` : '';
   const pods = `replicas: 36, template: ${hollowPod('cpu: 1m')}`;
@@ -62,7 +61,7 @@ function run(row: MeasuredRow, atS: number, seed: number): RunResult {
 kind: Scenario
 metadata: { name: measured }
 warmup: ${atS}s
-horizon: ${atS + Math.round(Number(lasts_s)) + AFTER_S}s
+horizon: ${atS + WINDOW_S}s
 seed: ${seed}
 replications: 1
 faults: [${faults.join(', ')}]
@@ -131,7 +130,7 @@ function isNear(real: number | undefined, trials: Values, widths: number): boole
 test('an outage does to a cluster what it did to real ones', () => {
   const lines: string[] = [];
   const missed: string[] = [];
-  const rows = measuredRows(new URL(process.env.F ?? 'data/outages.csv', FOLDER));
+  const rows = measuredRows(new URL('data/outages.csv', FOLDER));
   const nameOf = ({ outage, version }: MeasuredRow) => `${outage}, ${version}`;
   for (const name of new Set(rows.map(nameOf))) {
     const runs = rows.filter((row) => nameOf(row) === name);
@@ -149,7 +148,6 @@ test('an outage does to a cluster what it did to real ones', () => {
   }
   const page = new URL('README.md', FOLDER);
   const heads = `| outage | ${Object.values(HEADS).join(' | ')} |`;
-  if (process.env.F) console.log([heads, ...lines].join('\n')); else
   isTableAsWritten(page, 'outages', 'tests/observed/outages.test.ts', [heads, ...lines]);
   assert.deepEqual(missed, []);
 });

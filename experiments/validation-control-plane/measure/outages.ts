@@ -31,6 +31,8 @@ interface Call {
 }
 
 const HOSTS = [0, 1, 2];
+/** For so long from its beginning an outage is looked at. */
+const WINDOW_S = 130;
 const NODE_CONTROLLER = 'system:serviceaccount:kube-system:node-controller';
 
 function linesOf(folder: string, file: string): string[] {
@@ -50,8 +52,8 @@ function callsOf(folder: string, host: number, beginsS: number): Call[] {
 }
 
 function rowOf(version: string, folder: string) {
-  const [[beginsS, outage], [endsS], [overS]] = linesOf(folder, 'marks.txt').map(stamped);
-  const isInside = (atS: number) => atS >= 0 && atS <= overS - beginsS;
+  const [[beginsS, outage], [endsS]] = linesOf(folder, 'marks.txt').map(stamped);
+  const isInside = (atS: number) => atS >= 0 && atS <= WINDOW_S;
   const calls = HOSTS.flatMap((host) => callsOf(folder, host, beginsS))
     .filter(({ atS }) => isInside(atS))
     .sort((a, b) => a.atS - b.atS);
