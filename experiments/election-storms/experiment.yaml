@@ -105,7 +105,7 @@ thresholds:
     where: { disk: 'leader, 500/5000', stall: 12s }
 
 quick:
-  set: { horizon: 40s, kubernetes.nodeGroups.worker.count: 2 }
+  set: { kubernetes.nodeGroups.worker.count: 2 }
   sweep:
     - name: disk
       points:

@@ -120,7 +120,7 @@ quick:
             - { name: shuffle, at: 3s, kill: kube-scheduler/0, for: 1s }
             - { name: death, at: 26s, restart: kube-scheduler/leader }
             - { name: off, at: 26.1s, kill: kube-scheduler/1, for: 60s }
-  seeds: 1
+  seeds: 4
 
 verdict:
   good: >-
