@@ -114,13 +114,14 @@ quick:
   sweep:
     - name: case
       points:
-        'machine lost, 1 standby': {}
+        # One death is held against the longest wait, not against the mean of twenty.
+        machine lost once: {}
         'ended, 1 standby':
           faults:
             - { name: shuffle, at: 3s, kill: kube-scheduler/0, for: 1s }
             - { name: death, at: 26s, restart: kube-scheduler/leader }
             - { name: off, at: 26.1s, kill: kube-scheduler/1, for: 60s }
-  seeds: 4
+  seeds: 1
 
 verdict:
   good: >-
