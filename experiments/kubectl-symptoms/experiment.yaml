@@ -230,12 +230,11 @@ thresholds:
     where: { cause: 'certificates to etcd expired, API servers restart' }
 
 quick:
-  set: { horizon: 60s }
   sweep:
     - name: cause
       points:
         network cut: { faults: [{ at: 20s, partition: [[clients], [everything]], for: 35s }] }
-        etcd gone: { faults: [{ at: 20s, kill: etcd/all, for: 35s }] }
+        etcd gone: { faults: [{ at: 20s, kill: etcd/all, for: 60s }] }
   seeds: 1
 
 verdict:
