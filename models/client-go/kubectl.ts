@@ -31,6 +31,7 @@ import {
   type Pod,
   parseKubectl,
   pathOf,
+  READYZ,
   type ResourceName,
   resourceInfo,
   resourceOf,
@@ -114,7 +115,7 @@ class Kubectl {
     else if (verb === 'rollout') yield* this.#rollout();
     else if (verb === 'logs' || verb === 'exec') yield* this.#pod(verb === 'logs' ? 'log' : 'exec');
     else if (verb === 'cluster-info') yield* this.#clusterInfo(words[0] === 'dump');
-    else yield* this.#ask({ verb: 'get', resource: 'namespaces', subresource: 'healthz' });
+    else yield* this.#ask(READYZ);
   }
 
   *#get(): Step {

@@ -9,7 +9,7 @@
  * keep connections of clients alive), draining, a network between it and the replicas.
  */
 import type { ModelContext } from '../../src/resource/index.ts';
-import type { ApiCall, ApiResult, ServerRequest, User } from '../objects/index.ts';
+import { type ApiResult, READYZ, type ServerRequest, type User } from '../objects/index.ts';
 import type { EndpointPort } from './endpoint-port.ts';
 
 export interface LoadBalancerOptions {
@@ -22,7 +22,6 @@ export interface LoadBalancerOptions {
 /** What DNS says of its name; silent: nothing. */
 export type NameState = 'known' | 'silent' | 'unknown';
 
-const PROBE: ApiCall = { verb: 'get', resource: 'namespaces', subresource: 'healthz' };
 const PROBER: User = {
   name: 'system:anonymous',
   groups: ['system:unauthenticated'],
@@ -99,7 +98,7 @@ export class LoadBalancer {
     const { sim } = this.#ctx;
     const deadlineNs = sim.nowNs + this.#options.healthIntervalNs;
     return {
-      call: PROBE,
+      call: READYZ,
       user: PROBER,
       deadlineNs,
       connection: -1,

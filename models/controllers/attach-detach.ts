@@ -20,6 +20,7 @@ import {
   isShared,
   isTerminal,
   metaOf,
+  mountsClaims,
   type Node,
   type PersistentVolume,
   type Pod,
@@ -99,7 +100,7 @@ export class AttachDetachController implements Controller {
     this.#volumes = env.informer('persistentvolumes');
     this.#attachments = env.informer('volumeattachments');
     const look = (pod: Pod) => {
-      if (pod.nodeName !== '' && hasClaims(pod)) this.#dirty.add(pod.nodeName);
+      if (pod.nodeName !== '' && mountsClaims(pod.spec)) this.#dirty.add(pod.nodeName);
     };
     env.pods.addHandlers({ onAdd: look, onUpdate: look, onDelete: look });
     // A node that registers anew is told again what it has (`nodeAdd`).
@@ -128,7 +129,7 @@ export class AttachDetachController implements Controller {
 
   #lookAtClaim(path: string): void {
     for (const pod of this.#env.pods.values()) {
-      if (pod.nodeName === '' || !hasClaims(pod)) continue;
+      if (pod.nodeName === '' || !mountsClaims(pod.spec)) continue;
       if (claimPaths(pod).includes(path)) this.#dirty.add(pod.nodeName);
     }
   }
@@ -350,10 +351,6 @@ function drop(entries: Entries, first: string, second: string): void {
   const inner = entries.get(first);
   inner?.delete(second);
   if (inner?.size === 0) entries.delete(first);
-}
-
-function hasClaims(pod: Pod): boolean {
-  return pod.spec.volumes.some((volume) => volume.kind === 'persistentVolumeClaim');
 }
 
 export function attachmentOf(

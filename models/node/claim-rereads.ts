@@ -12,6 +12,7 @@ import {
   type ApiCall,
   type ApiResult,
   claimPaths,
+  mountsClaims,
   type PersistentVolumeClaim,
 } from '../objects/index.ts';
 import type { Op, OpTable } from './op-table.ts';
@@ -49,7 +50,7 @@ export class ClaimRereads {
 
   /** The pod's last sync was now; or at any time of a period; or a new kubelet makes the first. */
   follow(worker: PodWorker, synced: 'now' | 'earlier' | 'never'): void {
-    if (!worker.pod.spec.volumes.some(isClaim)) return;
+    if (!mountsClaims(worker.pod.spec)) return;
     let delayNs = synced === 'never' ? 0 : this.periodNs();
     if (synced === 'earlier') delayNs *= this.#draw();
     this.#sim.schedule(Math.round(delayNs), this.#syncType, worker.slot, worker.serial);
@@ -80,8 +81,4 @@ export class ClaimRereads {
   #draw(): number {
     return mixUniform(this.#stream, 0, this.#draws++ & 0x7fffffff);
   }
-}
-
-function isClaim({ kind }: { readonly kind: string }): boolean {
-  return kind === 'persistentVolumeClaim';
 }

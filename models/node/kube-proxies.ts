@@ -145,8 +145,9 @@ export class KubeProxies {
       witness: o.witness ?? silentWitness,
       list: (onListed) => this.#watch(this.#nextClient, {}, false, onListed),
       began: (member) => {
-        this.#own.set(member, this.#addStratum(1, member));
-        this.#begin(this.#strata.length - 1);
+        const index = this.#addStratum(1, member);
+        this.#own.set(member, index);
+        this.#begin(index);
       },
     });
     this.#runType = sim.eventType(`${name}/proxyRun`, (stratum) => this.#run(stratum));

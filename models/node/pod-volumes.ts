@@ -21,6 +21,7 @@ import {
   type ApiCall,
   type ApiResult,
   claimPathOf,
+  mountsClaims,
   type PersistentVolume,
   type PersistentVolumeClaim,
   type Pod,
@@ -173,7 +174,7 @@ export class PodVolumes {
 
   /** They are gone from the node. */
   unmounted({ member, pod }: PodWorker): void {
-    const isAttached = pod.spec.volumes.some(({ kind }) => kind === 'persistentVolumeClaim');
+    const isAttached = mountsClaims(pod.spec);
     if (isAttached) this.#o.inUseChanged(member);
   }
 

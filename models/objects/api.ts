@@ -234,3 +234,6 @@ export interface ApiEndpoint {
   /** The client has closed this connection: its number does not come again. */
   connectionClosed?(connection: number): void;
 }
+
+/** GET /readyz, which is of no resource; a call has to name one. */
+export const READYZ: ApiCall = { verb: 'get', resource: 'namespaces', subresource: 'healthz' };

@@ -11,6 +11,10 @@ export function hasState({ volumes }: Pod['spec']): boolean {
   return volumes.some(({ kind }) => kind === 'persistentVolumeClaim' || kind === 'hostPath');
 }
 
+export function mountsClaims({ volumes }: Pod['spec']): boolean {
+  return volumes.some(({ kind }) => kind === 'persistentVolumeClaim');
+}
+
 /** Several nodes may use it at once. */
 export function isShared({ spec }: PersistentVolumeClaim): boolean {
   return spec.accessMode === 'ReadWriteMany' || spec.accessMode === 'ReadOnlyMany';

@@ -12,13 +12,12 @@ import { NS_PER_S } from '../../src/core/index.ts';
 import { parseSelector } from '../../src/metrics/index.ts';
 import type { ThresholdScenario } from '../../src/scenario/types.ts';
 import type { ClientLibrary } from '../client-go/index.ts';
-import { type ApiCall, clusterAdmin } from '../objects/index.ts';
+import { clusterAdmin, READYZ } from '../objects/index.ts';
 import { loadHost } from './pod-watcher.ts';
 
 const POLLS = 'wavetank_readyz_polls_total';
 /** clusterloader2/testing/load/modules/measurements.yaml `pollFrequency`. */
 const PAUSE_NS = 5 * NS_PER_S;
-const READYZ: ApiCall = { verb: 'get', resource: 'namespaces', subresource: 'healthz' };
 
 export function startReadyzPoller(
   library: ClientLibrary,

@@ -139,10 +139,8 @@ test('A compaction goes in batches of 1000 revisions with 10 ms between.', () =>
   assert.equal(bed.member(0).backend.fileBytes, before);
 });
 
-// As a real 3.6.4: 30,000 keys without an old revision take 31 batches, 32 commits and 0.41 s.
-test('A compaction walks the live revisions too, and none where its revision is compacted.', () => {
-  const etcd = { preloadKeys: 9500, preloadKeyBytes: 8, preloadValueBytes: 256 };
-  const bed = open({ ...one, etcd, workload: [], horizon: 10_000 });
+/** Compacts at 4 s: when each of the first ten batches begins, in ms. */
+function batchStarts(bed: ReturnType<typeof open>): number[] {
   const { backend } = bed.member(0);
   bed.to(4000);
   bed.etcd.compact(0);
@@ -152,6 +150,15 @@ test('A compaction walks the live revisions too, and none where its revision is 
     starts.push(bed.now());
     bed.until(() => !backend.locked, 'its commit');
   }
+  return starts;
+}
+
+// As a real 3.6.4: 30,000 keys without an old revision take 31 batches, 32 commits and 0.41 s.
+test('A compaction walks the live revisions too, and none where its revision is compacted.', () => {
+  const etcd = { preloadKeys: 9500, preloadKeyBytes: 8, preloadValueBytes: 256 };
+  const bed = open({ ...one, etcd, workload: [], horizon: 10_000 });
+  const { backend } = bed.member(0);
+  const starts = batchStarts(bed);
   assert.equal(Math.round(starts[9] - starts[0]), 9 * 30);
   bed.to(6000);
   bed.etcd.compact(0);
@@ -164,16 +171,7 @@ test('A compaction walks the live revisions too, and none where its revision is 
 test('From 3.5.16 to 3.5.18 the batches of a compaction follow a ticker, not a sleep.', () => {
   const periodMs = (version: string, backendFsync: number): number => {
     const etcd = { preloadKeys: 9500, preloadKeyBytes: 8, preloadValueBytes: 256 };
-    const bed = open({ ...one, version, backendFsync, etcd, workload: [] });
-    const { backend } = bed.member(0);
-    bed.to(4000);
-    bed.etcd.compact(0);
-    const starts: number[] = [];
-    while (starts.length < 10) {
-      bed.until(() => backend.locked, 'a batch');
-      starts.push(bed.now());
-      bed.until(() => !backend.locked, 'its commit');
-    }
+    const starts = batchStarts(open({ ...one, version, backendFsync, etcd, workload: [] }));
     return Math.round((starts[9] - starts[0]) / 9);
   };
   const periods = (backendFsync: number): number[] =>
