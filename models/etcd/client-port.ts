@@ -55,11 +55,8 @@ interface MemberConnection {
   readonly to: Connection;
   readonly from: Connection;
   backoffNs: number;
-  connected: boolean;
-  /** After a GOAWAY: no longer `connected`, but what has begun goes on. */
-  draining: boolean;
-  /** SYNs are under way. */
-  dialing: boolean;
+  /** 'draining': after a GOAWAY, what has begun goes on. 'dialing': SYNs are under way. */
+  state: 'connected' | 'draining' | 'dialing' | 'none';
   /** The next attempt to dial. */
   next: EventId;
 }
@@ -106,9 +103,7 @@ export class ClientPort {
         to: network.connect(`${name}->${member.name}`, own, there, options),
         from: network.connect(`${member.name}->${name}`, there, own, options),
         backoffNs: BACKOFF_FIRST_NS,
-        connected: true,
-        draining: false,
-        dialing: false,
+        state: 'connected',
         next: NO_EVENT,
       };
     });
@@ -133,16 +128,14 @@ export class ClientPort {
   }
 
   isConnected(member: number): boolean {
-    return this.#connections[member].connected;
+    return this.#connections[member].state === 'connected';
   }
 
   /** The process of the clients is gone: whatever is on its way to it finds nobody. */
   close(): void {
     this.#isOpen = false;
     for (const connection of this.#connections) {
-      connection.connected = false;
-      connection.draining = false;
-      connection.dialing = false;
+      connection.state = 'none';
       if (connection.next !== NO_EVENT) this.#shared.sim.cancel(connection.next);
       connection.next = NO_EVENT;
     }
@@ -180,7 +173,7 @@ export class ClientPort {
   /** Sends the request of `slot`; false where there is no connection. */
   send(member: number, slot: number, generation: number): boolean {
     const connection = this.#connections[member];
-    if (!connection.connected) return false;
+    if (connection.state !== 'connected') return false;
     const { requests } = this.#shared;
     const copies = requests.copies[slot];
     const bytes = (FRAME_BYTES + requests.keyBytes[slot] + requests.valueBytes[slot]) * copies;
@@ -206,9 +199,8 @@ export class ClientPort {
   /** The member takes no new calls (grpc-go clientconn.go `createTransport`, `onClose`). */
   onGoAway(member: number): void {
     const connection = this.#connections[member];
-    if (!connection.connected) return;
-    connection.connected = false;
-    connection.draining = true;
+    if (connection.state !== 'connected') return;
+    connection.state = 'draining';
     connection.backoffNs = BACKOFF_FIRST_NS;
     this.#dial(member);
   }
@@ -234,9 +226,8 @@ export class ClientPort {
   #onLost(member: number): void {
     const connection = this.#connections[member];
     if (!this.#isOpen) return;
-    const wasConnected = connection.connected;
-    connection.connected = false;
-    connection.draining = false;
+    const wasConnected = connection.state === 'connected';
+    if (carries(connection)) connection.state = 'none';
     const { requests } = this.#shared;
     for (let slot = 0; slot < requests.capacity; slot++) {
       if (!requests.isSentTo(slot, member)) continue;
@@ -254,34 +245,33 @@ export class ClientPort {
     const connection = this.#connections[member];
     for (const direction of [connection.to, connection.from])
       if (!direction.isDown) direction.close();
-    if (connection.dialing) {
-      connection.dialing = false;
+    if (connection.state === 'dialing') {
+      connection.state = 'none';
       this.#dialLater(member);
     } else if (carries(connection)) {
-      connection.connected = false;
-      connection.draining = false;
+      connection.state = 'none';
       this.#shared.sim.schedule(0, this.#lostType, member);
     }
   }
 
   #onUp(member: number): void {
     const connection = this.#connections[member];
-    if (!connection.dialing || !connection.to.up || !connection.from.up) return;
-    connection.dialing = false;
+    if (connection.state !== 'dialing' || !connection.to.up || !connection.from.up) return;
+    connection.state = 'none';
     this.#dial(member);
   }
 
   #dial(member: number): void {
     const connection = this.#connections[member];
-    const { to, from } = connection;
-    if (connection.connected || connection.dialing || !this.#isOpen) return;
+    const { to, from, state } = connection;
+    if (state === 'connected' || state === 'dialing' || !this.#isOpen) return;
     if (!to.up || !from.up) {
-      connection.dialing = true;
+      connection.state = 'dialing';
       for (const direction of [to, from]) if (direction.isDown) direction.reopen();
     } else if (!this.#isWelcome(this.#members[member])) this.#dialLater(member);
     else if (!isServing(this.#members[member])) this.#dialAfter(member, READY_LOOK_NS);
     else {
-      connection.connected = true;
+      connection.state = 'connected';
       for (const listener of this.#onConnectedListeners) listener();
     }
   }
@@ -312,8 +302,8 @@ function isServing({ isReady, process }: EtcdMember): boolean {
   return isReady && process.state === 'up';
 }
 
-function carries({ connected, draining }: MemberConnection): boolean {
-  return connected || draining;
+function carries({ state }: MemberConnection): boolean {
+  return state === 'connected' || state === 'draining';
 }
 
 function ownProcess(shared: EtcdShared, name: string, hostName: string): EtcdProcess {
