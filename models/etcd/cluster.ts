@@ -156,8 +156,7 @@ export class EtcdCluster {
       leader: () => this.members[this.leaderIndex],
       changeMember: (index, kind) => this.changeMember(index, kind),
       moveLeader: (to) => this.moveLeader(to),
-      kill: (index) => this.kill(index, false),
-      boot: (index) => this.boot(index),
+      restart: (index, downNs) => this.restart(index, true, downNs),
       event: (kind, subject, detail) => this.event(kind, subject, detail),
     });
   }
@@ -167,7 +166,6 @@ export class EtcdCluster {
       members: this.members,
       ports: this.ports,
       handOver: (from) => this.#handOver(from),
-      end: (index) => this.#restartNow(index),
     });
   }
 
@@ -352,15 +350,19 @@ export class EtcdCluster {
     this.shared.sim.schedule(delayNs, this.#bootType, index, 0);
   }
 
-  /** A stop and a start; `graceful`: by SIGTERM. */
-  restart(index: number, graceful: boolean): void {
-    if (graceful) this.#shutdown.begin(this.members[index]);
-    else this.#restartNow(index);
+  /** SIGTERM; `end` is to end the process when it has let its clients and its leadership go. */
+  terminate(index: number, end: () => void): void {
+    this.#shutdown.begin(this.members[index], end);
   }
 
-  #restartNow(index: number): void {
-    this.kill(index, false);
-    this.bootAfter(index, RESTART_NS);
+  /** A stop and, `downNs` after the end, a start; `graceful`: by SIGTERM. */
+  restart(index: number, graceful: boolean, downNs = RESTART_NS): void {
+    const end = () => {
+      this.kill(index, false);
+      this.bootAfter(index, downNs);
+    };
+    if (graceful) this.terminate(index, end);
+    else end();
   }
 
   /** To the peer that is up longest (util.go `longestConnected`); false where there is none. */

@@ -25,8 +25,8 @@ export interface OperationsLinks {
   leader(): EtcdMember;
   changeMember(index: number, kind: ConfChangeKind): void;
   moveLeader(to: number): void;
-  kill(index: number): void;
-  boot(index: number): void;
+  /** By SIGTERM. */
+  restart(index: number, downNs: number): void;
   event(kind: string, subject: string, detail: string): void;
 }
 
@@ -45,13 +45,11 @@ export class Operations {
   readonly #links: OperationsLinks;
   readonly #procedures: Procedure[] = [];
   readonly #lookType: number;
-  readonly #bootType: number;
 
   constructor(shared: EtcdShared, name: string, links: OperationsLinks) {
     this.#shared = shared;
     this.#links = links;
     this.#lookType = shared.sim.eventType(`${name}/operation`, (i) => this.#look(i));
-    this.#bootType = shared.sim.eventType(`${name}/operation/boot`, (index) => links.boot(index));
   }
 
   /** Removes the member, whose data goes with it, and adds one of its name that begins empty. */
@@ -97,8 +95,7 @@ export class Operations {
       left.splice(left.indexOf(next), 1);
       current = this.#links.members[next];
       current.upgrade(features);
-      this.#links.kill(next);
-      this.#shared.sim.schedule(downNs, this.#bootType, next, 0);
+      this.#links.restart(next, downNs);
       return false;
     });
   }
@@ -116,7 +113,8 @@ export class Operations {
   /** It serves, knows a leader, and has what was committed. */
   #isHealthy(member: EtcdMember): boolean {
     const leader = this.#links.leader();
-    if (!member.isListening || member.raft.lead === 0 || !leader.isLeader) return false;
+    if (!member.isListening || member.isClosing) return false;
+    if (member.raft.lead === 0 || !leader.isLeader) return false;
     return member.applier.appliedIndex + LAG_MAX >= leader.raft.committed;
   }
 

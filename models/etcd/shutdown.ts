@@ -19,7 +19,6 @@ export interface ShutdownLinks {
   readonly ports: ReadonlyMap<string, ClientPort>;
   /** Asks raft to hand the leadership over; false where nobody could take it. */
   handOver(from: number): boolean;
-  end(index: number): void;
 }
 
 export class Shutdown {
@@ -29,6 +28,8 @@ export class Shutdown {
   readonly #handOverType: number;
   /** By member: when it gives up what it waits for. */
   readonly #deadlineNs: number[] = [];
+  /** By member: what ends its process. */
+  readonly #ends: (() => void)[] = [];
 
   constructor(shared: EtcdShared, name: string, links: ShutdownLinks) {
     this.#shared = shared;
@@ -41,12 +42,14 @@ export class Shutdown {
     this.#handOverType = on('stop', (member) => this.#awaitSuccessor(member));
   }
 
-  begin(member: EtcdMember): void {
-    if (member.isClosing) return;
+  /** `end` is called when all is done, if the process still runs. A second signal does nothing. */
+  begin(member: EtcdMember, end: () => void): void {
     if (!member.isListening) {
-      this.#links.end(member.index);
+      end();
       return;
     }
+    if (member.isClosing) return;
+    this.#ends[member.index] = end;
     member.isClosing = true;
     for (const port of this.#links.ports.values()) port.onGoAway(member.index);
     this.#startWaiting(member);
@@ -62,7 +65,7 @@ export class Shutdown {
     if (member.isLeader && this.#links.handOver(index)) {
       this.#startWaiting(member);
       this.#awaitSuccessor(member);
-    } else this.#links.end(index);
+    } else this.#ends[index]();
   }
 
   /** server.go `MoveLeader`: it looks each heartbeat interval who leads. */
@@ -71,7 +74,7 @@ export class Shutdown {
     const { heartbeatIntervalNs } = this.#shared.scenario;
     const waits = raft.lead === 0 || raft.lead === index + 1;
     if (waits && this.#lookAgain(member, this.#handOverType, heartbeatIntervalNs)) return;
-    this.#links.end(index);
+    this.#ends[index]();
   }
 
   #startWaiting({ index }: EtcdMember): void {

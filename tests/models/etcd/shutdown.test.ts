@@ -71,4 +71,15 @@ test('A member that is killed while it waits for its clients is not started by t
   assert.deepEqual([o.times('killed'), o.times('started')], [[5000], []]);
 });
 
+test('An upgrade waits for the watches of a member too, and only then counts its time away.', () => {
+  const bed = open({ workload: [puts, watcher('etcd/1')], horizon: 13_000 });
+  bed.at(3000, () => bed.etcd.operations.upgrade('3.6', 2 * S));
+  const o = bed.end();
+  assert.deepEqual(
+    [o.times('killed', 'etcd/1'), o.times('started', 'etcd/1')],
+    [[10_000], [12_000]],
+  );
+  assert.ok(o.times('killed', 'etcd/2').every((atMs) => atMs > 12_000));
+});
+
 test.run();
