@@ -11,7 +11,12 @@
  */
 import { NS_PER_S } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
-import { minorVersion, type ResourceName, resourceInfo } from '../objects/index.ts';
+import {
+  minorVersion,
+  type ResourceName,
+  resourceInfo,
+  WATCH_LIST_SINCE,
+} from '../objects/index.ts';
 import { Encoder } from './encoder.ts';
 import type { Request } from './request.ts';
 import type { CpuTasks } from './storage/cpu-tasks.ts';
@@ -46,8 +51,6 @@ const BY_GRAPH: readonly ResourceName[] = [
 ];
 /** AuthorizeNodeWithSelectors: the GET of a pod too (`authorizePod`). */
 const PODS_BY_GRAPH_MINOR = 32;
-/** WatchListClient. */
-const STREAMS_MINOR = 35;
 /** client-go tools/pager `defaultPageSize`. */
 const PAGE_OBJECTS = 500;
 
@@ -75,7 +78,7 @@ export class OwnInformers {
     this.#links = links;
     this.#encoder = new Encoder(ctx.constants);
     this.#minor = minorVersion(links.version);
-    this.#streams = this.#minor >= STREAMS_MINOR;
+    this.#streams = this.#minor >= WATCH_LIST_SINCE;
   }
 
   /** A new process listens. */

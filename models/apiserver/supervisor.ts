@@ -17,8 +17,6 @@ import {
 import { type ApiResult, minorVersion, type User } from '../objects/index.ts';
 import type { ApiServer } from './api-server.ts';
 
-/** systemd's DefaultRestartSec, and what units of control planes usually say. */
-const SYSTEMD_RESTART_NS = 5 * NS_PER_S;
 /** From SIGTERM to SIGKILL: a pod's terminationGracePeriodSeconds, DefaultTimeoutStopSec. */
 const STOP_NS_MAX = { kubelet: 30 * NS_PER_S, systemd: 90 * NS_PER_S } as const;
 /** A number that no client's connection has. */
@@ -37,7 +35,6 @@ export class Supervisor implements Probed {
   readonly host: Host;
   readonly #sim: Simulation;
   readonly #server: ApiServer;
-  readonly #kind: ComponentScenario['supervisor'];
   readonly #probes: ContainerProbes;
   readonly #backoff: RestartBackoff;
   readonly #restartType: number;
@@ -48,9 +45,13 @@ export class Supervisor implements Probed {
     this.host = server.process.host;
     this.#sim = sim;
     this.#server = server;
-    this.#kind = o.supervisor;
     this.#probes = new ContainerProbes(ctx, o.probes, this);
-    this.#backoff = new RestartBackoff(sim, this.name, minorVersion(version), this.#probes);
+    this.#backoff = new RestartBackoff(ctx, {
+      name: this.name,
+      supervisor: o.supervisor,
+      minor: minorVersion(version),
+      probes: this.#probes,
+    });
     this.#restartType = sim.eventType(`${server.name}/restart`, () => {
       if (this.restarts && this.host.state === 'up') server.start(false);
     });
@@ -113,7 +114,6 @@ export class Supervisor implements Probed {
   #ended(): void {
     this.#probes.stop();
     if (!this.restarts || this.host.state !== 'up') return;
-    const delayNs = this.#kind === 'systemd' ? SYSTEMD_RESTART_NS : this.#backoff.delayNs();
-    this.#sim.schedule(delayNs, this.#restartType, 0, 0);
+    this.#sim.schedule(this.#backoff.delayNs(), this.#restartType, 0, 0);
   }
 }

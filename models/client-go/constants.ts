@@ -156,14 +156,6 @@ export const clientGoConstants: readonly ConstantEntry[] = [
     'estimate',
     'an answer to /healthz, TLS included',
   ),
-  entry(
-    'component.systemdRestartNs',
-    100_000_000,
-    100_000_000,
-    30_000_000_000,
-    'docs',
-    'systemd.service(5): RestartSec=100ms by default',
-  ),
 ];
 
 function entry(

@@ -14,6 +14,7 @@ import {
   silentObserver,
   Uids,
   type User,
+  WATCH_LIST_SINCE,
 } from '../objects/index.ts';
 import { Client, type LibraryClient, Population } from './client.ts';
 import { ClientMetrics } from './client-metrics.ts';
@@ -68,9 +69,7 @@ export interface LibraryOptions {
   readonly onResult?: ResultListener;
 }
 
-/** client-go features/known_features.go: WatchListClient is on by default since 1.35. */
-const WATCH_LIST_SINCE = 35;
-/** Before, kube-controller-manager turned it on for itself in these (app/options/options.go). */
+/** kube-controller-manager turned WatchListClient on for itself in these (app/options/options.go). */
 const WATCH_LIST_OF_CONTROLLERS: readonly number[] = [32, 34];
 /** apimachinery wait/backoff.go `DelayWithReset`, in place of `NewExponentialBackoffManager`. */
 const RESETS_BACKOFF_SINCE = 36;

@@ -72,7 +72,12 @@ export class ComponentProcess {
     this.#healthzType = ctx.sim.eventType(`${o.name}/healthz`, () => this.#healthz.shift()?.());
     this.#probes = o.probes === undefined ? null : new ContainerProbes(ctx, o.probes, this);
     this.#probes?.start(true);
-    this.#backoff = new RestartBackoff(ctx.sim, o.name, minor, this.#probes);
+    this.#backoff = new RestartBackoff(ctx, {
+      name: o.name,
+      supervisor: o.supervisor,
+      minor,
+      probes: this.#probes,
+    });
     host.onState((state) => {
       if (state === 'down' && this.#isUp) {
         ctx.metrics.event(ctx.sim.nowNs, 'exit', this.name, 'host down');
@@ -171,7 +176,7 @@ export class ComponentProcess {
     if (!this.#isUp) return;
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'exit', this.name, reason);
     this.#end(reason);
-    if (this.host.state !== 'down') this.#startLater(this.#supervisorDelayNs());
+    if (this.host.state !== 'down') this.#startLater(this.#backoff.delayNs());
   }
 
   /** /healthz of the kubelet; a process that stands still answers when it does no more. */
@@ -239,10 +244,5 @@ export class ComponentProcess {
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'start', this.name, '');
     this.#probes?.start(false);
     for (const listener of this.#startListeners) listener();
-  }
-
-  #supervisorDelayNs(): number {
-    if (this.options.supervisor === 'kubelet') return this.#backoff.delayNs();
-    return Math.round(this.#ctx.constants.get('component.systemdRestartNs'));
   }
 }

@@ -8,8 +8,7 @@
  * Sources: kubernetes cmd/kubeadm/app/phases/etcd/local.go, kubernetes#124465, etcd
  * server/etcdserver/api/etcdhttp/health.go.
  *
- * *Left out:* the readiness probe, by which nothing is routed; a leader that is told to end does
- * not hand its leadership over.
+ * *Left out:* the readiness probe, by which nothing is routed.
  */
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { ProbesScenario } from '../../src/scenario/types.ts';
@@ -63,7 +62,12 @@ export class StaticPod implements Probed {
     this.#member = member;
     this.#startsWithoutSpace = o.minor >= READYZ_SINCE;
     this.#probes = new ContainerProbes(ctx, o.probes, this);
-    this.#backoff = new RestartBackoff(sim, this.name, o.minor, this.#probes);
+    this.#backoff = new RestartBackoff(ctx, {
+      name: this.name,
+      supervisor: 'kubelet',
+      minor: o.minor,
+      probes: this.#probes,
+    });
     this.#client = cluster.nextClient();
     cluster.registerWorkload(this.#client, this);
     this.#endType = sim.eventType(`${this.name}/pod/end`, (_, life) => {
@@ -122,7 +126,7 @@ export class StaticPod implements Probed {
   /** SIGTERM: nothing that stands still, or hangs in a sync, gets to it. */
   terminate(): void {
     if (this.#member.process.state === 'up' && this.#hangsUntilNs() <= this.#ctx.sim.nowNs) {
-      this.kill();
+      this.#cluster.terminate(this.#member.index, () => this.kill());
     }
   }
 

@@ -1,7 +1,52 @@
-/** Costs and limits of machines that a scenario can override by name. */
+/** Costs and limits of machines, and waits of restarts, that a scenario can override by name. */
 import type { ConstantEntry } from '../../src/core/index.ts';
 
+const S = 1_000_000_000;
+
+/** Of whoever starts processes again: for the control plane and for pods alike. */
+export const restartConstants: readonly ConstantEntry[] = [
+  {
+    name: 'kubelet.workerRetryNs',
+    value: 10 * S,
+    unit: 'ns',
+    low: 10 * S,
+    high: 10 * S,
+    mark: 'code',
+    source:
+      'pkg/kubelet backOffPeriod; retried after 1 to 1.5 of it (workerBackOffPeriodJitterFactor)',
+  },
+  {
+    name: 'kubelet.crashBackoffNs',
+    value: 10 * S,
+    unit: 'ns',
+    low: S,
+    high: 10 * S,
+    mark: 'code',
+    source: 'pkg/kubelet: backOffPeriod',
+  },
+  {
+    name: 'kubelet.crashBackoffMaxNs',
+    value: 300 * S,
+    unit: 'ns',
+    low: S,
+    high: 300 * S,
+    mark: 'code',
+    source: 'MaxContainerBackOff',
+  },
+  {
+    name: 'component.systemdRestartNs',
+    value: 5 * S,
+    unit: 'ns',
+    low: S / 10,
+    high: 30 * S,
+    mark: 'docs',
+    source:
+      'RestartSec=5 in the units of Kubernetes The Hard Way; without it 100 ms (systemd.service(5))',
+  },
+];
+
 export const machineConstants: readonly ConstantEntry[] = [
+  ...restartConstants,
   {
     name: 'machine.wakeupNs',
     value: 5_000,

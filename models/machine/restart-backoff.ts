@@ -1,6 +1,6 @@
 /**
- * When the kubelet starts a container of the control plane again (kubernetes pkg/kubelet:
- * kuberuntime `doBackOff`, pod_workers.go `completeWork`).
+ * When a process of the control plane is started again: by systemd after its RestartSec, or by the
+ * kubelet (kubernetes pkg/kubelet: kuberuntime `doBackOff`, pod_workers.go `completeWork`).
  *
  * One idea: no timer ends a back-off; a sync of the pod finds that it is over. One comes when the
  * PLEG has seen the end, one when the probes have, and then each that failed is tried again. So
@@ -8,40 +8,54 @@
  * probes kill is started by the very sync that killed it.
  * Evidence: experiments/validation-control-plane, "Static pods".
  */
-import { NS_PER_S, type Simulation, type Stream } from '../../src/core/index.ts';
-import { Backoff } from './backoff.ts';
+import { type Constants, NS_PER_S, type Simulation, type Stream } from '../../src/core/index.ts';
+import type { ModelContext } from '../../src/resource/index.ts';
+import type { Backoff } from './backoff.ts';
 import type { ContainerProbes } from './container-probes.ts';
+import { SyncRetries } from './sync-retries.ts';
 
-const CRASH_LOOP = { initialNs: 10 * NS_PER_S, maxNs: 300 * NS_PER_S };
 /** Of the PLEG's relists, and of the looks at which syncs are due. */
 const TICK_NS = NS_PER_S;
-/** `backOffPeriod`; like every wait for a sync, it is up to half as long again. */
-const RETRY_NS = 10 * NS_PER_S;
-/** Since this release a sync waits for the end of the back-off instead, `syncFrequency` at most. */
-export const AWAITS_BACKOFF_SINCE = 35;
+/** The default: a scenario does not configure the kubelets of the control plane. */
 const SYNC_FREQUENCY_NS = 60 * NS_PER_S;
 /** From the sync to the running container, as measured with containerd. */
 const START_NS = 0.3 * NS_PER_S;
 
+export interface RestartBackoffOptions {
+  /** Of the process. */
+  readonly name: string;
+  readonly supervisor: 'kubelet' | 'systemd';
+  /** Of the kubelet's version. */
+  readonly minor: number;
+  readonly probes: ContainerProbes | null;
+}
+
 export class RestartBackoff {
   readonly #sim: Simulation;
+  readonly #constants: Constants;
   readonly #stream: Stream;
+  readonly #supervisor: RestartBackoffOptions['supervisor'];
   readonly #probes: ContainerProbes | null;
-  readonly #awaitsBackoff: boolean;
-  #backoff = new Backoff(CRASH_LOOP);
+  readonly #retries: SyncRetries;
+  #backoff: Backoff;
   /** Of the last container that has ended; NaN: none has. */
   #endedNs = Number.NaN;
 
-  /** `minor`: of the kubelet's version. */
-  constructor(sim: Simulation, name: string, minor: number, probes: ContainerProbes | null) {
+  constructor({ sim, constants }: ModelContext, o: RestartBackoffOptions) {
     this.#sim = sim;
-    this.#stream = sim.stream(`${name}/restarts`);
-    this.#probes = probes;
-    this.#awaitsBackoff = minor >= AWAITS_BACKOFF_SINCE;
+    this.#constants = constants;
+    this.#stream = sim.stream(`${o.name}/restarts`);
+    this.#supervisor = o.supervisor;
+    this.#probes = o.probes;
+    this.#retries = new SyncRetries(constants, o.minor, SYNC_FREQUENCY_NS);
+    this.#backoff = this.#retries.crashBackoff();
   }
 
-  /** The container has ended now: until the next one runs. */
+  /** The process has ended now: until the next one runs. */
   delayNs(): number {
+    if (this.#supervisor === 'systemd') {
+      return Math.round(this.#constants.get('component.systemdRestartNs'));
+    }
     const { nowNs } = this.#sim;
     const waitNs = this.#backoff.waitNs(nowNs);
     const sinceLastNs = nowNs - this.#endedNs;
@@ -58,7 +72,7 @@ export class RestartBackoff {
 
   /** The machine has booted: its kubelet knows of no back-off. */
   reset(): void {
-    this.#backoff = new Backoff(CRASH_LOOP);
+    this.#backoff = this.#retries.crashBackoff();
   }
 
   /** From now to the first sync that comes `waitNs` later or more. */
@@ -67,10 +81,8 @@ export class RestartBackoff {
     let syncNs = draw(TICK_NS);
     if (syncNs < waitNs) syncNs = Math.max(syncNs, this.#probes?.untilTickNs() ?? 0);
     while (syncNs < waitNs) {
-      const periodNs = this.#awaitsBackoff
-        ? Math.min(waitNs - syncNs, SYNC_FREQUENCY_NS)
-        : RETRY_NS;
-      syncNs += periodNs + draw(periodNs / 2) + draw(TICK_NS);
+      const periodNs = this.#retries.periodNs(waitNs - syncNs);
+      syncNs += this.#retries.delayNs(periodNs, this.#stream.uniform()) + draw(TICK_NS);
     }
     return syncNs;
   }

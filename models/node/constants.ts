@@ -80,14 +80,6 @@ export const nodeConstants: readonly ConstantEntry[] = [
   ),
   entry('kubelet.statusBatchNs', 10 * S, 10 * S, 10 * S, 'code', 'pkg/kubelet/status syncPeriod'),
   entry(
-    'kubelet.workerRetryNs',
-    10 * S,
-    10 * S,
-    10 * S,
-    'code',
-    'pkg/kubelet backOffPeriod; retried after 1 to 1.5 of it (workerBackOffPeriodJitterFactor)',
-  ),
-  entry(
     'kubelet.transientRetryNs',
     1 * S,
     1 * S,
@@ -95,8 +87,6 @@ export const nodeConstants: readonly ConstantEntry[] = [
     'code',
     'pkg/kubelet backOffOnTransientErrorPeriod: the network of its node is not ready',
   ),
-  entry('kubelet.crashBackoffNs', 10 * S, S, 10 * S, 'code', 'pkg/kubelet: backOffPeriod'),
-  entry('kubelet.crashBackoffMaxNs', 300 * S, S, 300 * S, 'code', 'MaxContainerBackOff'),
   entry('kubelet.imageBackoffNs', 10 * S, 10 * S, 10 * S, 'code', 'imageBackOff'),
   entry('kubelet.imageBackoffMaxNs', 300 * S, 300 * S, 300 * S, 'code', 'imageBackOff'),
   entry('kubelet.evictionPeriodNs', 10 * S, 10 * S, 10 * S, 'code', 'evictionMonitoringPeriod'),

@@ -8,8 +8,7 @@
  */
 import { createSampler, type Sampler } from '../../src/dist/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
-import { AWAITS_BACKOFF_SINCE, Backoff } from '../machine/index.ts';
-import { minorVersion } from '../objects/index.ts';
+import { Backoff } from '../machine/index.ts';
 import type { PullOutcome } from './image-puller.ts';
 import { type ContainerRun, holdsUpNext, isFinalInit, type PodWorker } from './pod-worker.ts';
 import type { PodWorkers } from './pod-workers.ts';
@@ -29,11 +28,9 @@ export class ContainerStarter {
   readonly #cni: Sampler;
   readonly #create: Sampler;
   readonly #start: Sampler;
-  readonly #crash: { readonly initialNs: number; readonly maxNs: number };
   readonly #image: { readonly initialNs: number; readonly maxNs: number };
   readonly #timeoutNs: number;
   readonly #transientRetryNs: number;
-  readonly #awaitsBackoff: boolean;
 
   constructor(ctx: ModelContext, name: string, pods: PodWorkers) {
     const { sim, constants } = ctx;
@@ -45,16 +42,11 @@ export class ContainerStarter {
     this.#cni = createSampler(runtime.cni, sim.stream(`${name}/cni`));
     this.#create = createSampler(runtime.create, sim.stream(`${name}/create`));
     this.#start = createSampler(runtime.start, sim.stream(`${name}/start`));
-    this.#crash = {
-      initialNs: constants.get('kubelet.crashBackoffNs'),
-      maxNs: constants.get('kubelet.crashBackoffMaxNs'),
-    };
     this.#image = {
       initialNs: constants.get('kubelet.imageBackoffNs'),
       maxNs: constants.get('kubelet.imageBackoffMaxNs'),
     };
     this.#transientRetryNs = constants.get('kubelet.transientRetryNs');
-    this.#awaitsBackoff = minorVersion(pods.links.version) >= AWAITS_BACKOFF_SINCE;
     this.#doneType = sim.eventType(`${name}/runtimeDone`, (slot, code) => this.#done(slot, code));
   }
 
@@ -108,20 +100,15 @@ export class ContainerStarter {
     if (isOfPull) links.record(worker, 'Failed', `${container.name}/${waiting}`, 'Warning');
   }
 
-  /**
-   * Until the first back-off of a container that crashed ends, a `syncFrequency` at most, where the
-   * worker waits for that (pod_workers.go `completeWork`). Those of pulls do not tell their ends.
-   */
-  backoffLeftNs(worker: PodWorker): number | undefined {
-    if (!this.#awaitsBackoff) return undefined;
+  /** Until the first back-off of a crashed container ends; those of pulls do not tell their ends. */
+  backoffLeftNs(worker: PodWorker): number {
     let firstNs = Number.POSITIVE_INFINITY;
     for (const { waiting, backoff, exitedNs } of this.#pods.runsOf(worker)) {
       if (waiting !== 'CrashLoopBackOff') continue;
       const leftNs = exitedNs + (backoff?.waitNs(exitedNs) ?? 0) - this.#sim.nowNs;
       if (leftNs > 0) firstNs = Math.min(firstNs, leftNs);
     }
-    if (firstNs === Number.POSITIVE_INFINITY) return undefined;
-    return Math.min(firstNs, this.#pods.links.group.kubelet.syncFrequencyNs);
+    return firstNs;
   }
 
   /** Asked before the back-off is: another pod may have got the image (`EnsureImageExists`). */
@@ -134,7 +121,7 @@ export class ContainerStarter {
     const { links } = this.#pods;
     const run = this.#pods.runsOf(worker)[index];
     if (run.state === 'exited') {
-      run.backoff ??= new Backoff(this.#crash);
+      run.backoff ??= this.#pods.retries.crashBackoff();
       run.backoff.next(run.exitedNs, this.#sim.nowNs);
     }
     worker.busy = true;

@@ -8,7 +8,14 @@
  * workers' periodic resync (it changes nothing), cores of the node.
  */
 import type { ModelContext } from '../../src/resource/index.ts';
-import { changedStatus, isBeingDeleted, isTerminal, type Pod } from '../objects/index.ts';
+import { SyncRetries } from '../machine/index.ts';
+import {
+  changedStatus,
+  isBeingDeleted,
+  isTerminal,
+  minorVersion,
+  type Pod,
+} from '../objects/index.ts';
 import { ContainerStarter } from './container-starter.ts';
 import { FirstProbes } from './first-probes.ts';
 import { admitAnew, type Left, LeftBehind, ORPHAN_GRACE_NS, resume } from './left-behind.ts';
@@ -46,6 +53,7 @@ const OOM_AFTER_NS = 1e9;
 export class PodWorkers {
   readonly links: PoolLinks;
   readonly metrics: PodMetrics;
+  readonly retries: SyncRetries;
   readonly starter: ContainerStarter;
   readonly stopper: PodStopper;
   readonly firstProbes: FirstProbes;
@@ -59,7 +67,6 @@ export class PodWorkers {
   readonly #stepType: number;
   readonly #containerType: number;
   readonly #syncPodNs: number;
-  readonly #retryNs: number;
   #serial = 0;
   /** Who says of pods that their containers end soon after each start. */
   #crashes: readonly CrashLoops[] = [];
@@ -69,7 +76,8 @@ export class PodWorkers {
     this.metrics = metrics;
     this.#sim = ctx.sim;
     this.#syncPodNs = ctx.constants.get('kubelet.syncPodNs');
-    this.#retryNs = ctx.constants.get('kubelet.workerRetryNs');
+    const { syncFrequencyNs } = links.group.kubelet;
+    this.retries = new SyncRetries(ctx.constants, minorVersion(links.version), syncFrequencyNs);
     this.starter = new ContainerStarter(ctx, name, this);
     this.stopper = new PodStopper(ctx, name, this);
     this.firstProbes = new FirstProbes(ctx, name, this);
@@ -395,12 +403,12 @@ export class PodWorkers {
   /** pod_workers.go: a sync that failed is repeated after 10 to 15 s, or by its back-off. */
   retryLater(worker: PodWorker): void {
     worker.step = this.nextSerial();
-    const delayNs = this.retryDelayNs(this.starter.backoffLeftNs(worker));
+    const delayNs = this.retryDelayNs(this.retries.periodNs(this.starter.backoffLeftNs(worker)));
     this.#sim.schedule(delayNs, this.#stepType, worker.slot, worker.step * KINDS + RETRY);
   }
 
-  retryDelayNs(periodNs = this.#retryNs): number {
-    return Math.floor(periodNs * (1 + 0.5 * this.links.draw()));
+  retryDelayNs(periodNs = this.retries.periodNs()): number {
+    return this.retries.delayNs(periodNs, this.links.draw());
   }
 
   /** What the kubelet believes now; the API hears of it where it differs. */

@@ -13,6 +13,6 @@ export * from './targets.ts';
 export * from './timestamps.ts';
 export * from './types.ts';
 export * from './users.ts';
-export { minorVersion } from './version.ts';
+export { minorVersion, WATCH_LIST_SINCE } from './version.ts';
 export * from './volumes.ts';
 export type * from './workload-types.ts';

@@ -9,6 +9,7 @@ import { featuresOf as apiServerFeatures } from '../../models/apiserver/features
 import { apiServerConstants, storageConstants } from '../../models/apiserver/index.ts';
 import { clientGoConstants } from '../../models/client-go/index.ts';
 import { controllerConstants } from '../../models/controllers/index.ts';
+import { restartConstants } from '../../models/machine/index.ts';
 import { nodeConstants } from '../../models/node/index.ts';
 import { schedulerConstants } from '../../models/scheduler/index.ts';
 import { featuresOf as schedulerFeatures } from '../../models/scheduler/versions.ts';
@@ -19,7 +20,16 @@ import { isAsWritten } from '../support/page-part.ts';
 const test = suite('pages of the control plane');
 
 const ROOT = new URL('../../', import.meta.url);
-const ROOMS = ['apiserver', 'client-go', 'scheduler', 'controllers', 'cloud', 'machine', 'node'];
+const ROOMS = [
+  'apiserver',
+  'client-go',
+  'scheduler',
+  'controllers',
+  'cloud',
+  'machine',
+  'node',
+  'objects',
+];
 const VERSIONS = Array.from({ length: 10 }, (_, i) => `1.${28 + i}`);
 
 const SWITCH = /^(?:export )?const (\w+_(?:MINOR|SINCE)) = (\d+);$/gm;
@@ -45,7 +55,6 @@ const described: Readonly<Record<string, string>> = {
   consistentListFromCache:
     'kube-apiserver: lists without a resourceVersion come from the watch cache (ConsistentListFromCache)',
   CONSISTENT_MINOR: '',
-  STREAMS_MINOR: 'kube-apiserver: its own informers stream their lists (WatchListClient)',
   PODS_BY_GRAPH_MINOR:
     'kube-apiserver: a kubelet gets only the pods of its node (AuthorizeNodeWithSelectors)',
   CONSISTENT_LIST_MINOR: 'kube-apiserver: reads that wait ask etcd how far it is',
@@ -65,7 +74,7 @@ const described: Readonly<Record<string, string>> = {
     'kube-apiserver: readyz waits for its caches (WatchCacheInitializationPostStartHook)',
   CONCURRENT_DECODE_MINOR: 'kube-apiserver: ten decoders fill a cache',
   WATCH_LIST_SINCE:
-    'client-go: informers stream their first list (WatchListClient; those of kube-controller-manager in 1.32 and 1.34 too)',
+    'client-go: informers stream their first list (WatchListClient), those of kube-apiserver too (those of kube-controller-manager in 1.32 and 1.34 already)',
   RESETS_BACKOFF_SINCE: 'client-go: the back-off of a reflector begins anew every 2 min',
   BUDGETS_BY_TYPE_SINCE: 'client-go: warnings about an object have a budget of their own',
   READS_BEFORE_RELEASE_SINCE: 'client-go: a leader reads its lease before it releases it',
@@ -195,6 +204,7 @@ function constantsTables(): string {
     ['kube-scheduler', schedulerConstants],
     ['kube-controller-manager', controllerConstants],
     ['Nodes', nodeConstants],
+    ['Restarts', restartConstants],
   ];
   const sections = rooms.map(([title, entries]) => {
     const rows = entries.map(({ name, value, low, high, unit, mark, source }) => {

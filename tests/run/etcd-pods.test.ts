@@ -83,14 +83,26 @@ test('a member that a fault keeps down stays there, whatever its kubelet would d
   assert.equal(starts[starts.length - 1], 'started 42');
 });
 
+const startsWithoutSpace = [
+  { name: 'full', at: '5s', fillQuota: '100%' },
+  { name: 'again', at: '12s', restart: 'etcd/2' },
+];
+
 test('until 1.30 a member does not start while etcd is out of space', () => {
-  const faults = [
-    { name: 'full', at: '5s', fillQuota: '100%' },
-    { name: 'again', at: '12s', restart: 'etcd/2' },
-  ];
   const unhealthy = (version: string) =>
-    life(ended(faults, { version }), 'etcd/2').some((event) => event.startsWith('unhealthy'));
+    life(ended(startsWithoutSpace, { version }), 'etcd/2').some((event) =>
+      event.startsWith('unhealthy'),
+    );
   assert.deepEqual([unhealthy('1.30'), unhealthy('1.31')], [true, false]);
+});
+
+test('a member that its probes end waits 7 s for the watches of its API server', () => {
+  // Long enough for the API server to have dialed it again.
+  const etcdPod = { startupProbe: { ...probe, failureThreshold: 5 } };
+  const events = life(ended(startsWithoutSpace, { version: '1.30', etcdPod }), 'etcd/2');
+  const first = events.findIndex((event) => event.startsWith('unhealthy'));
+  const second = Number(events[first].split(' ')[1]);
+  assert.equal(events[first + 1], `killed ${second + 7}`);
 });
 
 test.run();

@@ -86,7 +86,24 @@ test('the kubelet waits 10 s x 2 up to 5 min between restarts, and forgets that 
   assert.ok(waits[8] < 1, String(waits));
 });
 
-test('systemd starts it again after 100 ms', () => {
+test('constants of the kubelet hold for static pods too: a back-off of 1 s at most', () => {
+  const c = fakeCluster({
+    version: '1.35',
+    overrides: { 'kubelet.crashBackoffNs': S, 'kubelet.crashBackoffMaxNs': S },
+  });
+  const process = supervised(c, 'kubelet');
+  let starts = 0;
+  process.onStart(() => {
+    starts++;
+    process.exit('error');
+  });
+  process.exit('error');
+  c.run(60 * S);
+  // Each life: 1.3 s to start, and 1 to 3.5 s until the sync. With the defaults there are three.
+  assert.ok(starts >= 12 && starts <= 26, `${starts}`);
+});
+
+test('systemd starts it again after its RestartSec of 5 s', () => {
   const c = fakeCluster();
   const process = supervised(c, 'systemd');
   let startedNs = 0;
@@ -95,7 +112,7 @@ test('systemd starts it again after 100 ms', () => {
   });
   c.at(S, () => process.exit('error'));
   c.run(10 * S);
-  assert.equal(startedNs, 2.1 * S);
+  assert.equal(startedNs, 7 * S);
 });
 
 test('one that uses more memory than its limit is killed, and begins with none', () => {

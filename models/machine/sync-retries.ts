@@ -1,0 +1,45 @@
+/**
+ * When a kubelet syncs a pod again whose last sync failed (kubernetes pkg/kubelet/pod_workers.go
+ * `completeWork`), and the back-off of containers that crash. Pods of nodes and static pods of the
+ * control plane go by the same rules.
+ */
+import type { Constants } from '../../src/core/index.ts';
+import { Backoff } from './backoff.ts';
+
+/** Since this release a sync waits for the end of a back-off, `syncFrequency` at most. */
+const AWAITS_BACKOFF_SINCE = 35;
+/** `workerBackOffPeriodJitterFactor`. */
+const JITTER = 0.5;
+
+export class SyncRetries {
+  readonly #crashInitialNs: number;
+  readonly #crashMaxNs: number;
+  readonly #retryNs: number;
+  readonly #awaitsBackoff: boolean;
+  readonly #syncFrequencyNs: number;
+
+  /** `minor`: of the kubelet's version. */
+  constructor(constants: Constants, minor: number, syncFrequencyNs: number) {
+    this.#crashInitialNs = constants.get('kubelet.crashBackoffNs');
+    this.#crashMaxNs = constants.get('kubelet.crashBackoffMaxNs');
+    this.#retryNs = constants.get('kubelet.workerRetryNs');
+    this.#awaitsBackoff = minor >= AWAITS_BACKOFF_SINCE;
+    this.#syncFrequencyNs = syncFrequencyNs;
+  }
+
+  /** Of a container that has not crashed yet. */
+  crashBackoff(): Backoff {
+    return new Backoff({ initialNs: this.#crashInitialNs, maxNs: this.#crashMaxNs });
+  }
+
+  /** The least wait after a sync; `backoffLeftNs`: of the first crashed container, or Infinity. */
+  periodNs(backoffLeftNs = Number.POSITIVE_INFINITY): number {
+    const awaits = this.#awaitsBackoff && backoffLeftNs < Number.POSITIVE_INFINITY;
+    return awaits ? Math.min(backoffLeftNs, this.#syncFrequencyNs) : this.#retryNs;
+  }
+
+  /** A wait of `periodNs` and up to half as long again, by a `draw` from [0, 1). */
+  delayNs(periodNs: number, draw: number): number {
+    return Math.floor(periodNs * (1 + JITTER * draw));
+  }
+}
