@@ -7,7 +7,7 @@ import { parseSelector } from '../metrics/index.ts';
 import type { ThresholdScenario } from '../scenario/index.ts';
 import type { PeriodService } from './availability.ts';
 import type { AvailabilityEstimate } from './availability-estimates.ts';
-import { isUpper, readExpectation } from './expectation.ts';
+import { isWorseFigure, readExpectation } from './expectation.ts';
 import { unitOfName } from './metric-row.ts';
 import { expectedOf, judgeByValues, NO_DATA, type ThresholdResult } from './thresholds.ts';
 
@@ -46,10 +46,9 @@ export function evaluateAvailabilityThreshold(
   const judged = series.map((values) =>
     judgeByValues(reduced(values, expectation.statistic), expectation, expected.limit),
   );
-  const upper = isUpper(expectation.operator);
   const worst = judged.reduce<(typeof judged)[number] | null>((a, b) => {
     if (a === null || a.value === null || b.value === null) return a ?? b;
-    return (upper ? b.value > a.value : b.value < a.value) ? b : a;
+    return isWorseFigure(b.value, a.value, expectation.operator, expected.limit) ? b : a;
   }, null);
   return {
     ...expected,

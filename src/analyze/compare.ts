@@ -7,6 +7,7 @@ import { type Labels, parseSelector, SelectorError } from '../metrics/index.ts';
 import type { RunResult } from '../run/index.ts';
 import { parseUnitValue, type WindowScenario } from '../scenario/index.ts';
 import { type Estimate, estimate } from './estimate.ts';
+import { judge } from './expectation.ts';
 import {
   type ExportedUnit,
   type FigureName,
@@ -16,7 +17,7 @@ import {
 } from './metric-row.ts';
 import { comparePaired, type PairedComparison } from './paired.ts';
 import { latencyByStage } from './stages.ts';
-import { figureValues, judge, type ThresholdResult, type Verdict } from './thresholds.ts';
+import { figureValues, type ThresholdResult, type Verdict } from './thresholds.ts';
 import { independentOf } from './twins.ts';
 import { selectSegments } from './window.ts';
 

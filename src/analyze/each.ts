@@ -7,7 +7,7 @@
  */
 import { compareText } from '../core/index.ts';
 import type { Labels, MetricsResult, Selector } from '../metrics/index.ts';
-import { isUpper } from './expectation.ts';
+import { isWorseFigure } from './expectation.ts';
 import { logfmt } from './labels.ts';
 import type { ThresholdResult, Verdict } from './thresholds.ts';
 
@@ -72,8 +72,8 @@ function verdictOf({ result, thin }: JudgedSeries): Verdict {
 function isWorse(a: JudgedSeries, b: JudgedSeries): boolean {
   const byVerdict = ORDER.indexOf(verdictOf(a)) - ORDER.indexOf(verdictOf(b));
   if (byVerdict !== 0) return byVerdict < 0;
-  const { value, operator } = a.result;
+  const { value, operator, limit } = a.result;
   const other = b.result.value;
   if (value === null || other === null) return other === null && value !== null;
-  return isUpper(operator) ? value > other : value < other;
+  return isWorseFigure(value, other, operator, limit);
 }

@@ -1,7 +1,7 @@
 /**
  * What a threshold expects, as the scenario's grammar reads it, in the terms in which it is judged.
  */
-import { assert } from '../core/index.ts';
+import { assert, NS_PER_S } from '../core/index.ts';
 import { type Operator, parseExpectation } from '../scenario/index.ts';
 
 export type { Operator };
@@ -24,6 +24,43 @@ export interface Expectation {
 /** Whether small figures are good: the limit is an upper one. */
 export function isUpper(operator: Operator): boolean {
   return operator === '<' || operator === '<=';
+}
+
+/** Whether `a` keeps a limit less well than `b` does; all three in one unit. */
+export function isWorseFigure(a: number, b: number, operator: Operator, limit: number): boolean {
+  if (operator === '==') return Math.abs(a - limit) > Math.abs(b - limit);
+  if (operator === '!=') return Math.abs(a - limit) < Math.abs(b - limit);
+  return isUpper(operator) ? a > b : a < b;
+}
+
+/** The interval low..high against the limit. */
+export function judge(
+  low: number,
+  high: number,
+  operator: Operator,
+  limit: number,
+): 'pass' | 'fail' | 'inconclusive' {
+  switch (operator) {
+    case '<':
+      return high < limit ? 'pass' : low >= limit ? 'fail' : 'inconclusive';
+    case '<=':
+      return high <= limit ? 'pass' : low > limit ? 'fail' : 'inconclusive';
+    case '>':
+      return low > limit ? 'pass' : high <= limit ? 'fail' : 'inconclusive';
+    case '>=':
+      return low >= limit ? 'pass' : high < limit ? 'fail' : 'inconclusive';
+    case '==':
+      if (low === limit && high === limit) return 'pass';
+      return low > limit || high < limit ? 'fail' : 'inconclusive';
+    case '!=':
+      if (low === limit && high === limit) return 'fail';
+      return low > limit || high < limit ? 'pass' : 'inconclusive';
+  }
+}
+
+/** In the units of the output: seconds where it is a duration. */
+export function exportedLimit({ limit, duration }: Expectation): number {
+  return duration ? limit / NS_PER_S : limit;
 }
 
 /** The scenario was validated: its expectations parse. */

@@ -74,7 +74,7 @@ export {
   RATIO_SHARE,
 } from './error-table.ts';
 export { CONFIDENCE, type Estimate, estimate } from './estimate.ts';
-export { isUpper } from './expectation.ts';
+export { isUpper, judge } from './expectation.ts';
 export {
   type FaultCost,
   type FaultTime,
@@ -154,7 +154,6 @@ export {
   exitStatusOf,
   type FigureValues,
   figureValues,
-  judge,
   type ThresholdResult,
   type Verdict,
 } from './thresholds.ts';

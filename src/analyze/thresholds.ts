@@ -20,7 +20,15 @@ import type { RunResult } from '../run/index.ts';
 import type { ThresholdScenario, WindowScenario } from '../scenario/index.ts';
 import { type JudgedSeries, seriesByLabels, worstSeries } from './each.ts';
 import { countKnown, estimate } from './estimate.ts';
-import { type Expectation, isUpper, type Operator, readExpectation } from './expectation.ts';
+import {
+  type Expectation,
+  exportedLimit,
+  isUpper,
+  isWorseFigure,
+  judge,
+  type Operator,
+  readExpectation,
+} from './expectation.ts';
 import { labelText } from './labels.ts';
 import {
   counterSum,
@@ -175,7 +183,7 @@ export function expectedOf(
   unit: ThresholdResult['unit'],
 ): Expected {
   const { metric, expect, window } = threshold;
-  const { word: statistic, operator, duration, limit } = expectation;
+  const { word: statistic, operator, limit } = expectation;
   const { text, fromNs, toNs } = window;
   return {
     metric,
@@ -187,7 +195,7 @@ export function expectedOf(
     operator,
     unit,
     // A plain number is in exported units already: 0.05 is 50 ms.
-    limit: unit === 's' && duration ? limit / NS_PER_S : limit,
+    limit: unit === 's' ? exportedLimit(expectation) : limit,
   };
 }
 
@@ -302,8 +310,8 @@ function valueIn(m: Matched, expectation: Expectation): number | null {
       if (statistic !== 'mean' && statistic !== 'max' && statistic !== 'min') return null;
       const values = m.rows.map((row) => row[statistic]).filter((value) => value !== null);
       if (values.length === 0) return null;
-      const upper = isUpper(expectation.operator);
-      return values.reduce((a, b) => (upper ? Math.max(a, b) : Math.min(a, b)));
+      const limit = exportedLimit(expectation);
+      return values.reduce((a, b) => (isWorseFigure(b, a, expectation.operator, limit) ? b : a));
     }
   }
 }
@@ -402,31 +410,6 @@ function whyInconclusive(
     }
   }
   return 'the interval straddles the limit, more replications narrow it';
-}
-
-/** The interval low..high against the limit. */
-export function judge(
-  low: number,
-  high: number,
-  operator: Operator,
-  limit: number,
-): 'pass' | 'fail' | 'inconclusive' {
-  switch (operator) {
-    case '<':
-      return high < limit ? 'pass' : low >= limit ? 'fail' : 'inconclusive';
-    case '<=':
-      return high <= limit ? 'pass' : low > limit ? 'fail' : 'inconclusive';
-    case '>':
-      return low > limit ? 'pass' : high <= limit ? 'fail' : 'inconclusive';
-    case '>=':
-      return low >= limit ? 'pass' : high < limit ? 'fail' : 'inconclusive';
-    case '==':
-      if (low === limit && high === limit) return 'pass';
-      return low > limit || high < limit ? 'fail' : 'inconclusive';
-    case '!=':
-      if (low === limit && high === limit) return 'fail';
-      return low > limit || high < limit ? 'pass' : 'inconclusive';
-  }
 }
 
 /** 97.5 % quantile of the normal distribution. */

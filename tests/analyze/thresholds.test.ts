@@ -1,13 +1,13 @@
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';
+import { judge } from '../../src/analyze/expectation.ts';
 import {
   evaluateThreshold,
   exitStatusOf,
   findOverload,
   type ThresholdResult,
 } from '../../src/analyze/index.ts';
-import { judge } from '../../src/analyze/thresholds.ts';
 import type { ThresholdScenario } from '../../src/scenario/types.ts';
 import { buildRun, MS, makeScenario, S, type Script, threshold } from '../support/run-result.ts';
 
@@ -183,6 +183,10 @@ test('of several levels the worst counts', () => {
   assert.equal(evaluate(threshold(metric, 'max < 2KB'), 1, script).value, 3000);
   assert.equal(evaluate(threshold(metric, 'mean > 2KB'), 1, script).value, 1000);
   assert.equal(evaluate(threshold(metric, 'max < 2KB'), 1, script).unit, 'bytes');
+  // Each of them has to be equal, or to differ, whichever side the other is on.
+  for (const expect of ['max == 1KB', 'max == 3KB', 'max != 1KB', 'max != 3KB']) {
+    assert.equal(evaluate(threshold(metric, expect), 1, script).verdict, 'fail', expect);
+  }
 });
 
 test('a metric that nobody recorded is no data, and so is a figure that it does not have', () => {
