@@ -69,7 +69,7 @@ export interface LibraryOptions {
   readonly onResult?: ResultListener;
 }
 
-/** kube-controller-manager turned WatchListClient on for itself in these (app/options/options.go). */
+/** kube-controller-manager had WatchListClient on before, in these (app/options/options.go). */
 const WATCH_LIST_OF_CONTROLLERS: readonly number[] = [32, 34];
 /** apimachinery wait/backoff.go `DelayWithReset`, in place of `NewExponentialBackoffManager`. */
 const RESETS_BACKOFF_SINCE = 36;

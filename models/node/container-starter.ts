@@ -8,7 +8,8 @@
  */
 import { createSampler, type Sampler } from '../../src/dist/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
-import { Backoff } from '../machine/index.ts';
+import { Backoff, SyncRetries } from '../machine/index.ts';
+import { minorVersion } from '../objects/index.ts';
 import type { PullOutcome } from './image-puller.ts';
 import { type ContainerRun, holdsUpNext, isFinalInit, type PodWorker } from './pod-worker.ts';
 import type { PodWorkers } from './pod-workers.ts';
@@ -28,6 +29,7 @@ export class ContainerStarter {
   readonly #cni: Sampler;
   readonly #create: Sampler;
   readonly #start: Sampler;
+  readonly #retries: SyncRetries;
   readonly #image: { readonly initialNs: number; readonly maxNs: number };
   readonly #timeoutNs: number;
   readonly #transientRetryNs: number;
@@ -42,6 +44,12 @@ export class ContainerStarter {
     this.#cni = createSampler(runtime.cni, sim.stream(`${name}/cni`));
     this.#create = createSampler(runtime.create, sim.stream(`${name}/create`));
     this.#start = createSampler(runtime.start, sim.stream(`${name}/start`));
+    const { version, group } = pods.links;
+    this.#retries = new SyncRetries(
+      constants,
+      minorVersion(version),
+      group.kubelet.syncFrequencyNs,
+    );
     this.#image = {
       initialNs: constants.get('kubelet.imageBackoffNs'),
       maxNs: constants.get('kubelet.imageBackoffMaxNs'),
@@ -68,9 +76,9 @@ export class ContainerStarter {
     this.#sandboxLater(worker, this.#transientRetryNs);
   }
 
-  #sandboxLater(worker: PodWorker, periodNs?: number): void {
+  #sandboxLater(worker: PodWorker, periodNs = this.#retries.periodNs()): void {
     worker.step = this.#pods.nextSerial();
-    const delayNs = this.#pods.retryDelayNs(periodNs);
+    const delayNs = this.#retries.delayNs(periodNs, this.#pods.links.draw());
     this.#sim.schedule(delayNs, this.#doneType, worker.slot, worker.step * KINDS + AGAIN);
   }
 
@@ -100,8 +108,14 @@ export class ContainerStarter {
     if (isOfPull) links.record(worker, 'Failed', `${container.name}/${waiting}`, 'Warning');
   }
 
-  /** Until the first back-off of a crashed container ends; those of pulls do not tell their ends. */
-  backoffLeftNs(worker: PodWorker): number {
+  /** From a sync that has failed to the next. */
+  syncAgainNs(worker: PodWorker): number {
+    const periodNs = this.#retries.periodNs(this.#backoffLeftNs(worker));
+    return this.#retries.delayNs(periodNs, this.#pods.links.draw());
+  }
+
+  /** Until the first back-off of a crashed container ends; those of pulls do not tell theirs. */
+  #backoffLeftNs(worker: PodWorker): number {
     let firstNs = Number.POSITIVE_INFINITY;
     for (const { waiting, backoff, exitedNs } of this.#pods.runsOf(worker)) {
       if (waiting !== 'CrashLoopBackOff') continue;
@@ -121,7 +135,7 @@ export class ContainerStarter {
     const { links } = this.#pods;
     const run = this.#pods.runsOf(worker)[index];
     if (run.state === 'exited') {
-      run.backoff ??= this.#pods.retries.crashBackoff();
+      run.backoff ??= this.#retries.crashBackoff();
       run.backoff.next(run.exitedNs, this.#sim.nowNs);
     }
     worker.busy = true;

@@ -8,14 +8,7 @@
  * workers' periodic resync (it changes nothing), cores of the node.
  */
 import type { ModelContext } from '../../src/resource/index.ts';
-import { SyncRetries } from '../machine/index.ts';
-import {
-  changedStatus,
-  isBeingDeleted,
-  isTerminal,
-  minorVersion,
-  type Pod,
-} from '../objects/index.ts';
+import { changedStatus, isBeingDeleted, isTerminal, type Pod } from '../objects/index.ts';
 import { ContainerStarter } from './container-starter.ts';
 import { FirstProbes } from './first-probes.ts';
 import { admitAnew, type Left, LeftBehind, ORPHAN_GRACE_NS, resume } from './left-behind.ts';
@@ -53,7 +46,6 @@ const OOM_AFTER_NS = 1e9;
 export class PodWorkers {
   readonly links: PoolLinks;
   readonly metrics: PodMetrics;
-  readonly retries: SyncRetries;
   readonly starter: ContainerStarter;
   readonly stopper: PodStopper;
   readonly firstProbes: FirstProbes;
@@ -76,8 +68,6 @@ export class PodWorkers {
     this.metrics = metrics;
     this.#sim = ctx.sim;
     this.#syncPodNs = ctx.constants.get('kubelet.syncPodNs');
-    const { syncFrequencyNs } = links.group.kubelet;
-    this.retries = new SyncRetries(ctx.constants, minorVersion(links.version), syncFrequencyNs);
     this.starter = new ContainerStarter(ctx, name, this);
     this.stopper = new PodStopper(ctx, name, this);
     this.firstProbes = new FirstProbes(ctx, name, this);
@@ -403,12 +393,8 @@ export class PodWorkers {
   /** pod_workers.go: a sync that failed is repeated after 10 to 15 s, or by its back-off. */
   retryLater(worker: PodWorker): void {
     worker.step = this.nextSerial();
-    const delayNs = this.retryDelayNs(this.retries.periodNs(this.starter.backoffLeftNs(worker)));
+    const delayNs = this.starter.syncAgainNs(worker);
     this.#sim.schedule(delayNs, this.#stepType, worker.slot, worker.step * KINDS + RETRY);
-  }
-
-  retryDelayNs(periodNs = this.retries.periodNs()): number {
-    return this.retries.delayNs(periodNs, this.links.draw());
   }
 
   /** What the kubelet believes now; the API hears of it where it differs. */
