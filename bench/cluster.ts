@@ -108,12 +108,12 @@ export function churn(nodes: number, seconds: number): Entry {
   return { bench: 'churn 20 pods/s', nodes, pods: 30 * nodes, scenario: text, trace: null };
 }
 
-/** The same with the heartbeats of 15 nodes in each call (docs/scale.md). */
-function inCohorts(entry: Entry): Entry {
+/** The same without the cohorts of heartbeats that it would have (docs/scale.md). */
+function eachNodeAlone(entry: Entry): Entry {
   return {
     ...entry,
-    bench: 'churn, cohorts',
-    scenario: `${entry.scenario}  heartbeatCohort: 15\n`,
+    bench: `${entry.bench}, no cohorts`,
+    scenario: `${entry.scenario}  heartbeatCohort: 1\n`,
   };
 }
 
@@ -152,6 +152,7 @@ function entriesOf(quick: boolean): Entry[] {
     idle(1000, 300),
     idle(5000, 600),
     idle(15_000, 100),
+    eachNodeAlone(idle(15_000, 100)),
     idle(50_000, 60),
     idle(100_000, 60),
     million(),
@@ -159,7 +160,7 @@ function entriesOf(quick: boolean): Entry[] {
     churn(1000, 60),
     { ...churn(5000, 3600), heapMb: BOUNDED_HEAP_MB },
     churn(15_000, 600),
-    inCohorts(churn(15_000, 600)),
+    eachNodeAlone(churn(15_000, 600)),
     scheduling(5000, 10_000),
   ];
 }

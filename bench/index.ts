@@ -17,6 +17,7 @@ import {
   renderClusterTable,
   runClusterBench,
 } from './cluster.ts';
+import { renderCohortsCsv, renderCohortsTable, runCohortsBench } from './cohorts.ts';
 import { renderCsv, renderTable, runCoreBench } from './core.ts';
 import { renderEtcdCsv, renderEtcdTable, runEtcdBench } from './etcd.ts';
 import { renderRoomsCsv, renderRoomsTable, runRoomsBench } from './rooms.ts';
@@ -40,6 +41,10 @@ const BENCHES: Readonly<Record<string, (options: ClusterBenchOptions) => Answer>
       csv: renderClusterCsv(rows),
       svg: renderClusterPicture(rows),
     };
+  },
+  cohorts: (options) => {
+    const rows = runCohortsBench(options);
+    return { table: renderCohortsTable(rows), csv: renderCohortsCsv(rows) };
   },
   core: (options) => {
     const rows = runCoreBench(options);
@@ -72,7 +77,7 @@ const program = new Command('npm run bench --')
   .addArgument(
     new Argument(
       '[bench...]',
-      'the etcd model, a cluster, the event core, where the time goes',
+      'the etcd model, a cluster, accuracy of its cohorts, the event core, where the time goes',
     ).choices(Object.keys(BENCHES)),
   )
   .option('--quick', 'fewer and smaller cases', false)

@@ -14,6 +14,8 @@ base:
     version: "1.35"
     controlPlane: { replicas: 3, cores: 16, memory: 64GiB }
     nodeGroups: [{ name: worker, count: 100, zones: [a, b, c] }]
+    # They are the subject here: each is simulated, however many nodes there are.
+    heartbeatCohort: 1
 
 sweep:
   - { name: nodes, path: kubernetes.nodeGroups.worker.count, values: [100, 1000, 5000, 15000] }

@@ -2,75 +2,91 @@
  * One entry may stand for many equal writes (`copies`) that come one after the other in truth, so
  * that the WAL is synced more often.
  *
- * The one idea: how often follows from how many writes there are and how long a turn of the raft
- * loop takes. Writes come at a rate r; a turn of C begins at once where one came during the turn
- * before, else with the next: one in C + exp(-r C) / r. The turns that are missing are counted and
- * charged now and then, and so is the work after an idle time, which is dearer (`EtcdProcess`). The
- * disk itself does not hear of them.
+ * The one idea: the entry does the work of all, and the others come later without any. Each comes
+ * after a time that is exponential, so together they are a Poisson stream of the right rate. The
+ * raft loop takes a turn and syncs for those that have come, as for any write: the disk is as busy
+ * as it would be, and other writes wait as long. Only the first to come since a turn is drawn.
  */
-import { exp, type Simulation } from '../../src/core/index.ts';
-import type { Tally } from '../../src/metrics/index.ts';
+import { type EventId, exp, NO_EVENT, type Simulation, type Stream } from '../../src/core/index.ts';
 import type { EtcdProcess } from './process.ts';
 
-const SETTLE_NS = 100e6;
+/** Mean time until one comes: long beside the gaps between entries, short beside a fault. */
+const SPREAD_NS = 1e9;
 
 export interface JointWritesLinks {
   readonly sim: Simulation;
   readonly process: EtcdProcess;
-  readonly fsync: Tally;
-  /** CPU time of a turn, entries apart, and of an entry. */
-  readonly turnNs: number;
+  /** CPU time of an entry. */
   readonly entryNs: number;
+  /** One has come. */
+  onDue(): void;
 }
 
 export class JointWrites {
   readonly #links: JointWritesLinks;
-  #sinceNs = 0;
-  #turns = 0;
-  #entries = 0;
-  #writes = 0;
-  #turnsNs = 0;
-  #syncsNs = 0;
-  /** Part of a sync that is still to be counted. */
-  #rest = 0;
+  readonly #stream: Stream;
+  readonly #dueType: number;
+  /** Writes that no turn has taken; a mean, so not whole. */
+  #left = 0;
+  /** When the first of them comes, or came. */
+  #firstNs = Number.POSITIVE_INFINITY;
+  #timer: EventId = NO_EVENT;
+  #takenNs = 0;
 
   constructor(links: JointWritesLinks) {
+    const { sim, process } = links;
     this.#links = links;
+    this.#stream = sim.stream(`${process.name}/jointWrites`);
+    this.#dueType = sim.eventType(`${process.name}/raft/jointWrite`, (_, life) => {
+      if (process.isCurrent(life)) links.onDue();
+    });
   }
 
-  /** A turn ends that has synced `entries`, which stand for so many writes. */
-  synced(entries: number, writes: number, turnNs: number, syncNs: number): void {
-    this.#turns++;
-    this.#entries += entries;
-    this.#writes += writes;
-    this.#turnsNs += turnNs;
-    this.#syncsNs += syncNs;
-    const { nowNs } = this.#links.sim;
-    if (nowNs - this.#sinceNs >= SETTLE_NS) this.#settle(nowNs);
+  /** An entry was synced that stands for so many other writes. */
+  add(writes: number): void {
+    this.#left += writes;
+    if (writes > 0 && this.#firstNs > this.#links.sim.nowNs) this.#draw();
   }
 
-  #settle(nowNs: number): void {
-    const { process, fsync, turnNs, entryNs } = this.#links;
-    const passedNs = nowNs - this.#sinceNs;
-    const turnsNs = this.#turnsNs / this.#turns;
-    const gapNs = passedNs / this.#writes;
-    const apart = passedNs / (turnsNs + gapNs * exp(-turnsNs / gapNs));
-    const missing = Math.max(0, apart - this.#turns);
-    const missingWrites = this.#writes - this.#entries;
-    // The process wakes for what has arrived, and when the disk is done.
-    const idleNs = passedNs / (apart + this.#writes);
-    const wakingNs = (missing + missingWrites) * process.wakingNs(idleNs);
-    this.#rest += missing;
-    const count = Math.floor(this.#rest);
-    if (count > 0) fsync.recordMany(Math.round(this.#syncsNs / this.#turns), count);
-    this.#rest -= count;
-    process.spin((missing + missingWrites) * process.lookingNs(idleNs));
-    process.executeBeside(missing * turnNs + missingWrites * entryNs + wakingNs);
-    this.#sinceNs = nowNs;
-    this.#turns = 0;
-    this.#entries = 0;
-    this.#writes = 0;
-    this.#turnsNs = 0;
-    this.#syncsNs = 0;
+  /** The loop has nothing else to do: true where some have come, else `onDue` is called then. */
+  areDue(): boolean {
+    const { sim, process } = this.#links;
+    if (this.#firstNs <= sim.nowNs) return true;
+    if (this.#timer === NO_EVENT && this.#firstNs < Number.POSITIVE_INFINITY) {
+      this.#timer = sim.scheduleAt(this.#firstNs, this.#dueType, 0, process.incarnation);
+    }
+    return false;
+  }
+
+  /** A turn begins, and takes all that have come; false where there are none. */
+  take(): boolean {
+    const { sim, process, entryNs } = this.#links;
+    if (this.#firstNs > sim.nowNs) return false;
+    const left = (this.#left - 1) * exp((this.#firstNs - sim.nowNs) / SPREAD_NS);
+    const taken = this.#left - left;
+    // The process has woken for each.
+    const idleNs = (sim.nowNs - this.#takenNs) / (taken + 1);
+    process.spin(taken * process.lookingNs(idleNs));
+    process.owe(taken * (entryNs + process.wakingNs(idleNs)));
+    this.#takenNs = sim.nowNs;
+    this.#left = left;
+    this.#draw();
+    return true;
+  }
+
+  /** The process is gone. */
+  reset(): void {
+    this.#left = 0;
+    this.#draw();
+  }
+
+  #draw(): void {
+    const { sim } = this.#links;
+    sim.cancel(this.#timer);
+    this.#timer = NO_EVENT;
+    this.#firstNs =
+      this.#left < 1
+        ? Number.POSITIVE_INFINITY
+        : sim.nowNs + Math.ceil((this.#stream.exponential() * SPREAD_NS) / this.#left);
   }
 }

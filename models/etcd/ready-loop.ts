@@ -46,9 +46,7 @@ export class ReadyLoop {
   #wallTicksWaiting = 0;
   #handAfterSync = false;
   #afterTurn: (() => void) | null = null;
-  #turnStartNs = 0;
   #syncStartNs = 0;
-  #syncNs = 0;
   /** Entries up to here carry a commit time. */
   #committedSeen = 0;
   /** Start of the cycle and time of the last heartbeat to each member, for etcd's own warning. */
@@ -112,9 +110,8 @@ export class ReadyLoop {
     this.#joint = new JointWrites({
       sim,
       process,
-      fsync: this.#fsync,
-      turnNs: (4 / 3) * this.#loopNs,
       entryNs: this.#loopEntryNs,
+      onDue: () => this.kick(),
     });
   }
 
@@ -152,11 +149,12 @@ export class ReadyLoop {
   kick(): void {
     if (this.#busy) return;
     this.stampCommitted();
-    if (!this.#raft.hasReady()) return;
+    const { hasCopies } = this.#shared.proposals;
+    if (!this.#raft.hasReady() && !(hasCopies && this.#joint.areDue())) return;
     this.#busy = true;
-    this.#turnStartNs = this.#shared.sim.nowNs;
     const ready = this.#ready;
     this.#raft.ready(ready);
+    if (hasCopies && this.#joint.take()) ready.mustSync = true;
     if (ready.entryCount > 0) {
       this.#batch.record(ready.entryCount);
       if (ready.state === 'leader') {
@@ -164,7 +162,7 @@ export class ReadyLoop {
       }
     }
     // The WAL returns at once where there is neither an entry nor a new state (wal.go `Save`).
-    const saves = ready.entryCount > 0 || ready.hardStateChanged;
+    const saves = ready.mustSync || ready.hardStateChanged;
     const work =
       (saves ? this.#loopNs : this.#loopUnsavedNs) +
       ready.entryCount * this.#loopEntryNs +
@@ -190,6 +188,7 @@ export class ReadyLoop {
     this.#afterTurn = null;
     this.#committedSeen = this.#raft.committed;
     this.#heartbeatAtNs.fill(-1);
+    this.#joint.reset();
   }
 
   /** Writes down when the entries of requests became committed, as the leader sees it. */
@@ -227,8 +226,7 @@ export class ReadyLoop {
   #onSyncEnd(incarnation: number): void {
     if (!this.#process.isCurrent(incarnation)) return;
     if (this.#process.deferWhilePaused(this.#syncType, 0)) return;
-    this.#syncNs = this.#shared.sim.nowNs - this.#syncStartNs;
-    this.#fsync.record(this.#syncNs);
+    this.#fsync.record(this.#shared.sim.nowNs - this.#syncStartNs);
     this.#process.execute(this.#loopNs / 3, this.#endType, 0, 0);
   }
 
@@ -244,12 +242,12 @@ export class ReadyLoop {
 
   #countJoint(): void {
     const { entryCount, entriesFrom, entriesTo } = this.#ready;
-    const { proposals, sim } = this.#shared;
+    const { proposals } = this.#shared;
     let writes = 0;
     for (let index = entriesFrom; index <= entriesTo; index++) {
       writes += proposals.entriesOf(this.#raft.log.proposal(index));
     }
-    this.#joint.synced(entryCount, writes, sim.nowNs - this.#turnStartNs, this.#syncNs);
+    this.#joint.add(writes - entryCount);
   }
 
   #finish(): void {

@@ -93,7 +93,7 @@ function kubernetesDifferences({ kubernetes }: Scenario): string[] {
   }
   if (kubernetes.heartbeatCohort !== undefined) {
     found.push(
-      `Heartbeats of ${kubernetes.heartbeatCohort} nodes at a time are simulated as one call that costs and counts as theirs together (kubernetes.heartbeatCohort): the syncs of etcd's WAL that this saves are counted, but the disk is not busy with them.`,
+      `Heartbeats of ${kubernetes.heartbeatCohort} nodes at a time are simulated as one call that costs and counts as theirs together (kubernetes.heartbeatCohort): etcd syncs as often as it would, and their own latency comes out somewhat longer (docs/scale.md).`,
     );
   }
   if (apiServer.webhooks.length > 0) {

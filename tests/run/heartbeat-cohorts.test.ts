@@ -4,6 +4,7 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { cohortFigures } from '../../bench/cohorts.ts';
 import { conditionsOf } from '../../src/analyze/conditions.ts';
 import { clusterOf, type Ended, simulate, type Value } from './kubernetes-support.ts';
 
@@ -80,6 +81,17 @@ test('requests and events count for each node, and the store keeps its size', ()
   );
 });
 
+// 1,000 writes a second in 67 calls, which by themselves would leave the disk idle half the time.
+test('the disk is as busy as with each node alone, and other writes wait as long for it', () => {
+  const of = (cohort: number) => cohortFigures({ nodes: 10_000, etcd: 'syncs of 5 ms', cohort });
+  const [alone, together] = [of(1), of(15)];
+  assert.ok(alone.diskBusy > 0.9, `${alone.diskBusy}`);
+  for (const key of ['diskBusy', 'fsyncsPerSecond', 'otherMean'] as const) {
+    const ratio = together[key] / alone[key];
+    assert.ok(Math.abs(ratio - 1) < 0.05, `${key}: ${ratio}`);
+  }
+});
+
 test('renewals of tokens are as many, in fewer calls', () => {
   // 800 pods renew every 2,886 s: 277 in 1,000 s; 69 calls of four have a deviation of 12 %.
   const objects = [{ kind: 'Deployment', name: 'web', replicas: 800, template: { cpu: '1m' } }];
@@ -94,14 +106,14 @@ test('renewals of tokens are as many, in fewer calls', () => {
   }
 });
 
-test('only clusters of more than 20,000 nodes have cohorts, and their summary says so', () => {
+test('only clusters of more than 10,000 nodes have cohorts, and their summary says so', () => {
   const sizeOf = (count: number, more: Value = {}) => {
     const scenario = clusterOf({ nodeGroups: [{ name: 'worker', count }], ...more });
     const told = conditionsOf([scenario]).some((text) => text.includes('heartbeatCohort'));
     return [scenario.kubernetes?.heartbeatCohort, told];
   };
-  assert.deepEqual(sizeOf(20_000), [undefined, false]);
-  assert.deepEqual(sizeOf(20_001), [5, true]);
+  assert.deepEqual(sizeOf(10_000), [undefined, false]);
+  assert.deepEqual(sizeOf(10_001), [15, true]);
   assert.deepEqual(sizeOf(100_000), [20, true]);
   assert.deepEqual(sizeOf(1_000_000), [50, true]);
   assert.deepEqual(sizeOf(100_000, { heartbeatCohort: 1 }), [undefined, false]);

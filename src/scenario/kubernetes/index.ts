@@ -31,11 +31,12 @@ const S = 1e9;
 const FIRST_MINOR = 28;
 const LAST_MINOR = 37;
 /**
- * Larger clusters have cohorts of heartbeats: a member for each so many nodes, up to so many
+ * Larger clusters have cohorts of heartbeats: a member for each so many nodes, within limits
  * (docs/scale.md has what that costs in accuracy).
  */
-const COHORT_FROM_NODES = 20_000;
+const COHORT_FROM_NODES = 10_000;
 const COHORT_NODES = 5000;
+const COHORT_MIN = 15;
 const COHORT_MAX = 50;
 
 const apiServerGates: readonly ApiServerGate[] = [
@@ -144,7 +145,7 @@ export function kubernetesOf(
  */
 function cohortOf({ heartbeatCohort, nodeGroups }: KubernetesValue) {
   const nodes = nodeGroups.reduce((sum, { count, joining }) => sum + count + joining, 0);
-  const byNodes = Math.min(Math.ceil(nodes / COHORT_NODES), COHORT_MAX);
+  const byNodes = Math.min(Math.max(Math.ceil(nodes / COHORT_NODES), COHORT_MIN), COHORT_MAX);
   const size = heartbeatCohort ?? (nodes > COHORT_FROM_NODES ? byNodes : 1);
   return size > 1 ? { heartbeatCohort: size } : {};
 }
