@@ -9,6 +9,7 @@ import type { SchedulerFeatures } from './versions.ts';
 const REAL = 'experiments/validation-control-plane';
 const HEAVY = `${REAL}: heavy.csv`;
 const BYSTANDERS = `${REAL}: bystanders.csv`;
+const PARTS = `${REAL}: parts.csv`;
 
 export const schedulerConstants: readonly ConstantEntry[] = [
   entry(
@@ -18,6 +19,22 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     300_000,
     'fitted',
     `${REAL}: pods that name their node`,
+  ),
+  entry(
+    'scheduler.snapshotNodeNs',
+    130,
+    30,
+    250,
+    'measured',
+    `${REAL}: cycles of pods with terms beside plain ones, less their extension points; a node, where the lists of the snapshot are made anew`,
+  ),
+  entry(
+    'scheduler.snapshotClaimNs',
+    430,
+    200,
+    800,
+    'measured',
+    `${PARTS}; a claim in use, put into the set of that snapshot, until 1.36`,
   ),
   entry('scheduler.pointNs', 25_000, 10_000, 60_000, 'fitted', `${REAL}: PreFilter, PreScore`),
   entry(
@@ -234,6 +251,8 @@ function entry(
 export function cycleCosts(constants: Constants, features: SchedulerFeatures): CycleCosts {
   return {
     cycleNs: constants.get('scheduler.cycleNs'),
+    snapshotNodeNs: constants.get('scheduler.snapshotNodeNs'),
+    snapshotClaimNs: features.followsClaims ? 0 : constants.get('scheduler.snapshotClaimNs'),
     pointNs: constants.get('scheduler.pointNs'),
     passNs: constants.get('scheduler.passNs'),
     removedNodeNs: constants.get('scheduler.removedNodeNs'),

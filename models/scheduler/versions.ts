@@ -22,6 +22,8 @@ export interface SchedulerFeatures {
   readonly countsAttachments: boolean;
   /** ...and finds those of a node by an index; without it each node costs a list of them all. */
   readonly indexesAttachments: boolean;
+  /** The snapshot follows claims in use by their changes (kubernetes#139238). */
+  readonly followsClaims: boolean;
   /** A pod that is deleted while it is assumed is forgotten then, not when its binding fails. */
   readonly forgetsDeleted: boolean;
   /** NominatedNodeNameForExpectation. */
@@ -39,6 +41,7 @@ export function featuresOf(version: string): SchedulerFeatures {
     balanceByChange: minor >= 36,
     countsAttachments: minor >= 32,
     indexesAttachments: minor >= 36,
+    followsClaims: minor >= 37,
     forgetsDeleted: minor >= 35,
     nominatesBeforeBinding: minor >= 35,
   };

@@ -87,6 +87,7 @@ const described: Readonly<Record<string, string>> = {
   balanceByChange: 'kube-scheduler: the balance score is of what a pod changes',
   countsAttachments: 'kube-scheduler: VolumeAttachments count against the limit of a node',
   indexesAttachments: 'kube-scheduler: it finds them by an index, not among all',
+  followsClaims: 'kube-scheduler: a pod with a claim does not make it walk all claims in use',
   forgetsDeleted: 'kube-scheduler: a pod that is deleted while it is being bound frees its room',
   nominatesBeforeBinding:
     'kube-scheduler: pods that wait for volumes or devices are told their node (NominatedNodeNameForExpectation)',

@@ -38,6 +38,10 @@ export class ClusterCache {
   serviceVersion = 1;
   /** No pod on any node has a lower priority. */
   priorityMin = Number.POSITIVE_INFINITY;
+  /** Since the last cycle a node has got its first pod with terms, or lost its last. */
+  termsChanged = false;
+  /** Since then a pod with claims has come to a node, or left it. */
+  claimsChanged = false;
   /** What a controlling owner selects by; null where it is not known. */
   ownerSelector: (owner: OwnerReference) => LabelSelector | null = () => null;
 
@@ -66,14 +70,14 @@ export class ClusterCache {
   /** The pod will be bound to this node: it counts from now on. */
   assume(pod: Pod, row: number): PodEntry {
     assert(!this.#pods.has(pod.meta.uid), 'a pod is assumed once');
-    return this.#insert(pod, row, true);
+    return this.#noted(this.#insert(pod, row, true));
   }
 
   /** The binding failed: as if it had never been assumed. False: it is not assumed. */
   forget(uid: number): boolean {
     const entry = this.#pods.get(uid);
     if (entry === undefined || !entry.assumed) return false;
-    this.#remove(entry);
+    this.#remove(this.#noted(entry));
     return true;
   }
 
@@ -86,15 +90,21 @@ export class ClusterCache {
       this.#update(known, pod);
       return;
     }
-    if (known !== undefined) this.#remove(known);
-    this.#insert(pod, row, false);
+    if (known !== undefined) this.#remove(this.#noted(known));
+    this.#noted(this.#insert(pod, row, false));
   }
 
   removePod(uid: number): boolean {
     const entry = this.#pods.get(uid);
     if (entry === undefined) return false;
-    this.#remove(entry);
+    this.#remove(this.#noted(entry));
     return true;
+  }
+
+  /** A cycle has seen all changes. */
+  snapshot(): void {
+    this.termsChanged = false;
+    this.claimsChanged = false;
   }
 
   requestOf(spec: PodSpec): PodRequest {
@@ -152,6 +162,19 @@ export class ClusterCache {
 
   services(namespace: string): Iterable<Service> {
     return this.#services.get(namespace)?.values() ?? [];
+  }
+
+  /** It has just come to its node, or is about to go, and not for a trial: `UpdateSnapshot`. */
+  #noted(entry: PodEntry): PodEntry {
+    const { affinity, request, row } = entry;
+    if (request.claims.length > 0) this.claimsChanged = true;
+    if (affinity !== null) {
+      const alike = affinity.hasRequiredAnti
+        ? this.table.antiAffinityPods
+        : this.table.affinityPods;
+      if (alike[row] === 1) this.termsChanged = true;
+    }
+    return entry;
   }
 
   #insert(pod: Pod, row: number, assumed: boolean): PodEntry {

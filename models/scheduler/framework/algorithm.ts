@@ -153,7 +153,7 @@ export class Algorithm {
     const { decision } = this;
     const { table } = this.#cache;
     decision.reset(table.order.length);
-    this.work.reset();
+    this.work.begin(this.#cache);
     if (this.verdicts.length < table.capacity) {
       this.verdicts = new Int32Array(table.capacity);
       this.#examinedIn.stamps = new Int32Array(table.capacity);

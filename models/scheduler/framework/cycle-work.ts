@@ -4,6 +4,7 @@
  * results, and everything else, is serial.
  * Sources: kubernetes/pkg/scheduler/schedule_one.go, framework/parallelize, plugins.
  */
+import type { ClusterCache } from '../cache/cluster-cache.ts';
 import type { NodeTable } from '../cache/node-table.ts';
 import type { VolumeVisits } from '../plugins/volumes.ts';
 import type { Decision } from './decision.ts';
@@ -14,6 +15,10 @@ import { F_FIT, F_POD_AFFINITY, F_SPREAD } from './verdict.ts';
 export interface CycleCosts {
   /** Pop, snapshot, state of the cycle, assume, start of the binding cycle. */
   readonly cycleNs: number;
+  /** A node, where the lists of the snapshot are made anew; serial. */
+  readonly snapshotNodeNs: number;
+  /** A claim in use, likewise; 0 where the snapshot follows claims by their changes. */
+  readonly snapshotClaimNs: number;
   /** Plugins of PreFilter or of PreScore that look at the pod alone; serial. */
   readonly pointNs: number;
   /** Starting the workers of one pass over nodes, and waiting for the last; serial. */
@@ -73,6 +78,8 @@ const PASS_WORKERS = 16;
 
 export class CycleWork {
   readonly #costs: CycleCosts;
+  /** Serial work before the first extension point. */
+  #beforeNs = 0;
   serialNs = 0;
   parallelNs = 0;
   /**
@@ -88,8 +95,16 @@ export class CycleWork {
     this.#costs = costs;
   }
 
-  reset(): void {
-    this.serialNs = this.#costs.cycleNs;
+  /** backend/cache/cache.go `UpdateSnapshot`: some changes need `updateNodeInfoSnapshotList`. */
+  begin(cache: ClusterCache): void {
+    const { cycleNs, snapshotClaimNs, snapshotNodeNs } = this.#costs;
+    this.#beforeNs = cycleNs;
+    if (cache.termsChanged || (cache.claimsChanged && snapshotClaimNs > 0)) {
+      this.#beforeNs += cache.table.order.length * snapshotNodeNs;
+      this.#beforeNs += cache.volumes.users.size * snapshotClaimNs;
+    }
+    cache.snapshot();
+    this.serialNs = this.#beforeNs;
     this.parallelNs = 0;
     this.steadyNs = 0;
     this.serialOf.fill(0);
@@ -98,7 +113,7 @@ export class CycleWork {
 
   /** What was done since the end of the point before belongs to this one. */
   end(point: number): void {
-    let serialNs = this.serialNs - this.#costs.cycleNs;
+    let serialNs = this.serialNs - this.#beforeNs;
     let { parallelNs } = this;
     for (let i = 0; i < point; i++) {
       serialNs -= this.serialOf[i];

@@ -154,6 +154,8 @@ class PerfWorld {
     const pod = this.#pod(set, index);
     const node = this.#nodeFor(set.spec);
     if (node === null) return;
+    // Its own cycle has seen what came before it.
+    this.#cache.snapshot();
     this.#cache.addPod({ ...pod, nodeName: node.meta.name });
   }
 

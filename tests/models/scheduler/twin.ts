@@ -48,10 +48,10 @@ export class Twin {
   start = 0;
   readonly sim = new Simulation({ seed: 'oracle', horizonNs: 1 });
 
-  constructor() {
+  constructor(version = '1.35') {
     const options = {
       percentageOfNodesToScore: 0,
-      costs: cycleCosts(new Constants(schedulerConstants), featuresOf('1.35')),
+      costs: cycleCosts(new Constants(schedulerConstants), featuresOf(version)),
     };
     const profile = profileOf(defaultProfile);
     const rotation = { next: 0 };

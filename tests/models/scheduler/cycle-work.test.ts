@@ -1,0 +1,78 @@
+/** What a cycle costs beside that of a plain pod. */
+import assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { LABEL_HOSTNAME, type PodSpec } from '../../../models/objects/index.ts';
+import { affinityOf, nodeOf, podOf, specOf, termOf } from './objects.ts';
+import { Twin } from './twin.ts';
+
+const test = suite('work of a cycle');
+
+const antiRequired = [termOf({ app: 'other' }, LABEL_HOSTNAME)];
+const apart = specOf({ affinity: affinityOf({ antiRequired }) });
+const mounting = (claimName: string) =>
+  specOf({ volumes: [{ kind: 'persistentVolumeClaim', claimName, readOnly: false }] });
+
+/** 50 nodes; `outsideNs` is what a plain pod's cycle then takes beyond its extension points. */
+function clusterOf(version?: string) {
+  const twin = new Twin(version);
+  for (let i = 0; i < 50; i++) twin.setNode(nodeOf(twin.uids, `n${i}`));
+  const workOf = (spec: PodSpec) => {
+    twin.algorithm.schedule(podOf(twin.uids, 'p', spec), twin.nominator);
+    return twin.algorithm.work;
+  };
+  const outsideNs = () => {
+    const { serialNs, serialOf } = workOf(specOf());
+    return serialOf.reduce((left, ns) => left - ns, serialNs);
+  };
+  const add = (spec: PodSpec, node: string) => twin.addPod(spec, {}, 'default', node);
+  return { twin, workOf, outsideNs, add };
+}
+
+test('until 1.36 the cycle after a claim has come or gone walks all nodes and claims in use', () => {
+  for (const [version, come, gone] of [
+    ['1.36', 60_000 + 50 * 130 + 20 * 430, 60_000 + 50 * 130 + 19 * 430],
+    ['1.37', 60_000, 60_000],
+  ] as const) {
+    const { twin, outsideNs, add } = clusterOf(version);
+    for (let i = 0; i < 20; i++) add(mounting(`c${i}`), `n${i}`);
+    assert.deepEqual([outsideNs(), outsideNs()], [come, 60_000]);
+    twin.cache.removePod(twin.pods[0].meta.uid);
+    assert.equal(outsideNs(), gone);
+  }
+});
+
+test('so does the cycle after a node got its first pod with terms, or lost its last', () => {
+  for (const [version, walked] of [
+    ['1.36', 60_000 + 50 * 130 + 430],
+    ['1.37', 60_000 + 50 * 130],
+  ] as const) {
+    const { twin, outsideNs, add } = clusterOf(version);
+    add(mounting('c'), 'n1');
+    outsideNs();
+    const steps = [
+      () => add(apart, 'n0'),
+      () => add(apart, 'n0'),
+      () => add(specOf(), 'n2'),
+      () => twin.cache.removePod(twin.pods[1].meta.uid),
+      () => twin.cache.removePod(twin.pods[2].meta.uid),
+    ];
+    const taken = steps.map((step) => {
+      step();
+      return outsideNs();
+    });
+    assert.deepEqual(taken, [walked, 60_000, 60_000, 60_000, walked]);
+  }
+});
+
+test('a pod that is assumed or forgotten counts for that, one in a trial does not', () => {
+  const { twin, outsideNs } = clusterOf();
+  const pod = podOf(twin.uids, 'tried', apart);
+  twin.cache.lift(twin.cache.place(pod, 0));
+  assert.equal(outsideNs(), 60_000);
+  twin.cache.assume(pod, 0);
+  assert.equal(outsideNs(), 66_500);
+  twin.cache.forget(pod.meta.uid);
+  assert.equal(outsideNs(), 66_500);
+});
+
+test.run();
