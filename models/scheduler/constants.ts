@@ -86,6 +86,14 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     `${REAL}: Filter of pods for two of three zones`,
   ),
   entry(
+    'scheduler.extendedNodeNs',
+    1_600,
+    1_000,
+    3_000,
+    'measured',
+    `${PARTS}; an extended resource of a pod on one node, whose name is validated each time`,
+  ),
+  entry(
     'scheduler.volumeNodeNs',
     5_000,
     2_000,
@@ -259,6 +267,7 @@ export function cycleCosts(constants: Constants, features: SchedulerFeatures): C
     podAffinityNs: constants.get('scheduler.podAffinityNs'),
     filterNodeNs: constants.get('scheduler.filterNodeNs'),
     nodeAffinityNs: constants.get('scheduler.nodeAffinityNs'),
+    extendedNodeNs: constants.get('scheduler.extendedNodeNs'),
     volumeNodeNs: constants.get('scheduler.volumeNodeNs'),
     mountedVolumeNs: constants.get('scheduler.mountedVolumeNs'),
     attachmentNs: features.indexesAttachments ? 0 : constants.get('scheduler.attachmentNs'),

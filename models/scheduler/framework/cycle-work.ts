@@ -27,6 +27,8 @@ export interface CycleCosts {
   readonly filterNodeNs: number;
   /** Matching required node affinity of one node. */
   readonly nodeAffinityNs: number;
+  /** An extended resource of the pod on one node; huge pages, which cost less, count as one. */
+  readonly extendedNodeNs: number;
   /** Filter of volumes on one node, each claim. */
   readonly volumeNodeNs: number;
   /** Each of the three kinds of `VolumeVisits`. */
@@ -157,8 +159,10 @@ export class CycleWork {
     if (podClass.hasNodeSelector) this.parallelNs += examined * costs.nodeAffinityNs;
     // Later filters see what the earlier ones let through.
     let left = examined;
-    for (let plugin = 1; plugin <= F_FIT; plugin++) left -= removedBy[plugin];
-    left = Math.max(0, left);
+    for (let plugin = 1; plugin < F_FIT; plugin++) left -= removedBy[plugin];
+    // noderesources/fit.go `fitsRequest` validates the name of each, by regular expressions.
+    this.#steady(Math.max(0, left) * podClass.request.extended.length * costs.extendedNodeNs);
+    left = Math.max(0, left - removedBy[F_FIT]);
     if (visits !== null) {
       this.parallelNs += left * costs.volumeNodeNs * podClass.request.claims.length;
       this.parallelNs += visits.mounted * costs.mountedVolumeNs;

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { LABEL_HOSTNAME, type PodSpec } from '../../../models/objects/index.ts';
+import { FILTER } from '../../../models/scheduler/framework/cycle-work.ts';
 import { affinityOf, nodeOf, podOf, specOf, termOf } from './objects.ts';
 import { Twin } from './twin.ts';
 
@@ -73,6 +74,16 @@ test('a pod that is assumed or forgotten counts for that, one in a trial does no
   assert.equal(outsideNs(), 66_500);
   twin.cache.forget(pod.meta.uid);
   assert.equal(outsideNs(), 66_500);
+});
+
+test('each extended resource of a pod costs on each node that comes as far as NodeResourcesFit', () => {
+  const { twin, workOf } = clusterOf();
+  twin.setNode(nodeOf(twin.uids, 'cordoned', { unschedulable: true }));
+  const filterNs = (extended: Record<string, number>) => {
+    const requests = { ...specOf().requests, cpuMilli: 9000, extended };
+    return workOf(specOf({ requests })).parallelOf[FILTER];
+  };
+  assert.equal(filterNs({ 'a.io/gpu': 1, 'a.io/nic': 1 }) - filterNs({}), 50 * 2 * 1600);
 });
 
 test.run();
