@@ -39,14 +39,22 @@ const CLIENT_QPS = 5000;
  */
 const OTHER_NS = 5_000_000;
 /** That is for three writes: pod, binding, event. */
-const POD_WRITES = 3;
-/** A claim and a volume, each with its status (`CreatePodWithPersistentVolume`). */
-const VOLUME_WRITES = 4;
+const WRITE_NS = OTHER_NS / 3;
+/** API server and etcd, with 8 clients: experiments/validation-api-server. */
+const GET_NS = 790_000;
+const PATCH_NS = 2_900_000;
+const APPLY_NS = 3_220_000;
 /**
- * The claim, its name and the nominated node in the pod, finalizer and allocation; in the steady
- * state the pod is deleted, and its claim given back, freed of the finalizer and deleted.
+ * A claim and a volume, each with its status (`CreatePodWithPersistentVolume`). For both writes of
+ * the volume the claim is read (test/integration/util `StartFakePVController`).
  */
-const DEVICE_WRITES = 9;
+const VOLUME_NS = 4 * WRITE_NS + 2 * GET_NS;
+/**
+ * The claim is made, gets finalizer and allocation; the pod has its name applied (resourceclaim
+ * `syncPod`) and its nominated node patched. In the steady state the pod is deleted; its claim is
+ * given back, freed of the finalizer, read and deleted (garbagecollector `attemptToDeleteItem`).
+ */
+const DEVICE_NS = 7 * WRITE_NS + APPLY_NS + PATCH_NS + GET_NS;
 
 export interface PerfMachine {
   readonly cores: number;
@@ -104,9 +112,7 @@ export function predict(row: PerfRow, o: PredictOptions): Prediction {
   const cycleNs = serialNs + parallelNs / workers;
   const otherShare = world.preemptionShare(workers);
   const byCycle = ((1 - otherShare) * NS_PER_S) / cycleNs;
-  const writes =
-    POD_WRITES + (row.volumesMax ? VOLUME_WRITES : 0) + (row.devices ? DEVICE_WRITES : 0);
-  const otherNs = (OTHER_NS * writes) / POD_WRITES;
+  const otherNs = OTHER_NS + (row.volumesMax ? VOLUME_NS : 0) + (row.devices ? DEVICE_NS : 0);
   const byMachine = (cores * NS_PER_S) / (otherNs + serialNs + parallelNs);
   const podsPerSecond = Math.min(CLIENT_QPS, speed * Math.min(byCycle, byMachine));
   return { row, podsPerSecond, serialNs, parallelNs };

@@ -28,7 +28,7 @@ const ordered = predicted
     podsPerSecond,
   }))
   .sort((a, b) => b.bound - a.bound);
-/** Some three and a half times their bounds; docs/models/scheduler.md says what is known of it. */
+/** A little more than three times their bounds; docs/models/scheduler.md says what is known of it. */
 const KNOWN_MISSES = ['CSIPVs', 'WithResourceClaimTemplate'];
 
 test('every case is at or above its bound, and but for two at most three times it', () => {
@@ -37,7 +37,7 @@ test('every case is at or above its bound, and but for two at most three times i
       .filter(({ bound, podsPerSecond }) => podsPerSecond < bound || podsPerSecond > most * bound)
       .map(({ name }) => name);
   assert.deepEqual(outside(3), KNOWN_MISSES);
-  assert.deepEqual(outside(3.6), []);
+  assert.deepEqual(outside(3.3), []);
 });
 
 test('the page has the predictions, and the pairs that are not in the order of their bounds', () => {
