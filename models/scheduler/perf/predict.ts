@@ -68,12 +68,17 @@ export interface PerfMachine {
  */
 const CI_MACHINE: PerfMachine = { cores: 6, speed: 1.21 };
 
+/** The bounds are from runs of January 2026 (kubernetes#136276): of what became this release. */
+const CI_VERSION = '1.36';
+
 export interface PredictOptions {
   readonly constants: Constants;
   /** For streams of its own: 'scheduler-perf/NAME/...'. */
   readonly sim: Simulation;
   /** Default `CI_MACHINE`. */
   readonly machine?: PerfMachine;
+  /** Default `CI_VERSION`. */
+  readonly version?: string;
   readonly parallelism?: number;
   /** Pods that are really scheduled; default all that are measured. */
   readonly samples?: number;
@@ -127,13 +132,13 @@ class PerfWorld {
   readonly #preemption: Preemption;
   #next = 0;
 
-  constructor(row: PerfRow, { constants, sim }: PredictOptions) {
+  constructor(row: PerfRow, { constants, sim, version = CI_VERSION }: PredictOptions) {
     this.#row = row;
     const stream = (purpose: string) => sim.stream(`scheduler-perf/${row.name}/${purpose}`);
     this.#algorithm = new Algorithm(
       this.#cache,
       profileOf(defaultProfile),
-      { percentageOfNodesToScore: 0, costs: cycleCosts(constants, featuresOf('1.37')) },
+      { percentageOfNodesToScore: 0, costs: cycleCosts(constants, featuresOf(version)) },
       { next: 0 },
       stream('ties'),
     );

@@ -3,7 +3,8 @@
  * measured.
  *
  * The bounds are the least of 250 runs, and all of one release: up to 1.36 they were a half to a
- * sixth of these, so that bounds of different releases cannot be compared.
+ * sixth of these, so that bounds of different releases cannot be compared. That for devices
+ * was not raised with them.
  * Left out: cases about the queues (gates, finalizers, churn), attributes of devices, declared
  * features, in-tree volumes that are migrated.
  * Source: kubernetes v1.37.0, performance-config.yaml in test/integration/scheduler_perf/{misc,

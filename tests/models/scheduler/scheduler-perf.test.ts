@@ -28,16 +28,16 @@ const ordered = predicted
     podsPerSecond,
   }))
   .sort((a, b) => b.bound - a.bound);
-/** A little more than three times their bounds; docs/models/scheduler.md says what is known of it. */
-const KNOWN_MISSES = ['CSIPVs', 'WithResourceClaimTemplate'];
+/** A little more than three times its bound; docs/models/scheduler.md says what is known of it. */
+const KNOWN_MISSES = ['WithResourceClaimTemplate'];
 
-test('every case is at or above its bound, and but for two at most three times it', () => {
+test('every case is at or above its bound, and but for one at most three times it', () => {
   const outside = (most: number) =>
     ordered
       .filter(({ bound, podsPerSecond }) => podsPerSecond < bound || podsPerSecond > most * bound)
       .map(({ name }) => name);
   assert.deepEqual(outside(3), KNOWN_MISSES);
-  assert.deepEqual(outside(3.3), []);
+  assert.deepEqual(outside(3.2), []);
 });
 
 test('the page has the predictions, and the pairs that are not in the order of their bounds', () => {
@@ -68,12 +68,12 @@ test('ten of them are as fast, one after the other, as their bounds say', () => 
 
 test('beside the real benchmark on two cores, all are too fast, and in nearly the same order', () => {
   const folder = new URL('../../../experiments/validation-control-plane/', import.meta.url);
-  const machine = { cores: 2, speed: 1 };
+  const ran = { machine: { cores: 2, speed: 1 }, version: '1.37' };
   const rows = measuredRows(new URL('data/scheduler-perf.csv', folder));
   const cases = repeated(rows, (row) => row.case).map(({ first, of }) => {
     const row = perfRows.find(({ name }) => name === first.case)!;
     const sim = new Simulation({ seed: 'scheduler-perf', horizonNs: 1 });
-    const { podsPerSecond } = predict(row, { constants, sim, samples: 20, machine });
+    const { podsPerSecond } = predict(row, { constants, sim, samples: 20, ...ran });
     return { row, podsPerSecond, real: of('pods_per_s') };
   });
   const lines = cases.map(({ row: { name, boundPodsPerSecond: bound }, podsPerSecond, real }) => {
