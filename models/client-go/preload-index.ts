@@ -2,7 +2,13 @@
  * What the API has at the start, found by the selectors of informers: by node or by name without a
  * scan for each of them.
  */
-import { type KubeObject, matches, type Pod, type ResourceName } from '../objects/index.ts';
+import {
+  type FieldSelector,
+  fieldOf,
+  type KubeObject,
+  matches,
+  type ResourceName,
+} from '../objects/index.ts';
 import type { InformerOptions, Preloaded } from './types.ts';
 
 export interface PreloadedList {
@@ -47,12 +53,12 @@ export class PreloadIndex {
     return entry;
   }
 
-  #field(entry: Entry, field: 'spec.nodeName' | 'metadata.name'): Map<string, KubeObject[]> {
+  #field(entry: Entry, field: FieldSelector['field']): Map<string, KubeObject[]> {
     const known = entry.byField.get(field);
     if (known !== undefined) return known;
     const byValue = new Map<string, KubeObject[]>();
     for (const object of entry.items) {
-      const value = field === 'metadata.name' ? object.meta.name : (object as Pod).nodeName;
+      const value = fieldOf(object, field);
       const objects = byValue.get(value);
       if (objects === undefined) byValue.set(value, [object]);
       else objects.push(object);

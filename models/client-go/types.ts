@@ -7,6 +7,7 @@ import type {
   ApiCall,
   ApiResult,
   Encoding,
+  FieldSelector,
   KubeObject,
   LabelSelector,
   ObjectOf,
@@ -85,10 +86,7 @@ export interface InformerHandlers<T extends KubeObject> {
 export interface InformerOptions {
   readonly namespace?: string;
   readonly labelSelector?: LabelSelector;
-  readonly fieldSelector?: {
-    readonly field: 'spec.nodeName' | 'metadata.name';
-    readonly value: string;
-  };
+  readonly fieldSelector?: FieldSelector;
   /** It asks for metadata alone, and keeps no more. */
   readonly metadataOnly?: boolean;
   /** Default protobuf. */

@@ -12,7 +12,8 @@
  *
  * *Left out:* proxies of nodes that have crashed go on, and after a boot only their lists are made
  * anew; retries of failed syncs; endpoints by zone; the watch of a joining node's proxy begins with
- * others of its batch; all hear of a change when those at one of the API servers do.
+ * others of its batch; all hear of a change when those at one of the API servers do; the watch of
+ * ServiceCIDRs.
  */
 import { exp, mixUniform, normalQuantile, type Stream } from '../../src/core/index.ts';
 import type { Tally } from '../../src/metrics/index.ts';
@@ -177,20 +178,21 @@ export class KubeProxies {
 
   /** The watches that keep the table. */
   #inform({ client, members }: CohortPart, preloaded: boolean, onSynced: () => void): void {
-    const { library, nodeName, heartbeatCohort: reopened } = this.#o;
+    const { library, nodeName, version, heartbeatCohort: reopened } = this.#o;
     const informers = library.informers(client, null);
-    informers.informer('services', proxied({ members, reopened })).addHandlers({
+    const o = { members, reopened };
+    informers.informer('services', proxied('services', version, o)).addHandlers({
       onAdd: (service) => this.#onService(service, false),
       onUpdate: (service) => this.#onService(service, false),
       onDelete: (service) => this.#onService(service, true),
     });
-    informers.informer('endpointslices', proxied({ members, reopened })).addHandlers({
+    informers.informer('endpointslices', proxied('endpointslices', version, o)).addHandlers({
       onAdd: (slice) => this.#onSlice(slice, false),
       onUpdate: (slice) => this.#onSlice(slice, false),
       onDelete: (slice) => this.#onSlice(slice, true),
     });
     const fieldSelector = { field: 'metadata.name', value: nodeName } as const;
-    informers.informer('nodes', { members, reopened, fieldSelector });
+    informers.informer('nodes', { ...o, fieldSelector });
     informers.onSynced(onSynced);
     informers.start(preloaded);
   }
@@ -235,7 +237,8 @@ export class KubeProxies {
       const replace = () => {
         if (missing.delete(resource) && missing.size === 0) onListed();
       };
-      return this.#o.library.reflector(client, resource, proxied(o), { ...NO_SINK, replace });
+      const options = proxied(resource, this.#o.version, o);
+      return this.#o.library.reflector(client, resource, options, { ...NO_SINK, replace });
     });
     for (const watch of watches) watch.start(preloaded);
     return () => {
@@ -265,7 +268,8 @@ export class KubeProxies {
     const { client } = this.#parts[this.#rebootBatches++ % this.#parts.length];
     for (const resource of ['services', 'endpointslices'] as const) {
       const sink = { ...NO_SINK, replace: (): void => lister.end() };
-      const lister = this.#o.library.reflector(client, resource, proxied({ members }), sink);
+      const options = proxied(resource, this.#o.version, { members });
+      const lister = this.#o.library.reflector(client, resource, options, sink);
       lister.start(false);
     }
   }

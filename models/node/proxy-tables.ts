@@ -4,24 +4,33 @@
  * number of the last change that it has written.
  *
  * Headless services make no rules (pkg/proxy/util `ShouldSkipService`), and their slices are not
- * selected. *Left out:* the field selector that keeps the services themselves away.
+ * selected; from 1.32 neither are they.
  */
 import type { InformerOptions } from '../client-go/index.ts';
 import {
   type EndpointSlice,
   LABEL_HEADLESS,
   type LabelSelector,
+  minorVersion,
   type Service,
+  WITH_CLUSTER_IP,
 } from '../objects/index.ts';
 import type { ProxyTables } from './proxy-costs.ts';
 
+const PROXY_SKIPS_HEADLESS_SINCE = 32;
 const NOT_HEADLESS: LabelSelector = {
   requirements: [{ key: LABEL_HEADLESS, operator: 'DoesNotExist', values: [] }],
 };
 
 /** How a proxy asks for services and slices (cmd/kube-proxy/app/server.go `Run`). */
-export function proxied(options: InformerOptions): InformerOptions {
-  return { ...options, labelSelector: NOT_HEADLESS };
+export function proxied(
+  resource: 'services' | 'endpointslices',
+  version: string,
+  options: InformerOptions,
+): InformerOptions {
+  const isByField = resource === 'services' && minorVersion(version) >= PROXY_SKIPS_HEADLESS_SINCE;
+  const fieldSelector = isByField ? WITH_CLUSTER_IP : undefined;
+  return { ...options, labelSelector: NOT_HEADLESS, fieldSelector };
 }
 
 /** A change of one service's endpoints, or of the service. */

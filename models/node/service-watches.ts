@@ -1,13 +1,15 @@
 /**
- * Every kubelet lists and watches all services, for the environment of its pods (kubelet.go
- * `NewMainKubelet`). The one idea: only the load matters, so one watch at each API server stands
- * for the kubelets of a zone that are there, and is charged for each.
+ * Every kubelet lists and watches all services, from 1.31 but the headless ones, for the
+ * environment of its pods (kubelet.go `NewMainKubelet`). The one idea: only the load matters, so
+ * one watch at each API server stands for the kubelets of a zone that are there, and is charged for
+ * each.
  *
- * *Left out:* from 1.31 headless services are not sent; the watch of a kubelet that has ended, is
- * cut off by itself or has a certificate that expired goes on; pods do not wait for the first list.
+ * *Left out:* the watch of a kubelet that has ended, is cut off by itself or has a certificate that
+ * expired goes on; pods do not wait for the first list.
  */
 import type { ModelContext } from '../../src/resource/index.ts';
 import { type ApiClient, NO_SINK } from '../client-go/index.ts';
+import { type FieldSelector, minorVersion, WITH_CLUSTER_IP } from '../objects/index.ts';
 import type { NodesOptions } from './api.ts';
 import { nodeUser } from './node-objects.ts';
 
@@ -15,6 +17,7 @@ import { nodeUser } from './node-objects.ts';
 const BATCH_NS = 5e9;
 /** A batch goes to one more API server for each so many kubelets. */
 const SPREAD_FROM = 32;
+const KUBELET_SKIPS_HEADLESS_SINCE = 31;
 
 export class ServiceWatches {
   readonly #sim: ModelContext['sim'];
@@ -22,6 +25,7 @@ export class ServiceWatches {
   /** One for each API server. */
   readonly #clients: readonly ApiClient[];
   readonly #batchType: number;
+  readonly #fieldSelector: FieldSelector | undefined;
   /** Kubelets that have been running, that start for the first time, and that start again. */
   #resumed = 0;
   #new = 0;
@@ -31,6 +35,8 @@ export class ServiceWatches {
   constructor({ sim }: ModelContext, zone: string, o: NodesOptions) {
     this.#sim = sim;
     this.#o = o;
+    const skipsHeadless = minorVersion(o.version) >= KUBELET_SKIPS_HEADLESS_SINCE;
+    this.#fieldSelector = skipsHeadless ? WITH_CLUSTER_IP : undefined;
     const options = {
       name: `kubelet/services@${zone}`,
       // Of no single node, whose flow and certificate would be those of all.
@@ -78,14 +84,16 @@ export class ServiceWatches {
 
   #watch(client: ApiClient, members: number, preloaded: boolean): void {
     const { library, heartbeatCohort = 1 } = this.#o;
-    const options = { members, reopened: Math.min(heartbeatCohort, members) };
+    const reopened = Math.min(heartbeatCohort, members);
+    const options = { members, reopened, fieldSelector: this.#fieldSelector };
     library.reflector(client, 'services', options, NO_SINK).start(preloaded);
   }
 
   /** The watches that have stood for them all along do so from then on. */
   #list(client: ApiClient, members: number): void {
     const sink = { ...NO_SINK, replace: (): void => lister.end() };
-    const lister = this.#o.library.reflector(client, 'services', { members }, sink);
+    const options = { members, fieldSelector: this.#fieldSelector };
+    const lister = this.#o.library.reflector(client, 'services', options, sink);
     lister.start(false);
   }
 }

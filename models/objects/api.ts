@@ -54,7 +54,7 @@ export type ReadConsistency = 'any' | 'notOlderThan' | 'consistent' | 'exact';
 export type Encoding = 'protobuf' | 'json' | 'table';
 
 export interface FieldSelector {
-  readonly field: 'spec.nodeName' | 'metadata.name';
+  readonly field: 'spec.nodeName' | 'metadata.name' | 'spec.clusterIP';
   readonly value: string;
 }
 

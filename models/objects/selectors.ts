@@ -1,14 +1,36 @@
-/** Label selectors, node selector terms, tolerations (apimachinery labels, component-helpers). */
+/**
+ * Label and field selectors, node selector terms, tolerations (apimachinery labels and fields,
+ * component-helpers).
+ */
+import type { FieldSelector } from './api.ts';
 import type {
+  KubeObject,
   LabelSelector,
   Labels,
   NodeSelectorTerm,
+  Pod,
   SelectorRequirement,
   Taint,
   Toleration,
 } from './types.ts';
+import type { Service } from './workload-types.ts';
 
 export const EVERYTHING: LabelSelector = { requirements: [] };
+
+/** `spec.clusterIP!=None`: addresses are not modelled, so all that are not headless have one. */
+export const WITH_CLUSTER_IP: FieldSelector = { field: 'spec.clusterIP', value: 'assigned' };
+
+export function fieldOf(object: KubeObject, field: FieldSelector['field']): string {
+  if (field === 'metadata.name') return object.meta.name;
+  if (field === 'spec.nodeName') return nodeNameOf(object);
+  // Only services are selected by it.
+  return (object as Service).spec.headless ? 'None' : WITH_CLUSTER_IP.value;
+}
+
+/** '' for what is no pod, or not bound. */
+export function nodeNameOf(object: KubeObject): string {
+  return object.resource === 'pods' ? (object as Pod).nodeName : '';
+}
 
 export function selectorOf(labels: Labels): LabelSelector {
   const requirements = Object.entries(labels).map(

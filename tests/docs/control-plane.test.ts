@@ -108,6 +108,8 @@ const described: Readonly<Record<string, string>> = {
   LEASE_BREAKER_SINCE:
     'kube-controller-manager: a lease that looks expired is asked for (NodeControllerLeaseCircuitBreaker)',
   LONG_WATCHES_SINCE: 'kubelet: watches of ConfigMaps and Secrets last 30 to 60 min, not 5 to 10',
+  KUBELET_SKIPS_HEADLESS_SINCE: 'kubelet: is sent no headless Services',
+  PROXY_SKIPS_HEADLESS_SINCE: 'kube-proxy: is sent no headless Services',
   FREQUENT_LOOPS_SINCE:
     'cluster autoscaler: scans at once for a new pod (--frequent-loops-enabled)',
   AWAITS_BACKOFF_SINCE: 'kubelet: a crash loop is looked at when its back-off ends',

@@ -16,7 +16,7 @@ import type {
   ResourceName,
   WatchEvent,
 } from '../../models/objects/index.ts';
-import { isTerminal, matches } from '../../models/objects/index.ts';
+import { fieldOf, isTerminal, matches } from '../../models/objects/index.ts';
 
 export interface FakeWatch {
   readonly call: ApiCall;
@@ -293,8 +293,7 @@ function labelled(selector: LabelSelector | undefined, object: KubeObject): bool
 
 function fielded(selector: FieldSelector | undefined, object: KubeObject): boolean {
   if (selector === undefined) return true;
-  if (selector.field === 'metadata.name') return object.meta.name === selector.value;
-  return object.resource === 'pods' && (object as Pod).nodeName === selector.value;
+  return fieldOf(object, selector.field) === selector.value;
 }
 
 /** kubernetes/pkg/registry/core/pod/strategy.go CheckGracefulDelete. */

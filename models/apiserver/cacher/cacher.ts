@@ -11,8 +11,13 @@
 import { assert } from '../../../src/core/index.ts';
 import type { Counter, Level, Tally } from '../../../src/metrics/index.ts';
 import { GroupRead, type KeyEvent, Outcome, type OutcomeCode } from '../../etcd/index.ts';
-import type { KubeObject, ResourceInfo, ResourceName } from '../../objects/index.ts';
-import { resourceInfo } from '../../objects/index.ts';
+import {
+  type KubeObject,
+  nodeNameOf,
+  type ResourceInfo,
+  type ResourceName,
+  resourceInfo,
+} from '../../objects/index.ts';
 import type { EtcdCall, EtcdClient } from '../storage/etcd-client.ts';
 import { EtcdFeed, type EtcdFeeds, type FeedReader } from '../storage/etcd-feed.ts';
 import type { StoredResource } from '../storage/object-store.ts';
@@ -25,7 +30,7 @@ import { currentOf, previousOf } from './event-view.ts';
 import { FreshReads } from './fresh-reads.ts';
 import { ObjectIndex } from './object-index.ts';
 import { ReadyWaits } from './ready-waits.ts';
-import { nodeNameOf, type Scope } from './scope.ts';
+import type { Scope } from './scope.ts';
 import type { Cacher } from './types.ts';
 import { CacheWatcher, type WatcherHost, type WatchStart } from './watcher.ts';
 import { Watchers } from './watchers.ts';
@@ -366,7 +371,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
 
   /** A watch of one node's pods, or of one object that is there, has missed nothing since then. */
   #isUnchanged({ fieldSelector, namespace }: Scope, revision: number): boolean {
-    if (fieldSelector === null) return false;
+    if (fieldSelector === null || fieldSelector.field === 'spec.clusterIP') return false;
     if (fieldSelector.field === 'spec.nodeName') {
       return (this.#changedOn.get(fieldSelector.value) ?? 0) <= revision;
     }

@@ -1,6 +1,6 @@
 /** What a list or a watch asks for: a namespace, labels, a field. */
-import type { FieldSelector, KubeObject, LabelSelector, Pod } from '../../objects/index.ts';
-import { matches } from '../../objects/index.ts';
+import type { FieldSelector, KubeObject, LabelSelector } from '../../objects/index.ts';
+import { fieldOf, matches } from '../../objects/index.ts';
 
 export interface Scope {
   /** '' = all. */
@@ -26,14 +26,4 @@ export function inScope(scope: Scope, object: KubeObject): boolean {
 
 export function isEverything(scope: Scope): boolean {
   return scope.namespace === '' && scope.labelSelector === null && scope.fieldSelector === null;
-}
-
-export function fieldOf(object: KubeObject, field: FieldSelector['field']): string {
-  if (field === 'metadata.name') return object.meta.name;
-  return nodeNameOf(object);
-}
-
-/** '' for what is no pod, or not bound. */
-export function nodeNameOf(object: KubeObject): string {
-  return object.resource === 'pods' ? (object as Pod).nodeName : '';
 }

@@ -3,8 +3,8 @@
  * concern (pkg/storage/cacher/cacher.go `indexedWatchers`: by trigger value, and by the namespace
  * and name of their scope).
  */
-import { type KubeObject, pathOf, type ResourceInfo } from '../../objects/index.ts';
-import { nodeNameOf, type Scope } from './scope.ts';
+import { type KubeObject, nodeNameOf, pathOf, type ResourceInfo } from '../../objects/index.ts';
+import type { Scope } from './scope.ts';
 import type { CacheWatcher } from './watcher.ts';
 
 /** cacher.go: places in the channel of a watcher. */
@@ -89,7 +89,7 @@ export class Watchers {
   bufferSize(scope: Scope, ringCapacity: number): number {
     const isIndexed = this.#info.indexed.length > 0;
     const field = scope.fieldSelector?.field;
-    const isTriggered = field !== undefined && this.#info.indexed.includes(field);
+    const isTriggered = this.#info.indexed.some((indexed) => indexed === field);
     const max = isTriggered ? CHANNEL_MAX_TRIGGER : isIndexed ? CHANNEL_MAX_INDEXED : CHANNEL_MAX;
     const wanted = Math.max(CHANNEL_MIN, Math.ceil(ringCapacity / FRESH_S));
     return 2 * Math.min(max, wanted);

@@ -1,6 +1,7 @@
 /** kube-proxy: what a sync costs, when it runs, and when an endpoint is programmed everywhere. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { EVERYTHING_IN_SCOPE, inScope } from '../../../models/apiserver/cacher/scope.ts';
 import { sliceOf } from '../../../models/controllers/endpointslice.ts';
 import { nodeConstants, ProxyCosts } from '../../../models/node/index.ts';
 import {
@@ -152,6 +153,28 @@ test('A headless service makes no rules and no sync, and its slices are sent to 
     [false, true],
     [false, true],
   ]);
+});
+
+test('Headless services are sent to no kubelet from 1.31, and to no proxy from 1.32.', () => {
+  const sentTo = (version: string) => {
+    const { cluster } = nodeBed({ groups: groupsOf(1, 3, IPTABLES), version });
+    cluster.run(S);
+    const plain = service(cluster, 'a');
+    const headless = { ...plain, spec: { ...plain.spec, headless: true } };
+    const watches = cluster.endpoint.requests.filter(({ call }) => call.resource === 'services');
+    return [plain, headless].map((object) =>
+      watches
+        .filter(({ call: { fieldSelector = null } }) =>
+          inScope({ ...EVERYTHING_IN_SCOPE, fieldSelector }, object),
+        )
+        .map(({ user }) => user.agent)
+        .sort(),
+    );
+  };
+  const both = ['kube-proxy', 'kubelet'];
+  assert.deepEqual(sentTo('1.30'), [both, both]);
+  assert.deepEqual(sentTo('1.31'), [both, ['kube-proxy']]);
+  assert.deepEqual(sentTo('1.32'), [both, []]);
 });
 
 const QUICK_CHANGES = [50 * S, 50.1 * S, 50.2 * S, 50.3 * S];
