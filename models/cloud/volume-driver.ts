@@ -304,7 +304,8 @@ export class VolumeDriver {
 
   /** `saveAttachError`, `saveDetachError`. */
   *#fail(attachment: VolumeAttachment): Sync {
-    yield* this.#patch(attachment, rewrite, 'status');
+    const failed = isBeingDeleted(attachment) ? 'detach' : 'attach';
+    yield* this.#patch(attachment, (current) => ({ ...rewrite(current), failed }), 'status');
     return false;
   }
 
@@ -340,7 +341,7 @@ function hold(current: VolumeAttachment): VolumeAttachment {
 }
 
 function attach(current: VolumeAttachment): VolumeAttachment {
-  return { ...current, resourceVersion: 0, attached: true };
+  return { ...current, resourceVersion: 0, attached: true, failed: undefined };
 }
 
 /** Changes a part of the status that is not modelled. */

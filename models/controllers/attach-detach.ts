@@ -10,7 +10,8 @@
  * the last status holds (`processVolumesInUse`): what that lists is taken by the force-detach,
  * 6 min after its pods were deleted; what it never came to use, at once.
  * Left out: volumes that several nodes may write (they are not checked for multi-attach), the full
- * sync with the cloud every minute; that an error of the driver ends the wait for it.
+ * sync with the cloud every minute; the tries that fail while what is needed again is being
+ * detached; the last DELETE of an attachment that has gone during a back-off.
  */
 import type { ApiClient, EventRecorder, Informer } from '../client-go/index.ts';
 import {
@@ -60,6 +61,8 @@ interface Attachment {
   isRefused: boolean;
   /** It is attached, or has been asked for; else the node only waits for it. */
   isAsked: boolean;
+  /** An attach has failed: only another one finds it attached (`MarkVolumeAsUncertain`). */
+  isUncertain: boolean;
   /** It was attached before the run began, and its node was told then. */
   isOfStart: boolean;
   /** It was taken off the status of its node, whatever the cache says. */
@@ -70,6 +73,8 @@ interface Attachment {
   isUnmounted: boolean;
   /** Its node as it was when it was deleted. */
   deletedNode: Node | undefined;
+  /** `failures` are those of attaching it, not of detaching it. */
+  isWanted: boolean;
   failures: number;
   retryNs: number;
 }
@@ -153,11 +158,13 @@ export class AttachDetachController implements Controller {
         isPolling: false,
         isRefused: false,
         isAsked: false,
+        isUncertain: false,
         isOfStart: false,
         isWithdrawn: false,
         unneededNs,
         isUnmounted: false,
         deletedNode: undefined,
+        isWanted: true,
         failures: 0,
         retryNs: 0,
       };
@@ -181,8 +188,9 @@ export class AttachDetachController implements Controller {
     const names = new Set(wanted.map((volume) => volume.meta.name));
     for (const entry of this.#onNode.get(name)?.values() ?? []) {
       if (entry.isPolling) continue;
+      if (!entry.isBusy && entry.isWanted !== names.has(entry.volume)) turn(entry);
       if (entry.isBusy || this.#env.sim.nowNs < entry.retryNs) this.#dirty.add(name);
-      else if (names.has(entry.volume)) this.#attach(entry);
+      else if (entry.isWanted) this.#attach(entry);
       else this.#detach(entry);
     }
   }
@@ -206,7 +214,7 @@ export class AttachDetachController implements Controller {
     const attachment = this.#attachments.get(attachmentName(entry));
     // One that is being detached is attached anew when it is gone.
     if (attachment !== undefined && isBeingDeleted(attachment)) return;
-    if (attachment?.attached) this.#report(entry);
+    if (attachment?.attached && !entry.isUncertain) this.#report(entry);
     else if (attachment !== undefined || !this.#isElsewhere(entry)) {
       entry.isAsked = true;
       this.#run(entry, this.#attachVolume(entry, attachment !== undefined));
@@ -243,30 +251,40 @@ export class AttachDetachController implements Controller {
   /** operation_generator.go `GenerateAttachVolumeFunc`. */
   *#attachVolume(entry: Attachment, exists: boolean): Steps<string> {
     let error = exists ? '' : yield* this.#create(entry);
-    if (error === '') error = yield* this.#poll(entry, (found) => found?.attached === true);
+    if (error === '') error = yield* this.#poll(entry, 'attach');
+    entry.isUncertain = error !== '';
     this.#tell(entry, error === '');
     return error;
   }
 
   *#detachVolume(entry: Attachment, attachment: VolumeAttachment): Steps<string> {
     const error = yield* perform(this.#client, deleteCall(attachment));
-    return error === '' ? yield* this.#poll(entry, (found) => found === undefined) : error;
+    return error === '' ? yield* this.#poll(entry, 'detach') : error;
   }
 
-  /** What the driver has done is seen at the next look into the cache. */
-  *#poll(entry: Attachment, isDone: (found?: VolumeAttachment) => boolean): Steps<string> {
+  /**
+   * What the driver has done is seen at the next look into the cache, and so is its error
+   * (csi_attacher.go `verifyAttachmentStatus`, `verifyDetachmentStatus`).
+   */
+  *#poll(entry: Attachment, operation: 'attach' | 'detach'): Steps<string> {
     const name = attachmentName(entry);
+    let error = '';
     let leftNs = POLL.timeoutNs;
     entry.isPolling = true;
     for (let waitNs = POLL.firstNs; leftNs > 0; waitNs *= POLL.factor) {
       const sleepNs = Math.round(waitNs * (1 + POLL.jitter * this.#env.jitter.uniform()));
       yield Math.min(sleepNs, leftNs);
       leftNs -= sleepNs;
-      if (isDone(this.#attachments.get(name))) break;
+      const found = this.#attachments.get(name);
+      if (operation === 'attach' ? found?.attached : found === undefined) break;
+      if (found?.failed === operation) {
+        error = 'DriverError';
+        break;
+      }
     }
     entry.isPolling = false;
     this.#dirty.add(entry.nodeName);
-    return leftNs > 0 ? '' : 'Timeout';
+    return leftNs > 0 ? error : 'Timeout';
   }
 
   *#create(entry: Attachment): Steps<string> {
@@ -295,7 +313,7 @@ export class AttachDetachController implements Controller {
       this.#run(entry, this.#patchNode(node, entry, false));
       this.#dirty.add(entry.nodeName);
     } else if (attachment === undefined) this.#forget(entry);
-    else if (!isBeingDeleted(attachment)) this.#run(entry, this.#detachVolume(entry, attachment));
+    else this.#run(entry, this.#detachVolume(entry, attachment));
   }
 
   /** Who waits for the volume elsewhere may have it now. */
@@ -342,6 +360,13 @@ export class AttachDetachController implements Controller {
     entry.retryNs = this.#env.sim.nowNs + Math.min(waitNs, BACKOFF_MAX_NS);
     if (entry.failures > 0) this.#dirty.add(entry.nodeName);
   }
+}
+
+/** The other operation has a back-off of its own (nestedpendingoperations.go `Run`). */
+function turn(entry: Attachment): void {
+  entry.isWanted = !entry.isWanted;
+  entry.failures = 0;
+  entry.retryNs = 0;
 }
 
 function put(entries: Entries, first: string, second: string, entry: Attachment): void {

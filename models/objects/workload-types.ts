@@ -298,6 +298,8 @@ export interface VolumeAttachment extends KubeObject {
   readonly resource: 'volumeattachments';
   readonly spec: { readonly nodeName: string; readonly volumeName: string };
   readonly attached: boolean;
+  /** `attachError` or `detachError`: it stays while the driver tries again. */
+  readonly failed?: 'attach' | 'detach';
 }
 
 /** An Event of the API (a record of something that happened). */

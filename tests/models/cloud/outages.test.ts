@@ -165,12 +165,13 @@ test('a call of the driver is given up after 10 or 15 s, and the next finds what
   assert.deepEqual(
     [
       events.filter(({ reason }) => reason === 'ProvisioningFailed').length,
+      events.filter(({ reason }) => reason === 'FailedAttachVolume').length,
       counted('apiserver_request_total', { resource: 'volumeattachments', subresource: 'status' }),
       counted('wavetank_cloud_calls_total', { call: 'createVolume' }),
       counted('wavetank_cloud_calls_total', { call: 'attachVolume' }),
       attachment.attached,
     ],
-    [1, 2, 1, 1, true],
+    [1, 1, 2, 1, 1, true],
   );
 });
 

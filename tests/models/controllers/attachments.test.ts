@@ -7,6 +7,7 @@ import {
   type PersistentVolume,
   type Pod,
   type VolumeAttachment,
+  withMeta,
 } from '../../../models/objects/index.ts';
 import { Bed } from './bed.ts';
 import { pod } from './objects.ts';
@@ -16,6 +17,12 @@ const test = suite('controllers/attachments');
 
 /** A pod with the claim from 2 s on, and the driver's attacher: done at `attachedS`. */
 function attaching(attachedS = 2.5): Bed {
+  const bed = asking().to(attachedS);
+  attach(bed);
+  return bed;
+}
+
+function asking(): Bed {
   const bed = new Bed({ hooks: { provisioner: { latencyNs: () => 0 } } });
   bed.to(0.9);
   bed.apply(storage(bed, 'Immediate', 'csi.example.com'));
@@ -26,8 +33,6 @@ function attaching(attachedS = 2.5): Bed {
     { kind: 'persistentVolumeClaim', claimName: 'data', readOnly: false },
   ] as const satisfies Pod['spec']['volumes'];
   bed.apply(pod({ name: 'db', uid: bed.uids.next(), nodeName: 'n1', spec: { volumes } }));
-  bed.to(attachedS);
-  attach(bed);
   return bed;
 }
 
@@ -41,14 +46,17 @@ function diesUsing(bed: Bed, name: string): void {
   bed.dead.add(name);
 }
 
-function attach(bed: Bed): void {
+/** As the driver's attacher does. */
+function write(bed: Bed, change: (attachment: VolumeAttachment) => VolumeAttachment): void {
   for (const { meta } of bed.all<VolumeAttachment>('volumeattachments')) {
-    bed.patch<VolumeAttachment>('volumeattachments', meta.path, (a) => ({
-      ...a,
-      resourceVersion: 0,
-      attached: true,
-    }));
+    bed.patch<VolumeAttachment>('volumeattachments', meta.path, (a) =>
+      change({ ...a, resourceVersion: 0 }),
+    );
   }
+}
+
+function attach(bed: Bed): void {
+  write(bed, (a) => ({ ...a, attached: true, failed: undefined }));
 }
 
 test('A volume is attached to the node of its pod, and detached when the pod is gone.', () => {
@@ -116,6 +124,40 @@ test('An attachment that takes two minutes has failed, and is waited for anew.',
   assert.equal(bed.count('create volumeattachments'), 1);
   assert.equal(told(bed, 'FailedAttachVolume'), 1);
   assert.equal(bed.count('patch events'), 1);
+});
+
+// Seven tries of 0.5 to 0.65 s from 2.1 s on, and after them 0.5, 1, 2, ... 32 s: the eighth ends
+// at 70 s.
+test('An error of the driver ends the wait, and what is attached later is seen after a back-off.', () => {
+  const bed = asking().to(2.3);
+  write(bed, (a) => ({ ...a, failed: 'attach' }));
+  attach(bed.to(40));
+  assert.equal(listedOn(bed.to(69.5)), 0);
+  assert.equal(listedOn(bed.to(71)), 1);
+  assert.deepEqual([told(bed, 'FailedAttachVolume'), bed.count('patch events')], [1, 6]);
+  assert.equal(told(bed, 'SuccessfulAttachVolume'), 1);
+});
+
+test('A volume that nobody needs any more does not wait for the back-off of its attach.', () => {
+  const bed = asking().to(2.3);
+  write(bed, (a) => ({ ...a, failed: 'attach' }));
+  bed.to(40).delete('pods', 'default/db', { graceNs: 0 });
+  assert.equal(bed.to(41).all('volumeattachments').length, 0);
+});
+
+// The same seven tries from 10.2 s on; the last back-off ends at 78 s.
+test('A detach that fails is asked for again, and the next node waits for its back-off.', () => {
+  const bed = attaching().to(5);
+  write(bed, (a) => withMeta(a, { finalizers: ['external-attacher'] }));
+  const { spec } = bed.get<Pod>('pods', 'default/db')!;
+  bed.to(10).delete('pods', 'default/db', { graceNs: 0 });
+  const again: Pod = { ...pod({ name: 'db', uid: bed.uids.next(), nodeName: 'n2' }), spec };
+  bed.apply(again);
+  write(bed.to(10.4), (a) => ({ ...a, failed: 'detach' }));
+  write(bed.to(50), (a) => withMeta(a, { finalizers: [] }));
+  assert.equal(bed.count('delete volumeattachments'), 7);
+  assert.equal(bed.to(77).all('volumeattachments').length, 0);
+  assert.equal(bed.to(79).all('volumeattachments').length, 1);
 });
 
 test('A pod whose volume is attached elsewhere is told so once.', () => {
