@@ -1,11 +1,13 @@
 /**
  * kube-scheduler, one replica: its process, clients, informers and election; it schedules while it
- * leads. Standbys keep their informers full, so that a new leader rebuilds its memory at once;
- * back-offs are forgotten.
+ * leads. It asks for the lease only when its informers are full, and standbys keep them so: a new
+ * leader rebuilds its memory at once; back-offs are forgotten.
  *
- * Left out: extenders, plugins out of tree, DynamicResources, HTTP endpoints.
+ * Left out: extenders, plugins out of tree, DynamicResources, HTTP endpoints and the watches of
+ * their ConfigMap, the discovery of the events API at the start, `delayCacheUntilActive`.
  * Sources: kubernetes/cmd/kube-scheduler/app/server.go, pkg/scheduler/scheduler.go.
  */
+import type { Process } from '../../src/core/index.ts';
 import type { Tally } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { ComponentScenario, SchedulerScenario } from '../../src/scenario/types.ts';
@@ -42,6 +44,7 @@ export interface SchedulerOptions {
 }
 
 const LEASE = 'kube-scheduler';
+const AUTHENTICATION = 'kube-system/extension-apiserver-authentication';
 const USER: User = {
   name: 'system:kube-scheduler',
   groups: ['system:authenticated'],
@@ -55,12 +58,15 @@ export class Scheduler {
   readonly #ctx: ModelContext;
   readonly #o: SchedulerOptions;
   readonly #scenario: SchedulerScenario;
+  readonly #api: ApiClient;
   readonly #elector: LeaderElector;
   readonly #factory: ReturnType<ClientLibrary['informers']>;
   readonly #view: ClusterView;
   readonly #loop: SchedulingLoop;
   readonly #stateOptions: StateOptions;
   readonly #resumption: Tally;
+  /** In this life it has begun to ask for the lease. */
+  #isCandidate = false;
 
   constructor(
     ctx: ModelContext,
@@ -75,6 +81,7 @@ export class Scheduler {
     const { library } = o;
     this.process = library.process(o.host, component);
     const client = this.#client('', Number.POSITIVE_INFINITY);
+    this.#api = client;
     this.#factory = library.informers(client, this.process);
     const features = featuresOf(o.version);
     this.#stateOptions = {
@@ -114,9 +121,9 @@ export class Scheduler {
       lease: LEASE,
       onStartedLeading: () => this.#begin(),
     });
-    this.#factory.onSynced(() => this.#begin());
+    this.#factory.onSynced(() => this.#synced());
     this.process.onStop(() => this.#end());
-    this.process.onStart(() => this.#run(false));
+    this.process.onStart(() => this.start(false));
   }
 
   get isLeader(): boolean {
@@ -140,12 +147,29 @@ export class Scheduler {
 
   /** `preloaded`: the cluster has been running. */
   start(preloaded: boolean): void {
-    this.#run(preloaded);
+    this.#isCandidate = preloaded;
+    if (preloaded) {
+      this.#factory.start(true);
+      this.#elector.start(true);
+    } else this.process.spawn(this.#setUp());
   }
 
-  #run(preloaded: boolean): void {
-    this.#factory.start(preloaded);
-    this.#elector.start(preloaded);
+  /**
+   * It waits for a ConfigMap, which is read from etcd, and goes on whatever the answer: here there
+   * is no such object (apiserver pkg/server/options/authentication.go `createRequestHeaderConfig`).
+   */
+  *#setUp(): Process {
+    yield this.#api.start({ verb: 'get', resource: 'configmaps', path: AUTHENTICATION });
+    this.#factory.start(false);
+  }
+
+  /** server.go `Run`: `startInformersAndWaitForSync` comes before the election. */
+  #synced(): void {
+    if (this.#isCandidate) this.#begin();
+    else {
+      this.#isCandidate = true;
+      this.#elector.start(false);
+    }
   }
 
   /** Both must hold: it leads, and its caches are full. */

@@ -223,6 +223,22 @@ test('a standby leads 15 to 18 s after the leader froze, and takes what waits', 
   assert.notEqual(bed.nodeOf('a'), '');
 });
 
+// Each call takes 1 s.
+test('a scheduler that starts reads a ConfigMap, then lists, and only then asks for the lease', () => {
+  const bed = new Bed({ preloaded: false, delayNs: S, version: '1.34' });
+  const asked = (atS: number) => new Set(bed.to(atS).endpoint.calls.map((c) => c.resource));
+  assert.deepEqual([...asked(0.5)], ['configmaps']);
+  const listing = asked(1.5);
+  assert.deepEqual([listing.has('pods'), listing.has('leases')], [true, false]);
+  assert.equal(asked(2.5).has('leases'), true);
+});
+
+test('a scheduler that cannot list one kind leaves the lease to others', () => {
+  const bed = new Bed({ preloaded: false });
+  bed.endpoint.intercept = ({ call }) => (call.resource === 'csinodes' ? 'never' : null);
+  assert.deepEqual([bed.to(30).schedulers[0].isLeader, bed.count('get leases')], [false, 0]);
+});
+
 test('pods of another scheduler are left alone but take room', () => {
   const bed = new Bed({ preload: nodes(1) });
   bed.create(podOf(bed.uids, 'other', specOf({ schedulerName: 'mine' })));
