@@ -12,6 +12,12 @@ import type { CpuTasks } from './storage/cpu-tasks.ts';
 import type { ReplicaStorage } from './storage/types.ts';
 
 const REPAIR_NS_MAX = 60 * NS_PER_S;
+/**
+ * `EnsureRBACPolicy` and `AddSystemPriorityClasses` (kubernetes pkg/registry/rbac/rest and
+ * scheduling/rest) sleep 1 s before their first try; then each default role and binding is read.
+ * The quickest of nine real servers was seen ready after 1.4 s, by a probe each second.
+ */
+const HOOKS_NS_MIN = 1_300_000_000;
 
 export class BootSequence {
   readonly #sim: Simulation;
@@ -60,8 +66,9 @@ export class BootSequence {
   }
 
   #hooksAreDone(): boolean {
-    if (!this.#waitsForCaches) return this.#storage.isCacheReady('priorityclasses');
     const waitedNs = this.#sim.nowNs - this.#listenNs;
+    if (waitedNs < HOOKS_NS_MIN) return false;
+    if (!this.#waitsForCaches) return this.#storage.isCacheReady('priorityclasses');
     return this.#storage.isReady || waitedNs >= this.#scenario.storageInitializationTimeoutNs;
   }
 }

@@ -156,6 +156,19 @@ test('/readyz fails without etcd and, since 1.36, until watch caches have been f
   assert.equal(code('1.35', false, true), 500);
 });
 
+test('A server is ready 1.3 s after it listens at the earliest.', () => {
+  for (const version of ['1.28', '1.36']) {
+    const t = new TestServers({ version, constants: { ...freeServer, 'apiserver.startNs': S } });
+    const [server] = t.servers.replicas;
+    server.kill();
+    // systemd after 5 s, then 1 s until it listens.
+    t.until(7299 * MS);
+    assert.deepEqual([server.isListening, server.isReady], [true, false]);
+    t.until(7300 * MS);
+    assert.equal(server.isReady, true);
+  }
+});
+
 const every10s = { initialDelayNs: 10 * S, periodNs: 10 * S, timeoutNs: 15 * S };
 const probes = {
   startup: { ...every10s, failureThreshold: 3 },

@@ -49,11 +49,11 @@ test('/livez does not wait for its informers, and the next process begins them a
   const t = restarted('1.35');
   const probe = (path: string) =>
     t.ask({ verb: 'get', resource: 'pods', subresource: 'healthz', path }).code;
-  t.until(S);
+  t.until(1500 * MS);
   assert.deepEqual([probe('livez'), probe('readyz')], [200, 500]);
   t.servers.replicas[0].kill();
   t.servers.replicas[0].start(false);
-  assert.equal(readyNs(t), 3001 * MS);
+  assert.equal(readyNs(t), 3501 * MS);
 });
 
 test('A stream that a watch cache refuses is asked for again when it was told to.', () => {
