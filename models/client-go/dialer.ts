@@ -37,7 +37,8 @@ export interface DialerHost {
   connect(dialer: Dialer, port: EndpointPort): HttpConnection;
   transmit(request: ApiRequest, connection: HttpConnection): void;
   isCurrent(request: ApiRequest): boolean;
-  onRefused(request: ApiRequest, reason: NotConnected): void;
+  /** `isTimeout`: nobody said no; the dial, or its handshake, was given up. */
+  onRefused(request: ApiRequest, reason: NotConnected, isTimeout: boolean): void;
   /** Its client is gone. */
   onDropped(request: ApiRequest): void;
 }
@@ -181,7 +182,7 @@ export class Dialer {
     const { to } = port.lanes(this.hostId);
     if (to.refuses) this.#refused();
     else if (!to.isOpen) {
-      if (nowNs >= this.#startNs + this.#host.dialTimeoutNs) this.#refused();
+      if (nowNs >= this.#startNs + this.#host.dialTimeoutNs) this.#refused('Refused', true);
       else this.#syn();
     } else if (this.#state === 'syn') this.#handshake(port);
     else if (!port.endpoint.isListening) this.#refused();
@@ -253,7 +254,7 @@ export class Dialer {
   /** The kernel has accepted; the process that would shake hands stands still. */
   #awaitTls(): void {
     const { nowNs } = this.#host;
-    if (nowNs >= this.#startNs + TLS_TIMEOUT_NS) this.#refused();
+    if (nowNs >= this.#startNs + TLS_TIMEOUT_NS) this.#refused('Refused', true);
     else this.#host.later(this, nowNs + TLS_POLL_NS, this.#sequence);
   }
 
@@ -269,7 +270,7 @@ export class Dialer {
     }
   }
 
-  #refused(reason: NotConnected = 'Refused'): void {
+  #refused(reason: NotConnected = 'Refused', isTimeout = false): void {
     this.#state = 'idle';
     this.refusals++;
     if (this.refusals % this.servers.length !== 0) {
@@ -277,7 +278,7 @@ export class Dialer {
       return;
     }
     for (const request of this.#takeWaiting()) {
-      if (this.#host.isCurrent(request)) this.#host.onRefused(request, reason);
+      if (this.#host.isCurrent(request)) this.#host.onRefused(request, reason, isTimeout);
     }
   }
 

@@ -5,7 +5,8 @@
  * The one idea: a request is one object that goes through events by its slot, so clients in great
  * numbers cost nothing while they do nothing, and a call costs two events where nothing waits.
  *
- * Left out: HTTP/1.1, redirects, compression, retries of watches whose dial timed out.
+ * Left out: HTTP/1.1, redirects, compression, that a watch whose dial has timed out eleven
+ * times begins anew without a back-off.
  * Sources: client-go rest/request.go, rest/with_retry.go.
  */
 import { mixUniform } from '../../src/core/index.ts';
@@ -288,8 +289,9 @@ export class Transport implements DialerHost, TransportEvents {
     return this.#at(r.slot, r.generation) === r;
   }
 
-  onRefused(r: ApiRequest, reason: NotConnected): void {
-    this.#fail(r, reason);
+  /** rest/request.go `Watch` tries again after `IsTimeout`; `request` does not. */
+  onRefused(r: ApiRequest, reason: NotConnected, isTimeout: boolean): void {
+    this.#fail(r, reason, isTimeout && r.watch !== null);
   }
 
   onLost(r: ApiRequest, how: Loss): void {

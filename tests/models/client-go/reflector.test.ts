@@ -99,6 +99,32 @@ test('a watch that is reset before its answer is asked for again after 1 s, with
   assert.equal(c.endpoint.calls.length, 3);
 });
 
+// Handshakes are given up at 10, 21, ... 65 s; dials into a black hole at 30 and 61 s.
+test('a watch whose dial times out is asked for again after 1 s, without a back-off', () => {
+  const arrivesS = (outage: (c: FakeCluster) => () => void, endNs: number) => {
+    const c = fakeCluster({ version: '1.35' });
+    let arrivedNs = 0;
+    c.endpoint.intercept = () => {
+      arrivedNs ||= c.sim.nowNs;
+      return null;
+    };
+    c.at(endNs, outage(c));
+    start(c);
+    c.run(200 * S);
+    return Math.round(arrivedNs / (100 * MS)) / 10;
+  };
+  const frozen = (c: FakeCluster) => {
+    c.endpoint.freeze(true);
+    return () => c.endpoint.freeze(false);
+  };
+  const cutOff = (c: FakeCluster) => {
+    const [a, b] = [c.network.host('control-plane'), c.network.host('kube-apiserver/0')];
+    const cut = c.network.partition([a], [b], { mode: 'blackhole' });
+    return () => c.network.heal(cut);
+  };
+  assert.deepEqual([arrivesS(frozen, 65.5 * S), arrivesS(cutOff, 61.5 * S)], [66, 62]);
+});
+
 // Pauses are 0.8 s x 2 to 30 s, and up to twice that: only the first of a series is below 1.6 s.
 // A series ends at the first failure after its 120 s, so within 180 s; four more begin in 600 s.
 test('from 1.36 the back-off begins anew every two minutes, though nothing has gone well', () => {
