@@ -68,7 +68,7 @@ export interface PerfMachine {
  */
 const CI_MACHINE: PerfMachine = { cores: 6, speed: 1.21 };
 
-/** The bounds are from runs of January 2026 (kubernetes#136276): of what became this release. */
+/** The bounds seem to be from runs of January 2026 (kubernetes#136276), so of this release. */
 const CI_VERSION = '1.36';
 
 export interface PredictOptions {
