@@ -139,6 +139,7 @@ export class DaemonSetController implements Controller {
     if (isBeingDeleted(set)) return '';
     let onNode = this.#podsByNode(set);
     const plan = this.#plan(set, onNode);
+    if (plan.create.length === 0) this.#env.observer.fulfilled(set.meta.uid);
     const { minReadyNs } = set.spec;
     const own = this.#env.pods.byIndex(INDEX_OWNER, String(set.meta.uid));
     if (awaitsAvailable(own, minReadyNs, this.#env.sim.nowNs))

@@ -39,6 +39,8 @@ export type PodStage = (typeof podStages)[number];
 export interface ClusterObserver {
   /** An object was created: the write that made it is committed. */
   created(object: KubeObject, atNs: number): void;
+  /** A DaemonSet has a pod on each of its nodes: later ones have other causes than its request. */
+  fulfilled(uid: number): void;
   /** The first stamp of a stage counts, but for 'popped', whose last one does. */
   podStage(uid: number, stage: PodStage, atNs: number): void;
   /** So long a pull of the pod has taken, or a run of an init container: not its start-up's. */
@@ -90,6 +92,7 @@ export const silentWitness: ClusterWitness = {
 
 export const silentObserver: ClusterObserver = {
   created: () => {},
+  fulfilled: () => {},
   podStage: () => {},
   podExcused: () => {},
   message: () => {},

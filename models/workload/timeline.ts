@@ -220,6 +220,10 @@ export class Timeline implements ClusterObserver {
     } else if (!Number.isNaN(requestedNs)) this.#expect(object, requestedNs);
   }
 
+  fulfilled(uid: number): void {
+    this.#requests.delete(uid);
+  }
+
   #expect(object: KubeObject, atNs: number): void {
     const left = broughtBy(object);
     if (left > 0) this.#requests.set(object.meta.uid, { atNs, left });
@@ -444,7 +448,7 @@ function waitsForNode({ nodeName, deletedNs }: PodReport): boolean {
 
 /**
  * How many objects come at once of one that is asked for. Later ones have other causes: a pod that
- * ended, a change, the clock. Only of a DaemonSet it is not known.
+ * ended, a change, the clock. Of a DaemonSet only its controller knows: see `fulfilled`.
  */
 function broughtBy(object: KubeObject): number {
   // Each is of the type that its resource says.

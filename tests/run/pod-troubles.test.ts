@@ -75,6 +75,15 @@ test('Pods that replace others, or come later, were not requested with their wor
   assert.deepEqual(times(run('70s', { load: [cron] }), 'requested'), [null]);
 });
 
+test('Of a DaemonSet the first pods count from its request, and those of a rollout do not.', () => {
+  const load = [
+    { name: 'agent', start: '1s', create: { kind: 'DaemonSet' } },
+    { name: 'update', start: '5s', rollout: { target: 'agent' } },
+  ];
+  const nodeGroups = [{ name: 'worker', count: 2 }];
+  assert.deepEqual(times(run('20s', { nodeGroups, load }), 'requested'), [1, 1, null, null]);
+});
+
 test('A run says which pods crash, get no image or were evicted, and so do their rows.', () => {
   const load = [
     create('crash', { runsFor: '1s', exitCode: 1, readyAfter: '5s', readinessProbe: '1s' }),

@@ -124,6 +124,8 @@ export class Bed implements ClusterObserver {
 
   created(): void {}
 
+  fulfilled(): void {}
+
   podStage(uid: number, stage: PodStage, atNs: number): void {
     this.stages.set(`${uid}/${stage}`, atNs);
   }
