@@ -12,7 +12,7 @@ base:
   etcd: { version: "3.5", members: 1 }
   kubernetes:
     version: "1.30"
-    # All of the machine is for the API server: 280 MB of it without an object.
+    # Scheduler and controller manager take 0.37 GB of it, which leaves the API server 2.2 GB.
     controlPlane: { replicas: 1, cores: 16, memory: 2432MiB, topology: external }
     nodeGroups: [{ name: worker, count: 40 }]
     objects:
@@ -84,7 +84,7 @@ thresholds:
     claim: killed
     shows: its memory in 1.35, where lists are encoded item by item
     where: { server: "1.35" }
-  # For the record: its machine has 2.15 GB, and is full beyond it.
+  # For the record: its machine has 2.55 GB for all its processes.
   - metric: 'wavetank_memory_resident_bytes{process="kube-apiserver/0"}'
     expect: max < 3GB
   - metric: 'wavetank_load_requests{load="probe"}'
@@ -121,6 +121,7 @@ quick:
 verdict:
   good: >-
     What counts is objects times lists under way at once. 200 daemons and 4000 pods kill a server of
-    2 GiB in 1.30, again and again while they go on; 800 with 1000 pods do not, and in 1.35 no list
-    shows in the memory. When they stop the server comes back, later by its kubelet's back-off.
+    1.30 on a machine of 2432 MiB, again and again while they go on; 800 with 1000 pods do not, and
+    in 1.35 no list shows in the memory. When they stop the server comes back, later by its
+    kubelet's back-off.
   bad: Lists take another amount of memory than they did, or a server stays away.
