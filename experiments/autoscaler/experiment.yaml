@@ -31,7 +31,7 @@ sweep:
         kubernetes.cloudControllerManager.boot: { lognormal: { p50: 6m, p99: 10m } }
         kubernetes.cloudControllerManager.routes: false
       shrinks:
-        horizon: 1800s
+        horizon: 2400s
         etcd.members: 1
         kubernetes.controlPlane.replicas: 1
         kubernetes.load.quiet.start: 300s
@@ -59,8 +59,9 @@ thresholds:
   - metric: 'wavetank_pod_startup_duration_seconds{kind="stateless"}'
     expect: p50 > 5m
     where: { machines: bare metal }
+  # Seven pods fit on a node: of 143 nodes, 29 are needed for the 200 that are left.
   - metric: cluster_autoscaler_scaled_down_nodes_total
-    expect: count > 90
+    expect: count == 114
     where: { machines: [shrinks, "shrinks, 10 drains"] }
   - metric: cluster_autoscaler_scaled_down_nodes_total
     expect: count >= 5
