@@ -40,6 +40,7 @@ quick: { seeds: 1 }
 
 verdict:
   good: >-
-    Ready after 1.4 s, of which the control plane takes 34 ms: the rest is the node, its sandbox, its
-    volumes and the second between two looks at the containers. A pull of 50 MB adds 1.3 s.
+    Ready after about a second and a half, of which the control plane takes a few per cent: the
+    rest is the node, its sandbox, its volumes and the second between two looks at the containers.
+    A pull of 50 MB about doubles the wait.
   bad: The start of a pod takes longer than it did, or does not come to its end.

@@ -125,6 +125,7 @@ quick:
 
 verdict:
   good: >-
-    Pods wait 16 to 18 s after a crash, whoever starts the dead one again, and 2 s where the lease
-    was given back. Two never schedule at once. The leader's own latencies stay at milliseconds.
+    After a crash pods wait for the 15 s of the lease and a few seconds more, whoever starts the
+    dead one again; about 2 s where the lease was given back. Two never schedule at once. The
+    leader's own latencies stay at milliseconds.
   bad: Scheduling resumes later, earlier or more visibly than the algorithm says.
