@@ -1,0 +1,137 @@
+/** What a selector matches in one run and window, and the figure that is asked of it. */
+import { NS_PER_S } from '../core/index.ts';
+import {
+  type HistogramData,
+  type Labels,
+  type MetricsResult,
+  mergeHistograms,
+  quantileOf,
+} from '../metrics/index.ts';
+import type { ThresholdScenario } from '../scenario/index.ts';
+import { type Expectation, exportedLimit, isWorseFigure } from './expectation.ts';
+import { labelText } from './labels.ts';
+import { counterSum, histogramFigures, levelRow, scaleOf, tallyData } from './metric-row.ts';
+import { isAvailable, REQUEST_METRIC, tellsOutcome } from './outcome.ts';
+import { selectSegments, type WindowSelection } from './window.ts';
+
+export type Belongs = (series: { readonly name: string; readonly labels: Labels }) => boolean;
+
+/** What a selector matches in one run, inside the window. */
+export type Matched =
+  | { readonly kind: 'none' }
+  | {
+      readonly kind: 'tally';
+      readonly data: HistogramData;
+      readonly unit: 'ns' | 'bytes' | '1';
+      /** Labels of the kinds of requests that it is the latency of; empty for other metrics. */
+      readonly requestKinds: readonly string[];
+      readonly window: WindowSelection;
+    }
+  | {
+      readonly kind: 'counter';
+      readonly total: number;
+      readonly good: number;
+      readonly hasOutcome: boolean;
+      readonly window: WindowSelection;
+    }
+  | {
+      readonly kind: 'level';
+      readonly rows: readonly ReturnType<typeof levelRow>[];
+      readonly window: WindowSelection;
+    };
+
+export function match(
+  metrics: MetricsResult,
+  belongs: Belongs,
+  threshold: ThresholdScenario,
+): Matched {
+  const { fromNs, toNs } = threshold.window;
+  const window = selectSegments(metrics.segments, fromNs, toNs);
+  const tallies = metrics.tallies.filter(belongs);
+  if (tallies.length > 0) {
+    const data = mergeHistograms(tallies.map((tally) => tallyData(tally, window)));
+    const requests = tallies.filter((tally) => tally.name === REQUEST_METRIC);
+    const requestKinds = requests.map((tally) => labelText(tally.labels));
+    return { kind: 'tally', data, unit: tallies[0].unit, requestKinds, window };
+  }
+  const counters = metrics.counters.filter(belongs);
+  if (counters.length > 0) {
+    let total = 0;
+    let good = 0;
+    let hasOutcome = false;
+    for (const counter of counters) {
+      const count = counterSum(counter, window);
+      total += count;
+      if (isAvailable(counter.labels)) good += count;
+      hasOutcome ||= tellsOutcome(counter.labels);
+    }
+    return { kind: 'counter', total, good, hasOutcome, window };
+  }
+  const levels = metrics.levels.filter(belongs);
+  if (levels.length === 0) return { kind: 'none' };
+  return { kind: 'level', rows: levels.map((level) => levelRow(level, window)), window };
+}
+
+/** In exported units; null = the run cannot say. */
+export function valueIn(m: Matched, expectation: Expectation): number | null {
+  switch (m.kind) {
+    case 'none':
+      return null;
+    case 'tally':
+      return tallyValue(m.data, scaleOf(m.unit), m.window, expectation);
+    case 'counter':
+      return counterValue(m.total, m.good, m.hasOutcome, m.window, expectation);
+    case 'level': {
+      // Each series for itself; the worst one counts.
+      const statistic = expectation.statistic;
+      if (statistic !== 'mean' && statistic !== 'max' && statistic !== 'min') return null;
+      const values = m.rows.map((row) => row[statistic]).filter((value) => value !== null);
+      if (values.length === 0) return null;
+      const limit = exportedLimit(expectation);
+      return values.reduce((a, b) => (isWorseFigure(b, a, expectation.operator, limit) ? b : a));
+    }
+  }
+}
+
+function tallyValue(
+  data: HistogramData,
+  scale: number,
+  window: WindowSelection,
+  expectation: Expectation,
+): number | null {
+  if (expectation.quantile !== null) {
+    const value = quantileOf(data, expectation.quantile);
+    return value === null ? null : value / scale;
+  }
+  switch (expectation.statistic) {
+    case 'count':
+      return data.total;
+    case 'rate':
+      return window.durationNs > 0 ? (data.total * NS_PER_S) / window.durationNs : null;
+    case 'mean':
+    case 'min':
+    case 'max':
+      return histogramFigures(data, scale)[expectation.statistic];
+    default:
+      return null;
+  }
+}
+
+function counterValue(
+  total: number,
+  good: number,
+  hasOutcome: boolean,
+  window: WindowSelection,
+  expectation: Expectation,
+): number | null {
+  switch (expectation.statistic) {
+    case 'count':
+      return total;
+    case 'rate':
+      return window.durationNs > 0 ? (total * NS_PER_S) / window.durationNs : null;
+    case 'availability':
+      return hasOutcome && total > 0 ? good / total : null;
+    default:
+      return null;
+  }
+}
