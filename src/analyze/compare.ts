@@ -7,7 +7,8 @@ import { type Labels, parseSelector, SelectorError } from '../metrics/index.ts';
 import type { RunResult } from '../run/index.ts';
 import { parseUnitValue, type WindowScenario } from '../scenario/index.ts';
 import { type Estimate, estimate } from './estimate.ts';
-import { judge } from './expectation.ts';
+import { judge, readExpectation } from './expectation.ts';
+import { match, valuesIn } from './matched.ts';
 import {
   type ExportedUnit,
   type FigureName,
@@ -17,7 +18,7 @@ import {
 } from './metric-row.ts';
 import { comparePaired, type PairedComparison } from './paired.ts';
 import { latencyByStage } from './stages.ts';
-import { figureValues, type ThresholdResult, type Verdict } from './thresholds.ts';
+import { type ThresholdResult, unitOf, type Verdict } from './thresholds.ts';
 import { independentOf } from './twins.ts';
 import { selectSegments } from './window.ts';
 
@@ -175,6 +176,24 @@ export interface GateResult {
   readonly note: string;
 }
 
+type Windows = Partial<Record<keyof RunPair, WindowScenario>>;
+
+/** The figure of a gate, seed by seed. Both sides are read together: a series may be on one only. */
+function sidesOf({ metric, word }: Gate, pairs: readonly RunPair[], windows: Windows) {
+  const expectation = readExpectation(`${word} < 0`);
+  const selector = parseSelector(metric);
+  const matched = (['before', 'after'] as const).flatMap((side) =>
+    pairs.map((pair) => match(pair[side].metrics, selector.matches, windows[side])),
+  );
+  const values = valuesIn(matched, expectation);
+  const independent = independentOf(pairs.map((pair) => pair.before));
+  return {
+    before: independent(values.slice(0, pairs.length)),
+    after: independent(values.slice(pairs.length)),
+    unit: unitOf(expectation, matched, selector),
+  };
+}
+
 /**
  * Relative: the mean of after - (1 + limit) before against zero, by its Student interval, so that
  * the spread of both sides counts and no ratio of means is needed. One pair has no interval and is
@@ -183,21 +202,13 @@ export interface GateResult {
 export function evaluateGate(
   gate: Gate,
   pairs: readonly RunPair[],
-  windows: Partial<Record<keyof RunPair, WindowScenario>> = {},
+  windows: Windows = {},
 ): GateResult {
-  const of = (side: keyof RunPair) =>
-    figureValues(
-      gate.metric,
-      gate.word,
-      pairs.map((pair) => pair[side]),
-      windows[side],
-    );
-  const before = of('before');
-  const after = of('after');
+  const { before, after, unit } = sidesOf(gate, pairs, windows);
   const differences: number[] = [];
   const beyond: number[] = [];
-  before.values.forEach((a, i) => {
-    const b = after.values[i];
+  before.forEach((a, i) => {
+    const b = after[i];
     if (a === null || b === null) return;
     differences.push(b - a);
     beyond.push(gate.relative ? b - (1 + gate.limit) * a : b - a - gate.limit);
@@ -205,9 +216,9 @@ export function evaluateGate(
   const e = estimate(beyond);
   const result = {
     gate,
-    unit: before.unit,
-    before: estimate(before.values)?.mean ?? null,
-    after: estimate(after.values)?.mean ?? null,
+    unit,
+    before: estimate(before)?.mean ?? null,
+    after: estimate(after)?.mean ?? null,
     difference: estimate(differences),
   };
   if (e === null) return { ...result, verdict: 'no-data', note: `no pair has ${gate.word}` };

@@ -7,7 +7,7 @@ import {
   mergeHistograms,
   quantileOf,
 } from '../metrics/index.ts';
-import type { ThresholdScenario } from '../scenario/index.ts';
+import type { WindowScenario } from '../scenario/index.ts';
 import { type Expectation, exportedLimit, isWorseFigure } from './expectation.ts';
 import { labelText } from './labels.ts';
 import { counterSum, histogramFigures, levelRow, scaleOf, tallyData } from './metric-row.ts';
@@ -18,7 +18,7 @@ export type Belongs = (series: { readonly name: string; readonly labels: Labels 
 
 /** What a selector matches in one run, inside the window. */
 export type Matched =
-  | { readonly kind: 'none' }
+  | { readonly kind: 'none'; readonly window: WindowSelection }
   | {
       readonly kind: 'tally';
       readonly data: HistogramData;
@@ -40,13 +40,8 @@ export type Matched =
       readonly window: WindowSelection;
     };
 
-export function match(
-  metrics: MetricsResult,
-  belongs: Belongs,
-  threshold: ThresholdScenario,
-): Matched {
-  const { fromNs, toNs } = threshold.window;
-  const window = selectSegments(metrics.segments, fromNs, toNs);
+export function match(metrics: MetricsResult, belongs: Belongs, span?: WindowScenario): Matched {
+  const window = selectSegments(metrics.segments, span?.fromNs, span?.toNs);
   const tallies = metrics.tallies.filter(belongs);
   if (tallies.length > 0) {
     const data = mergeHistograms(tallies.map((tally) => tallyData(tally, window)));
@@ -68,12 +63,24 @@ export function match(
     return { kind: 'counter', total, good, hasOutcome, window };
   }
   const levels = metrics.levels.filter(belongs);
-  if (levels.length === 0) return { kind: 'none' };
+  if (levels.length === 0) return { kind: 'none', window };
   return { kind: 'level', rows: levels.map((level) => levelRow(level, window)), window };
 }
 
-/** In exported units; null = the run cannot say. */
-export function valueIn(m: Matched, expectation: Expectation): number | null {
+/**
+ * A value a run, in exported units; null = the run cannot say. Many series begin with their first
+ * count: a run without one that another run has counted nothing.
+ */
+export function valuesIn(matched: readonly Matched[], expectation: Expectation): (number | null)[] {
+  const counted = matched.some(({ kind }) => kind === 'counter' || kind === 'tally');
+  return matched.map((m) =>
+    counted && m.kind === 'none'
+      ? counterValue(0, 0, false, m.window, expectation)
+      : valueIn(m, expectation),
+  );
+}
+
+function valueIn(m: Matched, expectation: Expectation): number | null {
   switch (m.kind) {
     case 'none':
       return null;

@@ -15,7 +15,7 @@ import {
   type Selector,
 } from '../metrics/index.ts';
 import type { RunResult } from '../run/index.ts';
-import type { ThresholdScenario, WindowScenario } from '../scenario/index.ts';
+import type { ThresholdScenario } from '../scenario/index.ts';
 import { type JudgedSeries, seriesByLabels, worstSeries } from './each.ts';
 import { countKnown, estimate } from './estimate.ts';
 import {
@@ -26,12 +26,11 @@ import {
   type Operator,
   readExpectation,
 } from './expectation.ts';
-import { type Belongs, type Matched, match, valueIn } from './matched.ts';
+import { type Belongs, type Matched, match, valuesIn } from './matched.ts';
 import { type ExportedUnit, scaleOf, unitOfName } from './metric-row.ts';
 import { intervalOfOneRun, type OneRunInterval } from './one-run.ts';
 import { type Overload, overloadedSince } from './overload.ts';
 import { type Independent, independentOf } from './twins.ts';
-import { WHOLE_RUN } from './window.ts';
 
 export type Verdict = 'pass' | 'fail' | 'inconclusive' | 'no-data' | 'overloaded';
 
@@ -69,7 +68,7 @@ export function evaluateThreshold(
   const selector = parseSelector(threshold.metric);
   const independent = independentOf(runs);
   const judgeSeries = (belongs: Belongs, labels: string): JudgedSeries => {
-    const matched = runs.map((run) => match(run.metrics, belongs, threshold));
+    const matched = runs.map((run) => match(run.metrics, belongs, threshold.window));
     const judged = evaluateMatched(threshold, selector, matched, overload, independent);
     const alone = runs.length === 1 && judged.value !== null;
     const own = alone ? intervalOfOneRun(runs[0].metrics, belongs, threshold) : null;
@@ -102,25 +101,22 @@ export interface FigureValues {
 
 /**
  * One figure (`p99`, `mean`, `rate`, `availability`, ...) of what a selector matches, of each run
- * (of antithetic twins, each pair) in a window, in exported units; null where a run cannot say.
+ * (of antithetic twins, each pair) as a whole, in exported units; null where a run cannot say.
  */
 export function figureValues(
   metric: string,
   word: string,
   runs: readonly RunResult[],
-  window: WindowScenario = { text: WHOLE_RUN, fromNs: 0, toNs: Infinity },
 ): FigureValues {
-  const expect = `${word} < 0`;
-  const expectation = readExpectation(expect);
+  const expectation = readExpectation(`${word} < 0`);
   const selector = parseSelector(metric);
-  const threshold = { metric, expect, window };
-  const matched = runs.map((run) => match(run.metrics, selector.matches, threshold));
+  const matched = runs.map((run) => match(run.metrics, selector.matches));
   const tallies = matched.flatMap((m) => (m.kind === 'tally' ? [m] : []));
   const all = mergeHistograms(tallies.map((tally) => tally.data));
   const p = expectation.quantile;
   const pooled = p === null || all.total === 0 ? null : quantileOf(all, p);
   return {
-    values: independentOf(runs)(matched.map((m) => valueIn(m, expectation))),
+    values: independentOf(runs)(valuesIn(matched, expectation)),
     pooled: pooled === null ? null : pooled / scaleOf(tallies[0].unit),
     unit: unitOf(expectation, matched, selector),
   };
@@ -150,7 +146,7 @@ function evaluateMatched(
     const note = `${overload.growing[0].name} still grows`;
     return { ...base, ...NO_DATA, verdict: 'overloaded', note };
   }
-  const values = matched.map((m) => valueIn(m, expectation));
+  const values = valuesIn(matched, expectation);
   if (expectation.quantile !== null && values.some((value) => value === null)) {
     return { ...base, ...judgeByShare(matched, expectation) };
   }
@@ -197,7 +193,7 @@ export const NO_DATA: Judgement = {
   note: '',
 };
 
-function unitOf(
+export function unitOf(
   expectation: Expectation,
   matched: readonly Matched[],
   selector: Selector,

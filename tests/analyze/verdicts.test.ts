@@ -1,0 +1,64 @@
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import {
+  evaluateGate,
+  evaluateThreshold,
+  findOverload,
+  pairBySeed,
+  parseGate,
+} from '../../src/analyze/index.ts';
+import type { RunResult } from '../../src/run/index.ts';
+import type { ThresholdScenario } from '../../src/scenario/types.ts';
+import { buildRun, makeScenario, S, type Script, threshold } from '../support/run-result.ts';
+
+const test = suite('verdicts that have to be earned');
+
+const REQUESTS = 'apiserver_request_total';
+const ERRORS = `${REQUESTS}{code="500"}`;
+
+/** A replication a script: 10 s, the first of them warm-up, without a cut. */
+function runsOf(scripts: readonly Script[]): RunResult[] {
+  return scripts.map((script, replication) => buildRun(makeScenario(), { replication, script }));
+}
+
+function judged(expected: ThresholdScenario, runs: readonly RunResult[]) {
+  return evaluateThreshold(expected, runs, findOverload(runs));
+}
+
+function gated(text: string, before: readonly RunResult[], after: readonly RunResult[]) {
+  const gate = parseGate(text);
+  assert.ok(gate !== null);
+  return evaluateGate(gate, pairBySeed(before, after));
+}
+
+/** So many errors in each replication; as in the models, a series begins with its first count. */
+function withErrors(...counts: number[]): RunResult[] {
+  return runsOf(
+    counts.map((count) => (m, advanceTo) => {
+      advanceTo(5 * S);
+      m.counter(REQUESTS, { code: '200' }).add(100);
+      if (count > 0) m.counter(REQUESTS, { code: '500' }).add(count);
+    }),
+  );
+}
+
+test('a series that some replications have counts as zero in the others', () => {
+  // 9, 0, 0: 3 +- 12.9.
+  const t = judged(threshold(ERRORS, 'count > 5'), withErrors(9, 0, 0));
+  assert.deepEqual([t.verdict, t.value, t.replications], ['inconclusive', 3, 3]);
+  assert.equal(judged(threshold(ERRORS, 'rate < 0.5/s'), withErrors(9, 0, 0)).value, 1 / 3);
+  assert.equal(judged(threshold(ERRORS, 'count == 0'), withErrors(0, 0)).verdict, 'no-data');
+});
+
+test('a gate sees errors that only one side has', () => {
+  const gate = `${ERRORS} count <= +5`;
+  assert.equal(
+    gated(gate, withErrors(1, 0, 0, 0), withErrors(1, 90, 90, 90)).difference?.mean,
+    67.5,
+  );
+  assert.equal(gated(gate, withErrors(0, 0), withErrors(90, 90)).verdict, 'fail');
+  assert.equal(gated(gate, withErrors(90, 90), withErrors(0, 0)).verdict, 'pass');
+  assert.equal(gated(gate, withErrors(0, 0), withErrors(0, 0)).verdict, 'no-data');
+});
+
+test.run();
