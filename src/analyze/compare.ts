@@ -179,8 +179,8 @@ export interface GateResult {
 type Windows = Partial<Record<keyof RunPair, WindowScenario>>;
 
 /** The figure of a gate, seed by seed. Both sides are read together: a series may be on one only. */
-function sidesOf({ metric, word }: Gate, pairs: readonly RunPair[], windows: Windows) {
-  const expectation = readExpectation(`${word} < 0`);
+function sidesOf({ metric, word, operator }: Gate, pairs: readonly RunPair[], windows: Windows) {
+  const expectation = readExpectation(`${word} ${operator} 0`);
   const selector = parseSelector(metric);
   const matched = (['before', 'after'] as const).flatMap((side) =>
     pairs.map((pair) => match(pair[side].metrics, selector.matches, windows[side])),

@@ -61,4 +61,20 @@ test('a gate sees errors that only one side has', () => {
   assert.equal(gated(gate, withErrors(0, 0), withErrors(0, 0)).verdict, 'no-data');
 });
 
+const SERVING = 'wavetank_pods_serving';
+
+/** One run with a level for each app. */
+function serving(...pods: number[]): RunResult[] {
+  return runsOf([
+    (m) => {
+      for (const [app, count] of pods.entries()) m.level(SERVING, { app: `${app}` }).set(0, count);
+    },
+  ]);
+}
+
+test('a gate on levels that should not fall looks at the smallest of them', () => {
+  const g = gated(`${SERVING} min >= -5%`, serving(100, 10), serving(100, 0));
+  assert.deepEqual([g.verdict, g.before, g.after], ['fail', 10, 0]);
+});
+
 test.run();
