@@ -223,6 +223,11 @@ export function evaluateGate(
   };
   if (e === null) return { ...result, verdict: 'no-data', note: `no pair has ${gate.word}` };
   const verdict = judge(e.low ?? e.mean, e.high ?? e.mean, gate.operator, 0);
+  const lost = before.filter((a, i) => a !== null && after[i] === null).length;
+  if (verdict === 'pass' && lost > 0) {
+    const note = `${lost} of ${before.length} seeds have ${gate.word} only before`;
+    return { ...result, verdict: 'inconclusive', note };
+  }
   const notes = {
     pass: e.low === null ? 'one seed: no interval' : '',
     fail: e.low === null ? 'one seed: no interval' : '',

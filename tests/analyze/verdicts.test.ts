@@ -9,7 +9,7 @@ import {
 } from '../../src/analyze/index.ts';
 import type { RunResult } from '../../src/run/index.ts';
 import type { ThresholdScenario } from '../../src/scenario/types.ts';
-import { buildRun, makeScenario, S, type Script, threshold } from '../support/run-result.ts';
+import { buildRun, MS, makeScenario, S, type Script, threshold } from '../support/run-result.ts';
 
 const test = suite('verdicts that have to be earned');
 
@@ -75,6 +75,24 @@ function serving(...pods: number[]): RunResult[] {
 test('a gate on levels that should not fall looks at the smallest of them', () => {
   const g = gated(`${SERVING} min >= -5%`, serving(100, 10), serving(100, 0));
   assert.deepEqual([g.verdict, g.before, g.after], ['fail', 10, 0]);
+});
+
+const LATENCY = 'apiserver_request_duration_seconds';
+
+/** So many answers in each replication, of a millisecond each. */
+function withAnswers(...counts: number[]): RunResult[] {
+  return runsOf(
+    counts.map((count) => (m, advanceTo) => {
+      const tally = m.tally(LATENCY, { verb: 'GET' });
+      advanceTo(5 * S);
+      for (let i = 0; i < count; i++) tally.record(MS);
+    }),
+  );
+}
+
+test('a gate does not pass by the seeds that are left where others have lost their figure', () => {
+  const g = gated(`${LATENCY} mean < +5%`, withAnswers(50, 50, 50), withAnswers(50, 0, 0));
+  assert.deepEqual([g.verdict, g.note], ['inconclusive', '2 of 3 seeds have mean only before']);
 });
 
 test.run();
