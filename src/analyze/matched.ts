@@ -73,11 +73,12 @@ export function match(metrics: MetricsResult, belongs: Belongs, span?: WindowSce
  */
 export function valuesIn(matched: readonly Matched[], expectation: Expectation): (number | null)[] {
   const counted = matched.some(({ kind }) => kind === 'counter' || kind === 'tally');
-  return matched.map((m) =>
-    counted && m.kind === 'none'
-      ? counterValue(0, 0, false, m.window, expectation)
-      : valueIn(m, expectation),
-  );
+  return matched.map((m) => {
+    // An interrupted run may have ended before the window.
+    if (m.window.durationNs === 0) return null;
+    if (counted && m.kind === 'none') return counterValue(0, 0, false, m.window, expectation);
+    return valueIn(m, expectation);
+  });
 }
 
 function valueIn(m: Matched, expectation: Expectation): number | null {
@@ -114,7 +115,7 @@ function tallyValue(
     case 'count':
       return data.total;
     case 'rate':
-      return window.durationNs > 0 ? (data.total * NS_PER_S) / window.durationNs : null;
+      return (data.total * NS_PER_S) / window.durationNs;
     case 'mean':
     case 'min':
     case 'max':
@@ -135,7 +136,7 @@ function counterValue(
     case 'count':
       return total;
     case 'rate':
-      return window.durationNs > 0 ? (total * NS_PER_S) / window.durationNs : null;
+      return (total * NS_PER_S) / window.durationNs;
     case 'availability':
       return hasOutcome && total > 0 ? good / total : null;
     default:

@@ -31,6 +31,7 @@ import { type ExportedUnit, scaleOf, unitOfName } from './metric-row.ts';
 import { intervalOfOneRun, type OneRunInterval } from './one-run.ts';
 import { type Overload, overloadedSince } from './overload.ts';
 import { type Independent, independentOf } from './twins.ts';
+import { isMeasured } from './window.ts';
 
 export type Verdict = 'pass' | 'fail' | 'inconclusive' | 'no-data' | 'overloaded';
 
@@ -75,9 +76,17 @@ export function evaluateThreshold(
     const result = own === null ? judged : judgedAlone(judged, own);
     return { labels, result, thin: isThin(matched, readExpectation(threshold.expect), result) };
   };
+  const each = threshold.each === undefined ? '' : ` each(${threshold.each.join(', ')})`;
+  const metric = `${threshold.metric}${each}`;
+  const undecided = (note: string): ThresholdResult => {
+    const { ofOneRun: _, ...result } = judgeSeries(selector.matches, '').result;
+    return { ...result, ...NO_DATA, metric, note };
+  };
+  const { fromNs, toNs } = threshold.window;
+  const measured = runs.some(({ metrics }) => isMeasured(metrics.segments, fromNs, toNs));
+  if (!measured) return undecided('the runs have not measured this window by itself');
   if (threshold.each === undefined) return judgeSeries(selector.matches, '').result;
   const groups = seriesByLabels(runs, selector, threshold.each);
-  const metric = `${threshold.metric} each(${threshold.each.join(', ')})`;
   const judged = groups.map(([labels, series]) => judgeSeries((s) => series.has(s), labels));
   const result = worstSeries(judged) ?? judgeSeries(selector.matches, '').result;
   if (result.verdict !== 'no-data' || !hasMetric(runs, selector.name)) return { ...result, metric };

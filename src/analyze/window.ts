@@ -16,6 +16,12 @@ export interface WindowSelection {
 /** Text of the window that covers the whole measured time. */
 export const WHOLE_RUN = 'all';
 
+/** Whether segments make up the window: it has one at least, and none lies across an edge of it. */
+export function isMeasured(segments: readonly Segment[], fromNs: number, toNs: number): boolean {
+  const touched = segments.filter((s) => s.toNs > fromNs && s.fromNs < toNs);
+  return touched.length > 0 && touched.every((s) => s.fromNs >= fromNs && s.toNs <= toNs);
+}
+
 /**
  * Segments that lie inside of fromNs..toNs. The run cuts at the edges of every window that a
  * threshold names, so no segment straddles one; warm-up is in no segment.

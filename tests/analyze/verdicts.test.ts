@@ -95,4 +95,21 @@ test('a gate does not pass by the seeds that are left where others have lost the
   assert.deepEqual([g.verdict, g.note], ['inconclusive', '2 of 3 seeds have mean only before']);
 });
 
+test('a window that was not measured, or not by itself, has no count of zero', () => {
+  const late = threshold(ERRORS, 'count == 0', { text: '20s..30s', fromNs: 20 * S, toNs: 30 * S });
+  assert.equal(judged(late, withErrors(9, 9)).verdict, 'no-data');
+  assert.equal(judged({ ...late, each: ['code'] }, withErrors(9, 9)).verdict, 'no-data');
+  // The runs are cut at 4 s only: of 1 to 6 s they know the part before the errors at 5 s.
+  const cut = makeScenario({ thresholds: [threshold(ERRORS, 'count == 0', { toNs: 4 * S })] });
+  const script: Script = (m, advanceTo) => {
+    advanceTo(5 * S);
+    m.counter(REQUESTS, { code: '500' }).add(9);
+  };
+  const t = judged(threshold(ERRORS, 'count == 0', { toNs: 6 * S }), [buildRun(cut, { script })]);
+  assert.deepEqual(
+    [t.verdict, t.note],
+    ['no-data', 'the runs have not measured this window by itself'],
+  );
+});
+
 test.run();
