@@ -37,6 +37,17 @@ export function seriesByLabels(
   return [...groups].sort(([a], [b]) => compareText(a, b));
 }
 
+/** Names of the labels of a metric, in any of its series; null where the runs do not know it. */
+export function labelsOf(
+  runs: readonly { readonly metrics: MetricsResult }[],
+  name: string,
+): ReadonlySet<string> | null {
+  const all = runs.flatMap(({ metrics: { tallies, counters, levels } }) =>
+    [...tallies, ...counters, ...levels].filter((series) => series.name === name),
+  );
+  return all.length === 0 ? null : new Set(all.flatMap(({ labels }) => Object.keys(labels)));
+}
+
 export interface JudgedSeries {
   /** `resource=pods verb=LIST`. */
   readonly labels: string;

@@ -67,6 +67,12 @@ export function match(metrics: MetricsResult, belongs: Belongs, span?: WindowSce
   return { kind: 'level', rows: levels.map((level) => levelRow(level, window)), window };
 }
 
+/** Whether nothing was counted or observed; a level always has a value. */
+export function isEmpty(m: Matched): boolean {
+  if (m.kind === 'tally') return m.data.total === 0;
+  return m.kind === 'counter' ? m.total === 0 : m.kind === 'none';
+}
+
 /**
  * A value a run, in exported units; null = the run cannot say. Many series begin with their first
  * count: a run without one that another run has counted nothing.

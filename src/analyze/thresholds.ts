@@ -16,7 +16,7 @@ import {
 } from '../metrics/index.ts';
 import type { RunResult } from '../run/index.ts';
 import type { ThresholdScenario } from '../scenario/index.ts';
-import { type JudgedSeries, seriesByLabels, worstSeries } from './each.ts';
+import { type JudgedSeries, labelsOf, seriesByLabels, worstSeries } from './each.ts';
 import { countKnown, estimate } from './estimate.ts';
 import {
   type Expectation,
@@ -26,7 +26,7 @@ import {
   type Operator,
   readExpectation,
 } from './expectation.ts';
-import { type Belongs, type Matched, match, valuesIn } from './matched.ts';
+import { type Belongs, isEmpty, type Matched, match, valuesIn } from './matched.ts';
 import { type ExportedUnit, scaleOf, unitOfName } from './metric-row.ts';
 import { intervalOfOneRun, type OneRunInterval } from './one-run.ts';
 import { type Overload, overloadedSince } from './overload.ts';
@@ -87,9 +87,17 @@ export function evaluateThreshold(
   if (!measured) return undecided('the runs have not measured this window by itself');
   if (threshold.each === undefined) return judgeSeries(selector.matches, '').result;
   const groups = seriesByLabels(runs, selector, threshold.each);
-  const judged = groups.map(([labels, series]) => judgeSeries((s) => series.has(s), labels));
+  const labels = labelsOf(runs, selector.name);
+  if (labels === null) return undecided('no metric matches');
+  const selected = groups.length === 0 ? selector.matchers.map(({ label }) => label) : [];
+  const unknown = [...threshold.each, ...selected].find((label) => !labels.has(label));
+  if (unknown !== undefined) return undecided(`${selector.name} has no label ${unknown}`);
+  const judged = groups.map(([text, series]) => judgeSeries((s) => series.has(s), text));
   const result = worstSeries(judged) ?? judgeSeries(selector.matches, '').result;
-  if (result.verdict !== 'no-data' || !hasMetric(runs, selector.name)) return { ...result, metric };
+  const nothing =
+    result.verdict === 'no-data' &&
+    runs.every((run) => isEmpty(match(run.metrics, selector.matches, threshold.window)));
+  if (!nothing) return { ...result, metric };
   return { ...result, metric, verdict: 'pass', note: 'nothing of the kind happened' };
 }
 
@@ -129,13 +137,6 @@ export function figureValues(
     pooled: pooled === null ? null : pooled / scaleOf(tallies[0].unit),
     unit: unitOf(expectation, matched, selector),
   };
-}
-
-/** Whether a metric is one that the runs know, whatever its labels. */
-function hasMetric(runs: readonly RunResult[], name: string): boolean {
-  return runs.some(({ metrics: { tallies, counters, levels } }) =>
-    [tallies, counters, levels].some((list) => list.some((series) => series.name === name)),
-  );
 }
 
 function evaluateMatched(

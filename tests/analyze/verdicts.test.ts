@@ -112,4 +112,23 @@ test('a window that was not measured, or not by itself, has no count of zero', (
   );
 });
 
+test('for each of a label that the metric does not have, nothing is decided', () => {
+  const runs = withErrors(9, 9);
+  const of = (metric: string, label: string) =>
+    judged({ ...threshold(metric, 'count > 50'), each: [label] }, runs);
+  assert.equal(of(REQUESTS, 'code').verdict, 'fail');
+  for (const t of [of(REQUESTS, 'cod'), of(`${REQUESTS}{cod="500"}`, 'code')]) {
+    assert.deepEqual([t.verdict, t.note], ['no-data', `${REQUESTS} has no label cod`]);
+  }
+});
+
+test('a figure that series do not have does not pass as if nothing had happened', () => {
+  const verdict = (metric: string, expect: string, label: string, runs: readonly RunResult[]) =>
+    judged({ ...threshold(metric, expect), each: [label] }, runs).verdict;
+  assert.equal(verdict(ERRORS, 'max == 0', 'code', withErrors(9, 9)), 'no-data');
+  assert.equal(verdict(SERVING, 'p99 < 5', 'app', serving(100)), 'no-data');
+  assert.equal(verdict(LATENCY, 'availability > 99%', 'verb', withAnswers(5)), 'no-data');
+  assert.equal(verdict(LATENCY, 'p99 < 1s', 'verb', withAnswers(0)), 'pass');
+});
+
 test.run();
