@@ -152,6 +152,9 @@ function evaluateMatched(
   if (matched.every((m) => m.kind === 'none')) {
     return { ...base, ...NO_DATA, note: 'no metric matches' };
   }
+  if (expectation.duration && unit !== 's') {
+    return { ...base, ...NO_DATA, note: `${selector.name} is not a time` };
+  }
   if (isLatency(matched, expectation) && base.toNs > overloadSince(matched, overload)) {
     const note = `${overload.growing[0].name} still grows`;
     return { ...base, ...NO_DATA, verdict: 'overloaded', note };

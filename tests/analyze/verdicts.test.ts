@@ -131,4 +131,10 @@ test('a figure that series do not have does not pass as if nothing had happened'
   assert.equal(verdict(LATENCY, 'p99 < 1s', 'verb', withAnswers(0)), 'pass');
 });
 
+test('a time is no limit of what is not a time', () => {
+  // 5m would be 300,000,000,000 pods.
+  const t = judged(threshold(SERVING, 'max < 5m'), serving(100));
+  assert.deepEqual([t.verdict, t.note], ['no-data', `${SERVING} is not a time`]);
+});
+
 test.run();
