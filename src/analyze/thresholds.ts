@@ -313,7 +313,7 @@ function judgeByShare(matched: readonly Matched[], expectation: Expectation): Ju
   // Values are integers: below `limit` and at most `limit` differ by the limit itself.
   const inclusive = expectation.operator === '<=' || expectation.operator === '>';
   const limit = expectation.duration ? expectation.limit : expectation.limit * scale;
-  const below = countBelow(data, inclusive ? limit + 1 : limit) / n;
+  const below = countBelow(data, inclusive ? Math.floor(limit) + 1 : Math.ceil(limit)) / n;
   const centre = (below + (Z * Z) / (2 * n)) / (1 + (Z * Z) / n);
   const spread = Z * Math.sqrt((below * (1 - below)) / n + (Z * Z) / (4 * n * n));
   const half = spread / (1 + (Z * Z) / n);
@@ -336,12 +336,11 @@ function isThin(
   { verdict }: ThresholdResult,
 ): boolean {
   if (verdict !== 'inconclusive' || quantile === null) return false;
-  const upper = isUpper(operator);
   return matched.every((m) => {
     if (m.kind !== 'tally') return m.kind === 'none';
     if (m.data.total === 0) return true;
     const scaled = duration ? limit : limit * scaleOf(m.unit);
-    return upper ? m.data.max <= scaled : m.data.min >= scaled;
+    return judge(m.data.min, m.data.max, operator, scaled) === 'pass';
   });
 }
 

@@ -137,4 +137,20 @@ test('a time is no limit of what is not a time', () => {
   assert.deepEqual([t.verdict, t.note], ['no-data', `${SERVING} is not a time`]);
 });
 
+test('few samples are held against the limit itself, also where it is no whole number', () => {
+  const sizes = (count: number) =>
+    runsOf([
+      (m, advanceTo) => {
+        advanceTo(5 * S);
+        m.tally('batch_size', { op: 'put' }).recordMany(3, count);
+      },
+    ]);
+  // 1000 samples of 3.
+  assert.equal(judged(threshold('batch_size', 'p99 <= 2.999'), sizes(1000)).verdict, 'fail');
+  assert.equal(judged(threshold('batch_size', 'p99 < 3.5'), sizes(1000)).verdict, 'pass');
+  // Two of them decide nothing, and they are not below 3.
+  const each = { ...threshold('batch_size', 'p50 < 3'), each: ['op'] };
+  assert.equal(judged(each, sizes(2)).verdict, 'inconclusive');
+});
+
 test.run();
