@@ -4,19 +4,24 @@
  * to the leader and back (lease/leasehttp).
  *
  * A stream that breaks drops what it carried and reports the peer unreachable; it is dialled again
- * every 100 ms (stream.go `DialRetryFrequency`). I/O timeout 5 s, dial timeout 1 s + election.
+ * every 100 ms (stream.go `DialRetryFrequency`), with a timeout of 1 s + election. Since 3.5 a
+ * silent cut does not break a quiet one for minutes (`streamReadTimeout`): it goes on at TCP's next
+ * retransmission. Evidence: experiments/validation-etcd, "Cuts".
  */
 
-import type { Connection } from '../network/index.ts';
+import type { Connection, ConnectionOptions } from '../network/index.ts';
 import type { SnapshotFile } from './maintenance.ts';
 import type { EtcdMember } from './member.ts';
 import type { Message, MessagePool } from './raft/index.ts';
 import { type EtcdShared, shakesHands } from './shared.ts';
+import type { EtcdFeatures } from './versions.ts';
 
 const IO_TIMEOUT_NS = 5e9;
+/** stream.go `linkHeartbeatMessage`. */
+const LINK_HEARTBEAT_NS = Math.floor(IO_TIMEOUT_NS / 3);
 const DIAL_RETRY_NS = 100e6;
 /** Bytes of a message besides its entries, and of an entry's frame, on the wire. */
-const MESSAGE_BYTES = 48;
+const MESSAGE_BYTES = 70;
 const ENTRY_BYTES = 24;
 
 const Stream = { app: 0, general: 1, snapshot: 2, http: 3 } as const;
@@ -159,7 +164,7 @@ export class Peers {
     const a = this.#members[from].name;
     const b = this.#members[to].name;
     return network.connect(`${a}->${b}/${streamNames[stream]}`, network.host(a), network.host(b), {
-      idleTimeoutNs: IO_TIMEOUT_NS,
+      ...timeoutsOf(stream, this.#shared.features),
       dialTimeoutNs: 1e9 + scenario.electionTimeoutNs,
       onDown: () => {
         if (stream === Stream.snapshot) this.#failTransfers((t) => t.from === from && t.to === to);
@@ -200,4 +205,14 @@ export class Peers {
       for (const connection of this.#between(other, member)) visit(connection);
     }
   }
+}
+
+function timeoutsOf(stream: number, features: EtcdFeatures): ConnectionOptions {
+  if (stream !== Stream.app && stream !== Stream.general) return { idleTimeoutNs: IO_TIMEOUT_NS };
+  return {
+    idleTimeoutNs: features.streamReadTimeout ? IO_TIMEOUT_NS : Infinity,
+    cutTimeoutNs: features.keepAlivesNs,
+    writeTimeoutNs: IO_TIMEOUT_NS,
+    keepAliveNs: LINK_HEARTBEAT_NS,
+  };
 }

@@ -68,6 +68,14 @@ export interface EtcdFeatures {
    * deeper (measured; 3.6).
    */
   readonly deepCalls: boolean;
+  /**
+   * A stream from a peer through which nothing comes for 5 s is given up. Since 3.5 that read
+   * timeout is never set (client/pkg/transport: `NewTimeoutTransport` sets `Dial`, which the
+   * `DialContext` of `NewTransport` overrides).
+   */
+  readonly streamReadTimeout: boolean;
+  /** TCP's nine keep-alives, from 30 s on: 30 s apart, or 15 s since Go 1.23 (3.5.19). */
+  readonly keepAlivesNs: number;
 }
 
 export function etcdFeatures(version: string): EtcdFeatures {
@@ -91,6 +99,8 @@ export function etcdFeatures(version: string): EtcdFeatures {
     syncReusesEvents: minor === 6 && patch <= 8,
     txnCopies: minor === 4,
     deepCalls: minor >= 6,
+    streamReadTimeout: minor < 5,
+    keepAlivesNs: 30e9 + 9 * (minor < 5 || (minor === 5 && patch < 19) ? 30e9 : 15e9),
   };
 }
 

@@ -19,7 +19,7 @@ import type { Tcp } from './tcp.ts';
 
 /**
  * reset: the peer or the network refused it at once; timeout: nothing came through for
- * idleTimeoutNs; dialTimeout: not established within dialTimeoutNs.
+ * one of its timeouts; dialTimeout: not established within dialTimeoutNs.
  */
 export type DownReason = 'reset' | 'timeout' | 'dialTimeout';
 
@@ -30,6 +30,18 @@ export interface ConnectionOptions {
    * works never times out. Default Infinity.
    */
   readonly idleTimeoutNs?: number;
+  /** TCP's keep-alives: broken when the path has been cut for this long. Default Infinity. */
+  readonly cutTimeoutNs?: number;
+  /**
+   * Broken this long after what waits has filled the socket (network.socketBytes), as a write then
+   * blocks. Default Infinity.
+   */
+  readonly writeTimeoutNs?: number;
+  /**
+   * Period of the owner's keep-alives, where they count: lost in a cut, one holds up what is sent
+   * after the cut until it is sent again.
+   */
+  readonly keepAliveNs?: number;
   /** `reopen` gives up after this; default Infinity. */
   readonly dialTimeoutNs?: number;
   /**
@@ -82,6 +94,8 @@ export class Connection {
   private cutNs = 0;
   private readonly unacked = new AckWindow();
   private waitingBytes = 0;
+  /** Since when the socket is full; of meaning while it is. */
+  private fullNs = 0;
   private readonly waiting: number[] = [];
 
   constructor(
@@ -182,12 +196,13 @@ export class Connection {
   /** @internal Nothing stops the path any more. */
   pathHealed(): void {
     if (this.state !== 'up' || !this.held) return;
-    if (this.waiting.length === 0) {
+    const nowNs = this.sim.nowNs;
+    const sentNs = this.firstLostNs();
+    if (sentNs > nowNs) {
       this.held = false;
       return;
     }
-    const nowNs = this.sim.nowNs;
-    const atNs = this.tcp.nextRetransmissionNs(this.unacked.sinceNs, this.path.rttNs, nowNs);
+    const atNs = this.tcp.nextRetransmissionNs(sentNs, this.path.rttNs, nowNs);
     this.sim.scheduleAt(atNs, this.events.retransmit, this.index, this.life);
   }
 
@@ -206,9 +221,8 @@ export class Connection {
   /** @internal */
   idleCheck(life: number): void {
     if (life !== this.life || this.state !== 'up' || !this.held) return;
-    const deadlineNs = this.idleDeadlineNs();
-    if (deadlineNs <= this.sim.nowNs) this.goDown('timeout');
-    else this.sim.scheduleAt(deadlineNs, this.events.idleCheck, this.index, life);
+    if (this.deadlineNs() <= this.sim.nowNs) this.goDown('timeout');
+    else this.armIdleCheck();
   }
 
   /** @internal A SYN goes out, or its answer is due (`answered`). */
@@ -269,8 +283,13 @@ export class Connection {
     const limit = this.options.sendBufferBytes ?? this.tcp.sendBufferBytes;
     if (this.waitingBytes + bytes > limit) return this.refuse(bytes);
     if (this.unacked.sinceNs < 0) this.unacked.sinceNs = this.sim.nowNs;
+    const hadRoom = !this.isFull;
     this.waitingBytes += bytes;
     this.waiting.push(bytes, type, a, b);
+    if (hadRoom && this.isFull && this.options.writeTimeoutNs !== undefined) {
+      this.fullNs = this.sim.nowNs;
+      this.armIdleCheck();
+    }
     return true;
   }
 
@@ -288,16 +307,33 @@ export class Connection {
     return this.gapNs;
   }
 
-  private armIdleCheck(): void {
-    if (this.options.idleTimeoutNs === undefined) return;
-    if (this.options.idleTimeoutNs === Infinity) return;
-    this.sim.scheduleAt(this.idleDeadlineNs(), this.events.idleCheck, this.index, this.life);
+  /** When the first message or keep-alive since the cut was sent, or will be; else Infinity. */
+  private firstLostNs(): number {
+    const messageNs = this.waiting.length > 0 ? this.unacked.sinceNs : Infinity;
+    const { keepAliveNs } = this.options;
+    if (keepAliveNs === undefined) return messageNs;
+    return Math.min(messageNs, Math.ceil(this.cutNs / keepAliveNs) * keepAliveNs);
   }
 
-  private idleDeadlineNs(): number {
-    const idleNs = this.options.idleTimeoutNs ?? Infinity;
-    const keepAliveNs = this.cutNs - Math.floor(idleNs / 3);
-    return Math.max(this.sim.nowNs, Math.max(this.lastArrivalNs, keepAliveNs) + idleNs);
+  private get isFull(): boolean {
+    return this.waitingBytes > this.tcp.socketBytes;
+  }
+
+  private armIdleCheck(): void {
+    const atNs = Math.max(this.sim.nowNs, this.deadlineNs());
+    if (atNs !== Infinity) this.sim.scheduleAt(atNs, this.events.idleCheck, this.index, this.life);
+  }
+
+  /** When the first of its timeouts is over, if nothing changes. */
+  private deadlineNs(): number {
+    const { idleTimeoutNs, cutTimeoutNs = Infinity, writeTimeoutNs = Infinity } = this.options;
+    const atNs = Math.min(
+      this.path.open ? Infinity : this.cutNs + cutTimeoutNs,
+      this.isFull ? this.fullNs + writeTimeoutNs : Infinity,
+    );
+    if (idleTimeoutNs === undefined || idleTimeoutNs === Infinity) return atNs;
+    const heardNs = Math.max(this.lastArrivalNs, this.cutNs - Math.floor(idleTimeoutNs / 3));
+    return Math.min(atNs, heardNs + idleTimeoutNs);
   }
 
   private dial(): void {

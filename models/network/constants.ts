@@ -68,6 +68,15 @@ export const networkConstants: readonly ConstantEntry[] = [
     source: 'Linux Documentation/networking/ip-sysctl.rst: tcp_wmem, largest send buffer 4 MiB',
   },
   {
+    name: 'network.socketBytes',
+    value: 44_500,
+    unit: 'bytes',
+    low: 16_384,
+    high: 131_072,
+    mark: 'measured',
+    source: 'validation-etcd, "Cuts": Send-Q of a quiet connection whose writer blocks, Linux 6.18',
+  },
+  {
     name: 'network.queueBytes',
     value: 262_144,
     unit: 'bytes',

@@ -18,6 +18,7 @@ export class Tcp {
   readonly segmentBytes: number;
   readonly unackedBytes: number;
   readonly sendBufferBytes: number;
+  readonly socketBytes: number;
 
   constructor(constants: Constants) {
     this.rtoMinNs = constants.get('network.rtoMinNs');
@@ -26,6 +27,7 @@ export class Tcp {
     this.segmentBytes = constants.get('network.segmentBytes');
     this.unackedBytes = constants.get('network.unackedBytes');
     this.sendBufferBytes = constants.get('network.sendBufferBytes');
+    this.socketBytes = constants.get('network.socketBytes');
   }
 
   rtoNs(rttNs: number): number {

@@ -279,6 +279,43 @@ test('a black hole that is shorter than the I/O timeout breaks nothing', () => {
   assert.equal(c.up, true);
 });
 
+test("TCP's keep-alives break what is cut for long, and spare what only waits to send again", () => {
+  const logOf = (cutS: number) => {
+    const n = net();
+    const c = n.connect({ cutTimeoutNs: 20 * S });
+    const id = n.network.partition([n.h0], [n.h1], { mode: 'blackhole' });
+    c.send(100, n.type, 0, 0);
+    n.at(cutS * S, () => n.network.heal(id));
+    n.run(60 * S);
+    return n.log;
+  };
+  assert.deepEqual(logOf(21), ['20000:timeout']);
+  assert.deepEqual(logOf(19), ['26113:0']);
+});
+
+test('a write timeout runs from when the socket is full', () => {
+  const n = net();
+  const c = n.connect({ writeTimeoutNs: 5 * S });
+  n.network.partition([n.h0], [n.h1], { mode: 'blackhole' });
+  c.send(44_500, n.type, 0, 0);
+  for (const atS of [10, 12]) n.at(atS * S, () => c.send(1, n.type, atS, 0));
+  n.run(60 * S);
+  assert.deepEqual(n.log, ['15000:timeout']);
+});
+
+test('a keep-alive that was lost in a cut holds up what is sent after it', () => {
+  const logOf = (keepAliveNs?: number) => {
+    const n = net();
+    const c = n.connect(keepAliveNs === undefined ? {} : { keepAliveNs });
+    const id = n.network.partition([n.h0], [n.h1], { mode: 'blackhole' });
+    n.at(19 * S, () => n.network.heal(id));
+    n.at(20 * S, () => c.send(100, n.type, 0, 0));
+    n.run(60 * S);
+    return n.log;
+  };
+  assert.deepEqual([logOf(), logOf(S)], [['20001:0'], ['26113:0']]);
+});
+
 test('a reset is noticed at once by connections in both directions, and a dial is refused after a round trip', () => {
   const n = net();
   const c = n.connect();

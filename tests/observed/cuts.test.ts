@@ -1,0 +1,83 @@
+/**
+ * How long after a silent cut between members is etcd back? Real ones were cut (measure/cuts.sh),
+ * simulated ones at other moments of their timers. The table stands in the README beside the data.
+ */
+import * as assert from 'node:assert/strict';
+import { sum } from 'simple-statistics';
+import { suite } from 'uvu';
+import { simulate } from '../models/etcd/bed.ts';
+import { type MeasuredRow, measuredRows } from '../support/measured.ts';
+import { isTableAsWritten } from '../support/page-part.ts';
+import { fault, MS, S, workload } from '../support/scenario.ts';
+import { compareWithTrials } from '../support/trials.ts';
+
+const test = suite('cuts between real members of etcd');
+const FOLDER = new URL('../../experiments/validation-etcd/', import.meta.url);
+const TRIALS = 6;
+/** As the script asks; what it sends fills sockets, so rate and size count. */
+const PROBES_PER_S = 1 / 0.3;
+const PUT = { keyBytes: 1, valueSize: { kind: 'constant', value: 1 } } as const;
+
+/** etcd/0 leads. The first of the first group is asked. */
+const GROUPS: Readonly<Record<string, string[][]>> = {
+  follower: [['etcd/2'], ['etcd/0', 'etcd/1']],
+  leader: [['etcd/0'], ['etcd/1', 'etcd/2']],
+  all: [['etcd/0'], ['etcd/1'], ['etcd/2']],
+};
+
+/** From the end of the cut to the first put that is answered. */
+function backS({ version, who, cut_s }: MeasuredRow, trial: number): number {
+  const groups = GROUPS[who];
+  const [fromMs, forMs] = [5000 + 211 * trial, 1000 * Number(cut_s)];
+  const endMs = fromMs + forMs + Math.min(forMs + 10_000, 110_000);
+  const probes = workload({
+    ...PUT,
+    name: 'probes',
+    target: groups[0][0],
+    ratePerSecond: PROBES_PER_S,
+    arrivals: 'constant',
+    deadlineNs: 250 * MS,
+    startNs: (fromMs + forMs) * MS,
+    stopNs: endMs * MS,
+  });
+  const { ok, ...failed } = simulate({
+    version,
+    seed: `${trial}`,
+    workload: [workload({ ...PUT, ratePerSecond: 20, target: 'etcd/1', deadlineNs: S }), probes],
+    faults: [fault(fromMs, { kind: 'partition', groups, oneWay: false, mode: 'blackhole' }, forMs)],
+    horizon: endMs + 1000,
+  }).outcomes('probes');
+  assert.ok(ok > 0, 'it is back');
+  return sum(Object.values(failed)) / PROBES_PER_S;
+}
+
+test('members that were cut off are back when real ones were', () => {
+  const rows = measuredRows(new URL('data/network/cuts.csv', FOLDER));
+  const nameOf = ({ version, who }: MeasuredRow) => `${version}, ${who}`;
+  const missed: string[] = [];
+  const lines = [...new Set(rows.map(nameOf))].map((name) => {
+    const cells = rows
+      .filter((row) => nameOf(row) === name)
+      .map((row) => {
+        const trials = Array.from({ length: TRIALS }, (_, trial) => backS(row, trial));
+        const { cell, isMissed } = compareWithTrials([Number(row.back_ms) / 1000], trials);
+        if (isMissed) missed.push(`${name}, ${row.cut_s} s`);
+        return cell;
+      });
+    return `| ${name} | ${cells.join(' | ')} |`;
+  });
+  const heads = [...new Set(rows.map(({ cut_s }) => `${cut_s} s`))];
+  const table = [`| etcd, who is cut off | ${heads.join(' | ')} |`, ...lines];
+  isTableAsWritten(new URL('README.md', FOLDER), 'cuts', 'tests/observed/cuts.test.ts', table);
+  // The README tells of them.
+  assert.deepEqual(missed, [
+    '3.5.21, all, 120 s',
+    '3.5.21, follower, 60 s',
+    '3.5.21, follower, 120 s',
+    '3.6.4, all, 120 s',
+    '3.6.4, follower, 120 s',
+    '3.6.4, leader, 120 s',
+  ]);
+});
+
+test.run();
