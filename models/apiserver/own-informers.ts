@@ -6,8 +6,8 @@
  * One idea: they are lists of storage and the CPU of both ends, not clients. Their memory is in
  * apiserver.cacheMemoryRatio and their later events are in the costs of writes, as measured.
  *
- * Left out: their requests in the metrics; the growing back-off of a reflector; the 403 of RBAC and
- * the wait of admission, whose few objects are there within a fraction of a second.
+ * Left out: their requests in the metrics; the growing back-off of a reflector; the wait of
+ * admission, whose few objects come with those of RBAC.
  */
 import { NS_PER_S } from '../../src/core/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
@@ -24,6 +24,8 @@ import type { ListOptions, ReplicaStorage, StoreResult } from './storage/types.t
 
 /** kubernetes plugin/pkg/auth/authorizer/node/graph_populator.go `AddGraphEventHandlers`. */
 const OF_GRAPH: readonly ResourceName[] = ['pods', 'persistentvolumes', 'volumeattachments'];
+/** They stand for the cluster's own too, which allow what the control plane does. */
+const OF_RBAC: readonly ResourceName[] = ['roles', 'rolebindings'];
 /** Those of 1.35 that grow with a cluster; the others are in apiserver.startCpuNs. */
 const LISTED: readonly ResourceName[] = [
   ...OF_GRAPH,
@@ -36,8 +38,7 @@ const LISTED: readonly ResourceName[] = [
   'persistentvolumeclaims',
   'resourcequotas',
   'limitranges',
-  'roles',
-  'rolebindings',
+  ...OF_RBAC,
 ];
 /** What a node may ask for only by way of that graph (node_authorizer.go `Authorize`). */
 const BY_GRAPH: readonly ResourceName[] = [
@@ -69,8 +70,9 @@ export class OwnInformers {
   readonly #encoder: Encoder;
   readonly #minor: number;
   readonly #streams: boolean;
-  /** Informers that have not synced, and those of them that the Node authorizer needs. */
+  /** Informers that have not synced, and those of them that each authorizer needs. */
   #missing = 0;
+  #missingOfRbac = 0;
   #missingOfGraph = 0;
 
   constructor(ctx: ModelContext, links: OwnInformersLinks) {
@@ -84,6 +86,7 @@ export class OwnInformers {
   /** A new process listens. */
   start(): void {
     this.#missing = LISTED.length;
+    this.#missingOfRbac = OF_RBAC.length;
     this.#missingOfGraph = OF_GRAPH.length;
     for (const resource of LISTED) this.#list(resource, 0);
   }
@@ -92,9 +95,13 @@ export class OwnInformers {
     return this.#missing === 0;
   }
 
-  /** The Node authorizer does not wait for its graph: it finds "no relationship". */
-  forbids({ call, user }: Request): boolean {
-    if (this.#missingOfGraph === 0 || !user.groups.includes('system:nodes')) return false;
+  /** No authorizer waits: RBAC finds no rule, the Node authorizer "no relationship". */
+  forbids(request: Request): boolean {
+    if (this.#missing === 0) return false;
+    const { call, user } = request;
+    if (!user.groups.includes('system:nodes'))
+      return this.#missingOfRbac > 0 && !request.isOfMaster;
+    if (this.#missingOfGraph === 0) return false;
     if (call.resource !== 'pods') return BY_GRAPH.includes(call.resource);
     const isGet = call.verb === 'get' && call.subresource === undefined;
     return isGet && this.#minor >= PODS_BY_GRAPH_MINOR;
@@ -144,6 +151,7 @@ export class OwnInformers {
 
   #synced(resource: ResourceName): void {
     this.#missing--;
+    if (OF_RBAC.includes(resource)) this.#missingOfRbac--;
     if (OF_GRAPH.includes(resource)) this.#missingOfGraph--;
   }
 }

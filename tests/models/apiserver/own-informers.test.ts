@@ -98,4 +98,26 @@ test('Until it knows the pods, kubelets are refused what only their pods entitle
   assert.deepEqual(codesAt(restarted('1.31'), S), [403, 403, 403, 200, 200, 404]);
 });
 
+test('Until it knows the roles and their bindings, only system:masters and kubelets are heard.', () => {
+  const t = restarted('1.35');
+  const bindings = t.storages[0].of('rolebindings');
+  const list = bindings.list.bind(bindings);
+  bindings.list = (_, done) => {
+    bindings.list = list;
+    t.storages[0].after(() => done(storeResult('notReady', { retryAfterS: 5 })));
+  };
+  t.servers.replicas[0].kill();
+  t.servers.replicas[0].start(false);
+  const lease: ApiCall = { verb: 'get', resource: 'leases', path: 'default/l' };
+  const scheduler = { ...admin, name: 'system:kube-scheduler', groups: ['system:authenticated'] };
+  const codesAt = (atNs: number) => {
+    t.until(atNs);
+    return [t.ask(lease, { user: scheduler }), t.ask(lease, { user: admin }), t.ask(lease)].map(
+      (r) => r.code,
+    );
+  };
+  assert.deepEqual(codesAt(4 * S), [403, 404, 404]);
+  assert.deepEqual(codesAt(6 * S), [404, 404, 404]);
+});
+
 test.run();
