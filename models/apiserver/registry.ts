@@ -267,7 +267,7 @@ export class Registry {
       this.#owner.onDone(request, kind.verb === 'create' ? 201 : 200, '', result);
       return;
     }
-    const status = statusOf(result.code);
+    const status = statusOf(isLeaseGone(request, result) ? 'conflict' : result.code);
     request.retryAfterS = result.retryAfterS;
     if (result.code === 'refused') {
       const code = kind.subresource === 'binding' ? 409 : status.code;
@@ -291,6 +291,14 @@ export class Registry {
       observer.podStage(pod.meta.uid, 'reported', sim.nowNs);
     }
   }
+}
+
+/**
+ * An update may create a lease (`AllowCreateOnUpdate`), so `Store.Update` does not mind that there
+ * is none; but the UID of one that was read is a precondition, and fails.
+ */
+function isLeaseGone({ call, kind }: Request, { code }: StoreResult): boolean {
+  return code === 'notFound' && kind.verb === 'update' && call.resource === 'leases';
 }
 
 /** A version of its own, with its generation raised where its spec has changed. */

@@ -4,7 +4,10 @@
  * is one event and one call; what a member needs is its last version of the lease and two counters.
  *
  * A PUT that fails is tried again at once, five times in all; a conflict reads the lease first.
- * Then the lease is read (or created) until that works, after 200 ms doubling to 7 s.
+ * Then the lease is read (or created) until that works, after 200 ms doubling to 7 s. It is
+ * created only where the Node, its owner, can be read.
+ *
+ * Left out: the further tries of the one renewal that finds both gone, six GETs.
  *
  * In very large clusters one PUT may stand for several nodes (`LeaseCohorts`).
  */
@@ -19,7 +22,8 @@ import { LeaseCohorts } from './lease-cohorts.ts';
 /** Calls of a lease, by the tag they carry. */
 export const LEASE_PUT = 0;
 export const LEASE_GET = 1;
-export const LEASE_CREATE = 2;
+export const LEASE_OWNER = 2;
+export const LEASE_CREATE = 3;
 
 const UPDATE_RETRIES_MAX = 5;
 /** `backoffEnsureLease` doubles its 100 ms before the first sleep. */
@@ -138,8 +142,9 @@ export class LeaseKeeper {
   onResult(member: number, tag: number, result: ApiResult): void {
     const ok = isSuccess(result);
     if (tag === LEASE_PUT) this.#onPut(member, ok, result);
+    else if (tag === LEASE_OWNER) this.#onOwner(member, ok);
     else if (ok) this.#ensured(member, result.object, tag === LEASE_CREATE);
-    else if (tag === LEASE_GET && result.code === 404) this.#create(member);
+    else if (tag === LEASE_GET && result.code === 404) this.#readOwner(member);
     else this.#ensureLater(member);
   }
 
@@ -213,6 +218,19 @@ export class LeaseKeeper {
   #ensure(member: number): void {
     const path = this.#o.pathOf(member);
     this.#o.send(member, { verb: 'get', resource: 'leases', path }, LEASE_GET);
+  }
+
+  /** pkg/kubelet/util/nodelease.go `SetNodeOwnerFunc`. */
+  #readOwner(member: number): void {
+    this.#leases[member] = null;
+    const path = this.#o.nameOf(member);
+    this.#o.send(member, { verb: 'get', resource: 'nodes', path }, LEASE_OWNER);
+  }
+
+  /** `ensureLease` leaves a lease that would have no owner to the next renewal. */
+  #onOwner(member: number, ok: boolean): void {
+    if (ok) this.#create(member);
+    else this.#renewLater(member, false);
   }
 
   #create(member: number): void {

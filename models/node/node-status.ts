@@ -17,8 +17,8 @@ import type { NodeGroupScenario } from '../../src/scenario/types.ts';
 import { type EventType, isSuccess } from '../client-go/index.ts';
 import type { ApiCall, ApiResult, ConditionStatus, KubeObject, Node } from '../objects/index.ts';
 
-export const STATUS_PATCH = 3;
-export const STATUS_GET = 4;
+export const STATUS_PATCH = 4;
+export const STATUS_GET = 5;
 
 const TRIES_MAX = 5;
 /** Bytes of a patch of conditions' heartbeat times. */

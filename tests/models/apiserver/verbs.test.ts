@@ -364,4 +364,13 @@ test('Requests are counted by their method and route, whatever name they select.
   assert.equal(streamed?.labels.scope, 'resource');
 });
 
+test('A lease that is gone cannot be renewed for a conflict, other objects are not found.', () => {
+  const t = new TestServers();
+  const codes = (['leases', 'configmaps'] as const).map((resource) => {
+    const object = t.object(resource, 'ns/gone');
+    return t.ask({ verb: 'update', resource, object, resourceVersion: 2 }).code;
+  });
+  assert.deepEqual(codes, [409, 404]);
+});
+
 test.run();

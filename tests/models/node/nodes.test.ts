@@ -240,4 +240,21 @@ test('The same seed gives the same events, another seed others.', () => {
   assert.notEqual(digest('one'), digest('two'));
 });
 
+test('A lease that is gone is made anew for a node that is there, and for no other.', () => {
+  const after = (gone: readonly ('leases' | 'nodes')[]) => {
+    const bed = nodeBed();
+    const paths = { leases: 'kube-node-lease/workers-0', nodes: 'workers-0' };
+    bed.cluster.at(15 * S, () => {
+      for (const resource of gone) {
+        bed.cluster.endpoint.now({ verb: 'delete', resource, path: paths[resource] });
+      }
+    });
+    bed.cluster.run(60 * S);
+    return [bed.calls()['get leases'], bed.calls()['create leases']];
+  };
+  assert.deepEqual(after(['leases']), [1, 1]);
+  // It asks again at each renewal.
+  assert.deepEqual(after(['leases', 'nodes']), [4, undefined]);
+});
+
 test.run();
