@@ -175,11 +175,10 @@ export class NodeLifecycleController implements Controller {
     const { name } = node.meta;
     if (verdict.isOverdue) {
       if (this.#breaker !== null && !(yield* this.#breaker.confirms(known))) return;
+      const { conditions } = verdict;
+      // monitorNodeHealth skips a node whose update has failed: its zone is without it.
+      if (conditions !== null && !(yield* this.#writeConditions(node, conditions))) return;
       this.#zones.count(known.zone, false);
-    }
-    if (verdict.conditions !== null) {
-      const written = yield* this.#writeConditions(node, verdict.conditions);
-      if (!written) return;
     }
     yield* this.#evictByTaint(node, verdict.current);
     const becameBad = verdict.current !== 'True' && verdict.observed === 'True';
@@ -212,8 +211,11 @@ export class NodeLifecycleController implements Controller {
       const latest = yield* send(this.#client, getCall('nodes', node.meta.path));
       if (errorOf(latest) !== '') return false;
       current = latest.object as Node; // What was asked for.
-      // It came back while we tried.
-      if (current.status.conditions !== node.status.conditions) return false;
+      if (current.status.conditions !== node.status.conditions) {
+        // It came back while we tried.
+        this.#zones.count(zoneOf(node), current.status.conditions.ready === 'True');
+        return false;
+      }
     }
     return false;
   }

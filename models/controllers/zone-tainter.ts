@@ -89,13 +89,15 @@ export class ZoneTainter {
   countEnd(): Disruption {
     const { nowNs } = this.#env.sim;
     const states = new Map<string, ZoneState>();
+    const before = new Map<string, ZoneState>();
     for (const [name, zone] of this.#zones) {
-      if (zone.ready + zone.notReady === 0) continue;
-      states.set(name, zoneStateOf(zone, this.#rates));
       zone.size.set(nowNs, zone.ready + zone.notReady);
       zone.unhealthy.set(nowNs, zone.notReady);
+      // handleDisruption forgets a zone of which no node was counted.
+      if (zone.ready + zone.notReady === 0) continue;
+      states.set(name, zoneStateOf(zone, this.#rates));
+      before.set(name, this.stateOf(name));
     }
-    const before = this.#states;
     const kind = disruptionOf(before, states);
     for (const [name, state] of states) {
       const zone = this.#zones.get(name)!;

@@ -186,4 +186,21 @@ test('A new leader records an event for every node, and one for each that goes.'
   assert.deepEqual(events(), [5, 1]);
 });
 
+// As after the loss of etcd's data: the cache has nodes that the API has not.
+test('A node that cannot be written Unknown is not counted, and a zone of such is empty.', () => {
+  const gauges = (dead: number) => {
+    const bed = new Bed({ nodes: 4 }).to(20.5);
+    for (let i = 0; i < dead; i++) bed.dead.add(`n${i}`);
+    bed.endpoint.intercept = ({ call: { verb, resource } }) =>
+      resource === 'nodes' && (verb === 'update' || verb === 'get')
+        ? status(404, 'NotFound')
+        : null;
+    return ['zone_size', 'unhealthy_nodes_in_zone'].map(
+      (name) => bed.to(100).metrics.level(`node_collector_${name}`, { zone: '/z0' }).value,
+    );
+  };
+  assert.deepEqual(gauges(1), [3, 0]);
+  assert.deepEqual(gauges(4), [0, 0]);
+});
+
 test.run();
