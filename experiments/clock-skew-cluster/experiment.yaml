@@ -140,7 +140,7 @@ claims:
     verdict: true only if
     condition: >-
       clocks run at different rates, a standby's more than 1.25 times as fast as the leader's, and the
-      leader cannot renew meanwhile; offsets and steps do nothing
+      leader cannot renew meanwhile (a scheduler has no such margin); offsets and steps do nothing
   - name: credentials
     claim: Clock skew locks nodes and agents out.
     verdict: true only if
@@ -175,15 +175,21 @@ thresholds:
   - metric: wavetank_leader_election_leaders
     expect: max == 1
     where: *reachable
-  - metric: wavetank_leader_election_leaders
+  - metric: 'wavetank_leader_election_leaders{name="kube-controller-manager"}'
     expect: max == 1
     claim: leases
-    shows: leaders at a time where theirs is cut off, and clocks are right or standbys 1.2 times as fast
+    shows: controller managers that lead at a time where theirs is cut off, and clocks are right or standbys 1.2 times as fast
     where: { clock: [cut off, 'cut off, standbys 1.2 times'] }
+  # A scheduler works on for the 5 s in which it tries to release its lock.
+  - metric: 'wavetank_leader_election_leaders{name="kube-scheduler"}'
+    expect: max == 2
+    claim: leases
+    shows: schedulers that do, with standbys 1.2 times as fast
+    where: { clock: 'cut off, standbys 1.2 times' }
   - metric: wavetank_leader_election_leaders
     expect: max == 2
     claim: leases
-    shows: the same with standbys that are twice as fast
+    shows: leaders of either kind with standbys that are twice as fast
     where: { clock: 'cut off, standbys 2 times' }
   - metric: wavetank_leader_election_leaders
     expect: max == 2
