@@ -126,8 +126,7 @@ test('an outage does to a cluster what it did to real ones', () => {
   const page = new URL('README.md', FOLDER);
   const heads = `| outage | ${Object.values(HEADS).join(' | ')} |`;
   isTableAsWritten(page, 'outages', 'tests/observed/outages.test.ts', [heads, ...lines]);
-  // The README tells of it.
-  assert.deepEqual(missed, ['roll-watches-ended, 1.36: pod_streams']);
+  assert.deepEqual(missed, []);
 });
 
 test.run();

@@ -22,6 +22,8 @@ interface History {
   readonly endsS: Values;
   /** When an API server is ready, or listens, for the last time. */
   readonly backS: number | undefined;
+  /** When it has got its lease. */
+  readonly leadsS: readonly number[];
 }
 
 const COLUMNS: Readonly<Record<string, (history: History) => number | undefined>> = {
@@ -32,6 +34,8 @@ const COLUMNS: Readonly<Record<string, (history: History) => number | undefined>
   ends: ({ endsS }) => endsS.length,
   'back, s': ({ backS }) => backS,
 };
+
+const LEADERS = ['kube-controller-manager', 'kube-scheduler'];
 
 const FROZEN: Readonly<Record<string, string>> = {
   'server-frozen': 'kube-apiserver',
@@ -78,6 +82,7 @@ kubernetes:
       sigtermS: times(`${container}/${host}`, /^unhealthy$/),
       endsS: times(`${container}/${host}`, /^(apiserverKilled|apiserverStopped|exit|killed)$/),
       backS: hosts > 1 ? undefined : times(`${container}/${host}`, /^apiserverListening$/).at(-1),
+      leadsS: times(`${container}/${host}`, /^leading$/).filter((atS) => atS > 0),
     }));
 }
 
@@ -89,18 +94,31 @@ function measured(rows: readonly MeasuredRow[], container: string): History[] {
     const times = (column: string) => lives.flatMap((life) => life[column] || []).map(Number);
     const isBack = hosts === 1 && lives.length > 1;
     const backS = isBack ? times('ready_s').at(-1) : undefined;
-    return { sigtermS: times('sigterm_s'), endsS: times('ended_s'), backS };
+    return {
+      sigtermS: times('sigterm_s'),
+      endsS: times('ended_s'),
+      backS,
+      leadsS: times('leads_s'),
+    };
   });
+}
+
+const all = measuredRows(new URL('data/static-pods.csv', FOLDER));
+const nameOf = ({ outage, version }: MeasuredRow) => `${outage}, ${version}`;
+const outages = [...new Set(all.map(nameOf))].sort().map((name) => {
+  const rows = all.filter((row) => nameOf(row) === name);
+  const trials = Array.from({ length: TRIALS }, (_, trial) => simulate(rows[0], trial));
+  return { name, rows, trials };
+});
+
+function isOnPage(part: string, table: readonly string[]): void {
+  isTableAsWritten(new URL('README.md', FOLDER), part, 'tests/observed/static-pods.test.ts', table);
 }
 
 test('probes kill containers, and kubelets start them, when real ones did', () => {
   const lines: string[] = [];
   const missed: string[] = [];
-  const all = measuredRows(new URL('data/static-pods.csv', FOLDER));
-  const nameOf = ({ outage, version }: MeasuredRow) => `${outage}, ${version}`;
-  for (const name of [...new Set(all.map(nameOf))].sort()) {
-    const rows = all.filter((row) => nameOf(row) === name);
-    const trials = Array.from({ length: TRIALS }, (_, trial) => simulate(rows[0], trial));
+  for (const { name, rows, trials } of outages) {
     for (const container of outageOf(rows[0].outage).containers) {
       const predicted = trials.flatMap((historiesOf) => historiesOf(container));
       const real = measured(rows, container);
@@ -113,12 +131,36 @@ test('probes kill containers, and kubelets start them, when real ones did', () =
     }
   }
   const heads = `| outage | of | ${Object.keys(COLUMNS).join(' | ')} |`;
-  const page = new URL('README.md', FOLDER);
-  isTableAsWritten(page, 'static pods', 'tests/observed/static-pods.test.ts', [heads, ...lines]);
+  isOnPage('static pods', [heads, ...lines]);
   // The README tells of both.
   assert.deepEqual(missed, [
     'apart-150s, 1.34, kube-apiserver: second, s',
     'apart-300s, 1.36, kube-apiserver: third, s',
+  ]);
+});
+
+test('controllers and scheduler lead again when real ones did', () => {
+  const missed: string[] = [];
+  const lastLeadS = (histories: readonly History[]) =>
+    histories
+      .flatMap(({ leadsS }) => leadsS)
+      .sort((a, b) => a - b)
+      .at(-1);
+  const lines = outages.map(({ name, rows, trials }) => {
+    const cells = LEADERS.map((container) => {
+      const predicted = trials.map((historiesOf) => lastLeadS(historiesOf(container)));
+      const real = [lastLeadS(measured(rows, container))];
+      const { cell, isMissed } = compareWithTrials(real, predicted);
+      if (isMissed) missed.push(`${name}, ${container}`);
+      return cell;
+    });
+    return `| ${name} | ${cells.join(' | ')} |`;
+  });
+  isOnPage('leaders again', [`| outage | ${LEADERS.join(' | ')} |`, ...lines]);
+  // The README tells of both.
+  assert.deepEqual(missed, [
+    'apart-150s, 1.34, kube-controller-manager',
+    'server-frozen, 1.34, kube-scheduler',
   ]);
 });
 

@@ -12,6 +12,8 @@ interface Life {
   started_s?: number;
   /** Of an API server: the first poll of /readyz that it has answered with 200. */
   ready_s?: number;
+  /** Of a scheduler or a controller manager: when it has got its lease. */
+  leads_s?: number;
   sigterm_s?: number;
   ended_s?: number;
 }
@@ -27,6 +29,16 @@ function linesOf(...path: string[]): string[] {
   return readFileSync(join(...path), 'utf8')
     .trimEnd()
     .split('\n');
+}
+
+/** When a container has said that it has got its lease; the kubelet keeps the last two logs. */
+function leadsS(host: string, container: string): number[] {
+  const folder = join(host, 'log/pods');
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.includes(`/${container}/`))
+    .flatMap((path) => linesOf(folder, path))
+    .filter((line) => /successfully acquired lease/i.test(line))
+    .map((line) => Date.parse(line.split(' ')[0]) / 1000);
 }
 
 /** Those that have not ended before the outage. */
@@ -46,7 +58,9 @@ function livesOf(host: string, beginsS: number): Life[] {
     .map((line) => Number.parseFloat(line) - beginsS);
   for (const life of lives.values()) {
     const { container, started_s: fromS = Infinity, ended_s: toS = Infinity } = life;
-    if (container === 'kube-apiserver') life.ready_s = readyS.find((s) => s > fromS && s < toS);
+    const isInLife = (s: number) => s > fromS && s < toS;
+    if (container === 'kube-apiserver') life.ready_s = readyS.find(isInLife);
+    life.leads_s = leadsS(host, container).map((s) => s - beginsS).find(isInLife);
   }
   return [...lives.values()].filter(({ ended_s = 0 }) => ended_s >= 0);
 }
@@ -65,6 +79,7 @@ function rowsOf(version: string, folder: string, run: number) {
       container: life.container,
       started_s: seconds(life.started_s),
       ready_s: seconds(life.ready_s),
+      leads_s: seconds(life.leads_s),
       sigterm_s: seconds(life.sigterm_s),
       ended_s: seconds(life.ended_s),
     })),
