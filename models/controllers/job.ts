@@ -314,16 +314,13 @@ export class JobController implements Controller {
   }
 
   #newPods(job: Job, active: readonly Pod[], count: number): Pod[] {
-    const { uids, sim, observer } = this.#env;
+    const { uids, sim } = this.#env;
     const { template, indexed } = job.spec;
     const indexes = indexed ? pendingIndexes(job, active, count) : [];
     const pods: Pod[] = [];
     for (let i = 0; i < (indexed ? indexes.length : count); i++) {
       const labels = indexed ? { ...template.labels, [INDEX_LABEL]: `${indexes[i]}` } : undefined;
-      const pod = podOf(uids, sim.nowNs, job, template, { labels, finalizers: [JOB_FINALIZER] });
-      const first = job.status.succeeded + job.status.failed === 0 && active.length === 0;
-      observer.podStage(pod.meta.uid, 'requested', first ? job.meta.createdNs : sim.nowNs);
-      pods.push(pod);
+      pods.push(podOf(uids, sim.nowNs, job, template, { labels, finalizers: [JOB_FINALIZER] }));
     }
     return pods;
   }

@@ -168,12 +168,8 @@ export class ReplicaSetController implements Controller {
   }
 
   #newPod(set: ReplicaSet): Pod {
-    const { sim, uids, observer } = this.#env;
-    const pod = podOf(uids, sim.nowNs, set, set.spec.template);
-    // The first pods of a set were asked for when it was made.
-    const first = set.status.observedGeneration === 0;
-    observer.podStage(pod.meta.uid, 'requested', first ? set.meta.createdNs : sim.nowNs);
-    return pod;
+    const { sim, uids } = this.#env;
+    return podOf(uids, sim.nowNs, set, set.spec.template);
   }
 
   /** getIndirectlyRelatedPods: those of all sets of the same owner. */

@@ -182,7 +182,6 @@ export class StatefulSetController implements Controller {
 
   /** CreateStatefulPod: its claims first, where they are not there. */
   *#create(set: StatefulSet, ordinal: number): Sync {
-    const { sim } = this.#env;
     for (const claim of claimsOf(this.#env, set, ordinal)) {
       if (this.#claims.get(claim.meta.path) !== undefined) continue;
       const error = yield* perform(this.#client, createCall(claim));
@@ -194,7 +193,6 @@ export class StatefulSetController implements Controller {
       return error;
     }
     const pod = statefulPod(this.#env, set, ordinal);
-    this.#env.observer.podStage(pod.meta.uid, 'requested', sim.nowNs);
     const error = yield* perform(this.#client, createCall(pod));
     // AlreadyExists: our cache is behind, or the old pod of that name is still there.
     if (error === 'AlreadyExists' || error === 'NamespaceTerminating') return '';
