@@ -211,7 +211,8 @@ function timeoutsOf(stream: number, features: EtcdFeatures): ConnectionOptions {
   if (stream !== Stream.app && stream !== Stream.general) return { idleTimeoutNs: IO_TIMEOUT_NS };
   return {
     idleTimeoutNs: features.streamReadTimeout ? IO_TIMEOUT_NS : Infinity,
-    cutTimeoutNs: features.keepAlivesNs,
+    // Nine of them, the first after 30 s of silence.
+    probes: { lastNs: 30e9 + 8 * features.probeGapNs, gapNs: features.probeGapNs },
     writeTimeoutNs: IO_TIMEOUT_NS,
     keepAliveNs: LINK_HEARTBEAT_NS,
   };

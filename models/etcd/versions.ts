@@ -74,8 +74,8 @@ export interface EtcdFeatures {
    * `DialContext` of `NewTransport` overrides).
    */
   readonly streamReadTimeout: boolean;
-  /** TCP's nine keep-alives, from 30 s on: 30 s apart, or 15 s since Go 1.23 (3.5.19). */
-  readonly keepAlivesNs: number;
+  /** Between TCP's keep-alives on such a stream: 30 s, or 15 s since Go 1.23 (3.5.19). */
+  readonly probeGapNs: number;
 }
 
 export function etcdFeatures(version: string): EtcdFeatures {
@@ -100,7 +100,7 @@ export function etcdFeatures(version: string): EtcdFeatures {
     txnCopies: minor === 4,
     deepCalls: minor >= 6,
     streamReadTimeout: minor < 5,
-    keepAlivesNs: 30e9 + 9 * (minor < 5 || (minor === 5 && patch < 19) ? 30e9 : 15e9),
+    probeGapNs: minor < 5 || (minor === 5 && patch < 19) ? 30e9 : 15e9,
   };
 }
 

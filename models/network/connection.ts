@@ -30,8 +30,8 @@ export interface ConnectionOptions {
    * works never times out. Default Infinity.
    */
   readonly idleTimeoutNs?: number;
-  /** TCP's keep-alives: broken when the path has been cut for this long. Default Infinity. */
-  readonly cutTimeoutNs?: number;
+  /** TCP's keep-alives: a cut that swallows the last, at `lastNs`, breaks it `gapNs` later. */
+  readonly probes?: { readonly lastNs: number; readonly gapNs: number };
   /**
    * Broken this long after what waits has filled the socket (network.socketBytes), as a write then
    * blocks. Default Infinity.
@@ -92,6 +92,7 @@ export class Connection {
 
   // While the path is cut.
   private cutNs = 0;
+  private healedNs = 0;
   private readonly unacked = new AckWindow();
   private waitingBytes = 0;
   /** Since when the socket is full; of meaning while it is. */
@@ -197,6 +198,7 @@ export class Connection {
   pathHealed(): void {
     if (this.state !== 'up' || !this.held) return;
     const nowNs = this.sim.nowNs;
+    this.healedNs = nowNs;
     const sentNs = this.firstLostNs();
     if (sentNs > nowNs) {
       this.held = false;
@@ -326,9 +328,11 @@ export class Connection {
 
   /** When the first of its timeouts is over, if nothing changes. */
   private deadlineNs(): number {
-    const { idleTimeoutNs, cutTimeoutNs = Infinity, writeTimeoutNs = Infinity } = this.options;
+    const { idleTimeoutNs, probes, writeTimeoutNs = Infinity } = this.options;
+    const lastProbeNs = this.cutNs + (probes?.lastNs ?? Infinity);
+    const isAnswered = this.path.open && this.healedNs < lastProbeNs;
     const atNs = Math.min(
-      this.path.open ? Infinity : this.cutNs + cutTimeoutNs,
+      isAnswered ? Infinity : lastProbeNs + (probes?.gapNs ?? 0),
       this.isFull ? this.fullNs + writeTimeoutNs : Infinity,
     );
     if (idleTimeoutNs === undefined || idleTimeoutNs === Infinity) return atNs;

@@ -282,15 +282,15 @@ test('a black hole that is shorter than the I/O timeout breaks nothing', () => {
 test("TCP's keep-alives break what is cut for long, and spare what only waits to send again", () => {
   const logOf = (cutS: number) => {
     const n = net();
-    const c = n.connect({ cutTimeoutNs: 20 * S });
+    const c = n.connect({ probes: { lastNs: 18 * S, gapNs: 2 * S } });
     const id = n.network.partition([n.h0], [n.h1], { mode: 'blackhole' });
     c.send(100, n.type, 0, 0);
     n.at(cutS * S, () => n.network.heal(id));
     n.run(60 * S);
     return n.log;
   };
-  assert.deepEqual(logOf(21), ['20000:timeout']);
-  assert.deepEqual(logOf(19), ['26113:0']);
+  assert.deepEqual(logOf(19), ['20000:timeout']);
+  assert.deepEqual(logOf(17), ['26113:0']);
 });
 
 test('a write timeout runs from when the socket is full', () => {
