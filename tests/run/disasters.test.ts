@@ -91,16 +91,16 @@ test('with the API servers left as they are controllers do not hear of what is c
 });
 
 test('a watch that comes back when the restored store has passed its revision hears nothing older', () => {
-  // The upgrade lets watches back off, and what fills the quota drives the revision on meanwhile.
+  // The third server waits for its member, while the others drive the revision on.
   const { metrics } = resultOf(`apiVersion: wavetank/v1alpha1
 kind: Scenario
-metadata: { name: fuzz }
-seed: 1798292062523-246
-kubernetes: { nodeGroups: [{ count: 7 }] }
+metadata: { name: late-watch }
+horizon: 80s
+etcd: { members: 3 }
+kubernetes: { controlPlane: { replicas: 3 }, nodeGroups: [{ count: 7 }] }
 faults:
-  - { at: 21351ms, restoreSnapshot: etcd/all, age: 10m, restarts: none }
-  - { at: 20590ms, upgradeEtcd: 3.6 }
-randomFaults: [{ name: r0, mtbf: 28s, fillQuota: 100% }]
+  - { at: 20s, restoreSnapshot: etcd/all, age: 5s, restarts: none }
+  - { at: 21001ms, kill: etcd/2, for: 25s }
 `);
   assert.ok(countOf(metrics.counters, 'apiserver_watch_cache_events_received_total') > 0);
 });
