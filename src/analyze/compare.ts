@@ -178,7 +178,7 @@ export interface GateResult {
 
 type Windows = Partial<Record<keyof RunPair, WindowScenario>>;
 
-/** The figure of a gate, seed by seed. Both sides are read together: a series may be on one only. */
+/** The figure of a gate by seed. The sides are read together: a series may be on one only. */
 function sidesOf({ metric, word, operator }: Gate, pairs: readonly RunPair[], windows: Windows) {
   const expectation = readExpectation(`${word} ${operator} 0`);
   const selector = parseSelector(metric);

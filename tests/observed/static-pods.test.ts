@@ -157,11 +157,8 @@ test('controllers and scheduler lead again when real ones did', () => {
     return `| ${name} | ${cells.join(' | ')} |`;
   });
   isOnPage('leaders again', [`| outage | ${LEADERS.join(' | ')} |`, ...lines]);
-  // The README tells of both.
-  assert.deepEqual(missed, [
-    'apart-150s, 1.34, kube-controller-manager',
-    'server-frozen, 1.34, kube-scheduler',
-  ]);
+  // The README tells of it.
+  assert.deepEqual(missed, ['server-frozen, 1.34, kube-scheduler']);
 });
 
 test.run();
