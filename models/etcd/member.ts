@@ -237,7 +237,9 @@ export class EtcdMember {
     // The file holds what was applied up to the last backend commit (etcd `consistentIndex`).
     const inFile = loseData ? 0 : Math.max(persisted.log.offset, this.backend.committedIndex);
     const applied = Math.min(inFile, persisted.commit);
+    const { joinIndex } = this.raft;
     this.raft = this.#createRaft(loseData ? null : { ...persisted, applied });
+    this.raft.joinIndex = joinIndex;
     this.#inFile = inFile;
     if (loseData) {
       this.backend.replaceFile(0);

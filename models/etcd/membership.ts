@@ -56,6 +56,7 @@ export class Membership {
     }
     if (kind !== 'removeNode' && !member.inCluster) {
       member.inCluster = true;
+      member.raft.joinIndex = leader.raft.log.lastIndex + 1;
       this.#links.boot(index);
     }
     const result = leader.raft.proposeConfChange(kind, index + 1, CONF_CHANGE_BYTES);

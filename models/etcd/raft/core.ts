@@ -110,6 +110,11 @@ export class RaftCore {
 
   /** Index of a snapshot that a Ready still has to install; 0: none. */
   pendingSnapshot = 0;
+  /**
+   * Index of the entry that has added it to a running cluster. In etcd it has a new ID, which no
+   * configuration before that names; here it has the ID of the member that it replaces.
+   */
+  joinIndex = 0;
   /** The pending snapshot that the Ready under way has handed out; 0: none. */
   handedSnapshot = 0;
   /** What a pending snapshot will replace, still all that the disk holds. */
@@ -161,6 +166,7 @@ export class RaftCore {
   }
 
   get promotable(): boolean {
+    if (this.committed < this.joinIndex) return false;
     return (this.voters & (1 << this.id)) !== 0 && this.pendingSnapshot === 0;
   }
 

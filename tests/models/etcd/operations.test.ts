@@ -1,7 +1,7 @@
 /** Procedures of operators: a member replaced, a cluster upgraded, both under load. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { S, workload } from '../../support/scenario.ts';
+import { fault, S, workload } from '../../support/scenario.ts';
 import { type Bed, open } from './bed.ts';
 
 const test = suite('etcd/operations');
@@ -36,6 +36,17 @@ for (const learner of [false, true]) {
     assert.deepEqual(Object.keys(outcome.outcomes()), ['ok']);
   });
 }
+
+test('Two members that come back empty and do not hear of the leader elect nobody.', () => {
+  const groups = [['etcd/0'], ['etcd/1', 'etcd/2']];
+  const cut = fault(6500, { kind: 'partition', groups, oneWay: false, mode: 'reset' }, 10_000);
+  const bed = open({ version: '3.6', faults: [cut], horizon: 40_000 });
+  bed.to(5000);
+  for (const index of [1, 2]) bed.etcd.operations.replaceMember(index, true);
+  const outcome = bed.end();
+  assert.deepEqual(outcome.times('campaign'), []);
+  assert.equal(outcome.times('replaced').length, 2);
+});
 
 test('An upgrade stops one member at a time, the leader last and after it handed over.', () => {
   const bed = begin('3.5.17');
