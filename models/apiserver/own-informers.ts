@@ -70,10 +70,8 @@ export class OwnInformers {
   readonly #encoder: Encoder;
   readonly #minor: number;
   readonly #streams: boolean;
-  /** Informers that have not synced, and those of them that each authorizer needs. */
-  #missing = 0;
-  #missingOfRbac = 0;
-  #missingOfGraph = 0;
+  /** Informers that have not synced. */
+  readonly #missing = new Set<ResourceName>();
 
   constructor(ctx: ModelContext, links: OwnInformersLinks) {
     this.#ctx = ctx;
@@ -85,23 +83,20 @@ export class OwnInformers {
 
   /** A new process listens. */
   start(): void {
-    this.#missing = LISTED.length;
-    this.#missingOfRbac = OF_RBAC.length;
-    this.#missingOfGraph = OF_GRAPH.length;
+    for (const resource of LISTED) this.#missing.add(resource);
     for (const resource of LISTED) this.#list(resource, 0);
   }
 
   get haveSynced(): boolean {
-    return this.#missing === 0;
+    return this.#missing.size === 0;
   }
 
   /** No authorizer waits: RBAC finds no rule, the Node authorizer "no relationship". */
   forbids(request: Request): boolean {
-    if (this.#missing === 0) return false;
+    if (this.haveSynced) return false;
     const { call, user } = request;
-    if (!user.groups.includes('system:nodes'))
-      return this.#missingOfRbac > 0 && !request.isOfMaster;
-    if (this.#missingOfGraph === 0) return false;
+    if (!user.groups.includes('system:nodes')) return this.#lacks(OF_RBAC) && !request.isOfMaster;
+    if (!this.#lacks(OF_GRAPH)) return false;
     if (call.resource !== 'pods') return BY_GRAPH.includes(call.resource);
     const isGet = call.verb === 'get' && call.subresource === undefined;
     return isGet && this.#minor >= PODS_BY_GRAPH_MINOR;
@@ -145,13 +140,11 @@ export class OwnInformers {
     if (this.#streams) tasks.run(Math.min(sendNs, readNs), () => {});
     tasks.run(this.#streams ? Math.max(sendNs, readNs) : sendNs + readNs, () => {
       if (continueAt > 0) this.#list(resource, continueAt);
-      else this.#synced(resource);
+      else this.#missing.delete(resource);
     });
   }
 
-  #synced(resource: ResourceName): void {
-    this.#missing--;
-    if (OF_RBAC.includes(resource)) this.#missingOfRbac--;
-    if (OF_GRAPH.includes(resource)) this.#missingOfGraph--;
+  #lacks(resources: readonly ResourceName[]): boolean {
+    return resources.some((resource) => this.#missing.has(resource));
   }
 }

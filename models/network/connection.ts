@@ -18,8 +18,8 @@ import type { Path } from './path.ts';
 import type { Tcp } from './tcp.ts';
 
 /**
- * reset: the peer or the network refused it at once; timeout: nothing came through for
- * one of its timeouts; dialTimeout: not established within dialTimeoutNs.
+ * reset: the peer or the network refused it at once; timeout: `idleTimeoutNs`, `probes` or
+ * `writeTimeoutNs` has ended it; dialTimeout: not established within dialTimeoutNs.
  */
 export type DownReason = 'reset' | 'timeout' | 'dialTimeout';
 
@@ -328,16 +328,15 @@ export class Connection {
 
   /** When the first of its timeouts is over, if nothing changes. */
   private deadlineNs(): number {
-    const { idleTimeoutNs, probes, writeTimeoutNs = Infinity } = this.options;
+    const { idleTimeoutNs = Infinity, probes, writeTimeoutNs = Infinity } = this.options;
+    const heardNs = Math.max(this.lastArrivalNs, this.cutNs - Math.floor(idleTimeoutNs / 3));
     const lastProbeNs = this.cutNs + (probes?.lastNs ?? Infinity);
     const isAnswered = this.path.open && this.healedNs < lastProbeNs;
-    const atNs = Math.min(
+    return Math.min(
+      heardNs + idleTimeoutNs,
       isAnswered ? Infinity : lastProbeNs + (probes?.gapNs ?? 0),
       this.isFull ? this.fullNs + writeTimeoutNs : Infinity,
     );
-    if (idleTimeoutNs === undefined || idleTimeoutNs === Infinity) return atNs;
-    const heardNs = Math.max(this.lastArrivalNs, this.cutNs - Math.floor(idleTimeoutNs / 3));
-    return Math.min(atNs, heardNs + idleTimeoutNs);
   }
 
   private dial(): void {
