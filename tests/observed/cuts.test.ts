@@ -5,6 +5,7 @@
 import * as assert from 'node:assert/strict';
 import { sum } from 'simple-statistics';
 import { suite } from 'uvu';
+import { groupBy } from '../../src/validation/rows.ts';
 import { simulate } from '../models/etcd/bed.ts';
 import { type MeasuredRow, measuredRows } from '../support/measured.ts';
 import { isTableAsWritten } from '../support/page-part.ts';
@@ -55,15 +56,15 @@ test('members that were cut off are back when real ones were', () => {
   const rows = measuredRows(new URL('data/network/cuts.csv', FOLDER));
   const nameOf = ({ version, who }: MeasuredRow) => `${version}, ${who}`;
   const missed: string[] = [];
-  const lines = [...new Set(rows.map(nameOf))].map((name) => {
-    const cells = rows
-      .filter((row) => nameOf(row) === name)
-      .map((row) => {
-        const trials = Array.from({ length: TRIALS }, (_, trial) => backS(row, trial));
-        const { cell, isMissed } = compareWithTrials([Number(row.back_ms) / 1000], trials);
-        if (isMissed) missed.push(`${name}, ${row.cut_s} s`);
-        return cell;
-      });
+  const lines = groupBy(rows, nameOf).map((line) => {
+    const name = nameOf(line[0]);
+    const cells = groupBy(line, ({ cut_s }) => cut_s).map((runs) => {
+      const trials = Array.from({ length: TRIALS }, (_, trial) => backS(runs[0], trial));
+      const real = runs.map(({ back_ms }) => Number(back_ms) / 1000);
+      const { cell, isMissed } = compareWithTrials(real, trials);
+      if (isMissed) missed.push(`${name}, ${runs[0].cut_s} s`);
+      return cell;
+    });
     return `| ${name} | ${cells.join(' | ')} |`;
   });
   const heads = [...new Set(rows.map(({ cut_s }) => `${cut_s} s`))];
