@@ -1,6 +1,6 @@
 /**
  * Runs scenarios by chance, with all checks on, until the time is over; a failing one is made
- * small and written to a file.
+ * small and written to a file, with which `wavetank run` makes the same run.
  *
  *   npm run fuzz -- --minutes 10          until then, from a seed of the clock
  *   npm run fuzz -- --count 20            so many scenarios
@@ -19,7 +19,7 @@ import { stringify } from 'yaml';
 import type { EtcdCluster } from '../models/etcd/index.ts';
 import { compareText } from '../src/core/index.ts';
 import { buildKubernetes } from '../src/run/build-kubernetes.ts';
-import { type ClusterBuilder, createRun, type QueueName } from '../src/run/index.ts';
+import { type ClusterBuilder, createRun, planRuns, type QueueName } from '../src/run/index.ts';
 import { stored } from '../src/run/unfinished.ts';
 import type { Scenario } from '../src/scenario/index.ts';
 import { drawScenario, type Plain, parsed } from './fuzz-draw.ts';
@@ -50,7 +50,8 @@ function simulate(
   slice: number,
   build?: ClusterBuilder,
 ): Outcome {
-  const run = createRun(scenario, { seed: scenario.seed, queue, build });
+  const [{ seed }] = planRuns([scenario]);
+  const run = createRun(scenario, { seed, queue, build });
   while (!run.advance(slice)) {
     const { eventCount, nowNs } = run.progress();
     if (eventCount > EVENTS_MAX) throw new Error(`event flood: ${eventCount} by ${nowNs} ns`);
