@@ -31,14 +31,16 @@ function linesOf(...path: string[]): string[] {
     .split('\n');
 }
 
-/** When a container has said that it has got its lease; the kubelet keeps the last two logs. */
-function leadsS(host: string, container: string): number[] {
+/** When containers have said that they have got a lease; the kubelet keeps the last two logs. */
+function leads(host: string): { log: string; atS: number }[] {
   const folder = join(host, 'log/pods');
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.includes(`/${container}/`))
-    .flatMap((path) => linesOf(folder, path))
-    .filter((line) => /successfully acquired lease/i.test(line))
-    .map((line) => Date.parse(line.split(' ')[0]) / 1000);
+    .filter((log) => log.endsWith('.log'))
+    .flatMap((log) =>
+      linesOf(folder, log)
+        .filter((line) => /successfully acquired lease/i.test(line))
+        .map((line) => ({ log, atS: Date.parse(line.split(' ')[0]) / 1000 })),
+    );
 }
 
 /** Those that have not ended before the outage. */
@@ -56,11 +58,15 @@ function livesOf(host: string, beginsS: number): Life[] {
   const readyS = linesOf(host, 'readyz.txt')
     .filter((line) => line.endsWith(' 200'))
     .map((line) => Number.parseFloat(line) - beginsS);
+  const led = leads(host);
   for (const life of lives.values()) {
     const { container, started_s: fromS = Infinity, ended_s: toS = Infinity } = life;
     const isInLife = (s: number) => s > fromS && s < toS;
     if (container === 'kube-apiserver') life.ready_s = readyS.find(isInLife);
-    life.leads_s = leadsS(host, container).map((s) => s - beginsS).find(isInLife);
+    life.leads_s = led
+      .filter(({ log }) => log.includes(`/${container}/`))
+      .map(({ atS }) => atS - beginsS)
+      .find(isInLife);
   }
   return [...lives.values()].filter(({ ended_s = 0 }) => ended_s >= 0);
 }
