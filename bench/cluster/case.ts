@@ -50,6 +50,8 @@ interface Mark {
 
 /** Asked after every 2,000, the CPU time of the process took 3 % of a run. */
 const SLICE_EVENTS = 20_000;
+/** The slice in which the warm-up ends reaches into what is to be measured. */
+const WARMUP_SLICE_EVENTS = 1000;
 /** Stages of a pod (models/objects, podStages). */
 const CREATED = 1;
 const BOUND = 5;
@@ -69,20 +71,20 @@ function sample(): ClusterSample {
     marks.push({ nowNs, cpuNs: (user + system) * 1000, wallNs, events: eventCount });
   };
   let finished = false;
-  const advanceTo = (atNs: number) => {
+  const advanceTo = (atNs: number, events: number) => {
     while (!finished && run.progress().nowNs < atNs) {
-      finished = run.advance(SLICE_EVENTS);
+      finished = run.advance(events);
       mark();
     }
   };
-  advanceTo(scenario.warmupNs);
-  profiled(asked.profileFile, () => advanceTo(Number.POSITIVE_INFINITY));
+  advanceTo(scenario.warmupNs, WARMUP_SLICE_EVENTS);
+  profiled(asked.profileFile, () => advanceTo(Number.POSITIVE_INFINITY, SLICE_EVENTS));
   const result = run.finish();
   const start = markAt(marks, scenario.warmupNs);
   const end = marks[marks.length - 1];
   const binds = bindsOf(result);
   const last = markAt(marks, binds.lastNs);
-  const first = binds.count === 0 ? last : markAt(marks, binds.firstNs);
+  const first = binds.count === 0 ? last : markBefore(marks, binds.firstNs);
   return {
     startCpuNs: start.cpuNs,
     simulatedNs: end.nowNs - start.nowNs,
@@ -113,6 +115,10 @@ function profiled(file: string | undefined, work: () => void): void {
 /** The first mark at or after a time. */
 function markAt(marks: readonly Mark[], atNs: number): Mark {
   return marks.find((mark) => mark.nowNs >= atNs) ?? marks[marks.length - 1];
+}
+
+function markBefore(marks: readonly Mark[], atNs: number): Mark {
+  return marks.filter((mark) => mark.nowNs < atNs).at(-1) ?? marks[0];
 }
 
 /** Of the pods of the report: the newest, so all of the bench that creates some. */
