@@ -182,6 +182,10 @@ thresholds:
     where: { clock: [cut off, 'cut off, standbys 1.2 times'] }
   # A scheduler works on for the 5 s in which it tries to release its lock.
   - metric: 'wavetank_leader_election_leaders{name="kube-scheduler"}'
+    expect: max == 1
+    window: 78s..
+    where: { clock: cut off }
+  - metric: 'wavetank_leader_election_leaders{name="kube-scheduler"}'
     expect: max == 2
     claim: leases
     shows: schedulers that do, with standbys 1.2 times as fast

@@ -4,7 +4,7 @@
  */
 import type { Counter, Metrics, Tally } from '../../src/metrics/index.ts';
 import type { ApiCall, ResourceInfo, ResourceName } from '../objects/index.ts';
-import { resourceInfo } from '../objects/index.ts';
+import { isNonResource, resourceInfo } from '../objects/index.ts';
 
 export const DURATION_BUCKETS = [
   0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45,
@@ -169,12 +169,14 @@ const SUBRESOURCE_INDEX: Readonly<Record<string, number>> = {
   healthz: 8,
   metrics: 9,
   'metrics.k8s.io': 10,
+  discovery: 11,
 };
 const SUBRESOURCES = Object.keys(SUBRESOURCE_INDEX).length;
 /** Requests that are of no resource, by the subresource that stands for them here. */
 const NON_RESOURCE_PATHS: Readonly<Record<string, string | undefined>> = {
   healthz: '/readyz',
   metrics: '/metrics',
+  discovery: '/apis',
 };
 const SCOPES: readonly Scope[] = ['resource', 'namespace', 'cluster', ''];
 
@@ -192,7 +194,7 @@ export class RequestKinds {
 
   of(call: ApiCall): RequestKind {
     const subresource = call.subresource ?? '';
-    const scope = scopeOf(call, subresource);
+    const scope = scopeOf(call);
     const route = VERB_INDEX[call.verb] * SUBRESOURCES + SUBRESOURCE_INDEX[subresource];
     const at = (route * 4 + scope) * 2 + (isByName(call) ? 1 : 0);
     let kinds = this.#byResource.get(call.resource);
@@ -210,8 +212,8 @@ export class RequestKinds {
 }
 
 /** endpoints/installer.go `requestScope`: by its path; a create counts as of one object. */
-function scopeOf(call: ApiCall, subresource: string): number {
-  if (subresource === 'healthz' || subresource === 'metrics') return 3;
+function scopeOf(call: ApiCall): number {
+  if (isNonResource(call)) return 3;
   const { verb } = call;
   if (verb !== 'list' && verb !== 'watch' && verb !== 'deletecollection') return 0;
   return (call.namespace ?? '') === '' ? 2 : 1;

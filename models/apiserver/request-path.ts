@@ -403,7 +403,7 @@ export class RequestPath implements RequestDriver {
     if (kind.mutating && kind.verb !== 'deletecollection') {
       request.deadlineNs = Math.min(request.deadlineNs, nowNs + WRITE_NS_MAX);
     }
-    if (kind.subresource === 'metrics') {
+    if (kind.subresource === 'metrics' || kind.subresource === 'discovery') {
       this.#respond(request, 200, '', null);
       return;
     }

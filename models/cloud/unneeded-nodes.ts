@@ -82,7 +82,9 @@ export class UnneededNodes {
   forget(): void {
     this.clear();
     this.#recheckNs.clear();
-    this.#unneeded.set(this.#ctx.sim.nowNs, 0);
+    const { nowNs } = this.#ctx.sim;
+    this.#unneeded.set(nowNs, 0);
+    for (const { level } of this.#unremovable.values()) level.set(nowNs, 0);
   }
 
   /** planner.go UpdateClusterState; `draining`: nodes whose pods are on their way to others. */

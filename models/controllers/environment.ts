@@ -6,7 +6,7 @@
  * next one builds its controllers anew, with empty queues, graphs and timers.
  */
 import type { Constants, Simulation, Stream, Waitable } from '../../src/core/index.ts';
-import type { Metrics } from '../../src/metrics/index.ts';
+import type { Labels, Level, Metrics } from '../../src/metrics/index.ts';
 import type { ControllerManagerScenario } from '../../src/scenario/types.ts';
 import {
   type ApiClient,
@@ -75,6 +75,8 @@ export interface ControllerEnvironment {
   every(name: string, periodNs: number, pass: () => Steps): void;
   /** A goroutine. */
   go(name: string, steps: Steps): void;
+  /** A gauge of this process, which is its label `component`; 0 again when the process ends. */
+  gauge(name: string, labels: Labels): Level;
   /** CPU time on the process, as something to wait for. */
   work(ns: number): Waitable;
   /** Workers of a controller: the scenario's, or the default. */

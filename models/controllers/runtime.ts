@@ -8,7 +8,7 @@
  * each controller, one shared informer factory.
  */
 import type { Constants, Simulation, Stream, Waitable } from '../../src/core/index.ts';
-import type { Metrics } from '../../src/metrics/index.ts';
+import type { Labels, Level, Metrics } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { ControllerManagerScenario } from '../../src/scenario/types.ts';
 import {
@@ -85,6 +85,7 @@ export class Runtime {
   readonly #clients = new Map<string, ApiClient>();
   readonly #informers = new Map<string, SharedInformer<ResourceName>>();
   readonly #lanes = new Map<string, Lane>();
+  readonly #gauges = new Set<Level>();
 
   constructor(
     ctx: ModelContext,
@@ -98,6 +99,9 @@ export class Runtime {
     this.options = options;
     this.jitter = ctx.sim.stream(`${process.name}/conflict-retries`);
     this.factory = options.library.informers(this.client('shared-informers', 1, 1), process);
+    process.onStop(() => {
+      for (const gauge of this.#gauges) gauge.set(ctx.sim.nowNs, 0);
+    });
   }
 
   /** A new life: nobody of the last one hears anything any more. */
@@ -163,6 +167,12 @@ export class Runtime {
       this.#recorders.set(client.name, recorder);
     }
     return recorder;
+  }
+
+  gauge(name: string, labels: Labels): Level {
+    const gauge = this.ctx.metrics.level(name, { component: this.process.name, ...labels });
+    this.#gauges.add(gauge);
+    return gauge;
   }
 
   queue(o: QueueOptions): WorkQueue {
@@ -274,6 +284,10 @@ export class Term implements ControllerEnvironment {
 
   go(_name: string, steps: Steps): void {
     this.#runtime.process.spawn(steps);
+  }
+
+  gauge(name: string, labels: Labels): Level {
+    return this.#runtime.gauge(name, labels);
   }
 
   work(ns: number): Waitable {

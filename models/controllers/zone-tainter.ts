@@ -63,8 +63,8 @@ export class ZoneTainter {
       queue: new RateLimitedTimedQueue(this.#rates.evictionRate, sim.nowNs),
       ready: 0,
       notReady: 0,
-      size: metrics.level('node_collector_zone_size', labels),
-      unhealthy: metrics.level('node_collector_unhealthy_nodes_in_zone', labels),
+      size: this.#env.gauge('node_collector_zone_size', labels),
+      unhealthy: this.#env.gauge('node_collector_unhealthy_nodes_in_zone', labels),
       evictions: metrics.counter('node_collector_evictions_total', labels),
     };
     this.#zones.set(name, zone);

@@ -297,6 +297,11 @@ export class EtcdMember {
     sim.schedule(Math.round(delay), this.#bootType, 0, this.process.incarnation);
   }
 
+  /** Of the release that it runs. */
+  get features(): EtcdFeatures {
+    return this.#shared.features;
+  }
+
   /** After its next stop another release is started. */
   upgrade(features: EtcdFeatures): void {
     this.#nextFeatures = features;

@@ -164,7 +164,7 @@ export class Peers {
     const a = this.#members[from].name;
     const b = this.#members[to].name;
     return network.connect(`${a}->${b}/${streamNames[stream]}`, network.host(a), network.host(b), {
-      ...timeoutsOf(stream, this.#shared.features),
+      ...timeoutsOf(stream, this.#members[to].features),
       dialTimeoutNs: 1e9 + scenario.electionTimeoutNs,
       onDown: () => {
         if (stream === Stream.snapshot) this.#failTransfers((t) => t.from === from && t.to === to);
@@ -179,8 +179,9 @@ export class Peers {
     if (!this.#members[from].isUp || !this.#members[to].isUp) return;
     const connection = this.#between(from, to)[stream];
     if (!connection.isDown) return;
-    if (shakesHands(this.#shared, this.#endOf(from), this.#endOf(to))) connection.reopen();
-    else this.#shared.sim.schedule(DIAL_RETRY_NS, this.#redialType, pair, stream);
+    if (shakesHands(this.#shared, this.#endOf(from), this.#endOf(to))) {
+      connection.reopen(timeoutsOf(stream, this.#members[to].features));
+    } else this.#shared.sim.schedule(DIAL_RETRY_NS, this.#redialType, pair, stream);
   }
 
   #endOf(member: number): { readonly host: string; readonly certificate: string } {
@@ -207,6 +208,7 @@ export class Peers {
   }
 }
 
+/** By the release of who reads the stream, which is who dials it. */
 function timeoutsOf(stream: number, features: EtcdFeatures): ConnectionOptions {
   if (stream !== Stream.app && stream !== Stream.general) return { idleTimeoutNs: IO_TIMEOUT_NS };
   return {

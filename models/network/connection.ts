@@ -60,7 +60,7 @@ type State = 'up' | 'dialing' | 'down';
 export class Connection {
   readonly name: string;
   readonly path: Path;
-  readonly options: ConnectionOptions;
+  options: ConnectionOptions;
   sentMessages = 0;
   sentBytes = 0;
   /** Put on the wire for good: every one of them arrives. */
@@ -165,10 +165,11 @@ export class Connection {
 
   /**
    * Dials again: up after one round trip, once the path lets a SYN through; then `onUp`, else
-   * `onDown`.
+   * `onDown`. `changed`: options that are others from now on.
    */
-  reopen(): void {
+  reopen(changed?: ConnectionOptions): void {
     assert(this.state === 'down', `${this.name}: only a connection that is down can be reopened`);
+    if (changed !== undefined) this.options = { ...this.options, ...changed };
     this.state = 'dialing';
     this.life++;
     this.dialNs = this.sim.nowNs;

@@ -28,6 +28,7 @@ export type Subresource =
   | 'exec'
   | 'healthz'
   | 'metrics'
+  | 'discovery'
   /** What pods or nodes use, of metrics-server; a get: discovery of that API. */
   | 'metrics.k8s.io';
 
@@ -237,3 +238,10 @@ export interface ApiEndpoint {
 
 /** GET /readyz, which is of no resource; a call has to name one. */
 export const READYZ: ApiCall = { verb: 'get', resource: 'namespaces', subresource: 'healthz' };
+/** What resources a group has: answered from memory. */
+export const DISCOVERY: ApiCall = { ...READYZ, subresource: 'discovery' };
+
+/** It asks for no object: a server answers it even where etcd does not. */
+export function isNonResource({ subresource }: ApiCall): boolean {
+  return subresource === 'healthz' || subresource === 'metrics' || subresource === 'discovery';
+}

@@ -125,6 +125,12 @@ export class SchedulerMetrics {
     }
   }
 
+  /** The queue has ended with its process. */
+  forgetPending(): void {
+    const { nowNs } = this.#ctx.sim;
+    for (const level of [...this.#pending, ...this.#rejected]) level?.set(nowNs, 0);
+  }
+
   #setRejected(plugin: number, pods: number, nowNs: number): void {
     let level = this.#rejected[plugin];
     if (level === undefined) {

@@ -4,7 +4,7 @@
  * leader rebuilds its memory at once; back-offs are forgotten.
  *
  * Left out: extenders, plugins out of tree, DynamicResources, HTTP endpoints and the watches of
- * their ConfigMap, the discovery of the events API at the start, `delayCacheUntilActive`.
+ * their ConfigMap, the older API of events where discovery has failed, `delayCacheUntilActive`.
  * Sources: kubernetes/cmd/kube-scheduler/app/server.go, pkg/scheduler/scheduler.go.
  */
 import type { Process } from '../../src/core/index.ts';
@@ -19,7 +19,13 @@ import {
   LeaderElector,
 } from '../client-go/index.ts';
 import type { Host } from '../machine/index.ts';
-import type { ClusterObserver, Lease, Uids, User } from '../objects/index.ts';
+import {
+  type ClusterObserver,
+  DISCOVERY,
+  type Lease,
+  type Uids,
+  type User,
+} from '../objects/index.ts';
 import { ClusterView } from './cluster-view.ts';
 import { cycleCosts } from './constants.ts';
 import type { SchedulerPlugin } from './framework/own-score.ts';
@@ -157,9 +163,11 @@ export class Scheduler {
   /**
    * It waits for a ConfigMap, which is read from etcd, and goes on whatever the answer: here there
    * is no such object (apiserver pkg/server/options/authentication.go `createRequestHeaderConfig`).
+   * Then it asks which API events have (client-go `NewEventBroadcasterAdapterWithContext`).
    */
   *#setUp(): Process {
     yield this.#api.start({ verb: 'get', resource: 'configmaps', path: AUTHENTICATION });
+    yield this.#api.start(DISCOVERY);
     this.#factory.start(false);
   }
 

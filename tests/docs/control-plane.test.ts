@@ -91,6 +91,7 @@ const described: Readonly<Record<string, string>> = {
   forgetsDeleted: 'kube-scheduler: a pod that is deleted while it is being bound frees its room',
   nominatesBeforeBinding:
     'kube-scheduler: pods that wait for volumes or devices are told their node (NominatedNodeNameForExpectation)',
+  PIPELINED_SINCE: 'scheduler_perf: its steady state replaces single pods, not batches of ten',
   COUNTS_BROKEN_SINCE:
     'kube-controller-manager: old pods of a DaemonSet that are not available count against `maxUnavailable`',
   JOB_TERMINATING_SINCE:

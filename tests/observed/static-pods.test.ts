@@ -5,6 +5,8 @@
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { compareText } from '../../src/core/index.ts';
+import { groupBy } from '../../src/validation/rows.ts';
 import { type MeasuredRow, measuredRows } from '../support/measured.ts';
 import { isTableAsWritten } from '../support/page-part.ts';
 import { resultOf } from '../support/result-of.ts';
@@ -105,11 +107,11 @@ function measured(rows: readonly MeasuredRow[], container: string): History[] {
 
 const all = measuredRows(new URL('data/static-pods.csv', FOLDER));
 const nameOf = ({ outage, version }: MeasuredRow) => `${outage}, ${version}`;
-const outages = [...new Set(all.map(nameOf))].sort().map((name) => {
-  const rows = all.filter((row) => nameOf(row) === name);
+const outages = groupBy(all, nameOf).map((rows) => {
   const trials = Array.from({ length: TRIALS }, (_, trial) => simulate(rows[0], trial));
-  return { name, rows, trials };
+  return { name: nameOf(rows[0]), rows, trials };
 });
+outages.sort((a, b) => compareText(a.name, b.name));
 
 function isOnPage(part: string, table: readonly string[]): void {
   isTableAsWritten(new URL('README.md', FOLDER), part, 'tests/observed/static-pods.test.ts', table);
@@ -157,8 +159,7 @@ test('controllers and scheduler lead again when real ones did', () => {
     return `| ${name} | ${cells.join(' | ')} |`;
   });
   isOnPage('leaders again', [`| outage | ${LEADERS.join(' | ')} |`, ...lines]);
-  // The README tells of it.
-  assert.deepEqual(missed, ['server-frozen, 1.34, kube-scheduler']);
+  assert.deepEqual(missed, []);
 });
 
 test.run();

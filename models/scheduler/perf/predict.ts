@@ -9,6 +9,7 @@
 import { assert, type Constants, NS_PER_S, type Simulation } from '../../../src/core/index.ts';
 import {
   metaOf,
+  minorVersion,
   type Node,
   type PersistentVolume,
   type PersistentVolumeClaim,
@@ -49,12 +50,20 @@ const APPLY_NS = 3_220_000;
  * the volume the claim is read (test/integration/util `StartFakePVController`).
  */
 const VOLUME_NS = 4 * WRITE_NS + 2 * GET_NS;
+/** The last delete of a pod writes its deletionTimestamp first. */
+const DELETE_POD_NS = 2 * WRITE_NS;
 /**
  * The claim is made, gets finalizer and allocation; the pod has its name applied (resourceclaim
- * `syncPod`) and its nominated node patched. In the steady state the pod is deleted; its claim is
- * given back, freed of the finalizer, read and deleted (garbagecollector `attemptToDeleteItem`).
+ * `syncPod`). In the steady state the pod is deleted; its claim is given back, freed of the
+ * finalizer, read and deleted (garbagecollector `attemptToDeleteItem`).
  */
-const DEVICE_NS = 7 * WRITE_NS + APPLY_NS + PATCH_NS + GET_NS;
+const DEVICE_NS = 6 * WRITE_NS + APPLY_NS + DELETE_POD_NS + GET_NS;
+/**
+ * From this release the steady state replaces each pod that is bound, and patches nominated nodes.
+ * Before, it goes in batches (`createPodsSteadily`) and emulates 1.33, which has no such patch.
+ */
+const PIPELINED_SINCE = 37;
+const BATCH_PODS = 10;
 
 export interface PerfMachine {
   readonly cores: number;
@@ -117,10 +126,25 @@ export function predict(row: PerfRow, o: PredictOptions): Prediction {
   const cycleNs = serialNs + parallelNs / workers;
   const otherShare = world.preemptionShare(workers);
   const byCycle = ((1 - otherShare) * NS_PER_S) / cycleNs;
-  const otherNs = OTHER_NS + (row.volumesMax ? VOLUME_NS : 0) + (row.devices ? DEVICE_NS : 0);
+  const isPipelined = minorVersion(o.version ?? CI_VERSION) >= PIPELINED_SINCE;
+  const deviceNs = row.devices ? DEVICE_NS + (isPipelined ? PATCH_NS : 0) : 0;
+  const otherNs = OTHER_NS + (row.volumesMax ? VOLUME_NS : 0) + deviceNs;
   const byMachine = (cores * NS_PER_S) / (otherNs + serialNs + parallelNs);
-  const podsPerSecond = Math.min(CLIENT_QPS, speed * Math.min(byCycle, byMachine));
+  const byBatch = row.devices && !isPipelined ? batchPodsPerSecond(cycleNs) : Infinity;
+  const podsPerSecond = Math.min(CLIENT_QPS, speed * Math.min(byCycle, byMachine, byBatch));
   return { row, podsPerSecond, serialNs, parallelNs };
+}
+
+/**
+ * By the critical path of a batch, which no number of cores shortens: the first pod is made and
+ * gets its claim, all are scheduled in turn, the last gets its device and is bound; only then are
+ * they listed and deleted, one by one.
+ */
+function batchPodsPerSecond(cycleNs: number): number {
+  const firstNs = 2 * WRITE_NS + APPLY_NS;
+  const lastNs = 3 * WRITE_NS;
+  const batchNs = firstNs + lastNs + GET_NS + BATCH_PODS * (cycleNs + DELETE_POD_NS);
+  return (BATCH_PODS * NS_PER_S) / batchNs;
 }
 
 class PerfWorld {

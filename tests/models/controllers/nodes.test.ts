@@ -195,8 +195,9 @@ test('A node that cannot be written Unknown is not counted, and a zone of such i
       resource === 'nodes' && (verb === 'update' || verb === 'get')
         ? status(404, 'NotFound')
         : null;
+    const labels = { component: bed.managers[0].name, zone: '/z0' };
     return ['zone_size', 'unhealthy_nodes_in_zone'].map(
-      (name) => bed.to(100).metrics.level(`node_collector_${name}`, { zone: '/z0' }).value,
+      (name) => bed.to(100).metrics.level(`node_collector_${name}`, labels).value,
     );
   };
   assert.deepEqual(gauges(1), [3, 0]);

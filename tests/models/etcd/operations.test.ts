@@ -73,4 +73,21 @@ test('An upgrade stops one member at a time, the leader last and after it handed
   assert.equal(outcome.times('campaign').length, 1);
 });
 
+test('After an upgrade from 3.4 a silent cut outlasts itself, as with the new release.', () => {
+  const groups = [['etcd/0'], ['etcd/1'], ['etcd/2']];
+  const cut = fault(
+    40_000,
+    { kind: 'partition', groups, oneWay: false, mode: 'blackhole' },
+    30_000,
+  );
+  const leadsAfterUpgradeTo = (version: string) => {
+    const bed = open({ version: '3.4.20', faults: [cut], horizon: 100_000 });
+    bed.to(5000);
+    bed.etcd.operations.upgrade(version, 2e9);
+    bed.to(80_000);
+    return bed.etcd.members.some((member) => member.isLeader);
+  };
+  assert.deepEqual(['3.4.30', '3.5.21'].map(leadsAfterUpgradeTo), [true, false]);
+});
+
 test.run();

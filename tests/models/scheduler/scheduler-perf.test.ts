@@ -28,16 +28,12 @@ const ordered = predicted
     podsPerSecond,
   }))
   .sort((a, b) => b.bound - a.bound);
-/** A little more than three times its bound; docs/models/scheduler.md says what is known of it. */
-const KNOWN_MISSES = ['WithResourceClaimTemplate'];
 
-test('every case is at or above its bound, and but for one at most three times it', () => {
-  const outside = (most: number) =>
-    ordered
-      .filter(({ bound, podsPerSecond }) => podsPerSecond < bound || podsPerSecond > most * bound)
-      .map(({ name }) => name);
-  assert.deepEqual(outside(3), KNOWN_MISSES);
-  assert.deepEqual(outside(3.2), []);
+test('every case is at or above its bound, and at most three times it', () => {
+  const outside = ordered.filter(
+    ({ bound, podsPerSecond }) => podsPerSecond < bound || podsPerSecond > 3 * bound,
+  );
+  assert.deepEqual(outside, []);
 });
 
 test('the page has the predictions, and the pairs that are not in the order of their bounds', () => {

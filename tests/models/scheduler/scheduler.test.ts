@@ -224,13 +224,14 @@ test('a standby leads 15 to 18 s after the leader froze, and takes what waits', 
 });
 
 // Each call takes 1 s.
-test('a scheduler that starts reads a ConfigMap, then lists, and only then asks for the lease', () => {
+test('a new scheduler reads a ConfigMap, asks discovery, lists, and only then asks for the lease', () => {
   const bed = new Bed({ preloaded: false, delayNs: S, version: '1.34' });
   const asked = (atS: number) => new Set(bed.to(atS).endpoint.calls.map((c) => c.resource));
   assert.deepEqual([...asked(0.5)], ['configmaps']);
-  const listing = asked(1.5);
+  assert.equal(bed.to(1.5).endpoint.calls.at(-1)?.subresource, 'discovery');
+  const listing = asked(2.5);
   assert.deepEqual([listing.has('pods'), listing.has('leases')], [true, false]);
-  assert.equal(asked(2.5).has('leases'), true);
+  assert.equal(asked(3.5).has('leases'), true);
 });
 
 test('a scheduler that cannot list one kind leaves the lease to others', () => {

@@ -1,0 +1,35 @@
+/** A gauge ends with its process: summed over replicas, it tells of the one that works. */
+import * as assert from 'node:assert/strict';
+import { sum } from 'simple-statistics';
+import { suite } from 'uvu';
+import { resultOf } from '../support/result-of.ts';
+
+const test = suite('run: gauges after a failover');
+
+const { levels } = resultOf(`apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: failover }
+warmup: 5s
+horizon: 50s
+faults: [{ name: leaders, at: 10s, kill: control-plane/0, for: 100s }]
+etcd: { members: 3 }
+kubernetes:
+  controlPlane: { replicas: 3 }
+  nodeGroups: [{ name: node, count: 3 }]
+  load: [{ name: huge, start: 6s, create: { kind: Pod, copies: 5, template: { cpu: "1000" } } }]
+`).metrics;
+
+for (const [gauge, expected] of [
+  ['scheduler_pending_pods', 5],
+  ['scheduler_unschedulable_pods', 5],
+  ['node_collector_zone_size', 3],
+] as const) {
+  test(`${gauge} is of the successor alone`, () => {
+    const series = levels.filter(({ name }) => name === gauge);
+    const ofFirst = series.filter(({ labels }) => labels.component.endsWith('/0'));
+    assert.ok(ofFirst.some(({ perSegment }) => perSegment.some(({ max }) => max === expected)));
+    assert.equal(sum(series.map(({ perSegment }) => perSegment.at(-1)!.last)), expected);
+  });
+}
+
+test.run();
