@@ -4,7 +4,7 @@
  */
 import type { Counter, Metrics, Tally } from '../../src/metrics/index.ts';
 import type { ApiCall, ResourceInfo, ResourceName } from '../objects/index.ts';
-import { isNonResource, resourceInfo } from '../objects/index.ts';
+import { nonResourcePathOf, resourceInfo } from '../objects/index.ts';
 
 export const DURATION_BUCKETS = [
   0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45,
@@ -77,8 +77,8 @@ export class RequestKind {
     this.json = this.info.encoding === 'json';
     this.#metrics = metrics;
     this.#instance = instance;
-    const nonResourcePath = NON_RESOURCE_PATHS[subresource];
-    const resource = nonResourcePath === undefined ? call.resource : '';
+    const nonResourcePath = nonResourcePathOf(call);
+    const resource = nonResourcePath === null ? call.resource : '';
     const name = VERBS[verb];
     const labels = { verb: name, resource, subresource: nonResourcePath ?? subresource, scope };
     this.#labels = labels;
@@ -172,12 +172,6 @@ const SUBRESOURCE_INDEX: Readonly<Record<string, number>> = {
   discovery: 11,
 };
 const SUBRESOURCES = Object.keys(SUBRESOURCE_INDEX).length;
-/** Requests that are of no resource, by the subresource that stands for them here. */
-const NON_RESOURCE_PATHS: Readonly<Record<string, string | undefined>> = {
-  healthz: '/readyz',
-  metrics: '/metrics',
-  discovery: '/apis',
-};
 const SCOPES: readonly Scope[] = ['resource', 'namespace', 'cluster', ''];
 
 /** All kinds of one server, made when first asked for. */
@@ -213,7 +207,7 @@ export class RequestKinds {
 
 /** endpoints/installer.go `requestScope`: by its path; a create counts as of one object. */
 function scopeOf(call: ApiCall): number {
-  if (isNonResource(call)) return 3;
+  if (nonResourcePathOf(call) !== null) return 3;
   const { verb } = call;
   if (verb !== 'list' && verb !== 'watch' && verb !== 'deletecollection') return 0;
   return (call.namespace ?? '') === '' ? 2 : 1;

@@ -8,7 +8,7 @@ import type { Simulation } from '../../src/core/index.ts';
 import type { EventRow } from '../../src/metrics/index.ts';
 import type { OutageResult } from '../../src/run/result.ts';
 import { Outcome, type OutcomeCode, outcomeNames } from '../etcd/index.ts';
-import { type ApiCall, type ApiResult, isNonResource } from '../objects/index.ts';
+import { type ApiCall, type ApiResult, nonResourcePathOf } from '../objects/index.ts';
 
 /** Rows of events.csv that tell of a process or a machine that is there again. */
 const RESTARTS: readonly string[] = ['started', 'start', 'apiserverListening', 'nodeBoot'];
@@ -114,7 +114,7 @@ export class OutageTracker {
    * an answer; `members`: so many clients at once. Probes, scrapes and discovery tell nothing.
    */
   onApiResult(call: ApiCall, { code, reason }: ApiResult, sentNs: number): void {
-    if (isNonResource(call)) return;
+    if (nonResourcePathOf(call) !== null) return;
     const now = this.#sim.nowNs;
     const isAnswer = (code >= 200 && code < 429 && code !== 401 && code !== 403) || code === 501;
     if (isAnswer) this.#lastAckNs = now;

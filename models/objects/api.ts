@@ -241,7 +241,9 @@ export const READYZ: ApiCall = { verb: 'get', resource: 'namespaces', subresourc
 /** What resources a group has: answered from memory. */
 export const DISCOVERY: ApiCall = { ...READYZ, subresource: 'discovery' };
 
-/** It asks for no object: a server answers it even where etcd does not. */
-export function isNonResource({ subresource }: ApiCall): boolean {
-  return subresource === 'healthz' || subresource === 'metrics' || subresource === 'discovery';
+/** The URL of a call for no object, which is answered even where etcd is away; else null. */
+export function nonResourcePathOf({ subresource }: ApiCall): string | null {
+  if (subresource === 'healthz') return '/readyz';
+  if (subresource === 'metrics') return '/metrics';
+  return subresource === 'discovery' ? '/apis' : null;
 }
