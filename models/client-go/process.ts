@@ -10,6 +10,7 @@
  * Sources: kubernetes pkg/kubelet, systemd.service(5).
  */
 import { assert, NO_EVENT, type Process, type Waitable } from '../../src/core/index.ts';
+import type { Labels, Level } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import {
   Coldness,
@@ -38,6 +39,7 @@ export class ComponentProcess {
   readonly #startType: number;
   readonly #startListeners: (() => void)[] = [];
   readonly #stopListeners: ((reason: string) => void)[] = [];
+  readonly #gauges = new Set<Level>();
   #isUp = true;
   #isPaused = false;
   /** Nobody starts it until it is asked for. */
@@ -143,6 +145,13 @@ export class ComponentProcess {
     this.#runner.spawn(process, done);
   }
 
+  /** A level that tells of what it has in memory: 0 again when it ends. */
+  gauge(name: string, labels: Labels = {}): Level {
+    const gauge = this.#ctx.metrics.level(name, labels);
+    this.#gauges.add(gauge);
+    return gauge;
+  }
+
   addMemory(deltaBytes: number): void {
     if (this.#isUp) this.host.memory.add(this.#memory, deltaBytes);
   }
@@ -220,6 +229,7 @@ export class ComponentProcess {
     this.#healthz.length = 0;
     this.#probes?.stop();
     for (const listener of this.#stopListeners) listener(reason);
+    for (const gauge of this.#gauges) gauge.set(this.#ctx.sim.nowNs, 0);
   }
 
   #startLater(delayNs: number): void {

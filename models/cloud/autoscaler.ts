@@ -137,7 +137,7 @@ export class ClusterAutoscaler {
       PRIORITY_MIN,
     );
     const budgets = this.#factory.informer('poddisruptionbudgets');
-    this.#unneeded = new UnneededNodes(ctx, scenario, this.#simulation, budgets);
+    this.#unneeded = new UnneededNodes(ctx, process, scenario, this.#simulation, budgets);
     this.#removals = new NodeRemovals(ctx, scenario, {
       client,
       process,

@@ -10,7 +10,7 @@
 import type { Level } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import type { AutoscalerScenario } from '../../src/scenario/types.ts';
-import type { Informer } from '../client-go/index.ts';
+import type { ComponentProcess, Informer } from '../client-go/index.ts';
 import { isBeingDeleted, type Node } from '../objects/index.ts';
 import type { SchedulingSimulation } from '../scheduler/index.ts';
 import { afterEvicting, type DrainRules, isOfDaemonSet, podsToMove } from './drainability.ts';
@@ -43,6 +43,7 @@ export interface UnneededNode extends Candidate {
 
 export class UnneededNodes {
   readonly #ctx: ModelContext;
+  readonly #process: ComponentProcess;
   readonly #scenario: AutoscalerScenario;
   readonly #simulation: SchedulingSimulation;
   readonly #budgets: Informer<'poddisruptionbudgets'>;
@@ -54,15 +55,17 @@ export class UnneededNodes {
 
   constructor(
     ctx: ModelContext,
+    process: ComponentProcess,
     scenario: AutoscalerScenario,
     simulation: SchedulingSimulation,
     budgets: Informer<'poddisruptionbudgets'>,
   ) {
     this.#ctx = ctx;
+    this.#process = process;
     this.#scenario = scenario;
     this.#simulation = simulation;
     this.#budgets = budgets;
-    this.#unneeded = ctx.metrics.level('cluster_autoscaler_unneeded_nodes_count');
+    this.#unneeded = process.gauge('cluster_autoscaler_unneeded_nodes_count');
   }
 
   get rules(): DrainRules {
@@ -82,9 +85,6 @@ export class UnneededNodes {
   forget(): void {
     this.clear();
     this.#recheckNs.clear();
-    const { nowNs } = this.#ctx.sim;
-    this.#unneeded.set(nowNs, 0);
-    for (const { level } of this.#unremovable.values()) level.set(nowNs, 0);
   }
 
   /** planner.go UpdateClusterState; `draining`: nodes whose pods are on their way to others. */
@@ -184,9 +184,7 @@ export class UnneededNodes {
   #count(reason: Reason): void {
     let known = this.#unremovable.get(reason);
     if (known === undefined) {
-      const level = this.#ctx.metrics.level('cluster_autoscaler_unremovable_nodes_count', {
-        reason,
-      });
+      const level = this.#process.gauge('cluster_autoscaler_unremovable_nodes_count', { reason });
       known = { level, count: 0 };
       this.#unremovable.set(reason, known);
     }

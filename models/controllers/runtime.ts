@@ -85,7 +85,6 @@ export class Runtime {
   readonly #clients = new Map<string, ApiClient>();
   readonly #informers = new Map<string, SharedInformer<ResourceName>>();
   readonly #lanes = new Map<string, Lane>();
-  readonly #gauges = new Set<Level>();
 
   constructor(
     ctx: ModelContext,
@@ -99,9 +98,6 @@ export class Runtime {
     this.options = options;
     this.jitter = ctx.sim.stream(`${process.name}/conflict-retries`);
     this.factory = options.library.informers(this.client('shared-informers', 1, 1), process);
-    process.onStop(() => {
-      for (const gauge of this.#gauges) gauge.set(ctx.sim.nowNs, 0);
-    });
   }
 
   /** A new life: nobody of the last one hears anything any more. */
@@ -167,12 +163,6 @@ export class Runtime {
       this.#recorders.set(client.name, recorder);
     }
     return recorder;
-  }
-
-  gauge(name: string, labels: Labels): Level {
-    const gauge = this.ctx.metrics.level(name, { component: this.process.name, ...labels });
-    this.#gauges.add(gauge);
-    return gauge;
   }
 
   queue(o: QueueOptions): WorkQueue {
@@ -287,7 +277,8 @@ export class Term implements ControllerEnvironment {
   }
 
   gauge(name: string, labels: Labels): Level {
-    return this.#runtime.gauge(name, labels);
+    const { process } = this.#runtime;
+    return process.gauge(name, { component: process.name, ...labels });
   }
 
   work(ns: number): Waitable {

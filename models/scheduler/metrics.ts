@@ -1,6 +1,7 @@
 /** Metrics of kube-scheduler with its own buckets (kubernetes/pkg/scheduler/metrics/metrics.go). */
 import type { Counter, Level, Tally } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
+import type { ComponentProcess } from '../client-go/index.ts';
 import { type CycleWork, cyclePoints } from './framework/cycle-work.ts';
 import { filterNames } from './framework/verdict.ts';
 import type { SchedulingQueue } from './queue/scheduling-queue.ts';
@@ -31,10 +32,13 @@ export class SchedulerMetrics {
   /** By plugin; made when it first rejects a pod. */
   readonly #rejected: (Level | undefined)[] = [];
   readonly #ctx: ModelContext;
+  readonly #process: ComponentProcess;
   readonly #component: string;
 
-  constructor(ctx: ModelContext, component: string) {
+  constructor(ctx: ModelContext, process: ComponentProcess) {
+    const component = process.name;
     this.#ctx = ctx;
+    this.#process = process;
     this.#component = component;
     const { metrics } = ctx;
     const buckets = exponentialBuckets(0.001, 2, 15);
@@ -62,7 +66,7 @@ export class SchedulerMetrics {
       buckets: exponentialBuckets(1, 2, 5),
     });
     this.#pending = ['active', 'backoff', 'unschedulable', 'gated'].map((queue) =>
-      metrics.level('scheduler_pending_pods', { component, queue }),
+      process.gauge('scheduler_pending_pods', { component, queue }),
     );
   }
 
@@ -125,18 +129,12 @@ export class SchedulerMetrics {
     }
   }
 
-  /** The queue has ended with its process. */
-  forgetPending(): void {
-    const { nowNs } = this.#ctx.sim;
-    for (const level of [...this.#pending, ...this.#rejected]) level?.set(nowNs, 0);
-  }
-
   #setRejected(plugin: number, pods: number, nowNs: number): void {
     let level = this.#rejected[plugin];
     if (level === undefined) {
       if (pods === 0) return;
       const labels = { component: this.#component, plugin: filterNames[plugin] };
-      level = this.#ctx.metrics.level('scheduler_unschedulable_pods', labels);
+      level = this.#process.gauge('scheduler_unschedulable_pods', labels);
       this.#rejected[plugin] = level;
     }
     level.set(nowNs, pods);

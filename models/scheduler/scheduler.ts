@@ -103,7 +103,7 @@ export class Scheduler {
       client,
       recorder: library.seriesRecorder(this.#client('/events', Infinity), this.process),
       observer: o.observer,
-      metrics: new SchedulerMetrics(ctx, this.name),
+      metrics: new SchedulerMetrics(ctx, this.process),
       parallelism: scenario.parallelism,
       features,
       onFirstBound: () => this.#resumed(),

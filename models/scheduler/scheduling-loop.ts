@@ -119,7 +119,6 @@ export class SchedulingLoop implements BinderOwner {
 
   /** The process is gone. */
   end(): void {
-    this.#o.metrics.forgetPending();
     this.#state = null;
     this.#cycle = null;
     this.#workersLeft = 0;
