@@ -2,22 +2,19 @@
 import * as assert from 'node:assert/strict';
 import { sum } from 'simple-statistics';
 import { suite } from 'uvu';
-import { resultOf } from '../support/result-of.ts';
+import { clusterOf, simulate } from './kubernetes-support.ts';
 
 const test = suite('run: gauges after a failover');
 
-const { levels } = resultOf(`apiVersion: wavetank/v1alpha1
-kind: Scenario
-metadata: { name: failover }
-warmup: 5s
-horizon: 50s
-faults: [{ name: leaders, at: 10s, kill: control-plane/0, for: 100s }]
-etcd: { members: 3 }
-kubernetes:
-  controlPlane: { replicas: 3 }
-  nodeGroups: [{ name: node, count: 3 }]
-  load: [{ name: huge, start: 6s, create: { kind: Pod, copies: 5, template: { cpu: "1000" } } }]
-`).metrics;
+const create = { kind: 'Pod', copies: 5, template: { cpu: '1000' } };
+const kubernetes = {
+  controlPlane: { replicas: 3 },
+  nodeGroups: [{ name: 'node', count: 3 }],
+  load: [{ name: 'huge', start: '6s', create }],
+};
+const faults = [{ name: 'leaders', at: '10s', kill: 'control-plane/0', for: '100s' }];
+const scenario = clusterOf(kubernetes, { etcd: { members: 3 }, faults, horizon: '50s' });
+const { levels } = simulate(scenario).result.metrics;
 
 for (const [gauge, expected] of [
   ['scheduler_pending_pods', 5],

@@ -1,7 +1,7 @@
 /** What an outage records of the answers that clients get. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { resultOf } from '../../support/result-of.ts';
+import { clusterOf, simulate } from '../../run/kubernetes-support.ts';
 import { clusterScenario, fault, freeCpu, MS, S, workload } from '../../support/scenario.ts';
 import { open } from '../etcd/bed.ts';
 
@@ -39,18 +39,9 @@ test('The longest gap counts every answer.', () => {
 });
 
 test('A server whose etcd is stalled answers scrapes, and is not back by that.', () => {
-  const { outages } = resultOf(`apiVersion: wavetank/v1alpha1
-kind: Scenario
-metadata: { name: stalled }
-warmup: 5s
-horizon: 50s
-faults: [{ name: disk, at: 10s, stallDisk: etcd/0, for: 30s }]
-etcd: { members: 1 }
-kubernetes:
-  controlPlane: { replicas: 1 }
-  nodeGroups: [{ name: node, count: 3 }]
-  agents: [{ name: prometheus, kind: deployment, scrapes: 5s }]
-`);
+  const agents = [{ name: 'prometheus', kind: 'deployment', scrapes: '5s' }];
+  const faults = [{ name: 'disk', at: '10s', stallDisk: 'etcd/0', for: '30s' }];
+  const { outages } = simulate(clusterOf({ agents }, { faults, horizon: '50s' })).result;
   assert.ok(outages[0].longestGapNs >= 30e9, `${outages[0].longestGapNs} ns`);
 });
 
