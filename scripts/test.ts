@@ -3,16 +3,18 @@
  *
  *   npm test                 everything
  *   npm test -- raft cli/    only files whose path contains one of the words
+ *   npm test -- --sources    not bundled, for coverage: a bundle leaves out what nobody calls
  *
  * A test that needs what this machine does not have is skipped, listed and counted; CI=true forbids
  * it. uvu is silent about a suite whose `.run()` was forgotten, about a process that hangs and
  * about an empty run. Here each of them is a failure.
  */
 import { spawn } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { bundleTests } from './bundle-tests.ts';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..');
 /** A file that takes longer hangs: far beyond any that works, however busy its machine is. */
@@ -83,9 +85,9 @@ function testFiles(folder: string): string[] {
     .sort();
 }
 
-function runFile(file: string): Promise<{ output: string; exitCode: number | null }> {
+function runFile(argv: string[]): Promise<{ output: string; exitCode: number | null }> {
   return new Promise((resolve) => {
-    const child = spawn(process.execPath, ['--import', 'tsx', file], {
+    const child = spawn(process.execPath, argv, {
       cwd: ROOT,
       stdio: ['ignore', 'pipe', 'pipe'],
     });
@@ -108,7 +110,8 @@ function runFile(file: string): Promise<{ output: string; exitCode: number | nul
   });
 }
 
-async function main(words: readonly string[]): Promise<number> {
+async function main(argv: readonly string[]): Promise<number> {
+  const words = argv.filter((word) => word !== '--sources');
   const files = testFiles(join(ROOT, 'tests')).filter((file) => {
     const path = relative(ROOT, file).split(sep).join('/');
     return words.length === 0 || words.some((word) => path.includes(word));
@@ -117,14 +120,32 @@ async function main(words: readonly string[]): Promise<number> {
     console.error(`no test file matches ${words.join(' ')}`);
     return 2;
   }
+  if (argv.includes('--sources')) return runFiles(files, (i) => ['--import', 'tsx', files[i]]);
+  // Within the project, for its packages; a folder of its own, for runs side by side.
+  mkdirSync(join(ROOT, 'build'), { recursive: true });
+  const outdir = mkdtempSync(join(ROOT, 'build', 'tests-'));
+  process.on('exit', () => rmSync(outdir, { recursive: true, force: true }));
+  process.on('SIGINT', () => process.exit(130));
+  const bundles = await bundleTests(files, join(ROOT, 'tests'), outdir);
+  if (bundles !== null) return runFiles(files, (i) => ['--enable-source-maps', bundles[i]]);
+  console.log('the tests do not compile\n0 passed, 1 failed');
+  return 1;
+}
+
+/** `argvOf`: what Node is given for the file of an index. */
+async function runFiles(
+  files: readonly string[],
+  argvOf: (i: number) => string[],
+): Promise<number> {
   const startMs = Date.now();
   const maySkip = process.env.CI !== 'true';
   const sum = { passed: 0, failed: 0, skipped: 0, broken: 0 };
   let next = 0;
   const lane = async (): Promise<void> => {
-    for (let file = files[next++]; file !== undefined; file = files[next++]) {
+    for (let i = next++; i < files.length; i = next++) {
+      const file = files[i];
       const fileMs = Date.now();
-      const { output, exitCode } = await runFile(file);
+      const { output, exitCode } = await runFile(argvOf(i));
       const outcome = judge(output, exitCode, readFileSync(file, 'utf8'), maySkip);
       sum.passed += outcome.passed;
       sum.failed += outcome.failed;

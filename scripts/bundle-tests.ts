@@ -1,0 +1,51 @@
+/**
+ * The tests, compiled once and as wavetank is shipped. Through a loader each of some 300 processes
+ * would fetch a thousand modules one by one, and simulate more slowly than the bundle does.
+ */
+import { readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { build, type Plugin } from 'esbuild';
+import { nodeOptions } from './build.mjs';
+
+/** Files find their data by `import.meta.url`, which so stays that of the source. */
+const sourceUrls: Plugin = {
+  name: 'source-urls',
+  setup(bundler) {
+    bundler.initialOptions.define = { 'import.meta.url': 'SOURCE_URL' };
+    bundler.onLoad({ filter: /\.(ts|mjs)$/ }, ({ path }) => {
+      const text = readFileSync(path, 'utf8');
+      if (!text.includes('import.meta.url')) return undefined;
+      // Within the first line, so that stacks name the right ones.
+      const url = JSON.stringify(pathToFileURL(path).href);
+      return { contents: `const SOURCE_URL = ${url};${text}`, loader: 'default' };
+    });
+  },
+};
+
+/**
+ * Compiles `files`, which lie below `base`, into `outdir`; from there Node must find the packages.
+ * Returns what to run for each; null where one does not compile, and esbuild has said why.
+ */
+export async function bundleTests(
+  files: readonly string[],
+  base: string,
+  outdir: string,
+): Promise<string[] | null> {
+  try {
+    await build({
+      ...nodeOptions(outdir),
+      entryPoints: [...files],
+      outbase: base,
+      packages: 'external',
+      alias: {},
+      banner: {},
+      sourcesContent: false,
+      plugins: [sourceUrls],
+    });
+  } catch (error) {
+    if (Array.isArray(Object(error).errors)) return null;
+    throw error;
+  }
+  return files.map((file) => join(outdir, relative(base, file)).replace(/\.ts$/, '.mjs'));
+}
