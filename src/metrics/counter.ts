@@ -1,6 +1,6 @@
 /** Counter: something that only grows. */
 import type { CounterResult, Labels, SeriesResult } from './result.ts';
-import { seriesArray, type TickContext } from './series.ts';
+import { Column, type TickContext } from './series.ts';
 
 const NS_PER_S = 1e9;
 
@@ -13,17 +13,19 @@ export class Counter {
 
   #valueAtSegment = 0;
   #valueAtTick = 0;
+  /** It did not grow in the last row: another such row changes no column. */
+  #wasStill = true;
   readonly #perSegment: number[];
-  readonly #rate: Float64Array | null;
-  readonly #value: Float64Array | null;
+  readonly #rate: Column | null;
+  readonly #value: Column | null;
 
   constructor(name: string, labels: Labels, help: string, context: TickContext, series: boolean) {
     this.name = name;
     this.labels = labels;
     this.help = help;
     this.#perSegment = new Array<number>(context.segmentsClosed).fill(0);
-    this.#rate = series ? seriesArray(context, 0) : null;
-    this.#value = series ? seriesArray(context, 0) : null;
+    this.#rate = series ? new Column(0) : null;
+    this.#value = series ? new Column(0) : null;
   }
 
   add(n = 1): void {
@@ -32,9 +34,12 @@ export class Counter {
 
   /** @internal */
   tick(slot: number, durationNs: number): void {
+    const isStill = this.value === this.#valueAtTick;
+    if (isStill && this.#wasStill) return;
+    this.#wasStill = isStill;
     if (this.#rate !== null && this.#value !== null) {
-      this.#rate[slot] = ((this.value - this.#valueAtTick) * NS_PER_S) / durationNs;
-      this.#value[slot] = this.value;
+      this.#rate.set(slot, ((this.value - this.#valueAtTick) * NS_PER_S) / durationNs);
+      this.#value.set(slot, this.value);
     }
     this.#valueAtTick = this.value;
   }
@@ -60,8 +65,8 @@ export class Counter {
     const { name, labels, help } = this;
     if (this.#rate === null || this.#value === null) return [];
     return [
-      { name, labels, help, field: 'rate', values: this.#rate.slice(0, slots) },
-      { name, labels, help, field: 'value', values: this.#value.slice(0, slots) },
+      { name, labels, help, field: 'rate', values: this.#rate.values(slots) },
+      { name, labels, help, field: 'value', values: this.#value.values(slots) },
     ];
   }
 }

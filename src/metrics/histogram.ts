@@ -23,7 +23,7 @@ const TWO_25 = 33554432;
 const HIGH_SHIFT_BINS = 25 * BINS_PER_OCTAVE;
 /** sumLow is folded into sumHigh before it could lose a bit. */
 const SUM_LOW_LIMIT = 4503599627370496;
-const BINS_INITIAL = 256;
+const NO_BINS = new Float64Array(0);
 
 /** Bin of an integer 0 <= value <= VALUE_MAX. */
 export function binIndex(value: number): number {
@@ -60,12 +60,14 @@ export function binEdges(index: number): { readonly lower: number; readonly uppe
 /** A histogram that is being filled. Bins are dense and grow with the largest value seen. */
 export class Histogram {
   /** Count of each bin; integers. */
-  bins: Float64Array = new Float64Array(BINS_INITIAL);
+  bins: Float64Array = NO_BINS;
   /** Exact sum is sumHigh * 2^32 + sumLow; sumLow < 2^53 at all times. */
   sumHigh = 0;
   sumLow = 0;
   min = Number.POSITIVE_INFINITY;
   max = -1;
+  /** Bins that are not 0, in no order: a few values may lie thousands of bins apart. */
+  readonly #used: number[] = [];
 
   get empty(): boolean {
     return this.max < 0;
@@ -79,7 +81,7 @@ export class Histogram {
     const index = (shift << 7) + (low >>> shift);
     if (low > this.max) this.#growMax(low, index);
     if (low < this.min) this.min = low;
-    this.bins[index] += 1;
+    this.#count(index, 1);
     const sum = this.sumLow + low;
     this.sumLow = sum;
     if (sum >= SUM_LOW_LIMIT) this.#fold();
@@ -92,7 +94,7 @@ export class Histogram {
     const index = binIndex(value);
     if (value > this.max) this.#growMax(value, index);
     if (value < this.min) this.min = value;
-    this.bins[index] += 1;
+    this.#count(index, 1);
     const high = Math.floor(value / TWO_32);
     this.sumHigh += high;
     this.sumLow += value - high * TWO_32;
@@ -107,13 +109,19 @@ export class Histogram {
     const index = binIndex(value);
     if (value > this.max) this.#growMax(value, index);
     if (value < this.min) this.min = value;
-    this.bins[index] += times;
+    this.#count(index, times);
     const high = Math.floor(value / TWO_32);
     this.sumHigh += high * times;
     // Folded, the low part is below 2^32; the product is below 2^52: both are exact.
     this.#fold();
     this.sumLow += (value - high * TWO_32) * times;
     return index;
+  }
+
+  #count(index: number, times: number): void {
+    const before = this.bins[index];
+    if (before === 0) this.#used.push(index);
+    this.bins[index] = before + times;
   }
 
   #growMax(value: number, index: number): void {
@@ -139,8 +147,7 @@ export class Histogram {
     if (other.empty) return;
     const last = binIndex(other.max);
     if (last >= this.bins.length) this.#grow(last);
-    const from = other.bins;
-    for (let i = binIndex(other.min); i <= last; i += 1) this.bins[i] += from[i];
+    for (const index of other.#used) this.#count(index, other.bins[index]);
     if (other.min < this.min) this.min = other.min;
     if (other.max > this.max) this.max = other.max;
     other.#fold();
@@ -151,34 +158,30 @@ export class Histogram {
 
   clear(): void {
     if (this.empty) return;
-    this.bins.fill(0, binIndex(this.min), binIndex(this.max) + 1);
+    for (const index of this.#used) this.bins[index] = 0;
+    this.#used.length = 0;
     this.sumHigh = 0;
     this.sumLow = 0;
     this.min = Number.POSITIVE_INFINITY;
     this.max = -1;
   }
 
+  /** Values counted. */
+  total(): number {
+    let total = 0;
+    for (const index of this.#used) total += this.bins[index];
+    return total;
+  }
+
   /** Sparse copy; an empty histogram has min and max NaN. */
   data(): HistogramData {
     if (this.empty) return emptyHistogram();
     this.#fold();
-    const first = binIndex(this.min);
-    const last = binIndex(this.max);
-    let used = 0;
-    for (let i = first; i <= last; i += 1) if (this.bins[i] > 0) used += 1;
-    const index = new Int32Array(used);
-    const count = new Float64Array(used);
-    let total = 0;
-    let slot = 0;
-    for (let i = first; i <= last; i += 1) {
-      if (this.bins[i] === 0) continue;
-      index[slot] = i;
-      count[slot] = this.bins[i];
-      total += this.bins[i];
-      slot += 1;
-    }
+    const index = new Int32Array(this.#used).sort();
+    const count = new Float64Array(index.length);
+    for (let i = 0; i < index.length; i += 1) count[i] = this.bins[index[i]];
     const { min, max, sumHigh, sumLow } = this;
-    return { index, count, total, min, max, sumHigh, sumLow };
+    return { index, count, total: this.total(), min, max, sumHigh, sumLow };
   }
 }
 

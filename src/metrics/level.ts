@@ -4,7 +4,7 @@
  */
 import { assert } from '../core/index.ts';
 import type { Labels, LevelResult, LevelSegment, SeriesResult } from './result.ts';
-import { seriesArray, type TickContext } from './series.ts';
+import { Column, type TickContext } from './series.ts';
 
 export class Level {
   readonly name: string;
@@ -23,9 +23,10 @@ export class Level {
   #max = 0;
   /** The same, of the open segment and of the open tick, up to the last boundary. */
   #segment = { integral: 0, min: 0, max: 0 };
-  #tick = { integral: 0, min: 0, max: 0 };
+  #tickIntegral = 0;
+  #tickMax = 0;
   readonly #perSegment: LevelSegment[];
-  readonly #series: readonly Float64Array[];
+  readonly #series: readonly Column[];
 
   constructor(
     name: string,
@@ -42,7 +43,7 @@ export class Level {
     this.#sinceNs = context.nowNs;
     const before: LevelSegment = { integral: 0, min: 0, max: 0, last: 0 };
     this.#perSegment = new Array<LevelSegment>(context.segmentsClosed).fill(before);
-    this.#series = series ? [0, 1, 2].map(() => seriesArray(context, Number.NaN)) : [];
+    this.#series = series ? [0, 1, 2].map(() => new Column(Number.NaN)) : [];
   }
 
   set(nowNs: number, value: number): void {
@@ -72,11 +73,12 @@ export class Level {
   /** Moves what was gathered into the open tick and segment. */
   #settle(nowNs: number): void {
     this.set(nowNs, this.#read === null ? this.value : this.#read(nowNs));
-    for (const part of [this.#segment, this.#tick]) {
-      part.integral += this.#integral;
-      part.min = Math.min(part.min, this.#min);
-      part.max = Math.max(part.max, this.#max);
-    }
+    const segment = this.#segment;
+    segment.integral += this.#integral;
+    segment.min = Math.min(segment.min, this.#min);
+    segment.max = Math.max(segment.max, this.#max);
+    this.#tickIntegral += this.#integral;
+    this.#tickMax = Math.max(this.#tickMax, this.#max);
     this.#integral = 0;
     this.#min = this.value;
     this.#max = this.value;
@@ -86,11 +88,12 @@ export class Level {
   tick(slot: number, nowNs: number, durationNs: number): void {
     this.#settle(nowNs);
     if (this.#series.length > 0) {
-      this.#series[0][slot] = this.value;
-      this.#series[1][slot] = this.#tick.integral / durationNs;
-      this.#series[2][slot] = this.#tick.max;
+      this.#series[0].set(slot, this.value);
+      this.#series[1].set(slot, this.#tickIntegral / durationNs);
+      this.#series[2].set(slot, this.#tickMax);
     }
-    this.#tick = { integral: 0, min: this.value, max: this.value };
+    this.#tickIntegral = 0;
+    this.#tickMax = this.value;
   }
 
   /** @internal */
@@ -115,8 +118,8 @@ export class Level {
   series(slots: number): SeriesResult[] {
     const { name, labels, help } = this;
     const fields = ['value', 'mean', 'max'] as const;
-    return this.#series.map((values, i) => {
-      return { name, labels, help, field: fields[i], values: values.slice(0, slots) };
+    return this.#series.map((column, i) => {
+      return { name, labels, help, field: fields[i], values: column.values(slots) };
     });
   }
 }

@@ -22,7 +22,7 @@ import { Tally, type TallyUnit } from './tally.ts';
 export const METRICS_MAX = 20_000;
 /** Rows of the time series. */
 export const SERIES_ROWS_MAX = 100_000;
-/** Numbers in all columns of the time series together (8 bytes each). */
+/** Numbers in all columns of the time series together (8 bytes each in the result). */
 export const SERIES_VALUES_MAX = 32_000_000;
 /** Rows of events.csv; what comes after is counted, not kept. */
 export const EVENT_ROWS_MAX = 100_000;
@@ -285,12 +285,7 @@ export class Metrics {
   }
 
   #context(): TickContext {
-    return {
-      nowNs: this.#nowNs,
-      slots: this.#rows,
-      slotsClosed: this.#rowsClosed,
-      segmentsClosed: this.#segments.length,
-    };
+    return { nowNs: this.#nowNs, segmentsClosed: this.#segments.length };
   }
 
   #rowStartNs(): number {

@@ -97,7 +97,7 @@ export function spread(bin: number, k: number, count: number, min: number, max: 
 }
 
 /** Exact sum up to the rounding of one double. */
-export function sumOf(data: HistogramData): number {
+export function sumOf(data: Pick<HistogramData, 'sumHigh' | 'sumLow'>): number {
   return data.sumHigh * TWO_32 + data.sumLow;
 }
 

@@ -1,16 +1,40 @@
+/**
+ * The time series while a run goes on. Of the thousands of columns of a cluster, nine in ten are as
+ * they were in the row before, so a column keeps its changes only.
+ */
+
 /** Where the registry stands when a metric is registered: one that comes late fills in its past. */
 export interface TickContext {
   readonly nowNs: number;
-  /** Rows of the time series: the whole run. */
-  readonly slots: number;
-  /** Rows already closed. */
-  readonly slotsClosed: number;
   /** Segments already closed. */
   readonly segmentsClosed: number;
 }
 
-/** One column of the time series; what came before registration holds `past`, the future NaN. */
-export function seriesArray(context: TickContext, past: number): Float64Array {
-  const values = new Float64Array(context.slots).fill(Number.NaN);
-  return values.fill(past, 0, context.slotsClosed);
+export class Column {
+  /** A row, and the value that holds from there on; and so forth. */
+  readonly #changes: number[];
+  #value = Number.NaN;
+
+  /** `past`: of the rows before the first that is set. */
+  constructor(past: number) {
+    this.#changes = [0, past];
+    this.#value = past;
+  }
+
+  /** Of this row and those after it; rows come in their order. */
+  set(row: number, value: number): void {
+    if (Object.is(value, this.#value)) return;
+    this.#value = value;
+    this.#changes.push(row, value);
+  }
+
+  /** A value for each of the first `rows`. */
+  values(rows: number): Float64Array {
+    const changes = this.#changes;
+    const values = new Float64Array(rows);
+    for (let i = 0; i < changes.length; i += 2) {
+      values.fill(changes[i + 1], changes[i], i + 2 < changes.length ? changes[i + 2] : rows);
+    }
+    return values;
+  }
 }

@@ -1,9 +1,9 @@
 /** Tally: one value per observation (a latency in ns, a size in bytes), kept as histograms. */
 import type { BucketTable } from './buckets.ts';
 import { emptyHistogram, Histogram } from './histogram.ts';
-import { meanOf, quantileOf } from './quantiles.ts';
+import { quantileKnown, quantileOf, sumOf } from './quantiles.ts';
 import type { HistogramData, Labels, SeriesResult, TallyResult } from './result.ts';
-import { seriesArray, type TickContext } from './series.ts';
+import { Column, type TickContext } from './series.ts';
 
 const SERIES_FIELDS = ['count', 'mean', 'p50', 'p99', 'max'] as const;
 
@@ -21,7 +21,9 @@ export class Tally {
   readonly #tick: Histogram = new Histogram();
   readonly #segment: Histogram = new Histogram();
   readonly #perSegment: HistogramData[];
-  readonly #series: readonly Float64Array[];
+  readonly #series: readonly Column[];
+  /** Neither the last row nor `#tick` has values: another row without any changes no column. */
+  #isStill = true;
 
   readonly #buckets: BucketTable | null;
   readonly #divided: Uint8Array;
@@ -49,7 +51,7 @@ export class Tally {
       this.#bucketsPerSegment.push(new Float64Array(buckets.bounds.length + 1));
     }
     this.#series = series
-      ? SERIES_FIELDS.map((field) => seriesArray(context, field === 'count' ? 0 : Number.NaN))
+      ? SERIES_FIELDS.map((field) => new Column(field === 'count' ? 0 : Number.NaN))
       : [];
   }
 
@@ -73,7 +75,9 @@ export class Tally {
   /** @internal Closes a row of the time series. */
   tick(slot: number): void {
     const current = this.#current;
+    if (current.empty && this.#isStill) return;
     const row = this.#tick.empty ? current : this.#tick;
+    this.#isStill = row.empty;
     if (row !== current) row.add(current);
     if (this.#series.length > 0) this.#writeRow(slot, row);
     this.#segment.add(current);
@@ -83,21 +87,24 @@ export class Tally {
 
   #writeRow(slot: number, row: Histogram): void {
     const [count, mean, p50, p99, max] = this.#series;
-    if (row.empty) {
-      count[slot] = 0;
-      return;
-    }
-    const data = row.data();
-    count[slot] = data.total;
-    mean[slot] = meanOf(data);
-    p50[slot] = quantileOf(data, 0.5) ?? Number.NaN;
-    p99[slot] = quantileOf(data, 0.99) ?? Number.NaN;
-    max[slot] = data.max;
+    const total = row.total();
+    // Most rows have too few values for a quantile, and so need no bins in their order.
+    const data = quantileKnown(total, 0.5) ? row.data() : null;
+    count.set(slot, total);
+    mean.set(slot, row.empty ? Number.NaN : sumOf(row) / total);
+    p50.set(slot, (data && quantileOf(data, 0.5)) ?? Number.NaN);
+    p99.set(slot, (data && quantileOf(data, 0.99)) ?? Number.NaN);
+    max.set(slot, row.empty ? Number.NaN : row.max);
+  }
+
+  #keepForRow(): void {
+    this.#tick.add(this.#current);
+    this.#isStill = false;
   }
 
   /** @internal */
   segmentStart(): void {
-    this.#tick.add(this.#current);
+    this.#keepForRow();
     this.#current.clear();
     this.#segment.clear();
     this.#bucketCounts.fill(0);
@@ -105,7 +112,7 @@ export class Tally {
 
   /** @internal */
   segmentEnd(): void {
-    this.#tick.add(this.#current);
+    this.#keepForRow();
     this.#segment.add(this.#current);
     this.#current.clear();
     this.#perSegment.push(this.#segment.data());
@@ -127,8 +134,8 @@ export class Tally {
   /** @internal */
   series(slots: number): SeriesResult[] {
     const { name, labels, help } = this;
-    return this.#series.map((values, i) => {
-      return { name, labels, help, field: SERIES_FIELDS[i], values: values.slice(0, slots) };
+    return this.#series.map((column, i) => {
+      return { name, labels, help, field: SERIES_FIELDS[i], values: column.values(slots) };
     });
   }
 }

@@ -120,7 +120,16 @@ test('Wherever warm-up, cuts and rows lie, a value is in the segment and row of 
         });
         column(result, 't_seconds', 'count').forEach((count, row) => {
           const from = row * seriesIntervalNs;
-          assert.equal(count, within(from, from + seriesIntervalNs).length);
+          const to = Math.min(120, from + seriesIntervalNs);
+          const oracle = new SortedSamples(within(from, to));
+          const sum = Number(oracle.sum());
+          const at = (name: string, field: SeriesResult['field']) =>
+            column(result, name, field)[row];
+          assert.equal(count, oracle.sorted.length);
+          assert.equal(at('t_seconds', 'mean'), sum / count);
+          assert.equal(at('t_seconds', 'max'), oracle.sorted.at(-1) ?? Number.NaN);
+          assert.equal(at('c_total', 'rate'), (sum * 1e9) / (to - from));
+          assert.equal(at('c_total', 'value'), Number(new SortedSamples(within(0, to)).sum()));
         });
       },
     ),
