@@ -2,6 +2,7 @@
  * Rows ordered by a time each, smallest first: a binary heap that knows where each row stands, so
  * that a row's time can be changed in place (etcd lease/lease_queue.go `LeaseExpiredNotifier`).
  */
+import { grown } from '../../src/core/index.ts';
 
 const ABSENT = -1;
 
@@ -95,19 +96,13 @@ export class ExpiryQueue {
   }
 
   #growHeap(): void {
-    const heap = new Int32Array(this.#heap.length * 2);
-    heap.set(this.#heap);
-    this.#heap = heap;
+    this.#heap = grown(this.#heap);
   }
 
   #growRows(row: number): void {
     let size = this.#place.length;
     while (size <= row) size *= 2;
-    const place = new Int32Array(size).fill(ABSENT);
-    place.set(this.#place);
-    this.#place = place;
-    const time = new Float64Array(size);
-    time.set(this.#time);
-    this.#time = time;
+    this.#place = grown(this.#place, size, ABSENT);
+    this.#time = grown(this.#time, size);
   }
 }

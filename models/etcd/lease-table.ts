@@ -9,7 +9,7 @@
  * Left out: checkpoints of the remaining TTL (off by default in every release).
  */
 
-import { assert } from '../../src/core/index.ts';
+import { assert, grown } from '../../src/core/index.ts';
 
 const ROW_BITS = 20;
 const ROW_MASK = (1 << ROW_BITS) - 1;
@@ -217,29 +217,17 @@ export class LeaseTable {
     this.renewedNs = grown(this.renewedNs, size);
     this.#grantedIndex = grown(this.#grantedIndex, size);
     this.#revokedIndex = grown(this.#revokedIndex, size);
-    this.#generation = grownInt(this.#generation, size, 0);
-    this.#firstKey = grownInt(this.#firstKey, size, NONE);
-    this.#keyCount = grownInt(this.#keyCount, size, 0);
+    this.#generation = grown(this.#generation, size);
+    this.#firstKey = grown(this.#firstKey, size, NONE);
+    this.#keyCount = grown(this.#keyCount, size);
   }
 
   #growKeys(key: number): void {
     let size = this.#leaseOfKey.length;
     while (size <= key) size *= 2;
-    this.#leaseOfKey = grownInt(this.#leaseOfKey, size, 0);
-    this.#nextKey = grownInt(this.#nextKey, size, NONE);
-    this.#previousKey = grownInt(this.#previousKey, size, NONE);
-    this.#keyBytes = grownInt(this.#keyBytes, size, 0);
+    this.#leaseOfKey = grown(this.#leaseOfKey, size);
+    this.#nextKey = grown(this.#nextKey, size, NONE);
+    this.#previousKey = grown(this.#previousKey, size, NONE);
+    this.#keyBytes = grown(this.#keyBytes, size);
   }
-}
-
-function grown(from: Float64Array, size: number): Float64Array<ArrayBuffer> {
-  const to = new Float64Array(size);
-  to.set(from);
-  return to;
-}
-
-function grownInt(from: Int32Array, size: number, fill: number): Int32Array<ArrayBuffer> {
-  const to = new Int32Array(size).fill(fill);
-  to.set(from);
-  return to;
 }

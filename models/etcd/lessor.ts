@@ -13,6 +13,7 @@
  * or more so that about 750 expire in a second (`Promote`).
  * Left out: lease checkpoints (off by default), the time that `Promote` takes itself.
  */
+import { grown } from '../../src/core/index.ts';
 
 import type { Counter, Tally } from '../../src/metrics/index.ts';
 import type { Host } from '../machine/index.ts';
@@ -379,8 +380,6 @@ export class Lessor {
   #grow(row: number): void {
     let size = this.#deadlineNs.length;
     while (size <= row) size *= 2;
-    const deadlineNs = new Float64Array(size);
-    deadlineNs.set(this.#deadlineNs);
-    this.#deadlineNs = deadlineNs;
+    this.#deadlineNs = grown(this.#deadlineNs, size);
   }
 }

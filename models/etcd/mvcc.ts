@@ -6,6 +6,7 @@
  * pages, how far they are) lives in their backends.
  * Left out: values' contents; ordering of keys (ranges are counted, not walked).
  */
+import { grown } from '../../src/core/index.ts';
 
 import { revisionFileBytes } from './pages.ts';
 
@@ -74,18 +75,10 @@ export class KeySpace {
     this.#keys += count;
     while (this.#alive.length < this.#keys) {
       const size = this.#alive.length * 2;
-      const alive = new Uint8Array(size);
-      alive.set(this.#alive);
-      this.#alive = alive;
-      const fileBytes = new Float64Array(size);
-      fileBytes.set(this.#fileBytes);
-      this.#fileBytes = fileBytes;
-      const lease = new Int32Array(size);
-      lease.set(this.#lease);
-      this.#lease = lease;
-      const copies = new Int32Array(size);
-      copies.set(this.#copies);
-      this.#copies = copies;
+      this.#alive = grown(this.#alive, size);
+      this.#fileBytes = grown(this.#fileBytes, size);
+      this.#lease = grown(this.#lease, size);
+      this.#copies = grown(this.#copies, size);
     }
     return first;
   }

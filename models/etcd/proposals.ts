@@ -5,7 +5,7 @@
  * overwritten.
  */
 
-import { assert } from '../../src/core/index.ts';
+import { assert, grown } from '../../src/core/index.ts';
 import type { StoredValue } from './contents.ts';
 
 export const Kind = {
@@ -25,68 +25,54 @@ export type KindCode = (typeof Kind)[keyof typeof Kind];
 /** No compare: `expected` of a proposal or request that has none. */
 export const NO_COMPARE = -1;
 
+const ROWS_AT_START = 1024;
+
 export class ProposalTable {
-  readonly #mask: number;
-  readonly #id: Float64Array;
-  readonly kind: Uint8Array;
-  readonly key: Int32Array;
+  readonly #window: number;
+  #mask = ROWS_AT_START - 1;
+  #id = new Float64Array(ROWS_AT_START);
+  kind = new Uint8Array(ROWS_AT_START);
+  key = new Int32Array(ROWS_AT_START);
   /** Group of the key; 0 for keys without a name. */
-  readonly group: Int16Array;
-  readonly keyBytes: Int32Array;
-  readonly valueBytes: Int32Array;
+  group = new Int16Array(ROWS_AT_START);
+  keyBytes = new Int32Array(ROWS_AT_START);
+  valueBytes = new Int32Array(ROWS_AT_START);
   /**
    * txn: operations; compareAnd..: copies; delete: keys; leaseGrant: TTL in ms; leaseRevoke: keys
    * deleted; compact: revision; alarm: 1 raised, 0 disarmed.
    */
-  readonly count: Float64Array;
-  readonly lease: Int32Array;
+  count = new Float64Array(ROWS_AT_START);
+  lease = new Int32Array(ROWS_AT_START);
   /** compareAnd..: mod revision that the key must have, 0 = not be there. */
-  readonly expected: Float64Array;
-  /** compareAndPut: what is put. After a compare that failed: what was there. */
-  readonly value: (StoredValue | null)[];
+  expected = new Float64Array(ROWS_AT_START);
+  /** compareAndPut: what is put. After a compare that failed: what was there. Grows by rows. */
+  readonly value: (StoredValue | null)[] = [null];
   /** Member that proposed it, and the request that waits there (-1 none). */
-  readonly origin: Int16Array;
-  readonly request: Int32Array;
-  readonly generation: Int32Array;
+  origin = new Int16Array(ROWS_AT_START);
+  request = new Int32Array(ROWS_AT_START);
+  generation = new Int32Array(ROWS_AT_START);
   /** Incarnation of the origin when it proposed: a restarted process has no waiters. */
-  readonly incarnation: Int32Array;
+  incarnation = new Int32Array(ROWS_AT_START);
   /**
    * Result of the replicated state machine: 0 not applied anywhere yet, 1 done, 2 compare failed, 3
    * not found.
    */
-  readonly result: Uint8Array;
+  result = new Uint8Array(ROWS_AT_START);
   /** Revision of the store after it. */
-  readonly revision: Float64Array;
+  revision = new Float64Array(ROWS_AT_START);
   next = 1;
   /** Some stand for several equal writes. */
   hasCopies = false;
 
   /** `window`: entries that any log may keep, plus those on their way. */
   constructor(window: number) {
-    let size = 1024;
-    while (size < window) size *= 2;
-    this.#mask = size - 1;
-    this.#id = new Float64Array(size);
-    this.kind = new Uint8Array(size);
-    this.key = new Int32Array(size);
-    this.group = new Int16Array(size);
-    this.keyBytes = new Int32Array(size);
-    this.valueBytes = new Int32Array(size);
-    this.count = new Float64Array(size);
-    this.lease = new Int32Array(size);
-    this.expected = new Float64Array(size);
-    this.value = new Array<StoredValue | null>(size).fill(null);
-    this.origin = new Int16Array(size);
-    this.request = new Int32Array(size);
-    this.generation = new Int32Array(size);
-    this.incarnation = new Int32Array(size);
-    this.result = new Uint8Array(size);
-    this.revision = new Float64Array(size);
+    this.#window = window;
   }
 
   /** A new row; the caller fills it. Returns the proposal's number. */
   create(kind: KindCode, origin: number): number {
     const id = this.next++;
+    if (id === this.#id.length && id < this.#window) this.#grow();
     const row = id & this.#mask;
     this.#id[row] = id;
     this.kind[row] = kind;
@@ -119,5 +105,25 @@ export class ProposalTable {
     if (id <= 0) return 1;
     const row = this.row(id);
     return this.expected[row] === NO_COMPARE ? 1 : this.count[row];
+  }
+
+  /** Before the first turn, so rows stay where they are. A whole ring has some 40 MB. */
+  #grow(): void {
+    this.#id = grown(this.#id);
+    this.kind = grown(this.kind);
+    this.key = grown(this.key);
+    this.group = grown(this.group);
+    this.keyBytes = grown(this.keyBytes);
+    this.valueBytes = grown(this.valueBytes);
+    this.count = grown(this.count);
+    this.lease = grown(this.lease);
+    this.expected = grown(this.expected);
+    this.origin = grown(this.origin);
+    this.request = grown(this.request);
+    this.generation = grown(this.generation);
+    this.incarnation = grown(this.incarnation);
+    this.result = grown(this.result);
+    this.revision = grown(this.revision);
+    this.#mask = this.#id.length - 1;
   }
 }

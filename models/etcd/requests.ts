@@ -3,7 +3,7 @@
  * A slot is reused; `generation` tells a late answer from the request that now lives there.
  */
 
-import { assert } from '../../src/core/index.ts';
+import { assert, grown } from '../../src/core/index.ts';
 import type { GroupRead, StoredValue } from './contents.ts';
 import { NO_COMPARE } from './proposals.ts';
 
@@ -224,50 +224,40 @@ export class RequestTable {
       capacity <= REQUESTS_IN_FLIGHT_MAX,
       `more than ${REQUESTS_IN_FLIGHT_MAX} requests in flight`,
     );
-    const grown = <T extends { set(from: T): void }>(make: (n: number) => T, from: T): T => {
-      const to = make(capacity);
-      to.set(from);
-      return to;
-    };
-    const u8 = (n: number) => new Uint8Array(n);
-    const u16 = (n: number) => new Uint16Array(n);
-    const i16 = (n: number) => new Int16Array(n);
-    const i32 = (n: number) => new Int32Array(n);
-    const f64 = (n: number) => new Float64Array(n);
-    this.inUse = grown(u8, this.inUse);
-    this.op = grown(u8, this.op);
-    this.serializable = grown(u8, this.serializable);
-    this.workload = grown(i16, this.workload);
-    this.member = grown(i16, this.member);
-    this.attempts = grown(u16, this.attempts);
-    this.outcome = grown(u8, this.outcome);
-    this.generation = grown(i32, this.generation);
-    this.requestGeneration = grown(i32, this.requestGeneration);
-    this.key = grown(i32, this.key);
-    this.keyBytes = grown(i32, this.keyBytes);
-    this.valueBytes = grown(i32, this.valueBytes);
-    this.count = grown(i32, this.count);
-    this.lease = grown(i32, this.lease);
-    this.compareFails = grown(u8, this.compareFails);
-    this.expected = grown(f64, this.expected);
-    this.copies = grown(i32, this.copies);
-    this.overQuota = grown(u8, this.overQuota);
-    this.matched = grown(u8, this.matched);
-    this.revision = grown(f64, this.revision);
-    this.client = grown(i32, this.client);
-    this.waitsIn = grown(i32, this.waitsIn);
-    this.planned = grown(f64, this.planned);
-    this.sent = grown(f64, this.sent);
-    this.arrived = grown(f64, this.arrived);
-    this.proposed = grown(f64, this.proposed);
-    this.batched = grown(f64, this.batched);
-    this.synced = grown(f64, this.synced);
-    this.committed = grown(f64, this.committed);
-    this.handed = grown(f64, this.handed);
-    this.applying = grown(f64, this.applying);
-    this.applied = grown(f64, this.applied);
-    this.responded = grown(f64, this.responded);
-    this.#free = grown(i32, this.#free);
+    this.inUse = grown(this.inUse);
+    this.op = grown(this.op);
+    this.serializable = grown(this.serializable);
+    this.workload = grown(this.workload);
+    this.member = grown(this.member);
+    this.attempts = grown(this.attempts);
+    this.outcome = grown(this.outcome);
+    this.generation = grown(this.generation);
+    this.requestGeneration = grown(this.requestGeneration);
+    this.key = grown(this.key);
+    this.keyBytes = grown(this.keyBytes);
+    this.valueBytes = grown(this.valueBytes);
+    this.count = grown(this.count);
+    this.lease = grown(this.lease);
+    this.compareFails = grown(this.compareFails);
+    this.expected = grown(this.expected);
+    this.copies = grown(this.copies);
+    this.overQuota = grown(this.overQuota);
+    this.matched = grown(this.matched);
+    this.revision = grown(this.revision);
+    this.client = grown(this.client);
+    this.waitsIn = grown(this.waitsIn);
+    this.planned = grown(this.planned);
+    this.sent = grown(this.sent);
+    this.arrived = grown(this.arrived);
+    this.proposed = grown(this.proposed);
+    this.batched = grown(this.batched);
+    this.synced = grown(this.synced);
+    this.committed = grown(this.committed);
+    this.handed = grown(this.handed);
+    this.applying = grown(this.applying);
+    this.applied = grown(this.applied);
+    this.responded = grown(this.responded);
+    this.#free = grown(this.#free);
     this.capacity = capacity;
   }
 }

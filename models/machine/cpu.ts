@@ -13,10 +13,9 @@
  * between processes), nice, steal time, frequency scaling.
  * Evidence: tests/models/machine/cpu.test.ts (M/M/1-PS closed form), cpu-oracle.test.ts.
  */
-import { assert, type EventId, NO_EVENT, type Simulation } from '../../src/core/index.ts';
+import { assert, type EventId, grown, NO_EVENT, type Simulation } from '../../src/core/index.ts';
 import { createSampler, type Sampler } from '../../src/dist/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
-import { doubled } from './arrays.ts';
 import { CpuMeter } from './cpu-meter.ts';
 import type { CpuOptions, ProcessId, ProcessOptions } from './cpu-options.ts';
 import {
@@ -335,7 +334,7 @@ export class Cpu {
 
   /** A job on a core of its own: its end is certain as long as nobody crowds it out. */
   private start(job: JobRecord): void {
-    if (this.count * FIELDS === this.jobs.length) this.jobs = doubled(this.jobs);
+    if (this.count * FIELDS === this.jobs.length) this.jobs = grown(this.jobs);
     const { jobs } = this;
     const nowNs = this.sim.nowNs;
     const at = this.count++ * FIELDS;

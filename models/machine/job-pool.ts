@@ -1,7 +1,7 @@
 /**
  * Jobs of all processes of a host in typed arrays, and the binary heaps of slots that order them.
  */
-import { doubled, doubledInts } from './arrays.ts';
+import { grown } from '../../src/core/index.ts';
 
 export class JobPool {
   /** Virtual time of its process at which the job is done, or its turn is over. */
@@ -72,15 +72,15 @@ export class JobPool {
   }
 
   private grow(): void {
-    this.virtualEnd = doubled(this.virtualEnd);
-    this.turnEnd = doubled(this.turnEnd);
-    this.rest = doubled(this.rest);
-    this.order = doubled(this.order);
-    this.enteredNs = doubled(this.enteredNs);
-    this.heldAtEntryNs = doubled(this.heldAtEntryNs);
-    this.work = doubled(this.work);
-    this.doneType = doubledInts(this.doneType);
-    this.a = doubledInts(this.a);
-    this.b = doubledInts(this.b);
+    this.virtualEnd = grown(this.virtualEnd);
+    this.turnEnd = grown(this.turnEnd);
+    this.rest = grown(this.rest);
+    this.order = grown(this.order);
+    this.enteredNs = grown(this.enteredNs);
+    this.heldAtEntryNs = grown(this.heldAtEntryNs);
+    this.work = grown(this.work);
+    this.doneType = grown(this.doneType);
+    this.a = grown(this.a);
+    this.b = grown(this.b);
   }
 }

@@ -5,6 +5,7 @@
  */
 import { LimitError } from './errors.ts';
 import { FLOATS_PER_EVENT, ID, TYPE } from './event-record.ts';
+import { grown } from './grown.ts';
 
 /** Most events that may be pending at once. */
 export const PENDING_MAX = 2 ** 24;
@@ -92,20 +93,8 @@ export class EventStore {
       );
     }
     this.#capacity *= 2;
-    this.floats = grownFloat64(this.floats, this.#capacity * FLOATS_PER_EVENT);
+    this.floats = grown(this.floats, this.#capacity * FLOATS_PER_EVENT);
     this.ints = new Int32Array(this.floats.buffer);
-    this.#free = grownInt32(this.#free, this.#capacity);
+    this.#free = grown(this.#free, this.#capacity);
   }
-}
-
-export function grownFloat64(old: Float64Array, length: number): Float64Array<ArrayBuffer> {
-  const grown = new Float64Array(length);
-  grown.set(old);
-  return grown;
-}
-
-export function grownInt32(old: Int32Array, length: number): Int32Array<ArrayBuffer> {
-  const grown = new Int32Array(length);
-  grown.set(old);
-  return grown;
 }

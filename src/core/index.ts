@@ -19,6 +19,7 @@ export {
   type NamedEvent,
   type SimulationFactory,
 } from './first-difference.ts';
+export { grown } from './grown.ts';
 export { hashSeed, hashText } from './hash.ts';
 export * from './math.ts';
 export {

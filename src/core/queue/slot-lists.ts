@@ -8,7 +8,8 @@
  * chunks would have to grow for them.
  */
 import { PLACE } from '../event-record.ts';
-import { type EventStore, grownInt32 } from '../event-store.ts';
+import type { EventStore } from '../event-store.ts';
+import { grown } from '../grown.ts';
 import type { NearWheel } from './near-wheel.ts';
 import { CHUNK, IN_CHUNK, NO_SLOT } from './wheels.ts';
 
@@ -71,7 +72,7 @@ export class SlotLists {
     let count = 0;
     let seen = 0;
     for (;;) {
-      if (count + CHUNK > this.taken.length) this.taken = grownInt32(this.taken, count * 2);
+      if (count + CHUNK > this.taken.length) this.taken = grown(this.taken, count * 2);
       const taken = this.taken;
       const chunkEnd = chunk === last ? end : chunk + CHUNK;
       seen += chunkEnd - chunk - 2;
@@ -166,6 +167,6 @@ export class SlotLists {
         for (let i = 0; i < count; i += 2) this.append(list, taken[i], taken[i + 1]);
       }
     }
-    if (this.#free === 0) this.#chunks = grownInt32(this.#chunks, this.#chunks.length * 2);
+    if (this.#free === 0) this.#chunks = grown(this.#chunks);
   }
 }
