@@ -65,6 +65,7 @@ warmup: ${atS}s
 horizon: ${atS + WINDOW_S}s
 seed: ${seed}
 replications: 1
+seriesInterval: 1m
 faults: [${faults.join(', ')}]
 etcd: { version: "3.6", members: 3, disk: { fsync: { constant: 30us } } }
 kubernetes:

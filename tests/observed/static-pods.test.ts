@@ -68,6 +68,7 @@ warmup: 10s
 horizon: ${10 + lastsS + AFTER_S}s
 seed: ${trial + 1}
 replications: 1
+seriesInterval: 1m
 faults: [{ name: outage, at: 10s, ${fault} }]
 etcd: { version: "3.6", members: ${hosts}, disk: { fsync: { constant: 30us } } }
 kubernetes:
