@@ -13,8 +13,8 @@
  * or more so that about 750 expire in a second (`Promote`).
  * Left out: lease checkpoints (off by default), the time that `Promote` takes itself.
  */
-import { grown } from '../../src/core/index.ts';
 
+import { grown } from '../../src/core/index.ts';
 import type { Counter, Tally } from '../../src/metrics/index.ts';
 import type { Host } from '../machine/index.ts';
 import { ExpiryQueue } from './expiry-queue.ts';

@@ -6,8 +6,8 @@
  * pages, how far they are) lives in their backends.
  * Left out: values' contents; ordering of keys (ranges are counted, not walked).
  */
-import { grown } from '../../src/core/index.ts';
 
+import { grown } from '../../src/core/index.ts';
 import { revisionFileBytes } from './pages.ts';
 
 /** Revisions between two points of the superseded curve; doubles when the curve gets long. */

@@ -7,6 +7,7 @@
  * next to a snapshot of gigabytes is not held up by all of it. What a large message loses to later
  * small ones is left out.
  */
+import { grown } from '../../src/core/index.ts';
 import type { ResourceProbe } from '../../src/metrics/index.ts';
 import { Backlog } from '../machine/index.ts';
 
@@ -84,9 +85,7 @@ export class Link {
 
   private pushStart(atNs: number): void {
     if (this.waiting === this.starts.length) {
-      const next = new Float64Array(this.waiting * 2);
-      next.set(this.starts);
-      this.starts = next;
+      this.starts = grown(this.starts, this.waiting * 2);
     }
     let i = this.waiting++;
     while (i > 0) {

@@ -12,7 +12,7 @@
  * sig-scalability/slos/pod_startup_latency.md): of stateless pods that could be scheduled at once,
  * until their containers are seen started, without pulls and init containers.
  */
-import { assert } from '../../src/core/index.ts';
+import { assert, grown } from '../../src/core/index.ts';
 import type { Counter, Tally } from '../../src/metrics/index.ts';
 import type { ModelContext } from '../../src/resource/index.ts';
 import {
@@ -283,9 +283,7 @@ export class Timeline implements ClusterObserver {
     const taken = this.#table[at] !== undefined;
     if (!taken || !Number.isNaN(this.#times[at * STAGES + stageIndex.observed])) return at;
     if ((length + 1) * STAGES > this.#times.length) {
-      const larger = new Float64Array(this.#times.length * 2).fill(Number.NaN);
-      larger.set(this.#times);
-      this.#times = larger;
+      this.#times = grown(this.#times, this.#times.length * 2, Number.NaN);
     }
     return length;
   }

@@ -8,7 +8,7 @@
  *
  * Quantile rule (the only one in wavetank), see `quantileOf` in quantiles.ts.
  */
-import { InvariantViolation } from '../core/index.ts';
+import { grown, InvariantViolation } from '../core/index.ts';
 import type { HistogramData } from './result.ts';
 
 export const BINS_PER_OCTAVE = 128;
@@ -131,9 +131,7 @@ export class Histogram {
 
   #grow(index: number): void {
     const length = Math.min(BIN_COUNT_MAX, ((index >> 7) + 3) << 7);
-    const bins = new Float64Array(length);
-    bins.set(this.bins);
-    this.bins = bins;
+    this.bins = grown(this.bins, length);
   }
 
   #fold(): void {

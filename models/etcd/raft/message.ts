@@ -8,7 +8,7 @@
  *
  * Fields as in etcd-io/raft v3.6.0 raftpb/raft.proto `Message`.
  */
-import { assert } from '../../../src/core/index.ts';
+import { assert, grown } from '../../../src/core/index.ts';
 
 /** Entry numbers below zero are raft's own: the empty entry of a new leader ... */
 export const EMPTY_ENTRY = -1;
@@ -82,16 +82,10 @@ export class EntryBuffer {
 
   private grow(): void {
     const capacity = this.proposals.length === 0 ? CAPACITY_FIRST : this.proposals.length * 2;
-    this.proposals = extended(this.proposals, capacity);
-    this.sizes = extended(this.sizes, capacity);
-    this.terms = extended(this.terms, capacity);
+    this.proposals = grown(this.proposals, capacity);
+    this.sizes = grown(this.sizes, capacity);
+    this.terms = grown(this.terms, capacity);
   }
-}
-
-function extended(old: Int32Array, capacity: number): Int32Array {
-  const grown = new Int32Array(capacity);
-  grown.set(old);
-  return grown;
 }
 
 export class Message {

@@ -6,6 +6,7 @@
  * comes or goes; what the recount costs is charged elsewhere.
  * Sources: kubernetes/pkg/scheduler/framework/plugins/{podtopologyspread,interpodaffinity}.
  */
+import { grown } from '../../../src/core/index.ts';
 
 /** Values of one label, numbered; -1 where a node has none. */
 export class TopologyColumn {
@@ -33,9 +34,7 @@ export class TopologyColumn {
   }
 
   grow(capacity: number): void {
-    const grown = new Int32Array(capacity).fill(-1);
-    grown.set(this.valueOf);
-    this.valueOf = grown;
+    this.valueOf = grown(this.valueOf, capacity, -1);
   }
 }
 
@@ -143,8 +142,6 @@ export class TopologyCounter {
   }
 
   #grow(value: number): void {
-    const grown = new Int32Array(Math.max(value + 1, this.counts.length * 2));
-    grown.set(this.counts);
-    this.counts = grown;
+    this.counts = grown(this.counts, Math.max(value + 1, this.counts.length * 2));
   }
 }
