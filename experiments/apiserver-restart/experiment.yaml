@@ -33,16 +33,16 @@ sweep:
         kubernetes.nodeGroups.worker.count: 5000
         kubernetes.controlPlane: { cores: 32, memory: 64GiB }
       three servers: { kubernetes.controlPlane.replicas: 3 }
-      roll:
+      rolling restart:
         kubernetes.controlPlane.replicas: 3
         horizon: 400s
         faults: [{ name: roll, at: 20s, restart: kube-apiserver/all, rolling: true }]
-      roll with GOAWAY:
+      rolling restart with GOAWAY:
         kubernetes.controlPlane.replicas: 3
         kubernetes.kubeAPIServer.extraArgs: { goaway-chance: "0.02" }
         horizon: 400s
         faults: [{ name: roll, at: 20s, restart: kube-apiserver/all, rolling: true }]
-      roll, watches ended:
+      rolling restart, watches ended:
         kubernetes.controlPlane.replicas: 3
         kubernetes.kubeAPIServer.extraArgs: { shutdown-watch-termination-grace-period: 2s }
         horizon: 400s
@@ -78,7 +78,7 @@ thresholds:
   - metric: 'wavetank_load_requests{load="probe"}'
     expect: availability > 99%
     window: 20s..400s
-    where: { case: [roll, roll with GOAWAY, 'roll, watches ended'] }
+    where: { case: [rolling restart, rolling restart with GOAWAY, 'rolling restart, watches ended'] }
   - metric: 'wavetank_load_requests{load="probe"}'
     expect: availability > 80%
     window: 20s..22s
@@ -103,10 +103,10 @@ thresholds:
   # A stopping server accepts no requests, but does not exit while it has watches.
   - metric: wavetank_leader_election_lost_total
     expect: count == 2
-    where: { case: [roll, roll with GOAWAY] }
+    where: { case: [rolling restart, rolling restart with GOAWAY] }
   - metric: wavetank_leader_election_lost_total
     expect: count == 0
-    where: { case: 'roll, watches ended' }
+    where: { case: 'rolling restart, watches ended' }
   # Every watch gets 410 Gone, because the new process has an empty watch cache history.
   - metric: 'apiserver_request_total{code="410"}'
     expect: count > 700
@@ -132,13 +132,13 @@ thresholds:
     window: 300s..400s
     claim: even
     shows: watches (of 850) on the last restarted server, 3 to 5 min after the rolling restart
-    where: { case: roll }
+    where: { case: rolling restart }
   - metric: 'apiserver_longrunning_requests{instance="kube-apiserver/2"}'
     expect: mean < 125
     window: 300s..400s
     claim: even
     shows: the same with the largest --goaway-chance, 0.02
-    where: { case: roll with GOAWAY }
+    where: { case: rolling restart with GOAWAY }
 
 quick:
   set: { horizon: 45s, warmup: 5s, kubernetes.nodeGroups.worker.count: 15, kubernetes.objects.base.copies: 5 }

@@ -21,7 +21,7 @@ base:
 sweep:
   - name: clock
     points:
-      right: {}
+      correct: {}
       # Wall clocks of the control plane, and of nodes.
       control plane 600 ms apart:
         faults:
@@ -56,14 +56,14 @@ sweep:
           - { name: other, at: 5s, clockDrift: control-plane/1, rate: 1000000ppm }
           - { name: third, at: 5s, clockDrift: control-plane/2, rate: 1000000ppm }
       # The same, with the leaders' host partitioned so that they cannot renew.
-      cut off:
+      partitioned:
         faults: [{ name: cut, at: 60s, for: 60s, partition: [[control-plane/0], [control-plane/1, control-plane/2]] }]
-      cut off, standbys 1.2 times:
+      partitioned, standbys 1.2 times:
         faults:
           - { name: one, at: 5s, clockDrift: control-plane/1, rate: 200000ppm }
           - { name: other, at: 5s, clockDrift: control-plane/2, rate: 200000ppm }
           - { name: cut, at: 60s, for: 60s, partition: [[control-plane/0], [control-plane/1, control-plane/2]] }
-      cut off, standbys 2 times:
+      partitioned, standbys 2 times:
         faults:
           - { name: one, at: 5s, clockDrift: control-plane/1, rate: 1000000ppm }
           - { name: other, at: 5s, clockDrift: control-plane/2, rate: 1000000ppm }
@@ -156,7 +156,7 @@ thresholds:
     shows: maximum NotReady nodes, for any clock error
     where: &reachable
       clock:
-        - right
+        - correct
         - control plane 600 ms apart
         - control plane 4 min apart
         - control plane 10 min apart
@@ -181,28 +181,28 @@ thresholds:
     shows: >-
       simultaneous controller manager leaders during a partition, with correct clocks or standbys
       1.2 times as fast
-    where: { clock: [cut off, 'cut off, standbys 1.2 times'] }
+    where: { clock: [partitioned, 'partitioned, standbys 1.2 times'] }
   # A scheduler keeps working during the 5 s in which it tries to release its lock.
   - metric: 'wavetank_leader_election_leaders{name="kube-scheduler"}'
     expect: max == 1
     window: 78s..
-    where: { clock: cut off }
+    where: { clock: partitioned }
   - metric: 'wavetank_leader_election_leaders{name="kube-scheduler"}'
     expect: max == 2
     claim: leases
     shows: simultaneous scheduler leaders, with standbys 1.2 times as fast
-    where: { clock: 'cut off, standbys 1.2 times' }
+    where: { clock: 'partitioned, standbys 1.2 times' }
   - metric: wavetank_leader_election_leaders
     expect: max == 2
     claim: leases
     shows: simultaneous leaders of either kind, with standbys twice as fast
-    where: { clock: 'cut off, standbys 2 times' }
+    where: { clock: 'partitioned, standbys 2 times' }
   - metric: wavetank_leader_election_leaders
     expect: max == 2
     where: { clock: pause of 20 s }
   - metric: wavetank_leader_election_lost_total
     expect: count == 2
-    where: { clock: [cut off, 'cut off, standbys 1.2 times', 'cut off, standbys 2 times', pause of 20 s] }
+    where: { clock: [partitioned, 'partitioned, standbys 1.2 times', 'partitioned, standbys 2 times', pause of 20 s] }
   - metric: etcd_server_leader_changes_seen_total{member="etcd/2"}
     expect: count == 0
     where: *reachable
@@ -220,7 +220,7 @@ thresholds:
     shows: >-
       nodes (of 3) that joined, with correct clocks, up to 4 min of skew, or skew corrected by steps
     where:
-      clock: [right, control plane 600 ms apart, control plane 4 min apart, '10 min apart, chrony steps', nodes 1 h behind, nodes 1 h ahead]
+      clock: [correct, control plane 600 ms apart, control plane 4 min apart, '10 min apart, chrony steps', nodes 1 h behind, nodes 1 h ahead]
   - metric: kubelet_node_startup_duration_seconds
     expect: count < 3
     claim: credentials
@@ -234,7 +234,7 @@ thresholds:
   # Each new pod requests a token once. Kubelets whose clocks are far ahead request them repeatedly.
   - metric: 'apiserver_request_total{resource="serviceaccounts",subresource="token"}'
     expect: rate < 0.3/s
-    where: { clock: [right, control plane 10 min apart, ten steps of 2 s, nodes 1 h behind] }
+    where: { clock: [correct, control plane 10 min apart, ten steps of 2 s, nodes 1 h behind] }
   - metric: 'apiserver_request_total{resource="serviceaccounts",subresource="token"}'
     expect: rate > 1/s
     where: { clock: nodes 1 h ahead }
@@ -244,7 +244,7 @@ quick:
   sweep:
     - name: clock
       points:
-        'cut off, standbys 2 times':
+        'partitioned, standbys 2 times':
           faults:
             - { name: one, at: 5s, clockDrift: control-plane/1, rate: 1000000ppm }
             - { name: other, at: 5s, clockDrift: control-plane/2, rate: 1000000ppm }

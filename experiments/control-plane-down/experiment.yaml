@@ -56,12 +56,12 @@ sweep:
           - { name: lost, at: 60s, kill: kube-controller-manager/all, for: 10m }
           - { name: crash, at: 100s, crashLoop: crashing, runs: 100ms, for: 110ms }
           - { name: death, at: 110s, kill: node/worker-9 }
-      all of it:
+      whole control plane:
         faults:
           - { name: lost, at: 60s, kill: control-plane/0, for: 10m }
           - { name: crash, at: 100s, crashLoop: crashing, runs: 100ms, for: 110ms }
           - { name: death, at: 110s, kill: node/worker-9 }
-      the way to it:
+      network to it:
         faults:
           - { name: lost, at: 60s, partition: [[nodes], [control-plane/0]], for: 10m }
           - { name: crash, at: 100s, crashLoop: crashing, runs: 100ms, for: 110ms }
@@ -103,7 +103,7 @@ thresholds:
     expect: min == 10
     claim: keep-running
     shows: minimum serving pods, of 10
-    where: { lost: [nothing, etcd, kube-apiserver, kube-scheduler, kube-controller-manager, all of it, the way to it, a kubelet, a kube-proxy] }
+    where: { lost: [nothing, etcd, kube-apiserver, kube-scheduler, kube-controller-manager, whole control plane, network to it, a kubelet, a kube-proxy] }
   # A node whose runtime hangs is NotReady. Its two pods serve until they are evicted, and their
   # replacements serve immediately.
   - metric: 'wavetank_pods_serving{app="steady"}'
@@ -117,7 +117,7 @@ thresholds:
   - metric: 'wavetank_pods_serving{app="crashing"}'
     window: 600s..660s
     expect: min >= 5
-    where: { lost: [nothing, etcd, kube-apiserver, kube-scheduler, kube-controller-manager, all of it, the way to it] }
+    where: { lost: [nothing, etcd, kube-apiserver, kube-scheduler, kube-controller-manager, whole control plane, network to it] }
   # What stops.
   - metric: 'wavetank_pods_serving{app="new"}'
     window: 600s..660s
@@ -130,7 +130,7 @@ thresholds:
     expect: count == 0
     claim: no-healing
     shows: pods scheduled during the ten minutes
-    where: { lost: [etcd, kube-apiserver, kube-scheduler, kube-controller-manager, all of it] }
+    where: { lost: [etcd, kube-apiserver, kube-scheduler, kube-controller-manager, whole control plane] }
   - metric: 'wavetank_pods_serving{app="scaled"}'
     window: 600s..660s
     expect: min == 10
@@ -140,7 +140,7 @@ thresholds:
     expect: max <= 5
     claim: no-healing
     shows: pods of a Deployment scaled from 5 to 10
-    where: { lost: [etcd, kube-apiserver, kube-scheduler, kube-controller-manager, all of it, the way to it] }
+    where: { lost: [etcd, kube-apiserver, kube-scheduler, kube-controller-manager, whole control plane, network to it] }
   - metric: 'wavetank_pods_serving{app="victim"}'
     window: 600s..660s
     expect: min == 4
@@ -152,13 +152,13 @@ thresholds:
     expect: max == 1
     claim: no-healing
     shows: the same with an outage
-    where: { lost: [etcd, kube-apiserver, kube-scheduler, kube-controller-manager, all of it, the way to it] }
+    where: { lost: [etcd, kube-apiserver, kube-scheduler, kube-controller-manager, whole control plane, network to it] }
   - metric: 'wavetank_service_endpoints{state="gone"}'
     window: 600s..660s
     expect: min == 30
     claim: no-healing
     shows: programmed endpoints that still point to the failed node's pods (3 on 10 nodes)
-    where: { lost: [etcd, kube-apiserver, kube-controller-manager, all of it, the way to it] }
+    where: { lost: [etcd, kube-apiserver, kube-controller-manager, whole control plane, network to it] }
   - metric: 'wavetank_service_endpoints{state="gone"}'
     window: 600s..660s
     expect: max == 0
@@ -173,12 +173,12 @@ thresholds:
     expect: max == 10
     claim: return
     shows: maximum pods (of 10) after recovery
-    where: { lost: [nothing, etcd, kube-apiserver, kube-scheduler, kube-controller-manager, all of it, the way to it] }
+    where: { lost: [nothing, etcd, kube-apiserver, kube-scheduler, kube-controller-manager, whole control plane, network to it] }
   - metric: node_collector_evictions_total
     expect: count == 1
     claim: return
     shows: tainted nodes (one has failed)
-    where: { lost: [nothing, etcd, kube-apiserver, kube-scheduler, kube-controller-manager, all of it] }
+    where: { lost: [nothing, etcd, kube-apiserver, kube-scheduler, kube-controller-manager, whole control plane] }
   - metric: 'wavetank_service_endpoints{state="serving"}'
     window: 1370s..
     expect: min >= 110
@@ -186,7 +186,7 @@ thresholds:
     shows: endpoints of live pods at the end (110 without the failed node's)
   - metric: 'wavetank_pod_outage_seconds{kind="replicasets",stage="ready"}'
     expect: mean > 900s
-    where: { lost: [etcd, kube-apiserver, kube-controller-manager, all of it] }
+    where: { lost: [etcd, kube-apiserver, kube-controller-manager, whole control plane] }
   # Pods on a node whose kubelet is down are replaced, so they run twice for a while.
   - metric: 'wavetank_pods_serving{app="steady"}'
     expect: max == 12
@@ -196,7 +196,7 @@ quick:
   sweep:
     - name: lost
       points:
-        all of it:
+        whole control plane:
           faults:
             - { name: lost, at: 60s, kill: control-plane/0, for: 10m }
             - { name: crash, at: 100s, crashLoop: crashing, runs: 100ms, for: 110ms }

@@ -32,7 +32,7 @@ sweep:
       stall 4 s:
         faults: [{ name: event, at: 5s, every: 25s, times: 4, stallDisk: etcd/leader, for: 4s }]
       # It restarts after 12 s, as a follower.
-      leader dies:
+      leader crash:
         faults: [{ name: event, at: 5s, every: 25s, times: 4, kill: etcd/leader, for: 12s }]
       # Measured fsync histograms from production etcds, on all three members; no fault.
       production-vm-a: { etcd.disk.fsync.profile: production-vm-a, horizon: 304s }
@@ -57,14 +57,14 @@ thresholds:
     where: { event: [stall 4 s, production-vm-a], timers: [100/5000, 500/5000] }
   - metric: etcd_server_leader_changes_seen_total
     expect: count > 0
-    where: { event: [stall 2 s, stall 4 s, leader dies], timers: [50/500, 100/1000] }
+    where: { event: [stall 2 s, stall 4 s, leader crash], timers: [50/500, 100/1000] }
   # The outage after a leader crash grows with the election timeout.
   - metric: 'wavetank_client_requests{op="put"}'
     expect: availability > 90%
-    where: { event: leader dies, timers: [50/500, 100/1000] }
+    where: { event: leader crash, timers: [50/500, 100/1000] }
   - metric: 'wavetank_client_requests{op="put"}'
     expect: availability < 90%
-    where: { event: leader dies, timers: [100/5000, 500/5000] }
+    where: { event: leader crash, timers: [100/5000, 500/5000] }
 
 quick:
   set: { horizon: 34s }
@@ -73,7 +73,7 @@ quick:
       points:
         stall 4 s:
           faults: [{ name: event, at: 5s, stallDisk: etcd/leader, for: 4s }]
-        leader dies:
+        leader crash:
           faults: [{ name: event, at: 5s, kill: etcd/leader, for: 12s }]
     - name: timers
       points:

@@ -20,7 +20,7 @@ base:
   faults: []
 
 sweep:
-  - name: story
+  - name: case
     points:
       # One object was overwritten repeatedly, leaving 2 GiB of old revisions.
       nothing done:
@@ -126,18 +126,18 @@ thresholds:
     claim: heals
     shows: >-
       Deployments created 90 to 120 s after the quota was reached, with no or partial recovery steps
-    where: { story: [nothing done, compacted and disarmed, compacted and defragmented, events] }
+    where: { case: [nothing done, compacted and disarmed, compacted and defragmented, events] }
   - metric: 'wavetank_load_requests{load="churn",outcome="201"}'
     expect: rate > 0.45/s
     window: 130s..160s
     claim: heals
     shows: the same after compaction, defragmentation and disarming
-    where: { story: ['compacted, defragmented, disarmed', fifty ConfigMaps rewritten] }
+    where: { case: ['compacted, defragmented, disarmed', fifty ConfigMaps rewritten] }
   - metric: 'wavetank_load_requests{load="churn",outcome="201"}'
     expect: rate > 0.45/s
     window: 130s..160s
     where:
-      story:
+      case:
         - defragment a follower
         - defragment the leader
         - events in an etcd of their own
@@ -147,34 +147,34 @@ thresholds:
   - metric: 'wavetank_load_requests{load="churn",outcome="201"}'
     expect: count == 0
     window: 145s..160s
-    where: { story: many ConfigMaps }
+    where: { case: many ConfigMaps }
   # During the alarm, objects can be deleted but not created.
   - metric: 'wavetank_load_requests{load="churn",outcome="200"}'
     expect: rate > 0.45/s
     window: 41s..60s
-    where: { story: nothing done }
+    where: { case: nothing done }
   - metric: 'wavetank_load_requests{load="churn",outcome="201"}'
     expect: count == 0
     window: 41s..60s
-    where: { story: nothing done }
+    where: { case: nothing done }
   # Database file size.
   - metric: etcd_mvcc_db_total_size_in_bytes
     expect: min > 2GB
     window: 130s..160s
     claim: compaction
     shows: smallest database file after compaction
-    where: { story: compacted and disarmed }
+    where: { case: compacted and disarmed }
   - metric: etcd_mvcc_db_total_size_in_bytes
     expect: max < 100MB
     window: 130s..160s
     claim: compaction
     shows: largest database file after compaction and defragmentation
-    where: { story: ['compacted, defragmented, disarmed', compacted and defragmented] }
+    where: { case: ['compacted, defragmented, disarmed', compacted and defragmented] }
   # Components that stop.
   - metric: wavetank_leader_election_lost_total
     expect: count > 0
     where:
-      story:
+      case:
         - nothing done
         - compacted and disarmed
         - compacted and defragmented
@@ -185,42 +185,42 @@ thresholds:
   - metric: wavetank_leader_election_lost_total
     expect: count == 0
     where:
-      story:
+      case:
         - defragment a follower
         - defragment the leader
         - events in an etcd of their own
         - disk of one member full
   - metric: node_collector_unhealthy_nodes_in_zone
     expect: max == 0
-    where: { story: [nothing done, compacted and disarmed, compacted and defragmented, events, disk full] }
+    where: { case: [nothing done, compacted and disarmed, compacted and defragmented, events, disk full] }
   # etcd grants no leases, so events cannot be written either.
   - metric: etcd_debugging_lease_granted_total
     expect: count == 0
     window: 45s..70s
-    where: { story: [nothing done, disk full] }
+    where: { case: [nothing done, disk full] }
   - metric: etcd_debugging_lease_granted_total
     expect: count > 0
     window: 60s..100s
-    where: { story: [defragment a follower, defragment the leader] }
+    where: { case: [defragment a follower, defragment the leader] }
   # Defragmentation blocks its member.
   - metric: 'apiserver_request_duration_seconds{verb="PUT",resource="leases"}'
     expect: max > 2s
     window: 60s..80s
-    where: { story: [defragment a follower, defragment the leader] }
+    where: { case: [defragment a follower, defragment the leader] }
   - metric: 'apiserver_request_duration_seconds{verb="PUT",resource="leases"}'
     expect: p50 < 20ms
     window: 60s..80s
-    where: { story: [defragment a follower, defragment the leader] }
+    where: { case: [defragment a follower, defragment the leader] }
   - metric: wavetank_kubelet_lease_failures_total
     expect: count < 30
     claim: defrag
     shows: failed node heartbeats while 1.9 GB are defragmented
-    where: { story: [defragment a follower, defragment the leader] }
+    where: { case: [defragment a follower, defragment the leader] }
 
 quick:
   set: { horizon: 90s, kubernetes.nodeGroups.worker.count: 2, kubernetes.objects.base.copies: 1 }
   sweep:
-    - name: story
+    - name: case
       points:
         'compacted, defragmented, disarmed early':
           faults:

@@ -28,14 +28,14 @@ sweep:
   - name: cause
     points:
       none: {}
-      network cut: { faults: [{ at: 20s, partition: [[clients], [everything]], for: 60s }] }
+      network partition: { faults: [{ at: 20s, partition: [[clients], [everything]], for: 60s }] }
       network reset:
         faults: [{ at: 20s, partition: [[clients], [everything]], mode: reset, for: 60s }]
       network slow: { faults: [{ at: 20s, delay: [clients, control-plane/0], add: 400ms, for: 60s }] }
       dead backend: { faults: [{ at: 20s, deadBackend: kube-apiserver/0, for: 60s }] }
       one API server killed: { faults: [{ at: 20s, kill: kube-apiserver/0, for: 60s }] }
       API servers killed: { faults: [{ at: 20s, kill: kube-apiserver/all, for: 60s }] }
-      one API server stands still: { faults: [{ at: 20s, pause: kube-apiserver/0, for: 60s }] }
+      one API server paused: { faults: [{ at: 20s, pause: kube-apiserver/0, for: 60s }] }
       one machine lost: { faults: [{ at: 20s, kill: control-plane/0, for: 60s }] }
       etcd without quorum:
         faults: [{ at: 20s, kill: etcd/1, for: 60s }, { at: 20s, kill: etcd/2, for: 60s }]
@@ -131,7 +131,7 @@ thresholds:
     symptom: hangs
     cause: packets are dropped by a firewall or a wrong address
     shows: i/o timeout after
-    where: { cause: network cut }
+    where: { cause: network partition }
   - metric: 'wavetank_kubectl_result_seconds{result="Unresolved"}'
     expect: min > 9s
     symptom: hangs
@@ -163,7 +163,7 @@ thresholds:
     symptom: hangs
     cause: an API server is paused, until the load balancer removes it
     shows: TLS handshake timeout after
-    where: { cause: one API server stands still }
+    where: { cause: one API server paused }
   - metric: 'wavetank_kubectl_result_seconds{result="ok"}'
     expect: max > 30s
     claim: down
@@ -234,7 +234,7 @@ quick:
   sweep:
     - name: cause
       points:
-        network cut: { faults: [{ at: 20s, partition: [[clients], [everything]], for: 35s }] }
+        network partition: { faults: [{ at: 20s, partition: [[clients], [everything]], for: 35s }] }
         etcd gone: { faults: [{ at: 20s, kill: etcd/all, for: 60s }] }
   seeds: 1
 

@@ -20,80 +20,80 @@ base:
 sweep:
   - name: cluster
     points:
-      '2, one dies':
+      '2, one fails':
         etcd.members: 2
         faults:
           - { name: m0, at: 20s, kill: etcd/0, for: 60s }
-      '3, one dies':
+      '3, one fails':
         etcd.members: 3
         faults:
           - { name: m0, at: 20s, kill: etcd/0, for: 60s }
-      '3, two die':
+      '3, two fail':
         etcd.members: 3
         faults:
           - { name: m0, at: 20s, kill: etcd/0, for: 60s }
           - { name: m1, at: 20s, kill: etcd/1, for: 60s }
-      '4, one dies':
+      '4, one fails':
         etcd.members: 4
         faults:
           - { name: m0, at: 20s, kill: etcd/0, for: 60s }
-      '4, two die':
+      '4, two fail':
         etcd.members: 4
         faults:
           - { name: m0, at: 20s, kill: etcd/0, for: 60s }
           - { name: m1, at: 20s, kill: etcd/1, for: 60s }
-      '5, two die':
+      '5, two fail':
         etcd.members: 5
         faults:
           - { name: m0, at: 20s, kill: etcd/0, for: 60s }
           - { name: m1, at: 20s, kill: etcd/1, for: 60s }
-      '5, three die':
+      '5, three fail':
         etcd.members: 5
         faults:
           - { name: m0, at: 20s, kill: etcd/0, for: 60s }
           - { name: m1, at: 20s, kill: etcd/1, for: 60s }
           - { name: m2, at: 20s, kill: etcd/2, for: 60s }
-      '6, two die':
+      '6, two fail':
         etcd.members: 6
         faults:
           - { name: m0, at: 20s, kill: etcd/0, for: 60s }
           - { name: m1, at: 20s, kill: etcd/1, for: 60s }
-      '6, three die':
+      '6, three fail':
         etcd.members: 6
         faults:
           - { name: m0, at: 20s, kill: etcd/0, for: 60s }
           - { name: m1, at: 20s, kill: etcd/1, for: 60s }
           - { name: m2, at: 20s, kill: etcd/2, for: 60s }
-      '7, three die':
+      '7, three fail':
         etcd.members: 7
         faults:
           - { name: m0, at: 20s, kill: etcd/0, for: 60s }
           - { name: m1, at: 20s, kill: etcd/1, for: 60s }
           - { name: m2, at: 20s, kill: etcd/2, for: 60s }
-      '7, four die':
+      '7, four fail':
         etcd.members: 7
         faults:
           - { name: m0, at: 20s, kill: etcd/0, for: 60s }
           - { name: m1, at: 20s, kill: etcd/1, for: 60s }
           - { name: m2, at: 20s, kill: etcd/2, for: 60s }
           - { name: m3, at: 20s, kill: etcd/3, for: 60s }
-      '1, by chance':
+      '1, random failures':
         etcd.members: 1
         availability.period: 3h
         randomFaults: [{ name: crash, kill: etcd/all, mtbf: 15m, mttr: 1m }]
-      '2, by chance':
+      '2, random failures':
         etcd.members: 2
         availability.period: 3h
         randomFaults: [{ name: crash, kill: etcd/all, mtbf: 15m, mttr: 1m }]
-      '3, by chance':
+      '3, random failures':
         etcd.members: 3
         availability.period: 3h
         randomFaults: [{ name: crash, kill: etcd/all, mtbf: 15m, mttr: 1m }]
-      '4, by chance':
+      '4, random failures':
         etcd.members: 4
         availability.period: 3h
         randomFaults: [{ name: crash, kill: etcd/all, mtbf: 15m, mttr: 1m }]
-      '5, by chance':
+      '5, random failures':
         etcd.members: 5
         availability.period: 3h
         randomFaults: [{ name: crash, kill: etcd/all, mtbf: 15m, mttr: 1m }]
@@ -127,22 +127,22 @@ thresholds:
     expect: max < 10s
     claim: tolerates
     shows: time without a write while one of 3, two of 5, or three of 7 are down for 60 s
-    where: { cluster: ['3, one dies', '5, two die', '7, three die'] }
+    where: { cluster: ['3, one fails', '5, two fail', '7, three fail'] }
   - metric: wavetank_service_down_seconds
     expect: min > 50s
     claim: tolerates
     shows: with one more member down
-    where: { cluster: ['3, two die', '5, three die', '7, four die'] }
+    where: { cluster: ['3, two fail', '5, three fail', '7, four fail'] }
   - metric: wavetank_service_down_seconds
     expect: max < 10s
     claim: even
     shows: time without a write while one of 4 or two of 6 are down for 60 s
-    where: { cluster: ['4, one dies', '6, two die'] }
+    where: { cluster: ['4, one fails', '6, two fail'] }
   - metric: wavetank_service_down_seconds
     expect: min > 50s
     claim: even
     shows: while one of 2, two of 4, or three of 6 are down
-    where: { cluster: ['2, one dies', '4, two die', '6, three die'] }
+    where: { cluster: ['2, one fails', '4, two fail', '6, three fail'] }
   - metric: 'wavetank_service_down_elasticity{input="mttr"}'
     expect: mean > 0.3
     claim: nines
@@ -156,31 +156,31 @@ thresholds:
   # Two members are less available than one.
   - metric: wavetank_service_down_seconds
     expect: min > 100s
-    where: { cluster: '2, by chance' }
+    where: { cluster: '2, random failures' }
   # The closed form is the minimum downtime. Elections, restarts and client timeouts add to it.
   - metric: wavetank_service_down_to_closed_form_ratio
     expect: max < 10
-    where: { cluster: ['1, by chance', '2, by chance', '3, by chance', '4, by chance'] }
+    where: { cluster: ['1, random failures', '2, random failures', '3, random failures', '4, random failures'] }
 
 quick:
   sweep:
     - name: cluster
       points:
-        '3, one dies':
+        '3, one fails':
           etcd.members: 3
           faults:
             - { name: m0, at: 20s, kill: etcd/0, for: 60s }
-        '3, two die':
+        '3, two fail':
           etcd.members: 3
           faults:
             - { name: m0, at: 20s, kill: etcd/0, for: 60s }
             - { name: m1, at: 20s, kill: etcd/1, for: 60s }
-        '4, two die':
+        '4, two fail':
           etcd.members: 4
           faults:
             - { name: m0, at: 20s, kill: etcd/0, for: 60s }
             - { name: m1, at: 20s, kill: etcd/1, for: 60s }
-        '5, two die':
+        '5, two fail':
           etcd.members: 5
           faults:
             - { name: m0, at: 20s, kill: etcd/0, for: 60s }

@@ -33,7 +33,7 @@ sweep:
       # 64 clients measure throughput.
       64 clients: { workload.writers.clients: 64, horizon: 5s }
       # The leader is killed at 5 s and started again 5 s later.
-      leader dies:
+      leader crash:
         workload.writers.rate: 100/s
         horizon: 20s
         faults: [{ name: kill, at: 5s, kill: etcd/leader, for: 5s }]
@@ -47,10 +47,10 @@ thresholds:
   # restart.
   - metric: 'wavetank_client_requests{op="put"}'
     expect: availability > 85%
-    where: { load: leader dies, members: [3, 5, 7] }
+    where: { load: leader crash, members: [3, 5, 7] }
   - metric: 'wavetank_client_requests{op="put"}'
     expect: availability < 95%
-    where: { load: leader dies, members: 1 }
+    where: { load: leader crash, members: 1 }
 
 quick:
   sweep:
@@ -58,7 +58,7 @@ quick:
     - name: load
       points:
         500/s: { workload.writers.rate: 500/s, horizon: 4s }
-        leader dies:
+        leader crash:
           workload.writers.rate: 100/s
           horizon: 12s
           faults: [{ name: kill, at: 5s, kill: etcd/leader, for: 5s }]

@@ -27,9 +27,9 @@ base:
 sweep:
   - name: case
     points:
-      without a death: { faults: [] }
-      one death: {}
-      'one death, 150 agents': { kubernetes.load.third.requests.rate: 5/s }
+      no crash: { faults: [] }
+      one crash: {}
+      'one crash, 150 agents': { kubernetes.load.third.requests.rate: 5/s }
       # A longer trigger: a 40 s storm that then ends.
       storm:
         faults: []
@@ -104,13 +104,13 @@ thresholds:
     window: 81s..200s
     claim: metastable
     shows: the same after one unrelated crash
-    where: { case: one death }
+    where: { case: one crash }
   - metric: 'wavetank_load_requests{load="probe"}'
     expect: availability < 50%
     window: 121s..180s
     claim: metastable
     shows: successful calls of another client, 40 to 100 s after that crash
-    where: { case: one death }
+    where: { case: one crash }
   - metric: 'wavetank_load_requests{load="probe"}'
     expect: availability < 50%
     window: 121s..180s
@@ -124,7 +124,7 @@ thresholds:
     shows: the same with 10 GiB, three servers, 100 seats, lists from the cache, pages of 500, 1.35
     where:
       case:
-        - 'one death, 150 agents'
+        - 'one crash, 150 agents'
         - 10 GiB
         - three servers
         - 100 seats
@@ -159,7 +159,7 @@ quick:
   sweep:
     - name: case
       points:
-        one death, briefly: {}
+        one crash, briefly: {}
   seeds: 1
 
 verdict:

@@ -45,13 +45,13 @@ sweep:
           - { name: large, count: 60, zones: [c] }
         faults: [{ name: death, at: 60s, kill: nodes/large, part: 60% }]
       # The machines keep running, but cannot reach the API for eight minutes.
-      a zone cut off: { faults: [{ name: cut, at: 60s, partition: [[zone/c], [control-plane/0]], for: 8m }] }
-      60 % of a zone cut off:
+      a zone partitioned: { faults: [{ name: cut, at: 60s, partition: [[zone/c], [control-plane/0]], for: 8m }] }
+      60 % of a zone partitioned:
         faults: [{ name: cut, at: 60s, partition: [[zone/c], [control-plane/0]], part: 60%, for: 8m }]
-      60 % of a zone cut off, no limits:
+      60 % of a zone partitioned, no limits:
         kubernetes.kubeControllerManager.extraArgs: { unhealthy-zone-threshold: "1.1", node-eviction-rate: "10" }
         faults: [{ name: cut, at: 60s, partition: [[zone/c], [control-plane/0]], part: 60%, for: 8m }]
-      all nodes cut off: { faults: [{ name: cut, at: 60s, partition: [[nodes], [control-plane/0]], for: 8m }] }
+      all nodes partitioned: { faults: [{ name: cut, at: 60s, partition: [[nodes], [control-plane/0]], for: 8m }] }
       # The machine of a pod with a volume crashes. The cloud either reports it as deleted or does
       # not.
       a volume, cloud:
@@ -162,22 +162,22 @@ thresholds:
     expect: max < 102
     claim: rates
     shows: serving pods (90 desired) with 60 % of a zone partitioned
-    where: { case: 60 % of a zone cut off }
+    where: { case: 60 % of a zone partitioned }
   - metric: 'wavetank_pods_serving{app="web"}'
     expect: max == 108
     claim: rates
     shows: the same without the limits
-    where: { case: '60 % of a zone cut off, no limits' }
+    where: { case: '60 % of a zone partitioned, no limits' }
   - metric: 'wavetank_pods_serving{app="web"}'
     expect: max == 90
     claim: rates
     shows: with all nodes partitioned
-    where: { case: all nodes cut off }
+    where: { case: all nodes partitioned }
   - metric: 'wavetank_pods_serving{app="web"}'
     expect: max == 120
     claim: rates
     shows: with a whole zone partitioned
-    where: { case: a zone cut off }
+    where: { case: a zone partitioned }
 
   - metric: 'wavetank_pod_outage_seconds{kind="statefulsets",stage="created"}'
     expect: max < 130s

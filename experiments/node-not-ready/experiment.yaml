@@ -29,7 +29,7 @@ sweep:
         faults: [{ at: 63s, kill: kubelet/worker-0, for: 205s }]
       kubelet restarts: { faults: [{ at: 63s, restart: kubelet/worker-0 }] }
       machine lost: { faults: [{ at: 63s, kill: node/worker-0, for: 205s }] }
-      network cut: { faults: [{ at: 63s, partition: [[node/worker-0], [everything]], for: 205s }] }
+      network partition: { faults: [{ at: 63s, partition: [[node/worker-0], [everything]], for: 205s }] }
       network loses 30 %:
         faults: [{ at: 63s, loss: [node/worker-0, control-plane/0], probability: 30%, for: 205s }]
       runtime gone: { faults: [{ at: 63s, hangRuntime: nodes/worker, part: 34%, for: 205s }] }
@@ -74,14 +74,14 @@ thresholds:
     symptom: unknown
     cause: its kubelet, machine or network is down, or its certificate has expired
     shows: Ready=Unknown, with all other conditions, after
-    where: { cause: [kubelet stopped, machine lost, network cut, certificate expired] }
+    where: { cause: [kubelet stopped, machine lost, network partition, certificate expired] }
   - metric: 'wavetank_node_condition_after_fault_seconds{condition="Ready",status="Unknown"}'
     expect: min > 35s
     claim: says
     symptom: unknown
     cause: its kubelet, machine or network is down, or its certificate has expired
     shows: at the earliest after
-    where: { cause: [kubelet stopped, machine lost, network cut, certificate expired] }
+    where: { cause: [kubelet stopped, machine lost, network partition, certificate expired] }
   - metric: 'wavetank_node_condition_after_fault_seconds{condition="Ready",status="Unknown"}'
     expect: max < 51s
     symptom: unknown
@@ -93,7 +93,7 @@ thresholds:
     symptom: unknown
     cause: its network is down or its certificate has expired, and the kubelet runs
     shows: failed lease renewals in the kubelet's log
-    where: { cause: [network cut, certificate expired] }
+    where: { cause: [network partition, certificate expired] }
   - metric: 'apiserver_request_total{code="401"}'
     expect: count > 0
     symptom: unknown

@@ -50,7 +50,7 @@ sweep:
       namespace deleted, a node is away:
         kubernetes.load: *end
         faults: [{ name: hand, at: 50s, kill: node/worker-0, for: 6m }]
-      namespace deleted, a node is dead:
+      namespace deleted, a node has failed:
         kubernetes.load: *end
         faults: [{ name: hand, at: 50s, kill: node/worker-0 }]
 seeds: 3
@@ -116,7 +116,7 @@ thresholds:
     expect: count == 0
     claim: terminating
     shows: namespaces deleted within 9 min, if the node stays down
-    where: { case: 'namespace deleted, a node is dead' }
+    where: { case: 'namespace deleted, a node has failed' }
 
 quick:
   set: { horizon: 200s }

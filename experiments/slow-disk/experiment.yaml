@@ -52,7 +52,7 @@ sweep:
       follower 100 ms:
         'etcd.overrides["etcd/2"].disk.fsync': { lognormal: { mean: 100ms, p99: 280ms } }
   # The member that clients use, as an API server uses its local etcd.
-  - name: asked
+  - name: endpoint
     path: [workload.writers.target, workload.readers.target]
     values: [etcd/0, etcd/1, etcd/2]
     labels: [leader, follower, slow follower]
@@ -62,14 +62,14 @@ thresholds:
   # A slow follower does not affect clients of the other members.
   - metric: 'wavetank_client_request_duration_seconds{op="put"}'
     expect: p99 < 10ms
-    where: { slow: [no disk, follower 5 ms, follower 25 ms, follower 100 ms], asked: [leader, follower] }
+    where: { slow: [no disk, follower 5 ms, follower 25 ms, follower 100 ms], endpoint: [leader, follower] }
   - metric: 'wavetank_client_request_duration_seconds{op="range"}'
     expect: p99 < 10ms
-    where: { slow: [no disk, follower 5 ms, follower 25 ms, follower 100 ms], asked: [leader, follower] }
+    where: { slow: [no disk, follower 5 ms, follower 25 ms, follower 100 ms], endpoint: [leader, follower] }
   # It delays its own clients by several fsyncs. A slow leader delays all clients.
   - metric: 'wavetank_client_request_duration_seconds{op="put"}'
     expect: p50 > 40ms
-    where: { slow: [follower 25 ms, follower 100 ms], asked: slow follower }
+    where: { slow: [follower 25 ms, follower 100 ms], endpoint: slow follower }
   - metric: 'wavetank_client_request_duration_seconds{op="put"}'
     expect: p50 > 25ms
     where: { slow: [leader 25 ms, leader 100 ms] }
@@ -85,7 +85,7 @@ quick:
           'etcd.overrides["etcd/0"].disk.fsync': { lognormal: { mean: 25ms, p99: 70ms } }
         follower 25 ms:
           'etcd.overrides["etcd/2"].disk.fsync': { lognormal: { mean: 25ms, p99: 70ms } }
-    - name: asked
+    - name: endpoint
       path: [workload.writers.target, workload.readers.target]
       values: [etcd/0, etcd/2]
       labels: [leader, slow follower]

@@ -26,7 +26,7 @@ sweep:
     points:
       healthy: {}
       slow: { faults: [{ name: slow, at: 20s, slowDisk: etcd/2, fsync: 100ms, for: 20s }] }
-      dead: { faults: [{ name: dead, at: 20s, kill: etcd/2, for: 20s }] }
+      crashed: { faults: [{ name: dead, at: 20s, kill: etcd/2, for: 20s }] }
 seeds: 3
 
 thresholds:
@@ -35,11 +35,11 @@ thresholds:
     where: { member: healthy }
   - metric: 'wavetank_pod_startup_duration_seconds{kind="stateless"}'
     expect: max < 5s
-    where: { topology: external, member: [healthy, dead] }
+    where: { topology: external, member: [healthy, crashed] }
   # A third of the kubelets use the failed member's API server.
   - metric: 'wavetank_pod_startup_duration_seconds{kind="stateless"}'
     expect: max > 10s
-    where: { topology: stacked, member: dead }
+    where: { topology: stacked, member: crashed }
 
 quick:
   set:
@@ -51,7 +51,7 @@ quick:
     - { name: topology, path: kubernetes.controlPlane.topology, values: [stacked] }
     - name: member
       points:
-        dead: { faults: [{ name: dead, at: 15s, kill: etcd/2, for: 15s }] }
+        crashed: { faults: [{ name: dead, at: 15s, kill: etcd/2, for: 15s }] }
   seeds: 1
 
 verdict:

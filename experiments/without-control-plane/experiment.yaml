@@ -41,7 +41,7 @@ sweep:
         faults:
           - { name: lost, at: 60s, kill: control-plane/0, for: 2h }
           - { name: event, at: 1860s, restart: node/worker-0 }
-      a node dies:
+      a node fails:
         faults:
           - { name: lost, at: 60s, kill: control-plane/0, for: 2h }
           - { name: event, at: 1860s, kill: node/worker-0 }
@@ -95,7 +95,7 @@ thresholds:
     expect: max == 18
     claim: for-a-while
     shows: after one of ten nodes rebooted or crashed
-    where: { meanwhile: [a node reboots, a node dies] }
+    where: { meanwhile: [a node reboots, a node fails] }
   - metric: 'wavetank_service_endpoints{state="gone"}'
     window: 60s..7260s
     expect: max == 0
@@ -107,7 +107,7 @@ thresholds:
     expect: min == 20
     claim: stale-services
     shows: the same until the end, if a node crashed or rebooted
-    where: { meanwhile: [a node dies, a node reboots] }
+    where: { meanwhile: [a node fails, a node reboots] }
   - metric: 'wavetank_service_endpoints{state="gone"}'
     window: 7900s..
     expect: max == 0
@@ -130,7 +130,7 @@ thresholds:
     expect: min == 20
     claim: the-return
     shows: pods that serve then
-    where: { meanwhile: [nothing, a node dies, certificates of nodes expire] }
+    where: { meanwhile: [nothing, a node fails, certificates of nodes expire] }
 
 quick:
   sweep:
