@@ -1,5 +1,5 @@
 # The largest supported cluster: 5,000 nodes with 30 pods each, and churn of 20 pods per second. It
-# takes about a minute and 1 GB (docs/scale.md).
+# takes about a minute and 1 GB (docs/speed.md).
 apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: large-cluster }

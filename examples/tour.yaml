@@ -1,4 +1,4 @@
-# For the tour in docs/start.md: etcd at 300 puts per second. How slow can its disk be?
+# For the tour in docs/guide/quick-start.md: etcd at 300 puts per second. How slow can its disk be?
 apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: tour }

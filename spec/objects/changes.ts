@@ -3,7 +3,7 @@
  *
  * One idea: pods and their statuses are written out field by field. V8 gives a copy
  * by spread a hidden class of its own, a new one for each copy of a copy, and all code that reads
- * such objects then looks their fields up by name (docs/scale.md).
+ * such objects then looks their fields up by name (docs/speed.md).
  */
 import { Meta } from './meta.ts';
 import type { KubeObject, ObjectMeta, Pod, PodStatus } from './types.ts';

@@ -1,6 +1,6 @@
 /**
  * Metadata that differs from other metadata in some fields. A class, as its fields point to numbers
- * that many objects share, where those of a literal would each have a copy (docs/scale.md).
+ * that many objects share, where those of a literal would each have a copy (docs/speed.md).
  */
 import type { Labels, ObjectMeta, OwnerReference } from './types.ts';
 

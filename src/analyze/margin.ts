@@ -1,6 +1,6 @@
 /**
  * The safety margin of `capacity` and `size`: real use can exceed simulated use by the tolerance
- * that the models are validated to (docs/capacity.md).
+ * that the models are validated to (docs/guide/capacity.md).
  */
 import type { Headroom } from './headroom.ts';
 

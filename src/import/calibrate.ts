@@ -55,7 +55,7 @@ export function calibrate(
       input: '',
       message: 'no file was given',
       expected: 'at least one file of latencies',
-      hint: 'docs/calibrate.md shows how to measure a disk.',
+      hint: 'docs/guide/calibrate.md shows how to measure a disk.',
     });
   }
   const recognised: Recognised[] = [];

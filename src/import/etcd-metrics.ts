@@ -307,7 +307,7 @@ function reviewBuckets(input: CalibrateInput, fsync: Latencies, report: Report):
       'first-bucket',
       `${formatShare(share)} of the fsyncs are in the first bucket (up to ` +
         `${formatNs(fsync.uppersNs[0])}): their distribution is unknown${known}`,
-      'A fast disk is better measured with fio: see docs/calibrate.md.',
+      'A fast disk is better measured with fio: see docs/guide/calibrate.md.',
     );
   }
   const last = fsync.uppersNs.length - 1;

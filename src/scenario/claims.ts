@@ -4,7 +4,7 @@ import type { ExperimentValue, VERDICTS } from './fields/experiment.ts';
 import { nearestName } from './nearest.ts';
 import type { AxisStep } from './sweep.ts';
 
-/** A claim and the thresholds that decide it; docs/claims.md is made of them. */
+/** A claim and the thresholds that decide it; docs/reference/claims.md is made of them. */
 export interface Claim {
   readonly name: string;
   readonly claim: string;

@@ -3,7 +3,7 @@ import type { Checker } from './checker.ts';
 import { type ClaimFigure, checkNames, type Where } from './claims.ts';
 import type { ExperimentValue } from './fields/experiment.ts';
 
-/** What somebody sees, and what may be behind it; docs/symptoms.md is made of them. */
+/** What somebody sees, and what may be behind it; docs/reference/symptoms.md is made of them. */
 export interface Symptom {
   readonly name: string;
   readonly symptom: string;

@@ -1,4 +1,4 @@
-/** The report in tables of text, and as a page of Markdown: docs/validation.md. */
+/** The report in tables of text, and as a page of Markdown: validation/etcd/results.md. */
 
 import type { ConstantEntry } from '../../engine/core/index.ts';
 import { isClose } from '../analyze/index.ts';

@@ -202,7 +202,7 @@ function quantity(value: number, unit: ConstantEntry['unit']): string {
 }
 
 function constantsTables(): string {
-  const rooms: readonly (readonly [string, readonly ConstantEntry[]])[] = [
+  const components: readonly (readonly [string, readonly ConstantEntry[]])[] = [
     ['kube-apiserver', apiServerConstants],
     ['Storage and watch cache', storageConstants],
     ['Clients', clientGoConstants],
@@ -211,7 +211,7 @@ function constantsTables(): string {
     ['Nodes', nodeConstants],
     ['Restarts', restartConstants],
   ];
-  const sections = rooms.map(([title, entries]) => {
+  const sections = components.map(([title, entries]) => {
     const rows = entries.map(({ name, value, low, high, unit, mark, source }) => {
       const range = `${quantity(low, unit)} to ${quantity(high, unit)}`;
       const cells = [name, quantity(value, unit), range, mark, source];

@@ -36,9 +36,9 @@ test('every file that a page names or links to exists, and so do the headings', 
 
 test('a dead link, a dead anchor and a file that is gone are found', () => {
   assert.equal(missing(page('See [x](gone.md).')).length, 1);
-  assert.equal(missing(page('See [x](../docs/internals.md#gone-with-the-wind).')).length, 1);
+  assert.equal(missing(page('See [x](../docs/dev/architecture.md#gone-with-the-wind).')).length, 1);
   assert.equal(missing(page('See `engine/core/gone.ts`.')).length, 1);
-  assert.deepEqual(missing(page('[x](https://a.b/c), [y](internals.md), `engine/core`')), []);
+  assert.deepEqual(missing(page('[x](https://a.b/c), [y](speed.md), `engine/core`')), []);
 });
 
 test('every script that a page tells to run is in package.json', () => {

@@ -1,4 +1,4 @@
-/** The example of docs/library.md: it is the code that is type checked and run here. */
+/** The example of docs/guide/library.md: it is the code that is type checked and run here. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { read } from '../tidy/sources.ts';
@@ -6,7 +6,7 @@ import { blocks } from './markdown.ts';
 
 const test = suite('docs: library');
 
-const page = { path: 'docs/library.md', text: read('docs/library.md') };
+const page = { path: 'docs/guide/library.md', text: read('docs/guide/library.md') };
 const EXAMPLE = 'tests/docs/library-example.ts';
 
 test('the page shows the example as it is run', () => {

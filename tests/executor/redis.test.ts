@@ -273,7 +273,7 @@ redisTest('what is no scenario is refused by the worker, who goes on', async (re
 });
 
 redisTest('the commands of the page about many machines', async (redis) => {
-  const path = 'docs/many-machines.md';
+  const path = 'docs/guide/many-machines.md';
   const lines = commands({ path, text: readFileSync(join(ROOT, path), 'utf8') });
   const here = lines
     .map(({ argv }) => argv.map((word) => word.replace(/^redis:.*6379$/, redis.url)))

@@ -163,7 +163,7 @@ function write(
   const committed = own && options.out === undefined && existsSync(golden);
   const folder = committed ? golden : (options.out ?? 'results/validation');
   const page = committed
-    ? join(io.packageRoot, 'docs/validation.md')
+    ? join(io.packageRoot, 'validation/etcd/results.md')
     : join(folder, 'validation.md');
   writeReport(report, options, folder, page, io);
 }
