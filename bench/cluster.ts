@@ -109,7 +109,7 @@ export function churn(nodes: number, seconds: number): Entry {
   return { bench: 'churn 20 pods/s', nodes, pods: 30 * nodes, scenario: text, trace: null };
 }
 
-/** The same without the cohorts of heartbeats that it would have (docs/fidelity.md). */
+/** The same without the cohorts of heartbeats that it would have (docs/models/fidelity.md). */
 function eachNodeAlone(entry: Entry): Entry {
   return {
     ...entry,

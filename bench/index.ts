@@ -22,8 +22,8 @@ import { renderCsv, renderTable, runCoreBench } from './core.ts';
 import { renderEtcdCsv, renderEtcdTable, runEtcdBench } from './etcd.ts';
 import { allCases, quickCases } from './fidelity/cases.ts';
 import { agrees, renderFidelityCsv, renderFidelityTable, runFidelityBench } from './fidelity.ts';
+import { renderModulesCsv, renderModulesTable, runModulesBench } from './modules.ts';
 import { renderPeerCsv, renderPeerTable, runPeerBench } from './peer.ts';
-import { renderRoomsCsv, renderRoomsTable, runRoomsBench } from './rooms.ts';
 import { renderScalingCsv, renderScalingTable, runScalingBench } from './scaling.ts';
 
 interface Answer {
@@ -68,9 +68,9 @@ const BENCHES: Readonly<Record<string, (options: ClusterBenchOptions) => Answer>
     const rows = runCoreBench(options);
     return { table: renderTable(rows), csv: renderCsv(rows) };
   },
-  rooms: (options) => {
-    const rows = runRoomsBench(options);
-    return { table: renderRoomsTable(rows), csv: renderRoomsCsv(rows) };
+  modules: (options) => {
+    const rows = runModulesBench(options);
+    return { table: renderModulesTable(rows), csv: renderModulesCsv(rows) };
   },
 };
 

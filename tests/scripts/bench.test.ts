@@ -20,14 +20,17 @@ test('files of a trace that are not there are told at once', () => {
   assert.match(stderr, /there is no file 'gone\.csv'/);
 });
 
-test('the rooms of a profile add up to the whole, and the API server is one of them', () => {
-  const { status, stdout } = bench('--quick', 'rooms');
+test('the modules of a profile add up to the whole, and the API server is one of them', () => {
+  const { status, stdout } = bench('--quick', 'modules');
   assert.equal(status, 0);
   const shares = new Map(
-    [...stdout.matchAll(/^\| (.+) \| ([\d.]+) % \|/gm)].map(([, room, share]) => [room, +share]),
+    [...stdout.matchAll(/^\| (.+) \| ([\d.]+) % \|/gm)].map(([, module, share]) => [
+      module,
+      +share,
+    ]),
   );
-  for (const room of ['models/apiserver', 'models/etcd', 'engine/core'])
-    assert.ok(shares.has(room));
+  for (const module of ['models/apiserver', 'models/etcd', 'engine/core'])
+    assert.ok(shares.has(module));
   shares.delete('all');
   // Each is rounded to a tenth.
   const sum = [...shares.values()].reduce((a, b) => a + b);

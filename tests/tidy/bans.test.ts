@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { checkBans, FREE_ROOMS } from './bans.ts';
-import { roomOf } from './rooms.ts';
+import { checkBans, FREE_MODULES } from './bans.ts';
+import { moduleOf } from './modules.ts';
 import { assertNone, LAYERS, parse, sources } from './sources.ts';
 
 const test = suite('tidy: bans');
@@ -11,7 +11,7 @@ function messages(text: string): string[] {
 }
 
 test('nothing of the machine gets into what is simulated, analysed or written', () => {
-  const bound = sources(...LAYERS).filter((file) => !FREE_ROOMS.includes(roomOf(file.path)));
+  const bound = sources(...LAYERS).filter((file) => !FREE_MODULES.includes(moduleOf(file.path)));
   assert.ok(bound.length > 100);
   assertNone(bound.flatMap(checkBans));
 });

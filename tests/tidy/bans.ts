@@ -27,7 +27,7 @@ const GLOBALS: readonly Ban[] = [
   { names: ['Promise'], instead: 'events, or a process (a generator); run.advance is synchronous' },
   {
     names: ['process', 'Buffer', 'require', '__dirname'],
-    instead: 'src/host: this room runs in browsers',
+    instead: 'src/host: this module runs in browsers',
   },
   { names: ['console'], instead: 'return what there is to say; src/cli prints' },
   { names: ['Intl'], instead: 'src/output/format.ts' },
@@ -74,8 +74,8 @@ const MATH_SAFE = new Set([
   'fround',
 ]);
 
-/** Rooms that talk to the machine. Everything else of src/ and models/ is bound by all bans. */
-export const FREE_ROOMS = ['src/cli', 'src/executor', 'src/host', 'src/study'];
+/** Modules that talk to the machine. Everything else of src/ and models/ is bound by all bans. */
+export const FREE_MODULES = ['src/cli', 'src/executor', 'src/host', 'src/study'];
 
 function isReference(node: ts.Identifier): boolean {
   const { parent } = node;

@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { posix } from 'node:path';
 import ts from 'typescript';
 import { suite } from 'uvu';
-import { imports } from './rooms.ts';
+import { imports } from './modules.ts';
 import { LAYERS, sources } from './sources.ts';
 
 const test = suite('tidy: cycles');

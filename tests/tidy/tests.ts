@@ -1,7 +1,7 @@
 /** What a test file must have: suites that are run, tests that assert, nothing that varies. */
 import { posix } from 'node:path';
 import ts from 'typescript';
-import { imports } from './rooms.ts';
+import { imports } from './modules.ts';
 import { type Finding, finding, nodes, type SourceFile } from './sources.ts';
 
 /** Words by which tests are kept from passing everywhere, every time. */

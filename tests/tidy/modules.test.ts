@@ -1,15 +1,15 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { checkImports, imports, PACKAGES, ROOMS, roomOf } from './rooms.ts';
+import { checkImports, imports, MODULES, moduleOf, PACKAGES } from './modules.ts';
 import { assertNone, LAYERS, parse, paths, read, sources } from './sources.ts';
 
-const test = suite('tidy: rooms');
+const test = suite('tidy: modules');
 
 function messages(path: string, text: string): string[] {
   return checkImports(parse(path, text)).map((f) => f.message);
 }
 
-test('every import keeps to the table of rooms', () => {
+test('every import keeps to the table of modules', () => {
   assertNone(sources(...LAYERS).flatMap(checkImports));
 });
 
@@ -29,7 +29,7 @@ test('an import against the table is found, whatever its form', () => {
   for (const text of bad) assert.equal(messages('engine/core/bad.ts', text).length, 1, text);
 });
 
-test('a room is entered through its index.ts, its types as types', () => {
+test('a module is entered through its index.ts, its types as types', () => {
   const say = (text: string) => messages('models/network/bad.ts', text).join();
   assert.equal(say("import { Host } from '../machine/index.ts';"), '');
   assert.match(say("import { Host } from '../machine/host.ts';"), /models\/machine\/index\.ts/);
@@ -37,13 +37,13 @@ test('a room is entered through its index.ts, its types as types', () => {
   assert.match(say("import { x } from '../../spec/scenario/index.ts';"), /but for types/);
 });
 
-test('a folder that is no room is found', () => {
-  assert.match(messages('src/misc/x.ts', '').join(), /no room/);
+test('a folder that is no module is found', () => {
+  assert.match(messages('src/misc/x.ts', '').join(), /no module/);
 });
 
-test('the table has the rooms that exist and no others', () => {
-  const there = new Set(LAYERS.flatMap((layer) => paths(layer)).map(roomOf));
-  assert.deepEqual([...there].sort(), Object.keys(ROOMS).sort());
+test('the table has the modules that exist and no others', () => {
+  const there = new Set(LAYERS.flatMap((layer) => paths(layer)).map(moduleOf));
+  assert.deepEqual([...there].sort(), Object.keys(MODULES).sort());
 });
 
 test('every package that ships is used, wrapped where the table says', () => {
@@ -54,7 +54,7 @@ test('every package that ships is used, wrapped where the table says', () => {
   for (const [name, wrappers] of Object.entries(PACKAGES)) {
     for (const path of wrappers) {
       const file = files.get(path);
-      assert.ok(file !== undefined, `${path} is gone: tests/tidy/rooms.ts`);
+      assert.ok(file !== undefined, `${path} is gone: tests/tidy/modules.ts`);
       const imported = imports(file).some(({ specifier }) =>
         `${specifier}/`.startsWith(`${name}/`),
       );

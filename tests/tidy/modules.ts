@@ -1,16 +1,16 @@
 /**
- * Who may import whom, and which package is used where. docs/internals.md shows the table of rooms;
+ * Who may import whom, and which package is used where. docs/dev/architecture.md shows the table of modules;
  * a test keeps the two equal.
  */
 import { posix } from 'node:path';
 import ts from 'typescript';
 import { type Finding, finding, LAYERS, nodes, type SourceFile } from './sources.ts';
 
-export interface Room {
+export interface Module {
   readonly what: string;
-  /** Rooms whose code and types it may import, through their index.ts. */
+  /** Modules whose code and types it may import, through their index.ts. */
   readonly code: readonly string[];
-  /** Rooms of which it may import types alone. */
+  /** Modules of which it may import types alone. */
   readonly types?: readonly string[];
   /** May import node:*; false everywhere else. */
   readonly node?: boolean;
@@ -41,7 +41,7 @@ const COMPONENT = [
   'models/client-go',
 ];
 
-export const ROOMS: Readonly<Record<string, Room>> = {
+export const MODULES: Readonly<Record<string, Module>> = {
   'engine/core': { what: 'time, events, random streams, digest, mathematics', code: [] },
   'engine/dist': { what: 'distributions and their samplers', code: ['engine/core'] },
   'engine/metrics': { what: 'counters, levels, tallies, selectors', code: ['engine/core'] },
@@ -299,7 +299,7 @@ export function imports(file: SourceFile): Import[] {
 /**
  * The module of a file: 'engine/core' for 'engine/core/math/pow.ts'.
  */
-export function roomOf(path: string): string {
+export function moduleOf(path: string): string {
   const parts = path.split('/');
   if (!LAYERS.includes(parts[0])) return parts[0];
   return parts.slice(0, 2).join('/');
@@ -314,36 +314,40 @@ function checkPackage(file: SourceFile, { node, specifier }: Import): Finding[] 
   const name = packageOf(specifier);
   const wrappers = PACKAGES[name];
   if (wrappers === undefined)
-    return [finding(file, node, `'${specifier}' is not in PACKAGES of tests/tidy/rooms.ts`)];
+    return [finding(file, node, `'${specifier}' is not in PACKAGES of tests/tidy/modules.ts`)];
   if (wrappers.includes(file.path)) return [];
   return [finding(file, node, `'${name}' is wrapped by ${wrappers.join(', ')}: import that`)];
 }
 
-function checkRoom(file: SourceFile, { node, specifier, typeOnly }: Import): Finding[] {
+function checkModule(file: SourceFile, { node, specifier, typeOnly }: Import): Finding[] {
   const target = posix.join(posix.dirname(file.path), specifier);
-  const from = roomOf(file.path);
-  const to = roomOf(target);
+  const from = moduleOf(file.path);
+  const to = moduleOf(target);
   if (from === to) return [];
-  const room = ROOMS[from];
+  const module = MODULES[from];
   const isSpec = to === 'spec/scenario' && from.startsWith('src/');
-  const may = isSpec || room.code.includes(to) || (typeOnly && (room.types ?? []).includes(to));
+  const may = isSpec || module.code.includes(to) || (typeOnly && (module.types ?? []).includes(to));
   if (!may) {
-    const hint = (room.types ?? []).includes(to) ? ' (but for types)' : '';
-    return [finding(file, node, `${from} must not import ${to}${hint}: see docs/internals.md`)];
+    const hint = (module.types ?? []).includes(to) ? ' (but for types)' : '';
+    return [
+      finding(file, node, `${from} must not import ${to}${hint}: see docs/dev/architecture.md`),
+    ];
   }
   if (target.endsWith('/index.ts') || target in OPEN_FILES) return [];
   return [finding(file, node, `import ${to}/index.ts, not ${target}`)];
 }
 
-/** Imports of one file of src/ or models/ that the table of rooms does not allow. */
+/** Imports of one file of src/ or models/ that the table of modules does not allow. */
 export function checkImports(file: SourceFile): Finding[] {
-  const room = ROOMS[roomOf(file.path)];
-  if (room === undefined)
-    return [finding(file, file.tree, `${roomOf(file.path)} is no room of tests/tidy/rooms.ts`)];
+  const module = MODULES[moduleOf(file.path)];
+  if (module === undefined)
+    return [
+      finding(file, file.tree, `${moduleOf(file.path)} is no module of tests/tidy/modules.ts`),
+    ];
   return imports(file).flatMap((imported) => {
     const { node, specifier } = imported;
     if (specifier.startsWith('node:')) {
-      if (room.node) return [];
+      if (module.node) return [];
       return [
         finding(file, node, `'${specifier}': only src/cli, src/executor, src/host use node:*`),
       ];
@@ -351,6 +355,6 @@ export function checkImports(file: SourceFile): Finding[] {
     if (!specifier.startsWith('.')) return checkPackage(file, imported);
     if (!/\.(ts|mjs)$/.test(specifier))
       return [finding(file, node, `'${specifier}': imports end in .ts`)];
-    return checkRoom(file, imported);
+    return checkModule(file, imported);
   });
 }

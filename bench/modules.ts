@@ -1,6 +1,6 @@
 /**
- * Where the time of a cluster with churn goes, by room of the code: V8's sampling profiler, from
- * the end of the warm-up. Time of a function that was inlined may count for its caller's room.
+ * Where the time of a cluster with churn goes, by module of the code: V8's sampling profiler, from
+ * the end of the warm-up. Time of a function that was inlined may count for its caller's module.
  */
 import { readFileSync } from 'node:fs';
 import type { Profiler } from 'node:inspector';
@@ -9,8 +9,8 @@ import { withBundle } from './bundle.ts';
 import { churn, measure } from './cluster.ts';
 import { tellCase } from './progress.ts';
 
-export interface RoomRow {
-  readonly room: string;
+export interface ModuleRow {
+  readonly module: string;
   /** Of the main thread's time, 0..1. */
   readonly share: number;
   /** That share of the CPU time of the process, for each simulated second. */
@@ -20,53 +20,56 @@ export interface RoomRow {
 const GARBAGE = '(garbage collector)';
 const OTHER = '(other)';
 
-export function runRoomsBench({ quick }: { readonly quick: boolean }): RoomRow[] {
+export function runModulesBench({ quick }: { readonly quick: boolean }): ModuleRow[] {
   const entry = quick ? churn(100, 20) : churn(5000, 600);
-  tellCase('rooms', 0, 1, `${entry.bench}, ${entry.nodes} nodes, ${entry.pods} pods`);
+  tellCase('modules', 0, 1, `${entry.bench}, ${entry.nodes} nodes, ${entry.pods} pods`);
   return withBundle(new URL('cluster/case.ts', import.meta.url), (file) => {
     const profileFile = `${file}.cpuprofile`;
     const { sample } = measure(file, { ...entry, profileFile });
     if (sample === null) return [];
     const profile = JSON.parse(readFileSync(profileFile, 'utf8')) as Profiler.Profile;
     const cpuMs = (1000 * sample.cpuNs) / sample.simulatedNs;
-    const shares = sharesByRoom(profile, readFileSync(file, 'utf8'));
-    return shares.map(([room, share]) => ({ room, share, cpuMs: share * cpuMs }));
+    const shares = sharesByModule(profile, readFileSync(file, 'utf8'));
+    return shares.map(([module, share]) => ({ module, share, cpuMs: share * cpuMs }));
   });
 }
 
 /** Largest first. `bundle`: the text that ran, in which esbuild names each file in a comment. */
-function sharesByRoom(profile: Profiler.Profile, bundle: string): [room: string, share: number][] {
-  let room = OTHER;
-  const roomOfLine = bundle.split('\n').map((line) => {
+function sharesByModule(
+  profile: Profiler.Profile,
+  bundle: string,
+): [module: string, share: number][] {
+  let module = OTHER;
+  const moduleOfLine = bundle.split('\n').map((line) => {
     const file = /^\/\/ (?:((?:engine|spec|models|src)\/[\w-]+)\/)?\S+\.[cm]?[jt]s$/.exec(line);
-    if (file !== null) room = file[1] ?? OTHER;
-    return room;
+    if (file !== null) module = file[1] ?? OTHER;
+    return module;
   });
   const hits = new Map<string, number>();
   let total = 0;
   for (const { callFrame, hitCount = 0 } of profile.nodes) {
     const { functionName, lineNumber, url } = callFrame;
     const outside = functionName === GARBAGE ? GARBAGE : OTHER;
-    const name = url.startsWith('file:') ? roomOfLine[lineNumber] : outside;
+    const name = url.startsWith('file:') ? moduleOfLine[lineNumber] : outside;
     if (hitCount > 0) hits.set(name, (hits.get(name) ?? 0) + hitCount);
     total += hitCount;
   }
   return [...hits].sort((a, b) => b[1] - a[1]).map(([name, count]) => [name, count / total]);
 }
 
-export function renderRoomsTable(rows: readonly RoomRow[]): string {
-  const all = { room: 'all', share: 1, cpuMs: rows.reduce((sum, { cpuMs }) => sum + cpuMs, 0) };
-  const cells = [...rows, all].map(({ room, share, cpuMs }) => [
-    room,
+export function renderModulesTable(rows: readonly ModuleRow[]): string {
+  const all = { module: 'all', share: 1, cpuMs: rows.reduce((sum, { cpuMs }) => sum + cpuMs, 0) };
+  const cells = [...rows, all].map(({ module, share, cpuMs }) => [
+    module,
     `${(100 * share).toFixed(1)} %`,
     cpuMs.toFixed(1),
   ]);
-  return markdownTable(['room', 'share', 'CPU ms a simulated second'], cells).join('\n');
+  return markdownTable(['module', 'share', 'CPU ms a simulated second'], cells).join('\n');
 }
 
-export function renderRoomsCsv(rows: readonly RoomRow[]): string {
-  const lines = rows.map(({ room, share, cpuMs }) =>
-    [room, share.toFixed(4), cpuMs.toFixed(2)].join(','),
+export function renderModulesCsv(rows: readonly ModuleRow[]): string {
+  const lines = rows.map(({ module, share, cpuMs }) =>
+    [module, share.toFixed(4), cpuMs.toFixed(2)].join(','),
   );
-  return `${['room,share,cpuMillisecondsPerSecond', ...lines].join('\n')}\n`;
+  return `${['module,share,cpuMillisecondsPerSecond', ...lines].join('\n')}\n`;
 }
