@@ -1,82 +1,42 @@
 /**
- * Runs the experiments and compares the main part of their CSV with the committed one, byte by
- * byte.
+ * Runs the experiments and compares their results with the committed ones: the digests in
+ * results/golden/digests.csv and, at full size, results/golden/NAME.csv and the README's table.
  *
- *   npm run golden                    full size against results/golden/<name>/
- *   npm run golden -- --quick         quick form against results/golden/<name>/quick/
- *   npm run golden -- --update        rewrites what is compared (with or without --quick)
+ *   npm run golden                    every experiment at full size
+ *   npm run golden -- --quick         their quick forms
+ *   npm run golden -- --update        rewrite the committed results
  *   npm run golden -- NAME...         only these experiments
- *   npm run golden -- --jobs=N        as of wavetank run
+ *   npm run golden -- --jobs=N        as for `wavetank run`
+ *   npm run golden -- --keep=DIR      keep results in DIR/NAME, and reuse those that are there
  */
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { parse } from 'csv-parse/sync';
-import { stringify } from 'csv-stringify/sync';
+import { join, relative } from 'node:path';
+import { parse } from 'yaml';
 import { EXIT, RAN } from '../src/cli/exit-codes.ts';
 import { type Io, nodeIo } from '../src/cli/io.ts';
 import { main } from '../src/cli/main.ts';
-
-/** Of what a run writes, these are kept; the digests in runs.csv vouch for the rest. */
-const WHOLE_FILES: readonly string[] = [
-  'thresholds.csv',
-  'stages.csv',
-  'outages.csv',
-  'events.csv',
-  'pods.csv',
-  'sequence.mmd',
-  'availability-estimates.csv',
-  'windows.csv',
-];
-/** The tables that are written at all; of runs.csv and estimates.csv a part is kept. */
-const WRITTEN = [...WHOLE_FILES, 'runs.csv', 'estimates.csv']
-  .flatMap((name) => (name.endsWith('.csv') ? [name.slice(0, -'.csv'.length)] : []))
-  .join(',');
-/** What clients and pods felt: kept of estimates.csv, and of runs.csv. */
-const KEPT_LATENCIES: readonly string[] = [
-  'wavetank_client_request_duration_seconds',
-  'wavetank_pod_startup_duration_seconds',
-  'wavetank_pod_startup_sli_duration_seconds',
-  'kubeproxy_network_programming_duration_seconds',
-];
-/** Of runs.csv the keys, the axes and these metrics are kept. */
-const KEPT_METRICS: readonly string[] = [
-  ...KEPT_LATENCIES,
-  'wavetank_client_requests',
-  'etcd_server_leader_changes_seen_total',
-];
-/** Calls of the API whose latencies are kept: heartbeats, and what makes pods. */
-const KEPT_CALLS =
-  /resource=(leases|pods) scope=\w+ subresource=(""|)(|\/?binding) verb=(GET|PUT|POST|PATCH|LIST)$/;
-const KEPT_FIGURES: readonly string[] = ['mean', 'p50', 'p99'];
-/** A larger file is not committed. */
-const GOLDEN_BYTES_MAX = 130_000;
+import { experimentNames } from './generate-claims.ts';
+import { resultTable } from './golden/result-table.ts';
+import { digestRow, digestsWith, type Size, summaryText } from './golden/summary.ts';
+import { readTable, TABLES } from './golden/tables.ts';
+import { withPart } from './page-part.ts';
 
 export interface Difference {
-  readonly file: string;
-  /** 1-based; 0 where a file is missing on one side. */
+  /** 1-based. */
   readonly line: number;
   readonly golden: string;
   readonly now: string;
 }
 
-/** First differing line of two texts, or null where the bytes are equal. */
-export function firstDifference(file: string, golden: string, now: string): Difference | null {
+/** The first line in which two texts differ, or null if they are equal. */
+export function firstDifference(golden: string, now: string): Difference | null {
   if (golden === now) return null;
   const goldenLines = golden.split('\n');
   const nowLines = now.split('\n');
   for (let i = 0; ; i++) {
     if (goldenLines[i] === nowLines[i]) continue;
     return {
-      file,
       line: i + 1,
       golden: goldenLines[i] ?? '(end of file)',
       now: nowLines[i] ?? '(end of file)',
@@ -84,159 +44,100 @@ export function firstDifference(file: string, golden: string, now: string): Diff
   }
 }
 
-/** Tables and diagrams. */
-function keptFiles(folder: string): string[] {
-  if (!existsSync(folder)) return [];
-  return readdirSync(folder)
-    .filter((name) => name.endsWith('.csv') || name.endsWith('.mmd'))
-    .sort();
+/** The committed files of the project at `root` as the result in `out` makes them, by path. */
+export function goldenFiles(
+  root: string,
+  name: string,
+  size: Size,
+  out: string,
+): Map<string, string> {
+  const golden = join(root, 'results', 'golden');
+  const digests = digestsWith(readTable(golden, 'digests'), digestRow(name, size, out));
+  const files = new Map([[join(golden, 'digests.csv'), digests]]);
+  if (size === 'quick') return files;
+  files.set(join(golden, `${name}.csv`), summaryText(out));
+  const readme = join(root, 'experiments', name, 'README.md');
+  const columns = parse(readFileSync(join(root, 'experiments', name, 'table.yaml'), 'utf8'));
+  const table = `\n${resultTable(columns, out)}\n\n`;
+  return files.set(readme, withPart(readFileSync(readme, 'utf8'), 'result', WRITER, table));
 }
 
-function isKept(column: string): boolean {
-  return KEPT_METRICS.some((name) => column === name || column.startsWith(`${name}{`));
-}
-
-/** Without the columns of other metrics: a metric's column ends in a colon and a figure. */
-export function reduceRuns(text: string): string {
-  const rows: string[][] = parse(text);
-  const kept = (rows[0] ?? []).map((column) => {
-    const figure = column.lastIndexOf(':');
-    return figure < 0 || isKept(column.slice(0, figure));
-  });
-  return stringify(rows.map((row) => row.filter((_, i) => kept[i])));
-}
-
-function isKeptEstimate(metric: string, labels: string): boolean {
-  if (metric === 'apiserver_request_duration_seconds') return KEPT_CALLS.test(labels);
-  return KEPT_LATENCIES.includes(metric);
-}
-
-/** Latencies that clients and pods felt: the figures that READMEs quote. */
-export function reduceEstimates(text: string): string {
-  const rows: string[][] = parse(text);
-  const metric = (rows[0] ?? []).indexOf('metric');
-  const labels = (rows[0] ?? []).indexOf('labels');
-  const figure = (rows[0] ?? []).indexOf('figure');
-  return stringify(
-    rows.filter(
-      (row, i) =>
-        i === 0 || (isKeptEstimate(row[metric], row[labels]) && KEPT_FIGURES.includes(row[figure])),
-    ),
-  );
-}
-
-/** What of a result folder is committed, by file name. */
-export function goldenTexts(folder: string): Map<string, string> {
-  const texts = new Map<string, string>();
-  for (const file of keptFiles(folder)) {
-    const text = () => readFileSync(join(folder, file), 'utf8');
-    if (WHOLE_FILES.includes(file)) texts.set(file, text());
-    if (file === 'runs.csv') texts.set(file, reduceRuns(text()));
-    if (file === 'estimates.csv') texts.set(file, reduceEstimates(text()));
-  }
-  for (const [file, text] of texts) if (text.length > GOLDEN_BYTES_MAX) texts.delete(file);
-  return texts;
-}
-
-/** Compares every committed file; a new one is a difference too. */
-export function compareFolders(goldenFolder: string, nowFolder: string): Difference[] {
-  const differences: Difference[] = [];
-  const now = goldenTexts(nowFolder);
-  const golden = keptFiles(goldenFolder);
-  for (const file of golden) {
-    const text = now.get(file);
-    if (text === undefined) {
-      differences.push({ file, line: 0, golden: 'there', now: 'missing' });
-      continue;
-    }
-    const difference = firstDifference(file, readFileSync(join(goldenFolder, file), 'utf8'), text);
-    if (difference !== null) differences.push(difference);
-  }
-  for (const file of now.keys()) {
-    if (!golden.includes(file)) {
-      differences.push({ file, line: 0, golden: 'missing', now: 'there' });
-    }
-  }
-  return differences;
-}
-
-function update(goldenFolder: string, nowFolder: string): number {
-  mkdirSync(goldenFolder, { recursive: true });
-  for (const file of keptFiles(goldenFolder)) rmSync(join(goldenFolder, file));
-  const texts = goldenTexts(nowFolder);
-  for (const [file, text] of texts) writeFileSync(join(goldenFolder, file), text);
-  return texts.size;
-}
+const WRITER = 'npm run golden';
 
 interface Options {
-  readonly quick: boolean;
+  readonly size: Size;
   readonly update: boolean;
-  readonly names: readonly string[];
   /** '' = as many as there are cores. */
   readonly jobs: string;
 }
 
-/** True where the experiment ran and is as it was (or was updated). */
-async function golden(name: string, root: string, options: Options): Promise<boolean> {
-  const out = mkdtempSync(join(tmpdir(), `wavetank-golden-${name}-`));
-  const before = process.cpuUsage();
+/** Whether the experiment ran to its end. */
+async function simulate(file: string, out: string, options: Options): Promise<boolean> {
   const io: Io = { ...nodeIo(), out: () => undefined };
-  try {
-    const file = join(root, 'experiments', name, 'experiment.yaml');
-    const argv = ['run', file, '--out', out, '--files', WRITTEN];
-    if (options.jobs !== '') argv.push('--jobs', options.jobs);
-    if (options.quick) argv.push('--quick');
-    const code = await main(argv, io);
-    if (!RAN.includes(code)) {
-      console.error(`${name}: did not run to its end (exit code ${code})`);
-      return false;
-    }
-    const folder = join(root, 'results', 'golden', name, options.quick ? 'quick' : '');
-    const { user, system } = process.cpuUsage(before);
-    const cost = `${((user + system) / 1e6).toFixed(1)} s of CPU`;
-    if (options.update) {
-      console.log(`${name}: ${update(folder, out)} files written to ${folder}, ${cost}`);
-      return true;
-    }
-    const differences = compareFolders(folder, out);
-    for (const d of differences) {
-      console.error(`${name}/${d.file}${d.line > 0 ? `:${d.line}` : ''} differs`);
-      console.error(`  golden: ${d.golden.slice(0, 300)}\n  now:    ${d.now.slice(0, 300)}`);
-    }
-    const compared = keptFiles(folder).length;
-    if (compared === 0) console.error(`${name}: nothing to compare with in ${folder}`);
-    if (differences.length === 0)
-      console.log(`${name}: ${compared} files equal (exit ${code}), ${cost}`);
-    return differences.length === 0 && compared > 0;
-  } finally {
-    rmSync(out, { recursive: true, force: true });
-  }
+  const argv = ['run', file, '--out', out, '--files', TABLES.join(',')];
+  if (options.jobs !== '') argv.push('--jobs', options.jobs);
+  if (options.size === 'quick') argv.push('--quick');
+  return RAN.includes(await main(argv, io));
 }
 
-export async function goldenMain(argv: readonly string[]): Promise<number> {
+/** Whether the experiment's result is the committed one, or has been made so. */
+async function golden(root: string, name: string, out: string, options: Options): Promise<boolean> {
+  const before = process.cpuUsage();
+  const kept = existsSync(join(out, 'manifest.json'));
+  if (
+    !kept &&
+    !(await simulate(join(root, 'experiments', name, 'experiment.yaml'), out, options))
+  ) {
+    console.error(`${name}: did not run to its end`);
+    return false;
+  }
+  let equal = true;
+  for (const [path, text] of goldenFiles(root, name, options.size, out)) {
+    const difference = firstDifference(existsSync(path) ? readFileSync(path, 'utf8') : '', text);
+    if (difference === null) continue;
+    equal = false;
+    if (options.update) writeFileSync(path, text);
+    else {
+      console.error(`${relative(root, path)}:${difference.line} differs`);
+      console.error(`  golden: ${difference.golden}\n  now:    ${difference.now}`);
+    }
+  }
+  const { user, system } = process.cpuUsage(before);
+  const changed = options.update ? 'updated' : 'DIFFERS';
+  console.log(`${name}: ${equal ? 'equal' : changed}, ${((user + system) / 1e6).toFixed(1)} CPU s`);
+  return equal || options.update;
+}
+
+async function goldenMain(argv: readonly string[]): Promise<number> {
   const root = nodeIo().packageRoot;
-  const known = readdirSync(join(root, 'experiments'))
-    .filter((name) => existsSync(join(root, 'experiments', name, 'experiment.yaml')))
-    .sort();
+  const known = experimentNames(root);
   const names = argv.filter((word) => !word.startsWith('--'));
-  const odd = argv.find((word) =>
-    word.startsWith('--') ? !/^--(quick|update|jobs=\d+)$/.test(word) : !known.includes(word),
+  const unknown = argv.find(
+    (word) => !/^--(quick|update|jobs=\d+|keep=.+)$/.test(word) && !known.includes(word),
   );
-  if (odd !== undefined) {
-    console.error(
-      `golden: what is '${odd}'? Options: --quick, --update, --jobs=N. Experiments: ${known.join(', ')}`,
-    );
+  if (unknown !== undefined) {
+    console.error(`golden: unknown argument '${unknown}'`);
+    console.error('Options: --quick, --update, --jobs=N, --keep=DIR');
+    console.error(`Experiments: ${known.join(', ')}`);
     return EXIT.usage;
   }
+  const flagValue = (flag: string): string | undefined =>
+    argv.find((word) => word.startsWith(flag))?.slice(flag.length);
   const options: Options = {
-    quick: argv.includes('--quick'),
+    size: argv.includes('--quick') ? 'quick' : 'full',
     update: argv.includes('--update'),
-    names,
-    jobs: argv.find((word) => word.startsWith('--jobs='))?.slice('--jobs='.length) ?? '',
+    jobs: flagValue('--jobs=') ?? '',
   };
+  const keep = flagValue('--keep=');
+  const results = keep ?? mkdtempSync(join(tmpdir(), 'wavetank-golden-'));
   let good = known.length > 0;
-  for (const name of names.length > 0 ? names : known) {
-    good = (await golden(name, root, options)) && good;
+  try {
+    for (const name of names.length > 0 ? names : known) {
+      const out = join(results, options.size === 'quick' ? `${name}-quick` : name);
+      good = (await golden(root, name, out, options)) && good;
+    }
+  } finally {
+    if (keep === undefined) rmSync(results, { recursive: true, force: true });
   }
   return good ? EXIT.good : EXIT.thresholdFailed;
 }

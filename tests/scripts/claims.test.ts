@@ -2,7 +2,7 @@ import * as assert from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import { claimsPage, judgeClaim, type ThresholdRow } from '../../scripts/generate-claims.ts';
+import { claimsPage, judgeClaim } from '../../scripts/generate-claims.ts';
 import { nodeIo } from '../../src/cli/io.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
 
@@ -29,7 +29,7 @@ function claimsOf(text: string) {
   return { claims: experiment?.claims ?? [], codes: problems.map(({ code }) => code) };
 }
 
-const row: ThresholdRow = {
+const row = {
   point: '1',
   metric: 'etcd_server_leader_changes_seen_total',
   expect: 'count == 0',
@@ -66,9 +66,9 @@ test('A claim without thresholds, an unknown claim and a missing condition are m
   ]);
 });
 
-test('docs/claims.md is as scripts/generate-claims.ts writes it.', () => {
+test('docs/reference/claims.md is as scripts/generate-claims.ts writes it.', () => {
   const io = nodeIo();
-  const page = readFileSync(join(io.packageRoot, 'docs', 'claims.md'), 'utf8');
+  const page = readFileSync(join(io.packageRoot, 'docs/reference/claims.md'), 'utf8');
   assert.equal(page, claimsPage(io.packageRoot, io));
 });
 

@@ -1,92 +1,100 @@
-import * as assert from 'node:assert';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import * as assert from 'node:assert/strict';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import {
-  compareFolders,
-  firstDifference,
-  reduceEstimates,
-  reduceRuns,
-} from '../../scripts/golden.ts';
+import { experimentNames } from '../../scripts/generate-claims.ts';
+import { resultTable } from '../../scripts/golden/result-table.ts';
+import { digestRow, digestsWith, summaryText } from '../../scripts/golden/summary.ts';
+import { readTable } from '../../scripts/golden/tables.ts';
+import { firstDifference } from '../../scripts/golden.ts';
+import { MODEL_REVISION } from '../../src/run/index.ts';
+import { temporaryFolder } from '../cli/support.ts';
+import { ROOT, read } from '../tidy/sources.ts';
 
-const test = suite<{ golden: string; now: string; root: string }>('scripts/golden');
+const test = suite<ReturnType<typeof temporaryFolder>>('scripts/golden');
+const write = (directory: string, name: string, ...lines: string[]) =>
+  writeFileSync(join(directory, name), `${lines.join('\n')}\n`);
+
 test.before.each((context) => {
-  context.root = mkdtempSync(join(tmpdir(), 'wavetank-golden-test-'));
-  context.golden = join(context.root, 'golden');
-  context.now = join(context.root, 'now');
-  mkdirSync(context.golden);
-  mkdirSync(context.now);
+  Object.assign(context, temporaryFolder());
+  const points = ['fast', 'slow', 'idle'].map((disk, point) => ({ point, axes: { disk } }));
+  write(context.path, 'manifest.json', JSON.stringify({ points }));
+  write(context.path, 'runs.csv', 'point,digest', '0,aa', '1,bb');
+  write(
+    context.path,
+    'thresholds.csv',
+    'point,axes,metric,expect,window,unit,verdict,value,low',
+    '0,disk=fast,latency{op=put},p99 < 1s,all,s,pass,0.00123456789,0',
+    '1,disk=slow,latency{op=put},p99 < 1s,all,s,fail,2,0',
+    '1,disk=slow,starts,p99 < 1s,all,s,inconclusive,,',
+  );
+  write(context.path, 'outages.csv', 'point,gap_s', '1,3', '1,5');
 });
-test.after.each(({ root }) => rmSync(root, { recursive: true, force: true }));
+test.after.each(({ remove }) => remove());
 
-test('the first line that differs is named, a shorter text ends there', () => {
-  assert.strictEqual(firstDifference('a', 'x\ny\n', 'x\ny\n'), null);
-  assert.deepStrictEqual(firstDifference('a', 'x\ny\n', 'x\nz\n'), {
-    file: 'a',
-    line: 2,
-    golden: 'y',
-    now: 'z',
-  });
-  assert.strictEqual(firstDifference('a', 'x\ny', 'x')?.now, '(end of file)');
+test('the first line that differs is named, and a shorter text ends there', () => {
+  assert.equal(firstDifference('x\ny\n', 'x\ny\n'), null);
+  assert.deepEqual(firstDifference('x\ny\n', 'x\nz\n'), { line: 2, golden: 'y', now: 'z' });
+  assert.equal(firstDifference('x\ny', 'x')?.now, '(end of file)');
 });
 
-test('missing and new files are differences; equal bytes, giants and other files are none', ({
-  golden,
-  now,
-}) => {
-  writeFileSync(join(golden, 'events.csv'), 'a\n1\n');
-  writeFileSync(join(now, 'events.csv'), 'a\n1\n');
-  writeFileSync(join(golden, 'stages.csv'), 'a\n');
-  writeFileSync(join(now, 'thresholds.csv'), 'a\n');
-  writeFileSync(join(now, 'outages.csv'), 'a'.repeat(2_000_000));
-  writeFileSync(join(now, 'histograms.csv'), 'a\n');
-  writeFileSync(join(now, 'manifest.json'), '{}');
-  assert.deepStrictEqual(
-    compareFolders(golden, now).map(({ file, now: state }) => [file, state]),
-    [
-      ['stages.csv', 'missing'],
-      ['thresholds.csv', 'there'],
-    ],
+test('a summary has every threshold, with its value rounded', ({ path }) => {
+  assert.deepEqual(summaryText(path).split('\n'), [
+    'point,axes,metric,window,expect,value,unit,verdict',
+    '0,disk=fast,latency{op=put},all,p99 < 1s,0.0012346,s,pass',
+    '1,disk=slow,latency{op=put},all,p99 < 1s,2,s,fail',
+    '1,disk=slow,starts,all,p99 < 1s,,s,inconclusive',
+    '',
+  ]);
+});
+
+test('the digests distinguish changed output from a changed simulation', ({ path }) => {
+  const before = digestRow('a', 'quick', path);
+  assert.deepEqual([before.passed, before.failed, before.inconclusive], ['1', '1', '1']);
+  write(path, 'outages.csv', 'point,gap_s', '1,3', '1,5.000001');
+  const output = digestRow('a', 'quick', path);
+  assert.equal(output.events, before.events);
+  assert.notEqual(output.tables, before.tables);
+  write(path, 'runs.csv', 'point,digest', '0,aa', '1,bc');
+  assert.notEqual(digestRow('a', 'quick', path).events, before.events);
+});
+
+test('a row of digests replaces only that of the same experiment and size', () => {
+  const row = (experiment: string, size: string, events: string) => ({ experiment, size, events });
+  const rows = [row('b', 'full', '1'), row('b', 'quick', '2'), row('a', 'quick', '3')];
+  assert.equal(
+    digestsWith(rows, row('b', 'quick', '4')),
+    'experiment,size,events\na,quick,3\nb,full,1\nb,quick,4\n',
   );
 });
 
-test('of runs.csv the keys, the axes and the metrics of clients are kept', () => {
-  const runs = [
-    'point,digest,disk,etcd_x:count,"wavetank_client_requests{op=put,workload=w}:count"',
-    '0,f3,"slow, old",7,12',
-    '',
-  ].join('\n');
-  assert.strictEqual(
-    reduceRuns(runs),
-    'point,digest,disk,"wavetank_client_requests{op=put,workload=w}:count"\n0,f3,"slow, old",12\n',
+test('a result table has a row for each point with a value', ({ path }) => {
+  const columns = [
+    { title: 'p99', from: 'thresholds', where: { metric: 'latency{*}' } },
+    { title: 'gap', from: 'outages', column: 'gap_s', unit: 's' as const },
+  ];
+  assert.deepEqual(resultTable(columns, path).split('\n'), [
+    '| disk | p99 | gap |',
+    '| --- | ---: | ---: |',
+    '| fast | 1.23 ms | – |',
+    '| slow | 2.00 s | 4.00 s |',
+  ]);
+  const misspelt = { title: 'p99', from: 'thresholds', where: { metric: 'latenzy' } };
+  assert.throws(() => resultTable([misspelt], path), /'p99' selects no 'value' in thresholds/);
+});
+
+test('every experiment has results of the current model revision, and nothing else has', () => {
+  const names = experimentNames(ROOT);
+  const golden = join(ROOT, 'results/golden');
+  assert.deepEqual(
+    readTable(golden, 'digests').map((row) => [row.experiment, row.size, +row.model_revision]),
+    names.flatMap((name) => ['full', 'quick'].map((size) => [name, size, MODEL_REVISION])),
   );
-});
-
-test('of estimates.csv the latencies of clients are kept, by three figures', () => {
-  const rows = [
-    'point,metric,figure,mean',
-    '0,wavetank_client_request_duration_seconds,p99,1',
-    '0,wavetank_client_request_duration_seconds,max,2',
-    '0,wavetank_client_requests,p99,3',
-    '',
-  ];
-  assert.strictEqual(reduceEstimates(rows.join('\n')), `${rows.slice(0, 2).join('\n')}\n`);
-});
-
-test('of the calls of the API, heartbeats and what makes pods are kept', () => {
-  const call = (resource: string, subresource: string, verb: string) =>
-    `0,apiserver_request_duration_seconds,resource=${resource} scope=resource ` +
-    `subresource=${subresource} verb=${verb},p50,1`;
-  const rows = [
-    'point,metric,labels,figure,mean',
-    call('leases', '', 'PUT'),
-    call('pods', '/binding', 'POST'),
-    call('events', '', 'POST'),
-    call('pods', '/status', 'PATCH'),
-    '',
-  ];
-  assert.strictEqual(reduceEstimates(rows.join('\n')), `${rows.slice(0, 3).join('\n')}\n`);
+  const summaries = readdirSync(golden).filter((file) => file.endsWith('.csv'));
+  assert.deepEqual(summaries.sort(), [...names, 'digests'].map((name) => `${name}.csv`).sort());
+  for (const name of names) {
+    assert.match(read(`experiments/${name}/README.md`), /npm run golden -->\n\n\| /, name);
+  }
 });
 
 test.run();

@@ -2,7 +2,6 @@ import * as assert from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
-import type { ThresholdRow } from '../../scripts/generate-claims.ts';
 import { symptomSection, symptomsPage } from '../../scripts/generate-symptoms.ts';
 import { nodeIo } from '../../src/cli/io.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
@@ -40,7 +39,7 @@ function symptomsOf(text: string) {
   return { symptoms: experiment?.symptoms ?? [], codes: problems.map(({ code }) => code) };
 }
 
-const row: ThresholdRow = {
+const row = {
   point: '1',
   metric: 'etcd_server_leader_changes_seen_total',
   expect: 'count > 0',
@@ -66,7 +65,7 @@ test('A section shows the figures of a cause, and what was not run or was missed
   const [symptom] = symptomsOf(FILE).symptoms;
   const section = symptomSection(symptom, [row], 'lost');
   assert.match(section, /^\n## The leader is lost\.\n/);
-  assert.match(section, /\| the disk stalls \| leader changes: 2 \(count > 0\); .*: not run \|/);
+  assert.match(section, /stalls\*\*\n {2}- leader changes: 2 \(count > 0\)\n {2}- .*: not run\n/);
   const missed = symptomSection(symptom, [{ ...row, value: '0', verdict: 'fail' }], 'lost');
   assert.match(missed, /leader changes: 0 \(missed count > 0\)/);
 });
@@ -76,9 +75,9 @@ test('An unknown symptom, and one without a cause, are mistakes.', () => {
   assert.deepEqual(symptomsOf(unknown).codes, ['WT1606', 'WT1605', 'WT1605', 'WT1605']);
 });
 
-test('docs/symptoms.md is as scripts/generate-symptoms.ts writes it.', () => {
+test('docs/reference/symptoms.md is as scripts/generate-symptoms.ts writes it.', () => {
   const io = nodeIo();
-  const page = readFileSync(join(io.packageRoot, 'docs', 'symptoms.md'), 'utf8');
+  const page = readFileSync(join(io.packageRoot, 'docs/reference/symptoms.md'), 'utf8');
   assert.equal(page, symptomsPage(io.packageRoot, io));
 });
 

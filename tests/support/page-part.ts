@@ -1,19 +1,14 @@
 /** A part of a page that a test writes from the code; it stands between two comments. */
 import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { withPart } from '../../scripts/page-part.ts';
 
 /** The part is as expected; WAVETANK_UPDATE=1 writes it. `writer`: path of the test. */
 export function isAsWritten(page: URL, name: string, writer: string, expected: string): void {
   const text = readFileSync(page, 'utf8');
-  const begin = `<!-- ${name}: written by ${writer} -->\n`;
-  const from = text.indexOf(begin) + begin.length;
-  const to = text.indexOf(`<!-- end of ${name} -->`);
-  assert.ok(text.includes(begin) && to >= from, 'the markers are there');
-  if (process.env.WAVETANK_UPDATE === '1') {
-    writeFileSync(page, text.slice(0, from) + expected + text.slice(to));
-    return;
-  }
-  assert.equal(text.slice(from, to), expected);
+  const now = withPart(text, name, writer, expected);
+  if (process.env.WAVETANK_UPDATE === '1') writeFileSync(page, now);
+  else assert.equal(text, now);
 }
 
 /** The same for a table: a row of heads, `| a | b |`, and rows below it. */

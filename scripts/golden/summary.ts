@@ -1,0 +1,52 @@
+/** What is committed of a result: its thresholds with rounded values, and digests of the rest. */
+import { createHash } from 'node:crypto';
+import { stringify } from 'csv-stringify/sync';
+import { MODEL_REVISION } from '../../src/run/index.ts';
+import { type Row, readTable, TABLES, tableText } from './tables.ts';
+
+export type Size = 'full' | 'quick';
+
+const COLUMNS = ['point', 'axes', 'metric', 'window', 'expect', 'value', 'unit', 'verdict'];
+const SIGNIFICANT_DIGITS = 5;
+
+/** The text of results/golden/NAME.csv. */
+export function summaryText(directory: string): string {
+  const rows = readTable(directory, 'thresholds').map((row) => ({
+    ...row,
+    value: row.value === '' ? '' : Number(Number(row.value).toPrecision(SIGNIFICANT_DIGITS)),
+  }));
+  return stringify(rows, { header: true, columns: COLUMNS });
+}
+
+/**
+ * A row of results/golden/digests.csv. `events` changes only if the simulation did something else.
+ * `tables` also changes with the statistics or the wording of the output.
+ */
+export function digestRow(experiment: string, size: Size, directory: string): Row {
+  const runs = [...readTable(directory, 'runs'), ...readTable(directory, 'windows')];
+  const verdicts = readTable(directory, 'thresholds').map((row) => row.verdict);
+  const passed = verdicts.filter((verdict) => verdict === 'pass').length;
+  const failed = verdicts.filter((verdict) => verdict === 'fail').length;
+  return {
+    experiment,
+    size,
+    model_revision: `${MODEL_REVISION}`,
+    passed: `${passed}`,
+    failed: `${failed}`,
+    inconclusive: `${verdicts.length - passed - failed}`,
+    events: digestOf(runs.map((row) => row.digest)),
+    tables: digestOf(TABLES.map((name) => tableText(directory, name))),
+  };
+}
+
+function digestOf(texts: readonly string[]): string {
+  return createHash('sha256').update(JSON.stringify(texts)).digest('hex').slice(0, 16);
+}
+
+/** The text of digests.csv, with `row` in place of the row of the same experiment and size. */
+export function digestsWith(rows: readonly Row[], row: Row): string {
+  const keyOf = ({ experiment, size }: Row): string => `${experiment} ${size}`;
+  const byKey = new Map([...rows, row].map((each) => [keyOf(each), each]));
+  const sorted = [...byKey.keys()].sort().map((key) => byKey.get(key));
+  return stringify(sorted, { header: true });
+}

@@ -1,0 +1,11 @@
+/** Replaces a generated part of a Markdown page. The part stands between two comments. */
+
+/** `page` with `text` as its part `name`. `writer` is the command or test that generates it. */
+export function withPart(page: string, name: string, writer: string, text: string): string {
+  const begin = `<!-- ${name}: written by ${writer} -->\n`;
+  const end = `<!-- end of ${name} -->`;
+  const from = page.indexOf(begin);
+  const to = page.indexOf(end, from);
+  if (from < 0 || to < 0) throw new Error(`the page needs the lines\n${begin}${end}`);
+  return page.slice(0, from + begin.length) + text + page.slice(to);
+}
