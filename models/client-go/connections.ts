@@ -3,12 +3,12 @@ import { mixUniform } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { Credentials } from '../machine/index.ts';
 import type { Network } from '../network/index.ts';
-import { Dialer, type DialerHost, type NotConnected } from './dialer.ts';
+import { Dialer, type DialerHost } from './dialer.ts';
 import type { EndpointPort } from './endpoint-port.ts';
 import { HttpConnection } from './http-connection.ts';
 import type { LoadBalancer } from './load-balancer.ts';
-import type { ApiRequest } from './request.ts';
-import type { Loss, TransportEvents } from './transport-events.ts';
+import type { RequestPath } from './request-path.ts';
+import type { TransportEvents } from './transport-events.ts';
 
 export interface ConnectionOptions {
   readonly network: Network;
@@ -18,13 +18,9 @@ export interface ConnectionOptions {
   readonly credentials: Credentials | null;
 }
 
-/** What happens to a request when its connection is made, refused or lost. */
-export type RequestPath = Pick<DialerHost, 'transmit' | 'isCurrent' | 'onRefused' | 'onDropped'> &
-  Pick<TransportEvents, 'onLost'>;
-
 export class Connections implements DialerHost, TransportEvents {
   readonly sim: ModelContext['sim'];
-  readonly #path: RequestPath;
+  readonly path: RequestPath;
   readonly streamsMax: number;
   readonly dialTimeoutNs: number;
   readonly dialRoundTrips: number;
@@ -50,7 +46,7 @@ export class Connections implements DialerHost, TransportEvents {
     const { sim, constants } = ctx;
     const { ports, balancer } = o;
     this.sim = sim;
-    this.#path = path;
+    this.path = path;
     this.#network = o.network;
     this.credentials = o.credentials;
     const get = (name: string): number => Math.round(constants.get(`clientGo.${name}`));
@@ -128,25 +124,5 @@ export class Connections implements DialerHost, TransportEvents {
     if (!connection.isOrphan) port.endpoint.connectionClosed?.(index);
     this.#connections[connection.slot] = null;
     this.#freeConnections.push(connection.slot);
-  }
-
-  transmit(r: ApiRequest, connection: HttpConnection): void {
-    this.#path.transmit(r, connection);
-  }
-
-  isCurrent(r: ApiRequest): boolean {
-    return this.#path.isCurrent(r);
-  }
-
-  onRefused(r: ApiRequest, reason: NotConnected, isTimeout: boolean): void {
-    this.#path.onRefused(r, reason, isTimeout);
-  }
-
-  onLost(r: ApiRequest, how: Loss): void {
-    this.#path.onLost(r, how);
-  }
-
-  onDropped(r: ApiRequest): void {
-    this.#path.onDropped(r);
   }
 }

@@ -17,6 +17,7 @@ import type { EndpointPort } from './endpoint-port.ts';
 import type { HttpConnection } from './http-connection.ts';
 import type { LoadBalancer, NameState } from './load-balancer.ts';
 import type { ApiRequest } from './request.ts';
+import type { RequestPath } from './request-path.ts';
 
 /** Unresolved: the name of the load balancer. */
 export type NotConnected = 'Refused' | 'Untrusted' | 'Unresolved';
@@ -36,12 +37,7 @@ export interface DialerHost {
   /** Calls `step(sequence)` of the dialer at that time. */
   later(dialer: Dialer, atNs: number, sequence: number): void;
   connect(dialer: Dialer, port: EndpointPort): HttpConnection;
-  transmit(request: ApiRequest, connection: HttpConnection): void;
-  isCurrent(request: ApiRequest): boolean;
-  /** `isTimeout`: nobody said no; the dial, or its handshake, was given up. */
-  onRefused(request: ApiRequest, reason: NotConnected, isTimeout: boolean): void;
-  /** Its client is gone. */
-  onDropped(request: ApiRequest): void;
+  readonly path: RequestPath;
 }
 
 /** client-go transport/cache.go: tlsHandshakeTimeout. */
@@ -114,7 +110,8 @@ export class Dialer {
     for (const request of waiting) {
       if (request.client !== client) this.#wait(request);
     }
-    for (const request of waiting) if (request.client === client) this.#host.onDropped(request);
+    for (const request of waiting)
+      if (request.client === client) this.#host.path.onDropped(request);
     if (this.#clients === 0) {
       this.#sequence++;
       this.#state = 'idle';
@@ -126,7 +123,7 @@ export class Dialer {
         const next = connection.after(r);
         if (r.client === client) {
           connection.cancel(r);
-          this.#host.onDropped(r);
+          this.#host.path.onDropped(r);
         }
         r = next;
       }
@@ -143,7 +140,7 @@ export class Dialer {
   request(request: ApiRequest): void {
     const connection = this.#available();
     if (connection !== null) {
-      this.#host.transmit(request, connection);
+      this.#host.path.transmit(request, connection);
       return;
     }
     request.state = 'dialing';
@@ -268,9 +265,9 @@ export class Dialer {
     this.refusals = 0;
     const connection = this.#add(port);
     for (const request of this.#takeWaiting()) {
-      if (!this.#host.isCurrent(request)) continue;
+      if (!this.#host.path.isCurrent(request)) continue;
       if (connection.isUsable && connection.streams < this.#host.streamsMax) {
-        this.#host.transmit(request, connection);
+        this.#host.path.transmit(request, connection);
       } else this.request(request);
     }
   }
@@ -283,7 +280,7 @@ export class Dialer {
       return;
     }
     for (const request of this.#takeWaiting()) {
-      if (this.#host.isCurrent(request)) this.#host.onRefused(request, reason, isTimeout);
+      if (this.#host.path.isCurrent(request)) this.#host.path.onRefused(request, reason, isTimeout);
     }
   }
 

@@ -21,7 +21,8 @@ import { AckWindow, type Lane } from '../network/index.ts';
 import type { Dialer } from './dialer.ts';
 import type { EndpointPort } from './endpoint-port.ts';
 import type { ApiRequest } from './request.ts';
-import type { Loss, TransportEvents } from './transport-events.ts';
+import type { Loss } from './request-path.ts';
+import type { TransportEvents } from './transport-events.ts';
 
 export class HttpConnection {
   /** Its number among all connections ever: what the server sees. */
@@ -223,12 +224,12 @@ export class HttpConnection {
 
   /** The client's side is gone: whatever was on it fails. */
   lose(how: Loss = 'Reset'): void {
-    this.#end((request) => this.#events.onLost(request, how));
+    this.#end((request) => this.#events.path.onLost(request, how));
   }
 
   /** The client closes it; nothing is answered any more. */
   close(): void {
-    this.#end((request) => this.#events.onDropped(request));
+    this.#end((request) => this.#events.path.onDropped(request));
   }
 
   #end(tell: (request: ApiRequest) => void): void {

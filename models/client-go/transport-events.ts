@@ -1,10 +1,7 @@
 /** What connections need of the transport that they belong to. */
 import type { Simulation } from '../../engine/core/index.ts';
 import type { HttpConnection } from './http-connection.ts';
-import type { ApiRequest } from './request.ts';
-
-/** Calls fail alike; of a watch only a reset looks like an ordinary end. */
-export type Loss = 'Reset' | 'PingFailed';
+import type { RequestPath } from './request-path.ts';
 
 export interface TransportEvents {
   readonly sim: Simulation;
@@ -16,9 +13,6 @@ export interface TransportEvents {
   readonly deadType: number;
   readonly healType: number;
   readonly resetType: number;
-  /** The connection of a request is gone. */
-  onLost(request: ApiRequest, how: Loss): void;
-  /** The client closed it: nobody waits for the request. */
-  onDropped(request: ApiRequest): void;
+  readonly path: RequestPath;
   onReleased(connection: HttpConnection): void;
 }

@@ -18,7 +18,7 @@ import {
   silentObserver,
 } from '../../spec/objects/index.ts';
 import type { ClientState } from './client-state.ts';
-import { type ConnectionOptions, Connections, type RequestPath } from './connections.ts';
+import { type ConnectionOptions, Connections } from './connections.ts';
 import type { NotConnected } from './dialer.ts';
 import { EndpointPort } from './endpoint-port.ts';
 import type { HttpConnection } from './http-connection.ts';
@@ -26,10 +26,10 @@ import type { Ledger } from './ledger.ts';
 import { LoadBalancer, type LoadBalancerOptions } from './load-balancer.ts';
 import { tellAnswer, tellCall, tellEvents } from './messages.ts';
 import { ApiRequest, type Batch, type WatchHandler } from './request.ts';
+import type { Loss, RequestPath } from './request-path.ts';
 import { RequestTable } from './request-table.ts';
 import { isSuccess, type NoAnswer, noAnswer } from './results.ts';
 import { Timeouts } from './timeouts.ts';
-import type { Loss } from './transport-events.ts';
 import { hearBookmark } from './watch-order.ts';
 
 /** client-go rest/with_retry.go: maxRetries. */
