@@ -74,7 +74,10 @@ export function eventGroups(
   const usable: Row[] = [];
   rows.forEach((row, i) => {
     const reason =
-      wrongSetting(row) ?? wrongLength(row) ?? (kindOf(row) === null ? unknownReason(row) : null);
+      wrongSetting(row) ??
+      wrongLength(row) ??
+      wrongOption(row) ??
+      (kindOf(row) === null ? unknownReason(row) : null);
     if (reason === null) usable.push(row);
     else problems.push({ file, line: i + 2, experiment: row.experiment ?? '', reason });
   });
@@ -133,6 +136,8 @@ function eventKey(row: Row): string {
     'rtt_ms',
     'action',
     'unit',
+    'client',
+    'after_s',
   ];
   return [...columns.map((c) => row[c] ?? ''), paramOf(row)].join('|');
 }
@@ -194,6 +199,18 @@ function wrongLength(row: Row): string | null {
   return `param is '${row.param ?? ''}', expected a length of up to ${LENGTH_MS_MAX} ms`;
 }
 
+/** Checks the optional columns `after_s` and `client`. */
+function wrongOption(row: Row): string | null {
+  const afterMs = numberOf(row, 'after_s') * 1000;
+  if (row.after_s && !(afterMs > 0 && afterMs <= LENGTH_MS_MAX)) {
+    return `after_s is '${row.after_s}', expected a time of up to ${LENGTH_MS_MAX / 1000} s`;
+  }
+  if (row.client && row.client !== 'open' && row.client !== 'closed') {
+    return `client is '${row.client}', expected 'open' or 'closed'`;
+  }
+  return null;
+}
+
 function unknownReason(row: Row): string {
   if (/endpoint status/.test(row.action ?? ''))
     return 'start-up of the etcdctl program, not of etcd';
@@ -249,8 +266,7 @@ function election(
 function secondsAfter(row: Row, { kind }: FaultAction): number {
   const timeoutS = numberOf(row, 'election_ms', 1000) / 1000;
   const assumed = kind === 'partition' ? Math.max(2, 2 * timeoutS) : Math.max(8, 6 * timeoutS);
-  const given = numberOf(row, 'after_s');
-  return given > 0 && given <= LENGTH_MS_MAX / 1000 ? given : assumed;
+  return numberOf(row, 'after_s', assumed);
 }
 
 function faultAt(i: number, action: FaultAction, forNs: number): FaultScenario {
@@ -287,8 +303,8 @@ function storm(trial: Trial): Figures {
   const quiet: Row = { ...row, fsync_ms: '0' };
   const horizonNs = fault.atNs + observedNs;
   const scenario = eventScenario({ ...trial, row: quiet }, [fault], horizonNs);
-  // The measuring program with the open-loop client writes this column.
-  const isOpenLoop = row.answered !== undefined;
+  // validation/etcd/measure has an open-loop client, and writes `answered`.
+  const isOpenLoop = row.client ? row.client === 'open' : row.answered !== undefined;
   const workload = scenario.workload.map((load) =>
     isOpenLoop ? load : { ...load, ...CLOSED_LOOP },
   );

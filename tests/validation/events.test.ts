@@ -47,4 +47,19 @@ test('a partition hits the member that its description names first', () => {
   );
 });
 
+test('an invalid observation time or client is reported, and its row left out', () => {
+  const [row] = faultRows('f_storm', '2000');
+  const { groups, problems } = eventGroups('faults', [
+    { ...row, after_s: 'soon' },
+    { ...row, client: 'both' },
+    { ...row, client: 'open' },
+    { ...row, client: 'closed' },
+  ]);
+  assert.deepEqual(
+    problems.map(({ reason }) => reason.split(',')[0]),
+    ["after_s is 'soon'", "client is 'both'"],
+  );
+  assert.equal(groups.length, 2);
+});
+
 test.run();
