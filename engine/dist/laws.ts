@@ -1,5 +1,6 @@
 /** From a specification to what is known of it: mean, quantiles, randomness. */
 
+import { NS_PER_S } from '../core/index.ts';
 import { checkDistribution } from './check.ts';
 import {
   constantLaw,
@@ -14,8 +15,6 @@ import { HistogramLaw, histogramShape, samplesLaw } from './empirical-laws.ts';
 import { DistributionError } from './errors.ts';
 import type { Law } from './law.ts';
 import type { DistributionSpec, HistogramSpec, MixtureSpec } from './spec.ts';
-
-const NS_PER_S = 1e9;
 
 /** Throws a DistributionError where the specification is none. */
 export function checkedLaw(spec: DistributionSpec): Law {

@@ -7,14 +7,14 @@
  * Left out: work done during an episode; a draw that is released by one episode's end and the
  * start of the next at the same instant is not caught again.
  */
+
 import type { Stream } from '../core/index.ts';
+import { NS_PER_S } from '../core/index.ts';
 
 /** A draw before rounding. */
 export interface Draw {
   draw(nowNs: number): number;
 }
-
-const NS_PER_S = 1e9;
 
 /** Episodes in progress or to come, in order of time; made as far ahead as draws look. */
 export class EpisodeTimeline {

@@ -1,8 +1,7 @@
 /** Counter: something that only grows. */
+import { NS_PER_S } from '../core/index.ts';
 import type { CounterResult, Labels, SeriesResult } from './result.ts';
 import { Column, type TickContext } from './series.ts';
-
-const NS_PER_S = 1e9;
 
 export class Counter {
   readonly name: string;

@@ -9,7 +9,7 @@
  * first. Measured service is the time in which the tokens taken come back; utilization is its share
  * of time.
  */
-import { assert, type Simulation, type Waitable } from '../core/index.ts';
+import { assert, NS_PER_S, type Simulation, type Waitable } from '../core/index.ts';
 import type { ResourceProbe } from '../metrics/index.ts';
 import type { ModelContext } from './context.ts';
 import { JobRing, QUEUE_LIMIT_DEFAULT } from './job-ring.ts';
@@ -23,7 +23,6 @@ export interface TokenBucketOptions {
   readonly initial?: number;
 }
 
-const NS_PER_S = 1e9;
 /**
  * Quotients this close to an integer, relatively, are that integer: a few units in the last
  * place.

@@ -8,7 +8,9 @@
  *
  * Left out: quotas of resources, eventual consistency, regions.
  */
+
 import type { Stream, Waitable } from '../../engine/core/index.ts';
+import { NS_PER_S } from '../../engine/core/index.ts';
 import { createSampler, type Sampler } from '../../engine/dist/index.ts';
 import type { Counter, Tally } from '../../engine/metrics/index.ts';
 import { type ModelContext, TokenBucket } from '../../engine/resource/index.ts';
@@ -35,7 +37,6 @@ export type CloudError = '' | 'Unavailable' | 'RequestLimitExceeded';
 /** Three retries, as the SDK counts. */
 const TRIES_MAX = 4;
 const RETRY_NS = 500e6;
-const NS_PER_S = 1e9;
 
 interface Kind {
   readonly bucket: TokenBucket;

@@ -7,7 +7,13 @@
  * *Left out:* TCP's ramp, losses, and bandwidth that other traffic of the node takes.
  * A test holds it against a fluid simulator that recomputes every stream at every change.
  */
-import { assert, type EventId, NO_EVENT, type Simulation } from '../../engine/core/index.ts';
+import {
+  assert,
+  type EventId,
+  NO_EVENT,
+  NS_PER_S,
+  type Simulation,
+} from '../../engine/core/index.ts';
 import type { ResourceProbe } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 
@@ -52,7 +58,6 @@ interface NodeClass {
   readonly heap: ActiveNode[];
 }
 
-const NS_PER_S = 1e9;
 /** Less than this is left of a stream by rounding alone. */
 const SLACK_BYTES = 1e-3;
 

@@ -11,7 +11,9 @@
  *
  * *Left out:* disks that are slow, lazy snapshotters.
  */
+
 import type { Stream } from '../../engine/core/index.ts';
+import { NS_PER_S } from '../../engine/core/index.ts';
 import { createSampler, type Sampler } from '../../engine/dist/index.ts';
 import type { ResourceShare, Tally } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
@@ -24,7 +26,6 @@ import { bytesOf, type ImageStore } from './image-store.ts';
 const LAYERS_AT_ONCE = 3;
 /** Pulls at once by which utilization is reckoned where there is no limit. */
 const UNLIMITED_PULLS = 10;
-const NS_PER_S = 1e9;
 
 export type PullOutcome = 'pulled' | 'failed';
 /** `a` and `b` as given to `pull`. */

@@ -3,6 +3,7 @@
  * judged are figures of whole periods, one value a replication; an interval over them decides as
  * for any other threshold.
  */
+import { NS_PER_S } from '../../engine/core/index.ts';
 import { parseSelector } from '../../engine/metrics/index.ts';
 import type { ThresholdScenario } from '../scenario/index.ts';
 import type { PeriodService } from './availability.ts';
@@ -10,8 +11,6 @@ import type { AvailabilityEstimate } from './availability-estimates.ts';
 import { isWorseFigure, readExpectation } from './expectation.ts';
 import { unitOfName } from './metric-row.ts';
 import { expectedOf, judgeByValues, NO_DATA, type ThresholdResult } from './thresholds.ts';
-
-const NS_PER_S = 1e9;
 
 /** What one period says of a service. */
 type OfPeriod = (service: PeriodService, estimate: AvailabilityEstimate) => number | null;

@@ -1,5 +1,5 @@
 /** Which resource limits the run: ranked by utilization and by share of all waiting. */
-import { compareText } from '../../engine/core/index.ts';
+import { compareText, NS_PER_S } from '../../engine/core/index.ts';
 import type { ResourceResult } from '../../engine/metrics/index.ts';
 import { type Estimate, estimate } from './estimate.ts';
 import type { Independent } from './twins.ts';
@@ -34,7 +34,6 @@ export interface Bottlenecks {
   readonly nextMostWaiting: string;
 }
 
-const NS_PER_S = 1e9;
 /** Mean wait. Packets that queue for a fraction of a microsecond can be 95 % of all waiting. */
 const WAIT_MIN_SECONDS = 10e-6;
 

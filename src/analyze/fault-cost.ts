@@ -6,11 +6,11 @@
  * none succeeded; of a service whose failures nobody counts (pods that start), by what is missing.
  * What is still lost when a fault ends would have gone on: so a short fault tells of a long one.
  */
+import { NS_PER_S } from '../../engine/core/index.ts';
 import type { RunResult } from '../run/index.ts';
 import type { ServiceScenario } from '../scenario/index.ts';
 import { rowsOf } from './availability.ts';
 
-const NS_PER_S = 1e9;
 /** Rows that are looked at together: a few seconds of a service that serves a few a second. */
 const BLOCK_NS = 5 * NS_PER_S;
 /** Part of the fault, at its end, that tells how it would have gone on. */
@@ -23,16 +23,16 @@ export interface ReviewedService extends ServiceScenario {
 
 export interface FaultCost {
   readonly service: string;
-  /** Seconds of service lost until the fault was mended, and after that. */
+  /** Seconds of service lost until the fault was repaired, and after that. */
   readonly duringSeconds: number;
   readonly afterSeconds: number;
-  /** Part of the service that was away when it was mended, 0..1. */
+  /** Part of the service that was away when it was repaired, 0..1. */
   readonly lostAtEnd: number;
 }
 
 export interface FaultTime {
   readonly fromNs: number;
-  /** When it is mended; the end of the run where nobody mends it. */
+  /** When it is repaired; the end of the run where nobody repairs it. */
   readonly toNs: number;
 }
 
@@ -79,12 +79,12 @@ export function faultCost(
   };
 }
 
-/** Seconds that users lose where the fault is mended after `mendedNs`. */
+/** Seconds that users lose where the fault is repaired after `recoveryTimeNs`. */
 export function lostSeconds(
   cost: FaultCost,
   { fromNs, toNs }: FaultTime,
-  mendedNs: number,
+  recoveryTimeNs: number,
 ): number {
-  const longer = Math.max(0, mendedNs - (toNs - fromNs)) / NS_PER_S;
+  const longer = Math.max(0, recoveryTimeNs - (toNs - fromNs)) / NS_PER_S;
   return cost.duringSeconds + cost.afterSeconds + cost.lostAtEnd * longer;
 }

@@ -3,6 +3,7 @@
  * seats of the API servers, rate limits of the clients, the file of etcd. What is nearest to its
  * end comes first.
  */
+import { NS_PER_S } from '../../engine/core/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import type { MetricSummary, PointSummary } from './summary.ts';
 
@@ -24,8 +25,6 @@ export interface Headroom {
   /** Clients that share a name: none of their limits is used more than this. */
   readonly atMost: boolean;
 }
-
-const NS_PER_S = 1e9;
 
 export function headroomOf(summary: PointSummary, scenario: Scenario): Headroom[] {
   const all = [

@@ -1,5 +1,5 @@
 /** One metric of one run in one window, as figures in exported units: a row of metrics.csv. */
-import { compareText } from '../../engine/core/index.ts';
+import { compareText, NS_PER_S } from '../../engine/core/index.ts';
 import {
   type CounterResult,
   type HistogramData,
@@ -48,8 +48,6 @@ export interface MetricRow extends MetricFigures {
   readonly kind: MetricKind;
   readonly unit: ExportedUnit;
 }
-
-const NS_PER_S = 1e9;
 
 export const NO_FIGURES: MetricFigures = {
   count: null,

@@ -3,7 +3,7 @@
  * bound. Counts are of the whole run, means of a replication; nothing is dropped silently.
  */
 
-import { compareText } from '../../engine/core/index.ts';
+import { compareText, NS_PER_S } from '../../engine/core/index.ts';
 import { type CounterResult, sumOf } from '../../engine/metrics/index.ts';
 import { podStages } from '../../spec/objects/index.ts';
 import type { PodCounts, PodReport, RunResult } from '../run/index.ts';
@@ -19,7 +19,6 @@ export const API_REQUESTS_METRIC = 'apiserver_request_total';
 const QUOTA_METRIC = 'wavetank_quota_refused_pods_total';
 const VICTIMS_METRIC = 'scheduler_preemption_victims';
 
-const NS_PER_S = 1e9;
 const REASONS_MAX = 3;
 const BOUND = podStages.indexOf('bound');
 

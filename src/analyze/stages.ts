@@ -6,7 +6,7 @@
  * as well. Stages of one request follow each other, so means add up to the mean of the request, and
  * slow means to the mean of the slow requests; quantiles do not add up.
  */
-import { compareText } from '../../engine/core/index.ts';
+import { compareText, NS_PER_S } from '../../engine/core/index.ts';
 import {
   type HistogramData,
   type MetricsResult,
@@ -19,8 +19,6 @@ import { selectSegments } from './window.ts';
 
 export const STAGE_METRIC = 'wavetank_request_stage_duration_seconds';
 export const SLOW_STAGE_METRIC = 'wavetank_request_slow_stage_duration_seconds';
-
-const NS_PER_S = 1e9;
 
 export interface StageRow {
   readonly op: string;

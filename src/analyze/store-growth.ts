@@ -8,10 +8,10 @@
  *
  * Sizes of single writes are taken as equal. *Left out:* fragmentation of the file.
  */
+import { NS_PER_S } from '../../engine/core/index.ts';
 import type { RunResult } from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 
-const NS_PER_S = 1e9;
 const SIZE = 'etcd_mvcc_db_total_size_in_use_in_bytes';
 const CALLS = 'apiserver_request_total';
 /** History of a compaction that keeps one interval: up to two when the next one comes. */

@@ -1,5 +1,5 @@
 /** Warnings: what to keep in mind before believing the figures, each with what to do about it. */
-import { compareText } from '../../engine/core/index.ts';
+import { compareText, NS_PER_S } from '../../engine/core/index.ts';
 import { SAMPLES_BEYOND_MIN } from '../../engine/metrics/index.ts';
 import type { RunResult } from '../run/index.ts';
 import {
@@ -39,7 +39,6 @@ export const MISSING_PODS_MAX = 0.1;
 const FSYNC_METRIC = 'etcd_disk_wal_fsync_duration_seconds';
 /** Of the disk model: syncs of a 'response' disk that would have waited at this load. */
 const CONTENDED_METRIC = 'wavetank_disk_beyond_observed_total';
-const NS_PER_S = 1e9;
 
 interface Finding {
   readonly code: string;

@@ -2,13 +2,12 @@
  * What people see when something goes wrong: what, where, what next. Stack traces are for our bugs
  * only.
  */
+import { NS_PER_S } from '../../engine/core/index.ts';
 import { UserError } from '../host/index.ts';
 import { RunFailure } from '../run/failure.ts';
 import { VERSION } from '../run/version.ts';
 import { EXIT, type ExitCode } from './exit-codes.ts';
 import type { Io } from './io.ts';
-
-const NS_PER_S = 1_000_000_000;
 
 /** Reports are passed on, and passwords must not be. */
 function withoutPassword(word: string): string {

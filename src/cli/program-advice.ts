@@ -63,7 +63,7 @@ function addAdvise(program: Command, io: Io, finish: Finish): void {
 function addReview(program: Command, io: Io, finish: Finish): void {
   const recoveryTime = (flag: string): Option => {
     const option = new Option(`${flag} <duration>`, 'time until a lasting failure is repaired');
-    option.attributeName = () => 'mended';
+    option.attributeName = () => 'recoveryTimeNs';
     return option.argParser(durationNs).default(STUDY_DEFAULTS.recoveryTimeNs, '30m');
   };
   const command = program

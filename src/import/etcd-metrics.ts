@@ -7,6 +7,7 @@
  * Evidence: server/storage/wal/metrics.go and server/storage/backend/metrics.go of etcd 3.6: both
  * have buckets of 1 ms times 2^0..13. Up to 3.0 the first was etcd_wal_fsync_durations_seconds.
  */
+import { NS_PER_S } from '../../engine/core/index.ts';
 import { type Bucket, type Latencies, latenciesOf, sumBoundsNs } from './latencies.ts';
 import type { Report } from './problems.ts';
 import { GC_PERIOD_SECONDS, LAST_GC, PROCESS_START } from './process-times.ts';
@@ -19,7 +20,6 @@ const WAL_FSYNC = 'etcd_disk_wal_fsync_duration_seconds';
 const WAL_FSYNC_OLD = 'etcd_wal_fsync_durations_seconds';
 const BACKEND_COMMIT = 'etcd_disk_backend_commit_duration_seconds';
 const VERSION = 'etcd_server_version';
-const NS_PER_S = 1e9;
 /** A span known to within one GC period is used where that is at most a tenth of it. */
 const GC_SPAN_SECONDS_MIN = GC_PERIOD_SECONDS * 10;
 

@@ -1,7 +1,6 @@
 /** Faults that an incident may have been, each by the one number that says how bad it was. */
+import { NS_PER_S } from '../../engine/core/index.ts';
 import { formatUnit, type Scenario } from '../scenario/index.ts';
-
-const NS_PER_S = 1e9;
 
 /** Settings of a scenario that make the fault happen. */
 export type Settings = readonly string[];

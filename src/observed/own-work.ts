@@ -1,10 +1,9 @@
 /** What the components of a simulated cluster did by themselves: what is left of a real one's. */
 
+import { NS_PER_S } from '../../engine/core/index.ts';
 import { type Labels, meanOf, mergeHistograms } from '../../engine/metrics/index.ts';
 import { callKey, isRead, isWrite, type OwnWork } from '../import/index.ts';
 import type { RunResult } from '../run/index.ts';
-
-const NS_PER_S = 1e9;
 
 export function ownWork({ metrics }: RunResult): OwnWork {
   const seconds =

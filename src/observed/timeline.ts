@@ -3,12 +3,12 @@
  * and of a real cluster alike.
  */
 
+import { NS_PER_S } from '../../engine/core/index.ts';
 import type { Labels } from '../../engine/metrics/index.ts';
 import { growth, instanceOf, isCounter, type Observation } from '../import/index.ts';
 import type { RunResult } from '../run/index.ts';
 import { scrapesOf } from './scrapes.ts';
 
-const NS_PER_S = 1e9;
 const APPLIED = 'etcd_server_proposals_applied_total';
 
 interface Symptom {

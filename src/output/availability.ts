@@ -1,4 +1,5 @@
 /** Availability over a period: its files, and what is printed. */
+import { NS_PER_S } from '../../engine/core/index.ts';
 import type { Colors } from './colors.ts';
 import { type CsvFile, csvFile } from './csv-files.ts';
 import { formatSeconds, formatValue, NONE } from './format.ts';
@@ -14,8 +15,6 @@ import {
 import { axesText } from './tables/shared.ts';
 import { thresholdsRows, thresholdsTable } from './tables/thresholds.ts';
 import { columnsOf, textTable } from './text-table.ts';
-
-const NS_PER_S = 1e9;
 
 export function availabilityCsv(report: AvailabilityReport): CsvFile[] {
   return [

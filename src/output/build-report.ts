@@ -1,6 +1,6 @@
 /** From a summary to its report: one point in depth, or an experiment as a table of points. */
 
-import { isTwin } from '../../engine/core/index.ts';
+import { isTwin, NS_PER_S } from '../../engine/core/index.ts';
 import {
   logfmt,
   type MetricSummary,
@@ -45,7 +45,6 @@ export interface ReportOptions {
   readonly files?: readonly string[];
 }
 
-const NS_PER_S = 1e9;
 /** Request kinds with columns of their own in the table of an experiment. */
 const REQUESTS_SHOWN = 3;
 

@@ -4,7 +4,9 @@
  * The browser build of csv-stringify brings its own Buffer, so that one bundle runs everywhere; in
  * Node it is the same code.
  */
+
 import { stringify } from 'csv-stringify/browser/esm/sync';
+import { NS_PER_S } from '../../engine/core/index.ts';
 
 export type Cell = string | number | boolean | null;
 
@@ -135,8 +137,6 @@ export function column<Row>(
 ): Column<Row> {
   return { name, unit, description, cell };
 }
-
-export const NS_PER_S = 1e9;
 
 /** Simulated time in seconds; null for "never". */
 export function seconds(ns: number): number | null {

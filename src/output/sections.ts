@@ -1,4 +1,5 @@
 /** Sections of the report of one point: what an SRE looks at, in the order in which they ask. */
+import { NS_PER_S } from '../../engine/core/index.ts';
 import {
   isSuccess,
   type MetricSummary,
@@ -47,7 +48,6 @@ import {
   table,
 } from './report.ts';
 
-const NS_PER_S = 1e9;
 /** Rows shown of long rankings; the rest is in the files. */
 const RANKING_ROWS = 5;
 const STAGE_SHARE_MIN = 0.01;

@@ -41,6 +41,7 @@ export {
   RUN_FILE_KIND,
   type StoredRun,
 } from './result-codec.ts';
+export { resultsByPoint, runToEnd } from './run-to-end.ts';
 export { startRun } from './start-run.ts';
 export { verifyRun } from './verify.ts';
 export { MODEL_REVISION, VERSION } from './version.ts';

@@ -128,7 +128,7 @@ export async function reviewScenario(
 ): Promise<Reviewed> {
   const { study = localStudy(), recoveryTimeNs = STUDY_DEFAULTS.recoveryTimeNs } = options;
   const readWith = (set: readonly string[]): Scenario | null => parse(text, options, set).scenario;
-  return review(read(text, options), { mendedNs: recoveryTimeNs, read: readWith }, study);
+  return review(read(text, options), { recoveryTimeNs, read: readWith }, study);
 }
 
 /** `wavetank advise`: configuration changes, ranked by their effect on each threshold. */

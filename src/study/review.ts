@@ -1,4 +1,5 @@
 /** The runs behind `wavetank review`: faults one at a time, and the load with a machine fewer. */
+import { NS_PER_S } from '../../engine/core/index.ts';
 import {
   type FaultCost,
   faultCost,
@@ -20,7 +21,6 @@ import type { Scenario, ThresholdScenario } from '../scenario/index.ts';
 import type { Study } from './study.ts';
 import { judgeRuns } from './trials.ts';
 
-const NS_PER_S = 1e9;
 /**
  * By then a cluster has done what it does by itself: a client finds a dead connection after 45 s
  * (golang.org/x/net/http2 ping), a liveness probe restarts an API server whose etcd is away after
@@ -74,7 +74,7 @@ export interface Reviewed {
 
 export interface ReviewOptions {
   /** How long it takes to mend something, ns. */
-  readonly mendedNs: number;
+  readonly recoveryTimeNs: number;
   readonly read: ReadWith;
 }
 
@@ -110,7 +110,7 @@ function settings(scenario: Scenario, fault: ReviewFault | null) {
   return { set, time };
 }
 
-async function faultsOf(scenario: Scenario, { read, mendedNs }: ReviewOptions, study: Study) {
+async function faultsOf(scenario: Scenario, { read, recoveryTimeNs }: ReviewOptions, study: Study) {
   const services = scenario.kubernetes === null ? ETCD_SERVICES : CLUSTER_SERVICES;
   const usual = read(settings(scenario, null).set);
   const planned = reviewFaults(scenario).flatMap((fault) => {
@@ -128,7 +128,7 @@ async function faultsOf(scenario: Scenario, { read, mendedNs }: ReviewOptions, s
   const faults = planned.flatMap(({ fault, set, time }, i): CostedFault[] => {
     const costs = services.flatMap((service) => {
       const cost = faultCost(before, after[i][0], service, time);
-      return cost === null ? [] : [{ cost, lostSeconds: lostSeconds(cost, time, mendedNs) }];
+      return cost === null ? [] : [{ cost, lostSeconds: lostSeconds(cost, time, recoveryTimeNs) }];
     });
     if (costs.length === 0) return [];
     const worst = costs.reduce((a, b) => (b.lostSeconds > a.lostSeconds ? b : a));

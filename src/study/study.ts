@@ -1,5 +1,13 @@
 /** How a study gets its runs. The command uses threads and a directory; the library this thread. */
-import { contentKey, planRuns, type RunPlan, type RunResult, startRun } from '../run/index.ts';
+import {
+  contentKey,
+  planRuns,
+  type RunPlan,
+  type RunResult,
+  resultsByPoint,
+  runToEnd,
+  startRun,
+} from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 
 export interface Study {
@@ -10,8 +18,6 @@ export interface Study {
 /** Returns the scenario with `path=value` settings applied. Throws if that is invalid. */
 export type ReadScenario = (set: readonly string[]) => Scenario;
 
-const SLICE_EVENTS = 1_000_000;
-
 /** Simulates in the calling thread. A search asks for some runs twice, so results are cached. */
 export function localStudy(): Study {
   const cache = new Map<string, RunResult>();
@@ -19,17 +25,14 @@ export function localStudy(): Study {
     const key = contentKey(plan.scenario, plan.seed);
     let result = cache.get(key);
     if (result === undefined) {
-      const run = startRun(plan);
-      while (!run.advance(SLICE_EVENTS));
-      result = run.finish();
+      result = runToEnd(startRun(plan));
       cache.set(key, result);
     }
     return { ...result, point: plan.point, replication: plan.replication };
   };
   return {
     async simulate(scenarios: readonly Scenario[]): Promise<RunResult[][]> {
-      const results = planRuns(scenarios).map(resultOf);
-      return scenarios.map((_, point) => results.filter((run) => run.point === point));
+      return resultsByPoint(planRuns(scenarios).map(resultOf), scenarios.length);
     },
   };
 }

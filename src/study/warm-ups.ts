@@ -1,9 +1,8 @@
 /** Points that had not settled when measuring began, told in one line. */
+import { NS_PER_S } from '../../engine/core/index.ts';
 import { unsettledSeries } from '../analyze/index.ts';
 import type { RunResult } from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';
-
-const NS_PER_S = 1e9;
 
 export class WarmUps {
   #points = 0;

@@ -3,6 +3,7 @@
  * clusters.
  */
 import type { EtcdCluster } from '../../models/etcd/index.ts';
+import { runToEnd } from '../run/index.ts';
 import type { ComparedRow } from './compare.ts';
 import { constantMs, settingScenario } from './scenario.ts';
 import { openRun } from './simulate.ts';
@@ -191,11 +192,5 @@ function idleCluster(
   });
   const network = { ...base.network, peerRtt: constantMs(table.rttMs) };
   const { run, cluster } = openRun({ ...base, network });
-  const finish = () => {
-    while (!run.advance(1 << 20)) {
-      // To the horizon.
-    }
-    return run.finish().metrics;
-  };
-  return { etcd: cluster.etcd, finish };
+  return { etcd: cluster.etcd, finish: () => runToEnd(run).metrics };
 }

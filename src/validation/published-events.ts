@@ -4,6 +4,7 @@
  */
 import { revisionFileBytes, walEntryBytes } from '../../models/etcd/index.ts';
 import type { FaultAction, Scenario, WorkloadScenario } from '../../spec/scenario/index.ts';
+import { runToEnd } from '../run/index.ts';
 import type { ComparedRow } from './compare.ts';
 import { constantMs, settingScenario, workloadOf } from './scenario.ts';
 import { openRun, simulateRun } from './simulate.ts';
@@ -104,9 +105,7 @@ function defrag(
       const { backend } = built.etcd.members[0];
       backend.grow(fileBytes - inUseBytes);
       backend.free(fileBytes - inUseBytes);
-      while (!run.advance(1 << 20)) {
-        // To the horizon.
-      }
+      runToEnd(run);
       return built.outages.results()[0].longestGapNs / S;
     },
   };

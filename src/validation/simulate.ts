@@ -7,10 +7,9 @@ import {
   type EtcdRunCluster,
   type Run,
   type RunResult,
+  runToEnd,
 } from '../run/index.ts';
 import { installRig } from './rig.ts';
-
-const SLICE_EVENTS = 1 << 20;
 
 export interface Simulated extends EtcdRunCluster {
   readonly result: RunResult;
@@ -40,8 +39,5 @@ export function advanceUntil(run: Run, done: () => boolean): void {
 
 export function simulateRun(scenario: Scenario, rigged = false): Simulated {
   const { run, cluster } = openRun(scenario, rigged);
-  while (!run.advance(SLICE_EVENTS)) {
-    // Slices only keep the call short; the numbers do not depend on them.
-  }
-  return { ...cluster, result: run.finish() };
+  return { ...cluster, result: runToEnd(run) };
 }

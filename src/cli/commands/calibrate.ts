@@ -1,4 +1,5 @@
 /** `wavetank calibrate`: measured latencies in, a disk profile and a verdict out. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
 import { DATA_BYTES_MAX, readTextFile } from '../../host/index.ts';
 import {
   type CalibrateOptions,
@@ -11,8 +12,6 @@ import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import type { SourceOptions } from '../observed/load.ts';
 import { refuseOtherFiles, writeWithBackup } from '../replaceable.ts';
-
-const NS_PER_S = 1e9;
 
 export interface CalibrateCommandOptions extends SourceOptions {
   /** Metrics of a cluster, in place of files of latencies. */

@@ -19,7 +19,7 @@ export interface ReviewCommandOptions {
   readonly set: readonly string[];
   readonly seed?: string;
   /** How long it takes to mend something, ns. */
-  readonly mended: number;
+  readonly recoveryTimeNs: number;
   readonly details: boolean;
   readonly output: ReportFormat;
   readonly out: string;
@@ -47,16 +47,16 @@ export function reviewCommand(
     const scenario = loadOne('review', file, { set: options.set, seed: options.seed }, io);
     const { faults, fewer, ...rest } = await review(
       scenario,
-      { mendedNs: options.mended, read },
+      { recoveryTimeNs: options.recoveryTimeNs, read },
       study,
     );
     const repeat = (set: readonly string[]) =>
       quoteCommand(['run', file, ...settings(set), ...seed, '--replications', '1']);
-    const mended = ['--recovery-time', `${options.mended / 1e9}s`];
+    const recovery = ['--recovery-time', `${options.recoveryTimeNs / 1e9}s`];
     const findings = {
       name: scenario.name,
-      command: quoteCommand(['review', file, ...settings([]), ...seed, ...mended]),
-      mendedSeconds: options.mended / 1e9,
+      command: quoteCommand(['review', file, ...settings([]), ...seed, ...recovery]),
+      mendedSeconds: options.recoveryTimeNs / 1e9,
       faults: faults.map((fault) => ({ ...fault, repeat: repeat(fault.set) })),
       fewer: fewer === null ? null : { ...fewer, repeat: repeat(fewer.set) },
       ...rest,

@@ -1,4 +1,5 @@
 /** What `--from-prometheus` and OBSERVED name: files or a server, read into one observation. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
 import { DATA_BYTES_MAX, readTextFile } from '../../host/index.ts';
 import { type Observation, observe } from '../../import/index.ts';
 import type { Io } from '../io.ts';
@@ -23,7 +24,6 @@ export interface SourceOptions {
   readonly label: readonly string[];
 }
 
-const NS_PER_S = 1e9;
 /** Points of a series, where no step is given; Prometheus gives 11,000 at most. */
 const POINTS = 120;
 const STEP_SECONDS_MIN = 5;

@@ -11,6 +11,7 @@ import {
   type PlanOptions,
   planRuns,
   type RunResult,
+  resultsByPoint,
   VERSION,
 } from '../../run/index.ts';
 import { parseScenario, type Scenario } from '../../scenario/index.ts';
@@ -165,7 +166,7 @@ export async function simulatePoints(
   const plans = planRuns(scenarios, { antithetic: options.antithetic });
   const { results, interrupted } = await execute(plans, options, signal, io);
   if (interrupted) return null;
-  return scenarios.map((_, point) => results.filter((run) => run.point === point));
+  return resultsByPoint(results, scenarios.length);
 }
 
 /** Several as one, with an axis that tells them apart: by what is not the same in all names. */

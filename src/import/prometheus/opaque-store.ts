@@ -3,6 +3,7 @@
  * write, is put into one member: the way to it takes as long as a read, its disk the rest of a
  * write. It answers as the hidden one did; it does not fail as that one would.
  */
+import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
 import { distributionNode, formatUnit } from '../../scenario/index.ts';
 import { distributionOf } from '../latencies.ts';
@@ -15,7 +16,6 @@ import type { Questions } from './questions.ts';
 import type { Labels } from './series.ts';
 
 const STORE = 'etcd_request_duration_seconds';
-const NS_PER_S = 1e9;
 const RTT_NS_MIN = 10_000;
 const SYNC_NS_MIN = 10_000;
 

@@ -1,4 +1,5 @@
 /** Questions to an observation: rates, means, levels and distributions, over all its processes. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
 import { type Bucket, type Latencies, latenciesOf, mergeLatencies } from '../latencies.ts';
 import { parseValue } from '../prometheus-text.ts';
 import { isCounter } from './names.ts';
@@ -15,7 +16,6 @@ import {
 
 export type Match = (labels: Labels) => boolean;
 
-const NS_PER_S = 1e9;
 const REQUESTS = 'apiserver_request_total';
 const HAS_LEADER = 'etcd_server_has_leader';
 /** Moments at which running processes are counted. */

@@ -9,7 +9,7 @@
  * after it.
  */
 
-import { compareText } from '../../../engine/core/index.ts';
+import { compareText, NS_PER_S } from '../../../engine/core/index.ts';
 import {
   type Labels,
   type SeriesResult,
@@ -24,7 +24,6 @@ export interface OpenMetricsOptions {
   readonly startSeconds: number;
 }
 
-const NS_PER_S = 1e9;
 const NS_PER_MS = 1e6;
 /** resources.csv and stages.csv have what matters of them. */
 const LEFT_OUT = ['wavetank_resource_', 'wavetank_request_slow_stage_'];

@@ -1,7 +1,7 @@
 /** Values of a swept axis as numbers, where they are some: '250us', '5000/s', '3'. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
 import { parseUnit } from '../../scenario/index.ts';
 
-const NS_PER_S = 1e9;
 /** What units a scenario may write; the first that all values of an axis can be read as. */
 const KINDS = ['number', 'duration', 'rate', 'ratio', 'bytes', 'bandwidth', 'cpu'] as const;
 const LOG_FROM_RATIO = 15;

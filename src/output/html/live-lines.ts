@@ -3,6 +3,7 @@
  * what-if page draws while the simulation advances.
  */
 
+import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { Labels } from '../../../engine/metrics/index.ts';
 import {
   isAvailable,
@@ -21,8 +22,6 @@ import {
   outcomeOf,
   pointsOf,
 } from './time-lines.ts';
-
-const NS_PER_S = 1e9;
 
 interface Curve extends Grouping {
   readonly id: string;

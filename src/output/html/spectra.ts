@@ -3,6 +3,7 @@
  * all replications together, as far as 30 samples lie beyond.
  */
 
+import { NS_PER_S } from '../../../engine/core/index.ts';
 import {
   type HistogramData,
   type Labels,
@@ -16,7 +17,6 @@ import { type ChartSeries, type LineChart, lineChart } from './line-chart.ts';
 import { type Picture, slug } from './picture.ts';
 import { SERIES_COLORS } from './style.ts';
 
-const NS_PER_S = 1e9;
 const TICKS = [0, 0.5, 0.9, 0.99, 0.999, 0.9999, 0.99999];
 
 interface Kind {

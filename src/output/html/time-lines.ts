@@ -1,5 +1,6 @@
 /** What happened when: time series of one replication, faults shaded, changes of leaders dotted. */
 
+import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { EventRow, Labels, SeriesResult, TallyResult } from '../../../engine/metrics/index.ts';
 import {
   isSuccess,
@@ -15,7 +16,6 @@ import { type ChartPoint, type ChartSpan, type LineChart, lineChart } from './li
 import { type Picture, slug } from './picture.ts';
 import { SERIES_COLORS } from './style.ts';
 
-const NS_PER_S = 1e9;
 const RESOURCES_SHOWN = 6;
 const SPANS_MAX = 40;
 
