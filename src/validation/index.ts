@@ -10,6 +10,7 @@ export {
   publishedSettings,
   publishedSteps,
 } from './published.ts';
+export { parsePublished } from './published-rows.ts';
 export {
   type ValidationOptions,
   type ValidationReport,

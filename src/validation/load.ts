@@ -93,7 +93,7 @@ function targetOf(row: Row): string {
 /** Why a row of load cannot be simulated; null where it can. */
 export function cannotSimulate(row: Row): string | null {
   if (/strace/.test(wordsOf(row)))
-    return 'every system call is slowed by strace, which no model of etcd has';
+    return 'every system call is slowed by strace, which is not modelled';
   const wrong = wrongSetting(row);
   if (wrong !== null) return wrong;
   if (Number.isNaN(numberOf(row, 'fsync_ms_leader'))) return 'fsync_ms_leader is not given';

@@ -1,4 +1,4 @@
-/** The report in tables of text, and as a page of Markdown: validation/etcd/results.md. */
+/** Renders a validation report as text tables and as validation/etcd/results.md. */
 
 import type { ConstantEntry } from '../../engine/core/index.ts';
 import { isClose } from '../analyze/index.ts';
@@ -7,15 +7,15 @@ import type { EventComparison, ValidationReport } from './report.ts';
 import { groupBy } from './rows.ts';
 import { type ErrorLine, errorLines, publishedErrors } from './tables.ts';
 
-const COUNTED = `Counted are settings in which etcd and its client used at most one core together (for
-p99 the machine at most one and a half); the others measure the machine.`;
-const EVENTS = `Measured and simulated 5th percentile, median and 95th percentile. With 20 trials or more
-the Kolmogorov-Smirnov distance is held against its bound, with fewer every measured point against
-the simulated 5 to 95 % range: of a perfect model nine in ten points are inside, so that all n are with probability 0.9^n.`;
+const COUNTED = `A setting counts if etcd and its client used at most one core together. For p99, the whole machine
+must also have used at most 1.5 cores. The other settings measure contention, and are excluded.`;
+const EVENTS = `Each cell gives the 5th percentile, median and 95th percentile. With 20 trials or more, the
+Kolmogorov-Smirnov distance is compared with its bound. With fewer, every measured point must be in
+the simulated 5 to 95 % range. Even a perfect model passes that for n points with probability 0.9^n.`;
 
-const PUBLISHED = `Results of others, on hardware of which little is known: "GCE 2017" costs, set by the rows
-that say so, check the rest. Close is a ratio of simulated to published within 0.66 to 1.50 (SIG Scalability). The
-reason says why a figure does not count, or what a missed one probably lacks.`;
+const PUBLISHED = `These results come from hardware of which little is known. The marked rows set the "GCE 2017" CPU
+times, and the other rows check them. "Close" means a ratio of 0.66 to 1.5. "Reason" explains why a
+figure is excluded, or the likely cause of a miss.`;
 
 const NO = 'no';
 
@@ -38,7 +38,7 @@ export function validationSections(
     { title: 'Published results', note: PUBLISHED, ...published(report.published) },
     { title: 'Published results by group', note: '', ...publishedGroups(report.published) },
     { title: 'Rows that were not simulated', note: '', ...problems(report) },
-    { title: 'Constants fitted or measured, and on which rows', note: '', ...fitted(constants) },
+    { title: 'Fitted and measured constants', note: '', ...fitted(constants) },
   ];
 }
 
@@ -64,14 +64,14 @@ export function validationMarkdown(
 function interruption({ interrupted }: ValidationReport): string[] {
   if (interrupted === null) return [];
   const { done, total } = interrupted;
-  return [`**INTERRUPTED** after ${done} of ${total} settings: the rest is missing everywhere.`];
+  return [`**INTERRUPTED** after ${done} of ${total} settings: the other settings are missing.`];
 }
 
 type Grid = Pick<Section, 'head' | 'rows'>;
 
 function goals(report: ValidationReport): Grid {
   return grid(
-    ['goal', 'value', 'limit', 'met', 'n'],
+    ['goal', 'value', 'limit', 'within tolerance', 'n'],
     report.goals.map((g) => [g.name, percent(g.value), percent(g.limit), mark(g.met), `${g.n}`]),
   );
 }

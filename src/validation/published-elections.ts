@@ -59,7 +59,7 @@ export function compareElections(table: ElectionTable): ComparedRow[] {
   };
   const { members, heartbeatMs, electionMs, rttMs } = table;
   return Object.entries(table.expected).map(([column, measured]) => {
-    const split = column === 'p99_ms' && rttMs > 1 ? ', which knows no split votes' : '';
+    const split = column === 'p99_ms' && rttMs > 1 ? ', which ignores split votes' : '';
     return {
       file: 'published',
       experiment: 'time to a leader (estimate)',
@@ -131,7 +131,7 @@ export function compareStalls(): ComparedRow[] {
         simulated,
         ratio: simulated / lost[i],
         counted: false,
-        reason: 'an estimate that leaves out the lease under which a follower grants no vote',
+        reason: 'an estimate that ignores the leader lease, during which a follower grants no vote',
       };
     }),
   );

@@ -21,7 +21,7 @@ import { isClose } from '../analyze/index.ts';
 import type { ComparedRow } from './compare.ts';
 import { compareElections, compareStalls, electionTables } from './published-elections.ts';
 import { comparePublishedEvent, publishedEvents } from './published-events.ts';
-import { type PublishedColumn, type PublishedRow, publishedRows } from './published-rows.ts';
+import type { PublishedColumn, PublishedRow } from './published-rows.ts';
 import { settingScenario, workloadOf } from './scenario.ts';
 import { simulateRun } from './simulate.ts';
 
@@ -98,8 +98,8 @@ export interface PublishedSetting {
   readonly missed: PublishedRow['missed'];
 }
 
-export function publishedSettings(): PublishedSetting[] {
-  return publishedRows.map((row) => ({
+export function publishedSettings(rows: readonly PublishedRow[]): PublishedSetting[] {
+  return rows.map((row) => ({
     group: row.group,
     name: row.name,
     source: row.source,
@@ -140,11 +140,11 @@ export function comparePublished(setting: PublishedSetting): PublishedFigure[] {
 }
 
 /** Everything that is published, in steps. */
-export function publishedSteps(): PublishedStep[] {
+export function publishedSteps(benchmarks: readonly PublishedRow[]): PublishedStep[] {
   const estimate = (rows: readonly ComparedRow[]): PublishedFigure[] =>
     rows.map((row) => ({ ...row, source: ESTIMATE, likely: '' }));
   return [
-    ...publishedSettings().map((setting) => ({
+    ...publishedSettings(benchmarks).map((setting) => ({
       name: setting.name,
       quick: setting.comparable === true || isLight(setting),
       compare: () => comparePublished(setting),

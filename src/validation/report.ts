@@ -21,6 +21,7 @@ import {
 } from './compare.ts';
 import { compareEvents, type EventFigure, type EventGroup, eventGroups } from './events.ts';
 import { type PublishedFigure, publishedSteps } from './published.ts';
+import type { PublishedRow } from './published-rows.ts';
 import { type DataFile, type ProblemRow, parseRows, type Row } from './rows.ts';
 import type { ValidationSetup } from './scenario.ts';
 
@@ -79,8 +80,8 @@ export interface ValidationOptions {
   readonly constants: Readonly<Record<string, number>>;
   /** A few settings of each file, no events, and of what is published what counts or is light. */
   readonly quick: boolean;
-  /** Also compare with published results, which need no files. */
-  readonly published: boolean;
+  /** With these benchmarks, all published results are compared too. */
+  readonly published: readonly PublishedRow[] | null;
 }
 
 /**
@@ -101,7 +102,9 @@ export function* validateAgainst(
   const rows: ComparedRow[] = [];
   const events: EventComparison[] = [];
   const published: PublishedFigure[] = [];
-  const steps = options.published ? publishedSteps().filter((s) => s.quick || !options.quick) : [];
+  const steps = (options.published ? publishedSteps(options.published) : []).filter(
+    (s) => s.quick || !options.quick,
+  );
   const tasks: Task[] = [
     ...work.settings.map((setting) => ({
       what: `${setting.file} ${setting.rows[0].experiment ?? ''}`,

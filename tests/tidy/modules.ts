@@ -258,6 +258,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
     'src/import/replay/node-list.ts',
     'src/scenario/document.ts',
     'src/scenario/print-yaml.ts',
+    'src/validation/published-rows.ts',
   ],
 };
 

@@ -10,12 +10,15 @@ import {
   publishedSettings,
   publishedSteps,
 } from '../../src/validation/published.ts';
+import { parsePublished } from '../../src/validation/published-rows.ts';
 import { goalsOf, validateAgainst } from '../../src/validation/report.ts';
 import { defaultSetup } from '../../src/validation/scenario.ts';
+import { read } from '../tidy/sources.ts';
 
 const test = suite('validation/published');
 
-const settings = publishedSettings();
+const benchmarks = parsePublished(read('validation/etcd/published.yaml'));
+const settings = publishedSettings(benchmarks);
 const named = (name: string) => {
   const setting = settings.find((s) => s.name === name);
   assert.ok(setting, name);
@@ -76,7 +79,7 @@ test('Puts of one client and of a thousand come out as published.', () => {
 });
 
 test('The quick steps cover rows, events and one table of elections.', () => {
-  const quick = publishedSteps().filter((s) => s.quick);
+  const quick = publishedSteps(benchmarks).filter((s) => s.quick);
   for (const part of ['performance.md put, 1 client', 'a disk that stalls', 'elections of 3']) {
     assert.ok(
       quick.some((s) => s.name.startsWith(part)),
@@ -145,12 +148,12 @@ test('The report holds published means to the rule, and shows what is missed wit
 
 test('Asked for, published results come after the measurements and need none of them.', () => {
   const options = { setup: defaultSetup, constants: {}, quick: true };
-  const withOut = validateAgainst([], { ...options, published: false }).next();
+  const withOut = validateAgainst([], { ...options, published: null }).next();
   assert.ok(withOut.done && withOut.value.published.length === 0);
-  const first = validateAgainst([], { ...options, published: true }).next();
+  const first = validateAgainst([], { ...options, published: benchmarks }).next();
   assert.ok(!first.done);
   assert.equal(first.value.what, 'published performance.md put, 1 client');
-  assert.equal(first.value.total, publishedSteps().filter((s) => s.quick).length);
+  assert.equal(first.value.total, publishedSteps(benchmarks).filter((s) => s.quick).length);
 });
 
 test.run();

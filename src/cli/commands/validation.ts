@@ -1,6 +1,6 @@
-/** `wavetank validation`: every row of a folder of measurements, simulated. */
+/** `wavetank accuracy`: simulates every row of a directory of etcd measurements. */
 
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { Constants } from '../../../engine/core/index.ts';
 import { DATA_BYTES_MAX, readTextFile, UserError } from '../../host/index.ts';
@@ -8,6 +8,7 @@ import { columnsOf, textTable } from '../../output/index.ts';
 import { etcdRunConstants } from '../../run/index.ts';
 import {
   type DataFile,
+  parsePublished,
   type ValidationReport,
   validateAgainst,
   validationCsv,
@@ -46,6 +47,7 @@ export async function validationCommand(
 async function validate(options: ValidationCommandOptions, io: Io): Promise<number> {
   const own = options.data === undefined;
   const files = readFolder(options.data ?? join(io.packageRoot, 'validation/etcd/data'));
+  const published = join(io.packageRoot, 'validation/etcd/published.yaml');
   const setup = {
     version: options.etcdVersion,
     cores: options.cores,
@@ -56,7 +58,7 @@ async function validate(options: ValidationCommandOptions, io: Io): Promise<numb
     setup,
     constants: {},
     quick: options.quick,
-    published: own,
+    published: own ? parsePublished(readFileSync(published, 'utf8')) : null,
   });
   const progress = new Progress(io, 'validation');
   let stopped = false;
@@ -112,9 +114,9 @@ function readFolder(folder: string): DataFile[] {
   } catch {
     throw new UserError({
       code: 'WT8001',
-      message: `cannot read the folder '${folder}'`,
+      message: `cannot read the directory '${folder}'`,
       path: folder,
-      hint: 'Pass a folder of CSV files with --data.',
+      hint: 'Pass a directory of CSV files with --data.',
     });
   }
   if (names.length === 0) {
@@ -148,7 +150,7 @@ function print(report: ValidationReport, io: Io): void {
   io.out('\nGoals\n');
   for (const g of report.goals) {
     const [value, limit] = [g.value, g.limit].map((v) => `${(100 * v).toFixed(1)} %`);
-    io.out(`  ${g.met ? 'met   ' : 'MISSED'} ${g.name}: ${value} (limit ${limit}, n = ${g.n})\n`);
+    io.out(`  ${g.met ? '✓ pass' : '✗ fail'} ${g.name}: ${value} (limit ${limit}, n = ${g.n})\n`);
   }
 }
 
