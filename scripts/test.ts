@@ -1,13 +1,13 @@
 /**
- * Runs the tests: every tests/**\/*.test.ts in a process of its own, a few at a time.
+ * Runs test files, each in its own process, a few at a time.
  *
- *   npm test                 everything
- *   npm test -- raft cli/    only files whose path contains one of the words
- *   npm test -- --sources    not bundled, for coverage: a bundle leaves out what nobody calls
+ *   npm test                 the files that are not in tests/slow.txt
+ *   npm run test:slow        the files that are
+ *   npm test -- raft cli/    fast and slow files whose path contains one of the words
+ *   npm test -- --sources    all files, not bundled: coverage must count code that nobody calls
  *
- * A test that needs what this machine does not have is skipped, listed and counted; CI=true forbids
- * it. uvu is silent about a suite whose `.run()` was forgotten, about a process that hangs and
- * about an empty run. Here each of them is a failure.
+ * A test that needs a missing program is skipped, listed and counted. CI=true forbids that. uvu is
+ * silent about a forgotten `.run()`, a process that hangs and an empty run. Here each is a failure.
  */
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -110,14 +110,31 @@ function runFile(argv: string[]): Promise<{ output: string; exitCode: number | n
   });
 }
 
+/** The lines of tests/slow.txt: files, and directories with a final slash. */
+export function slowPaths(): string[] {
+  const lines = readFileSync(join(ROOT, 'tests', 'slow.txt'), 'utf8').split(/\r?\n/);
+  return lines.filter((line) => line !== '' && !line.startsWith('#'));
+}
+
+/** Whether the arguments select the test file at `path`. */
+export function isSelected(
+  path: string,
+  argv: readonly string[],
+  slow: readonly string[],
+): boolean {
+  const words = argv.filter((word) => word !== '--sources' && word !== '--slow');
+  if (words.length > 0) return words.some((word) => path.includes(word));
+  if (argv.includes('--sources')) return true;
+  return slow.some((prefix) => path.startsWith(prefix)) === argv.includes('--slow');
+}
+
 async function main(argv: readonly string[]): Promise<number> {
-  const words = argv.filter((word) => word !== '--sources');
-  const files = testFiles(join(ROOT, 'tests')).filter((file) => {
-    const path = relative(ROOT, file).split(sep).join('/');
-    return words.length === 0 || words.some((word) => path.includes(word));
-  });
+  const slow = slowPaths();
+  const files = testFiles(join(ROOT, 'tests')).filter((file) =>
+    isSelected(relative(ROOT, file).split(sep).join('/'), argv, slow),
+  );
   if (files.length === 0) {
-    console.error(`no test file matches ${words.join(' ')}`);
+    console.error(`no test file matches ${argv.join(' ')}`);
     return 2;
   }
   if (argv.includes('--sources')) return runFiles(files, (i) => ['--import', 'tsx', files[i]]);

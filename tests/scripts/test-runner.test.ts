@@ -1,6 +1,7 @@
 import * as assert from 'node:assert';
 import { suite } from 'uvu';
-import { forgottenRuns, judge } from '../../scripts/test.ts';
+import { forgottenRuns, isSelected, judge, slowPaths } from '../../scripts/test.ts';
+import { paths } from '../tidy/sources.ts';
 
 const test = suite('scripts/test');
 // Assembled, so that this file does not seem to have suites of its own that are never run.
@@ -42,6 +43,22 @@ test('an empty run, a crash and a hang are problems', () => {
   assert.match(judge('SyntaxError: ...', 1, SUITE + RUN).problem, /no test was run/);
   assert.match(judge(report(3, 3), 7, SUITE + RUN).problem, /exit code is 7/);
   assert.match(judge(report(3, 3), null, SUITE + RUN).problem, /hangs/);
+});
+
+test('each file is in the fast or the slow suite, and a word finds it in either', () => {
+  const slow = ['tests/observed/', 'tests/run/big.test.ts'];
+  const files = ['tests/observed/a.test.ts', 'tests/run/big.test.ts', 'tests/run/small.test.ts'];
+  const selected = (...argv: string[]) => files.filter((file) => isSelected(file, argv, slow));
+  assert.deepEqual(selected(), files.slice(2));
+  assert.deepEqual(selected('--slow'), files.slice(0, 2));
+  assert.deepEqual(selected('run/'), files.slice(1));
+  assert.deepEqual(selected('--sources'), files);
+});
+
+test('every line of tests/slow.txt names a test file or its directory', () => {
+  const files = paths().filter((path) => path.endsWith('.test.ts'));
+  const stale = slowPaths().filter((line) => !files.some((file) => file.startsWith(line)));
+  assert.deepEqual(stale, []);
 });
 
 test.run();
