@@ -3,12 +3,14 @@
  * Each bench prints its table and writes results/bench/BENCH.csv as soon as it is done. Machines
  * differ: read the ratios, and compare absolute figures only with those of the same machine.
  */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Argument, Command } from 'commander';
+import { Argument, Command, Option } from 'commander';
+import { withPart } from '../scripts/page-part.ts';
 import { EXIT } from '../src/cli/exit-codes.ts';
+import { MODEL_REVISION } from '../src/run/index.ts';
 import {
   type ClusterBenchOptions,
   openbFiles,
@@ -25,6 +27,8 @@ import { agrees, renderFidelityCsv, renderFidelityTable, runFidelityBench } from
 import { renderModulesCsv, renderModulesTable, runModulesBench } from './modules.ts';
 import { renderPeerCsv, renderPeerTable, runPeerBench } from './peer.ts';
 import { renderScalingCsv, renderScalingTable, runScalingBench } from './scaling.ts';
+
+const MACHINE = `node ${process.version}, ${cpus().length} x ${cpus()[0]?.model ?? 'unknown CPU'}`;
 
 interface Answer {
   readonly table: string;
@@ -74,23 +78,41 @@ const BENCHES: Readonly<Record<string, (options: ClusterBenchOptions) => Answer>
   },
 };
 
-function runBenches(names: readonly string[], options: ClusterBenchOptions): void {
+/** Writes a result into docs/speed.md, if the page has a part for it. */
+function updatePage(name: string, { table, svg }: Answer): void {
+  const docs = new URL('../docs/', import.meta.url);
+  const page = readFileSync(new URL('speed.md', docs), 'utf8');
+  if (!page.includes(`<!-- end of ${name} -->`)) return;
+  const text = `\n${table.trimEnd()}\n\nModel revision ${MODEL_REVISION}, ${MACHINE}.\n\n`;
+  writeFileSync(new URL('speed.md', docs), withPart(page, name, 'npm run bench', text));
+  if (svg !== undefined) writeFileSync(new URL('images/scale.svg', docs), svg);
+}
+
+function runBenches(names: readonly string[], options: ClusterBenchOptions, update: boolean): void {
   const folder = fileURLToPath(new URL('../results/bench/', import.meta.url));
   mkdirSync(folder, { recursive: true });
-  console.log(`node ${process.version}, ${cpus()[0]?.model ?? 'unknown processor'}`);
+  console.log(MACHINE);
   for (const [name, bench] of Object.entries(BENCHES)) {
     if (names.length > 0 && !names.includes(name)) continue;
     const { table, csv, svg } = bench(options);
     console.log(`\n${table}`);
     writeFileSync(join(folder, `${name}.csv`), csv);
     if (svg !== undefined) writeFileSync(join(folder, `${name}.svg`), svg);
+    if (update) updatePage(name, { table, csv, svg });
   }
+}
+
+interface Flags {
+  readonly quick: boolean;
+  readonly update?: boolean;
+  readonly nodes?: string;
+  readonly trace?: string;
 }
 
 const program = new Command('npm run bench --')
   .description(
-    'Speed of the simulator itself: tables, and results/bench/*.csv. All of it takes an ' +
-      'hour of one core, with --quick about two minutes.',
+    'Speed of the simulator itself: tables, and results/bench/*.csv. All benches take an ' +
+      'hour of one core, or about two minutes with --quick.',
   )
   .addArgument(
     new Argument(
@@ -100,12 +122,13 @@ const program = new Command('npm run bench --')
     ).choices(Object.keys(BENCHES)),
   )
   .option('--quick', 'fewer and smaller cases', false)
+  .addOption(new Option('--update', 'write the tables into docs/speed.md').conflicts('quick'))
   .option('--nodes <file>', 'cluster: nodes of the trace openb (alibaba/clusterdata)')
-  .option('--trace <file>', 'cluster: its pods; or WAVETANK_OPENB names the folder of both')
+  .option('--trace <file>', 'cluster: its pods; or WAVETANK_OPENB names the directory of both')
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? EXIT.good : EXIT.usage))
-  .action((names: string[], given: { quick: boolean; nodes?: string; trace?: string }) => {
+  .action((names: string[], given: Flags) => {
     const files = openbFiles({ nodes: given.nodes, pods: given.trace }, process.env.WAVETANK_OPENB);
     if (typeof files === 'string') program.error(`error: ${files}`);
-    else runBenches(names, { quick: given.quick, trace: files });
+    else runBenches(names, { quick: given.quick, trace: files }, given.update === true);
   });
 program.parse();

@@ -64,7 +64,7 @@ export function renderModulesTable(rows: readonly ModuleRow[]): string {
     `${(100 * share).toFixed(1)} %`,
     cpuMs.toFixed(1),
   ]);
-  return markdownTable(['module', 'share', 'CPU ms a simulated second'], cells).join('\n');
+  return markdownTable(['module', 'share', 'CPU ms per simulated second'], cells).join('\n');
 }
 
 export function renderModulesCsv(rows: readonly ModuleRow[]): string {

@@ -9,3 +9,11 @@ export function withPart(page: string, name: string, writer: string, text: strin
   if (from < 0 || to < 0) throw new Error(`the page needs the lines\n${begin}${end}`);
   return page.slice(0, from + begin.length) + text + page.slice(to);
 }
+
+/** The text of the part `name`. */
+export function partOf(page: string, name: string): string {
+  const part = new RegExp(`<!-- ${name}: written by .* -->\n([^]*?)<!-- end of ${name} -->`);
+  const text = part.exec(page)?.[1];
+  if (text === undefined) throw new Error(`the page has no part '${name}'`);
+  return text;
+}

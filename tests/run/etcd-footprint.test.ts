@@ -5,10 +5,12 @@ import { suite } from 'uvu';
 import { Constants } from '../../engine/core/index.ts';
 import { etcdConstants, residentBytes, walEntryBytes } from '../../models/etcd/index.ts';
 import type { RunResult } from '../../src/run/index.ts';
+import { isTableAsWritten } from '../support/page-part.ts';
 import { reportScenario, runOnce, scenarioOf, verdictsOf } from '../support/reports.ts';
 
 const test = suite('run: etcd memory and restart time');
 
+const PAGE = new URL('../../validation/etcd/memory.md', import.meta.url);
 const CSV = '../../validation/etcd/data/footprint/footprint.csv';
 /** Of the machine that measured it: docs/models/etcd-memory.md. */
 const MEASURED_SPEED = 0.36;
@@ -67,6 +69,16 @@ test('peak memory is within 25 % of a real etcd on loads that were not fitted', 
     ratios.every((ratio) => Math.abs(ratio - 1) <= 0.25),
     ratios.join(' '),
   );
+  const rows = checkRows.map((row, i) => {
+    const load = `${row.keys} x ${row.versions} x ${row.value_bytes} B, ${row.snapshot_count}`;
+    const readers = `${row.range_clients} / ${row.watchers}`;
+    const mb = [ratios[i], 1].map((ratio) => ((ratio * row.peak_anon_bytes) / 1e6).toFixed(0));
+    return `| holdout | ${load} | ${readers} | ${mb.join(' / ')} | ${ratios[i].toFixed(2)} |`;
+  });
+  isTableAsWritten(PAGE, 'compared', 'tests/run/etcd-footprint.test.ts', [
+    '| set | keys x versions x value, snapshot count | readers / watchers | MB, predicted / measured | ratio |',
+    ...rows,
+  ]);
 });
 
 test('a simulated load reaches the memory that it reached on a real etcd', () => {

@@ -1,0 +1,162 @@
+/**
+ * Writes the summaries of docs/accuracy.md and the README's headline figures:
+ * `npx tsx scripts/generate-accuracy.ts`. It simulates nothing. It reads the committed results of
+ * `npm run validate` and the tables that tests write into the pages under validation/.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { max, median, min } from 'simple-statistics';
+import { isClose } from '../src/analyze/index.ts';
+import { nodeIo } from '../src/cli/io.ts';
+import { markdownTable } from '../src/output/index.ts';
+import { type Row, readTable } from './golden/tables.ts';
+import { partOf, withPart } from './page-part.ts';
+
+const WRITER = 'scripts/generate-accuracy.ts';
+
+const ETCD_FIGURES: Readonly<Record<string, string>> = {
+  throughput_ops: 'throughput',
+  mean_ms: 'mean latency',
+  p50_ms: 'p50 latency',
+  p99_ms: 'p99 latency',
+};
+
+/** A title, a page under validation/, its part, the columns, and a pattern that selects rows. */
+type Comparison = readonly [string, string, string, readonly number[], RegExp?];
+
+const API = 'api-server/README.md';
+const CONTROL_PLANE = 'control-plane/README.md';
+const NODE = 'node/README.md';
+
+const COMPARISONS: readonly Comparison[] = [
+  ['etcd memory, not fitted', 'etcd/memory.md', 'compared', [4], /^\| holdout /],
+  ['API server memory, not fitted', 'api-server/memory.md', 'compared', [7], /^\| holdout /],
+  [
+    'API server memory with CRDs, not fitted',
+    'api-server/crds.md',
+    'compared',
+    [7],
+    /^\| holdout /,
+  ],
+  ['API server CPU per request', API, 'compared', [4]],
+  ['API server CPU by encoding, not fitted', 'api-server/costs.md', 'check', [4]],
+  ['API server CPU per list', API, 'lists', [4]],
+  ['list duration', API, 'lists', [6]],
+  ['throughput under priority and fairness', API, 'waits', [2]],
+  ['latency under priority and fairness', API, 'waits', [3]],
+  ['scheduler CPU per pod', CONTROL_PLANE, 'scheduling', [4]],
+  ['scheduler CPU, costly constraints', CONTROL_PLANE, 'heavy', [6]],
+  ['scheduler CPU, existing pods with affinity', CONTROL_PLANE, 'bystanders', [5]],
+  ['scheduler_perf throughput', CONTROL_PLANE, 'benchmark', [2]],
+  ['API requests per operation', CONTROL_PLANE, 'requests', [2]],
+  ['duration of operations', CONTROL_PLANE, 'durations', [4]],
+  ['component CPU per operation', CONTROL_PLANE, 'cpu', [1, 2, 3, 4]],
+  ['controller sync time', CONTROL_PLANE, 'syncs', [5]],
+  ['pod start-up on a node', NODE, 'pods', [4, 5]],
+  ['kube-proxy sync time, not fitted', NODE, 'afterwards', [4, 5, 6]],
+];
+
+/** The ratios in columns of a Markdown table. A cell holds a ratio, or `simulated / measured`. */
+export function ratiosOf(table: string, columns: readonly number[], rows = /^\|/): number[] {
+  const lines = table.trim().split('\n').slice(2);
+  return lines
+    .filter((line) => rows.test(line))
+    .flatMap((line) => columns.map((column) => line.split('|')[column + 1].replaceAll('*', '')))
+    .map((cell) => {
+      const [simulated, measured = 1] = cell.split('/').map((part) => Number.parseFloat(part));
+      return simulated === 0 && measured === 0 ? Number.NaN : simulated / measured;
+    })
+    .filter((ratio) => !Number.isNaN(ratio));
+}
+
+const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
+const medianError = (ratios: readonly number[]): string =>
+  percent(median(ratios.map((ratio) => Math.abs(ratio - 1))));
+const medianRatio = (ratios: readonly number[]): string => median([...ratios]).toFixed(2);
+
+/** The ratios of one figure of load.csv, of the settings that count and of the excluded ones. */
+function etcdRatios(load: readonly Row[], figure: string): [number[], number[]] {
+  const rows = load.filter((row) => row.figure.endsWith(figure) && row.ratio !== '');
+  const of = (counted: string): number[] =>
+    rows.filter((row) => row.counted === counted).map((row) => Number(row.ratio));
+  return [of('yes'), of('no')];
+}
+
+function etcdTable(load: readonly Row[]): string[] {
+  return markdownTable(
+    ['figure', 'settings', 'median error', 'excluded settings', 'their median ratio'],
+    Object.entries(ETCD_FIGURES).map(([figure, title]) => {
+      const [counted, excluded] = etcdRatios(load, figure);
+      return [title, counted.length, medianError(counted), excluded.length, medianRatio(excluded)];
+    }),
+  );
+}
+
+type Ratios = readonly [title: string, ratios: readonly number[]];
+
+function ratioTable(comparisons: readonly Ratios[]): string[] {
+  const rows = comparisons.map(([title, ratios]) => {
+    const figures = [median, min, max].map((statistic) => statistic([...ratios]).toFixed(2));
+    return [title, `${ratios.filter(isClose).length} of ${ratios.length}`, ...figures];
+  });
+  return markdownTable(['figure', 'within tolerance', 'median ratio', 'lowest', 'highest'], rows);
+}
+
+function otherEtcdRatios(results: string): Ratios[] {
+  const events = readTable(results, 'events').filter((row) => Number(row.measured_p50) > 0);
+  const published = (counted: string): number[] =>
+    readTable(results, 'published')
+      .filter((row) => row.counted === counted && row.ratio !== '')
+      .map((row) => Number(row.ratio));
+  return [
+    ['faults and maintenance, median', events.map((row) => +row.simulated_p50 / +row.measured_p50)],
+    ['published benchmarks', published('yes')],
+    ['published benchmarks, excluded', published('no')],
+  ];
+}
+
+function headline(load: readonly Row[], components: readonly Ratios[]): string[] {
+  const [throughput, p50] = ['throughput_ops', 'p50_ms'].map((name) => etcdRatios(load, name)[0]);
+  const [p99, excluded] = etcdRatios(load, 'p99_ms');
+  const all = components.flatMap(([, ratios]) => ratios);
+  return [
+    `- **etcd.** Against a real etcd, the median error is ${medianError(throughput)} for throughput,`,
+    `  ${medianError(p50)} for p50 and ${medianError(p99)} for p99. The p99 figure excludes ` +
+      `${excluded.length} settings with a saturated`,
+    `  CPU. There the model gives a median of ${medianRatio(excluded)} times the measured p99.`,
+    `- **Kubernetes.** ${all.filter(isClose).length} of ${all.length} simulated CPU times, ` +
+      'latencies and memory sizes are 0.66 to 1.5',
+    '  times those of real components. Some of these measurements were also used for fitting.',
+  ];
+}
+
+/** The generated pages of the project at `root`, by path. */
+export function accuracyPages(root: string): Map<string, string> {
+  const read = (path: string): string => readFileSync(join(root, path), 'utf8');
+  const results = join(root, 'results/golden/validation-etcd');
+  const load = readTable(results, 'load');
+  const components = COMPARISONS.map(([title, page, part, columns, rows]): Ratios => {
+    const table = partOf(read(`validation/${page}`), part);
+    return [`[${title}](../validation/${page})`, ratiosOf(table, columns, rows)];
+  });
+  const filled = (path: string, parts: Readonly<Record<string, string[]>>): [string, string] => [
+    path,
+    Object.entries(parts).reduce(
+      (page, [name, lines]) => withPart(page, name, WRITER, `\n${lines.join('\n')}\n\n`),
+      read(path),
+    ),
+  ];
+  return new Map([
+    filled('docs/accuracy.md', {
+      etcd: etcdTable(load),
+      'etcd events': ratioTable(otherEtcdRatios(results)),
+      components: ratioTable(components),
+    }),
+    filled('README.md', { accuracy: headline(load, components) }),
+  ]);
+}
+
+if (process.argv[1]?.endsWith('generate-accuracy.ts')) {
+  const root = nodeIo().packageRoot;
+  for (const [path, text] of accuracyPages(root)) writeFileSync(join(root, path), text);
+}

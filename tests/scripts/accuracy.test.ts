@@ -1,0 +1,24 @@
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { accuracyPages, ratiosOf } from '../../scripts/generate-accuracy.ts';
+import { ROOT, read } from '../tidy/sources.ts';
+
+const test = suite('scripts/generate-accuracy');
+
+test('ratios are read from ratio cells and from pairs, misses included', () => {
+  const table = [
+    '| set | ratio | simulated / measured |',
+    '|---|---|---|',
+    '| fit | 0.98 | 3 / 2 ms |',
+    '| holdout | **2.11** | **1 / 4** |',
+    '| holdout | – | 0 / 0 |',
+  ].join('\n');
+  assert.deepEqual(ratiosOf(table, [1, 2]), [0.98, 1.5, 2.11, 0.25]);
+  assert.deepEqual(ratiosOf(table, [1], /^\| holdout /), [2.11]);
+});
+
+test('the accuracy page and the README agree with the committed comparisons', () => {
+  for (const [path, text] of accuracyPages(ROOT)) assert.equal(read(path), text, path);
+});
+
+test.run();
