@@ -1,0 +1,2 @@
+- { title: Leader changes, from: estimates, where: { metric: etcd_server_leader_changes_seen_total, figure: count, axes: '*software=etcd' }, combine: max }
+- { title: Slowest put, from: estimates, where: { metric: wavetank_client_request_duration_seconds, figure: max, axes: '*software=etcd' } }

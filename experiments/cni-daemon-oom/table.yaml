@@ -1,0 +1,1 @@
+- { title: OOM kills, from: thresholds, where: { metric: wavetank_memory_oom_kills_total } }

@@ -1,0 +1,2 @@
+- { title: Startup p50, from: estimates, where: { metric: wavetank_pod_startup_duration_seconds, figure: p50 }, combine: max }
+- { title: Startup max, from: estimates, where: { metric: wavetank_pod_startup_duration_seconds, figure: max }, combine: max }

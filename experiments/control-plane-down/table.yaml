@@ -1,0 +1,3 @@
+- { title: Container restart, from: thresholds, where: { metric: 'wavetank_pod_outage_seconds*resumed*' } }
+- { title: Serving pods of 4, from: thresholds, where: { metric: 'wavetank_pods_serving{app="victim"}' } }
+- { title: 'Stale endpoints, all nodes', from: thresholds, where: { metric: 'wavetank_service_endpoints{state="gone"}' } }

@@ -1,0 +1,3 @@
+- { title: Write mean, from: thresholds, where: { metric: 'apiserver_request_duration_seconds*' } }
+- { title: Pod startup mean, from: estimates, where: { metric: wavetank_pod_startup_duration_seconds, figure: mean, labels: 'kind=stateless' } }
+- { title: OOM kills, from: estimates, where: { metric: wavetank_memory_oom_kills_total, figure: count }, combine: sum }

@@ -1,0 +1,3 @@
+- { title: Keys lost, from: estimates, where: { metric: wavetank_etcd_keys_lost_total, figure: count }, combine: max }
+- { title: Restore time, from: estimates, where: { metric: wavetank_restore_duration_seconds, figure: max } }
+- { title: Later pods started, from: thresholds, where: { metric: wavetank_pods_started_total } }

@@ -1,0 +1,2 @@
+- { title: Defragmentation time, from: estimates, where: { metric: etcd_disk_backend_defrag_duration_seconds, figure: mean } }
+- { title: Leaders lost, from: thresholds, where: { metric: wavetank_leader_election_lost_total } }

@@ -1,0 +1,4 @@
+- { title: Lease write mean, from: thresholds, where: { metric: 'apiserver_request_duration_seconds{verb="PUT"*' } }
+- { title: Pod startup mean, from: thresholds, where: { metric: 'wavetank_pod_startup_duration_seconds*', window: during(disk) } }
+- { title: Probe kills, from: thresholds, where: { metric: wavetank_probe_kills_total } }
+- { title: Leaders lost, from: estimates, where: { metric: wavetank_leader_election_lost_total, figure: count }, combine: sum }

@@ -1,0 +1,3 @@
+- { title: Elections per stall, from: outages, where: { fault: stall }, column: elections }
+- { title: Client gap, from: outages, where: { fault: stall }, column: longest_gap_s, unit: s }
+- { title: Failed puts per stall, from: outages, where: { fault: stall }, column: failed }

@@ -1,0 +1,3 @@
+- { title: etcd elections, from: estimates, where: { metric: etcd_server_leader_changes_seen_total, figure: count, labels: 'member=etcd/2' } }
+- { title: Kubernetes leaders lost, from: estimates, where: { metric: wavetank_leader_election_lost_total, figure: count }, combine: sum }
+- { title: Failed heartbeats, from: estimates, where: { metric: wavetank_kubelet_lease_failures_total, figure: count } }

@@ -1,0 +1,3 @@
+- { title: Leader changes, from: estimates, where: { metric: etcd_server_leader_changes_seen_total, figure: count }, combine: max }
+- { title: Client gap, from: outages, column: longest_gap_s, unit: s }
+- { title: Failed puts per fault, from: outages, column: failed }

@@ -1,0 +1,2 @@
+- { title: OOM kills, from: thresholds, where: { metric: wavetank_memory_oom_kills_total } }
+- { title: Peak memory, from: estimates, where: { metric: wavetank_memory_resident_bytes, figure: max, labels: '*process=etcd/*' }, combine: max }

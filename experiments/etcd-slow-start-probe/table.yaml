@@ -1,0 +1,1 @@
+- { title: Probe kills, from: thresholds, where: { metric: 'wavetank_probe_kills_total*' } }

@@ -1,0 +1,3 @@
+- { title: fsync mean, from: estimates, where: { metric: etcd_disk_wal_fsync_duration_seconds, figure: mean } }
+- { title: Put p50, from: estimates, where: { metric: wavetank_client_request_duration_seconds, figure: p50 } }
+- { title: Put p99, from: estimates, where: { metric: wavetank_client_request_duration_seconds, figure: p99 } }

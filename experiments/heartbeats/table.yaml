@@ -1,0 +1,4 @@
+- { title: Lease writes, from: estimates, where: { metric: apiserver_request_duration_seconds, figure: rate, labels: 'resource=leases *verb=PUT' } }
+- { title: Write mean, from: estimates, where: { metric: apiserver_request_duration_seconds, figure: mean, labels: 'resource=leases *verb=PUT' } }
+- { title: Write max, from: estimates, where: { metric: apiserver_request_duration_seconds, figure: max, labels: 'resource=leases *verb=PUT' } }
+- { title: Entries per sync, from: estimates, where: { metric: wavetank_etcd_wal_batch_entries, figure: mean } }

@@ -1,0 +1,3 @@
+- { title: Pull mean, from: estimates, where: { metric: kubelet_image_pull_duration_seconds, figure: mean } }
+- { title: Startup p50, from: estimates, where: { metric: wavetank_pod_startup_duration_seconds, figure: p50, labels: 'kind=stateless' } }
+- { title: Startup max, from: estimates, where: { metric: wavetank_pod_startup_duration_seconds, figure: max, labels: 'kind=stateless' } }

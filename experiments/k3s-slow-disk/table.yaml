@@ -1,0 +1,2 @@
+- { title: Leaders lost, from: thresholds, where: { metric: wavetank_leader_election_lost_total } }
+- { title: Lowest etcd memory, from: thresholds, where: { metric: 'wavetank_memory_resident_bytes*' } }

@@ -1,0 +1,3 @@
+- { title: Sync p50, from: estimates, where: { metric: kubeproxy_sync_proxy_rules_duration_seconds, figure: p50 } }
+- { title: Programming p99, from: estimates, where: { metric: kubeproxy_network_programming_duration_seconds, figure: p99 } }
+- { title: First packet, from: estimates, where: { metric: wavetank_kubeproxy_first_packet_duration_seconds, figure: p50 } }

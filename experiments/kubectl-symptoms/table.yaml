@@ -1,0 +1,5 @@
+- { title: Failed commands, from: estimates, where: { metric: wavetank_kubectl_failures, figure: count }, combine: sum }
+- { title: Slowest success, from: estimates, where: { metric: wavetank_kubectl_result_seconds, figure: max, labels: '*result=ok*' }, combine: max }
+- { title: Slowest connection error, from: estimates, where: { metric: wavetank_kubectl_result_seconds, figure: max, labels: '*result=Refused*' }, combine: max }
+- { title: '504 after', from: estimates, where: { metric: wavetank_kubectl_result_seconds, figure: max, labels: '*result=504*' }, combine: max }
+- { title: DNS error after, from: estimates, where: { metric: wavetank_kubectl_result_seconds, figure: max, labels: '*result=Unresolved*' }, combine: max }

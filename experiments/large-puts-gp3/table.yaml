@@ -1,0 +1,2 @@
+- { title: 'Mean, 1 client', from: estimates, where: { metric: wavetank_client_request_duration_seconds, figure: mean, labels: '*workload=one' } }
+- { title: 'Mean, 300 clients', from: estimates, where: { metric: wavetank_client_request_duration_seconds, figure: mean, labels: '*workload=many' } }

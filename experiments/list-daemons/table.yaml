@@ -1,0 +1,2 @@
+- { title: Peak memory, from: thresholds, where: { metric: 'wavetank_memory_resident_bytes*', expect: 'max < 6GB' } }
+- { title: OOM kills, from: estimates, where: { metric: wavetank_memory_oom_kills_total, figure: count, labels: 'memory=control-plane/0/memory' } }

@@ -1,0 +1,1 @@
+- { title: Peak API server memory, from: thresholds, where: { metric: 'wavetank_memory_resident_bytes*' } }

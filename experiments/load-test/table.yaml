@@ -1,0 +1,4 @@
+- { title: Startup p99, from: thresholds, where: { metric: 'wavetank_pod_startup_duration_seconds{kind="stateless"}', statistic: p99 } }
+- { title: Pod create p99, from: thresholds, where: { metric: 'apiserver_request_sli_duration_seconds{scope="resource",resource="pods",verb="POST"}' } }
+- { title: Pod delete p99, from: thresholds, where: { metric: 'apiserver_request_sli_duration_seconds{scope="resource",resource="pods",verb="DELETE"}' } }
+- { title: Network programming p99, from: thresholds, where: { metric: kubeproxy_network_programming_duration_seconds } }

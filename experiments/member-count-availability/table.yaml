@@ -1,0 +1,3 @@
+- { title: Time without writes, from: availability-estimates, column: down_s, unit: s }
+- { title: Availability, from: availability-estimates, column: availability, unit: ratio }
+- { title: Closed form, from: availability-estimates, column: closed_form, unit: ratio }

@@ -1,0 +1,3 @@
+- { title: Put p50, from: estimates, where: { metric: wavetank_client_request_duration_seconds, figure: p50 } }
+- { title: Puts, from: estimates, where: { metric: wavetank_client_request_duration_seconds, figure: rate } }
+- { title: Client gap, from: outages, column: longest_gap_s, unit: s }

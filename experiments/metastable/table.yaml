@@ -1,0 +1,4 @@
+- { title: Peak memory, from: thresholds, where: { metric: 'wavetank_memory_resident_bytes*' } }
+- { title: OOM kills, from: estimates, where: { metric: wavetank_memory_oom_kills_total, figure: count, labels: 'memory=control-plane/0/memory' } }
+- { title: Probe kills, from: estimates, where: { metric: wavetank_probe_kills_total, figure: count, labels: 'container=kube-apiserver/0' } }
+- { title: Successful calls afterwards, from: thresholds, where: { metric: 'wavetank_load_requests*' } }

@@ -1,0 +1,4 @@
+- { title: NotReady after, from: estimates, where: { metric: wavetank_node_outage_seconds, figure: mean, labels: 'stage=notReady' } }
+- { title: Nodes tainted, from: estimates, where: { metric: node_collector_evictions_total, figure: count }, combine: sum }
+- { title: Deployment pod ready, from: estimates, where: { metric: wavetank_pod_outage_seconds, figure: mean, labels: 'kind=replicasets stage=ready' } }
+- { title: StatefulSet pod ready, from: estimates, where: { metric: wavetank_pod_outage_seconds, figure: mean, labels: 'kind=statefulsets stage=ready' } }

@@ -1,0 +1,4 @@
+- { title: 'Ready=Unknown', from: estimates, where: { metric: wavetank_node_condition_after_fault_seconds, figure: max, labels: 'condition=Ready status=Unknown' } }
+- { title: 'Ready=False', from: estimates, where: { metric: wavetank_node_condition_after_fault_seconds, figure: max, labels: 'condition=Ready status=False' } }
+- { title: Pressure, from: estimates, where: { metric: wavetank_node_condition_after_fault_seconds, figure: max, labels: 'condition=*Pressure status=True' }, combine: max }
+- { title: Pods evicted by kubelet, from: estimates, where: { metric: kubelet_evictions, figure: count }, combine: sum }

@@ -1,0 +1,3 @@
+- { title: Kubelet ready p50, from: estimates, where: { metric: kubelet_node_startup_duration_seconds, figure: p50 } }
+- { title: Pods started, from: estimates, where: { metric: wavetank_pods_started_total, figure: count } }
+- { title: Last pod ready at, from: pods, column: observed_s, unit: s, combine: max }

@@ -1,0 +1,2 @@
+- { title: Startup p50, from: estimates, where: { metric: wavetank_pod_startup_duration_seconds, figure: p50, labels: 'kind=stateless' } }
+- { title: Last pod, from: estimates, where: { metric: wavetank_pod_startup_duration_seconds, figure: max, labels: 'kind=stateless' } }

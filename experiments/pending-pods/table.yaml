@@ -1,0 +1,3 @@
+- { title: Rejected for resources, from: estimates, where: { metric: scheduler_unschedulable_pods, figure: max, labels: '*plugin=NodeResourcesFit*' }, combine: max }
+- { title: Rejected by any plugin, from: estimates, where: { metric: scheduler_unschedulable_pods, figure: max }, combine: max }
+- { title: Pods started, from: estimates, where: { metric: wavetank_pods_started_total, figure: count } }

@@ -1,0 +1,4 @@
+- { title: Startup p50, from: estimates, where: { metric: wavetank_pod_startup_duration_seconds, figure: p50, labels: 'kind=stateless' } }
+- { title: Startup max, from: estimates, where: { metric: wavetank_pod_startup_duration_seconds, figure: max, labels: 'kind=stateless' } }
+- { title: SLI p50, from: estimates, where: { metric: wavetank_pod_startup_sli_duration_seconds, figure: p50 } }
+- { title: SLI max, from: estimates, where: { metric: wavetank_pod_startup_sli_duration_seconds, figure: max } }

@@ -1,0 +1,4 @@
+- { title: Fewest serving of 60, from: thresholds, where: { metric: 'wavetank_pods_serving{app="web"}' } }
+- { title: Fewest serving of 3, from: thresholds, where: { metric: 'wavetank_pods_serving{app="db"}' } }
+- { title: Evictions, from: estimates, where: { metric: rest_client_requests_total, figure: count, labels: 'code=201 component=kubectl method=POST' } }
+- { title: Evictions refused, from: estimates, where: { metric: rest_client_requests_total, figure: count, labels: 'code=429 component=kubectl method=POST' } }

@@ -1,0 +1,3 @@
+- { title: Fewest serving of 12, from: thresholds, where: { metric: 'wavetank_pods_serving*' } }
+- { title: Pod downtime, from: thresholds, where: { metric: 'wavetank_pod_outage_seconds*', statistic: 'm*' }, unit: s }
+- { title: Namespace deleted after, from: estimates, where: { metric: wavetank_kubectl_duration_seconds, figure: max, labels: '*load=end*' } }

@@ -1,0 +1,3 @@
+- { title: Mean wait, from: estimates, where: { metric: wavetank_scheduling_resumed_seconds, figure: mean } }
+- { title: Longest wait, from: estimates, where: { metric: wavetank_scheduling_resumed_seconds, figure: max }, column: max }
+- { title: 'Longest by scheduler''s metric', from: thresholds, where: { metric: scheduler_pod_scheduling_sli_duration_seconds } }

@@ -1,0 +1,3 @@
+- { title: Last pod bound at, from: pods, column: bound_s, unit: s, combine: max }
+- { title: Scheduling time per pod, from: estimates, where: { metric: scheduler_scheduling_algorithm_duration_seconds, figure: mean } }
+- { title: Nodes examined, from: pods, column: examined }

@@ -1,0 +1,3 @@
+- { title: Write availability, from: availability-estimates, where: { service: writes }, column: availability, unit: ratio }
+- { title: Downtime per year, from: availability-estimates, where: { service: writes }, column: down_s, unit: s }
+- { title: Longest outage, from: availability-estimates, where: { service: writes }, column: longest_s, unit: s }

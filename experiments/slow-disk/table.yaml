@@ -1,0 +1,3 @@
+- { title: Put p50, from: estimates, where: { metric: wavetank_client_request_duration_seconds, figure: p50, labels: 'op=put *' } }
+- { title: Put p99, from: estimates, where: { metric: wavetank_client_request_duration_seconds, figure: p99, labels: 'op=put *' } }
+- { title: Read p50, from: estimates, where: { metric: wavetank_client_request_duration_seconds, figure: p50, labels: 'op=range *' } }

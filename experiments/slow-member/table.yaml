@@ -1,0 +1,4 @@
+- { title: Heartbeat mean, from: estimates, where: { metric: apiserver_request_duration_seconds, figure: mean, labels: 'resource=leases *verb=PUT' } }
+- { title: Heartbeat max, from: estimates, where: { metric: apiserver_request_duration_seconds, figure: max, labels: 'resource=leases *verb=PUT' } }
+- { title: Startup p50, from: estimates, where: { metric: wavetank_pod_startup_duration_seconds, figure: p50, labels: 'kind=stateless' } }
+- { title: Startup max, from: estimates, where: { metric: wavetank_pod_startup_duration_seconds, figure: max, labels: 'kind=stateless' } }

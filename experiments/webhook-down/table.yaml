@@ -1,0 +1,4 @@
+- { title: Pods started, from: estimates, where: { metric: wavetank_pods_started_total, figure: count } }
+- { title: Write mean, from: estimates, where: { metric: wavetank_load_request_duration_seconds, figure: mean, labels: 'load=writes *' } }
+- { title: Read mean, from: estimates, where: { metric: wavetank_load_request_duration_seconds, figure: mean, labels: 'load=reads *' } }
+- { title: Leaders lost, from: thresholds, where: { metric: wavetank_leader_election_lost_total }, combine: max }

@@ -1,0 +1,3 @@
+- { title: Pods serving in outage, from: thresholds, where: { metric: 'wavetank_pods_serving*', window: '*..7260s' } }
+- { title: Stale endpoints in outage, from: thresholds, where: { metric: 'wavetank_service_endpoints{state="gone"}', window: '*..7260s' } }
+- { title: Working endpoints afterwards, from: thresholds, where: { metric: 'wavetank_service_endpoints{state="serving"}' } }
