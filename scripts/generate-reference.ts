@@ -2,10 +2,10 @@
  * Writes the pages of docs/reference that are generated: `npx tsx scripts/generate-reference.ts`.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { referencePages } from '../src/scenario/index.ts';
+import { allReferencePages } from './reference-pages.ts';
 
 const folder = new URL('../docs/reference/', import.meta.url);
 mkdirSync(folder, { recursive: true });
-for (const [name, text] of Object.entries(referencePages())) {
+for (const [name, text] of Object.entries(allReferencePages())) {
   writeFileSync(new URL(name, folder), text);
 }

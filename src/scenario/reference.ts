@@ -16,8 +16,8 @@ function cell(text: string): string {
 }
 
 /**
- * A table, of cells that are Markdown already. `src/output` has one too, which this room must not
- * know.
+ * A table, of cells that are Markdown already. `src/output` has one too, which this module must not
+ * import.
  */
 function table(heads: readonly string[], rows: readonly (readonly string[])[]): string[] {
   const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;

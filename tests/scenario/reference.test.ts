@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import { parse } from 'yaml';
+import { allReferencePages } from '../../scripts/reference-pages.ts';
 import { parseTree } from '../../src/scenario/document.ts';
 import { etcdFlags, modelledFlags, replacedFlags } from '../../src/scenario/etcd-flags.ts';
 import { allPaths, fileGroups, groupInside } from '../../src/scenario/explain.ts';
@@ -14,7 +15,6 @@ import {
   jsonSchema,
   parseScenario,
   problemCodes,
-  referencePages,
 } from '../../src/scenario/index.ts';
 import { ProblemList } from '../../src/scenario/problem.ts';
 import { parseDiskProfile } from '../../src/scenario/profile.ts';
@@ -46,7 +46,7 @@ const allFields = allGroups().flatMap((group) =>
 
 test('The pages of docs/reference are as scripts/generate-reference.ts writes them.', () => {
   const folder = new URL('../../docs/reference/', import.meta.url);
-  for (const [name, text] of Object.entries(referencePages())) {
+  for (const [name, text] of Object.entries(allReferencePages())) {
     assert.equal(readFileSync(new URL(name, folder), 'utf8'), text, name);
   }
 });
