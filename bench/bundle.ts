@@ -1,4 +1,4 @@
-/** A bench's case as one file, as wavetank is shipped: each round runs it in a fresh process. */
+/** Bundles a bench case as wavetank is shipped. Each round runs it in a fresh process. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,9 +1,7 @@
 /**
- * Speed of a whole Kubernetes cluster with digest, asserts and metrics on: how many times faster
- * than real time it runs, API requests a CPU second, events a request and memory, from 100 to
- * 100,000 nodes; with churn; and how long the scheduling of 10,000 pods takes. Each case runs in a
- * fresh process. The trace openb (alibaba/clusterdata) is run where its files are given, or their
- * folder by WAVETANK_OPENB.
+ * Measures the speed of whole clusters, with the digest, asserts and metrics on: simulated time
+ * over CPU time, requests per CPU second, events per request, and memory. Each case runs in a fresh
+ * process. The openb trace (alibaba/clusterdata) runs only if its files are given.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';

@@ -1,7 +1,6 @@
 /**
- * What cohorts of heartbeats cost in accuracy: the same idle cluster, with each node by itself and
- * with cohorts, on several disks. Beside the nodes one client writes ConfigMaps. No figure depends
- * on the machine.
+ * Measures the error of heartbeat cohorts. The same idle cluster runs with and without cohorts, on
+ * several disks, while one client writes ConfigMaps. No figure depends on the machine.
  */
 import { stringify } from 'csv-stringify/sync';
 import {

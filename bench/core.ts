@@ -1,8 +1,7 @@
 /**
- * Speed of the event loop, against `fastpriorityqueue` in the same run. Each case runs in fresh
- * processes, in turns, from a bundle as it is shipped. CPU time is told, garbage collection
- * included, of the best round and of the median one. The ratio is the result; absolute values
- * belong to the machine.
+ * Compares the speed of the event loop with `fastpriorityqueue`. Cases take turns, each bundled and
+ * in a fresh process. It reports the CPU time of the best and the median round, garbage collection
+ * included. Only the ratio carries over to other machines.
  */
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

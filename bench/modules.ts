@@ -1,6 +1,6 @@
 /**
- * Where the time of a cluster with churn goes, by module of the code: V8's sampling profiler, from
- * the end of the warm-up. Time of a function that was inlined may count for its caller's module.
+ * Profiles a cluster with churn after its warm-up, and sums V8's samples by module. An inlined
+ * function can count for its caller's module.
  */
 import { readFileSync } from 'node:fs';
 import type { Profiler } from 'node:inspector';

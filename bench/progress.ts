@@ -1,4 +1,4 @@
-/** Says on stderr which case begins: each takes seconds, all of them minutes. */
+/** Prints each case to stderr as it begins, because a bench takes minutes. */
 export function tellCase(bench: string, done: number, count: number, words: string): void {
   console.error(`${bench} ${done + 1}/${count}: ${words}`);
 }

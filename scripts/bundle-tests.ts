@@ -1,6 +1,6 @@
 /**
- * The tests, compiled once and as wavetank is shipped. Through a loader each of some 300 processes
- * would fetch a thousand modules one by one, and simulate more slowly than the bundle does.
+ * Bundles the tests once, as wavetank is shipped. With a loader, each test process would load a
+ * thousand modules and simulate more slowly.
  */
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';

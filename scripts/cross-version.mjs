@@ -1,11 +1,10 @@
 /**
- * Runs the reference scenarios and the quick form of every experiment with the bundled command on
- * every supported Node and compares the bytes of all CSV files: `node scripts/cross-version.mjs`
- * (needs the network and a build). This Node runs them in one thread, the others from the other
- * event queue and, taking turns, in two threads, which must change nothing either.
+ * Checks that every supported Node writes the same CSV bytes for the reference scenarios and the
+ * quick experiments: `node scripts/cross-version.mjs` (needs the network and a build). The current
+ * Node uses one thread. The others use the reference event queue and, in turn, two threads.
  *
- * Other Nodes come from npm as aliases of node-<platform>-<arch>, into a temporary folder: neither
- * package.json nor the lockfile knows them.
+ * The other Nodes are installed from npm (node-<platform>-<arch>) into a temporary directory. They
+ * are not in package.json or the lockfile.
  */
 import { execFile, spawnSync } from 'node:child_process';
 import {

@@ -1,7 +1,6 @@
 /**
- * Scenarios by chance, as the plain value of their YAML: cluster, load, and faults of every verb
- * that the table of fields has, on every target that the verb takes. A verb or an option that is
- * added there is drawn here without anybody thinking of it.
+ * Draws random scenarios: a cluster, a load, and faults of every verb on every valid target. It
+ * reads the field tables, so a new verb or option is fuzzed without a change here.
  */
 import { parse } from 'yaml';
 import { createStream, type Stream } from '../engine/core/index.ts';

@@ -1,6 +1,6 @@
 /**
- * A smaller scenario that fails as well: parts are left out one after the other, as long as the
- * same failure comes (delta debugging, Zeller and Hildebrandt 2002, on the tree of the scenario).
+ * Shrinks a failing scenario by removing parts while the same failure occurs (delta debugging,
+ * Zeller and Hildebrandt 2002).
  */
 import type { Plain } from './fuzz-draw.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Clusters by chance whose faults all end, with a long quiet after them: then every controller must
- * have brought about what its objects ask for. What stays undone is a deadlock or a lost event.
+ * Draws random clusters whose faults all end, followed by a long quiet period. Every controller
+ * must then have reconciled its objects. Anything left over is a deadlock or a lost event.
  */
 
 import type { FaultAction } from '../spec/scenario/index.ts';

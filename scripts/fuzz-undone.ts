@@ -1,4 +1,4 @@
-/** What controllers and kubelets have left undone, by the objects that etcd holds. */
+/** Lists the objects in etcd that controllers and kubelets have not reconciled. */
 import {
   claimPaths,
   controllerOf,

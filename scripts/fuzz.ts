@@ -1,14 +1,14 @@
 /**
- * Runs scenarios by chance, with all checks on, until the time is over; a failing one is made
- * small and written to a file, with which `wavetank run` makes the same run.
+ * Runs random scenarios with all checks on. A failing scenario is shrunk and written to a file that
+ * `wavetank run` reproduces.
  *
- *   npm run fuzz -- --minutes 10          until then, from a seed of the clock
- *   npm run fuzz -- --count 20            so many scenarios
+ *   npm run fuzz -- --minutes 10          for that long, seeded from the clock
+ *   npm run fuzz -- --count 20            that many scenarios
  *   npm run fuzz -- --seed S --count 1    the first scenario of a seed again
- *   npm run fuzz -- --recovery            faults that end: what is still undone long after them
+ *   npm run fuzz -- --recovery            check that clusters recover after their faults end
  *
- * Every eighth scenario runs twice, once from the reference queue in other slices, and must give
- * the same events.
+ * Every eighth scenario also runs with the reference queue and other slice sizes, and must give the
+ * same events.
  */
 
 import { mkdirSync, writeFileSync } from 'node:fs';

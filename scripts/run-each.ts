@@ -1,7 +1,7 @@
 /**
- * Several commands of wavetank in one process: argv has their arguments, as JSON. Most of a
- * quick run is compiling, which so happens once. Ends with the first that does not come to its end;
- * thresholds may well be meant to fail.
+ * Runs several wavetank commands, given as JSON, in one process, so that they share the time for
+ * compilation. It stops at the first command that does not finish. A failed threshold does not stop
+ * it.
  */
 import { RAN } from '../src/cli/exit-codes.ts';
 import { nodeIo } from '../src/cli/io.ts';

@@ -1,7 +1,4 @@
-/**
- * One measurement of a whole cluster in a process of its own: argv is a case as JSON, the answer is
- * a sample.
- */
+/** Measures one cluster in its own process. It takes the case as JSON and prints a sample. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Session } from 'node:inspector';
 import { countOf } from '../../engine/metrics/index.ts';

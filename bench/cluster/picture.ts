@@ -1,4 +1,4 @@
-/** How many times faster than real time a cluster runs, over its nodes. */
+/** Draws simulated time over CPU time against the number of nodes. */
 import { type ChartSeries, lineChart } from '../../src/output/html/line-chart.ts';
 import { svgFile } from '../../src/output/html/picture.ts';
 

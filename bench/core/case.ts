@@ -1,6 +1,6 @@
 /**
- * One measurement in a process of its own: argv is a case as JSON, the answer is CPU ns per unit of
- * work for every round.
+ * Runs one case in its own process. It takes the case as JSON and prints the CPU ns per unit of
+ * work of every round.
  */
 import { type HoldQueue, type Increments, makeHold, type Work } from './hold.ts';
 import { makeHeartbeats, makeNetwork, makePhold, makePholdGenerators } from './models.ts';

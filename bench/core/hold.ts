@@ -1,6 +1,6 @@
 /**
- * The HOLD model (Jones 1986): a queue of constant size; one hold takes the earliest event and
- * schedules one anew. Measures the event queue alone.
+ * The HOLD model (Jones 1986), which measures the event queue alone. The queue has a constant size.
+ * One hold removes the earliest event and schedules a new one.
  */
 import FastPriorityQueue from 'fast-priority-queue';
 import { EventStore } from '../../engine/core/event-store.ts';

@@ -1,6 +1,6 @@
 /**
- * One measurement of the etcd model in a process of its own: argv is a case as JSON, the answer is
- * a sample for every round.
+ * Measures the etcd model in its own process. It takes the case as JSON and prints a sample for
+ * every round.
  */
 import { countOf } from '../../engine/metrics/index.ts';
 import { createRun } from '../../src/run/index.ts';

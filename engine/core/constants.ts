@@ -1,6 +1,6 @@
 /**
- * Registry of fitted and quoted costs: every number that a model did not compute has one entry
- * here, with its source.
+ * The registry of model constants. Every fitted, measured or quoted number has one entry, with its
+ * source.
  */
 import { assert } from './errors.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Removes the first `count` elements in place. `splice` would make an array of them, and emptying a
- * short array by its length gives its memory back, to be taken again by the next push.
+ * Removes the first `count` elements in place, without allocating. `splice` returns a new array,
+ * and setting the length to 0 frees memory that the next push allocates again.
  */
 export function dropFirst(values: unknown[], count: number): void {
   const left = values.length - count;

@@ -1,6 +1,6 @@
 /**
- * Two kinds of failure: `InvariantViolation` is our bug, `LimitError` is a run that is larger than
- * a named bound. Mistakes of users are found before a run exists, by `src/scenario`.
+ * The engine's errors. `InvariantViolation` is a bug in wavetank. `LimitError` means that a run
+ * exceeded a named limit. `src/scenario` reports input errors before a run starts.
  */
 
 /** Where in a run something happened; filled in by the simulation that was running. */

@@ -1,7 +1,6 @@
 /**
- * Notices a run that makes events and no progress: time that stands still, or a flood of events
- * that hardly moves it. It looks at each checkpoint, so a healthy run pays nothing for it; only a
- * suspect one is counted by type, for the report.
+ * Detects a run that handles events while simulated time stands still or barely advances. It checks
+ * only at checkpoints, and counts events by type only after a run looks stuck.
  */
 import { LimitError } from './errors.ts';
 

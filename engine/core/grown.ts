@@ -1,4 +1,4 @@
-/** Columns of typed arrays grow with what they hold; this is how. */
+/** Grows the typed arrays that serve as table columns. */
 
 type Numbers = Float64Array | Int32Array | Int16Array | Uint16Array | Uint8Array;
 

@@ -1,7 +1,4 @@
-/**
- * The core: event loop, random streams, engine-independent mathematics. Knows nothing of
- * Kubernetes.
- */
+/** The event loop, random streams, and mathematics that is identical on every JavaScript engine. */
 export { compareText } from './compare-text.ts';
 export { type ConstantEntry, Constants } from './constants.ts';
 export { CHECKPOINT_EVENTS } from './digest.ts';

@@ -1,7 +1,7 @@
 /**
- * The event loop: a clock, a queue of pending events, and the handlers that components register.
- * The one idea: an event is a numeric type and two integers, so that a run makes no object per
- * event and can be hashed, cut into slices and repeated.
+ * The event loop: a clock, a queue of pending events, and the handlers that components register. An
+ * event is a numeric type and two integers. A run therefore allocates no object per event, and can
+ * be hashed, run in slices and repeated.
  */
 import { CHECKPOINT_EVENTS, Digest } from './digest.ts';
 import { assert, InvariantViolation, LimitError } from './errors.ts';

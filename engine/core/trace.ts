@@ -1,4 +1,4 @@
-/** A record of some events of a run, by their place in the order of handling. */
+/** Records a range of a run's events, selected by their position in the order of handling. */
 
 export interface TraceOptions {
   /** First event recorded; the first event of a run is 1. */

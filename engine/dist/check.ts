@@ -1,4 +1,4 @@
-/** Checks a specification; the scenario calls it to report a mistake where it was written. */
+/** Validates the specification of a distribution, so that the scenario can locate an error. */
 
 import { lognormalParameters } from './continuous-laws.ts';
 import { histogramShape } from './empirical-laws.ts';

@@ -1,4 +1,4 @@
-/** Laws of the distributions that have closed forms. Parameters are checked by check.ts before. */
+/** Means and quantiles of closed-form distributions. check.ts has validated the parameters. */
 import { exp, expm1, log, log1p, normalCdf, normalQuantile, pow } from '../core/index.ts';
 import { gammaCdf, gammaQuantile } from './incomplete-gamma.ts';
 import type { Law } from './law.ts';

@@ -1,4 +1,4 @@
-/** A specification in one line, for tables and error messages. */
+/** Describes a distribution in one line, for tables and error messages. */
 import type { DistributionSpec, StallSpec } from './spec.ts';
 
 /**

@@ -1,4 +1,4 @@
-/** Laws of measured data: samples and histogram buckets. */
+/** Means and quantiles of measured data: samples and histogram buckets. */
 import { exp, log } from '../core/index.ts';
 import { constantLaw } from './continuous-laws.ts';
 import type { Law } from './law.ts';

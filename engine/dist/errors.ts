@@ -1,7 +1,4 @@
-/**
- * Why a specification is no distribution: a user's mistake, with the place inside the
- * specification.
- */
+/** The error for an invalid distribution, with the location in its specification. */
 
 /**
  * WT2101 parameter out of range; WT2102 no such lognormal; WT2103 bad histogram; WT2104 bad

@@ -1,4 +1,4 @@
-/** Distributions as plain data: what can be known of them, and samplers that draw from them. */
+/** Distributions as plain data, their means and quantiles, and samplers that draw from them. */
 import { checkedLaw } from './laws.ts';
 import type { DistributionSpec } from './spec.ts';
 

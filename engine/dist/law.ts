@@ -1,4 +1,4 @@
-/** What is known of a distribution without drawing from it. */
+/** The properties of a distribution that are known without sampling it. */
 export interface Law {
   readonly random: boolean;
   readonly mean: number;

@@ -1,4 +1,4 @@
-/** From a specification to what is known of it: mean, quantiles, randomness. */
+/** Computes the mean, quantiles and randomness of a distribution from its specification. */
 
 import { NS_PER_S } from '../core/index.ts';
 import { checkDistribution } from './check.ts';

@@ -1,11 +1,11 @@
 /**
- * Rare, serially correlated stalls: a two-state process (body, stall) under which a device
- * freezes for an episode. Every draw that overlaps an episode lasts until its end, so that one
- * long stall shows as one long sync and everything behind it, not as independent bad luck. An
- * episode that ends while a draw's own work goes on costs nothing.
+ * Rare, serially correlated stalls. A two-state process freezes a device for an episode. A draw
+ * that overlaps an episode lasts until the episode ends. One long stall therefore appears as one
+ * long sync with a queue behind it, not as independent slow draws. An episode that ends during a
+ * draw's own work adds nothing.
  *
- * Left out: work done during an episode; a draw that is released by one episode's end and the
- * start of the next at the same instant is not caught again.
+ * Not modelled: work during an episode. A draw is not caught again if the next episode starts at
+ * the instant at which the previous one releases it.
  */
 
 import type { Stream } from '../core/index.ts';

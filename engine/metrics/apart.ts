@@ -1,7 +1,7 @@
 /**
- * Which of very many like things have metrics of their own: the first ones, and those that a
- * threshold selects. The rest are measured together. In an imported cluster each node may be a
- * group, and a series for each of 3,000 apps made 700 MB of `timeseries.csv`.
+ * Limits metric cardinality. The first groups or apps, and those that a threshold selects, get
+ * their own series. The others share one. Without this, an imported cluster with 3,000 apps writes
+ * 700 MB of `timeseries.csv`.
  */
 import { parseSelector, type Selector } from './selector.ts';
 

@@ -1,4 +1,4 @@
-/** Counter: something that only grows. */
+/** A counter: a value that only increases. */
 import { NS_PER_S } from '../core/index.ts';
 import type { CounterResult, Labels, SeriesResult } from './result.ts';
 import { Column, type TickContext } from './series.ts';

@@ -1,4 +1,4 @@
-/** Questions to counters of a result. */
+/** Queries on the counters of a result. */
 import type { CounterResult, Labels } from './result.ts';
 
 /** Increments of the counters of a name, over all segments; of those with wanted labels alone. */

@@ -1,4 +1,4 @@
-/** A limit of the registry was reached: not a defect of the run, but of what was asked of it. */
+/** The error for a run that asks for more metrics than the registry's limits allow. */
 export class MetricsLimitError extends Error {
   readonly code: string;
   readonly hint: string;

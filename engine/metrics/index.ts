@@ -1,7 +1,4 @@
-/**
- * What a run counts: counters, levels, tallies, the probes of resources, and questions to
- * results.
- */
+/** The metrics of a run: counters, gauges, histograms, resource probes, and queries on results. */
 
 export { Apart, type Judged, OTHERS } from './apart.ts';
 export type { Counter } from './counter.ts';

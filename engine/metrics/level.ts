@@ -1,7 +1,4 @@
-/**
- * Level: a quantity that holds a value over time (queue length, keys stored); means weigh by
- * time.
- */
+/** A gauge (`Level`): a value such as a queue length. Its mean is weighted by time. */
 import { assert } from '../core/index.ts';
 import type { Labels, LevelResult, LevelSegment, SeriesResult } from './result.ts';
 import { Column, type TickContext } from './series.ts';

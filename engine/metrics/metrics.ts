@@ -1,11 +1,10 @@
 /**
- * Metrics: the registry of one run. Models register what they count, the run calls `cut` at every
- * `nextCutNs()`, and `finish` hands back plain data.
+ * The metric registry of one run. Models register their metrics, the run calls `cut` at every
+ * `nextCutNs()`, and `finish` returns plain data.
  *
- * Warm-up is in the time series and in no segment. A segment is [from, to): it begins at the end of
- * warm-up or at a cut and ends at the next cut or at the end of the run.
- *
- * Left out: rates over windows that are not segments; ask for a cut where a window begins or ends.
+ * A segment is [from, to). It begins at the end of the warm-up or at a cut, and ends at the next
+ * cut or at the end of the run. The warm-up is in the time series but in no segment. Rates exist
+ * only per segment, so request a cut at each edge of a window.
  */
 import { assert } from '../core/index.ts';
 import { BucketTable } from './buckets.ts';

@@ -1,7 +1,7 @@
 /**
- * ResourceProbe: how a queueing resource measures itself. The resource reports five facts; the
- * bottleneck ranking, the metrics `wavetank_resource_*{resource="<name>"}` and Little's law come
- * out of them. What happened during warm-up is not in the result.
+ * Measures a queueing resource. From what the resource reports, it derives the bottleneck ranking,
+ * the metrics `wavetank_resource_*{resource="<name>"}` and the check of Little's law. The warm-up
+ * is excluded.
  */
 import type { Counter } from './counter.ts';
 import type { Level } from './level.ts';

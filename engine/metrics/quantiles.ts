@@ -1,4 +1,4 @@
-/** What can be asked of histogram data: merge, quantile, mean, count below a value. */
+/** Operations on histogram data: merge, quantile, mean, and the count below a value. */
 import { assert } from '../core/index.ts';
 import { binIndex, binLower, binWidth, emptyHistogram } from './histogram.ts';
 import type { HistogramData } from './result.ts';

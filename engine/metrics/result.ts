@@ -1,6 +1,6 @@
 /**
- * What one run returns of its metrics: plain data, structured-clone friendly, integer counts that
- * merge by addition.
+ * The metrics that one run returns. They are plain data that survive a structured clone, with
+ * integer counts that merge by addition.
  */
 
 export type Labels = Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 /**
- * The time series while a run goes on. Of the thousands of columns of a cluster, nine in ten are as
- * they were in the row before, so a column keeps its changes only.
+ * Stores the time series during a run. About nine in ten columns of a cluster do not change from
+ * one row to the next, so a column stores only its changes.
  */
 
 /** Where the registry stands when a metric is registered: one that comes late fills in its past. */

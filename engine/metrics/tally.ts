@@ -1,4 +1,4 @@
-/** Tally: one value per observation (a latency in ns, a size in bytes), kept as histograms. */
+/** A histogram metric (`Tally`): one value per observation, such as a latency or a size. */
 import type { BucketTable } from './buckets.ts';
 import { emptyHistogram, Histogram } from './histogram.ts';
 import { quantileKnown, quantileOf, sumOf } from './quantiles.ts';

@@ -1,13 +1,10 @@
 /**
- * TokenBucket: `burst` tokens at most, refilled at a rate; takers wait first in first out. The one
- * idea: the level is not stepped along but computed from the last instant at which the bucket was
- * full, level = start + rate x elapsed - taken, so that no rounding adds up. A taker is served at
- * the first whole ns at which its tokens are there; the fraction of a ns by which that is late is
- * not lost to the next.
+ * A token bucket with at most `burst` tokens and a FIFO queue of takers. The level is computed from
+ * the last instant at which the bucket was full (start + rate x elapsed - taken), so rounding
+ * errors do not accumulate. A taker is served at the first whole ns at which its tokens exist.
  *
- * A take of more than `burst` is granted when the bucket is full and leaves a debt that is refilled
- * first. Measured service is the time in which the tokens taken come back; utilization is its share
- * of time.
+ * A request for more than `burst` is granted when the bucket is full, and leaves a debt that is
+ * refilled first. The measured service time is the time needed to refill the tokens taken.
  */
 import { assert, NS_PER_S, type Simulation, type Waitable } from '../core/index.ts';
 import type { ResourceProbe } from '../metrics/index.ts';

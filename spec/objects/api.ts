@@ -1,7 +1,7 @@
 /**
- * What travels between clients and an API server: calls, results, watch events. Shapes follow
- * kubernetes/apimachinery (verbs, Status, watch.Event); contents are immutable versions, handed
- * over by reference, and charged by their bytes.
+ * Calls, results and watch events between clients and an API server. The shapes follow
+ * kubernetes/apimachinery (verbs, Status, watch.Event). Objects are immutable and passed by
+ * reference; their cost follows from their size in bytes.
  */
 import type { ResourceName } from './resources.ts';
 import type { KubeObject, LabelSelector } from './types.ts';

@@ -1,4 +1,4 @@
-/** Making objects. */
+/** Constructors of API objects. */
 import { Meta } from './meta.ts';
 import type {
   KubeObject,

@@ -1,9 +1,8 @@
 /**
- * New versions of objects; their resourceVersion is not known yet.
+ * Creates new versions of objects, before they have a resourceVersion.
  *
- * One idea: pods and their statuses are written out field by field. V8 gives a copy
- * by spread a hidden class of its own, a new one for each copy of a copy, and all code that reads
- * such objects then looks their fields up by name (docs/speed.md).
+ * Pods and their statuses are copied field by field. V8 gives each spread copy a new hidden class,
+ * which slows every read of such objects (docs/dev/performance.md).
  */
 import { Meta } from './meta.ts';
 import type { KubeObject, ObjectMeta, Pod, PodStatus } from './types.ts';

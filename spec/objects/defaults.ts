@@ -1,7 +1,4 @@
-/**
- * What objects are where nobody says otherwise (kubernetes/pkg/apis core/v1 and batch/v1
- * defaults.go), to be spread under what somebody says.
- */
+/** Default values of objects (kubernetes/pkg/apis core/v1 and batch/v1 defaults.go). */
 import { NO_RESOURCES, PENDING } from './build.ts';
 import type {
   Affinity,

@@ -1,4 +1,4 @@
-/** API objects, and what travels between clients and an API server: plain data, no behaviour. */
+/** API objects, calls and watch events as plain data. */
 export * from './api.ts';
 export * from './build.ts';
 export * from './changes.ts';

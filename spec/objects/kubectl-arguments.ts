@@ -1,6 +1,6 @@
 /**
- * Commands of kubectl as they are typed: verb, resource and names, flags. Only what changes the
- * requests is read; other flags are passed over.
+ * Parses a kubectl command line: verb, resource, names and flags. Flags that do not change the
+ * requests are ignored.
  */
 import { type ResourceName, resourceInfos } from './resources.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Metadata that differs from other metadata in some fields. A class, as its fields point to numbers
- * that many objects share, where those of a literal would each have a copy (docs/speed.md).
+ * Copies of object metadata with some fields changed. Class instances can share their number
+ * fields, while each object literal would hold its own copy (docs/dev/performance.md).
  */
 import type { Labels, ObjectMeta, OwnerReference } from './types.ts';
 

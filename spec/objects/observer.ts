@@ -1,6 +1,4 @@
-/**
- * Who watches a run from outside: nothing that a component does may depend on it.
- */
+/** The interface of passive observers of a run. No component's behaviour may depend on one. */
 
 import type { KubeObject, Pod } from './types.ts';
 

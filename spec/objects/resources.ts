@@ -1,8 +1,8 @@
 /**
- * What the API serves: built-in resources, and those that a scenario defines (CRDs).
+ * The resources that the API serves: built-in ones, and the CRDs of a scenario.
  *
- * Names are those of the API (kubernetes/api), sizes typical ones of stored objects; objects carry
- * their own size, so these only serve where nothing better is known.
+ * Names follow kubernetes/api. Sizes are typical of stored objects, and apply only to objects
+ * without a size of their own.
  */
 
 import type { KubeObject } from './types.ts';

@@ -1,4 +1,4 @@
-/** Which object set a load means by its `target`. */
+/** Resolves the `target` of a load to an object set. */
 
 interface NamedSet {
   readonly name: string;

@@ -1,7 +1,7 @@
 /**
- * Times as objects of the API carry them: metav1.Time has whole seconds (apimachinery
- * pkg/apis/meta/v1/time_proto.go drops the rest). Whatever is measured from a creationTimestamp is
- * longer than it was, by half a second on average.
+ * Timestamps of API objects. metav1.Time has whole seconds (apimachinery
+ * pkg/apis/meta/v1/time_proto.go), so a duration measured from a creationTimestamp is half a second
+ * too long on average.
  */
 
 const SECOND_NS = 1e9;

@@ -1,9 +1,9 @@
 /**
- * API objects: every version is one immutable value; a write makes a new one and shares what did
- * not change (the spec of all pods of a template is one object).
+ * API objects. Every version is immutable. A write creates a new version that shares the unchanged
+ * parts; for example, all pods of a template share one spec.
  *
- * Field names follow kubernetes/api; units are ours (ns, bytes, milli-cores). Left out: whatever no
- * modelled component reads; its bytes count in `bytes`.
+ * Field names follow kubernetes/api, and units are ns, bytes and millicores. Fields that no
+ * modelled component reads are omitted, but count in `bytes`.
  */
 import type { ResourceName } from './resources.ts';
 

@@ -1,4 +1,4 @@
-/** Users that more than one component speaks for. */
+/** User identities that several components share. */
 import type { User } from './api.ts';
 
 /**

@@ -1,4 +1,4 @@
-/** What scheduler, controllers and drivers agree on about persistent volumes. */
+/** Persistent volume rules that the scheduler, controllers and drivers share. */
 import { pathOf } from './build.ts';
 import type { Pod } from './types.ts';
 import type { PersistentVolumeClaim } from './workload-types.ts';

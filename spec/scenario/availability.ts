@@ -1,4 +1,4 @@
-/** What a scenario says of random faults, and of availability over a long time. */
+/** The scenario's settings for random faults and long-term availability. */
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type { FaultAction } from './index.ts';
 

@@ -1,4 +1,4 @@
-/** What each kind of fault does, with every default filled in. */
+/** The action of each kind of fault, with every default filled in. */
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 
 /** Of a target that means many: this part of them, where it is not all. */

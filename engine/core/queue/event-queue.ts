@@ -1,6 +1,6 @@
 /**
- * What the simulation asks of an event queue. Events are slots of an `EventStore`; the queue orders
- * them by time, and those of one time as they were inserted.
+ * The interface of an event queue. Events are slots of an `EventStore`. The queue orders them by
+ * time, and equal times by insertion.
  */
 
 export interface EventQueue {

@@ -1,8 +1,7 @@
 /**
- * The first tier: the events that are due within the current bucket of the fine wheel, in two
- * smaller wheels. One has 2,048 buckets of 1,024 ns, the other divides the current one of these by
- * the nanosecond. So nothing is ever compared or sorted: a bucket of 1 ns holds events of one time,
- * in the order in which they came.
+ * The near tier of the event queue: two small wheels for the events in the current bucket of the
+ * fine wheel. One has 2,048 buckets of 1,024 ns. The other divides the current one of those into
+ * nanoseconds. A 1 ns bucket holds simultaneous events in insertion order, so nothing is sorted.
  */
 import { PLACE } from '../event-record.ts';
 import type { EventStore } from '../event-store.ts';

@@ -1,11 +1,10 @@
 /**
- * The buckets of the timing wheels: many lists of events, each in the order in which they came.
+ * The buckets of the timing wheels: many lists of events, each in insertion order.
  *
- * A list is a chain of chunks of one cache line. An entry is a slot and the lower 32 bits of its
- * event's time: so whoever empties a list need not wait for one record after another, which far
- * apart in memory as they are would cost most of a queue's time. A record notes where its entry is;
- * forgetting an event leaves a gap there. Gaps go when the list is taken, or all at once where the
- * chunks would have to grow for them.
+ * A list is a chain of chunks of one cache line. An entry holds a slot and the lower 32 bits of the
+ * event's time, so emptying a list does not read the scattered event records. Each record stores
+ * the position of its entry. Cancelling an event leaves a gap. Gaps are removed when the list is
+ * taken, or all at once before the chunks would have to grow.
  */
 import { PLACE } from '../event-record.ts';
 import type { EventStore } from '../event-store.ts';

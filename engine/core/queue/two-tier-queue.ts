@@ -1,13 +1,13 @@
 /**
- * The default event queue: a near tier for the current bucket of a timing wheel of 32,768 buckets
- * of 2^21 ns (2.10 ms, together 68.7 s), and behind it a coarse wheel of one bucket per turn of
- * the fine one, up to the horizon. Whichever way an event comes to the front, it is moved a few
- * times at most and compared with no other.
+ * The default event queue, a hierarchical timing wheel. The fine wheel has 32,768 buckets of 2^21
+ * ns (2.10 ms, 68.7 s in total), and a near tier holds its current bucket. The coarse wheel has one
+ * bucket per turn of the fine one, up to the horizon. An event is moved a few times at most and is
+ * never compared with another.
  *
- * Events of one time stay in order because every bucket keeps the order in which they came, and is
- * dealt out before any later event can be put where its events go.
+ * Simultaneous events stay in order: every bucket keeps insertion order, and is distributed before
+ * a later event can reach the same place.
  *
- * After Varghese and Lauck, "Hashed and Hierarchical Timing Wheels", SOSP 1987.
+ * Source: Varghese and Lauck, "Hashed and Hierarchical Timing Wheels", SOSP 1987.
  */
 import type { EventStore } from '../event-store.ts';
 import type { EventQueue } from './event-queue.ts';

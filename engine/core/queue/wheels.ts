@@ -1,4 +1,4 @@
-/** Sizes of the timing wheels. Why in a file without imports: `engine/core/event-record.ts`. */
+/** Sizes of the timing wheels. `engine/core/event-record.ts` explains why this has no imports. */
 
 /** In place of a slot: there is none. */
 export const NO_SLOT = -1;
