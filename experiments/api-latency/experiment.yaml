@@ -50,6 +50,6 @@ quick:
 
 verdict:
   good: >-
-    Ten clients that continuously list 15,000 pods use eight cores. The median GET and every
-    heartbeat then wait about 10 ms for a core, and a few GETs queue behind the lists.
+    Clients that list all pods in a loop use up the CPU. Heartbeats then wait for a core, and some
+    GETs queue behind the lists.
   bad: Lists affect heartbeats or single-object calls more than expected.

@@ -1,4 +1,5 @@
 - { title: Heartbeat mean, from: estimates, where: { metric: apiserver_request_duration_seconds, figure: mean, labels: 'resource=leases *verb=PUT' } }
 - { title: GET p50, from: estimates, where: { metric: apiserver_request_duration_seconds, figure: p50, labels: 'resource=pods scope=resource *verb=GET' } }
 - { title: GET max, from: estimates, where: { metric: apiserver_request_duration_seconds, figure: max, labels: 'resource=pods scope=resource *verb=GET' } }
-- { title: LIST mean, from: estimates, where: { metric: apiserver_request_duration_seconds, figure: mean, labels: 'resource=pods scope=cluster *verb=LIST' } }
+- { title: LIST mean, from: estimates, where: { metric: wavetank_load_request_duration_seconds, figure: mean, labels: 'load=lists *' } }
+- { title: OOM kills, from: estimates, where: { metric: wavetank_memory_oom_kills_total, figure: count, labels: 'memory=control-plane/0/memory' } }

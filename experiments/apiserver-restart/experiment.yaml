@@ -65,7 +65,7 @@ thresholds:
     expect: availability < 5%
     window: 20s..22s
     claim: stateless
-    shows: successful calls while the only server restarts (2.6 s)
+    shows: successful calls while the only server restarts
     where: { case: ['one server, 1.30', one server, 'one server, 1000 nodes', 'one server, 5000 nodes'] }
   - metric: 'wavetank_load_requests{load="probe"}'
     expect: availability > 99.9%
@@ -111,7 +111,7 @@ thresholds:
   - metric: 'apiserver_request_total{code="410"}'
     expect: count > 700
     claim: stateless
-    shows: restarted watches of 100 nodes, one server
+    shows: watches that restart, with 100 nodes and one server
     where: { case: ['one server, 1.30', one server] }
   - metric: 'apiserver_request_total{code="410"}'
     expect: count > 5000
@@ -125,19 +125,19 @@ thresholds:
     expect: count > 700
     window: 20s..80s
     where: { case: 'one server, 1.30' }
-  # When the last server restarts, all clients move to the others. An even share is 280 of 850
-  # watches; the split between the other servers is random.
+  # When the last server restarts, all clients move to the others. An even share would be a third
+  # of the watches.
   - metric: 'apiserver_longrunning_requests{instance="kube-apiserver/2"}'
     expect: mean < 25
     window: 300s..400s
     claim: even
-    shows: watches (of 850) on the last restarted server, 3 to 5 min after the rolling restart
+    shows: watches on the last restarted server, 3 to 5 min after the rolling restart
     where: { case: rolling restart }
   - metric: 'apiserver_longrunning_requests{instance="kube-apiserver/2"}'
     expect: mean < 125
     window: 300s..400s
     claim: even
-    shows: the same with the largest --goaway-chance, 0.02
+    shows: watches on the last restarted server, with the largest --goaway-chance (0.02)
     where: { case: rolling restart with GOAWAY }
 
 quick:
@@ -150,8 +150,7 @@ quick:
 
 verdict:
   good: >-
-    A killed server listens again after 2.6 s. No node or leader is lost, and every watch restarts
-    (with a list until 1.34, with a stream since). A graceful stop waits 30 s for watches, and the
-    leaders on that host are lost. After a rolling restart the last server is nearly idle, and
-    GOAWAY moves few clients within minutes.
+    A killed server listens again within seconds. No node or leader is lost, but the watches must
+    reload. A graceful stop waits for open watches, and the leaders on that host are lost. After a
+    rolling restart the last server is nearly idle, and GOAWAY does not change that within minutes.
   bad: The impact of an API server crash differs from the expected result.

@@ -1,4 +1,4 @@
 - { title: Longest gap, from: outages, column: longest_gap_s, unit: s, combine: max }
-- { title: '410 responses', from: estimates, where: { metric: apiserver_request_total, figure: count, labels: 'code=410 *' }, combine: sum }
+- { title: '410 responses', from: thresholds, where: { metric: 'apiserver_request_total{code="410"}' } }
 - { title: Leaders lost, from: estimates, where: { metric: wavetank_leader_election_lost_total, figure: count }, combine: sum }
 - { title: Watches on last server, from: thresholds, where: { metric: 'apiserver_longrunning_requests*' } }

@@ -91,8 +91,5 @@ quick:
   seeds: 1
 
 verdict:
-  good: >-
-    On a cloud, the median pod waits 66 s and the last one 3 minutes. With the cloud API limited to
-    1 call per second, they wait 2 and 4 minutes. On bare metal, they wait the 6 to 12 minutes of
-    boot time.
+  good: Boot time decides how long pods wait for new nodes. A throttled cloud API adds to the wait.
   bad: Pods wait longer for new nodes than expected.

@@ -1,3 +1,3 @@
 - { title: Startup p50, from: estimates, where: { metric: wavetank_pod_startup_duration_seconds, figure: p50, labels: 'kind=stateless' } }
 - { title: Startup max, from: estimates, where: { metric: wavetank_pod_startup_duration_seconds, figure: max, labels: 'kind=stateless' } }
-- { title: Nodes removed, from: estimates, where: { metric: cluster_autoscaler_scaled_down_nodes_total, figure: count }, combine: sum }
+- { title: Nodes removed, from: thresholds, where: { metric: cluster_autoscaler_scaled_down_nodes_total } }

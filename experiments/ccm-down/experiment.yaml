@@ -61,7 +61,7 @@ claims:
   - name: standby
     claim: A second cloud-controller-manager makes its failure invisible.
     verdict: true only if
-    condition: a 17 s failover is acceptable, and the process fails, not the cloud API
+    condition: the process fails, not the cloud API, and waiting for its 15 s lease is acceptable
 
 thresholds:
   - metric: wavetank_cloud_routes_total
@@ -114,12 +114,12 @@ thresholds:
   - metric: wavetank_pod_startup_duration_seconds
     expect: max > 150s
     claim: stops
-    shows: wait of a pod for a new node
+    shows: longest start-up of a pod that needs a new node
     where: { down: [all of them, cloud API] }
   - metric: wavetank_pod_startup_duration_seconds
     expect: max < 10s
     claim: standby
-    shows: wait of a pod for a new node
+    shows: longest start-up of a pod that needs a new node
     where: { down: [nothing, one of three] }
   - metric: wavetank_pod_startup_duration_seconds
     expect: max < 10s
@@ -151,6 +151,6 @@ quick:
 verdict:
   good: >-
     New nodes stay tainted, services get no load balancer, and failed nodes are not removed.
-    Existing workloads keep running. A standby takes over after 17 s, but cannot help if the cloud
-    API is down.
+    Existing workloads keep running. A standby takes over when the lease expires, but cannot help if
+    the cloud API is down.
   bad: The impact of the outage differs from the expected result.

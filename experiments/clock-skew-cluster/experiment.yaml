@@ -224,7 +224,7 @@ thresholds:
   - metric: kubelet_node_startup_duration_seconds
     expect: count < 3
     claim: credentials
-    shows: the same with the signer 10 min ahead, uncorrected or slewed
+    shows: nodes (of 3) that joined, with the signer 10 min ahead, uncorrected or slewed
     where: { clock: [control plane 10 min apart, '10 min apart, chrony slews'] }
   - metric: 'apiserver_request_total{code="401"}'
     expect: count > 0

@@ -1,4 +1,4 @@
 - { title: Leaders lost, from: estimates, where: { metric: wavetank_leader_election_lost_total, figure: count }, combine: sum }
 - { title: Leaders at once, from: estimates, where: { metric: wavetank_leader_election_leaders, figure: max }, combine: max, column: max }
 - { title: Nodes joined, from: estimates, where: { metric: kubelet_node_startup_duration_seconds, figure: count } }
-- { title: '401 responses', from: estimates, where: { metric: apiserver_request_total, figure: count, labels: 'code=401 *' }, combine: sum }
+- { title: '401 responses', from: thresholds, where: { metric: 'apiserver_request_total{code="401"}' } }

@@ -151,7 +151,7 @@ thresholds:
     window: 600s..660s
     expect: max == 1
     claim: no-healing
-    shows: the same with an outage
+    shows: serving pods (of 4) 8 min after a node crash, during an outage
     where: { lost: [etcd, kube-apiserver, kube-scheduler, kube-controller-manager, whole control plane, network to it] }
   - metric: 'wavetank_service_endpoints{state="gone"}'
     window: 600s..660s

@@ -119,17 +119,17 @@ thresholds:
   - metric: 'apiserver_request_duration_seconds{resource="configmaps",verb="POST"}'
     expect: mean > 5ms
     claim: cpu
-    shows: next to pods that request 1 of 4 cores, 20 writes/s
+    shows: mean write latency next to pods that request 1 of 4 cores, 20 writes/s
     where: { pods: 'CPU, requests of 1 core' }
   - metric: 'apiserver_request_duration_seconds{resource="configmaps",verb="POST"}'
     expect: mean > 15ms
     claim: cpu
-    shows: next to pods that request 3 of 4 cores, 20 writes/s
+    shows: mean write latency next to pods that request 3 of 4 cores, 20 writes/s
     where: { pods: 'CPU, requests of 3 cores' }
   - metric: 'apiserver_request_duration_seconds{resource="configmaps",verb="POST"}'
     expect: mean > 100ms
     claim: cpu
-    shows: the same, 300 writes/s
+    shows: mean write latency next to pods that request 3 of 4 cores, 300 writes/s
     where: { pods: 'CPU, requests of 3 cores, 300/s' }
   - metric: wavetank_leader_election_lost_total
     expect: count == 0
@@ -159,7 +159,7 @@ thresholds:
   - metric: 'apiserver_request_duration_seconds{resource="configmaps",verb="POST"}'
     expect: mean > 20ms
     claim: disk
-    shows: with 2,000 syncs/s
+    shows: mean write latency with 2,000 syncs/s on etcd's disk
     where: { pods: 'disk of etcd, 2000 syncs/s' }
   - metric: 'apiserver_request_duration_seconds{resource="configmaps",verb="POST"}'
     expect: mean < 5ms

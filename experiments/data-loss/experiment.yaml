@@ -97,10 +97,10 @@ claims:
     claim: A restore brings the control plane back in less than half a minute.
     verdict: undecided
     condition: >-
-      database size divided by restore speed (an input) is small; the rest takes 5 to 10 s here,
-      depending on the number of keys
+      database size divided by restore speed (an input) is small; the rest is start-up time,
+      which grows with the number of keys
 
-# 5 writes per second give 250 ± 30 in 50 s; about 225 other keys are not random.
+# The number of ConfigMaps is random (5 per second for 50 s). The other keys are fixed.
 thresholds:
   - metric: wavetank_etcd_keys_lost_total
     expect: count > 400
@@ -126,22 +126,22 @@ thresholds:
   - metric: wavetank_etcd_keys_lost_total
     expect: count > 200
     claim: rpo
-    shows: with a 30 to 50 s old snapshot
+    shows: keys lost with a 30 to 50 s old snapshot
     where: { case: ['snapshot of 30 s, revision bumped', 'snapshot of 50 s, revision bumped'] }
   - metric: wavetank_etcd_keys_lost_total
     expect: count > 90
     claim: rpo
-    shows: with a snapshot every 2 min, one write per second, and the loss just before the next
+    shows: keys lost at one write per second, just before the next snapshot, taken every 2 min
     where: { case: every 2 min }
   - metric: wavetank_etcd_keys_lost_total
     expect: count > 250
     claim: rpo
-    shows: with a snapshot every 5 min
+    shows: keys lost with a snapshot every 5 min
     where: { case: every 5 min }
   - metric: wavetank_etcd_keys_lost_total
     expect: count > 500
     claim: rpo
-    shows: with a snapshot every 10 min
+    shows: keys lost with a snapshot every 10 min
     where: { case: every 10 min }
   - metric: 'wavetank_pods_serving{app="deleted"}'
     expect: min == 20
@@ -165,7 +165,7 @@ thresholds:
     expect: count == 0
     window: 90s..140s
     claim: goes-on
-    shows: revision not bumped, with or without a control-plane restart
+    shows: pods that start if the revision is not bumped, with or without a control-plane restart
     where: { case: [snapshot of 30 s, 'snapshot of 30 s, nothing restarted'] }
   - metric: wavetank_restore_duration_seconds
     expect: max < 10s
@@ -175,12 +175,12 @@ thresholds:
   - metric: wavetank_restore_duration_seconds
     expect: max < 16s
     claim: rto
-    shows: 2 GB at 400 MB/s
+    shows: time until an API server is ready, 2 GB at 400 MB/s
     where: { case: 2 GB at 400 MB/s }
   - metric: wavetank_restore_duration_seconds
     expect: max > 22s
     claim: rto
-    shows: 2 GB at 100 MB/s
+    shows: time until an API server is ready, 2 GB at 100 MB/s
     where: { case: 2 GB }
 
 quick:

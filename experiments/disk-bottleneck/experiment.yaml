@@ -104,7 +104,7 @@ thresholds:
     expect: count > 0
     window: during(disk)
     claim: disk
-    shows: the same at 500 ms or more, in 120 s
+    shows: API servers killed by their probes in 120 s, with fsync of 500 ms or more
     where: { disk: [500 ms, 1 s, 4 s, nothing] }
   # Leaders exit if they cannot renew for 10 s. At 500 ms and 1 s, this depends on the seed.
   - metric: wavetank_leader_election_lost_total
@@ -117,7 +117,7 @@ thresholds:
     expect: count > 0
     window: during(disk)
     claim: disk
-    shows: the same at 4 s or more
+    shows: scheduler and controller manager leaders that exit, with fsync of 4 s or more
     where: { disk: [4 s, nothing] }
   # What does not happen.
   - metric: node_collector_unhealthy_nodes_in_zone

@@ -45,7 +45,7 @@ thresholds:
   - metric: etcd_server_leader_changes_seen_total{member="etcd/2"}
     expect: count > 11
     where: { members: [3, 5], stall: [2s, 4s] }
-  # About 1.3 s of every 12 s are lost, regardless of the stall's length.
+  # Each stall costs one election, regardless of the stall's length.
   - metric: 'wavetank_client_requests{op="put"}'
     expect: availability > 80%
     where: { stall: [2s, 4s] }
@@ -58,7 +58,7 @@ quick:
 
 verdict:
   good: >-
-    A 0.8 s stall delays clients by only its own length. From 0.9 to 1.9 s the leader sometimes
-    survives, and above that it never does. Clients then wait about 1.3 s, and requests sent to the
-    stalled leader fail after 7 s.
+    A stall shorter than the election timeout only delays clients. Between one and two timeouts the
+    leader sometimes survives, and above that it never does. Requests sent to a replaced leader time
+    out.
   bad: The impact of stalls differs from the expected result; see the thresholds.

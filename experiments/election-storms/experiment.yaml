@@ -74,12 +74,12 @@ thresholds:
   - metric: etcd_server_leader_changes_seen_total{member="etcd/2"}
     expect: count == 0
     claim: tuned
-    shows: elections with 500/5000 when the current leader's disk stalls for up to 4 s
+    shows: elections with a 5 s election timeout when the current leader's disk stalls for up to 4 s
     where: { disk: 'leader, 500/5000', stall: [1.5s, 4s] }
   - metric: etcd_server_leader_changes_seen_total{member="etcd/2"}
     expect: count >= 5
     claim: tuned
-    shows: the same with stalls of 12 s, five times
+    shows: elections with a 5 s election timeout and five stalls of 12 s
     where: { disk: 'leader, 500/5000', stall: 12s }
   # The scheduler and the controllers.
   - metric: wavetank_leader_election_lost_total
@@ -90,8 +90,8 @@ thresholds:
   - metric: wavetank_leader_election_lost_total
     expect: count > 0
     claim: above
-    shows: the same with stalls of 12 s
-    # With a stall every 30 s, there are too few for a reliable mean: 2, 4 and 5.
+    shows: Kubernetes leaderships lost, stalls of 12 s
+    # With a stall every 30 s, there are too few for a reliable mean.
     where: { disk: [one, leader, 'leader, 500/5000', all], stall: 12s }
   # Client impact: successful writes.
   - metric: 'wavetank_load_requests{load="writes"}'

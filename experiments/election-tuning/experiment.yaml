@@ -84,6 +84,5 @@ quick:
 verdict:
   good: >-
     An election timeout longer than the stalls prevents elections and the failed requests that they
-    cause. Clients still wait for the disk. Each leader crash then causes an outage of about 1.3
-    election timeouts.
+    cause. Clients still wait for the disk. Each leader crash then causes a longer outage.
   bad: The effect of the timeouts differs from the expected result; see the thresholds.

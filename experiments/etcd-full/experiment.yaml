@@ -131,7 +131,7 @@ thresholds:
     expect: rate > 0.45/s
     window: 130s..160s
     claim: heals
-    shows: the same after compaction, defragmentation and disarming
+    shows: Deployment creation rate after compaction, defragmentation and disarming
     where: { case: ['compacted, defragmented, disarmed', fifty ConfigMaps rewritten] }
   - metric: 'wavetank_load_requests{load="churn",outcome="201"}'
     expect: rate > 0.45/s

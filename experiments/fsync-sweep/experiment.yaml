@@ -77,7 +77,6 @@ quick:
 
 verdict:
   good: >-
-    A put takes two round trips and 1 to 3 fsyncs, at both 100 and 5000 puts/s, because Raft writes
-    all waiting entries with one sync. On disks that meet etcd's guideline (fsync p99 < 10 ms), the
-    put p99 is about 20 ms at most. On a hard disk, the median is 0.1 s.
+    A put takes two round trips and a few fsyncs at any of these rates, because Raft writes all
+    waiting entries with one sync. The tail latency of the disk sets the tail latency of puts.
   bad: A disk's latency differs from the expected result; see the thresholds.

@@ -45,6 +45,6 @@ quick:
 
 verdict:
   good: >-
-    Each node adds 0.1 writes per second, and nothing else grows. 15,000 idle nodes write 1,470
-    leases per second, which etcd's group commit handles even on a network disk.
+    Each node adds one write per 10 s. etcd's group commit handles 15,000 idle nodes even on a
+    network disk.
   bad: Heartbeats are slower than expected, or fail.

@@ -59,6 +59,7 @@ quick:
 
 verdict:
   good: >-
-    A 500 MB image adds 9 s with an unlimited registry, and 41 s when a hundred nodes share 10
-    Gbit/s. Serialized pulls make no difference for pods with the same image.
+    With an unlimited registry, the speed per layer decides. Otherwise a pull takes the total bytes
+    divided by the shared bandwidth. Serialized pulls make no difference for pods with the same
+    image.
   bad: Pods that pull images start later than expected, or not at all.

@@ -53,8 +53,8 @@ claims:
     claim: A cluster with thousands of services needs IPVS or nftables instead of iptables.
     verdict: true only if
     condition: >-
-      there are about 10,000 services: programming an endpoint then takes seconds, and a first
-      packet 0.25 ms. nftables needs 1.37; earlier versions are slower to program than iptables
+      there are about 10,000 services: programming an endpoint with iptables then takes seconds.
+      nftables needs 1.37; earlier versions are slower to program than iptables
 
 thresholds:
   - metric: kubeproxy_sync_proxy_rules_duration_seconds
@@ -65,22 +65,22 @@ thresholds:
   - metric: kubeproxy_sync_proxy_rules_duration_seconds
     expect: p50 > 1s
     claim: programming
-    shows: one sync at 30,000, p50, iptables
+    shows: one sync at 30,000 services, p50, iptables
     where: { services: 30000, mode: [iptables, iptables-legacy] }
   - metric: kubeproxy_sync_proxy_rules_duration_seconds
     expect: p50 > 20s
     claim: programming
-    shows: the same, nftables
+    shows: one sync at 30,000 services, p50, nftables before 1.37
     where: { services: 30000, mode: nftables }
   - metric: kubeproxy_sync_proxy_rules_duration_seconds
     expect: p50 > 200ms
     claim: programming
-    shows: the same, ipvs and nftables in 1.37
+    shows: one sync at 30,000 services, p50, IPVS and nftables in 1.37
     where: { services: 30000, mode: [ipvs, nftables of 1.37] }
   - metric: kubeproxy_sync_proxy_rules_duration_seconds
     expect: p50 < 20ms
     claim: programming
-    shows: eBPF maps at 30,000, p50 (constant)
+    shows: eBPF maps at 30,000 services, p50 (constant)
     where: { services: 30000, mode: ebpf }
   - metric: wavetank_kubeproxy_first_packet_duration_seconds
     expect: p50 < 10us
@@ -90,12 +90,12 @@ thresholds:
   - metric: wavetank_kubeproxy_first_packet_duration_seconds
     expect: p50 > 0.5ms
     claim: packets
-    shows: the same at 30,000
+    shows: first packet at 30,000 services, p50, iptables
     where: { services: 30000, mode: iptables }
   - metric: wavetank_kubeproxy_first_packet_duration_seconds
     expect: p50 < 10us
     claim: packets
-    shows: the same, ipvs and nftables
+    shows: first packet at any size, p50, IPVS and nftables
     where: { mode: [ipvs, nftables] }
   - metric: kubeproxy_network_programming_duration_seconds
     expect: p99 < 1.5s
@@ -105,27 +105,27 @@ thresholds:
   - metric: kubeproxy_network_programming_duration_seconds
     expect: p99 > 3s
     claim: thousands
-    shows: the same at 10,000, iptables
+    shows: programming at 10,000 services, p99, iptables
     where: { services: 10000, mode: iptables }
   - metric: kubeproxy_network_programming_duration_seconds
     expect: p99 > 10s
     claim: thousands
-    shows: the same, nftables
+    shows: programming at 10,000 services, p99, nftables before 1.37
     where: { services: 10000, mode: nftables }
   - metric: kubeproxy_network_programming_duration_seconds
     expect: p99 < 1.5s
     claim: thousands
-    shows: the same, ipvs and nftables in 1.37
+    shows: programming at 10,000 services, p99, IPVS and nftables in 1.37
     where: { services: 10000, mode: [ipvs, nftables of 1.37] }
   - metric: wavetank_kubeproxy_first_packet_duration_seconds
     expect: p50 < 0.1ms
     claim: thousands
-    shows: first packet at 1,000, p50, iptables
+    shows: first packet at 1,000 services, p50, iptables
     where: { services: 1000, mode: iptables }
   - metric: wavetank_kubeproxy_first_packet_duration_seconds
     expect: p50 > 0.2ms
     claim: thousands
-    shows: the same at 10,000
+    shows: first packet at 10,000 services, p50, iptables
     where: { services: 10000, mode: iptables }
   # The limit in Kubernetes CI, up to the supported 10,000 services.
   - metric: kubeproxy_network_programming_duration_seconds
@@ -143,6 +143,6 @@ quick:
 
 verdict:
   good: >-
-    Up to a thousand services, the 1 s between syncs hides the differences. At 10,000, a sync takes
-    1 s with iptables and 5 s with nftables (0.1 s since 1.37).
+    Up to a thousand services, the 1 s between syncs hides the differences. At 10,000, iptables is
+    slow to program, and nftables before 1.37 is slower still.
   bad: Programming endpoints takes longer than expected.

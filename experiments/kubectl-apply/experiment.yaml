@@ -40,7 +40,6 @@ quick: { seeds: 1 }
 
 verdict:
   good: >-
-    The pod is ready after about 1.5 s, and the control plane takes only a few percent of that. The
-    rest is on the node: sandbox, volumes and the 1 s relist period. A 50 MB pull about doubles the
-    time.
+    The control plane takes only a few percent of the time. The rest is on the node: sandbox,
+    volumes, the image pull and the 1 s relist period.
   bad: Pod start-up takes longer than expected, or does not finish.

@@ -92,14 +92,14 @@ thresholds:
     claim: down
     symptom: refused
     cause: the API servers are down
-    shows: refused after at most
+    shows: longest time until a refusal
     where: { cause: API servers killed }
   - metric: 'wavetank_kubectl_result_seconds{result="Refused"}'
     expect: count > 60
     claim: down
     symptom: refused
     cause: the API servers are down
-    shows: refused commands, of 225 in 75 s
+    shows: commands refused while all API servers are down
     where: { cause: API servers killed }
   - metric: 'wavetank_kubectl_result_seconds{result="Refused"}'
     expect: count > 60
@@ -123,26 +123,26 @@ thresholds:
   - metric: 'wavetank_kubectl_result_seconds{result="Refused"}'
     expect: count > 1
     claim: third
-    shows: commands that were refused until then
+    shows: commands refused until the load balancer removed it
     where: { cause: one API server killed }
   - metric: 'wavetank_kubectl_result_seconds{result="Refused"}'
     expect: min > 29s
     claim: down
     symptom: hangs
     cause: packets are dropped by a firewall or a wrong address
-    shows: i/o timeout after
+    shows: time until the i/o timeout
     where: { cause: network partition }
   - metric: 'wavetank_kubectl_result_seconds{result="Unresolved"}'
     expect: min > 9s
     symptom: hangs
     cause: 'DNS does not respond (lookup: i/o timeout)'
-    shows: timeout after
+    shows: time until the timeout
     where: { cause: DNS is silent }
   - metric: 'wavetank_kubectl_result_seconds{result="Unresolved"}'
     expect: max < 0.1s
     symptom: refused
     cause: DNS cannot resolve the load balancer (no such host)
-    shows: error after at most
+    shows: longest time until the error
     where: { cause: DNS knows no such name }
   - metric: 'wavetank_kubectl_result_seconds{result="Unresolved"}'
     expect: count > 60
@@ -155,29 +155,29 @@ thresholds:
     claim: third
     symptom: hangs
     cause: a control-plane host has failed, until the load balancer removes it
-    shows: i/o timeout after
+    shows: time until the i/o timeout
     where: { cause: one machine lost }
   - metric: 'wavetank_kubectl_result_seconds{result="Refused"}'
     expect: max < 11s
     claim: third
     symptom: hangs
     cause: an API server is paused, until the load balancer removes it
-    shows: TLS handshake timeout after
+    shows: time until the TLS handshake timeout
     where: { cause: one API server paused }
   - metric: 'wavetank_kubectl_result_seconds{result="ok"}'
     expect: max > 30s
     claim: down
     symptom: hangs
     cause: the disks of etcd stall
-    shows: succeeded after up to
+    shows: slowest successful command while the disks stall
     where: { cause: etcd's disks stall }
   - metric: 'wavetank_kubectl_result_seconds{result="504"}'
     expect: min > 59s
     symptom: hangs
     cause: etcd is down or has no quorum
-    shows: API server timeout (504) after
+    shows: time until the API server returns 504
     where: { cause: [etcd without quorum, etcd gone] }
-  # These users start after the first minute. Before that, their first command would hang.
+  # Each user's first command hangs for a minute. The later ones are refused.
   - metric: 'wavetank_kubectl_result_seconds{result="Refused"}'
     expect: count > 45
     symptom: refused
@@ -188,7 +188,7 @@ thresholds:
     expect: max < 0.1s
     symptom: errs
     cause: 'certificates of the API servers have expired (x509: certificate has expired)'
-    shows: error after at most
+    shows: longest time until the error
     where: { cause: certificates of the API servers expired }
   - metric: 'wavetank_kubectl_result_seconds{result="Untrusted"}'
     expect: count > 60
@@ -200,20 +200,20 @@ thresholds:
     expect: max > 1s
     symptom: slow
     cause: 1000 clients list everything
-    shows: took up to
+    shows: slowest successful command
     where: { cause: overload }
   - metric: 'wavetank_kubectl_result_seconds{result="ok"}'
     expect: max > 1s
     symptom: slow
     cause: 400 ms more round-trip time to one of three API servers
-    shows: took up to
+    shows: slowest successful command
     where: { cause: network slow }
   - metric: 'wavetank_kubectl_result_seconds{result="ok"}'
     expect: max < 0.5s
     claim: expired
     symptom: well
     cause: the API servers' etcd client certificates have expired, without a restart
-    shows: took at most
+    shows: slowest command with expired etcd client certificates and no restart
     where: { cause: certificates to etcd expired }
   - metric: wavetank_kubectl_failures
     expect: count == 0

@@ -14,7 +14,7 @@ base:
   etcd: { version: "3.5", members: 1 }
   kubernetes:
     version: "1.30"
-    # Scheduler and controller manager take 0.37 GB of it, which leaves the API server 5 GB.
+    # The scheduler and the controller manager share this memory with the API server.
     controlPlane: { replicas: 1, cores: 16, memory: 5104MiB, topology: external }
     nodeGroups: [{ name: worker, count: 40 }]
     objects:
@@ -75,12 +75,12 @@ thresholds:
   - metric: 'wavetank_memory_oom_kills_total{memory="control-plane/0/memory"}'
     expect: count == 0
     claim: killed
-    shows: the same with 1000 pods, and up to 800 daemons
+    shows: API servers killed, 1000 pods, up to 800 daemons
     where: { pods: "1000" }
   - metric: 'wavetank_memory_oom_kills_total{memory="control-plane/0/memory"}'
     expect: count == 0
     claim: killed
-    shows: the same from 1.32 on
+    shows: API servers killed, 1.32 and 1.35
     where: { server: ["1.32", "1.35"] }
   - metric: 'wavetank_memory_resident_bytes{process="kube-apiserver/0"}'
     expect: max < 640MB
@@ -100,7 +100,7 @@ thresholds:
     expect: availability > 99%
     window: 110s..140s
     claim: back
-    shows: the same, 50 s after the last list
+    shows: successful calls of another client, 50 s after the last list
   - metric: 'wavetank_memory_oom_kills_total{memory="control-plane/0/memory"}'
     expect: count == 0
     # A server that restarts before the last list admits the backlog 10 s after its start.
@@ -123,7 +123,7 @@ quick:
 
 verdict:
   good: >-
-    Memory use is objects times concurrent lists. 200 daemons and 4000 pods repeatedly OOM-kill a
-    1.30 server on a 5104 MiB host; 800 daemons with 1000 pods do not. In 1.35, lists have a
-    memory cost of 0.1 GB. When the lists stop, the server recovers after the kubelet's backoff.
+    Memory use is objects times concurrent lists. Lists read from etcd can repeatedly OOM-kill a
+    1.30 server. In 1.35, lists take little memory. When the lists stop, the server recovers after
+    the kubelet's backoff.
   bad: List memory differs from the expected result, or a server does not recover.

@@ -131,7 +131,7 @@ thresholds:
   - metric: wavetank_service_down_seconds
     expect: min > 50s
     claim: tolerates
-    shows: with one more member down
+    shows: time without a write while two of 3, three of 5, or four of 7 are down for 60 s
     where: { cluster: ['3, two fail', '5, three fail', '7, four fail'] }
   - metric: wavetank_service_down_seconds
     expect: max < 10s
@@ -141,7 +141,7 @@ thresholds:
   - metric: wavetank_service_down_seconds
     expect: min > 50s
     claim: even
-    shows: while one of 2, two of 4, or three of 6 are down
+    shows: time without a write while one of 2, two of 4, or three of 6 are down for 60 s
     where: { cluster: ['2, one fails', '4, two fail', '6, three fail'] }
   - metric: 'wavetank_service_down_elasticity{input="mttr"}'
     expect: mean > 0.3

@@ -43,8 +43,7 @@ thresholds:
   - metric: 'wavetank_client_request_duration_seconds{op="put"}'
     expect: p99 < 10ms
     where: { load: 500/s }
-  # With a quorum, about 1.3 s of the 18 s are lost. Without one, the outage lasts until the
-  # restart.
+  # With a quorum, the outage is one election. Without one, it lasts until the restart.
   - metric: 'wavetank_client_requests{op="put"}'
     expect: availability > 85%
     where: { load: leader crash, members: [3, 5, 7] }
@@ -66,6 +65,6 @@ quick:
 
 verdict:
   good: >-
-    Going from one member to three adds one round trip per put; five and seven add a few percent
-    more. They tolerate one, two and three failures. A single member is down until it restarts.
+    Going from one member to three adds one round trip per put; five and seven add little more. They
+    tolerate one, two and three failures. A single member is down until it restarts.
   bad: The effect of more members differs from the expected result; see the thresholds.

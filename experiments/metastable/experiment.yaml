@@ -103,7 +103,7 @@ thresholds:
     expect: count > 1
     window: 81s..200s
     claim: metastable
-    shows: the same after one unrelated crash
+    shows: API servers OOM-killed after one unrelated crash
     where: { case: one crash }
   - metric: 'wavetank_load_requests{load="probe"}'
     expect: availability < 50%
@@ -115,13 +115,15 @@ thresholds:
     expect: availability < 50%
     window: 121s..180s
     claim: metastable
-    shows: the same in the minute after a storm of 40 s
+    shows: successful calls in the minute after a storm of 40 s
     where: { case: storm }
   - metric: 'wavetank_load_requests{load="probe"}'
     expect: availability > 99%
     window: 121s..180s
     claim: metastable
-    shows: the same with 10 GiB, three servers, 100 seats, lists from the cache, pages of 500, 1.35
+    shows: >-
+      successful calls after the crash, with fewer agents or seats, more memory or servers, or
+      cheaper lists
     where:
       case:
         - 'one crash, 150 agents'
@@ -136,7 +138,7 @@ thresholds:
     expect: availability > 99%
     window: 121s..150s
     claim: metastable
-    shows: the same without flow control, 40 to 70 s after that crash
+    shows: successful calls without flow control, 40 to 70 s after the crash
     where: { case: without flow control }
   - metric: 'wavetank_probe_kills_total{container="kube-apiserver/0"}'
     expect: count > 1
@@ -148,7 +150,8 @@ thresholds:
     expect: count == 0
     window: 81s..220s
     claim: probes
-    shows: the same with the probes of kubeadm, with 1.35, or with 60 s of grace
+    shows: >-
+      API servers killed by their kubelet with kubeadm's probes, with 1.35, or with 60 s of grace
     where: { case: [probes of kubeadm, '3 failures, 1.35', '3 failures, 60 s of grace'] }
   # For reference, the smaller host is full above 6.66 GB.
   - metric: 'wavetank_memory_resident_bytes{process="kube-apiserver/0"}'

@@ -69,7 +69,7 @@ claims:
     verdict: true only if
     condition: >-
       they are not in a StatefulSet, and less than 55 % of the zone failed, or all of it; the five
-      minutes start at detection, 40 to 55 s after the crash
+      minutes start when the node is NotReady
   - name: notice
     claim: Since 1.32, a failed node is detected 10 s later than before.
     verdict: 'true'
@@ -96,7 +96,7 @@ thresholds:
   - metric: 'wavetank_pod_outage_seconds{kind="replicasets",stage="ready"}'
     expect: max < 362s
     claim: five-minutes
-    shows: the slowest of them
+    shows: longest time from the crash to a ready replacement (1.35)
     where: { case: 'nodes, 1.35' }
   - metric: 'wavetank_pods_serving{app="web"}'
     window: 600s..
@@ -114,12 +114,12 @@ thresholds:
   - metric: 'wavetank_node_outage_seconds{stage="notReady"}'
     expect: mean < 42.5s
     claim: notice
-    shows: from the crash to NotReady, mean, 1.31
+    shows: mean time from the crash to NotReady, 1.31
     where: { case: 'nodes, 1.31' }
   - metric: 'wavetank_node_outage_seconds{stage="notReady"}'
     expect: mean > 44.5s
     claim: notice
-    shows: the same, 1.35
+    shows: mean time from the crash to NotReady, 1.35
     where: { case: 'nodes, 1.35' }
   - metric: 'wavetank_node_outage_seconds{stage="notReady"}'
     expect: min > 38s
@@ -166,17 +166,17 @@ thresholds:
   - metric: 'wavetank_pods_serving{app="web"}'
     expect: max == 108
     claim: rates
-    shows: the same without the limits
+    shows: serving pods with 60 % of a zone partitioned and no rate limits
     where: { case: '60 % of a zone partitioned, no limits' }
   - metric: 'wavetank_pods_serving{app="web"}'
     expect: max == 90
     claim: rates
-    shows: with all nodes partitioned
+    shows: serving pods with all nodes partitioned
     where: { case: all nodes partitioned }
   - metric: 'wavetank_pods_serving{app="web"}'
     expect: max == 120
     claim: rates
-    shows: with a whole zone partitioned
+    shows: serving pods with a whole zone partitioned
     where: { case: a zone partitioned }
 
   - metric: 'wavetank_pod_outage_seconds{kind="statefulsets",stage="created"}'
@@ -190,7 +190,7 @@ thresholds:
   - metric: 'wavetank_pod_outage_seconds{kind="statefulsets",stage="ready"}'
     expect: max < 540s
     claim: volume
-    shows: the slowest
+    shows: longest time until the pod is ready elsewhere
     where: { case: 'a volume, cloud' }
   - metric: 'wavetank_pods_serving{app="db"}'
     window: 600s..
@@ -209,7 +209,7 @@ quick:
 
 verdict:
   good: >-
-    A failed node is detected after 40 to 55 s (10 s sooner before 1.32), and its pods are ready
-    elsewhere 300 s later. StatefulSet pods move only after their Node is deleted, and 6 min after
-    that if they have a volume. Evictions stop if 55 % or more of a zone, but not all of it, fails.
+    A failed node is detected after the grace period, and its pods are ready elsewhere 300 s later.
+    StatefulSet pods move only after their Node is deleted, and 6 min after that if they have a
+    volume. Evictions stop if 55 % or more of a zone, but not all of it, fails.
   bad: A step between a node crash and pod replacement takes a different time than expected.

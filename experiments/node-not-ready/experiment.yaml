@@ -73,20 +73,20 @@ thresholds:
     claim: minute
     symptom: unknown
     cause: its kubelet, machine or network is down, or its certificate has expired
-    shows: Ready=Unknown, with all other conditions, after
+    shows: time until Ready and all other conditions are Unknown
     where: { cause: [kubelet stopped, machine lost, network partition, certificate expired] }
   - metric: 'wavetank_node_condition_after_fault_seconds{condition="Ready",status="Unknown"}'
     expect: min > 35s
     claim: says
     symptom: unknown
     cause: its kubelet, machine or network is down, or its certificate has expired
-    shows: at the earliest after
+    shows: shortest time until Ready=Unknown
     where: { cause: [kubelet stopped, machine lost, network partition, certificate expired] }
   - metric: 'wavetank_node_condition_after_fault_seconds{condition="Ready",status="Unknown"}'
     expect: max < 51s
     symptom: unknown
-    cause: the same before Kubernetes 1.32
-    shows: Ready=Unknown after
+    cause: its kubelet is down, before Kubernetes 1.32
+    shows: time until Ready=Unknown
     where: { cause: 'kubelet stopped, 1.31' }
   - metric: wavetank_kubelet_lease_failures_total
     expect: count > 0
@@ -111,31 +111,31 @@ thresholds:
     claim: says
     symptom: 'false'
     cause: its network plugin is down (NetworkPluginNotReady)
-    shows: Ready=False after
+    shows: time until Ready=False for a missing network plugin
     where: { cause: CNI gone }
   - metric: 'wavetank_node_condition_after_fault_seconds{condition="Ready",status="False"}'
     expect: max < 45s
     claim: says
     symptom: 'false'
     cause: its runtime is down (container runtime is down)
-    shows: Ready=False after
+    shows: time until Ready=False for a failed runtime
     where: { cause: runtime gone }
   - metric: 'wavetank_node_condition_after_fault_seconds{condition="Ready",status="False"}'
     expect: min > 20s
     symptom: 'false'
     cause: its runtime is down (container runtime is down)
-    shows: at the earliest after
+    shows: shortest time until Ready=False
     where: { cause: runtime gone }
   - metric: 'wavetank_node_condition_after_fault_seconds{condition="Ready",status="False"}'
     expect: min > 179s
     symptom: 'false'
     cause: its runtime's list calls hang (PLEG is not healthy)
-    shows: Ready=False after
+    shows: time until Ready=False
     where: { cause: runtime's lists hang }
   - metric: wavetank_kubelet_lease_failures_total
     expect: count == 0
     symptom: 'false'
-    cause: any of these
+    cause: its network plugin or runtime has failed
     shows: lease renewals that failed
     where: { cause: [CNI gone, runtime gone, runtime's lists hang] }
   - metric: 'wavetank_node_condition_after_fault_seconds{condition="MemoryPressure",status="True"}'
@@ -143,33 +143,33 @@ thresholds:
     claim: pressure
     symptom: pressure
     cause: it is short of memory
-    shows: MemoryPressure=True after
+    shows: time until MemoryPressure=True
     where: { cause: memory }
   - metric: 'wavetank_node_condition_after_fault_seconds{condition="DiskPressure",status="True"}'
     expect: max < 25s
     claim: pressure
     symptom: pressure
     cause: it is short of disk
-    shows: DiskPressure=True after
+    shows: time until DiskPressure=True
     where: { cause: disk }
   - metric: 'wavetank_node_condition_after_fault_seconds{condition="PIDPressure",status="True"}'
     expect: max < 25s
     claim: pressure
     symptom: pressure
     cause: it is short of process ids
-    shows: PIDPressure=True after
+    shows: time until PIDPressure=True
     where: { cause: process ids }
   - metric: kubelet_evictions
     expect: count > 0
     symptom: pressure
-    cause: any of these
+    cause: it is under any kind of pressure
     shows: pods evicted in a minute, the first before the condition is reported
     where: { cause: [memory, disk, process ids] }
   - metric: node_collector_unhealthy_nodes_in_zone
     expect: max == 0
     claim: pressure
     symptom: pressure
-    cause: any of these
+    cause: it is under any kind of pressure
     shows: nodes that are NotReady
     where: { cause: [memory, disk, process ids] }
   - metric: node_collector_unhealthy_nodes_in_zone
@@ -183,7 +183,7 @@ thresholds:
     claim: minute
     symptom: silent
     cause: no kube-controller-manager is the leader, and the kubelet is down
-    shows: Ready=Unknown after
+    shows: time until Ready=Unknown, with the controller manager down for 120 s
     where: { cause: controller manager down too }
   - metric: node_collector_unhealthy_nodes_in_zone
     expect: max == 0
@@ -200,7 +200,7 @@ thresholds:
   - metric: node_collector_unhealthy_nodes_in_zone
     expect: max == 0
     symptom: silent
-    cause: its kubelet restarts and is down for 11 s
+    cause: its kubelet restarts
     shows: nodes that are NotReady
     where: { cause: kubelet restarts }
 
@@ -216,6 +216,6 @@ quick:
 verdict:
   good: >-
     Unknown means no heartbeat for 50 s: the kubelet, machine or network is down. False is reported
-    by the kubelet, after 10 s (network plugin), 40 s (runtime) or 190 s (hanging runtime lists).
-    Pressure evicts pods but does not make a node NotReady.
+    by the kubelet, soonest for the network plugin and latest for hanging runtime lists. Pressure
+    evicts pods but does not make a node NotReady.
   bad: A cause produces a different condition or timing than expected.

@@ -59,6 +59,6 @@ quick:
 
 verdict:
   good: >-
-    The controllers' rate limits decide. At 20 calls per second, they remove the taints of 9 nodes
-    per second, and create 20 pods per second for a DaemonSet that tolerates the taints.
+    The controllers' rate limits decide. Removing a node's taint takes two calls, so a DaemonSet
+    that tolerates the taint starts sooner.
   bad: Nodes take longer to join than expected.

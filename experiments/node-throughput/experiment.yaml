@@ -50,6 +50,6 @@ quick:
 
 verdict:
   good: >-
-    Four cores start five pods per second. The kubelet's old limit of 5 calls per second lowers this
-    to two.
+    The container runtime limits how fast a node starts pods. The kubelet's old limit of 5 calls per
+    second is slower still.
   bad: A node starts pods more slowly than expected.

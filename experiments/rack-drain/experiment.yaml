@@ -61,7 +61,7 @@ claims:
       the service has a budget and more than one pod; a budget protects against drains, not against
       a power failure
   - name: block
-    claim: A budget that allows no disruption blocks a drain for ever.
+    claim: A budget that allows no disruption blocks a drain forever.
     verdict: 'true'
 
 thresholds:
@@ -87,13 +87,13 @@ thresholds:
     window: 30s..
     expect: min == 0
     claim: budgets
-    shows: minimum members (of 3) in those cases
+    shows: minimum StatefulSet members (of 3) in those two cases
     where: { case: ['no budgets, all at once', 'budgets, power off'] }
   - metric: 'wavetank_pods_serving{app="single"}'
     window: 30s..
     expect: min == 0
     claim: budgets
-    shows: a Deployment of one pod
+    shows: minimum serving pods of a one-pod Deployment without a budget
     where: { case: ['no budgets, node by node', 'budgets, node by node', 'budgets, all at once'] }
   - metric: 'rest_client_requests_total{component="kubectl",code="201",method="POST"}'
     expect: count <= 30
@@ -111,13 +111,13 @@ thresholds:
     window: 30s..
     expect: min == 1
     claim: block
-    shows: its pod
+    shows: minimum serving pods of the one-pod Deployment with that budget
     where: { case: 'a budget of none, all at once' }
   - metric: 'rest_client_requests_total{component="kubectl",code="429",method="POST"}'
     window: 840s..
     expect: count == 0
     claim: block
-    shows: evictions rejected then, by budgets that allow one disruption
+    shows: evictions rejected in that minute by budgets that allow one disruption
     where: { case: ['budgets, node by node', 'budgets, all at once', 'budgets, cordoned before'] }
 
 quick:

@@ -31,7 +31,7 @@ sweep:
     points:
       # Every container process is killed manually, on every node.
       containers killed: { faults: [{ name: hand, at: 60s, crashLoop: web, runs: 100ms, for: 110ms }] }
-      # A node needs a one-minute reboot or a ten-minute repair.
+      # A node needs a one-minute reboot or an eight-minute repair.
       reboot in place: { faults: [{ name: hand, at: 60s, restart: node/worker-0 }] }
       drain and reboot:
         faults:
@@ -77,7 +77,7 @@ thresholds:
   - metric: 'wavetank_pod_outage_seconds{kind="replicasets",stage="resumed"}'
     expect: count == 12
     claim: by-hand
-    shows: of 12
+    shows: containers (of 12) that were restarted
     where: { case: containers killed }
   - metric: scheduler_schedule_attempts_total
     expect: count == 0
@@ -90,7 +90,7 @@ thresholds:
   - metric: 'wavetank_pods_serving{app="web"}'
     expect: min >= 11
     claim: repair
-    shows: drained first
+    shows: minimum serving pods (of 12), drained first
     where: { case: [drain and reboot, drain and eight minutes] }
   - metric: 'wavetank_pod_outage_seconds{kind="replicasets",stage="resumed"}'
     expect: mean > 60s
@@ -100,7 +100,7 @@ thresholds:
   - metric: 'wavetank_pod_outage_seconds{kind="replicasets",stage="ready"}'
     expect: mean > 340s
     claim: repair
-    shows: the same, eight minutes in place (it is replaced)
+    shows: pod downtime, repaired in place for eight minutes (the pod is replaced)
     where: { case: eight minutes in place }
   - metric: 'wavetank_kubectl_duration_seconds{load="end"}'
     expect: max < 40s
@@ -110,7 +110,7 @@ thresholds:
   - metric: 'wavetank_kubectl_duration_seconds{load="end"}'
     expect: min > 340s
     claim: terminating
-    shows: the same, with one of its nodes down for 6 min
+    shows: time to delete the namespace, with one of its nodes down for 6 min
     where: { case: 'namespace deleted, a node is away' }
   - metric: 'wavetank_kubectl_duration_seconds{load="end"}'
     expect: count == 0

@@ -75,8 +75,8 @@ thresholds:
     expect: max <= 1
     claim: failover
     shows: schedulers that believe they are the leader
-  # Monte Carlo of the algorithm: 17.4 s with one standby, 16.5 s with two, 15.9 s with four, at
-  # most 23.3 s; standard deviation of one 1.4 s, so that of the mean of 20 is 0.3 s.
+  # The limits come from a separate Monte Carlo model of the election algorithm. Its mean is 17.4 s
+  # with one standby, 16.5 s with two and 15.9 s with four, and its maximum is 23.3 s.
   - metric: wavetank_scheduling_resumed_seconds
     expect: mean > 14.9s
     claim: failover
@@ -98,11 +98,11 @@ thresholds:
   - metric: wavetank_scheduling_resumed_seconds
     expect: mean < 17s
     where: { case: 'machine lost, 4 standbys' }
-  # 1.7 s if it stays down; it restarts after 2 s.
+  # A released lease is taken at the next poll, or by the restarted process.
   - metric: wavetank_scheduling_resumed_seconds
     expect: max < 5s
     claim: failover
-    shows: the same if the lease is released
+    shows: longest time to the first binding if the lease is released
     where: { case: ['restarted, 0 standbys', 'restarted, 1 standby', 'ended, 1 standby'] }
   # The scheduler's own metric starts when a pod is first taken from the queue.
   - metric: scheduler_pod_scheduling_sli_duration_seconds
@@ -125,7 +125,7 @@ quick:
 
 verdict:
   good: >-
-    After a crash, pods wait for the 15 s lease plus a few seconds, even if the scheduler restarts.
-    If the lease is released, they wait about 2 s. Two schedulers are never active at once. The
-    scheduler's own latency metrics stay at milliseconds.
+    After a crash, pods wait for the 15 s lease plus a poll, even if the scheduler restarts. If the
+    lease is released, they wait only for a poll. Two schedulers are never active at once. The
+    scheduler's own latency metrics do not show the wait.
   bad: Scheduler failover differs from what the election algorithm predicts.

@@ -72,12 +72,12 @@ thresholds:
   - metric: 'wavetank_service_longest_outage_seconds{service="writes"}'
     expect: mean < 60s
     claim: ha
-    shows: three nodes
+    shows: longest time without a write in a year, three nodes
     where: { control plane: three }
   - metric: 'wavetank_service_longest_outage_seconds{service="writes"}'
     expect: max > 120s
     claim: ha
-    shows: three nodes, by a common cause
+    shows: longest time without a write, three nodes with a common-cause failure
     where: { control plane: 'three, common cause alone' }
   - metric: 'wavetank_service_down_seconds{service="writes"}'
     expect: mean > 0s

@@ -93,6 +93,6 @@ quick:
 
 verdict:
   good: >-
-    A slow follower delays only its own clients, by about four of its fsyncs. A slow leader delays
-    all clients by about two. Neither causes an election.
+    A slow follower delays only its own clients, by several of its fsyncs. A slow leader delays all
+    clients. Neither causes an election.
   bad: The impact of a slow disk differs from the expected result; see the thresholds.

@@ -105,6 +105,6 @@ quick:
 verdict:
   good: >-
     A put takes one round trip to the nearest quorum, and a linearizable read one to two. A distant
-    third member adds nothing. A distant leader is as slow as three sites. With default timeouts,
-    etcd works at 500 ms and fails at 1 s.
+    third member adds nothing. A distant leader is as slow as three sites. Three sites cannot keep a
+    leader once the round trip reaches the election timeout.
   bad: The effect of distance differs from the expected result; see the thresholds.

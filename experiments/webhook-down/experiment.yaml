@@ -130,19 +130,19 @@ thresholds:
     expect: p50 > 0.5s
     window: during(away)+11s
     claim: seats
-    shows: median of reads, 100/s of writes times 5 or 10 s
+    shows: median read latency, 100/s of writes times 5 or 10 s
     where: { webhook: ['timeout, Ignore', slow 5 s], matches: 'all but leases, 100 writes/s' }
   - metric: 'wavetank_load_request_duration_seconds{load="reads"}'
     expect: p50 < 10ms
     window: during(away)+11s
     claim: seats
-    shows: median of reads, 10/s times 5 s
+    shows: median read latency, 10/s times 5 s
     where: { webhook: slow 5 s, matches: all but leases }
   - metric: 'wavetank_load_request_duration_seconds{load="reads"}'
     expect: p50 < 10ms
     window: during(away)+11s
     claim: seats
-    shows: median of reads, 100/s times 1 s
+    shows: median read latency, 100/s times 1 s
     where: { webhook: slow 1 s, matches: 'all but leases, 100 writes/s' }
   - metric: wavetank_leader_election_lost_total
     expect: count > 0

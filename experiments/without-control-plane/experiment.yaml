@@ -82,19 +82,19 @@ thresholds:
     window: 1920s..7260s
     expect: min == 20
     claim: for-a-while
-    shows: from 1 min after all their containers exited
+    shows: minimum serving pods from 1 min after all their containers exited
     where: { meanwhile: all containers end }
   - metric: 'wavetank_pods_serving{app="web"}'
     window: 1920s..7260s
     expect: max == 0
     claim: for-a-while
-    shows: the same with the registry down too
+    shows: serving pods after all containers exited, with the registry down too
     where: { meanwhile: 'all containers end, no registry' }
   - metric: 'wavetank_pods_serving{app="web"}'
     window: 2100s..7260s
     expect: max == 18
     claim: for-a-while
-    shows: after one of ten nodes rebooted or crashed
+    shows: serving pods after one of ten nodes rebooted or crashed
     where: { meanwhile: [a node reboots, a node fails] }
   - metric: 'wavetank_service_endpoints{state="gone"}'
     window: 60s..7260s
@@ -106,13 +106,13 @@ thresholds:
     window: 2100s..7260s
     expect: min == 20
     claim: stale-services
-    shows: the same until the end, if a node crashed or rebooted
+    shows: stale programmed endpoints until the end of the outage, if a node crashed or rebooted
     where: { meanwhile: [a node fails, a node reboots] }
   - metric: 'wavetank_service_endpoints{state="gone"}'
     window: 7900s..
     expect: max == 0
     claim: stale-services
-    shows: ten minutes after recovery
+    shows: stale programmed endpoints ten minutes after recovery
   - metric: 'wavetank_service_endpoints{state="serving"}'
     window: 7900s..
     expect: min == 200
@@ -123,13 +123,13 @@ thresholds:
     window: 7900s..
     expect: max == 0
     claim: the-return
-    shows: the same with certificates that expired
+    shows: working programmed endpoints after recovery, if the certificates have expired
     where: { meanwhile: certificates of nodes expire }
   - metric: 'wavetank_pods_serving{app="web"}'
     window: 7900s..
     expect: min == 20
     claim: the-return
-    shows: pods that serve then
+    shows: serving pods ten minutes after recovery
     where: { meanwhile: [nothing, a node fails, certificates of nodes expire] }
 
 quick:
