@@ -92,7 +92,7 @@ claims:
     claim: Application pods on control-plane machines get etcd and the API server killed for lack of memory.
     verdict: 'false'
     condition: >-
-      the kernel kills the application pods first, because static pods are node-critical
+      because the kernel kills the application pods first: static pods are node-critical
       (oom_score_adj -997); the effect of less page cache on etcd is not modelled
   - name: disk
     claim: Application pods on control-plane machines slow etcd down by writing to its disk.

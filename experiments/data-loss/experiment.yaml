@@ -97,7 +97,7 @@ claims:
     claim: A restore brings the control plane back in less than half a minute.
     verdict: undecided
     condition: >-
-      database size divided by restore speed (an input) is small; the rest is start-up time,
+      because it depends on database size and restore speed (an input), plus start-up time,
       which grows with the number of keys
 
 # The number of ConfigMaps is random (5 per second for 50 s). The other keys are fixed.

@@ -1,3 +1,3 @@
-- { title: Creates at the end, from: thresholds, where: { metric: 'wavetank_load_requests*201*', statistic: rate, window: '130s..160s' } }
+- { title: Creates at the end, from: thresholds, where: { metric: 'wavetank_load_requests*201*', window: '1*s..160s' }, unit: 1/s }
 - { title: Leaders lost, from: estimates, where: { metric: wavetank_leader_election_lost_total, figure: count }, combine: sum }
 - { title: Largest database, from: estimates, where: { metric: etcd_mvcc_db_total_size_in_bytes, figure: max, labels: 'member=etcd/0' } }

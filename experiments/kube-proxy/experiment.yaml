@@ -40,8 +40,8 @@ claims:
     claim: Programming a service with iptables is O(n) in the number of services, with IPVS and nftables it is not.
     verdict: 'false'
     condition: >-
-      since 1.26 iptables writes only changes, and the remaining work grows with n in all three
-      modes; until 1.36 nftables lists its tables on each sync, which is O(n²)
+      because iptables writes only changes since 1.26, and the remaining work grows with n in all
+      three modes; until 1.36 nftables lists its tables on each sync, which is O(n²)
   - name: packets
     claim: Packet latency is O(n) with iptables, but not with IPVS and nftables.
     verdict: true only if

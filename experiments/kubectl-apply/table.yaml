@@ -1,4 +1,4 @@
-- { title: Total p50, from: estimates, where: { metric: wavetank_pod_startup_duration_seconds, figure: p50, labels: 'kind=stateless' } }
+- { title: Total, from: estimates, where: { metric: wavetank_pod_startup_duration_seconds, figure: mean, labels: 'kind=stateless' } }
 - { title: Volumes, from: stages, where: { stage: volumesMounted }, column: mean_s, unit: s }
 - { title: Sandbox, from: stages, where: { stage: sandboxReady }, column: mean_s, unit: s }
 - { title: Image pull, from: stages, where: { stage: imagesPulled }, column: mean_s, unit: s }

@@ -220,14 +220,14 @@ thresholds:
     claim: expired
     symptom: well
     cause: the API servers' etcd client certificates have expired, without a restart
-    shows: commands that failed
+    shows: commands that failed without a restart
     where: { cause: [none, certificates to etcd expired] }
   - metric: wavetank_kubectl_failures
     expect: count > 60
     claim: expired
     symptom: refused
     cause: the API servers' etcd client certificates have expired, and the servers restarted
-    shows: commands that failed
+    shows: commands that failed after a restart
     where: { cause: 'certificates to etcd expired, API servers restart' }
 
 quick:

@@ -119,8 +119,8 @@ claims:
     claim: Five members give more nines than three.
     verdict: undecided
     condition: >-
-      it depends on a member's MTBF and MTTR and on the share of common-cause failures, which is
-      rarely known; the elasticities and the closed form give the size of the effect
+      because it depends on a member's MTBF and MTTR and on the share of common-cause failures,
+      which is rarely known
 
 thresholds:
   - metric: wavetank_service_down_seconds

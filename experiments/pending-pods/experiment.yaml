@@ -77,7 +77,7 @@ thresholds:
     claim: room
     symptom: pending
     cause: 'the cluster is full (Insufficient cpu, Too many pods)'
-    shows: pods that ran after others were deleted
+    shows: pods that ran after capacity was freed in a full cluster
     where: { reason: [none, full, too many pods] }
   - metric: 'scheduler_unschedulable_pods{plugin="NodeResourcesFit"}'
     expect: max > 0
@@ -91,7 +91,7 @@ thresholds:
     claim: room
     symptom: pending
     cause: it requests more than any node has (Insufficient cpu, Insufficient memory)
-    shows: pods that ran after others were deleted
+    shows: oversized pods that ran after capacity was freed
     where:
       reason: [more CPU than a node has, more memory than a node has, extended resource]
   - metric: 'scheduler_unschedulable_pods{plugin="TaintToleration"}'
@@ -134,7 +134,7 @@ thresholds:
     claim: reason
     symptom: pending
     cause: it names a scheduler that does not run
-    shows: scheduling attempts
+    shows: attempts for a pod that names another scheduler
     where: { reason: another scheduler's }
   - metric: scheduler_schedule_attempts_total
     expect: count == 0
@@ -142,7 +142,7 @@ thresholds:
     claim: reason
     symptom: pending
     cause: the scheduler is down
-    shows: scheduling attempts in that time
+    shows: attempts while the scheduler is down
     where: { reason: scheduler down }
   - metric: wavetank_pods_started_total
     expect: count == 2
@@ -161,7 +161,7 @@ thresholds:
     claim: room
     symptom: pending
     cause: it has a node, and its image cannot be pulled (ImagePullBackOff)
-    shows: pods that ran
+    shows: pods that ran although their image cannot be pulled
     where: { reason: image cannot be pulled }
 
 quick:

@@ -102,7 +102,7 @@ thresholds:
   - metric: wavetank_scheduling_resumed_seconds
     expect: max < 5s
     claim: failover
-    shows: longest time to the first binding if the lease is released
+    shows: time to the first binding if the lease is released (mean of 20)
     where: { case: ['restarted, 0 standbys', 'restarted, 1 standby', 'ended, 1 standby'] }
   # The scheduler's own metric starts when a pod is first taken from the queue.
   - metric: scheduler_pod_scheduling_sli_duration_seconds

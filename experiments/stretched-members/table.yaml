@@ -1,3 +1,3 @@
-- { title: Put p50, from: estimates, where: { metric: wavetank_client_request_duration_seconds, figure: p50, labels: 'op=put *', axes: '*load=200/s' } }
-- { title: Read p50, from: estimates, where: { metric: wavetank_client_request_duration_seconds, figure: p50, labels: 'op=range *', axes: '*load=200/s' } }
-- { title: Leader changes, from: estimates, where: { metric: etcd_server_leader_changes_seen_total, figure: count, axes: '*load=200/s' }, combine: max }
+- { title: Put p50, from: estimates, where: { metric: wavetank_client_request_duration_seconds, figure: p50, labels: 'op=put *', axes: 'load=200/s *' } }
+- { title: Read p50, from: estimates, where: { metric: wavetank_client_request_duration_seconds, figure: p50, labels: 'op=range *', axes: 'load=200/s *' } }
+- { title: Leader changes, from: estimates, where: { metric: etcd_server_leader_changes_seen_total, figure: count, axes: 'load=200/s *' }, combine: max }
