@@ -60,7 +60,7 @@ export class Simulation {
   readonly #typeNames: string[] = [];
   readonly #streamNames = new Set<string>();
   readonly #store = new EventStore();
-  // `declare`: see "Written for the compiler" in docs/models/core.md.
+  // `declare`: see docs/dev/performance.md.
   declare private readonly queue: EventQueue;
   readonly #digest = new Digest();
   readonly #trace: EventTrace | undefined;

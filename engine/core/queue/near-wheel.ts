@@ -8,7 +8,7 @@ import type { EventStore } from '../event-store.ts';
 import { NEAR_BUCKETS, NEAR_LENGTH, NO_SLOT, SUMMARY, WORDS } from './wheels.ts';
 
 export class NearWheel {
-  // `declare`: see "Written for the compiler" in docs/models/core.md.
+  // `declare`: see docs/dev/performance.md.
   declare private readonly store: EventStore;
   /**
    * The last slot of every bucket, -1 where it is empty, and the bits. A bucket is a circular

@@ -1,6 +1,6 @@
 /**
- * The reference: `fast-priority-queue` over one object per event and a comparator of (time,
- * sequence). Slow and obviously right; selectable, and the oracle of the differential tests.
+ * The reference event queue: `fast-priority-queue` with one object per event, ordered by time and
+ * sequence number. It is slow but obviously correct, and the differential tests compare with it.
  */
 import FastPriorityQueue from 'fast-priority-queue';
 import type { EventStore } from '../event-store.ts';

@@ -13,7 +13,7 @@ import type { NearWheel } from './near-wheel.ts';
 import { CHUNK, IN_CHUNK, NO_SLOT } from './wheels.ts';
 
 export class SlotLists {
-  // `declare`: see "Written for the compiler" in docs/models/core.md.
+  // `declare`: see docs/dev/performance.md.
   declare private readonly store: EventStore;
   /** First chunk of a list; meaningless while it is empty. */
   declare private readonly firsts: Int32Array;

@@ -16,7 +16,7 @@ import { SlotLists } from './slot-lists.ts';
 import { BUCKET_COUNT, BUCKET_NS, NO_SLOT, TURN_NS } from './wheels.ts';
 
 export class TwoTierQueue implements EventQueue {
-  // `declare`: see "Written for the compiler" in docs/models/core.md.
+  // `declare`: see docs/dev/performance.md.
   declare private readonly store: EventStore;
   declare private readonly near: NearWheel;
   declare private readonly horizonNs: number;

@@ -9,7 +9,7 @@
  * the limit on uncommitted bytes; etcd's server uses none of them. Of raft <= 3.4, rejection hints
  * without a term.
  * Evidence: etcd-io/raft v3.6.0 raft.go, rawnode.go; etcd-io/etcd v3.5 raft/raft.go for
- * `selfAck: 'append'`. docs/models/raft.md.
+ * `selfAck: 'append'`. docs/models/etcd.md.
  */
 import { assert } from '../../../engine/core/index.ts';
 import { type ConfChangeKind, encodeConfChange, idsOf, setOf } from './conf-change.ts';
