@@ -10,7 +10,7 @@ export const clientGoConstants: readonly ConstantEntry[] = [
     60_000,
     300_000,
     'measured',
-    `${REAL}: CPU of a client for a request and its answer, its objects apart: HTTP/2, TLS, encoding, garbage`,
+    `${REAL}: client CPU per request, without decoding objects: HTTP/2, TLS, encoding, garbage`,
   ),
   entry(
     'clientGo.eventNs',
@@ -18,7 +18,7 @@ export const clientGoConstants: readonly ConstantEntry[] = [
     5_000,
     30_000,
     'measured',
-    `${REAL}: CPU of a client for one watch event, its bytes and handlers apart; the index is an estimate`,
+    `${REAL}: client CPU per watch event, without bytes and handlers; indexing is estimated`,
   ),
   entry(
     'clientGo.handlerNs',
@@ -26,7 +26,7 @@ export const clientGoConstants: readonly ConstantEntry[] = [
     2_000,
     20_000,
     'measured',
-    'validation/control-plane: profile of a kube-controller-manager that makes pods; one event handed to one handler, of which it has a dozen for pods',
+    'validation/control-plane: profile of a kube-controller-manager creating pods; per event and handler, with a dozen pod handlers',
   ),
   entry(
     'clientGo.decodeByteNs',
@@ -34,7 +34,7 @@ export const clientGoConstants: readonly ConstantEntry[] = [
     3,
     20,
     'measured',
-    `${REAL}: GET of pods of 1.3 and 4.9 kB: a byte of protobuf, with the garbage that it makes`,
+    `${REAL}: GET of pods of 1.3 and 4.9 kB: per protobuf byte, including garbage collection`,
   ),
   {
     ...entry(
@@ -43,7 +43,7 @@ export const clientGoConstants: readonly ConstantEntry[] = [
       2,
       6,
       'measured',
-      'validation/control-plane: a kube-scheduler that knows 10,000 pods and 5,000 nodes beside one that knows none; bytes of memory for one of protobuf',
+      'validation/control-plane: memory per protobuf byte; a kube-scheduler with 10,000 pods and 5,000 nodes minus an empty one',
     ),
     unit: 'ratio',
   },
@@ -53,7 +53,7 @@ export const clientGoConstants: readonly ConstantEntry[] = [
     5_000,
     500_000,
     'estimate',
-    'CPU of one pass of a worker over its key, where the component gives no cost of its own',
+    'default CPU time of one work queue sync',
   ),
   {
     ...entry(
@@ -73,7 +73,7 @@ export const clientGoConstants: readonly ConstantEntry[] = [
       50,
       1_000,
       'estimate',
-      'HTTP/2 and TLS framing and headers of an answer',
+      'HTTP/2 and TLS framing and headers of a response',
     ),
     unit: 'bytes',
   },
@@ -119,7 +119,7 @@ export const clientGoConstants: readonly ConstantEntry[] = [
     60_000_000_000,
     1_800_000_000_000,
     'docs',
-    'Linux ip-sysctl.rst tcp_retries2 = 15: a server gives up a connection into a black hole',
+    'Linux ip-sysctl.rst tcp_retries2 = 15: a server closes an unreachable connection',
   ),
   entry(
     'component.startNs',
@@ -127,7 +127,7 @@ export const clientGoConstants: readonly ConstantEntry[] = [
     100_000_000,
     10_000_000_000,
     'estimate',
-    'from the start of a process of the control plane until it talks to the API',
+    'from the start of a component to its first API request',
   ),
   entry(
     'component.coldNs',
@@ -166,7 +166,7 @@ export const clientGoConstants: readonly ConstantEntry[] = [
     20_000,
     1_000_000,
     'estimate',
-    'an answer to /healthz, TLS included',
+    'a response to /healthz, TLS included',
   ),
 ];
 

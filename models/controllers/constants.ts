@@ -24,7 +24,7 @@ export const controllerConstants: readonly ConstantEntry[] = [
   fitted('controllers.podNs', 700, 'one pod of a list that is filtered and counted'),
   fitted('controllers.ownPodNs', 1_900, 'one pod that is claimed by its owner'),
   fitted('controllers.daemonNodeNs', 33_000, 'one node of a DaemonSet sync'),
-  fitted('controllers.endpointNs', 14_000, 'make, hash, compare and place one endpoint'),
+  fitted('controllers.endpointNs', 14_000, 'build, hash, compare and place one endpoint'),
   fitted('controllers.revisionNs', 850_000, 'the revisions and the status of a StatefulSet'),
 ];
 

@@ -19,7 +19,7 @@ export const etcdConstants: readonly ConstantEntry[] = [
     6_000,
     80_000,
     'fitted',
-    `${BASE}: CPU a put at 64 clients; facts of 2017 hardware give 80 us`,
+    `${BASE}: CPU per put at 64 clients; benchmarks of 2017 give 80 us`,
   ),
   entry(
     'etcd.grpcStackNs',
@@ -27,14 +27,14 @@ export const etcdConstants: readonly ConstantEntry[] = [
     5_000,
     18_000,
     'measured',
-    'from 3.6 on, beside grpcRequestNs: CPU a put and a read of etcd 3.6.4 less 3.5.21, in turn on one ' +
-      'machine, 9 to 18 us where that was 1.2 to 1.5 times as slow as in base.csv',
+    'added from 3.6: CPU per put or read of etcd 3.6.4 minus 3.5.21, 9 to 18 us on a ' +
+      'machine 1.2 to 1.5 times as slow as in base.csv',
   ),
   entry('etcd.grpcResponseNs', 12_000, 6_000, 70_000, 'fitted', BASE),
-  entry('etcd.tlsRequestNs', 60_000, 5_000, 100_000, 'measured', `${TLS}: a call at a member`),
-  entry('etcd.tlsWatchNs', 7_000, 1_000, 30_000, 'measured', `${TLS}: a watch response`),
-  entry('etcd.tlsRecordNs', 1_000, 0, 3_000, 'estimate', `${TLS}: a message; below the noise`),
-  entry('etcd.tlsByteNs', 0.5, 0.2, 1, 'measured', `${TLS}: a byte, at each end`),
+  entry('etcd.tlsRequestNs', 60_000, 5_000, 100_000, 'measured', `${TLS}: per request`),
+  entry('etcd.tlsWatchNs', 7_000, 1_000, 30_000, 'measured', `${TLS}: per watch response`),
+  entry('etcd.tlsRecordNs', 1_000, 0, 3_000, 'estimate', `${TLS}: per message; below the noise`),
+  entry('etcd.tlsByteNs', 0.5, 0.2, 1, 'measured', `${TLS}: per byte, at each end`),
   entry('etcd.tlsHandshakeNs', 2.3e6, 0.3e6, 3.5e6, 'measured', `${TLS}: RSA-2048, both ways`),
   entry(
     'etcd.loopNs',
@@ -42,7 +42,7 @@ export const etcdConstants: readonly ConstantEntry[] = [
     5_000,
     80_000,
     'fitted',
-    `${BASE}: one Ready of the raft loop, entries apart`,
+    `${BASE}: one Ready of the raft loop, without per-entry costs`,
   ),
   entry(
     'etcd.loopUnsavedNs',
@@ -50,8 +50,8 @@ export const etcdConstants: readonly ConstantEntry[] = [
     3_000,
     20_000,
     'measured',
-    'a Ready with nothing for the WAL, as those of a ReadIndex: CPU profile of etcd 3.4.23 under ' +
-      'puts of one client, the loops of etcd and raft less WAL.Save',
+    'a Ready without a WAL write, as for ReadIndex: CPU profile of etcd 3.4.23 under ' +
+      'puts of one client, the etcd and raft loops minus WAL.Save',
   ),
   entry(
     'etcd.loopEntryNs',
@@ -68,7 +68,7 @@ export const etcdConstants: readonly ConstantEntry[] = [
     6,
     'fitted',
     'marshal, crc, copies and write(2) of one byte of an entry, in gRPC and again in the WAL: latency of ' +
-      'one client by bytes (sizes.csv), 3.4 to 4 ns a byte from client to answer',
+      'one client by value size (sizes.csv), 3.4 to 4 ns per byte end to end',
   ),
   entry(
     'etcd.besideByteNs',
@@ -76,10 +76,10 @@ export const etcdConstants: readonly ConstantEntry[] = [
     0,
     4,
     'measured',
-    'CPU that nobody waits for, beside entryByteNs: garbage collection, work of the kernel; sizes.csv, CPU of ' +
-      'etcd by bytes at 16 and 32 clients, 9 to 11 ns where puts took 1.2 times as long as in base.csv',
+    'background CPU per byte (garbage collection, kernel); sizes.csv, CPU of ' +
+      'etcd per byte at 16 and 32 clients, 9 to 11 ns where puts took 1.2 times as long as in base.csv',
   ),
-  entry('etcd.applyNs', 9_000, 5_000, 21_000, 'fitted', `${BASE}: CPU a put at 64 clients`),
+  entry('etcd.applyNs', 9_000, 5_000, 21_000, 'fitted', `${BASE}: CPU per put at 64 clients`),
   entry(
     'etcd.applyByteNs',
     1,
@@ -96,22 +96,15 @@ export const etcdConstants: readonly ConstantEntry[] = [
     'estimate',
     'rafthttp: decode or frame one bundle of messages',
   ),
-  entry(
-    'etcd.readNs',
-    8_000,
-    4_000,
-    60_000,
-    'fitted',
-    'reads of one key, CPU a read at 16 clients',
-  ),
+  entry('etcd.readNs', 8_000, 4_000, 60_000, 'fitted', 'CPU per single-key read at 16 clients'),
   entry(
     'etcd.readCopyByteNs',
     0.75,
     0.5,
     0.9,
     'fitted',
-    'validation/etcd base.csv: CPU a get at 16 clients (115 to 157 us) less what gRPC takes, over ' +
-      'the 80 to 150 KB that it copies; with the collection of this garbage',
+    'validation/etcd base.csv: CPU per get at 16 clients (115 to 157 us) minus gRPC, divided by ' +
+      'the 80 to 150 KB copied; includes garbage collection',
   ),
   entry(
     'etcd.readKeyNs',
@@ -143,7 +136,7 @@ export const etcdConstants: readonly ConstantEntry[] = [
     3_000,
     15_000,
     'measured',
-    'build, marshal and frame one watch response; validation/etcd watch.csv: CPU of the leader at 100 watchers less at 10, 4.4 to 7.8 us an event',
+    'build, marshal and frame one watch response; validation/etcd watch.csv: CPU of the leader at 100 watchers minus 10, 4.4 to 7.8 us per event',
   ),
   entry(
     'etcd.watchBatchEventNs',
@@ -167,7 +160,7 @@ export const etcdConstants: readonly ConstantEntry[] = [
     5_000,
     50_000,
     'fitted',
-    `${BASE}: latency of one client less its CPU; hand-off to a parked goroutine (futex wake)`,
+    `${BASE}: latency of one client minus its CPU; hand-off to a parked goroutine (futex wake)`,
   ),
   entry(
     'etcd.coldNs',
@@ -191,7 +184,7 @@ export const etcdConstants: readonly ConstantEntry[] = [
     0,
     60_000,
     'fitted',
-    'validation/etcd pauses.csv, 1 member: the first answer after a pause is 20 us later for each put that has waited, on 2 cores, less grpcRequestNs',
+    'validation/etcd pauses.csv, 1 member: each waiting put delays the first response after a pause by 20 us on 2 cores; minus grpcRequestNs',
   ),
   entry(
     'etcd.spinNs',
@@ -200,7 +193,7 @@ export const etcdConstants: readonly ConstantEntry[] = [
     200_000,
     'fitted',
     'CPU time of threads that look for work before they park (Go runtime/proc.go findRunnable), after an idle ' +
-      'time, at most as long: CPU of etcd in 123 rows of load less that of its work',
+      'period and capped by it; fitted to the unexplained CPU time of 123 load rows',
   ),
   entry(
     'etcd.handOffNs',
@@ -208,7 +201,7 @@ export const etcdConstants: readonly ConstantEntry[] = [
     0,
     30_000,
     'fitted',
-    'the same beside each piece of work: a goroutine that is woken wakes one more thread (proc.go wakep)',
+    'like spinNs, per job: a woken goroutine wakes another thread (proc.go wakep)',
   ),
   entry(
     'etcd.timersNs',
@@ -216,8 +209,8 @@ export const etcdConstants: readonly ConstantEntry[] = [
     0,
     760_000,
     'measured',
-    'CPU of an idle member in a heartbeat interval, for some 20 timers of its goroutines: bare.csv ' +
-      '`idle_cpu_etcd_1_member` (7.6 ms a second, one cold read included), 4.5 ms without the read',
+    'CPU of an idle member per heartbeat interval, for about 20 timers: bare.csv ' +
+      '`idle_cpu_etcd_1_member` (7.6 ms per second, one cold read included), 4.5 ms without the read',
   ),
   entry(
     'etcd.commitNs',
@@ -233,7 +226,7 @@ export const etcdConstants: readonly ConstantEntry[] = [
     200,
     3_000,
     'fitted',
-    `${BASE}: backend commit at 64 clients less at 1 client`,
+    `${BASE}: backend commit at 64 clients minus 1 client`,
   ),
   entry(
     'etcd.commitByteNs',
@@ -249,7 +242,7 @@ export const etcdConstants: readonly ConstantEntry[] = [
     50_000_000,
     1_000_000_000,
     'measured',
-    'restart of a follower: process start to first answer 0.31 s with 10,000 entries to apply',
+    'restart of a follower: process start to first response 0.31 s with 10,000 entries to apply',
   ),
   entry(
     'etcd.bootReadBytesPerSecond',
@@ -284,7 +277,7 @@ export const etcdConstants: readonly ConstantEntry[] = [
     5_000_000,
     50_000_000,
     'measured',
-    'catchup_maintenance.csv: 10 MB row less its bytes',
+    'catchup_maintenance.csv: 10 MB row minus per-byte costs',
   ),
   entry(
     'etcd.snapshotBytesPerSecond',
@@ -309,7 +302,7 @@ export const etcdConstants: readonly ConstantEntry[] = [
     6_000,
     50_000,
     'fitted',
-    `${BASE}: client CPU a put at 64 clients`,
+    `${BASE}: client CPU per put at 64 clients`,
   ),
   entry(
     'client.sendByteNs',
@@ -325,8 +318,8 @@ export const etcdConstants: readonly ConstantEntry[] = [
     0,
     5,
     'measured',
-    'client CPU of one byte that nobody waits for: puts of 8 KB and 64 KB less puts of 256 B, 2.8 to 5.4 ns, ' +
-      'less sendByteNs',
+    'background client CPU per byte: puts of 8 KB and 64 KB minus puts of 256 B, 2.8 to 5.4 ns, ' +
+      'minus sendByteNs',
   ),
   entry('client.receiveNs', 13_000, 6_000, 50_000, 'fitted', BASE),
   entry(
@@ -335,7 +328,7 @@ export const etcdConstants: readonly ConstantEntry[] = [
     3_000,
     20_000,
     'measured',
-    'client CPU of one watch event; watch.csv: CPU of the client at 100 watchers less at 10, 8.5 to 10.6 us an event',
+    'client CPU of one watch event; watch.csv: CPU of the client at 100 watchers minus 10, 8.5 to 10.6 us per event',
   ),
   entry(
     'client.batchEventNs',

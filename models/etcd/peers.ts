@@ -6,7 +6,7 @@
  * A stream that breaks drops what it carried and reports the peer unreachable; it is dialled again
  * every 100 ms (stream.go `DialRetryFrequency`), with a timeout of 1 s + election. Since 3.5 a
  * silent cut does not break a quiet one for minutes (`streamReadTimeout`): it goes on at TCP's next
- * retransmission. Evidence: validation/etcd, "Cuts".
+ * retransmission. Evidence: validation/etcd, "Partitions".
  */
 
 import type { Connection, ConnectionOptions } from '../network/index.ts';

@@ -13,7 +13,7 @@ export const restartConstants: readonly ConstantEntry[] = [
     high: 10 * S,
     mark: 'code',
     source:
-      'pkg/kubelet backOffPeriod; retried after 1 to 1.5 of it (workerBackOffPeriodJitterFactor)',
+      'pkg/kubelet backOffPeriod; retried after 1 to 1.5 times this (workerBackOffPeriodJitterFactor)',
   },
   {
     name: 'kubelet.crashBackoffNs',
@@ -85,7 +85,7 @@ export const machineConstants: readonly ConstantEntry[] = [
     high: 100_000_000,
     mark: 'code',
     source:
-      'Go src/runtime/proc.go: forcePreemptNS = 10 ms; sysmon (retake) preempts a goroutine that has run so long, and' +
+      'Go src/runtime/proc.go: forcePreemptNS = 10 ms; sysmon (retake) preempts a goroutine after that time, and' +
       ' goschedImpl puts it at the tail of the global run queue',
   },
   {
@@ -106,7 +106,7 @@ export const machineConstants: readonly ConstantEntry[] = [
     high: 8_388_608,
     mark: 'estimate',
     source:
-      'bytes of another writer already handed to the device that a new request cannot pass; block layer requests are' +
+      'bytes of another writer queued in the device ahead of a new request; block layer requests are' +
       ' up to max_sectors_kb = 1280 KiB (Linux Documentation/ABI/stable/sysfs-block)',
   },
   {

@@ -46,7 +46,7 @@ export const networkConstants: readonly ConstantEntry[] = [
     low: 1_348,
     high: 8_948,
     mark: 'docs',
-    source: 'Ethernet MTU 1500 less IPv4 20, TCP 20 and time stamps 12 bytes (RFC 7323)',
+    source: 'Ethernet MTU 1500 minus IPv4 20, TCP 20 and time stamps 12 bytes (RFC 7323)',
   },
   {
     name: 'network.unackedBytes',
@@ -55,8 +55,7 @@ export const networkConstants: readonly ConstantEntry[] = [
     low: 14_480,
     high: 1_048_576,
     mark: 'docs',
-    source:
-      'RFC 6928: initial window of 10 segments; what still goes out while no acknowledgement comes back',
+    source: 'RFC 6928: initial window of 10 segments; sent without an acknowledgement',
   },
   {
     name: 'network.sendBufferBytes',
@@ -74,7 +73,8 @@ export const networkConstants: readonly ConstantEntry[] = [
     low: 16_384,
     high: 131_072,
     mark: 'measured',
-    source: 'validation/etcd, "Cuts": Send-Q of a quiet connection whose writer blocks, Linux 6.18',
+    source:
+      'validation/etcd, "Partitions": Send-Q of a quiet connection whose writer blocks, Linux 6.18',
   },
   {
     name: 'network.queueBytes',
@@ -84,7 +84,7 @@ export const networkConstants: readonly ConstantEntry[] = [
     high: 1_048_576,
     mark: 'estimate',
     source:
-      'bytes of another stream ahead in the queue of an interface that a message cannot pass; fq_codel takes turns by' +
-      ' flow, TCP small queues hold at most tcp_limit_output_bytes a socket (1 MiB, ip-sysctl.rst)',
+      'bytes of another stream queued at an interface ahead of a new message; fq_codel takes turns by' +
+      ' flow, TCP small queues hold at most tcp_limit_output_bytes per socket (1 MiB, ip-sysctl.rst)',
   },
 ];

@@ -17,7 +17,7 @@ export const nodeConstants: readonly ConstantEntry[] = [
     5 * MS,
     500 * MS,
     'estimate',
-    'mount(2) of a tmpfs or bind mount and writing its files, after its contents came',
+    'mount(2) of a tmpfs or bind mount and writing its files, once the contents are fetched',
   ),
   entry(
     'kubelet.volumeReconcileNs',
@@ -85,7 +85,7 @@ export const nodeConstants: readonly ConstantEntry[] = [
     1 * S,
     1 * S,
     'code',
-    'pkg/kubelet backOffOnTransientErrorPeriod: the network of its node is not ready',
+    'pkg/kubelet backOffOnTransientErrorPeriod: the node network is not ready',
   ),
   entry('kubelet.imageBackoffNs', 10 * S, 10 * S, 10 * S, 'code', 'imageBackOff'),
   entry('kubelet.imageBackoffMaxNs', 300 * S, 300 * S, 300 * S, 'code', 'imageBackOff'),
@@ -104,7 +104,7 @@ export const nodeConstants: readonly ConstantEntry[] = [
     600 * S,
     3607 * S,
     'code',
-    'pkg/kubelet/token: refreshed at 80 % of its life or after 24 h, less a jitter up to 10 s',
+    'pkg/kubelet/token: refreshed at 80 % of its life or after 24 h, minus a jitter of up to 10 s',
   ),
   entry('kubelet.tokenRefreshRatio', 0.8, 0.5, 1, 'code', 'pkg/kubelet/token', 'ratio'),
   entry(
@@ -139,7 +139,7 @@ export const nodeConstants: readonly ConstantEntry[] = [
     0.002,
     0.006,
     'fitted',
-    `${REAL}: operations of one pod beside none, 50 and 100`,
+    `${REAL}: operation times with 0, 50 and 100 existing pods`,
     'ratio',
   ),
   entry(
@@ -148,8 +148,8 @@ export const nodeConstants: readonly ConstantEntry[] = [
     0.4,
     1,
     'issue',
-    'agent-sandbox#1275: 3.3 cores at 4.5 pods a second made and deleted; kubernetes#31143: 0.57 s ' +
-      'of one core a pod; of the 0.62 s that the default operations of a start take on average',
+    'agent-sandbox#1275: 3.3 cores at 4.5 pods created and deleted per second; kubernetes#31143: 0.57 s ' +
+      'of CPU per pod; relative to the mean 0.62 s of a default start',
     'ratio',
   ),
   entry(
@@ -158,7 +158,7 @@ export const nodeConstants: readonly ConstantEntry[] = [
     0.02,
     0.5,
     'issue',
-    "agent-sandbox#1275: 28 syncs of 2.9 ms a pod, behind one writer of containerd's bolt store",
+    "agent-sandbox#1275: 28 syncs of 2.9 ms per pod, behind one writer of containerd's bolt store",
     'ratio',
   ),
   entry(
@@ -167,7 +167,7 @@ export const nodeConstants: readonly ConstantEntry[] = [
     2,
     5,
     'estimate',
-    'bytes on disk for one that is pulled: containerd keeps the compressed layer, and what it unpacks to',
+    'disk bytes per pulled byte: containerd keeps both the compressed and the unpacked layer',
     'ratio',
   ),
   entry(
@@ -192,7 +192,7 @@ export const nodeConstants: readonly ConstantEntry[] = [
     S,
     10 * S,
     'issue',
-    'kubernetes#112170: the certificate is looked for every 10 s where no watch tells it',
+    'kubernetes#112170: without a watch event, the certificate is polled every 10 s',
   ),
   entry(
     'kubelet.networkReadyNs',
@@ -208,22 +208,22 @@ export const nodeConstants: readonly ConstantEntry[] = [
     0,
     1,
     'estimate',
-    'standard deviation of the logarithm of a sync between nodes and syncs',
+    'standard deviation of the log of the sync time, across nodes and syncs',
     'ratio',
   ),
   fitted('kubeproxy.syncNs', 17 * MS, 'a sync that changes nothing'),
-  fitted('kubeproxy.objectNs', 4_400, 'a service or an endpoint that kube-proxy walks over'),
-  fitted('kubeproxy.iptablesJumpsNs', 110 * MS, 'a full sync looks for its jumps, one by one'),
+  fitted('kubeproxy.objectNs', 4_400, 'per service or endpoint'),
+  fitted('kubeproxy.iptablesJumpsNs', 110 * MS, 'jump rule checks of a full sync'),
   fitted('kubeproxy.iptablesSaveNs', 29_000, 'a chain in the iptables-save of small clusters'),
   fitted('kubeproxy.legacyCopyNs', 15_000, 'a chain copied out of the kernel and back'),
   fitted('kubeproxy.legacyChainNs', 35_000, 'a chain that iptables-legacy writes'),
   fitted('kubeproxy.nfTablesNs', 28 * MS, 'running iptables-nft or nft'),
-  fitted('kubeproxy.nfTablesChainNs', 96_000, 'a chain, map or rule of dispatch that is written'),
+  fitted('kubeproxy.nfTablesChainNs', 96_000, 'per written chain, map or dispatch rule'),
   fitted('kubeproxy.iptablesPairNs', 40, 'iptables-nft, by the square of the chains written'),
   fitted('kubeproxy.nftPairNs', 110, 'nftables, by the maps times the chains written'),
   fitted('kubeproxy.nftListNs', 23_000, 'a chain or a map that nft lists'),
-  fitted('kubeproxy.nftListElementNs', 7_900, 'an endpoint in such a map'),
-  fitted('kubeproxy.nftListPairNs', 39, 'that list, by the square of the maps'),
+  fitted('kubeproxy.nftListElementNs', 7_900, 'per endpoint that nft lists'),
+  fitted('kubeproxy.nftListPairNs', 39, 'nft listing, by the square of the maps'),
   entry('kubeproxy.ipvsObjectNs', 20_000, 5_000, 100_000, 'estimate', 'one netlink call'),
   entry(
     'kubeproxy.ipvsListNs',
@@ -234,8 +234,8 @@ export const nodeConstants: readonly ConstantEntry[] = [
     'listing one virtual or real server before a sync',
   ),
   entry('kubeproxy.ebpfObjectNs', 10_000, 2_000, 50_000, 'estimate', 'one bpf map update'),
-  entry('proxypath.nftRuleNs', 55, 40, 200, 'measured', `${REAL}: a rule passed, iptables-nft`),
-  entry('proxypath.legacyRuleNs', 4, 3, 50, 'measured', `${REAL}: the same, iptables-legacy`),
+  entry('proxypath.nftRuleNs', 55, 40, 200, 'measured', `${REAL}: per rule, iptables-nft`),
+  entry('proxypath.legacyRuleNs', 4, 3, 50, 'measured', `${REAL}: per rule, iptables-legacy`),
   entry('proxypath.lookupNs', 1_500, 300, 5_000, 'estimate', 'hash or map look-up and DNAT'),
 ];
 

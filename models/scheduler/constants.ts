@@ -26,7 +26,7 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     30,
     250,
     'measured',
-    `${REAL}: cycles of pods with terms beside plain ones, less their extension points; a node, where the lists of the snapshot are made anew`,
+    `${REAL}: affinity minus plain pods, outside the extension points; per node in a snapshot rebuild`,
   ),
   entry(
     'scheduler.snapshotClaimNs',
@@ -34,7 +34,7 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     200,
     800,
     'measured',
-    `${PARTS}; a claim in use, put into the set of that snapshot, until 1.36`,
+    `${PARTS}; per claim in use in a snapshot rebuild, up to 1.36`,
   ),
   entry('scheduler.pointNs', 25_000, 10_000, 60_000, 'fitted', `${REAL}: PreFilter, PreScore`),
   entry(
@@ -59,7 +59,7 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     30_000,
     200_000,
     'fitted',
-    `${REAL}: Filter and Score of 100 nodes beside those of 500; starting and joining 16 goroutines`,
+    `${REAL}: Filter and Score of 100 nodes compared with 500; starting and joining 16 goroutines`,
   ),
   entry(
     'scheduler.filterNodeNs',
@@ -123,7 +123,7 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     20,
     150,
     'fitted',
-    `${HEAVY}; a volume of its class looked at for a claim without one, on one node`,
+    `${HEAVY}; per candidate volume of an unbound claim, per node`,
   ),
   entry(
     'scheduler.deviceNodeNs',
@@ -139,7 +139,7 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     100,
     2_000,
     'fitted',
-    `${REAL}: PreFilter of pods with a spread constraint; a node visited to count pods, a map of counts included`,
+    `${REAL}: PreFilter of pods with a spread constraint; per node, including its map of counts`,
   ),
   entry(
     'scheduler.affinityNodeNs',
@@ -147,7 +147,7 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     100,
     2_000,
     'estimate',
-    'a node visited for terms of pods, a map of counts included',
+    'per node scanned for affinity terms, including its map of counts',
   ),
   entry(
     'scheduler.podVisitNs',
@@ -171,7 +171,7 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     100,
     800,
     'fitted',
-    `${BYSTANDERS}; the same for a term of (anti-)affinity, with a look into its set of namespaces`,
+    `${BYSTANDERS}; a pod of another namespace, skipped for an affinity term`,
   ),
   entry(
     'scheduler.matchNs',
@@ -179,7 +179,7 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     300,
     2_000,
     'measured',
-    `${REAL}: profile of pods with anti-affinity; a match noted with its topology pair`,
+    `${REAL}: profile of pods with anti-affinity; recording one match`,
   ),
   entry(
     'scheduler.mergeNs',
@@ -187,7 +187,7 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     100,
     600,
     'measured',
-    `${REAL}: the same profile; merging one such note into a hash map`,
+    `${REAL}: profile of pods with anti-affinity; merging one match into a hash map`,
   ),
   entry('scheduler.bindNs', 120_000, 50_000, 300_000, 'estimate', 'binding cycle of one pod'),
   entry(
@@ -196,7 +196,7 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     50_000,
     500_000,
     'estimate',
-    'diagnosis, message and requeue of a pod that fits nowhere; nodes apart',
+    'diagnosis, message and requeue of a pod that fits nowhere; without per-node costs',
   ),
   entry(
     'scheduler.dryRunNodeNs',
@@ -206,7 +206,7 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     'fitted',
     `${HEAVY}; copy of a node and of the state of the cycle for one dry run of preemption`,
   ),
-  entry('scheduler.dryRunCopyNs', 250, 50, 500, 'estimate', 'a pod in that copy, and its priority'),
+  entry('scheduler.dryRunCopyNs', 250, 50, 500, 'estimate', 'per pod copied in a dry run'),
   entry(
     'scheduler.dryRunPodNs',
     3_000,
@@ -221,9 +221,9 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     1_000,
     6_000,
     'fitted',
-    `${HEAVY}; the selector of a PodDisruptionBudget, made anew for a possible victim`,
+    `${HEAVY}; the selector of a PodDisruptionBudget, rebuilt per possible victim`,
   ),
-  entry('scheduler.moveNs', 1_000, 300, 5_000, 'estimate', 'an unschedulable pod judged by hints'),
+  entry('scheduler.moveNs', 1_000, 300, 5_000, 'estimate', 'queueing hints for one pod'),
   {
     ...entry(
       'scheduler.coldRatio',
@@ -242,7 +242,7 @@ export const schedulerConstants: readonly ConstantEntry[] = [
     5_000,
     200_000,
     'estimate',
-    'parallel work of a cycle that is worth another worker',
+    'minimum parallel work per extra worker',
   ),
 ];
 

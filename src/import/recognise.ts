@@ -123,7 +123,7 @@ export function recognise(input: CalibrateInput, report: Report): Recognised | n
   if (looksLikeCsv(text)) return { format: 'csv', input };
   return unknown(
     'the file has no latencies in a known format',
-    'docs/guide/calibrate.md lists the formats.',
+    'docs/reference/inputs.md lists the formats.',
   );
 }
 

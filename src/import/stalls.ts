@@ -1,6 +1,6 @@
 /**
  * Fits rare, serially correlated stalls to a series of latencies: the two-state model of
- * `StallSpec` (engine/dist). docs/guide/calibrate.md has the equations.
+ * `StallSpec` (engine/dist). docs/reference/inputs.md has the equations.
  *
  * Left out: stalls that fall between two fsyncs are not seen, and of a stall that begins while the
  * disk is idle only the rest is. A run without pauses sees nearly all of them in full length.

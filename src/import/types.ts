@@ -30,7 +30,7 @@ export interface CalibrateOptions {
   readonly job?: string;
   /** An fsync at least this long is part of a stall; default: see `stallThresholdNs`. */
   readonly stallThresholdNs?: number;
-  /** Adds the assumed stall part (see docs/guide/calibrate.md) where the input holds no series. */
+  /** Adds the assumed stall part (see docs/reference/inputs.md) where the input holds no series. */
   readonly assumeStalls?: boolean;
 }
 
@@ -109,7 +109,7 @@ export interface LatencySummary {
   readonly quantiles: readonly QuantileRow[];
 }
 
-/** Result of the two-state fit of a series; the equations are in docs/guide/calibrate.md. */
+/** Result of the two-state fit of a series; the equations are in docs/reference/inputs.md. */
 export interface StallFit {
   readonly thresholdNs: number;
   readonly observedSeconds: number;

@@ -10,7 +10,8 @@ import { featuresOf as apiServerFeatures } from '../../models/apiserver/features
 import { apiServerConstants, storageConstants } from '../../models/apiserver/index.ts';
 import { clientGoConstants } from '../../models/client-go/index.ts';
 import { controllerConstants } from '../../models/controllers/index.ts';
-import { restartConstants } from '../../models/machine/index.ts';
+import { machineConstants } from '../../models/machine/index.ts';
+import { networkConstants } from '../../models/network/index.ts';
 import { nodeConstants } from '../../models/node/index.ts';
 import { schedulerConstants } from '../../models/scheduler/index.ts';
 import { featuresOf as schedulerFeatures } from '../../models/scheduler/versions.ts';
@@ -57,15 +58,14 @@ const described: Readonly<Record<string, string>> = {
     'kube-apiserver: lists without a resourceVersion come from the watch cache (ConsistentListFromCache)',
   CONSISTENT_MINOR: '',
   PODS_BY_GRAPH_MINOR:
-    'kube-apiserver: a kubelet gets only the pods of its node (AuthorizeNodeWithSelectors)',
-  CONSISTENT_LIST_MINOR: 'kube-apiserver: reads that wait ask etcd how far it is',
+    'kube-apiserver: a kubelet can read only the pods of its node (AuthorizeNodeWithSelectors)',
+  CONSISTENT_LIST_MINOR: 'kube-apiserver: waiting reads request watch progress from etcd',
   RESILIENT_MINOR:
-    'kube-apiserver: what would wait for a cache that fills is refused (ResilientWatchCacheInitialization)',
+    'kube-apiserver: requests get 429 while a cache fills (ResilientWatchCacheInitialization)',
   streamingLists: 'kube-apiserver: lists are encoded item by item (StreamingCollectionEncoding)',
-  listSeatsBySize: 'kube-apiserver: seats of a list follow its bytes (SizeBasedListCostEstimate)',
-  wideWatchLists:
-    'kube-apiserver: a watch that asks for all objects has the seats of a list (WatchList)',
-  wideWatchesFromZero: 'kube-apiserver: so has a watch from resourceVersion 0',
+  listSeatsBySize: 'kube-apiserver: list seats depend on size in bytes (SizeBasedListCostEstimate)',
+  wideWatchLists: 'kube-apiserver: a streamed list takes the seats of a list (WatchList)',
+  wideWatchesFromZero: 'kube-apiserver: a watch from resourceVersion 0 takes the seats of a list',
   locksAreLeases:
     'kube-apiserver: no flow schemas `endpoint-controller` and `workload-leader-election`',
   SNAPSHOT_MINOR: 'kube-apiserver: pages come from snapshots of the cache (ListFromCacheSnapshot)',
@@ -75,23 +75,23 @@ const described: Readonly<Record<string, string>> = {
     'kube-apiserver: readyz waits for its caches (WatchCacheInitializationPostStartHook)',
   CONCURRENT_DECODE_MINOR: 'kube-apiserver: ten decoders fill a cache',
   WATCH_LIST_SINCE:
-    'client-go: informers stream their first list (WatchListClient), those of kube-apiserver too (those of kube-controller-manager in 1.32 and 1.34 already)',
-  RESETS_BACKOFF_SINCE: 'client-go: the back-off of a reflector begins anew every 2 min',
-  BUDGETS_BY_TYPE_SINCE: 'client-go: warnings about an object have a budget of their own',
+    'client-go: informers stream their first list (WatchListClient); in kube-controller-manager also in 1.32 and 1.34',
+  RESETS_BACKOFF_SINCE: 'client-go: the reflector back-off resets every 2 min',
+  BUDGETS_BY_TYPE_SINCE: 'client-go: warning events have their own rate limit',
   READS_BEFORE_RELEASE_SINCE: 'client-go: a leader reads its lease before it releases it',
-  hints: 'kube-scheduler: plugins judge events (SchedulerQueueingHints)',
-  asyncPreemption:
-    'kube-scheduler: victims are deleted beside the cycle (SchedulerAsyncPreemption)',
-  skipsDeletedVictims: 'kube-scheduler: victims that are going already are left alone',
-  popFromBackoff: 'kube-scheduler: an idle queue takes from back-off (SchedulerPopFromBackoffQ)',
-  wakesAfterNomination: 'kube-scheduler: a nomination that ends wakes other pods',
-  balanceByChange: 'kube-scheduler: the balance score is of what a pod changes',
+  hints: 'kube-scheduler: plugins decide which events requeue a pod (SchedulerQueueingHints)',
+  asyncPreemption: 'kube-scheduler: victims are deleted asynchronously (SchedulerAsyncPreemption)',
+  skipsDeletedVictims: 'kube-scheduler: terminating victims are not deleted again',
+  popFromBackoff:
+    'kube-scheduler: an idle scheduler takes pods from the back-off queue (SchedulerPopFromBackoffQ)',
+  wakesAfterNomination: 'kube-scheduler: a cleared nomination requeues other pods',
+  balanceByChange: 'kube-scheduler: the balance score rates the change that a pod causes',
   countsAttachments: 'kube-scheduler: VolumeAttachments count against the limit of a node',
-  indexesAttachments: 'kube-scheduler: it finds them by an index, not among all',
-  followsClaims: 'kube-scheduler: a pod with a claim does not make it walk all claims in use',
-  forgetsDeleted: 'kube-scheduler: a pod that is deleted while it is being bound frees its room',
+  indexesAttachments: 'kube-scheduler: VolumeAttachments are indexed by node',
+  followsClaims: 'kube-scheduler: a pod with a claim causes no scan of all claims in use',
+  forgetsDeleted: 'kube-scheduler: a pod deleted during binding frees its resources at once',
   nominatesBeforeBinding:
-    'kube-scheduler: pods that wait for volumes or devices are told their node (NominatedNodeNameForExpectation)',
+    'kube-scheduler: pods that wait for volumes or devices get a nominated node (NominatedNodeNameForExpectation)',
   PIPELINED_SINCE: 'scheduler_perf: its steady state replaces single pods, not batches of ten',
   COUNTS_BROKEN_SINCE:
     'kube-controller-manager: old pods of a DaemonSet that are not available count against `maxUnavailable`',
@@ -102,20 +102,20 @@ const described: Readonly<Record<string, string>> = {
   TRACKS_ENDPOINTS_SINCE:
     'kube-controller-manager: Endpoints wait until the cache has their last write',
   PODS_FIRST_SINCE:
-    'kube-controller-manager: of a namespace the pods go first (OrderedNamespaceDeletion)',
+    'kube-controller-manager: namespace deletion removes pods first (OrderedNamespaceDeletion)',
   TERMINATING_REPLICAS_SINCE:
     'kube-controller-manager: statuses count terminating pods (DeploymentReplicaSetTerminatingReplicas)',
   OWN_WRITES_SINCE:
-    'kube-controller-manager: owners of pods wait until the caches have their writes (StaleControllerConsistency)',
+    'kube-controller-manager: workload controllers wait until their caches have their writes (StaleControllerConsistency)',
   LEASE_BREAKER_SINCE:
-    'kube-controller-manager: a lease that looks expired is asked for (NodeControllerLeaseCircuitBreaker)',
+    'kube-controller-manager: an expired node lease is confirmed by a GET (NodeControllerLeaseCircuitBreaker)',
   LONG_WATCHES_SINCE: 'kubelet: watches of ConfigMaps and Secrets last 30 to 60 min, not 5 to 10',
-  KUBELET_SKIPS_HEADLESS_SINCE: 'kubelet: is sent no headless Services',
-  PROXY_SKIPS_HEADLESS_SINCE: 'kube-proxy: is sent no headless Services',
+  KUBELET_SKIPS_HEADLESS_SINCE: 'kubelet: does not watch headless Services',
+  PROXY_SKIPS_HEADLESS_SINCE: 'kube-proxy: does not watch headless Services',
   FREQUENT_LOOPS_SINCE:
     'cluster autoscaler: scans at once for a new pod (--frequent-loops-enabled)',
-  AWAITS_BACKOFF_SINCE: 'kubelet: a crash loop is looked at when its back-off ends',
-  STATELESS_SLI_SINCE: 'kubelet: its SLI of start-up is of stateless pods alone',
+  AWAITS_BACKOFF_SINCE: 'kubelet: a crashed container is synced when its back-off ends',
+  STATELESS_SLI_SINCE: 'kubelet: the start-up SLI covers only stateless pods',
   KEEPS_READY_SINCE:
     'kubelet: pods with probes stay ready when it restarts (ChangeContainerStatusOnKubeletRestart off)',
 };
@@ -139,7 +139,7 @@ const defaults: readonly (readonly [string, (scenario: KubernetesScenario) => st
     ({ nodeGroups: [{ kubelet }] }) => `${kubelet.qps}/${kubelet.burst}`,
   ],
   [
-    'kubelet: the period of a readiness probe counts from when its container is seen started',
+    'kubelet: the readiness probe period counts from the observed container start',
     ({ nodeGroups: [{ kubelet }] }) => (kubelet.shiftsReadiness ? 'yes' : ''),
   ],
   [
@@ -147,7 +147,7 @@ const defaults: readonly (readonly [string, (scenario: KubernetesScenario) => st
     ({ nodeGroups: [{ kubelet }] }) => (kubelet.onDemandRelist ? 'yes' : ''),
   ],
   [
-    'kubelet: a status as soon as the sandbox is there',
+    'kubelet: reports pod status once the sandbox exists',
     ({ nodeGroups: [{ kubelet }] }) => (kubelet.reportsSandbox ? 'yes' : ''),
   ],
   [
@@ -155,7 +155,7 @@ const defaults: readonly (readonly [string, (scenario: KubernetesScenario) => st
     ({ nodeGroups: [{ kubeProxy }] }) => (kubeProxy.coolsDown ? 'yes' : ''),
   ],
   [
-    'kube-proxy: iptables is written anew each hour',
+    'kube-proxy: hourly full iptables sync',
     ({ nodeGroups: [{ kubeProxy }] }) =>
       ({ never: '', always: 'yes', whileSmall: 'up to 1,000 endpoints' })[kubeProxy.hourlyFullSync],
   ],
@@ -209,7 +209,8 @@ function constantsTables(): string {
     ['kube-scheduler', schedulerConstants],
     ['kube-controller-manager', controllerConstants],
     ['Nodes', nodeConstants],
-    ['Restarts', restartConstants],
+    ['Machines and restarts', machineConstants],
+    ['Network', networkConstants],
   ];
   const sections = components.map(([title, entries]) => {
     const rows = entries.map(({ name, value, low, high, unit, mark, source }) => {

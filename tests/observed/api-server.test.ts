@@ -129,7 +129,7 @@ test('its CPU time for each request is predicted, and what a lone client waits',
   }
   const page = new URL('README.md', FOLDER);
   const heads =
-    '| request | object, bytes | load | CPU, predicted / measured | ratio | median wait, predicted / measured |';
+    '| request | object, bytes | load | CPU, predicted / measured | ratio | median latency, predicted / measured |';
   isTableAsWritten(page, 'compared', 'tests/observed/api-server.test.ts', [heads, ...lines]);
   assert.deepEqual(missed, []);
 });

@@ -130,7 +130,8 @@ function compare(use: string): { readonly name: string; readonly ratio: number }
     const line = `| ${what} | ${time(predicted)} / ${time(of('api_us'))} | ${ratioCell(ratio)} |`;
     return { name: `${first.kind}: ${nameOf(first)}`, ratio, line };
   });
-  const heads = '| objects | bytes of one | request | CPU, ms, predicted / measured | ratio |';
+  const heads =
+    '| objects | object size, bytes | request | CPU, ms, predicted / measured | ratio |';
   const lines = [heads, ...compared.map(({ line }) => line)];
   isTableAsWritten(new URL('costs.md', FOLDER), use, 'tests/observed/costs.test.ts', lines);
   return compared;
@@ -164,7 +165,7 @@ test('a server without a free core drops watchers where the real one does, and o
     const waits = `${p50Ms.toFixed(0)} / ${of('p50_ms').toFixed(0)}`;
     return `| ${first.watchers} | ${first.clients} | ${writes} | ${waits} | ${drops} / ${reallyDrops} |`;
   });
-  const heads = '| watchers | writers | writes a second | median wait, ms | watchers dropped |';
+  const heads = '| watchers | writers | writes/s | median latency, ms | watchers dropped |';
   const page = new URL('costs.md', FOLDER);
   isTableAsWritten(page, 'busy', 'tests/observed/costs.test.ts', [heads, ...lines]);
 });

@@ -69,7 +69,7 @@ test('members that were cut off are back when real ones were', () => {
     return `| ${name} | ${cells.join(' | ')} |`;
   });
   const heads = [...new Set(rows.map(({ cut_s }) => `${cut_s} s`))];
-  const table = [`| etcd, who is cut off | ${heads.join(' | ')} |`, ...lines];
+  const table = [`| etcd, partitioned member | ${heads.join(' | ')} |`, ...lines];
   isTableAsWritten(new URL('README.md', FOLDER), 'cuts', 'tests/observed/cuts.test.ts', table);
   // The README tells of them.
   assertNoNewMiss(missed, [

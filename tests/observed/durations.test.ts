@@ -97,7 +97,7 @@ function missedOf(name: string, version: string): string[] {
   }
   const page = new URL('README.md', FOLDER);
   const heads =
-    '| act | requests | how many, predicted / measured | half of them after s, predicted / measured | the last one, predicted / measured |';
+    '| operation | requests | count, predicted / measured | half done, s | all done, s |';
   isTableAsWritten(page, name, 'tests/observed/durations.test.ts', [heads, ...lines]);
   return missed;
 }
@@ -141,7 +141,7 @@ test('components take about as much CPU time for them', () => {
   const sum = (values: readonly number[]) => values.reduce((a, b) => a + b, 0);
   const ratios = columns.map((c) => sum(c.simulatedMs) / sum(c.measuredMs));
   lines.push(`| all, ratio | ${ratios.map((ratio) => ratio.toFixed(2)).join(' | ')} |`);
-  const heads = '| act | kube-controller-manager | kube-scheduler | kube-apiserver | etcd |';
+  const heads = '| operation | kube-controller-manager | kube-scheduler | kube-apiserver | etcd |';
   const page = new URL('README.md', FOLDER);
   isTableAsWritten(page, 'cpu', 'tests/observed/durations.test.ts', [heads, ...lines]);
   for (const ratio of ratios) assert.ok(ratio > 0.6 && ratio < 1.5, `${ratios}`);

@@ -92,7 +92,7 @@ test('after a failure the work goes on as late as it did in a real cluster', () 
     }
   }
   const page = new URL('README.md', FOLDER);
-  const heads = '| failure | first | after s, predicted | measured |';
+  const heads = '| failure | first event | predicted, s | measured, s |';
   isTableAsWritten(page, 'failures', 'tests/observed/failures.test.ts', [heads, ...lines]);
   assert.deepEqual(missed, []);
 });

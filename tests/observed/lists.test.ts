@@ -67,7 +67,7 @@ test('its CPU time is predicted; the page has durations as well', () => {
     return `| ${what} | ${beside(cpuMs, of('api_ms'))} | ${beside(waitMs, of('p50_ms'))} |`;
   });
   const heads =
-    '| objects | bytes of one | selected | CPU, ms, predicted / measured | ratio | duration, ms | ratio |';
+    '| objects | object size, bytes | selected | CPU, ms, predicted / measured | ratio | duration, ms | ratio |';
   const page = new URL('README.md', FOLDER);
   isTableAsWritten(page, 'lists', 'tests/observed/lists.test.ts', [heads, ...lines]);
   const missed = compared.filter(({ setting, cpuMs }) => !isClose(cpuMs / setting.of('api_ms')));

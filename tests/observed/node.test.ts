@@ -65,7 +65,8 @@ test('pods come and go as fast, alone and by the hundred', () => {
       [goneMs, of('gone_ms')],
     );
   }
-  const heads = '| cores | kind | at once | beside | Ready, median | last | gone, median |';
+  const heads =
+    '| cores | kind | batch | existing pods | Ready, median | Ready, last | deleted, median |';
   assertWithin(table.ratios('pods', heads), { close: 71, lowest: 0.8, highest: 1.5 });
 });
 
@@ -100,7 +101,8 @@ function assertSyncs(name: string, fitted: 'yes' | 'no', bound: Bound): void {
       [costs.syncNs(all, some(50)) / 1e6, of('fifty_ms')],
     );
   }
-  const heads = '| mode | version | services | endpoints of each | first sync | one | fifty |';
+  const heads =
+    '| mode | version | services | endpoints per service | first sync | 1 changed | 50 changed |';
   assertWithin(table.ratios(name, heads), bound);
 }
 

@@ -23,16 +23,16 @@ const WATCH_GRACE = 'shutdown-watch-termination-grace-period';
 
 /** By the columns of data/outages.csv. */
 const HEADS = {
-  exits: 'exits',
+  exits: 'component exits',
   controllers_exit_s: 'controllers exit, s',
   scheduler_exit_s: 'scheduler exits, s',
   next_leader_s: 'next leader, s',
   nodes_unknown: 'nodes Unknown',
-  first_unknown_s: 'the first, s',
+  first_unknown_s: 'first Unknown, s',
   last_taint_change_s: 'untainted, s',
-  lease_writes: 'writes of leases',
-  pod_lists: 'lists of pods',
-  pod_streams: 'streamed',
+  lease_writes: 'lease writes',
+  pod_lists: 'pod lists',
+  pod_streams: 'streamed pod lists',
 } as const;
 type Column = keyof typeof HEADS;
 const columns = Object.keys(HEADS) as Column[];

@@ -106,7 +106,7 @@ test('acts on a cluster make about as many requests of each kind', () => {
   }
   const page = new URL('README.md', FOLDER);
   const heads =
-    '| act | requests, predicted / measured | ratio | kinds that differ by more than a fifth |';
+    '| operation | requests, predicted / measured | ratio | kinds that differ by more than a fifth |';
   isTableAsWritten(page, 'requests', 'tests/observed/requests.test.ts', [heads, ...lines]);
   assert.deepEqual(missed, []);
 });

@@ -203,7 +203,7 @@ function missesOf(name: string, keys: readonly (keyof Setting)[], heads: string)
     const ms = [cpuUs, setting.cpuUs].map((us) => (us / 1000).toFixed(1)).join(' / ');
     return `| ${settingOf(setting)} | ${ms} ms | ${ratio.toFixed(2)} | ${setting.fitted} |`;
   });
-  const table = [`| ${heads} | CPU, predicted / measured | ratio | fitted to |`, ...lines];
+  const table = [`| ${heads} | CPU, predicted / measured | ratio | fitted |`, ...lines];
   isTableAsWritten(new URL('README.md', FOLDER), name, 'tests/observed/scheduling.test.ts', table);
   return missed;
 }

@@ -31,11 +31,11 @@ interface History {
 
 const COLUMNS: Readonly<Record<string, (history: History) => number | undefined>> = {
   'SIGTERM, s': ({ sigtermS }) => sigtermS[0],
-  'first end, s': ({ endsS }) => endsS[0],
-  'second, s': ({ endsS }) => endsS[1],
-  'third, s': ({ endsS }) => endsS[2],
-  ends: ({ endsS }) => endsS.length,
-  'back, s': ({ backS }) => backS,
+  'first exit, s': ({ endsS }) => endsS[0],
+  'second exit, s': ({ endsS }) => endsS[1],
+  'third exit, s': ({ endsS }) => endsS[2],
+  exits: ({ endsS }) => endsS.length,
+  'recovered, s': ({ backS }) => backS,
 };
 
 const LEADERS = ['kube-controller-manager', 'kube-scheduler'];
@@ -134,12 +134,12 @@ test('probes kill containers, and kubelets start them, when real ones did', () =
       lines.push(`| ${name} | ${container} | ${cells.join(' | ')} |`);
     }
   }
-  const heads = `| outage | of | ${Object.keys(COLUMNS).join(' | ')} |`;
+  const heads = `| outage | component | ${Object.keys(COLUMNS).join(' | ')} |`;
   isOnPage('static pods', [heads, ...lines]);
   // The README tells of both.
   assertNoNewMiss(missed, [
-    'apart-150s, 1.34, kube-apiserver: second, s',
-    'apart-300s, 1.36, kube-apiserver: third, s',
+    'apart-150s, 1.34, kube-apiserver: second exit, s',
+    'apart-300s, 1.36, kube-apiserver: third exit, s',
   ]);
 });
 

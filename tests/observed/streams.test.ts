@@ -72,7 +72,7 @@ test('the server is a window ahead of its client, and drops one whose buffer run
     return `| ${cells.join(' | ')} |`;
   });
   const heads =
-    '| objects | bytes of one | read, MB/s | writes/s | sent after, s | read after, s | dropped |';
+    '| objects | object size, bytes | read, MB/s | writes/s | sent after, s | read after, s | dropped |';
   const page = new URL('README.md', FOLDER);
   isTableAsWritten(page, 'streams', 'tests/observed/streams.test.ts', [heads, ...lines]);
   for (const [i, { row, sentS, syncedS, isDropped }] of compared.entries()) {

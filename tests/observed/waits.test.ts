@@ -109,7 +109,7 @@ test('answers, mean waits and refusals are those measured', () => {
       lines.push(`| ${i === 0 ? setting : ''} | ${nameOf(row)} | ${cells.join(' | ')} |`);
     }
   }
-  const heads = '| setting | load | answers a second | mean wait, ms | 429 a second |';
+  const heads = '| setting | load | responses/s | mean latency, ms | 429s/s |';
   const page = new URL('README.md', FOLDER);
   isTableAsWritten(page, 'waits', 'tests/observed/waits.test.ts', [heads, ...lines]);
   assertNoNewMiss(missed, KNOWN_MISSES);

@@ -48,7 +48,7 @@ test('as many are tainted, give or take one', () => {
     ({ dead, nodes }, i) =>
       `| ${dead} of ${nodes} | ${columns.map((c) => c[i].join(' / ')).join(' | ')} |`,
   );
-  const heads = `| silent nodes of the zone | ${times.map((s) => `after ${s} s`).join(' | ')} |`;
+  const heads = `| failed nodes in the zone | ${times.map((s) => `after ${s} s`).join(' | ')} |`;
   isTableAsWritten(new URL('README.md', FOLDER), 'zones', 'tests/observed/zones.test.ts', [
     heads,
     ...lines,

@@ -1,6 +1,6 @@
 /**
  * Traces as CSV: openb of alibaba/clusterdata (cluster-trace-gpu-v2023), and one of our own with
- * the columns time, kind, name, namespace, cpu, memory, duration, and others, which docs/guide/import.md
+ * the columns time, kind, name, namespace, cpu, memory, duration, and others, which docs/reference/inputs.md
  * describes.
  */
 import { parseQuantity, parseUnit } from '../../scenario/index.ts';

@@ -1,0 +1,20 @@
+# A small cluster for a CI gate (docs/guide/ci.md). A comparison with a baseline needs 30 samples
+# above each percentile in every run: 60 samples for a p50, 3,000 for a p99.
+apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: ci-gate }
+horizon: 25s
+warmup: 5s
+replications: 2
+etcd:
+  members: 3
+  disk: { fsync: { lognormal: { p50: 1ms, p99: 4ms } } }
+kubernetes:
+  version: "1.35"
+  controlPlane: { replicas: 3, cores: 4, memory: 16Gi }
+  nodeGroups: [{ name: worker, count: 10, cpu: 8, memory: 32Gi }]
+  load:
+    - { name: churn, churn: { pods: 5/s, replicas: 5, lifetime: 60s } }
+thresholds:
+  - { metric: 'apiserver_request_sli_duration_seconds{verb="POST"}', expect: p50 < 100ms }
+  - { metric: wavetank_pod_startup_duration_seconds, expect: p50 < 5s }
