@@ -30,14 +30,14 @@ type Wait = number | Waitable;
 
 export interface LeaderElectorOptions {
   readonly process: ComponentProcess;
-  /** Of its own: `electorTimeoutNs` is what it should have as its timeout. */
+  /** A dedicated client. Its timeout should be `electorTimeoutNs`. */
   readonly client: ApiClient;
   readonly election: LeaderElectionScenario;
-  /** 'kube-scheduler' in kube-system. */
+  /** Name of the Lease in kube-system, such as 'kube-scheduler'. */
   readonly lease: string;
-  /** `preloaded`: it has been leading a cluster that has been running, with its caches full. */
+  /** `preloaded` is true if the process already leads when the run starts, with full caches. */
   readonly onStartedLeading: (preloaded: boolean) => void;
-  /** Before the process exits. */
+  /** Called when leadership is lost, before the process exits. */
   readonly onStoppedLeading?: () => void;
 }
 
@@ -76,17 +76,17 @@ export class LeaderElector {
     o.process.onStop(() => this.#forget());
   }
 
-  /** Host and a number that each start of the process makes anew. */
+  /** The holder identity: the process name and a number that changes on each restart. */
   get identity(): string {
     return `${this.#options.process.name}_${this.#options.process.restarts}`;
   }
 
-  /** The lease as it stands where this process leads from the start. */
+  /** Returns the initial lease for a process that is the leader when the run starts. */
   initialLease(): Lease {
     return this.#next(null);
   }
 
-  /** `preloaded`: the lease of the start (with its holder) is known already. */
+  /** Joins the election. With `preloaded`, the initial lease and its holder are already known. */
   start(preloaded: boolean): void {
     const { process, election } = this.#options;
     if (!election.enabled) {
@@ -97,7 +97,7 @@ export class LeaderElector {
     process.spawn(this.#run());
   }
 
-  /** The lock is given back: a process that ends in order does so where it was told to. */
+  /** Releases the lock on a graceful shutdown, if `releaseOnExit` is set. */
   release(done: () => void): void {
     const { election, process } = this.#options;
     if (this.isLeader && election.enabled && election.releaseOnExit) {

@@ -84,13 +84,13 @@ export class ClientLibrary {
   readonly observer: ClusterObserver;
   readonly uids: Uids;
   readonly transport: Transport;
-  /** A reflector's back-off begins anew every 2 min, not only after 2 min without a failure. */
+  /** Whether a reflector's back-off resets every 2 min, not only after 2 min without a failure. */
   readonly resetsBackoff: boolean;
-  /** A leader reads its lease before it gives it back. */
+  /** Whether a leader reads its lease before it releases it. */
   readonly readsBeforeRelease: boolean;
   readonly #minor: number;
   readonly tokens: TokenHolders;
-  /** Those that `process` made, by name: for faults. */
+  /** The processes created by `process`, by name. Faults use it to find their targets. */
   readonly processes = new Map<string, ComponentProcess>();
   /** @internal */
   readonly reflectorType: number;
@@ -144,13 +144,13 @@ export class ClientLibrary {
     );
   }
 
-  /** Whether the informers of this program ask for their lists as streams. */
+  /** Whether this program's informers use streaming lists (WatchList). */
   usesWatchList({ agent }: User): boolean {
     if (this.#minor >= WATCH_LIST_SINCE) return true;
     return agent === 'kube-controller-manager' && WATCH_LIST_OF_CONTROLLERS.includes(this.#minor);
   }
 
-  /** Of all that stand for a lease of kube-system. */
+  /** Returns the leadership record shared by all candidates for a lease in kube-system. */
   leadership(lease: string): Leadership {
     const known = this.#leaderships.get(lease);
     if (known !== undefined) return known;
@@ -159,21 +159,22 @@ export class ClientLibrary {
     return leadership;
   }
 
-  /** A process of a component on its host. */
+  /** Creates a component's process on a host. */
   process(host: Host, o: ComponentProcessOptions): ComponentProcess {
     const process = new ComponentProcess(this.ctx, host, o, this.#minor);
     this.processes.set(o.name, process);
     return process;
   }
 
-  /** `process` pays for decoding, and stops and starts the client with itself. */
+  /** Creates a client. `process` is charged for decoding; the client stops and starts with it. */
   client(o: ClientOptions, process: ComponentProcess | null = null): ApiClient {
     return this.#client(o, process, this.#dialer(o));
   }
 
   /**
-   * For so many processes that are alike: a client for each API server, with its part of them. Each
-   * dials another one, as the processes would be spread over those that answer.
+   * Creates clients for `members` identical processes: one client per API server, each with its
+   * share of the members. Each dials a different server, because real processes would be spread
+   * over the reachable ones.
    */
   cohort(o: ClientOptions, members: number): CohortPart[] {
     const count = Math.max(1, Math.min(members, this.transport.connections.ports.length));
@@ -235,12 +236,12 @@ export class ClientLibrary {
     });
   }
 
-  /** One process's informers; `process` null: at no cost (kubelets, agents). */
+  /** Creates a process's informer factory. A null `process` is not charged (kubelets, agents). */
   informers(client: ApiClient, process: ComponentProcess | null): InformerFactory {
     return new Factory(this, clientOf(client), process);
   }
 
-  /** A list and a watch without a cache. */
+  /** Creates a reflector: a list and a watch without a cache. */
   reflector(
     client: ApiClient,
     resource: ResourceName,
@@ -260,7 +261,7 @@ export class ClientLibrary {
     return new ItemQueue(this.ctx, o);
   }
 
-  /** Events are sent by `client`, which is the component's client of events. */
+  /** Creates an event recorder. `client` is the component's client for events. */
   recorder(client: ApiClient, process: ComponentProcess | null = null): EventRecorder {
     const index = this.#recorders.length;
     const recorder = new Recorder(this.ctx, this.uids, client, process, {
@@ -274,7 +275,7 @@ export class ClientLibrary {
     return recorder;
   }
 
-  /** The same through events.k8s.io, as the scheduler records. */
+  /** Like `recorder`, but uses events.k8s.io, as the scheduler does. */
   seriesRecorder(client: ApiClient, process: ComponentProcess): EventRecorder {
     const seed = keyOf(`${client.name}/events`);
     return new SeriesRecorder(this.ctx, this.uids, client, process, (n) => this.draw(seed, n));
@@ -291,17 +292,17 @@ export class ClientLibrary {
     return reflector;
   }
 
-  /** @internal A reflector has ended. */
+  /** @internal Drops a reflector that has ended. */
   forget(index: number): void {
     this.#reflectors[index] = null;
   }
 
-  /** @internal What a cluster that has been running holds. */
+  /** @internal Returns the objects that already exist when the run starts. */
   preloadedFor(resource: ResourceName, o: InformerOptions): PreloadedList {
     return this.#preloaded.find(resource, o);
   }
 
-  /** @internal A draw of who has this seed, uniform in (0, 1). */
+  /** @internal Returns a uniform random number in (0, 1) for this seed and counter. */
   draw(seed: number, counter: number): number {
     return mixUniform(this.#draws, seed, counter);
   }

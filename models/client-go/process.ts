@@ -27,7 +27,7 @@ export class ComponentProcess {
   readonly name: string;
   readonly host: Host;
   readonly options: ComponentProcessOptions;
-  /** Raised by every start and every end: what belongs to an earlier life is void. */
+  /** Incremented on every start and exit. Work from an earlier value is discarded. */
   life = 0;
   restarts = 0;
   readonly #ctx: ModelContext;
@@ -51,7 +51,7 @@ export class ComponentProcess {
   readonly #healthzType: number;
   #next = NO_EVENT;
 
-  /** `minor`: of the version of Kubernetes. */
+  /** `minor` is the Kubernetes minor version. */
   constructor(ctx: ModelContext, host: Host, o: ComponentProcessOptions, minor: number) {
     this.name = o.name;
     this.host = host;
@@ -102,7 +102,7 @@ export class ComponentProcess {
     return this.#isUp;
   }
 
-  /** It runs in an instant: neither it nor its host stands still. */
+  /** Whether the process or its host is paused. */
   get isFrozen(): boolean {
     return this.#isPaused || this.host.state === 'paused';
   }
@@ -111,47 +111,47 @@ export class ComponentProcess {
     return this.isFrozen;
   }
 
-  /** Called when a later life begins; the first one is begun by the owner. */
+  /** Registers a listener for restarts. The owner handles the first start itself. */
   onStart(listener: () => void): void {
     this.#startListeners.push(listener);
   }
 
-  /** Called when it ends, for whatever reason. */
+  /** Registers a listener that is called when the process exits, for any reason. */
   onStop(listener: (reason: string) => void): void {
     this.#stopListeners.push(listener);
   }
 
-  /** Runs `workNs` of CPU time, in parallel to its other jobs, then (doneType, a, b). */
+  /** Runs `workNs` of CPU time in parallel with other jobs, then fires event (doneType, a, b). */
   execute(workNs: number, doneType: number, a: number, b: number): void {
     if (!this.#isUp) assert(false, `${this.name} is down and cannot execute`);
     const { cpu } = this.host;
     cpu.execute(this.#cpu, this.#coldness.workNs(workNs, cpu.isHeld(this.#cpu)), doneType, a, b);
   }
 
-  /** The current work stands for `count` more pieces that would each wake the process. */
+  /** Accounts for `count` more wake-ups, whose work is merged into the current job. */
   omitWakeUps(count: number): void {
     this.host.cpu.spin(this.#cpu, this.#coldness.omit(count));
   }
 
-  /** The same for processes: `yield component.work(50_000)`. */
+  /** Like `execute`, for generators: `yield component.work(50_000)`. */
   work(workNs: number): Waitable {
     return { wait: (_sim, type, a, b) => this.execute(workNs, type, a, b) };
   }
 
-  /** Where it is frozen: hands over (type, a, b) once it is not, and answers true. */
+  /** If the process is frozen, delays event (type, a, b) until it resumes and returns true. */
   defer(type: number, a: number, b: number): boolean {
     if (!this.isFrozen) return false;
     this.execute(0, type, a, b);
     return true;
   }
 
-  /** Runs a generator that ends with this life; `done` where it comes to its end. */
+  /** Runs a generator that is killed when the process exits. Calls `done` if it completes. */
   spawn(process: Process, done?: () => void): void {
     if (!this.#isUp) assert(false, `${this.name} is down and cannot spawn`);
     this.#runner.spawn(process, done);
   }
 
-  /** A level that tells of what it has in memory: 0 again when it ends. */
+  /** Returns a gauge of in-memory state, which resets to 0 when the process exits. */
   gauge(name: string, labels: Labels = {}): Level {
     const gauge = this.#ctx.metrics.level(name, labels);
     this.#gauges.add(gauge);
@@ -162,31 +162,31 @@ export class ComponentProcess {
     if (this.#isUp) this.host.memory.add(this.#memory, deltaBytes);
   }
 
-  /** CPU time that it has had, ns. */
+  /** CPU time used so far, in ns. */
   get usedNs(): number {
     return this.host.cpu.usedNs(this.#cpu);
   }
 
-  /** SIGSTOP. */
+  /** Pauses the process (SIGSTOP). */
   pause(): void {
     if (!this.#isUp || this.#isPaused) return;
     this.#isPaused = true;
     this.host.cpu.pause(this.#cpu);
   }
 
-  /** SIGCONT. */
+  /** Resumes the process (SIGCONT). */
   resume(): void {
     if (!this.#isPaused) return;
     this.#isPaused = false;
     this.host.cpu.resume(this.#cpu);
   }
 
-  /** SIGKILL; its supervisor starts it again. */
+  /** Kills the process (SIGKILL). Its supervisor restarts it. */
   crash(): void {
     this.exit('killed');
   }
 
-  /** It ends, and its supervisor starts it again after its back-off. */
+  /** Exits the process. Its supervisor restarts it after a back-off. */
   exit(reason: string): void {
     if (!this.#isUp) return;
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'exit', this.name, reason);
@@ -194,14 +194,14 @@ export class ComponentProcess {
     if (this.host.state !== 'down') this.#startLater(this.#backoff.delayNs());
   }
 
-  /** /healthz of the kubelet; a process that stands still answers when it does no more. */
+  /** Handles the kubelet's /healthz probe. A frozen process responds after it resumes. */
   probe(_kind: string, _timeoutNs: number, answer: (isHealthy: boolean) => void): void {
     this.#healthz.push(() => answer(true));
     const workNs = Math.round(this.#ctx.constants.get('component.healthzCpuNs'));
     this.execute(workNs, this.#healthzType, 0, 0);
   }
 
-  /** SIGTERM, which waits for SIGCONT. */
+  /** Terminates the process (SIGTERM). Has no effect while the process is paused. */
   terminate(reason: string): void {
     if (!this.#isPaused) this.exit(reason);
   }
@@ -210,14 +210,14 @@ export class ComponentProcess {
     this.exit(reason);
   }
 
-  /** It ends and stays so until `start`, whatever becomes of its host. */
+  /** Stops the process until `start` is called, even if its host restarts. */
   stop(): void {
     this.#isStopped = true;
     if (this.#isUp) this.#end('stopped');
     this.#cancelStart();
   }
 
-  /** Now, or when its host is back. */
+  /** Starts the process now, or when its host is up again. */
   start(): void {
     this.#isStopped = false;
     if (!this.#isUp && this.host.state !== 'down') this.#startLater(0);

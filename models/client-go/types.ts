@@ -20,21 +20,21 @@ export interface ClientOptions {
   /** Unique among clients: 'kube-scheduler/0', 'kubelet/17', 'kube-controller-manager/0/gc'. */
   readonly name: string;
   readonly user: User;
-  /** Host of the network it calls from; nodes of a group share one (`nodes@zone`). */
+  /** Network host that the client calls from. Nodes of a group share one (`nodes@zone`). */
   readonly networkHost: string;
   /** Queries per second of the client's own token bucket; Infinity = none. */
   readonly qps: number;
   readonly burst: number;
-  /** Timeout of a whole request, its retries included; Infinity = none. */
+  /** Timeout of a whole request, including retries; Infinity = none. */
   readonly timeoutNs: number;
   /**
-   * Address of the API servers: one name, or several for a client-side list. 'loadBalancer' where
-   * there is one; a component of a stacked control plane talks to the replica of its own host.
+   * API server addresses: one name, or several for a client-side list. Use 'loadBalancer' if there
+   * is one. A component of a stacked control plane uses the replica on its own host.
    */
   readonly servers: readonly string[];
   /**
-   * Clients that name the same transport share its connections, as those of one process do
-   * (client-go transport/cache.go); absent = connections of its own.
+   * Clients with the same transport name share connections, like the clients of one process
+   * (client-go transport/cache.go). If absent, the client has its own connections.
    */
   readonly transport?: string;
 }
@@ -45,11 +45,11 @@ export interface CohortPart {
   readonly members: number;
 }
 
-/** A call under way: `yield` it in a process, then read `result`. */
+/** A call in flight. `yield` it in a process, then read `result`. */
 export interface PendingCall extends Waitable {
   /** Null until the process is woken. */
   readonly result: ApiResult | null;
-  /** Wakes with the result, or after so long: then `result` is still null. */
+  /** Waits for the result for at most `delayNs`. After a timeout, `result` is still null. */
   atMost(delayNs: number): Waitable;
 }
 
@@ -57,29 +57,29 @@ export interface ApiClient {
   readonly name: string;
   readonly user: User;
   /**
-   * Takes a token, sends, retries what says Retry-After (up to 10 times), and hands over one
-   * result. A call whose client has been stopped is never answered.
+   * Takes a rate limiter token, sends the request and passes one result to `done`. Responses with
+   * Retry-After are retried up to 10 times. If the client is stopped, `done` is never called.
    */
   call(call: ApiCall, done: (result: ApiResult) => void): void;
-  /** The same for processes: `const pending = client.start(call); yield pending;`. */
+  /** Like `call`, for generators: `const pending = client.start(call); yield pending;`. */
   start(call: ApiCall): PendingCall;
-  /** The process is gone: connections close, nothing is answered any more. */
+  /** Stops the client when its process exits. Connections close and no call completes. */
   stop(): void;
   /**
-   * Breaks its connections, so that the next call dials: what kubelets do when their lease cannot
-   * be renewed.
+   * Closes the connections, so that the next call reconnects. Kubelets do this when they cannot
+   * renew their lease.
    */
   closeConnections(): void;
-  /** After `stop`: a new process begins, with full buckets and no connections. */
+  /** Restarts the client after `stop`, with full token buckets and no connections. */
   restart(): void;
 }
 
 export interface InformerHandlers<T extends KubeObject> {
-  /** Handlers that these stand for; absent: one. */
+  /** Returns the number of real handlers that these represent. Default 1. */
   readonly count?: () => number;
   onAdd?(object: T): void;
   onUpdate?(object: T, old: T): void;
-  /** `object`: its last known version. */
+  /** `object` is the last known version of the deleted object. */
   onDelete?(object: T): void;
 }
 
@@ -87,54 +87,54 @@ export interface InformerOptions {
   readonly namespace?: string;
   readonly labelSelector?: LabelSelector;
   readonly fieldSelector?: FieldSelector;
-  /** It asks for metadata alone, and keeps no more. */
+  /** Whether the informer requests and caches only metadata. */
   readonly metadataOnly?: boolean;
   /** Default protobuf. */
   readonly encoding?: Encoding;
-  /** Identical members that this informer stands for; each is charged. Default 1. */
+  /** Number of identical informers that this one represents. Each is charged. Default 1. */
   readonly members?: number;
-  /** So many watches that end are opened anew as one, which is charged for each. Default 1. */
+  /** Number of expired watches that are reopened in one request. Each is charged. Default 1. */
   readonly reopened?: number;
-  /** MinWatchTimeout: a watch lasts once to twice as long. Default 5 min. */
+  /** MinWatchTimeout: a watch lasts between one and two times this value. Default 5 min. */
   readonly minWatchTimeoutNs?: number;
 }
 
-/** A local cache, kept up to date by LIST and WATCH: as stale as its watch. */
+/** A local cache, updated by LIST and WATCH. It lags as much as its watch does. */
 export interface Informer<R extends ResourceName = ResourceName> {
   readonly resource: R;
-  /** The first LIST (or WatchList) is complete. */
+  /** Whether the first LIST (or WatchList) is complete. */
   readonly hasSynced: boolean;
   /** resourceVersion that the cache has reached. */
   readonly resourceVersion: number;
   readonly size: number;
   get(path: string): ObjectOf<R> | undefined;
-  /** In the order in which they came. */
+  /** Returns the cached objects in arrival order. */
   values(): Iterable<ObjectOf<R>>;
   addHandlers(handlers: InformerHandlers<ObjectOf<R>>): void;
-  /** Objects by a key of theirs, kept up to date (client-go Indexer). Ask before `start`. */
+  /** Adds an index of the objects by `keyOf` (client-go Indexer). Call it before `start`. */
   addIndex(name: string, keyOf: (object: ObjectOf<R>) => string): void;
   byIndex(name: string, key: string): Iterable<ObjectOf<R>>;
-  /** How many these are. */
+  /** Returns the number of objects with this key in the index. */
   countOf(name: string, key: string): number;
-  /** The keys of an index that some object has (`ListIndexFuncValues`). */
+  /** Returns the index keys that have at least one object (`ListIndexFuncValues`). */
   indexKeys(name: string): Iterable<string>;
 }
 
-/** One process's informers: each resource is listed and watched once, whoever asks. */
+/** The shared informers of one process. Each resource is listed and watched only once. */
 export interface InformerFactory {
   informer<R extends ResourceName>(resource: R, options?: InformerOptions): Informer<R>;
   /**
-   * Lists and watches everything asked for. `preloaded`: the caches begin filled, as they are in
-   * a cluster that has been running; nothing is charged.
+   * Lists and watches all requested resources. With `preloaded`, the caches start full at no cost,
+   * as in a cluster that is already running.
    */
   start(preloaded: boolean): void;
-  /** All have synced. */
+  /** Whether all informers have synced. */
   readonly hasSynced: boolean;
   onSynced(listener: () => void): void;
   stop(): void;
 }
 
-/** util/workqueue: duplicates merge, one worker at a time has a key, per-item back-off. */
+/** Models util/workqueue: deduplication, one worker per key at a time, and per-item back-off. */
 export interface WorkQueue {
   readonly name: string;
   readonly length: number;
@@ -149,14 +149,15 @@ export type EventType = 'Normal' | 'Warning';
 
 export interface EventRecorder {
   /**
-   * Aggregated, filtered and sent by the client of events; lost when its queue is full.
-   * `message`: its identity; more than ten different ones in ten minutes become one event.
-   * `type`: 'Normal' unless it is said; from 1.32 an object has a budget for each.
+   * Records an event, which is aggregated, filtered and sent by the events client. It is dropped if
+   * the queue is full. `message` identifies the event; more than ten different messages in ten
+   * minutes are merged into one event. `type` defaults to 'Normal'; from 1.32 an object has a
+   * separate spam budget per type.
    */
   record(regarding: KubeObject, reason: string, message?: string, type?: EventType): void;
   /**
-   * No event will be about it any more. Saves memory where there are thousands of recorders; takes
-   * a look at everything that this one remembers.
+   * Drops the state for an object that will get no more events. This saves memory with thousands of
+   * recorders. It scans all entries of this recorder.
    */
   forget(regarding: KubeObject): void;
 }

@@ -12,14 +12,14 @@ import type { ComponentProcess } from './process.ts';
 import type { WorkQueue } from './types.ts';
 
 export interface ItemQueueOptions {
-  /** Label `name` of its metrics. */
+  /** Value of the `name` label in the queue's metrics. */
   readonly name: string;
-  /** Emptied when it ends. */
+  /** The queue is cleared when this process exits. */
   readonly process?: ComponentProcess | null;
-  /** Of an item's first failure; default 5 ms. */
+  /** Retry delay after an item's first failure. Default 5 ms. */
   readonly baseDelayNs?: number;
   readonly maxDelayNs?: number;
-  /** Of all rate-limited additions; default 10/s. */
+  /** Overall limit on rate-limited additions. Default 10 per second. */
   readonly ratePerSecond?: number;
   readonly burst?: number;
 }
@@ -82,7 +82,7 @@ export class ItemQueue implements WorkQueue {
     return this.#queue.length - this.#head;
   }
 
-  /** Called whenever a key can be taken. One listener. */
+  /** Sets the single listener, which is called whenever a key is available. */
   onItem(listener: () => void): void {
     this.#onItem = listener;
   }
@@ -131,7 +131,7 @@ export class ItemQueue implements WorkQueue {
     return this.#failures.get(key) ?? 0;
   }
 
-  /** A worker takes the next key; null = none. */
+  /** Takes the next key for a worker. Returns null if there is none. */
   take(): string | null {
     if (this.#head === this.#queue.length) return null;
     const key = this.#queue[this.#head++];
@@ -171,7 +171,7 @@ export class ItemQueue implements WorkQueue {
     });
   }
 
-  /** The worker is through with the key; if it was added meanwhile, it waits again. */
+  /** Marks the key as processed. If it was added in the meantime, it is queued again. */
   done(key: string): void {
     const { nowNs } = this.#sim;
     const startNs = this.#processing.get(key);
@@ -181,7 +181,7 @@ export class ItemQueue implements WorkQueue {
     if (this.#dirty.has(key)) this.#push(key);
   }
 
-  /** The process is gone: nothing is left, back-offs neither. */
+  /** Drops all keys and back-offs, as when the process exits. */
   clear(): void {
     this.#dirty.clear();
     this.#processing.clear();

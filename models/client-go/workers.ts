@@ -8,8 +8,8 @@ import type { ComponentProcess } from './process.ts';
 import type { ItemQueue } from './work-queue.ts';
 
 /**
- * One pass over a key. Returns false where it failed: the key is added again, rate limited.
- * Anything else: its failures are forgotten. 'keep': neither (sync has asked the queue itself).
+ * One sync of a key. Return false on failure: the key is requeued with rate limiting. Return 'keep'
+ * if the sync has handled the queue itself. Any other value resets the key's failure count.
  */
 export type Sync = Generator<number | Waitable, boolean | 'keep' | undefined, void>;
 
@@ -17,7 +17,7 @@ export interface WorkersOptions {
   readonly process: ComponentProcess;
   readonly queue: ItemQueue;
   readonly count: number;
-  /** CPU of the pass over a key before its first call; default `clientGo.syncNs`. */
+  /** CPU time of a sync before its first API call. Default `clientGo.syncNs`. */
   readonly costNs?: (key: string) => number;
   readonly sync: (key: string) => Sync;
 }
@@ -37,19 +37,19 @@ export class Workers {
     o.process.onStop(() => this.stop());
   }
 
-  /** Workers that have a key. */
+  /** Number of workers that are processing a key. */
   get busy(): number {
     return this.#options.count - this.#free;
   }
 
-  /** They begin to take keys: once informers have synced, and the lock is held. */
+  /** Starts the workers. Call it once the informers have synced and the leader lock is held. */
   start(): void {
     this.#isRunning = true;
     this.#free = this.#options.count;
     this.#take();
   }
 
-  /** Nothing more is taken; what is under way ends with the process. */
+  /** Stops taking keys. Syncs in progress end with the process. */
   stop(): void {
     this.#isRunning = false;
   }

@@ -13,7 +13,7 @@ import { Outcome, type OutcomeCode, outcomeNames } from '../etcd/index.ts';
 export interface OutageResult {
   readonly fault: string;
   readonly atNs: number;
-  /** NaN where it did not happen. */
+  /** Detection time, or NaN if the fault was not detected. */
   readonly detectedNs: number;
   readonly firstErrorNs: number;
   readonly firstSuccessNs: number;
@@ -22,7 +22,7 @@ export interface OutageResult {
   readonly restarts: number;
   readonly objectsLost: number;
   /**
-   * Requests that failed, by what the client saw: refused, reset, timeout, unavailable,
+   * Failed requests, by the error that the client saw: refused, reset, timeout, unavailable,
    * tooManyRequests, noSpace, leaderChanged, ...
    */
   readonly failed: Readonly<Record<string, number>>;

@@ -48,11 +48,11 @@ export interface PodReport {
   readonly uid: number;
   readonly path: string;
   readonly nodeName: string;
-  /** Simulated time by stage, in the order of `podStages`; null where it was not reached. */
+  /** Simulated time of each stage, in the order of `podStages`; null if it was not reached. */
   readonly stagesNs: readonly (number | null)[];
-  /** When a watcher saw it gone; null: it is there. */
+  /** Time when a watcher saw the deletion; null if the pod still exists. */
   readonly deletedNs: number | null;
-  /** As a watcher last saw its status: why it waits or has ended, '' for nothing. */
+  /** Why the pod is waiting or has terminated, as a watcher last saw it; '' if no reason. */
   readonly reason: string;
   readonly restarts: number;
   readonly attempts: number;
@@ -66,27 +66,27 @@ export interface MessageReport {
   readonly atNs: number;
 }
 
-/** What became of the pods that had to start in the run, warm-up included. */
+/** Outcomes of the pods that had to start during the run, including the warm-up. */
 export interface PodCounts {
-  /** Created in the run, or Pending when it began. */
+  /** Pods created during the run, or Pending at its start. */
   readonly created: number;
-  /** Seen ready, or succeeded, by a watcher. */
+  /** Pods that a watcher saw as ready or succeeded. */
   readonly started: number;
-  /** Not given a node by the end, and still there. */
+  /** Pods that still exist and have no node at the end of the run. */
   readonly unscheduled: number;
-  /** Given a node, and not started by the end. */
+  /** Pods that have a node but have not started by the end of the run. */
   readonly starting: number;
-  /** Deleted before they had started. */
+  /** Pods deleted before they started. */
   readonly deletedEarly: number;
-  /** Seen in phase Failed: also after they had started, and those that ran at the start. */
+  /** Pods seen in phase Failed, including those that had started or ran when the run began. */
   readonly failed: number;
-  /** Asked for by workloads at the end, and not there: not in `created`. */
+  /** Pods that workloads want at the end of the run but that do not exist. Not in `created`. */
   readonly notCreated: number;
 }
 
 export interface TimelineReport {
   readonly counts: PodCounts;
-  /** The newest, and before them the oldest of those that wait for a node. */
+  /** The oldest pods that are waiting for a node, followed by the newest pods. */
   readonly pods: readonly PodReport[];
   readonly messages: readonly MessageReport[];
 }

@@ -12,22 +12,24 @@ import type { Node, Pod } from '../../../spec/objects/index.ts';
 import { MAX_NODE_SCORE } from '../plugins/resource-scores.ts';
 
 export interface SchedulerPlugin {
-  /** Unique, and part of the key of the results. */
+  /** Unique plugin name. It is part of the key that identifies the results. */
   readonly name: string;
-  /** Profile that runs it; default: all. */
+  /** Scheduler profile that runs the plugin. Default: all profiles. */
   readonly schedulerName?: string;
   /** Default: 1. */
   readonly weight?: number;
-  /** CPU of one call, in ns; default: what a built-in plugin costs. */
+  /** CPU time per call, in ns. Default: the same as a built-in plugin. */
   readonly nodeNs?: number;
   /**
-   * From 0 to 100, the better the node the more: of the node as the scheduler knows it, and of the
-   * pods that it has there, assumed ones included. Must depend on nothing else but its own state.
+   * Scores a node from 0 to 100; higher is better. `node` and `podsOnNode` are the scheduler's
+   * view, including assumed pods. The score must depend only on the arguments and the plugin's own
+   * state.
    */
   score?(pod: Pod, node: Node, podsOnNode: number): number;
   /**
-   * Why the node cannot take the pod, '' where it can. Pods that preemption would take away are not
-   * counted when it is asked whether that helps. Must depend on nothing else, as `score`.
+   * Returns why the node cannot take the pod, or '' if it can. When preemption is evaluated,
+   * `podsOnNode` excludes the victims. Like `score`, it must depend only on the arguments and the
+   * plugin's own state.
    */
   filter?(pod: Pod, node: Node, podsOnNode: number): string;
 }
