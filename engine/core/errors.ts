@@ -12,7 +12,7 @@ export interface RunPosition {
   readonly eventSequence: number;
 }
 
-/** Something that must hold did not: a bug of ours, never of the user. */
+/** A broken invariant. It always means a bug in wavetank, never a user error. */
 export class InvariantViolation extends Error {
   override readonly name = 'InvariantViolation';
   readonly reason: string;
@@ -23,7 +23,7 @@ export class InvariantViolation extends Error {
     this.reason = reason;
   }
 
-  /** Adds where it happened; the first place told is the innermost and stays. */
+  /** Adds the position in the run. Only the first (innermost) position is kept. */
   locate(position: RunPosition): void {
     if (this.position !== undefined) return;
     this.position = position;
@@ -38,7 +38,7 @@ export class InvariantViolation extends Error {
  */
 export type LimitCode = 'WT2001' | 'WT2002' | 'WT2003' | 'WT2004' | 'WT2005';
 
-/** A bound with a name was reached. The message says which, what was asked for and what to do. */
+/** A named limit was reached. The message gives the limit, the requested amount and the fix. */
 export class LimitError extends Error {
   override readonly name = 'LimitError';
   readonly code: LimitCode;
@@ -48,7 +48,7 @@ export class LimitError extends Error {
     this.code = code;
   }
 
-  /** Adds what was flooding. */
+  /** Appends a description of what flooded the simulation to the message. */
   report(text: string): void {
     this.message = `${this.message}. ${text}`;
   }

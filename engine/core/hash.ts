@@ -17,7 +17,10 @@ export function hex32(x: number): string {
   return (x >>> 0).toString(16).padStart(8, '0');
 }
 
-/** 128-bit hash of a text as 32 hex digits; over UTF-16 code units, so equal in every engine. */
+/**
+ * Returns a 128-bit hash as 32 hex digits. It hashes UTF-16 code units, so every JavaScript engine
+ * gives the same result.
+ */
 export function hashText(text: string): string {
   let a = 0x811c9dc5 ^ text.length;
   let b = 0x9e3779b9;
@@ -41,8 +44,8 @@ export function hashText(text: string): string {
 }
 
 /**
- * Seed of replication r of an experiment. Replication 0 has a seed of its own too, so that all are
- * alike.
+ * Returns the seed of one replication of an experiment. Replication 0 also gets a derived seed, so
+ * all replications are treated alike.
  */
 export function hashSeed(seed: string, replication: number): string {
   return hashText(`${seed}\u0000replication\u0000${replication}`);

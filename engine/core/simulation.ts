@@ -48,11 +48,11 @@ const ADDED_MAX = 64;
 
 export class Simulation {
   /**
-   * Simulated time, ns; only the loop moves it. It begins as a double: all that is a time
-   * would be an integer at first, and be converted object by object later.
+   * Simulated time in ns. Only the event loop advances it. It starts as a double; otherwise V8
+   * would store times as integers first and convert them later, object by object.
    */
   nowNs = Number.NaN;
-  /** Events handed to handlers so far. */
+  /** Number of events dispatched so far. */
   eventCount = 0;
   readonly seed: string;
   readonly horizonNs: number;
@@ -110,9 +110,8 @@ export class Simulation {
   }
 
   /**
-   * `delayNs` >= 0, an integer of any size: what is due at the horizon or later just never runs.
-   * `a` and `b` are int32.
-   * First in, first out among equal times.
+   * Schedules an event. `delayNs` is an integer >= 0 of any size; an event due at or after the
+   * horizon never runs. `a` and `b` are int32. Events with equal times run in FIFO order.
    */
   schedule(delayNs: number, type: number, a = 0, b = 0): EventId {
     const timeNs = this.nowNs + delayNs;
@@ -121,7 +120,7 @@ export class Simulation {
     return this.#add(timeNs, type, a, b);
   }
 
-  /** As `schedule`, at an absolute time that is not in the past. */
+  /** Like `schedule`, but takes an absolute time, which must not be in the past. */
   scheduleAt(timeNs: number, type: number, a = 0, b = 0): EventId {
     if (!(timeNs >= this.nowNs && timeNs - Math.floor(timeNs) === 0)) {
       this.#refuseTime(timeNs, type);
@@ -140,13 +139,16 @@ export class Simulation {
     return true;
   }
 
-  /** One stream per component instance and purpose; a name may be asked for once. */
+  /**
+   * Returns a random stream. Use one per component instance and purpose. Each name can be requested
+   * only once.
+   */
   stream(name: string): Stream {
     this.#claimStream(name);
     return createStream(this.seed, name);
   }
 
-  /** As `stream`, of load and faults: mirrored in the second of two antithetic twins. */
+  /** Like `stream`, but for load and faults. The second run of an antithetic pair mirrors it. */
   inputStream(name: string): Stream {
     this.#claimStream(name);
     return createInputStream(this.seed, name);
@@ -167,9 +169,8 @@ export class Simulation {
   }
 
   /**
-   * Hands over events until `maxEvents` were handled, the horizon is reached or nothing is pending
-   * before it.
-   * Returns how many were handled. How a run is cut into calls changes nothing.
+   * Dispatches events until `maxEvents` are handled, the horizon is reached or nothing is pending
+   * before it. Returns the number handled. Splitting a run into calls does not change its results.
    */
   advance(maxEvents: number): number {
     let handled = 0;
@@ -201,7 +202,7 @@ export class Simulation {
     return handled;
   }
 
-  /** 16 hex digits over (time, type, a, b) of every event handed over so far. */
+  /** Hash of (time, type, a, b) of every event dispatched so far, as 16 hex digits. */
   digest(): string {
     return this.#digest.hex();
   }
@@ -215,7 +216,7 @@ export class Simulation {
     return this.#typeNames[type] ?? `unknown type ${type}`;
   }
 
-  /** What `trace` recorded; undefined where it was off. */
+  /** The recorded event trace; undefined if `trace` is off. */
   get trace(): EventTrace | undefined {
     return this.#trace;
   }

@@ -12,9 +12,7 @@ import { exponentialOf, normalOf } from './ziggurat.ts';
 export interface Stream {
   /** 32 random bits, 0 to 2^32 - 1. */
   u32(): number;
-  /**
-   * Strictly between 0 and 1: an odd multiple of 2^-53, so that 1 - u is exact and one of them too.
-   */
+  /** Strictly between 0 and 1. It is an odd multiple of 2^-53, so 1 - u is exact and is one too. */
   uniform(): number;
   /** Integer from 0 to n - 1, without bias; n from 1 to 2^32. */
   below(n: number): number;
@@ -22,9 +20,9 @@ export interface Stream {
   exponential(): number;
   /** Mean 0, variance 1, by ziggurat. */
   normal(): number;
-  /** Mean 1, by inversion: one uniform a variate, rising in it. For workload and fault draws. */
+  /** Mean 1, by inversion: monotonic in a single uniform draw. For workloads and faults. */
   exponentialInverse(): number;
-  /** Mean 0, variance 1, by inversion: one uniform a variate, rising in it. */
+  /** Mean 0, variance 1, by inversion: monotonic in a single uniform draw. */
   normalInverse(): number;
 }
 

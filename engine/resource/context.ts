@@ -2,7 +2,7 @@
 import type { Constants, Simulation } from '../core/index.ts';
 import type { Metrics } from '../metrics/index.ts';
 
-/** What every model and resource is built with. */
+/** The context passed to the constructor of every model and resource. */
 export interface ModelContext {
   readonly sim: Simulation;
   readonly metrics: Metrics;

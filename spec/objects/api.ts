@@ -32,7 +32,7 @@ export type Subresource =
   /** What pods or nodes use, of metrics-server; a get: discovery of that API. */
   | 'metrics.k8s.io';
 
-/** Who asks: decides the flow schema, and the flow within it. */
+/** The caller's identity. It determines the flow schema and the flow within it. */
 export interface User {
   /** 'system:node:worker-17', 'system:kube-scheduler', 'kubernetes-admin'. */
   readonly name: string;
@@ -43,14 +43,14 @@ export interface User {
 }
 
 /**
- * How fresh a read is: `any` resourceVersion "0" (the watch cache as it is), `notOlderThan` the
- * given one, `consistent` unset (see KEP-2340), `exact` for continued lists.
+ * Read consistency. `any`: resourceVersion "0" (the watch cache as it is). `notOlderThan`: at least
+ * the given version. `consistent`: resourceVersion unset (KEP-2340). `exact`: for continued lists.
  */
 export type ReadConsistency = 'any' | 'notOlderThan' | 'consistent' | 'exact';
 
 /**
- * What a client sends and accepts; custom resources are JSON even where it would like protobuf.
- * `table`: the rows that `kubectl get` prints (`application/json;as=Table`).
+ * The encoding that a client sends and accepts. Custom resources use JSON even if the client
+ * prefers protobuf. `table` is the rows that `kubectl get` prints (`application/json;as=Table`).
  */
 export type Encoding = 'protobuf' | 'json' | 'table';
 
@@ -65,64 +65,68 @@ export interface ApiCall {
   readonly subresource?: Subresource;
   /** list, watch, deletecollection: '' or absent = all namespaces. */
   readonly namespace?: string;
-  /** `meta.path` of the object: all verbs but list, watch, create, deletecollection. */
+  /** `meta.path` of the object, for all verbs except list, watch, create and deletecollection. */
   readonly path?: string;
   /** create, update: the version to store. */
   readonly object?: KubeObject;
   /**
-   * update, patch: of the version that it was made from, compared (409); absent or 0 = not.
-   * list, watch, get: with `consistency`; a watch begins after it.
+   * - update, patch: a precondition on the stored version (409 on mismatch); absent or 0 = none.
+   * - list, watch, get: used with `consistency`. A watch starts after this version.
    */
   readonly resourceVersion?: number;
   /**
    * patch, apply, binding, eviction, scale and status patches: computes the new version from the
-   * current one, inside the storage's retry loop, maybe several times; must not have effects.
-   * The same object, or null: nothing changes. A string: refused (422, or 409 for binding) with
-   * that reason.
+   * current one. It runs in the storage retry loop, possibly several times, so it must have no side
+   * effects. Return the same object or null for no change. Return a string to reject the request
+   * with that reason (422, or 409 for a binding).
    */
   readonly mutate?: (current: KubeObject) => KubeObject | null | string;
-  /** delete, patch: only this object, whatever bears its name now (409). */
+  /** delete, patch: UID precondition. Fails with 409 if another object has the name. */
   readonly uid?: number;
-  /** delete: 0 = at once; absent = what the resource defaults to (pods: their spec's grace). */
+  /**
+   * delete: 0 = immediately; absent = the resource's default (for pods, the spec's grace period).
+   */
   readonly graceNs?: number;
   readonly propagation?: 'Background' | 'Foreground' | 'Orphan';
   readonly consistency?: ReadConsistency;
   readonly labelSelector?: LabelSelector;
   readonly fieldSelector?: FieldSelector;
-  /** list: the part of the objects that a selector leaves, whichever they are; absent = all. */
+  /** list: the fraction of objects that a selector matches, regardless of which; absent = all. */
   readonly selects?: number;
   /** list: page size; absent or 0 = everything. */
   readonly limit?: number;
-  /** list: page after this one of the same list. */
+  /** list: continues a paginated list after this position. */
   readonly continueAt?: number;
-  /** list: the caller wants `items`; false = bytes and counts are charged, nothing is copied. */
+  /** list: whether to return `items`. If false, the cost is charged but nothing is copied. */
   readonly wantItems?: boolean;
-  /** list, watch: only their metadata is sent (PartialObjectMetadata). */
+  /** list, watch: sends only metadata (PartialObjectMetadata). */
   readonly metadataOnly?: boolean;
-  /** Absent: protobuf, as all components of Kubernetes ask for. */
+  /** Defaults to protobuf, which all Kubernetes components request. */
   readonly encoding?: Encoding;
-  /** list: its client asks again as soon as the answer has arrived. */
+  /** list: the client repeats the request as soon as the response arrives. */
   readonly isClosedLoop?: boolean;
-  /** watch: with the initial objects as events and a bookmark at their end (WatchList). */
+  /** watch: sends the initial objects as events, followed by a bookmark (WatchList). */
   readonly sendInitialEvents?: boolean;
-  /** Server-side timeout that the client asks for; the API server's default where absent. */
+  /** Server-side timeout requested by the client; absent = the API server's default. */
   readonly timeoutNs?: number;
-  /** Bytes of the request's body where they are not those of `object` (patches). */
+  /** Size of the request body, if it differs from the size of `object` (patches). */
   readonly bodyBytes?: number;
   /** For sequence diagrams and traces: the object that this call is about. */
   readonly aboutUid?: number;
-  /** Calls of identical members (a cohort) that are made as one and charged this many times. */
+  /**
+   * Size of the cohort whose identical calls this call represents. It is charged that many times.
+   */
   readonly members?: number;
 }
 
 export interface ApiResult {
-  /** HTTP status; 0 = no answer came (see `reason`). */
+  /** HTTP status; 0 = no response (see `reason`). */
   readonly code: number;
   /**
-   * '' or metav1.StatusReason ('NotFound', 'AlreadyExists', 'Conflict', 'Expired',
-   * 'TooManyRequests', 'Timeout', 'InternalError', ...); of code 0: 'Refused', 'Reset',
-   * 'ClientTimeout', 'Untrusted' (the server's certificate is not valid by the client's clock),
-   * 'Unresolved' (DNS does not tell where it is).
+   * '' or a metav1.StatusReason ('NotFound', 'AlreadyExists', 'Conflict', 'Expired',
+   * 'TooManyRequests', 'Timeout', 'InternalError', ...). For code 0: 'Refused', 'Reset',
+   * 'ClientTimeout', 'Untrusted' (the server's certificate is not valid by the client's clock) or
+   * 'Unresolved' (the DNS lookup failed).
    */
   readonly reason: string;
   /** The object as stored (or as it was before its deletion). */
@@ -130,12 +134,12 @@ export interface ApiResult {
   readonly items: readonly KubeObject[] | null;
   /** list: objects matched (this page). */
   readonly count: number;
-  /** list: what is still to come; 0 = the list is complete. */
+  /** list: the position at which to continue; 0 = the list is complete. */
   readonly continueAt: number;
   readonly resourceVersion: number;
-  /** Seconds; 0 = no such header. */
+  /** The Retry-After header in seconds; 0 = no header. */
   readonly retryAfterS: number;
-  /** Bytes of the response's body. */
+  /** Size of the response body. */
   readonly bytes: number;
 }
 
@@ -150,102 +154,108 @@ export interface WatchEvent {
   readonly initialEventsEnd: boolean;
   /** ERROR: the status ('Expired' = 410: list again). */
   readonly reason: string;
-  /** Events of equal objects that it stands for (calls with `members`); each is charged. */
+  /**
+   * Number of identical events that this one represents (calls with `members`). Each is charged.
+   */
   readonly copies: number;
 }
 
-/** One watch at the server; whoever opened it implements this, transport included. */
+/** Receives the events of one watch. The watch's opener implements it, including transport. */
 export interface WatchSink {
   /**
-   * The events leave the server now, in order. The caller never changes the array.
-   * False: the connection is gone.
+   * Sends events from the server now, in order. The caller never changes the array. Returns false
+   * if the connection is closed.
    */
   send(events: readonly WatchEvent[], bytes: number): boolean;
-  /** The client has so much unread that a write blocks, until `ServedWatch.resume`. */
+  /** True if the client has so much unread data that writes block until `ServedWatch.resume`. */
   readonly isFull?: boolean;
   /** The server ends the watch: timeout, slow watcher, shutdown. */
   end(reason: string): void;
 }
 
 /**
- * What a server may send on a stream of HTTP/2 beyond what its client has read
+ * Bytes that a server may send on an HTTP/2 stream beyond what the client has read
  * (golang.org/x/net/http2 transport.go, `transportDefaultStreamFlow`).
  */
 export const STREAM_WINDOW_BYTES = 4 * 1024 * 1024;
 
-/** A request as a replica gets it. */
+/** A request as an API server replica receives it. */
 export interface ServerRequest {
   readonly call: ApiCall;
   readonly user: User;
-  /** When the client gives up (simulated time); Infinity never. */
+  /** Simulated time at which the client times out; Infinity = never. */
   readonly deadlineNs: number;
   /**
-   * Index of the client connection, for HTTP/2 stream limits and GOAWAY; each dial makes a new one,
-   * whose first request pays for TLS. -1: a probe of the load balancer.
+   * Index of the client connection, for HTTP/2 stream limits and GOAWAY. Each dial creates a new
+   * connection, whose first request pays for the TLS handshake. -1 = a load balancer probe.
    */
   readonly connection: number;
-  /** TLS handshakes that its connection stands for, where it is that of a cohort. */
+  /** Number of TLS handshakes that the connection represents, if it belongs to a cohort. */
   readonly handshakes?: number;
   /**
-   * A watch that has been running since before the start: nobody is charged for opening it, and
-   * nothing was missed.
+   * The watch was open before the run started. Opening it costs nothing, and it missed no events.
    */
   readonly preloaded?: boolean;
   /**
-   * Its certificate or token, by the name under which a validity of it is kept; '' or absent: none
-   * is limited, and it is good for ever.
+   * Name of the request's certificate or token, used to look up its validity period. '' or absent =
+   * the credential never expires.
    */
   readonly credential?: string;
   /** Present for verb watch. */
   readonly sink: WatchSink | null;
-  /** Exactly once, unless the replica dies first. For a watch: once it is accepted or refused. */
+  /**
+   * Called exactly once, unless the replica crashes first. For a watch, it is called when the watch
+   * is accepted or rejected.
+   */
   respond(result: ApiResult): void;
-  /** After `respond`: how long until all of the answer but a window has reached the client. */
+  /** Set after `respond`: the time until all but one window of the response reaches the client. */
   readonly blockedNs?: number;
 }
 
-/** A watch that a replica serves; `stop` when the client goes away. */
+/** A watch that a replica serves. Call `stop` when the client disconnects. */
 export interface ServedWatch {
   stop(): void;
-  /** Its sink was full, and is not any more. */
+  /** Signals that the sink is no longer full. */
   resume(): void;
   /**
-   * The last bookmark that has left for the client, as bookmarks are not `send` one by one; null:
-   * none, or events before it have not left yet.
+   * Returns the last bookmark sent to the client, because bookmarks do not go through `send`
+   * individually. Null if there is none, or if earlier events are still unsent.
    */
   lastBookmark(): WatchEvent | null;
 }
 
-/** One kube-apiserver, as transport, probes and faults see it. */
+/** One kube-apiserver, as seen by the transport, probes and faults. */
 export interface ApiEndpoint {
   /** 'kube-apiserver/0'. */
   readonly name: string;
   /** Name of its host in the network. */
   readonly networkHost: string;
-  /** Its process listens: a dial succeeds. */
+  /** True if the process is listening, so a dial succeeds. */
   readonly isListening: boolean;
-  /** The bytes of a request have arrived. For a watch: the handle to stop it, else null. */
+  /** Handles a request that has arrived. Returns a handle for a watch, otherwise null. */
   handle(request: ServerRequest): ServedWatch | null;
   /**
-   * Called when the process dies or closes its connections (reset), or says GOAWAY. Connection -1:
-   * all of them.
+   * Registers a listener for a crash or closed connection (reset) and for GOAWAY. Connection -1
+   * means all connections.
    */
   onDisconnect(listener: (kind: 'reset' | 'goaway', connection: number) => void): void;
   /**
-   * Called when its process stands still, and when it goes on: it answers no pings meanwhile,
-   * though its kernel takes what arrives.
+   * Registers a listener for when the process is paused or resumed. A paused process does not
+   * answer pings, but its kernel still accepts data.
    */
   onFrozen?(listener: (isFrozen: boolean) => void): void;
-  /** The client has closed this connection: its number does not come again. */
+  /** Reports that the client closed this connection. Its index is never reused. */
   connectionClosed?(connection: number): void;
 }
 
-/** GET /readyz, which is of no resource; a call has to name one. */
+/** GET /readyz. The resource is a placeholder, because every call must name one. */
 export const READYZ: ApiCall = { verb: 'get', resource: 'namespaces', subresource: 'healthz' };
-/** What resources a group has: answered from memory. */
+/** A discovery request, which lists a group's resources. It is served from memory. */
 export const DISCOVERY: ApiCall = { ...READYZ, subresource: 'discovery' };
 
-/** The URL of a call for no object, which is answered even where etcd is away; else null. */
+/**
+ * Returns the URL of a non-resource request, which is served even if etcd is down; otherwise null.
+ */
 export function nonResourcePathOf({ subresource }: ApiCall): string | null {
   if (subresource === 'healthz') return '/readyz';
   if (subresource === 'metrics') return '/metrics';

@@ -10,7 +10,7 @@ import type {
   ResourceList,
 } from './types.ts';
 
-/** Numbers for objects; one instance per run. */
+/** Generates object UIDs. Use one instance per run. */
 export class Uids {
   #last = 0;
 
@@ -21,7 +21,7 @@ export class Uids {
 
 export interface MetaOptions {
   readonly name: string;
-  /** `name` gets a suffix of its own. */
+  /** Appends a unique suffix to `name`. */
   readonly generateName?: boolean;
   readonly namespace?: string;
   readonly labels?: Labels;
@@ -29,7 +29,10 @@ export interface MetaOptions {
   readonly finalizers?: readonly string[];
 }
 
-/** The empty list. Not frozen: V8 inlines no loop that has ever met a frozen array. */
+/**
+ * The shared empty list. It is not frozen, because V8 does not inline a loop that has seen a frozen
+ * array.
+ */
 export const NONE: readonly never[] = [];
 
 const BLANK: ObjectMeta = {
@@ -88,7 +91,7 @@ export function pathOf(namespace: string, name: string): string {
   return namespace === '' ? name : [namespace, name].join('/');
 }
 
-/** The controller among the owners; null where there is none. */
+/** Returns the owner reference of the object's controller, or null. */
 export function controllerOf(object: KubeObject): OwnerReference | null {
   for (const owner of object.meta.owners) if (owner.controller) return owner;
   return null;

@@ -42,7 +42,7 @@ export function withPodStatus(pod: Pod, change: Partial<PodStatus>): Pod {
   return podVersion(pod, { status: changedStatus(pod.status, change) });
 }
 
-/** As `{ ...object, ...change }`; copies of copies share their hidden class. */
+/** Like `{ ...object, ...change }`, but copies of copies share a V8 hidden class. */
 export function changed<T extends object, C extends object>(object: T, change: C): T & C {
   return Object.assign({}, object, change);
 }
@@ -53,7 +53,7 @@ export function withMeta<T extends KubeObject>(object: T, change: Partial<Object
   return podVersion(object, { meta }) as T & Pod; // A version of a pod is a pod.
 }
 
-/** A version with another spec: its generation is raised. */
+/** Returns a copy with a changed spec and an incremented generation. */
 export function withSpec<T extends KubeObject & { readonly spec: object }>(
   object: T,
   spec: Partial<T['spec']>,

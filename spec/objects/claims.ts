@@ -4,10 +4,10 @@ import type { Pod } from './types.ts';
 import type { ResourceClaim } from './workload-types.ts';
 
 const CLAIM_BYTES = 1500;
-/** pkg/apis/resource: held while devices are allocated. */
+/** The finalizer that is held while devices are allocated (pkg/apis/resource). */
 export const CLAIM_FINALIZER = 'resource.kubernetes.io/delete-protection';
 
-/** The name of the real one has a random end. */
+/** Returns the path of a pod's ResourceClaim. In Kubernetes the name has a random suffix. */
 export function claimPathOf({ meta }: Pod, deviceClass: string): string {
   return pathOf(meta.namespace, claimName(meta.name, deviceClass));
 }
@@ -16,7 +16,7 @@ function claimName(pod: string, deviceClass: string): string {
   return `${pod}-${deviceClass.replace(/[^a-z0-9]+/g, '-')}`;
 }
 
-/** Of a pod's template; allocated on `nodeName`, or waiting for the scheduler. */
+/** Creates a ResourceClaim from a pod's template, allocated on `nodeName` or still pending. */
 export function claimOf(
   uids: Uids,
   nowNs: number,

@@ -40,7 +40,7 @@ export const NO_AFFINITY: Affinity = {
   antiPreferred: [],
 };
 
-/** Ready and gone at once, serves for ever, uses nothing. */
+/** A container that is ready and stops immediately, never exits by itself and uses no resources. */
 export const IDLE_BEHAVIOUR: ContainerBehaviour = {
   readyAfterNs: 0,
   runsForNs: Number.POSITIVE_INFINITY,
@@ -67,7 +67,7 @@ export const NEW_JOB_STATUS: Job['status'] = {
   finishedNs: Number.NaN,
 };
 
-/** As it is created: not bound, not stored. */
+/** Returns a new pod that is not yet bound or stored. */
 export function pendingPod(
   meta: ObjectMeta,
   { spec, bytes }: { readonly spec: PodSpec; readonly bytes: number },
@@ -76,5 +76,5 @@ export function pendingPod(
   return { resource: 'pods', meta, bytes, resourceVersion: 0, spec, nodeName: '', status };
 }
 
-/** What a container that requests none counts for in scores (scheduler/util/pod_resources.go). */
+/** Requests assumed in scoring for a container that has none (scheduler/util/pod_resources.go). */
 export const SCORED_DEFAULTS = { cpuMilli: 100, memoryBytes: 200 * 1024 * 1024 } as const;

@@ -6,7 +6,7 @@ import { type ResourceName, resourceInfos } from './resources.ts';
 
 export interface KubectlArguments {
   readonly verb: string;
-  /** After the verb, flags apart. */
+  /** Positional arguments after the verb. */
   readonly words: readonly string[];
   readonly namespace: string;
   readonly allNamespaces: boolean;
@@ -18,14 +18,14 @@ export interface KubectlArguments {
   readonly output: string;
   readonly replicas: number;
   readonly chunkSize: number;
-  /** drain, delete: `--grace-period`, ns; NaN: what each pod says. */
+  /** drain, delete: `--grace-period` in ns; NaN = each pod's own grace period. */
   readonly graceNs: number;
-  /** drain: pods that nobody would make again go as well. */
+  /** drain: also removes pods that no controller would recreate. */
   readonly force: boolean;
   readonly ignoreDaemonSets: boolean;
-  /** drain: deletes in place of evictions, budgets or not. */
+  /** drain: deletes pods instead of evicting them, ignoring disruption budgets. */
   readonly disableEviction: boolean;
-  /** drain: gives up after so long, ns; Infinity = never. */
+  /** drain: timeout in ns; Infinity = none. */
   readonly timeoutNs: number;
 }
 
@@ -91,7 +91,7 @@ export const KUBECTL_VERBS: readonly string[] = [
 /** They take files, which a scenario does not have. */
 const MAKERS = ['apply', 'create', 'replace'];
 
-/** 'po', 'pod', 'pods', 'Pod', 'pods.v1.'; null where it is none of ours. */
+/** Resolves 'po', 'pod', 'pods', 'Pod' or 'pods.v1.'; null if the resource is not modelled. */
 export function resourceOf(word: string): ResourceName | null {
   const name = word.toLowerCase().split('.')[0];
   const short = SHORT[name];
@@ -102,7 +102,7 @@ export function resourceOf(word: string): ResourceName | null {
   return null;
 }
 
-/** 'pods,svc' or 'all'; null where one of them is none of ours. */
+/** Resolves 'pods,svc' or 'all'; null if any of the resources is not modelled. */
 export function resourcesOf(word: string): readonly ResourceName[] | null {
   if (word === 'all') return ALL;
   const found = word.split(',').map(resourceOf);
@@ -130,7 +130,7 @@ const VALUED: readonly string[] = [
   '--timeout',
 ];
 
-/** `command` without the leading 'kubectl', which is passed over where it is there. */
+/** Parses a kubectl command. A leading 'kubectl' is optional. */
 export function parseKubectl(command: readonly string[]): KubectlArguments {
   const words: string[] = [];
   const flags = new Map<string, string>();
@@ -164,7 +164,7 @@ export function parseKubectl(command: readonly string[]): KubectlArguments {
   };
 }
 
-/** What is wrong with a command; null = nothing. */
+/** Returns the error in a kubectl command, or null if it is valid. */
 export function kubectlProblem(command: readonly string[]): string | null {
   const { verb, words, raw } = parseKubectl(command);
   if (!KUBECTL_VERBS.includes(verb)) {

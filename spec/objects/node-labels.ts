@@ -2,7 +2,10 @@
 import { termMatches } from './selectors.ts';
 import { LABEL_HOSTNAME, LABEL_ZONE, type Labels, type PodSpec } from './types.ts';
 
-/** `own`: those of its group. kubernetes/pkg/kubelet/kubelet_node_status.go `initialNode`. */
+/**
+ * Returns a node's labels. `own` is the labels of its node group. Source:
+ * kubernetes/pkg/kubelet/kubelet_node_status.go `initialNode`.
+ */
 export function nodeLabels(own: Labels, name: string, zone: string): Labels {
   return {
     'kubernetes.io/os': 'linux',
@@ -13,7 +16,7 @@ export function nodeLabels(own: Labels, name: string, zone: string): Labels {
   };
 }
 
-/** By its node selector and its required node affinity. */
+/** Whether a pod's node selector and required node affinity match the node. */
 export function selectsNode(
   spec: PodSpec,
   { labels, name }: { readonly labels: Labels; readonly name: string },

@@ -2,7 +2,7 @@
 
 import type { KubeObject, Pod } from './types.ts';
 
-/** Stages of a pod's start-up, in causal order; each is stamped once per pod. */
+/** Stages of pod start-up, in causal order. Each has one timestamp per pod. */
 export const podStages = [
   /** The object that asks for it was created (Deployment, Job, ...), where one is known. */
   'requested',
@@ -35,33 +35,38 @@ export const podStages = [
 export type PodStage = (typeof podStages)[number];
 
 export interface ClusterObserver {
-  /** An object was created: the write that made it is committed. */
+  /** Called when the write that creates an object is committed. */
   created(object: KubeObject, atNs: number): void;
-  /** A DaemonSet has a pod on each of its nodes: later ones have other causes than its request. */
+  /**
+   * Called when a DaemonSet has a pod on each of its nodes. Later pods are not attributed to the
+   * request for the DaemonSet.
+   */
   fulfilled(uid: number): void;
-  /** The first stamp of a stage counts, but for 'popped', whose last one does. */
+  /** Records a stage. The first timestamp counts, except for 'popped', where the last one does. */
   podStage(uid: number, stage: PodStage, atNs: number): void;
-  /** So long a pull of the pod has taken, or a run of an init container: not its start-up's. */
+  /**
+   * Records time spent on an image pull or init container, which is excluded from start-up time.
+   */
   podExcused(uid: number, durationNs: number): void;
-  /** A message of a call or a watch about one object, for the sequence diagram. */
+  /** Records a request or watch message about one object, for the sequence diagram. */
   message(from: string, to: string, text: string, atNs: number, aboutUid: number): void;
-  /** True where somebody wants messages about this object: ask before building text. */
+  /** True if messages about this object are recorded. Check it before building the text. */
   wantsMessages(aboutUid: number): boolean;
-  /** Why a scheduling attempt ended as it did; kept for the last attempt of each pod. */
+  /** Records the outcome of a scheduling attempt. Only each pod's last attempt is kept. */
   schedulingAttempt(uid: number, attempt: SchedulingAttempt): void;
 }
 
-/** Who is told what truly runs, whatever the API says; nothing may depend on it. */
+/** Observes what is really running, regardless of API state. No model may depend on it. */
 export interface ClusterWitness {
-  /** A machine died with all that ran there, or boots. */
+  /** Called when a machine crashes, with everything on it, or boots. */
   nodeLives(node: string, lives: boolean): void;
-  /** The containers of a pod run and are ready, or do not; may be told again. */
+  /** Reports whether a pod's containers are running and ready. Calls may repeat. */
   podServes(pod: Pod, serves: boolean): void;
-  /** So many nodes more (fewer, where negative) know the pod as a ready endpoint of a service. */
+  /** Reports a change in the number of nodes that see the pod as a ready service endpoint. */
   endpoint(podUid: number, nodes: number): void;
 }
 
-/** With these words `preemption` of an attempt begins that has chosen victims. */
+/** The prefix of `preemption` in a scheduling attempt that chose victims. */
 export const NOMINATED = 'nominated to';
 
 export interface SchedulingAttempt {
@@ -77,7 +82,7 @@ export interface SchedulingAttempt {
     readonly reason: string;
     readonly nodes: number;
   }[];
-  /** The best few, highest first. */
+  /** The highest-scoring nodes, best first. */
   readonly top: readonly { readonly nodeName: string; readonly score: number }[];
   readonly preemption: string;
 }

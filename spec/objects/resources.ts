@@ -56,20 +56,20 @@ export interface ResourceInfo {
   /** '' = core. */
   readonly group: string;
   readonly namespaced: boolean;
-  /** How etcd and the wire carry it: CRDs are JSON (kubernetes/apiserver codec factory). */
+  /** Encoding in etcd and on the wire. CRDs use JSON (kubernetes/apiserver codec factory). */
   readonly encoding: 'protobuf' | 'json';
   /** Bytes of a typical object. */
   readonly typicalBytes: number;
-  /** Its content is a few long strings. */
+  /** True if the content is a few long strings. */
   readonly isText: boolean;
   /**
-   * Fields by which the watch cache indexes it, so that a watch with that selector is fed only
-   * its own events (kubernetes/pkg/registry: `IndexerFuncs`, `TriggerFunc`).
+   * Fields that the watch cache indexes. A watch that selects on one receives only its own events
+   * (kubernetes/pkg/registry: `IndexerFuncs`, `TriggerFunc`).
    */
   readonly indexed: readonly ('spec.nodeName' | 'metadata.name')[];
 }
 
-/** Stored bytes of name, labels, owners and managedFields: those of a ServiceAccount. */
+/** Stored size of name, labels, owners and managedFields, taken from a ServiceAccount. */
 export const METADATA_BYTES = 500;
 const TEXTS: ReadonlySet<ResourceName> = new Set(['configmaps', 'secrets']);
 
@@ -150,25 +150,26 @@ export function resourceInfo(name: ResourceName): ResourceInfo {
 }
 
 /**
- * So much of an object is structure; beyond are long strings and atomic lists, as a node's images,
- * that field sets take as one.
+ * Maximum size of an object's structured part. The rest is long strings and atomic lists, such as a
+ * node's images, which field sets treat as one value.
  */
 export const STRUCTURE_BYTES_MAX = 5000;
 
-/** Of the stored bytes of an object, those of short fields; a custom resource is all fields. */
+/** Returns how many of an object's stored bytes are short fields: all, for a custom resource. */
 export function fieldBytes({ encoding, isText }: ResourceInfo, bytes: number): number {
   if (encoding === 'json') return bytes;
   return Math.min(bytes, isText ? METADATA_BYTES : STRUCTURE_BYTES_MAX);
 }
 
-/** What is sent of an object where only its metadata may be asked for. */
+/** Returns the bytes sent for an object, which are fewer if only metadata is requested. */
 export function sentBytes({ bytes }: KubeObject, metadataOnly: boolean | undefined): number {
   return metadataOnly === true ? Math.min(bytes, METADATA_BYTES) : bytes;
 }
 
 /**
- * Memory of decoded objects. `ratio`: of fields, each a string, a pointer or a place in a map; long
- * strings take what they are stored with (validation/api-server: 1.06 bytes for one).
+ * Returns the memory used by decoded objects. `ratio` applies to short fields, each of which is a
+ * string, pointer or map entry. Long strings take their stored size (validation/api-server: 1.06
+ * bytes per stored byte).
  */
 export function decodedBytes(
   { isText }: ResourceInfo,

@@ -17,7 +17,7 @@ import type { Service } from './workload-types.ts';
 
 export const EVERYTHING: LabelSelector = { requirements: [] };
 
-/** `spec.clusterIP!=None`: addresses are not modelled, so all that are not headless have one. */
+/** `spec.clusterIP!=None`. Addresses are not modelled, so it matches every non-headless service. */
 export const WITH_CLUSTER_IP: FieldSelector = { field: 'spec.clusterIP', value: 'assigned' };
 
 export function fieldOf(object: KubeObject, field: FieldSelector['field']): string {
@@ -27,7 +27,7 @@ export function fieldOf(object: KubeObject, field: FieldSelector['field']): stri
   return (object as Service).spec.headless ? 'None' : WITH_CLUSTER_IP.value;
 }
 
-/** '' for what is no pod, or not bound. */
+/** Returns a pod's node name; '' for an unbound pod or any other object. */
 export function nodeNameOf(object: KubeObject): string {
   return object.resource === 'pods' ? (object as Pod).nodeName : '';
 }
@@ -46,7 +46,7 @@ export function matches(selector: LabelSelector, labels: Labels): boolean {
   return true;
 }
 
-/** `value` undefined: no such label. */
+/** Evaluates a selector requirement. `value` is undefined if the label is missing. */
 export function requirementHolds(r: SelectorRequirement, value: string | undefined): boolean {
   switch (r.operator) {
     case 'In':

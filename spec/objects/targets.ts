@@ -8,8 +8,8 @@ interface NamedSet {
 }
 
 /**
- * By `NAME` and by `NAMESPACE/NAME`. Services and budgets are mostly called as their workload is:
- * then that is meant. Of several workloads the last.
+ * Indexes object sets by `NAME` and `NAMESPACE/NAME`. Services and budgets often share their
+ * workload's name; the workload then wins. Among several workloads, the last one wins.
  */
 export function setsByTarget<T extends NamedSet>(sets: readonly T[]): Map<string, T> {
   const found = new Map<string, T>();

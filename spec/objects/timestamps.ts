@@ -8,7 +8,9 @@ const SECOND_NS = 1e9;
 /** A run begins half-way through a second: loads that begin on whole ones are neither end of it. */
 const PHASE_NS = SECOND_NS / 2;
 
-/** `metadata.creationTimestamp` of what was created at `createdNs`, as simulated time. */
+/**
+ * Returns `metadata.creationTimestamp`, as simulated time, for an object created at `createdNs`.
+ */
 export function creationTimestampNs(createdNs: number): number {
   return Math.floor((createdNs + PHASE_NS) / SECOND_NS) * SECOND_NS - PHASE_NS;
 }

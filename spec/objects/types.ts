@@ -19,27 +19,27 @@ export interface OwnerReference {
 }
 
 export interface ObjectMeta {
-  /** Unique among all objects of a run, >= 1; `Uids.next()` gives it. */
+  /** Unique among all objects of a run, >= 1. It comes from `Uids.next()`. */
   readonly uid: number;
   readonly name: string;
   /** '' for cluster-scoped resources. */
   readonly namespace: string;
-  /** `namespace/name`, or the name alone: the key below its resource. */
+  /** The key within the resource: `namespace/name`, or only the name. */
   readonly path: string;
   readonly labels: Labels;
   readonly owners: readonly OwnerReference[];
   readonly finalizers: readonly string[];
   /** Simulated time of creation. */
   readonly createdNs: number;
-  /** When `deletionTimestamp` was set; NaN where the object is not being deleted. */
+  /** When `deletionTimestamp` was set; NaN if the object is not being deleted. */
   readonly deletedNs: number;
-  /** NaN where it is not being deleted. */
+  /** NaN if the object is not being deleted. */
   readonly deletionGraceNs: number;
-  /** Raised by every change of the spec. */
+  /** Incremented on every spec change. */
   readonly generation: number;
 }
 
-/** Any object; `kind` by `resource`. */
+/** Any Kubernetes object. `resource` determines its kind. */
 export interface KubeObject {
   readonly resource: ResourceName;
   readonly meta: ObjectMeta;
@@ -61,7 +61,7 @@ export interface ResourceList {
 
 export interface ContainerImage {
   readonly name: string;
-  /** Compressed sizes of its layers; shared ones carry the same id. */
+  /** Compressed layer sizes. Shared layers have the same id. */
   readonly layers: readonly { readonly id: string; readonly bytes: number }[];
 }
 
@@ -73,13 +73,13 @@ export interface Probe {
   readonly successThreshold: number;
 }
 
-/** What a container does; wavetank's own, as a manifest cannot say it. */
+/** A container's runtime behaviour. This is specific to wavetank; manifests cannot express it. */
 export interface ContainerBehaviour {
   /** From start of the process until its readiness probe would succeed. */
   readonly readyAfterNs: number;
-  /** Ends by itself after so long; Infinity = serves for ever. */
+  /** Time until the container exits by itself; Infinity = never. */
   readonly runsForNs: number;
-  /** Exit code when it ends by itself; other than 0 is a failure. */
+  /** Exit code when the container exits by itself. Non-zero is a failure. */
   readonly exitCode: number;
   /** From SIGTERM to exit. */
   readonly stopsAfterNs: number;
@@ -98,7 +98,7 @@ export interface Container {
   readonly startupProbe: Probe | null;
   readonly hostPorts: readonly HostPort[];
   readonly behaviour: ContainerBehaviour;
-  /** Of a sidecar (KEP-753) alone: how many `initContainers` of its pod end before it starts. */
+  /** Sidecars only (KEP-753): the number of `initContainers` that finish before it starts. */
   readonly sidecarAfter?: number;
 }
 
@@ -109,7 +109,7 @@ export interface Toleration {
   readonly value: string;
   /** '' = every effect. */
   readonly effect: '' | TaintEffect;
-  /** NoExecute: evicted after so long; Infinity = never. */
+  /** NoExecute: time until eviction; Infinity = never. */
   readonly tolerationNs: number;
 }
 
@@ -129,10 +129,10 @@ export interface SelectorRequirement {
   readonly values: readonly string[];
 }
 
-/** All requirements hold; one without requirements matches everything. */
+/** Matches if all requirements hold. An empty selector matches everything. */
 export interface LabelSelector {
   readonly requirements: readonly SelectorRequirement[];
-  /** In a template: further ones, whose value is a label that each pod gets when it is made. */
+  /** In a template: extra requirements whose value is a label that each pod gets at creation. */
   readonly labelKeys?: readonly Omit<SelectorRequirement, 'values'>[];
 }
 
@@ -152,7 +152,7 @@ export interface PodAffinityTerm {
 }
 
 export interface Affinity {
-  /** Terms are alternatives; null = none required. */
+  /** Terms are ORed; null = no required node affinity. */
   readonly nodeRequired: readonly NodeSelectorTerm[] | null;
   readonly nodePreferred: readonly { readonly weight: number; readonly term: NodeSelectorTerm }[];
   readonly podRequired: readonly PodAffinityTerm[];
@@ -185,14 +185,14 @@ export interface PodSpec {
   readonly schedulerName: string;
   readonly priority: number;
   readonly preemptionPolicy: 'PreemptLowerPriority' | 'Never';
-  /** Sum of the containers, or the largest init container where that is more, plus overhead. */
+  /** Sum of the containers' requests, or the largest init container's if greater, plus overhead. */
   readonly requests: ResourceList;
   /**
-   * The same with `SCORED_DEFAULTS`, while the pod is scored and once it is on a node. Absent: a
-   * container's 0 means that it requests nothing.
+   * `requests` with `SCORED_DEFAULTS` applied, for the pod being scored and once it is on a node.
+   * If absent, a container's 0 means that it requests nothing.
    */
   readonly scored?: { readonly incoming: ResourceList; readonly placed: ResourceList };
-  /** Sidecars too, first and in the order in which they start. */
+  /** Includes sidecars, which come first, in start order. */
   readonly containers: readonly Container[];
   readonly initContainers: readonly Container[];
   readonly nodeSelector: Labels;
@@ -204,11 +204,11 @@ export interface PodSpec {
   readonly terminationGraceNs: number;
   readonly restartPolicy: 'Always' | 'OnFailure' | 'Never';
   readonly hostNetwork: boolean;
-  /** Whose token it mounts; '' where it mounts none. */
+  /** The service account whose token the pod mounts; '' = none. */
   readonly serviceAccount: string;
   /**
-   * Names among the extended `requests` that are classes of devices: each is asked for by a
-   * ResourceClaim of the pod (resourceClaimTemplateName) and not of a device plugin.
+   * The extended `requests` that are device classes. Each is requested through a ResourceClaim of
+   * the pod (resourceClaimTemplateName) instead of a device plugin.
    */
   readonly deviceClaims?: readonly string[];
   /** Annotation cluster-autoscaler.kubernetes.io/safe-to-evict of its pods; absent = not set. */
@@ -226,12 +226,12 @@ export type PodPhase = 'Pending' | 'Running' | 'Succeeded' | 'Failed';
 
 export interface PodStatus {
   readonly phase: PodPhase;
-  /** Condition PodScheduled: '' unknown yet, 'True', or the reason why not. */
+  /** The PodScheduled condition: '' (not yet known), 'True', or the reason why it is false. */
   readonly scheduled: '' | 'True' | 'Unschedulable' | 'SchedulingGated';
-  /** The message of that condition, as a hash; 0 none, or one that is like no other. */
+  /** Hash of that condition's message; 0 = no message, or one that never equals another. */
   readonly scheduledMessage: number;
   readonly ready: boolean;
-  /** lastTransitionTime of the condition Ready, either way; NaN while it has never been ready. */
+  /** lastTransitionTime of the Ready condition, in either direction; NaN if never ready. */
   readonly readySinceNs: number;
   readonly hasIP: boolean;
   /** When the kubelet accepted it; NaN before. */
@@ -242,7 +242,7 @@ export interface PodStatus {
   readonly restarts: number;
   /** 'CrashLoopBackOff', 'ImagePullBackOff', 'Evicted', 'NodeLost', ...; '' none. */
   readonly reason: string;
-  /** `resourceClaimStatuses`: all its ResourceClaims have been made. */
+  /** `resourceClaimStatuses`: all of the pod's ResourceClaims have been created. */
   readonly hasClaims: boolean;
 }
 
@@ -288,7 +288,7 @@ export interface Node extends KubeObject {
     /** What its CSINode says: the most volumes that it attaches, by driver. */
     readonly volumeLimits?: Readonly<Record<string, number>>;
   };
-  /** Annotation node.alpha.kubernetes.io/ttl, s: how old kubelets' Secrets may be. */
+  /** Annotation node.alpha.kubernetes.io/ttl: seconds for which the kubelet may cache Secrets. */
   readonly ttlS?: number;
 }
 
@@ -298,9 +298,9 @@ export const LABEL_NAME = 'kubernetes.io/metadata.name';
 export const LABEL_HOSTNAME = 'kubernetes.io/hostname';
 export const LABEL_ZONE = 'topology.kubernetes.io/zone';
 export const LABEL_REGION = 'topology.kubernetes.io/region';
-/** Of the EndpointSlices of a headless service. */
+/** Set on the EndpointSlices of a headless service. */
 export const LABEL_HEADLESS = 'service.kubernetes.io/headless';
-/** Of pods of StatefulSets and DaemonSets: the template that they were made of. */
+/** Identifies the template revision of a StatefulSet or DaemonSet pod. */
 export const LABEL_REVISION = 'controller-revision-hash';
 
 /** Namespace of node leases. */
@@ -313,14 +313,14 @@ export interface Lease extends KubeObject {
   /** The holder's wall clock. Observers must not compare it with theirs. */
   readonly renewNs: number;
   readonly transitions: number;
-  /** Of a node that may renew together with others; absent: it never does. */
+  /** Set if the node may renew its lease together with other nodes. */
   readonly cohort?: LeaseCohort;
 }
 
-/** Nodes whose leases are renewed by one call, which counts for each of them. */
+/** Nodes whose leases are renewed by one call, which is counted once per node. */
 export interface LeaseCohort {
-  /** Path of the lease that is renewed in place of all. */
+  /** Path of the lease that is renewed on behalf of the whole cohort. */
   readonly leader: string;
-  /** Nodes besides its own that this version of the leader's lease renews. */
+  /** The other nodes that this version of the leader's lease renews. */
   readonly renews: ReadonlySet<string>;
 }

@@ -2,8 +2,8 @@
 import type { User } from './api.ts';
 
 /**
- * Whom the admin.conf of kubeadm speaks for since 1.29 (KEP-4214): priority and fairness holds for
- * them as for anybody.
+ * Returns the user of kubeadm's admin.conf since 1.29 (KEP-4214). API Priority and Fairness applies
+ * to it as to any other user.
  */
 export function clusterAdmin(agent: string): User {
   const groups = ['kubeadm:cluster-admins', 'system:authenticated'];

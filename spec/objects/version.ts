@@ -3,7 +3,7 @@
 /** client-go features/known_features.go: WatchListClient is on by default since 1.35. */
 export const WATCH_LIST_SINCE = 35;
 
-/** 35 of '1.35', 'v1.35' or '1.35.2'; 0 where it is none. */
+/** Returns 35 for '1.35', 'v1.35' or '1.35.2', and 0 for an invalid version. */
 export function minorVersion(version: string): number {
   return Number(/^v?1\.(\d+)/.exec(version)?.[1] ?? '0');
 }

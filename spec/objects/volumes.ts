@@ -3,10 +3,10 @@ import { pathOf } from './build.ts';
 import type { Pod } from './types.ts';
 import type { PersistentVolumeClaim } from './workload-types.ts';
 
-/** Provisioner of a class whose volumes somebody has to bring, as local disks. */
+/** Provisioner of a class whose volumes are provisioned statically, such as local disks. */
 export const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
 
-/** Not stateless: it mounts more than secrets, ConfigMaps, the downward API and emptyDir. */
+/** True if a pod mounts anything besides Secrets, ConfigMaps, the downward API and emptyDir. */
 export function hasState({ volumes }: Pod['spec']): boolean {
   return volumes.some(({ kind }) => kind === 'persistentVolumeClaim' || kind === 'hostPath');
 }
@@ -15,12 +15,12 @@ export function mountsClaims({ volumes }: Pod['spec']): boolean {
   return volumes.some(({ kind }) => kind === 'persistentVolumeClaim');
 }
 
-/** Several nodes may use it at once. */
+/** True if several nodes may use the claim at once. */
 export function isShared({ spec }: PersistentVolumeClaim): boolean {
   return spec.accessMode === 'ReadWriteMany' || spec.accessMode === 'ReadOnlyMany';
 }
 
-/** Of the PersistentVolumeClaims that a pod mounts. */
+/** Returns the paths of the PersistentVolumeClaims that a pod mounts. */
 export function claimPaths({ meta, spec }: Pod): string[] {
   const paths: string[] = [];
   for (const volume of spec.volumes) {
@@ -30,7 +30,9 @@ export function claimPaths({ meta, spec }: Pod): string[] {
   return paths;
 }
 
-/** Of a VolumeAttachment: 'csi-' and a hash of driver, volume and node in the real one. */
+/**
+ * Returns a VolumeAttachment name. Kubernetes uses 'csi-' and a hash of driver, volume and node.
+ */
 export function attachmentName(o: { readonly volume: string; readonly nodeName: string }): string {
   return `csi-${o.volume}-${o.nodeName}`;
 }

@@ -16,7 +16,7 @@ export interface PodTemplate {
   readonly labels: Labels;
   readonly spec: PodSpec;
   readonly bytes: number;
-  /** `pod-template-hash`: equal templates have equal ones. */
+  /** `pod-template-hash`. Equal templates have equal hashes. */
   readonly hash: string;
 }
 
@@ -68,7 +68,7 @@ export interface ReplicaSet extends KubeObject {
     /** Pods that are deleted and have not ended; absent: none. */
     readonly terminatingReplicas?: number;
   };
-  /** Annotations of the deployment controller; absent where none owns it. */
+  /** The deployment controller's annotations; absent if no Deployment owns the ReplicaSet. */
   readonly rollout?: {
     /** deployment.kubernetes.io/revision. */
     readonly revision: number;
@@ -238,8 +238,8 @@ export interface EndpointSlice extends KubeObject {
   readonly service: string;
   readonly endpoints: readonly Endpoint[];
   /**
-   * Annotation endpoints.kubernetes.io/last-change-trigger-time: when the (first) change happened
-   * that this version reflects; absent where nobody knows.
+   * Annotation endpoints.kubernetes.io/last-change-trigger-time: the time of the first change that
+   * this version reflects; absent if unknown.
    */
   readonly triggerNs?: number;
 }
@@ -248,7 +248,7 @@ export interface Endpoint {
   readonly podUid: number;
   readonly nodeName: string;
   readonly ready: boolean;
-  /** Its pod is ready, be it terminating or not. */
+  /** True if the pod is ready, even while it is terminating. */
   readonly serving: boolean;
   readonly terminating: boolean;
 }
@@ -290,7 +290,7 @@ export interface StorageClass extends KubeObject {
 export interface ResourceClaim extends KubeObject {
   readonly resource: 'resourceclaims';
   readonly spec: { readonly deviceClass: string; readonly count: number };
-  /** Node whose devices it has been given; '' = none yet. */
+  /** The node whose devices are allocated to the claim; '' = none yet. */
   readonly nodeName: string;
 }
 
@@ -298,11 +298,11 @@ export interface VolumeAttachment extends KubeObject {
   readonly resource: 'volumeattachments';
   readonly spec: { readonly nodeName: string; readonly volumeName: string };
   readonly attached: boolean;
-  /** `attachError` or `detachError`: it stays while the driver tries again. */
+  /** `attachError` or `detachError`. It stays set while the driver retries. */
   readonly failed?: 'attach' | 'detach';
 }
 
-/** An Event of the API (a record of something that happened). */
+/** A Kubernetes Event object. */
 export interface EventRecord extends KubeObject {
   readonly resource: 'events';
   readonly reason: string;
@@ -314,7 +314,7 @@ export interface EventRecord extends KubeObject {
 export interface Namespace extends KubeObject {
   readonly resource: 'namespaces';
   readonly phase: 'Active' | 'Terminating';
-  /** What its conditions say of its deletion; absent before the first pass. */
+  /** The deletion status in the namespace's conditions; absent before the first pass. */
   readonly conditions?: string;
 }
 
@@ -325,7 +325,7 @@ export interface ResourceQuota extends KubeObject {
   readonly used: { readonly pods: number; readonly requests: ResourceList };
 }
 
-/** What needs nothing but its size: ConfigMaps, Secrets, ServiceAccounts, CRs and so on. */
+/** An object modelled only by its size: ConfigMaps, Secrets, ServiceAccounts, CRs and so on. */
 export interface OpaqueObject extends KubeObject {
   readonly data: Readonly<Record<string, string>>;
 }

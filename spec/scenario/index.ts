@@ -25,25 +25,25 @@ export interface Scenario {
   readonly name: string;
   readonly description: string;
   readonly seed: string;
-  /** 1 where no input is random, else 5 unless asked. */
+  /** Defaults to 5, or to 1 if no input is random. */
   readonly replications: number;
   readonly horizonNs: number;
   readonly warmupNs: number;
-  /** Width of a row of timeseries.csv. */
+  /** Time covered by one row of timeseries.csv. */
   readonly seriesIntervalNs: number;
-  /** Absent: `auto`. */
+  /** Absent means `auto`. */
   readonly fidelity?: 'exact';
   readonly etcd: EtcdScenario;
-  /** Every host by name; members without their own `host` get a host of their member name. */
+  /** All hosts. An etcd member without its own `host` gets a host named after the member. */
   readonly hosts: readonly HostScenario[];
   readonly network: NetworkScenario;
   readonly workload: readonly WorkloadScenario[];
-  /** null: etcd and its clients alone. */
+  /** Null if only etcd and its clients are simulated. */
   readonly kubernetes: KubernetesScenario | null;
   readonly faults: readonly FaultScenario[];
-  /** Drawn when a run starts; absent where there are none. */
+  /** Sampled when a run starts; absent if there are none. */
   readonly randomFaults?: readonly RandomFaultScenario[];
-  /** Absent where the run is simulated from its start to its horizon. */
+  /** Absent if the run is simulated continuously from start to horizon. */
   readonly availability?: AvailabilityScenario;
   readonly thresholds: readonly ThresholdScenario[];
   /** Overrides of constants by name, in the constant's own unit. */

@@ -13,7 +13,7 @@ import { evaluateThreshold, type ThresholdResult } from './thresholds.ts';
 import type { WhatIf } from './what-ifs.ts';
 import { WHOLE_RUN } from './window.ts';
 
-/** A figure that should get better. */
+/** A statistic to improve. */
 export interface Goal {
   readonly threshold: ThresholdScenario;
   /** 'p99', 'mean', ... */
@@ -36,8 +36,9 @@ function figuresWithoutThresholds({ kubernetes }: Scenario): string[] {
 }
 
 /**
- * What the thresholds look at, all series of one together; without any, the latency of clients'
- * requests. A percentile that some run has too few samples for gives way to the mean.
+ * Returns the statistics that the thresholds check, pooling each threshold's series. Without
+ * thresholds, the goal is client request latency. The mean replaces a percentile if any run has too
+ * few samples for it.
  */
 export function goalsOf(scenario: Scenario, runs: readonly RunResult[]): Goal[] {
   const window = { text: WHOLE_RUN, fromNs: 0, toNs: Infinity };
@@ -66,25 +67,25 @@ export function goalsOf(scenario: Scenario, runs: readonly RunResult[]): Goal[] 
 
 export type EffectVerdict = 'better' | 'worse' | 'none' | 'undecided';
 
-/** What one change does to one goal. */
+/** The effect of one change on one goal. */
 export interface Effect {
   readonly change: WhatIf;
-  /** Over seeds; null where no seed has a value on both sides. */
+  /** Comparison paired by seed; null if no seed has a value on both sides. */
   readonly paired: PairedComparison | null;
-  /** Relative change at each sample of the constants; empty where they were not sampled. */
+  /** Relative change for each sample of the constants; empty if they were not sampled. */
   readonly underConstants: readonly number[];
   readonly verdict: EffectVerdict;
-  /** Where samples of the constants disagree with the seeds. */
+  /** Set if samples of the constants contradict the result over seeds. */
   readonly decidedBy: DecidingConstant | null;
 }
 
 export interface GoalAdvice {
   readonly goal: Goal;
-  /** What buys the most first. */
+  /** Largest improvement first. */
   readonly effects: readonly Effect[];
 }
 
-/** Positive where it is better, relative to before. */
+/** Returns the relative improvement: positive if the change is better. */
 export function gainOf(goal: Goal, relativeChange: number): number {
   return goal.smallerIsBetter ? -relativeChange : relativeChange;
 }
@@ -106,7 +107,7 @@ export function effectOf(
   return { change, paired, underConstants: [], verdict, decidedBy: null };
 }
 
-/** Whether the change helps in one run, too; a run without a value does not speak against it. */
+/** Whether the change also helps in this run. A run without a value counts as agreeing. */
 export function agrees(goal: Goal, before: RunResult, after: RunResult): boolean {
   const change = relativeChange(goal, before, after);
   return change === null || gainOf(goal, change) > 0;
@@ -125,7 +126,7 @@ export function rankEffects(goal: Goal, effects: readonly Effect[]): Effect[] {
   return [...effects].sort((a, b) => rank(a) - rank(b) || gain(b) - gain(a));
 }
 
-/** The change to advise, of ranked ones: none that survives fewer failures. */
+/** Picks the change to recommend from ranked effects, skipping any that lowers fault tolerance. */
 export function bestOf(effects: readonly Effect[]): Effect | null {
   const helps = effects.filter(({ verdict }) => verdict === 'better' || verdict === 'undecided');
   return helps.find(({ change }) => !change.lessSafe) ?? null;

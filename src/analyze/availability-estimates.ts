@@ -12,13 +12,15 @@ export interface AvailabilityEstimate {
   readonly service: string;
   readonly periods: number;
   readonly availability: Estimate;
-  /** Of one period, ns. */
+  /** Downtime per period, in ns. */
   readonly downNs: Estimate;
   readonly outages: Estimate;
   readonly longestNs: Estimate;
-  /** Of a quorum of members with these faults alone; null where other faults act as well. */
+  /** Closed-form availability of the etcd quorum under these faults; null if other faults apply. */
   readonly closedForm: KOfNAvailability | null;
-  /** Of the time down, to the mean time between faults and so on; null where not asked for. */
+  /**
+   * Elasticities of downtime with respect to MTBF, MTTR and common cause; null if not requested.
+   */
   readonly elasticities: {
     readonly mtbf: number | null;
     readonly mttr: number | null;
@@ -26,7 +28,7 @@ export interface AvailabilityEstimate {
   };
 }
 
-/** In the order of points and services. `periods` in any order. */
+/** Returns estimates ordered by point and service. `periods` may be in any order. */
 export function estimateAvailability(
   points: readonly ScenarioPoint[],
   periods: readonly StudiedPeriod[],
@@ -88,8 +90,9 @@ function elasticityOf(
 }
 
 /**
- * Where one entry kills or pauses every member by itself, and nothing else goes wrong: a majority
- * of them has to be up. The rate of a unit is what the common cause leaves of it.
+ * Returns the closed-form availability of an etcd majority. It applies only if the sole fault is
+ * one random entry that kills or pauses each member individually. A member's own failure rate
+ * excludes the common-cause share.
  */
 export function closedFormOf({ etcd, faults, randomFaults }: Scenario): KOfNAvailability | null {
   if (faults.length > 0 || randomFaults?.length !== 1) return null;

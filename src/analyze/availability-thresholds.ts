@@ -31,7 +31,7 @@ const OF_PERIODS: Readonly<Record<string, OfPeriod>> = {
 const ELASTICITY = 'wavetank_service_down_elasticity';
 const INPUTS = ['mtbf', 'mttr', 'commonCause'] as const;
 
-/** `periods` of each service: in the order of the replications. */
+/** Evaluates an availability threshold. Each service's `periods` are in replication order. */
 export function evaluateAvailabilityThreshold(
   threshold: ThresholdScenario,
   estimates: readonly AvailabilityEstimate[],

@@ -12,13 +12,13 @@ import type { AvailabilityWindow, RunResult } from '../run/index.ts';
 import type { AvailabilityScenario, ServiceScenario } from '../scenario/index.ts';
 import { isSuccess, tellsOutcome } from './outcome.ts';
 
-/** What one service was like in one window. */
+/** The availability of one service in one window. */
 export interface WindowService {
   readonly downNs: number;
-  /** Lengths of its outages, ns, in their order. */
+  /** Outage durations in ns, in time order. */
   readonly outagesNs: readonly number[];
   readonly succeeded: number;
-  /** Requests that failed; 0 where the counters do not tell outcomes. */
+  /** Number of failed requests; 0 if the counters do not record outcomes. */
   readonly failed: number;
   /** Whether it was up for all of the last `settle`. */
   readonly recovered: boolean;
@@ -59,7 +59,7 @@ function isGood(labels: RunResult['metrics']['series'][number]['labels']): boole
   return isSuccess(labels) || /^[123]\d\d$/.test(labels.outcome ?? labels.code ?? '');
 }
 
-/** `fromNs`: simulated time at which the window begins in its run, after the warm-up. */
+/** Measures one window. `fromNs` is the simulated time at which it starts, after the warm-up. */
 export function measureWindow(
   result: RunResult,
   service: ServiceScenario,
@@ -101,7 +101,7 @@ export function measureWindow(
 /** One period of one replication, for one service. */
 export interface PeriodService {
   readonly service: string;
-  /** Share of the time. */
+  /** Fraction of the time that the service was up. */
   readonly availability: number;
   readonly downNs: number;
   readonly outages: number;
@@ -109,15 +109,18 @@ export interface PeriodService {
   readonly failed: number;
 }
 
-/** A window of the period, as measured. */
+/** The measurements of one window of the period. */
 export interface MeasuredWindow {
   /** In the order of the services. */
   readonly services: readonly WindowService[];
-  /** Until the next window, or the end of the period, ns. */
+  /** Time until the next window or the end of the period, in ns. */
   readonly quietNs: number;
 }
 
-/** What did not come back in its window stays down until the next one, where all begins anew. */
+/**
+ * Sums the windows of a period. A service that does not recover in its window counts as down until
+ * the next window, which starts from a fresh state.
+ */
 export function measurePeriod(
   windows: readonly MeasuredWindow[],
   { services, periodNs }: Pick<AvailabilityScenario, 'services' | 'periodNs'>,
@@ -158,7 +161,7 @@ export interface StudiedWindow extends AvailabilityWindow {
   readonly services: readonly WindowService[];
 }
 
-/** One period: a point, a replication, a variant. */
+/** One period, identified by point, replication and variant. */
 export interface StudiedPeriod {
   readonly point: number;
   readonly replication: number;
@@ -171,8 +174,8 @@ export interface StudiedPeriod {
 }
 
 /**
- * Elasticity of a figure to an input: relative change of one for that of the other, by the central
- * difference of the two drawings. Null where the figure is zero as it is.
+ * Returns a result's relative change per relative change of an input, by central difference of
+ * `more` and `less`. Null if the base value is zero.
  */
 export function elasticity(base: number, more: number, less: number, by = 0.1): number | null {
   return base === 0 ? null : (more - less) / (2 * by * base);

@@ -33,12 +33,12 @@ interface Objective {
   readonly kinds: readonly Kind[];
 }
 
-/** Answers for one run; null where it has no objective on latency, or no time series. */
+/** Recovery times for one run; null if it has no latency objective or no time series. */
 export interface BackWithin {
   /**
-   * Start of the first row that keeps all objectives, after the first that did not between the
-   * fault and `untilNs` (the next fault); the time of the fault where every row there keeps them;
-   * NaN where none does again.
+   * Returns the start of the first row that meets all objectives after the first violation between
+   * the fault and `untilNs` (the next fault). Returns the fault time if there is no violation, and
+   * NaN if the run never recovers.
    */
   backNs(faultNs: number, untilNs: number): number;
 }

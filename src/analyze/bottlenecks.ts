@@ -10,7 +10,7 @@ export interface ResourceRank {
   readonly servers: number;
   /** Mean share of the servers in use over the measured time, 0..1, over replications. */
   readonly utilization: Estimate;
-  /** Share of this resource in the waiting of all resources, all replications together, 0..1. */
+  /** This resource's share of all waiting time, over all replications, 0..1. */
   readonly waitShare: number;
   readonly waitMeanSeconds: number;
   readonly waitMaxSeconds: number;
@@ -27,7 +27,7 @@ export interface ResourceRank {
 export interface Bottlenecks {
   /** All resources that served anything, busiest first. */
   readonly ranking: readonly ResourceRank[];
-  /** Names; '' where there is none, or where waits are too short to matter. */
+  /** Resource names; '' if there is none, or if waits are too short to matter. */
   readonly busiest: string;
   readonly nextBusiest: string;
   readonly mostWaiting: string;
@@ -38,8 +38,8 @@ export interface Bottlenecks {
 const WAIT_MIN_SECONDS = 10e-6;
 
 /**
- * `runs`: the resources of each replication of one point; `independent` knows which are twins. Ties
- * go by name.
+ * Ranks resources, breaking ties by name. `runs` has the resources of each replication of one
+ * point. `independent` accounts for antithetic pairs.
  */
 export function rankBottlenecks(
   runs: readonly (readonly ResourceResult[])[],

@@ -15,16 +15,16 @@ export interface CapacityRange {
   readonly high: number;
   readonly scale: 'lin' | 'log';
   readonly whole: boolean;
-  /** Ends where the two sides are within this share of the smaller one. */
+  /** The search stops when the two bounds differ by at most this fraction of the smaller one. */
   readonly tolerance: number;
 }
 
 export interface Capacity {
-  /** The last value on the good side; null where none meets the thresholds. */
+  /** The last passing value; null if no value meets the thresholds. */
   readonly good: number | null;
-  /** The first value on the bad side; null where every value meets them. */
+  /** The first failing value; null if every value meets the thresholds. */
   readonly bad: number | null;
-  /** Larger values are better: the capacity is the smallest good one. */
+  /** True if larger values are better, so the capacity is the smallest passing value. */
   readonly descending: boolean;
   readonly tested: ReadonlyMap<number, CapacityVerdict>;
 }

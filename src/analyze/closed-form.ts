@@ -11,7 +11,7 @@
  * *Left out:* whatever a real cluster does besides: elections, start-up, catching up.
  */
 
-/** Mean times of one alternating process, in any unit of time, the same everywhere. */
+/** Mean up and down times of an alternating process. Use any one time unit throughout. */
 export interface FailureRepair {
   /** Mean time up before a failure; Infinity where it never fails. */
   readonly mtbf: number;
@@ -21,7 +21,7 @@ export interface FailureRepair {
 
 export interface KOfNSystem {
   readonly n: number;
-  /** Units that must be up: of etcd a majority. */
+  /** Number of units that must be up. For etcd this is a majority. */
   readonly k: number;
   readonly unit: FailureRepair;
   /** Takes all units down at once; null = there is none. */
@@ -31,13 +31,13 @@ export interface KOfNSystem {
 export interface KOfNAvailability {
   /** Long-run share of time with at least k units up. */
   readonly availability: number;
-  /** Outages of the system in one unit of time. */
+  /** System outages per unit of time. */
   readonly outagesPerTime: number;
-  /** Mean length of one; 0 where there is none. */
+  /** Mean outage duration; 0 if there are no outages. */
   readonly meanOutage: number;
 }
 
-/** Members that a quorum of n takes. */
+/** Returns the quorum size for n members. */
 export function majority(n: number): number {
   return Math.floor(n / 2) + 1;
 }
@@ -48,8 +48,8 @@ export function unitAvailability({ mtbf, mttr }: FailureRepair): number {
 }
 
 /**
- * A failure of one unit ends the system's service where exactly k are up: C(n, k) a^k (1-a)^(n-k),
- * k units of which fail, each at the rate 1 / mtbf while it is up.
+ * Computes k-of-n availability. A unit failure causes an outage when exactly k units are up, which
+ * has probability C(n, k) a^k (1-a)^(n-k). Each of those k units fails at rate 1 / mtbf.
  */
 export function kOfNAvailability(system: KOfNSystem): KOfNAvailability {
   const { n, k, unit, commonCause } = system;

@@ -22,7 +22,7 @@ import { type ThresholdResult, unitOf, type Verdict } from './thresholds.ts';
 import { independentOf } from './twins.ts';
 import { selectSegments } from './window.ts';
 
-/** Runs of one seed on both sides. */
+/** The before and after runs of one seed. */
 export interface RunPair {
   readonly before: RunResult;
   readonly after: RunResult;
@@ -52,7 +52,9 @@ const FIGURES: Readonly<Record<MetricKind, readonly FigureName[]>> = {
 /** They are too many, and ranked elsewhere. */
 const LEFT_OUT = 'wavetank_resource_';
 
-/** Every figure of every metric that both sides have, sorted by metric, labels and figure. */
+/**
+ * Compares every statistic of every metric on both sides, sorted by metric, labels and statistic.
+ */
 export function compareMetrics(pairs: readonly RunPair[]): MetricComparison[] {
   const groups = new Map<
     string,
@@ -96,7 +98,7 @@ export interface StageComparison {
   readonly stage: string;
   /** Seconds that a request of the operation spends in the stage, skipped stages as zero. */
   readonly paired: PairedComparison;
-  /** Of the change of the whole request; null where that does not change. */
+  /** This stage's share of the change in request latency; null if the latency is unchanged. */
   readonly shareOfChange: number | null;
 }
 
@@ -110,7 +112,7 @@ function stageTimes(run: RunResult): Map<string, number> {
   return times;
 }
 
-/** By operation, then the stages that changed most first. */
+/** Compares request stages, sorted by operation and then by largest change. */
 export function compareStages(pairs: readonly RunPair[]): StageComparison[] {
   const before = pairs.map((pair) => stageTimes(pair.before));
   const after = pairs.map((pair) => stageTimes(pair.after));
@@ -136,20 +138,20 @@ export function compareStages(pairs: readonly RunPair[]): StageComparison[] {
     .sort((a, b) => compareText(a.op, b.op) || size(b) - size(a) || compareText(a.stage, b.stage));
 }
 
-/** `METRIC{labels} p99 < +5%`: what a change may be. */
+/** A limit on a change, such as `METRIC{labels} p99 < +5%`. */
 export interface Gate {
   readonly text: string;
   readonly metric: string;
   readonly word: string;
   readonly operator: '<' | '<=' | '>' | '>=';
-  /** A ratio to the value before where `relative`, else a difference in exported units. */
+  /** A fraction of the value before if `relative`, otherwise a difference in exported units. */
   readonly limit: number;
   readonly relative: boolean;
 }
 
 const GATE = /^(.*\S)\s+([a-z][\w.]*)\s*(<=|>=|<|>)\s*([+-]?\d+(?:\.\d+)?)\s*(%|[A-Za-zµμ/]+|)$/s;
 
-/** Null where it cannot be read. */
+/** Parses a gate; null if the text is invalid. */
 export function parseGate(text: string): Gate | null {
   const match = GATE.exec(text.trim());
   if (match === null) return null;
@@ -171,7 +173,7 @@ export interface GateResult {
   readonly unit: ThresholdResult['unit'];
   readonly before: number | null;
   readonly after: number | null;
-  /** Of after - before. */
+  /** Estimate of after - before. */
   readonly difference: Estimate | null;
   readonly note: string;
 }
@@ -195,9 +197,10 @@ function sidesOf({ metric, word, operator }: Gate, pairs: readonly RunPair[], wi
 }
 
 /**
- * Relative: the mean of after - (1 + limit) before against zero, by its Student interval, so that
- * the spread of both sides counts and no ratio of means is needed. One pair has no interval and is
- * judged by its value. A window has its own times on each side: a fault may have moved.
+ * Evaluates a gate. A relative gate tests the mean of after - (1 + limit) before against zero with
+ * a Student interval. This includes the variance of both sides and avoids a ratio of means. A
+ * single pair has no interval and is judged by its value. Each side uses its own window times,
+ * because a fault may have moved.
  */
 export function evaluateGate(
   gate: Gate,
@@ -242,7 +245,7 @@ export function comparedName({ metric, labels }: MetricComparison): string {
   return labels === '' ? metric : `${metric}{${labels}}`;
 }
 
-/** Whether a selector means a row; null where the text is no selector. */
+/** Parses a selector into a predicate on rows; null if the text is invalid. */
 export function parseSelectorOrNull(
   text: string,
 ): ((name: string, labels: string) => boolean) | null {

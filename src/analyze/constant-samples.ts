@@ -21,8 +21,8 @@ function valueAt({ low, value, high, unit }: ConstantEntry, u: number): number {
 }
 
 /**
- * Latin hypercube over low..high of every constant that has a range and is not `given`; empty where
- * none has.
+ * Draws a Latin hypercube over low..high of every constant that has a range and is not `given`.
+ * Empty if there is no such constant.
  */
 export function sampleConstants(
   entries: readonly ConstantEntry[],
@@ -37,7 +37,7 @@ export function sampleConstants(
   );
 }
 
-/** A constant that turns a verdict around, and the two values between which it does. */
+/** A constant that flips a verdict, and the two values between which it flips. */
 export interface DecidingConstant {
   readonly name: string;
   readonly from: number;
@@ -45,10 +45,10 @@ export interface DecidingConstant {
 }
 
 /**
- * From one set of constants to another with a different verdict, in steps of one constant: some
- * step turns the verdict, and bisection finds one, in log2(constants) tests. Whoever calls tests
- * the sets, and says whether the verdict is still that of `from`. A constant is found the likelier
- * the more of the way from one verdict to the other is its own.
+ * Finds a constant that flips a verdict. It walks between two sets of constants with different
+ * verdicts, one constant per step, and bisects for a flipping step in log2(constants) tests. The
+ * caller tests each yielded set and reports whether the verdict is still that of `from`. The more a
+ * constant contributes to the difference, the more likely it is found.
  */
 export function* findDecidingConstant(
   from: ConstantValues,

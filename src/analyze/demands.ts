@@ -17,7 +17,7 @@ export interface Demand extends Headroom {
   readonly perUnit: number;
 }
 
-/** A resource that is used this much explains a limit. */
+/** A resource with at least this utilization counts as the cause of a limit. */
 export const SATURATED = 0.75;
 /** A smaller change of utilization between two probes is noise. */
 const CHANGE_MIN = 0.005;
@@ -35,7 +35,9 @@ function sameIn<T extends Headroom>(list: readonly T[], { kind, name }: Headroom
   return list.find((other) => other.kind === kind && other.name === name);
 }
 
-/** Demands of the resources whose use grows from `from` to the larger value `to`. */
+/**
+ * Returns the demands of resources whose utilization grows from `from` to the larger value `to`.
+ */
 export function demandsOf(from: Usage, to: Usage): Demand[] {
   return to.headroom.filter(isLinear).flatMap((resource) => {
     const change = resource.used - (sameIn(from.headroom, resource)?.used ?? resource.used);
@@ -55,10 +57,10 @@ export function predictLimit(demands: readonly Demand[], ceiling = 1): number | 
 }
 
 /**
- * The limit under other model constants. `atLimit` was measured at the simulated limit;
+ * Predicts the limit under other model constants. `atLimit` was measured at the simulated limit.
  * `registered` and `sampled` come from the same two probes under both sets of constants. Each
- * demand is scaled by their ratio, and the limit moves to where the fullest resource is as full
- * as it was.
+ * demand is scaled by their ratio, and the limit moves to where the highest utilization is the same
+ * as before.
  */
 export function limitUnder(
   atLimit: readonly Demand[],

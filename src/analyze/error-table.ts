@@ -36,12 +36,12 @@ export interface ErrorRow {
   readonly withinShare: number;
 }
 
-/** Close enough, by SIG Scalability's rule. */
+/** Whether a ratio is within SIG Scalability's tolerance. */
 export function isClose(ratio: number): boolean {
   return ratio >= RATIO_LOW && ratio <= RATIO_HIGH;
 }
 
-/** max(ratio, 1/ratio): how many times too high or too low. */
+/** Returns max(ratio, 1 / ratio), the factor by which a value is too high or too low. */
 export function errorFactor(ratio: number): number {
   return ratio >= 1 ? ratio : 1 / ratio;
 }

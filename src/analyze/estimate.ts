@@ -6,10 +6,10 @@ import { mean, sampleStandardDeviation } from './simple-statistics.ts';
 export const CONFIDENCE = 0.95;
 
 export interface Estimate {
-  /** Replications that had a value; the others are left out, never counted as zero. */
+  /** Number of replications with a value. The others are excluded, never counted as zero. */
   readonly n: number;
   readonly mean: number;
-  /** Bounds of the interval of the mean; null where one replication cannot tell. */
+  /** Bounds of the confidence interval of the mean; null for a single replication. */
   readonly low: number | null;
   readonly high: number | null;
   readonly min: number;
@@ -17,9 +17,9 @@ export interface Estimate {
 }
 
 /**
- * Mean and 95 % Student interval over replications, which are independent by their seeds.
- * `values` in the order of replications, so that the floating-point sums are always the same;
- * null and NaN = no value. Null where no replication has one. Equal values have a point interval.
+ * Returns the mean and 95 % Student interval over independently seeded replications. Pass `values`
+ * in replication order, so that floating-point sums are reproducible. Null and NaN mean no value.
+ * Returns null if there are no values. Equal values give a zero-width interval.
  */
 export function estimate(
   values: readonly (number | null)[],

@@ -21,7 +21,7 @@ export interface Expectation {
   readonly duration: boolean;
 }
 
-/** Whether small figures are good: the limit is an upper one. */
+/** Whether the operator sets an upper limit, so smaller values are better. */
 export function isUpper(operator: Operator): boolean {
   return operator === '<' || operator === '<=';
 }
@@ -33,7 +33,7 @@ export function isWorseFigure(a: number, b: number, operator: Operator, limit: n
   return isUpper(operator) ? a > b : a < b;
 }
 
-/** The interval low..high against the limit. */
+/** Compares the interval low..high with the limit. */
 export function judge(
   low: number,
   high: number,

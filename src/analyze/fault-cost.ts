@@ -17,26 +17,26 @@ const BLOCK_NS = 5 * NS_PER_S;
 const END_SHARE = 0.25;
 
 export interface ReviewedService extends ServiceScenario {
-  /** Whether its counters tell failures; else what is missing is lost. */
+  /** Whether the counters record failures. If not, missing successes count as lost. */
   readonly countsFailures: boolean;
 }
 
 export interface FaultCost {
   readonly service: string;
-  /** Seconds of service lost until the fault was repaired, and after that. */
+  /** Seconds of service lost before the fault was repaired, and after. */
   readonly duringSeconds: number;
   readonly afterSeconds: number;
-  /** Part of the service that was away when it was repaired, 0..1. */
+  /** Fraction of the service that was down when the fault was repaired, 0..1. */
   readonly lostAtEnd: number;
 }
 
 export interface FaultTime {
   readonly fromNs: number;
-  /** When it is repaired; the end of the run where nobody repairs it. */
+  /** Time of the repair, or the end of the run if the fault is never repaired. */
   readonly toNs: number;
 }
 
-/** Null where the service does not serve enough without the fault to tell. */
+/** Measures the service lost to a fault; null if the fault-free run has too little traffic. */
 export function faultCost(
   before: RunResult,
   during: RunResult,
@@ -79,7 +79,7 @@ export function faultCost(
   };
 }
 
-/** Seconds that users lose where the fault is repaired after `recoveryTimeNs`. */
+/** Returns the seconds of service lost if the fault is repaired after `recoveryTimeNs`. */
 export function lostSeconds(
   cost: FaultCost,
   { fromNs, toNs }: FaultTime,

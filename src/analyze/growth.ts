@@ -28,17 +28,18 @@ const SHARE_OF_A_QUARTER = 0.25;
 
 export interface Growth {
   readonly growing: boolean;
-  /** First quarter (0..3) of the growth that lasts until the horizon; 4 where there is none. */
+  /** First quarter (0..3) of the growth that lasts until the horizon; 4 if there is none. */
   readonly sinceQuarter: number;
-  /** Jobs that the queue gains in each second of measured time, one replication, last half. */
+  /** Queue growth in jobs per second, per replication, over the last half of the measured time. */
   readonly jobsPerSecond: number;
 }
 
 export const NO_GROWTH: Growth = { growing: false, sinceQuarter: 4, jobsPerSecond: 0 };
 
 /**
- * `atQuarters`: for each replication the length at the end of each quarter of the measured time;
- * `arrivals`: of all replications in the measured time; `measuredNs`: of one replication.
+ * Tests a queue for growth. `atQuarters` has each replication's queue length at the end of each
+ * quarter of the measured time. `arrivals` is the total over all replications in that time.
+ * `measuredNs` is per replication.
  */
 export function queueGrowth(
   atQuarters: readonly (readonly number[])[],
@@ -65,8 +66,9 @@ export function queueGrowth(
 }
 
 /**
- * A queue that is full and turns arrivals away until the horizon: `dropped` in each quarter, of all
- * replications. It began with the first quarter that filled a good part of it.
+ * Detects a full queue that drops arrivals until the horizon. `dropped` has the drops per quarter,
+ * over all replications. The overload starts in the first quarter in which the queue reached a
+ * substantial part of its final length.
  */
 export function cappedGrowth(
   atQuarters: readonly (readonly number[])[],

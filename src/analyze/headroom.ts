@@ -20,9 +20,9 @@ export type HeadroomKind =
 export interface Headroom {
   readonly kind: HeadroomKind;
   readonly name: string;
-  /** Share in use: the mean, but of memory and of etcd's file the most. */
+  /** Mean utilization, or peak utilization for memory and the etcd database file. */
   readonly used: number;
-  /** Clients that share a name: none of their limits is used more than this. */
+  /** True if `used` is an upper bound over the rate limiters of clients that share a name. */
   readonly atMost: boolean;
 }
 
@@ -129,8 +129,8 @@ function named(summary: PointSummary, name: string): MetricSummary[] {
 const THROTTLED_SECONDS = 0.05;
 
 /**
- * The resources that can explain a limit, fullest first. An upper bound over several rate limiters
- * counts only if calls did wait in them.
+ * Returns the resources that can cause a limit, highest utilization first. An upper bound over
+ * several rate limiters counts only if calls waited in them.
  */
 export function bottlenecksOf(summary: PointSummary, scenario: Scenario): Headroom[] {
   const waits = named(summary, 'rest_client_rate_limiter_duration_seconds');

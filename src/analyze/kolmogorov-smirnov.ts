@@ -12,7 +12,7 @@ import { sorted } from './samples.ts';
 export interface KolmogorovSmirnov {
   /** Largest absolute difference of the distribution functions, 0..1. */
   readonly distance: number;
-  /** Where it is. */
+  /** The value at which the largest difference occurs. */
   readonly at: number;
   /** Probability of a distance at least as large if both came from one distribution. */
   readonly pValue: number;
@@ -20,7 +20,7 @@ export interface KolmogorovSmirnov {
   readonly effectiveN: number;
 }
 
-/** Two samples, any order, ties allowed. Null where one is empty. */
+/** Tests two samples, in any order and with ties allowed. Null if either is empty. */
 export function ksTwoSample(a: readonly number[], b: readonly number[]): KolmogorovSmirnov | null {
   if (a.length === 0 || b.length === 0) return null;
   const x = sorted(a);
@@ -49,7 +49,7 @@ export interface DistributionFunction {
   below(x: number): number;
 }
 
-/** A sample against a distribution that is taken as exact. Null where the sample is empty. */
+/** Tests a sample against an exact distribution. Null if the sample is empty. */
 export function ksOneSample(
   sample: readonly number[],
   distribution: DistributionFunction,
@@ -101,8 +101,8 @@ export function ksPValue(distance: number, effectiveN: number): number {
 }
 
 /**
- * The distance that is exceeded with probability `alpha` if both are the same: sqrt(-ln(alpha/2)/2)
- * corrected for n.
+ * Returns the distance that equal distributions exceed with probability `alpha`:
+ * sqrt(-ln(alpha/2)/2), corrected for n.
  */
 export function ksCriticalValue(effectiveN: number, alpha = 0.05): number {
   const root = Math.sqrt(effectiveN);

@@ -2,7 +2,10 @@
 import { compareText } from '../../engine/core/index.ts';
 import type { Labels } from '../../engine/metrics/index.ts';
 
-/** Values with a space, a quote, an equals sign or nothing in them are quoted as in JSON. */
+/**
+ * Formats fields as logfmt. A value that is empty or contains a space, quote or equals sign is
+ * quoted as in JSON.
+ */
 export function logfmt(fields: Readonly<Record<string, string | number>>): string {
   return Object.keys(fields)
     .sort(compareText)
@@ -18,7 +21,7 @@ export function labelText(labels: Labels): string {
   return logfmt(labels);
 }
 
-/** `name{op=put}`, or the bare name where there is no label. */
+/** Returns `name{op=put}`, or the bare name if there are no labels. */
 export function metricText(name: string, labels: Labels): string {
   const text = labelText(labels);
   return text === '' ? name : `${name}{${text}}`;

@@ -35,8 +35,9 @@ export interface MarginQuestion {
 }
 
 /**
- * The value to plan for; null if even the easiest value has no margin. It is the limit divided by
- * the model error, or less where CPU or memory has a large fixed part, which division leaves as is.
+ * Returns the value to plan for; null if even the easiest value has no margin. It is the limit
+ * divided by the model error. It is lower if CPU or memory use has a large fixed part, which the
+ * division does not reduce.
  */
 export function valueWithMargin(question: MarginQuestion): number | null {
   const { limit, easiest, descending, isMemoryBound, osShare } = question;

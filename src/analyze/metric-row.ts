@@ -19,14 +19,14 @@ export type MetricKind = 'counter' | 'level' | 'tally';
 /** 's' = seconds: durations are recorded in ns and exported in seconds. '1' = a plain number. */
 export type ExportedUnit = 's' | 'bytes' | '1';
 
-/** The figures of a row; null = does not apply, or too few samples for a quantile. */
+/** The statistics of a row; null = not applicable, or too few samples for a quantile. */
 export interface MetricFigures {
-  /** Increments of a counter, observations of a tally. */
+  /** Increments of a counter, or observations of a histogram. */
   readonly count: number | null;
   /** count per second of the window. */
   readonly rate: number | null;
   readonly sum: number | null;
-  /** Of a level: weighted by time. */
+  /** Time-weighted for a gauge. */
   readonly mean: number | null;
   readonly min: number | null;
   readonly p50: number | null;
@@ -34,7 +34,7 @@ export interface MetricFigures {
   readonly p99: number | null;
   readonly p999: number | null;
   readonly max: number | null;
-  /** Value of a level at the end of the window. */
+  /** Value of a gauge at the end of the window. */
   readonly last: number | null;
 }
 
@@ -122,7 +122,7 @@ export function tallyData(tally: TallyResult, window: WindowSelection): Histogra
   return mergeHistograms(parts);
 }
 
-/** What a recorded value is divided by to be exported. */
+/** Returns the divisor that converts a recorded value to its exported unit. */
 export function scaleOf(unit: TallyResult['unit']): number {
   return unit === 'ns' ? NS_PER_S : 1;
 }
@@ -178,7 +178,7 @@ function rowOf(
   };
 }
 
-/** Counters and levels carry their unit in their name, as Prometheus asks for. */
+/** Derives the unit of a counter or gauge from its name, following Prometheus conventions. */
 export function unitOfName(name: string): ExportedUnit {
   if (/_seconds(_total)?$/.test(name)) return 's';
   return /_bytes(_total)?$/.test(name) ? 'bytes' : '1';

@@ -1,9 +1,9 @@
 /** How requests ended, by the label `outcome` of wavetank_client_requests. */
 import type { Labels } from '../../engine/metrics/index.ts';
 
-/** Counter of requests by what the client saw: op, workload, outcome. */
+/** Counter of requests by op, workload and client-side outcome. */
 export const REQUESTS_METRIC = 'wavetank_client_requests';
-/** Tally of the latency of answered requests: op, workload. */
+/** Histogram of the latency of successful requests, by op and workload. */
 export const REQUEST_METRIC = 'wavetank_client_request_duration_seconds';
 /** An open loop had maxInFlight requests pending and did not send. */
 export const DROPPED = 'dropped';
@@ -14,8 +14,8 @@ export function tellsOutcome(labels: Labels): boolean {
 }
 
 /**
- * By the HTTP status: everything but a failure of the server (5xx). 429 and 409 are answers; a
- * client that got no answer counts its own word (`<error>`), which is none.
+ * Whether a request counts as available: any HTTP status except 5xx, including 429 and 409. A
+ * request without a response (`<error>`) counts as unavailable.
  */
 export function isAvailable(labels: Labels): boolean {
   return /^[1-4]\d\d$/.test(labels.outcome ?? labels.code ?? '') || isSuccess(labels);

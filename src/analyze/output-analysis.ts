@@ -12,9 +12,9 @@ export const MSER_BATCH = 5;
 const MSER_BATCHES_MIN = 10;
 
 export interface WarmUp {
-  /** Values at the beginning to leave out; a multiple of five. */
+  /** Number of leading values to discard; a multiple of five. */
   readonly truncate: number;
-  /** Whether the minimum lies in the first half: else the series is too short to tell. */
+  /** Whether the minimum lies in the first half. If not, the series is too short to judge. */
   readonly reached: boolean;
 }
 
@@ -57,9 +57,9 @@ export function mser5(values: readonly number[]): WarmUp | null {
 export const BATCHES = 20;
 
 /**
- * Mean and Student interval of one long, correlated series from means of equal batches, whose
- * correlation vanishes as they get long. Values that do not fill a batch are left out at the start.
- * Null with fewer than two values a batch.
+ * Returns the mean and Student interval of one long, correlated series by the method of batch
+ * means. Long batches are nearly uncorrelated. Leading values that do not fill a batch are dropped.
+ * Null with fewer than two values per batch.
  */
 export function batchMeans(
   values: readonly number[],

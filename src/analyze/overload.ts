@@ -23,7 +23,7 @@ export interface GrowingQueue {
 
 export interface Overload {
   readonly overloaded: boolean;
-  /** Earliest moment from which something grew until the horizon; Infinity where nothing did. */
+  /** Earliest time from which a queue grew until the horizon; Infinity if none did. */
   readonly sinceNs: number;
   readonly growing: readonly GrowingQueue[];
   /** Kinds of requests (their labels) whose number in flight is known. */
@@ -32,7 +32,7 @@ export interface Overload {
   readonly dropped: number;
 }
 
-/** `runs`: the replications of one point. */
+/** Detects overload in `runs`, the replications of one point. */
 export function findOverload(runs: readonly RunResult[]): Overload {
   const inFlight = growingInFlight(runs);
   const growing = [...growingResources(runs), ...inFlight.growing].sort(
@@ -102,9 +102,9 @@ function growingInFlight(runs: readonly RunResult[]): {
 }
 
 /**
- * Since when the latency of requests with these labels has no steady state; Infinity where it has
- * one. A kind whose number in flight is known answers for itself; of any other, whatever grows may
- * be part.
+ * Returns the time from which requests with these labels have no steady-state latency; Infinity if
+ * they have one. A kind with a known in-flight count is judged by that count. For other kinds, any
+ * growing queue counts.
  */
 export function overloadedSince(overload: Overload, kind: string): number {
   const own = overload.growing.find((queue) => queue.kind === kind && kind !== '');

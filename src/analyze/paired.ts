@@ -12,22 +12,22 @@ export interface PairedComparison {
   readonly pairs: number;
   readonly before: Estimate;
   readonly after: Estimate;
-  /** Of after - before. */
+  /** Estimate of after - before. */
   readonly difference: Estimate;
-  /** Mean of the differences relative to the mean before; null where that is zero. */
+  /** Mean difference divided by the mean before; null if that is zero. */
   readonly relativeChange: number | null;
   /**
-   * Of the values over replications; near 1 = pairing pays; null below three pairs or without
-   * variance.
+   * Correlation of before and after over replications. Near 1, pairing is effective. Null with
+   * fewer than three pairs or no variance.
    */
   readonly correlation: number | null;
   /**
-   * By whether the interval of the difference contains zero; 'same' only where all pairs are equal.
+   * Depends on whether the difference's interval contains zero; 'same' only if all pairs are equal.
    */
   readonly verdict: PairedVerdict;
 }
 
-/** Values in the order of replications; null = no value. Null where no pair is complete. */
+/** Compares paired values in replication order; null = no value. Null if no pair is complete. */
 export function comparePaired(
   before: readonly (number | null)[],
   after: readonly (number | null)[],

@@ -11,9 +11,9 @@ import { counterSum, tallyData } from './metric-row.ts';
 import { selectSegments } from './window.ts';
 
 export const POD_STARTUP_METRIC = 'wavetank_pod_startup_duration_seconds';
-/** From the creationTimestamp, in whole seconds: what published start-up times are. */
+/** Start-up time from creationTimestamp, which has whole seconds, as in published figures. */
 export const POD_STARTUP_SLI_METRIC = 'wavetank_pod_startup_sli_duration_seconds';
-/** Label `op` of the stages of pods among those of requests. */
+/** The `op` label of pod start-up in the request stage metrics. */
 export const POD_STARTUP = 'pod start-up';
 export const API_REQUESTS_METRIC = 'apiserver_request_total';
 const QUOTA_METRIC = 'wavetank_quota_refused_pods_total';
@@ -23,20 +23,20 @@ const REASONS_MAX = 3;
 const BOUND = podStages.indexOf('bound');
 
 export interface PodSummary extends PodCounts {
-  /** Creates of pods that the API refused or did not answer, in the measured time. */
+  /** Pod creations that the API rejected or that got no response, in the measured time. */
   readonly rejected: number;
-  /** Of them, those that quotas refused, most first. */
+  /** The rejections caused by each quota, most first. */
   readonly quotas: readonly { readonly quota: string; readonly refused: number }[];
-  /** Times that a scheduler made room, and the pods that it chose to go, in the measured time. */
+  /** Number of preemptions, and of their victims, in the measured time. */
   readonly preemptions: number;
   readonly victims: number;
-  /** Why pods have no node: nodes removed by the filters of their last attempts, most first. */
+  /** Why pods are unscheduled: the filter reasons of their last attempts, most frequent first. */
   readonly reasons: readonly { readonly reason: string; readonly pods: number }[];
-  /** From the first binding to the last one; null with less than two. */
+  /** Rate between the first and last binding; null with fewer than two. */
   readonly bindingsPerSecond: number | null;
-  /** Of the busiest second. */
+  /** Bindings in the busiest second. */
   readonly bindingsPerSecondMax: number;
-  /** There were too many pods to keep: both rates are of the newest. */
+  /** True if there were too many pods to keep, so both rates cover only the newest. */
   readonly isOfNewest: boolean;
 }
 

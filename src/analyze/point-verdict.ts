@@ -44,7 +44,7 @@ export function isOverloaded({ thresholds }: PointSummary): boolean {
   return thresholds.some(({ verdict }) => verdict === 'overloaded');
 }
 
-/** A threshold is undecided because the runs have too few samples for its percentile. */
+/** True if a threshold is inconclusive because its percentile has too few samples. */
 export function lacksSamples({ thresholds }: PointSummary): boolean {
   return thresholds.some(
     ({ verdict, note }) =>
@@ -52,7 +52,7 @@ export function lacksSamples({ thresholds }: PointSummary): boolean {
   );
 }
 
-/** The load is constant and no threshold depends on the length: any horizon asks the same. */
+/** True if the load is constant and no threshold depends on the length of the run. */
 export function isStationary(scenario: Scenario): boolean {
   const { workload, kubernetes, thresholds, warmupNs, horizonNs } = scenario;
   const loads = kubernetes?.load ?? [];

@@ -21,7 +21,7 @@ export interface Trial {
 
 export interface TrialResult extends Pick<Usage, 'headroom'> {
   readonly verdict: CapacityVerdict;
-  /** No longer run is needed: this one had full length, or was plainly overloaded. */
+  /** True if no longer run is needed: this one had full length or was clearly overloaded. */
   readonly final: boolean;
 }
 

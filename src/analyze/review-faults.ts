@@ -6,9 +6,9 @@ export interface ReviewFault {
   readonly name: string;
   /** Verb and target: `kill: etcd/leader`. */
   readonly fault: string;
-  /** One thing: a service that is away for as long as it is has a single point of failure. */
+  /** True if one component fails. An outage that lasts as long shows a single point of failure. */
   readonly single: boolean;
-  /** A supervisor or nobody mends it: it has no `for`. */
+  /** True if the fault has no `for`: a supervisor repairs it, or nothing does. */
   readonly once: boolean;
 }
 

@@ -6,7 +6,7 @@ export function sorted(values: readonly number[]): number[] {
   return [...values].sort((a, b) => a - b);
 }
 
-/** Null where there is no sample. `p` in 0..1. */
+/** Returns the percentile `p` (0..1); null if there are no samples. */
 export function percentile(values: readonly number[], p: number): number | null {
   return values.length === 0 ? null : quantileSorted(sorted(values), p);
 }

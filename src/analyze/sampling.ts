@@ -4,7 +4,7 @@
  */
 import { assert, hashText, mixUniform } from '../../engine/core/index.ts';
 
-/** Sobol's direction numbers below are for this many dimensions. */
+/** Number of dimensions that the Sobol direction numbers below cover. */
 export const SOBOL_DIMENSIONS_MAX = 21;
 const SOBOL_BITS = 30;
 const TWO_30 = 1073741824;
@@ -96,8 +96,8 @@ function directions(dimension: number): number[] {
 }
 
 /**
- * The first n points of Sobol's sequence with a random digital shift of each dimension, which keeps
- * its evenness and takes it off the origin. Most even where n is a power of two.
+ * Returns the first n points of the Sobol sequence. A random digital shift per dimension keeps it
+ * uniform and moves it off the origin. It is most uniform if n is a power of two.
  */
 export function sobol(n: number, dimensions: number, seed: string): number[][] {
   assert(n >= 1 && n <= TWO_30, 'a sample has 1 to 2^30 points');

@@ -3,7 +3,7 @@
 import type { LoadScenario, Scenario } from '../scenario/index.ts';
 import { WITH_REPLICAS } from './supported-limits.ts';
 
-/** Rates and clients times `factor`; what is created once stays as it is. */
+/** Multiplies rates and client counts by `factor`. Objects that are created once are unchanged. */
 export function scaleLoad(scenario: Scenario, factor: number): Scenario {
   const { workload, kubernetes } = scenario;
   return {

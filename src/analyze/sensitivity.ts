@@ -30,7 +30,7 @@ export interface Interval {
 export interface Sensitivity {
   readonly name: string;
   readonly points: number;
-  /** Null where the parameters cannot be told apart. */
+  /** Standardised regression coefficient; null if the parameters' effects cannot be separated. */
   readonly src: Interval | null;
   readonly rank: Interval | null;
   readonly firstOrder: Interval | null;

@@ -49,7 +49,7 @@ const CPU_OVERSTATED = 1.25;
 type Steps<T> = Generator<SizeTrial, T, SizeResult>;
 
 export interface HostUse {
-  /** Shares of the fullest host; memory includes the reserve. */
+  /** Utilization of the busiest host. Memory includes the reserve. */
   readonly cpu: number;
   readonly memory: number;
   readonly disk: number;

@@ -24,35 +24,33 @@ export interface StageRow {
   readonly op: string;
   readonly stage: string;
   readonly count: number;
-  /** Seconds; per request that went through the stage. */
+  /** Mean seconds per request that went through the stage. */
   readonly mean: number;
   readonly p50: number | null;
   readonly p99: number | null;
   readonly max: number;
-  /** Of the time of all stages of the operation, 0..1. */
+  /** Share of the operation's total time over all stages, 0..1. */
   readonly share: number;
-  /** Of slow requests; null where the run recorded none. */
+  /** Count among slow requests; null if the run recorded none. */
   readonly slowCount: number | null;
   readonly slowMean: number | null;
   readonly slowShare: number | null;
   /**
-   * Share of this stage in what slow requests take longer than the mean request, 0..1; null as
-   * above.
+   * This stage's share of the extra time that slow requests take over the mean request, 0..1; null
+   * if the run recorded no slow requests.
    */
   readonly excessShare: number | null;
 }
 
 export interface OperationStages {
   readonly op: string;
-  /** In descending share of the time. */
+  /** Sorted by share of total time, largest first. */
   readonly rows: readonly StageRow[];
   /** Stages that make slow requests slow, those with the largest excess first; '' where unknown. */
   readonly slowBecauseOf: readonly string[];
 }
 
-/**
- * Label sets of several workloads or members of one op and stage are pooled, as are replications.
- */
+/** Breaks latency down by operation and stage, pooling workloads, members and replications. */
 export function latencyByStage(runs: readonly MetricsResult[]): OperationStages[] {
   const all = pooled(runs, STAGE_METRIC);
   const slow = pooled(runs, SLOW_STAGE_METRIC);

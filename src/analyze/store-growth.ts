@@ -19,14 +19,14 @@ const INTERVALS_KEPT = 2;
 
 export interface StoreGrowth {
   readonly quotaBytes: number;
-  /** At the end of the run. */
+  /** Database size at the end of the run. */
   readonly nowBytes: number;
   readonly writtenBytesPerSecond: number;
-  /** With the history and the events that will be there in the end. */
+  /** Size once the revision history and events reach their steady state. */
   readonly settledBytes: number;
-  /** What stays of what is created. */
+  /** Growth rate from objects that are never deleted. */
   readonly lastingBytesPerSecond: number;
-  /** Seconds; Infinity = never, at this load. */
+  /** Seconds until the quota is reached at this load; Infinity = never. */
   readonly secondsToQuota: number;
 }
 
@@ -41,7 +41,7 @@ function laterRate(run: RunResult, matches: (labels: Readonly<Record<string, str
   return sum;
 }
 
-/** Null where the run has no size of the store over time. */
+/** Projects the growth of the etcd database; null if the run has no time series of its size. */
 export function storeGrowth(scenario: Scenario, run: RunResult): StoreGrowth | null {
   const sizes = run.metrics.series.find(({ name, field }) => name === SIZE && field === 'value');
   const known = [...(sizes?.values ?? [])].filter((value) => value > 0);

@@ -52,12 +52,12 @@ export interface ScenarioPoint {
 export interface SummaryOptions {
   readonly version: string;
   readonly modelRevision: number;
-  /** Command that repeats the run; '' where there is none. */
+  /** Command that repeats the run; '' if there is none. */
   readonly command?: string;
-  /** Name and description of the experiment; those of the first scenario where not given. */
+  /** Name and description of the experiment. They default to those of the first scenario. */
   readonly name?: string;
   readonly description?: string;
-  /** Profiles that the scenario's disks name: for warnings about what they assume. */
+  /** Profiles that the scenario's disks use, for warnings about their assumptions. */
   readonly profiles?: readonly DiskProfile[];
 }
 
@@ -78,22 +78,20 @@ export interface MetricSummary {
   readonly labelText: string;
   readonly kind: MetricKind;
   readonly unit: ExportedUnit;
-  /** Over replications; figures that no replication has are left out. */
+  /** Estimates over replications. Statistics that no replication has are omitted. */
   readonly estimates: Readonly<Partial<Record<FigureName, Estimate>>>;
-  /** Tallies: of the samples of all replications together; else all null. */
+  /** For histograms, statistics of the pooled samples of all replications. Otherwise all null. */
   readonly pooled: MetricFigures;
   /**
-   * Latency of requests with one replication: the interval of its p99 from the samples, which are
-   * taken as independent. Absent elsewhere: replications tell more.
+   * Interval of the p99 request latency from a single replication's samples, which are assumed
+   * independent. Absent with several replications, which give a better interval.
    */
   readonly p99OfOneRun?: QuantileInterval;
 }
 
 export interface PointOutage extends OutageResult {
   readonly replication: number;
-  /**
-   * See back-within.ts; NaN where it did not happen, null where no threshold says what would be.
-   */
+  /** Recovery time (back-within.ts); NaN if it never recovered, null if no threshold defines it. */
   readonly backWithinNs: number | null;
 }
 
@@ -110,13 +108,13 @@ export interface PointSummary {
   /** By replication, then by time. */
   readonly outages: readonly PointOutage[];
   /**
-   * Elections won in the measured time, mean of a replication. The counter of the real component
-   * also counts the first leader that a member sees after it started or joined.
+   * Mean elections won per replication in the measured time. The real component's counter also
+   * counts the first leader that a member sees after it starts or joins.
    */
   readonly leaderChanges: number;
   /** Workloads that start late or stop early, with their rate while active; absent if none. */
   readonly partTimeRates?: ReturnType<typeof partTimeRates>;
-  /** Only where there is Kubernetes. */
+  /** Present only in Kubernetes scenarios. */
   readonly pods?: PodSummary;
 }
 
@@ -136,14 +134,14 @@ export interface Summary {
   readonly axes: readonly string[];
   readonly points: readonly PointSummary[];
   readonly warnings: readonly SummaryWarning[];
-  /** What differs from the conditions under which the models were validated, a sentence each. */
+  /** Differences from the conditions under which the models were validated, one sentence each. */
   readonly conditions: readonly string[];
   readonly exitStatus: ExitStatus;
 }
 
 const FIGURES = Object.keys(NO_FIGURES) as FigureName[];
 
-/** `results` in any order; points without a result (interrupted) are left out. */
+/** Summarizes `results`, given in any order. Interrupted points without a result are omitted. */
 export function summarize(
   results: readonly RunResult[],
   points: readonly ScenarioPoint[],
@@ -179,12 +177,12 @@ export function summarize(
   };
 }
 
-/** By point, then by replication: the order of every file, whatever the order of completion. */
+/** Sorts by point, then replication. Every output file uses this order, not completion order. */
 export function sortRuns(results: readonly RunResult[]): RunResult[] {
   return [...results].sort((a, b) => a.point - b.point || a.replication - b.replication);
 }
 
-/** In the order in which the points have them. */
+/** Returns the axis names in the order in which the points list them. */
 export function axisNames(points: readonly ScenarioPoint[]): string[] {
   const names = new Set<string>();
   for (const point of points) for (const name of Object.keys(point.axes ?? {})) names.add(name);

@@ -55,7 +55,7 @@ export interface ThresholdResult {
   readonly high: number | null;
   /** Replications with a value. */
   readonly replications: number;
-  /** Why the verdict is what it is, where that is not plain from the figures; else ''. */
+  /** The reason for the verdict if the numbers do not make it obvious; otherwise ''. */
   readonly note: string;
   /** Interval of a single replication, from its own samples. */
   readonly ofOneRun?: OneRunInterval;
@@ -121,14 +121,15 @@ function judgedAlone(result: ThresholdResult, ofOneRun: OneRunInterval): Thresho
 
 export interface FigureValues {
   readonly values: readonly (number | null)[];
-  /** A quantile of the samples of all runs together, which may be enough where each has too few. */
+  /** The quantile over the pooled samples of all runs, which may suffice when each has too few. */
   readonly pooled: number | null;
   readonly unit: ThresholdResult['unit'];
 }
 
 /**
- * One figure (`p99`, `mean`, `rate`, `availability`, ...) of what a selector matches, of each run
- * (of antithetic twins, each pair) as a whole, in exported units; null where a run cannot say.
+ * Returns one statistic (`p99`, `mean`, `rate`, `availability`, ...) of the series that a selector
+ * matches, in exported units. There is one value per whole run or antithetic pair; null if a run
+ * has no value.
  */
 export function figureValues(
   metric: string,
@@ -356,7 +357,10 @@ function isThin(
 
 export type ExitStatus = 0 | 98 | 99;
 
-/** 99: a threshold is crossed; 98: one is undecided (inconclusive, no data, overloaded); else 0. */
+/**
+ * Returns 99 if a threshold fails, 98 if one is inconclusive, has no data or is overloaded, and
+ * otherwise 0.
+ */
 export function exitStatusOf(verdicts: readonly Verdict[]): ExitStatus {
   if (verdicts.includes('fail')) return 99;
   return verdicts.every((verdict) => verdict === 'pass') ? 0 : 98;

@@ -15,7 +15,7 @@ export interface TimerRule {
   readonly rightNs: number;
   /** 'at least', 'below'. */
   readonly relation: 'at least' | 'below';
-  /** What the two sides are, and what follows where it does not hold. */
+  /** Descriptions of the two sides, and the consequence if the rule is violated. */
   readonly left: string;
   readonly right: string;
   readonly otherwise: string;

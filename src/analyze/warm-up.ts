@@ -14,9 +14,9 @@ import { POD_STARTUP_METRIC } from './pods.ts';
 import { medianSorted, quantileSorted } from './simple-statistics.ts';
 
 export interface Unsettled {
-  /** Labels of the requests; 'pods'. */
+  /** The request labels, or 'pods'. */
   readonly series: string;
-  /** After the warm-up; null where the series never settles. */
+  /** Settling time after the warm-up; null if the series never settles. */
   readonly settlesAfterNs: number | null;
 }
 
@@ -25,7 +25,7 @@ const DIFFERENCE_MIN = 0.1;
 /** Its median row lies outside of where this part of the rest's rows lies. */
 const USUAL = 0.8;
 
-/** None where faults disturb the run: their traces are what it is about. */
+/** Returns the series that had not settled. Empty for runs with faults, which study transients. */
 export function unsettledSeries(scenario: Scenario, runs: readonly RunResult[]): Unsettled[] {
   if (scenario.faults.length > 0 || (scenario.randomFaults ?? []).length > 0) return [];
   const rows = new Map<string, number[][]>();

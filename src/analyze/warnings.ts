@@ -24,17 +24,17 @@ export interface SummaryWarning {
   readonly subject: string;
   readonly message: string;
   readonly hint: string;
-  /** Points that it holds for, ascending; the message is that of the worst. */
+  /** The affected points, ascending. The message describes the worst one. */
   readonly points: readonly number[];
 }
 
 export const UTILIZATION_HIGH = 0.9;
 /**
- * Jobs that wait on average. A disk under group commit is busy all the time and nothing waits for
- * it: the next batch grows instead, and its capacity is not used up.
+ * Mean number of waiting jobs. A disk under group commit is always busy, yet nothing queues for it:
+ * the next batch grows instead, so it is not saturated.
  */
 export const QUEUE_MEAN_MIN = 0.5;
-/** Share of the pods that loads ask for. */
+/** A fraction of the pods that the loads request. */
 export const MISSING_PODS_MAX = 0.1;
 const FSYNC_METRIC = 'etcd_disk_wal_fsync_duration_seconds';
 /** Of the disk model: syncs of a 'response' disk that would have waited at this load. */

@@ -14,9 +14,9 @@ export interface WhatIf {
   /** 'one disk class up: gp3'. */
   readonly name: string;
   readonly set: readonly string[];
-  /** What it costs elsewhere; '' where it is only money. */
+  /** The change's drawback; '' if it only costs money. */
   readonly but: string;
-  /** It survives fewer failures: no advice, however much faster it is. */
+  /** True if the change tolerates fewer failures. It is then never recommended, however fast. */
   readonly lessSafe: boolean;
 }
 

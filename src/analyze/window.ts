@@ -4,10 +4,7 @@ import type { Segment } from '../../engine/metrics/index.ts';
 export interface WindowSelection {
   /** Indices into `segments` and into each metric's `perSegment`. */
   readonly segments: readonly number[];
-  /**
-   * Measured time inside the window; shorter than the window where warm-up or an interruption cut
-   * it.
-   */
+  /** Measured time inside the window. The warm-up or an interruption can shorten it. */
   readonly durationNs: number;
   readonly fromNs: number;
   readonly toNs: number;
@@ -23,8 +20,8 @@ export function isMeasured(segments: readonly Segment[], fromNs: number, toNs: n
 }
 
 /**
- * Segments that lie inside of fromNs..toNs. The run cuts at the edges of every window that a
- * threshold names, so no segment straddles one; warm-up is in no segment.
+ * Returns the segments inside fromNs..toNs. A run starts a new segment at each edge of a
+ * threshold's window, so no segment straddles one. The warm-up is in no segment.
  */
 export function selectSegments(
   segments: readonly Segment[],

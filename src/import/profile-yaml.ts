@@ -7,8 +7,8 @@ import { formatCount } from './units.ts';
 const COLUMNS_MAX = 96;
 
 /**
- * The profile with a comment that says what it is; with the calibration beside it, the comment
- * holds the verdict and what was found odd. No clock: the same input gives the same file.
+ * Renders a profile as YAML with a descriptive comment. With `calibration`, the comment includes
+ * the verdict and findings. There is no timestamp, so the same input gives the same file.
  */
 export function profileYaml(profile: DiskProfile, calibration?: Calibration): string {
   const comments = [

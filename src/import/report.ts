@@ -25,7 +25,7 @@ export function quantileText(row: QuantileRow): string {
   return formatNs(row.estimateNs);
 }
 
-/** Everything that `wavetank calibrate` has to say, problems included. */
+/** Renders the full output of `wavetank calibrate`, including problems. */
 export function calibrationText(calibration: Calibration): string {
   const { summary, commit, verdict, findings, problems } = calibration;
   const lines: string[] = [];

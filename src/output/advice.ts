@@ -25,14 +25,14 @@ export interface Advice {
   readonly name: string;
   readonly command: string;
   readonly seeds: number;
-  /** Samples of the constants. */
+  /** Number of samples of the constants. */
   readonly samples: number;
   readonly goals: readonly GoalAdvice[];
-  /** Changes that the scenario cannot take, and why. */
+  /** Changes that do not apply to the scenario, with the reasons. */
   readonly impossible: readonly { readonly name: string; readonly reason: string }[];
-  /** By the name of a change: the command that compares it. */
+  /** The command that repeats each comparison, by change name. */
   readonly repeats: Readonly<Record<string, string>>;
-  /** Those that a verdict hangs on. */
+  /** The constants that a verdict depends on. */
   readonly constants: Readonly<Record<string, ConstantEntry>>;
 }
 

@@ -76,7 +76,7 @@ export function runBrief(summary: Summary, options: RunBriefOptions): BriefOf {
 
 const SWEEP_COLUMNS_MAX = 4;
 
-/** For `wavetank sweep`. `figures`: each has one formatted value per point. */
+/** Builds the brief of `wavetank sweep`. Each of `figures` has one formatted value per point. */
 export function sweepBrief(
   summary: Summary,
   figures: readonly { readonly name: string; readonly texts: readonly string[] }[],

@@ -24,7 +24,7 @@ export interface Brief {
   readonly parts: readonly (Paragraphs | Block)[];
 }
 
-/** Makes the answer with at most `items` entries in each of its lists. */
+/** Builds the brief with at most `items` entries in each list. */
 export type BriefOf = (items: number) => Brief;
 
 export function paragraphs(label: string, texts: readonly string[], tone?: Tone): Paragraphs {

@@ -40,7 +40,7 @@ import {
 } from './sections.ts';
 
 export interface ReportOptions {
-  /** Folder and names of the files that were written; none by default. */
+  /** The directory and the names of the files that were written; none by default. */
   readonly folder?: string;
   readonly files?: readonly string[];
 }

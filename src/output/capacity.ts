@@ -35,29 +35,29 @@ export interface CapacityAnswer {
   readonly row: CapacityRow;
   /** The limit less the margin for model error; '' if no value has that margin. */
   readonly recommended?: string;
-  /** Larger values are better: what is sought is the smallest good one. */
+  /** True if larger values are better, so the search is for the smallest passing value. */
   readonly descending: boolean;
-  /** Values that stayed undecided under noise. */
+  /** Number of values that stayed inconclusive because of noise. */
   readonly undecided: number;
-  /** Samples of the constants at which no value is good. */
+  /** Number of samples of the constants at which no value passes. */
   readonly samplesWithout: number;
-  /** Thresholds that do not hold at the first bad value. */
+  /** Thresholds that are not met at the first failing value. */
   readonly ends: readonly ThresholdResult[];
-  /** Pods that loads asked for in vain at the first bad value, mean of a replication. */
+  /** Mean number of requested pods per replication that are missing at the first failing value. */
   readonly missingPods: number;
-  /** At the last good value. */
+  /** Threshold results at the last passing value. */
   readonly margins: readonly ThresholdResult[];
   readonly headroom: readonly Headroom[];
   readonly decidedBy: DecidingConstant | null;
-  /** The fullest resource of each kind at the limit, fullest first. */
+  /** The most utilized resource of each kind at the limit, highest first. */
   readonly bottlenecks?: readonly Headroom[];
-  /** The fullest resource was as full at the easiest value that was tried. */
+  /** True if the most utilized resource was just as busy at the easiest value tried. */
   readonly fullestIsConstant?: boolean;
-  /** The process that ran out of memory at the first bad value. */
+  /** The process that ran out of memory at the first failing value. */
   readonly oomKilled?: string;
-  /** Thresholds that stayed undecided, if no value passes. */
+  /** Thresholds that stayed inconclusive, if no value passes. */
   readonly open?: readonly ThresholdResult[];
-  /** What was simulated at the last good value, and how many values were tried. */
+  /** What was simulated at the last passing value, and how many values were tried. */
   readonly evidence?: { readonly seeds: number; readonly seconds: number; readonly values: number };
   readonly cautions?: readonly string[];
 }
@@ -67,7 +67,7 @@ export interface CapacityFindings {
   readonly command: string;
   readonly answers: readonly CapacityAnswer[];
   readonly constants: Readonly<Record<string, ConstantEntry>>;
-  /** The frontier in characters; [] without a second parameter. */
+  /** A text plot of the frontier; [] without a second parameter. */
   readonly plot: readonly string[];
   /** Path of capacity.csv. If given, the report has only the answer and points to that file. */
   readonly briefFor?: string;
@@ -158,7 +158,7 @@ function marginsOf(margins: readonly ThresholdResult[]): Block {
   return table([left('threshold'), right('value'), right('margin')], rows.map(plain));
 }
 
-/** The fullest of each kind, so that none is missing. */
+/** Tabulates the most utilized resource of each kind, so that every kind appears. */
 export function headroomTable(headroom: readonly Headroom[]): Block {
   const seen = new Map<string, number>();
   const shown = headroom.filter(({ kind }) => {

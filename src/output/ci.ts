@@ -13,7 +13,7 @@ export interface Checked {
   readonly threshold: ThresholdResult;
 }
 
-/** A change against a baseline, judged. */
+/** A change from the baseline, with its verdict. */
 export interface CheckedChange {
   readonly axes: string;
   readonly text: string;
@@ -44,7 +44,7 @@ function xml(text: string): string {
     .replace(/'/g, '&apos;');
 }
 
-/** Tells two thresholds of one figure apart; '' for the whole measured time. */
+/** Returns a suffix that distinguishes thresholds by window; '' for the whole measured time. */
 export function inWindow(window: string): string {
   return window === 'all' ? '' : ` in ${window}`;
 }
@@ -99,7 +99,7 @@ function casesOf({ name, thresholds, changes, incomplete = [] }: CheckReport): C
   ];
 }
 
-/** What failed is a failure, what is undecided an error: neither is green. */
+/** Renders JUnit XML. A failed check is a failure and an inconclusive one is an error. */
 export function junitXml(report: CheckReport): string {
   const cases = casesOf(report);
   const failed = (of: readonly Case[]) => of.filter((c) => c.verdict === 'fail').length;
@@ -136,7 +136,7 @@ function plain(text: string): string {
     .replace(/([\\`*_[\]|~#])/g, '\\$1');
 }
 
-/** For a pull request or GITHUB_STEP_SUMMARY. */
+/** Renders the report as Markdown for a pull request or GITHUB_STEP_SUMMARY. */
 export function checkMarkdown(report: CheckReport): string {
   const cases = casesOf(report);
   const rows = cases.map((c) => [

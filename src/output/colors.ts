@@ -8,7 +8,7 @@ export interface Colors {
   readonly cyan: (text: string) => string;
 }
 
-/** What is undecided is neither good nor bad. */
+/** Returns the colour function for a verdict. Inconclusive is shown as neither pass nor fail. */
 export function paintVerdict(verdict: string, colors: Colors): (text: string) => string {
   if (verdict === 'pass') return colors.green;
   return verdict === 'fail' ? colors.red : colors.yellow;

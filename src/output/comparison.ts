@@ -37,7 +37,9 @@ export interface ComparisonFindings {
   readonly gates: readonly GateResult[];
 }
 
-/** Which metrics are shown: some, all that differ, or those of clients, pods and slower calls. */
+/**
+ * Selects the metrics shown: named ones, all that differ, or client, pod and slower-call metrics.
+ */
 export interface ComparisonOptions {
   readonly metric: readonly string[];
   readonly all: boolean;

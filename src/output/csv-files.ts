@@ -23,16 +23,16 @@ import { workloadsRows, workloadsTable } from './tables/workloads.ts';
 
 export interface CsvFile {
   readonly name: string;
-  /** The text in pieces, each time from the start. */
+  /** Yields the text in chunks. Each call starts from the beginning. */
   chunks(): Iterable<string>;
-  /** The same as values. */
+  /** Returns the same table as typed cells. */
   cells(): CellTable;
 }
 
 /** What the reference needs of a table, whatever its rows are. */
 export type TableShape = Pick<Table<never>, 'file' | 'description' | 'order' | 'columns'>;
 
-/** In the order in which people should meet them. */
+/** The output tables, in the order in which they are presented. */
 export const tables: readonly TableShape[] = [
   runsTable,
   estimatesTable,
@@ -54,8 +54,8 @@ export const tables: readonly TableShape[] = [
 ];
 
 /**
- * `input.results` sorted by point and replication. Always the same files (pods.csv where there is
- * Kubernetes); one without rows has its header.
+ * Returns the CSV files of a result. `input.results` must be sorted by point and replication. The
+ * set of files is fixed, plus pods.csv for Kubernetes. A file without rows still has its header.
  */
 export function csvFiles(input: OutputInput): CsvFile[] {
   const hasPods = input.results.some((result) => result.timeline !== null);
@@ -98,7 +98,7 @@ function runsFile(input: OutputInput): CsvFile {
   };
 }
 
-/** runs.csv as one text: what `-o csv` prints. */
+/** Returns runs.csv as one string, as `-o csv` prints it. */
 export function runsCsv(input: OutputInput): string {
   return csvText(runsFile(input));
 }

@@ -143,7 +143,7 @@ export function seconds(ns: number): number | null {
   return Number.isFinite(ns) ? ns / NS_PER_S : null;
 }
 
-/** A table that is in cells already, with its header. */
+/** Formats a header and rows of cells as CSV. */
 export function csvOf(header: readonly string[], rows: readonly (readonly Cell[])[]): string {
   const safe = (cell: Cell): Cell => (typeof cell === 'string' ? inert(cell) : cell);
   return stringify([header, ...rows].map((row) => row.map(safe)));

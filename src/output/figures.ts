@@ -71,7 +71,7 @@ export function relativeSpread(
   return `± ${percent < 10 ? percent.toFixed(1) : percent.toFixed(0)} %`;
 }
 
-/** A threshold's figure. '≈' marks a percentile from few samples. */
+/** Formats a threshold's value. '≈' marks a percentile from few samples. */
 export function thresholdValue({ value, sparse, unit, verdict }: ThresholdResult): string {
   if (value === null && sparse !== undefined) return `≈ ${formatValue(sparse.estimate, unit)}`;
   return value === null && verdict === 'pass' ? 'no samples' : formatValue(value, unit);

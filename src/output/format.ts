@@ -22,7 +22,7 @@ export function formatValue(value: number | null | undefined, unit: FormatUnit):
   }
 }
 
-/** 8.31 ms, 250 µs, 1.02 s, 12 min. */
+/** Formats a duration, e.g. 8.31 ms, 250 µs, 1.02 s, 12 min. */
 export function formatSeconds(value: number): string {
   const size = Math.abs(value);
   if (size === 0) return '0 s';
@@ -51,7 +51,7 @@ export function formatCount(value: number): string {
   return Number.isInteger(value) ? String(value) : digits(value);
 }
 
-/** A part of a whole: 46.7 %, 100 %. */
+/** Formats a ratio as a percentage, e.g. 46.7 %, 100 %. */
 export function formatShare(ratio: number): string {
   return `${digits(ratio * 100)} %`;
 }

@@ -14,7 +14,7 @@ export interface ManifestInput {
   readonly summary: Summary;
   /** Canonical text of the scenario or experiment, every default filled in. */
   readonly scenario: string;
-  /** Text of each profile and sample file that it names, by the name it is given. */
+  /** Text of each profile and sample file that the scenario references, by its name there. */
   readonly profiles: Readonly<Record<string, string>>;
   readonly files: readonly FileEntry[];
   /**

@@ -5,7 +5,7 @@ export interface MarkdownColumn {
   readonly align?: 'left' | 'right';
 }
 
-/** Cells are Markdown already; one line a row. */
+/** Renders a Markdown table, one line per row. The cells must already be Markdown. */
 export function markdownTable(
   columns: readonly (MarkdownColumn | string)[],
   rows: readonly (readonly (string | number)[])[],

@@ -8,9 +8,9 @@ export interface PlotOptions {
   readonly values: readonly (number | null)[];
   readonly axis: string;
   readonly format: (value: number) => string;
-  /** Rows of the curve. */
+  /** Height of the plot in rows. */
   readonly height?: number;
-  /** Columns of the curve. */
+  /** Width of the plot in columns. */
   readonly width?: number;
 }
 
@@ -18,8 +18,8 @@ const HEIGHT = 8;
 const WIDTH = 60;
 
 /**
- * From zero to the largest value, linear, points joined by straight lines. Nothing below two
- * values.
+ * Draws a text plot on a linear scale from zero to the largest value, joining points with straight
+ * lines. Empty with fewer than two values.
  */
 export function plot(options: PlotOptions): string[] {
   const { values, height = HEIGHT, width = WIDTH } = options;

@@ -6,7 +6,7 @@ import { reportText } from './text.ts';
 
 export type ReportFormat = 'text' | 'markdown' | 'json';
 
-/** `data`: what the report was made of, with its `kind`. */
+/** Renders a report. `data` is the report's source data, with its `kind`. */
 export function renderReport(
   report: Report,
   data: { readonly kind: string },

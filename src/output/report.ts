@@ -29,7 +29,7 @@ export interface Section {
 
 export interface Report {
   readonly title: string;
-  /** Below the title: what was run. */
+  /** Lines below the title that describe what was run. */
   readonly facts: readonly string[];
   readonly sections: readonly Section[];
 }

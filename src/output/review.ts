@@ -25,7 +25,7 @@ export interface ReviewFindings {
   readonly mendedSeconds: number;
   /** Worst first. */
   readonly faults: readonly ReviewedFault[];
-  /** Null where there is one machine alone. */
+  /** Results with one host down; null if there is only one host. */
   readonly fewer: {
     readonly what: string;
     readonly repeat: string;

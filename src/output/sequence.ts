@@ -6,7 +6,7 @@ import type { MessageReport } from '../run/index.ts';
 
 const NS_PER_MS = 1e6;
 
-/** '' where there are no messages. */
+/** Renders messages as a Mermaid sequence diagram; '' if there are none. */
 export function sequenceDiagram(messages: readonly MessageReport[]): string {
   if (messages.length === 0) return '';
   const ids = new Map<string, string>();

@@ -18,7 +18,7 @@ export interface SizeFindings extends Sizing {
   readonly command: string;
   /** The share that had to stay free. */
   readonly headroom: number;
-  /** This and the following are of `size`. */
+  /** This field and the following ones describe the run at `size`. */
   readonly use: HostUse;
   readonly fullest: Headroom | null;
   /** Thresholds that do not pass. */

@@ -8,7 +8,7 @@ export interface TextColumn {
   readonly align: 'left' | 'right';
 }
 
-/** Columns with these heads. */
+/** Creates columns with these headers. */
 export function columnsOf(align: TextColumn['align'], ...heads: string[]): TextColumn[] {
   return heads.map((head) => ({ head, align }));
 }
@@ -20,7 +20,7 @@ export type TextCell = string | { readonly text: string; readonly paint: Paint }
 
 const GAP = '  ';
 
-/** Lines without trailing spaces; the head is painted with `head`. */
+/** Renders a table as lines without trailing spaces. `head` colours the header. */
 export function textTable(
   columns: readonly TextColumn[],
   rows: readonly (readonly TextCell[])[],

@@ -17,14 +17,14 @@ import type {
 } from '../../spec/scenario/index.ts';
 import type { RunPlan } from './plan.ts';
 
-/** One stretch of the period that is simulated. */
+/** One simulated interval of the period. */
 export interface AvailabilityWindow {
-  /** In the time of the period, ns; the warm-up of its run comes before. */
+  /** Start within the period, in ns. The run's warm-up precedes it. */
   readonly fromNs: number;
   readonly toNs: number;
-  /** Of the period, in their order; their times are those of the period. */
+  /** The window's faults, in order. Their times are relative to the period. */
   readonly faults: readonly FaultScenario[];
-  /** When the last of them is over. */
+  /** When the last fault ends. */
   readonly faultsOverNs: number;
 }
 
@@ -32,7 +32,7 @@ export interface AvailabilityWindow {
 const LONGER = 4;
 export const LONGER_MAX = 3;
 
-/** Of a window that was lengthened `times` times: what follows its last fault, ns. */
+/** Returns the ns simulated after the last fault of a window that was extended `times` times. */
 export function tailNs({ settleNs }: AvailabilityScenario, times: number): number {
   let tail = settleNs;
   for (let i = 0; i < times; i++) tail *= LONGER;
@@ -41,7 +41,7 @@ export function tailNs({ settleNs }: AvailabilityScenario, times: number): numbe
 
 /** A change of the inputs, for elasticities. */
 export interface Variant {
-  /** '' = as the scenario says. */
+  /** '' = the unchanged scenario. */
   readonly name: string;
   readonly mtbfBy: number;
   readonly mttrBy: number;
@@ -50,7 +50,7 @@ export interface Variant {
 
 export const BASE: Variant = { name: '', mtbfBy: 1, mttrBy: 1, commonCauseBy: 1 };
 
-/** What elasticities are computed from: each input 10 % larger and smaller. */
+/** Returns the variants for computing elasticities: each input 10 % larger and 10 % smaller. */
 export function variantsOf(scenario: Scenario): Variant[] {
   if (scenario.availability?.elasticities !== true) return [BASE];
   const some = (scenario.randomFaults ?? []).some(({ commonCause }) => commonCause > 0);
@@ -77,7 +77,7 @@ function varied(entry: RandomFaultScenario, variant: Variant): RandomFaultScenar
   };
 }
 
-/** Every fault of the period: the timed ones of the scenario, and those by chance. */
+/** Returns every fault of the period, both timed and random. */
 export function faultsOfPeriod(
   scenario: Scenario,
   periodNs: number,
@@ -101,7 +101,7 @@ function timedFaults({ faults }: Scenario, periodNs: number): FaultScenario[] {
   return once;
 }
 
-/** When it is over; what stays, or happens at one moment, is over when it begins. */
+/** Returns when a fault ends. A permanent or instantaneous fault ends when it starts. */
 export function overNs({ atNs, forNs, action }: FaultScenario): number {
   const restart = action.kind === 'kill' ? action.restartAfterNs : Number.NaN;
   const lasts = restart >= 0 ? restart : forNs;
@@ -109,8 +109,8 @@ export function overNs({ atNs, forNs, action }: FaultScenario): number {
 }
 
 /**
- * The windows of a period. `tails`: how often the window that ends with a fault (by its index) was
- * found too short. Windows that touch are one.
+ * Splits a period into windows, merging those that touch. `tails` counts, by the index of a
+ * window's last fault, how often that window was found too short.
  */
 export function windowsOf(
   faults: readonly FaultScenario[],
@@ -142,7 +142,7 @@ export function windowsOf(
   return windows;
 }
 
-/** The run of a window: warm-up, then the window; its faults at their times in it. */
+/** Builds the run of one window: the warm-up, then the window with its faults. */
 export function windowRun(
   scenario: Scenario,
   runSeed: string,

@@ -29,17 +29,17 @@ export function allConstants(): readonly ConstantEntry[] {
   return all;
 }
 
-/** Those that a run without Kubernetes can depend on. */
+/** Returns the constants that a run without Kubernetes can depend on. */
 export function etcdRunConstants(): readonly ConstantEntry[] {
   return etcd;
 }
 
-/** Those that a run of this scenario can depend on. */
+/** Returns the constants that a run of this scenario can depend on. */
 export function constantsOf({ kubernetes }: Scenario): readonly ConstantEntry[] {
   return kubernetes === null ? etcd : all;
 }
 
-/** By name, as the scenario reader takes them: what `constants:` of a scenario may override. */
+/** Returns the constants that a scenario's `constants:` may override, by name, for the parser. */
 export function knownConstants(): Readonly<Record<string, ConstantEntry>> {
   return Object.fromEntries(allConstants().map((entry) => [entry.name, entry]));
 }

@@ -17,17 +17,17 @@ import type { RunResult } from './result.ts';
 import { MODEL_REVISION, VERSION } from './version.ts';
 
 export interface RunOptions {
-  /** Seed of this very run: of the replication, not of the scenario. 1 is '1'. */
+  /** The seed of this replication, not of the scenario. 1 and '1' are the same seed. */
   readonly seed: string | number;
   readonly queue?: QueueName;
   readonly point?: number;
   readonly replication?: number;
   readonly trace?: TraceOptions;
-  /** Of a Kubernetes cluster: beside its own components. */
+  /** Custom components to add to a Kubernetes cluster. */
   readonly components?: readonly OwnComponent[];
-  /** Of its schedulers: beside their own plugins. */
+  /** Custom plugins to add to the cluster's schedulers. */
   readonly schedulerPlugins?: readonly SchedulerPlugin[];
-  /** In place of the cluster of the scenario; tests put small models here. */
+  /** Replaces the scenario's cluster. Tests use it to run small models. */
   readonly build?: ClusterBuilder;
 }
 
@@ -43,15 +43,14 @@ export interface Run {
   /** Handles up to that many events; true when the run is over. */
   advance(maxEvents: number): boolean;
   progress(): RunProgress;
-  /** Time series of these metrics up to now, for curves that grow; looking changes nothing. */
+  /** Returns these metrics' time series so far, for live charts. It does not affect the run. */
   soFar(metrics: readonly string[]): RunSoFar;
-  /** Ends the run where it is (before its horizon: marked interrupted). Once. */
+  /** Ends the run. Call it once. A run that ends before its horizon is marked interrupted. */
   finish(): RunResult;
 }
 
 /**
- * Where segments of the metrics end: the edges of every threshold's window inside the measured
- * time.
+ * Returns the metric segment boundaries: the edges of threshold windows within the measured time.
  */
 export function cutsOf(scenario: Scenario): number[] {
   const cuts = new Set<number>();
@@ -73,7 +72,7 @@ function metricTimes(scenario: Scenario, cutsNs: readonly number[]): number[] {
   return [...times].sort((a, b) => a - b);
 }
 
-/** Hash of everything that decides the numbers: two runs with one key have the same bytes. */
+/** Hashes everything that determines the results. Runs with the same key are byte-identical. */
 export function contentKey(
   scenario: Scenario,
   seed: string,

@@ -10,7 +10,7 @@ export interface RunFailureData {
   readonly eventCount: number;
   readonly message: string;
   readonly stack: string;
-  /** A named bound was reached: the scenario asks for too much. null where it is a bug of ours. */
+  /** Set if the scenario exceeded a named limit; null if the failure is a bug in wavetank. */
   readonly limit: { readonly code: string; readonly hint: string } | null;
 }
 

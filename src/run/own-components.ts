@@ -16,8 +16,8 @@ import type { Scenario } from '../../spec/scenario/index.ts';
 
 export interface OwnComponent {
   /**
-   * Unique, and part of the key of the results; two components that act differently need different
-   * names.
+   * A unique name. It is part of the result key, so components that behave differently need
+   * different names.
    */
   readonly name: string;
   /** Called once, when the cluster is built; nothing may be sent before `start`. */
@@ -25,7 +25,7 @@ export interface OwnComponent {
 }
 
 export interface StartedComponent {
-  /** Schedules its first events. `preloaded`: pass it on to informers; the cluster is running. */
+  /** Schedules the first events. Pass `preloaded` to informers; it means the cluster is running. */
   start(preloaded: boolean): void;
 }
 
@@ -37,11 +37,11 @@ export interface ComponentParts {
 }
 
 export interface PartsOptions {
-  /** Of `Scenario.hosts`; default: the first of the control plane. Its cores are used. */
+  /** The host in `Scenario.hosts` whose cores are used. Default: the first control-plane host. */
   readonly host?: string;
-  /** Default: a service account of kube-system by the name of the component. */
+  /** Default: a kube-system service account named after the component. */
   readonly user?: User;
-  /** Queries per second of its client, and at once; defaults of client-go: 5 and 10. */
+  /** The client's QPS and burst. The defaults are those of client-go: 5 and 10. */
   readonly qps?: number;
   readonly burst?: number;
 }
@@ -51,9 +51,11 @@ export interface ClusterAccess extends ModelContext {
   readonly library: ClientLibrary;
   readonly uids: Uids;
   readonly observer: ClusterObserver;
-  /** Addresses of the API servers, as nodes and people use them. */
+  /** Addresses of the API servers, as nodes and users reach them. */
   readonly servers: readonly string[];
-  /** A process on a host, with a client of the API and informers: most components need no more. */
+  /**
+   * Creates a process on a host, with an API client and informers. Most components need no more.
+   */
   parts(name: string, options?: PartsOptions): ComponentParts;
 }
 

@@ -9,8 +9,8 @@ export interface RunPlan {
   readonly point: number;
   readonly replication: number;
   /**
-   * Seed of this replication: hashSeed(seed of the scenario, replication), whatever the executor.
-   * Antithetic twins have that of their pair.
+   * hashSeed(scenario seed, replication), on every executor. Both runs of an antithetic pair use
+   * the pair's seed.
    */
   readonly seed: string;
   readonly queue: QueueName;
@@ -22,7 +22,10 @@ export interface RunPlan {
 export interface PlanOptions {
   readonly queue?: QueueName;
   readonly verify?: boolean;
-  /** Replications come in twins, an even number of them: load and faults draw u, then 1 - u. */
+  /**
+   * Runs replications in antithetic pairs, so their number is even. Load and faults draw u in the
+   * first run and 1 - u in the second.
+   */
   readonly antithetic?: boolean;
 }
 
@@ -32,7 +35,7 @@ function seedOf({ seed }: Scenario, replication: number, antithetic: boolean): s
   return replication % 2 === 0 ? ofPair : twinOf(ofPair);
 }
 
-/** Plans in the order of results: by point, then by replication. */
+/** Returns the run plans in result order: by point, then by replication. */
 export function planRuns(points: readonly Scenario[], options: PlanOptions = {}): RunPlan[] {
   const plans: RunPlan[] = [];
   points.forEach((scenario, point) => {

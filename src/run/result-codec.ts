@@ -16,7 +16,7 @@ interface RunFile {
   readonly result: Json;
 }
 
-/** What was read, or why it cannot be used. */
+/** A decoded run, or the reason why it cannot be used. */
 export interface StoredRun {
   readonly result: RunResult;
   readonly modelRevision: number;

@@ -35,7 +35,7 @@ export interface RunResult {
   readonly interrupted: boolean;
   readonly metrics: MetricsResult;
   readonly outages: readonly OutageResult[];
-  /** Of single pods and messages; null where the scenario has no Kubernetes. */
+  /** Per-pod and per-message records; null if the scenario has no Kubernetes. */
   readonly timeline: TimelineReport | null;
   readonly constants: readonly ConstantEntry[];
   readonly warnings: readonly RunWarning[];

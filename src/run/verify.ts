@@ -87,7 +87,7 @@ class VerifiedRun implements Run {
   }
 }
 
-/** A run that throws an InvariantViolation at its end when repeating it gives another one. */
+/** Creates a run that is repeated at its end and throws an InvariantViolation if the two differ. */
 export function verifyRun(scenario: Scenario, options: RunOptions): Run {
   return new VerifiedRun(scenario, options);
 }

@@ -44,9 +44,9 @@ function withTraceHashed(load: LoadScenario): object {
 }
 
 /**
- * The resolved scenario, profiles with their contents, without what no run depends on (name,
- * description, number of replications, how the file writes it) and without the seed, which the key
- * of a run holds beside it.
+ * Serializes the resolved scenario, including the contents of profiles. It omits what no run
+ * depends on (name, description, number of replications, formatting). It also omits the seed, which
+ * the run's key holds separately.
  */
 export function canonicalScenario(scenario: Scenario): string {
   const { name: _n, description: _d, seed: _s, replications: _r, kubernetes, ...etcd } = scenario;

@@ -16,7 +16,7 @@ import { formatUnit } from './units.ts';
 import { headSpan } from './words.ts';
 
 export type Profiles = Readonly<Record<string, DiskProfile>>;
-/** Reads a file that the scenario names, relative to it. */
+/** Reads a file that the scenario references. The path is relative to the scenario. */
 export type FileReader = (path: string) => { readonly text: string } | { readonly error: string };
 
 type Value = ValueOf<DistributionFields>;

@@ -28,7 +28,7 @@ import { describeNode, headSpan } from './words.ts';
 
 export interface ExperimentPoint {
   readonly index: number;
-  /** Value of each axis in this point, as results call it. */
+  /** The value of each axis at this point, as shown in results. */
   readonly axes: Readonly<Record<string, string | number>>;
   readonly scenario: Scenario;
 }
@@ -37,13 +37,13 @@ export interface Experiment {
   readonly name: string;
   readonly description: string;
   readonly question: string;
-  /** Names of the axes, in their order. */
+  /** Axis names, in order. */
   readonly axes: readonly string[];
   readonly points: readonly ExperimentPoint[];
   readonly verdict: { readonly good: string; readonly bad: string };
   readonly claims: readonly Claim[];
   readonly symptoms: readonly Symptom[];
-  /** True where this is the quick form. */
+  /** True if this is the quick variant of the experiment. */
   readonly quick: boolean;
 }
 

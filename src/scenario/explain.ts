@@ -78,8 +78,8 @@ export function factsOf(field: Field): readonly (readonly [string, string])[] {
 }
 
 /**
- * A path such as `etcd.disk.fsync`, a field's bare name, a flag of etcd, or a code such as
- * WT1002.
+ * Explains a field path such as `etcd.disk.fsync`, a bare field name, an etcd flag, or an error
+ * code such as WT1002.
  */
 export function explain(path: string): Explanation {
   const word = path.trim();

@@ -20,29 +20,26 @@ export { IDEAL_CLOCK } from './build.ts';
 export interface ParseOptions {
   /** Name of the file, for messages. */
   readonly file: string;
-  /** Reads a file that the scenario names. Default: none can be read. */
+  /** Reads files that the scenario references. By default no file can be read. */
   readonly reader?: FileReader;
   /** Disk profiles by name. */
   readonly profiles?: Profiles;
-  /** `path=value`, over the file, in their order. */
+  /** `path=value` overrides, applied to the file in order. */
   readonly overrides?: readonly string[];
   readonly seed?: string;
   readonly replications?: number;
-  /** The quick form of an experiment. */
+  /** Selects the quick variant of an experiment. */
   readonly quick?: boolean;
-  /**
-   * Names and units of the models' constants; without them overrides of constants are not
-   * checked.
-   */
+  /** Names and units of the model constants. Without them, constant overrides are not checked. */
   readonly constants?: KnownConstants;
-  /** Axes of the command line: the file is read as an experiment. */
+  /** Axes given on the command line. With them, the file is parsed as an experiment. */
   readonly sweep?: SweepOptions;
-  /** The text is of `printConfig`, which is longer than the file that it was read from. */
+  /** The text is `printConfig` output, which is longer than the original file. */
   readonly printed?: boolean;
 }
 
 export interface ParseResult {
-  /** Null where there are problems, or the file is an experiment. */
+  /** Null if there are problems or the file is an experiment. */
   readonly scenario: Scenario | null;
   readonly experiment: Experiment | null;
   readonly problems: readonly Problem[];

@@ -27,7 +27,7 @@ const patterns: Readonly<Record<string, { readonly pattern: string; readonly bar
 
 const text: JsonSchema = { type: ['string', 'number', 'boolean'] };
 
-/** The schema of all kinds of files; every group is one definition. */
+/** Returns the JSON Schema for all file kinds, with one definition per field group. */
 export function jsonSchema(): JsonSchema {
   const definitions = new Map<string, JsonSchema>();
   const kinds = fileGroups.map((group) => reference(group, definitions));

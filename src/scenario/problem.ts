@@ -17,17 +17,17 @@ export interface Span {
 
 export interface Problem {
   readonly code: ProblemCode;
-  /** Path of the field, e.g. 'etcd.disk.fsync'; '' where the whole file is meant. */
+  /** Path of the field, e.g. 'etcd.disk.fsync'; '' for the whole file. */
   readonly path: string;
   /** Name of the file, or the override as written, e.g. '-s etcd.members=x'. */
   readonly file: string;
-  /** From 1; 0 where there is no place to show. */
+  /** 1-based; 0 if there is no position. */
   readonly line: number;
   readonly column: number;
   readonly message: string;
   readonly expected: string;
   readonly found: string;
-  /** The nearest name there is, or ''. */
+  /** The closest valid name, or ''. */
   readonly nearest: string;
   readonly hint: string;
   /** The line of the source with a caret line under it, or ''. */
@@ -183,8 +183,8 @@ const NOWHERE = {
 } as const;
 
 /**
- * A problem as people read it: code, path and place; the line with carets; what to do. No
- * colour.
+ * Formats a problem without colour: code, path and position, the source line with carets, and the
+ * suggested fix.
  */
 export function renderProblem(problem: Problem): string {
   const line = problem.line > 0 && !problem.file.startsWith('-s ');

@@ -81,7 +81,7 @@ export const profileGroup: Group<typeof profileFields> = {
   fields: profileFields,
 };
 
-/** Reads a profile file. The reader is for files of samples that it names. */
+/** Parses a disk profile file. `reader` reads the sample files that the profile references. */
 export function parseDiskProfile(
   text: string,
   options: { readonly file: string; readonly reader?: FileReader },

@@ -27,7 +27,7 @@ export interface StudyOptions {
   /** `path=value` settings applied to the scenario, like `--set`. */
   readonly set?: readonly string[];
   readonly seed?: string;
-  /** Runs of each setting. A search starts with this many and adds more while undecided. */
+  /** Runs per setting. A search starts with this many and adds more while inconclusive. */
   readonly seeds?: number;
   /** Reads files that the scenario names. */
   readonly reader?: FileReader;
@@ -36,7 +36,7 @@ export interface StudyOptions {
 }
 
 export interface LimitOptions extends StudyOptions {
-  /** Most runs of one undecided value. */
+  /** Maximum number of runs for one inconclusive value. */
   readonly seedsMax?: number;
 }
 

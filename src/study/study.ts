@@ -18,7 +18,10 @@ export interface Study {
 /** Returns the scenario with `path=value` settings applied. Throws if that is invalid. */
 export type ReadScenario = (set: readonly string[]) => Scenario;
 
-/** Simulates in the calling thread. A search asks for some runs twice, so results are cached. */
+/**
+ * Creates a study that simulates in the calling thread. Results are cached, because a search
+ * requests some runs twice.
+ */
 export function localStudy(): Study {
   const cache = new Map<string, RunResult>();
   const resultOf = (plan: RunPlan): RunResult => {

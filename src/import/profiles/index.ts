@@ -3,10 +3,10 @@ import type { DiskProfile } from '../../scenario/index.ts';
 import { estimatedProfiles } from './estimates.ts';
 import { measuredProfiles } from './measured.ts';
 
-/** In the order of `wavetank list`: fast to slow, then what was seen in production. */
+/** Built-in disk profiles in `wavetank list` order: fast to slow, then production measurements. */
 export const namedProfiles: readonly DiskProfile[] = [...estimatedProfiles, ...measuredProfiles];
 
-/** By name, as the scenario reader takes them. */
+/** The built-in disk profiles by name, in the form that the scenario parser takes. */
 export const profilesByName: Readonly<Record<string, DiskProfile>> = Object.fromEntries(
   namedProfiles.map((profile) => [profile.name, profile]),
 );

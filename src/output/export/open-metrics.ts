@@ -38,7 +38,7 @@ interface Family {
   readonly members: (SeriesResult | TallyResult)[];
 }
 
-/** Families in order of name; metrics that stayed zero are left out. */
+/** Renders a run as OpenMetrics, with families sorted by name. All-zero metrics are omitted. */
 export function* openMetrics(run: RunResult, options: OpenMetricsOptions): Generator<string> {
   const counts = countSeries(run);
   for (const family of familiesOf(run)) {

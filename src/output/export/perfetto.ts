@@ -34,7 +34,7 @@ class Processes {
 
 type TraceEvent = Readonly<Record<string, unknown>>;
 
-/** A JSON object, an event a line. */
+/** Renders a run as a JSON trace with one event per line. */
 export function* perfettoTrace(run: RunResult): Generator<string> {
   const processes = new Processes();
   yield '{"displayTimeUnit":"ms","traceEvents":[\n';

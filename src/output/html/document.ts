@@ -26,7 +26,7 @@ const VERDICTS: Readonly<Record<ExitStatus, readonly [text: string, tone: string
   99: ['✗ a threshold fails', 'bad'],
 };
 
-/** The whole file. */
+/** Renders the complete HTML report. */
 export function reportHtml(input: ReportInput): string {
   const points = reportPoints(input);
   const report = buildReport(input.summary);

@@ -4,7 +4,7 @@ import { axisValues } from './axis-values.ts';
 import { type ChartPoint, type ChartSeries, lineChart } from './line-chart.ts';
 import type { Picture } from './picture.ts';
 
-/** As capacity.csv has it: values with their units, '' where there is none. */
+/** A row of capacity.csv. Values include their units; '' = no value. */
 export interface FrontierRow {
   /** `path=value` of the second parameter. */
   readonly also: string;
@@ -16,8 +16,8 @@ export interface FrontierRow {
 }
 
 /**
- * Where no value is good there is a mark at `lowest`, the first one that was tried. Null below two
- * rows, or where a value is no number.
+ * Draws the capacity frontier. A row without a passing value is marked at `lowest`, the first value
+ * tried. Null with fewer than two rows, or if a value is not numeric.
  */
 export function frontierPicture(rows: readonly FrontierRow[], lowest: string): Picture | null {
   const splits = rows.map(({ also }) => also.split(/=(.*)/s));

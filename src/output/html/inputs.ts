@@ -13,7 +13,7 @@ import type { Scenario } from '../../scenario/index.ts';
 import type { Report } from '../report.ts';
 import type { Picture } from './picture.ts';
 
-/** What a study found: stands before the results of what it tried. */
+/** A study's findings, shown above the results of its runs. */
 export interface Findings {
   readonly report: Report;
   readonly pictures: readonly Picture[];
@@ -31,7 +31,7 @@ export interface ReportInput {
   readonly incomplete?: string;
 }
 
-/** One point with everything about it. */
+/** One point with all of its data. */
 export interface ReportPoint {
   readonly name: string;
   readonly summary: PointSummary;

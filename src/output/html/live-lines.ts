@@ -64,22 +64,22 @@ function answers(id: string, title: string, metric: string, line: Grouping['line
   return { id, title, metric, line, field: 'rate', merge: 'add', unit: '1/s' };
 }
 
-/** What the curves are drawn from. */
+/** The metrics that the live charts plot. */
 export const LIVE_METRICS: readonly string[] = [
   ...new Set([...CLUSTER, ...ETCD].map(({ metric }) => metric)),
 ];
 
 export interface LiveView {
   readonly now: RunSoFar;
-  /** Null where there is nothing to compare with. */
+  /** Null if there is no run to compare with. */
   readonly baseline: RunSoFar | null;
-  /** Of the scenario; caches that fill in the warm-up are not drawn. */
+  /** The scenario's warm-up. Caches that fill during it are not plotted. */
   readonly warmupNs: number;
   readonly horizonNs: number;
   readonly kubernetes: boolean;
 }
 
-/** One picture for each curve, the same ones from the first moment on. */
+/** Returns one chart per curve. The set of charts stays the same throughout the run. */
 export function liveLines({ now, baseline, kubernetes, ...times }: LiveView): Picture[] {
   const [from, to] = [times.warmupNs / NS_PER_S, times.horizonNs / NS_PER_S];
   const axis: ChartAxis = { label: 'simulated time', kind: 'linear', unit: 's', from, to };

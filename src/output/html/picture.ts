@@ -8,10 +8,10 @@ export interface PictureTable {
 }
 
 export interface Picture {
-  /** Of the file and of the element: lower case, digits, dashes. */
+  /** File name and element id: lower-case letters, digits and dashes. */
   readonly id: string;
   readonly title: string;
-  /** A sentence or two: what is drawn over what, and what stands out. */
+  /** One or two sentences on what is plotted and what stands out. */
   readonly description: string;
   readonly width: number;
   readonly height: number;
@@ -19,11 +19,11 @@ export interface Picture {
   readonly table: PictureTable;
   /** Takes the whole width of the page. */
   readonly wide?: boolean;
-  /** The same in characters; [] where a terminal cannot show it. */
+  /** A text version of the chart; [] if a terminal cannot show it. */
   readonly plot: readonly string[];
 }
 
-/** Title and description are its first children, as screen readers want them. */
+/** Renders a chart as SVG. Title and description come first, as screen readers expect. */
 export function svgOf(picture: Picture): Markup {
   const { id, width, height } = picture;
   return el(
@@ -40,7 +40,7 @@ export function svgOf(picture: Picture): Markup {
   );
 }
 
-/** A file of its own. */
+/** Renders a chart as a standalone SVG file. */
 export function svgFile(picture: Picture): string {
   const { width, height, drawing } = picture;
   const styled = { markup: `${styleSheet(FILE_STYLE).markup}${drawing.markup}` };

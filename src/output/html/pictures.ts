@@ -59,7 +59,7 @@ export interface PictureLayout {
   readonly detailed: readonly DetailedPoint[];
 }
 
-/** All pictures of a page; no two have the same id. */
+/** Lays out all charts of a page. Their ids are unique. */
 export function pictureLayout(input: ReportInput): PictureLayout {
   const points = reportPoints(input);
   const seen = new Map<string, number>();
@@ -75,7 +75,7 @@ export function pictureLayout(input: ReportInput): PictureLayout {
   return { groups, detailed: points.length > 1 ? renamed(detailedPoints(points)) : [] };
 }
 
-/** Every picture of a report; ids are names of files. */
+/** Returns every chart of a report. Their ids serve as file names. */
 export function reportPictures(input: ReportInput): Picture[] {
   const { groups, detailed } = pictureLayout(input);
   const found = input.findings?.pictures ?? [];

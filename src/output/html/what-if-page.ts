@@ -6,13 +6,13 @@ import { WHAT_IF_STYLE } from './what-if-style.ts';
 export interface WhatIfScripts {
   readonly page: string;
   readonly worker: string;
-  /** SHA-256 of the page's script as it stands in the file, base64. */
+  /** Base64 SHA-256 of the page's script, exactly as it is embedded. */
   readonly pageHash: string;
-  /** The address that it begins with where it is opened without one: '#yaml=...'. */
+  /** The URL fragment to use if the page is opened without one: '#yaml=...'. */
   readonly start: string;
 }
 
-/** A script inside of HTML must not hold what would end it. */
+/** Escapes code so that it cannot end its enclosing HTML script element. */
 export function inlineScript(code: string): string {
   return code.replace(/<\/(script)/gi, '<\\/$1').replace(/<!--/g, '<\\!--');
 }

@@ -20,7 +20,7 @@ export interface HeadFigure {
   readonly text: string;
   readonly value: number | null;
   readonly better: 'lower' | 'higher';
-  /** What it is about, where that can change (the busiest resource), or why there is none. */
+  /** The value's subject if that can change (the busiest resource), or why there is no value. */
   readonly of: string;
 }
 
@@ -48,7 +48,7 @@ const ETCD: readonly Asked[] = [
   ['Requests succeeded', REQUESTS_METRIC, 'availability', 'ratio', 'higher'],
 ];
 
-/** The same figures for every run of a kind, so that two can stand beside each other. */
+/** Returns the headline values. Runs of one kind get the same set, so they can be compared. */
 export function headFigures(run: RunResult, summary: PointSummary, cluster: boolean): HeadFigure[] {
   const figures = (cluster ? CLUSTER : ETCD).map(([name, metric, word, unit, better]) => {
     const [value] = figureValues(metric, word, [run]).values;
@@ -62,7 +62,7 @@ export function headFigures(run: RunResult, summary: PointSummary, cluster: bool
   return [...figures, { name: 'Busiest', text, value: mean, better: 'lower', of: busiest.name }];
 }
 
-/** Of one point, or of the baseline and what is compared with it. */
+/** Returns the detail charts for one point, or for a baseline and the run compared with it. */
 export function closerPictures(points: readonly ReportPoint[]): Picture[] {
   const now = points[points.length - 1];
   return [...stageBars(points), ...topology(now, ''), ...spectra(points), ...busyBars(now, '')];

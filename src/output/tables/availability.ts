@@ -12,9 +12,9 @@ import type { JudgedPoint } from './thresholds.ts';
 export interface AvailabilityReport {
   readonly periods: readonly StudiedPeriod[];
   readonly estimates: readonly AvailabilityEstimate[];
-  /** ns, by point. */
+  /** Length of each point's period, in ns. */
   readonly periodNs: readonly number[];
-  /** Those that have a whole period. */
+  /** The points that have at least one complete period. */
   readonly points: readonly JudgedPoint[];
 }
 

@@ -5,16 +5,16 @@ export interface CapacityRow {
   /** `path=value` of the second parameter; '' without one. */
   readonly also: string;
   readonly path: string;
-  /** In the units of the parameter, as written; '' where there is none. */
+  /** The last passing value, in the parameter's units as written; '' if there is none. */
   readonly good: string;
   readonly bad: string;
-  /** Over samples of the constants; '' where they were not sampled. */
+  /** Bounds over samples of the constants; '' if they were not sampled. */
   readonly low: string;
   readonly high: string;
   readonly samples: number;
   readonly bottleneck: string;
   readonly next: string;
-  /** Constant whose measurement would decide whether `good` holds; '' where all samples agree. */
+  /** The constant to measure to decide whether `good` passes; '' if all samples agree. */
   readonly decidedBy: string;
 }
 

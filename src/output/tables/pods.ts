@@ -26,7 +26,7 @@ const WORDS: Readonly<Record<(typeof podStages)[number], string>> = {
   observed: 'seen ready by a watcher',
 };
 
-/** Between the parts of `removed` and `top`. */
+/** Separates the items in the `removed` and `top` columns. */
 export const PART_SEPARATOR = '; ';
 
 export const podsTable: Table<Row> = {

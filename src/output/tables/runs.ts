@@ -76,8 +76,8 @@ function rowOf(run: RunResult): Row {
 }
 
 /**
- * The same table of runs that are read one after the other, twice: once for the columns, once for
- * the rows. For sweeps that do not fit into memory.
+ * Streams the runs table for sweeps that do not fit in memory. It reads the runs twice, one at a
+ * time: first for the columns, then for the rows.
  */
 export function* streamedRuns(
   input: Omit<OutputInput, 'results'>,
