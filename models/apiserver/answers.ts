@@ -1,6 +1,5 @@
 /**
- * The last part of a request's way: conversion, encoding, audit, the answer, and what is measured
- * of it.
+ * Models the last stages of a request: conversion, encoding, audit, the response and its metrics.
  */
 import type { Simulation } from '../../engine/core/index.ts';
 import type { Level } from '../../engine/metrics/index.ts';

@@ -1,10 +1,10 @@
 /**
- * One kube-apiserver: an endpoint of the API, its stations, and its life.
+ * Models one kube-apiserver: an API endpoint, its request stages and its lifecycle.
  *
- * Starting takes time until it listens; its watch caches fill meanwhile and after. Without etcd, or
- * its quorum, it gives up, and whoever started it does so again. Shutting down, /readyz fails at
- * once, and after --shutdown-delay-duration it drains (drain.ts). Killed, its connections are reset
- * and nothing is answered.
+ * After a start it takes time to listen; its watch caches fill during and after that time. Without
+ * etcd or its quorum it exits, and its supervisor restarts it. On shutdown /readyz fails at once,
+ * and after --shutdown-delay-duration it drains (drain.ts). If it is killed, its connections are
+ * reset and no request gets a response.
  */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import type { ApiCall, ApiEndpoint, ServedWatch, ServerRequest } from '../../spec/objects/index.ts';

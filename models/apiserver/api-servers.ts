@@ -1,7 +1,4 @@
-/**
- * The kube-apiservers of a cluster: replicas that share nothing but etcd, and who starts them
- * again.
- */
+/** Models a cluster's kube-apiserver replicas, which share only etcd, and their supervisors. */
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { KubeObject } from '../../spec/objects/index.ts';

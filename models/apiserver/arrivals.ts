@@ -1,4 +1,6 @@
-/** A request that arrived when it could not be looked at: no stream free, the process stopped. */
+/**
+ * Holds a request that cannot be handled on arrival: no stream is free or the process is paused.
+ */
 import type { ServedWatch, ServerRequest, WatchEvent } from '../../spec/objects/index.ts';
 
 export class Arrival implements ServedWatch {

@@ -1,10 +1,11 @@
 /**
- * The audit log (kubernetes/apiserver plugin/pkg/audit, pkg/server/options/audit.go). Blocking: the
- * end of a request waits for its line, and lines are written one after the other. In batches: a
- * buffer of 10,000 events, and what finds it full is dropped. A log takes them one by one; a
- * webhook 400 at a time or what there is after 30 s, at most 10 batches a second, 15 in a burst.
+ * Models the audit log (kubernetes/apiserver plugin/pkg/audit, pkg/server/options/audit.go). In
+ * blocking mode a request waits for its log line, and lines are written sequentially. In batch mode
+ * a buffer holds 10,000 events and drops new ones when full. The log backend takes events one by
+ * one. The webhook backend takes 400 at a time, or fewer after 30 s, at up to 10 batches per second
+ * with a burst of 15.
  *
- * Left out: levels with bodies, policies (every request is logged once), truncation, rotation.
+ * Not modelled: levels with bodies, policies (every request is logged once), truncation, rotation.
  */
 import { NS_PER_S, type Simulation } from '../../engine/core/index.ts';
 import type { Counter } from '../../engine/metrics/index.ts';

@@ -1,12 +1,12 @@
 /**
- * Who asks, and what finding that out costs (kubernetes/apiserver pkg/authentication): the chain of
- * a client certificate is verified with each request (kubernetes#90533), tokens are looked up in a
- * cache of what was verified before. Either is refused (401) where it is not valid by the wall
- * clock of the server's machine: a certificate with each request, as its chain is verified anew; a
- * token with a leeway of a minute (pkg/serviceaccount/claims.go, go-jose `DefaultLeeway`).
+ * Models authentication and its CPU time (kubernetes/apiserver pkg/authentication). A client
+ * certificate chain is verified on every request (kubernetes#90533). Tokens are looked up in a
+ * cache of verified tokens. Either is rejected (401) if it is not valid by the wall clock of the
+ * server's host. Certificates are checked on every request; tokens have a leeway of one minute
+ * (pkg/serviceaccount/claims.go, go-jose `DefaultLeeway`).
  *
- * Left out: anonymous requests, impersonation, signatures that are wrong: everybody is who they
- * say; that a token which has just been verified is taken for 10 s more.
+ * Not modelled: anonymous requests, impersonation, invalid signatures (every identity is genuine),
+ * and accepting a just-verified token for another 10 s.
  */
 import { NS_PER_S, type Simulation } from '../../engine/core/index.ts';
 import type { ServerRequest, User } from '../../spec/objects/index.ts';

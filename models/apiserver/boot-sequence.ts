@@ -1,11 +1,11 @@
 /**
- * Hooks after the start of a server, which /livez and /readyz wait for (kubernetes/apiserver
- * pkg/server/hooks.go, `AddBootSequenceHealthChecks`): since 1.36 one of them waits for the watch
- * caches, at most --storage-initialization-timeout. Before, they wait for what they list
- * themselves, of which the priority classes are here (pkg/registry/scheduling/rest). One that has
- * had no answer of etcd for a minute ends the process (kubernetes pkg/registry/core/rest,
- * `start-service-ip-repair-controllers`). Others wait for the CRDs to be listed and discovered
- * (apiextensions-apiserver `crd-informer-synced`); their storage and OpenAPI come after that.
+ * Models the post-start hooks that /livez and /readyz wait for (kubernetes/apiserver
+ * pkg/server/hooks.go, `AddBootSequenceHealthChecks`). Since 1.36 one hook waits for the watch
+ * caches, for at most --storage-initialization-timeout. Before 1.36 hooks wait for their own lists,
+ * of which only priority classes are modelled (pkg/registry/scheduling/rest). One hook exits the
+ * process if etcd has not responded for a minute (kubernetes pkg/registry/core/rest,
+ * `start-service-ip-repair-controllers`). Others wait for CRDs to be listed and discovered
+ * (apiextensions-apiserver `crd-informer-synced`); CRD storage and OpenAPI are set up afterwards.
  */
 import { NS_PER_S, type Simulation } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

@@ -1,8 +1,8 @@
 /**
- * Client connections as the server sees them: which have shaken hands (TLS), which are told to go
- * (kubernetes/apiserver pkg/server/filters/goaway.go), and how many streams each has open (100,
- * pkg/server/secure_serving.go). What comes above that waits for a stream, as an HTTP/2 client
- * does.
+ * Models client connections on the server side: TLS handshakes, GOAWAY (kubernetes/apiserver
+ * pkg/server/filters/goaway.go), and the limit of 100 open streams per connection
+ * (pkg/server/secure_serving.go). Requests above the limit wait for a stream, as in an HTTP/2
+ * client.
  */
 import { assert, type Simulation, type Stream } from '../../engine/core/index.ts';
 import type { User } from '../../spec/objects/index.ts';

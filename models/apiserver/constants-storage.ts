@@ -1,7 +1,7 @@
 /**
- * Costs of storage and watch cache in one kube-apiserver: CPU time of one core. Encoding is
- * measured (kubernetes#138327); calls to etcd, lists and the fan-out of watches are fitted to a
- * real server (validation/api-server); the rest are estimates.
+ * Defines the storage and watch cache costs of a kube-apiserver, as CPU time on one core. Encoding
+ * is measured (kubernetes#138327). Calls to etcd, lists and watch fan-out are fitted to a real
+ * server (validation/api-server). The rest are estimates.
  */
 import type { ConstantEntry } from '../../engine/core/index.ts';
 

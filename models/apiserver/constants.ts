@@ -1,7 +1,7 @@
 /**
- * Costs of one kube-apiserver. Most are fitted to a real one (validation/api-server);
- * the small ones are estimates. Times are CPU time of one core, garbage collection included, unless
- * they are called wait.
+ * Defines the costs of a kube-apiserver. Most are fitted to a real server (validation/api-server);
+ * the small ones are estimates. Times are CPU time on one core, including garbage collection,
+ * unless they are named as a wait.
  */
 import type { ConstantEntry } from '../../engine/core/index.ts';
 

@@ -1,4 +1,4 @@
-/** CPU of the steps of a request (ns), from the registry of constants. */
+/** Reads the CPU time of each request step (ns) from the constants registry. */
 import type { Constants } from '../../engine/core/index.ts';
 import { fieldBytes, STRUCTURE_BYTES_MAX } from '../../spec/objects/index.ts';
 import type { ApiServerScenario } from '../../spec/scenario/index.ts';

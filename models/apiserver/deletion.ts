@@ -1,8 +1,8 @@
 /**
- * What a delete does to an object (kubernetes/apiserver pkg/registry/rest/delete.go,
+ * Decides whether a delete removes an object at once, or marks it until its grace period ends and
+ * its finalizers are gone (kubernetes/apiserver pkg/registry/rest/delete.go,
  * registry/generic/registry/store.go; kubernetes pkg/registry/core/pod/strategy.go
- * CheckGracefulDelete): at once, or first marked until its grace is over and its finalizers are
- * gone.
+ * CheckGracefulDelete).
  */
 
 import type { ApiCall } from '../../spec/objects/index.ts';

@@ -1,15 +1,16 @@
 /**
- * A server that shuts down, from the end of --shutdown-delay-duration to its exit
+ * Models a server's graceful shutdown, from the end of --shutdown-delay-duration to its exit
  * (pkg/server/genericapiserver.go `RunWithContext`, secure_serving.go `RunServer`).
  *
- * One idea: it stops listening and tells its connections to go, but nobody ends their watches, so
- * it serves them for --request-timeout more. With --shutdown-watch-termination-grace-period they
- * are ended one by one. With --shutdown-send-retry-after it listens and refuses until nothing is
- * under way, and watches have 2 s from then.
+ * The server stops listening and sends GOAWAY. Nothing closes the open watches, so it serves them
+ * for another --request-timeout. With --shutdown-watch-termination-grace-period it closes them one
+ * by one. With --shutdown-send-retry-after it keeps listening and rejects requests until none is in
+ * flight; watches then have 2 s more.
  *
- * Left out: a watch that waits for its turn to be ended is sent nothing more by a real server.
- * Evidence: kube-apiserver 1.34.3 with one open watch sends GOAWAY and refuses connections at once,
- * goes on sending events, and exits after 60 s.
+ * Not modelled: a real server sends no more events to a watch that is waiting to be closed.
+ *
+ * Source: kube-apiserver 1.34.3 with one open watch sends GOAWAY and refuses connections at once,
+ * keeps sending events, and exits after 60 s.
  */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import type { ApiServerScenario } from '../../spec/scenario/index.ts';

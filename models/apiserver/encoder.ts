@@ -1,13 +1,15 @@
 /**
- * What objects cost on their way to a client: CPU time, and bytes on the wire (kubernetes/
- * apimachinery pkg/runtime/serializer, apiserver pkg/endpoints/handlers/response.go).
+ * Computes the CPU time and wire size of encoding objects for a client (kubernetes/apimachinery
+ * pkg/runtime/serializer, apiserver pkg/endpoints/handlers/response.go).
  *
- * One idea: fields cost, long strings hardly do. A built-in object is a struct that is walked,
- * by generated code for protobuf and by reflection for JSON; a custom resource is maps, whose keys
- * are sorted. A row of a Table is the metadata of its object, managedFields included, as JSON.
+ * The cost depends on the number of fields; long strings add little. A built-in object is a struct,
+ * walked by generated code for protobuf and by reflection for JSON. A custom resource consists of
+ * maps, whose keys are sorted. A Table row is the object's metadata as JSON, including
+ * managedFields.
  *
  * Source: validation/api-server.
- * *Left out:* CBOR, YAML; that JSON has the text of Secrets in base64; the cells of a Table.
+ *
+ * Not modelled: CBOR, YAML, base64 encoding of Secrets in JSON, Table cells.
  */
 import type { Constants } from '../../engine/core/index.ts';
 import {

@@ -1,4 +1,4 @@
-/** What differs between minor versions of kube-apiserver, as its feature gates default. */
+/** Lists how kube-apiserver differs between minor versions, with default feature gates. */
 
 import { minorVersion } from '../../spec/objects/index.ts';
 import type { ApiServerGate } from '../../spec/scenario/index.ts';

@@ -1,6 +1,6 @@
 /**
- * Who may run now: priority and fairness, or the old limits on requests in flight. Sets the seats
- * of a request before it asks.
+ * Admits requests through priority and fairness, or through the older max-in-flight limits. Sets a
+ * request's seats first.
  */
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { ApiServerScenario } from '../../spec/scenario/index.ts';

@@ -1,10 +1,10 @@
 /**
- * The Lease by which a server says that it lives (kubernetes/apiserver pkg/controlplane,
- * kubernetes/component-helpers apimachinery/lease): one an hour long in kube-system, renewed every
- * 10 s with 4 % of jitter through the server itself; a failed renewal is tried again at once, five
- * times, then with the next one.
+ * Models the API server identity Lease (kubernetes/apiserver pkg/controlplane,
+ * kubernetes/component-helpers apimachinery/lease). The one-hour Lease in kube-system is renewed
+ * through the server itself every 10 s, with 4 % jitter. A failed renewal is retried at once, five
+ * times, and then at the next interval.
  *
- * Left out: collecting the leases of servers that are gone.
+ * Not modelled: garbage collection of the leases of departed servers.
  */
 import { NS_PER_S, type Simulation, type Stream } from '../../engine/core/index.ts';
 import {

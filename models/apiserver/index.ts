@@ -1,4 +1,6 @@
-/** kube-apiserver: request path, priority and fairness, webhooks, limits, life of its processes. */
+/**
+ * Models kube-apiserver: request path, priority and fairness, webhooks, limits, process lifecycle.
+ */
 export { ApiServer, type ServerState } from './api-server.ts';
 export { ApiServers } from './api-servers.ts';
 export { apiServerConstants } from './constants.ts';

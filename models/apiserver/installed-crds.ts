@@ -1,7 +1,7 @@
 /**
- * What installed CRDs cost a server that has no object of them. Each version has its own storage,
- * watch cache and handlers. Each schema is held several times: in the CRD's watch cache and
- * informer, as a validator, and in the OpenAPI documents.
+ * Computes what installed CRDs cost a server, even without custom resources. Each version has its
+ * own storage, watch cache and handlers. Each schema is held several times: in the CRD's watch
+ * cache and informer, as a validator, and in the OpenAPI documents.
  *
  * Source: validation/api-server/crds.md.
  */

@@ -1,6 +1,6 @@
 /**
- * Kinds of requests: one object per verb, resource, subresource and scope, with what all requests
- * of a kind share: how they are counted and what they cost.
+ * Defines request kinds: one object per verb, resource, subresource and scope. It holds the metrics
+ * and costs that all requests of that kind share.
  */
 import type { Counter, Metrics, Tally } from '../../engine/metrics/index.ts';
 import type { ApiCall, ResourceInfo, ResourceName } from '../../spec/objects/index.ts';

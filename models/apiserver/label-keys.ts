@@ -1,7 +1,7 @@
 /**
- * `matchLabelKeys` and `mismatchLabelKeys` of labels that a controller adds, as a rule
- * `pod-template-hash`: when a pod is created they become requirements of its selectors, so that it
- * is spread among the pods of its own revision (KEP-3243, KEP-3633;
+ * Applies `matchLabelKeys` and `mismatchLabelKeys` for labels that a controller adds, usually
+ * `pod-template-hash`. On pod creation they become requirements of its selectors, so that it is
+ * spread among the pods of its own revision (KEP-3243, KEP-3633;
  * kubernetes/pkg/registry/core/pod/strategy.go `mutatePodAffinity`).
  */
 import type { LabelSelector, Labels, PodAffinityTerm, PodSpec } from '../../spec/objects/index.ts';

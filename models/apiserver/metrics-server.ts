@@ -1,11 +1,11 @@
 /**
- * An API server behind this one: metrics-server with its metrics.k8s.io, the aggregated API that
- * nearly every cluster has. Who asks for it passes authentication, seats and authorization here,
- * and keeps the seats while the other server answers. Where that one does not, the answer is 503,
- * to discovery as well (kubernetes kube-aggregator pkg/apiserver/handler_proxy.go).
+ * Models metrics-server (metrics.k8s.io), the aggregated API that nearly every cluster has. A
+ * request passes authentication, flow control and authorization in kube-apiserver, and holds its
+ * seats while the backend responds. If the backend is unavailable, requests get 503, including
+ * discovery (kubernetes kube-aggregator pkg/apiserver/handler_proxy.go).
  *
- * Left out: its machine, its scrapes of kubelets, and who may ask it (reviewed once in 10 s); the
- * half minute for which a server that vanished without a word is still waited for.
+ * Not modelled: its host, its kubelet scrapes, its access reviews (once per 10 s), and the 30 s
+ * wait for a backend that disappeared silently.
  */
 import type { Constants } from '../../engine/core/index.ts';
 import { inScope } from './cacher/scope.ts';

@@ -1,13 +1,14 @@
 /**
- * The informers of a server itself, for its authorizers, authenticators and admission. They list
- * over loopback when it begins to listen (kubernetes/apiserver pkg/server/config.go
+ * Models the server's own informers, which feed its authorizers, authenticators and admission. They
+ * list over loopback when it starts listening (kubernetes/apiserver pkg/server/config.go
  * `generic-apiserver-start-informers`), and /readyz waits for all of them (`informer-sync`).
  *
- * One idea: they are lists of storage and the CPU of both ends, not clients. Their memory is in
- * apiserver.cacheMemoryRatio and their later events are in the costs of writes, as measured.
+ * They are modelled as storage lists plus the CPU time of both ends, not as clients. Their memory
+ * is part of apiserver.cacheMemoryRatio, and their later events are part of the measured write
+ * costs.
  *
- * Left out: their requests in the metrics; the growing back-off of a reflector; the wait of
- * admission, whose few objects come with those of RBAC.
+ * Not modelled: their requests in the metrics; a reflector's growing back-off; the wait of
+ * admission, whose few objects arrive with those of RBAC.
  */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

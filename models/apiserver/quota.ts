@@ -1,10 +1,10 @@
 /**
- * ResourceQuota admission (kubernetes/apiserver pkg/admission/plugin/resourcequota): a new pod has
- * to fit into every quota of its namespace, and is counted by a write of the status of each, one
- * after the other. Pods that come while such writes are under way are counted together by the next
- * ones (`quotaEvaluator.checkQuotas`).
+ * Models ResourceQuota admission (kubernetes/apiserver pkg/admission/plugin/resourcequota). A new
+ * pod must fit every quota of its namespace, and is counted by a status write to each quota in
+ * turn. Pods that arrive during these writes are batched into the next ones
+ * (`quotaEvaluator.checkQuotas`).
  *
- * Left out: quotas of other objects and of storage, scopes.
+ * Not modelled: quotas on other objects and on storage, scopes.
  */
 
 import type { Counter, Metrics } from '../../engine/metrics/index.ts';

@@ -1,13 +1,13 @@
 /**
- * The verbs: what each does to storage, step by step, and how its end is told (kubernetes/apiserver
+ * Implements the API verbs as sequences of storage calls, and their responses (kubernetes/apiserver
  * pkg/registry/generic/registry/store.go, pkg/endpoints/handlers; kubernetes pkg/registry/core/pod
- * for binding, eviction and pkg/registry/core/serviceaccount for tokens).
+ * for binding and eviction, pkg/registry/core/serviceaccount for tokens).
  *
- * A delete reads first, linearizably (`Store.Delete`); an update begins with the cached version; a
- * collection is deleted one object after the other (--delete-collection-workers 1).
+ * A delete starts with a linearizable read (`Store.Delete`). An update starts from the cached
+ * version. A collection is deleted one object at a time (--delete-collection-workers 1).
  *
- * Left out: dry runs, field validation, managed fields, conversion between versions; memory of
- * whole objects that etcd answers with where only their metadata is asked for.
+ * Not modelled: dry runs, field validation, managed fields, version conversion; the memory of full
+ * objects that etcd returns for metadata-only requests.
  */
 import {
   type ClusterObserver,

@@ -1,8 +1,7 @@
 /**
- * Deletes and evictions, step by step (kubernetes/apiserver pkg/registry/generic/registry/store.go
- * `Delete`; kubernetes pkg/registry/core/pod/storage/eviction.go): the object is read
- * linearizably, then marked or removed; an eviction first takes from a disruption budget, and
- * writes a condition.
+ * Implements deletes and evictions (kubernetes/apiserver pkg/registry/generic/registry/store.go
+ * `Delete`; kubernetes pkg/registry/core/pod/storage/eviction.go). The object is read linearizably,
+ * then marked or removed. An eviction first decrements a disruption budget and writes a condition.
  */
 import type { Simulation, Stream } from '../../engine/core/index.ts';
 import {

@@ -1,11 +1,11 @@
 /**
- * The way of a request through one server, in the order of its handlers (kubernetes/apiserver
+ * Models a request's path through one server, in handler order (kubernetes/apiserver
  * pkg/server/config.go `DefaultBuildHandlerChain`): HTTP and authentication, seats, authorization,
- * decoding, admission with its webhooks, storage, encoding, audit, answer.
+ * decoding, admission and webhooks, storage, encoding, audit, response.
  *
- * One idea: steps between which nobody can be held up are one piece of CPU work. Authentication is
- * paid before a request may be refused its seat; where a core is free and so are the seats, that
- * makes no difference, and it is one piece with what follows.
+ * Consecutive steps that cannot block are merged into one CPU job. Authentication is charged before
+ * flow control can reject a request. If a core and the seats are free, the order makes no
+ * difference, so authentication is merged with the following steps.
  */
 import type { Simulation } from '../../engine/core/index.ts';
 import type { Tally } from '../../engine/metrics/index.ts';

@@ -1,6 +1,6 @@
 /**
- * One request inside a replica, from its arrival to its answer. Places are reused; a place whose
- * storage call is still under way when its request is given up stays taken until the call ends.
+ * Holds one request inside a replica, from arrival to response. Slots are reused. If a request is
+ * abandoned during a storage call, its slot stays occupied until the call ends.
  */
 import type {
   ApiCall,

@@ -1,9 +1,9 @@
 /**
- * Memory of one server: a base, installed CRDs, its watch caches with their histories, its watches,
- * and lists in flight. Go collects garbage when the heap has grown by GOGC percent of live data,
- * or earlier to stay below GOMEMLIMIT. Sampled once a second; large lists count at once, until they
- * are sent. A list holds its encoding buffer, unless it is streamed (1.33). A list from etcd also
- * holds etcd's response and the decoded objects.
+ * Models one server's memory: a base, installed CRDs, watch caches with their histories, watches,
+ * and lists in flight. Go collects garbage when the heap has grown by GOGC percent of live data, or
+ * earlier to stay below GOMEMLIMIT. Memory is sampled once per second; large lists count at once,
+ * until they are sent. A list holds its encoding buffer, unless it is streamed (1.33). A list from
+ * etcd also holds etcd's response and the decoded objects.
  *
  * Source: validation/api-server/memory.md.
  */

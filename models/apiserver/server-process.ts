@@ -1,4 +1,6 @@
-/** The process of one kube-apiserver: its share of the cores, its memory, whether it lives. */
+/**
+ * Models the process of one kube-apiserver: its CPU share, its memory and whether it is running.
+ */
 import type { ComponentScenario } from '../../spec/scenario/index.ts';
 import type { Coldness, Host, MemoryId } from '../machine/index.ts';
 import type { ReplicaCpu } from './storage/types.ts';

@@ -1,7 +1,7 @@
 /**
- * Who starts a server again: systemd after its RestartSec, or the kubelet, which runs it as a
- * static pod: with the back-off of its restarts, and killed when its probes fail for too long
- * (kubernetes#57405). Both kill one that takes too long to shut down.
+ * Models the supervisor that restarts a server. systemd restarts it after RestartSec. The kubelet
+ * runs it as a static pod, with restart back-off, and kills it when its probes fail for too long
+ * (kubernetes#57405). Both kill a server that takes too long to shut down.
  */
 import { NS_PER_S, type Simulation } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

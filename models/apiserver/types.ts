@@ -1,4 +1,4 @@
-/** What a set of API servers is made of. */
+/** Defines the parts that make up a set of API servers. */
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { ClusterObserver, Uids } from '../../spec/objects/index.ts';
 import type { ApiServerScenario } from '../../spec/scenario/index.ts';

@@ -1,7 +1,7 @@
 /**
- * Serving watches: from an admitted request to an open watch of the cache, and to its end. A watch
- * holds its seats until everything that there was, or that it has missed, has been sent
- * (pkg/server/filters priority-and-fairness.go), then none.
+ * Serves a watch, from the admitted request to an open cache watch and its end. A watch holds its
+ * seats only until the initial objects or missed events have been sent (pkg/server/filters
+ * priority-and-fairness.go).
  */
 import type { Simulation } from '../../engine/core/index.ts';
 import type { Request } from './request.ts';

@@ -1,6 +1,6 @@
 /**
- * The open watches of one server (kubernetes/apiserver pkg/endpoints/handlers/watch.go): each ends
- * after the client's timeout, or after 30 to 60 minutes, drawn evenly (get.go,
+ * Tracks one server's open watches (kubernetes/apiserver pkg/endpoints/handlers/watch.go). Each
+ * ends after the client's timeout, or after a uniformly random 30 to 60 minutes (get.go,
  * min-request-timeout).
  */
 import type { Simulation, Stream } from '../../engine/core/index.ts';

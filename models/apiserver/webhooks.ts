@@ -1,16 +1,16 @@
 /**
- * Admission webhooks (kubernetes/apiserver pkg/admission/plugin/webhook): changing ones one after
- * the other in the order of their names, then once more those that asked for it; checking ones all
- * at once, and a failure is known when all have answered. What happens in a webhook is outside of
- * the modelled machines: a distribution, and an outage that somebody may switch on.
+ * Models admission webhooks (kubernetes/apiserver pkg/admission/plugin/webhook). Mutating webhooks
+ * run sequentially in name order; those that request reinvocation then run again. Validating
+ * webhooks run in parallel, and a failure is reported once all have responded. A webhook runs
+ * outside the modelled hosts: it is a latency distribution and an optional outage.
  *
- * A webhook for conversion stands for custom resources that are stored in another version than
- * clients speak (apiextensions pkg/apiserver/conversion). It is called for each object that goes to
- * etcd or comes from there, not for those of the watch cache.
+ * A conversion webhook represents custom resources stored in a different version than clients use
+ * (apiextensions pkg/apiserver/conversion). It is called for each object written to or read from
+ * etcd, but not for objects from the watch cache.
  *
- * Left out: match conditions, object and namespace selectors, side effects, what a webhook changes,
- * ValidatingAdmissionPolicy (its CPU is in the cost of admission); the conversions with which a
- * watch cache is filled and kept up; that the SLI counts the conversion of what is written.
+ * Not modelled: match conditions, object and namespace selectors, side effects, the mutations
+ * themselves, ValidatingAdmissionPolicy (its CPU is part of the admission cost); conversions that
+ * fill and update a watch cache; counting the conversion of writes in the SLI.
  */
 import { compareText, type Stream } from '../../engine/core/index.ts';
 import { createSampler, type DistributionSpec, type Sampler } from '../../engine/dist/index.ts';

@@ -1,4 +1,4 @@
-/** Metrics of the clients of one component (client-go tools/metrics), whatever their number. */
+/** Publishes one set of metrics for all clients of a component (client-go tools/metrics). */
 import type { Counter, Metrics, Tally } from '../../engine/metrics/index.ts';
 import type { Verb } from '../../spec/objects/index.ts';
 

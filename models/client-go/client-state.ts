@@ -1,10 +1,10 @@
 /**
- * What one client needs for itself: a token bucket that is one number, a life, its way to the
- * servers. What it shares with its like is in `ClientKind`.
+ * Holds per-client state: a token bucket stored as one number, a restart counter and a dialer.
+ * State shared by similar clients is in `ClientKind`.
  *
- * The bucket is golang.org/x/time/rate as client-go uses it: a caller reserves a token and sleeps
- * until it is there, so callers go in the order in which they came. It is kept as the time at which
- * it will be full again.
+ * The bucket is golang.org/x/time/rate as client-go uses it. A caller reserves a token and sleeps
+ * until it is available, so callers proceed in arrival order. The bucket is stored as the time at
+ * which it will be full again.
  */
 import type { ApiResult, User } from '../../spec/objects/index.ts';
 import type { ClientMetrics } from './client-metrics.ts';

@@ -1,4 +1,4 @@
-/** Clients as components hold them: names and verbs over a `ClientState` and the transport. */
+/** Implements the clients that components use, as wrappers over `ClientState` and the transport. */
 import { type EventId, NO_EVENT, type Simulation, type Waitable } from '../../engine/core/index.ts';
 import type { ApiCall, ApiResult, User } from '../../spec/objects/index.ts';
 import type { ClientState } from './client-state.ts';

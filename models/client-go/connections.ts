@@ -1,4 +1,4 @@
-/** The HTTP/2 connections of all clients to the API servers: dialing, load balancing, liveness. */
+/** Models all clients' HTTP/2 connections to the API servers: dialing, load balancing, liveness. */
 import { mixUniform } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { Credentials } from '../machine/index.ts';

@@ -1,4 +1,4 @@
-/** Costs and limits of clients of the API that a scenario can override by name. */
+/** Defines the API client costs and limits that a scenario can override by name. */
 import type { ConstantEntry } from '../../engine/core/index.ts';
 
 const REAL = 'validation/api-server';

@@ -1,11 +1,12 @@
 /**
- * How one process gets to the API servers: its connections, and the requests that wait for one.
+ * Models one process's connections to the API servers, and the requests that wait for one.
  *
- * As Go's http.Transport with HTTP/2: requests share a connection until its streams are used up; a
- * request without one makes a dial, later ones wait for the same dial, and if it fails they all do.
- * There is no back-off here: who calls again dials again (reflectors and electors have their own).
- * A client keeps the replica that it has until the connection ends: so load stays uneven after a
- * replica was away, until GOAWAY.
+ * As in Go's http.Transport with HTTP/2, requests share a connection until its streams are used up.
+ * A request without a connection starts a dial. Later requests wait for the same dial, and all fail
+ * if it fails. There is no back-off here: every new call dials again (reflectors and electors have
+ * their own back-off). A client stays with its replica until the connection ends, so after a
+ * replica outage the load stays uneven until GOAWAY.
+ *
  * Sources: golang.org/x/net/http2 client_conn_pool.go, client-go transport/cache.go.
  */
 

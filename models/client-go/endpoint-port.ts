@@ -1,4 +1,4 @@
-/** A replica as clients know it: the way to it, and their connections to it. */
+/** Represents a replica on the client side: the network path to it and its client connections. */
 
 import type { ApiEndpoint } from '../../spec/objects/index.ts';
 import type { Credentials } from '../machine/index.ts';

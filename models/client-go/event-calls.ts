@@ -1,4 +1,4 @@
-/** The two calls by which recorders write an Event. */
+/** Builds the two API calls with which recorders write an Event. */
 import {
   type ApiCall,
   type EventRecord,

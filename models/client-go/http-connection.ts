@@ -1,18 +1,19 @@
 /**
- * One HTTP/2 connection of a client to a replica: two ordered directions over lanes of the network,
- * streams in a list, and what happens to them when the path or the peer goes.
+ * Models one HTTP/2 connection from a client to a replica: two ordered directions over network
+ * lanes, a list of streams, and what happens to them when the path or the peer fails.
  *
- * A reset is noticed when it arrives. Of a black hole nothing is noticed: the messages of both
- * sides wait until the path heals (they go out at TCP's next retransmission) or the client's ping
- * is not answered. A healthy connection is pinged after every 30 s without a frame, so a cut is
- * noticed 45 s after the last sign of life.
+ * A reset is noticed when it arrives. A black hole is silent: both sides' messages wait until the
+ * path heals (they leave with TCP's next retransmission) or the client's ping times out. A
+ * connection is pinged after every 30 s without a frame, so a partition is noticed 45 s after the
+ * last frame.
  *
- * Where only one direction is cut, the other still carries what its sender may send without an
- * acknowledgement: a write may happen that nobody is told of.
+ * In a one-way partition, the other direction still carries what its sender may send without an
+ * acknowledgement. So a write may succeed without the client knowing.
  *
- * Left out: windows other than those of streams (request.ts); the server's view of a connection
- * that the client has given up while the path is cut (it is told after `clientGo.serverCloseNs`, or
- * when the path heals).
+ * Not modelled: flow control windows other than those of streams (request.ts); the server's view of
+ * a connection that the client abandons during a partition (the server is notified after
+ * `clientGo.serverCloseNs`, or when the path heals).
+ *
  * Sources: golang.org/x/net/http2 transport.go, apimachinery pkg/util/net/http.go.
  */
 

@@ -1,4 +1,6 @@
-/** client-go: clients of the API, informers, work queues, elections, processes of components. */
+/**
+ * Models client-go: API clients, informers, work queues, leader election and component processes.
+ */
 export { clientGoConstants } from './constants.ts';
 export { KUBECTL_USER, type KubectlOutcome, kubectl, kubectlClient } from './kubectl.ts';
 export {

@@ -1,4 +1,4 @@
-/** The informers of one process: each resource is listed and watched once, whoever asks. */
+/** Models the shared informers of one process. Each resource is listed and watched only once. */
 import { assert } from '../../engine/core/index.ts';
 import { type ResourceName, resourceNames } from '../../spec/objects/index.ts';
 import type { LibraryClient } from './client.ts';

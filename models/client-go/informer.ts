@@ -1,9 +1,10 @@
 /**
- * A local cache of one resource: what a reflector brings is decoded on the component's cores, one
- * batch after the other, then stands in the cache and goes to the handlers in order.
+ * Models the local cache of one resource. Batches from the reflector are decoded sequentially on
+ * the component's cores, stored in the cache, and passed to the handlers in order.
  *
- * Left out: resync, separate queues of listeners (a handler that is slow is so by the work that it
- * asks for, not here).
+ * Not modelled: resync, per-listener queues (a slow handler is slow through the CPU work that it
+ * requests).
+ *
  * Sources: client-go tools/cache/shared_informer.go, delta_fifo.go, thread_safe_store.go.
  */
 import type {

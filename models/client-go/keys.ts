@@ -1,4 +1,4 @@
-/** Names as numbers, for draws that must not depend on who else draws. */
+/** Hashes names to seeds, for random draws that must be independent of other draws. */
 
 /** FNV-1a over code units, an int32; whoever draws mixes it further. */
 export function keyOf(name: string): number {

@@ -1,17 +1,18 @@
 /**
- * kubectl as the requests that its commands make, one after the other, with what it does about
- * their answers: pages, evictions that are refused, waiting for deletions.
+ * Models kubectl commands as sequences of requests, including pagination, rejected evictions and
+ * waiting for deletions.
  *
- * A command is a process of its own: it dials, and its bucket (5/s, burst 10) is full. Lists are
- * consistent (no resourceVersion) in chunks of 500, as `--chunk-size` says. `get` asks for a Table,
- * or with `-o` for whole objects as JSON; the typed clients of the others take protobuf, as they do
+ * Each command is a new process: it dials, and its token bucket (5/s, burst 10) is full. Lists are
+ * consistent (no resourceVersion) and use chunks of 500 (`--chunk-size`). `get` requests a Table,
+ * or full objects as JSON with `-o`. The other commands use typed clients with protobuf, as they do
  * since 1.32.
  *
- * Left out: discovery (cached on disk), OpenAPI downloads, printing, the watch of `-w`; events of
- * one object are a list of the namespace's events without a match, which the server scans; `apply`
- * of files that a scenario does not have; a bucket for each API group (evictions have their own).
+ * Not modelled: discovery (cached on disk), OpenAPI downloads, printing, the watch of `-w`, `apply`
+ * of files that are not in the scenario, a bucket per API group (evictions have their own). The
+ * events of one object are a list that scans the namespace's events and matches none.
+ *
  * Sources: kubernetes/kubectl pkg/cmd (get, describe, drain, scale, rollout), cli-runtime
- * resource.Builder, client-go rest/config.go (default QPS; 50 and 300 are for discovery alone).
+ * resource.Builder, client-go rest/config.go (default QPS; 50 and 300 apply only to discovery).
  */
 import type { Process, Simulation, Waitable } from '../../engine/core/index.ts';
 import {

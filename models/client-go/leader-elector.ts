@@ -1,14 +1,15 @@
 /**
- * Leader election by a Lease: client-go tools/leaderelection.
+ * Models leader election with a Lease (client-go tools/leaderelection).
  *
- * The leader writes the lease every retry period and gives up when it could not for the renew
- * deadline; then its process exits. A standby reads it every 1 to 2.2 retry periods and notes, by
- * its own monotonic clock, when it last saw it change: one lease duration later it may take it.
- * Time stamps in the lease are compared by nobody. A leader that stood still longer than that goes
- * on next to the new one until its own write fails and the deadline has passed.
+ * The leader renews the lease every retry period. If it cannot within the renew deadline, its
+ * process exits. A standby reads the lease every 1 to 2.2 retry periods and records, on its own
+ * monotonic clock, when it last saw a change. It may acquire the lease one lease duration later.
+ * The timestamps in the lease are never compared. A leader that was paused for longer than that
+ * runs alongside the new one until its own write fails and the deadline has passed.
  *
- * Left out: several locks of one process, coordinated leader election (KEP-4355); that renewals
- * end when a release begins, and that from 1.37 a release is tried again after a conflict.
+ * Not modelled: several locks per process, coordinated leader election (KEP-4355), stopping
+ * renewals when a release begins, and retrying a release after a conflict (from 1.37).
+ *
  * Sources: client-go tools/leaderelection/leaderelection.go (JitterFactor 1.2, client timeout of
  * half the renew deadline).
  */

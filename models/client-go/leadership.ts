@@ -1,6 +1,6 @@
 /**
- * Who leads by one lease, seen from outside of its candidates: how many take themselves for the
- * leader, and how long nobody did.
+ * Tracks leadership of one lease across all candidates: how many consider themselves the leader,
+ * and how long there was none.
  */
 import type { Level, Metrics, Tally } from '../../engine/metrics/index.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Where every request ended: what was sent is what has ended, one way or another, and what is under
- * way. Kept beside the table of requests, so that the two can be held against each other.
+ * Counts requests by outcome: sent must equal finished plus in flight. The counts are kept
+ * separately from the request table so that the two can be cross-checked.
  */
 import type { ApiCall } from '../../spec/objects/index.ts';
 

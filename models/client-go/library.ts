@@ -1,6 +1,6 @@
 /**
- * client-go in one place: makes the clients, informers and recorders of all components of a run,
- * over one transport.
+ * Creates the client-go clients, informers and recorders of all components in a run, over one
+ * transport.
  */
 import { mixUniform } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

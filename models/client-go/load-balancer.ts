@@ -1,12 +1,12 @@
 /**
- * A load balancer of connections (layer 4) before the API servers: it draws a healthy replica for
- * each new connection, and never moves one that is established.
+ * Models a layer 4 load balancer in front of the API servers. It picks a random healthy replica for
+ * each new connection, and never moves an established one.
  *
- * Health is asked at intervals by GET /readyz over the balancer's own way to the replicas; a probe
- * that has no 200 within the interval has failed, and so many in a row change the verdict.
+ * It probes GET /readyz at intervals over its own path to the replicas. A probe fails if it gets no
+ * 200 within the interval. A set number of consecutive results changes a replica's health.
  *
- * Left out: its own delay and capacity (it is part of the path), idle timeouts (pings every 30 s
- * keep connections of clients alive), draining, a network between it and the replicas.
+ * Not modelled: its own delay and capacity (it is part of the path), idle timeouts (pings every 30
+ * s keep client connections alive), draining, a network between it and the replicas.
  */
 import type { ModelContext } from '../../engine/resource/index.ts';
 import { type ApiResult, READYZ, type ServerRequest, type User } from '../../spec/objects/index.ts';

@@ -1,4 +1,4 @@
-/** A map that forgets what was put longest ago, where there is too much (k8s.io/utils/lru). */
+/** Implements a bounded map that evicts the least recently written entry (k8s.io/utils/lru). */
 export class LruCache<K, V> {
   readonly #sizeMax: number;
   readonly #values = new Map<K, V>();

@@ -1,4 +1,4 @@
-/** What passes between a client and a server, told to an observer who follows its object. */
+/** Reports client-server messages to an observer that traces the object concerned. */
 import type { ClusterObserver, WatchEvent } from '../../spec/objects/index.ts';
 import type { ApiRequest } from './request.ts';
 

@@ -1,6 +1,6 @@
 /**
- * What the API has at the start, found by the selectors of informers: by node or by name without a
- * scan for each of them.
+ * Indexes the initial API objects by node and by name, so that each informer's selector does not
+ * need a full scan.
  */
 import {
   type FieldSelector,

@@ -1,6 +1,6 @@
 /**
- * Generators that live in a component's process: woken by one event type with their slot and
- * generation, killed together when the process ends, held while it is frozen.
+ * Runs generators inside a component's process. One event type wakes them by slot and generation.
+ * They are killed when the process exits and suspended while it is frozen.
  */
 import { assert, type Process, type Simulation } from '../../engine/core/index.ts';
 

@@ -1,12 +1,13 @@
 /**
- * The process of a component on its host: its CPU, its memory, its death and its next life.
+ * Models a component's process on its host: CPU, memory, exit and restart.
  *
- * The one idea: whatever a component does ends up as a job of its process on the cores of its host,
- * or as an event that asks this class first; so a process that is stopped does nothing, one that is
- * frozen does it later, and one that is killed forgets what it was doing.
+ * Everything a component does is either a CPU job of its process or an event that checks this class
+ * first. So a stopped process does nothing, a frozen one does its work later, and a killed one
+ * loses its work in progress.
  *
- * Left out: CPU and disk reads of the start itself, systemd's StartLimitBurst; /healthz answers
- * whenever the process runs (a leader that cannot renew ends before its own check fails).
+ * Not modelled: CPU time and disk reads of the start itself, systemd's StartLimitBurst. /healthz
+ * succeeds whenever the process runs (a leader that cannot renew exits before its own check fails).
+ *
  * Sources: kubernetes pkg/kubelet, systemd.service(5).
  */
 import { assert, NO_EVENT, type Process, type Waitable } from '../../engine/core/index.ts';

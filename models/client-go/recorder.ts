@@ -1,9 +1,11 @@
 /**
- * Events of a component: client-go tools/record. They are taken one after the other, and lost where
- * 1000 wait already. When one has its turn, what repeats is counted in the event that is there (a
- * PATCH), many different messages become one, and what is beyond its object's budget is not sent.
+ * Models a component's event recorder (client-go tools/record). Events are processed sequentially,
+ * and dropped when 1000 are already queued. A repeat increments the count of the existing event (a
+ * PATCH). Many different messages are aggregated into one. Events beyond their object's budget are
+ * not sent.
  *
- * Left out: the message's text (its identity counts), sinks other than the API.
+ * Not modelled: message text (only its identity matters), sinks other than the API.
+ *
  * Sources: client-go tools/record/event.go (12 tries, 10 s apart), events_cache.go.
  */
 import type { Counter } from '../../engine/metrics/index.ts';

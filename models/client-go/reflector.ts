@@ -1,14 +1,14 @@
 /**
- * LIST and WATCH of one resource, as stale as its watch, for ever: client-go tools/cache Reflector.
+ * Models the client-go tools/cache Reflector: an endless LIST and WATCH of one resource.
  *
- * A list is a streamed one (WatchList) or pages; then a watch from the list's version, with a
- * timeout at the server drawn anew each time, and again from the last version seen. 410 Gone makes
- * it list again; whatever else fails waits for the back-off (800 ms x 2 to 30 s, up to twice that
- * by jitter, forgotten after 2 min) and lists again, but for a refused connection or 429, after
- * which the watch alone is tried again. A streamed list that fails otherwise is replaced at once by
- * a plain one.
+ * The list is streamed (WatchList) or paginated. A watch follows from the list's version, with a
+ * new random server timeout each time, and resumes from the last version seen. 410 Gone causes a
+ * relist. Other failures relist after a back-off (800 ms, doubling to 30 s, up to twice that with
+ * jitter, reset after 2 min). After a refused connection or 429, only the watch is retried. A
+ * streamed list that fails for another reason falls back to a plain list at once.
  *
- * Left out: resync (it does not touch the server), transformers, retries of internal errors.
+ * Not modelled: resync (it does not reach the server), transformers, retries of internal errors.
+ *
  * Sources: client-go tools/cache/reflector.go, KEP-3157.
  */
 import { assert, HORIZON_NS_MAX } from '../../engine/core/index.ts';

@@ -1,4 +1,6 @@
-/** The callbacks through which dialers and connections hand a request back to the transport. */
+/**
+ * Defines the callbacks through which dialers and connections return a request to the transport.
+ */
 import type { NotConnected } from './dialer.ts';
 import type { HttpConnection } from './http-connection.ts';
 import type { ApiRequest } from './request.ts';

@@ -1,4 +1,4 @@
-/** The open requests of all clients. An event names a request by its slot and generation. */
+/** Holds the open requests of all clients. An event identifies a request by slot and generation. */
 import { type Ending, Ledger } from './ledger.ts';
 import type { ApiRequest } from './request.ts';
 

@@ -1,7 +1,7 @@
 /**
- * One call on its way: what the server sees of it (`ServerRequest`), and where it is.
+ * Holds one call in flight: the server's view of it (`ServerRequest`) and its current stage.
  *
- * Events carry a slot and a generation; the object itself is the identity that the server answers.
+ * Events carry a slot and a generation. The server responds to the request object itself.
  */
 import {
   type ApiCall,

@@ -1,4 +1,4 @@
-/** Results that no server gave. */
+/** Builds results that the client produces without a server response. */
 import type { ApiResult } from '../../spec/objects/index.ts';
 import type { NotConnected } from './dialer.ts';
 

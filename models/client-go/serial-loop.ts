@@ -1,6 +1,6 @@
 /**
- * A goroutine that takes its work from a channel: one job after the other, never more than a core.
- * What it does after a job's CPU time is a callback; all is forgotten when the process ends.
+ * Models a goroutine that reads jobs from a channel and runs them sequentially, on at most one
+ * core. A callback runs after each job's CPU time. All jobs are dropped when the process exits.
  */
 import { dropFirst, type Simulation } from '../../engine/core/index.ts';
 import type { ComponentProcess } from './process.ts';

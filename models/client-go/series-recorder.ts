@@ -1,10 +1,11 @@
 /**
- * Events through events.k8s.io: client-go tools/events, which the scheduler has. Each event is sent
- * at once and for itself, so that only the client's rate limit holds it back. What repeats becomes
- * a series: a POST, one PATCH, then nothing until a sweep finishes or refreshes it. The key has the
- * resourceVersion of the object and not the message: an object that has changed begins anew.
+ * Models the events.k8s.io recorder (client-go tools/events) that the scheduler uses. Each event is
+ * sent at once and independently, so only the client's rate limit delays it. Repeats become a
+ * series: a POST, one PATCH, then nothing until a sweep finishes or refreshes it. The key includes
+ * the object's resourceVersion but not the message, so a changed object starts a new series.
  *
- * Left out: the related object in the key; the channel of 1000, which is emptied at once.
+ * Not modelled: the related object in the key; the channel of 1000, which is drained at once.
+ *
  * Sources: client-go tools/events/event_broadcaster.go, tools/reference/ref.go `GetReference`.
  */
 import type { Process } from '../../engine/core/index.ts';

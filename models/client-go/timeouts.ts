@@ -1,6 +1,6 @@
 /**
- * Timeouts of one length: the first to be set is the first to end, so a ring and one event serve
- * them all. Ended requests are passed over when their turn comes.
+ * Manages timeouts of equal length. They expire in the order they were set, so one ring buffer and
+ * one event serve them all. Finished requests are skipped.
  */
 import type { Simulation } from '../../engine/core/index.ts';
 

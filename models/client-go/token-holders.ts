@@ -1,16 +1,16 @@
 /**
- * Tokens of pods that call the API: agents, drivers, the cloud's controllers. Each is asked for by
- * the kubelet at 80 % of its life, less a jitter (pkg/kubelet/token), from whichever API server
- * that kubelet speaks with, and is valid from then on by that server's clock (nbf = iat,
- * pkg/serviceaccount/claims.go). Another server, whose clock is behind, refuses it until its own
- * clock has come that far.
+ * Models the tokens of pods that call the API: agents, drivers and cloud controllers. The kubelet
+ * refreshes each at 80 % of its lifetime, minus jitter (pkg/kubelet/token), from the API server
+ * that it is connected to. The token is valid from then on by that server's clock (nbf = iat,
+ * pkg/serviceaccount/claims.go). A server whose clock is behind rejects it until its clock reaches
+ * that time.
  *
- * The one idea: it matters only where clocks differ, so nothing is kept until somebody says so;
- * tokens of before are old and good everywhere. What asking costs is in models/node/token-refresh.
+ * This matters only with clock skew, so no state is kept until skew is reported. Earlier tokens
+ * count as old and valid everywhere. The cost of a refresh is in models/node/token-refresh.
  *
- * *Left out:* that a token is read from its file up to a minute late (client-go tokensource); the
- * tokens of controllers, which their manager asks for from the server that they then speak with;
- * expiry: tokens of pods for the API live a year (--service-account-extend-token-expiration).
+ * Not modelled: reading the token file up to a minute late (client-go tokensource); controller
+ * tokens, which their manager requests from the server that they then use; expiry, as pod tokens
+ * for the API last a year (--service-account-extend-token-expiration).
  */
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { Credentials } from '../machine/index.ts';

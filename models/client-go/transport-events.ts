@@ -1,4 +1,4 @@
-/** What connections need of the transport that they belong to. */
+/** Defines what connections need from their transport. */
 import type { Simulation } from '../../engine/core/index.ts';
 import type { HttpConnection } from './http-connection.ts';
 import type { RequestPath } from './request-path.ts';

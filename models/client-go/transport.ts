@@ -1,12 +1,13 @@
 /**
- * The way of a call: token, connection, network, server, network, the client's CPU, and again where
- * the server said when (Retry-After).
+ * Models the path of a call: rate limiter, connection, network, server, network, client CPU, and a
+ * retry if the server sent Retry-After.
  *
- * The one idea: a request is one object that goes through events by its slot, so clients in great
- * numbers cost nothing while they do nothing, and a call costs two events where nothing waits.
+ * A request is one object that events refer to by slot. So idle clients cost nothing, however many
+ * there are, and a call that never waits costs two events.
  *
- * Left out: HTTP/1.1, redirects, compression, that a watch whose dial has timed out eleven
- * times begins anew without a back-off.
+ * Not modelled: HTTP/1.1, redirects, compression, and restarting a watch without back-off after its
+ * dial has timed out eleven times.
+ *
  * Sources: client-go rest/request.go, rest/with_retry.go.
  */
 import type { ModelContext } from '../../engine/resource/index.ts';

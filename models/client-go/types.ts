@@ -1,6 +1,4 @@
-/**
- * What components see of the client library (kubernetes/client-go): the contract of this room.
- */
+/** Defines the interfaces of the client library (kubernetes/client-go) that components use. */
 import type { Waitable } from '../../engine/core/index.ts';
 import type {
   ApiCall,

@@ -1,4 +1,4 @@
-/** sync.WaitGroup: a process waits until others are done. One waiter. */
+/** Models sync.WaitGroup with a single waiter: one process waits for others to finish. */
 import type { Simulation, Waitable } from '../../engine/core/index.ts';
 
 export class WaitGroup implements Waitable {

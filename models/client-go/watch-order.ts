@@ -1,6 +1,6 @@
 /**
- * The order of a watch: versions never go back (kubernetes/apimachinery pkg/watch; KEP-3157 for the
- * initial events, which come in any order). Checked where events reach the client.
+ * Checks on the client that the versions in a watch never decrease (kubernetes/apimachinery
+ * pkg/watch). Initial events may arrive in any order (KEP-3157).
  */
 import { assert } from '../../engine/core/index.ts';
 import type { WatchEvent } from '../../spec/objects/index.ts';

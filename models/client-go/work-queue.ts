@@ -1,9 +1,10 @@
 /**
- * util/workqueue of client-go: a key waits once, however often it is added; while a worker has it,
- * additions wait for its end; failures come back after their back-off.
+ * Models client-go's util/workqueue. A key is queued once, however often it is added. If a worker
+ * has the key, additions wait until it is done. Failed keys are requeued after a back-off.
  *
- * The default rate limiters: per item 5 ms x 2^n, at most 1000 s, and a bucket of 10/s, burst 100,
- * over all rate-limited additions; the longer wait counts.
+ * The default rate limiters are 5 ms x 2^n per item, at most 1000 s, and a bucket of 10/s, burst
+ * 100, for all rate-limited additions. The longer wait applies.
+ *
  * Sources: client-go util/workqueue/queue.go, delaying_queue.go, default_rate_limiters.go.
  */
 import type { Counter, Labels, Level, Metrics, Tally } from '../../engine/metrics/index.ts';

@@ -1,6 +1,6 @@
 /**
- * Workers of a controller: each takes a key from the queue, pays for one pass on the component's
- * cores, and runs `sync` to its end; then the key is forgotten, or comes back after its back-off.
+ * Models a controller's workers. Each takes a key from the queue, charges the CPU time of one sync,
+ * and runs `sync` to completion. The key is then forgotten, or requeued after its back-off.
  */
 import { assert, type Process, type Waitable } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

@@ -1,9 +1,10 @@
 /**
- * The clients of one workload entry: they plan requests, send them to a member, wait, retry.
+ * Models the etcd clients of one workload entry, which schedule, send and retry requests.
  *
- * One idea: open loop plans by a stream of arrivals and counts latency from the plan, so that a
- * stall is felt by every request that should have been sent meanwhile; closed loop sends the next
- * request when the last was answered.
+ * An open loop schedules requests from an arrival stream and measures latency from the scheduled
+ * time, so a stall affects every request that was due during it. A closed loop sends the next
+ * request when the previous one completes.
+ *
  * The timer of an idle Go process fires up to a millisecond late (golang/go#44343: netpoll waits in
  * whole milliseconds) unless something else wakes the process first.
  */

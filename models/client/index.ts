@@ -1,4 +1,4 @@
-/** Clients of etcd: workloads, their latency and its stages, watchers. */
+/** Models etcd clients: workloads, their latency by stage, and watchers. */
 export { type ClientObserver, EtcdClients } from './etcd-client.ts';
 export { LeaseHolders } from './lease-holders.ts';
 export { stageNames } from './stages.ts';

@@ -1,6 +1,6 @@
 /**
- * Which lease each client holds, so that keep-alives and revokes find theirs and puts can attach to
- * one. A client that needs a lease and has none grants it first; that grant is not counted.
+ * Tracks the lease that each client holds, for keep-alives, revokes and puts that attach to it. A
+ * client that needs a lease and has none grants one first; that grant is not counted.
  */
 
 import type { WorkloadScenario } from '../../spec/scenario/index.ts';

@@ -1,7 +1,6 @@
 /**
- * Where the time of a request went: the points that it passed become the lengths of named stages,
- * per kind of request, and once more for the slow ones alone, so that a summary says why p99 is
- * what it is.
+ * Breaks request latency down into named stages, per request kind. Slow requests get a separate
+ * breakdown, so that a summary can explain the p99.
  */
 
 import type { Metrics, Tally } from '../../engine/metrics/index.ts';

@@ -1,4 +1,4 @@
-/** Which member a client asks next, as the workload's `target` says. */
+/** Picks the member for a client's next request, according to the workload's `target`. */
 
 import type { Stream } from '../../engine/core/index.ts';
 import type { EtcdCluster } from '../etcd/index.ts';

@@ -1,14 +1,16 @@
 /**
- * Watchers of one workload entry: clients that watch a prefix, over gRPC streams of their process.
+ * Models the watchers of one workload entry, which watch a prefix over their process's gRPC
+ * streams.
  *
- * One idea: watchers of a stream that have seen the same rows are counted, not kept; a response for
- * n of them moves n from the row where they stand to the next, and finding fewer than n there is a
- * violated invariant: no event is lost, repeated or out of order.
- * A stream creates its watchers one after the other, a round trip each; one that breaks is opened
- * again after 1.25 ms, 1.56 ms .. 100 ms, against another member where the target allows it, each
- * watcher from the revision after its last (clientv3 watch.go `run`, `nextResume`,
- * `backoffIfUnavailable`). One that wants compacted revisions starts anew from the present one; the
- * list that a real watcher would ask for first is left out.
+ * Watchers on a stream that have seen the same rows are stored as a count. A response for n
+ * watchers moves n from their current row to the next. Finding fewer than n there violates the
+ * invariant that no event is lost, repeated or reordered.
+ *
+ * A stream creates its watchers sequentially, one round trip each. A broken stream is reopened
+ * after 1.25 ms, 1.56 ms .. 100 ms, on another member if the target allows it. Each watcher resumes
+ * after its last revision (clientv3 watch.go `run`, `nextResume`, `backoffIfUnavailable`). A
+ * watcher that needs compacted revisions restarts from the current one; the list that a real
+ * watcher would request first is not modelled.
  */
 
 import { assert } from '../../engine/core/index.ts';

@@ -1,11 +1,11 @@
 /**
- * The process of the cluster autoscaler, and what ties it to the API: a lease, without which it
- * ends; a list of all nodes at its start, without which it ends too; a ConfigMap with its status;
- * events of pods.
+ * Models the cluster autoscaler's process and its API traffic: a lease, an initial list of all
+ * nodes, a status ConfigMap, and pod events. It exits if it loses the lease or the list fails.
  *
  * Follows kubernetes/autoscaler cluster-autoscaler: main.go, clusterstate/utils/status.go,
  * utils/kubernetes/factory.go.
- * Left out: a second replica, and a new pod where its host is lost; its liveness probe.
+ *
+ * Not modelled: a second replica, a replacement pod when its host is lost, its liveness probe.
  */
 import type { Waitable } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

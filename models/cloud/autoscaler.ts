@@ -1,14 +1,15 @@
 /**
- * The cluster autoscaler: every scan it counts the nodes that pods without a node would need, and
- * orders what is missing; nodes that the cluster could do without for long enough are drained and
- * go. While too many nodes are unready it does nothing.
+ * Models the cluster autoscaler. Each scan estimates the nodes that pending pods need and requests
+ * the missing ones. Nodes that are unneeded for long enough are drained and removed. It does
+ * nothing while too many nodes are unready.
  *
- * Follows kubernetes/autoscaler cluster-autoscaler: core/static_autoscaler.go (scan of 10 s), with
+ * Follows kubernetes/autoscaler cluster-autoscaler: core/static_autoscaler.go (10 s scan), with
  * autoscaler-process.ts, scan-trigger.ts, cluster-health.ts, node-estimate.ts, unneeded-nodes.ts,
- * soft-taints.ts and node-removal.ts. A node that was ordered and is not there yet counts as
- * capacity (upcoming).
- * Left out: expanders other than least-waste (the default since 1.33, where of equal groups the
- * first is taken), giving back machines that have yet to boot, its own CPU.
+ * soft-taints.ts and node-removal.ts. A requested node that does not exist yet counts as upcoming
+ * capacity.
+ *
+ * Not modelled: expanders other than least-waste (the default since 1.33; ties go to the first
+ * group), releasing machines that have not booted yet, its own CPU time.
  */
 import type { Waitable } from '../../engine/core/index.ts';
 import type { Counter } from '../../engine/metrics/index.ts';

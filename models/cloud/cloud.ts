@@ -1,12 +1,12 @@
 /**
- * The cloud behind a cluster: calls that take time and are rationed, a token bucket for each kind
- * of call, as clouds document it (Amazon EC2 API throttling: a bucket of 100, refilled at 20/s).
- * In good times the provider's own limiter keeps to that rate: calls wait. While the API is down,
- * or throttled below what the provider knows, calls are refused after a round trip; the SDK asks
- * three times more, after 0.5 s to 1 s that double (aws-sdk-go client/default_retryer.go), and then
- * its caller gets the error.
+ * Models the cloud provider's API. Calls take time and are rate limited by one token bucket per
+ * kind of call, as clouds document (Amazon EC2 API throttling: a bucket of 100, refilled at 20/s).
+ * Normally the provider's own limiter keeps to that rate, so calls wait. While the API is down, or
+ * throttled below the rate that the provider expects, calls are rejected after a round trip. The
+ * SDK retries three times, after 0.5 s to 1 s, doubling each time (aws-sdk-go
+ * client/default_retryer.go), and then returns the error.
  *
- * Left out: quotas of resources, eventual consistency, regions.
+ * Not modelled: resource quotas, eventual consistency, regions.
  */
 
 import type { Stream, Waitable } from '../../engine/core/index.ts';

@@ -1,6 +1,6 @@
 /**
- * Whether the cluster autoscaler trusts what it sees: with too many nodes that are not ready it
- * neither orders nor removes any, as more likely the network or the control plane is at fault.
+ * Models the cluster autoscaler's health check. With too many unready nodes it neither adds nor
+ * removes any, because the network or the control plane is the more likely cause.
  *
  * Follows kubernetes/autoscaler cluster-autoscaler/clusterstate/clusterstate.go (IsClusterHealthy,
  * IsNodeGroupHealthy, updateReadinessStats).

@@ -1,13 +1,14 @@
 /**
- * One replica of cloud-controller-manager: node, node lifecycle, route and service controllers
- * against the cloud, each with its own client.
+ * Models one replica of cloud-controller-manager: the node, node lifecycle, route and service
+ * controllers, each with its own client.
  *
- * Follows kubernetes/cloud-provider: controllers/node (new nodes carry the taint `uninitialized`
- * until they are looked up; addresses of every node again every 5 min, one call each),
+ * Follows kubernetes/cloud-provider: controllers/node (new nodes have the `uninitialized` taint
+ * until they are looked up; addresses are refreshed every 5 min, one call per node),
  * controllers/nodelifecycle (every 5 s, NotReady nodes only), controllers/route (every 10 s, at
- * most 200 at once; a pass ends with its slowest). Load balancers: `service-controller.ts`.
- * Left out: labels of zones and instance types beyond the taint; calls that delete routes; the
- * taint of machines that are shut down.
+ * most 200 at once; a pass ends with its slowest call). Load balancers: `service-controller.ts`.
+ *
+ * Not modelled: zone and instance type labels beyond the taint; calls that delete routes; the taint
+ * for machines that are shut down.
  */
 import type { Stream, Waitable } from '../../engine/core/index.ts';
 import type { Counter } from '../../engine/metrics/index.ts';

@@ -1,10 +1,11 @@
 /**
- * Which pods of a node have to find another place before it may go, and which of them keep it.
+ * Decides which pods must be rescheduled before a node can be removed, and which block its removal.
  *
  * Follows kubernetes/autoscaler cluster-autoscaler: simulator/drainability/rules in their order;
  * FAQ.md "What types of pods can prevent CA from removing a node?".
- * Left out: mirror pods (worker nodes have none), the annotation `safe-to-evict-local-volumes`,
- * emptyDir in memory, controllers of one's own (any controller makes its pods again).
+ *
+ * Not modelled: mirror pods (worker nodes have none), the annotation `safe-to-evict-local-volumes`,
+ * in-memory emptyDir, custom controllers (every controller is assumed to recreate its pods).
  */
 import {
   controllerOf,

@@ -1,10 +1,12 @@
 /**
- * Calls of a CSI driver by its sidecars. A sidecar gives a call up after its timeout, but the cloud
- * goes on; calls are idempotent, so the next one waits for the same operation, or finds it done.
+ * Models sidecar calls to a CSI driver. A sidecar abandons a call after its timeout, but the cloud
+ * operation continues. Calls are idempotent, so the next one waits for the same operation or finds
+ * it done.
  *
  * Follows kubernetes-csi/external-attacher (csi_handler.go `csiAttach`, `csiDetach`), the flag
  * `--timeout` of both sidecars, and "Timeouts" in the CSI specification.
- * Left out: drivers that stop waiting for their rate limit when a call is given up.
+ *
+ * Not modelled: drivers that stop waiting for their rate limit when a call is abandoned.
  */
 import type { Simulation, Waitable } from '../../engine/core/index.ts';
 import type { KubeObject } from '../../spec/objects/index.ts';

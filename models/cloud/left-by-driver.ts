@@ -1,4 +1,4 @@
-/** Storage of a cluster that has been running, as the CSI driver has left it. */
+/** Builds the initial storage objects of a running cluster, as the CSI driver would leave them. */
 import {
   isShared,
   type KubeObject,

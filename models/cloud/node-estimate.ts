@@ -1,11 +1,12 @@
 /**
- * Which nodes pods would need that fit nowhere: nodes are made up from the template of a group,
- * one whenever the scheduler's filters find no room for a pod and would on that one.
+ * Estimates the nodes that unschedulable pods need. It adds a node from a group's template whenever
+ * the scheduler's filters reject a pod everywhere but would accept it on that node.
  *
  * Follows kubernetes/autoscaler cluster-autoscaler/estimator/binpacking_estimator.go and
- * simulator/node_info_utils.go. A group over several zones is one in each, and these are kept
- * equal (--balance-similar-node-groups).
- * Left out: of the pods of DaemonSets on a new node, all but their requests.
+ * simulator/node_info_utils.go. A multi-zone group counts as one group per zone, and these are kept
+ * balanced (--balance-similar-node-groups).
+ *
+ * Not modelled: DaemonSet pods on a new node, apart from their requests.
  */
 import {
   type DaemonSet,

@@ -1,12 +1,13 @@
 /**
- * Takes nodes away: a taint, so that nothing new comes; evictions of what runs there; then the
- * cloud has its machine back. Where any of it fails the node stays, and loses its taint.
+ * Removes nodes: taints a node to keep new pods off, evicts its pods, then returns the machine to
+ * the cloud. If a step fails, the node stays and the taint is removed.
  *
  * Follows kubernetes/autoscaler cluster-autoscaler: core/scaledown/actuation/actuator.go, drain.go,
- * group_deletion_scheduler.go, core/scaledown/budgets/budgets.go. The Node object is left to the
- * cloud's node lifecycle controller, which finds that its machine is gone.
- * Left out: batches of deletions, priorities of evictions (`drain-priority-config`), the annotation
- * `delay-deletion`, events; the taint is one patch, not a read and an update.
+ * group_deletion_scheduler.go, core/scaledown/budgets/budgets.go. The cloud's node lifecycle
+ * controller deletes the Node object when it finds the machine gone.
+ *
+ * Not modelled: batched deletions, eviction priorities (`drain-priority-config`), the annotation
+ * `delay-deletion`, events. The taint is one patch, not a read and an update.
  */
 import type { Waitable } from '../../engine/core/index.ts';
 import type { Counter } from '../../engine/metrics/index.ts';

@@ -1,4 +1,7 @@
-/** A wait of one process that another may end early: Go's `select` of a timer and a channel. */
+/**
+ * Implements a wait that another process can end early, like Go's `select` on a timer and a
+ * channel.
+ */
 import { NO_EVENT, type Simulation, type Waitable } from '../../engine/core/index.ts';
 
 export class Pause implements Waitable {

@@ -1,10 +1,11 @@
 /**
- * When the cluster autoscaler scans: after its interval, and with frequent loops also at once for
- * a pod that has become unschedulable, and twice after a scan that ordered or removed nodes.
+ * Decides when the cluster autoscaler scans: after each interval and, with frequent loops, also at
+ * once when a pod becomes unschedulable and twice after a scan that added or removed nodes.
  *
- * Follows kubernetes/autoscaler cluster-autoscaler: loop/trigger.go, main.go `run`. Its release is
- * taken to be that of the cluster, as its README asks.
- * Left out: the trigger's own watch of pods without a node.
+ * Follows kubernetes/autoscaler cluster-autoscaler: loop/trigger.go, main.go `run`. Its version is
+ * assumed to match the cluster's, as its README recommends.
+ *
+ * Not modelled: the trigger's own watch of unscheduled pods.
  */
 import type { Simulation, Waitable } from '../../engine/core/index.ts';
 import { isTerminal, minorVersion, type Pod } from '../../spec/objects/index.ts';

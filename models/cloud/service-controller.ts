@@ -1,12 +1,13 @@
 /**
- * The service controller of a cloud-controller-manager: a load balancer for each Service that asks
- * for one, pointed at the nodes that the cloud knows, until the Service goes.
+ * Models the service controller of cloud-controller-manager. Each Service that requests a load
+ * balancer gets one, pointed at the nodes known to the cloud, until the Service is deleted.
  *
- * The one idea: a node that comes or goes makes every load balancer due, and the work queue joins
- * what is due already; so a storm of nodes costs rounds of calls, not nodes times services.
+ * Adding or removing a node queues every load balancer, and the work queue merges duplicates. So
+ * heavy node churn costs a few rounds of calls, not nodes times services.
  *
- * Left out: the finalizer (who was away when a Service went leaves its load balancer behind),
- * events, nodes that are excluded by a label, and by readiness as before 1.27 (KEP-3458).
+ * Not modelled: the finalizer (a Service deleted while the controller is down leaks its load
+ * balancer), events, excluding nodes by label, or by readiness as before 1.27 (KEP-3458).
+ *
  * Source: kubernetes/cloud-provider controllers/service/controller.go.
  */
 import type { ModelContext } from '../../engine/resource/index.ts';

@@ -1,10 +1,12 @@
 /**
- * Nodes that the cluster could do without get a taint that the scheduler avoids where it can, and
- * lose it when they are needed again: a few in each scan, one after the other.
+ * Adds a soft taint to unneeded nodes, which the scheduler avoids if it can, and removes it when
+ * they are needed again. Each scan updates a few nodes, sequentially.
  *
  * Follows kubernetes/autoscaler cluster-autoscaler: core/scaledown/actuation/softtaint.go, and
- * static_autoscaler.go as of 1.33, which does so in a cool-down too.
- * Left out: after a conflict the real one reads the node and tries again; ours in the next scan.
+ * static_autoscaler.go as of 1.33, which also does this during a cool-down.
+ *
+ * Not modelled: rereading the node and retrying after a conflict; the model retries in the next
+ * scan.
  */
 import type { Simulation, Waitable } from '../../engine/core/index.ts';
 import type { Node } from '../../spec/objects/index.ts';

@@ -1,11 +1,12 @@
 /**
- * Nodes that the cluster could do without, and since when: little is asked of them, and all their
- * pods would fit elsewhere, together with those of the nodes that were found before them.
+ * Tracks which nodes are unneeded, and since when. A node is unneeded if its requests are low and
+ * all its pods would fit elsewhere, together with those of the nodes found before it.
  *
  * Follows kubernetes/autoscaler cluster-autoscaler: core/scaledown/planner/planner.go,
  * eligibility/eligibility.go, unneeded/nodes.go; FAQ.md "How does scale-down work?".
- * Left out: GPUs (their own threshold), the annotation `scale-down-disabled` of nodes, pods that
- * were evicted lately and are not made anew yet, `scale-down-simulation-timeout`.
+ *
+ * Not modelled: GPUs (their own threshold), the node annotation `scale-down-disabled`, recently
+ * evicted pods that are not recreated yet, `scale-down-simulation-timeout`.
  */
 import type { Level } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

@@ -1,17 +1,17 @@
 /**
- * The CSI driver of the cloud, as its two sidecars make it known to the API: external-provisioner
- * makes a volume for a claim that waits for one, external-attacher carries out what the
- * attach/detach controller asks for in VolumeAttachments. The one idea: an attachment that is there
- * carries the attacher's finalizer, so that a deletion waits until the cloud has detached it.
- * A volume that nodes do not share can be used in one zone alone: that of the node that it was
- * made for, or, made before a node was chosen, one that follows from the name of its claim.
+ * Models the cloud's CSI driver through its two sidecars. external-provisioner creates a volume for
+ * a pending claim. external-attacher carries out the VolumeAttachments of the attach/detach
+ * controller. An attachment carries the attacher's finalizer, so its deletion waits until the cloud
+ * has detached it. A volume that nodes do not share is usable in only one zone: that of the node it
+ * was created for or, if no node was chosen yet, one derived from the claim's name.
  *
  * Follows kubernetes-csi/external-provisioner (sig-storage-lib-external-provisioner controller.go:
  * 100 workers, retries after 1 s to 5 min) and kubernetes-csi/external-attacher
- * (pkg/controller/csi_handler.go: 10 workers, the same retries).
- * This is one replica; only the one that leads watches and works.
- * Left out: a lease for each sidecar (they share one), expansion, snapshots, quotas of volumes a
- * node; the zone of a volume whose node is deleted while it is made; finalizers of volumes.
+ * (pkg/controller/csi_handler.go: 10 workers, the same retries). This is one replica; only the
+ * leader watches and works.
+ *
+ * Not modelled: a lease per sidecar (they share one), expansion, snapshots, per-node volume limits,
+ * the zone of a volume whose node is deleted during provisioning, volume finalizers.
  */
 import { compareText, hashText, type Waitable } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

@@ -1,17 +1,19 @@
 /**
- * The attach/detach controller: what pods on a node need is attached there, what none needs any
- * more is detached; a loop of 100 ms compares the two.
+ * Models the attach/detach controller. A 100 ms loop attaches the volumes that a node's pods need
+ * and detaches those that none needs any more.
  *
  * Follows kubernetes/pkg/controller/volume/attachdetach/{attach_detach_controller.go,
- * reconciler/reconciler.go} and the CSI plugin's attacher (kubernetes/pkg/volume/csi): a
- * VolumeAttachment is made or deleted here, and carried out by the driver's own attacher.
- * A volume is unmounted when the status of its node no longer lists it as in use, up to 10 s after
- * its pod has ended: a pod that is back by then finds it attached. Of a node that is dead or gone
- * the last status holds (`processVolumesInUse`): what that lists is taken by the force-detach,
- * 6 min after its pods were deleted; what it never came to use, at once.
- * Left out: volumes that several nodes may write (they are not checked for multi-attach), the full
- * sync with the cloud every minute; the tries that fail while what is needed again is being
- * detached; the last DELETE of an attachment that has gone during a back-off.
+ * reconciler/reconciler.go} and the CSI plugin's attacher (kubernetes/pkg/volume/csi). This
+ * controller creates or deletes a VolumeAttachment, and the driver's own attacher carries it out.
+ *
+ * A volume counts as unmounted when the node's status no longer lists it as in use, up to 10 s
+ * after its pod has ended. A pod that returns by then finds it attached. For a failed or deleted
+ * node the last status applies (`processVolumesInUse`). Volumes listed there are force-detached 6
+ * min after their pods were deleted; volumes that the node never used are detached at once.
+ *
+ * Not modelled: multi-writer volumes (they are not checked for multi-attach), the full sync with
+ * the cloud every minute, failed attempts to reattach a volume that is being detached, the last
+ * DELETE of an attachment that disappeared during a back-off.
  */
 
 import {

@@ -1,4 +1,4 @@
-/** RetryOnConflict of client-go/util/retry/util.go. */
+/** Implements RetryOnConflict of client-go/util/retry/util.go. */
 import type { Stream } from '../../engine/core/index.ts';
 import type { Sync } from './environment.ts';
 

@@ -13,7 +13,7 @@ import { Outcome, type OutcomeCode, outcomeNames } from '../etcd/index.ts';
 export interface OutageResult {
   readonly fault: string;
   readonly atNs: number;
-  /** Detection time, or NaN if the fault was not detected. */
+  /** This time and the next two are NaN if the event did not happen. */
   readonly detectedNs: number;
   readonly firstErrorNs: number;
   readonly firstSuccessNs: number;

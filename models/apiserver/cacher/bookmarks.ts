@@ -1,10 +1,10 @@
 /**
- * Bookmarks of the watches of one cache: every minute, and once more shortly before a watch ends
+ * Models the bookmarks of one cache's watches: one per minute, and one shortly before a watch ends
  * (pkg/storage/cacher/cacher.go, KEP-956).
  *
- * The one idea: they are very many and nobody waits for them; they matter when a watch is opened
- * anew, from the last version that its client has heard of. So none is an event of the simulation:
- * each second says how many there were, and which one a client had last is worked out when asked.
+ * Bookmarks are numerous and nothing waits for them. They matter only when a watch is reopened from
+ * the last version that its client received. So they are not simulation events: they are counted
+ * once per second, and a client's last bookmark is computed on demand.
  */
 import type { CacheWatcher } from './watcher.ts';
 

@@ -1,4 +1,4 @@
-/** CPU of the watch cache (ns), from the registry of constants. */
+/** Reads the watch cache's CPU times (ns) from the constants registry. */
 import type { Constants } from '../../../engine/core/index.ts';
 import { Encoder } from '../encoder.ts';
 

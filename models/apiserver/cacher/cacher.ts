@@ -1,12 +1,13 @@
 /**
- * The watch cache of one resource in one replica (pkg/storage/cacher/cacher.go, watch_cache.go).
+ * Models one replica's watch cache of one resource (pkg/storage/cacher/cacher.go, watch_cache.go).
  *
- * One idea: a reflector fills it by a LIST of etcd in pages of 10,000 and follows one etcd watch;
- * it answers lists, and is the only watcher of etcd however many watch it. Where the etcd watch
- * cannot go on (compacted, or no leader for 30 s), or the process starts, it is listed anew: then
- * it is not ready and all its watches end.
- * Left out: RangeStream beyond its concurrent decoding; watches of a resourceVersion from the
- * future wait for nothing.
+ * A reflector fills the cache with an etcd LIST in pages of 10,000, then follows one etcd watch.
+ * The cache serves lists and is the only etcd watcher, however many clients watch it. It relists
+ * when the process starts or the etcd watch cannot continue (compacted, or no leader for 30 s). It
+ * is then not ready, and all its watches end.
+ *
+ * Not modelled: RangeStream beyond its concurrent decoding; the wait of a watch for a future
+ * resourceVersion.
  */
 import { assert } from '../../../engine/core/index.ts';
 import type { Counter, Level, Tally } from '../../../engine/metrics/index.ts';

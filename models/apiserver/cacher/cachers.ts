@@ -1,4 +1,4 @@
-/** What all watch caches of one replica share: event types, CPU, the table of open watches. */
+/** Holds the state shared by a replica's watch caches: event types, CPU and the open watches. */
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { CpuTasks } from '../storage/cpu-tasks.ts';
 import type { ReplicaCpu } from '../storage/types.ts';

@@ -1,7 +1,8 @@
 /**
- * The comparison of a watch cache with etcd (DetectCacheInconsistency, since 1.34; pkg/storage/
- * cacher/delegator.go): every 5 to 7.5 min all objects are listed from etcd, in pages, at the
- * revision of the cache, and both are hashed. Here it costs, and finds nothing.
+ * Models the consistency check of a watch cache against etcd (DetectCacheInconsistency, since 1.34;
+ * pkg/storage/cacher/delegator.go). Every 5 to 7.5 min all objects are listed from etcd in pages at
+ * the cache's revision, and both sides are hashed. The model charges the cost but never finds a
+ * difference.
  */
 import type { Stream } from '../../../engine/core/index.ts';
 import { GroupRead, Outcome, type OutcomeCode } from '../../etcd/index.ts';

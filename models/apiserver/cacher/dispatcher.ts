@@ -1,14 +1,16 @@
 /**
- * The dispatch goroutine of one resource: events go to the buffers of the watches that they
- * concern, one event after the other (pkg/storage/cacher/cacher.go `dispatchEvents`).
+ * Models the dispatch goroutine of one resource, which puts events, one at a time, into the buffers
+ * of the matching watches (pkg/storage/cacher/cacher.go `dispatchEvents`).
  *
- * One idea: who has room takes the event at once; for those that have none the goroutine, and so
- * every watch of the resource, waits as long as the time budget allows, then ends them.
+ * A watch with buffer space takes the event at once. For full buffers the goroutine waits as long
+ * as the time budget allows, then terminates those watches. The wait delays every watch of the
+ * resource.
  *
- * Where goroutines wait for cores, those that it has woken run in its place as soon as it waits
- * (Go's local run queue), so a few watches are never too slow for lack of CPU; many are, as they
- * spill into the global queue. Evidence: validation/api-server/costs.md.
- * Left out: the bound of 100 on events that wait for it, behind which the reflector would wait.
+ * When goroutines wait for cores, those woken by the dispatcher run as soon as it blocks (Go's
+ * local run queue). So CPU shortage never makes a few watches too slow, but it does with many, as
+ * they spill into the global queue. Source: validation/api-server/costs.md.
+ *
+ * Not modelled: the limit of 100 events awaiting dispatch, which would block the reflector.
  */
 import { dropFirst, type EventId, NO_EVENT } from '../../../engine/core/index.ts';
 import type { KeyEvent } from '../../etcd/index.ts';

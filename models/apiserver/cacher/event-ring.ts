@@ -1,6 +1,7 @@
 /**
- * The watch cache's history of events: a ring that doubles when it is full within 75 s and halves
- * when its newest three quarters span more (pkg/storage/cacher/watch_cache.go `resizeCacheLocked`).
+ * Models the watch cache's event history. The ring buffer doubles when it fills within 75 s, and
+ * halves when its newest three quarters span more than that (pkg/storage/cacher/watch_cache.go
+ * `resizeCacheLocked`).
  */
 
 import type { KubeObject } from '../../../spec/objects/index.ts';

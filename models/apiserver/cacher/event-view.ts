@@ -1,6 +1,6 @@
 /**
- * What watchers are told of one change: made once, whoever asks, however many they are. The first
- * event that is made of a change stands for it, the others (it is rare that there are) follow it.
+ * Builds the watch event for a change once and shares it among all watchers. The first event built
+ * represents the change; events of other types, which are rare, are linked from it.
  */
 
 import type { KubeObject, WatchEvent, WatchEventType } from '../../../spec/objects/index.ts';

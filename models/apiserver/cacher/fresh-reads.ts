@@ -1,7 +1,7 @@
 /**
- * Reads that wait until the cache has reached a revision (KEP-2340): while any waits, etcd is asked
- * how far it is, at once but no sooner than 100 ms after the last time; after 3 s the wait has
- * failed (pkg/storage/cacher watch_progress.go, watch_cache.go `blockTimeout`).
+ * Models reads that wait for the cache to reach a revision (KEP-2340). While any read waits, the
+ * server requests progress from etcd, at once but at least 100 ms after the previous request. The
+ * wait fails after 3 s (pkg/storage/cacher watch_progress.go, watch_cache.go `blockTimeout`).
  */
 import type { Tally } from '../../../engine/metrics/index.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The objects of a watch cache by path, and by namespace and node where somebody has listed so
- * (kubernetes: a B-tree by key, whose prefixes are namespaces, and an index of pods by node).
+ * Indexes a watch cache's objects by path, and by namespace or node once a list needs it.
+ * Kubernetes uses a B-tree by key, with namespaces as prefixes, and an index of pods by node.
  */
 import { type KubeObject, nodeNameOf } from '../../../spec/objects/index.ts';
 import type { Scope } from './scope.ts';

@@ -1,6 +1,6 @@
 /**
- * Who waits until a cache is filled, as was done before ResilientWatchCacheInitialization
- * (pkg/storage/cacher/ready.go `wait`): for as long as the request may take, its seats held.
+ * Models requests that wait for a cache to fill, as before ResilientWatchCacheInitialization
+ * (pkg/storage/cacher/ready.go `wait`). They hold their seats and wait until their deadline.
  */
 import type { CpuTasks } from '../storage/cpu-tasks.ts';
 

@@ -1,4 +1,4 @@
-/** What a list or a watch asks for: a namespace, labels, a field. */
+/** Defines the scope of a list or watch: namespace, label selector and field selector. */
 import type { FieldSelector, KubeObject, LabelSelector } from '../../../spec/objects/index.ts';
 import { fieldOf, matches } from '../../../spec/objects/index.ts';
 

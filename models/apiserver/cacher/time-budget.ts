@@ -1,6 +1,6 @@
 /**
- * What slow watchers may cost all others: 50 ms a second, at most 100 ms saved up
- * (pkg/storage/cacher/time_budget.go).
+ * Models the time budget for which slow watchers may block all others: 50 ms per second,
+ * accumulating to at most 100 ms (pkg/storage/cacher/time_budget.go).
  */
 const REFRESH_NS_PER_S = 50e6;
 const BUDGET_NS_MAX = 100e6;

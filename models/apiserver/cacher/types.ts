@@ -1,5 +1,5 @@
 /**
- * What others see of the watch cache of one resource in one replica (kubernetes/apiserver
+ * Defines the interface of one replica's watch cache of one resource (kubernetes/apiserver
  * pkg/storage/cacher).
  */
 import type { KubeObject, ResourceName, WatchEvent } from '../../../spec/objects/index.ts';

@@ -1,12 +1,12 @@
 /**
- * One watch: its buffer, and the goroutine that encodes and writes what is in it (pkg/storage/
- * cacher/cache_watcher.go, pkg/endpoints/handlers/watch.go).
+ * Models one watch: its buffer and the goroutine that encodes and writes the buffered events
+ * (pkg/storage/cacher/cache_watcher.go, pkg/endpoints/handlers/watch.go).
  *
- * One idea: what was true when it began (objects, or events since its resourceVersion) comes first
- * and waits nowhere; then what dispatch puts into the buffer. The goroutine takes all that is
- * there, up to a batch, with one piece of work. A watch that stands for `members` identical ones
- * costs that many, spread over the cores, and is told when the last of them would have been.
- * While its client has a window of HTTP/2 unread the goroutine is blocked, and the buffer fills.
+ * The initial state (objects, or events since its resourceVersion) is sent first, without queueing.
+ * Dispatched events follow. The goroutine handles all buffered events, up to one batch, in one CPU
+ * job. A watch that represents `members` identical watches is charged for each, spread over the
+ * cores, and gets an event when the last member would. While the client has a full HTTP/2 window
+ * unread, the goroutine blocks and the buffer fills.
  */
 import { dropFirst } from '../../../engine/core/index.ts';
 import type {

@@ -1,7 +1,7 @@
 /**
- * The watches of one cache, by what they ask for, so that an event meets only those that it may
- * concern (pkg/storage/cacher/cacher.go `indexedWatchers`: by trigger value, and by the namespace
- * and name of their scope).
+ * Indexes the watches of one cache, so that an event is checked only against those that may match
+ * (pkg/storage/cacher/cacher.go `indexedWatchers`: by trigger value, and by the namespace and name
+ * of their scope).
  */
 import {
   type KubeObject,

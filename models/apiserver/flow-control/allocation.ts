@@ -1,10 +1,10 @@
 /**
- * Who gets how many of the server's seats (kubernetes/apiserver pkg/util/flowcontrol
+ * Divides the server's seats among priority levels (kubernetes/apiserver pkg/util/flowcontrol
  * conc_alloc.go, `computeConcurrencyAllocation`).
  *
- * The idea: every level would get the same proportion of its target, but for those that a bound
- * holds above or below it. The sum of the allocations grows with the proportion, piece by piece
- * linear, so the bounds in ascending order lead to the one proportion that uses all seats.
+ * Every level gets the same proportion of its target, unless its lower or upper bound applies. The
+ * sum of the allocations is an increasing, piecewise linear function of that proportion. So a scan
+ * of the bounds in ascending order finds the proportion that uses all seats.
  */
 export interface AllocationClass {
   /** Seats, >= 0. */

@@ -1,7 +1,7 @@
 /**
- * Priority levels and flow schemas that every cluster has (kubernetes/apiserver
- * pkg/apis/flowcontrol/bootstrap/default.go, v1), and those that a scenario puts over or beside
- * them.
+ * Defines the default priority levels and flow schemas (kubernetes/apiserver
+ * pkg/apis/flowcontrol/bootstrap/default.go, v1), and merges in a scenario's overrides and
+ * additions.
  */
 
 import { compareText } from '../../../engine/core/index.ts';

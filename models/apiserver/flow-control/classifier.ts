@@ -1,8 +1,8 @@
 /**
- * Which flow schema a request falls under, and which queues its flow may use (kubernetes/apiserver
+ * Finds a request's flow schema and the queues that its flow may use (kubernetes/apiserver
  * pkg/util/flowcontrol rule.go, formatting of flow distinguishers in apf_controller.go).
  *
- * A user's schemas and hands are found once and kept: a server has few users, each asks often.
+ * Schemas and hands are cached per user, because a server has few users with many requests each.
  */
 import type { ApiCall, User } from '../../../spec/objects/index.ts';
 import { type FlowSchema, namespaceOf, type PriorityLevel } from './bootstrap.ts';

@@ -1,7 +1,7 @@
 /**
- * Shuffle sharding: which queues a flow may use (kubernetes/apiserver pkg/util/shufflesharding
- * dealer.go). A 64-bit hash of the flow is read as digits of a mixed-radix number: a hand of
- * different cards out of a deck.
+ * Implements shuffle sharding, which picks the queues that a flow may use (kubernetes/apiserver
+ * pkg/util/shufflesharding dealer.go). The flow's 64-bit hash is read as a mixed-radix number,
+ * whose digits deal a hand of distinct cards from a deck.
  */
 import { hashText } from '../../../engine/core/index.ts';
 

@@ -1,8 +1,8 @@
 /**
- * Retry-After of a level that drops requests (pkg/util/flowcontrol/dropped_requests_tracker.go):
- * doubles, once in its own time, while the drops within the last Retry-After are at least three a
- * second of it; falls by a second with each second of drops while they are fewer than one a second
- * (`updateRetryAfterIfNeededLocked`); 1 to 32 s.
+ * Computes Retry-After, 1 to 32 s, for a priority level that drops requests
+ * (pkg/util/flowcontrol/dropped_requests_tracker.go `updateRetryAfterIfNeededLocked`). It doubles,
+ * at most once per Retry-After period, if the last period averaged at least three drops per second.
+ * Below one drop per second, it falls by 1 s for each second that has a drop.
  */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 

@@ -1,9 +1,9 @@
 /**
- * API Priority and Fairness of one server (kubernetes/apiserver pkg/util/flowcontrol
- * apf_controller.go, apf_filter.go; KEP-1040): levels with seats, lent and borrowed every 10 s.
+ * Models one server's API Priority and Fairness (kubernetes/apiserver pkg/util/flowcontrol
+ * apf_controller.go, apf_filter.go; KEP-1040). Priority levels lend and borrow seats every 10 s.
  *
- * Left out: objects of the API that configure it (a configuration lasts for a run), and their
- * status writes; debug endpoints; the old waiting limit of queues (before 1.26).
+ * Not modelled: the API objects that configure it (the configuration is fixed for a run) and their
+ * status writes; debug endpoints; the queue wait limit before 1.26.
  */
 import { NS_PER_S, type Simulation } from '../../../engine/core/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';

@@ -1,4 +1,6 @@
-/** What a server publishes of its flow control (pkg/util/flowcontrol/metrics), real names. */
+/**
+ * Publishes a server's flow control metrics under their real names (pkg/util/flowcontrol/metrics).
+ */
 import type { Counter, Level, Metrics, Tally } from '../../../engine/metrics/index.ts';
 
 const WAIT_BUCKETS = [0, 0.005, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30];

@@ -1,7 +1,7 @@
 /**
- * The limits without priority and fairness (kubernetes/apiserver pkg/server/filters
- * maxinflight.go): so many reading and so many changing requests at once, whoever asks; else 429
- * with Retry-After 1. system:masters are never refused.
+ * Models the max-in-flight limits used without priority and fairness (kubernetes/apiserver
+ * pkg/server/filters maxinflight.go). Read-only and mutating requests each have one limit for all
+ * users. Excess requests get 429 with Retry-After 1. system:masters is never rejected.
  */
 export class MaxInFlight {
   readonly #readOnlyMax: number;

@@ -1,16 +1,17 @@
 /**
- * The queues of one priority level (kubernetes/apiserver
+ * Models the queues of one priority level (kubernetes/apiserver
  * pkg/util/flowcontrol/fairqueuing/queueset/queueset.go).
  *
- * The idea: fair queueing over virtual time R, the seat-time that each busy queue has been given.
- * A request joins the queue of its hand with the least work waiting; the queue whose oldest request
- * would end first in virtual time goes next. A request is first assumed to take 3 ms; when it ends
- * the queue is charged what it took. A wide request that is next waits until its seats are free,
- * and everybody behind it with it.
+ * This is fair queueing over virtual time R, the seat-time given to each busy queue. A request
+ * joins the queue in its hand with the least waiting work. The queue whose oldest request would
+ * finish first in virtual time is served next. A request is assumed to take 3 ms; when it finishes,
+ * the queue is charged its actual time. A wide request that is next waits until enough seats are
+ * free, and blocks all requests behind it.
  *
- * Time is given, nothing is scheduled: who owns the set does that. Virtual time is in seat-ns.
- * Left out: changes of the number of queues (a configuration lasts for a run), advances of the
- * epoch (numbers here do not overflow).
+ * The owner passes in the time and does all event scheduling. Virtual time is in seat-ns.
+ *
+ * Not modelled: changes to the number of queues (the configuration is fixed for a run), epoch
+ * advances (these numbers do not overflow).
  */
 import { assert } from '../../../engine/core/index.ts';
 import { SeatDemand } from './seat-demand.ts';

@@ -1,7 +1,7 @@
 /**
- * How many seats a priority level would use (pkg/util/flowcontrol/fairqueuing/integrator.go and
- * apf_controller.go `seatDemandStats`): weighed by time over one adjustment period, then smoothed:
- * it rises at once and falls slowly.
+ * Tracks a priority level's seat demand (pkg/util/flowcontrol/fairqueuing/integrator.go and
+ * apf_controller.go `seatDemandStats`). Demand is time-weighted over one adjustment period, then
+ * smoothed so that it rises at once and falls slowly.
  */
 
 /** Keeps 97.7 % of the old value each 10 s: half of it is gone after 5 minutes. */

@@ -1,4 +1,4 @@
-/** One request as flow control sees it. Reused: one belongs to each place of a request. */
+/** Holds the flow control state of one request. Each request slot reuses one ticket. */
 export type TicketState = 'idle' | 'waiting' | 'executing';
 
 export class Ticket {

@@ -1,6 +1,6 @@
 /**
- * Seats that a request takes (kubernetes/apiserver pkg/util/flowcontrol/request width.go,
- * list_work_estimator.go, mutating_work_estimator.go; max_seats.go).
+ * Estimates the seats that a request takes (kubernetes/apiserver pkg/util/flowcontrol/request
+ * width.go, list_work_estimator.go, mutating_work_estimator.go; max_seats.go).
  */
 import type { ApiCall } from '../../../spec/objects/index.ts';
 import type { Ticket } from './ticket.ts';

@@ -1,4 +1,4 @@
-/** What a list takes from the watch cache (pkg/storage/cacher/cacher.go `GetList`). */
+/** Selects the objects of a list from the watch cache (pkg/storage/cacher/cacher.go `GetList`). */
 
 import type { KubeObject } from '../../../spec/objects/index.ts';
 import { GroupRead } from '../../etcd/index.ts';

@@ -1,9 +1,9 @@
 /**
- * The compactor of one replica at one etcd (pkg/storage/etcd3/compact.go).
+ * Models one replica's compactor for one etcd cluster (pkg/storage/etcd3/compact.go).
  *
- * One idea: every 5 min each replica tries to overwrite `compact_rev_key`; who finds it as it left
- * it wins, and compacts up to the revision that it wrote down the time before, so that history is
- * 5 to 10 min. Who lost notes how the key stands now.
+ * Every 5 min each replica tries a compare-and-swap on `compact_rev_key`. The winner compacts up to
+ * the revision that it recorded in the previous round, so 5 to 10 min of history remain. The losers
+ * record the key's current state.
  */
 import { Outcome, type OutcomeCode } from '../../etcd/index.ts';
 import type { CpuTasks } from './cpu-tasks.ts';

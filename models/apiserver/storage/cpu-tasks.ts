@@ -1,4 +1,4 @@
-/** Work on a replica's CPU that ends in a call; all is forgotten when the process dies. */
+/** Runs CPU jobs with callbacks on a replica. All are dropped when the process exits. */
 import type { Simulation } from '../../../engine/core/index.ts';
 import type { ReplicaCpu } from './types.ts';
 

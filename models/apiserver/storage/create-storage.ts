@@ -1,4 +1,4 @@
-/** Wiring: the storage of each replica over the etcd clusters that they share. */
+/** Creates each replica's storage on top of the shared etcd clusters. */
 import type { ReplicaStorageOptions } from '../types.ts';
 import type { ObjectStore } from './object-store.ts';
 import { EtcdReplicaStorage } from './replica-storage.ts';

@@ -1,12 +1,13 @@
 /**
- * The etcd client of one replica: calls over one gRPC connection a member.
+ * Models one replica's etcd client, with one gRPC connection per member.
  *
- * One idea: a call is an object with one method, and a row of the request table carries it through
- * etcd. Members take turns (clientv3: round robin over the connected ones). Where none is connected
- * a call waits for one (clientv3 options.go: `WaitForReady(true)`), so without etcd each ends with
- * its deadline. A read that met a transient error is sent again after 25 ms, up to 100 times
- * (retry_interceptor.go: reads on any Unavailable, writes only if they were never sent).
- * Left out: growing waits of that interceptor; bytes of keep-alives.
+ * A call is an object with one method; a row of the request table carries it through etcd. Calls go
+ * round robin over the connected members, as in clientv3. If none is connected, a call waits
+ * (clientv3 options.go: `WaitForReady(true)`), so without etcd every call runs to its deadline. A
+ * read that gets a transient error is retried after 25 ms, up to 100 times (retry_interceptor.go:
+ * reads on any Unavailable, writes only if they were never sent).
+ *
+ * Not modelled: that interceptor's growing back-off; keep-alive bytes.
  */
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import { type KubeObject, resourceInfo } from '../../../spec/objects/index.ts';

@@ -1,13 +1,14 @@
 /**
- * One etcd watch of a replica: all changes of a group of keys, in order, each once
+ * Models one etcd watch of a replica, which delivers every change to a key group once and in order
  * (pkg/storage/etcd3/watcher.go over clientv3 watch.go).
  *
- * One idea: what etcd sends are rows of the group's history; the feed knows the next row that it
- * needs, and asks for it anew, at whatever member is connected, when its stream breaks (after
- * 1.25 ms, 1.56 ms .. 100 ms). Answers are read and decoded one after the other, so a feed that
- * cannot keep up falls behind; from 1.37 on up to ten events of an answer are decoded at once.
- * A member without a leader for three election timeouts ends it (RequireLeader).
- * Left out: fragments of large answers; the answer to the create before the first event.
+ * etcd sends rows of the group's history. The feed tracks the next row that it needs. When its
+ * stream breaks, it resumes from that row on any connected member (after 1.25 ms, 1.56 ms .. 100
+ * ms). Responses are read and decoded sequentially, so a slow feed falls behind. From 1.37 up to
+ * ten events of a response are decoded concurrently. A member that has had no leader for three
+ * election timeouts cancels the watch (RequireLeader).
+ *
+ * Not modelled: fragmentation of large responses; the create response before the first event.
  */
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import {

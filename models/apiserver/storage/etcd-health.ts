@@ -1,7 +1,7 @@
 /**
- * Whether etcd answers, as the replica's health checks ask it: a read with a timeout of 2 s, at
- * most one a second (pkg/storage/storagebackend/factory/etcd3.go `newETCD3Check`). Probes of a
- * control plane come at least that often, so it is asked every second.
+ * Models a replica's etcd health check: a read with a 2 s timeout, at most once per second
+ * (pkg/storage/storagebackend/factory/etcd3.go `newETCD3Check`). Control plane probes arrive at
+ * least that often, so the check runs every second.
  */
 import { Outcome, type OutcomeCode } from '../../etcd/index.ts';
 import type { CpuTasks } from './cpu-tasks.ts';

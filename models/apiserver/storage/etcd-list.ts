@@ -1,6 +1,6 @@
 /**
- * A LIST that etcd answers (pkg/storage/etcd3/store.go `GetList`): page by page where it has a
- * limit and a selector leaves objects out, with pages that double up to 10,000.
+ * Models a LIST served by etcd (pkg/storage/etcd3/store.go `GetList`). If it has a limit and a
+ * selector filters out objects, it reads pages that double in size up to 10,000.
  */
 
 import type { KubeObject } from '../../../spec/objects/index.ts';

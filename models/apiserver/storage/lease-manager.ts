@@ -1,10 +1,10 @@
 /**
- * etcd leases of objects with a lifetime (events), shared by those that come within a span of it
+ * Models etcd lease reuse among objects with a TTL (events) that are created close together
  * (pkg/storage/etcd3/lease_manager.go).
  *
- * One idea: a lease lives 5 % longer than was asked for (a minute at most), and serves everybody
- * until the rest of its life is less than asked for, or a thousand objects have used it. While one
- * is granted, all wait for it; where that fails, the next asks for itself, in its own time.
+ * A lease lasts 5 % longer than requested (at most one minute longer). It is reused until its
+ * remaining time is below the requested TTL, or 1000 objects have used it. All callers wait while a
+ * lease is being granted. If the grant fails, the next caller tries with its own deadline.
  */
 import { Outcome, type OutcomeCode } from '../../etcd/index.ts';
 import type { EtcdCall, EtcdClient } from './etcd-client.ts';

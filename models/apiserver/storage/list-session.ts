@@ -1,6 +1,6 @@
 /**
- * A list that goes on: what its token stands for. The token of the real thing carries revision and
- * key; here it names the snapshot from which the next page is cut, as often as it is asked for.
+ * Holds the state behind a paginated list's continue token. A real token carries a revision and a
+ * key. Here it names the snapshot that supplies the next page, and it can be used repeatedly.
  */
 
 import type { KubeObject } from '../../../spec/objects/index.ts';

@@ -1,8 +1,8 @@
 /**
- * The objects of a cluster as they stand in etcd: which cluster and which group of keys a resource
- * has. Shared by all replicas; every replica has a client of its own.
+ * Holds a cluster's objects as stored in etcd, and maps each resource to an etcd cluster and a key
+ * group. All replicas share it; each has its own client.
  *
- * Events may have an etcd of their own (--etcd-servers-overrides).
+ * Events may have a separate etcd cluster (--etcd-servers-overrides).
  */
 import { assert } from '../../../engine/core/index.ts';
 import type { KubeObject, ResourceName } from '../../../spec/objects/index.ts';

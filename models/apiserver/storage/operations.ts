@@ -1,11 +1,11 @@
 /**
- * The verbs on one object (kubernetes/apiserver pkg/storage/etcd3/store.go), each an object that
- * lives as long as its call.
+ * Implements the single-object storage operations (kubernetes/apiserver
+ * pkg/storage/etcd3/store.go). Each is an object that lasts as long as its call.
  *
- * One idea: a write starts from the version that the watch cache has, and is a txn on that
- * version's revision; losing a race hands back the current version, from which it is tried again
- * without another read. Only what would end the attempt (a precondition, a refusal, nothing to
- * change) is first looked at again with a read, where the version came from the cache.
+ * A write starts from the watch cache's version and is a txn conditional on that revision. On a
+ * conflict etcd returns the current version, and the write is retried from it without another read.
+ * If a cached version would end the attempt (a precondition, a rejection, or no change), the object
+ * is first read again.
  */
 
 import type { KubeObject } from '../../../spec/objects/index.ts';

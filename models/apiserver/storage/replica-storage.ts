@@ -1,10 +1,11 @@
 /**
- * The storage of one replica: its etcd clients, its watch caches, its part in compaction.
+ * Models one replica's storage: its etcd clients, its watch caches and its part in compaction.
  *
- * Resources without a cache (events, and all with --watch-cache=false) are read from etcd; their
- * watches share one feed of changes, which begins with the first list or watch.
- * Left out: the size estimator's and the object counter's own reads of etcd; an etcd watch for each
- * watch of a resource without a cache, and the state that such a watch would be sent first.
+ * Resources without a cache (events, and all with --watch-cache=false) are read from etcd. Their
+ * watches share one change feed, which starts with the first list or watch.
+ *
+ * Not modelled: etcd reads by the size estimator and the object counter; a separate etcd watch for
+ * each watch of an uncached resource, and the initial state sent to such a watch.
  */
 
 import { assert, type Stream } from '../../../engine/core/index.ts';

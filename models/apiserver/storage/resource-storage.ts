@@ -1,10 +1,10 @@
 /**
- * One resource of one replica: which of its reads the watch cache answers and which etcd does
- * (pkg/storage/cacher/delegator.go), and its writes.
+ * Routes one replica's reads of a resource to the watch cache or to etcd
+ * (pkg/storage/cacher/delegator.go), and runs its writes.
  *
- * One idea: the cache answers what it may be late with ("0", not older than) and, since 1.31, what
- * must be current: then etcd is asked for its revision alone, and the cache waits until it is
- * there (KEP-2340), which failing etcd answers. Pages come from a snapshot of the cache since 1.34
+ * The cache serves reads that may be stale ("0", not older than). Since 1.31 it also serves
+ * consistent reads: the server gets only the revision from etcd and waits for the cache to reach it
+ * (KEP-2340). If that fails, etcd serves the read. Since 1.34 pages come from a cache snapshot
  * (KEP-4988); before, all but the first come from etcd.
  */
 import type { Tally } from '../../../engine/metrics/index.ts';

@@ -1,4 +1,4 @@
-/** Making results of storage; what an outcome of etcd means there (pkg/storage/etcd3/errors). */
+/** Builds storage results and maps etcd outcomes to them (pkg/storage/etcd3/errors). */
 
 import type { KubeObject } from '../../../spec/objects/index.ts';
 import { Outcome, type OutcomeCode, outcomeNames } from '../../etcd/index.ts';

@@ -1,4 +1,4 @@
-/** CPU of storing and loading objects (ns), from the registry of constants. */
+/** Reads the CPU times of storing and loading objects (ns) from the constants registry. */
 
 import type { Constants } from '../../../engine/core/index.ts';
 import { fieldBytes, type ResourceInfo } from '../../../spec/objects/index.ts';

@@ -1,11 +1,12 @@
 /**
- * What the request path of a replica sees of its storage: kubernetes/apiserver `storage.Interface`
- * (pkg/storage/interfaces.go), one per resource, with the watch cache in front of etcd
- * (pkg/storage/cacher/delegator.go).
+ * Defines the storage interface of a replica's request path: kubernetes/apiserver
+ * `storage.Interface` (pkg/storage/interfaces.go), one per resource, with the watch cache in front
+ * of etcd (pkg/storage/cacher/delegator.go).
  *
- * Every verb takes a callback that runs once, on a simulated event (never inside the call), unless
- * the replica dies first: then it never runs. CPU of storing, loading, dispatching and encoding of
- * watch events is charged here; encoding of results, admission and the rest are the caller's.
+ * Every verb takes a callback that runs once, in a simulation event and never inside the call. It
+ * never runs if the replica exits first. Storage charges the CPU time of storing, loading, and
+ * dispatching and encoding watch events. The caller charges result encoding, admission and the
+ * rest.
  */
 import type {
   Encoding,
