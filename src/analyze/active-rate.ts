@@ -1,4 +1,4 @@
-/** Request rates of workloads over the time in which they were active. */
+/** Computes each workload's request rate over the time in which it was active. */
 import type { RunResult } from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { counterSum } from './metric-row.ts';

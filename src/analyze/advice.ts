@@ -1,6 +1,6 @@
 /**
- * What a change buys: figures that thresholds look at, before and after, seed by seed; and whether
- * that holds with the models' constants anywhere in their ranges.
+ * Measures a change's effect on the statistics that thresholds check, paired by seed. Also tests
+ * whether the effect holds across the ranges of the model constants.
  */
 import type { RunResult } from '../run/index.ts';
 import type { Scenario, ThresholdScenario } from '../scenario/index.ts';

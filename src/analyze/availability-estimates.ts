@@ -1,4 +1,4 @@
-/** Availability over the replications: intervals, elasticities, and the closed form beside them. */
+/** Estimates availability over replications, with intervals, elasticities and the closed form. */
 import { mean } from '../../engine/dist/index.ts';
 import type { RandomFaultScenario, Scenario } from '../scenario/index.ts';
 import { elasticity, type PeriodService, type StudiedPeriod } from './availability.ts';

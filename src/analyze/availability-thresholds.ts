@@ -1,7 +1,7 @@
 /**
- * Thresholds of a scenario with `availability`. Its windows are runs of their own, so what is
- * judged are figures of whole periods, one value a replication; an interval over them decides as
- * for any other threshold.
+ * Evaluates the thresholds of a scenario with `availability`. Each window is a separate run, so
+ * thresholds apply to whole periods, with one value per replication. The interval over those values
+ * decides, as for any other threshold.
  */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { parseSelector } from '../../engine/metrics/index.ts';

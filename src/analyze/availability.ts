@@ -1,11 +1,11 @@
 /**
- * From the runs of windows to the availability of a period.
+ * Computes the availability of a period from the runs of its windows.
  *
- * Time is looked at in rows of the time series. A service is down in a row where none of its
- * requests succeeded, so load must be such that every row has successes while all is well. What
- * lies outside of windows is up: nothing failed there.
+ * The unit of time is one row of the time series. A service is down in a row in which none of its
+ * requests succeeded, so the load must give every healthy row some successes. Time outside the
+ * windows has no faults and counts as up.
  *
- * An outage shorter than two rows can fall between them, and one of d rows counts as d - 1 to d.
+ * An outage shorter than two rows can be missed. An outage of d rows counts as d - 1 to d rows.
  */
 import { parseSelector } from '../../engine/metrics/index.ts';
 import type { AvailabilityWindow, RunResult } from '../run/index.ts';

@@ -1,11 +1,10 @@
 /**
- * When clients were back within their objectives after a fault, by the rows of the time series.
+ * Finds when clients met their objectives again after a fault, from the time series.
  *
- * Objectives are the scenario's thresholds on request latency with an upper limit. A row keeps them
- * where each request kind that they match does: by its own figure, where the series has it (mean,
- * max, p50); other percentiles by the row's p99, or by its largest latency where the row has too
- * few samples for one. A row without answers keeps them where the kind is rare (fewer than ten
- * answers a row on average: such a row says nothing), and does not where it is not.
+ * The objectives are the scenario's upper limits on request latency. A row meets them if every
+ * matching request kind does. Mean, max and p50 use the row's own statistic. Other percentiles use
+ * the row's p99, or its maximum if it has too few samples. A row without responses meets them only
+ * if the request kind is rare (fewer than ten responses per row on average).
  */
 import {
   type MetricsResult,

@@ -1,4 +1,4 @@
-/** Which resource limits the run: ranked by utilization and by share of all waiting. */
+/** Ranks resources by utilization and by share of waiting time to find the bottleneck. */
 import { compareText, NS_PER_S } from '../../engine/core/index.ts';
 import type { ResourceResult } from '../../engine/metrics/index.ts';
 import { type Estimate, estimate } from './estimate.ts';

@@ -1,10 +1,10 @@
 /**
- * The largest value of a parameter that meets the thresholds, found by bisection that is sound
- * under noise: a value counts as good only where every threshold passes with its whole interval, as
- * bad only where one fails with its whole interval. What lies between is undecided and is told as
- * an interval. Whoever calls tests the values: the search is a generator of them.
+ * Finds the largest parameter value that meets the thresholds, by noise-tolerant bisection. A value
+ * passes only if every threshold passes with its whole interval, and fails only if one fails with
+ * its whole interval. Values in between are inconclusive and are reported as an interval. The
+ * search is a generator: it yields values and the caller tests them.
  *
- * *Assumes:* that what is met at a value is met on the good side of it.
+ * Assumes monotonicity: if a value passes, every easier value passes too.
  */
 import { assert } from '../../engine/core/index.ts';
 

@@ -1,4 +1,4 @@
-/** What a capacity or sizing answer leaves out, where that makes it optimistic. */
+/** Lists the omissions that make a capacity or sizing result optimistic. */
 import type { Scenario } from '../scenario/index.ts';
 import { conditionsFor } from './conditions.ts';
 import { BARE_NODES, hasBareNodes } from './kubernetes-conditions.ts';

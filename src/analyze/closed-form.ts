@@ -1,14 +1,14 @@
 /**
- * Availability of a k-of-n system in closed form, to hold simulations against: units that fail and
- * are mended independently of each other, and a common cause that takes all of them down at once.
+ * Computes the availability of a k-of-n system in closed form, for comparison with simulations.
+ * Units fail and are repaired independently, and a common cause takes all of them down at once.
  *
- * Every unit, and the common cause, alternates between up (mean MTBF) and down (mean MTTR), each
- * for itself; a unit is up where its own process is and the common cause does not act. Then only
- * the means matter, whatever the distributions: availability and failure frequency of alternating
- * renewal processes (Ross, Stochastic Processes, section 3.4; Rausand and Hoyland, System
- * Reliability Theory, sections 5.2 and 9.3).
+ * Each unit and the common cause alternate independently between up (mean MTBF) and down (mean
+ * MTTR). A unit is up if its own process is up and the common cause is inactive. Availability and
+ * failure frequency of such alternating renewal processes depend only on the means, not on the
+ * distributions (Ross, Stochastic Processes, section 3.4; Rausand and Hoyland, System Reliability
+ * Theory, sections 5.2 and 9.3).
  *
- * *Left out:* whatever a real cluster does besides: elections, start-up, catching up.
+ * Not modelled: everything else that a real cluster does, such as elections, start-up and catch-up.
  */
 
 /** Mean up and down times of an alternating process. Use any one time unit throughout. */

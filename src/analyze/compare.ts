@@ -1,6 +1,6 @@
 /**
- * Two settings, seed by seed: what changed in every figure, where in a request the change came
- * from, and gates on the change.
+ * Compares two configurations, paired by seed: the change in every statistic, the request stages
+ * that caused it, and gates on the change.
  */
 import { compareText } from '../../engine/core/index.ts';
 import { type Labels, parseSelector, SelectorError } from '../../engine/metrics/index.ts';

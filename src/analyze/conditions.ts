@@ -1,5 +1,5 @@
 /**
- * What a scenario depends on that is not modelled, or that is outside the validated range. Each
+ * Lists what a scenario depends on that is not modelled or is outside the validated range. Each
  * note names the direction in which a real cluster will differ.
  */
 import { quantile } from '../../engine/dist/index.ts';

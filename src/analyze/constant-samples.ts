@@ -1,6 +1,6 @@
 /**
- * The models' constants anywhere in their registered ranges: samples of all of them at once, and
- * the one whose measurement would decide where the samples disagree.
+ * Samples all model constants jointly from their registered ranges. If the samples give different
+ * verdicts, finds the constant to measure to settle the question.
  */
 import { assert, type ConstantEntry, exp, log } from '../../engine/core/index.ts';
 import { latinHypercube } from './sampling.ts';

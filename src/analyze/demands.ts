@@ -1,6 +1,6 @@
 /**
- * Service demands. By the utilization law the use of a resource is linear in the load, so two
- * simulated values give its demand per unit, and the value at which it is full.
+ * Estimates service demands. By the utilization law, utilization is linear in the load, so two
+ * simulated values give a resource's demand per unit and the value at which it saturates.
  */
 import type { Headroom } from './headroom.ts';
 

@@ -1,9 +1,10 @@
 /**
- * Thresholds that judge every value of some labels for itself: the worst one decides and is named.
+ * Evaluates thresholds that apply to each label value separately. The worst series decides the
+ * verdict and is reported.
  *
- * A series with too few samples for the percentile, none of which is beyond the limit, passes: it
- * could not be worse. How many they are is said, since more samples might find one. Of a metric
- * that the runs know, no series at all passes too: nothing of the kind happened.
+ * A series with too few samples for the percentile passes if no sample exceeds the limit. The
+ * number of such series is reported, because more samples might exceed it. A known metric with no
+ * series also passes, because no such event occurred.
  */
 import { compareText } from '../../engine/core/index.ts';
 import type { Labels, MetricsResult, Selector } from '../../engine/metrics/index.ts';

@@ -1,6 +1,4 @@
-/**
- * How far simulated figures are from measured ones: the table that validation prints and commits.
- */
+/** Builds the table of simulated versus measured errors that validation prints and commits. */
 import { medianOf } from './samples.ts';
 
 /** SIG Scalability's rule for "close enough": the ratio of a metric lies within these bounds ... */

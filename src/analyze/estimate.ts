@@ -1,4 +1,4 @@
-/** From the values of the replications of one figure to its mean and Student interval. */
+/** Computes the mean and Student interval of a statistic over replications. */
 import { studentTQuantile } from '../../engine/core/index.ts';
 import { mean, sampleStandardDeviation } from './simple-statistics.ts';
 

@@ -1,6 +1,4 @@
-/**
- * What a threshold expects, as the scenario's grammar reads it, in the terms in which it is judged.
- */
+/** Converts a threshold's parsed expectation into the form in which it is evaluated. */
 import { assert, NS_PER_S } from '../../engine/core/index.ts';
 import { type Operator, parseExpectation } from '../scenario/index.ts';
 

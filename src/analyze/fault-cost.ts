@@ -1,10 +1,10 @@
 /**
- * What a fault costs the users of a service: the part of the time in which it did not serve them,
- * against a run of the same seed without the fault.
+ * Measures the service time lost to a fault, compared with a fault-free run of the same seed.
  *
- * A row of the time series counts as lost by the part of its requests that failed, and wholly where
- * none succeeded; of a service whose failures nobody counts (pods that start), by what is missing.
- * What is still lost when a fault ends would have gone on: so a short fault tells of a long one.
+ * A time-series row counts as lost in proportion to its failed requests, and entirely if none
+ * succeeded. If a service has no failure counter (pod starts), the missing successes count instead.
+ * A loss that persists until the fault ends is assumed to continue, so a short fault predicts a
+ * long one.
  */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import type { RunResult } from '../run/index.ts';

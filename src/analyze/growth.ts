@@ -1,25 +1,23 @@
 /**
- * Does a queue still grow at the horizon? Then the run has no steady state, its latencies depend on
- * how long it ran, and a p99 of it would be a number without a meaning.
+ * Tests whether a queue is still growing at the horizon. Such a run has no steady state: its
+ * latencies depend on the run length, and its p99 is meaningless.
  *
- * The test looks at the queue's length at the ends of the four quarters of the measured time,
- * q1..q4, summed over the R replications. A queue that keeps up, however tightly, grows no faster
- * than the random walk of a server that is busy all the time with exactly its capacity: over half
- * of the measured time with A arrivals that walk moves by a standard deviation of
- * sqrt((ca2 + cs2) A / 2), where ca2 and cs2 are the squared coefficients of variation of gaps and
- * services; both are taken as 1 (Poisson arrivals, exponential services), so sqrt(A). (Heavy
- * traffic limit of the GI/G/1 queue, Kingman 1962; Whitt, Stochastic-Process Limits, chapter 9.)
- * It is called growing where all of these hold:
+ * The test uses the queue lengths q1..q4 at the end of each quarter of the measured time, summed
+ * over the R replications. A stable queue grows no faster than the random walk of a critically
+ * loaded server. With A arrivals in the measured time, that walk has a standard deviation of
+ * sqrt((ca2 + cs2) A / 2) over half of the time. Here ca2 and cs2 are the squared coefficients of
+ * variation of interarrival and service times. Both are taken as 1 (Poisson arrivals, exponential
+ * service), which gives sqrt(A). This is the heavy-traffic limit of the GI/G/1 queue (Kingman 1962;
+ * Whitt, Stochastic-Process Limits, chapter 9). A queue is growing if all of these hold:
  *
- *   1. q4 - q2 > 3 sqrt(A): more than a critically loaded queue does once in several hundred runs;
- *   2. both of the last two quarters contribute at least a quarter of that growth (it goes on, and
- *      was not one stall that is being worked off);
- *   3. q4 >= 30, so that a handful of waiting requests is never an overload.
+ *   1. q4 - q2 > 3 sqrt(A), which a critically loaded queue exceeds once in several hundred runs;
+ *   2. each of the last two quarters contributes at least a quarter of that growth, so the cause
+ *      is not a single stall whose backlog is draining;
+ *   3. q4 >= 30, so that a few waiting requests never count as overload.
  *
- * So with 60,000 arrivals an open loop 2.5 % above capacity is called overloaded, and one 1 % above
- * is not: it cannot be told from full load in that time. Closed loops have a bounded queue and are
- * never called growing. Where a queue is capped, the drops tell instead: they take the place of the
- * growth in rules 1 and 2.
+ * With 60,000 arrivals, an open loop 2.5 % above capacity is reported as overloaded. One 1 % above
+ * is not, because it is indistinguishable from full load in that time. Closed loops have a bounded
+ * queue and never count as growing. For a capped queue, drops replace growth in rules 1 and 2.
  */
 
 export const QUEUE_MIN = 30;

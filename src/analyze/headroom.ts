@@ -1,7 +1,6 @@
 /**
- * How full everything is that can be full, at one point: cores, memory and disks of each host,
- * seats of the API servers, rate limits of the clients, the file of etcd. What is nearest to its
- * end comes first.
+ * Ranks every bounded resource at one point by utilization, highest first: each host's cores,
+ * memory and disks, API server seats, client rate limits and the etcd database file.
  */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import type { Scenario } from '../scenario/index.ts';

@@ -1,4 +1,4 @@
-/** What results mean: intervals, verdicts, bottlenecks, stages, comparisons, warnings. */
+/** Analyzes results: intervals, verdicts, bottlenecks, stages, comparisons and warnings. */
 
 export { type ActiveRate, activeRates } from './active-rate.ts';
 export {

@@ -1,4 +1,4 @@
-/** What a Kubernetes scenario depends on that is not modelled or not validated. */
+/** Lists what a Kubernetes scenario depends on that is not modelled or not validated. */
 import type { KubernetesScenario } from '../../spec/scenario/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import type { Condition } from './conditions.ts';

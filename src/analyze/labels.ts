@@ -1,4 +1,4 @@
-/** Labels as text and in order: logfmt (`op=put workload=writers`), names sorted by code unit. */
+/** Formats labels as logfmt (`op=put workload=writers`), with names sorted by code unit. */
 import { compareText } from '../../engine/core/index.ts';
 import type { Labels } from '../../engine/metrics/index.ts';
 

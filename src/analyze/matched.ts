@@ -1,4 +1,4 @@
-/** What a selector matches in one run and window, and the figure that is asked of it. */
+/** Finds the series that a selector matches in one run and window, and computes their statistic. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {
   type HistogramData,

@@ -1,4 +1,6 @@
-/** One metric of one run in one window, as figures in exported units: a row of metrics.csv. */
+/**
+ * Computes a row of metrics.csv: one metric's statistics for a run and window, in exported units.
+ */
 import { compareText, NS_PER_S } from '../../engine/core/index.ts';
 import {
   type CounterResult,

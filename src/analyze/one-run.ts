@@ -1,7 +1,7 @@
 /**
- * How sure a figure is that comes from one run alone: a percentile by the ranks of its samples, a
- * mean by batches of the time series. Both are narrower than what several seeds tell: samples are
- * taken as independent, and batches know nothing of what the run as a whole was lucky with.
+ * Computes intervals from a single run: by order statistics for a percentile, and by batch means
+ * for a mean. Both are narrower than intervals over several seeds, because samples are assumed
+ * independent and batches cannot show variation between runs.
  */
 import {
   type MetricsResult,

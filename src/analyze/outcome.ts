@@ -1,4 +1,4 @@
-/** How requests ended, by the label `outcome` of wavetank_client_requests. */
+/** Classifies request outcomes by the `outcome` label of wavetank_client_requests. */
 import type { Labels } from '../../engine/metrics/index.ts';
 
 /** Counter of requests by op, workload and client-side outcome. */

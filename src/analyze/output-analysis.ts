@@ -1,6 +1,6 @@
 /**
- * What can be said from one long run: where its warm-up ends, the interval of a mean from batches,
- * the interval of a quantile from order statistics.
+ * Analyzes one long run: the end of its warm-up, the interval of a mean from batch means, and the
+ * interval of a quantile from order statistics.
  */
 import { assert, normalQuantile } from '../../engine/core/index.ts';
 import { type HistogramData, sampleOfRank } from '../../engine/metrics/index.ts';

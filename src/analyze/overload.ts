@@ -1,4 +1,4 @@
-/** Is a point overloaded: do its queues or its requests in flight still grow at the horizon? */
+/** Detects overload: queues or in-flight requests that are still growing at the horizon. */
 
 import { compareText } from '../../engine/core/index.ts';
 import type { MetricsResult } from '../../engine/metrics/index.ts';

@@ -1,6 +1,6 @@
 /**
- * Before and after with common random numbers: replication r of both saw the same arrivals and the
- * same draws wherever the change did not touch them, so the differences vary less than the values.
+ * Compares before and after with common random numbers. Replication r has the same arrivals and
+ * draws on both sides unless the change affects them, so differences vary less than the values.
  */
 import { type Estimate, estimate } from './estimate.ts';
 import { sampleCorrelation } from './simple-statistics.ts';

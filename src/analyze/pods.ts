@@ -1,6 +1,6 @@
 /**
- * What became of the pods of a run: how many started, how many did not and why, how fast they were
- * bound. Counts are of the whole run, means of a replication; nothing is dropped silently.
+ * Summarizes pod outcomes: how many started, how many did not and why, and the binding rate. Counts
+ * cover the whole run and are means per replication. No pod is dropped silently.
  */
 
 import { compareText, NS_PER_S } from '../../engine/core/index.ts';

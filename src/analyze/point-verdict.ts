@@ -1,4 +1,4 @@
-/** The verdict on one simulated point of a capacity or sizing study, and what would decide it. */
+/** Judges one simulated point of a capacity or sizing study, and finds why it is inconclusive. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import type { RunResult } from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';

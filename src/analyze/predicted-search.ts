@@ -1,8 +1,8 @@
 /**
- * The capacity search that predicts. Short probes give the demands, the demands give the next
- * value to try, and only the two values that enclose the limit are simulated at full length. A
- * prediction only chooses what is simulated: every reported value has a simulated verdict. Without
- * a prediction, or after a wrong one, the steps grow into those of a bisection.
+ * Searches for capacity by prediction. Short probes measure the service demands, which predict the
+ * next value to try. Only the two values that bracket the limit run at full length. Predictions
+ * only choose what to simulate: every reported value has a simulated verdict. With no prediction,
+ * or after a wrong one, the search falls back towards bisection.
  */
 import {
   between,

@@ -1,4 +1,4 @@
-/** The faults that a review asks about, as texts of the scenario: what can break, one at a time. */
+/** Lists the faults that a review injects one at a time, in scenario syntax. */
 import type { Scenario } from '../scenario/index.ts';
 
 export interface ReviewFault {

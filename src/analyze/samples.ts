@@ -1,4 +1,7 @@
-/** Percentiles of plain samples (measured rows, replications), by linear interpolation (type 7). */
+/**
+ * Computes percentiles of raw samples (measured rows, replications) by linear interpolation (type
+ * 7).
+ */
 import { quantileSorted } from './simple-statistics.ts';
 
 /** A sorted copy, by numeric order. */

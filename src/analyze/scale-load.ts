@@ -1,4 +1,4 @@
-/** The same scenario with more of the same load. */
+/** Scales a scenario's load by a factor. */
 
 import type { LoadScenario, Scenario } from '../scenario/index.ts';
 import { WITH_REPLICAS } from './supported-limits.ts';

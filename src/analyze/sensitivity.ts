@@ -1,14 +1,14 @@
 /**
- * Which parameter moves a figure, and by how much, from the points of a sweep or a sample.
+ * Measures how much each parameter affects a result, from the points of a sweep or sample.
  *
- * - *src*: standardised regression coefficient, of a linear regression on all parameters, each and
- *   the figure scaled to variance 1.
- * - *rank*: Spearman's rank correlation: 1 where the figure only rises with the parameter.
- * - *firstOrder*: share of the figure's variance that the parameter explains alone, Var(E(y|x)) /
- *   Var(y), from the means of y in classes of x, less what classes explain by chance
- *   (Plischke, Borgonovo, Smith 2013). In a full grid: the main effect.
+ * - *src*: standardised regression coefficient, from a linear regression on all parameters, with
+ *   parameters and result scaled to variance 1.
+ * - *rank*: Spearman's rank correlation; 1 if the result rises monotonically with the parameter.
+ * - *firstOrder*: share of the result's variance that the parameter explains alone, Var(E(y|x)) /
+ *   Var(y). It is estimated from the means of y in classes of x, minus what classes explain by
+ *   chance (Plischke, Borgonovo, Smith 2013). In a full grid it is the main effect.
  *
- * Intervals are percentile intervals of a bootstrap over points, with draws of a fixed seed.
+ * Intervals are bootstrap percentile intervals over points, with a fixed seed.
  */
 import { hashText, mixUniform } from '../../engine/core/index.ts';
 import { percentile } from './samples.ts';

@@ -1,13 +1,13 @@
 /**
- * The only door to `simple-statistics`. It lists the functions whose source (7.12.1, read and then
- * executed by tests/analyze/simple-statistics.test.ts with every transcendental of Math removed)
- * needs nothing but + - * / and sqrt, so that they give the same bits on every engine.
+ * The only module that imports `simple-statistics`. It exports the functions that use only + - * /
+ * and sqrt, so they are bit-identical on every engine. This was checked in the source of 7.12.1,
+ * and tests/analyze/simple-statistics.test.ts runs them with Math's transcendentals removed.
  *
- * Not here, and why: `median`, `quantile` and `medianAbsoluteDeviation` select with Math.log and
- * Math.exp; `rSquared` and `sampleSkewness` use Math.pow; the distributions and tests use exp and
- * gamma functions. Sort once and use the `...Sorted` functions.
+ * Excluded: `median`, `quantile` and `medianAbsoluteDeviation` select with Math.log and Math.exp;
+ * `rSquared` and `sampleSkewness` use Math.pow; the distributions and tests use exp and gamma
+ * functions. Sort once and use the `...Sorted` functions.
  *
- * They work on replications and on rows of a table, never per sample of a run.
+ * Use them on replications and table rows, never per sample of a run.
  */
 export {
   linearRegression,

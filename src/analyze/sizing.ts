@@ -1,6 +1,6 @@
 /**
- * The smallest control-plane hosts for a cluster. A probe on oversized hosts gives the demand for
- * CPU and memory, the demand gives the size, and a full run on that size confirms it. The caller
+ * Finds the smallest control-plane hosts for a cluster. A probe on oversized hosts measures CPU and
+ * memory demand, the demand gives the size, and a full run on that size confirms it. The caller
  * simulates each size with one host down.
  */
 import type { CapacityVerdict } from './capacity.ts';

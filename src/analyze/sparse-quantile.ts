@@ -1,4 +1,6 @@
-/** A percentile from few samples: its estimate, its bounds, and how many samples would decide. */
+/**
+ * Estimates a percentile from few samples, with bounds and the number of samples needed to decide.
+ */
 import { type HistogramData, quantileRank, sampleOfRank } from '../../engine/metrics/index.ts';
 import type { WindowSelection } from './window.ts';
 

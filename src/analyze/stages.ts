@@ -1,10 +1,10 @@
 /**
- * Where the time of a request went, and why its p99 is what it is.
+ * Breaks request latency down by stage, for the mean and for the tail.
  *
- * Each request adds its time in each stage to wavetank_request_stage_duration_seconds{op,stage};
- * those at or beyond the slow end add it to wavetank_request_slow_stage_duration_seconds{op,stage}
- * as well. Stages of one request follow each other, so means add up to the mean of the request, and
- * slow means to the mean of the slow requests; quantiles do not add up.
+ * Each request adds its time in each stage to wavetank_request_stage_duration_seconds{op,stage}.
+ * Requests at or above the slow cutoff also add it to
+ * wavetank_request_slow_stage_duration_seconds{op,stage}. Stages are sequential, so their means sum
+ * to the request mean, and their slow means to the mean of slow requests. Quantiles do not sum.
  */
 import { compareText, NS_PER_S } from '../../engine/core/index.ts';
 import {

@@ -1,12 +1,12 @@
 /**
- * When is etcd's quota full? From how the store grew in the second half of one run:
+ * Predicts when etcd reaches its quota, from database growth in the second half of one run:
  *
- * - every write leaves a revision until it is compacted: between two compactions the history holds
- *   what one to two intervals wrote, and then grows no more;
- * - events live for their TTL and then grow no more either;
- * - what is created faster than it is deleted stays, and fills the quota at a steady rate.
+ * - every write leaves a revision until compaction, so the history levels off at the writes of one
+ *   to two compaction intervals;
+ * - events expire after their TTL, so they level off too;
+ * - objects that are created faster than they are deleted fill the quota at a steady rate.
  *
- * Sizes of single writes are taken as equal. *Left out:* fragmentation of the file.
+ * All writes are assumed to have the same size. Not modelled: file fragmentation.
  */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import type { RunResult } from '../run/index.ts';

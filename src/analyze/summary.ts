@@ -1,7 +1,4 @@
-/**
- * Summary: what the results of a scenario or an experiment say. Plain data that every renderer
- * shares.
- */
+/** Summarizes the results of a scenario or experiment as plain data that all renderers share. */
 import { compareText } from '../../engine/core/index.ts';
 import { type HistogramData, type Labels, mergeHistograms } from '../../engine/metrics/index.ts';
 import type { OutageResult, RunResult } from '../run/index.ts';

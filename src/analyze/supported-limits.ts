@@ -1,10 +1,10 @@
 /**
- * What SIG Scalability tests Kubernetes for, and which of these limits a scenario leaves: beyond
- * them the service levels are not promised (community sig-scalability/configs-and-limits/
- * thresholds.md). By what the scenario says, not by what a run makes of it.
+ * Reports which of SIG Scalability's tested limits a scenario exceeds. The SLOs are not promised
+ * beyond them (community sig-scalability/configs-and-limits/thresholds.md). The check reads the
+ * scenario, not the results of a run.
  *
- * *Left out:* events, endpoints of services that select by labels, secrets and tokens of pods,
- * what autoscalers may add, pods of CronJobs and traces; churn for which no rate is given (bursts,
+ * Not counted: events, endpoints of services that select by labels, pods' secrets and tokens, what
+ * autoscalers may add, pods of CronJobs and traces, and churn without a given rate (bursts,
  * scalings, rollouts, deletions, closed loops).
  */
 import { setsByTarget } from '../../spec/objects/index.ts';

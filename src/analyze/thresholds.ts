@@ -1,10 +1,10 @@
 /**
- * Thresholds: what a scenario expects of its figures, judged over the replications.
+ * Evaluates a scenario's thresholds over its replications.
  *
- * A figure passes where its whole 95 % interval is on the good side of the limit, fails where all
- * of it is on the bad side, and is inconclusive where the interval straddles the limit: more
- * replications or a longer horizon decide. One replication has the interval of its own samples
- * (one-run.ts), for means and percentiles; else it is judged by its value.
+ * A threshold passes if the whole 95 % interval meets the limit, and fails if none of it does. It
+ * is inconclusive if the interval straddles the limit; more replications or a longer horizon can
+ * decide it. A single replication uses the interval of its own samples for means and percentiles
+ * (one-run.ts), and its value for other statistics.
  */
 import {
   countBelow,

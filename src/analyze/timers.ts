@@ -1,8 +1,8 @@
 /**
- * Do the timers of a design go together? Each rule names both sides, and what follows where it does
- * not hold. Rules of etcd: etcd.io, Tuning, "Time parameters"; of leader election: client-go
- * `tools/leaderelection`; of nodes: kubernetes `pkg/controller/nodelifecycle`, whose grace period
- * is 50 s since 1.32 and was 40 s before, as long as a lease of a node lasts.
+ * Checks that a design's timers are consistent. Each rule names both sides and the consequence of a
+ * violation. Sources: etcd.io, Tuning, "Time parameters" (etcd); client-go `tools/leaderelection`
+ * (leader election); kubernetes `pkg/controller/nodelifecycle` (nodes). The node grace period is 50
+ * s since 1.32. Before that it was 40 s, equal to the node lease duration.
  */
 import { type DistributionSpec, quantile } from '../../engine/dist/index.ts';
 import type { KubernetesScenario, Scenario } from '../scenario/index.ts';

@@ -1,6 +1,6 @@
 /**
- * Antithetic twins depend on each other, and pairs of them do not: what intervals are made of is
- * the mean of each pair. J. M. Hammersley and K. W. Morton, "A new Monte Carlo technique:
+ * Averages each antithetic pair before intervals are computed, because pairs are independent but
+ * the two runs of a pair are not. J. M. Hammersley and K. W. Morton, "A new Monte Carlo technique:
  * antithetic variates", Mathematical Proceedings of the Cambridge Philosophical Society 52, 1956.
  */
 import { isTwin, pairSeed } from '../../engine/core/index.ts';

@@ -1,8 +1,8 @@
 /**
- * Had the system settled when measuring began? MSER-5 over the rows of the time series, means of
- * all replications, says how much of the beginning to leave out; that counts as unsettled only
- * where the beginning also differs from the rest by more than noise, and most of its rows do: a
- * rare stall that fell early is no warm-up.
+ * Checks whether the system had reached steady state when measurement began. MSER-5 on the time
+ * series, averaged over replications, gives the initial rows to discard. The run counts as
+ * unsettled only if that part, and most of its rows, differ from the rest by more than noise. A
+ * rare early stall is thus not mistaken for warm-up.
  */
 import type { RunResult } from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';

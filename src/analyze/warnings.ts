@@ -1,4 +1,4 @@
-/** Warnings: what to keep in mind before believing the figures, each with what to do about it. */
+/** Produces warnings about the reliability of results, each with a suggested action. */
 import { compareText, NS_PER_S } from '../../engine/core/index.ts';
 import { SAMPLES_BEYOND_MIN } from '../../engine/metrics/index.ts';
 import type { RunResult } from '../run/index.ts';

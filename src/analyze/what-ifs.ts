@@ -1,6 +1,6 @@
 /**
- * The changes that people ask about first, as settings of a scenario: `path=value`, so that each
- * can be repeated by hand. Whether a scenario can take one shows when it is read.
+ * Lists common configuration changes as `path=value` settings, so that users can repeat each one.
+ * Parsing the changed scenario shows whether a change applies.
  */
 import { quantile } from '../../engine/dist/index.ts';
 import {

@@ -1,4 +1,4 @@
-/** Which segments of a run a window of simulated time covers. */
+/** Selects the segments of a run that a window of simulated time covers. */
 import type { Segment } from '../../engine/metrics/index.ts';
 
 export interface WindowSelection {

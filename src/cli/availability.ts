@@ -1,4 +1,4 @@
-/** Runs what asks for availability over a period: window by window, through the executor. */
+/** Runs an availability scenario window by window through the executor. */
 import {
   type AvailabilityEstimate,
   type ExitStatus,

@@ -1,7 +1,4 @@
-/**
- * What people see when something goes wrong: what, where, what next. Stack traces are for our bugs
- * only.
- */
+/** Prints errors with their cause, location and fix. Only wavetank's own bugs get a stack trace. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { UserError } from '../host/index.ts';
 import { RunFailure } from '../run/failure.ts';

@@ -1,4 +1,4 @@
-/** Every exit code of the command, in one table; the reference page is made from it. */
+/** Defines every exit code in one table, from which the reference page is generated. */
 export const EXIT = {
   good: 0,
   usage: 2,

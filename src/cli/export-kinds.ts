@@ -1,4 +1,4 @@
-/** What results can be written as, beside their CSV. Light: every command line loads it. */
+/** Lists the export formats besides CSV. Keep it small: every command loads it. */
 export const EXPORT_KINDS = ['report', 'svg', 'png', 'parquet', 'openmetrics', 'perfetto'] as const;
 export type ExportKind = (typeof EXPORT_KINDS)[number];
 

@@ -1,4 +1,4 @@
-/** Results in other forms: a page, pictures, tables and formats of other tools. */
+/** Exports results as an HTML page, charts, tables and the formats of other tools. */
 
 import { sortRuns, summarize } from '../analyze/index.ts';
 import { type OutputFile, UserError } from '../host/index.ts';

@@ -1,4 +1,4 @@
-/** Files of any size that tell how far they have been read. */
+/** Streams input files of any size and reports read progress. */
 import { filesBelow, isDirectory, readTextChunks, sizeOfFile, UserError } from '../host/index.ts';
 import type { Io } from './io.ts';
 import { Progress } from './progress.ts';

@@ -1,4 +1,4 @@
-/** What a command may touch of the outside world, so that tests can hold all of it. */
+/** Defines a command's access to the outside world, so that tests can replace all of it. */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';

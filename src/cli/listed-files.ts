@@ -1,4 +1,4 @@
-/** Tells the files that wavetank wrote and nobody changed from the user's files. */
+/** Distinguishes unmodified files that wavetank wrote from the user's files. */
 import { createHash } from 'node:crypto';
 import { closeSync, lstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';

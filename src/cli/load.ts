@@ -1,4 +1,4 @@
-/** From a file name to scenarios: reads the file and what it names, reports every mistake. */
+/** Loads scenarios from a file and the files that it references, and reports every error. */
 import { dirname, resolve } from 'node:path';
 import type { ScenarioPoint } from '../analyze/index.ts';
 import {

@@ -1,4 +1,4 @@
-/** argv in, exit code out. Tests call it without a process. */
+/** Runs the command line: takes argv and returns an exit code. Tests call it in-process. */
 import { CommanderError } from 'commander';
 import { reportError } from './errors.ts';
 import { EXIT } from './exit-codes.ts';

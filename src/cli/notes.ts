@@ -1,4 +1,4 @@
-/** Prints what readers of foreign files (metrics, traces, manifests) found odd. */
+/** Prints the warnings from parsing external files (metrics, traces, manifests). */
 import { printable } from '../scenario/index.ts';
 import type { Io } from './io.ts';
 

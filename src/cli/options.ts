@@ -1,4 +1,4 @@
-/** Options that several commands have, and how their values are read. */
+/** Defines and parses the options that several commands share. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import {
   type AlsoWanted,

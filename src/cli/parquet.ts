@@ -1,4 +1,4 @@
-/** Tables as Apache Parquet: numbers stay numbers, and what a CSV leaves empty is null. */
+/** Writes tables as Apache Parquet. Numbers keep their type, and empty CSV cells become null. */
 import { parquetWriteBuffer } from 'hyparquet-writer';
 import type { CellTable } from '../output/index.ts';
 import { VERSION } from '../run/index.ts';

@@ -1,6 +1,6 @@
 /**
- * Pictures as PNG: drawn by resvg with a font that comes along, so that they are the same bytes on
- * every machine, those without any font included.
+ * Renders charts as PNG with resvg and a bundled font, so the bytes are the same on every machine,
+ * even one without fonts.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -1,4 +1,4 @@
-/** Commands that look at one design as a whole: what would help, what a review should know. */
+/** Defines the commands that assess a whole design: `advise` and `review`. */
 import { type Command, Option } from 'commander';
 import { STUDY_DEFAULTS } from '../study/defaults.ts';
 import type { Io } from './io.ts';

@@ -1,4 +1,4 @@
-/** Commands that read what a real disk or cluster did. Loaded when used, as the others are. */
+/** Defines the commands that read real disk or cluster measurements. They are loaded lazily. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { Io } from './io.ts';
 import {

@@ -1,4 +1,4 @@
-/** Commands that show results, or hand them to other tools. Loaded when used, as the others are. */
+/** Defines the commands that display or export results. They are loaded lazily. */
 import { type Command, InvalidArgumentError } from 'commander';
 import { EXPORT_KINDS, type Export, exportOf, START_DEFAULT_S } from './export-kinds.ts';
 import type { Io } from './io.ts';

@@ -1,4 +1,4 @@
-/** The commands of the workbench: questions to many runs. Loaded when used, as the others are. */
+/** Defines the commands that need many runs. They are loaded lazily. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { STUDY_DEFAULTS } from '../study/defaults.ts';
 import { STUDY_KINDS } from './export-kinds.ts';

@@ -1,6 +1,6 @@
 /**
- * The command line: every command, its options, its help with examples. Commands are loaded when
- * used.
+ * Defines the command line: every command with its options, help and examples. Commands are loaded
+ * lazily.
  */
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { VERSION } from '../run/version.ts';

@@ -1,6 +1,6 @@
 /**
- * How far a long job is: a bar on a terminal, a plain line every few seconds anywhere else. Silent
- * for jobs that are over before anyone wonders.
+ * Shows progress: a bar on a terminal, otherwise a plain line every few seconds. Short jobs print
+ * nothing.
  */
 import cliProgress from 'cli-progress';
 import type { Io } from './io.ts';

@@ -1,4 +1,4 @@
-/** From results to the files of a folder and the text on the screen. */
+/** Writes results to a directory and prints their summary. */
 import { createHash } from 'node:crypto';
 import { cpus } from 'node:os';
 import { join } from 'node:path';

@@ -1,6 +1,4 @@
-/**
- * What runs a list of plans: in this process, in threads, on other machines. Same results.
- */
+/** Defines the executor, which runs plans in-process, in threads or remotely with equal results. */
 import { LimitError } from '../../engine/core/index.ts';
 import { MetricsLimitError } from '../../engine/metrics/index.ts';
 import {

@@ -1,7 +1,6 @@
 /**
- * In this process as long as that is short work, then in threads. A new thread has to load and to
- * optimize the simulator before it is as fast as this one: seconds of its core, which many
- * questions do not take as a whole.
+ * Runs short work in-process and switches to threads for longer work. A new thread needs seconds of
+ * CPU time to load and optimize the simulator, which is more than many studies take in total.
  */
 import type { RunPlan } from '../run/index.ts';
 import type { RunListener, SweepExecutor } from './executor.ts';

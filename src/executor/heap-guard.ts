@@ -1,6 +1,6 @@
 /**
- * Stops a run whose memory grows beyond what the process may have, before the engine dies of it
- * and takes the other runs along. A look at the heap's own counts between two slices.
+ * Stops a run that nears the process's heap limit, before the engine crashes and takes the other
+ * runs with it. It checks heap statistics between slices.
  */
 import { getHeapStatistics } from 'node:v8';
 import { LimitError } from '../../engine/core/index.ts';

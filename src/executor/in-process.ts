@@ -1,6 +1,4 @@
-/**
- * One run after the other in this process, in slices, so that Ctrl-C and the progress line work.
- */
+/** Executes runs sequentially in this process, in slices, so that Ctrl-C and progress work. */
 import { killable } from '../host/index.ts';
 import type { Run, RunPlan, RunResult } from '../run/index.ts';
 import {

@@ -1,6 +1,6 @@
 /**
- * An executor over a store of results by content key: what is there already is not run again, what
- * is finished is kept at once. So a sweep that was interrupted goes on where it was.
+ * Wraps an executor with a result store, indexed by content key. Stored runs are skipped and new
+ * ones are stored immediately, so an interrupted sweep resumes where it stopped.
  */
 import type { RunPlan, RunResult } from '../run/index.ts';
 import { contentKey } from '../run/index.ts';

@@ -1,4 +1,4 @@
-/** Runs in worker threads: a pool over the bundled worker, one plan a thread at a time. */
+/** Executes runs in a pool of worker threads, one plan per thread at a time. */
 import { setMaxListeners } from 'node:events';
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';

@@ -1,6 +1,4 @@
-/**
- * The far side of the thread executor: one plan at a time, without a break, looking at a stop flag.
- */
+/** The thread executor's worker: runs one plan at a time without yielding and polls a stop flag. */
 import type { MessagePort, TransferListItem } from 'node:worker_threads';
 import type { RunFailureData, RunPlan, RunProgress, RunResult } from '../run/index.ts';
 import { advanceSlice, failureOf, start } from './executor.ts';

@@ -1,10 +1,10 @@
 /**
- * Files in and out. Reading says what is wrong with a file before anything parses it; writing puts
- * every file beside its place and renames all of them at the end, so that a folder never holds a
- * half-written CSV that looks whole.
+ * Reads and writes files. Reading reports problems with a file before it is parsed. Writing uses
+ * temporary names and renames all files at the end, so a directory never holds a partial CSV that
+ * looks complete.
  *
- * Codes: WT8001 not there, WT8002 not readable, WT8003 too large, WT8004 not text, WT8005 a folder,
- * WT8006 empty, WT8011 cannot write, WT8012 disk full, WT8013 already there.
+ * Codes: WT8001 not found, WT8002 not readable, WT8003 too large, WT8004 not text, WT8005 is a
+ * directory, WT8006 empty, WT8011 cannot write, WT8012 disk full, WT8013 already exists.
  */
 import {
   closeSync,

@@ -1,4 +1,4 @@
-/** What touches the machine: files, signals, a page that is served to it. */
+/** Provides access to the host machine: files, signals and a local page server. */
 export { filesBelow, isDirectory } from './directory.ts';
 export {
   checkWritable,

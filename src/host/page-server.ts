@@ -1,4 +1,4 @@
-/** One page, served to this machine alone. */
+/** Serves one page, to the local machine only. */
 import { spawn } from 'node:child_process';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';

@@ -1,7 +1,4 @@
-/**
- * A mistake of the user or of the machine's state: coded, with what to do next, never a stack
- * trace.
- */
+/** An error caused by the user or the environment. It has a code and a hint, and no stack trace. */
 export interface UserErrorDetails {
   /** 'WT8001': the closed set is documented beside each use. */
   readonly code: string;

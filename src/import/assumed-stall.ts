@@ -1,9 +1,9 @@
 /**
- * The stalls that a disk is given where nobody measured them.
+ * Defines the stalls assumed for a disk whose stalls were not measured.
  *
- * Evidence (estimate): production histograms of etcd have one fsync in 1,000 to 10,000 above 50 ms,
- * with a median there of 100 to 220 ms and a p99 of about 1 s (etcd#7312, #9544, #12405; the
- * reporters were in trouble, so healthy disks stall less). At the 50 fsyncs per second of a small
+ * Source (estimate): in production histograms of etcd, one fsync in 1,000 to 10,000 exceeds 50 ms.
+ * Those have a median of 100 to 220 ms and a p99 of about 1 s (etcd#7312, #9544, #12405; the
+ * reporters had problems, so healthy disks stall less). At the 50 fsyncs per second of a small
  * Kubernetes cluster, one in 10,000 is 0.005 per second. Their correlation is a guess.
  */
 import type { StallSpec } from '../../engine/dist/index.ts';

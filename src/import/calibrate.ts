@@ -1,6 +1,6 @@
 /**
- * Measured fsync latencies in, disk profile and verdict out. Never throws for what a user can hand
- * in: mistakes are problems with a code, oddities are findings.
+ * Turns measured fsync latencies into a disk profile and a verdict. It never throws on user input:
+ * errors are returned as coded problems, and anomalies as findings.
  */
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import { type DiskProfile, plainText } from '../scenario/index.ts';

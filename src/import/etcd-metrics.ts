@@ -1,10 +1,10 @@
 /**
- * Reads etcd's /metrics: the histograms of WAL fsyncs and backend commits, of one scrape (since the
- * start of etcd) or as the difference of two.
+ * Reads the WAL fsync and backend commit histograms from etcd's /metrics, from one scrape
+ * (cumulative since etcd started) or as the difference of two.
  *
- * These are response times of a disk in use: they include waiting for whatever else it did.
+ * These are response times of a disk in use, so they include waiting for its other I/O.
  *
- * Evidence: server/storage/wal/metrics.go and server/storage/backend/metrics.go of etcd 3.6: both
+ * Source: server/storage/wal/metrics.go and server/storage/backend/metrics.go of etcd 3.6. Both
  * have buckets of 1 ms times 2^0..13. Up to 3.0 the first was etcd_wal_fsync_durations_seconds.
  */
 import { NS_PER_S } from '../../engine/core/index.ts';

@@ -1,11 +1,11 @@
 /**
- * Reads `fio --output-format=json` and `json+`: the latencies of fdatasync, and what the options of
- * the run say about how far they stand for etcd's write-ahead log.
+ * Reads `fio --output-format=json` and `json+`: the fdatasync latencies, and the job options that
+ * show how well they represent etcd's write-ahead log.
  *
- * Evidence: the structure was read off fio 3.33 (Debian 12): `jobs[].sync.lat_ns` holds fdatasync,
- * with `bins` (midpoint of the bin -> count) under json+ and `percentile` always; fio's stat.c,
- * plat_idx_to_val, gives the bins. fio 2 wrote µs under `lat` and `clat` without a suffix.
- * fio 3.7 and 3.16 write no `N`, and count no fdatasync in `sync.total_ios`.
+ * Source: the output of fio 3.33 (Debian 12). `jobs[].sync.lat_ns` holds fdatasync, always with
+ * `percentile`, and under json+ with `bins` (bin midpoint -> count). plat_idx_to_val in fio's
+ * stat.c defines the bins. fio 2 wrote µs under `lat` and `clat` without a suffix. fio 3.7 and 3.16
+ * write no `N`, and count no fdatasync in `sync.total_ios`.
  */
 
 import { jsonStart } from '../scenario/index.ts';

@@ -1,14 +1,14 @@
 /**
- * Reads the logs of `fio --write_lat_log=PREFIX` (PREFIX_clat.N.log, PREFIX_lat.N.log):
- * `time in ms, latency, direction, block size, ...`, one line an I/O.
+ * Reads the logs of `fio --write_lat_log=PREFIX` (PREFIX_clat.N.log, PREFIX_lat.N.log), with one
+ * line per I/O: `time in ms, latency, direction, block size, ...`.
  *
- * fio logs reads (0), writes (1) and trims (2), and never a sync: fio 3.33, stat.c, calls
- * `add_sync_lat_sample` for the summary only. So with --sync=dsync a line is the durable write
- * itself, while with --fdatasync=1 the lines are writes into the page cache, and an fdatasync shows
- * only as the gap to the next line, to the millisecond of the time stamps. That is too coarse for a
- * distribution and fine for stalls; which of the two it is, the fio JSON of the same run tells.
+ * fio logs reads (0), writes (1) and trims (2), but never a sync: stat.c of fio 3.33 calls
+ * `add_sync_lat_sample` only for the summary. With --sync=dsync, a line is the durable write
+ * itself. With --fdatasync=1, lines are page-cache writes, and an fdatasync shows only as the gap
+ * to the next line, at millisecond resolution. That is too coarse for a distribution but enough for
+ * stalls. The fio JSON of the same run shows which mode was used.
  *
- * Evidence: both kinds were recorded with fio 3.33 on ext4; tests/testdata/calibrate has them.
+ * Source: both kinds were recorded with fio 3.33 on ext4; see tests/testdata/calibrate.
  */
 
 import { LATENCY_NS_MAX, type Latencies, latenciesOfSamples } from './latencies.ts';

@@ -1,4 +1,4 @@
-/** How far a fio run stands for etcd's write-ahead log: what its options say, as findings. */
+/** Checks from a fio job's options how well it represents etcd's write-ahead log. */
 import { type Latencies, mergeLatencies } from './latencies.ts';
 import type { Report } from './problems.ts';
 import type { CalibrateInput } from './types.ts';

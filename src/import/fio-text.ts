@@ -1,7 +1,7 @@
 /**
- * Reads fio's default text output, or the pasted sync section alone, into the shape of fio's JSON.
+ * Parses fio's default text output, or only its sync section, into the shape of fio's JSON.
  *
- * Evidence: the layout is that of fio 3.33. fio prints a sync section from version 3.5 on.
+ * Source: the layout of fio 3.33. fio prints a sync section since version 3.5.
  */
 import { FIO_COMMAND } from './fio-review.ts';
 import type { Report } from './problems.ts';

@@ -1,6 +1,6 @@
 /**
- * Measured fsync latencies to disk profiles, dumps of clusters to scenarios, traces to load.
- * Browser-safe.
+ * Converts measured fsync latencies to disk profiles, cluster dumps to scenarios, and traces to
+ * load. Browser-safe.
  */
 export { ASSUMED_STALL, assumedStall } from './assumed-stall.ts';
 export { calibrate } from './calibrate.ts';

@@ -1,10 +1,9 @@
 /**
- * Measured latencies as buckets, whatever they came from: fio bins, Prometheus buckets or single
- * values (buckets of width zero). A quantile is an interval: what bucket width and the number of
- * samples leave open.
+ * Represents measured latencies as buckets: fio bins, Prometheus buckets or single values
+ * (zero-width buckets). A quantile is an interval that reflects bucket width and sample count.
  *
- * Left out: the dependence between samples. Intervals assume that samples are independent; stalls
- * come in bursts, so the intervals of the far tail are too narrow where a few stalls make it up.
+ * Not modelled: dependence between samples. Intervals assume independent samples. Stalls come in
+ * bursts, so far-tail intervals are too narrow if a few stalls make up the tail.
  */
 import { assert } from '../../engine/core/index.ts';
 import type { DistributionSpec } from '../../engine/dist/index.ts';

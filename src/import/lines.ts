@@ -1,4 +1,4 @@
-/** One at a time: a log of hundreds of megabytes, split at once, would take gigabytes. */
+/** Yields lines one at a time. Splitting hundreds of megabytes at once would take gigabytes. */
 export function* linesOf(text: string): Generator<string, void, void> {
   let from = 0;
   while (from < text.length) {

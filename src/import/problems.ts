@@ -1,4 +1,4 @@
-/** The closed set of mistakes that `calibrate` reports; none of them is thrown. */
+/** Defines every error that `calibrate` reports. None of them is thrown. */
 import { printable } from '../scenario/index.ts';
 import type { Finding, Problem } from './types.ts';
 

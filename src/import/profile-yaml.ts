@@ -1,4 +1,4 @@
-/** A disk profile as the file that a scenario names: `disk: { fsync: { profile: ./my.yaml } }`. */
+/** Writes a disk profile file for use in a scenario: `disk: { fsync: { profile: ./my.yaml } }`. */
 import { type DiskProfile, printable, printDiskProfile } from '../scenario/index.ts';
 import { quantileName, quantileText } from './report.ts';
 import type { Calibration } from './types.ts';

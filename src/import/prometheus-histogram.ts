@@ -1,6 +1,6 @@
 /**
- * One histogram of a scrape, checked: a single series whose buckets ascend up to +Inf. Whatever is
- * wrong is told with its line.
+ * Validates one histogram of a scrape: a single series whose buckets ascend to +Inf. Errors are
+ * reported with their line.
  */
 import { compareText } from '../../engine/core/index.ts';
 import type { Report } from './problems.ts';

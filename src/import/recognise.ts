@@ -1,4 +1,4 @@
-/** Tells by content which format an input has; file names are only talk. */
+/** Detects an input's format from its content, ignoring the file name. */
 import { jsonStart } from '../scenario/index.ts';
 import { looksLikeCsv } from './csv-latencies.ts';
 import { isFioJson, parseFioText } from './fio-json.ts';

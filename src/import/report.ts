@@ -1,4 +1,4 @@
-/** A calibration as people read it: plain text without colour, for a terminal to wrap. */
+/** Renders a calibration as plain text without colour, leaving line wrapping to the terminal. */
 import { printable } from '../scenario/index.ts';
 import type { Calibration, Finding, Problem, QuantileRow } from './types.ts';
 import { formatCount, formatNs } from './units.ts';

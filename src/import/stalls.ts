@@ -2,8 +2,8 @@
  * Fits rare, serially correlated stalls to a series of latencies: the two-state model of
  * `StallSpec` (engine/dist). docs/reference/inputs.md has the equations.
  *
- * Left out: stalls that fall between two fsyncs are not seen, and of a stall that begins while the
- * disk is idle only the rest is. A run without pauses sees nearly all of them in full length.
+ * Limits: stalls between two fsyncs are invisible, and a stall that begins on an idle disk is seen
+ * only in part. A run without pauses sees nearly all stalls in full.
  */
 import type { DistributionSpec, StallSpec } from '../../engine/dist/index.ts';
 import { distributionOf, type Latencies, latenciesOfSamples } from './latencies.ts';

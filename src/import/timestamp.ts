@@ -1,4 +1,4 @@
-/** Times of ISO 8601, as logs and databases write them; the calendar by hand. */
+/** Parses ISO 8601 timestamps from logs and databases, with its own calendar arithmetic. */
 
 const numberOf = (digits = '0') => Number(digits);
 const DATE = /^(\d{4})-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])/;

@@ -1,4 +1,4 @@
-/** Plain data that `calibrate` takes and gives; nothing here reads a file or prints. */
+/** Defines the input and output data of `calibrate`. Nothing here does I/O. */
 import type { DiskProfile } from '../scenario/index.ts';
 import type { CalibrateCode } from './problems.ts';
 

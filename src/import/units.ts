@@ -1,4 +1,4 @@
-/** Units of time in column names, cells and flags. All results are nanoseconds. */
+/** Parses time units in column names, cells and flags. All results are in nanoseconds. */
 import type { TimeUnit } from './types.ts';
 
 const NS_PER_UNIT: Readonly<Record<TimeUnit, number>> = { ns: 1, us: 1e3, ms: 1e6, s: 1e9 };

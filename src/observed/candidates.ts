@@ -1,4 +1,4 @@
-/** Faults that an incident may have been, each by the one number that says how bad it was. */
+/** Lists candidate faults for an incident, each with a single severity parameter. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { formatUnit, type Scenario } from '../scenario/index.ts';
 

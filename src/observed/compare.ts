@@ -1,7 +1,7 @@
 /**
- * Simulated against observed, metric by metric, under the rule by which SIG Scalability calls two
- * test clusters alike: the ratio of the means lies within 0.66 and 1.50 for 90 % of the metrics;
- * calls that were counted fewer than ten times are left out (kubernetes/perf-tests, benchmark).
+ * Compares simulated and observed metrics by SIG Scalability's rule for similar test clusters: the
+ * ratio of the means is between 0.66 and 1.50 for 90 % of the metrics. Calls counted fewer than ten
+ * times are excluded (kubernetes/perf-tests, benchmark).
  */
 
 import { compareText } from '../../engine/core/index.ts';

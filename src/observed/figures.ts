@@ -1,6 +1,6 @@
 /**
- * One figure a metric and label set, of a run and of a real cluster alike: the mean of what a
- * histogram observed, what a counter counts a second, the mean of a gauge.
+ * Reduces a run or a real cluster to one value per metric and label set: a histogram's mean, a
+ * counter's rate per second, or a gauge's mean.
  */
 import { metricRows, selectSegments } from '../analyze/index.ts';
 import {

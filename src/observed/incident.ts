@@ -1,4 +1,4 @@
-/** When a range of time was not as usual, and by how much each symptom changed then. */
+/** Finds the anomalous part of a time range and how much each symptom changed in it. */
 import { log } from '../../engine/core/index.ts';
 import type { Timeline, Track } from './timeline.ts';
 

@@ -1,4 +1,4 @@
-/** Simulated against the metrics of a real cluster. */
+/** Compares simulations with the metrics of a real cluster. */
 export { type Candidate, candidatesOf } from './candidates.ts';
 
 export {

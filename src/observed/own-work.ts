@@ -1,4 +1,4 @@
-/** What the components of a simulated cluster did by themselves: what is left of a real one's. */
+/** Measures the load of the simulated components themselves, to subtract from a real cluster's. */
 
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { type Labels, meanOf, mergeHistograms } from '../../engine/metrics/index.ts';

@@ -1,6 +1,6 @@
 /**
- * Which fault was it? Every candidate is simulated in the same scenario, and judged by how much of
- * what changed in the cluster changes in the run as well.
+ * Identifies the fault behind an incident. Each candidate is simulated in the same scenario and
+ * scored by how much of the observed change it reproduces.
  */
 import type { RunResult } from '../run/index.ts';
 import type { Candidate } from './candidates.ts';

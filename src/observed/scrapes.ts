@@ -1,6 +1,6 @@
 /**
- * A range query with a step shorter than the scrape interval repeats each sample: counters stand
- * still, then jump. This finds the scrapes, so that the jumps are not taken for incidents.
+ * Finds the actual scrapes in a range query. A step shorter than the scrape interval repeats
+ * samples, so counters stay flat and then jump. Those jumps must not be mistaken for incidents.
  */
 import { instanceOf, type MetricSeries } from '../import/index.ts';
 

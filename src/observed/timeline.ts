@@ -1,6 +1,6 @@
 /**
- * What a cluster did over time, in the few metrics that faults of a control plane move; of a run
- * and of a real cluster alike.
+ * Builds a timeline of the few metrics that control-plane faults affect, for a run or a real
+ * cluster.
  */
 
 import { NS_PER_S } from '../../engine/core/index.ts';

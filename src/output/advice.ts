@@ -1,4 +1,4 @@
-/** What `wavetank advise` found: the changes that buy most, for a terminal, Markdown, JSON. */
+/** Reports the ranked changes of `wavetank advise` as text, Markdown or JSON. */
 
 import type { ConstantEntry } from '../../engine/core/index.ts';
 import {

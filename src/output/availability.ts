@@ -1,4 +1,4 @@
-/** Availability over a period: its files, and what is printed. */
+/** Builds the files and console output of an availability study. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import type { Colors } from './colors.ts';
 import { type CsvFile, csvFile } from './csv-files.ts';

@@ -1,4 +1,4 @@
-/** From a summary to its report: one point in depth, or an experiment as a table of points. */
+/** Builds a report from a summary: one point in detail, or an experiment as a table of points. */
 
 import { isTwin, NS_PER_S } from '../../engine/core/index.ts';
 import {

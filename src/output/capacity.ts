@@ -1,4 +1,4 @@
-/** What `wavetank capacity` found, for a terminal, Markdown, JSON. */
+/** Reports the result of `wavetank capacity` as text, Markdown or JSON. */
 
 import type { ConstantEntry } from '../../engine/core/index.ts';
 import {

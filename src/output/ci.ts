@@ -1,6 +1,6 @@
 /**
- * Verdicts for the tools around: JUnit XML, a Markdown summary, github-action-benchmark and Bencher
- * Metric Format. Pure functions of checked thresholds.
+ * Formats verdicts for CI tools: JUnit XML, a Markdown summary, github-action-benchmark and Bencher
+ * Metric Format. All are pure functions of the checked thresholds.
  */
 import { isUpper, type ThresholdResult } from '../analyze/index.ts';
 import { thresholdValue } from './figures.ts';

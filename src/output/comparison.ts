@@ -1,4 +1,6 @@
-/** What a change changes: gates, figures, and the stages of a request that it came from. */
+/**
+ * Reports a comparison: gates, changed statistics, and the request stages that caused the change.
+ */
 import {
   comparedName,
   type Estimate,

@@ -1,4 +1,4 @@
-/** All CSV files of a result, in pieces or whole. */
+/** Produces all CSV files of a result, in chunks or whole. */
 import { type CellTable, cellTable, csvChunks, type Table } from './csv.ts';
 import {
   availabilityEstimatesTable,

@@ -1,4 +1,4 @@
-/** Figures of metrics as spans: the value, and how sure it is. */
+/** Formats a statistic and its uncertainty as text spans. */
 import {
   type Estimate,
   type FigureName,

@@ -1,4 +1,4 @@
-/** Figures for people: three significant digits and the unit that keeps them short. No locale. */
+/** Formats numbers with three significant digits and the shortest unit, independent of locale. */
 import type { ExportedUnit } from '../analyze/index.ts';
 
 /** Stands for: no value, or too few samples for it. */

@@ -1,4 +1,4 @@
-/** The summary as one JSON document: what the tables of the terminal are made of. */
+/** Renders the summary, the data behind the console tables, as one JSON document. */
 import type { Summary } from '../analyze/index.ts';
 
 /** Renders a summary as JSON, in Summary's field order. NaN and infinities become null. */

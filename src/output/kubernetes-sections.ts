@@ -1,4 +1,4 @@
-/** Sections of the report of a Kubernetes cluster: what a planner asks of it. */
+/** Builds the Kubernetes sections of the report, for capacity planners. */
 
 import { compareText } from '../../engine/core/index.ts';
 import { podStages } from '../../spec/objects/index.ts';

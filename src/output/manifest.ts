@@ -1,4 +1,6 @@
-/** manifest.json: everything that repeats a run, and apart from it what varies by machine. */
+/**
+ * Writes manifest.json: everything needed to repeat a run, with machine-specific data kept apart.
+ */
 
 import { compareText } from '../../engine/core/index.ts';
 import type { Summary } from '../analyze/index.ts';

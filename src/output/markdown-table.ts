@@ -1,4 +1,4 @@
-/** Tables in Markdown: of the summary, the reference, the benches. */
+/** Renders Markdown tables for the summary, the reference and the benchmarks. */
 
 export interface MarkdownColumn {
   readonly head: string;

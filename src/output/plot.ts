@@ -1,4 +1,4 @@
-/** A curve in characters: for the main figure of an experiment over its axis. */
+/** Draws a text plot of an experiment's main result over its axis. */
 
 export interface PlotOptions {
   readonly title: string;

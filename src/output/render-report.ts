@@ -1,4 +1,4 @@
-/** A report of its own data: for a terminal, a pull request, or a program. */
+/** Renders a study's report as text, Markdown or JSON. */
 import type { Colors } from './colors.ts';
 import { reportMarkdown } from './markdown.ts';
 import type { Report } from './report.ts';

@@ -1,4 +1,4 @@
-/** A report: what is shown of a summary, before it becomes text for a terminal or Markdown. */
+/** Defines the format-independent report that is rendered as console text or Markdown. */
 
 export type Tone = 'plain' | 'strong' | 'good' | 'bad' | 'warn' | 'dim';
 

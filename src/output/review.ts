@@ -1,4 +1,4 @@
-/** The page of `wavetank review`, for a terminal, Markdown, JSON. */
+/** Reports the result of `wavetank review` as text, Markdown or JSON. */
 import type {
   FaultCost,
   Headroom,

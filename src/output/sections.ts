@@ -1,4 +1,4 @@
-/** Sections of the report of one point: what an SRE looks at, in the order in which they ask. */
+/** Builds the report sections for one point, in the order in which an SRE needs them. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {
   isSuccess,

@@ -1,5 +1,5 @@
 /**
- * The messages about one object and what came of it, as a Mermaid sequence diagram
+ * Renders the messages about one object as a Mermaid sequence diagram
  * (https://mermaid.js.org/syntax/sequenceDiagram.html).
  */
 import type { MessageReport } from '../run/index.ts';

@@ -1,4 +1,4 @@
-/** What `wavetank size` found, for a terminal, Markdown, JSON. */
+/** Reports the result of `wavetank size` as text, Markdown or JSON. */
 import type { Headroom, HostSize, HostUse, Sizing, ThresholdResult } from '../analyze/index.ts';
 import {
   closingSection,

@@ -1,6 +1,6 @@
 /**
- * Columns of text without borders. cli-table3 draws tables, but needs Node's `os` and `util`
- * through its colours; what is left of it without borders and wrapping is this.
+ * Renders text columns without borders. cli-table3 is not used because its colours need Node's `os`
+ * and `util`, and no borders or wrapping are needed here.
  */
 
 export interface TextColumn {

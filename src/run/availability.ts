@@ -1,10 +1,10 @@
 /**
- * Availability over a long time, as runs: the faults of the whole period are drawn, and each is
- * simulated from a while before it until all is well again; what overlaps is one window. Between
- * windows nothing fails, so that time counts as up and is not simulated.
+ * Plans the runs that estimate availability over a long period. The period's faults are sampled,
+ * and each is simulated from shortly before it until recovery. Overlapping faults share a window.
+ * Time between windows has no faults, so it counts as up and is not simulated.
  *
- * Windows are runs of their own, each with a warm-up and a seed made of when it begins: they need
- * no order, and a window that another drawing has too is the same run.
+ * Each window is a separate run with a warm-up and a seed derived from its start time. Windows can
+ * thus run in any order, and a window that two samples share is the same run.
  */
 
 import { hashSeed } from '../../engine/core/index.ts';

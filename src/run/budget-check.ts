@@ -1,10 +1,10 @@
 /**
- * Evictions against disruption budgets, by what etcd holds at the moment of each: one is granted
- * only by a budget that allows it, and then leaves as many healthy pods as the budget asks for.
+ * Checks evictions against disruption budgets, using etcd's contents at the time of each eviction.
+ * The budget must allow the eviction, and the required number of healthy pods must remain.
  *
- * One idea: the controller counts by what its watches have shown. At a write of its status that
- * claims no more healthy pods than there are, it has lost track of none; what stops being healthy
- * later without an eviction may be missing without anybody's fault, and nothing else may.
+ * The controller counts only what its watches have delivered. A status write that claims no more
+ * healthy pods than exist shows that it is up to date. Only pods that become unhealthy after that
+ * without an eviction may be missing from the required number.
  */
 
 import { assert, InvariantViolation } from '../../engine/core/index.ts';

@@ -1,4 +1,4 @@
-/** Wires a Kubernetes cluster: etcd, API servers, components, nodes, and what happens to them. */
+/** Builds a Kubernetes cluster: etcd, API servers, components, nodes, load and faults. */
 
 import type { ModelContext } from '../../engine/resource/index.ts';
 import { ApiServers, etcdStorage, ObjectStore } from '../../models/apiserver/index.ts';

@@ -1,4 +1,4 @@
-/** What a run asks of the cluster that was built for it. */
+/** Defines the interface between a run and its cluster. */
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import type { OutageResult, RunWarning, TimelineReport } from './result.ts';

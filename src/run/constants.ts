@@ -1,7 +1,4 @@
-/**
- * Every constant of every model, in one list: what the scenario may override, what constants.csv
- * shows.
- */
+/** Lists every model constant, for scenario overrides and constants.csv. */
 
 import type { ConstantEntry } from '../../engine/core/index.ts';
 import { apiServerConstants, storageConstants } from '../../models/apiserver/index.ts';

@@ -1,6 +1,7 @@
 /**
- * One run: builds the cluster of a scenario, drives the simulation in slices and hands back plain
- * data. Who calls (command, worker, page) decides how large a slice is; that never changes a byte.
+ * Creates one run: builds the scenario's cluster, advances the simulation in slices and returns
+ * plain data. The caller (command, worker or page) chooses the slice size, which never affects the
+ * results.
  */
 
 import { Constants, hashText, Simulation, type TraceOptions } from '../../engine/core/index.ts';

@@ -1,6 +1,6 @@
 /**
- * Why a run died, with everything needed to repeat it. Plain data: it survives the way out of a
- * worker.
+ * Describes a failed run with everything needed to repeat it. It is plain data, so a worker can
+ * return it.
  */
 export interface RunFailureData {
   readonly point: number;

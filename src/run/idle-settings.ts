@@ -1,4 +1,4 @@
-/** Settings that a real cluster takes as well, and that do there as little as here. */
+/** Finds settings that are accepted but have no effect, here or in a real cluster. */
 import { priorityLevels } from '../../models/apiserver/index.ts';
 import type { KubernetesScenario, PodTemplateScenario } from '../scenario/index.ts';
 import { listWarning } from './list-warning.ts';

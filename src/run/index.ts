@@ -1,4 +1,4 @@
-/** From a scenario to the result of a run. */
+/** Runs a scenario and returns its result. */
 
 export type { SchedulerPlugin } from '../../models/scheduler/index.ts';
 export {

@@ -1,16 +1,15 @@
 /**
- * What must hold in every run of a Kubernetes cluster, looked at as each write is applied in etcd:
- * a pod is bound once, no binding takes a node over its allocatable, and evictions respect
- * disruption budgets (`budget-check.ts`); at the end no request is lost. (The order of watches is
- * checked where their events arrive: models/client-go.)
+ * Checks the invariants of every Kubernetes run as each write is applied in etcd. A pod is bound
+ * once, no binding exceeds a node's allocatable, and evictions respect disruption budgets
+ * (`budget-check.ts`). At the end, no request is lost. Watch order is checked in models/client-go.
  *
- * One idea: etcd tells of every change with the version before, so a node's sums follow from
- * differences, and a write that moves no pod costs two comparisons.
+ * etcd reports each change with the previous version, so node totals are updated incrementally, and
+ * a write that moves no pod costs two comparisons.
  *
- * A node may rightly get too full: where a scheduler never learned whether a binding happened (it
- * timed out, its process died), where pods choose a node past the scheduler, where another
- * scheduler binds too, where allocatable shrinks. The first is counted, as its own result; the
- * others are known from the objects, and their nodes are no longer checked.
+ * A node can legitimately be overcommitted if a scheduler never learned a binding's outcome
+ * (timeout or crash), pods bypass the scheduler, another scheduler also binds, or allocatable
+ * shrinks. The first case is counted as a separate result. The others are detected from the
+ * objects, and their nodes are no longer checked.
  */
 
 import { assert, InvariantViolation } from '../../engine/core/index.ts';

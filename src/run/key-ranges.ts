@@ -1,4 +1,4 @@
-/** Which keys each workload asks for: workloads with the same prefix meet on the same keys. */
+/** Assigns each workload its keys. Workloads with the same prefix share keys. */
 import type { KeyRange } from '../../models/etcd/index.ts';
 import type { WorkloadScenario } from '../../spec/scenario/index.ts';
 

@@ -1,4 +1,4 @@
-/** A warning about some things, of which the first are named; none where there are none. */
+/** Builds a warning that names the first few items of a list; none if the list is empty. */
 import type { RunWarning } from './result.ts';
 
 const NAMES_MAX = 5;

@@ -1,4 +1,4 @@
-/** Shortages of memory that a real etcd member would meet and this run does not show. */
+/** Warns of memory shortages that a real etcd member would have but this run does not show. */
 import type { EtcdCluster, EtcdMember } from '../../models/etcd/index.ts';
 import type { RunWarning } from './result.ts';
 

@@ -1,4 +1,4 @@
-/** Hosts of the network of a scenario, by the names under which models ask for them. */
+/** Creates a scenario's network hosts under the names that the models look up. */
 import { clientNodeName } from '../../models/etcd/index.ts';
 import type { NetworkHost } from '../../models/network/index.ts';
 import { loadHost } from '../../models/workload/index.ts';

@@ -1,9 +1,9 @@
 /**
- * Hosts of the network for nodes. The nodes of a zone share one (`nodes@ZONE`), so that many of
- * them cost nothing; but what a fault of the network tells apart needs an interface of its own.
+ * Assigns network hosts to nodes. The nodes of a zone share one (`nodes@ZONE`), so large clusters
+ * cost nothing extra. Nodes that a network fault singles out need their own interface.
  *
- * The one idea: nodes that are named by the same faults stay together, so there are as many hosts
- * as there are different sets of faults, not as there are nodes.
+ * Nodes targeted by the same faults share a host, so the number of hosts grows with the number of
+ * distinct fault sets, not with the number of nodes.
  */
 import type { FaultScenario, NodeGroupScenario, Scenario } from '../../spec/scenario/index.ts';
 

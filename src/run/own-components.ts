@@ -1,7 +1,7 @@
 /**
- * Components that a user of the library adds to a Kubernetes cluster: controllers, schedulers,
- * agents, loads. They are given what the components of the control plane are given, and reach the
- * cluster as those do: through clients of the API.
+ * Lets library users add components to a Kubernetes cluster: controllers, schedulers, agents and
+ * loads. They get the same facilities as control-plane components and also reach the cluster
+ * through API clients.
  */
 
 import type { ModelContext } from '../../engine/resource/index.ts';

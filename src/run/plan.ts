@@ -1,4 +1,4 @@
-/** What is to be run: one entry for each replication of each point of a sweep. Plain data. */
+/** Plans the runs as plain data: one entry per replication of each point of a sweep. */
 import { hashSeed, twinOf } from '../../engine/core/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The result of a run as JSON text and back, for files: numbers that JSON lacks and typed arrays
- * are marked. What is read back is equal to what was written, to the last bit.
+ * Encodes a run's result as JSON and decodes it bit-exactly. Typed arrays and numbers that JSON
+ * cannot represent are tagged.
  */
 import type { RunResult } from './result.ts';
 import { MODEL_REVISION, VERSION } from './version.ts';

@@ -1,6 +1,4 @@
-/**
- * What one run (one point of a sweep, one replication) hands back to its executor: plain data only.
- */
+/** Defines the plain-data result of one run (one replication of one point). */
 
 import type { ConstantEntry } from '../../engine/core/index.ts';
 import type { MetricsResult } from '../../engine/metrics/index.ts';

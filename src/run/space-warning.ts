@@ -1,4 +1,4 @@
-/** An etcd without space refuses all writes: whatever else a run shows follows from that. */
+/** Warns when etcd runs out of space. It then rejects all writes, which dominates the results. */
 import type { EtcdCluster } from '../../models/etcd/index.ts';
 import type { RunWarning } from './result.ts';
 

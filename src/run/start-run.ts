@@ -1,4 +1,4 @@
-/** From an entry of the plan to a run. */
+/** Starts a run from a plan entry. */
 import { createRun, type Run } from './create-run.ts';
 import type { RunPlan } from './plan.ts';
 import { verifyRun } from './verify.ts';

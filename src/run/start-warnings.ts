@@ -1,4 +1,4 @@
-/** What is odd about the pods that a cluster has when its run begins. */
+/** Warns about anomalies in a cluster's initial pods. */
 import type { RunWarning } from './result.ts';
 
 export function unplacedWarning(unplaced: number): RunWarning[] {

@@ -1,4 +1,4 @@
-/** What is still open when a run ends, by what etcd holds then. */
+/** Finds the work that is unfinished at the end of a run, from etcd's contents. */
 
 import { compareText } from '../../engine/core/index.ts';
 import type { EtcdCluster } from '../../models/etcd/index.ts';

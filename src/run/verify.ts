@@ -1,6 +1,6 @@
 /**
- * Runs a scenario twice and compares the digests. Where they differ, more passes look for the first
- * event that the runs do not share, and name it.
+ * Runs a scenario twice and compares the digests. If they differ, further passes find and report
+ * the first event at which the runs diverge.
  */
 import {
   type FirstDifference,

@@ -1,7 +1,4 @@
-/**
- * The values of a scenario, as read, to the resolved scenario: hosts, members, disks, faults,
- * windows.
- */
+/** Resolves a scenario's parsed values into hosts, members, disks, faults and windows. */
 
 import { HORIZON_NS_MAX, NS_PER_DAY } from '../../engine/core/index.ts';
 import { isRandom } from '../../engine/dist/index.ts';

@@ -1,4 +1,4 @@
-/** One text for one scenario, whatever file it came from: what the key of a run is the hash of. */
+/** Serializes a scenario canonically, whatever its source file. A run's key hashes this text. */
 import { compareText, hashText } from '../../engine/core/index.ts';
 import type { LoadScenario, NodeGroupScenario, Scenario } from '../../spec/scenario/index.ts';
 

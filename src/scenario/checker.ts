@@ -1,7 +1,4 @@
-/**
- * Reports problems that show only when fields are seen together, at the place where they were
- * written.
- */
+/** Reports cross-field problems at the position where the fields were written. */
 import type { ProblemCode } from './codes.ts';
 import type { MapEntry, MapNode, Node } from './document.ts';
 import { nearestName } from './nearest.ts';

@@ -1,4 +1,4 @@
-/** Checks across fields: times and workloads against the cluster that they are for. */
+/** Checks times and workloads against the cluster that they apply to. */
 import { SERIES_ROWS_MAX } from '../../engine/metrics/index.ts';
 import type { EtcdScenario, WorkloadScenario } from '../../spec/scenario/index.ts';
 import type { Checker } from './checker.ts';

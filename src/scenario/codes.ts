@@ -1,7 +1,6 @@
 /**
- * The closed set of mistakes that a scenario can contain: one code, one name and one line of text
- * each.
- * docs/reference/errors.md is generated from this table. A code is never reused for something else.
+ * Defines every scenario error, each with a code, a name and one line of text.
+ * docs/reference/errors.md is generated from this table. Codes are never reused.
  */
 
 export interface CodeEntry {

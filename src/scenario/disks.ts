@@ -1,7 +1,4 @@
-/**
- * The disks of a member: those of the cluster, with what differs for the log, the database and
- * the member.
- */
+/** Resolves a member's disks: the cluster's settings with WAL, database and member overrides. */
 
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type { DiskScenario } from '../../spec/scenario/index.ts';

@@ -1,4 +1,4 @@
-/** Distributions of the scenario file to the plain data that engine/dist samples from. */
+/** Converts a scenario's distributions to the plain data that engine/dist samples from. */
 import {
   checkDistribution,
   type DistributionSpec,

@@ -1,6 +1,6 @@
 /**
- * YAML text to a tree of our own: mappings, lists and scalars that know their place in the text.
- * Aliases and merge keys are expanded here, under a limit, so that nobody after this meets them.
+ * Parses YAML into a tree of mappings, lists and scalars with source positions. Aliases and merge
+ * keys are expanded here, up to a limit, so later stages never see them.
  */
 import {
   type Alias,

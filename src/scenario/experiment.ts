@@ -1,4 +1,4 @@
-/** Experiments: a base scenario and what is varied, expanded to one scenario a point. */
+/** Expands an experiment, a base scenario with varied axes, to one scenario per point. */
 
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { buildScenario } from './build.ts';

@@ -1,4 +1,4 @@
-/** What the field table says of a path, as text: for `wavetank explain` and the reference page. */
+/** Describes a field path from the field table, for `wavetank explain` and the reference page. */
 import { problemCodes } from './codes.ts';
 import { etcdFlags, modelledFlags } from './etcd-flags.ts';
 import type { Field, Fields, Group } from './field.ts';

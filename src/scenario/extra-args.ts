@@ -1,4 +1,4 @@
-/** Flags of etcd as given under extraArgs: checked as etcd would, and turned into settings. */
+/** Validates the etcd flags under extraArgs as etcd would, and converts them to settings. */
 
 import type { EtcdScenario } from '../../spec/scenario/index.ts';
 import type { ProblemCode } from './codes.ts';

@@ -1,4 +1,4 @@
-/** Faults as read to faults as the run takes them, and back. */
+/** Converts parsed faults to the form that a run takes, and back. */
 
 import type { FaultAction, FaultScenario } from '../../spec/scenario/index.ts';
 import type { Checker } from './checker.ts';

@@ -1,7 +1,6 @@
 /**
- * How a field of the scenario file is described: once, as data. Reading, validation, `explain`,
- * the JSON
- * Schema and the reference page all follow from these entries; the types of the values do as well.
+ * Describes each scenario field once, as data. Parsing, validation, `explain`, the JSON Schema, the
+ * reference page and the value types all derive from these entries.
  */
 
 import type { DistributionSpec } from '../../engine/dist/index.ts';

@@ -1,4 +1,4 @@
-/** Scenario files: YAML in, a resolved scenario or experiment out, or every mistake at once. */
+/** Parses YAML into a resolved scenario or experiment, or reports all errors at once. */
 
 import type { Scenario } from '../../spec/scenario/index.ts';
 import { buildScenario } from './build.ts';

@@ -1,6 +1,6 @@
 /**
- * The field table as a JSON Schema (draft 2020-12), for editors. Checks across fields are not
- * in it.
+ * Generates a JSON Schema (draft 2020-12) from the field table, for editors. It omits cross-field
+ * checks.
  */
 
 import { compareText } from '../../engine/core/index.ts';

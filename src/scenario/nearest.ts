@@ -1,7 +1,4 @@
-/**
- * The nearest of some names by Damerau-Levenshtein distance (optimal string alignment), with a
- * bound.
- */
+/** Finds the closest name by bounded Damerau-Levenshtein distance (optimal string alignment). */
 
 /** Distance of two words, or bound + 1 as soon as it must be larger than the bound. */
 export function editDistance(a: string, b: string, bound: number): number {

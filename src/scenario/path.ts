@@ -1,4 +1,4 @@
-/** Paths of fields, as in `-s etcd.disk.fsync.constant=25ms`, and setting the value at one. */
+/** Parses field paths, as in `-s etcd.disk.fsync.constant=25ms`, and sets the value at a path. */
 import { entryOf, type ListNode, type MapNode, type Node, parseTree } from './document.ts';
 import type { Field, Group } from './field.ts';
 import { distributionGroup } from './fields/distribution.ts';

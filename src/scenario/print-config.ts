@@ -1,6 +1,5 @@
 /**
- * A resolved scenario as a scenario file with its defaults filled in; read back it is the same
- * scenario.
+ * Prints a resolved scenario with its defaults filled in. The output parses to the same scenario.
  */
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type {

@@ -1,4 +1,4 @@
-/** A distribution as the scenario file writes it; reads back to the same figures. */
+/** Prints a distribution in scenario syntax. The output parses to the same values. */
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type { YamlValue } from './print-yaml.ts';
 import { formatUnit } from './units.ts';

@@ -1,6 +1,6 @@
 /**
- * Values as read, written again by the field table that they were read with: what reads back to the
- * same values. What was left out and has no default stays out.
+ * Prints parsed values using their field table, so that the output parses to the same values.
+ * Omitted fields without a default stay omitted.
  */
 
 import type { WrittenValue } from '../../spec/scenario/index.ts';

@@ -1,4 +1,4 @@
-/** Plain values to YAML: blocks outside, short mappings and lists on one line. */
+/** Prints plain values as YAML, in block style with short mappings and lists on one line. */
 import { Document, isCollection, isPair, isScalar, isSeq } from 'yaml';
 import type { WrittenValue } from '../../spec/scenario/index.ts';
 

@@ -1,4 +1,4 @@
-/** One mistake in a scenario: where, what, what was expected, and what to do. */
+/** Describes one scenario error: its position, cause, expected value and fix. */
 import { compareText } from '../../engine/core/index.ts';
 import { type ProblemCode, problemCodes } from './codes.ts';
 

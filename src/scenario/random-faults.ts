@@ -1,4 +1,6 @@
-/** Random faults and availability as read to what the run takes, and back. */
+/**
+ * Converts parsed random faults and availability settings to the form that a run takes, and back.
+ */
 import { checkDistribution, type DistributionSpec, mean } from '../../engine/dist/index.ts';
 import type {
   AvailabilityScenario,

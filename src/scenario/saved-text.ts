@@ -1,4 +1,4 @@
-/** Undoes what editors, terminals and web pages do to a text. Line numbers stay the same. */
+/** Removes artifacts that editors, terminals and web pages add to text. Line numbers are kept. */
 
 const CODE_FENCE = /^```[\w+-]*[ \t]*(?=\r?$)/gm;
 const NO_BREAK_SPACE = /[\u00a0\u202f]/g;

@@ -1,15 +1,15 @@
 /**
- * Service levels as thresholds: what a profile of `slos` stands for.
+ * Expands each `slos` profile to thresholds.
  *
- * sig-scalability: community sig-scalability/slos/api_call_latency.md and pod_startup_latency.md.
- * Calls are judged for each resource and verb by themselves. Of a call the time in webhooks and in
- * the queues of priority and fairness does not count, and neither do WATCH and CONNECT: such is
- * apiserver_request_sli_duration_seconds. The definitions ask for the p99 of five minutes, over a
- * day of the cluster; here it is that of the measured time, as in the measurement by which the load
- * test of clusterloader2 passes or fails (`useSimpleLatencyQuery`).
+ * sig-scalability follows community sig-scalability/slos/api_call_latency.md and
+ * pod_startup_latency.md. Calls are judged per resource and verb with
+ * apiserver_request_sli_duration_seconds, which excludes WATCH, CONNECT, and time in webhooks and
+ * priority and fairness queues. The definitions use the p99 of five minutes, over a cluster-day.
+ * Here it is the p99 of the measured time, as in the measurement that decides clusterloader2's load
+ * test (`useSimpleLatencyQuery`).
  *
- * Availability is none of the official service levels. It is that of the same load test: the share
- * of polls of /readyz that are answered with 200 (models/workload/readyz-poller.ts).
+ * Availability is not an official SLO. It follows the same load test: the share of /readyz polls
+ * that return 200 (models/workload/readyz-poller.ts).
  */
 
 import type { ThresholdScenario } from '../../spec/scenario/index.ts';

@@ -1,6 +1,6 @@
 /**
- * A sweep of the command line over a file: a scenario becomes the base of an experiment whose axes
- * are those that were given; an experiment gets them beside its own.
+ * Applies command-line sweep axes to a file. A scenario becomes the base of an experiment with
+ * those axes; an experiment gets them in addition to its own.
  */
 import { type AxisGroup, mapNode, parseAxisText, scalar, type TextAxis } from './axis-text.ts';
 import { entryOf, type ListNode, type MapNode, type Node } from './document.ts';

@@ -1,4 +1,4 @@
-/** Axes of a sweep: read from the file, and multiplied to points. */
+/** Parses the axes of a sweep and expands them to points. */
 import { entryOf, type ListNode, type MapNode, type Node } from './document.ts';
 import type { Span } from './problem.ts';
 import type { Reader } from './read.ts';

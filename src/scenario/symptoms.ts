@@ -1,4 +1,6 @@
-/** Symptoms that an experiment shows: causes, each with the figures that tell it from others. */
+/**
+ * Parses an experiment's symptoms: causes, each with the metrics that distinguish it from others.
+ */
 import type { Checker } from './checker.ts';
 import { type ClaimFigure, checkNames, type Where } from './claims.ts';
 import type { ExperimentValue } from './fields/experiment.ts';

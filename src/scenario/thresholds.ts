@@ -1,4 +1,4 @@
-/** Thresholds: their expressions read, and their windows resolved to simulated time. */
+/** Parses threshold expressions and resolves their windows to simulated time. */
 
 import type {
   FaultScenario,

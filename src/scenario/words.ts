@@ -1,4 +1,4 @@
-/** Nodes and fields in words, for messages and the reference. */
+/** Describes YAML nodes and fields in words, for messages and the reference. */
 import type { Node } from './document.ts';
 import type { Field } from './field.ts';
 import type { Span } from './problem.ts';

@@ -1,4 +1,4 @@
-/** The runs behind `wavetank advise`: each change against the scenario as it is. */
+/** Runs `wavetank advise`: compares each change with the unchanged scenario. */
 import {
   agrees,
   bestOf,

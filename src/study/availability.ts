@@ -1,7 +1,7 @@
 /**
- * Availability over a period: asks for the runs of its windows, takes their results, and asks for
- * longer ones where a window ended before all was well. Of a result only what it says of the
- * services is kept, so a year of windows needs no more memory than those under way.
+ * Runs an availability study. It requests a run per window, and a longer one if a window ends
+ * before recovery. Only per-service measurements are kept, so a year of windows needs no more
+ * memory than the runs in progress.
  */
 
 import { hashSeed } from '../../engine/core/index.ts';

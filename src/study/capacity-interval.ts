@@ -1,4 +1,4 @@
-/** The limit of `wavetank capacity` with the model constants anywhere in their ranges. */
+/** Computes the interval of a `wavetank capacity` limit over the ranges of the model constants. */
 import {
   type Capacity,
   type CapacityRange,

@@ -1,4 +1,4 @@
-/** Two sets of results, point by point and seed by seed; and what the constants make of it. */
+/** Compares two result sets by point and seed, including the effect of the model constants. */
 import {
   compareMetrics,
   compareStages,

@@ -1,4 +1,6 @@
-/** Runs with the models' constants anywhere in their ranges, and the constant that decides. */
+/**
+ * Runs samples of the model constants across their ranges and finds the one that decides a verdict.
+ */
 import {
   type ConstantValues,
   type DecidingConstant,

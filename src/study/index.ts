@@ -1,4 +1,4 @@
-/** Questions that take many runs: capacity, sizing, comparison, review, advice, availability. */
+/** Studies that need many runs: capacity, sizing, comparison, review, advice and availability. */
 export { adviseOn, candidatesOf } from './advise.ts';
 export { AvailabilityStudy } from './availability.ts';
 export { answer, type Tried } from './capacity.ts';

@@ -1,4 +1,4 @@
-/** The runs behind `wavetank review`: faults one at a time, and the load with a machine fewer. */
+/** Runs `wavetank review`: one fault at a time, and the load with one host down. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {
   type FaultCost,

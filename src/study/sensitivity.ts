@@ -1,4 +1,4 @@
-/** From the points of a sweep to the sensitivity table. */
+/** Builds the sensitivity table from the points of a sweep. */
 import {
   type Axes,
   figureValues,

@@ -1,4 +1,4 @@
-/** Points that had not settled when measuring began, told in one line. */
+/** Reports in one line the points that had not settled when measurement began. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { unsettledSeries } from '../analyze/index.ts';
 import type { RunResult } from '../run/index.ts';

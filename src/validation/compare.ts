@@ -1,8 +1,9 @@
 /**
- * Simulated against measured, setting by setting: the goals, and which rows count for them.
+ * Compares simulated with measured results per setting, and defines the accuracy goals and the rows
+ * that count towards them.
  *
- * Measured figures are medians over the repetitions of a setting. Rows in which etcd and the client
- * used more than one core together measure the machine's CPU; their errors are printed, not
+ * Measured values are medians over a setting's repetitions. Rows in which etcd and the client
+ * together used more than one core measure the machine's CPU; their errors are printed but not
  * counted.
  */
 

@@ -1,9 +1,10 @@
 /**
- * Rows of events: one trial a row. The same trial is simulated many times with other seeds, and
- * the distributions are laid side by side.
+ * Validates event measurements, which have one trial per row. Each trial is simulated with many
+ * seeds, and the distributions are compared.
  *
- * The clients of the elections start a put to every member each 20 ms, whatever is pending. An
- * outage is counted from the action to the end of the longest gap between acknowledged puts.
+ * In election trials, clients start a put to every member every 20 ms, regardless of pending
+ * requests. An outage lasts from the action to the end of the longest gap between acknowledged
+ * puts.
  */
 import type {
   FaultAction,

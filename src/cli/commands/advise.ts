@@ -1,4 +1,4 @@
-/** `wavetank advise`: the usual changes around a scenario, and which of them buys the most. */
+/** `wavetank advise`: tries common changes to a scenario and ranks them by effect. */
 
 import {
   adviceBrief,

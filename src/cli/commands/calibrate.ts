@@ -1,4 +1,4 @@
-/** `wavetank calibrate`: measured latencies in, a disk profile and a verdict out. */
+/** `wavetank calibrate`: turns measured latencies into a disk profile and a verdict. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { DATA_BYTES_MAX, readTextFile } from '../../host/index.ts';
 import {

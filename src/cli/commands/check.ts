@@ -1,4 +1,4 @@
-/** `wavetank check`: thresholds of results again, without simulating, and against a baseline. */
+/** `wavetank gate`: re-evaluates thresholds on saved results and compares them with a baseline. */
 
 import { appendFileSync } from 'node:fs';
 import { isTwin } from '../../../engine/core/index.ts';

@@ -1,4 +1,4 @@
-/** `wavetank compare`: what a change changes, seed by seed, and whether that is too much. */
+/** `wavetank compare`: measures a change's effect, paired by seed, and checks it against gates. */
 
 import { exitStatusOf, parseSelectorOrNull } from '../../analyze/index.ts';
 import { UserError } from '../../host/index.ts';

@@ -1,4 +1,6 @@
-/** `wavetank explain-pod RUN POD`: why this node, or why still Pending, and where the time went. */
+/**
+ * `wavetank explain-pod RUN POD`: explains a pod's placement or Pending state and start-up time.
+ */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';

@@ -1,4 +1,4 @@
-/** `wavetank explain`: what a field, a flag or a code means. */
+/** `wavetank explain`: describes a field, a flag or an error code. */
 import { calibrateCodes } from '../../import/index.ts';
 import { explain } from '../../scenario/index.ts';
 import { EXIT } from '../exit-codes.ts';

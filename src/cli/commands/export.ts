@@ -1,4 +1,4 @@
-/** `wavetank export`: a folder of results in other forms. */
+/** `wavetank export`: converts a results directory to other formats. */
 import { UserError } from '../../host/index.ts';
 import { EXIT } from '../exit-codes.ts';
 import { EXPORT_KINDS, type Export } from '../export-kinds.ts';

@@ -1,4 +1,4 @@
-/** `wavetank import`: dumps and manifests of a cluster in, a scenario and an account of it out. */
+/** `wavetank import`: converts cluster dumps and manifests to a scenario and an import report. */
 import { basename } from 'node:path';
 import { clusterImportText, importCluster } from '../../import/index.ts';
 import { quoteCommand } from '../errors.ts';

@@ -1,4 +1,4 @@
-/** `wavetank init`: a commented scenario to start from. */
+/** `wavetank init`: writes a commented starter scenario. */
 import { createTextFile } from '../../host/index.ts';
 import { initTemplate, type TemplateName } from '../../scenario/index.ts';
 import { quoteCommand } from '../errors.ts';

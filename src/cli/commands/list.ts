@@ -1,4 +1,4 @@
-/** `wavetank list`: what there is to run, to name and to read off. */
+/** `wavetank list`: lists the built-in scenarios, names and metrics. */
 import { existsSync, readFileSync } from 'node:fs';
 import { quantile } from '../../../engine/dist/index.ts';
 import { formatNs, namedProfiles } from '../../import/index.ts';

@@ -1,4 +1,4 @@
-/** `wavetank merge`: parts of a sweep to the folder that one process would have written. */
+/** `wavetank merge`: merges sweep shards into the directory that one process would have written. */
 
 import { UserError } from '../../host/index.ts';
 import { encodeRun, type RunResult } from '../../run/index.ts';

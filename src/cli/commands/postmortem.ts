@@ -1,4 +1,4 @@
-/** `wavetank postmortem`: which fault would have looked like the incident that was observed? */
+/** `wavetank postmortem`: finds the faults that best explain an incident's metrics. */
 import { UserError } from '../../host/index.ts';
 import type { Observation } from '../../import/index.ts';
 import {

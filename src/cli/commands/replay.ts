@@ -1,4 +1,6 @@
-/** `wavetank replay`: a cluster under the arrivals of a trace; the same path as `run`. */
+/**
+ * `wavetank replay`: simulates a cluster under the arrivals of a trace, using the code of `run`.
+ */
 
 import { join } from 'node:path';
 import { HORIZON_NS_MAX, NS_PER_DAY, NS_PER_S } from '../../../engine/core/index.ts';

@@ -1,4 +1,4 @@
-/** `wavetank report`: what a folder of results says, as one page, as pictures, on the terminal. */
+/** `wavetank report`: renders a results directory as an HTML page, charts or terminal text. */
 import { EXIT } from '../exit-codes.ts';
 import type { Export } from '../export-kinds.ts';
 import { exportResults, plots, reportInput } from '../exports.ts';

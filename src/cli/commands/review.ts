@@ -1,4 +1,4 @@
-/** `wavetank review`: what somebody who has to agree to a design wants to know, on one page. */
+/** `wavetank review`: writes a one-page design review of a scenario. */
 
 import {
   briefText,

@@ -1,4 +1,4 @@
-/** `wavetank sweep`: combinations of axes, or a sample; what is finished is kept and reused. */
+/** `wavetank sweep`: runs a grid or sample of axis values. Finished runs are stored and reused. */
 import { killable } from '../../host/index.ts';
 import { claimResults } from '../earlier-results.ts';
 import { type Executed, execute } from '../execute.ts';

@@ -1,4 +1,4 @@
-/** `wavetank validate-against`: a scenario, simulated, against the metrics of a real cluster. */
+/** `wavetank compare-cluster`: compares a simulated scenario with a real cluster's metrics. */
 import { unitOfName } from '../../analyze/index.ts';
 import { isDirectory } from '../../host/index.ts';
 import {

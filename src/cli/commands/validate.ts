@@ -1,4 +1,4 @@
-/** `wavetank validate`: every mistake of every file at once. */
+/** `wavetank validate`: reports all errors in all given files at once. */
 import { UserError } from '../../host/index.ts';
 import { expandExperiment, type ParseResult, type Problem } from '../../scenario/index.ts';
 import { reportError } from '../errors.ts';

@@ -1,4 +1,4 @@
-/** `wavetank web`: the what-if page, served to a browser on this machine or written as one file. */
+/** `wavetank web`: serves the what-if page on this machine or writes it as one file. */
 
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';

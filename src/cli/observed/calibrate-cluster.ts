@@ -1,4 +1,4 @@
-/** `wavetank calibrate --from-prometheus`: metrics of a cluster in, a whole scenario out. */
+/** `wavetank calibrate --from-prometheus`: builds a complete scenario from a cluster's metrics. */
 import { ClusterDraft, type Observation, profilesByName } from '../../import/index.ts';
 import { ownWork } from '../../observed/index.ts';
 import { knownConstants, planRuns, type RunResult } from '../../run/index.ts';

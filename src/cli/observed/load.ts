@@ -1,4 +1,4 @@
-/** What `--from-prometheus` and OBSERVED name: files or a server, read into one observation. */
+/** Reads the files or server given by `--from-prometheus` or OBSERVED into one observation. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { DATA_BYTES_MAX, readTextFile } from '../../host/index.ts';
 import { type Observation, observe } from '../../import/index.ts';

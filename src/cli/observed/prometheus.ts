@@ -1,6 +1,6 @@
 /**
- * A Prometheus server's HTTP API: the metrics of etcd and Kubernetes over a range of time, as its
- * answers are. https://prometheus.io/docs/prometheus/latest/querying/api/
+ * Fetches raw etcd and Kubernetes metrics for a time range from the Prometheus HTTP API.
+ * https://prometheus.io/docs/prometheus/latest/querying/api/
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DATA_BYTES_MAX, readTextFile, UserError } from '../../host/index.ts';

@@ -1,4 +1,4 @@
-/** The PromQL query for each metric, and how its answer becomes series with names. */
+/** Defines the PromQL query for each metric and converts its response to named series. */
 import { isCounter, REPLICA_LABELS } from '../../import/index.ts';
 
 export interface ResultSeries {

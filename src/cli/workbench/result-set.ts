@@ -1,4 +1,4 @@
-/** Results to look at again: a folder that was written, or a scenario that is run now. */
+/** Loads a result set from a results directory, or by running a scenario. */
 
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';

@@ -1,7 +1,7 @@
 /**
- * Results of runs as files of a folder: `runs/KEY.json.gz`, one a run. A file is written beside its
- * place, synced and renamed; gzip's checksum and the key inside tell a file that is not whole or
- * not what its name says, and such a file is as if it were not there.
+ * Stores each run's result as `runs/KEY.json.gz`. A file is written under a temporary name, synced
+ * and renamed. The gzip checksum and the embedded key detect a truncated or misnamed file, which is
+ * then treated as missing.
  */
 import {
   existsSync,

@@ -1,6 +1,6 @@
 /**
- * Parts of a sweep, each in a folder of its own: the runs that it did and `shard.json`, from which
- * any machine can load the whole sweep again.
+ * Stores each shard of a sweep in its own directory, with its runs and a `shard.json` from which
+ * any machine can reload the whole sweep.
  */
 
 import { existsSync } from 'node:fs';

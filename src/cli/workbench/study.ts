@@ -1,4 +1,4 @@
-/** A question that takes many runs: one folder for them, one Ctrl-C, one way to end. */
+/** Runs a study with one directory for its runs, one Ctrl-C handler and one exit path. */
 import { createExecutor, type SweepExecutor } from '../../executor/index.ts';
 import { UserError } from '../../host/index.ts';
 import type { Scenario } from '../../scenario/index.ts';

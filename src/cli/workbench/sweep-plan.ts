@@ -1,4 +1,4 @@
-/** What a sweep is: a file, axes, seeds. Enough to load it again, and the command that says so. */
+/** Describes a sweep (file, axes, seeds) well enough to reload it and print its command. */
 import { latinHypercube, sobol } from '../../analyze/index.ts';
 import { UserError } from '../../host/index.ts';
 import { quoteCommand } from '../errors.ts';

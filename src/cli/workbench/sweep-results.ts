@@ -1,6 +1,6 @@
 /**
- * The files of a sweep, point by point from the store: however large the sweep, the runs of one
- * point are in memory at a time.
+ * Writes a sweep's files point by point from the store. Only one point's runs are in memory at a
+ * time, however large the sweep.
  */
 import {
   axisNames,

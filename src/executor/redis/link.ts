@@ -1,8 +1,8 @@
 /**
- * The connection to a Redis: where it is, how to get in, and how long it may be silent. Secrets and
- * certificates come from the environment, so that they need not stand in a command line.
+ * Manages the Redis connection: address, authentication and timeouts. Secrets and certificates come
+ * from the environment, so they need not appear on a command line.
  *
- * Codes: WT8070 no address, WT8071 cannot connect, WT8072 gone for good.
+ * Codes: WT8070 no address, WT8071 cannot connect, WT8072 connection permanently lost.
  */
 import { readFileSync } from 'node:fs';
 import { Redis, type RedisOptions } from 'ioredis';

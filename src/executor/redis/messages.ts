@@ -1,7 +1,7 @@
 /**
- * What travels through Redis: scenarios as text to workers, results and failures back. Nothing in a
- * message is ever run as code, and a worker reads a scenario as it reads any file: every field
- * checked. The key of each run vouches that it arrived as it was sent.
+ * Defines the Redis messages: scenario text to workers, results and failures back. Nothing in a
+ * message is executed as code, and a worker validates every scenario field as it would in a file.
+ * Each run's key verifies that it arrived unchanged.
  */
 import { gunzipSync, gzipSync } from 'node:zlib';
 import {

@@ -1,4 +1,4 @@
-/** The queue of one version: workers of another never see its jobs. */
+/** Names the job queue by version, so workers of another version never see its jobs. */
 import { MODEL_REVISION, VERSION } from '../../run/index.ts';
 import { PREFIX } from './link.ts';
 

@@ -1,8 +1,8 @@
 /**
- * Runs on other machines: parcels of runs go into a queue of BullMQ, workers take them, and their
- * answers come back in a list of this sweep. Redis is a messenger and no memory: who asks knows
- * what is open, and asks again for what got lost, by a restart of Redis or otherwise. A run that
- * was simulated twice counts once, and both results must be the same to the last byte.
+ * Executes runs on other machines. Batches of runs go into a BullMQ queue, and workers return
+ * results through a per-sweep list. Redis is only a transport: the requester tracks outstanding
+ * runs and resubmits lost ones, for example after a Redis restart. A run that was simulated twice
+ * counts once, and both results must be byte-identical.
  */
 import { createHash, randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';

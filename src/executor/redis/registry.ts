@@ -1,6 +1,6 @@
 /**
- * Who is there: sweeps that wait for results and workers that simulate, each under a key that ends
- * by itself when its owner falls silent.
+ * Registers waiting sweeps and active workers, each under a key that expires unless its owner
+ * renews it.
  */
 import { hostname } from 'node:os';
 import { MODEL_REVISION, VERSION } from '../../run/index.ts';

@@ -1,7 +1,7 @@
 /**
- * A worker: takes parcels of runs from the queue, simulates them in threads, and leaves each answer
- * for the sweep that asked as soon as it is there. The main thread only talks, so that BullMQ's
- * lock of a job is renewed however long a run takes.
+ * Implements a worker. It takes batches of runs from the queue, simulates them in threads and posts
+ * each result to its sweep immediately. The main thread only does I/O, so BullMQ's job lock is
+ * renewed however long a run takes.
  */
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';

@@ -1,6 +1,6 @@
 /**
- * Pods as admission has let them in: with sidecars that a mesh injects, requests that a vertical
- * autoscaler sets, the overhead of a RuntimeClass. None of it is in the template of their workload.
+ * Recovers what admission added to pods: sidecars that a mesh injects, requests that a vertical
+ * autoscaler sets, and RuntimeClass overhead. None of it is in the workload's template.
  */
 import { readPodSpec } from '../../scenario/index.ts';
 import { at, compact, type Json, type JsonMap, keyOf, listOf } from './json.ts';

@@ -1,4 +1,4 @@
-/** What the readers of several formats say alike. */
+/** Error messages that the parsers of several formats share. */
 import type { Breakage, Place } from './documents.ts';
 
 export const RENDER_HINT = 'Render it first: helm template CHART > manifests.yaml';

@@ -1,6 +1,6 @@
 /**
- * Selectors of disruption budgets. A scenario selects by labels alone: of `matchExpressions` it
- * gets the labels that select the same pods of the dump, where there are such.
+ * Converts the selectors of disruption budgets. A scenario selects only by labels, so
+ * `matchExpressions` become labels that select the same pods in the dump, if such labels exist.
  */
 import {
   type Labels,

@@ -1,4 +1,4 @@
-/** Takes the objects of dumps, one at a time, and keeps what a scenario needs of them. */
+/** Consumes the objects of dumps one at a time and keeps what a scenario needs. */
 import { parseDocument } from 'yaml';
 import { resourceInfos } from '../../../spec/objects/index.ts';
 import { Configuration } from './configuration.ts';

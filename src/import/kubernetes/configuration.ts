@@ -1,7 +1,7 @@
 /**
- * Configuration of components: kubeadm's files, commands of static pods, KubeletConfiguration,
- * KubeSchedulerConfiguration, KubeProxyConfiguration, webhooks. What they say in their own words
- * becomes the fields of the scenario that bear the same names.
+ * Imports component configuration: kubeadm files, static pod commands, KubeletConfiguration,
+ * KubeSchedulerConfiguration, KubeProxyConfiguration and webhooks. Each setting becomes the
+ * scenario field of the same name.
  */
 import { minorVersion } from '../../../spec/objects/index.ts';
 import { UNLIMITED_QPS } from '../../scenario/index.ts';

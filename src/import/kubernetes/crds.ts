@@ -1,4 +1,4 @@
-/** CustomResourceDefinitions of a dump: how many, and the size of their schemas, by API group. */
+/** Sums the number and schema size of a dump's CustomResourceDefinitions, by API group. */
 import { compareText } from '../../../engine/core/index.ts';
 import { formatUnit } from '../../scenario/index.ts';
 import { at, isMap, type Json, type JsonMap, jsonBytes, listOf, mapOf, textOf } from './json.ts';

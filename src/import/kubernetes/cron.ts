@@ -1,6 +1,4 @@
-/**
- * The mean time between two runs of a cron expression: how many minutes, hours and days it names.
- */
+/** Computes a cron expression's mean interval from how many minutes, hours and days it matches. */
 import { parseUnit } from '../../scenario/index.ts';
 
 const MACROS: Readonly<Record<string, string>> = {

@@ -1,6 +1,6 @@
 /**
- * A dump, however it is written, to its objects, one at a time: a List, single objects, a stream of
- * YAML documents, JSON lines, JSON objects one behind the other.
+ * Yields a dump's objects one at a time from any format: a List, single objects, a YAML stream,
+ * JSON lines or concatenated JSON objects.
  */
 
 import { RENDER_HINT } from './breakages.ts';

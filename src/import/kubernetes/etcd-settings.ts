@@ -1,5 +1,5 @@
 /**
- * etcd's settings where they are not flags: ETCD_* variables, its configuration file, and its
+ * Imports the etcd settings that are not flags: ETCD_* variables, the configuration file and the
  * member list. https://etcd.io/docs/v3.6/op-guide/configuration/
  */
 import { isEtcdFlag } from '../../scenario/index.ts';

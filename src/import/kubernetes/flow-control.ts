@@ -1,4 +1,4 @@
-/** FlowSchemas and priority levels of a dump: those that the API server does not make itself. */
+/** Imports the FlowSchemas and priority levels that the API server does not create itself. */
 import { resourceInfos } from '../../../spec/objects/index.ts';
 import { at, compact, type Json, type JsonMap, listOf, numberOf, textOf } from './json.ts';
 import { simulatedResources, textList } from './resource-rules.ts';

@@ -1,4 +1,4 @@
-/** Dumps and manifests of a cluster in, a scenario and an account of what was read out. */
+/** Converts a cluster's dumps and manifests to a scenario and a report of what was read. */
 import { printable } from '../../scenario/index.ts';
 import { Collector } from './collector.ts';
 import { type ImportInput, readObjects } from './documents.ts';

@@ -1,4 +1,4 @@
-/** Plain values, as JSON and YAML give them, and careful looks into them. */
+/** Provides safe accessors for plain values parsed from JSON and YAML. */
 import { compareText } from '../../../engine/core/index.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | JsonMap;

@@ -1,4 +1,4 @@
-/** Kinds of Kubernetes' own, and custom resources that bear their names. */
+/** Distinguishes built-in Kubernetes kinds from custom resources with the same names. */
 import { resourceInfos } from '../../../spec/objects/index.ts';
 import { at, type Json, textOf } from './json.ts';
 

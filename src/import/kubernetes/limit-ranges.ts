@@ -1,6 +1,6 @@
 /**
- * LimitRanges: what admission writes into containers that say nothing (kubernetes
- * plugin/pkg/admission/limitranger). A scenario has no such step, so templates get it here.
+ * Applies LimitRange defaults to containers, as admission does (kubernetes
+ * plugin/pkg/admission/limitranger). Scenarios have no such step, so templates get them here.
  */
 import { at, isMap, type Json, type JsonMap, listOf, mapOf } from './json.ts';
 

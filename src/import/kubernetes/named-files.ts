@@ -1,4 +1,4 @@
-/** What follows from flags that name files, though an import has no more than their names. */
+/** Infers settings from flags that name files whose contents the import does not have. */
 import type { ComponentKey, Configuration } from './configuration.ts';
 import { NOWHERE, type Tally } from './tally.ts';
 

@@ -1,4 +1,4 @@
-/** Nodes of a dump to groups of equal ones. */
+/** Groups the identical nodes of a dump. */
 import { LABEL_HOSTNAME, LABEL_ZONE } from '../../../spec/objects/index.ts';
 import { formatUnit, milliOf, parseQuantity, unitsOf } from '../../scenario/index.ts';
 import type { Place } from './documents.ts';

@@ -1,4 +1,4 @@
-/** Objects without pods: services, policy, storage, and all that is only a size. */
+/** Imports objects without pods: services, policy, storage, and objects modelled only by size. */
 import { LABEL_NAME } from '../../../spec/objects/index.ts';
 import { formatUnit, readPodSpec } from '../../scenario/index.ts';
 import type { Place } from './documents.ts';

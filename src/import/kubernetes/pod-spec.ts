@@ -1,6 +1,6 @@
 /**
- * Specs of pods as a scenario needs them: what nothing reads, what has its default and what
- * admission has added is left out, so that specs that mean the same are the same.
+ * Normalizes pod specs so that equivalent specs are equal. It drops unused fields, default values
+ * and what admission added.
  */
 import { LABEL_HOSTNAME } from '../../../spec/objects/index.ts';
 import { containerFields, podFields, sleepSecondsOf } from '../../scenario/index.ts';

@@ -1,6 +1,6 @@
 /**
- * PriorityClasses: what admission writes into pods (kubernetes plugin/pkg/admission/priority). A
- * scenario has no such step, so templates get it here.
+ * Applies PriorityClasses to pods, as admission does (kubernetes plugin/pkg/admission/priority).
+ * Scenarios have no such step, so templates get the values here.
  */
 import { compact, type JsonMap, textOf } from './json.ts';
 import type { Note } from './tally.ts';

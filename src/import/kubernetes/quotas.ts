@@ -1,4 +1,4 @@
-/** ResourceQuotas: what they allow of pods, and of the CPU and memory that these request. */
+/** Imports ResourceQuota limits on pods and on their CPU and memory requests. */
 import { formatUnit, milliOf, parseQuantity, unitsOf } from '../../scenario/index.ts';
 import { at, type Json, type JsonMap, listOf, mapOf, textOf } from './json.ts';
 import type { Note } from './tally.ts';

@@ -1,6 +1,6 @@
 /**
- * Objects out of JSON as it comes in: items of a List each by itself, so that a dump of any size
- * takes the memory of its largest object.
+ * Streams objects from JSON. List items are parsed one by one, so a dump of any size needs only the
+ * memory of its largest object.
  */
 import { Tokenizer, TokenParser, TokenType } from '@streamparser/json';
 import { cutAt } from './breakages.ts';

@@ -1,7 +1,6 @@
 /**
- * Objects out of YAML as it comes in. Documents end at lines of three dashes; items of a List are
- * taken out at the dashes of `items:`, whose lines cannot be anything else, as what is inside of an
- * item is indented more.
+ * Streams objects from YAML. Documents end at lines of three dashes. List items are split at the
+ * dashes under `items:`, which is unambiguous because an item's contents are indented further.
  */
 import { parseDocument, type ScalarTag, type Tags } from 'yaml';
 import { isManifestTrue, MANIFEST_BOOLEAN, plainYaml } from '../../scenario/index.ts';

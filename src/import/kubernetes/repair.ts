@@ -1,6 +1,6 @@
 /**
- * The text of a scenario that reads back. A part that it cannot have is left out, and said: flags
- * that another version has, a quantity out of range.
+ * Repairs generated scenario text until it parses. Invalid parts, such as flags of another version
+ * or out-of-range quantities, are removed and reported.
  */
 import { parseScenario, printYaml, type YamlValue } from '../../scenario/index.ts';
 import { at, isMap, type Json, type JsonMap, listOf, textOf } from './json.ts';

@@ -1,4 +1,4 @@
-/** Resources that the rules of webhooks and flow schemas name, as those of the simulation. */
+/** Maps the resources named in webhook and flow schema rules to simulated resources. */
 import { resourceInfos } from '../../../spec/objects/index.ts';
 import { at, type Json, listOf, textOf } from './json.ts';
 import { isBuiltInGroup } from './kinds.ts';

@@ -1,4 +1,4 @@
-/** What was collected to the text of a scenario that reads back. */
+/** Turns the collected objects into valid scenario text. */
 import { formatUnit } from '../../scenario/index.ts';
 import { withLabelsAsSelectors } from './budgets.ts';
 import type { Collector } from './collector.ts';

@@ -1,6 +1,6 @@
 /**
- * Profiles of a KubeSchedulerConfiguration. A plugin may be on at one extension point and off at
- * another; a scenario turns off a whole plugin, or gives its score a weight, 0 for none.
+ * Imports the profiles of a KubeSchedulerConfiguration. There, a plugin can be enabled per
+ * extension point. A scenario can only disable a whole plugin or set its score weight (0 = none).
  * Source: kubernetes/pkg/scheduler/framework/runtime/framework.go `expandMultiPointPlugins`.
  */
 import { at, compact, type Json, type JsonMap, listOf, mapOf, numberOf, textOf } from './json.ts';

@@ -1,7 +1,7 @@
 /**
- * Static pods, which a dump has as their mirror pods. Those of one manifest stand as a DaemonSet on
- * their nodes: as its pods they take room, come back with their node, and keep neither a drain nor
- * an autoscaler waiting.
+ * Imports static pods from their mirror pods. The pods of one manifest become a DaemonSet on their
+ * nodes. Like DaemonSet pods, they use node resources, return with their node, and block neither a
+ * drain nor an autoscaler.
  */
 import { LABEL_HOSTNAME } from '../../../spec/objects/index.ts';
 import { compact, type JsonMap } from './json.ts';

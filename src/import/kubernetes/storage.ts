@@ -1,6 +1,6 @@
 /**
- * Claims, volumes and their classes. A volume that is bound is no object of its own in a scenario:
- * it says where the pods of its claim can run.
+ * Imports claims, volumes and storage classes. A bound volume is not a separate scenario object; it
+ * constrains where its claim's pods can run.
  */
 import { formatUnit, parseQuantity, unitsOf } from '../../scenario/index.ts';
 import { at, compact, type Json, type JsonMap, listOf, textOf } from './json.ts';

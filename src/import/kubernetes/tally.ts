@@ -1,4 +1,4 @@
-/** Counts of an import: what was read, what became of it, and why the rest was left out. */
+/** Counts what an import read, what it converted, and why it skipped the rest. */
 
 import { compareText } from '../../../engine/core/index.ts';
 import type { Place } from './documents.ts';

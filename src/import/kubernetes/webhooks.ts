@@ -1,4 +1,4 @@
-/** Webhook configurations: who is called, and for which operations on which resources. */
+/** Imports webhook configurations: which webhook is called for which operations and resources. */
 import { at, compact, type Json, type JsonMap, listOf, mapOf, numberOf, textOf } from './json.ts';
 import { simulatedResources, textList } from './resource-rules.ts';
 import type { Note } from './tally.ts';

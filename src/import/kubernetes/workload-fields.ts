@@ -1,4 +1,4 @@
-/** The spec of a workload, its template apart, to fields of an object set. */
+/** Converts a workload's spec, except its template, to the fields of an object set. */
 import { formatUnit } from '../../scenario/index.ts';
 import { cronPeriodS } from './cron.ts';
 import { at, compact, type Json, type JsonMap, listOf, mapOf, numberOf, textOf } from './json.ts';

@@ -1,6 +1,6 @@
 /**
- * Workloads of a dump, and the pods that run for them: a pod that a controller owns is no object of
- * its own, but says where one of its owner's pods runs.
+ * Imports workloads and their pods. A pod that a controller owns is not a separate object; it
+ * records where one of its owner's pods runs.
  */
 import { hashText } from '../../../engine/core/index.ts';
 import { readPodSpec } from '../../scenario/index.ts';

@@ -1,4 +1,4 @@
-/** Disk profiles with the measured distribution itself: histograms that people published. */
+/** Disk profiles with measured distributions, taken from published histograms. */
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
 import type { DiskProfile } from '../../scenario/index.ts';
 import { assumedStall } from '../assumed-stall.ts';

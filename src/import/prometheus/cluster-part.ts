@@ -1,6 +1,6 @@
 /**
- * What the API servers' metrics say of a cluster: nodes, objects, pods that come and go, and the
- * calls that remain when the components of the simulated cluster have made theirs.
+ * Derives from API server metrics a cluster's nodes, objects and pod churn, and the requests that
+ * the simulated components do not already make.
  */
 
 import { compareText } from '../../../engine/core/index.ts';

@@ -1,4 +1,4 @@
-/** Gathers points of metrics, in any order, into series under the names that are used here. */
+/** Collects metric samples, in any order, into series under canonical names. */
 import { knownName } from './names.ts';
 import { type Labels, labelsKey, type MetricSeries } from './series.ts';
 

@@ -1,4 +1,4 @@
-/** A scenario in the making: every value with the reason for it, which becomes its comment. */
+/** Holds a draft scenario in which each value has a reason, which becomes its comment. */
 import { printYaml, type YamlValue } from '../../scenario/index.ts';
 import { wrapLists } from '../profile-yaml.ts';
 

@@ -1,4 +1,4 @@
-/** What etcd's own metrics say of a cluster, as values of a scenario with their reasons. */
+/** Derives scenario values, with their reasons, from etcd's metrics. */
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
 import { distributionNode, formatUnit } from '../../scenario/index.ts';
 import { distributionOf, interpolatedQuantileNs, type Latencies, meanNs } from '../latencies.ts';

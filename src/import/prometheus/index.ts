@@ -1,4 +1,4 @@
-/** Metrics of a real cluster, in texts or from Prometheus, to the scenario that is like it. */
+/** Builds a matching scenario from a real cluster's metrics, read from text or from Prometheus. */
 import { addCluster, addLoad, hasApiServer, type OwnWork } from './cluster-part.ts';
 import { Draft } from './draft.ts';
 import { addEtcd, addEtcdClients, addStore, hasEtcd } from './etcd-part.ts';

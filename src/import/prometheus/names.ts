@@ -1,6 +1,6 @@
 /**
- * Metrics that clusters of other versions have under other names, and those worth keeping of a
- * scrape. One name, ours, is used from here on.
+ * Maps metric names of other versions to one canonical name, and lists the metrics to keep from a
+ * scrape.
  */
 
 interface OldName {

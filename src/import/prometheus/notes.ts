@@ -1,4 +1,4 @@
-/** What was found odd on the way; each is said once, and with its number. */
+/** Collects import warnings. Each is reported once, with its count. */
 export interface ObservedNote {
   readonly level: 'info' | 'warning' | 'error';
   readonly file: string;

@@ -1,4 +1,4 @@
-/** Everything that was handed in, as one observation of one cluster. */
+/** Combines all inputs into one observation of one cluster. */
 import { jsonStart, plainText } from '../../scenario/index.ts';
 import { Collector, POINTS_MAX } from './collector.ts';
 import { isCounter } from './names.ts';

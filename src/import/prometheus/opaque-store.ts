@@ -1,7 +1,7 @@
 /**
- * Managed clusters hide their etcd. What their API servers see of it, the time of a read and of a
- * write, is put into one member: the way to it takes as long as a read, its disk the rest of a
- * write. It answers as the hidden one did; it does not fail as that one would.
+ * Approximates the hidden etcd of a managed cluster with one member, from the read and write
+ * latency that the API servers see. The network path takes as long as a read, and the disk takes
+ * the rest of a write. This matches the real etcd's latency but not its failure behaviour.
  */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { DistributionSpec } from '../../../engine/dist/index.ts';

@@ -1,4 +1,4 @@
-/** Questions to an observation: rates, means, levels and distributions, over all its processes. */
+/** Queries an observation for rates, means, gauges and distributions over all its processes. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { type Bucket, type Latencies, latenciesOf, mergeLatencies } from '../latencies.ts';
 import { parseValue } from '../prometheus-text.ts';

@@ -1,6 +1,6 @@
 /**
- * Answers of Prometheus' HTTP API: `query_range`, or `query` of an instant or a range selector.
- * https://prometheus.io/docs/prometheus/latest/querying/api/
+ * Parses Prometheus HTTP API responses: `query_range`, or `query` of an instant or a range
+ * selector. https://prometheus.io/docs/prometheus/latest/querying/api/
  */
 import type { Collector } from './collector.ts';
 import type { Labels } from './series.ts';

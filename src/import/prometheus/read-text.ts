@@ -1,7 +1,7 @@
 /**
- * Texts of /metrics: of several processes, and of one process at several times. Which is which is
- * told by etcd's id and by the moment at which a process started; when it was scraped, by time
- * stamps, by --elapsed, or by Go's last garbage collection.
+ * Parses /metrics text from several processes and several scrapes. Processes are identified by
+ * etcd's id and by process start time. The scrape time comes from timestamps, from --elapsed, or
+ * from Go's last garbage collection.
  */
 import { GC_PERIOD_SECONDS, LAST_GC, PROCESS_START } from '../process-times.ts';
 import { type PrometheusSample, parsePrometheus } from '../prometheus-text.ts';

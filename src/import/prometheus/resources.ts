@@ -1,4 +1,4 @@
-/** What the labels `resource` and `group` of an API server's metrics stand for in a scenario. */
+/** Maps the `resource` and `group` labels of API server metrics to scenario resources. */
 import { resourceNames } from '../../../spec/objects/index.ts';
 import type { Labels } from './series.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Metrics of a real cluster over time, whatever they came from: texts of /metrics, OpenMetrics with
- * time stamps, answers of Prometheus' HTTP API.
+ * Represents a real cluster's time series from any source: /metrics text, OpenMetrics with
+ * timestamps, or Prometheus HTTP API responses.
  */
 import type { ObservedNote } from './notes.ts';
 

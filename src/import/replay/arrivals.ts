@@ -1,4 +1,6 @@
-/** Arrivals of a trace to pods of a replay: the window, the scales, one template for equal pods. */
+/**
+ * Converts trace arrivals to replay pods: applies window and scales, and shares equal templates.
+ */
 import {
   PODS_IN_ALL_MAX,
   type PodTemplateScenario,

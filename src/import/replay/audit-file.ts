@@ -1,6 +1,6 @@
 /**
- * The events in the file of an audit log. An API server writes one a line, and a line may be torn:
- * by a crash, by rotation, by `tail -c`. Tools print them as JSON of any other shape.
+ * Reads the events of an audit log file. An API server writes one per line, and a crash, rotation
+ * or `tail -c` can truncate a line. Tools may print the events as JSON of any other shape.
  */
 import type { ImportInput, ObjectSink } from '../kubernetes/documents.ts';
 import { type JsonMap, listOf } from '../kubernetes/json.ts';

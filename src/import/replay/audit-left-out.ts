@@ -1,4 +1,4 @@
-/** Calls of an audit log that a replay must not make: nothing stores them, or the cluster does. */
+/** Selects audit log calls that a replay skips: they store nothing, or the cluster makes them. */
 import type { Verb } from '../../../spec/objects/index.ts';
 import { at, type Json, numberOf, textOf } from '../kubernetes/json.ts';
 

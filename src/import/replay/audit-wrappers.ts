@@ -1,9 +1,9 @@
 /**
- * Events of an audit log as clouds hand them out. CloudWatch (EKS) and Azure Monitor (AKS) put the
- * event, as text, into a record of theirs; the table AKSAudit has its fields as columns. Cloud
- * Logging (GKE) rewrites it as a google.cloud.audit.AuditLog, without query and groups.
- * Sources: the API references of CloudWatch Logs (FilterLogEvents, GetQueryResults), Azure Monitor
- * (resource logs, AKSAudit) and Cloud Logging (LogEntry).
+ * Unwraps audit events from cloud logging formats. CloudWatch (EKS) and Azure Monitor (AKS) embed
+ * the event as text in their own record; the AKSAudit table has its fields as columns. Cloud
+ * Logging (GKE) rewrites it as a google.cloud.audit.AuditLog, without query and groups. Sources:
+ * the API references of CloudWatch Logs (FilterLogEvents, GetQueryResults), Azure Monitor (resource
+ * logs, AKSAudit) and Cloud Logging (LogEntry).
  */
 import { at, isMap, type Json, type JsonMap, listOf, textOf } from '../kubernetes/json.ts';
 

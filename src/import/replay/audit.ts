@@ -1,7 +1,7 @@
 /**
- * The audit log of an API server to loads of requests: one for each user, agent, verb, resource,
- * scope and consistency, with its shape in time. Names are hashed where they are read; those of
- * Kubernetes' own components stay, as flow schemas go by them.
+ * Converts an API server audit log to request loads: one per user, agent, verb, resource, scope and
+ * consistency, with its rate over time. Names are hashed on reading. Those of Kubernetes components
+ * are kept, because flow schemas match on them.
  */
 
 import { hashText } from '../../../engine/core/index.ts';

@@ -1,7 +1,7 @@
 /**
- * Traces as CSV: openb of alibaba/clusterdata (cluster-trace-gpu-v2023), and one of our own with
- * the columns time, kind, name, namespace, cpu, memory, duration, and others, which docs/reference/inputs.md
- * describes.
+ * Reads CSV traces: openb of alibaba/clusterdata (cluster-trace-gpu-v2023), and wavetank's own
+ * format with the columns time, kind, name, namespace, cpu, memory, duration and others
+ * (docs/reference/inputs.md).
  */
 import { parseQuantity, parseUnit } from '../../scenario/index.ts';
 import type { Place } from '../kubernetes/documents.ts';

@@ -1,4 +1,4 @@
-/** Traces in, arrivals of pods and loads of requests out. */
+/** Converts traces to pod arrivals and request loads. */
 import { jsonStart, type LoadScenario } from '../../scenario/index.ts';
 import type { ImportInput, Place } from '../kubernetes/documents.ts';
 import { Tally } from '../kubernetes/tally.ts';

@@ -1,4 +1,4 @@
-/** The lines of a text that comes piece by piece, without their ends and a byte order mark. */
+/** Splits streamed text into lines, removing line endings and a byte order mark. */
 
 /** Spreadsheets for the Mac end lines with CR alone. */
 export const LINE_END = /\r\n?|\n/;

@@ -1,4 +1,4 @@
-/** The nodes of a replay: openb's list, or Nodes of Kubernetes in any form that import reads. */
+/** Reads a replay's nodes: openb's list, or Kubernetes Nodes in any format that import reads. */
 import { parse } from 'yaml';
 import { formatUnit } from '../../scenario/index.ts';
 import { type ImportInput, type ImportNote, importCluster } from '../kubernetes/index.ts';

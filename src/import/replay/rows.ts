@@ -1,4 +1,4 @@
-/** Rows of a CSV as it comes in. Rows do not span lines: a broken one costs no other. */
+/** Streams the rows of a CSV. Rows cannot span lines, so a broken row does not affect others. */
 import {
   CSV_DELIMITERS,
   csvCells,

@@ -1,9 +1,9 @@
 /**
- * The times of calls as a bounded number of stretches.
+ * Approximates call times with a bounded number of constant-rate intervals.
  *
- * One idea: calls counted over time are a curve, and a stretch is a straight piece of it. The piece
- * that is off by the most calls is cut where it is farthest off (Douglas and Peucker 1973): bursts
- * and pauses come out first, noise last.
+ * The cumulative call count is fitted with line segments. The segment with the largest error is
+ * split at its worst point (Douglas and Peucker 1973), so bursts and pauses emerge first and noise
+ * last.
  */
 import type { Stretch } from '../../scenario/index.ts';
 

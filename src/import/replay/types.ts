@@ -1,4 +1,4 @@
-/** What traces become, whatever they came from. */
+/** Defines the common types for traces of every format. */
 import type { LoadScenario, TracePod } from '../../scenario/index.ts';
 import type { ImportNote } from '../kubernetes/index.ts';
 

@@ -1,12 +1,11 @@
 /**
- * One run as OpenMetrics text, with simulated time added to a moment of the reader's choice:
- * `promtool tsdb create-blocks-from openmetrics` makes blocks of it for Prometheus.
+ * Exports a run as OpenMetrics text, with simulated time offset from a chosen start time. `promtool
+ * tsdb create-blocks-from openmetrics` turns it into Prometheus blocks.
  * https://github.com/prometheus/OpenMetrics/blob/v1.0.0/specification/OpenMetrics.md
  *
- * Counters, gauges, and sums of histograms are exact at the end of each interval of the series.
- * Buckets are exact at the ends of the run's segments; between two of them, each interval's own
- * count is spread over the buckets as the segment's. Warm-up is in no segment, so histograms begin
- * after it.
+ * Counters, gauges and histogram sums are exact at the end of each time-series interval. Buckets
+ * are exact at the ends of the run's segments. In between, each interval's count is spread over the
+ * buckets in the segment's proportions. The warm-up is in no segment, so histograms start after it.
  */
 
 import { compareText, NS_PER_S } from '../../../engine/core/index.ts';

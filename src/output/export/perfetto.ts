@@ -1,10 +1,10 @@
 /**
- * One run as a trace in the Trace Event Format, which ui.perfetto.dev and chrome://tracing open:
- * a process for each component, the life of each pod as an async span with its stages inside,
- * faults as spans and instants, elections and restarts as instants, resources as counters.
+ * Exports a run in the Trace Event Format, which ui.perfetto.dev and chrome://tracing open. Each
+ * component is a process, and each pod is an async span with its stages inside. Faults are spans
+ * and instants, elections and restarts are instants, and resources are counters.
  * https://docs.google.com/document/d/1CvAClvFfyA5R-PhYUmn5OOQtYMH4h6I0nSsKchNAySU
  *
- * Left out: single requests, which a run counts and does not keep.
+ * Not exported: individual requests, which a run counts but does not keep.
  */
 
 import type { EventRow } from '../../../engine/metrics/index.ts';

@@ -1,4 +1,4 @@
-/** Values of a swept axis as numbers, where they are some: '250us', '5000/s', '3'. */
+/** Parses the values of a swept axis as numbers where possible: '250us', '5000/s', '3'. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { parseUnit } from '../../scenario/index.ts';
 

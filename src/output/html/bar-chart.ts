@@ -1,4 +1,4 @@
-/** Horizontal bars, stacked: one for each thing, a colour for each part. */
+/** Draws stacked horizontal bars: one bar per item, one colour per part. */
 import { type FormatUnit, formatValue } from '../format.ts';
 import { legend, MARKS, shorten } from './marks.ts';
 import { el, fragment, type Markup } from './markup.ts';

@@ -1,4 +1,4 @@
-/** Figures over each swept axis: every figure that a threshold looks at, and request latency. */
+/** Plots request latency and every statistic that a threshold checks over each swept axis. */
 
 import { metricText } from '../../../engine/metrics/index.ts';
 import {

@@ -1,6 +1,6 @@
 /**
- * The report: one HTML file that needs nothing else. No script, no network: its policy forbids
- * both, and everything that a scenario says is text.
+ * Renders the report as one self-contained HTML file. Its content security policy forbids scripts
+ * and network access, and all scenario content is treated as text.
  */
 import { type ExitStatus, exitStatusOf } from '../../analyze/index.ts';
 import { buildReport } from '../build-report.ts';

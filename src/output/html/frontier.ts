@@ -1,4 +1,4 @@
-/** How far a parameter can go, over a second one: the frontier that `wavetank capacity` finds. */
+/** Plots the frontier of `wavetank capacity`: one parameter's limit against a second parameter. */
 import { parseUnitValue } from '../../scenario/index.ts';
 import { axisValues } from './axis-values.ts';
 import { type ChartPoint, type ChartSeries, lineChart } from './line-chart.ts';

@@ -1,4 +1,4 @@
-/** What a report is made of, and small questions to it that several pictures share. */
+/** Defines a report's input data and the lookups that several charts share. */
 
 import type { Labels } from '../../../engine/metrics/index.ts';
 import {

@@ -1,4 +1,4 @@
-/** Lines over an axis, with limits, intervals and shaded spans: a picture from plain numbers. */
+/** Draws a line chart with limits, intervals and shaded spans from plain numbers. */
 import { type FormatUnit, formatValue } from '../format.ts';
 import { plot } from '../plot.ts';
 import { legend, MARKS, marker } from './marks.ts';

@@ -1,7 +1,4 @@
-/**
- * Curves of a run that may still go on, over those of the run that it is compared with: what the
- * what-if page draws while the simulation advances.
- */
+/** Draws the what-if page's live charts: the current run's curves over those of its baseline. */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { Labels } from '../../../engine/metrics/index.ts';

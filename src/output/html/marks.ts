@@ -1,4 +1,6 @@
-/** Marks of series: a shape with every colour, so that colour never tells alone; the legend. */
+/**
+ * Draws series markers and the legend. Each colour has a shape, so colour is never the only cue.
+ */
 import { type Child, el, fragment, type Markup } from './markup.ts';
 import { SERIES_COLORS } from './style.ts';
 

@@ -1,6 +1,6 @@
 /**
- * HTML and SVG as values. Text is data: a string among the children is escaped, and so is every
- * attribute; only what `el` made is markup.
+ * Represents HTML and SVG as values. String children and all attributes are escaped; only values
+ * that `el` creates are markup.
  */
 
 export interface Markup {

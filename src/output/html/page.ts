@@ -1,4 +1,4 @@
-/** A page as one HTML file, with the rules of what it may fetch and run inside of it. */
+/** Builds a page as one HTML file with an embedded content security policy. */
 import { type Child, el, styleSheet } from './markup.ts';
 
 export interface Page {

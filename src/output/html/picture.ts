@@ -1,4 +1,4 @@
-/** A picture: drawing, words for who does not see it, and the numbers behind it as a table. */
+/** Defines a chart: its drawing, its text alternative and its data as a table. */
 import { el, type Markup, styleSheet } from './markup.ts';
 import { FILE_STYLE } from './style.ts';
 

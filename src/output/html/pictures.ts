@@ -1,4 +1,4 @@
-/** Which pictures a report has, and beside which of its tables they stand. */
+/** Selects a report's charts and places them next to its tables. */
 import { busyBars } from './busy-bars.ts';
 import { curves } from './curves.ts';
 import { type ReportInput, type ReportPoint, reportPoints } from './inputs.ts';

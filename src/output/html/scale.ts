@@ -1,4 +1,4 @@
-/** Scales: from values to places, and the ticks that are worth a label. */
+/** Maps values to chart positions and chooses the ticks to label. */
 import { assert, log } from '../../../engine/core/index.ts';
 
 export type ScaleKind = 'linear' | 'log';

@@ -1,6 +1,6 @@
 /**
- * Percentile spectra: how long the slowest one in 10, in 100, in 1000 takes. From the histograms of
- * all replications together, as far as 30 samples lie beyond.
+ * Plots percentile spectra: the latency of the slowest request in 10, 100, 1000 and so on. It pools
+ * the histograms of all replications and stops where fewer than 30 samples lie beyond.
  */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';

@@ -1,4 +1,4 @@
-/** Where the time goes: stages of the mean request and of slow ones, one bar a point. */
+/** Plots the stages of the mean request and of slow requests, one bar per point. */
 import type { OperationStages, StageRow } from '../../analyze/index.ts';
 import { type Bar, barChart } from './bar-chart.ts';
 import type { ReportPoint } from './inputs.ts';

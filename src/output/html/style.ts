@@ -1,7 +1,7 @@
 /**
- * Colours and type of pictures and of the page. Light and dark by what the reader's system prefers;
- * paper is light. Eight colours that stay apart for people who do not see red and green alike
- * (after Okabe and Ito, https://jfly.uni-koeln.de/color/), always with a mark or a name beside them.
+ * Defines the colours and fonts of charts and the page. Light or dark follows the system setting;
+ * print is light. The eight colours are safe for red-green colour blindness (after Okabe and Ito,
+ * https://jfly.uni-koeln.de/color/) and always come with a marker or a label.
  */
 
 export const SERIES_COLORS = 8;

@@ -1,4 +1,4 @@
-/** What happened when: time series of one replication, faults shaded, changes of leaders dotted. */
+/** Plots the time series of one replication, with faults shaded and leader changes dotted. */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { EventRow, Labels, SeriesResult, TallyResult } from '../../../engine/metrics/index.ts';

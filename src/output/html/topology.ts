@@ -1,6 +1,6 @@
 /**
- * The cluster as boxes: hosts by zone with what runs on them, groups of nodes, each coloured by how
- * busy it is. The figure stands beside the colour.
+ * Draws the cluster topology: hosts by zone with their processes, and node groups. Each box shows
+ * its utilization as a colour and a number.
  */
 
 import type { RunResult } from '../../run/index.ts';

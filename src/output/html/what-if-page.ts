@@ -1,4 +1,4 @@
-/** The what-if page around its two scripts: one file that needs no server and no network. */
+/** Builds the what-if page with its two scripts, as one file that needs no server or network. */
 import { el, type Markup } from './markup.ts';
 import { htmlFile } from './page.ts';
 import { WHAT_IF_STYLE } from './what-if-style.ts';

@@ -1,4 +1,4 @@
-/** How the what-if page looks, beside what it shares with the report. */
+/** Defines the what-if page's styles, apart from those shared with the report. */
 import { PAGE_STYLE } from './style.ts';
 
 /** Wide: settings on the left, their effect beside them. */

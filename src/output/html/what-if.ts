@@ -1,4 +1,4 @@
-/** What a finished run says on the what-if page: a few figures, and pictures for a closer look. */
+/** Builds the headline values and detail charts of a finished run for the what-if page. */
 import {
   figureValues,
   POD_STARTUP_METRIC,

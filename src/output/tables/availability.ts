@@ -1,4 +1,4 @@
-/** availability.csv, availability-estimates.csv, windows.csv: of a scenario with `availability`. */
+/** availability.csv, availability-estimates.csv and windows.csv, for `availability` scenarios. */
 import type {
   AvailabilityEstimate,
   PeriodService,

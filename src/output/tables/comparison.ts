@@ -1,4 +1,4 @@
-/** comparison.csv and stage-comparison.csv: what changed between two settings, seed by seed. */
+/** comparison.csv and stage-comparison.csv: changes between two configurations, paired by seed. */
 import type { MetricComparison, PairedComparison, StageComparison } from '../../analyze/index.ts';
 import { type Column, column, type Table } from '../csv.ts';
 

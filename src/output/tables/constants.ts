@@ -1,4 +1,4 @@
-/** constants.csv: every cost that the models were given, and where it comes from. */
+/** constants.csv: every model constant and its source. */
 import { type ConstantEntry, compareText } from '../../../engine/core/index.ts';
 import { column, type Table } from '../csv.ts';
 import type { OutputInput } from './shared.ts';

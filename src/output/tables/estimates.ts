@@ -1,6 +1,4 @@
-/**
- * estimates.csv: each figure of each metric over the replications of a point, with its interval.
- */
+/** estimates.csv: each statistic of each metric over a point's replications, with its interval. */
 import type { Estimate, FigureName, MetricSummary } from '../../analyze/index.ts';
 import { column, type Table } from '../csv.ts';
 import { axesText, type OfPoint, type OutputInput, pointColumns } from './shared.ts';

@@ -1,4 +1,4 @@
-/** events.csv: what happened, one row an event: elections, faults, crashes, alarms. */
+/** events.csv: one row per event, such as elections, faults, crashes and alarms. */
 import { compareText } from '../../../engine/core/index.ts';
 import type { EventRow } from '../../../engine/metrics/index.ts';
 import { column, seconds, type Table } from '../csv.ts';

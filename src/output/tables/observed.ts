@@ -1,4 +1,4 @@
-/** Simulated against observed, as CSV. */
+/** Writes the comparison of simulated and observed metrics as CSV. */
 import { column, csvChunks, type Table } from '../csv.ts';
 
 export interface ObservedRow {

@@ -1,4 +1,4 @@
-/** pods.csv: pods that were created in a run (the newest, where they are many), by stage. */
+/** pods.csv: the start-up stages of a run's pods (only the newest, if there are many). */
 import { podStages } from '../../../spec/objects/index.ts';
 import type { PodReport } from '../../run/index.ts';
 import { column, seconds, type Table } from '../csv.ts';

@@ -1,4 +1,4 @@
-/** runs.csv: one wide row a run: key columns, then axes and metrics sorted by name. */
+/** runs.csv: one wide row per run, with key columns, then axes and metrics sorted by name. */
 
 import { compareText } from '../../../engine/core/index.ts';
 import {

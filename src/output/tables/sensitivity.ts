@@ -1,4 +1,4 @@
-/** sensitivity.csv: which axis of a sweep moves which figure. */
+/** sensitivity.csv: how much each axis of a sweep affects each result. */
 import type { Interval, Sensitivity } from '../../analyze/index.ts';
 import { type Column, column, csvChunks, type Table } from '../csv.ts';
 

@@ -1,4 +1,4 @@
-/** What all tables are made of. */
+/** Types and helpers that all tables share. */
 import type { Axes, ScenarioPoint, Summary } from '../../analyze/index.ts';
 import { logfmt } from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';

@@ -1,4 +1,4 @@
-/** stages.csv: where the time of requests went, replications of a point together. */
+/** stages.csv: request latency by stage, pooled over the replications of a point. */
 import type { StageRow } from '../../analyze/index.ts';
 import { column, type Table } from '../csv.ts';
 import { axesText, type OfPoint, type OutputInput, pointColumns } from './shared.ts';

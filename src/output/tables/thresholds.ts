@@ -1,4 +1,4 @@
-/** thresholds.csv: what was expected and what came out, one row a threshold and point. */
+/** thresholds.csv: expected and actual values, one row per threshold and point. */
 import type { PointSummary, ThresholdResult } from '../../analyze/index.ts';
 import { column, seconds, type Table } from '../csv.ts';
 import { axesText, type OfPoint, pointColumns } from './shared.ts';

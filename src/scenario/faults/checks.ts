@@ -1,4 +1,4 @@
-/** Checks of faults: their times, their targets, and what they make together. */
+/** Validates the times, targets and combinations of faults. */
 
 import type { EtcdScenario, FaultScenario } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';

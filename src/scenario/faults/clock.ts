@@ -1,4 +1,4 @@
-/** Verbs of clocks. */
+/** Fault verbs for clocks. */
 import type { ClockAction } from '../../../spec/scenario/index.ts';
 import { formatUnit } from '../units.ts';
 import { MACHINE_TARGETS, partOf, type VerbSpecs } from './verb.ts';

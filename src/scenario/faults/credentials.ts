@@ -1,4 +1,4 @@
-/** Verbs of certificates. */
+/** Fault verbs for certificates. */
 import type { CredentialAction } from '../../../spec/scenario/index.ts';
 import { type CheckContext, MACHINE_TARGETS, partOf, type VerbSpecs } from './verb.ts';
 

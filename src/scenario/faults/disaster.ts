@@ -1,4 +1,4 @@
-/** Verbs of disasters: memory and neighbours; restores, replacements and upgrades of etcd. */
+/** Fault verbs for memory, noisy neighbours, and etcd restores, replacements and upgrades. */
 import type { DisasterAction } from '../../../spec/scenario/index.ts';
 import { formatUnit } from '../units.ts';
 import type { CheckContext, TargetClass, VerbSpecs } from './verb.ts';

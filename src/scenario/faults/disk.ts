@@ -1,4 +1,4 @@
-/** Verbs of disks. */
+/** Fault verbs for disks. */
 import type { DiskAction } from '../../../spec/scenario/index.ts';
 import { distributionNode } from '../print-distribution.ts';
 import { partOf, type TargetClass, type VerbSpecs } from './verb.ts';

@@ -1,4 +1,4 @@
-/** Verbs of operators of etcd. */
+/** Fault verbs for etcd maintenance operations. */
 import type { EtcdAction } from '../../../spec/scenario/index.ts';
 import { formatUnit } from '../units.ts';
 import type { CheckContext, TargetClass, VerbSpecs } from './verb.ts';

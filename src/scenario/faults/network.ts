@@ -1,4 +1,4 @@
-/** Verbs of the network. */
+/** Fault verbs for the network. */
 import type { Groups, NetworkAction } from '../../../spec/scenario/index.ts';
 import { formatUnit } from '../units.ts';
 import {

@@ -1,4 +1,4 @@
-/** Verbs of processes and machines: kill, restart, pause. */
+/** Fault verbs for processes and machines: kill, restart, pause. */
 import type { ProcessAction } from '../../../spec/scenario/index.ts';
 import { formatUnit } from '../units.ts';
 import { PROCESS_TARGETS, partOf, type VerbSpecs } from './verb.ts';

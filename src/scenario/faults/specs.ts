@@ -1,4 +1,4 @@
-/** All verbs of faults. */
+/** Lists all fault verbs. */
 import type { FaultAction } from '../../../spec/scenario/index.ts';
 import { clockSpecs } from './clock.ts';
 import { credentialSpecs } from './credentials.ts';

@@ -1,6 +1,6 @@
 /**
- * The names of all that faults may act on, and whether a target is one of them. Nodes of a group
- * are known by the pattern of their names: a million of them is no list.
+ * Lists the valid fault targets and checks a target against them. The nodes of a group are matched
+ * by name pattern, because there can be a million of them.
  */
 import type { NodeGroupScenario } from '../../../spec/scenario/index.ts';
 import type { FaultWorldNames, TargetClass } from './verb.ts';

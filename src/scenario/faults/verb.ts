@@ -1,7 +1,7 @@
 /**
- * What a verb of a fault is to the scenario: which targets it takes, how it is read, checked and
- * printed. A verb is a field (`fields/faults/TOPIC.ts`), an action with its entry here
- * (`faults/TOPIC.ts`), and a handler (`models/faults/TOPIC.ts`).
+ * Defines a fault verb: its targets and how it is parsed, validated and printed. Each verb has a
+ * field (`fields/faults/TOPIC.ts`), an action with its entry here (`faults/TOPIC.ts`), and a
+ * handler (`models/faults/TOPIC.ts`).
  */
 import type {
   EtcdScenario,

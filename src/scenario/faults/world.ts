@@ -1,4 +1,4 @@
-/** Verbs of the world around a control plane. */
+/** Fault verbs for the external dependencies of a control plane. */
 import type {
   NodeAction,
   OperatorAction,

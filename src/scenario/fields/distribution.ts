@@ -1,4 +1,4 @@
-/** Fields of a distribution. `value` below has the unit of the field that it stands in. */
+/** Fields of a distribution. `value` below has the unit of the enclosing field. */
 
 import type { Field, Fields, Group } from '../field.ts';
 import * as field from '../field.ts';

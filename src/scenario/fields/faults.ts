@@ -1,4 +1,6 @@
-/** Fields of faults: when, how often, and one verb each. The verbs of a topic are in its file. */
+/**
+ * Fields of faults: time, repetition and one verb each. Each topic's verbs are in their own file.
+ */
 
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';

@@ -1,4 +1,4 @@
-/** Fields of agents: what uses the API beside the control plane, all the time. */
+/** Fields of agents: long-running API clients outside the control plane. */
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
 

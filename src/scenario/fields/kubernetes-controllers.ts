@@ -1,4 +1,4 @@
-/** Fields of object sets that tell their controllers when to go on, to wait and to give up. */
+/** Fields of object sets that control when their controllers proceed, wait and give up. */
 import * as field from '../field.ts';
 
 /** The API has them as int32. */

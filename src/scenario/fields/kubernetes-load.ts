@@ -1,4 +1,4 @@
-/** Fields of load: what happens to a cluster. */
+/** Fields of the load on a cluster. */
 
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';

@@ -1,4 +1,4 @@
-/** Fields of nodes: kubelet, runtime, kube-proxy. Settings bear the names of their real kinds. */
+/** Fields of nodes: kubelet, runtime and kube-proxy. Settings use their upstream names. */
 
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';

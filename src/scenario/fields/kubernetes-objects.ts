@@ -1,4 +1,4 @@
-/** Fields of objects: what is in a cluster. */
+/** Fields of the objects in a cluster. */
 
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';

@@ -1,4 +1,4 @@
-/** The root of the table: fields of a scenario. */
+/** The root of the field table: the top-level fields of a scenario. */
 
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';

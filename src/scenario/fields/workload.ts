@@ -1,4 +1,4 @@
-/** Fields of workloads: who asks etcd for what, and how often. */
+/** Fields of etcd workloads: their clients, operations and rates. */
 
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';

@@ -1,4 +1,4 @@
-/** Limits and latencies of a cloud's API, as read to what the models take. */
+/** Converts the limits and latencies of a cloud API to model input. */
 
 import type { CloudApiScenario } from '../../../spec/scenario/index.ts';
 import type { ValueOf } from '../field.ts';

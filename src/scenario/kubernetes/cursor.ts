@@ -1,6 +1,6 @@
 /**
- * Reads objects in Kubernetes' own syntax from a tree: values by their type, mistakes with path and
- * place. What a field does not say, its caller's default says.
+ * Reads objects in Kubernetes syntax from a YAML tree. Values are typed, errors have a path and
+ * position, and missing fields take the caller's default.
  */
 
 import type { ProblemCode } from '../codes.ts';

@@ -1,4 +1,4 @@
-/** The Kubernetes part of a scenario: values as read to the control plane that the models take. */
+/** Converts the parsed Kubernetes part of a scenario to model input. */
 
 import { type ContainerImage, minorVersion } from '../../../spec/objects/index.ts';
 import type {

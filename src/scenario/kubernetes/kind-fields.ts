@@ -1,4 +1,4 @@
-/** Fields of an object set that are of some kinds only: of others they would do nothing. */
+/** Lists the object set fields that apply only to some kinds and would have no effect on others. */
 import type { Checker } from '../checker.ts';
 import {
   kindsWithPods,

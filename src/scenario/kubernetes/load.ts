@@ -1,4 +1,4 @@
-/** Loads as read to what the models take. */
+/** Converts parsed loads to model input. */
 
 import {
   clusterAdmin,

@@ -1,4 +1,6 @@
-/** Names of object sets: unique, and known where loads and other sets refer to them. */
+/**
+ * Checks that object set names are unique and that references from loads and other sets resolve.
+ */
 import { setsByTarget } from '../../../spec/objects/index.ts';
 import type { KubernetesScenario, ObjectSetScenario } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';

@@ -1,4 +1,4 @@
-/** Node groups as read to what the models take. */
+/** Converts parsed node groups to model input. */
 
 import { minorVersion } from '../../../spec/objects/index.ts';
 import type {

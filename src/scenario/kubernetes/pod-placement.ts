@@ -1,8 +1,8 @@
 /**
- * Where pods may and should run, in Kubernetes' own syntax: affinity, tolerations, spread.
+ * Parses pod placement in Kubernetes syntax: affinity, tolerations and topology spread.
  *
- * kubernetes/api core/v1 types.go. `matchLabelKeys` become requirements for the pod's own labels
- * (KEP-3633, KEP-3243); those that its template lacks are left to the API server.
+ * Source: kubernetes/api core/v1 types.go. `matchLabelKeys` become requirements on the pod's own
+ * labels (KEP-3633, KEP-3243). Keys that the template lacks are left to the API server.
  */
 
 import type {

@@ -1,9 +1,10 @@
 /**
- * What a pod requests, by its PodSpec in Kubernetes' own syntax. To request nothing is not to
- * request 0: defaults stand in for the one, and not for the other.
+ * Computes a pod's resource requests from its PodSpec. An absent request differs from a request of
+ * 0: defaults apply only to the absent one.
  *
- * Sources: component-helpers resource/helpers.go `PodRequests`; kubernetes pkg/apis/core/v1/
- * defaults.go `defaultPodRequests` (KEP-2837); scheduler/framework/types.go `CalculateResource`.
+ * Sources: component-helpers resource/helpers.go `PodRequests`; kubernetes
+ * pkg/apis/core/v1/defaults.go `defaultPodRequests` (KEP-2837); scheduler/framework/types.go
+ * `CalculateResource`.
  */
 import { type PodSpec, type ResourceList, SCORED_DEFAULTS } from '../../../spec/objects/index.ts';
 import type { Cursor } from './cursor.ts';

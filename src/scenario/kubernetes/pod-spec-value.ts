@@ -1,4 +1,4 @@
-/** A PodSpec that is a value, not a text: what is wrong with it, and what it asks for. */
+/** Validates a PodSpec given as a value instead of text, and computes its requests. */
 
 import { IDLE_BEHAVIOUR, type PodSpec } from '../../../spec/objects/index.ts';
 import type { MapEntry, Node } from '../document.ts';

@@ -1,8 +1,8 @@
 /**
- * A PodSpec in Kubernetes' own syntax to what the models take.
+ * Converts a PodSpec in Kubernetes syntax to model input.
  *
- * Defaults of kubernetes/pkg/apis/core/v1/defaults.go.
- * *Left out:* fields of `ignored` and `missing` below.
+ * Defaults follow kubernetes/pkg/apis/core/v1/defaults.go. Not modelled: the fields in `ignored`
+ * and `missing` below.
  */
 
 import type {

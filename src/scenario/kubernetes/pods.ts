@@ -1,4 +1,4 @@
-/** Pod templates and object sets as read to what the models take. */
+/** Converts parsed pod templates and object sets to model input. */
 
 import {
   type Container,

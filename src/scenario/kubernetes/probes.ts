@@ -1,4 +1,4 @@
-/** Probes of static pods as models take them. */
+/** Converts the probes of static pods to model input. */
 
 import type { ProbeScenario, ProbesScenario } from '../../../spec/scenario/index.ts';
 import type { ProbeValue } from '../fields/probes.ts';

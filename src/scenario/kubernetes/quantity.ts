@@ -1,9 +1,9 @@
 /**
- * Quantities of Kubernetes: '100m', '1.5', '1e3', '12Mi', '5n'.
+ * Parses Kubernetes quantities: '100m', '1.5', '1e3', '12Mi', '5n'.
  *
- * Grammar and rounding of apimachinery pkg/api/resource/quantity.go: decimal suffixes n u m k M G T
- * P E, binary ones Ki to Ei, or an exponent; finer than a billionth is rounded away from zero, more
- * than 2^63 - 1 is cut to that. Exact: a count of billionths.
+ * Grammar and rounding follow apimachinery pkg/api/resource/quantity.go: decimal suffixes n u m k M
+ * G T P E, binary suffixes Ki to Ei, or an exponent. Precision beyond a billionth is rounded away
+ * from zero, and values are capped at 2^63 - 1. The result is an exact count of billionths.
  */
 
 const GRAMMAR = /^([+-]?)(?:(\d+)(?:\.(\d*))?|\.(\d+))(.*)$/s;

@@ -1,4 +1,4 @@
-/** Profiles of the scheduler: it does not start with plugins that it does not know. */
+/** Validates scheduler profiles. The scheduler does not start with unknown plugins. */
 
 import type { SchedulerProfileScenario } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';

@@ -1,4 +1,4 @@
-/** How a workload is rolled out, as read to what the models take: defaults go by its kind. */
+/** Converts a workload's update strategy to model input. Defaults depend on its kind. */
 import type { IntOrFraction } from '../../../spec/objects/index.ts';
 import type { Checker } from '../checker.ts';
 import type { ObjectSetValue } from '../fields/kubernetes-objects.ts';

@@ -1,6 +1,6 @@
 /**
- * The Kubernetes part as it is printed: every default filled in, but for the entries of long lists.
- * The thousands of object sets of an imported cluster would be seven times as long with theirs.
+ * Prepares the Kubernetes part for printing. Defaults are filled in except in long lists, where
+ * they would make an imported cluster's thousands of object sets seven times as long.
  */
 
 import type { WrittenValue } from '../../../spec/scenario/index.ts';

@@ -1,4 +1,4 @@
-/** What operators do to etcd. */
+/** Fields of etcd maintenance operations. */
 import * as field from '../../field.ts';
 import { verb } from './target.ts';
 

@@ -1,4 +1,4 @@
-/** Faults of what surrounds a control plane: webhooks, registries, clouds, runtimes, operators. */
+/** Faults of external dependencies: webhooks, registries, clouds, runtimes and operators. */
 import * as field from '../../field.ts';
 import { verb } from './target.ts';
 
