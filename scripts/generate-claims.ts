@@ -17,7 +17,7 @@ type ClaimFigure = Claim['figures'][number];
 export interface JudgedClaim {
   readonly claim: string;
   readonly verdict: string;
-  /** What came out, a text a figure. */
+  /** The results, one text per figure. */
   readonly figures: readonly string[];
 }
 
@@ -102,12 +102,18 @@ export function experimentsWith(
   io: Io,
 ): JudgedExperiment[] {
   return experimentNames(root).flatMap((name) => {
-    const file = join(root, 'experiments', name, 'experiment.yaml');
-    if (!new RegExp(`^${list}:`, 'm').test(readFileSync(file, 'utf8'))) return [];
-    const experiment = loadScenario(file, { set: [] }, io)?.experiment ?? null;
-    if (experiment === null) throw new Error(`${file} cannot be read`);
+    const text = readFileSync(join(root, 'experiments', name, 'experiment.yaml'), 'utf8');
+    if (!new RegExp(`^${list}:`, 'm').test(text)) return [];
+    const experiment = loadExperiment(root, name, io);
     return [{ name, experiment, thresholds: readTable(join(root, 'results', 'golden'), name) }];
   });
+}
+
+export function loadExperiment(root: string, name: string, io: Io): Experiment {
+  const file = join(root, 'experiments', name, 'experiment.yaml');
+  const experiment = loadScenario(file, { set: [] }, io)?.experiment ?? null;
+  if (experiment === null) throw new Error(`${file} cannot be read`);
+  return experiment;
 }
 
 /** The names of the experiments, sorted. */

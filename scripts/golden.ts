@@ -16,7 +16,7 @@ import { parse } from 'yaml';
 import { EXIT, RAN } from '../src/cli/exit-codes.ts';
 import { type Io, nodeIo } from '../src/cli/io.ts';
 import { main } from '../src/cli/main.ts';
-import { experimentNames } from './generate-claims.ts';
+import { experimentNames, loadExperiment } from './generate-claims.ts';
 import { resultTable } from './golden/result-table.ts';
 import { digestRow, digestsWith, type Size, summaryText } from './golden/summary.ts';
 import { readTable, TABLES } from './golden/tables.ts';
@@ -58,7 +58,8 @@ export function goldenFiles(
   files.set(join(golden, `${name}.csv`), summaryText(out));
   const readme = join(root, 'experiments', name, 'README.md');
   const columns = parse(readFileSync(join(root, 'experiments', name, 'table.yaml'), 'utf8'));
-  const table = `\n${resultTable(columns, out)}\n\n`;
+  const { points } = loadExperiment(root, name, nodeIo());
+  const table = `\n${resultTable(columns, points, out)}\n\n`;
   return files.set(readme, withPart(readFileSync(readme, 'utf8'), 'result', WRITER, table));
 }
 

@@ -2,7 +2,7 @@ apiVersion: wavetank/v1alpha1
 kind: Experiment
 metadata:
   name: disk-bottleneck
-  description: etcd's disks slow down for 160 s under a full control plane
+  description: etcd's disks slow down for 120 s under a full control plane
 question: How does etcd's disk affect the API, leader election and the nodes?
 
 base:

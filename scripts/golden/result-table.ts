@@ -1,9 +1,8 @@
 /** The result table in an experiment's README: one row per point, with the columns of table.yaml. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { max, mean, sum } from 'simple-statistics';
 import { type FormatUnit, formatValue, NONE } from '../../src/output/format.ts';
 import { markdownTable } from '../../src/output/index.ts';
+import type { Experiment } from '../../src/scenario/index.ts';
 import { type Row, readTable } from './tables.ts';
 
 /** An entry of table.yaml. */
@@ -21,17 +20,16 @@ export interface Column {
   readonly combine?: keyof typeof COMBINE;
 }
 
-interface Point {
-  readonly point: number;
-  readonly axes: Readonly<Record<string, string | number>>;
-}
+type Point = Pick<Experiment['points'][number], 'index' | 'axes'>;
 
 const COMBINE = { max, mean, sum };
 
 /** The Markdown table for the result in `directory`. Points without any value are left out. */
-export function resultTable(columns: readonly Column[], directory: string): string {
-  const manifest = JSON.parse(readFileSync(join(directory, 'manifest.json'), 'utf8'));
-  const points: readonly Point[] = manifest.points;
+export function resultTable(
+  columns: readonly Column[],
+  points: readonly Point[],
+  directory: string,
+): string {
   const cells = columns.map((column) => cellsOf(column, points, readTable(directory, column.from)));
   const axes = Object.keys(points[0].axes);
   const rows = points.flatMap((point, i) => {
@@ -54,8 +52,8 @@ function cellsOf(column: Column, points: readonly Point[], table: readonly Row[]
     throw new Error(`column '${column.title}' selects no '${name}' in ${column.from}.csv`);
   }
   const unit = column.unit ?? (rows[0].unit as FormatUnit | undefined) ?? '1';
-  return points.map(({ point }) => {
-    const values = rows.filter((row) => Number(row.point) === point).map((row) => +row[name]);
+  return points.map(({ index }) => {
+    const values = rows.filter((row) => Number(row.point) === index).map((row) => +row[name]);
     return values.length === 0
       ? NONE
       : formatValue(COMBINE[column.combine ?? 'mean'](values), unit);

@@ -17,8 +17,6 @@ const write = (directory: string, name: string, ...lines: string[]) =>
 
 test.before.each((context) => {
   Object.assign(context, temporaryFolder());
-  const points = ['fast', 'slow', 'idle'].map((disk, point) => ({ point, axes: { disk } }));
-  write(context.path, 'manifest.json', JSON.stringify({ points }));
   write(context.path, 'runs.csv', 'point,digest', '0,aa', '1,bb');
   write(
     context.path,
@@ -73,14 +71,18 @@ test('a result table has a row for each point with a value', ({ path }) => {
     { title: 'p99', from: 'thresholds', where: { metric: 'latency{*}' } },
     { title: 'gap', from: 'outages', column: 'gap_s', unit: 's' as const },
   ];
-  assert.deepEqual(resultTable(columns, path).split('\n'), [
+  const points = ['fast', 'slow', 'idle'].map((disk, index) => ({ index, axes: { disk } }));
+  assert.deepEqual(resultTable(columns, points, path).split('\n'), [
     '| disk | p99 | gap |',
     '| --- | ---: | ---: |',
     '| fast | 1.23 ms | – |',
     '| slow | 2.00 s | 4.00 s |',
   ]);
   const misspelt = { title: 'p99', from: 'thresholds', where: { metric: 'latenzy' } };
-  assert.throws(() => resultTable([misspelt], path), /'p99' selects no 'value' in thresholds/);
+  assert.throws(
+    () => resultTable([misspelt], points, path),
+    /'p99' selects no 'value' in thresholds/,
+  );
 });
 
 test('every experiment has results of the current model revision, and nothing else has', () => {
