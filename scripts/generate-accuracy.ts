@@ -84,7 +84,7 @@ function etcdRatios(load: readonly Row[], figure: string): [number[], number[]] 
 
 function etcdTable(load: readonly Row[]): string[] {
   return markdownTable(
-    ['figure', 'settings', 'median error', 'excluded settings', 'their median ratio'],
+    ['figure', 'measurements', 'median error', 'excluded', 'their median ratio'],
     Object.entries(ETCD_FIGURES).map(([figure, title]) => {
       const [counted, excluded] = etcdRatios(load, figure);
       return [title, counted.length, medianError(counted), excluded.length, medianRatio(excluded)];
@@ -110,8 +110,8 @@ function otherEtcdRatios(results: string): Ratios[] {
       .map((row) => Number(row.ratio));
   return [
     ['faults and maintenance, median', events.map((row) => +row.simulated_p50 / +row.measured_p50)],
-    ['published benchmarks', published('yes')],
-    ['published benchmarks, excluded', published('no')],
+    ['published figures', published('yes')],
+    ['published figures, excluded', published('no')],
   ];
 }
 
@@ -122,8 +122,8 @@ function headline(load: readonly Row[], components: readonly Ratios[]): string[]
   return [
     `- **etcd.** Against a real etcd, the median error is ${medianError(throughput)} for throughput,`,
     `  ${medianError(p50)} for p50 and ${medianError(p99)} for p99. The p99 figure excludes ` +
-      `${excluded.length} settings with a saturated`,
-    `  CPU. There the model gives a median of ${medianRatio(excluded)} times the measured p99.`,
+      `${excluded.length} measurements with a`,
+    `  saturated CPU. There the model gives a median of ${medianRatio(excluded)} times the measured p99.`,
     `- **Kubernetes.** ${all.filter(isClose).length} of ${all.length} simulated CPU times, ` +
       'latencies and memory sizes are 0.66 to 1.5',
     '  times those of real components. Some of these measurements were also used for fitting.',
