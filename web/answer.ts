@@ -1,4 +1,4 @@
-/** What changed and what it does, in a sentence and a few figures. */
+/** Summarizes what changed and its effect, in one sentence and a few numbers. */
 import type { HeadFigure } from '../src/index.ts';
 import { make } from './dom.ts';
 import type { Change } from './state.ts';

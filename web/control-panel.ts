@@ -1,4 +1,4 @@
-/** The controls as elements: sliders, buttons, lists and faults, in their groups. */
+/** Renders the controls in their groups: sliders, buttons, lists and faults. */
 import { CONTROLS, type Control, FAULTS, textOf } from './controls.ts';
 import { make } from './dom.ts';
 import { isShown, type State } from './state.ts';

@@ -1,4 +1,4 @@
-/** What can be turned on the what-if page: names, values, and what each is in real life. */
+/** Defines the what-if page's controls: names, values and their real-world meaning. */
 
 export interface Option {
   /** As the address and the scenario write it, without the unit. */

@@ -1,4 +1,4 @@
-/** The few things that the page does to its document. Text goes in as text. */
+/** DOM helpers for the page. Text is always inserted as text, never as markup. */
 
 export function byId<T extends HTMLElement>(id: string): T {
   const found = document.getElementById(id);

@@ -1,4 +1,4 @@
-/** What the page asks the worker, and what the worker tells the page. */
+/** Defines the messages between the page and its worker. */
 import type { HeadFigure } from '../src/index.ts';
 
 /** Texts of two scenarios; equal where there is nothing to compare with yet. */

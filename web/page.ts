@@ -1,4 +1,4 @@
-/** The what-if page: turn something, and the engine in the worker answers. */
+/** Runs the what-if page: each change of a control starts a simulation in the worker. */
 import type { HeadFigure } from '../src/index.ts';
 import { figureTiles, headline } from './answer.ts';
 import { ControlPanel } from './control-panel.ts';

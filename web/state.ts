@@ -1,4 +1,4 @@
-/** Where the controls stand, as the address holds it, and the scenario that it makes. */
+/** Holds the state of the controls, encodes it in the URL, and builds its scenario. */
 import { CONTROLS, type Control, FAULTS, type Fault, textOf } from './controls.ts';
 
 export interface State {

@@ -1,6 +1,6 @@
 /**
- * The engine in a Web Worker: two scenarios in, curves while the run advances, figures at its end.
- * A new question ends the run that is under way.
+ * Runs the engine in a Web Worker. It takes two scenarios, sends curves while they run and sends
+ * results at the end. A new request cancels the run in progress.
  */
 import {
   closerPictures,

@@ -1,4 +1,4 @@
-/** Simulated against measured: rows of a real etcd, and published results. */
+/** Compares simulations with measurements of a real etcd and with published results. */
 
 export { type Section, validationMarkdown, validationSections } from './page.ts';
 export {

@@ -1,6 +1,6 @@
 /**
- * Rows of load: what each setting means as a scenario. Read are the columns that describe the
- * setting and the words of `experiment`, `group` and `notes` that say where it differs.
+ * Converts each setting of the load measurements to a scenario. It reads the columns that describe
+ * the setting, and the keywords in `experiment`, `group` and `notes` that mark variants.
  */
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type { NetworkPairScenario, Scenario, WorkloadScenario } from '../../spec/scenario/index.ts';

@@ -1,7 +1,7 @@
 /**
- * A machine does the same work in more or less time from one trial to the next: caches and pages
- * lie elsewhere, other guests of the host are busy. Load rows are medians over repetitions and do
- * without it; events are single trials.
+ * Models trial-to-trial variation in machine speed, caused by cache and page placement and by other
+ * guests on the host. Only event rows need it: they are single trials, whereas load rows are
+ * medians over repetitions.
  */
 
 import { normalQuantile } from '../../engine/core/index.ts';

@@ -1,6 +1,4 @@
-/**
- * Rows of catch-up and maintenance: restart behind others, defrag, snapshot save, restart, fill.
- */
+/** Simulates the maintenance measurements: catch-up, defrag, snapshot save, restart and fill. */
 import type { FaultAction, Scenario, WorkloadScenario } from '../../spec/scenario/index.ts';
 import { numberOf, type Row } from './rows.ts';
 import { workloadOf } from './scenario.ts';

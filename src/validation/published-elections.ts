@@ -1,7 +1,4 @@
-/**
- * Elections by the tick rules: an estimate from 40,000 draws of them, and the same from whole
- * clusters.
- */
+/** Estimates election times from 40,000 samples of the tick rules, and from full cluster runs. */
 import type { EtcdCluster } from '../../models/etcd/index.ts';
 import { runToEnd } from '../run/index.ts';
 import type { ComparedRow } from './compare.ts';

@@ -1,6 +1,6 @@
 /**
- * Published lengths of things that happen rather than run: defragmentations, snapshots, disk space,
- * stalls that cost a leader.
+ * Compares published figures for one-off events: defragmentation, snapshots, disk space, and stalls
+ * that cause a leader change.
  */
 import { revisionFileBytes, walEntryBytes } from '../../models/etcd/index.ts';
 import type { FaultAction, Scenario, WorkloadScenario } from '../../spec/scenario/index.ts';

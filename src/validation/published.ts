@@ -1,11 +1,11 @@
 /**
- * Published results as scenarios, with costs of the hardware that they were measured on, and the
- * comparison in the shape of the other tables.
+ * Simulates published benchmarks with the costs of their hardware, and compares the results in the
+ * format of the other tables.
  *
- * "GCE 2017" are unit costs of Go 1.5 to 1.9 on n1 machines. Only the rows that say what they set
- * were used for them; the others check them. Everything else (mechanism, page arithmetic, rules)
- * is the model as it is. Rows that cannot be compared are listed with the reason; where something
- * of them can be simulated their error is printed, but does not count.
+ * "GCE 2017" is the unit costs of Go 1.5 to 1.9 on n1 machines. They were fitted only to the rows
+ * that state which cost they set; the other rows validate them. The rest of the model (mechanism,
+ * page arithmetic, rules) is unchanged. Rows that cannot be compared are listed with the reason. If
+ * part of such a row can be simulated, its error is printed but not counted.
  */
 
 import type { DistributionSpec } from '../../engine/dist/index.ts';

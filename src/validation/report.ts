@@ -1,14 +1,17 @@
 /**
- * All comparisons of one validation: the tables that are printed, the CSV files, the goals.
+ * Collects all comparisons of one validation: the printed tables, the CSV files and the goals.
  *
- * Goals, on the median over the repetitions of each setting, rows of saturated CPU apart: median
- * error <= 10 % on throughput and p50, <= 25 % on p99; ratio of means within 0.66 to 1.50 for at
- * least 90 % of the settings (SIG Scalability's "close enough"); events with n >= 20 at one
- * setting: Kolmogorov-Smirnov distance <= max(0.2, 1.36 / sqrt(n)), with fewer every measured point
- * inside the simulated 5 to 95 % range. The last rule is printed figure by figure and does not
- * decide: n points of a perfect model are all inside with probability 0.9^n. What decides for
- * events is the ratio of medians, by the same 0.66 to 1.50 for 90 % of the figures. Published
- * results are held to that rule by their means (throughput, mean latency); tails are printed.
+ * The goals apply to the median over each setting's repetitions, excluding CPU-saturated rows:
+ * - Median error <= 10 % for throughput and p50, and <= 25 % for p99.
+ * - Ratio of means within 0.66 to 1.50 for at least 90 % of the settings (SIG Scalability's "close
+ *   enough").
+ * - Events with n >= 20 at one setting: Kolmogorov-Smirnov distance <= max(0.2, 1.36 / sqrt(n)).
+ *   With fewer, every measured point is inside the simulated 5 to 95 % range.
+ *
+ * The last rule is printed per figure but does not decide the verdict, because even a perfect model
+ * has all n points inside only with probability 0.9^n. Events are judged by the ratio of medians,
+ * again 0.66 to 1.50 for 90 % of the figures. Published results are judged by that rule on their
+ * means (throughput, mean latency); their tails are only printed.
  */
 import { isClose, ksTwoSample, RATIO_SHARE } from '../analyze/index.ts';
 import {

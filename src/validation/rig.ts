@@ -1,13 +1,12 @@
 /**
- * The tools of the measurements. What holds every sync and every frame for the asked time runs on
- * the cores that it measures, before everybody else (SCHED_RR): a thread that the kernel notifies
- * of a sync, and a switch in user space that reads a frame and writes it out when its time has
- * come.
+ * Models the CPU use of the measurement tools. The tools that delay each sync and each frame run on
+ * the measured cores at real-time priority (SCHED_RR). One is a thread that the kernel notifies of
+ * a sync. The other is a user-space switch that holds each frame until it is due.
  *
- * How long both wait is part of a sync and of a round trip (scenario.ts). Here is their work, which
- * crowds out members that wake at the same moment, as those of a cluster do.
+ * Their delays are part of the sync and round-trip times (scenario.ts). This file adds their CPU
+ * work, which displaces members that wake at the same moment, as cluster members do.
  *
- * Left out: the tools of other clusters that were measured at the same time.
+ * Not modelled: the tools of other clusters that were measured at the same time.
  */
 
 import type { ModelContext } from '../../engine/resource/index.ts';

@@ -1,7 +1,4 @@
-/**
- * Files of measurements: CSV rows by column name, and rows of one setting gathered over their
- * repetitions.
- */
+/** Reads measurement CSVs by column name and groups the repetitions of each setting. */
 import { parse } from 'csv-parse/browser/esm/sync';
 
 export type Row = Readonly<Record<string, string>>;

@@ -1,6 +1,7 @@
 /**
- * From a row of measurements to the scenario that repeats it: only columns that describe a setting
- * are read, measured ones never (README of the measurements: injected sync, round trips, load).
+ * Builds the scenario that reproduces a measurement row. It reads only the columns that describe
+ * the setting, never measured ones (see the measurements' README: injected sync, round trips,
+ * load).
  */
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type {

@@ -1,4 +1,4 @@
-/** Runs a scenario to its end and keeps hold of the cluster, for figures that are not metrics. */
+/** Runs a scenario to its end and keeps the cluster, for values that are not metrics. */
 
 import type { Scenario } from '../../spec/scenario/index.ts';
 import {

@@ -1,4 +1,4 @@
-/** Coverage: of 95 % intervals, 95 ± 1.5 % hold the known value. */
+/** Tests coverage: 95 ± 1.5 % of the 95 % intervals contain the known value. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { log } from '../../engine/core/index.ts';

@@ -1,4 +1,4 @@
-/** Chromium where there is one, with pages that see these files and nothing of any network. */
+/** Launches Chromium, if installed, with pages that can load the given files but no network. */
 import { existsSync, readFileSync } from 'node:fs';
 import { type Browser, chromium } from 'playwright-core';
 

@@ -1,4 +1,4 @@
-/** The same bytes in a browser as in Node: digests, CSV, the text of the summary. */
+/** Tests that a browser and Node produce identical digests, CSV and summary text. */
 import * as assert from 'node:assert/strict';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

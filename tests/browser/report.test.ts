@@ -1,4 +1,4 @@
-/** The report in a browser: nothing is fetched, runs or sticks out, dark and light. */
+/** Tests that the report fetches nothing, runs nothing and does not overflow, in dark and light. */
 import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** The what-if page in Chromium: Node's digest, by keyboard, at both widths, from a file. */
+/** Tests the what-if page in Chromium: Node's digest, keyboard use, both widths, and as a file. */
 import * as assert from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Availability over a period: windows against a run of the whole period, and the command. */
+/** Tests the availability command, and compares its windows with a run of the whole period. */
 import * as assert from 'node:assert';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** The command, bundled from these sources and not from those of the last build. */
+/** Bundles the CLI from the current sources instead of using the last build. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from '../../scripts/build.mjs';

@@ -1,4 +1,7 @@
-/** The examples for clusters: of the schema of their kind, and run as far as one machine can. */
+/**
+ * Checks the compute-cluster examples against their schemas and runs them as far as one machine
+ * can.
+ */
 import * as assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

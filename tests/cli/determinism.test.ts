@@ -1,6 +1,6 @@
 /**
- * One run has one outcome, to the last byte of every CSV: run again, in one process or in threads,
- * from either event queue. On a cluster in which as much breaks as fits into twenty seconds.
+ * Tests that every CSV is byte-identical across repeats, executors and both event queues. The
+ * scenario has as many faults as fit into twenty seconds.
  */
 import * as assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

@@ -1,4 +1,4 @@
-/** What a new user types first. */
+/** Tests the first commands that a new user types. */
 import * as assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,6 @@
-/** What an installed package needs. scripts/check-install.sh does the real installs. */
+/**
+ * Tests that the package has what an install needs. scripts/check-install.sh does real installs.
+ */
 import * as assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Inputs past a limit are refused, and users' text stays text. */
+/** Tests that inputs over a limit are rejected and that user text is never interpreted. */
 import * as assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

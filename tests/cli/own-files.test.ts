@@ -1,4 +1,4 @@
-/** No command replaces a file of the user, ignores a lock, or passes on incomplete results. */
+/** Tests that no command overwrites a user's file, ignores a lock or passes incomplete results. */
 import * as assert from 'node:assert/strict';
 import {
   appendFileSync,

@@ -1,4 +1,4 @@
-/** wavetank report: pages and pictures of what was run, in which text of a scenario stays text. */
+/** Tests the pages and charts of `wavetank report`, including the escaping of scenario text. */
 import * as assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

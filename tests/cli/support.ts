@@ -1,6 +1,4 @@
-/**
- * The command without a process: what it printed, its exit code, a clock and a Ctrl-C of our own.
- */
+/** Runs the CLI in-process, capturing output and exit code, with a fake clock and Ctrl-C. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';

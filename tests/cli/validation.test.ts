@@ -1,4 +1,4 @@
-/** `wavetank validation` that is stopped by Ctrl-C. */
+/** Tests stopping `wavetank accuracy` with Ctrl-C. */
 import * as assert from 'node:assert';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

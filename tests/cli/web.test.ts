@@ -1,4 +1,4 @@
-/** `wavetank web`: one page, to this machine alone, until Ctrl-C. */
+/** Tests that `wavetank web` serves one page, to the local machine only, until Ctrl-C. */
 import * as assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';

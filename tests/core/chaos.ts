@@ -1,8 +1,8 @@
 /**
- * A model without meaning that drives an event queue through all its paths: ties, zero delays,
- * delays within a bucket of the wheel, across buckets, across turns, beyond the horizon; and
- * cancellations of events that are pending, gone or cancelled. What it does next depends on the
- * event alone, so two queues agree if and only if they hand over the same events.
+ * A synthetic model that exercises every path of an event queue: ties, zero delays, and delays
+ * within a wheel bucket, across buckets, across rotations and beyond the horizon. It also cancels
+ * pending, dispatched and already cancelled events. Its next step depends only on the event, so two
+ * queues agree if and only if they dispatch the same events.
  */
 import { mix32 } from '../../engine/core/hash.ts';
 import type { EventId } from '../../engine/core/index.ts';

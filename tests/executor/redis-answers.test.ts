@@ -1,4 +1,4 @@
-/** What a sweep makes of answers, with a worker of the test's own that gives the wrong ones. */
+/** Tests how a sweep handles responses from a fake worker that sends wrong ones. */
 import * as assert from 'node:assert/strict';
 import { type Job, UnrecoverableError, Worker } from 'bullmq';
 import { Redis } from 'ioredis';

@@ -1,4 +1,4 @@
-/** A Redis of our own on a free port, where Debian's redis-server is installed. */
+/** Starts a private Redis on a free port, if Debian's redis-server is installed. */
 import * as assert from 'node:assert/strict';
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';

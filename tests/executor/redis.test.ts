@@ -1,4 +1,4 @@
-/** Sweeps on workers, each a process of its own, and what goes wrong between machines. */
+/** Tests sweeps on workers in separate processes, including distributed failures. */
 import * as assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';

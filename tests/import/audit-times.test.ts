@@ -1,4 +1,4 @@
-/** When the calls of an audit log are made again. */
+/** Tests the times at which the calls of an audit log are replayed. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { readTrace, type Trace } from '../../src/import/index.ts';

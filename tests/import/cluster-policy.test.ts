@@ -1,4 +1,4 @@
-/** What a cluster says of its scheduler, webhooks, flows and priorities holds for just that. */
+/** Tests that imported scheduler, webhook, flow and priority settings keep their exact scope. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { featuresOf } from '../../models/apiserver/features.ts';

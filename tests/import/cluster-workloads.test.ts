@@ -1,4 +1,4 @@
-/** What import keeps of workloads beside their pods, and of pods that have no workload. */
+/** Tests the import of workload fields and of pods that have no workload. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parseScenario, type Scenario } from '../../src/scenario/index.ts';

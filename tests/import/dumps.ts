@@ -1,4 +1,4 @@
-/** Dumps for the tests of import, and the scenario that comes of them. */
+/** Provides dumps for the import tests, and the scenario that they produce. */
 import * as assert from 'uvu/assert';
 import { type ClusterImport, importCluster } from '../../src/import/index.ts';
 import { type KubernetesScenario, parseScenario } from '../../src/scenario/index.ts';

@@ -1,4 +1,4 @@
-/** Metrics of a real cluster, in every form in which people have them, to a scenario. */
+/** Tests building a scenario from a real cluster's metrics in every supported format. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { ClusterDraft, type OwnWork, observe, Questions } from '../../src/import/index.ts';

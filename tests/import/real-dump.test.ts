@@ -1,4 +1,4 @@
-/** What kubectl printed of a real cluster (measure/shop.yaml beside the data), imported and run. */
+/** Imports and runs kubectl output from a real cluster (measure/shop.yaml next to the data). */
 import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';

@@ -1,6 +1,6 @@
 /**
- * How near does the model of kube-apiserver come to a real one? Each setting that was measured is
- * simulated; the table stands in the README beside the data.
+ * Compares the kube-apiserver model with a real one at each measured setting. The table is in the
+ * README next to the data.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

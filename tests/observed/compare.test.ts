@@ -1,4 +1,4 @@
-/** Simulated against observed: what a run exports is close to itself, another cluster is not. */
+/** Tests that a run matches its own exported metrics and that a different cluster does not. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { observe } from '../../src/import/index.ts';

@@ -1,6 +1,6 @@
 /**
- * What requests cost a real kube-apiserver by kind of object, encoding and configuration, and the
- * simulated one; the tables stand in the page beside the data.
+ * Compares request costs on a real and a simulated kube-apiserver by object kind, encoding and
+ * configuration. The tables are in the page next to the data.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

@@ -1,6 +1,6 @@
 /**
- * How long after a silent cut between members is etcd back? Real ones were cut (measure/cuts.sh),
- * simulated ones at other moments of their timers. The table stands in the README beside the data.
+ * Compares etcd's recovery time after a silent partition with real clusters (measure/cuts.sh).
+ * Simulated runs vary the timer phases. The table is in the README next to the data.
  */
 import * as assert from 'node:assert/strict';
 import { sum } from 'simple-statistics';

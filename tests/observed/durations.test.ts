@@ -1,7 +1,6 @@
 /**
- * Do things take as long as in a real cluster? Hundreds of pods come, change and go, at the pace
- * that the limits of clients, relists of kubelets and back-offs allow; the table stands in the
- * README beside the data.
+ * Compares the time to create, update and delete hundreds of pods with a real cluster. Client rate
+ * limits, kubelet relists and back-offs set the pace. The table is in the README next to the data.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

@@ -1,7 +1,7 @@
 /**
- * When something dies, how long until somebody else does its work? One real cluster saw each once,
- * the simulated ones many times, at other moments of the periods of all that watches: the measured
- * time has to be among theirs. The table stands in the README beside the data.
+ * Compares failover times with a real cluster. Each failure was measured once and is simulated many
+ * times with varied timer phases. The measured time must lie within the simulated range. The table
+ * is in the README next to the data.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

@@ -1,6 +1,6 @@
 /**
- * What a LIST that etcd answers costs a real kube-apiserver, and the simulated one; the table
- * stands in the README beside the data.
+ * Compares the cost of a LIST served from etcd on a real and a simulated kube-apiserver. The table
+ * is in the README next to the data.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

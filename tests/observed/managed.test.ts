@@ -1,6 +1,6 @@
 /**
- * How near does a managed cluster come? One with a known etcd stands for it: a scenario is fitted
- * to what its API servers tell under one load, and predicts what they tell under six times as much.
+ * Tests calibration of a managed cluster, using one with a known etcd as a stand-in. A scenario is
+ * fitted to its API server metrics at one load and must predict them at six times that load.
  */
 import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';

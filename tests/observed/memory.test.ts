@@ -1,6 +1,6 @@
 /**
- * Memory of cached objects: what a real kube-apiserver had alive of each kind, against what the
- * simulated one needs more than an empty one. `validation/api-server/README.md`.
+ * Compares the memory of cached objects by kind: a real kube-apiserver's live heap with the
+ * simulated server's use above an empty one. See `validation/api-server/README.md`.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

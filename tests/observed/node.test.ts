@@ -1,6 +1,6 @@
 /**
- * Does a node take as long as a real one? Pods that come and go under a real kubelet with
- * containerd, and syncs of a real kube-proxy; the tables stand in the README beside the data.
+ * Compares node timings with a real node: pod churn on a kubelet with containerd, and kube-proxy
+ * syncs. The tables are in the README next to the data.
  */
 import * as assert from 'node:assert/strict';
 import { extent } from 'simple-statistics';

@@ -1,7 +1,7 @@
 /**
- * What does an outage do to a cluster of three hosts? Real ones met each (measure/outages.sh), the
- * simulated ones at other moments of all periods, and with other servers drawn for their kubelets.
- * The table stands in the README beside the data.
+ * Compares the effects of outages with real three-host clusters (measure/outages.sh). Simulated
+ * runs vary the timer phases and which servers the kubelets use. The table is in the README next to
+ * the data.
  */
 import * as assert from 'node:assert/strict';
 import { sum } from 'simple-statistics';

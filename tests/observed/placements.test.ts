@@ -1,6 +1,6 @@
 /**
- * Does a Pending pod of an imported cluster fare as it did with a real kube-scheduler? The whole
- * way is gone: manifests, scenario, run, and what `explain-pod` would say of the first attempt.
+ * Compares the outcome for an imported cluster's Pending pod with a real kube-scheduler. It covers
+ * the whole path: manifests, scenario, run, and `explain-pod` data for the first attempt.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

@@ -1,4 +1,4 @@
-/** The command as people use it, on the incident that comes with wavetank. */
+/** Tests `wavetank postmortem` on the bundled incident. */
 import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Incidents that wavetank made itself, with a known fault and another seed. */
+/** Tests postmortem on simulated incidents with a known fault and a different seed. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { observe } from '../../src/import/index.ts';

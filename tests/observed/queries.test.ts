@@ -1,4 +1,4 @@
-/** What is asked of a Prometheus server: one of the test's own, on loopback. */
+/** Tests the queries sent to Prometheus, using a fake server on loopback. */
 import * as assert from 'node:assert/strict';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';

@@ -1,6 +1,6 @@
 /**
- * Do components ask the API for the same as real ones? A real cluster of ten hollow nodes and the
- * simulated one go through the same acts; the table stands in the README beside the data.
+ * Compares components' API requests with a real cluster of ten hollow nodes, under the same
+ * workload steps. The table is in the README next to the data.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

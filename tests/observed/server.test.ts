@@ -1,4 +1,4 @@
-/** Who may read a Prometheus server: one of the test's own, on loopback, with canned answers. */
+/** Tests authentication to Prometheus, using a fake server on loopback with canned responses. */
 import * as assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage } from 'node:http';

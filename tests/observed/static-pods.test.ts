@@ -1,7 +1,7 @@
 /**
- * When does the kubelet kill what it runs of a control plane, and when does it start it again? Real
- * ones met each outage (measure/static-pods.sh), the simulated ones at other moments of their
- * probes. The table stands in the README beside the data.
+ * Compares when the kubelet kills and restarts control-plane static pods with real outages
+ * (measure/static-pods.sh). Simulated runs vary the probe phases. The table is in the README next
+ * to the data.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

@@ -1,6 +1,6 @@
 /**
- * What a client that reads slowly does to its watch, on a real kube-apiserver and on the simulated
- * one; the table stands in the README beside the data.
+ * Compares a slow reader's effect on its watch on a real and a simulated kube-apiserver. The table
+ * is in the README next to the data.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

@@ -1,6 +1,6 @@
 /**
- * Do controllers take as long for a sync as real ones, beside thousands of pods and nodes? The
- * table stands in the README beside the data.
+ * Compares controller sync times with real ones, at thousands of pods and nodes. The table is in
+ * the README next to the data.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

@@ -1,6 +1,6 @@
 /**
- * Do clients of the simulated kube-apiserver wait as those of a real one, for etcd, for webhooks
- * and for seats? The table stands in the README beside the data.
+ * Compares how long clients wait for etcd, webhooks and seats on a real and a simulated
+ * kube-apiserver. The table is in the README next to the data.
  */
 import { sum } from 'simple-statistics';
 import { suite } from 'uvu';

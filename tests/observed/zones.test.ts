@@ -1,4 +1,4 @@
-/** Are silent nodes tainted as fast as by a real controller manager, zone by zone? */
+/** Compares the per-zone rate of tainting unresponsive nodes with a real controller manager. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { countOf } from '../../engine/metrics/index.ts';

@@ -1,4 +1,4 @@
-/** Distance of two words by trying every edit, without a bound: slow, and plainly right. */
+/** Computes edit distance by trying every edit, without a bound. Slow but obviously correct. */
 export function slowEditDistance(a: string, b: string): number {
   const known = new Map<string, number>();
   const distance = (i: number, j: number): number => {

@@ -1,6 +1,6 @@
 /**
- * Slow, plain processor sharing: every job keeps its own work left, and all rates are computed anew
- * whenever anything changes. Shares no code and no idea (virtual clocks, regimes) with
+ * Brute-force processor sharing: each job tracks its remaining work, and all rates are recomputed
+ * on every change. It shares no code or technique (virtual clocks, regimes) with
  * models/machine/cpu.ts.
  */
 

@@ -1,6 +1,6 @@
 /**
- * Downloads as a fluid, the slow way: at every change the share of every stream is computed anew,
- * by raising all shares together until a limit (stream, node, registry) stops them.
+ * Brute-force fluid model of downloads. On every change it recomputes all streams' shares, raising
+ * them together until a limit (stream, node, registry) stops them.
  */
 export interface Download {
   readonly atNs: number;

@@ -1,4 +1,6 @@
-/** A validator of the part of JSON Schema that the generated schema uses; the rest is an error. */
+/**
+ * Validates the subset of JSON Schema that the generated schema uses. Anything else is an error.
+ */
 
 type Schema = Readonly<Record<string, unknown>>;
 

@@ -1,4 +1,4 @@
-/** A log of objects, deep copied: what was there when, and what a watch must say of it. */
+/** Logs deep copies of objects, to derive the state at any time and the expected watch events. */
 import type { KubeObject } from '../../spec/objects/index.ts';
 
 interface LogEntry {

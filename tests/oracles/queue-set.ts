@@ -1,6 +1,6 @@
 /**
- * Fair queueing by its definition (KEP-1040): lists, scanned whole at each step. Virtual time, the
- * choice of a queue and of the next request are computed from nothing but the list of requests.
+ * Implements fair queueing from its definition (KEP-1040), scanning whole lists at each step.
+ * Virtual time, the choice of queue and the next request depend only on the list of requests.
  */
 const SERVICE_NS = 3e6;
 

@@ -1,4 +1,4 @@
-/** Majorities counted by hand: every subset of the voters, for quorum.ts of the raft model. */
+/** Finds majorities by enumerating all subsets of voters, to check the raft model's quorum.ts. */
 
 /** Largest index that some majority has reached: tries each index from the top. */
 export function committedIndexOracle(acks: readonly number[]): number {

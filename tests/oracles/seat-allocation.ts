@@ -1,4 +1,4 @@
-/** Seats by bisection on the proportion of targets: slow, and needs no idea but its definition. */
+/** Allocates seats by bisection on the proportion of targets. Slow, but follows the definition. */
 import type { AllocationClass } from '../../models/apiserver/flow-control/allocation.ts';
 
 export function allocateByBisection(sum: number, classes: readonly AllocationClass[]): number[] {

@@ -1,7 +1,7 @@
 /**
- * A disk that is stepped from one ns at which something happens to the next and keeps a real queue:
- * the plain version of models/machine/disk.ts. Commands of one instant are taken before what ends
- * at it is forgotten.
+ * A brute-force version of models/machine/disk.ts that keeps an explicit queue and steps from event
+ * to event. Commands that arrive at an instant are accepted before completions at that instant are
+ * removed.
  */
 
 export interface DiskCommand {

@@ -1,6 +1,6 @@
 /**
- * Preemption that recomputes everything: which pods of a node would have to go, and which nodes are
- * best, for each criterion in turn (kubernetes/pkg/scheduler/framework/preemption).
+ * Brute-force preemption: finds each node's victims, then the best nodes by each criterion in turn
+ * (kubernetes/pkg/scheduler/framework/preemption).
  */
 import {
   matches,

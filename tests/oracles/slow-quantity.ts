@@ -1,4 +1,4 @@
-/** Quantities by hand: decimals as strings, shifted a place and doubled a time at a time. */
+/** Computes quantities on decimal strings, one digit shift or doubling at a time. */
 
 /** Billionths of sign, digits, fraction and suffix, rounded away from zero; as a string. */
 export function slowNano(whole: string, fraction: string, suffix: string): string {

@@ -1,6 +1,6 @@
 /**
- * The dumbest event queue: an array that is searched. What must come next is the least (time, order
- * of scheduling).
+ * The simplest event queue: a searched array. The next event has the lowest (time, scheduling
+ * order).
  */
 
 export interface PendingEvent {

@@ -1,4 +1,4 @@
-/** What a tally must agree with: every sample, sorted. */
+/** The reference for histograms: every sample, sorted. */
 export class SortedSamples {
   readonly sorted: readonly number[];
 

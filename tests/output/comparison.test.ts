@@ -1,4 +1,4 @@
-/** Which of some thousand differences `wavetank compare` prints. */
+/** Tests which of thousands of differences `wavetank compare` prints. */
 import * as assert from 'node:assert/strict';
 import pc from 'picocolors';
 import { suite } from 'uvu';

@@ -1,4 +1,4 @@
-/** A simulation with nothing in it but what a test builds. */
+/** Test bed: an empty simulation that holds only what a test builds. */
 import { Constants, Simulation } from '../../engine/core/index.ts';
 import { Metrics, type MetricsResult } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

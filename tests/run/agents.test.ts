@@ -1,4 +1,4 @@
-/** What uses the API beside the control plane: scrapes, and agents that enforce NetworkPolicies. */
+/** Tests API clients outside the control plane: scrapes and NetworkPolicy agents. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { meanOf, mergeHistograms } from '../../engine/metrics/index.ts';

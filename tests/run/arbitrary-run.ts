@@ -1,7 +1,4 @@
-/**
- * Random small etcd scenarios with everything going wrong at once, as the plain value of their
- * YAML.
- */
+/** Generates small random etcd scenarios with many simultaneous faults, as plain YAML values. */
 import fc from 'fast-check';
 import { stringify } from 'yaml';
 import { parseScenario } from '../../src/scenario/index.ts';

@@ -1,4 +1,4 @@
-/** What the profile sig-scalability takes for the availability of the API. */
+/** Tests how the sig-scalability profile measures API availability. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { figureValues } from '../../src/analyze/index.ts';

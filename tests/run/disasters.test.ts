@@ -1,6 +1,6 @@
 /**
- * Disasters of a whole cluster: what is lost, what comes back, who has to be told. The checks of
- * src/run/invariants.ts run along.
+ * Tests whole-cluster disasters: what is lost, what recovers, and what needs intervention. The
+ * checks of src/run/invariants.ts are active.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

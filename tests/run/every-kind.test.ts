@@ -1,4 +1,4 @@
-/** Whatever kind or resource a scenario may name, the components can live with its objects. */
+/** Tests that the components handle objects of every kind and resource that a scenario can name. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { resourceInfos } from '../../spec/objects/index.ts';

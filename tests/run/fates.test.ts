@@ -1,6 +1,6 @@
 /**
- * What became of nodes and pods (models/workload/fates.ts), in small clusters: times against what
- * the controllers' periods allow.
+ * Checks node and pod outcome times (models/workload/fates.ts) in small clusters against the bounds
+ * that the controllers' periods imply.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

@@ -1,4 +1,4 @@
-/** A long run keeps what is, and not what was. */
+/** Tests that a long run keeps only current state in memory, not history. */
 import * as assert from 'node:assert/strict';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';

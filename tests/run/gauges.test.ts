@@ -1,4 +1,4 @@
-/** A gauge ends with its process: summed over replicas, it tells of the one that works. */
+/** Tests that a gauge ends with its process, so its sum over replicas shows the active one. */
 import * as assert from 'node:assert/strict';
 import { sum } from 'simple-statistics';
 import { suite } from 'uvu';

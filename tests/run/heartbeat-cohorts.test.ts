@@ -1,6 +1,6 @@
 /**
- * Nodes whose heartbeats are one call: they cost and count as if each made its own, and whatever
- * happens to one of them happens to it alone.
+ * Tests heartbeat cohorts: one call costs and counts as one per node, and a fault on one node
+ * affects only that node.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

@@ -1,4 +1,4 @@
-/** The checks that run along with every Kubernetes run: each finds what it is there for. */
+/** Tests that each invariant check of Kubernetes runs detects its violation. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { Ledger } from '../../models/client-go/ledger.ts';

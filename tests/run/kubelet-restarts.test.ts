@@ -1,4 +1,4 @@
-/** Kubelets that begin again on a node that has joined: what they have, and what they do anew. */
+/** Tests kubelet restarts on a registered node: what state remains and what work is redone. */
 
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

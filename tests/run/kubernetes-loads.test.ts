@@ -1,4 +1,4 @@
-/** Loads that change what is there: scaled, rolled out, deleted, at once or spread over a time. */
+/** Tests loads that scale, roll out or delete existing objects, at once or over time. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { mergeHistograms } from '../../engine/metrics/index.ts';

@@ -1,4 +1,4 @@
-/** Small Kubernetes clusters, run end to end, with hold of what stands in etcd at the end. */
+/** Runs small Kubernetes clusters end to end and exposes etcd's final contents. */
 import * as assert from 'node:assert/strict';
 import { stringify } from 'yaml';
 import {

@@ -1,7 +1,7 @@
 /**
- * Small Kubernetes clusters end to end: what was asked for is there at the end, nothing is left of
- * what was deleted, nobody was told of an error of a server that met none, and the same run comes
- * again. The checks of src/run/invariants.ts run along.
+ * Tests small Kubernetes clusters end to end. Requested objects exist at the end, deleted ones are
+ * gone, healthy servers return no errors, and runs are reproducible. The checks of
+ * src/run/invariants.ts are active.
  */
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';

@@ -1,4 +1,4 @@
-/** What manifests take for granted of nodes, and what a run says of settings that do nothing. */
+/** Tests the node labels that manifests assume, and warnings about settings without effect. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { clusterOf, pods, simulate, type Value } from './kubernetes-support.ts';

@@ -1,7 +1,7 @@
 /**
- * Namespaces that are deleted, end to end. Of kube-controller-manager 1.34.3, with a pod that did
- * not end: passes 5, 10, 26 and 42 s after the deletion, and nothing but pods touched before it was
- * gone.
+ * Tests namespace deletion end to end. With a pod that did not terminate, kube-controller-manager
+ * 1.34.3 made passes 5, 10, 26 and 42 s after the deletion, and touched only pods until that pod
+ * was gone.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

@@ -1,4 +1,4 @@
-/** Components that a user of the library adds: they change nothing but by what they do. */
+/** Tests that custom components added through the library affect a run only by their actions. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { Workers } from '../../models/client-go/index.ts';

@@ -1,4 +1,4 @@
-/** Rules of placement in which several components have a part. */
+/** Tests placement rules that involve several components. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { countOf } from '../../engine/metrics/index.ts';

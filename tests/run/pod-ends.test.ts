@@ -1,4 +1,4 @@
-/** Pods that are ended from outside: what their Jobs and the summary make of them. */
+/** Tests how Jobs and the summary account for pods that are terminated externally. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Job } from '../../spec/objects/index.ts';

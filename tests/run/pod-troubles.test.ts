@@ -1,4 +1,4 @@
-/** Pods that are slow to start or to end, and what a run says of those that do not get there. */
+/** Tests pods that are slow to start or stop, and how a run reports those that never do. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { podStages } from '../../spec/objects/index.ts';

@@ -1,4 +1,4 @@
-/** What a run says of preemption. */
+/** Tests how a run reports preemption. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { summarize } from '../../src/analyze/index.ts';

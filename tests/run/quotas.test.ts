@@ -1,4 +1,4 @@
-/** ResourceQuotas end to end: what they let in, when they have room again, what is said of them. */
+/** Tests ResourceQuotas end to end: admission, release of quota, and reporting. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { isBeingDeleted, type ResourceQuota } from '../../spec/objects/index.ts';

@@ -1,6 +1,6 @@
 /**
- * What must hold in every run, whatever happens in it: no invariant breaks, no request is lost, and
- * the same events come again, from either event queue, in slices of any size.
+ * Tests properties of every run under any faults: invariants hold, no request is lost, and events
+ * are identical with either event queue and any slice size.
  */
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';

@@ -1,4 +1,4 @@
-/** Watches and lists whose client does not get them as fast as the server could send. */
+/** Tests watches and lists whose client receives more slowly than the server can send. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { countOf, meanOf } from '../../engine/metrics/index.ts';

@@ -1,4 +1,4 @@
-/** Runs a scenario with hold of its cluster, and checks that no request was lost. */
+/** Runs a scenario with access to its cluster, and checks that no request was lost. */
 import * as assert from 'node:assert/strict';
 import { stringify } from 'yaml';
 import {

@@ -1,4 +1,4 @@
-/** To the millisecond, what is taken off the start-up of a pod. */
+/** Checks to the millisecond what is excluded from pod start-up time. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { meanOf, mergeHistograms } from '../../engine/metrics/index.ts';

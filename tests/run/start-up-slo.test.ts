@@ -1,4 +1,4 @@
-/** Which pods, and which of their time, the service level of start-up judges. */
+/** Tests which pods, and which part of their time, the start-up SLO covers. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { mergeHistograms } from '../../engine/metrics/index.ts';

@@ -1,4 +1,4 @@
-/** What a run says of things that are still open at its end. */
+/** Tests how a run reports work that is unfinished at its end. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { clusterOf, simulate, type Value } from './kubernetes-support.ts';

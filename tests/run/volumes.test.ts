@@ -1,4 +1,6 @@
-/** Volumes end to end: where they are made, how they move, what is said where they do not. */
+/**
+ * Tests volumes end to end: where they are created, how they move, and how failures are reported.
+ */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import {

@@ -1,4 +1,4 @@
-/** Equal watchers are simulated as one, and are spread over the API servers all the same. */
+/** Tests that identical watchers, simulated as one, are still spread over the API servers. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { countOf } from '../../engine/metrics/index.ts';

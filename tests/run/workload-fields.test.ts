@@ -1,4 +1,4 @@
-/** Fields of workloads that tell controllers when to go on, to wait and to give up, end to end. */
+/** Tests end to end the workload fields that control when controllers proceed, wait and give up. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Deployment, Job } from '../../spec/objects/index.ts';

@@ -1,6 +1,6 @@
 /**
- * Random Kubernetes sections that are valid, made by the field table itself: a field that is added
- * there is printed and read back here without anybody thinking of it.
+ * Generates valid random Kubernetes sections from the field table, so a new field is covered by the
+ * round-trip test automatically.
  */
 import fc from 'fast-check';
 import { parse } from 'yaml';

@@ -1,4 +1,4 @@
-/** Verbs of disasters: printed as they are read, and refused where they mean nothing. */
+/** Tests that disaster fault verbs round-trip and are rejected where they do not apply. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { parseScenario, printConfig, type Scenario } from '../../src/scenario/index.ts';

@@ -1,4 +1,4 @@
-/** A scenario around objects that are written as values. */
+/** Builds a scenario around objects given as values. */
 import * as scenario from '../../src/scenario/index.ts';
 
 export type ParseResult = scenario.ParseResult;

@@ -1,5 +1,6 @@
 /**
- * Stories of scenario files: a text, and what is said of it. A story file is a list of cases,
+ * Runs data-driven tests of scenario files. A test file is a list of cases, each with an input and
+ * its expected output:
  *
  *     scenario -s etcd.members=5 show etcd.preVote, faults.0.atNs
  *     horizon: 60s
@@ -7,10 +8,9 @@
  *     etcd.preVote = true
  *     ====
  *
- * `scenario` appends apiVersion, kind and metadata to the text, so that lines keep their numbers;
- * `parse`
- * takes it as it is; `quick` does, too, in the quick form; `file NAME` is a file that later cases
- * name.
+ * `scenario` appends apiVersion, kind and metadata to the text, so line numbers do not change.
+ * `parse` takes the text as it is, and `quick` does so in the quick variant. `file NAME` defines a
+ * file that later cases reference.
  */
 import { type DiskProfile, parseScenario, renderProblem } from '../../src/scenario/index.ts';
 

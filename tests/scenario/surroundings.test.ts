@@ -1,4 +1,4 @@
-/** Faults of what surrounds a control plane, as they are printed and read back. */
+/** Tests that faults of a control plane's external dependencies round-trip through printing. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { stringify } from 'yaml';

@@ -1,4 +1,4 @@
-/** API servers over storage in memory, with costs by hand, for tests of their request path. */
+/** Builds API servers on in-memory storage with explicit costs, for request path tests. */
 
 import { Constants, Simulation } from '../../engine/core/index.ts';
 import { Metrics, type MetricsResult } from '../../engine/metrics/index.ts';

@@ -1,6 +1,6 @@
 /**
- * An API server in memory, for tests of clients and components: right meaning, no cost but a fixed
- * delay. Replicas may share one `FakeStore`.
+ * An in-memory API server for client and component tests, with correct semantics and a fixed delay
+ * as its only cost. Replicas may share one `FakeStore`.
  */
 
 import type { Simulation } from '../../engine/core/index.ts';

@@ -1,8 +1,8 @@
 /**
- * Objects of an API server in memory: create, update, patch, apply, delete, bind, evict, list and
- * watch with the meaning that kubernetes/apiserver gives them, at no cost. For tests of clients.
+ * An in-memory object store for client tests. It implements create, update, patch, apply, delete,
+ * bind, evict, list and watch with kubernetes/apiserver semantics, at no cost.
  *
- * Left out: admission (but for namespaces that end), defaulting, validation, generation.
+ * Not modelled: admission (except for terminating namespaces), defaulting, validation, generation.
  */
 import { pathOf } from '../../spec/objects/build.ts';
 import type {

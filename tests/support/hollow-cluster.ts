@@ -1,6 +1,6 @@
 /**
- * The twin of the real cluster of validation/control-plane: ten hollow kubelets, whose
- * runtime does nothing, and a control plane on two cores.
+ * Reproduces the real cluster of validation/control-plane: ten hollow kubelets with a no-op
+ * runtime, and a control plane on two cores.
  */
 import type { RunResult } from '../../src/run/index.ts';
 import { resultOf } from './result-of.ts';

@@ -1,6 +1,6 @@
 /**
- * The twin of the real node of validation/node: pods come and go in
- * rounds. Its runtime takes what the real one took for a pod that was alone.
+ * Reproduces the real node of validation/node, where pods are created and deleted in rounds. Its
+ * runtime takes as long as the real one did for a single pod.
  */
 import { mean, median } from 'simple-statistics';
 import { podStages } from '../../spec/objects/index.ts';

@@ -1,4 +1,4 @@
-/** Rows of a measurement, repetitions together. */
+/** Reads measurement rows and groups their repetitions. */
 import { readFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
 import { median } from 'simple-statistics';

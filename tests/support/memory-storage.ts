@@ -1,6 +1,6 @@
 /**
- * A replica's storage in memory, for tests of the request path: right meaning, one fixed delay for
- * a call, no cost. Replicas may share one `MemoryStore`.
+ * In-memory replica storage for request path tests, with correct semantics, a fixed delay per call
+ * and no other cost. Replicas may share one `MemoryStore`.
  */
 
 import type { Simulation } from '../../engine/core/index.ts';

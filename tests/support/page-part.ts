@@ -1,4 +1,4 @@
-/** A part of a page that a test writes from the code; it stands between two comments. */
+/** Maintains a generated section of a page, between two marker comments. */
 import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { withPart } from '../../scripts/page-part.ts';

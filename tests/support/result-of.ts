@@ -1,4 +1,4 @@
-/** What comes of a scenario's text: one replication, to its horizon. */
+/** Runs one replication of a scenario text to its horizon and returns the result. */
 import * as assert from 'node:assert/strict';
 import { planRuns, type RunResult, startRun } from '../../src/run/index.ts';
 import { parseScenario } from '../../src/scenario/index.ts';

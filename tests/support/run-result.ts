@@ -1,4 +1,4 @@
-/** Results of runs by hand: the real Metrics filled by a script, no simulation behind them. */
+/** Builds run results without a simulation, by filling real Metrics from a script. */
 import { type ConstantEntry, hashSeed, hashText } from '../../engine/core/index.ts';
 import { Metrics } from '../../engine/metrics/index.ts';
 import type { Scenario, ThresholdScenario, WorkloadScenario } from '../../spec/scenario/index.ts';

@@ -1,7 +1,6 @@
 /**
- * Scenarios of etcd clusters by hand, as plain data: every member on a host of its own with a disk
- * of its own, clients on a host of theirs. Times in the options are ms, so that a test reads like
- * its arithmetic.
+ * Builds etcd scenarios as plain data. Each member has its own host and disk, and clients have a
+ * separate host. Option times are in ms, so that a test reads like its arithmetic.
  */
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type {

@@ -1,4 +1,4 @@
-/** What real clusters did, beside the range of what some simulated ones did. */
+/** Compares real clusters' results with the range of several simulated runs. */
 import { extent } from 'simple-statistics';
 
 /** Undefined: it did not happen. */

@@ -1,6 +1,6 @@
 /**
- * What is banned, where, and what takes its place. The simulation must give the same bytes on every
- * engine: nothing of the machine (clock, locale, processor's mathematics, scheduling) may get in.
+ * Lists banned APIs, where they are banned, and their replacements. Results must be byte-identical
+ * on every engine, so nothing machine-dependent (clock, locale, CPU maths, scheduling) is allowed.
  */
 import ts from 'typescript';
 import { type Finding, finding, nodes, type SourceFile } from './sources.ts';

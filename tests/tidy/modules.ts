@@ -1,6 +1,6 @@
 /**
- * Who may import whom, and which package is used where. docs/dev/architecture.md shows the table of modules;
- * a test keeps the two equal.
+ * Defines the allowed imports between modules and where each package may be used.
+ * docs/dev/architecture.md shows the module table, and a test keeps the two equal.
  */
 import { posix } from 'node:path';
 import ts from 'typescript';

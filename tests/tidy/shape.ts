@@ -1,4 +1,4 @@
-/** Sizes, headers, types and state of a file of code. */
+/** Checks a source file's size, header, types and state. */
 import ts from 'typescript';
 import { type Finding, finding, nodes, type SourceFile } from './sources.ts';
 

@@ -1,6 +1,4 @@
-/**
- * The files of the project as the tidy checks read them: once, parsed by the TypeScript compiler.
- */
+/** Loads the project's files once for the tidy checks, parsed by the TypeScript compiler. */
 import * as assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';

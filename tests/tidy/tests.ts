@@ -1,4 +1,4 @@
-/** What a test file must have: suites that are run, tests that assert, nothing that varies. */
+/** Checks test files: suites are run, tests assert, and nothing is nondeterministic. */
 import { posix } from 'node:path';
 import ts from 'typescript';
 import { imports } from './modules.ts';

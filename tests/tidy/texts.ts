@@ -1,4 +1,4 @@
-/** What must not stand in any committed text, and what the lockfile must say. */
+/** Checks committed text for forbidden content, and the lockfile for required content. */
 import type { Finding } from './sources.ts';
 
 /** Written in pieces, so that this file does not find itself. */

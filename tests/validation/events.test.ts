@@ -1,4 +1,4 @@
-/** Events of a real etcd, repeated. */
+/** Reproduces events measured on a real etcd. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';

@@ -1,4 +1,6 @@
-/** Published results: what they say, what they set, and that the model reproduces those it can. */
+/**
+ * Tests published results: their data, the costs fitted to them, and that the model matches them.
+ */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { allConstants } from '../../src/run/index.ts';

@@ -1,4 +1,4 @@
-/** How the what-if page speaks of differences. */
+/** Tests how the what-if page describes differences. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { HeadFigure } from '../../src/index.ts';

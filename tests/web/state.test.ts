@@ -1,4 +1,4 @@
-/** The controls of the what-if page: what they make is valid, and the address holds it. */
+/** Tests that the what-if controls produce valid scenarios and round-trip through the URL. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { profilesByName } from '../../src/import/index.ts';

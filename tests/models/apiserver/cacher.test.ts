@@ -1,4 +1,4 @@
-/** Watch caches against a plain log of what was stored, through selectors, restarts and faults. */
+/** Compares watch caches with a plain log of writes, across selectors, restarts and faults. */
 import * as assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { suite } from 'uvu';

@@ -1,4 +1,6 @@
-/** Clients of client-go over API servers over etcd: what survives a server, and who pays. */
+/**
+ * Tests client-go clients with API servers and etcd: surviving server loss, and where costs fall.
+ */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { ApiClient } from '../../../models/client-go/index.ts';

@@ -1,4 +1,4 @@
-/** Bytes and CPU time of answers, by hand. */
+/** Checks response sizes and CPU time against values calculated by hand. */
 import assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Encoding, ResourceName } from '../../../spec/objects/index.ts';

@@ -1,4 +1,4 @@
-/** API servers over an etcd of three members: what a client sees, with all costs as they are. */
+/** Tests what a client sees from API servers on a three-member etcd, with default costs. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { KubeObject, Pod } from '../../../spec/objects/index.ts';

@@ -1,4 +1,4 @@
-/** What a change costs a server for those who watch it. */
+/** Tests the API server's cost of sending a change to its watchers. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Encoding } from '../../../spec/objects/index.ts';

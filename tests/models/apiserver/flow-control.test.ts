@@ -1,4 +1,4 @@
-/** Priority and fairness: seats, hands, queues, widths, against arithmetic and slow oracles. */
+/** Checks priority and fairness (seats, hands, queues, widths) against arithmetic and oracles. */
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';

@@ -1,4 +1,4 @@
-/** Watches, probes, and the life of a server's process. */
+/** Tests watches, probes and the API server's process lifecycle. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Arrival } from '../../../models/apiserver/arrivals.ts';

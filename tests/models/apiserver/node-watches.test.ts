@@ -1,4 +1,4 @@
-/** Watches of the pods of one node, as kubelets have them. */
+/** Tests the per-node pod watches that kubelets open. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { KubeObject } from '../../../spec/objects/index.ts';

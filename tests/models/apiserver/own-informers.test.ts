@@ -1,4 +1,4 @@
-/** What a server that starts lists from itself, and what waits for that. */
+/** Tests what a starting API server lists from itself, and what waits for those lists. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { storeResult } from '../../../models/apiserver/storage/results.ts';

@@ -1,4 +1,4 @@
-/** Quota admission before a storage in which others are faster. */
+/** Tests quota admission when concurrent writers win the race in storage. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { QuotaAdmission, type QuotaOptions } from '../../../models/apiserver/quota.ts';

@@ -1,4 +1,4 @@
-/** Back to a snapshot of etcd: what stands there, and what those learn who remember more. */
+/** Tests an etcd snapshot restore: the restored state, and its effect on caches that are ahead. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { KubeObject } from '../../../spec/objects/index.ts';

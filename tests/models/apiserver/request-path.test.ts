@@ -1,6 +1,6 @@
 /**
- * The way of a request through a server: stages, seats, refusals, webhooks, audit. CPU is free
- * unless a test sets a cost; a call of the storage takes 1 ms.
+ * Tests the API server's request path: stages, seats, rejections, webhooks and audit. CPU is free
+ * unless a test sets a cost, and a storage call takes 1 ms.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

@@ -1,4 +1,4 @@
-/** From SIGTERM to the end of a server's process. */
+/** Tests API server shutdown, from SIGTERM to process exit. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { ApiCall } from '../../../spec/objects/index.ts';

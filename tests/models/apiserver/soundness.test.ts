@@ -1,6 +1,6 @@
 /**
- * Whatever is asked of a server and whatever happens to it: each request is answered once or its
- * server died or its client left, and when nothing is asked any more nothing is held.
+ * Tests that, under any requests and faults, each request gets exactly one response unless its
+ * server crashed or its client left, and that an idle server holds no resources.
  */
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';

@@ -1,4 +1,4 @@
-/** Replicas' storage over a real etcd, without the request path before it. Times are ms. */
+/** Test bed: API server storage on the etcd model, without the request path. Times are in ms. */
 
 import { Constants, Simulation } from '../../../engine/core/index.ts';
 import { Metrics } from '../../../engine/metrics/index.ts';

@@ -1,4 +1,4 @@
-/** Verbs on objects in etcd: what they store, what they refuse, how they lose and win races. */
+/** Tests storage verbs on etcd: what they store, what they reject, and how races end. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Transformer } from '../../../models/apiserver/storage/types.ts';

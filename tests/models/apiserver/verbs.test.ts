@@ -1,4 +1,4 @@
-/** What the verbs of the API do to objects, over storage in memory that takes 1 ms a call. */
+/** Tests the effect of API verbs on objects, with in-memory storage that takes 1 ms per call. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { storeResult } from '../../../models/apiserver/storage/results.ts';

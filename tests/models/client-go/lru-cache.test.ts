@@ -1,4 +1,4 @@
-/** The cache of recorders against a list in which every key is searched for. */
+/** Compares the event recorder's LRU cache with a linearly searched list. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';

@@ -1,4 +1,4 @@
-/** Closed loops whose clients ask for several things. */
+/** Tests closed loops whose clients send several kinds of request. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { clusterScenario, freeCpu, workload } from '../../support/scenario.ts';

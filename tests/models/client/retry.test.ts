@@ -1,4 +1,4 @@
-/** Requests that are tried again. */
+/** Tests request retries. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { FaultScenario } from '../../../spec/scenario/index.ts';

@@ -1,4 +1,4 @@
-/** A cloud that fails, throttles or makes volumes, seen by who asks it. */
+/** Tests cloud failures, throttling and volume creation from the caller's side. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { Constants, Simulation } from '../../../engine/core/index.ts';

@@ -1,4 +1,4 @@
-/** Nodes that the cluster could do without: what drains them, and what keeps them. */
+/** Tests autoscaler scale-down: what drains unneeded nodes and what keeps them. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { podsToMove } from '../../../models/cloud/drainability.ts';

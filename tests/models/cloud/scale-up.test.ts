@@ -1,4 +1,4 @@
-/** Which nodes the cluster autoscaler orders, and which it does not. */
+/** Tests which nodes the cluster autoscaler requests and which it does not. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { EventRecord } from '../../../spec/objects/index.ts';

@@ -1,4 +1,4 @@
-/** The attach/detach controller: when it attaches and detaches, and what it tells. */
+/** Tests when the attach/detach controller attaches and detaches, and what it reports. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import {

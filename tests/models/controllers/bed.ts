@@ -1,6 +1,6 @@
 /**
- * A controller manager before an API server in memory, with stand-ins for the scheduler and the
- * kubelets: bound after 10 ms, ready a second later, gone a second after their deletion.
+ * Test bed: a controller manager with an in-memory API server and a fake scheduler and kubelets. A
+ * pod is bound after 10 ms, ready 1 s later, and removed 1 s after its deletion.
  */
 
 import { Constants, Simulation } from '../../../engine/core/index.ts';

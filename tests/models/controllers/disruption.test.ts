@@ -1,4 +1,4 @@
-/** Disruption budgets: whom the controller counts. */
+/** Tests which pods the disruption controller counts. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { budgetStatus } from '../../../models/controllers/disruption.ts';

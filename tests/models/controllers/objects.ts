@@ -1,4 +1,4 @@
-/** Objects by hand, for tests of controllers. */
+/** Builds objects for controller tests. */
 import { RUNNING } from '../../../models/controllers/settled.ts';
 import { newDeployment } from '../../../models/workload/objects.ts';
 import {

@@ -1,4 +1,4 @@
-/** DaemonSets, StatefulSets, budgets and Jobs for a bed. */
+/** Builds DaemonSets, StatefulSets, budgets and Jobs for the test bed. */
 import {
   type DaemonSet,
   type Job,

@@ -1,4 +1,4 @@
-/** Parts of controllers that compute: ranking, batches, zones, queues, expectations, health. */
+/** Tests controller algorithms: ranking, batches, zones, queues, expectations and health. */
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';

@@ -1,4 +1,4 @@
-/** What controllers do when their writes are refused. */
+/** Tests what controllers do when their writes are rejected. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type {

@@ -1,4 +1,4 @@
-/** Sizes of ReplicaSets in a rollout: by hand, and the two promises of a rolling update. */
+/** Tests ReplicaSet sizes in a rollout: worked examples, and a rolling update's two guarantees. */
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';

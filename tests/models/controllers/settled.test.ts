@@ -1,4 +1,4 @@
-/** A cluster that has been running: its controllers find nothing to do. */
+/** Tests that controllers have nothing to do in a cluster that starts in steady state. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { Simulation } from '../../../engine/core/index.ts';

@@ -1,4 +1,4 @@
-/** What controllers do when a watch is far behind, by version. */
+/** Tests what controllers do when a watch lags far behind, by version. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import {

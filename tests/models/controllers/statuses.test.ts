@@ -1,4 +1,4 @@
-/** When owners of pods write their status, and what it says. */
+/** Tests when workload controllers write their status, and its contents. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { DaemonSet, Job, Pod, StatefulSet } from '../../../spec/objects/index.ts';

@@ -1,4 +1,6 @@
-/** A what-if moves no arrivals: two runs with one seed plan the same requests at the same times. */
+/**
+ * Tests that a what-if keeps arrivals: runs with one seed plan the same requests at equal times.
+ */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { type ClusterOptions, fault, S, workload } from '../../support/scenario.ts';

@@ -1,4 +1,4 @@
-/** bbolt: how much room a revision takes, when commits come and what they stop. */
+/** Tests bbolt: the space per revision, when commits happen and what they block. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { revisionFileBytes, walEntryBytes } from '../../../models/etcd/pages.ts';

@@ -1,4 +1,4 @@
-/** A run of a whole cluster that a test can stop anywhere, look into and act on. Times are ms. */
+/** Test bed: an etcd cluster run that a test can pause, inspect and modify. Times are in ms. */
 import * as assert from 'node:assert/strict';
 import type { HistogramData } from '../../../engine/metrics/index.ts';
 import {

@@ -1,6 +1,5 @@
 /**
- * Members that come back: what they replay, what they are sent, and that nothing is lost or
- * doubled.
+ * Tests returning members: what they replay and receive, and that nothing is lost or duplicated.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

@@ -1,4 +1,4 @@
-/** Named keys: whose number is whose, what is under it, and what copies count. */
+/** Tests named keys: id allocation, stored contents, and how copies are counted. */
 import * as assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { suite } from 'uvu';

@@ -1,4 +1,4 @@
-/** How long a cluster is without a leader, and which stalls cost one. */
+/** Tests how long a cluster has no leader, and which stalls cause a leader change. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { fault, MS, S, workload } from '../../support/scenario.ts';

@@ -1,4 +1,4 @@
-/** Leases: how long they live, who keeps them alive, what their end does. */
+/** Tests lease lifetime, keep-alives and expiry. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { WorkloadScenario } from '../../../spec/scenario/index.ts';

@@ -1,4 +1,4 @@
-/** Members that join, are promoted, leave, or have lost what they knew. */
+/** Tests members that join, are promoted, leave or have lost their data. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { FaultAction } from '../../../spec/scenario/index.ts';

@@ -1,4 +1,4 @@
-/** Procedures of operators: a member replaced, a cluster upgraded, both under load. */
+/** Tests member replacement and cluster upgrade, both under load. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { fault, S, workload } from '../../support/scenario.ts';

@@ -1,4 +1,4 @@
-/** The time of a put: closed forms of the stations that it passes. */
+/** Checks put latency against closed forms for the stages that it passes through. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { quantileRank, sampleOfRank } from '../../../engine/metrics/index.ts';

@@ -1,4 +1,4 @@
-/** A full store: who is refused, who passes, and how an operator gets out of it. */
+/** Tests a full database: which requests are rejected, and how an operator recovers. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { Op, Outcome } from '../../../models/etcd/requests.ts';

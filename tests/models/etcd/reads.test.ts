@@ -1,4 +1,4 @@
-/** Reads: what a linearizable one waits for and a serializable one does not. */
+/** Tests what a linearizable read waits for and a serializable one does not. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { fault, freeCpu, MS, S, workload } from '../../support/scenario.ts';

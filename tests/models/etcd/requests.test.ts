@@ -1,4 +1,4 @@
-/** What clients see when something is wrong, and after how long. */
+/** Tests which errors clients see during failures, and when. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { FaultAction, FaultScenario, WorkloadScenario } from '../../../spec/scenario/index.ts';

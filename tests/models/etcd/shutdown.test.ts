@@ -1,4 +1,4 @@
-/** From SIGTERM to the end of a member's process. */
+/** Tests etcd member shutdown, from SIGTERM to process exit. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { fault, freeCpu, S, workload } from '../../support/scenario.ts';

@@ -1,4 +1,4 @@
-/** The watchable store of one member, with a client that writes down what it is sent. */
+/** Tests one member's watchable store, with a client that records what it receives. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import {

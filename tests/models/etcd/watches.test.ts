@@ -1,4 +1,4 @@
-/** Watches of clients: when an event arrives, what a lost connection and a full channel cost. */
+/** Tests client watches: event latency, and the effects of a lost connection or a full channel. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { WorkloadScenario } from '../../../spec/scenario/index.ts';

@@ -1,7 +1,7 @@
 /**
- * Faults of a whole cluster, end to end: three nodes in three zones under three stacked control
- * planes. Each verb acts on each class of targets; what follows is read from the events of the run.
- * The checks of src/run/invariants.ts run along.
+ * Tests cluster faults end to end, with three nodes in three zones and three stacked control
+ * planes. Each verb is applied to each class of target, and the effects are read from the run's
+ * events. The checks of src/run/invariants.ts are active.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

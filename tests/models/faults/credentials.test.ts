@@ -1,6 +1,6 @@
 /**
- * Certificates that expire and clocks that err, on a small cluster from end to end: who looks, when
- * it looks, and by whose clock.
+ * Tests certificate expiry and clock skew end to end on a small cluster: who checks validity, when,
+ * and by which clock.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

@@ -1,6 +1,6 @@
 /**
- * What API servers know of nodes that are gone: nothing, until TCP gives their connections up. A
- * kubelet that was killed is another thing: its kernel closes what it had.
+ * Tests that API servers notice a failed node only when TCP times out its connections. A killed
+ * kubelet differs: its kernel closes the connections.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

@@ -1,4 +1,4 @@
-/** What an outage records of the answers that clients get. */
+/** Tests what an outage record captures of the responses that clients get. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { clusterOf, simulate } from '../../run/kubernetes-support.ts';

@@ -1,6 +1,6 @@
 /**
- * What surrounds a control plane fails: small clusters end to end, each fault with the signature
- * that its mechanism is known for. The checks of src/run/invariants.ts run along.
+ * Tests failures of a control plane's external dependencies end to end on small clusters. Each
+ * fault must show its known signature. The checks of src/run/invariants.ts are active.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';

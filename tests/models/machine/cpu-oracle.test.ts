@@ -1,4 +1,4 @@
-/** Random programs of jobs: all regimes of `Cpu` against a simulator that recomputes everything. */
+/** Compares all regimes of `Cpu` with a brute-force simulator on random job sequences. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';

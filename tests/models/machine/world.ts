@@ -1,6 +1,5 @@
 /**
- * A context for tests of machines: a simulation, metrics without warm-up, the constants of the
- * machine room.
+ * A context for machine tests: a simulation, metrics without warm-up, and the machine constants.
  */
 
 import { Constants, Simulation } from '../../../engine/core/index.ts';

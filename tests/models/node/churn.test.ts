@@ -1,4 +1,4 @@
-/** Whatever happens to pods and their node, the books balance when it is over. */
+/** Tests that a node's accounting balances after any sequence of pod and node events. */
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';

@@ -1,4 +1,4 @@
-/** Containers in trouble: back-offs, short graces, and what a kubelet admits meanwhile. */
+/** Tests failing containers: back-offs, short grace periods, and kubelet admission meanwhile. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import {

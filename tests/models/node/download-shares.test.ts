@@ -1,4 +1,4 @@
-/** Bandwidth of streams, nodes and the registry against a fluid computed the slow way. */
+/** Compares the bandwidth of streams, nodes and the registry with a brute-force fluid model. */
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';

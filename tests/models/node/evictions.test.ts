@@ -1,4 +1,4 @@
-/** Whom the eviction manager takes, and what it does while its kubelet is away. */
+/** Tests which pods the eviction manager picks, and what it does while its kubelet is down. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { EventRecord, Node, Pod } from '../../../spec/objects/index.ts';

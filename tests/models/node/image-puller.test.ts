@@ -1,4 +1,4 @@
-/** Pulls of images: what a pull takes, what it waits for, what it finds there. */
+/** Tests image pulls: their duration, what they wait for, and what is already cached. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { DownloadShares } from '../../../models/node/download-shares.ts';

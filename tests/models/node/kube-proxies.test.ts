@@ -1,4 +1,4 @@
-/** kube-proxy: what a sync costs, when it runs, and when an endpoint is programmed everywhere. */
+/** Tests kube-proxy: sync cost and timing, and when an endpoint is programmed on all nodes. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { Constants } from '../../../engine/core/index.ts';

@@ -1,4 +1,4 @@
-/** Kubelets end to end, against an API server in memory: what they do, and when. */
+/** Tests kubelet actions and their timing end to end, against an in-memory API server. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { type Lease, type Pod, podStages } from '../../../spec/objects/index.ts';

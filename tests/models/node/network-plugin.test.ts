@@ -1,4 +1,6 @@
-/** The network plugin of a node: limits, addresses and memory, by hand and against two reports. */
+/**
+ * Checks network plugin limits, addresses and memory against calculations and two public reports.
+ */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { RunResult } from '../../../src/run/index.ts';

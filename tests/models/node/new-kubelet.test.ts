@@ -1,4 +1,4 @@
-/** What a kubelet that is started again makes of the pods that it finds. */
+/** Tests how a restarted kubelet handles the pods that it finds. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { type Container, NO_RESOURCES, type Pod } from '../../../spec/objects/index.ts';

@@ -1,4 +1,4 @@
-/** Life of nodes: they join, die, come back, lose the API, and their runtimes hang. */
+/** Tests the node lifecycle: joining, crashing, returning, losing the API, and hung runtimes. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Lease, Node, Pod } from '../../../spec/objects/index.ts';

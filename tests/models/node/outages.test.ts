@@ -1,4 +1,4 @@
-/** Nodes from outside: pressure, crashes, a network plugin or a registry that is gone. */
+/** Tests node faults: resource pressure, crashes, and an unavailable network plugin or registry. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { CrashLoops } from '../../../models/node/index.ts';

@@ -1,4 +1,4 @@
-/** The parts of a node by hand: back-offs, runtime, relists, probes. */
+/** Unit tests of node components: back-offs, runtime, relists and probes. */
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';

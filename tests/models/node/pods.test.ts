@@ -1,4 +1,4 @@
-/** What happens to pods on their node beyond a plain start: images, volumes, limits, evictions. */
+/** Tests pods on a node beyond a plain start: images, volumes, limits and evictions. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { attachmentOf } from '../../../models/controllers/attach-detach.ts';

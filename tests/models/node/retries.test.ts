@@ -1,4 +1,4 @@
-/** What a kubelet does when the API refuses its calls, and when it tries again. */
+/** Tests what a kubelet does when the API rejects its calls, and when it retries. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { ApiCall, EventRecord, PodSpec } from '../../../spec/objects/index.ts';

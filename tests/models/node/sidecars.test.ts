@@ -1,4 +1,4 @@
-/** Sidecars: init containers that go on (KEP-753). */
+/** Tests sidecars: init containers that keep running (KEP-753). */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { makeRuns } from '../../../models/node/pod-worker.ts';

@@ -1,4 +1,4 @@
-/** How long a pod takes to start, alone and with others, against what has been published. */
+/** Compares pod start-up time, alone and concurrently, with published figures. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { APP, boundPod, nodeBed, nodeGroup } from './bed.ts';

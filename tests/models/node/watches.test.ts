@@ -1,4 +1,4 @@
-/** What kubelets watch beside their pods and their node. */
+/** Tests what kubelets watch besides their pods and their node. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { boundPod, type NodeBed, nodeBed, nodeGroup } from './bed.ts';

@@ -1,6 +1,6 @@
 /**
- * Random histories of a raft group: messages are lost, repeated, late and out of order, members
- * are cut off, die in the middle of a sync and come back, and the group heals in the end.
+ * Generates random histories of a raft group. Messages are lost, duplicated, delayed and reordered.
+ * Members are partitioned, crash during a sync and restart. All faults heal at the end.
  */
 import * as assert from 'node:assert';
 import type { ConfChangeKind } from '../../../models/etcd/raft/index.ts';

@@ -1,6 +1,6 @@
 /**
- * A raft group in memory for tests: members, their disks, the messages between them. Every test
- * that moves it calls `check`, which holds the invariants of the raft paper (figure 3).
+ * An in-memory raft group for tests: members, disks and messages. Every test that advances it calls
+ * `check`, which asserts the invariants of the raft paper (figure 3).
  */
 import * as assert from 'node:assert';
 import {

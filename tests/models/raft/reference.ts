@@ -1,7 +1,7 @@
 /**
- * Replays a command list that was also run through the real raft library, and says what our group
- * looks like after each command. The recordings are in tests/testdata/raft-reference; the program
- * that made them, driver.go.txt there, prints the same lines from the library's own state.
+ * Replays a command list that was also run through the real raft library, and prints the model's
+ * state after each command. The recordings are in tests/testdata/raft-reference. The program that
+ * produced them, driver.go.txt there, prints the same lines from the library's state.
  */
 import {
   type ConfChangeKind,

@@ -1,6 +1,6 @@
 /**
- * Stories: commands to a raft group and what it does, line by line, in the manner of etcd-io/raft
- * v3.6.0 rafttest/interaction_env.go. A block is a command, `----`, its output, an empty line.
+ * Runs data-driven raft tests in the style of etcd-io/raft v3.6.0 rafttest/interaction_env.go. Each
+ * block has a command, `----`, its output and an empty line.
  */
 import * as assert from 'node:assert';
 import {

@@ -1,4 +1,4 @@
-/** Random nodes, pods and changes, small enough that most of their features meet. */
+/** Generates random nodes, pods and changes, small enough that most features interact. */
 import fc from 'fast-check';
 import {
   type Affinity,

@@ -1,4 +1,4 @@
-/** Schedulers before an API server in memory. */
+/** Test bed: schedulers with an in-memory API server. */
 
 import { Constants, Simulation } from '../../../engine/core/index.ts';
 import { Metrics } from '../../../engine/metrics/index.ts';

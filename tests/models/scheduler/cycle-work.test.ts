@@ -1,4 +1,4 @@
-/** What a cycle costs beside that of a plain pod. */
+/** Tests the cost of a scheduling cycle relative to that of a plain pod. */
 import assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { FILTER } from '../../../models/scheduler/framework/cycle-work.ts';

@@ -1,4 +1,4 @@
-/** Nodes and pods by hand, for tests of the scheduler. */
+/** Builds nodes and pods for scheduler tests. */
 import {
   type Container,
   HEALTHY,

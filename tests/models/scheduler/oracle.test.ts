@@ -1,4 +1,4 @@
-/** The fast algorithm against a scheduler that recomputes everything, through random changes. */
+/** Compares the fast algorithm with a brute-force scheduler under random changes. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';

@@ -1,4 +1,4 @@
-/** Preemption against one that recomputes everything, and what it must leave as it was. */
+/** Compares preemption with a brute-force version, and checks what it must leave unchanged. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';

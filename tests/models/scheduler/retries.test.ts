@@ -1,4 +1,4 @@
-/** When a scheduler tries again, and when it does not: after events, and after calls that fail. */
+/** Tests when the scheduler retries after cluster events and failed calls. */
 import assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import {

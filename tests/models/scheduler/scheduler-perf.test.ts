@@ -1,6 +1,6 @@
 /**
- * Predicted pods a second against the lower bounds of scheduler_perf's CI, in small form: some of
- * the measured pods are scheduled, evenly spread over the measurement.
+ * Compares predicted pods per second with the lower bounds of scheduler_perf's CI. For speed, it
+ * schedules only a sample of the measured pods, evenly spread over the measurement.
  */
 import assert from 'node:assert/strict';
 import { sampleRankCorrelation } from 'simple-statistics';

@@ -1,4 +1,4 @@
-/** Schedulers before an API server: what pods get, what is written, and when. */
+/** Tests schedulers with an API server: pod placements, writes and their timing. */
 import assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { defaultProfile } from '../../../models/scheduler/index.ts';

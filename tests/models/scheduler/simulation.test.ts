@@ -1,4 +1,4 @@
-/** What if this node were gone: answers, and that asking changes nothing. */
+/** Tests the simulation of a node's removal: its results, and that it has no side effects. */
 import assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { Constants, Simulation } from '../../../engine/core/index.ts';

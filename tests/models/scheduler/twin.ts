@@ -1,4 +1,4 @@
-/** One cluster twice: in the fast cache, and as plain lists for the slow scheduler. */
+/** Holds one cluster twice: in the fast cache, and as plain lists for the brute-force scheduler. */
 import assert from 'node:assert/strict';
 import { Constants, Simulation } from '../../../engine/core/index.ts';
 import { ClusterCache } from '../../../models/scheduler/cache/cluster-cache.ts';

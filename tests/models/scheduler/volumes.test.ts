@@ -1,4 +1,4 @@
-/** Pods with claims: where they may go, and what is written before they are bound. */
+/** Tests where pods with claims can be placed, and what is written before they are bound. */
 import assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import {

@@ -1,4 +1,4 @@
-/** Loads of requests in a whole cluster. */
+/** Tests request loads in a full cluster. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { countOf } from '../../../engine/metrics/index.ts';

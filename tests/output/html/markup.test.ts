@@ -1,4 +1,4 @@
-/** Markup, scales and charts: text is data, places are where the arithmetic says. */
+/** Tests markup, scales and charts: text is escaped and positions match the arithmetic. */
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';

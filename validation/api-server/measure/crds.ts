@@ -1,6 +1,6 @@
 /**
- * Measures what installed CRDs cost a real kube-apiserver: memory at rest and CPU time of a start.
- * Usage, in a folder with bin/ and the keys of serve.sh (see README.md):
+ * Measures the cost of installed CRDs on a real kube-apiserver: idle memory and start-up CPU time.
+ * Usage, in a directory with bin/ and the keys of serve.sh (see README.md):
  *
  *     tsx crds.ts NAME COUNT VERSIONS FIELDS DESCRIPTION_BYTES    generated CRDs
  *     tsx crds.ts NAME FILE.yaml...                               CRDs of a real project

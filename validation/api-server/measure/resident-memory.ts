@@ -1,6 +1,6 @@
 /**
- * Measures the peak resident memory of a real kube-apiserver 1.34 under a list of loads.
- * Usage, in a folder with bin/ and the keys of serve.sh (see README.md):
+ * Measures the peak resident memory of a real kube-apiserver 1.34 under a list of loads. Usage, in
+ * a directory with bin/ and the keys of serve.sh (see README.md):
  *
  *     tsx resident-memory.ts [first load] [last load] > resident-memory.csv
  *

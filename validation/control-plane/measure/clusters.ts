@@ -1,6 +1,6 @@
 /**
- * Small clusters drawn at random, as manifests: nodes, pods that run on them, and one that is
- * Pending. A real scheduler and the simulated one are given the same.
+ * Generates small random clusters as manifests: nodes, running pods and one Pending pod. The real
+ * and the simulated scheduler get the same input.
  */
 import { createHash } from 'node:crypto';
 import { Draw } from './draw.ts';

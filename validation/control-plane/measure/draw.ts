@@ -1,4 +1,4 @@
-/** Choices at random, the same for the same seed. */
+/** Makes seeded, reproducible random choices. */
 import seedrandom from 'seedrandom';
 
 export class Draw {

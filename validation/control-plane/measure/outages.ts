@@ -1,6 +1,6 @@
 /**
- * `npx tsx outages.ts VERSION FOLDER...`: a row of data/outages.csv for each folder in which
- * outages.sh has run. Times are seconds from the beginning of the outage; empty: it did not happen.
+ * `npx tsx outages.ts VERSION FOLDER...` prints a row of data/outages.csv for each directory in
+ * which outages.sh has run. Times are seconds from the start of the outage; empty = never happened.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

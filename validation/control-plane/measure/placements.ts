@@ -1,6 +1,7 @@
 /**
- * placements.ts LOG VERSION FROM TO: gives each drawn cluster to a real kube-scheduler, through
- * `kubectl proxy`, and writes what it made of the Pending pod as CSV. Scores are read from its log.
+ * `placements.ts LOG VERSION FROM TO` submits each random cluster to a real kube-scheduler through
+ * `kubectl proxy` and writes the Pending pod's outcome as CSV. Scores come from the scheduler's
+ * log.
  */
 import { openSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';

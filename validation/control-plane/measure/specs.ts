@@ -1,4 +1,4 @@
-/** Specs of pods drawn at random, in the syntax of Kubernetes. */
+/** Generates random pod specs in Kubernetes syntax. */
 import type { Topic } from './clusters.ts';
 import type { Draw } from './draw.ts';
 

@@ -1,7 +1,7 @@
 /**
- * `npx tsx static-pods.ts VERSION FOLDER...`: a row of data/static-pods.csv for each life of a
- * container in each folder in which static-pods.sh has run, as containerd has logged it. Times are
- * seconds from the beginning of the outage; empty: it did not happen, or before the outage.
+ * `npx tsx static-pods.ts VERSION FOLDER...` prints a row of data/static-pods.csv for each
+ * container run that containerd logged, in each directory in which static-pods.sh has run. Times
+ * are seconds from the start of the outage; empty = never happened, or before the outage.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,10 +1,10 @@
 /**
- * Pods a second in a case of scheduler_perf: the real algorithm on the case's nodes and pods, its
- * costs, and one machine for all that a pod needs (the case's client may send 5000 calls a second,
- * and binding is asynchronous).
+ * Predicts pods per second for a scheduler_perf case. It runs the real algorithm, with its costs,
+ * on the case's nodes and pods. One machine does all the work for a pod (the case's client may send
+ * 5000 calls per second, and binding is asynchronous).
  *
- * One idea: the cost of a cycle follows from what exists then, so it is enough to schedule some of
- * the measured pods, evenly spread over the measurement; the others are put on nodes in turn.
+ * A cycle's cost depends only on the cluster's state, so it is enough to schedule a sample of the
+ * measured pods, evenly spread over the measurement. The others are placed round-robin.
  */
 import { assert, type Constants, NS_PER_S, type Simulation } from '../../../engine/core/index.ts';
 import { ClusterCache } from '../../../models/scheduler/cache/cluster-cache.ts';

@@ -1,14 +1,16 @@
 /**
- * Cases of scheduler_perf with the lower bounds of its CI (pods a second): what is created, what is
- * measured.
+ * Lists scheduler_perf cases: what each creates and measures, and its CI lower bound in pods per
+ * second.
  *
- * The bounds are the least of 250 runs, and all of one release: up to 1.36 they were a half to a
- * sixth of these, so that bounds of different releases cannot be compared. That for devices
- * was not raised with them.
- * Left out: cases about the queues (gates, finalizers, churn), attributes of devices, declared
- * features, in-tree volumes that are migrated.
- * Source: kubernetes v1.37.0, performance-config.yaml in test/integration/scheduler_perf/{misc,
- * affinity,default_preemption,topology_spreading,volumes,dra}.
+ * The bounds are the minimum of 250 runs and all come from one release. Up to 1.36 they were a half
+ * to a sixth of these, so bounds of different releases are not comparable. The bound for devices
+ * was not raised with the others.
+ *
+ * Not modelled: queue cases (gates, finalizers, churn), device attributes, declared features and
+ * migrated in-tree volumes.
+ *
+ * Source: kubernetes v1.37.0, performance-config.yaml in
+ * test/integration/scheduler_perf/{misc,affinity,default_preemption,topology_spreading,volumes,dra}.
  */
 import {
   LABEL_HOSTNAME,

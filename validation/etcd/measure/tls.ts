@@ -2,7 +2,7 @@
  * Measures the CPU time that TLS costs etcd, on Linux. Two clusters run side by side, one with TLS
  * and one without, and take each load in turns. Prints the medians of the turns.
  *
- * Usage, in a folder with the keys of validation/api-server/measure/serve.sh:
+ * Usage, in a directory with the keys of validation/api-server/measure/serve.sh:
  *     npx tsx tls.ts /usr/bin/etcd > tls.csv
  */
 import { type ChildProcess, spawn } from 'node:child_process';
