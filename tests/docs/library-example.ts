@@ -30,7 +30,7 @@ if (scenario === null) throw new Error(problems.map((problem) => problem.message
 
 let published = 0;
 
-/** A controller: a ConfigMap of the same name for every Deployment. */
+/** A controller that creates a ConfigMap for each Deployment. */
 const publisher: OwnComponent = {
   name: 'publisher',
   create(cluster) {
@@ -69,7 +69,7 @@ const publisher: OwnComponent = {
 
 const bound = new Map<string, number>();
 
-/** A scheduler: the first node, whatever is there. */
+/** A scheduler that binds every pod to the first node. */
 const firstFit: OwnComponent = {
   name: 'first-fit',
   create(cluster) {
@@ -90,7 +90,7 @@ const firstFit: OwnComponent = {
           subresource: 'binding',
           path,
           uid,
-          // Of a pod's path: a pod.
+          // The object at a pod's path is always a Pod.
           mutate: (current) => assign(current as Pod),
         },
         (result) => {
@@ -104,7 +104,7 @@ const firstFit: OwnComponent = {
   },
 };
 
-/** A load: one list of all pods a second. */
+/** A load that lists all pods once per second. */
 const poller: OwnComponent = {
   name: 'poller',
   create({ sim, parts }) {
@@ -119,7 +119,7 @@ const poller: OwnComponent = {
 
 const run = createRun(scenario, { seed: '1', components: [publisher, firstFit, poller] });
 while (!run.advance(100_000)) {
-  // Between two slices is time for progress and for giving up.
+  // Report progress or stop the run here.
 }
 const { timeline, metrics } = run.finish();
 const polls = metrics.counters.find(
