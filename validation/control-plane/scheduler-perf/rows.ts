@@ -10,7 +10,8 @@
  * migrated in-tree volumes.
  *
  * Source: kubernetes v1.37.0, performance-config.yaml in
- * test/integration/scheduler_perf/{misc,affinity,default_preemption,topology_spreading,volumes,dra}.
+ * test/integration/scheduler_perf/{misc,affinity,default_preemption,topology_spreading,volumes,
+ * dra}.
  */
 import {
   LABEL_HOSTNAME,
