@@ -1,4 +1,4 @@
-/** The library: everything but the command, the executors and the files. Safe in a browser. */
+/** The library's entry point: everything except the CLI, executors and file I/O. Browser-safe. */
 
 export {
   HORIZON_NS_MAX,
