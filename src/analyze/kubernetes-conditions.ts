@@ -7,6 +7,8 @@ import { LIMITS } from './supported-limits.ts';
 
 /** From this size on, a cluster without add-ons is a plan, not a test of one mechanism. */
 const PLANNED_NODES = 50;
+/** Above its default rate limit, or from this cluster size on, CPU can limit the scheduler. */
+const SCHEDULER_LIMITED = { qps: 50, nodes: 1000 } as const;
 
 export const BARE_NODES =
   'The nodes run no DaemonSets or agents (CNI, logging). Real nodes cost several times more: set `kubernetes.production: true`.';
@@ -27,7 +29,7 @@ export function kubernetesConditions(scenario: Scenario): Condition[] {
 }
 
 function clusterConditions(kubernetes: KubernetesScenario, nodes: number): Condition[] {
-  const { version, heartbeatCohort, apiServer } = kubernetes;
+  const { version, heartbeatCohort, apiServer, scheduler } = kubernetes;
   return [
     {
       applies: nodes >= PLANNED_NODES && hasBareNodes(kubernetes),
@@ -63,6 +65,11 @@ function clusterConditions(kubernetes: KubernetesScenario, nodes: number): Condi
       applies: apiServer.gc !== undefined,
       bias: 'optimistic',
       text: 'gogc and goMemLimit change memory only. With less headroom, real CPU use will be higher.',
+    },
+    {
+      applies: scheduler.qps > SCHEDULER_LIMITED.qps || nodes >= SCHEDULER_LIMITED.nodes,
+      bias: 'optimistic',
+      text: 'Peak scheduler throughput can be too high. On scheduler_perf, a real scheduler reached about half of it.',
     },
   ];
 }

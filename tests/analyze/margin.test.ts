@@ -52,4 +52,11 @@ test('results of k3s and RKE2 state that kine is not modelled', () => {
   }
 });
 
+test('a cluster whose scheduler can be limited by CPU gets a caution', () => {
+  for (const set of ['kubeScheduler.extraArgs.kube-api-qps=500', 'nodeGroups.worker.count=1000']) {
+    assert.ok(mentions(cautionsOf(cluster(`kubernetes.${set}`)), 'scheduler_perf'), set);
+  }
+  assert.ok(!mentions(cautionsOf(cluster()), 'scheduler_perf'));
+});
+
 test.run();

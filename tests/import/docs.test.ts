@@ -7,7 +7,10 @@ import { profilesByName } from '../../src/import/index.ts';
 const test = suite('calibrate: docs');
 
 test('the table of named profiles lists all of them with their mean and p99', () => {
-  const text = readFileSync(new URL('../../docs/reference/disk-profiles.md', import.meta.url), 'utf8');
+  const text = readFileSync(
+    new URL('../../docs/reference/disk-profiles.md', import.meta.url),
+    'utf8',
+  );
   const rows = [...text.matchAll(/^\| ([a-z0-9-]+) \| .* \| ([\d.]+) \| ([\d.]+) \| .* \|$/gm)];
   assert.equal(rows.map((row) => row[1]).sort(), Object.keys(profilesByName).sort());
   for (const [, name, meanMs, p99Ms] of rows) {
