@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Simulates $SCENARIO into $OUT, then judges it, against $BASELINE where that folder exists. Leaves
+# Simulates $SCENARIO into $OUT, then judges it, against $BASELINE where that directory exists. Leaves
 # $OUT/junit.xml, $OUT/benchmark.json and $OUT/bencher.json. Exits with the verdict: 0, 98 or 99.
 # The command is that of this clone, which is installed when needed, or $WAVETANK.
 set -uo pipefail

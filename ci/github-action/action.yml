@@ -10,10 +10,10 @@ inputs:
     description: Scenario or experiment to simulate
     required: true
   out:
-    description: Folder of the results
+    description: Directory of the results
     default: wavetank-results
   baseline:
-    description: Folder of results to compare with; skipped where it does not exist
+    description: Directory of results to compare with; skipped where it does not exist
     default: ""
   max-change:
     description: Percent that a figure of a threshold may get worse

@@ -292,7 +292,8 @@ export interface Node extends KubeObject {
   readonly ttlS?: number;
 }
 
-/** Well-known labels (kubernetes/api core/v1 well_known_labels.go). */
+// Well-known labels (kubernetes/api core/v1 well_known_labels.go).
+
 /** Every namespace has its name as a label. */
 export const LABEL_NAME = 'kubernetes.io/metadata.name';
 export const LABEL_HOSTNAME = 'kubernetes.io/hostname';

@@ -2,7 +2,7 @@
 import type { Scenario } from '../scenario/index.ts';
 
 export interface ReviewFault {
-  /** 'control-plane/0 dies'. */
+  /** For example 'control-plane/0 crashes'. */
   readonly name: string;
   /** Verb and target: `kill: etcd/leader`. */
   readonly fault: string;

@@ -15,7 +15,7 @@ export const EXIT_TEXT: ReadonlyArray<{ readonly code: ExitCode; readonly text: 
   { code: EXIT.good, text: 'Success. All thresholds pass.' },
   {
     code: EXIT.usage,
-    text: 'Invalid command line, or an unusable file or folder.',
+    text: 'Invalid command line, or an unusable file or directory.',
   },
   {
     code: EXIT.inconclusive,

@@ -179,7 +179,7 @@ export function withPlaces(
     .addOption(
       new Option(
         '--out <place>',
-        `result folder (default: ${folder}), or an extra export as KIND[=PATH]: ${known} ` +
+        `result directory (default: ${folder}), or an extra export as KIND[=PATH]: ${known} ` +
           '(repeatable)',
       ).argParser(placeAmong(kinds)),
     )

@@ -45,7 +45,7 @@ function addAdvise(program: Command, io: Io, finish: Finish): void {
     )
     .addOption(detailsOption())
     .addOption(formatOption())
-    .option('--out <folder>', 'folder for advice.json and the runs', 'results/advise');
+    .option('--out <dir>', 'directory for advice.json and the runs', 'results/advise');
   withExecutor(command)
     .addHelpText(
       'after',
@@ -81,7 +81,7 @@ function addReview(program: Command, io: Io, finish: Finish): void {
     .addOption(recoveryTime('--mended').hideHelp())
     .addOption(detailsOption())
     .addOption(formatOption())
-    .option('--out <folder>', 'folder for review.json and the runs', 'results/review');
+    .option('--out <dir>', 'directory for review.json and the runs', 'results/review');
   withExecutor(command)
     .addHelpText(
       'after',

@@ -125,7 +125,7 @@ function addValidateAgainst(program: Command, io: Io, finish: Finish): void {
         'Scalability similarity rule: the ratio of means must be between 0.66 and 1.50 for 90 ' +
         '% of metrics.',
     )
-    .argument('<scenario>', 'scenario or result folder')
+    .argument('<scenario>', 'scenario or result directory')
     .argument(
       '<observed...>',
       'Prometheus URL, saved query responses, /metrics files or OpenMetrics files',

@@ -7,16 +7,16 @@ import { examples, type Finish, integerBetween } from './options.ts';
 function addReport(program: Command, io: Io, finish: Finish): void {
   program
     .command('report')
-    .summary('Write an HTML report from a result folder')
+    .summary('Write an HTML report from a result directory')
     .description(
       'Writes one self-contained HTML file with verdicts, percentiles, time series, latency ' +
         'breakdowns, bottlenecks, the topology and the scenario. It needs no network and runs ' +
         'no scripts.',
     )
-    .argument('<results>', 'result folder of a run or a sweep')
-    .option('--out <file>', 'output file (default: report.html in the result folder)')
-    .option('--svg <folder>', 'also write each chart as an SVG file')
-    .option('--png <folder>', 'also write each chart as a PNG file')
+    .argument('<results>', 'result directory of a run or a sweep')
+    .option('--out <file>', 'output file (default: report.html in the result directory)')
+    .option('--svg <dir>', 'also write each chart as an SVG file')
+    .option('--png <dir>', 'also write each chart as a PNG file')
     .option('--plot', 'plot the curves in the terminal', false)
     .addHelpText(
       'after',
@@ -54,7 +54,7 @@ function addExport(program: Command, io: Io, finish: Finish): void {
         'Exports one run as OpenMetrics (real metric names, for backfilling Prometheus) or as ' +
         'a trace for ui.perfetto.dev.',
     )
-    .argument('<results>', 'result folder of a run or a sweep')
+    .argument('<results>', 'result directory of a run or a sweep')
     .option('--out <kind=path>', `${EXPORT_KINDS.join(', ')} (repeatable)`, collectExport, [])
     .option('--point <n>', 'openmetrics, perfetto: index of the sweep point', index, 0)
     .option('--replication <n>', 'openmetrics, perfetto: index of the replication', index, 0)

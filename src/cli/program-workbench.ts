@@ -106,10 +106,10 @@ function addMerge(program: Command, io: Io, finish: Finish): void {
     .command('merge')
     .summary('Join the shards of a sweep')
     .description(
-      'Joins the folders written by `wavetank sweep --shard i/n`. The result equals that of ' +
+      'Joins the directories written by `wavetank sweep --shard i/n`. The result equals that of ' +
         'an unsharded sweep.',
     )
-    .argument('<folder...>', 'result folder of each shard')
+    .argument('<dir...>', 'result directory of each shard')
     .option('--files <names>', 'CSV files to write, as for sweep', fileNames)
     .addOption(detailsOption());
   withPlaces(command, 'results/<name>-sweep')
@@ -156,7 +156,7 @@ function addCompare(program: Command, io: Io, finish: Finish): void {
         'Reports the difference of each metric with its 95 % confidence interval, and the ' +
         'request stages that caused it.',
     )
-    .argument('<setting...>', 'scenario FILE, FILE@path=value@path=value, or result folder')
+    .argument('<setting...>', 'scenario FILE, FILE@path=value@path=value, or result directory')
     .addOption(setOption())
     .option('--metric <selector>', 'show this metric (repeatable)', collect, [])
     .addOption(detailsOption())
@@ -196,12 +196,12 @@ function addCheck(program: Command, io: Io, finish: Finish): void {
     .command('gate')
     .summary('Check stored results against thresholds or a baseline, for CI')
     .description(
-      'Checks a result folder against its thresholds and, optionally, against a baseline. ' +
+      'Checks a result directory against its thresholds and, optionally, against a baseline. ' +
         'Does not simulate again. Writes JUnit, Markdown and benchmark reports for CI.',
     )
-    .argument('<results>', 'result folder of a run or a sweep')
+    .argument('<results>', 'result directory of a run or a sweep')
     .option('--thresholds <file>', 'use the thresholds of this scenario')
-    .option('--baseline <folder>', "earlier results; fail if a threshold's metric is worse")
+    .option('--baseline <dir>', "earlier results; fail if a threshold's metric is worse")
     .option('--max-change <percent>', 'allowed regression from the baseline', percentOf, 5)
     .option('--rerun', 'simulate the baseline again if it is from another version', false)
     .addOption(detailsOption())
@@ -320,7 +320,7 @@ function addSize(program: Command, io: Io, finish: Finish): void {
       STUDY_DEFAULTS.seedsMax,
     )
     .option('--seed <text>', "override the scenario's random seed", seedText)
-    .option('--out <folder>', 'folder for size.csv and the runs', SIZE_FOLDER)
+    .option('--out <dir>', 'directory for size.csv and the runs', SIZE_FOLDER)
     .addOption(formatOption());
   withExecutor(command)
     .addHelpText(

@@ -78,7 +78,10 @@ function addRun(program: Command, io: Io, finish: Finish): void {
         ['run scenario.yaml', 'simulate and write results/<name>/'],
         ['run scenario.yaml --details', 'print all tables'],
         ['run scenario.yaml -s etcd.members=5 -s horizon=2m', 'override two fields'],
-        ['run scenario.yaml --replications 20 --out out/a', 'narrower intervals, another folder'],
+        [
+          'run scenario.yaml --replications 20 --out out/a',
+          'narrower intervals, another directory',
+        ],
         ["run scenario.yaml --until 'p99 ±5%'", 'add runs until p99 is precise'],
         ['run scenario.yaml -o csv > runs.csv', 'print one CSV row per run'],
         ['run scenario.yaml --out report --out png=pictures', 'also write a report and charts'],
@@ -100,7 +103,7 @@ function addExplainPod(program: Command, io: Io, finish: Finish): void {
       'For one pod of a run, prints the nodes that each scheduler filter rejected, the best ' +
         'node scores, and the duration of each start-up stage. Reads pods.csv.',
     )
-    .argument('<run>', 'result folder of a run')
+    .argument('<run>', 'result directory of a run')
     .argument('<pod>', 'pod name, with or without its namespace')
     .option('--point <n>', 'index of the sweep point', integerBetween(0, 1e6))
     .option('--replication <n>', 'replication', integerBetween(0, 1e6))
@@ -301,11 +304,11 @@ function addValidation(program: Command, io: Io, finish: Finish): void {
     .command('accuracy')
     .summary('Compare the etcd model with measurements of a real etcd')
     .description(
-      'Simulates each row of a folder of etcd measurements and prints the simulated and the ' +
+      'Simulates each row of a directory of etcd measurements and prints the simulated and the ' +
         'measured values.',
     )
-    .option('--data <folder>', 'folder of CSV files (default: the bundled measurements)')
-    .option('--out <folder>', 'output folder (default with --data: results/validation)')
+    .option('--data <dir>', 'directory of CSV files (default: the bundled measurements)')
+    .option('--out <dir>', 'output directory (default with --data: results/validation)')
     .option('--etcd-version <version>', 'etcd release that was measured', '3.4.23')
     .option('--cores <n>', 'cores shared by the members and the client', integerBetween(1, 1024), 2)
     .addOption(

@@ -51,13 +51,13 @@ function readError(path: string, what: string, error: unknown): UserError {
       code: 'WT8001',
       message: `there is no file '${path}'`,
       path,
-      hint: `Check the path of the ${what}. It is relative to the current folder.`,
+      hint: `Check the path of the ${what}. It is relative to the current directory.`,
     });
   }
   if (code === 'EISDIR') {
     return new UserError({
       code: 'WT8005',
-      message: `'${path}' is a folder, expected a ${what}`,
+      message: `'${path}' is a directory, expected a ${what}`,
       path,
       hint: 'Pass the file inside it, for example experiment.yaml.',
     });
@@ -66,7 +66,7 @@ function readError(path: string, what: string, error: unknown): UserError {
     code: 'WT8002',
     message: `cannot read '${path}': ${readable(code, error)}`,
     path,
-    hint: 'Check the permissions of the file and of the folders above it.',
+    hint: 'Check the permissions of the file and of the directories above it.',
   });
 }
 
@@ -82,11 +82,11 @@ function readable(code: string, error: unknown): string {
     case 'EDQUOT':
       return 'the disk quota is exceeded';
     case 'ENOTDIR':
-      return 'a part of the path is a file, not a folder';
+      return 'a part of the path is a file, not a directory';
     case 'EEXIST':
       return 'a file with that name already exists';
     case 'ENOENT':
-      return 'the folder does not exist and cannot be created';
+      return 'the directory does not exist and cannot be created';
     case 'ENAMETOOLONG':
       return 'the name is too long';
     default:
@@ -160,8 +160,8 @@ function writeError(path: string, error: unknown): UserError {
     message: `cannot write '${path}': ${readable(code, error)}`,
     path,
     hint: full
-      ? 'Free some space or choose another folder with --out. No partial files were left.'
-      : 'Choose a writable folder with --out.',
+      ? 'Free some space or choose another directory with --out. No partial files were left.'
+      : 'Choose a writable directory with --out.',
   });
 }
 

@@ -240,7 +240,7 @@ function jobLatencies(input: CalibrateInput, job: FioJob, report: Report): JobLa
       input: input.name,
       message: `${where} failed with error ${job.json.error}`,
       expected: 'a run that ended without error',
-      hint: 'fio prints the reason: often a full disk or a folder that cannot be written.',
+      hint: 'fio prints the reason: often a full disk or a directory that cannot be written.',
     });
     return null;
   }

@@ -8,7 +8,7 @@ const HEAD = [
   '',
   '# Outputs',
   '',
-  '`wavetank run` writes these files into one folder. The console, Markdown and JSON ' +
+  '`wavetank run` writes these files into one directory. The console, Markdown and JSON ' +
     'summaries use the same data.',
   '',
   '- Files are UTF-8 CSV (RFC 4180) with LF line endings and one header line. Numbers use ' +
@@ -33,8 +33,8 @@ const TAIL =
   '`scenario`, with all defaults filled in (except in lists of more than 50 node groups or ' +
   'object sets).\n- `profiles`: the text of each disk profile used.\n- `runs`: the seed, ' +
   'content key and digest of each run.\n- `files`: the `name`, `bytes` and `sha256` of each ' +
-  'file.\n- `volatile`: wall time, versions and processor. Nothing else in the folder varies ' +
-  'by machine.\n\nA new run in the same folder deletes the listed files and `report.html`. ' +
+  'file.\n- `volatile`: wall time, versions and processor. Nothing else in the directory varies ' +
+  'by machine.\n\nA new run in the same directory deletes the listed files and `report.html`. ' +
   'It keeps files that you changed or added.\n\n## Standard output\n\n- `-o text`: a ' +
   'one-screen summary. Add `--details` for all tables.\n- `-o markdown`: all tables, for a ' +
   'pull request.\n- `-o csv`: the contents of `runs.csv`.\n- `-o json`: means and 95 % ' +

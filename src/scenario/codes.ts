@@ -2,6 +2,7 @@
  * Defines every scenario error, each with a code, a name and one line of text.
  * docs/reference/errors.md is generated from this table. Codes are never reused.
  */
+import type { LimitCode } from '../../engine/core/index.ts';
 
 export interface CodeEntry {
   readonly title: string;
@@ -164,5 +165,25 @@ export const problemCodes = {
   },
   WT2104: { title: 'bad stall', text: 'The stall parameters of a mixture are invalid.' },
 } as const satisfies Record<string, CodeEntry>;
+
+/** Limits that stop a run of a valid scenario. */
+export const limitCodes = {
+  WT2001: { title: 'horizon too long', text: 'A run can simulate at most 100 days.' },
+  WT2002: {
+    title: 'too many pending events',
+    text: 'More than 2^24 events are pending. Reduce the load or the cluster size.',
+  },
+  WT2003: {
+    title: 'no progress',
+    text: '2^25 events ran within 1 ms of simulated time. Look for an unthrottled load.',
+  },
+  WT2004: {
+    title: 'out of memory',
+    text: "Node's heap is nearly full. Lower `--jobs`, or raise `--max-old-space-size`.",
+  },
+  WT2005: { title: 'too many random faults', text: 'Raise `mtbf`, or shorten the horizon.' },
+  WT2201: { title: 'time series too large', text: 'Raise `seriesInterval`.' },
+  WT2202: { title: 'too many label sets', text: 'A run can have at most 20,000 label sets.' },
+} as const satisfies Record<LimitCode | 'WT2201' | 'WT2202', CodeEntry>;
 
 export type ProblemCode = keyof typeof problemCodes;

@@ -188,14 +188,14 @@ function profileValue(
     reader.problem('WT1402', path, span, `there is no disk profile \`${name}\``, {
       expected: names.length > 0 ? `one of ${names.join(', ')}` : 'a file such as ./my-disk.yaml',
       nearest: nearestName(name, names),
-      hint: 'a file path needs its folder: ./my-disk.yaml',
+      hint: 'a file path needs its directory: ./my-disk.yaml',
     });
     return undefined;
   }
   const file = read(name);
   if ('error' in file) {
     reader.problem('WT1401', path, span, `${name}: ${file.error}`, {
-      hint: "paths are relative to the scenario's folder",
+      hint: "paths are relative to the scenario's directory",
     });
     return undefined;
   }

@@ -1,6 +1,6 @@
 /** The reference pages of docs/reference, from the tables: scenario.md and errors.md. */
 import { compareText } from '../../engine/core/index.ts';
-import { problemCodes } from './codes.ts';
+import { type CodeEntry, limitCodes, problemCodes } from './codes.ts';
 import { etcdFlags, modelledFlags } from './etcd-flags.ts';
 import { defaultOf, fileGroups, groupInside, typeOf } from './explain.ts';
 import type { Field, Group } from './field.ts';
@@ -189,17 +189,22 @@ function scenarioReference(): string {
 
 /** docs/reference/errors.md */
 function errorReference(): string {
-  const rows = Object.entries(problemCodes).map(([name, { title, text }]) => [
-    name,
-    cell(title),
-    cell(text),
-  ]);
+  const tableOf = (codes: Readonly<Record<string, CodeEntry>>): string => {
+    const rows = Object.entries(codes).map(([name, { title, text }]) => [
+      name,
+      cell(title),
+      cell(text),
+    ]);
+    return table(['code', 'error', 'meaning'], rows).join('\n');
+  };
   return `${[
     generated,
     '# Scenario errors',
     'Errors that `wavetank validate` and `wavetank run` report for a scenario, an experiment ' +
       'or a disk profile. The exit code is 104.',
-    table(['code', 'error', 'meaning'], rows).join('\n'),
+    tableOf(problemCodes),
+    '## Limits of a run',
+    tableOf(limitCodes),
   ].join('\n\n')}\n`;
 }
 

@@ -38,7 +38,7 @@ export function readSamples(
   if (value.file === undefined) return [...value.values];
   const file = reader.options.reader(value.file);
   if ('error' in file) {
-    const hint = "paths are relative to the scenario's folder";
+    const hint = "paths are relative to the scenario's directory";
     return problem('WT1401', `${value.file}: ${file.error}`, hint);
   }
   const column = readColumn(plainText(file.text), value.column);

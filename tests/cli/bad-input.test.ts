@@ -149,7 +149,7 @@ test('files that cannot be read end with 2', async ({ folder }) => {
   }
 });
 
-test('an output folder that cannot be written is refused before anything is run', async ({
+test('an output directory that cannot be written is refused before anything is run', async ({
   folder,
 }) => {
   const file = join(folder, 'scenario.yaml');

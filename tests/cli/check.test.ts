@@ -110,7 +110,7 @@ test('reports for CI: JUnit, github-action-benchmark, Bencher, Markdown', async 
   assert.match(readFileSync(at('s.md'), 'utf8'), /^### wavetank: .*: 1 of 2 do not pass/);
 });
 
-test('what is no folder of results, or half a manifest, is told', async () => {
+test('what is no directory of results, or half a manifest, is told', async () => {
   assert.match((await check(folder)).err, /WT8033 .*contains no results/);
   cpSync(at('a'), at('half'), { recursive: true });
   writeFileSync(join(at('half'), 'manifest.json'), '{"kind": "wavetank/mani');

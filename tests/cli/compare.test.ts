@@ -77,7 +77,7 @@ test('a gate fails only where its interval clears the limit; between it is undec
   assert.equal((await gate('no_such_metric p99 < +5%')).code, 98);
 });
 
-test('folders of results are compared by the runs that they keep, without simulating', async () => {
+test('directories of results are compared by the runs that they keep, without simulating', async () => {
   for (const [name, set] of [
     ['a', 'etcd.members=3'],
     ['b', 'etcd.members=1'],

@@ -46,7 +46,7 @@ test.before(async () => {
 });
 test.after(remove);
 
-test('parts merge to the folder that one process writes, byte by byte', async () => {
+test('parts merge to the directory that one process writes, byte by byte', async () => {
   // The scenario and its files travel with the parts.
   cpSync(at('disk.csv'), at('disk.bak'));
   cpSync(at('small.yaml'), at('small.bak'));
@@ -105,7 +105,7 @@ test('the same run from two machines is one, and an error where its bytes differ
   );
 });
 
-test('parts of another sweep or version, and folders that are none, are refused', async () => {
+test('parts of another sweep or version, and directories that are none, are refused', async () => {
   await sweep('other', '--seed', 'x', '--shard', '2/3');
   const other = await call(['merge', at('part-1'), at('other'), '--out', at('x')]);
   assert.match(

@@ -245,7 +245,7 @@ test('an export of what is not there is refused in words', async () => {
   assert.match(kind.err, /Expected one of report, svg, png, parquet, openmetrics, perfetto/);
 });
 
-test('a folder without results is refused in words', async () => {
+test('a directory without results is refused in words', async () => {
   const printed = await call(['report', folder.path]);
   assert.equal(printed.code, 2);
   assert.match(printed.err, /WT8033 .* contains no results/);

@@ -233,7 +233,7 @@ test('Ctrl-C before the first slice writes nothing', async ({ folder }) => {
   assert.deepStrictEqual(readdirSync(out), []);
 });
 
-test('the folder of results is named after the scenario and stays below results', () => {
+test('the directory of results is named after the scenario and stays below results', () => {
   assert.strictEqual(defaultFolder('slow-third-disk'), join('results', 'slow-third-disk'));
   assert.strictEqual(defaultFolder('../../etc/x y'), join('results', 'etc-x-y'));
   assert.strictEqual(defaultFolder('..'), join('results', 'unnamed'));

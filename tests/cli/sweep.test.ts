@@ -90,7 +90,7 @@ test('Ctrl-C before a run has ended leaves no tables without rows', async () => 
   assert.ok(!existsSync(join(folder, 'none', 'manifest.json')));
 });
 
-test('two sweeps in one folder: the second is refused, a lock that was left behind is not in the way', async () => {
+test('two sweeps in one directory: the second is refused, a lock that was left behind is not in the way', async () => {
   mkdirSync(join(folder, 'c'), { recursive: true });
   const lock = join(folder, 'c', '.wavetank.lock');
   writeFileSync(lock, `${process.pid} ${hostname()}\n`);

@@ -113,7 +113,7 @@ test('when one of several files cannot be made, the old ones stay and no part is
   assert.strictEqual(readFileSync(join(folder, 'a.csv'), 'utf8'), 'old');
 });
 
-test('a mistake in making a text is not blamed on the folder', ({ folder }) => {
+test('a mistake in making a text is not blamed on the directory', ({ folder }) => {
   function* broken(): Generator<string> {
     yield 'half of a ';
     throw new TypeError('ours');
@@ -134,7 +134,7 @@ test('a full device is reported as full', ({ folder }) => {
   assert.deepStrictEqual(readdirSync(folder), []);
 });
 
-test('a folder that cannot be made or written to is refused before the run', ({ folder }) => {
+test('a directory that cannot be made or written to is refused before the run', ({ folder }) => {
   writeFileSync(join(folder, 'file'), 'already exists');
   assert.strictEqual(
     codeOf(() => checkWritable(join(folder, 'file', 'out'))),
@@ -157,7 +157,7 @@ test('a folder that cannot be made or written to is refused before the run', ({ 
   assert.deepStrictEqual(readdirSync(join(folder, 'new', 'out')), []);
 });
 
-test('a folder that the system refuses to make with ENOENT is refused, not tried for ever', () => {
+test('a directory that the system refuses to make with ENOENT is refused, not tried for ever', () => {
   // The parent is there; Node's recursive mkdir loops on this.
   if (!existsSync('/proc/self')) return;
   assert.equal(
@@ -186,7 +186,7 @@ test('a file that is read piece by piece is the file, letters on the seams too',
   assert.strictEqual(chunks.join(''), text);
 });
 
-test('pieces of what is not there, or is a folder, are refused as whole files are', ({
+test('pieces of what is not there, or is a directory, are refused as whole files are', ({
   folder,
 }) => {
   assert.strictEqual(

@@ -251,7 +251,7 @@ const folder = process.env.WAVETANK_OPENB ?? '';
 const isThere = existsSync(join(folder, 'openb_pod_list_default.csv'));
 if (!isThere) {
   // Not one of the programs that a machine can install: listed, and no skip that CI forbids.
-  console.log('skipped: openb as it was published\n  WAVETANK_OPENB=FOLDER npm test');
+  console.log('skipped: openb as it was published\n  WAVETANK_OPENB=DIR npm test');
 }
 const readsOpenb = (): void => {
   const read = (name: string) => [readFileSync(join(folder, name), 'utf8')];

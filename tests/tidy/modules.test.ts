@@ -37,7 +37,7 @@ test('a module is entered through its index.ts, its types as types', () => {
   assert.match(say("import { x } from '../../spec/scenario/index.ts';"), /but for types/);
 });
 
-test('a folder that is no module is found', () => {
+test('a directory that is no module is found', () => {
   assert.match(messages('src/misc/x.ts', '').join(), /no module/);
 });
 

@@ -55,7 +55,7 @@ export function checkFunctionLength(file: SourceFile): Finding[] {
 /** The first thing in a file says what it is. */
 export function checkHeader({ path, text }: SourceFile): Finding[] {
   if (/^(#!.*\n)?\s*(\/\*\*|\/\/)/.test(text)) return [];
-  return [{ path, line: 1, message: 'no header comment: say what this file is, and its one idea' }];
+  return [{ path, line: 1, message: 'no header comment: state what this file does' }];
 }
 
 /** What TypeScript would have to translate, and what switches its checks off. */

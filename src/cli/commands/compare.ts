@@ -75,7 +75,7 @@ export async function compareCommand(
   if (names.length < 2) {
     throw new UserError({
       code: 'WT8037',
-      message: 'compare needs at least two scenarios or result folders',
+      message: 'compare needs at least two scenarios or result directories',
       path: '',
       hint: 'wavetank compare my.yaml my.yaml@etcd.members=5',
     });
@@ -89,7 +89,7 @@ export async function compareCommand(
   if (stored !== undefined && options.set.length > 0) {
     throw new UserError({
       code: 'WT8037',
-      message: `--set cannot change '${stored}': it is a result folder`,
+      message: `--set cannot change '${stored}': it is a result directory`,
       path: stored,
       hint: 'Set a field of one scenario with FILE@path=value.',
     });

@@ -97,7 +97,7 @@ function readRows(file: string, run: string, pod: string) {
       code: 'WT8004',
       message: `'${file}' is not a pods.csv written by wavetank`,
       path: file,
-      hint: 'Pass the result folder of a scenario with `kubernetes:`.',
+      hint: 'Pass the result directory of a scenario with `kubernetes:`.',
     });
   }
   let elsewhere = '';

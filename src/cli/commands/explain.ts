@@ -14,7 +14,7 @@ const FAMILIES: readonly (readonly [string, string])[] = [
   ],
   [
     'WT80',
-    'unusable file, folder or option\n  The message names the problem. The hint below it ' +
+    'unusable file, directory or option\n  The message names the problem. The hint below it ' +
       'gives the fix.',
   ],
 ];

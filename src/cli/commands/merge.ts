@@ -78,7 +78,7 @@ function tellHoles(missing: readonly string[], keys: readonly string[], first: S
       `${missing.length} of ${keys.length} runs are missing, from shard ${parts.join(', ')} ` +
       `of ${count}`,
     path: '',
-    hint: `Pass every shard's folder, or run the missing shards:\n${commands.join('\n')}`,
+    hint: `Pass every shard's directory, or run the missing shards:\n${commands.join('\n')}`,
   });
 }
 
@@ -92,7 +92,8 @@ export async function mergeCommand(
   const loaded = loadSweep(first.file, first.plan, io, first.source);
   if (loaded === null) return EXIT.invalidScenario;
   const keys = keysOf(plansOf(loaded));
-  if (runsHash(keys) !== first.runs) throw new Error(`${folders[0]}: other runs than it says`);
+  if (runsHash(keys) !== first.runs)
+    throw new Error(`${folders[0]}: its runs differ from those that it lists`);
   const folder = options.out ?? defaultFolder(`${loaded.name}-sweep`);
   const unlock = await claimResults(folder, 'sweep', options);
   const progress = new Progress(io, 'merge');

@@ -111,10 +111,10 @@ function filesOf(given: string | undefined, { nodes }: ReplayCommandOptions) {
   if (given !== undefined && given !== OPENB) return { trace: given, nodes };
   throw new UserError({
     code: 'WT8001',
-    message: given === OPENB ? 'WAVETANK_OPENB is not a folder' : 'no trace was given',
+    message: given === OPENB ? 'WAVETANK_OPENB is not a directory' : 'no trace was given',
     path: '',
     hint:
-      'Use `wavetank replay TRACE`. `wavetank replay openb` reads the folder in ' +
+      'Use `wavetank replay TRACE`. `wavetank replay openb` reads the directory in ' +
       'WAVETANK_OPENB.',
   });
 }

@@ -101,7 +101,7 @@ async function simulateShard(job: Job, shard: Shard, io: Io): Promise<number> {
   if (ran.failure !== null) throw ran.failure;
   if (ran.interrupted) return tellInterrupted(ran, plans.length, io);
   io.out(`Shard ${shard.index} of ${shard.count}: ${plans.length} of ${all.length} runs, `);
-  io.out(`in ${folder}\nWhen all shards are done: wavetank merge FOLDER...\n`);
+  io.out(`in ${folder}\nWhen all shards are done: wavetank merge DIR...\n`);
   return EXIT.good;
 }
 

@@ -48,12 +48,12 @@ function readManifest(folder: string): Manifest {
   if (!existsSync(path) && isShard(folder)) {
     throw problem(
       `'${folder}' is one shard of a sweep`,
-      'Join the shards first: wavetank merge FOLDER...',
+      'Join the shards first: wavetank merge DIR...',
     );
   }
   if (!existsSync(path)) {
     const hint =
-      'A result folder has a manifest.json. If the command was interrupted, repeat it to finish.';
+      'A result directory has a manifest.json. Repeat an interrupted command to finish it.';
     throw problem(`'${folder}' contains no results`, hint);
   }
   const text = readTextFile(path, { bytesMax: DATA_BYTES_MAX, what: 'manifest' });
@@ -64,7 +64,10 @@ function readManifest(folder: string): Manifest {
     throw problem(`'${path}' is not JSON`, 'The file may have been edited. Run the command again.');
   }
   if (manifest?.kind === 'wavetank/manifest/v1' && Array.isArray(manifest.runs)) return manifest;
-  throw problem(`'${path}' is not a wavetank manifest`, 'Pass a folder that `wavetank run` wrote.');
+  throw problem(
+    `'${path}' is not a wavetank manifest`,
+    'Pass a directory that `wavetank run` wrote.',
+  );
 }
 
 /**

@@ -83,7 +83,7 @@ export class FolderStore implements RunStore {
         message: `cannot write '${path}': ${full ? 'no space left on the device' : error}`,
         path,
         hint:
-          'Free some space or choose another folder with --out. A sweep resumes where it ' +
+          'Free some space or choose another directory with --out. A sweep resumes where it ' +
           'stopped.',
       });
     }

@@ -72,7 +72,7 @@ export function readShardFile(folder: string): ShardFile {
   const problem = (code: string, message: string, hint: string) =>
     new UserError({ code, message, path, hint });
   if (!existsSync(path)) {
-    const hint = 'Pass folders written by `wavetank sweep ... --shard i/n`.';
+    const hint = 'Pass directories written by `wavetank sweep ... --shard i/n`.';
     throw problem('WT8051', `'${folder}' is not a shard of a sweep: it has no ${NAME}`, hint);
   }
   let file: ShardFile | null = null;
