@@ -1,10 +1,10 @@
 /**
- * Read your own writes: an owner of pods is not synced while the caches lack the pods that were
- * written for it, or its last status. Expectations do that for five minutes, and for numbers of
- * pods alone; after them a stale cache makes an older controller create all pods once more.
+ * Implements read-your-own-writes: a pod owner is not synced until the caches have the pods written
+ * for it and its last status. Expectations cover only pod counts, and only for five minutes. After
+ * that, a stale cache makes an older controller create all pods again.
  *
  * Follows kubernetes/pkg/controller/util/consistency (StaleControllerConsistencyReplicaSet,
- * -StatefulSet, -DaemonSet, -Job). Left out: claims of StatefulSets, the HPA (1.37).
+ * -StatefulSet, -DaemonSet, -Job). Not modelled: StatefulSet claims, the HPA (1.37).
  */
 
 import { controllerOf, type KubeObject, type ResourceName } from '../../spec/objects/index.ts';

@@ -1,6 +1,6 @@
 /**
- * CPU time of controllers, of one core. In a small cluster it is mostly that of the caches that
- * many goroutines with little to do find cold; in a large one that of walks.ts.
+ * Defines the controllers' CPU times on one core. In a small cluster most of it comes from cold CPU
+ * caches in many mostly idle goroutines; in a large one, from the scans in walks.ts.
  */
 import type { ConstantEntry } from '../../engine/core/index.ts';
 import type { ControllerEnvironment } from './environment.ts';

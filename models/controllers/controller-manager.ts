@@ -1,11 +1,12 @@
 /**
- * One replica of kube-controller-manager: while it leads, its controllers run; when it loses the
- * lease it exits, and its supervisor starts it again.
+ * Models one replica of kube-controller-manager. Its controllers run while it leads. If it loses
+ * the lease it exits, and its supervisor restarts it.
  *
  * Follows kubernetes/cmd/kube-controller-manager/app/controllermanager.go. A standby has no
- * informers: who takes over lists everything first, then works off what waited.
- * Left out: controllers that make no load here (certificates, tokens, clusterrole aggregation,
- * bootstrap signer), --controllers of the cloud provider.
+ * informers, so a new leader first lists everything and then processes the backlog.
+ *
+ * Not modelled: controllers that cause no load here (certificates, tokens, clusterrole aggregation,
+ * bootstrap signer), the cloud provider's --controllers.
  */
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { ClusterObserver, Lease, Uids } from '../../spec/objects/index.ts';

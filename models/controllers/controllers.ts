@@ -1,4 +1,4 @@
-/** Which controllers run: all but those that the scenario disables. */
+/** Selects the controllers to run: all except those that the scenario disables. */
 import { AttachDetachController } from './attach-detach.ts';
 import { CronJobController } from './cronjob.ts';
 import { DaemonSetController } from './daemonset.ts';

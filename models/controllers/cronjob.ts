@@ -1,9 +1,10 @@
 /**
- * The CronJob controller: makes a Job at each due time, and clears away old ones.
+ * Models the CronJob controller, which creates a Job at each scheduled time and deletes old Jobs.
  *
- * Follows kubernetes/pkg/controller/cronjob/cronjob_controllerv2.go. Each key comes back when its
- * next run is due by the wall clock of the host; a step of that clock moves no timer that is set.
- * Left out: time zones, startingDeadlineSeconds and the 100 missed runs.
+ * Follows kubernetes/pkg/controller/cronjob/cronjob_controllerv2.go. Each key is requeued for its
+ * next run by the host's wall clock. A clock step does not move timers that are already set.
+ *
+ * Not modelled: time zones, startingDeadlineSeconds and the limit of 100 missed runs.
  */
 
 import {

@@ -1,5 +1,5 @@
 /**
- * Which nodes a DaemonSet belongs on, and what its pods look like there. Pure.
+ * Decides which nodes a DaemonSet should run on, and builds its pods for them. Pure.
  *
  * Follows NodeShouldRunDaemonPod of kubernetes/pkg/controller/daemon/daemon_controller.go and
  * kubernetes/pkg/controller/daemon/util/daemonset_util.go.

@@ -1,5 +1,5 @@
 /**
- * The rolling update of a DaemonSet: on which nodes an old pod goes, or a new one comes beside it.
+ * Plans a DaemonSet's rolling update: the nodes on which to delete an old pod or surge a new one.
  *
  * Follows kubernetes/pkg/controller/daemon: update.go `rollingUpdate`, and `podsShouldBeOnNode` of
  * daemon_controller.go for nodes that have more than one pod.

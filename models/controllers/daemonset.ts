@@ -1,10 +1,11 @@
 /**
- * The DaemonSet controller: one pod on every node that fits, which the scheduler binds by an
- * affinity to it.
+ * Models the DaemonSet controller. It creates one pod per eligible node, with a node affinity that
+ * makes the scheduler bind it there.
  *
- * Follows kubernetes/pkg/controller/daemon/{daemon_controller.go,update.go}. Each sync walks over
- * all nodes, which is what it costs.
- * Left out: ControllerRevisions (one write per template).
+ * Follows kubernetes/pkg/controller/daemon/{daemon_controller.go,update.go}. The cost of a sync is
+ * its scan of all nodes.
+ *
+ * Not modelled: ControllerRevisions (one write per template).
  */
 
 import {

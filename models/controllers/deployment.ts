@@ -1,11 +1,12 @@
 /**
- * The Deployment controller: moves the sizes of ReplicaSets, and never touches a pod.
+ * Models the Deployment controller, which scales ReplicaSets and never touches a pod.
  *
- * Follows kubernetes/pkg/controller/deployment/{deployment_controller.go,sync.go,recreate.go}; the
- * arithmetic is in rolling-update.ts, the rollout's steps in rollout.ts.
- * Left out: rollback annotations, conditions apart from what their writes cost (a new ReplicaSet
- * is reported by a status write of its own; ProgressDeadlineExceeded is not written, but follows
- * from `progressedNs`), adoption.
+ * Follows kubernetes/pkg/controller/deployment/{deployment_controller.go,sync.go,recreate.go}. The
+ * arithmetic is in rolling-update.ts and the rollout steps are in rollout.ts.
+ *
+ * Not modelled: rollback annotations, adoption, and conditions apart from the cost of their writes
+ * (a new ReplicaSet gets its own status write; ProgressDeadlineExceeded is not written, but derived
+ * from `progressedNs`).
  */
 
 import {

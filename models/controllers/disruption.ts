@@ -1,10 +1,11 @@
 /**
- * The disruption controller: how many pods of a budget may be evicted now, kept in its status for
- * the eviction subresource.
+ * Models the disruption controller. It computes how many pods of a budget may be evicted now, and
+ * writes that to the budget's status for the eviction subresource.
  *
- * Follows kubernetes/pkg/controller/disruption/disruption.go. The eviction subresource notes in
- * `disruptedPods` whom it lets go; until their deletion is seen here they do not count as healthy.
- * Left out: the unhealthy pod eviction policy.
+ * Follows kubernetes/pkg/controller/disruption/disruption.go. The eviction subresource records
+ * evicted pods in `disruptedPods`. Until their deletion is seen here, they do not count as healthy.
+ *
+ * Not modelled: the unhealthy pod eviction policy.
  */
 
 import {

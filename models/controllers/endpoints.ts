@@ -1,9 +1,11 @@
 /**
- * The Endpoints controller: all addresses of a service in one object, rewritten whole at each
- * change. Deprecated since 1.33 and still on by default: a second write per change.
+ * Models the Endpoints controller. One object holds all addresses of a service and is rewritten on
+ * each change. It is deprecated since 1.33 but still on by default, adding a second write per
+ * change.
  *
  * Follows kubernetes/pkg/controller/endpoint/endpoints_controller.go.
- * Left out: addresses as such (a digest of them tells whether a write is needed), headless labels.
+ *
+ * Not modelled: the addresses themselves (a digest decides whether to write), headless labels.
  */
 
 import {

@@ -1,10 +1,12 @@
 /**
- * The EndpointSlice controller: the addresses of a service's pods, at most 100 a slice, with as
- * few writes as possible (slice-packing.ts).
+ * Models the EndpointSlice controller, which stores a service's pod addresses in slices of at most
+ * 100, with as few writes as possible (slice-packing.ts).
  *
  * Follows kubernetes/pkg/controller/endpointslice/endpointslice_controller.go and
  * kubernetes/staging/src/k8s.io/endpointslice/{reconciler.go,util/endpointslice_tracker.go}.
- * Left out: topology hints, dual stack, mirroring of custom Endpoints, publishNotReadyAddresses.
+ *
+ * Not modelled: topology hints, dual stack, mirroring of custom Endpoints,
+ * publishNotReadyAddresses.
  */
 
 import {

@@ -1,9 +1,9 @@
 /**
- * What every controller is given: its process's informers, clients, work queues, recorder and
- * periodic loops; and the calls that controllers make, as they are written in Go.
+ * Provides each controller with its process's informers, clients, work queues, recorder and
+ * periodic loops, and with helpers for API calls that mirror the Go code.
  *
- * One environment is one term of leadership: when the process loses its lease it exits, and the
- * next one builds its controllers anew, with empty queues, graphs and timers.
+ * An environment lasts for one leadership term. A process that loses its lease exits, and the next
+ * one recreates its controllers with empty queues, graphs and timers.
  */
 import type { Constants, Simulation, Stream, Waitable } from '../../engine/core/index.ts';
 import type { Labels, Level, Metrics } from '../../engine/metrics/index.ts';

@@ -1,7 +1,7 @@
 /**
- * ControllerExpectations of kubernetes/pkg/controller/controller_utils.go: what a controller has
- * asked for and not yet seen in its cache. While something is expected the key is not acted upon,
- * so a stale watch stalls a controller instead of making it create twice.
+ * Implements ControllerExpectations of kubernetes/pkg/controller/controller_utils.go: changes that
+ * a controller has requested but not yet seen in its cache. It does not act on a key with pending
+ * expectations, so a stale watch stalls the controller instead of causing duplicates.
  */
 
 /** ExpectationsTimeout. */

@@ -1,10 +1,11 @@
 /**
- * The garbage collector: deletes what lost its owners, and carries out foreground deletion and
- * orphaning. Two calls for each object: a GET, as its cache may be behind, and a DELETE.
+ * Models the garbage collector, which deletes objects whose owners are gone and carries out
+ * foreground deletion and orphaning. Each object takes a GET, as the cache may lag, and a DELETE.
  *
  * Follows kubernetes/pkg/controller/garbagecollector/garbagecollector.go; the graph is in
  * gc-graph.ts.
- * Left out: resources that come and go (discovery every 30 s), the sync of monitors.
+ *
+ * Not modelled: added and removed resource types (discovery every 30 s), monitor sync.
  */
 
 import {

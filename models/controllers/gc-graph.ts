@@ -1,11 +1,13 @@
 /**
- * Who owns whom: the graph of the garbage collector, fed by every informer. Pure but for two
- * queues that it is given.
+ * Maintains the garbage collector's ownership graph, fed by every informer. Pure, except for two
+ * queues that are passed in.
  *
- * The one idea: an owner that is referred to before it was seen exists as a *virtual* node, and is
- * looked up live; so the order in which informers deliver does not matter.
+ * An owner that is referenced before it is seen becomes a *virtual* node and is looked up in the
+ * API. So the order of informer events does not matter.
+ *
  * Follows kubernetes/pkg/controller/garbagecollector/{graph.go,graph_builder.go}.
- * Left out: coordinates that disagree with the owner's namespace (they only make events).
+ *
+ * Not modelled: owner references that disagree with the owner's namespace (they only cause events).
  */
 import { isBeingDeleted, type KubeObject, type OwnerReference } from '../../spec/objects/index.ts';
 

@@ -1,12 +1,13 @@
 /**
- * The horizontal pod autoscaler: every 15 s it compares the CPU use of a target's pods with what it
- * should be, and sets the number of replicas.
+ * Models the horizontal pod autoscaler. Every 15 s it compares the CPU usage of a workload's pods
+ * with the target and sets the number of replicas.
  *
- * Follows kubernetes/pkg/controller/podautoscaler/{horizontal.go,replica_calculator.go}.
- * metrics-server is asked each time; what it would say is what a running pod's containers are said
- * to use, or its part of a demand. Real use is never quite the same twice, and the status shows
- * it (`currentMetrics`): so each new sample of pods that use anything is a write.
- * Left out: memory and custom metrics, `behavior`, writes for conditions alone.
+ * Follows kubernetes/pkg/controller/podautoscaler/{horizontal.go,replica_calculator.go}. Each sync
+ * queries metrics-server. A running pod's usage is the configured usage of its containers, or its
+ * share of a demand. Real usage always varies and appears in the status (`currentMetrics`), so each
+ * new sample with non-zero usage causes a write.
+ *
+ * Not modelled: memory and custom metrics, `behavior`, writes that change only conditions.
  */
 
 import {

@@ -1,4 +1,4 @@
-/** kube-controller-manager: its controllers as reconcile loops. */
+/** Models kube-controller-manager, with its controllers as reconcile loops. */
 export { controllerConstants } from './constants.ts';
 export { ControllerManager, type ControllerManagerOptions } from './controller-manager.ts';
 export { type ControllerHooks, controllerNames } from './controllers.ts';

@@ -1,6 +1,6 @@
 /**
- * What a Job's pods amount to: who is active, who has ended, which indexes are open, how long to
- * wait after failures. Pure.
+ * Summarises a Job's pods: active and finished pods, open indexes, and the back-off after failures.
+ * Pure.
  *
  * Follows kubernetes/pkg/controller/job/{job_controller.go,indexed_job_utils.go,backoff_utils.go}.
  */

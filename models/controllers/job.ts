@@ -1,11 +1,12 @@
 /**
- * The Job controller: runs pods until enough have succeeded; each is counted exactly once, by a
- * finalizer that is taken off after the status says so.
+ * Models the Job controller, which runs pods until enough have succeeded. A finalizer, removed
+ * after the status records the pod, ensures that each is counted exactly once.
  *
- * Follows kubernetes/pkg/controller/job/job_controller.go. Syncs are batched by a second, so that
- * many ended pods cost two status writes together, and one patch each; their successors are made
- * first.
- * Left out: suspend, pod failure policy, back-off per index, success policy, managedBy, pod
+ * Follows kubernetes/pkg/controller/job/job_controller.go. Syncs are batched over 1 s, so many
+ * finished pods cost two status writes in total, plus one patch each. Their replacements are
+ * created first.
+ *
+ * Not modelled: suspend, pod failure policy, back-off per index, success policy, managedBy, pod
  * replacement policy Failed.
  */
 

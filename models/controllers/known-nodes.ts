@@ -1,6 +1,6 @@
 /**
- * The nodes as the node lifecycle controller has them. The one idea: a record of each is kept up to
- * date by what the caches are told, so that a pass over very many nodes looks nothing up.
+ * Holds the node lifecycle controller's record of each node. Informer events keep the records
+ * current, so that a pass over very many nodes needs no lookups.
  */
 
 import {

@@ -1,6 +1,7 @@
 /**
- * A lease that looks expired may only be late in the cache. So the node lifecycle controller asks
- * the API for it, in every pass; if it was renewed, no node is judged until the cache has it.
+ * Models the lease circuit breaker. A lease that looks expired may only be stale in the cache, so
+ * the node lifecycle controller reads it from the API in every pass. If it was renewed, no node is
+ * marked unhealthy until the cache catches up.
  *
  * Follows tryUpdateNodeHealth of kubernetes/pkg/controller/nodelifecycle with
  * NodeControllerLeaseCircuitBreaker.

@@ -1,17 +1,19 @@
 /**
- * The namespace controller: empties a namespace that is being deleted, type by type, then lets it
- * go. What still ends gracefully, or has finalizers, makes it wait and come back.
+ * Models the namespace controller. It empties a terminating namespace, type by type, then finalizes
+ * it. It waits and retries while objects are terminating gracefully or have finalizers.
  *
- * Follows kubernetes/pkg/controller/namespace/{namespace_controller.go,deletion/
- * namespaced_resources_deleter.go}. Its client may do 20 times the queries of others
+ * Follows
+ * kubernetes/pkg/controller/namespace/{namespace_controller.go,deletion/namespaced_resources_deleter.go}.
+ * Its client has 20 times the QPS of the others
  * (kubernetes/cmd/kube-controller-manager/app/core.go).
  *
- * Each pass begins with discovery: where an aggregated API does not answer, everything else is
- * deleted, and the namespace stays, as nobody knows what that API has in it.
- * A pass that has something new to say writes the conditions of the namespace, and that change
- * brings the next one after 5 s, sooner than the estimate.
- * Left out: the rest of discovery (it is cached); the back-off in place of the estimate, for pods
- * that outlast their grace.
+ * Each pass starts with discovery. If an aggregated API is unavailable, everything else is deleted,
+ * but the namespace stays because that API's objects are unknown. A pass with new information
+ * writes the namespace's conditions, which triggers the next pass after 5 s, sooner than the
+ * estimate.
+ *
+ * Not modelled: the rest of discovery (it is cached); the back-off that replaces the estimate for
+ * pods that outlast their grace period.
  */
 
 import {

@@ -1,11 +1,10 @@
 /**
- * What the node lifecycle controller believes of each node: when it last saw a sign of life, by
- * its own observation. Pure.
+ * Tracks when the node lifecycle controller last observed a heartbeat from each node. Pure.
  *
  * Follows tryUpdateNodeHealth of
- * kubernetes/pkg/controller/nodelifecycle/node_lifecycle_controller.go. The one idea: timestamps
- * inside leases and conditions are compared with what they were, never with a clock; so skew does
- * no harm, and a restart begins all over.
+ * kubernetes/pkg/controller/nodelifecycle/node_lifecycle_controller.go. Timestamps in leases and
+ * conditions are compared with their previous values, never with a clock. So clock skew is
+ * harmless, and a restart resets all timers.
  */
 import type { ConditionStatus, Node, NodeConditions } from '../../spec/objects/index.ts';
 

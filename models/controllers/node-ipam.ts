@@ -1,9 +1,10 @@
 /**
- * Node IPAM: gives each new node a range of pod addresses.
+ * Models node IPAM, which assigns a pod CIDR to each new node.
  *
- * Follows kubernetes/pkg/controller/nodeipam/ipam/range_allocator.go: 30 workers, one PATCH a node,
- * three tries.
- * Left out: several ranges, clouds that give the range themselves, the end of the range.
+ * Follows kubernetes/pkg/controller/nodeipam/ipam/range_allocator.go: 30 workers, one PATCH per
+ * node, three tries.
+ *
+ * Not modelled: multiple ranges, cloud-assigned ranges, range exhaustion.
  */
 
 import { isBeingDeleted, type Node } from '../../spec/objects/index.ts';

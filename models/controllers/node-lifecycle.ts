@@ -1,10 +1,12 @@
 /**
- * The node lifecycle controller: looks at every node each 5 s, says Unknown when there is no sign
- * of life, and taints, zone by zone, at a rate.
+ * Models the node lifecycle controller. It checks every node every 5 s, marks nodes without a
+ * heartbeat as Unknown, and taints them at a limited rate per zone.
  *
- * Follows kubernetes/pkg/controller/nodelifecycle/node_lifecycle_controller.go; what it believes is
- * in node-health.ts, zones in zone-state.ts.
- * Left out: labels that it copies (beta.kubernetes.io/os and arch), the node's ErrorOnUnknown.
+ * Follows kubernetes/pkg/controller/nodelifecycle/node_lifecycle_controller.go. Heartbeat tracking
+ * is in node-health.ts and zones are in zone-state.ts.
+ *
+ * Not modelled: the labels that it copies (beta.kubernetes.io/os and arch), the node's
+ * ErrorOnUnknown.
  */
 
 import {

@@ -1,5 +1,5 @@
 /**
- * Taints that say what is wrong with a node, and the calls that change them.
+ * Defines the taints for node conditions, and the API calls that change them.
  *
  * Follows kubernetes/pkg/controller/util/node/controller_utils.go (SwapNodeControllerTaint),
  * kubernetes/pkg/controller/controller_utils.go (AddOrUpdateTaintOnNode, RemoveTaintOffNode) and

@@ -1,6 +1,6 @@
 /**
- * The TTL controller: writes on each node how long its kubelet may keep Secrets, by the size of the
- * cluster; so each new node costs a PATCH, and a cluster that outgrows a step one for every node.
+ * Models the TTL controller, which annotates each node with how long its kubelet may cache Secrets,
+ * based on cluster size. Each new node costs a PATCH; crossing a size threshold costs one per node.
  *
  * Follows kubernetes/pkg/controller/ttl/ttl_controller.go.
  */

@@ -1,13 +1,14 @@
 /**
- * The PV controller: binds claims to volumes, at once or when the scheduler has chosen a node, and
- * asks for volumes where there are none.
+ * Models the PV controller. It binds claims to volumes, at once or after the scheduler has chosen a
+ * node, and requests provisioning if no volume exists.
  *
  * Follows kubernetes/pkg/controller/volume/persistentvolume/{pv_controller.go,
- * pv_controller_base.go}. A volume that was made for a claim costs three writes to bind (status of
- * the volume, the claim, its status), one that was there before a fourth.
- * A claim that waits for a provisioner gets a volume from whoever makes one that names it: a CSI
- * provisioner by the API, or the in-tree one of `VolumeProvisioner`.
- * Left out: recycling, label selectors of claims, expansion, protection finalizers.
+ * pv_controller_base.go}. Binding a volume provisioned for the claim takes three writes (volume
+ * status, claim, claim status); a pre-existing volume takes four. A claim that waits for a
+ * provisioner gets whichever volume names it: from a CSI provisioner through the API, or from the
+ * in-tree `VolumeProvisioner`.
+ *
+ * Not modelled: recycling, claim label selectors, expansion, protection finalizers.
  */
 
 import {

@@ -1,5 +1,5 @@
 /**
- * Making and deleting pods for an owner, a batch at a time: RealPodControl of
+ * Creates and deletes an owner's pods in batches: RealPodControl of
  * kubernetes/pkg/controller/controller_utils.go and slowStartBatch of
  * kubernetes/pkg/controller/replicaset/replica_set.go.
  */

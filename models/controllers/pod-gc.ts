@@ -1,9 +1,10 @@
 /**
- * The pod garbage collector: every 20 s, terminated pods above a threshold, pods of nodes that are
- * gone, and deleted pods that never got a node.
+ * Models the pod garbage collector. Every 20 s it deletes terminated pods above a threshold, pods
+ * of deleted nodes, and terminating pods that were never scheduled.
  *
  * Follows kubernetes/pkg/controller/podgc/gc_controller.go.
- * Left out: pods of nodes with the out-of-service taint.
+ *
+ * Not modelled: pods of nodes with the out-of-service taint.
  */
 
 import {

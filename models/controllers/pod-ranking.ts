@@ -1,11 +1,12 @@
 /**
- * Which pods a controller deletes first: ActivePodsWithRanks and isPodReady of
+ * Ranks pods for deletion: ActivePodsWithRanks and isPodReady of
  * kubernetes/pkg/controller/controller_utils.go. Pure.
  *
- * The one idea: prefer what has done least (unassigned, pending, not ready), then what shares its
- * node with most of its siblings, then, by powers of two of their age (LogarithmicScaleDown), the
- * young ones.
- * Left out: the annotation pod-deletion-cost.
+ * Pods with the least progress go first (unassigned, pending, not ready), then those with the most
+ * siblings on their node, then the youngest, with ages rounded to powers of two
+ * (LogarithmicScaleDown).
+ *
+ * Not modelled: the annotation pod-deletion-cost.
  */
 import { isBeingDeleted, isTerminal, type Pod } from '../../spec/objects/index.ts';
 

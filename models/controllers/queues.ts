@@ -1,4 +1,4 @@
-/** The work queues and workers of one kube-controller-manager. They outlive a leadership term. */
+/** Holds one kube-controller-manager's work queues and workers, which outlive a leadership term. */
 import type { Waitable } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import {

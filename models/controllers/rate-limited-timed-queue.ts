@@ -1,7 +1,7 @@
 /**
- * RateLimitedTimedQueue of kubernetes/pkg/controller/nodelifecycle/scheduler: nodes of one zone
- * that wait to be tainted, let through by a token bucket of burst 1. No events of its own: the
- * tainting pass asks it every 100 ms.
+ * Implements RateLimitedTimedQueue of kubernetes/pkg/controller/nodelifecycle/scheduler: one zone's
+ * nodes that wait to be tainted, released by a token bucket with burst 1. It schedules no events;
+ * the tainting pass polls it every 100 ms.
  */
 const TOKEN = 1e9;
 

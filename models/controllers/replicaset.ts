@@ -1,10 +1,11 @@
 /**
- * The ReplicaSet controller, and the ReplicationController's, which is the same one on another
- * resource: keeps as many pods as are asked for.
+ * Models the ReplicaSet controller, which maintains the desired number of pods. The
+ * ReplicationController controller is the same code on another resource.
  *
- * Follows kubernetes/pkg/controller/replicaset/{replica_set.go,replica_set_utils.go}. The one idea:
- * expectations: after asking for pods, wait until the cache shows them.
- * Left out: adoption and release of pods by labels, conditions.
+ * Follows kubernetes/pkg/controller/replicaset/{replica_set.go,replica_set_utils.go}. It uses
+ * expectations: after requesting pods, it waits until the cache shows them.
+ *
+ * Not modelled: adoption and release of pods by labels, conditions.
  */
 
 import {

@@ -1,12 +1,13 @@
 /**
- * The resource claim controller: a ResourceClaim for each class of devices that a pod asks for, and
- * its end with the pod.
+ * Models the resource claim controller, which creates a ResourceClaim for each device class that a
+ * pod requests. The claim ends with the pod.
  *
- * Follows kubernetes/pkg/controller/resourceclaim/controller.go: POST of the claim, PATCH of the
- * pod's resourceClaimStatuses, until which the scheduler leaves the pod alone. The claim of a pod
- * that has ended is deleted here, that of a deleted pod by the garbage collector; either way its
- * devices are given back first: a write of its status, and one that takes away its finalizer.
- * Left out: claims that users make themselves, and share between pods.
+ * Follows kubernetes/pkg/controller/resourceclaim/controller.go: a POST of the claim, then a PATCH
+ * of the pod's resourceClaimStatuses, which the scheduler waits for. This controller deletes the
+ * claim of a finished pod; the garbage collector deletes that of a deleted pod. Either way the
+ * devices are released first, with one status write and one write that removes the finalizer.
+ *
+ * Not modelled: claims that users create and share between pods.
  */
 
 import {

@@ -1,9 +1,10 @@
 /**
- * The ResourceQuota controller: counts anew what a namespace uses, after something was deleted and
- * every five minutes. What is created is charged by admission, in the API server.
+ * Models the ResourceQuota controller, which recomputes a namespace's usage after a deletion and
+ * every five minutes. New objects are charged by admission, in the API server.
  *
  * Follows kubernetes/pkg/controller/resourcequota/resource_quota_controller.go.
- * Left out: quotas of objects other than pods, scopes.
+ *
+ * Not modelled: quotas on objects other than pods, scopes.
  */
 
 import {

@@ -1,5 +1,5 @@
 /**
- * Arithmetic of a Deployment: how many replicas its ReplicaSets may have. Pure.
+ * Computes how many replicas a Deployment's ReplicaSets may have. Pure.
  *
  * Follows kubernetes/pkg/controller/deployment/util/deployment_util.go and
  * kubernetes/pkg/controller/deployment/{rolling.go,sync.go}.

@@ -1,6 +1,6 @@
 /**
- * One sync of a Deployment: its ReplicaSets, sorted into the new one and old ones, and the steps
- * that change them. Lives as long as the sync; keeps what its own writes returned.
+ * Runs one sync of a Deployment: splits its ReplicaSets into the new one and the old ones, and
+ * updates them. The object lasts for one sync and keeps the results of its own writes.
  *
  * Follows kubernetes/pkg/controller/deployment/{sync.go,rolling.go}.
  */

@@ -1,7 +1,7 @@
 /**
- * What one kube-controller-manager keeps across leadership terms: clients, informers and queues.
- * Follows kubernetes/cmd/kube-controller-manager/app/{controllermanager.go,core.go}: a client for
- * each controller, one shared informer factory.
+ * Holds what one kube-controller-manager keeps across leadership terms: clients, informers and
+ * queues. Follows kubernetes/cmd/kube-controller-manager/app/{controllermanager.go,core.go}: one
+ * client per controller and one shared informer factory.
  */
 import type { Stream } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

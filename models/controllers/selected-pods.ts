@@ -1,10 +1,10 @@
 /**
- * Which pods a service, or a budget, selects, kept up to date from both sides, so that neither a
- * pod's event nor a selector's sync walks through a namespace.
+ * Indexes the pods that each service or budget selects. The index is updated from both sides, so
+ * that neither a pod event nor a selector sync scans a namespace.
  *
- * Stands for the service selector cache of
- * kubernetes/staging/src/k8s.io/endpointslice/util/controller_utils.go and the pod lister's scan;
- * the scan's CPU is charged by the controllers.
+ * It replaces the service selector cache of
+ * kubernetes/staging/src/k8s.io/endpointslice/util/controller_utils.go and the pod lister's scan.
+ * The controllers still charge the scan's CPU time.
  */
 import {
   type KubeObject,

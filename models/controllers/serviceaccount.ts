@@ -1,10 +1,11 @@
 /**
- * Two controllers that give each namespace what it needs: its default ServiceAccount, and the
- * ConfigMap with the cluster's root certificate.
+ * Models the two controllers that create each namespace's default ServiceAccount and the ConfigMap
+ * with the cluster's root certificate.
  *
  * Follows kubernetes/pkg/controller/serviceaccount/serviceaccounts_controller.go and
  * kubernetes/pkg/controller/certificates/rootcacertpublisher/publisher.go.
- * Left out: token Secrets of old ServiceAccounts.
+ *
+ * Not modelled: legacy ServiceAccount token Secrets.
  */
 
 import {

@@ -1,6 +1,6 @@
 /**
- * What follows from the pods of a settled cluster: slices and Endpoints of services, statuses of
- * budgets, quotas and autoscalers, and what each namespace has.
+ * Builds the objects derived from a steady-state cluster's pods: EndpointSlices and Endpoints, the
+ * statuses of budgets, quotas and autoscalers, and each namespace's default objects.
  */
 import {
   type Deployment,

@@ -1,4 +1,7 @@
-/** Storage of a settled cluster: claims are bound, and volumes attached where their pods run. */
+/**
+ * Builds a steady-state cluster's storage: claims are bound, and volumes are attached to their
+ * pods' nodes.
+ */
 import {
   claimPaths,
   type KubeObject,

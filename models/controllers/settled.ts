@@ -1,9 +1,10 @@
 /**
- * What controllers have made of the workloads of a cluster that has been running: ReplicaSets, pods
- * that run, bound volumes, statuses, such that no controller finds anything to do.
+ * Builds the steady state of a running cluster's workloads: ReplicaSets, running pods, bound
+ * volumes and statuses, such that no controller has any work.
  *
- * What selects pods (services, budgets) and what counts them comes last: settled-policies.ts.
- * Left out: Jobs, which begin with the run, and old ReplicaSets.
+ * Objects that select pods (services, budgets) or count them are built last: settled-policies.ts.
+ *
+ * Not modelled: old ReplicaSets, and Jobs, which start with the run.
  */
 import type { Simulation } from '../../engine/core/index.ts';
 import {

@@ -1,4 +1,4 @@
-/** An informer whose handlers belong to a term, and whose indexes are asked for again and again. */
+/** Wraps an informer so that handlers last for one term and indexes can be requested repeatedly. */
 
 import type { ObjectOf, ResourceName } from '../../spec/objects/index.ts';
 import type { Informer, InformerHandlers } from '../client-go/index.ts';

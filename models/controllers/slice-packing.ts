@@ -1,10 +1,11 @@
 /**
- * How the endpoints of a service are put into slices with as few writes as possible. Pure.
+ * Packs a service's endpoints into slices with as few writes as possible. Pure.
  *
  * Follows reconcileByPortMapping and finalize of
  * kubernetes/staging/src/k8s.io/endpointslice/reconciler.go.
- * Left out: several port mappings and address families (each would be packed by itself), topology
- * hints.
+ *
+ * Not modelled: multiple port mappings and address families (each would be packed separately),
+ * topology hints.
  */
 import type { Endpoint, EndpointSlice } from '../../spec/objects/index.ts';
 

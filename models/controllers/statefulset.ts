@@ -1,10 +1,11 @@
 /**
- * The StatefulSet controller: pods with names and volumes that stay, one after the other, each only
- * when the one before is ready; or without waiting, in batches that double (Parallel).
+ * Models the StatefulSet controller. Pods have stable names and volumes. Each is created once the
+ * previous one is ready or, with Parallel, without waiting, in batches that double.
  *
  * Follows kubernetes/pkg/controller/statefulset/{stateful_set.go,stateful_set_control.go,
  * stateful_pod_control.go}.
- * Left out: ControllerRevisions (one write per template), retention policy of claims, start
+ *
+ * Not modelled: ControllerRevisions (one write per template), claim retention policy, start
  * ordinals, maxUnavailable.
  */
 

@@ -1,9 +1,9 @@
 /**
- * The taint eviction controller: deletes pods from nodes with NoExecute taints, once what they
- * tolerate has run out.
+ * Models the taint eviction controller, which deletes pods from nodes with NoExecute taints when
+ * their tolerations expire.
  *
- * Follows kubernetes/pkg/controller/tainteviction/{taint_eviction.go,timed_workers.go} (a part of
- * nodelifecycle before 1.29). Each doomed pod has one timer, cancelled when the taint goes.
+ * Follows kubernetes/pkg/controller/tainteviction/{taint_eviction.go,timed_workers.go} (part of
+ * nodelifecycle before 1.29). Each pod has one timer, which is cancelled if the taint is removed.
  */
 
 import {

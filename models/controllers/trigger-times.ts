@@ -1,9 +1,9 @@
 /**
- * When the change happened that a slice's next version reflects: what network programming latency
- * is measured from.
+ * Tracks the time of the change that a slice's next version reflects. Network programming latency
+ * is measured from this time.
  *
- * Follows kubernetes/staging/src/k8s.io/endpointslice/trigger_time_tracker.go:
- * the earliest of the readiness transitions that are newer than what was known of their pods.
+ * Follows kubernetes/staging/src/k8s.io/endpointslice/trigger_time_tracker.go: it is the earliest
+ * readiness transition that is newer than the last one known for its pod.
  */
 import type { Pod } from '../../spec/objects/index.ts';
 

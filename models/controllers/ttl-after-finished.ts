@@ -1,8 +1,8 @@
 /**
- * The TTL-after-finished controller: deletes Jobs some time after their end.
+ * Models the TTL-after-finished controller, which deletes Jobs a set time after they finish.
  *
- * Follows kubernetes/pkg/controller/ttlafterfinished/ttlafterfinished_controller.go: a GET to be
- * sure, then a DELETE in the foreground.
+ * Follows kubernetes/pkg/controller/ttlafterfinished/ttlafterfinished_controller.go: a GET to
+ * confirm, then a foreground DELETE.
  */
 
 import { isBeingDeleted, type Job } from '../../spec/objects/index.ts';

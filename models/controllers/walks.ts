@@ -1,11 +1,12 @@
 /**
- * CPU time of the syncs that walk over pods and nodes. The one idea: a lister has no index of
- * labels, so whoever selects pods looks at all of the namespace. Owners did so too, until they got
- * an index of their own (pkg/controller `FilterPodsByOwner`).
+ * Computes the CPU time of syncs that scan pods and nodes. A lister has no label index, so
+ * selecting pods scans the whole namespace. Owners did the same until they got their own index
+ * (pkg/controller `FilterPodsByOwner`).
  *
  * Source: validation/control-plane.
- * *Left out:* the lists of a ReplicaSet that scales down; that the handlers of pods look at all
- * services of the namespace.
+ *
+ * Not modelled: the lists of a ReplicaSet that scales down; the pod handlers' scan of all services
+ * in the namespace.
  */
 import type { KubeObject } from '../../spec/objects/index.ts';
 import {

@@ -1,6 +1,6 @@
 /**
- * Health of zones, and how fast nodes in them are tainted: ComputeZoneState, handleDisruption and
- * the rate functions of kubernetes/pkg/controller/nodelifecycle/node_lifecycle_controller.go. Pure.
+ * Computes zone health and the taint rate per zone: ComputeZoneState, handleDisruption and the rate
+ * functions of kubernetes/pkg/controller/nodelifecycle/node_lifecycle_controller.go. Pure.
  */
 
 export type ZoneState = 'Initial' | 'Normal' | 'PartialDisruption' | 'FullDisruption';

@@ -1,6 +1,6 @@
 /**
- * The zones of the node lifecycle controller: how many of their nodes are ready, in which state
- * they are, and which nodes wait there to be tainted NoExecute.
+ * Tracks the node lifecycle controller's zones: their ready node counts, their states, and the
+ * nodes that wait for a NoExecute taint.
  *
  * Follows handleDisruption, setLimiterInZone and zoneNoExecuteTainter of
  * kubernetes/pkg/controller/nodelifecycle/node_lifecycle_controller.go.

@@ -1,6 +1,6 @@
 /**
- * What a member does with a request before raft and after the apply worker: gRPC on the host's
- * cores, the checks that refuse it, the wait, the answer (etcd v3_server.go, api/v3rpc).
+ * Models a member's request handling before raft and after the apply worker: gRPC CPU time, the
+ * checks that reject a request, the wait, and the response (etcd v3_server.go, api/v3rpc).
  */
 
 import type { Counter, Level, Tally } from '../../engine/metrics/index.ts';

@@ -1,11 +1,10 @@
 /**
- * The apply worker of one member: a single server that takes committed entries in order.
+ * Models a member's apply worker: a single server that applies committed entries in order.
  *
- * One idea: an entry is applied inside the backend's batch-transaction lock, so a commit, a defrag
- * or a compaction batch stops the queue (etcd server.go `applyAll`, schedule.FIFO, batch_tx.go).
- * The response leaves from the member that received the request, after its own apply. Entries that
- * nobody at this member waits for or watches, as most of a follower's, are applied in runs: one job
- * and one event for several of them.
+ * An entry is applied under the backend's batch-transaction lock, so a commit, a defrag or a
+ * compaction batch blocks the queue (etcd server.go `applyAll`, schedule.FIFO, batch_tx.go). The
+ * member that received the request responds after its own apply. Entries with no waiter or watcher
+ * on this member, like most on a follower, are applied in batches that share one job and one event.
  */
 
 import { assert } from '../../engine/core/index.ts';

@@ -1,10 +1,12 @@
 /**
- * Compaction that etcd does by itself (`--auto-compaction-retention`); API servers ask for theirs.
- * The leader's compactor runs, those of the others wait.
+ * Models etcd's automatic compaction (`--auto-compaction-retention`); API servers request their
+ * own. Only the leader's compactor runs.
  *
- * periodic: revisions are noted ten times an interval, which is the retention or an hour; when the
- * retention has passed, and once an interval from then on, history ends at the revision of a
- * retention ago. revision: every 5 min so many revisions are kept.
+ * In periodic mode the interval is the retention or one hour, and revisions are recorded ten times
+ * per interval. Once the retention has passed, and every interval after that, history is compacted
+ * to the revision of one retention ago. In revision mode it compacts every 5 min and keeps a set
+ * number of revisions.
+ *
  * Sources: etcd server/etcdserver/api/v3compactor/{periodic,revision}.go.
  */
 import type { EtcdShared } from './shared.ts';

@@ -1,11 +1,12 @@
 /**
- * bbolt behind etcd: batched transactions and the file they live in.
+ * Models etcd's bbolt backend: batched transactions and the database file.
  *
- * One idea: a commit every batch interval (or batch limit) writes the dirty pages and syncs twice,
- * and holds the batch transaction's lock meanwhile: applies stop and new reads cannot start
- * (etcd backend/backend.go `run`, batch_tx.go `commit`; bbolt tx.go `Commit`).
- * The timer is armed again after the commit ended, so the period is interval + commit.
- * Left out: contents; rebalancing of pages; a freelist that is slow when large (map freelist).
+ * A commit, at every batch interval or batch limit, writes the dirty pages and syncs twice. It
+ * holds the batch transaction's lock, so applies stop and new reads cannot start (etcd
+ * backend/backend.go `run`, batch_tx.go `commit`; bbolt tx.go `Commit`). The timer restarts after
+ * the commit, so the period is interval + commit.
+ *
+ * Not modelled: contents; page rebalancing; the slowdown of a large freelist (map freelist).
  */
 
 import type { Counter, Level, Tally } from '../../engine/metrics/index.ts';

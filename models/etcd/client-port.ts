@@ -1,15 +1,17 @@
 /**
- * The process of the clients on one host and its gRPC connections to the members.
+ * Models the client process on one host and its gRPC connections to the members.
  *
- * A killed member resets its connections, as a network does that refuses: what waited on them
- * fails. gRPC dials again at once and then after 1 s x 1.6^n (+-20 %, at most 120 s;
- * grpc/doc/connection-backoff.md); until then requests to that member fail at once (Unavailable).
- * A black hole is not noticed unless the port has an idle timeout: clientv3 sends no keep-alives
- * unless told to (DialKeepAliveTime).
- * A member that stops gracefully sends GOAWAY first: calls and watches that are under way go on,
- * new ones find no connection, and the dials begin then.
- * Left out: a dial that hangs at a member that is not ready is not given up after 20 s; the time
- * that a GOAWAY is on its way.
+ * A killed member, or a network that rejects packets, resets the connections, and pending calls
+ * fail. gRPC redials at once and then after 1 s x 1.6^n (+-20 %, at most 120 s;
+ * grpc/doc/connection-backoff.md). Until then requests to that member fail at once (Unavailable). A
+ * black hole goes unnoticed unless the port has an idle timeout: clientv3 sends no keep-alives by
+ * default (DialKeepAliveTime).
+ *
+ * A member that stops gracefully sends GOAWAY first. Calls and watches in flight continue, new ones
+ * find no connection, and redialing begins.
+ *
+ * Not modelled: the 20 s timeout of a dial that hangs on an unready member; the transit time of a
+ * GOAWAY.
  */
 
 import { assert, type EventId, NO_EVENT, type Stream } from '../../engine/core/index.ts';

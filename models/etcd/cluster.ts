@@ -1,8 +1,8 @@
 /**
- * An etcd cluster: its members, the wires between them, and who watches over their safety.
+ * Models an etcd cluster: its members, the links between them, and the safety checks.
  *
- * The cluster starts with its first member elected: a campaign at time zero stands for the hours
- * before the run. Checked in every run: at most one leader a term, and committed entries only grow.
+ * The first member starts as leader: a campaign at time zero replaces the hours before the run.
+ * Every run checks that a term has at most one leader and that the committed log only grows.
  */
 
 import { assert, InvariantViolation } from '../../engine/core/index.ts';

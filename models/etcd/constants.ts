@@ -1,7 +1,7 @@
 /**
- * Costs of one etcd process, fitted on the bare system (puts and reads of a real etcd 3.4.23 whose
- * syncs and network were undelayed, or whose WAL sync alone was delayed) or quoted from sources.
- * They say what the mechanism costs; how it works is in the code. Times are CPU time of one core.
+ * Defines the costs of one etcd process, as CPU time on one core. They are quoted from sources or
+ * fitted to puts and reads of a real etcd 3.4.23, with no added delay or with only its WAL sync
+ * delayed. They give the cost of each mechanism; the mechanisms themselves are in the code.
  */
 import type { ConstantEntry } from '../../engine/core/index.ts';
 

@@ -1,12 +1,13 @@
 /**
- * What stands under keys that have names: a reference to the client's value, the revision that
- * wrote it, the group (resource) of the key.
+ * Stores named keys: a reference to the client's value, the revision that wrote it, and the key's
+ * group (resource).
  *
- * One idea: contents are the client's business, so etcd keeps a reference, and sets the revision of
- * a value when it applies the write. Like the key space it is computed once: its values are those
- * of the member that is furthest ahead. A key's number is given back when the compaction that
- * removes its tombstone has passed, so a cluster may create and delete for days.
- * Left out: order of keys (ranges come in the order in which names were first used).
+ * Values are opaque to etcd, so it keeps a reference and sets the value's revision when it applies
+ * the write. Like the key space, this is computed once and reflects the member that is furthest
+ * ahead. A key's number is reused after compaction removes its tombstone, so a cluster can create
+ * and delete keys for days.
+ *
+ * Not modelled: key order (ranges return keys in order of first use).
  */
 
 import { assert } from '../../engine/core/index.ts';

@@ -1,4 +1,4 @@
-/** What a member keeps on disk across restarts, and the Raft node that a start builds from it. */
+/** Models a member's on-disk state across restarts, and builds the Raft node from it on start. */
 import type { Stream } from '../../engine/core/index.ts';
 import { type MessagePool, Raft, type RaftPersisted } from './raft/index.ts';
 import type { EtcdShared } from './shared.ts';

@@ -1,6 +1,6 @@
 /**
- * Rows ordered by a time each, smallest first: a binary heap that knows where each row stands, so
- * that a row's time can be changed in place (etcd lease/lease_queue.go `LeaseExpiredNotifier`).
+ * Orders rows by time, earliest first. The binary heap tracks each row's position, so that a row's
+ * time can be changed in place (etcd lease/lease_queue.go `LeaseExpiredNotifier`).
  */
 import { grown } from '../../engine/core/index.ts';
 

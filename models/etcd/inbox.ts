@@ -1,12 +1,11 @@
 /**
- * Messages of peers at one member: read from their sockets one after the other, stepped into raft
- * (etcd api/rafthttp/stream.go `decodeLoop`).
+ * Models incoming peer messages at one member. They are read sequentially from their sockets and
+ * stepped into raft (etcd api/rafthttp/stream.go `decodeLoop`).
  *
- * One idea: a leader sends one MsgApp a proposal, a follower forwards one MsgProp a proposal, so a
+ * A leader sends one MsgApp per proposal and a follower forwards one MsgProp per proposal, so a
  * batch of n proposals is n messages on the stream. An idle loop takes its Ready as soon as the
- * first was stepped, unless Go's select, with the next message and the Ready both possible, picks
- * the message (raft node.go `run`: each with 1/2). The others wait for the loop's next turn: one
- * sync later.
+ * first is stepped, unless Go's select picks the next message instead (raft node.go `run`: each
+ * with probability 1/2). The other messages wait for the loop's next iteration, one sync later.
  */
 
 import type { Stream } from '../../engine/core/index.ts';

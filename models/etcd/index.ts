@@ -1,4 +1,4 @@
-/** etcd: members, their log and store, the requests of clients. */
+/** Models etcd: members, their log and store, and client requests. */
 export {
   ClientPort,
   type ClientPortOptions,

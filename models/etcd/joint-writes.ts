@@ -1,11 +1,11 @@
 /**
- * One entry may stand for many equal writes (`copies`) that come one after the other in truth, so
- * that the WAL is synced more often.
+ * Models the extra WAL syncs of an entry that represents many identical writes (`copies`). Real
+ * writes would arrive separately and cause more syncs.
  *
- * The one idea: the entry does the work of all, and the others come later without any. Each comes
- * after a time that is exponential, so together they are a Poisson stream of the right rate. The
- * raft loop takes a turn and syncs for those that have come, as for any write: the disk is as busy
- * as it would be, and other writes wait as long. Only the first to come since a turn is drawn.
+ * The entry does the work of all of them, and the others arrive later with no work. Each has an
+ * exponential delay, so together they form a Poisson stream of the right rate. The raft loop
+ * iterates and syncs for those that have arrived, as for any write, so disk utilisation and the
+ * waits of other writes are preserved. Only the first arrival after each iteration is sampled.
  */
 import {
   type EventId,

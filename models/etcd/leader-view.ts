@@ -1,4 +1,4 @@
-/** Who leads, as one member sees it: the gauges and the counter of the real component. */
+/** Tracks the leader as one member sees it, and publishes etcd's leader gauges and counter. */
 
 import type { Counter, Level } from '../../engine/metrics/index.ts';
 import type { EtcdShared } from './shared.ts';

@@ -1,12 +1,14 @@
 /**
- * The replicated part of leases: which exist, how long they live, which keys hang on them.
+ * Holds the replicated state of leases: which exist, their TTLs and their attached keys.
  *
- * One idea: like the key space it is computed once, by the first member that applies an entry; a
- * member that lags has a lease from the index of its grant to the index of its revoke. Deadlines
- * are not replicated: they live in the lessor of the leader (etcd lease/lessor.go).
- * An id is a row and how often that row was used before, so that a late request cannot meet the
- * lease that lives in the row now; rows are reused in the order in which they became free.
- * Left out: checkpoints of the remaining TTL (off by default in every release).
+ * Like the key space, it is computed once, by the first member that applies an entry. A lagging
+ * member has a lease from the index of its grant to the index of its revoke. Deadlines are not
+ * replicated: they are in the leader's lessor (etcd lease/lessor.go).
+ *
+ * An id combines a row and its reuse count, so that a late request cannot reach the row's current
+ * lease. Rows are reused in the order in which they were freed.
+ *
+ * Not modelled: checkpoints of the remaining TTL (off by default in every release).
  */
 
 import { assert, grown } from '../../engine/core/index.ts';

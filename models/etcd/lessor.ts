@@ -1,17 +1,20 @@
 /**
- * The lessor of one member: only the leader's knows deadlines, looks for expired leases and
+ * Models a member's lessor. Only the leader's lessor tracks deadlines, finds expired leases and
  * proposes to revoke them (etcd lease/lessor.go, server.go `revokeExpiredLeases`).
  *
- * One idea: a deadline is a reading of the leader's own clock. Every 500 ms the leader takes at
- * most 500 leases from a queue ordered by deadline; each scan's list is revoked with 16 proposals
- * under way. A lease that was taken is looked at again after ReqTimeout, so a revoke that failed is
- * not repeated before. Deadlines are monotonic, but up to 3.4 the queue holds wall-clock times
- * (`UnixNano`): a step back of the leader's wall clock delays the revoke by its length; a step
- * forward makes the queue hand out a lease that has not expired, which is then put back for a whole
- * ReqTimeout. Since 3.5 the queue compares monotonic times. Neither revokes early.
- * A new leader gives every lease its full TTL and an election timeout more, and spreads 1000 leases
- * or more so that about 750 expire in a second (`Promote`).
- * Left out: lease checkpoints (off by default), the time that `Promote` takes itself.
+ * Deadlines use the leader's own clock. Every 500 ms the leader takes at most 500 leases from a
+ * queue ordered by deadline, and revokes each scan's list with 16 proposals in flight. A taken
+ * lease is checked again after ReqTimeout, so a failed revoke is not retried sooner.
+ *
+ * Deadlines are monotonic, but up to 3.4 the queue holds wall-clock times (`UnixNano`). A backward
+ * step of the leader's wall clock delays the revoke by the size of the step. A forward step
+ * dequeues an unexpired lease, which is then put back for a full ReqTimeout. Since 3.5 the queue
+ * compares monotonic times. No version revokes early.
+ *
+ * A new leader gives every lease its full TTL plus an election timeout. With 1000 leases or more,
+ * it spreads them so that about 750 expire per second (`Promote`).
+ *
+ * Not modelled: lease checkpoints (off by default), the duration of `Promote` itself.
  */
 
 import { grown } from '../../engine/core/index.ts';

@@ -1,12 +1,12 @@
 /**
- * When a member takes its own snapshots and drops old entries of the raft log (etcd server.go
+ * Decides when a member takes snapshots and compacts its raft log (etcd server.go
  * `triggerSnapshot`, `compactRaftLog`).
  *
- * One idea: a follower that needs an entry from before the log is sent the whole file instead. Up
- * to 3.5 the log is cut at each disk snapshot and keeps the catch-up entries; from 3.6 on it is cut
- * every 100 entries, and the worker that applies writes the disk snapshot, after the last entry of
- * a Ready.
- * Left out: up to 3.5, the two small syncs of a disk snapshot (.snap file, WAL record).
+ * A follower that needs a compacted entry is sent the whole file instead. Up to 3.5 the log is
+ * compacted at each disk snapshot and keeps the catch-up entries. From 3.6 it is compacted every
+ * 100 entries, and the apply worker writes the disk snapshot after the last entry of a Ready.
+ *
+ * Not modelled: up to 3.5, the two small syncs of a disk snapshot (.snap file, WAL record).
  */
 
 import type { Raft } from './raft/index.ts';

@@ -1,11 +1,12 @@
 /**
- * What takes the backend away from requests: compaction, defragmentation, snapshots.
+ * Models the maintenance that blocks the backend: compaction, defragmentation and snapshots.
  *
- * Compaction walks all revisions up to its own, live ones too, and removes the superseded: batches
- * of 1000, each inside the lock and followed by a forced commit, with 10 ms between (etcd
- * mvcc/kvstore_compaction.go `scheduleCompaction`). Here all batches remove alike. Defragmentation
- * copies what is in use while it holds every lock (backend.go `defrag`). A snapshot commits, then
- * reads in a transaction of its own that pins pages (maintenance.go, snapshot_merge.go).
+ * Compaction scans all revisions up to its target, including live ones, and removes those that are
+ * superseded. It works in batches of 1000, 10 ms apart, each under the lock and followed by a
+ * forced commit (etcd mvcc/kvstore_compaction.go `scheduleCompaction`). Here all batches remove the
+ * same amount. Defragmentation copies the data in use while it holds every lock (backend.go
+ * `defrag`). A snapshot commits, then reads in its own transaction, which pins pages
+ * (maintenance.go, snapshot_merge.go).
  */
 
 import type { Tally } from '../../engine/metrics/index.ts';

@@ -1,4 +1,4 @@
-/** What a member needs from its cluster. */
+/** Defines what a member needs from its cluster. */
 import type { SnapshotFile } from './maintenance.ts';
 import type { EtcdMember } from './member.ts';
 import type { Message } from './raft/index.ts';

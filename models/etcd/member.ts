@@ -1,9 +1,9 @@
 /**
- * One etcd member: the stations that a request passes and the life of the process around them.
+ * Models one etcd member: the stages of a request and the lifecycle of the process.
  *
- * One idea: request -> gRPC (cores) -> raft loop -> WAL sync -> quorum -> apply worker -> gRPC;
- * each is a station of its own, in its own file, and this class only wires them (etcd
- * server/etcdserver/server.go, v3_server.go).
+ * A request passes gRPC (cores) -> raft loop -> WAL sync -> quorum -> apply worker -> gRPC. Each
+ * stage has its own file, and this class only connects them (etcd server/etcdserver/server.go,
+ * v3_server.go).
  */
 
 import { assert } from '../../engine/core/index.ts';

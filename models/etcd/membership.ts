@@ -1,12 +1,12 @@
 /**
- * Changes of membership, as an operator asks for them: add, promote, remove.
+ * Models the membership changes that an operator requests: add, promote and remove.
  *
- * One idea: with `--strict-reconfig-check` the leader's server refuses a change that could cost the
- * quorum before it is proposed (etcd server.go `mayAddMember`, `mayRemoveMember`; a learner is
- * promoted only with 90 % of the log, `isLearnerReady`). A member that was removed loses its data:
- * etcd's process ends and asks for that, and its peers do not let it in again.
- * Left out: the second between the removal and the end of the process; members that were added
- * and never started.
+ * With `--strict-reconfig-check` the leader rejects a change that could lose quorum before
+ * proposing it (etcd server.go `mayAddMember`, `mayRemoveMember`; a learner needs 90 % of the log
+ * to be promoted, `isLearnerReady`). A removed member loses its data: etcd exits and asks for the
+ * data to be deleted, and its peers do not let it rejoin.
+ *
+ * Not modelled: the one second between removal and exit; members that were added but never started.
  */
 
 import type { EtcdMember } from './member.ts';

@@ -1,11 +1,12 @@
 /**
- * Memory of one member that the kernel cannot reclaim: the key index, the Raft log, watches, and
- * range responses under way. Go collects garbage when the heap has doubled (GOGC=100), so what
- * stays alive counts twice: this is the peak between two collections.
+ * Models a member's unreclaimable memory: the key index, the Raft log, watches, and range responses
+ * in flight. Go collects garbage when the heap has doubled (GOGC=100), so live data counts twice:
+ * this is the peak between two collections.
  *
  * It schedules no events of its own until the kernel kills the member. The member's ticker updates
  * it once per second, and a large range response updates it at once.
- * Evidence: tests/run/etcd-footprint.test.ts, against a real etcd.
+ *
+ * Source: tests/run/etcd-footprint.test.ts, compared with a real etcd.
  */
 
 import { type Constants, NS_PER_S } from '../../engine/core/index.ts';

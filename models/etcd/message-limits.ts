@@ -1,4 +1,7 @@
-/** Size limits of messages between etcd and its clients, and the errors that real clients get. */
+/**
+ * Defines the size limits of messages between etcd and its clients, and the errors that real
+ * clients get.
+ */
 
 /** etcd api/v3rpc/grpc.go `grpcOverheadBytes`: gRPC accepts this much above the request limit. */
 const GRPC_OVERHEAD_BYTES = 512 * 1024;

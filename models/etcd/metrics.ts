@@ -1,7 +1,4 @@
-/**
- * Prometheus buckets of etcd's histograms, in seconds, as in the code of each metric (etcd
- * v3.6.14).
- */
+/** Defines the Prometheus buckets of etcd's histograms, in seconds, as in etcd v3.6.14. */
 
 function exponential(start: number, count: number): readonly number[] {
   const bounds: number[] = [];

@@ -1,10 +1,11 @@
 /**
- * The replicated key space: what every member has, or will have, once it has applied the log.
+ * Models the replicated key space: the state of every member once it has applied the log.
  *
- * One idea: the state machine is deterministic, so it is computed once, by the first member that
- * applies an entry; the others look the result up. What differs between members (file size, free
- * pages, how far they are) lives in their backends.
- * Left out: values' contents; ordering of keys (ranges are counted, not walked).
+ * The state machine is deterministic, so the first member that applies an entry computes the result
+ * and the others look it up. Per-member state (file size, free pages, progress) is in each member's
+ * backend.
+ *
+ * Not modelled: the contents of values; key order (ranges are counted, not scanned).
  */
 
 import { grown } from '../../engine/core/index.ts';

@@ -1,12 +1,15 @@
 /**
- * What operators do to an etcd cluster in several steps: replace a member, upgrade all of them.
+ * Models multi-step operator procedures on an etcd cluster: replacing a member and upgrading all
+ * members.
  *
- * One idea: they do what they may at once, look every second whether it has taken effect, and then
- * do the next step, as a careful person or script does; where a step is refused they ask again.
- * An upgrade stops one member after the other, the leader last and after it has handed over, and
- * goes on when the member serves and has applied what was committed; meanwhile each member has the
- * behaviour of its own version (docs op-guide/runtime-configuration.md, upgrades/upgrade_3_6.md).
- * Left out: what waits for the version of the whole cluster; a downgrade.
+ * Like a careful operator or script, a procedure starts a step at once, checks every second whether
+ * it has taken effect, and then starts the next. A rejected step is retried.
+ *
+ * An upgrade stops one member at a time, the leader last and after a leadership transfer. It
+ * continues when the member is serving and has applied the committed entries. Meanwhile each member
+ * behaves as its own version (docs op-guide/runtime-configuration.md, upgrades/upgrade_3_6.md).
+ *
+ * Not modelled: features that wait for the cluster version; downgrades.
  */
 
 import type { EtcdMember } from './member.ts';

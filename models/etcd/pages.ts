@@ -1,8 +1,9 @@
 /**
- * Space of one revision in the WAL and in bbolt's file.
- * bbolt fills a leaf of revision keys to 90 % of a 4 KiB page, at least two elements a node
- * (bbolt node.go `splitIndex`, tx.go); an element is 16 B of header, 17 B of revision and the
- * marshalled key-value of about 15 B more than key + value.
+ * Computes the size of one revision in the WAL and in bbolt's file.
+ *
+ * bbolt fills a leaf of revision keys to 90 % of a 4 KiB page, with at least two elements per node
+ * (bbolt node.go `splitIndex`, tx.go). An element is a 16 B header, a 17 B revision and the
+ * marshalled key-value, which is about 15 B larger than key + value.
  */
 
 export const PAGE_BYTES = 4096;

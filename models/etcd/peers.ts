@@ -1,12 +1,12 @@
 /**
- * rafthttp: between two members, one stream for MsgApp and one for everything else, and connections
- * of their own for a snapshot (etcd api/rafthttp/peer.go `pick`) and for keep-alives on their way
- * to the leader and back (lease/leasehttp).
+ * Models rafthttp. Two members have one stream for MsgApp and one for all other messages. Snapshots
+ * (etcd api/rafthttp/peer.go `pick`) and lease keep-alives forwarded to the leader
+ * (lease/leasehttp) use separate connections.
  *
- * A stream that breaks drops what it carried and reports the peer unreachable; it is dialled again
- * every 100 ms (stream.go `DialRetryFrequency`), with a timeout of 1 s + election. Since 3.5 a
- * silent cut does not break a quiet one for minutes (`streamReadTimeout`): it goes on at TCP's next
- * retransmission. Evidence: validation/etcd, "Partitions".
+ * A broken stream drops its messages and reports the peer unreachable. It is redialled every 100 ms
+ * (stream.go `DialRetryFrequency`), with a timeout of 1 s + election timeout. Since 3.5 a silent
+ * partition does not break an idle stream for minutes (`streamReadTimeout`): it resumes at TCP's
+ * next retransmission. Source: validation/etcd, "Partitions".
  */
 
 import type { Connection, ConnectionOptions } from '../network/index.ts';

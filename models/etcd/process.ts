@@ -1,12 +1,12 @@
 /**
- * One etcd (or client) process on a host: its share of the cores, its life and its clock.
+ * Models one etcd (or client) process on a host: its CPU share, its lifecycle and its clock.
  *
- * One idea: work that starts after the process was idle pays for being cold. Caches, TLB and the
- * parked threads of the Go scheduler make the first work after an idle time t dearer by
- * `coldNs x (t / 1 ms)^(3/4)`, on top of waking a parked thread (exponential, mean `wakeNs`) where
- * one is parked; it shows in a real etcd as an overhead over the sync that grows with it. Other
- * processes that run meanwhile cool the caches as well as idleness does. Under load goroutines run
- * one after another, not in slices: a burst is answered bit by bit.
+ * Work costs more after the process was idle, because of cold caches, the TLB and the Go
+ * scheduler's parked threads. After an idle time t, the first job costs an extra `coldNs x (t / 1
+ * ms)^(3/4)`, plus the time to wake a thread if one is parked (exponential, mean `wakeNs`). In a
+ * real etcd this appears as an overhead that grows with the sync time. Other running processes cool
+ * the caches as much as idleness does. Under load goroutines run sequentially, not in time slices,
+ * so the responses to a burst leave gradually.
  */
 
 import type { Simulation, Stream } from '../../engine/core/index.ts';

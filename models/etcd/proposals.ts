@@ -1,8 +1,8 @@
 /**
- * What the entries of the replicated log say. A proposal is a row in a ring, named by a number that
- * only grows; every member's log holds those numbers. The ring outlives the longest log that a
- * member keeps (snapshot count + catch-up entries), so a row is never read after it was
- * overwritten.
+ * Stores the contents of replicated log entries. A proposal is a row in a ring buffer, identified
+ * by an increasing number; each member's log holds these numbers. The ring is longer than the
+ * longest log that a member keeps (snapshot count + catch-up entries), so a row is never read after
+ * it is overwritten.
  */
 
 import { assert, grown } from '../../engine/core/index.ts';

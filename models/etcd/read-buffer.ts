@@ -1,12 +1,15 @@
 /**
- * What was written since the last backend commit, and is not in bbolt yet: every read transaction
- * looks there as well.
+ * Models the read buffer: writes since the last backend commit, which are not in bbolt yet. Every
+ * read transaction also searches it.
  *
- * One idea: from 3.4 on a read copies this buffer, so that it needs no lock afterwards. It has room
- * for 512 entries from the start and grows by half when full; up to 3.5 all of the room is copied,
- * however empty. That is more than half of what a read of one key costs etcd 3.4.23.
- * Evidence: mvcc/backend/tx_buffer.go `unsafeCopy`, `add`, read_tx.go `ConcurrentReadTx`.
- * Left out: that a bucket unused for a whole commit is dropped; buckets other than keys and meta.
+ * From 3.4 a read copies this buffer, so that it needs no lock afterwards. Its capacity starts at
+ * 512 entries and grows by half when full. Up to 3.5 the whole capacity is copied, even if empty.
+ * In etcd 3.4.23 that is more than half the cost of a single-key read.
+ *
+ * Source: mvcc/backend/tx_buffer.go `unsafeCopy`, `add`, read_tx.go `ConcurrentReadTx`.
+ *
+ * Not modelled: dropping a bucket that is unused for a whole commit; buckets other than keys and
+ * meta.
  */
 import type { EtcdFeatures } from './versions.ts';
 

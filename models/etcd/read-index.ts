@@ -1,11 +1,11 @@
 /**
- * Linearizable reads: one ReadIndex round at a time, shared by every read that came meanwhile.
+ * Models linearizable reads. One ReadIndex round runs at a time, shared by all reads that arrived
+ * during the previous one (etcd server/etcdserver/v3_server.go `linearizableReadLoop`).
  *
- * etcd server/etcdserver/v3_server.go `linearizableReadLoop`: a read joins the next round; the
- * round costs one heartbeat exchange with a quorum; then the member waits until it has applied
- * what was committed when the round began; then every read of the round goes on.
- * 3.4.20 and later ask again every 500 ms (`readIndexRetryTime`); a new leader ends the round with
- * ErrLeaderChanged; a round fails after ReqTimeout.
+ * A round costs one heartbeat exchange with a quorum. The member then waits until it has applied
+ * what was committed when the round began, and all reads of the round proceed. 3.4.20 and later
+ * retry every 500 ms (`readIndexRetryTime`). A leader change ends the round with ErrLeaderChanged.
+ * A round fails after ReqTimeout.
  */
 
 import { type EventId, NO_EVENT } from '../../engine/core/index.ts';

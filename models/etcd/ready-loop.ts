@@ -1,11 +1,11 @@
 /**
- * The raft loop of one member: one Ready after the other, strictly in sequence.
+ * Models a member's raft loop, which processes one Ready at a time.
  *
- * One idea: while the loop waits for the WAL's sync, proposals and messages gather; all of them go
- * out together in the next Ready. That is etcd's group commit, and the reason why latency is
- * counted in cycles of this loop (etcd server/etcdserver/raft.go `start`; raft thesis 10.2.1).
- * A leader sends before it syncs, a follower only after. Ticks share the loop's select: the
- * ticker's channel holds one, so a member that is stuck in a sync loses ticks.
+ * While the loop waits for the WAL sync, proposals and messages accumulate, and all go into the
+ * next Ready. This is etcd's group commit, and the reason why latency is counted in cycles of this
+ * loop (etcd server/etcdserver/raft.go `start`; raft thesis 10.2.1). A leader sends before it
+ * syncs, a follower only after. Ticks share the loop's select, and the ticker's channel holds one,
+ * so a member that is stuck in a sync loses ticks.
  */
 
 import type { Counter, Tally } from '../../engine/metrics/index.ts';

@@ -1,16 +1,18 @@
 /**
- * Snapshots of the store, and the way back to one: what `etcdctl snapshot save` keeps, and what
- * `etcdutl snapshot restore` makes of it, on every member at once, as a new logical cluster.
+ * Models backup and restore: `etcdctl snapshot save`, and `etcdutl snapshot restore` on every
+ * member at once, which creates a new logical cluster.
  *
- * One idea: the state machine is computed once for all members, so a snapshot is a copy of it, and
- * a restore puts it back: contents, revisions and leases are those of then, the log begins anew.
- * Whoever remembers later revisions is ahead of the store (clients see `required revision is a
- * future revision`, watches are told nothing until the store has passed what they have seen),
- * unless the revision is bumped beyond all that was given out and what came before is marked as
- * compacted (`--bump-revision`, `--mark-compacted`): then every watch begins anew.
- * Left out: history in the snapshot (watches from before it are told that it is compacted);
- * learners, which become voters; leases that ended since get another number; identity of the new
- * cluster (members of the old one cannot come back, for they are all restored).
+ * The state machine is computed once for all members, so a snapshot is a copy of it. A restore
+ * brings back its contents, revisions and leases, and starts a new log. Clients that remember later
+ * revisions are then ahead of the store. They see `required revision is a future revision`, and
+ * their watches get no events until the store passes their revision. To avoid this,
+ * `--bump-revision` moves the revision past all that were issued and `--mark-compacted` marks
+ * earlier ones as compacted; every watch then restarts.
+ *
+ * Not modelled: history in the snapshot (watches from before it get a compacted error); learners,
+ * which become voters; the ids of leases that have ended since (they get new ones); the new
+ * cluster's identity (old members cannot return, because all are restored).
+ *
  * Sources: etcd etcdutl/snapshot/v3_snapshot.go, docs op-guide/recovery.md, etcd#15381 (bump).
  */
 

@@ -1,10 +1,10 @@
 /**
- * Keep-alives at one member: the leader renews by itself, without raft; any other member asks the
- * leader over HTTP (etcd v3_server.go `LeaseRenew`, lease/leasehttp).
+ * Models lease keep-alives at one member. The leader renews locally, without raft; other members
+ * forward to the leader over HTTP (etcd v3_server.go `LeaseRenew`, lease/leasehttp).
  *
- * The leader first waits, up to a second, until it has applied what it had committed (3.4.20, 3.5.3
- * to 3.6). A lease past its deadline is not renewed: the answer waits until it is revoked. Without
- * a leader a member looks again after an election timeout; everything ends after ReqTimeout.
+ * The leader first waits up to 1 s to apply its committed entries (3.4.20, 3.5.3 to 3.6). An
+ * expired lease is not renewed: the response waits until it is revoked. Without a leader, a member
+ * retries after an election timeout. Every keep-alive ends after ReqTimeout.
  */
 
 import type { EtcdMember } from './member.ts';

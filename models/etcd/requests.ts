@@ -1,6 +1,7 @@
 /**
- * Requests of clients, from plan to answer, in typed arrays: one row (slot) per request in flight.
- * A slot is reused; `generation` tells a late answer from the request that now lives there.
+ * Stores client requests, from scheduling to response, in typed arrays with one row (slot) per
+ * request in flight. Slots are reused; `generation` distinguishes a late response from the slot's
+ * current request.
  */
 
 import { assert, grown } from '../../engine/core/index.ts';

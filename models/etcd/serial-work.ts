@@ -1,4 +1,4 @@
-/** Work that one goroutine of a process does piece by piece, in the order in which it came. */
+/** Models a goroutine that runs jobs one at a time, in arrival order. */
 
 import { dropFirst, type Simulation } from '../../engine/core/index.ts';
 

@@ -1,6 +1,6 @@
 /**
- * What all members of one etcd cluster share: the run, the settings, the log's contents, the
- * requests.
+ * Holds what all members of an etcd cluster share: the run, the settings, the log's contents and
+ * the requests.
  */
 
 import type { ModelContext } from '../../engine/resource/index.ts';

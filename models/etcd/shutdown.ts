@@ -1,10 +1,11 @@
 /**
- * From SIGTERM to the end of a member's process (etcd server/embed/etcd.go `Close`).
+ * Models a member's shutdown, from SIGTERM to exit (etcd server/embed/etcd.go `Close`).
  *
- * One idea: the clients go first, the leadership after them. The member stops listening and sends
- * GOAWAY, then waits for the calls that are under way, for ReqTimeout at most (`stopServers`). A
- * watch never ends by itself, so a member that an API server watches takes all of that time.
- * Left out: each further address of --listen-client-urls is closed, and waited for, after the last.
+ * Clients are drained before leadership is transferred. The member stops listening, sends GOAWAY,
+ * and waits at most ReqTimeout for calls in flight (`stopServers`). A watch never ends by itself,
+ * so a member that an API server watches takes the full time.
+ *
+ * Not modelled: closing and draining each further address of --listen-client-urls in turn.
  */
 
 import type { ClientPort } from './client-port.ts';

@@ -1,4 +1,7 @@
-/** FIFO of (slot, generation) pairs without allocation: `shift` leaves the pair in two fields. */
+/**
+ * Implements an allocation-free FIFO of (slot, generation) pairs. `shift` stores the pair in two
+ * fields.
+ */
 export class SlotQueue {
   size = 0;
   slot = -1;

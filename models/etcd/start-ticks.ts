@@ -1,9 +1,9 @@
 /**
- * A member that starts skips most of its first election timeout (etcd server.go `adjustTicks`).
+ * Skips most of a starting member's first election timeout (etcd server.go `adjustTicks`).
  *
- * Alone it skips all ticks but one, if it knows that it is alone: up to 3.5 the membership comes
- * from the last disk snapshot, and without one it waits the whole timeout. With peers it skips all
- * but two, once two peers are connected; it looks every 50 ms for 5 s.
+ * A member that knows it is alone skips all ticks but one. Up to 3.5 the membership comes from the
+ * last disk snapshot, so without one it waits the full timeout. With peers it skips all ticks but
+ * two once two peers are connected; it checks every 50 ms for 5 s.
  */
 
 import type { EtcdMember } from './member.ts';

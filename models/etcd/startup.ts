@@ -1,9 +1,10 @@
 /**
- * The start of a member's process: it reads the database file and the WAL, then rebuilds the key
- * index from every revision in the file (etcd mvcc/kvstore.go `restore`). It listens only after
- * that, so a probe that gives up earlier kills it.
+ * Models a member's startup. It reads the database file and the WAL, then rebuilds the key index
+ * from every revision in the file (etcd mvcc/kvstore.go `restore`). It listens only after that, so
+ * a probe that gives up earlier kills it.
  *
- * The page cache is taken to be cold, as after a reboot. With a warm cache a real start is faster.
+ * The page cache is assumed to be cold, as after a reboot. With a warm cache a real start is
+ * faster.
  */
 
 import type { EtcdMember } from './member.ts';

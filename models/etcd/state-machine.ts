@@ -1,7 +1,8 @@
 /**
- * The replicated state machine: what an entry does to keys, leases and watched history. It is
- * deterministic, so it runs once, at the first member that applies the entry, and leaves its result
- * in the proposal for the others (etcd server/etcdserver/apply, lease/lessor.go `Revoke`).
+ * Implements the replicated state machine, which applies an entry to keys, leases and watch
+ * history. It is deterministic, so it runs once, on the first member that applies the entry, and
+ * stores the result in the proposal for the others (etcd server/etcdserver/apply, lease/lessor.go
+ * `Revoke`).
  */
 
 import { KeyEvent, type StoredValue } from './contents.ts';

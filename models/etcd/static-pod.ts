@@ -1,14 +1,15 @@
 /**
- * A member of etcd as a static pod: its kubelet probes it as kubeadm's manifest says, kills it when
- * the probes have failed, and starts it again when it has ended by itself.
+ * Models an etcd member as a static pod. The kubelet probes it as in kubeadm's manifest, kills it
+ * when the probes fail, and restarts it when it exits.
  *
- * Liveness is a read of the member's own store (/livez; until 1.30 /health?serializable=true), the
- * startup probe one that needs a quorum (/readyz, /health?serializable=false). So a member that
- * loses its quorum lives on, and one that starts without one is killed every four minutes.
+ * The liveness probe reads the member's own store (/livez; until 1.30 /health?serializable=true).
+ * The startup probe needs a quorum (/readyz, /health?serializable=false). So a member that loses
+ * quorum keeps running, and one that starts without quorum is killed every four minutes.
+ *
  * Sources: kubernetes cmd/kubeadm/app/phases/etcd/local.go, kubernetes#124465, etcd
  * server/etcdserver/api/etcdhttp/health.go.
  *
- * *Left out:* the readiness probe, by which nothing is routed.
+ * Not modelled: the readiness probe, which affects no routing.
  */
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { ProbesScenario } from '../../spec/scenario/index.ts';

@@ -1,4 +1,4 @@
-/** A member's Raft tick: on the monotonic clock, or on the wall clock with `timers: wall`. */
+/** Drives a member's Raft ticks from the monotonic clock, or the wall clock with `timers: wall`. */
 import type { EtcdMember } from './member.ts';
 import type { EtcdShared } from './shared.ts';
 import { WallTicks } from './wall-ticks.ts';

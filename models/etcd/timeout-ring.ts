@@ -1,6 +1,6 @@
 /**
- * Deadlines that all lie the same span ahead: a ring in arrival order and one pending event, for
- * the oldest that is still alive. Finished entries leave when they reach the head, for free.
+ * Manages timeouts of equal length with a ring buffer in arrival order and one pending event, for
+ * the oldest live entry. Finished entries are dropped at no cost when they reach the head.
  */
 
 import { type EventId, NO_EVENT, type Simulation } from '../../engine/core/index.ts';

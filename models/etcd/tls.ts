@@ -1,6 +1,6 @@
 /**
- * CPU time of TLS on etcd's client and peer connections. Each cost is added to work that is charged
- * anyway. Source: validation/etcd/tls.md.
+ * Computes the CPU time of TLS on etcd's client and peer connections. Each cost is added to work
+ * that is charged anyway. Source: validation/etcd/tls.md.
  */
 import type { EtcdShared } from './shared.ts';
 

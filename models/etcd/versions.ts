@@ -1,6 +1,6 @@
 /**
- * What changed between etcd releases, as far as the model shows it. Source: CHANGELOG-3.x.md and
- * the code of each tag.
+ * Lists the modelled differences between etcd releases. Source: CHANGELOG-3.x.md and the code of
+ * each tag.
  */
 
 export interface EtcdFeatures {

@@ -1,7 +1,7 @@
 /**
- * Retries of watchers whose channel was full (etcd mvcc/watchable_store.go `syncVictimsLoop`): pass
- * after pass as long as one pass moves anybody, then again after 10 ms. A pass is cut into slices,
- * between which the send loops make room.
+ * Retries watchers whose channel was full (etcd mvcc/watchable_store.go `syncVictimsLoop`). Passes
+ * repeat while they make progress, and otherwise after 10 ms. A pass is split into slices, between
+ * which the send loops free channel space.
  */
 
 import { type EventId, NO_EVENT } from '../../engine/core/index.ts';

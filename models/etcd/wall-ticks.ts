@@ -1,13 +1,12 @@
 /**
- * The ticks of software that times its elections by the wall clock (`etcd.timers: wall`). etcd does
- * not: its ticker is Go's, which is monotonic.
+ * Models election ticks driven by the wall clock (`etcd.timers: wall`). Real etcd uses Go's ticker,
+ * which is monotonic.
  *
- * One idea: a tick is due whenever the wall clock has gone one interval further. A forward step
- * makes all the ticks that it skips due at once; after a backward step none is due until the clock
- * has made up for it.
+ * A tick is due whenever the wall clock has advanced by one interval. A forward step makes all
+ * skipped ticks due at once. After a backward step none is due until the clock has caught up.
  *
- * Left out: software that notices steps (timerfd with TFD_TIMER_CANCEL_ON_SET) and corrects for
- * them. Evidence: tests/models/etcd/wall-ticks.test.ts, by hand.
+ * Not modelled: software that detects steps (timerfd with TFD_TIMER_CANCEL_ON_SET) and corrects for
+ * them. Source: hand-computed cases in tests/models/etcd/wall-ticks.test.ts.
  */
 import type { Simulation } from '../../engine/core/index.ts';
 import { type Clock, WallTimer } from '../machine/index.ts';

@@ -1,6 +1,6 @@
 /**
- * Watch responses on their way from a member to a client: a chunk is what a stream's send loop
- * framed with one piece of work. Pooled; a reused chunk has a new generation.
+ * Holds watch responses in transit from a member to a client. A chunk is what a stream's send loop
+ * framed in one job. Chunks are pooled; a reused chunk has a new generation.
  */
 
 import { assert } from '../../engine/core/index.ts';

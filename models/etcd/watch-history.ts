@@ -1,9 +1,10 @@
 /**
- * What watchers of a prefix have been, or will be, told: one row for each revision that touched it.
+ * Stores the watch history of a prefix: one row per revision that changed it.
  *
- * One idea: every member applies the same log, so the rows are the same everywhere; how far a
- * member or a watcher is, is a number of rows. Rows that no one can need any more are dropped.
- * Left out: a watch on part of the prefix.
+ * Every member applies the same log, so the rows are the same everywhere, and the progress of a
+ * member or watcher is a row count. Rows that can no longer be needed are dropped.
+ *
+ * Not modelled: a watch on part of the prefix.
  */
 
 import { assert } from '../../engine/core/index.ts';

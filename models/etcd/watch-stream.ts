@@ -1,14 +1,14 @@
 /**
- * One gRPC watch stream at a member: the watchers on it, the channel to its send loop, the loop.
+ * Models one gRPC watch stream on a member: its watchers, its channel and its send loop.
  *
- * One idea: watchers of a stream that stand at the same row are alike, so they are counted, not
- * kept. The channel holds 128 responses, one a watcher and notification (etcd mvcc
- * watchable_store.go `chanBufLen`); who finds it full becomes a victim. The send loop takes one
- * after the other (api/v3rpc/watch.go `sendLoop`); here it is charged in growing pieces of 1, 2, 4
- * .. 64 responses, and a slot counts as free from the moment at which the loop would have taken it.
- * Flow control: no more than two windows of 64 KiB wait for the client (gRPC-go: HTTP/2 window of
- * the stream and write quota).
- * Left out: fragments of large responses, previous values (`prevKV`).
+ * A stream's watchers at the same row are identical, so they are stored as a count. The channel
+ * holds 128 responses, one per watcher and notification (etcd mvcc watchable_store.go
+ * `chanBufLen`). A watcher that finds it full becomes a victim. The send loop takes responses one
+ * at a time (api/v3rpc/watch.go `sendLoop`). Here it is charged in growing batches of 1, 2, 4 ..
+ * 64, and a slot counts as free from when the loop would have taken it. Flow control allows at most
+ * two 64 KiB windows to wait for the client (gRPC-go: the stream's HTTP/2 window and write quota).
+ *
+ * Not modelled: fragmentation of large responses, previous values (`prevKV`).
  */
 
 import { assert, dropFirst } from '../../engine/core/index.ts';

@@ -1,13 +1,14 @@
 /**
- * The watchers of one member (etcd mvcc/watchable_store.go).
+ * Models the watchers of one member (etcd mvcc/watchable_store.go).
  *
- * One idea: watchers that are in step are told inside the transaction that applies a revision; a
- * watcher whose channel is full then becomes a victim, with its response kept, and is retried as
- * long as any retry finds room, else every 10 ms; a watcher behind the store is unsynced: every
- * 100 ms up to 512 of them are read what they miss, at most 1000 revisions each, while the store is
- * held and nothing can be applied (`notify`, `syncVictimsLoop`, `syncWatchersLoop`).
- * Left out: watchers on single keys, filters, `prevKV`; a reader's wait while the store is held is
- * that of a backend lock, where etcd's lets reads in until a writer waits.
+ * Synced watchers are notified inside the transaction that applies a revision. A watcher whose
+ * channel is full becomes a victim and keeps its response. Victims are retried while any retry
+ * succeeds, and otherwise every 10 ms. A watcher behind the store is unsynced. Every 100 ms up to
+ * 512 of these get at most 1000 missed revisions each, while the store is locked and applies are
+ * blocked (`notify`, `syncVictimsLoop`, `syncWatchersLoop`).
+ *
+ * Not modelled: single-key watchers, filters, `prevKV`. Readers wait for the locked store as for a
+ * backend lock, whereas etcd's lock admits reads until a writer is waiting.
  */
 
 import { assert, type Stream } from '../../engine/core/index.ts';

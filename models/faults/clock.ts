@@ -1,7 +1,7 @@
 /**
- * Faults of clocks. A step moves the wall clock of a machine alone; a rate error moves both of its
- * clocks. Of a node it is the wall clock by which certificates are looked at and tokens renewed
- * (models/machine/credentials.ts); what a kubelet times by itself goes by true time.
+ * Injects clock faults. A step moves only a host's wall clock; a rate error affects both of its
+ * clocks. On a node, the fault affects the wall clock used to check certificates and renew tokens
+ * (models/machine/credentials.ts); the kubelet's own timers use true time.
  */
 import type { ClockAction } from '../../spec/scenario/index.ts';
 import type { Clock } from '../machine/index.ts';

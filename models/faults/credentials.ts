@@ -1,8 +1,8 @@
 /**
- * Certificates that expire: from now on, by true time. Who looks at them does so by a clock of its
- * own, and when it would: the API server with each request of a client (x509.go verifies the chain
- * again, so that requests of open connections fail as well), everybody else when a connection is
- * made (crypto/tls), so that open ones live on. With `for`, new ones are in use after it.
+ * Injects certificate expiry, effective now in true time. Each verifier checks against its own
+ * clock. The API server checks on every client request (x509.go verifies the chain again), so
+ * requests on open connections fail too. All others check only when connecting (crypto/tls), so
+ * open connections survive. With `for`, new certificates are in use after that time.
  */
 import type { CredentialAction } from '../../spec/scenario/index.ts';
 import type { Validity } from '../machine/index.ts';

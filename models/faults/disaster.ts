@@ -1,11 +1,11 @@
 /**
- * Disasters of etcd and what operators do about them: a snapshot is restored, a member replaced,
- * all members upgraded. Memory and neighbours are in resources.ts.
+ * Injects etcd disaster recovery procedures: restoring a snapshot, replacing a member, and
+ * upgrading all members. Memory faults and noisy neighbours are in resources.ts.
  *
- * A restore follows the documentation of Kubernetes (Operating etcd clusters, Restoring an etcd
- * cluster): the API servers are stopped first, and started when etcd serves again, and so are the
- * scheduler and the controller managers; kubelets and other clients are left as they are, with what
- * they remember. Each of this can be left out.
+ * A restore follows the Kubernetes documentation (Operating etcd clusters, Restoring an etcd
+ * cluster). The API servers, scheduler and controller managers are stopped first, and started when
+ * etcd is serving again. Kubelets and other clients keep running with their cached state. Each step
+ * can be skipped.
  */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import type { DisasterAction, FaultScenario } from '../../spec/scenario/index.ts';

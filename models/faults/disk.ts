@@ -1,4 +1,4 @@
-/** Faults of disks: of a member its own disks, of a machine all of them. */
+/** Injects disk faults, into a member's own disks or into all disks of a host. */
 import type { DiskAction } from '../../spec/scenario/index.ts';
 import type { Disk } from '../machine/index.ts';
 import { type FaultHandlers, undoAll } from './handler.ts';

@@ -1,6 +1,6 @@
 /**
- * Faults of the scenario: at their time they act, and undo themselves when their span is over. What
- * a verb does is in the file of its topic (`handlers.ts`); this is the clock.
+ * Starts each fault of the scenario at its time and reverts it when its duration ends. This file
+ * does only the timing; each verb is implemented in the file for its topic (`handlers.ts`).
  */
 import type { Simulation, Stream } from '../../engine/core/index.ts';
 import type { FaultScenario } from '../../spec/scenario/index.ts';

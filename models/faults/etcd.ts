@@ -1,4 +1,4 @@
-/** What operators do to etcd: etcdctl and changes of members. */
+/** Injects operator actions on etcd: etcdctl commands and membership changes. */
 import type { EtcdAction } from '../../spec/scenario/index.ts';
 import type { FaultHandlers } from './handler.ts';
 import { type MemberOf, resolveTargets } from './targets.ts';

@@ -1,4 +1,4 @@
-/** What a verb of a fault does: acts, and says how to undo it. */
+/** Defines the handler of a fault verb, which applies the fault and returns how to undo it. */
 import type { FaultAction } from '../../spec/scenario/index.ts';
 import type { FaultWorld } from './world.ts';
 

@@ -1,4 +1,4 @@
-/** All handlers: one for each verb, in the file of its topic. */
+/** Collects the handlers, one per verb, from the files for each topic. */
 import type { FaultAction } from '../../spec/scenario/index.ts';
 import { clockFaults } from './clock.ts';
 import { credentialFaults } from './credentials.ts';

@@ -1,6 +1,4 @@
-/**
- * Who keeps what in a state: what is down for two faults at a time comes up when both are over.
- */
+/** Tracks overlapping faults: a target that two faults hold down recovers when both have ended. */
 import { assert } from '../../engine/core/index.ts';
 
 export class Holds {

@@ -1,4 +1,4 @@
-/** Faults that a scenario times, and what clients saw of them. */
+/** Injects a scenario's faults and records their effect on clients. */
 export { FaultDriver } from './driver.ts';
 export type { OutageResult } from './outages.ts';
 export { OutageTracker } from './outages.ts';

@@ -1,8 +1,8 @@
 /**
- * Machines of the control plane that are lost, or stand still with all that runs on them.
+ * Injects the loss or pause of a control plane host, with everything that runs on it.
  *
- * A machine that is lost is cut off first: what its processes would say as they die never leaves
- * it. When it boots, what peers send to connections of before is answered with resets.
+ * A lost host is disconnected first, so nothing that its processes send while exiting leaves it.
+ * After it boots, it responds to traffic on old connections with resets.
  */
 import type { Host } from '../machine/index.ts';
 import { machineEnd } from './network.ts';

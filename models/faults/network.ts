@@ -1,6 +1,6 @@
 /**
- * Faults of the network. An end is the machines that its targets run on: what shares a machine
- * shares its cable.
+ * Injects network faults. Each end of a fault is the set of hosts that its targets run on, so
+ * processes on one host are affected together.
  */
 import { assert } from '../../engine/core/index.ts';
 import type { NetworkAction } from '../../spec/scenario/index.ts';

@@ -1,7 +1,7 @@
 /**
- * Faults of nodes from without: a runtime that hangs, a network plugin that is gone, something that
- * takes memory or disk, containers that crash, events without end. What kubelets make of them is in
- * models/node; what filters do with the events, in models/client-go/recorder.ts.
+ * Injects external node faults: a hung runtime, a missing network plugin, memory or disk
+ * consumption, crashing containers, and event floods. The kubelets' reactions are in models/node;
+ * event filtering is in models/client-go/recorder.ts.
  */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { type DistributionSpec, quantile } from '../../engine/dist/index.ts';

@@ -1,4 +1,4 @@
-/** What operators do to nodes with kubectl: cordon, uncordon, drain; each command a process. */
+/** Runs kubectl cordon, uncordon and drain on nodes. Each command is a separate process. */
 import { NS_PER_S, type Process } from '../../engine/core/index.ts';
 import type { FaultAction } from '../../spec/scenario/index.ts';
 import { type ApiClient, kubectl, kubectlClient } from '../client-go/index.ts';

@@ -1,7 +1,7 @@
 /**
- * What clients saw of each fault: first error, first success of a request that was sent after it
- * began (what was on its way says nothing about the fault), the longest gap, failed and ambiguous
- * requests.
+ * Records each fault's effect on clients: the first error, the longest gap, failed and ambiguous
+ * requests, and the first success of a request sent after the fault began (requests already in
+ * flight say nothing about the fault).
  */
 
 import type { Simulation } from '../../engine/core/index.ts';

@@ -1,10 +1,9 @@
 /**
- * Faults of processes and machines.
+ * Injects process and host faults.
  *
- * A process that is killed is started again by its supervisor (the kubelet, systemd), with its
- * back-off, unless the fault says for how long it stays away; a member of etcd stays away until
- * then. A machine that is lost takes all with it, and its peers are told nothing: they notice by
- * timeouts.
+ * A killed process is restarted by its supervisor (the kubelet or systemd) after a back-off, unless
+ * the fault sets how long it stays down; an etcd member stays down until then. A lost host takes
+ * all its processes with it, and its peers notice only through timeouts.
  */
 import type { ProcessAction } from '../../spec/scenario/index.ts';
 import { type FaultHandlers, type Undo, undoAll } from './handler.ts';

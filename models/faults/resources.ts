@@ -1,15 +1,13 @@
 /**
- * Faults of machines' resources: other work on a host, memory that leaks, the kernel's
- * out-of-memory killer.
+ * Injects host resource faults: noisy neighbours, memory leaks and the kernel's OOM killer.
  *
- * A neighbour has a cgroup of its own, so its weight decides against the processes of the host;
- * what it writes goes through the same queue of the disk. Where memory runs out the kernel kills it
- * before what is critical to the node. A process that leaks is killed when it
- * reaches its limit or the machine is full, and begins again with nothing.
+ * A neighbour has its own cgroup, so it competes with the host's processes by weight. Its writes
+ * share the disk queue. When memory runs out, the kernel kills it before node-critical processes. A
+ * leaking process is killed when it reaches its limit or the host is full, and restarts without the
+ * leaked memory.
  *
- * *Left out:* what a neighbour takes of caches and memory bandwidth; pressure of memory before
- * anybody is killed (reclaim); pods that the scheduler puts on the control plane's machines, which
- * are neighbours of a known size here.
+ * Not modelled: a neighbour's use of caches and memory bandwidth; memory pressure before a kill
+ * (reclaim); pods scheduled on control plane hosts, which are neighbours of a known size here.
  */
 import { log, NS_PER_S } from '../../engine/core/index.ts';
 import type { DisasterAction } from '../../spec/scenario/index.ts';

@@ -1,6 +1,6 @@
 /**
- * A rolling restart: one after the other, each only when the one before is ready, as operators and
- * `kubeadm upgrade` do it.
+ * Runs a rolling restart, as operators and `kubeadm upgrade` do: each target restarts only when the
+ * previous one is ready.
  */
 import { kubernetesOf, type Target } from './targets.ts';
 import type { FaultWorld } from './world.ts';

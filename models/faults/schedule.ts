@@ -1,16 +1,16 @@
 /**
- * Draws the random faults of a scenario: when each unit of a domain fails, and for how long.
+ * Samples a scenario's random faults: when each unit of a failure domain fails, and for how long.
  *
- * The one idea: every unit (member, host, node, zone) alternates between up and down by itself, and
- * each has two streams of its own, named by the entry and the unit. One uniform gives one time, by
- * inversion. So the same seed hits both sides of a comparison with the same faults, another entry
- * moves none of them, and a mean that is 10 % longer gives the same faults 10 % later.
+ * Every unit (member, host, node, zone) alternates independently between up and down. It has two
+ * random streams, named after the entry and the unit. Each time comes from one uniform number by
+ * inversion. So one seed gives both sides of a comparison the same faults, another entry does not
+ * shift them, and a 10 % longer mean gives the same faults 10 % later.
  *
- * A common cause takes part of the failures of the units (the beta factor of IEC 61508-6, annex D):
- * of a rate of failure l, (1 - b) l comes to each unit alone and b l to all at the same time.
+ * A common cause accounts for part of the failures (the beta factor of IEC 61508-6, annex D). Of a
+ * failure rate l, (1 - b) l hits each unit alone and b l hits all at once.
  *
- * *Left out:* repair crews that are busy elsewhere; ageing; failures that cause others, but for
- * what the model itself makes of them.
+ * Not modelled: busy repair crews; ageing; cascading failures, except those that emerge from the
+ * model itself.
  */
 
 import { createInputStream, LimitError, type Simulation } from '../../engine/core/index.ts';

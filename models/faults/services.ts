@@ -1,6 +1,6 @@
 /**
- * Faults of services that a control plane depends on and does not contain: webhooks, image
- * registries, the cloud, the load balancer's idea of who is healthy.
+ * Injects faults into a control plane's external dependencies: webhooks, image registries, the
+ * cloud, and the load balancer's health state.
  */
 import { assert } from '../../engine/core/index.ts';
 import type { Cloud } from '../cloud/index.ts';

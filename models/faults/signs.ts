@@ -1,9 +1,9 @@
 /**
- * When the objects of a cluster show that something is wrong with a node: its conditions and
- * taints, each with the time since the last fault began. The one idea: etcd tells of every change
- * with the version before, so a sign is a difference between two versions.
+ * Records when a node's conditions and taints first show a problem, as the time since the last
+ * fault began. etcd reports every change with the previous version, so a symptom is a difference
+ * between two versions.
  *
- * *Left out:* signs of faults before the last one, where several overlap.
+ * Not modelled: symptoms of earlier faults, when several overlap.
  */
 import type { Metrics } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

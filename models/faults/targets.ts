@@ -1,6 +1,6 @@
 /**
- * Targets of faults, resolved when a fault begins: `etcd/leader` is who leads then. The grammar is
- * that of the scenario (src/scenario/faults/verb.ts), which has checked the names.
+ * Resolves a fault's targets when it begins: `etcd/leader` is the leader at that time. The grammar
+ * is the scenario's (src/scenario/faults/verb.ts), which has already validated the names.
  */
 import { assert } from '../../engine/core/index.ts';
 import type { ApiServer } from '../apiserver/index.ts';

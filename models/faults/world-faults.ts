@@ -1,4 +1,4 @@
-/** Faults of what surrounds a control plane, by topic. */
+/** Groups the faults of a control plane's environment by topic. */
 import type { WorldAction } from '../../spec/scenario/index.ts';
 import type { FaultHandlers } from './handler.ts';
 import { nodeFaults } from './nodes.ts';

@@ -1,7 +1,4 @@
-/**
- * What faults act on: all parts of a run, as they were built. Parts that a scenario does not have
- * are null.
- */
+/** Defines the parts of a run that faults act on. Parts that a scenario does not have are null. */
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { KubernetesScenario } from '../../spec/scenario/index.ts';
 import type { ApiServers } from '../apiserver/index.ts';

@@ -1,6 +1,6 @@
 /**
- * What a device of a fixed rate has still to move, by the size of the requests: small ones take
- * turns with a large one and so pass most of it, but they do not pass each other.
+ * Tracks the backlog of a fixed-rate device by request size. Small requests interleave with a large
+ * one and so overtake most of it, but they do not overtake each other.
  */
 export class Backlog {
   /** By the bits of a request's size. */

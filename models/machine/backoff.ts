@@ -1,6 +1,7 @@
 /**
- * Back-off of restarts and image pulls: client-go util/flowcontrol/backoff.go. An entry doubles at
- * each failure up to a maximum, and is forgotten when nothing failed for twice the maximum.
+ * Implements the back-off of restarts and image pulls (client-go util/flowcontrol/backoff.go). A
+ * delay doubles on each failure up to a maximum, and resets after twice the maximum without a
+ * failure.
  */
 
 export interface BackoffOptions {

@@ -1,6 +1,6 @@
 /**
- * Models that account lazily bring their levels and counters up to date just before the metrics are
- * cut.
+ * Lets models with lazy accounting update their gauges and counters just before the metrics close
+ * an interval.
  */
 import type { ModelContext } from '../../engine/resource/index.ts';
 

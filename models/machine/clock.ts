@@ -1,22 +1,22 @@
 /**
- * The clocks of a host: a monotonic one (CLOCK_MONOTONIC) and a wall clock (CLOCK_REALTIME).
+ * Models a host's monotonic clock (CLOCK_MONOTONIC) and wall clock (CLOCK_REALTIME).
  *
  *   monotonic(t) = integral of (1 + driftPpm / 1e6) (1 + slewPpm / 1e6) dt
  *   wall(t)      = monotonic(t) + offset + steps + shape(t)
  *
  * Simulated time is true time. Drift and NTP slewing change the rate of both clocks, as adjtimex(2)
- * does to CLOCK_MONOTONIC; a step moves the wall clock alone. Shapes, after the idea of
+ * does to CLOCK_MONOTONIC; a step moves only the wall clock. The shapes are inspired by
  * TigerBeetle's testing/time.zig: ideal and linear (offset and drift only), periodic (a sine on the
  * wall clock), noisy (a random walk of the wall clock), step (the wall clock jumps once).
  *
- * NTP: each poll measures the error of the wall clock exactly; 'slew' corrects it within one poll
- * interval but not faster than ntpMaxSlewPpm, 'step' steps errors above machine.ntpStepThresholdNs
+ * Each NTP poll measures the wall clock's error exactly. 'slew' corrects it within one poll
+ * interval, but no faster than ntpMaxSlewPpm. 'step' steps errors above machine.ntpStepThresholdNs
  * and slews smaller ones.
  *
- * Left out: the daemon's learning of the frequency error (a slewed clock keeps a saw tooth of drift
- * x poll), errors of the measurement by asymmetric paths, leap seconds, CLOCK_BOOTTIME,
- * temperature.
- * Evidence: tests/models/machine/clock.test.ts, by hand.
+ * Not modelled: the daemon learning the frequency error (a slewed clock keeps a sawtooth of drift x
+ * poll), measurement errors from asymmetric paths, leap seconds, CLOCK_BOOTTIME, temperature.
+ *
+ * Source: hand-computed cases in tests/models/machine/clock.test.ts.
  */
 import { assert, NS_PER_S, type Simulation, type Stream } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

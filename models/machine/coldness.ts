@@ -1,8 +1,8 @@
 /**
- * Work of a process that was idle costs more: caches, TLB and branch predictors have forgotten it,
- * and the Go scheduler has parked its threads. A real etcd shows an overhead that grows as the 3/4
- * power of the idle time (docs/models/etcd.md); API servers, schedulers and controllers are
- * processes of the same kind on the same machines, so the same holds for them.
+ * Models the extra CPU time of work after a process was idle: caches, TLB and branch predictors are
+ * cold, and the Go scheduler has parked its threads. In a real etcd this overhead grows as the 3/4
+ * power of the idle time (docs/models/etcd.md). API servers, schedulers and controllers are similar
+ * processes on the same hosts, so they use the same model.
  */
 import type { Constants, Simulation } from '../../engine/core/index.ts';
 

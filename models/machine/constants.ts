@@ -1,4 +1,4 @@
-/** Costs and limits of machines, and waits of restarts, that a scenario can override by name. */
+/** Defines the host costs, limits and restart delays that a scenario can override by name. */
 import type { ConstantEntry } from '../../engine/core/index.ts';
 
 const S = 1_000_000_000;

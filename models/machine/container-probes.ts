@@ -1,11 +1,11 @@
 /**
- * Probes of a container of the control plane, as its kubelet runs them (kubernetes
- * pkg/kubelet/prober/worker.go): a worker for each probe, on a ticker of its own that goes on
- * through restarts. Until the startup probe has succeeded once, the others wait. Startup or
- * liveness probes that fail too often in a row kill the container.
+ * Models the kubelet's probes of a control plane container (kubernetes
+ * pkg/kubelet/prober/worker.go). Each probe has a worker with its own ticker, which keeps running
+ * across restarts. The other probes wait until the startup probe has succeeded once. Too many
+ * consecutive startup or liveness failures kill the container.
  *
- * *Left out:* success thresholds (1 for liveness and startup; kubeadm has 1 for readiness too), and
- * what a static pod that is not ready changes: nothing is routed by it.
+ * Not modelled: success thresholds (1 for liveness and startup; kubeadm also uses 1 for readiness),
+ * and the effects of an unready static pod, as its readiness affects no routing.
  */
 import { type EventId, NO_EVENT, NS_PER_S, type Simulation } from '../../engine/core/index.ts';
 import type { Counter } from '../../engine/metrics/index.ts';

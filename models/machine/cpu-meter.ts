@@ -1,6 +1,5 @@
 /**
- * What a Cpu measures of itself: the resource probe of the host, and CPU time and waiting of each
- * process.
+ * Collects a Cpu's measurements: the host's resource probe, and each process's CPU and wait time.
  */
 import type { Counter, ResourceProbe } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

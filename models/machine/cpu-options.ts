@@ -1,4 +1,4 @@
-/** How cores are asked for, and by whom. */
+/** Defines the options of a host's CPU and of the processes that use it. */
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 
 export type ProcessId = number;

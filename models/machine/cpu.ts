@@ -1,17 +1,19 @@
 /**
- * Cores of one host, shared by processes.
+ * Models a host's cores, shared by processes.
  *
- * The idea: while every runnable job can have a core of its own, nobody disturbs anybody. A job
- * then costs one event, the caller's own, and its end is known at its start: the *direct* regime.
- * It goes on where one process that works in order has all cores, and more jobs, none longer than a
- * turn: these wait in a `RunQueue` for the next core, at the cost of one event more.
- * When else jobs outnumber cores, or a quota binds, the jobs move to `FluidSharing`, which plans
- * one event at a time: weights between processes, equal shares (or one after another, in turns)
- * within one, never more than one core a job. All of it is exact.
+ * While every runnable job has its own core, jobs do not interfere. A job's end is then known at
+ * its start, and it costs one event, the caller's own. This is the *direct* regime. It also applies
+ * when one in-order process has all cores and more jobs, none longer than a time slice: these wait
+ * in a `RunQueue` for the next core, which costs one more event.
  *
- * Left out: migration, caches, NUMA, hyper-threads, time slices of the kernel (sharing is fluid
- * between processes), nice, steal time, frequency scaling.
- * Evidence: tests/models/machine/cpu.test.ts (M/M/1-PS closed form), cpu-oracle.test.ts.
+ * Otherwise, when jobs outnumber cores or a quota binds, the jobs move to `FluidSharing`, which
+ * schedules one event at a time. Processes share by weight; the jobs of a process share equally (or
+ * run in order, in time slices); no job gets more than one core. Both regimes are exact.
+ *
+ * Not modelled: migration, caches, NUMA, hyper-threads, kernel time slices (sharing between
+ * processes is fluid), nice, steal time, frequency scaling.
+ *
+ * Source: tests/models/machine/cpu.test.ts (M/M/1-PS closed form), cpu-oracle.test.ts.
  */
 import { assert, type EventId, grown, NO_EVENT, type Simulation } from '../../engine/core/index.ts';
 import { createSampler, type Sampler } from '../../engine/dist/index.ts';

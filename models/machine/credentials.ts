@@ -1,12 +1,11 @@
 /**
- * Certificates and tokens, by the wall clocks of those who look at them.
+ * Checks the validity of certificates and tokens against each verifier's wall clock.
  *
- * The one idea: whatever nobody has limited is good for ever, so a run in which nothing expires and
- * no clock errs keeps nothing and looks at nothing. Who is asked to trust compares the validity
- * with the wall clock of the machine that it runs on. Nodes have a clock of their own from the
- * first fault that names it; until then theirs is right.
+ * A credential without a set limit is valid forever, so a run without expiry or clock errors stores
+ * and checks nothing. A verifier uses the wall clock of its host. A node gets its own clock with
+ * the first fault that names it; until then its time is correct.
  *
- * *Left out:* revocation, authorities that expire, caches of what was verified before.
+ * Not modelled: revocation, CA expiry, caches of verified credentials.
  */
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { ClockScenario } from '../../spec/scenario/index.ts';

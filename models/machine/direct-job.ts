@@ -1,4 +1,6 @@
-/** Where the fields of a direct job stand in the array of `Cpu`: `FIELDS` numbers a job. */
+/**
+ * Defines the field offsets of a direct job in the array of `Cpu`. Each job has `FIELDS` numbers.
+ */
 export const END = 0;
 /** Its done event. */
 export const EVENT = 1;

@@ -1,6 +1,4 @@
-/**
- * The requests of a disk that have not ended: when each starts and ends, and the measurement of it.
- */
+/** Tracks a disk's unfinished requests: their start and end times, and their measurements. */
 import { assert, type Simulation } from '../../engine/core/index.ts';
 import type { ResourceProbe } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

@@ -1,22 +1,21 @@
 /**
- * A disk: syncs with a latency from a distribution, shared limits of operations and bytes, stalls,
- * filling up.
+ * Models a disk: sync latency from a distribution, shared IOPS and bandwidth limits, stalls, and
+ * running out of space.
  *
- * The one idea: when a sync starts and ends is known when it arrives (first come, first served), so
- * it costs one event. The plan is kept in a short list, and a stall or a slower disk re-plans that
- * list.
+ * Syncs are served first come, first served, so a sync's start and end are known on arrival and it
+ * costs one event. The schedule is a short list, which is recomputed on a stall or slowdown.
  *
- * A sync goes through: the buckets (IOPS, bandwidth; shared with writes and reads), then one of
- * `queueDepth` slots in order of arrival, then its latency. `queueDepth` Infinity: syncs overlap
- * freely and do not wait for slots. `fsyncKind` 'response': the distribution was measured in
- * production and contains contention already; the disk adds none (no slots, no waiting for others'
- * bytes) and counts the syncs that would have waited, so that a warning can say that the load is
- * beyond what was observed.
+ * A sync passes the token buckets (IOPS, bandwidth; shared with writes and reads), takes one of
+ * `queueDepth` slots in arrival order, and then incurs its latency. With `queueDepth` Infinity,
+ * syncs overlap freely. With `fsyncKind` 'response', the distribution was measured in production
+ * and already includes contention. The disk then adds none (no slots, no waiting for other
+ * requests' bytes). It counts the syncs that would have waited, to warn when the load exceeds what
+ * was observed.
  *
- * Left out: seeks and the order of requests, write amplification and garbage collection inside the
- * device (part of the distribution), journal commits of the file system as separate writes,
- * readahead.
- * Evidence: tests/models/machine/disk.test.ts (M/G/1 at queue depth 1, stalls by hand).
+ * Not modelled: seeks and request ordering, write amplification and garbage collection inside the
+ * device (part of the distribution), file system journal commits as separate writes, readahead.
+ *
+ * Source: tests/models/machine/disk.test.ts (M/G/1 at queue depth 1, hand-computed stalls).
  */
 import { assert, type Simulation, type Stream } from '../../engine/core/index.ts';
 import { createSampler, type DistributionSpec, type Sampler } from '../../engine/dist/index.ts';

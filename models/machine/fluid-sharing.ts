@@ -1,26 +1,26 @@
 /**
- * Weighted processor sharing of a few cores among processes with many jobs, planned one event at a
- * time.
+ * Models weighted processor sharing of a few cores among processes with many jobs, scheduled one
+ * event at a time.
  *
- * The idea: the jobs of a process share equally, so the process needs one virtual clock (CPU time
- * given to each of its jobs) and a heap of jobs by the virtual time at which they are done. Between
- * processes, water-filling: the cores are handed out by weight, nobody gets more cores than it has
- * jobs, what it leaves goes to the others. An event costs O(log jobs + processes).
+ * The jobs of a process share equally, so it needs one virtual clock (CPU time given to each job)
+ * and a heap of jobs ordered by virtual finish time. Processes share by water-filling: cores are
+ * divided by weight, no process gets more cores than it has jobs, and the remainder goes to the
+ * others. An event costs O(log jobs + processes).
  *
- * A process that works in order has as many threads as there are cores: these share what it gets,
- * and its other jobs wait in a queue. A job that has run for a turn goes to the end of the queue
- * (goroutines run until they block or sysmon preempts them, Go runtime/proc.go): short jobs are
- * served as they come, long ones round robin. A job that its process begins in the instant in which
- * another ended goes on in the same thread and turn: a goroutine that does not block, or whom it
- * wakes (runnext).
+ * An in-order process has one thread per core. The threads share its CPU, and its other jobs wait
+ * in a queue. A job that has used its time slice goes to the back of the queue (goroutines run
+ * until they block or sysmon preempts them, Go runtime/proc.go). So short jobs run in arrival order
+ * and long ones round robin. A job that starts at the instant when another of its process ends
+ * continues on the same thread and slice, like a goroutine that does not block or one that it wakes
+ * (runnext).
  *
- * CFS quota is throttling, not a cap on the rate: within each period a process runs at full speed
- * until quota x period is spent, then stands still until the period ends (Linux
- * Documentation/scheduler/sched-bwc.rst). The first period starts with the first job after a period
- * without any.
+ * A CFS quota throttles; it does not cap the rate. In each period a process runs at full speed
+ * until quota x period is spent, then stops until the period ends (Linux
+ * Documentation/scheduler/sched-bwc.rst). The first period starts with the first job after an idle
+ * period.
  *
- * Left out: per-CPU slices of the quota (5 ms), cpu.max.burst; turns are of CPU time, not of the
- * wall's (they differ where processes crowd each other).
+ * Not modelled: per-CPU quota slices (5 ms), cpu.max.burst. Time slices count CPU time, not wall
+ * time (the two differ when processes contend).
  */
 import { assert, type EventId, type Simulation } from '../../engine/core/index.ts';
 import type { CpuMeter } from './cpu-meter.ts';

@@ -1,4 +1,4 @@
-/** A machine: cores, memory, disks, clocks and a zone, and whether it is up. */
+/** Models a host: its cores, memory, disks, clocks and zone, and whether it is up. */
 import { assert } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { HostScenario } from '../../spec/scenario/index.ts';

@@ -1,4 +1,4 @@
-/** Machines: cores, memory, disks, clocks. */
+/** Models hosts: cores, memory, disks and clocks. */
 export { Backlog } from './backlog.ts';
 export { Backoff } from './backoff.ts';
 export { beforeCuts } from './before-cuts.ts';

@@ -1,6 +1,4 @@
-/**
- * Jobs of all processes of a host in typed arrays, and the binary heaps of slots that order them.
- */
+/** Stores the jobs of a host's processes in typed arrays, with binary heaps that order them. */
 import { grown } from '../../engine/core/index.ts';
 
 export class JobPool {

@@ -1,4 +1,6 @@
-/** A job on its way between cores, run queue and sharing. Records are used again. */
+/**
+ * Holds a job while it moves between cores, the run queue and fluid sharing. Records are reused.
+ */
 export interface JobRecord {
   process: number;
   /** Work left; 0 = it is done now. */

@@ -1,15 +1,16 @@
 /**
- * Memory of a host: what each process holds, cgroup limits, the kernel's out-of-memory killer, and
- * how much is left for the page cache.
+ * Models a host's memory: usage per process, cgroup limits, the kernel's OOM killer, and the memory
+ * left for the page cache.
  *
- * Where the host is full the kernel kills by oom_score: the part of the memory that a process
- * holds, plus its oom_score_adj (fs/proc/base.c; kubernetes pkg/kubelet/qos: -997 for what is
- * critical to a node, 1000 for BestEffort). All processes of a control plane have the same, so
- * among them the largest goes; what is not critical goes before any of them.
+ * When the host is full, the kernel kills by oom_score: the process's share of memory plus its
+ * oom_score_adj (fs/proc/base.c; kubernetes pkg/kubelet/qos: -997 for node-critical pods, 1000 for
+ * BestEffort). All control plane processes have the same adjustment, so the largest of them is
+ * killed. Non-critical processes are killed before any of them.
  *
- * Left out: swap (Kubernetes runs without), NUMA, fragmentation, kernel memory, reclaim cost,
- * memory.high throttling.
- * Evidence: tests/models/machine/memory.test.ts, by hand.
+ * Not modelled: swap (Kubernetes runs without it), NUMA, fragmentation, kernel memory, reclaim
+ * cost, memory.high throttling.
+ *
+ * Source: hand-computed cases in tests/models/machine/memory.test.ts.
  */
 import { assert, type Simulation } from '../../engine/core/index.ts';
 import type { Counter, Level } from '../../engine/metrics/index.ts';

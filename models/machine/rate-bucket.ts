@@ -1,12 +1,12 @@
 /**
- * A limit of bytes or operations per second with burst credits, computed instead of queued: one
- * call answers when a request is through.
+ * Models a limit on bytes or operations per second, with burst credits. There is no queue: one call
+ * computes when a request finishes.
  *
- * The one idea: the bucket may go into debt, and what is in debt is what others have still to move.
- * Two writers that share a device take turns, so a request waits for all requests that are no
- * larger, and of larger ones for at most as much as it moves itself, plus what already sits in the
- * device's queue. A small WAL sync next to a large backend commit waits for the queue, not for the
- * whole commit. The finish of the larger request is optimistic by the bytes that came after it.
+ * The bucket may go into debt, which represents the backlog of other requests. Writers that share a
+ * device interleave. So a request waits for all requests that are no larger, and for at most its
+ * own size of larger ones, plus what is already in the device's queue. A small WAL sync next to a
+ * large backend commit waits for the queue, not for the whole commit. The larger request's finish
+ * time is optimistic: it ignores the bytes that arrived after it.
  */
 import type { ResourceProbe } from '../../engine/metrics/index.ts';
 import { Backlog } from './backlog.ts';

@@ -1,12 +1,13 @@
 /**
- * When a process of the control plane is started again: by systemd after its RestartSec, or by the
+ * Computes when a control plane process restarts: under systemd after RestartSec, or under the
  * kubelet (kubernetes pkg/kubelet: kuberuntime `doBackOff`, pod_workers.go `completeWork`).
  *
- * One idea: no timer ends a back-off; a sync of the pod finds that it is over. One comes when the
- * PLEG has seen the end, one when the probes have, and then each that failed is tried again. So
- * the waits of nothing, 10 s, 20 s and so on to 5 min are lower bounds. A container that its
- * probes kill is started by the very sync that killed it.
- * Evidence: validation/control-plane, "Static pods".
+ * No timer ends a back-off; a pod sync finds that it is over. One sync runs when the PLEG sees the
+ * exit and one when the probes do, and each failed sync is retried. So the delays of 0 s, 10 s, 20
+ * s and so on up to 5 min are lower bounds. A container killed by its probes is restarted by the
+ * same sync that killed it.
+ *
+ * Source: validation/control-plane, "Static pods".
  */
 import { type Constants, NS_PER_S, type Simulation, type Stream } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

@@ -1,4 +1,4 @@
-/** Jobs of one process that wait for a core, in the order in which they came. */
+/** Queues one process's jobs that wait for a core, in arrival order. */
 import { emptyRecord, type JobRecord } from './job-record.ts';
 
 export class RunQueue {

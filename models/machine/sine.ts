@@ -1,4 +1,4 @@
-/** Sine of a full turn, the same bits on every engine (Math.sin is not). */
+/** Computes the sine of a fraction of a turn, bit-identical on every engine (unlike Math.sin). */
 
 const HALF_PI = 1.5707963267948966;
 

@@ -1,7 +1,7 @@
 /**
- * When a kubelet syncs a pod again whose last sync failed (kubernetes pkg/kubelet/pod_workers.go
- * `completeWork`), and the back-off of containers that crash. Pods of nodes and static pods of the
- * control plane go by the same rules.
+ * Computes when a kubelet retries a failed pod sync (kubernetes pkg/kubelet/pod_workers.go
+ * `completeWork`), and the back-off of crashing containers. The same rules apply to pods on nodes
+ * and to control plane static pods.
  */
 import type { Constants } from '../../engine/core/index.ts';
 import { Backoff } from './backoff.ts';

@@ -1,6 +1,6 @@
 /**
- * A timer that fires when the wall clock shows a time: what software without monotonic time does. A
- * forward step past the deadline fires it at once, a backward step delays it.
+ * Models a timer that fires at a wall-clock time, as in software without monotonic time. A forward
+ * step past the deadline fires it at once; a backward step delays it.
  */
 import { type EventId, NO_EVENT, type Simulation } from '../../engine/core/index.ts';
 import type { Clock } from './clock.ts';

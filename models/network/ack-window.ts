@@ -1,6 +1,7 @@
 /**
- * What a sender still gets through where only acknowledgements are cut: segments arrive until its
- * window is used up, or until the first timeout; from then on TCP repeats the first one alone.
+ * Computes what a sender can still deliver when only acknowledgements are dropped. Segments arrive
+ * until its window is used up or the first timeout fires. After that TCP retransmits only the
+ * first.
  */
 import type { Tcp } from './tcp.ts';
 

@@ -1,14 +1,14 @@
 /**
- * One direction of a TCP connection: messages arrive once and in the order sent, each as one event.
+ * Models one direction of a TCP connection. Messages arrive once and in order, each as one event.
  *
- * The one idea: when a message arrives is known when it is sent (interface, wire, latency, loss),
- * so it costs one event and no memory. Only a black hole makes the connection keep messages: they
- * wait as in the kernel's send buffer and go out at the next retransmission after the path has
- * healed, which by exponential back-off may be long after. What left before a cut arrives.
+ * A message's arrival time is known when it is sent (interface, wire, latency, loss), so it costs
+ * one event and no memory. Messages are stored only during a black hole. They wait as in the
+ * kernel's send buffer and leave with the next retransmission after the path heals, which
+ * exponential back-off may delay for long. Messages sent before a partition still arrive.
  *
- * Left out: congestion and receive windows while the path works (a message has the bandwidth of the
- * links at once), slow start after idle or after a timeout, Nagle, delayed acknowledgements, TLS
- * and HTTP/2 framing.
+ * Not modelled: congestion and receive windows on a working path (a message gets the full link
+ * bandwidth at once), slow start after idle or a timeout, Nagle, delayed acknowledgements, TLS and
+ * HTTP/2 framing.
  */
 import { assert, type Simulation, type Stream } from '../../engine/core/index.ts';
 import { createSampler, isRandom, type Sampler } from '../../engine/dist/index.ts';

@@ -1,4 +1,4 @@
-/** Costs and limits of the network that a scenario can override by name. */
+/** Defines the network costs and limits that a scenario can override by name. */
 import type { ConstantEntry } from '../../engine/core/index.ts';
 
 export const networkConstants: readonly ConstantEntry[] = [

@@ -1,4 +1,4 @@
-/** The network between hosts: connections, partitions, delays, loss. */
+/** Models the network between hosts: connections, partitions, delays and loss. */
 export { AckWindow } from './ack-window.ts';
 export { Connection, type ConnectionOptions, type DownReason } from './connection.ts';
 export { networkConstants } from './constants.ts';

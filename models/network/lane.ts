@@ -1,13 +1,13 @@
 /**
- * One direction between two hosts for streams in great numbers: clients that share a network host
- * and have a connection each, but no `Connection`.
+ * Models one direction between two hosts for very many streams: clients that share a network host
+ * and each have a connection, but no `Connection` object.
  *
- * The one idea: all that a stream needs for itself is when its last message arrives; latency, loss,
- * links and disturbances are those of the path, and shared. Who owns the streams keeps that one
- * number for each, asks here when a message arrives, and is told when the path is cut or heals.
+ * A stream's only state is the arrival time of its last message. Latency, loss, links and faults
+ * belong to the shared path. The streams' owner stores that number for each, gets arrival times
+ * from the lane, and is notified when the path is partitioned or heals.
  *
- * Left out: what `Connection` leaves out; the time since the last send, by which a busy stream
- * learns of a loss: a lost message of one segment waits for its timeout.
+ * Not modelled: what `Connection` omits; faster loss detection on a busy stream, which needs the
+ * time since the last send. A lost one-segment message waits for its timeout.
  */
 import type { Simulation, Stream } from '../../engine/core/index.ts';
 import { createSampler, isRandom, type Sampler } from '../../engine/dist/index.ts';

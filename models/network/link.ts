@@ -1,11 +1,11 @@
 /**
- * One direction of a network interface or of a wire between two hosts: bytes a second, computed
- * instead of queued.
+ * Models the bandwidth of one direction of a network interface or a link between two hosts. Delays
+ * are computed, without a queue.
  *
- * Streams take turns, so a message waits for all that are no larger, and of larger ones for at most
- * as many bytes as it has itself, plus what is already in the queue of the interface: a heartbeat
- * next to a snapshot of gigabytes is not held up by all of it. What a large message loses to later
- * small ones is left out.
+ * Streams interleave, so a message waits for all that are no larger, and for at most its own size
+ * of larger ones, plus what is already in the interface's queue. So a heartbeat does not wait for a
+ * whole multi-gigabyte snapshot. The delay that later small messages add to a large one is not
+ * modelled.
  */
 import { grown } from '../../engine/core/index.ts';
 import type { ResourceProbe } from '../../engine/metrics/index.ts';

@@ -1,15 +1,16 @@
 /**
- * The network between hosts: paths with latency, bandwidth and loss, and what can disturb them.
+ * Models the network between hosts: paths with latency, bandwidth and loss, and their faults.
  *
- * A message passes the sender's interface, where a pair has a bandwidth of its own also that wire,
- * the receiver's interface, and then half of the round trip. Bytes are cut through, so the longest
- * of the queues and the slowest of the links count, once. The receiver's interface is queued for
- * before the latency: messages of different distance meet there in the order sent, which keeps its
+ * A message passes the sender's interface, the link if the pair has its own bandwidth, the
+ * receiver's interface, and then half the round trip. Forwarding is cut-through, so only the
+ * longest queue and the slowest link count, once. Queueing at the receiver's interface comes before
+ * the latency, so messages from different distances queue there in send order. This preserves its
  * rate and needs no event.
  *
- * Left out: switches and routes (a path is one hop), congestion control, ECN, MTU problems, DNS,
- * NAT tables.
- * Evidence: tests/models/network/*.test.ts.
+ * Not modelled: switches and routes (a path is one hop), congestion control, ECN, MTU problems,
+ * DNS, NAT tables.
+ *
+ * Source: tests/models/network/*.test.ts.
  */
 import { assert } from '../../engine/core/index.ts';
 import type { DistributionSpec } from '../../engine/dist/index.ts';

@@ -1,4 +1,4 @@
-/** The way from one host to another: latency, loss, and what disturbs it now. */
+/** Models the path from one host to another: latency, loss and active faults. */
 import { type DistributionSpec, mean } from '../../engine/dist/index.ts';
 import type { Connection } from './connection.ts';
 import type { Lane } from './lane.ts';

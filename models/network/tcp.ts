@@ -1,4 +1,4 @@
-/** When TCP sends again: the arithmetic of retransmission, as Linux does it. */
+/** Computes TCP retransmission times as Linux does. */
 import type { Constants, Stream } from '../../engine/core/index.ts';
 
 /**

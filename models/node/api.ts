@@ -1,4 +1,4 @@
-/** What kubelets and kube-proxies are built with. */
+/** Defines the dependencies of kubelets and kube-proxies. */
 import type { Judged } from '../../engine/metrics/index.ts';
 import type { ClusterObserver, ClusterWitness, Uids } from '../../spec/objects/index.ts';
 import type { ClientLibrary } from '../client-go/index.ts';

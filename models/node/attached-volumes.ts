@@ -1,14 +1,15 @@
 /**
- * Volumes that must be attached before they can be mounted. Attaching is the attach/detach
- * controller's work; the kubelet reads its node once its watch shows the volume listed there. The
- * one idea: it begins to look only when its own status has told that the volume is in use, and that
- * status is computed every 10 s.
+ * Models volumes that must be attached before they can be mounted. The attach/detach controller
+ * attaches them; the kubelet reads its node once its watch shows the volume listed there. It starts
+ * checking only after its own status has reported the volume as in use, and that status is computed
+ * every 10 s.
  *
- * Follows pkg/kubelet/volumemanager/reconciler (waitForVolumeAttach) and
+ * Follows pkg/kubelet/volumemanager/reconciler (waitForVolumeAttach),
  * pkg/volume/util/operationexecutor/operation_generator.go (VerifyControllerAttachedVolume reads
  * claim and node) and pkg/volume/csi (WaitForAttach, MountDevice and SetUpAt each read the
  * VolumeAttachment).
- * *Left out:* a volume that another pod of the node has in use already; drivers that do not stage.
+ *
+ * Not modelled: a volume that another pod on the node already uses; drivers that do not stage.
  */
 import type { ModelContext } from '../../engine/resource/index.ts';
 import {

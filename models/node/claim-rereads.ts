@@ -1,10 +1,10 @@
 /**
- * Each sync of a pod has its volumes processed again (pkg/kubelet/volumemanager: `ReprocessPod` in
- * `WaitForAttachAndMount`), and the kubelet has no cache of claims and volumes: both are read from
- * the API (populator `createVolumeSpec`). What fails waits for the next sync (`processPodVolumes`).
+ * Models the claim and volume reads of each pod sync. A sync reprocesses the pod's volumes
+ * (pkg/kubelet/volumemanager: `ReprocessPod` in `WaitForAttachAndMount`). The kubelet caches
+ * neither, so it reads both from the API (populator `createVolumeSpec`). A failed read waits for
+ * the next sync (`processPodVolumes`).
  *
- * *Left out:* syncs that something other than the period brings; the claims of a pod are read at
- * once, not in turn.
+ * Not modelled: non-periodic syncs. A pod's claims are read in parallel, not sequentially.
  */
 import { mixUniform } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

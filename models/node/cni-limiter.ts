@@ -1,6 +1,6 @@
 /**
- * The limits of a network plugin on one node: requests in parallel, then a token bucket. Both can
- * follow the mean processing time. Source: cilium/cilium pkg/rate/api_limiter.go.
+ * Models a network plugin's limits on one node: parallel requests, then a token bucket. Both can
+ * adapt to the mean processing time. Source: cilium/cilium pkg/rate/api_limiter.go.
  */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import type { NetworkPluginScenario } from '../../spec/scenario/index.ts';

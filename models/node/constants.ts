@@ -1,6 +1,6 @@
 /**
- * Costs and periods of kubelets and kube-proxies that no scenario field gives. Periods marked
- * `code` are constants of kubernetes/kubernetes; costs are times of the node itself.
+ * Defines the kubelet and kube-proxy costs and periods that have no scenario field. Periods marked
+ * `code` are constants of kubernetes/kubernetes. Costs are times on the node itself.
  */
 import type { ConstantEntry } from '../../engine/core/index.ts';
 

@@ -1,10 +1,10 @@
 /**
- * Starting the containers of a pod: sandbox, network, then one container after the other: image,
- * create, start (kuberuntime_manager.go SyncPod, startContainer).
+ * Starts a pod's containers: sandbox, network, then image, create and start for each container in
+ * turn (kuberuntime_manager.go SyncPod, startContainer).
  *
- * A call that the runtime takes longer for than runtimeRequestTimeout (a sandbox twice that,
- * cri-client remote_runtime.go) has failed. Until it is through with it, the runtime refuses what
- * the kubelet tries again, so the failure is looked at when the call ends.
+ * A runtime call fails if it takes longer than runtimeRequestTimeout (twice that for a sandbox,
+ * cri-client remote_runtime.go). The runtime rejects the kubelet's retries until it has finished
+ * the call, so the model handles the failure when the call ends.
  */
 import { createSampler, type Sampler } from '../../engine/dist/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

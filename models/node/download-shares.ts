@@ -1,11 +1,12 @@
 /**
- * Downloads of image layers share bandwidth: a stream has a limit, a node has one, and so has the
- * registry that all nodes share. Shares are max-min fair. The one idea: nodes with equal limits and
- * equally many streams advance alike, so a class of them has one virtual time (bytes each of its
- * streams has got), a stream is a tag in it, and a change costs as many steps as there are classes.
+ * Shares bandwidth among image layer downloads, max-min fairly. Each stream, each node and the
+ * shared registry have a limit. Nodes with equal limits and stream counts progress alike, so each
+ * such class has one virtual time (bytes received per stream). A stream is a tag in that time, and
+ * a change costs one step per class.
  *
- * *Left out:* TCP's ramp, losses, and bandwidth that other traffic of the node takes.
- * A test holds it against a fluid simulator that recomputes every stream at every change.
+ * Not modelled: TCP slow start, loss, and bandwidth used by the node's other traffic.
+ *
+ * A test compares it with a fluid simulator that recomputes every stream on every change.
  */
 import {
   assert,

@@ -1,20 +1,22 @@
 /**
- * Eviction managers (pkg/kubelet/eviction): where less is left of memory, disk or process ids than
- * the hard threshold, one pod goes, at once, and as soon as it is cleaned up the manager looks
- * again; a look that evicts nobody is followed by 10 s of sleep. The pressure is reported until it
- * has been gone for five minutes, and pods that come meanwhile are refused. The one idea: a node is
- * only looked at once something has changed and is short.
+ * Models the kubelet eviction managers (pkg/kubelet/eviction). When free memory, disk or process
+ * ids fall below the hard threshold, one pod is evicted at once. The manager checks again as soon
+ * as that pod is cleaned up; after a check that evicts nothing it sleeps 10 s. The pressure
+ * condition stays until pressure has been absent for five minutes, and new pods are rejected
+ * meanwhile. The model checks a node only after a change leaves a resource short.
  *
- * Before a pod goes for want of disk, images go that nobody uses; often that is enough.
+ * Under disk pressure, unused images are deleted first, which is often enough.
  *
- * Ranked as the kubelet does: for memory, pods that use more than they asked for, then by priority,
- * then by how much more; for disk and process ids by priority, as pods' own use of these is not
- * modelled. For memory and disk, pods without any container come before all. What others than pods
- * take of a node is for faults to say.
- * *Left out:* inodes, soft thresholds, dead containers.
+ * Pods are ranked as in the kubelet. For memory: usage above requests, then priority, then the size
+ * of the excess. For disk and process ids: priority, as pods' own usage of these is not modelled.
+ * For memory and disk, pods without any container go first. Faults set the usage outside pods.
+ *
+ * Not modelled: inodes, soft thresholds, dead containers.
+ *
  * Sources: eviction_manager.go (Start, synchronize, waitForPodsCleanup, Admit), helpers.go
  * (rankMemoryPressure), defaults of `--eviction-hard` (imagefs.available<15%, which on a node with
- * one disk comes before nodefs.available<10%); pid.available has none, 10 % is taken here.
+ * one disk triggers before nodefs.available<10%). pid.available has no default; the model uses 10
+ * %.
  */
 import { mixUniform, type Stream } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

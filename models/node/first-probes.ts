@@ -1,11 +1,11 @@
 /**
- * The first probes of a new kubelet, of containers that it finds ready. Until 1.34 each worker
- * sleeps for a random part of its period, and then sets its initial result before it probes
- * (pkg/kubelet/prober/worker.go `run`, `doProbe`; ChangeContainerStatusOnKubeletRestart). That of
- * readiness makes the container not ready for as long as a probe takes (kubernetes#113646). That of
- * startup still has the status that says started, and probes a period later.
+ * Models a new kubelet's first probes of containers that are already ready. Until 1.34 each worker
+ * sleeps for a random part of its period, then sets its initial result before it probes
+ * (pkg/kubelet/prober/worker.go `run`, `doProbe`; ChangeContainerStatusOnKubeletRestart). The
+ * readiness worker makes the container unready for the duration of one probe (kubernetes#113646).
+ * The startup worker still sees a started status, and probes one period later.
  *
- * *Left out:* a sync during the sleep, which makes the container not ready from then on.
+ * Not modelled: a sync during the sleep, which makes the container unready from then on.
  */
 import type { ModelContext } from '../../engine/resource/index.ts';
 import { type Container, minorVersion } from '../../spec/objects/index.ts';

@@ -1,15 +1,15 @@
 /**
- * Images of nodes: which layers are there, and pulls of those that are not. A pull asks the
- * registry for the manifest, fetches up to three layers at once (containerd
- * max_concurrent_downloads) over shared bandwidth, and unpacks them in order, each as soon as it
- * and the one before are there, on one core. The one idea: layers are known by their id, so images
- * share them, and a layer that another pull of the node fetches is waited for.
+ * Models image pulls and the layers present on each node. A pull gets the manifest from the
+ * registry and downloads up to three layers at once (containerd max_concurrent_downloads) over
+ * shared bandwidth. It unpacks them in order on one core, each as soon as it and the previous one
+ * are there. Layers are identified by id, so images share them, and a pull waits for a layer that
+ * another pull on the node is downloading.
  *
- * The kubelet pulls one image at a time (`serializeImagePulls`), or a number of them; its registry
- * bucket refuses what is beyond registryPullQPS, which counts as a failed pull
- * (pkg/kubelet/images: puller.go, helpers.go).
+ * The kubelet pulls one image at a time (`serializeImagePulls`), or a set number. Its registry
+ * token bucket rejects pulls beyond registryPullQPS, which count as failed (pkg/kubelet/images:
+ * puller.go, helpers.go).
  *
- * *Left out:* disks that are slow, lazy snapshotters.
+ * Not modelled: slow disks, lazy snapshotters.
  */
 
 import type { Stream } from '../../engine/core/index.ts';

@@ -1,12 +1,11 @@
 /**
- * Images on the disks of nodes: those that all nodes of a group have from the start, and for each
- * node those that it has pulled. When a disk is short of space, images that no pod of the node uses
- * go (pkg/kubelet/images/image_gc_manager.go `DeleteUnusedImages`), and their layers with the last
- * image that has them.
+ * Tracks the images on node disks: those preloaded on all nodes of a group, and those that each
+ * node has pulled. When a disk is low on space, images that no pod on the node uses are deleted
+ * (pkg/kubelet/images/image_gc_manager.go `DeleteUnusedImages`). A layer is deleted with the last
+ * image that has it.
  *
- * *Left out:* images of the start stay, and what they take is not known; what containers write; the
- * collector's own round every 5 min, which by default finds nothing that the eviction manager has
- * not found before.
+ * Not modelled: the deletion and size of preloaded images; container writes; the image collector's
+ * own 5 min cycle, which by default finds nothing that the eviction manager has not found first.
  */
 import type { ContainerImage } from '../../spec/objects/index.ts';
 

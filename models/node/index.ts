@@ -1,4 +1,4 @@
-/** Nodes: kubelets, container runtimes, image pulls, kube-proxies. */
+/** Models nodes: kubelets, container runtimes, image pulls and kube-proxies. */
 export type { NodesOptions } from './api.ts';
 export { nodeConstants } from './constants.ts';
 export { type PressureSignal, pressureSignals } from './evictions.ts';

@@ -1,7 +1,7 @@
 /**
- * Tells the witness to how many nodes a pod is a ready endpoint: whom connections go to.
+ * Reports to the witness how many nodes have a pod as a ready endpoint and so send it connections.
  *
- * *Left out:* the second from when a proxy hears of a change until it has written it.
+ * Not modelled: the second between a proxy receiving a change and writing it.
  */
 import type { ClusterWitness, EndpointSlice } from '../../spec/objects/index.ts';
 import type { LoneProxies } from './lone-proxies.ts';

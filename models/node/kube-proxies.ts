@@ -1,19 +1,18 @@
 /**
- * kube-proxies of a cohort of nodes (pkg/proxy): they watch services and EndpointSlices, and write
- * what has changed to their node's kernel; what changes during a sync is written by the next. That
- * comes a minSyncPeriod after its end (runner.BoundedFrequencyRunner), before 1.34 also as soon as
- * a change finds a token. With ipvs a sync comes in each syncPeriod, changes or not (the runner's
- * longest interval); iptables and nftables look only whether somebody flushed their rules.
+ * Models the kube-proxies of a cohort of nodes (pkg/proxy). They watch Services and EndpointSlices
+ * and write changes to their node's kernel. Changes during a sync go into the next, which starts
+ * minSyncPeriod after it ends (runner.BoundedFrequencyRunner) or, before 1.34, as soon as a change
+ * finds a token. ipvs syncs every syncPeriod even without changes (the runner's longest interval);
+ * iptables and nftables only check whether their rules were flushed.
  *
- * The one idea: the proxies are alike, so one watch at each API server stands for all that are
- * there, and is charged for each; their syncs are those of a few strata, each a share of the nodes
- * with its own speed and rhythm, so that every node's programming delay is counted without an event
- * for each. Up to 32 nodes, a stratum is a node.
+ * The proxies are identical, so one watch per API server represents all connected to it and is
+ * charged for each. Syncs are simulated for a few strata, each a share of the nodes with its own
+ * speed and timing. So every node's programming delay is counted without an event per node. With up
+ * to 32 nodes, each node is a stratum.
  *
- * *Left out:* proxies of nodes that have crashed go on, and after a boot only their lists are made
- * anew; retries of failed syncs; endpoints by zone; the watch of a joining node's proxy begins with
- * others of its batch; all hear of a change when those at one of the API servers do; the watch of
- * ServiceCIDRs.
+ * Not modelled: retries of failed syncs, endpoints by zone, the ServiceCIDR watch. Proxies of
+ * crashed nodes keep running, and only relist after a boot. A joining node's proxy starts its watch
+ * with the rest of its batch. All proxies see a change when those on one API server do.
  */
 import { exp, mixUniform, normalQuantile, type Stream } from '../../engine/core/index.ts';
 import type { Tally } from '../../engine/metrics/index.ts';

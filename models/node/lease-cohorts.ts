@@ -1,10 +1,10 @@
 /**
- * Nodes of a very large cluster renew their leases in cohorts: the first of so many leads, and its
- * PUT stands for one of each. All that a request costs is charged for each; only events are saved.
+ * Renews node leases in cohorts in very large clusters. The first node of a cohort leads, and its
+ * PUT represents one per member. The full request cost is charged for each; only events are saved.
  *
- * The one idea: to be led is a state of a member whose own last PUT was answered, and anything out
- * of the ordinary (an end, an error, a fault that tells the node apart) takes it out. So a node
- * that dies is not in the next renewal, and its lease goes stale as it would alone.
+ * A member follows the leader only if its own last PUT succeeded. Anything unusual (a stop, an
+ * error, a fault that singles out the node) removes it from the cohort. So a crashed node is not in
+ * the next renewal, and its lease goes stale as it would on its own.
  */
 import type { LeaseCohort } from '../../spec/objects/index.ts';
 

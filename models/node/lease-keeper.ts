@@ -1,15 +1,15 @@
 /**
- * Node leases of a pool of kubelets: each PUTs its lease every quarter of the lease's duration plus
- * up to 4 % (component-helpers apimachinery/lease, pkg/kubelet/kubelet.go). The one idea: a renewal
- * is one event and one call; what a member needs is its last version of the lease and two counters.
+ * Renews the node leases of a pool of kubelets. Each PUTs its lease every quarter of the lease
+ * duration plus up to 4 % (component-helpers apimachinery/lease, pkg/kubelet/kubelet.go). A renewal
+ * is one event and one call; a member stores only its last lease version and two counters.
  *
- * A PUT that fails is tried again at once, five times in all; a conflict reads the lease first.
- * Then the lease is read (or created) until that works, after 200 ms doubling to 7 s. It is
- * created only where the Node, its owner, can be read.
+ * A failed PUT is retried at once, for five tries in total; after a conflict the lease is read
+ * first. Then the lease is read (or created) until that succeeds, with a back-off of 200 ms
+ * doubling to 7 s. It is created only if its owner, the Node, can be read.
  *
- * Left out: the further tries of the one renewal that finds both gone, six GETs.
+ * Not modelled: the further tries (six GETs) of the one renewal that finds both deleted.
  *
- * In very large clusters one PUT may stand for several nodes (`LeaseCohorts`).
+ * In very large clusters one PUT may represent several nodes (`LeaseCohorts`).
  */
 
 import { mixUniform, type Stream } from '../../engine/core/index.ts';

@@ -1,11 +1,12 @@
 /**
- * Pods that go on while their kubelet is away. The next one finds them in the runtime, by the first
- * list of its watch: those that the API has it goes on with, or ends where they are being deleted;
- * the others it kills in its housekeeping (pkg/kubelet/kubelet_pods.go `HandlePodCleanups`). The
- * runtime knows which containers have ended and how often; back-offs were in the kubelet's memory.
+ * Models pods that keep running while their kubelet is down. The next kubelet finds them in the
+ * runtime and compares them with its watch's first list. It resumes those that the API has, or
+ * stops them if they are terminating. It kills the others during housekeeping
+ * (pkg/kubelet/kubelet_pods.go `HandlePodCleanups`). The runtime knows which containers have exited
+ * and how often; back-offs were in the kubelet's memory and are lost.
  *
- * *Left out:* containers that end while no kubelet is there do so when the next one has come; a
- * pod that it refuses is reported when it has been stopped, not before, and has its volumes set up.
+ * Simplifications: containers due to exit while the kubelet is down exit when it returns. A pod
+ * that it rejects has its volumes set up, and is reported only after it has been stopped.
  */
 import type { Container } from '../../spec/objects/index.ts';
 import { changedStatus, isBeingDeleted } from '../../spec/objects/index.ts';

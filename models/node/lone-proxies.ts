@@ -1,6 +1,6 @@
 /**
- * kube-proxies that were killed. Their nodes' kernels keep the rules of that moment; what changes
- * reaches them when the proxy is back, has listed everything, and writes everything.
+ * Models kube-proxies that were killed. Their nodes' kernels keep the last rules. Changes reach
+ * them only after the proxy has restarted, relisted and done a full sync.
  */
 import type { ClusterWitness } from '../../spec/objects/index.ts';
 

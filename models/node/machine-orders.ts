@@ -1,6 +1,6 @@
 /**
- * Machines of a pool that are not there at the start: they join by the clock, or when somebody
- * orders them; those that were given back may be ordered again, once there is no other.
+ * Manages a pool's machines that do not exist at the start. They join at a set time or on request.
+ * Released machines can be requested again once no unused one is left.
  */
 import type { Simulation } from '../../engine/core/index.ts';
 import type { NodePoolOptions } from './node-pool.ts';

@@ -1,7 +1,7 @@
 /**
- * What else takes cores of a pool's nodes while their runtimes work: kube-proxies in their syncs.
- * A sync is one thread (iptables-restore, nft) that computes from its begin to its end, so it takes
- * one core; on a node that has no other the runtime feels it.
+ * Models kube-proxy syncs that compete with the container runtime for a node's cores. A sync is one
+ * CPU-bound thread (iptables-restore, nft), so it takes one core. That slows the runtime on a node
+ * with no other core.
  */
 
 export class Neighbours {

@@ -1,10 +1,10 @@
 /**
- * The network plugin (CNI) on each node of a pool. A request to set up a sandbox waits for the
- * daemon, then for an address, then for the limiter, and is then processed. Each wait can time out,
- * and the kubelet then retries the whole sandbox. The daemon holds memory for each request in
+ * Models the network plugin (CNI) on each node of a pool. A request to set up a sandbox waits for
+ * the daemon, then for an address, then for the limiter, and is then processed. Each wait can time
+ * out, and the kubelet then retries the whole sandbox. The daemon holds memory for each request in
  * flight and is OOM-killed at the limit of its container.
  *
- * Sources, and what is left out: docs/models/network-plugin.md.
+ * Sources and limits: docs/models/network-plugin.md.
  */
 import type { EventId } from '../../engine/core/index.ts';
 import { createSampler, type Sampler } from '../../engine/dist/index.ts';

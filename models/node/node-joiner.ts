@@ -1,12 +1,12 @@
 /**
- * Nodes that join: the kubelet starts and asks for a certificate, registers, renews its lease,
- * reports NotReady until its network is there, then Ready; pods of DaemonSets come by the API.
- * A kubelet that is started again has its certificate and its network: it registers, which finds
- * its Node there, and says at once how the node is.
+ * Models a node joining. The kubelet starts, requests a certificate, registers and renews its
+ * lease. It reports NotReady until its network is up, then Ready. DaemonSet pods arrive through the
+ * API. A restarted kubelet already has its certificate and network: it registers, finds its Node,
+ * and reports its status at once.
  *
- * *Left out:* whoever approves and signs is not waited for: the kubelet goes on when it next looks
- * for its certificate (kubernetes#112170); drivers that register (CSINode); before 1.31 the first
- * status of a kubelet that starts again could be NotReady, by a race (kubernetes#124430).
+ * Not modelled: waiting for the approver and signer (the kubelet continues at its next certificate
+ * check, kubernetes#112170); driver registration (CSINode); the race before 1.31 that could make a
+ * restarted kubelet's first status NotReady (kubernetes#124430).
  */
 
 import type { EventId, Stream } from '../../engine/core/index.ts';

@@ -1,4 +1,4 @@
-/** Objects that nodes bring with them: Node, Lease, CertificateSigningRequest. */
+/** Builds the API objects of a node: Node, Lease and CertificateSigningRequest. */
 
 import {
   HEALTHY,

@@ -1,6 +1,6 @@
 /**
- * The kubelets of one node group in one zone. State of a node that does nothing but live is in
- * arrays of its keepers (lease, status); pods, pulls and watches of secrets exist where they are.
+ * Models the kubelets of one node group in one zone. An idle node's state is in the arrays of the
+ * lease and status keepers. Pods, pulls and secret watches are allocated only where they exist.
  */
 
 import { mixUniform, type Stream } from '../../engine/core/index.ts';

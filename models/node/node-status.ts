@@ -1,14 +1,14 @@
 /**
- * Node status of a pool of kubelets (pkg/kubelet/kubelet_node_status.go): computed every 10 s, sent
- * when it differs from what the kubelet's own watch shows, and every 5 minutes anyway. The one
- * idea: while nothing changes, only the reports are events; a change waits for the next tick.
+ * Reports node status for a pool of kubelets (pkg/kubelet/kubelet_node_status.go). Status is
+ * computed every 10 s, and sent when it differs from the kubelet's own watch, or every 5 minutes.
+ * While nothing changes, only the reports are simulation events; a change waits for the next tick.
  *
- * A report is a PATCH of what the kubelet believes; it is tried five times a round, and a try after
- * the first reads the node from etcd. After a change the next full report comes up to half a period
- * sooner or later, once.
+ * A report is a PATCH of the kubelet's view. It is tried five times per round, and each retry reads
+ * the node from etcd. After a change, the next full report shifts once by up to half a period in
+ * either direction.
  *
- * A report that changes nothing tells nobody anything: in very large clusters the members of a
- * cohort make them in turns, each for all.
+ * A report without changes carries no information, so in very large clusters the members of a
+ * cohort take turns to send one for all.
  */
 
 import { mixUniform, type Stream } from '../../engine/core/index.ts';

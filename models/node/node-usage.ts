@@ -1,4 +1,6 @@
-/** What the pods of each node ask for and use; and what a kubelet says to one more pod. */
+/**
+ * Tracks the requests and usage of each node's pods, and decides whether a kubelet admits a pod.
+ */
 
 import type { Pod, ResourceList } from '../../spec/objects/index.ts';
 import type { NodeGroupScenario } from '../../spec/scenario/index.ts';

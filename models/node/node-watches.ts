@@ -1,4 +1,6 @@
-/** What a kubelet does with its watches of pods and of its own node, and how long others last. */
+/**
+ * Handles a kubelet's watches of pods and of its own node, and the duration of its other watches.
+ */
 
 import {
   type KubeObject,

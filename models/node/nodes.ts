@@ -1,6 +1,6 @@
 /**
- * All nodes of a cluster: a pool of kubelets for each node group and zone, their container
- * runtimes, the registry that they share, and their kube-proxies.
+ * Models all nodes of a cluster: a pool of kubelets per node group and zone, their container
+ * runtimes, their shared registry, and their kube-proxies.
  */
 import { assert } from '../../engine/core/index.ts';
 import { Apart, OTHERS } from '../../engine/metrics/index.ts';

@@ -1,6 +1,6 @@
 /**
- * Calls under way of a pool's kubelets: what an answer is for. The population hands back a number;
- * here stands which pod it was about, and whether that pod is still the same.
+ * Tracks the calls in flight of a pool's kubelets. The client population returns a tag with each
+ * result. This table maps it to the pod, and checks that the pod is still the same one.
  */
 import { assert } from '../../engine/core/index.ts';
 

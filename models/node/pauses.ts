@@ -1,9 +1,9 @@
 /**
- * Kubelets that stand still. The one idea: such a kubelet keeps all that it knows; what it would
- * say, and what it would learn of pods from the API and from its runtime, waits until it goes on.
+ * Models paused kubelets. A paused kubelet keeps its state. Its reports, and pod updates from the
+ * API and its runtime, wait until it resumes.
  *
- * *Left out:* its timers run on, so a start that the runtime has begun goes on; its watches are
- * opened anew when they end.
+ * Simplifications: its timers keep running, so a start that the runtime has begun continues. Its
+ * watches are reopened when they end.
  */
 
 import type { ApiCall } from '../../spec/objects/index.ts';

@@ -1,10 +1,10 @@
 /**
- * PLEG of a group of kubelets: a relist every second after the last one ended, which takes longer
- * the more containers there are, and tells the pod workers what changed before it began
- * (pkg/kubelet/pleg/generic.go). The one idea: relists are arithmetic on (reference, period), and
- * only one that has something to tell is an event.
+ * Models the PLEG of a group of kubelets (pkg/kubelet/pleg/generic.go). A relist starts one second
+ * after the previous one ended, takes longer with more containers, and reports earlier changes to
+ * the pod workers. Relist times are computed from (reference, period); only a relist with a change
+ * to report is a simulation event.
  *
- * *Left out:* cores of the node, which relists use; what a relist of another node does to this one.
+ * Not modelled: the node CPU that relists use; the effect of one node's relist on another.
  */
 import { assert, type EventId } from '../../engine/core/index.ts';
 import type { Tally } from '../../engine/metrics/index.ts';

@@ -1,4 +1,4 @@
-/** Events of pods and nodes, as kubelets record them: a recorder for each that has had any. */
+/** Records the kubelets' pod and node events, with a recorder for each kubelet that has had any. */
 
 import { type KubeObject, metaOf, type Pod, type Uids } from '../../spec/objects/index.ts';
 import type {

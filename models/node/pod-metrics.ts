@@ -1,4 +1,4 @@
-/** Metrics of pods as kubelets measure them (pkg/kubelet/metrics, pkg/kubelet/util). */
+/** Publishes pod metrics as kubelets measure them (pkg/kubelet/metrics, pkg/kubelet/util). */
 import type { Counter, Level, Tally } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import {

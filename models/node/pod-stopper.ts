@@ -1,8 +1,8 @@
 /**
- * Ending pods: SIGTERM (after preStop, inside the grace period), SIGKILL at its end, the runtime's
- * stop of each container and of the sandbox, status, a relist that shows it, volumes and cgroups,
- * and the final DELETE with grace 0 (pkg/kubelet: SyncTerminatingPod, SyncTerminatedPod). Also pods
- * that end by themselves.
+ * Terminates pods (pkg/kubelet: SyncTerminatingPod, SyncTerminatedPod): preStop, SIGTERM, SIGKILL
+ * when the grace period ends, the runtime's stop of each container and the sandbox, status, a
+ * relist that shows it, volume and cgroup cleanup, and the final DELETE with grace 0. Also handles
+ * pods that exit by themselves.
  */
 import { createSampler, type Sampler } from '../../engine/dist/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

@@ -1,9 +1,9 @@
 /**
- * Configuration changes as entry numbers, and member sets as bit sets.
+ * Encodes configuration changes as entry numbers, and member sets as bit sets.
  *
- * Single-step changes only (raftpb ConfChange, as etcd proposes them; confchange/confchange.go
- * `Simple`). Promoting a learner is `addNode` of its id. Joint consensus is left out: etcd's
- * server never proposes a ConfChangeV2 with several changes.
+ * Only single-step changes are supported (raftpb ConfChange, as etcd proposes them;
+ * confchange/confchange.go `Simple`). Promoting a learner is `addNode` of its id. Joint consensus
+ * is not modelled: etcd's server never proposes a ConfChangeV2 with several changes.
  */
 import { assert } from '../../../engine/core/index.ts';
 import { CONF_CHANGE_FIRST } from './message.ts';

@@ -1,8 +1,9 @@
 /**
- * State of one member of a raft group, its role changes and its outbox.
+ * Holds one raft member's state, role transitions and outbox.
  *
- * Raft (raft.ts) is what others use; leader.ts and follower.ts hold what each role does with a
- * message. Fields are public among these files and read-only to everybody else.
+ * Other modules use Raft (raft.ts); leader.ts and follower.ts handle messages for each role. Only
+ * these files may write the fields; they are read-only to all others.
+ *
  * Source: etcd-io/raft v3.6.0 raft.go.
  */
 import { assert } from '../../../engine/core/index.ts';

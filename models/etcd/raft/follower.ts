@@ -1,5 +1,6 @@
 /**
- * What followers and candidates do: campaigns, votes, the log that a leader sends.
+ * Implements followers and candidates: campaigns, votes, and appending the leader's entries.
+ *
  * Source: etcd-io/raft v3.6.0 raft.go `campaign`, `stepFollower`, `stepCandidate`,
  * `handleAppendEntries`, `handleHeartbeat`.
  */

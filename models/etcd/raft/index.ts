@@ -1,4 +1,4 @@
-/** etcd's raft state machine, without input or output: `Raft` and what it hands over. */
+/** Exports etcd's raft state machine, which does no I/O: `Raft` and the types that it returns. */
 export {
   type ConfChange,
   type ConfChangeKind,

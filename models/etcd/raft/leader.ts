@@ -1,5 +1,6 @@
 /**
- * What a leader does: replication, its commit index, reads, transfers.
+ * Implements the leader: replication, the commit index, reads and leadership transfers.
+ *
  * Source: etcd-io/raft v3.6.0 raft.go `stepLeader`, `maybeSendAppend`, `maybeSendSnapshot`,
  * `bcastHeartbeatWithCtx`; where `legacy` differs, etcd-io/etcd v3.5 raft/raft.go.
  */

@@ -1,9 +1,10 @@
 /**
- * The log of one member: a ring of entries above a compacted prefix.
+ * Stores one member's log as a ring buffer of entries after a compacted prefix.
  *
- * One object plays the parts of raftLog, unstable and MemoryStorage in etcd-io/raft v3.6.0
- * (log.go, log_unstable.go, storage.go). Indexes count from 1. An entry is a proposal number, its
- * encoded size in bytes and its term. Typed arrays of a power of two, addressed by index & mask.
+ * One object combines raftLog, unstable and MemoryStorage of etcd-io/raft v3.6.0 (log.go,
+ * log_unstable.go, storage.go). Indexes start at 1. An entry is a proposal number, its encoded size
+ * in bytes and its term. The typed arrays have a power-of-two length and are addressed by index &
+ * mask.
  */
 import { assert } from '../../../engine/core/index.ts';
 import type { EntryBuffer } from './message.ts';

@@ -1,12 +1,12 @@
 /**
- * Messages between members, and the pool that recycles them.
+ * Defines the messages between members, and the pool that recycles them.
  *
- * One record stands for one or several messages of one type on one stream: a leader that steps
- * many proposals between two Readys sends one MsgApp each in etcd; here they share one record
- * whose `messageCount` says how many MsgApps it stands for. A record owns its entries (typed
- * arrays, recycled with it), so the sender's log may change while it is on its way.
+ * One record represents one or more messages of one type on one stream. In etcd, a leader that
+ * steps many proposals between two Readys sends one MsgApp for each. Here they share a record, and
+ * `messageCount` is the number of MsgApps. A record owns its entries (typed arrays, recycled with
+ * it), so the sender's log may change while it is in transit.
  *
- * Fields as in etcd-io/raft v3.6.0 raftpb/raft.proto `Message`.
+ * Fields are as in etcd-io/raft v3.6.0 raftpb/raft.proto `Message`.
  */
 import { assert, grown } from '../../../engine/core/index.ts';
 

@@ -1,5 +1,6 @@
 /**
- * What a leader knows about one member, and the window of messages in flight to it.
+ * Tracks one member's replication progress on the leader, and its window of in-flight messages.
+ *
  * Source: etcd-io/raft v3.6.0 tracker/progress.go, tracker/inflights.go.
  */
 import { assert } from '../../../engine/core/index.ts';

@@ -1,6 +1,7 @@
 /**
- * Majority arithmetic. Source: etcd-io/raft v3.6.0 quorum/majority.go `CommittedIndex`,
- * `VoteResult`; sets of members are bit sets of ids.
+ * Computes majorities. Member sets are bit sets of ids.
+ *
+ * Source: etcd-io/raft v3.6.0 quorum/majority.go `CommittedIndex`, `VoteResult`.
  */
 export type VoteResult = 'won' | 'lost' | 'pending';
 

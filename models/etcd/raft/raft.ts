@@ -1,15 +1,16 @@
 /**
- * One member of a raft group, as etcd runs it: a pure state machine without time, disk or network.
+ * Implements one raft member as etcd runs it: a pure state machine without time, disk or network.
  *
- * The owner ticks it, steps what arrives and, one turn at a time, takes a Ready: persists its
- * entries and hard state, sends its messages, applies its committed entries, then advances.
- * Everything that raft promises others leaves with the Ready whose entries it depends on.
+ * The owner ticks it, steps incoming messages, and takes one Ready at a time. It persists the
+ * Ready's entries and hard state, sends its messages, applies its committed entries, then advances.
+ * A message that promises something to a peer is in the same Ready as the entries it depends on.
  *
- * Left out: joint consensus, ReadOnlyLeaseBased, MsgForgetLeader, asynchronous storage writes,
- * the limit on uncommitted bytes; etcd's server uses none of them. Of raft <= 3.4, rejection hints
- * without a term.
- * Evidence: etcd-io/raft v3.6.0 raft.go, rawnode.go; etcd-io/etcd v3.5 raft/raft.go for
- * `selfAck: 'append'`. docs/models/etcd.md.
+ * Not modelled: joint consensus, ReadOnlyLeaseBased, MsgForgetLeader, asynchronous storage writes,
+ * the limit on uncommitted bytes (etcd's server uses none of these); rejection hints without a term
+ * in raft <= 3.4.
+ *
+ * Source: etcd-io/raft v3.6.0 raft.go, rawnode.go; etcd-io/etcd v3.5 raft/raft.go for `selfAck:
+ * 'append'`. See docs/models/etcd.md.
  */
 import { assert } from '../../../engine/core/index.ts';
 import { type ConfChangeKind, encodeConfChange, idsOf, setOf } from './conf-change.ts';

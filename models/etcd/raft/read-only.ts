@@ -1,9 +1,9 @@
 /**
- * ReadIndex requests that wait for a quorum of heartbeat responses, on the leader.
+ * Holds the leader's ReadIndex requests that wait for a quorum of heartbeat responses.
  *
  * Source: etcd-io/raft v3.6.0 read_only.go (ReadOnlySafe, the only mode that etcd sets). The
- * heartbeat's context is a sequence number of the leader instead of the request's own bytes; a
- * response confirms its own request and every earlier one.
+ * heartbeat's context is a leader sequence number instead of the request's bytes. A response
+ * confirms its own request and every earlier one.
  */
 export class ReadOnlyQueue {
   count = 0;

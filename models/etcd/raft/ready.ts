@@ -1,8 +1,8 @@
 /**
- * What one turn of a member's loop has to persist, send, apply and answer.
+ * Defines Ready: what one iteration of a member's loop must persist, send, apply and respond to.
  *
- * Source: etcd-io/raft v3.6.0 node.go `Ready`, rawnode.go. One object is reused for all turns of a
- * member. Ranges are inclusive and empty where `to` < `from`; entries are read from `raft.log`.
+ * Source: etcd-io/raft v3.6.0 node.go `Ready`, rawnode.go. Each member reuses one object. Ranges
+ * are inclusive, and empty if `to` < `from`. Entries are read from `raft.log`.
  */
 import { MessageList } from './message.ts';
 
