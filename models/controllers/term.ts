@@ -1,6 +1,6 @@
 /**
- * One leadership term of kube-controller-manager, as its controllers see it. Controllers are
- * created again for each term; handlers of an earlier term are no longer called.
+ * Represents one leadership term of kube-controller-manager, as its controllers see it. Controllers
+ * are created again for each term; handlers of an earlier term are no longer called.
  */
 import type { Constants, Simulation, Stream, Waitable } from '../../engine/core/index.ts';
 import type { Labels, Level, Metrics } from '../../engine/metrics/index.ts';

@@ -2,10 +2,10 @@
  * Models etcd's automatic compaction (`--auto-compaction-retention`); API servers request their
  * own. Only the leader's compactor runs.
  *
- * In periodic mode the interval is the retention or one hour, and revisions are recorded ten times
- * per interval. Once the retention has passed, and every interval after that, history is compacted
- * to the revision of one retention ago. In revision mode it compacts every 5 min and keeps a set
- * number of revisions.
+ * In periodic mode the interval is the retention, at most one hour, and revisions are recorded ten
+ * times per interval. Once the retention has passed, and every interval after that, history is
+ * compacted to the revision of one retention ago. In revision mode it compacts every 5 min and
+ * keeps a set number of revisions.
  *
  * Sources: etcd server/etcdserver/api/v3compactor/{periodic,revision}.go.
  */

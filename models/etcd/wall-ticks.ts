@@ -6,7 +6,7 @@
  * skipped ticks due at once. After a backward step none is due until the clock has caught up.
  *
  * Not modelled: software that detects steps (timerfd with TFD_TIMER_CANCEL_ON_SET) and corrects for
- * them. Source: hand-computed cases in tests/models/etcd/wall-ticks.test.ts.
+ * them. Source: worked examples in tests/models/etcd/wall-ticks.test.ts.
  */
 import type { Simulation } from '../../engine/core/index.ts';
 import { type Clock, WallTimer } from '../machine/index.ts';

@@ -16,7 +16,7 @@
  * Not modelled: the daemon learning the frequency error (a slewed clock keeps a sawtooth of drift x
  * poll), measurement errors from asymmetric paths, leap seconds, CLOCK_BOOTTIME, temperature.
  *
- * Source: hand-computed cases in tests/models/machine/clock.test.ts.
+ * Source: worked examples in tests/models/machine/clock.test.ts.
  */
 import { assert, NS_PER_S, type Simulation, type Stream } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

@@ -15,7 +15,7 @@
  * Not modelled: seeks and request ordering, write amplification and garbage collection inside the
  * device (part of the distribution), file system journal commits as separate writes, readahead.
  *
- * Source: tests/models/machine/disk.test.ts (M/G/1 at queue depth 1, hand-computed stalls).
+ * Source: tests/models/machine/disk.test.ts (M/G/1 at queue depth 1, worked examples of stalls).
  */
 import { assert, type Simulation, type Stream } from '../../engine/core/index.ts';
 import { createSampler, type DistributionSpec, type Sampler } from '../../engine/dist/index.ts';

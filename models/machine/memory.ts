@@ -10,7 +10,7 @@
  * Not modelled: swap (Kubernetes runs without it), NUMA, fragmentation, kernel memory, reclaim
  * cost, memory.high throttling.
  *
- * Source: hand-computed cases in tests/models/machine/memory.test.ts.
+ * Source: worked examples in tests/models/machine/memory.test.ts.
  */
 import { assert, type Simulation } from '../../engine/core/index.ts';
 import type { Counter, Level } from '../../engine/metrics/index.ts';

@@ -5,8 +5,8 @@
  * (pkg/kubelet/kubelet_pods.go `HandlePodCleanups`). The runtime knows which containers have exited
  * and how often; back-offs were in the kubelet's memory and are lost.
  *
- * Simplifications: containers due to exit while the kubelet is down exit when it returns. A pod
- * that it rejects has its volumes set up, and is reported only after it has been stopped.
+ * Not modelled: container exits while the kubelet is down (they happen when it returns). A pod that
+ * it rejects has its volumes set up, and is reported only after it has been stopped.
  */
 import type { Container } from '../../spec/objects/index.ts';
 import { changedStatus, isBeingDeleted } from '../../spec/objects/index.ts';

@@ -2,8 +2,8 @@
  * Models paused kubelets. A paused kubelet keeps its state. Its reports, and pod updates from the
  * API and its runtime, wait until it resumes.
  *
- * Simplifications: its timers keep running, so a start that the runtime has begun continues. Its
- * watches are reopened when they end.
+ * Not modelled: pausing its timers. A start that the runtime has begun continues, and its watches
+ * are reopened when they end.
  */
 
 import type { ApiCall } from '../../spec/objects/index.ts';

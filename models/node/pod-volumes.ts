@@ -1,18 +1,18 @@
 /**
- * Volumes of pods: what must come from the API before they can be mounted. A service account needs
- * a token (one call) and the cluster's CA, a ConfigMap; each ConfigMap and Secret is listed and
- * watched by its kubelet while a pod of the node uses it (pkg/kubelet/util/manager
- * watch_based_manager.go), or got every time; a claim is read, and its volume must be attached
- * (attached-volumes.ts), and both are read again while the pod runs (claim-rereads.ts).
+ * Models the API reads needed before a pod's volumes can be mounted. A service account needs a
+ * token (one call) and the cluster CA ConfigMap. The kubelet lists and watches each ConfigMap and
+ * Secret while a pod on the node uses it (pkg/kubelet/util/manager watch_based_manager.go), or GETs
+ * it every time. A claim is read and its volume must be attached (attached-volumes.ts); both are
+ * read again while the pod runs (claim-rereads.ts).
  *
- * The one idea: the volume manager looks every 100 ms and the pod worker every 300 ms, so what
- * takes a few milliseconds takes 300.
+ * The volume manager polls every 100 ms and the pod worker every 300 ms, so a few milliseconds of
+ * work take 300 ms.
  *
- * *Left out:* an object that does not exist is taken as there; device paths, resizing, and what
- * mounting costs the disk; that token and CA share a back-off; the event of a claim that cannot be
- * read. Mounts that have waited in vain for a list are recorded when it comes.
- * The nodes of the start have one watch of an object for all of them, on the connection of the
- * first: it ends with that kubelet, and counts the others until then.
+ * Not modelled: missing objects (they are treated as present), device paths, resizing, the disk
+ * cost of mounting, the back-off shared by token and CA, the event for an unreadable claim. Mounts
+ * that timed out waiting for a list are recorded when it arrives. The initial nodes share one watch
+ * per object, on the first node's connection. It ends with that kubelet and is charged for the
+ * others until then.
  */
 import { mixUniform, type Stream } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

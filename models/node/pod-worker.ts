@@ -1,6 +1,6 @@
 /**
- * One pod on its node, as its kubelet sees it: what has happened to its containers, what its status
- * says, and which part of it the API has. Plain state; `pod-workers.ts` moves it.
+ * Holds the kubelet's view of one pod: its containers' history, its status, and how much of that
+ * the API has. This is plain state; `pod-workers.ts` updates it.
  */
 
 import {

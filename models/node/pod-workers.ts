@@ -1,11 +1,11 @@
 /**
- * Pod workers of a pool of kubelets: from the watch that brings a pod to its final DELETE
- * (pkg/kubelet: kubelet.go SyncPod, pod_workers.go; kuberuntime SyncPod). The one idea: a worker
- * does one thing at a time; what the kubelet learns meanwhile (PLEG, probes) waits until the sync
- * ends and makes the next one.
+ * Models the pod workers of a pool of kubelets, from the watch event that delivers a pod to its
+ * final DELETE (pkg/kubelet: kubelet.go SyncPod, pod_workers.go; kuberuntime SyncPod). A worker
+ * does one thing at a time. Updates during a sync (PLEG, probes) wait until it ends and trigger the
+ * next one.
  *
- * *Left out:* static pods, ephemeral containers, in-place resize, lifecycle hooks of start, the
- * workers' periodic resync (it changes nothing), cores of the node.
+ * Not modelled: static pods, ephemeral containers, in-place resize, postStart hooks, the workers'
+ * periodic resync (it changes nothing), the node's cores.
  */
 import type { ModelContext } from '../../engine/resource/index.ts';
 import { changedStatus, isBeingDeleted, isTerminal, type Pod } from '../../spec/objects/index.ts';

@@ -1,4 +1,4 @@
-/** What the parts of a pool of kubelets know of each other. */
+/** Defines the interfaces between the parts of a pool of kubelets. */
 
 import type { ClusterObserver, ContainerImage, Pod } from '../../spec/objects/index.ts';
 import type { NodeGroupScenario } from '../../spec/scenario/index.ts';

@@ -1,15 +1,14 @@
 /**
- * Probes as arithmetic: when a container becomes ready, and when it is killed for not answering.
+ * Computes from its probes when a container becomes ready, and when failures get it killed.
  *
- * A worker probes at every period since it was made with the pod (pkg/kubelet/prober/worker.go);
- * `initialDelay` counts from the start of the container. That of readiness alone is also asked out
- * of turn, when the container is seen to have started (prober_manager.go `UpdatePodStatus`,
- * kubernetes#101738). What a probe finds is the container's behaviour: it answers from
- * `readyAfterNs` after its start on, and to all its probes alike.
+ * A worker probes once per period from its creation with the pod (pkg/kubelet/prober/worker.go);
+ * `initialDelay` counts from the container's start. Only the readiness probe also runs out of turn,
+ * when the container is seen to have started (prober_manager.go `UpdatePodStatus`,
+ * kubernetes#101738). A container passes all its probes from `readyAfterNs` after its start.
  *
- * *Left out:* the probes of containers that answer: they cost the node something, and the API
- * nothing. Probes that fail later, answers slower than their timeout. Events of failures beyond a
- * probe's first 25, of which the recorder lets one through in five minutes.
+ * Not modelled: probes of healthy containers (they load the node but not the API); probes that fail
+ * later; responses slower than the timeout; failure events after a probe's first 25, of which the
+ * recorder passes one per five minutes.
  */
 import type { Container, Probe } from '../../spec/objects/index.ts';
 

@@ -1,7 +1,7 @@
 /**
- * Which pools of nodes have their kube-proxies in common: one watch, one table, one set of strata.
- * Each pool has its own while they are few. An imported cluster may have a group for every node;
- * then those of a zone that are configured alike are one cohort, as if they were one group.
+ * Groups node pools into kube-proxy cohorts, which share one watch, one table and one set of
+ * strata. With few pools, each is its own cohort. An imported cluster may have one group per node;
+ * identically configured groups in a zone then form one cohort.
  */
 import type { NodeGroupScenario } from '../../spec/scenario/index.ts';
 import type { Neighbours } from './neighbours.ts';

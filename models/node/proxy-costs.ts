@@ -1,15 +1,16 @@
 /**
- * What a sync of kube-proxy costs, by mode, size of the tables and size of the change; and what a
- * new connection pays on its way through them.
+ * Computes the cost of a kube-proxy sync by mode, table size and change size, and the cost of a new
+ * connection's traversal of the tables.
  *
- * The one idea: only what has changed is written, but every sync pays for all that is there:
- * kube-proxy walks it, iptables-legacy copies it out of the kernel and back, iptables-nft writes
- * the chain of all services anew, `nft` lists it. And in nf_tables a transaction takes time by the
- * square of its size, which is what a new node waits for.
+ * Only changes are written, but every sync pays for the whole table: kube-proxy scans it,
+ * iptables-legacy copies it out of the kernel and back, iptables-nft rewrites the chain of all
+ * services, and `nft` lists it. An nf_tables transaction takes time quadratic in its size, which is
+ * what delays a new node.
  *
  * Sources: pkg/proxy/{iptables,nftables}/proxier.go, KEP-3453, validation/node.
- * *Left out:* contention for the xtables lock, conntrack clean-up, the `iptables-save` of each
- * syncPeriod in large clusters, nftables before its partial syncs (1.31), session affinity.
+ *
+ * Not modelled: xtables lock contention, conntrack cleanup, the `iptables-save` of each syncPeriod
+ * in large clusters, nftables before its partial syncs (1.31), session affinity.
  */
 import type { Constants } from '../../engine/core/index.ts';
 import type { KubeProxyScenario } from '../../spec/scenario/index.ts';

@@ -1,10 +1,10 @@
 /**
- * What kube-proxies know of services and EndpointSlices, and which services have changed: one
- * table for all proxies of a cohort, as they watch the same. A stratum of them keeps a cursor: the
- * number of the last change that it has written.
+ * Holds the kube-proxies' view of Services and EndpointSlices, and which services have changed. All
+ * proxies of a cohort watch the same objects, so they share one table. Each stratum keeps a cursor:
+ * the number of the last change that it has written.
  *
- * Headless services make no rules (pkg/proxy/util `ShouldSkipService`), and their slices are not
- * selected; from 1.32 neither are they.
+ * Headless services produce no rules (pkg/proxy/util `ShouldSkipService`). The watch excludes their
+ * slices and, from 1.32, the services too.
  */
 
 import {

@@ -1,26 +1,27 @@
 /**
- * Container runtimes of a group of nodes. An operation (sandbox, CNI, create, start, stop) takes as
- * long as the scenario says on an empty node, a little longer for each pod that is there; beside
- * others it is slower.
+ * Models the container runtimes of a group of nodes. An operation (sandbox, CNI, create, start,
+ * stop) takes the scenario's time on an empty node, slightly longer for each pod on the node, and
+ * longer when others run concurrently.
  *
- * The one idea: an operation goes to and fro, finely, between the node's cores, a lock that one
- * operation holds at a time (the metadata store, which syncs at each commit) and waiting of its
- * own. So all operations of a node advance at one speed: 1, or what the scarcer of the two gives:
+ * An operation alternates rapidly between the node's cores, an exclusive lock (the metadata store,
+ * which syncs at each commit) and its own waiting. So all operations on a node progress at one
+ * speed, which is 1 or is limited by the scarcer resource:
  *
  *     speed(n) = min(1, (cores - used by others) / (cpuShare x n), 1 / (lockShare x n))
  *
- * Pods that are bound to a node within a second slow each other down: what makes the tail of pod
- * start-up on the one-core nodes of the scalability tests (perf-tests#1311).
+ * Pods bound to a node within a second slow each other down. This causes the tail of pod startup
+ * latency on the one-core nodes of the scalability tests (perf-tests#1311).
  *
- * A runtime may also be told to do no more than so many operations at once; then the others wait,
- * first come first served. Neither containerd nor CRI-O limits them by itself.
+ * A runtime can also have a limit on concurrent operations; the others then wait in arrival order.
+ * Neither containerd nor CRI-O has such a limit itself.
  *
- * Sources: kubernetes-sigs/agent-sandbox#1275 (4.5 pods a second made and deleted on a node of 8
- * cores use 3.3 of them; 28 syncs a pod of 2.9 ms in containerd's bolt store, whose writers wait
- * for each other; a sandbox takes 130 ms alone, 1.0 to 1.2 s under this load), containerd#8980,
+ * Sources: kubernetes-sigs/agent-sandbox#1275 (creating and deleting 4.5 pods per second uses 3.3
+ * of a node's 8 cores; each pod takes 28 syncs of 2.9 ms in containerd's bolt store, whose writers
+ * are serialised; a sandbox takes 130 ms alone and 1.0 to 1.2 s under this load), containerd#8980,
  * kubernetes#31143 (105 pods in 60 s on one core); validation/node.
- * *Left out:* CPU that pods use beyond what kubelet and runtime need, the disk as a device (its
- * syncs are in the share of the lock).
+ *
+ * Not modelled: pods' CPU usage beyond what kubelet and runtime need, the disk as a device (its
+ * syncs are part of the lock's share).
  */
 import { assert, type EventId } from '../../engine/core/index.ts';
 import type { ResourceShare } from '../../engine/metrics/index.ts';

@@ -1,11 +1,10 @@
 /**
- * Every kubelet lists and watches all services, from 1.31 but the headless ones, for the
- * environment of its pods (kubelet.go `NewMainKubelet`). The one idea: only the load matters, so
- * one watch at each API server stands for the kubelets of a zone that are there, and is charged for
- * each.
+ * Models each kubelet's list and watch of all Services (from 1.31 except headless ones), used for
+ * pod environment variables (kubelet.go `NewMainKubelet`). Only the load matters, so one watch per
+ * API server represents a zone's kubelets connected to it, and is charged for each.
  *
- * *Left out:* the watch of a kubelet that has ended, is cut off by itself or has a certificate that
- * expired goes on; pods do not wait for the first list.
+ * Not modelled: the end of a kubelet's watch when it exits, is partitioned alone or has an expired
+ * certificate; pods waiting for the first list.
  */
 import type { ModelContext } from '../../engine/resource/index.ts';
 import { type FieldSelector, minorVersion, WITH_CLUSTER_IP } from '../../spec/objects/index.ts';

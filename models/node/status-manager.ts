@@ -1,9 +1,10 @@
 /**
- * Status managers of a pool of kubelets (pkg/kubelet/status): one pod at a time, GET, PATCH of what
- * the kubelet believed before that, and the final DELETE where the pod has ended. Changes that come
- * meanwhile are sent as one, later. What failed is tried again with the next change of any pod of
- * the node, or at the next tick of 10 s (status_manager.go `Start`, `syncBatch`); at a tick what
- * others have written over (the node controller: not ready) is set right (needsReconcile).
+ * Models the status managers of a pool of kubelets (pkg/kubelet/status). Each handles one pod at a
+ * time: a GET, a PATCH with the status from before the GET, and the final DELETE if the pod has
+ * terminated. Changes in the meantime are merged and sent later. A failure is retried on the next
+ * change of any pod on the node, or at the next 10 s tick (status_manager.go `Start`, `syncBatch`).
+ * A tick also corrects a status that others overwrote, such as the node controller's "not ready"
+ * (needsReconcile).
  */
 
 import type { Tally } from '../../engine/metrics/index.ts';

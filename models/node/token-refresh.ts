@@ -1,15 +1,15 @@
 /**
- * Tokens of running pods are renewed at 80 % of their life (3607 s), less a jitter: about every
- * 48 minutes (pkg/kubelet/token). The one idea: renewals of many pods in a steady state are a
- * Poisson process, so a pool draws when the next one comes and which pod it is of. A renewal that
- * fails is made again at each sync of its pod (token_manager.go `GetServiceAccountToken`).
+ * Models the token refresh of running pods, at 80 % of the lifetime (3607 s) minus jitter: about
+ * every 48 minutes (pkg/kubelet/token). In steady state the refreshes of many pods are a Poisson
+ * process, so a pool samples the time and pod of the next one. A failed refresh is retried at each
+ * sync of its pod (token_manager.go `GetServiceAccountToken`).
  *
- * A kubelet tells the age of a token by its own clock, and its birth by that of the API server. One
- * whose clock is ahead finds tokens old too early: after a jump those that are due by now are asked
- * for as their pods are synced, within 60 to 90 s, and from 48 minutes ahead on every sync of every
- * pod asks for a token, for good. One whose clock is behind renews later.
+ * A kubelet computes a token's age from its own clock and the API server's issue time. If its clock
+ * is ahead, it refreshes too early. After a forward step, tokens that are now due are requested as
+ * their pods sync, within 60 to 90 s. From 48 minutes ahead, every sync of every pod requests a
+ * token, indefinitely. If its clock is behind, it refreshes later.
  *
- * *Left out:* drift between two renewals; that API servers differ among themselves.
+ * Not modelled: drift between two refreshes; clock differences among API servers.
  */
 import { mixUniform, type Stream } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

@@ -1,4 +1,7 @@
-/** A scheduling attempt as observers see it: why nodes were removed, and the best of the others. */
+/**
+ * Describes a scheduling attempt for observers: why nodes were filtered out, and the best of the
+ * rest.
+ */
 import { NOMINATED, type SchedulingAttempt } from '../../spec/objects/index.ts';
 import type { NodeTable } from './cache/node-table.ts';
 import type { Algorithm } from './framework/algorithm.ts';

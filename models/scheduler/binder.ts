@@ -1,10 +1,11 @@
 /**
- * The binding cycle: for each pod that was given a node, beside the scheduling cycle: volumes and
- * ResourceClaims, then POST binding; what failed is forgotten.
+ * Models the binding cycle, which runs for each assigned pod in parallel with the scheduling cycle:
+ * volumes and ResourceClaims, then POST binding. On failure the assumed pod is forgotten.
  *
- * Left out: Permit plugins and waiting pods.
+ * Not modelled: Permit plugins and waiting pods.
+ *
  * Sources: kubernetes/pkg/scheduler/schedule_one.go `bindingCycle`, plugins/volumebinding (its
- * `checkBindings` polls once a second, at most `bindTimeoutSeconds` 600).
+ * `checkBindings` polls once per second, for at most `bindTimeoutSeconds` 600).
  */
 import type { ModelContext } from '../../engine/resource/index.ts';
 import {

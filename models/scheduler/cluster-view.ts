@@ -1,8 +1,9 @@
 /**
- * From informers to the scheduler's memory: pods to its cache or its queue, and every change that
- * may help a pod to the queue as an event.
+ * Handles the scheduler's informer events. Pods go to its cache or its queue, and every change that
+ * may make a pod schedulable goes to the queue as an event.
  *
- * Left out: pods of other schedulers are not told apart in the cache (they count as any other).
+ * Not modelled: distinguishing other schedulers' pods in the cache (they count like any other).
+ *
  * Source: kubernetes/pkg/scheduler/eventhandlers.go.
  */
 

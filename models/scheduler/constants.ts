@@ -1,6 +1,6 @@
 /**
- * Costs of kube-scheduler: CPU time of one core, by what its plugins look at. Where the mark says
- * so, a real one needed as much (validation/control-plane).
+ * Defines kube-scheduler's costs, as CPU time on one core per item that its plugins examine. Values
+ * marked as such were measured on a real scheduler (validation/control-plane).
  */
 import type { ConstantEntry, Constants } from '../../engine/core/index.ts';
 import type { CycleCosts } from './framework/cycle-work.ts';

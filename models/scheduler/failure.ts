@@ -1,9 +1,10 @@
 /**
- * What a scheduler tells the API about pods that it could not place, and about victims: status
- * patches, events, deletions.
+ * Sends the scheduler's API calls for unschedulable pods and preemption victims: status patches,
+ * events and deletions.
+ *
  * Sources: kubernetes/pkg/scheduler/schedule_one.go `handleSchedulingFailure`, `updatePod`,
- * framework/preemption/preemption.go `PreemptPod`, `prepareCandidate`,
- * util/utils.go `PatchPodStatus`.
+ * framework/preemption/preemption.go `PreemptPod`, `prepareCandidate`, util/utils.go
+ * `PatchPodStatus`.
  */
 import type { Stream } from '../../engine/core/index.ts';
 import {

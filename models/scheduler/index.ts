@@ -1,4 +1,4 @@
-/** kube-scheduler: queues, plugins, preemption. */
+/** Models kube-scheduler: queues, plugins and preemption. */
 export { schedulerConstants } from './constants.ts';
 export type { SchedulerPlugin } from './framework/own-score.ts';
 export { defaultProfile } from './framework/profile.ts';

@@ -1,4 +1,7 @@
-/** Metrics of kube-scheduler with its own buckets (kubernetes/pkg/scheduler/metrics/metrics.go). */
+/**
+ * Publishes kube-scheduler's metrics with its buckets
+ * (kubernetes/pkg/scheduler/metrics/metrics.go).
+ */
 import type { Counter, Level, Tally } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { ComponentProcess } from '../client-go/index.ts';

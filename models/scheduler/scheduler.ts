@@ -1,10 +1,11 @@
 /**
- * kube-scheduler, one replica: its process, clients, informers and election; it schedules while it
- * leads. It asks for the lease only when its informers are full, and standbys keep them so: a new
- * leader rebuilds its memory at once; back-offs are forgotten.
+ * Models one kube-scheduler replica: its process, clients, informers and leader election. It
+ * schedules while it leads. It competes for the lease only after its informers have synced, and
+ * standbys keep them synced. So a new leader rebuilds its cache at once; back-offs are lost.
  *
- * Left out: extenders, plugins out of tree, DynamicResources, HTTP endpoints and the watches of
- * their ConfigMap, the older API of events where discovery has failed, `delayCacheUntilActive`.
+ * Not modelled: extenders, HTTP endpoints and the watches of their ConfigMap, the older events API
+ * after failed discovery, `delayCacheUntilActive`.
+ *
  * Sources: kubernetes/cmd/kube-scheduler/app/server.go, pkg/scheduler/scheduler.go.
  */
 import type { Process } from '../../engine/core/index.ts';

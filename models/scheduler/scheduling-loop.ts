@@ -1,7 +1,7 @@
 /**
- * scheduleOne: one pod after the other gets a node, or a reason why not. The decision is taken on
- * the cache as it stands when the pod is popped; it takes effect when the CPU time of the cycle has
- * passed, its parallel part spread over workers.
+ * Models scheduleOne, which gives each pod in turn a node or a failure reason. The decision uses
+ * the cache as it is when the pod is popped. It takes effect after the cycle's CPU time, whose
+ * parallel part is spread over workers.
  *
  * Source: kubernetes/pkg/scheduler/schedule_one.go.
  */

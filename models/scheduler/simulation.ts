@@ -1,12 +1,14 @@
 /**
- * The scheduler's own filters, asked "what if": do pods find room, with a node more or less?
+ * Runs the scheduler's filters to check whether pods would fit with a node added or removed.
  *
- * One idea: the memory of a scheduler that never schedules, fed by the asker's informers; nodes and
- * pods are moved in it, and moved back before anybody else looks.
+ * It uses the cache of a scheduler that never schedules, fed by the caller's informers. Nodes and
+ * pods are moved in that cache, and moved back before anything else reads it.
  *
- * *Left out:* which of several nodes is taken: any that passes, where the real one goes round.
- * *Evidence:* kubernetes/autoscaler cluster-autoscaler/simulator/cluster.go
- * (SimulateNodeRemoval, findPlaceFor), simulator/scheduling/hinting_simulator.go.
+ * Not modelled: the choice among feasible nodes. The model takes any; the real one goes round
+ * robin.
+ *
+ * Source: kubernetes/autoscaler cluster-autoscaler/simulator/cluster.go (SimulateNodeRemoval,
+ * findPlaceFor), simulator/scheduling/hinting_simulator.go.
  */
 import { assert } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

@@ -1,6 +1,5 @@
 /**
- * What a scheduler that leads keeps in memory: made anew by each that begins to lead, from its
- * informers.
+ * Holds the leading scheduler's in-memory state. Each new leader rebuilds it from its informers.
  */
 import type { Simulation, Stream } from '../../engine/core/index.ts';
 import type { Node, Pod } from '../../spec/objects/index.ts';

@@ -1,7 +1,7 @@
 /**
- * What differs between versions of kube-scheduler (kubernetes/pkg/features/kube_features.go).
- * SchedulerAsyncAPICalls is off, as in all of them (1.35.1 took it back, kubernetes#135904): a
- * failed pod's status is patched in its cycle.
+ * Lists how kube-scheduler differs between versions (kubernetes/pkg/features/kube_features.go).
+ * SchedulerAsyncAPICalls is off, as in all of them (1.35.1 reverted it, kubernetes#135904), so a
+ * failed pod's status is patched within its cycle.
  */
 import { minorVersion } from '../../spec/objects/index.ts';
 

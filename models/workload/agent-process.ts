@@ -1,10 +1,11 @@
 /**
- * The life of an agent: its memory, its leader election, its exits and restarts. The kubelet
- * restarts it with the crash-loop back-off, and it then lists everything again.
+ * Models an agent's process: memory, leader election, exits and restarts. The kubelet restarts it
+ * with the crash-loop back-off, and it then lists everything again.
  *
- * Without an election the replicas are alike, and one process stands for all of them. With one,
+ * Without an election the replicas are identical, and one process represents all of them. With one,
  * each replica is a process, and only the leader has caches.
- * Left out: the agent's CPU time, and the response buffers that it holds while it lists.
+ *
+ * Not modelled: the agent's CPU time, and the response buffers that it holds while it lists.
  */
 import {
   decodedBytes,

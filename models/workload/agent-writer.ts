@@ -1,6 +1,6 @@
 /**
- * An agent's own writes: at a rate, and for each pod that is created or deleted. A member rewrites
- * one object per kind of write, which it creates first. A failed write is not retried.
+ * Models an agent's own writes: at a rate, and for each pod that is created or deleted. A member
+ * rewrites one object per kind of write, which it creates first. A failed write is not retried.
  */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {

@@ -1,12 +1,13 @@
 /**
- * What lists, watches and scrapes beside the control plane: a log agent on every node, an operator,
- * kube-state-metrics, Prometheus, the agents of a CNI plugin that enforce NetworkPolicies.
+ * Models add-ons that list, watch and scrape the control plane: a log agent on every node, an
+ * operator, kube-state-metrics, Prometheus, or CNI agents that enforce NetworkPolicies.
  *
- * Members of an agent are alike: where each watches the same, they are one watch at each API
- * server that counts for all that are there; lists that come again are spread over their period, as
- * processes that were started at different times spread them.
- * Left out: what agents do with what they learn; scrapes of others than API servers, whose /metrics
- * have some thousand lines.
+ * An agent's members are identical. If they watch the same objects, one watch per API server
+ * represents all members connected to it. Repeated lists are spread over their period, as with
+ * processes that started at different times.
+ *
+ * Not modelled: what agents do with the data; scrapes of anything but API servers, whose /metrics
+ * have a few thousand lines.
  */
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type {

@@ -1,13 +1,14 @@
 /**
- * What became of nodes and pods: those who know what truly runs tell (ClusterWitness), etcd tells
- * what the API says of it, and the times between the two are measured. Nothing depends on it.
+ * Records what happened to nodes and pods. Components report the true state (ClusterWitness), etcd
+ * reports the state in the API, and the delays between the two are measured. It does not affect the
+ * simulation.
  *
- * One idea: a pod that served and stops serving is lost, until it serves again itself, or until
- * another pod of its owner that was made in its place is Ready.
+ * A pod that stops serving counts as lost until it serves again, or until a replacement from the
+ * same owner is Ready.
  *
- * *Left out:* replacements are paired with lost pods of their owner in the order of deletions; pods
- * without an owner, and pods that were lost while they started, have none. A pod of a node that
- * stands still counts as serving.
+ * Not modelled: exact pairing. Replacements are paired with their owner's lost pods in deletion
+ * order; pods without an owner, and pods lost while starting, get none. A pod on a paused node
+ * counts as serving.
  */
 import { Apart, type Judged, type Level, OTHERS, type Tally } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

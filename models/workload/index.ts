@@ -1,4 +1,4 @@
-/** What happens to a cluster: objects, churn, requests, agents; and where pods' time went. */
+/** Models a cluster's workload (objects, churn, requests, agents) and pod startup time by stage. */
 export { Agent } from './agents.ts';
 export { Fates } from './fates.ts';
 export { InitialState, type Settle } from './initial.ts';

@@ -1,4 +1,4 @@
-/** What a cluster that has been running holds: nodes, workloads that have settled, their pods. */
+/** Builds the initial state of a running cluster: nodes, steady-state workloads and their pods. */
 
 import {
   type KubeObject,

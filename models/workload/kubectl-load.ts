@@ -1,6 +1,6 @@
 /**
- * A command of kubectl, once or again and again: the next run begins when it is due, and not before
- * the last one has ended.
+ * Runs a kubectl command once or repeatedly. The next run starts when it is due, but not before the
+ * previous one has ended.
  */
 import type { Counter, Tally } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

@@ -1,8 +1,8 @@
 /**
- * What happens to a cluster as it runs: each load of the scenario, through a client of its own.
+ * Runs each of the scenario's loads through its own client.
  *
- * One idea: a load plans its calls by the clock (open loop) or by its answers (closed loop), and
- * knows of the cluster only what it made itself and what the scenario lists.
+ * A load schedules its calls by time (open loop) or by responses (closed loop). It knows only the
+ * objects that it created and those that the scenario lists.
  */
 import { assert, hashText, type Stream } from '../../engine/core/index.ts';
 import type { Counter, Tally } from '../../engine/metrics/index.ts';

@@ -1,4 +1,4 @@
-/** What a pod asks of a node itself: taints that it tolerates. */
+/** Checks a pod's requirements on the node itself: whether it tolerates the node's taints. */
 import { type Node, type PodSpec, tolerates } from '../../spec/objects/index.ts';
 
 export function toleratesNode(spec: PodSpec, node: Node): boolean {

@@ -1,4 +1,4 @@
-/** Object sets to objects: the n-th copy of a set, as somebody would apply it. */
+/** Builds the n-th object of an object set, as a user would apply it. */
 
 import { assert } from '../../engine/core/index.ts';
 import {

@@ -1,8 +1,8 @@
 /**
- * Hard rules of a workload about where its own pods are: required affinity and anti-affinity, and
- * topology spread with DoNotSchedule. They are counted by the value of the node's label.
+ * Checks a workload's hard constraints among its own pods: required affinity and anti-affinity, and
+ * topology spread with DoNotSchedule. Pods are counted per value of the node label.
  *
- * Left out: pods of other workloads. Rules that speak of them are for the scheduler.
+ * Not modelled: pods of other workloads. Constraints that refer to them are left to the scheduler.
  */
 import { assert } from '../../engine/core/index.ts';
 import {

@@ -1,12 +1,12 @@
 /**
- * Where pods run that were there before the run: each goes to the next zone, in turn, and there to
- * the next node that has room for it and that its hard rules allow. Not a scheduler: preferences
- * are not looked at beyond what going round gives, and pods whose rules are about other workloads
- * are left to the scheduler of the run.
+ * Places the pods that exist before the run. Pods go round robin over zones, and within a zone to
+ * the next node that has capacity and meets their hard constraints. This is not a scheduler:
+ * preferences are ignored, and pods with constraints on other workloads are left to the run's
+ * scheduler.
  *
- * After churn, each node is passed over with probability 1/2: what is left where twice as many pods
- * were placed in turn, and half of them have been deleted at random. Nodes then differ in what is
- * free, and the scheduler puts several pods in a row on the node that has most (perf-tests#1311).
+ * After churn, each node is skipped with probability 1/2. This equals placing twice as many pods
+ * round robin and deleting a random half. Nodes then differ in free capacity, and the scheduler
+ * puts several consecutive pods on the emptiest node (perf-tests#1311).
  */
 import { assert, mixUniform } from '../../engine/core/index.ts';
 import { LABEL_ZONE, type Node, type PodSpec, selectsNode } from '../../spec/objects/index.ts';

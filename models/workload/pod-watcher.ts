@@ -1,6 +1,7 @@
 /**
- * The watcher of the start-up SLI: an informer on all pods, as clusterloader2 has one
- * (perf-tests clusterloader2/pkg/measurement/common/slos/pod_startup_latency.go). It is load too.
+ * Models the watcher for the pod startup SLI: an informer on all pods, as in clusterloader2
+ * (perf-tests clusterloader2/pkg/measurement/common/slos/pod_startup_latency.go). It also adds
+ * load.
  */
 
 import { isBeingDeleted, isTerminal, type Pod } from '../../spec/objects/index.ts';

@@ -1,12 +1,12 @@
 /**
- * Availability of the API as clusterloader2 measures it for a whole cluster (perf-tests
+ * Measures cluster-wide API availability as clusterloader2 does (perf-tests
  * clusterloader2/pkg/measurement/common/api_availability_measurement.go
- * `updateClusterAvailabilityMetrics`): GET /readyz through the front door, of which only 200 is
- * good. A poll has no timeout, and the pause begins when it has ended.
+ * `updateClusterAvailabilityMetrics`). It polls GET /readyz at the cluster's endpoint; only 200 is
+ * a success. A poll has no timeout, and the interval starts when it ends.
  *
- * It is load too, so it is there only where a threshold names its metric.
+ * It adds load, so it runs only if a threshold names its metric.
  *
- * *Left out:* the polls of each host, which are reported and not judged.
+ * Not modelled: the per-host polls, which clusterloader2 reports but does not evaluate.
  */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { parseSelector } from '../../engine/metrics/index.ts';

@@ -1,10 +1,10 @@
 /**
- * Calls of the API as such: an open loop by rate or by a trace, or a closed loop of clients.
+ * Generates plain API requests: an open loop from a rate or a trace, or a closed loop of clients.
  *
- * Targets of get, update, patch, apply and delete are objects of the start (drawn uniformly) or,
- * where there are none, objects that this load creates; a create makes new objects. Where their
- * content would make controllers act, as that of pods, ConfigMaps of their size stand for them.
- * Where a load creates objects of a resource, deletes take these and not those of the start.
+ * Get, update, patch, apply and delete target initial objects (chosen uniformly) or, if there are
+ * none, objects that this load creates. Objects that would trigger controllers, such as pods, are
+ * replaced by ConfigMaps of the same size. If a load creates objects of a resource, its deletes
+ * take those instead of the initial ones.
  */
 import { expm1, type Stream } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

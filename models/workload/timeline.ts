@@ -1,16 +1,18 @@
 /**
- * Where each pod's start-up time went: stamps of components, turned into tallies and into a report
- * of single pods.
+ * Breaks pod startup time down by stage. Component timestamps become histograms and a report of
+ * individual pods.
  *
- * One idea: a pod that is created in the run, or begins as Pending, has a row of times, one column
- * a stage; when it has been observed running its row is counted once. The newest rows are kept for
+ * A pod that is created during the run, or starts as Pending, has a row with one timestamp per
+ * stage. The row is counted once, when the pod is observed running. The newest rows are kept for
  * the report.
  *
- * Start-up is told three times: as it is, until a watcher sees the pod ready; as it is published,
- * from a creationTimestamp of whole seconds to phase Running (perf-tests clusterloader2
- * pod_startup_latency.go); and as SIG Scalability defines its service level (community
- * sig-scalability/slos/pod_startup_latency.md): of stateless pods that could be scheduled at once,
- * until their containers are seen started, without pulls and init containers.
+ * Startup time is reported in three ways:
+ * - Actual: until a watcher sees the pod ready.
+ * - As published: from a whole-second creationTimestamp to phase Running (perf-tests clusterloader2
+ *   pod_startup_latency.go).
+ * - As the SIG Scalability SLO (community sig-scalability/slos/pod_startup_latency.md): for
+ *   stateless pods that could be scheduled at once, until their containers are seen started,
+ *   excluding pulls and init containers.
  */
 import { assert, grown } from '../../engine/core/index.ts';
 import type { Counter, Tally } from '../../engine/metrics/index.ts';

@@ -1,9 +1,10 @@
 /**
- * Watches as a load: as many informers as ask for that many, each of which opens its watch anew
- * after 5 to 10 min. Those with a selector see one object.
+ * Generates watch load: the requested number of informers, each of which reopens its watch after 5
+ * to 10 min. Those with a selector see one object.
  *
- * They have been running, unless the load begins later: then they all list at that moment, as their
- * version does, and its latency is until they have synced.
+ * They are already synced when the run starts, unless the load begins later. Then they all list at
+ * that time, in the way that their version does, and the load's latency is the time until they
+ * sync.
  */
 import type { Simulation } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';

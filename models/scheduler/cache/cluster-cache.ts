@@ -1,8 +1,9 @@
 /**
- * The scheduler's memory of the cluster: nodes, the pods on them (bound, or assumed while their
- * binding is under way), and what plugins look up.
+ * Models the scheduler's cache: nodes, their pods (bound, or assumed while binding is in progress),
+ * and the indexes that plugins use.
  *
- * Left out: expiry of assumed pods (its default is never).
+ * Not modelled: expiry of assumed pods (by default they never expire).
+ *
  * Source: kubernetes/pkg/scheduler/backend/cache/cache.go.
  */
 import { assert } from '../../../engine/core/index.ts';

@@ -1,5 +1,5 @@
 /**
- * Which node has which image: ImageLocality's state, as a bitmap by image
+ * Tracks which nodes have each image, as one bitmap per image, for ImageLocality
  * (kubernetes/pkg/scheduler/backend/cache/cache.go `addNodeImageStates`).
  */
 import type { Node } from '../../../spec/objects/index.ts';

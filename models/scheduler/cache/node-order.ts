@@ -1,5 +1,5 @@
 /**
- * The order in which nodes are looked at: one of each zone in turn
+ * Orders nodes for evaluation, round robin over zones
  * (kubernetes/pkg/scheduler/backend/cache/node_tree.go `list`).
  */
 

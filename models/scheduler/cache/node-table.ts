@@ -1,8 +1,9 @@
 /**
- * Nodes as rows of typed arrays: what they have, what is asked of them, and generations that say
- * what has changed since somebody looked.
+ * Stores nodes as rows of typed arrays: their resources, the requests on them, and generation
+ * numbers for detecting changes.
  *
- * One idea: a filter or a score of a node is a few reads of arrays; rows stay where they are.
+ * Filtering or scoring a node takes a few array reads. Rows never move.
+ *
  * Sources: kubernetes/pkg/scheduler/framework/types.go (NodeInfo), backend/cache/node_tree.go.
  */
 import type { Labels, Node, ResourceList, Taint } from '../../../spec/objects/index.ts';

@@ -1,5 +1,6 @@
 /**
- * What the cache keeps of a pod on a node, and what a pod's spec asks of one.
+ * Defines the cache entry of a pod on a node, and computes the requests of a pod's spec.
+ *
  * Sources: kubernetes/pkg/scheduler/util/pod_resources.go, framework/types.go.
  */
 import {

@@ -1,8 +1,8 @@
 /**
- * Groups of pods that selectors and affinity terms cannot tell apart: same namespace, same labels,
- * terminating or not; and pods whose own affinity terms are the same.
+ * Groups pods that selectors and affinity terms cannot distinguish (same namespace, labels and
+ * terminating state), and pods with identical affinity terms of their own.
  *
- * One idea: selectors are matched against groups, once, not against pods.
+ * Selectors are matched once per group instead of once per pod.
  */
 import type { Affinity, Labels } from '../../../spec/objects/index.ts';
 import { PodSource, type TopologyCounter } from './topology.ts';

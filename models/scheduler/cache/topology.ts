@@ -1,9 +1,10 @@
 /**
- * Topology: which value of a label each node has, by row, and counts of pods by that value.
+ * Tracks each node's value of a topology label, by row, and pod counts per value.
  *
- * One idea: what PodTopologySpread and InterPodAffinity recount in each cycle of the real scheduler
- * (their PreFilter and PreScore states) is kept up to date here, one addition for each pod that
- * comes or goes; what the recount costs is charged elsewhere.
+ * The real scheduler recounts the PreFilter and PreScore states of PodTopologySpread and
+ * InterPodAffinity in each cycle. Here they are updated incrementally, with one addition per pod
+ * added or removed. The cost of the recount is charged elsewhere.
+ *
  * Sources: kubernetes/pkg/scheduler/framework/plugins/{podtopologyspread,interpodaffinity}.
  */
 import { grown } from '../../../engine/core/index.ts';

@@ -1,6 +1,7 @@
 /**
- * What the scheduler knows of storage: claims, volumes, classes, attachments, and the bindings
- * that it has assumed but not yet seen.
+ * Holds the scheduler's view of storage: claims, volumes, classes, attachments, and bindings that
+ * it has assumed but not yet seen.
+ *
  * Sources: kubernetes/pkg/scheduler/framework/plugins/volumebinding/assume_cache.go.
  */
 import {

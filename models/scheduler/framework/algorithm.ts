@@ -1,12 +1,13 @@
 /**
- * One scheduling cycle of one profile, as a pure function of the cache: PreFilter, Filter over
- * sampled nodes, PreScore, Score, choice. Time is not here; `Decision` and `work` say what was
- * looked at.
+ * Runs one scheduling cycle of one profile as a pure function of the cache: PreFilter, Filter over
+ * sampled nodes, PreScore, Score, selection. It does not model time; `Decision` and `work` report
+ * what was examined.
  *
- * One idea: everything that the real scheduler recomputes is remembered by (class, node) or counted
- * as pods come and go, so that a cycle of a plain pod is one pass over two arrays of integers.
+ * What the real scheduler recomputes is cached per (class, node) or counted incrementally, so a
+ * cycle for a plain pod is one pass over two integer arrays.
  *
- * Left out: extenders, Permit plugins, volume capacity scoring.
+ * Not modelled: extenders, Permit plugins, volume capacity scoring.
+ *
  * Sources: kubernetes/pkg/scheduler/schedule_one.go.
  */
 import { assert, type Stream } from '../../../engine/core/index.ts';

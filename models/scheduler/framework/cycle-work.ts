@@ -1,7 +1,8 @@
 /**
- * What a scheduling cycle costs: CPU time by what the real plugins look at, not by what this model
- * had to recompute. Work on nodes is spread over the parallel workers of the cycle; merging their
+ * Computes a scheduling cycle's CPU time from what the real plugins examine, not from what this
+ * model recomputes. Per-node work is spread over the cycle's parallel workers. Merging their
  * results, and everything else, is serial.
+ *
  * Sources: kubernetes/pkg/scheduler/schedule_one.go, framework/parallelize, plugins.
  */
 import type { ClusterCache } from '../cache/cluster-cache.ts';

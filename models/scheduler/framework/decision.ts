@@ -1,4 +1,4 @@
-/** What one scheduling cycle found, and how much it looked at: reused from cycle to cycle. */
+/** Holds a scheduling cycle's result and how much it examined. Reused across cycles. */
 import { FILTERS, pluginOf } from './verdict.ts';
 
 export class Decision {

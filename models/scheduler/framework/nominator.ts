@@ -1,5 +1,5 @@
 /**
- * Pods that were promised room on a node (kubernetes/pkg/scheduler/backend/queue/nominator.go).
+ * Tracks pods that are nominated to a node (kubernetes/pkg/scheduler/backend/queue/nominator.go).
  */
 import { NONE, type Pod } from '../../../spec/objects/index.ts';
 import type { Nominations } from './algorithm.ts';

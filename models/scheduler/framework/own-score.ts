@@ -1,11 +1,11 @@
 /**
- * Filter and score plugins that a user of the library adds to the kube-scheduler of a scenario
+ * Defines the filter and score plugins that a library user adds to a scenario's kube-scheduler
  * (out-of-tree plugins of the scheduling framework, kubernetes/pkg/scheduler/framework). A filter
- * is asked after all built-in ones, of the nodes that they let pass; a score sees the feasible
- * nodes of a cycle and adds to what the built-in ones said.
+ * runs after all built-in filters, on the nodes that pass them. A score plugin sees a cycle's
+ * feasible nodes and adds to the built-in scores.
  *
- * *Left out:* extension points other than Filter and Score; NormalizeScore (a plugin normalizes by
- * itself); events that a plugin registers for (its pods are tried again after each).
+ * Not modelled: extension points other than Filter and Score; NormalizeScore (a plugin normalizes
+ * its own scores); event registration (a plugin's rejected pods are retried after every event).
  */
 import { assert } from '../../../engine/core/index.ts';
 import type { Node, Pod } from '../../../spec/objects/index.ts';

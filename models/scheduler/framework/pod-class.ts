@@ -1,9 +1,9 @@
 /**
- * Pods whose specs ask the same of nodes, and what is known of each node for them.
+ * Groups pods with the same node requirements into classes, and caches per-node results for each.
  *
- * One idea: filters and raw scores that read nothing but the spec and one node are computed once
- * for each (class, version of the node); a cycle over unchanged nodes compares two integers a node.
- * The real scheduler computes them each time (and is charged for it); results are the same.
+ * Filters and raw scores that read only the spec and one node are computed once per (class, node
+ * version). A cycle over unchanged nodes compares two integers per node. The real scheduler
+ * recomputes them each time, and that cost is charged; the results are the same.
  */
 import type { PodSpec } from '../../../spec/objects/index.ts';
 import type { NodeTable } from '../cache/node-table.ts';

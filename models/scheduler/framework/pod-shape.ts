@@ -1,6 +1,6 @@
 /**
- * Shapes: pods of one class, namespace, labels and owner, with the states of plugins that look at
- * other pods. States are kept for shapes that are in use; the least recently used are dropped.
+ * Defines shapes: pods with the same class, namespace, labels and owner. A shape caches the state
+ * of plugins that examine other pods. The least recently used states are dropped.
  */
 import {
   controllerOf,

@@ -1,9 +1,11 @@
 /**
- * DefaultPreemption: on which node would taking away pods of lower priority make room, and which.
+ * Models DefaultPreemption, which chooses a node and the lower-priority pods to remove from it.
  *
- * Each candidate is tried: pods are lifted, the filters asked, pods put back.
- * Left out: extenders, pods in Permit; why a pod on a nominated node is terminating (a preemptor
- * waits for any of lower priority, the real one for victims alone).
+ * For each candidate it removes pods, runs the filters and puts the pods back.
+ *
+ * Not modelled: extenders, pods in Permit; why a pod on a nominated node is terminating (a
+ * preemptor waits for any lower-priority pod, a real one only for victims).
+ *
  * Sources: kubernetes/pkg/scheduler/framework/preemption/preemption.go,
  * plugins/defaultpreemption/default_preemption.go, util/utils.go.
  */

@@ -1,5 +1,5 @@
 /**
- * A profile: which plugins run, and with which weights
+ * Defines a scheduler profile: its plugins and their weights
  * (kubernetes/pkg/scheduler/apis/config/v1/default_plugins.go).
  */
 import type { SchedulerProfileScenario } from '../../../spec/scenario/index.ts';

@@ -1,8 +1,8 @@
 /**
- * Trials of preemption on one node: pods are lifted and put back, and the filters asked between.
+ * Runs preemption trials on one node: removes pods, runs the filters, and puts the pods back.
  *
- * On the cache itself where the preemptor's filters look at other pods; where nothing but resources
- * matters, on five numbers.
+ * A trial modifies the cache itself if the preemptor's filters examine other pods. If only
+ * resources matter, it works on five numbers.
  */
 import type { Pod } from '../../../spec/objects/index.ts';
 import type { ClusterCache } from '../cache/cluster-cache.ts';

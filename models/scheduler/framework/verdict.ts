@@ -1,9 +1,10 @@
 /**
- * Why a node cannot take a pod: one number, so that a cycle over thousands of nodes keeps no text.
+ * Encodes why a node cannot take a pod as one number, so that a cycle over thousands of nodes
+ * stores no text.
  *
- * Bits 0 to 3 are the filter plugin, bit 4 says that removing pods would not help
- * (UnschedulableAndUnresolvable), the rest is the detail: which resources, which taint, which
- * reason. 0 = the node is feasible. Texts are those of kubernetes/pkg/scheduler/framework/plugins.
+ * Bits 0 to 3 are the filter plugin. Bit 4 means that removing pods would not help
+ * (UnschedulableAndUnresolvable). The rest is the detail: which resources, taint or reason. 0 means
+ * that the node is feasible. The messages are those of kubernetes/pkg/scheduler/framework/plugins.
  */
 import type { Taint } from '../../../spec/objects/index.ts';
 

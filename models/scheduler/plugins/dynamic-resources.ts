@@ -1,11 +1,14 @@
 /**
- * DynamicResources: devices that pods ask for by ResourceClaims. Pods wait at the gate until their
- * claims exist; a node must have enough free devices of each class; the claims are allocated and
+ * Models DynamicResources: devices that pods request through ResourceClaims. Pods are gated until
+ * their claims exist. A node must have enough free devices of each class. Claims are allocated and
  * reserved before the pod is bound (`binder.ts`).
  *
- * The one idea: devices of a class are alike, so a node has a number and its pods take some of it.
- * Left out: selectors on attributes of devices, partitions, claims shared between pods, devices
- * that several nodes reach. What the real allocator costs for a node is charged.
+ * Devices of a class are identical, so a node has a count and its pods take part of it. The real
+ * allocator's cost per node is charged.
+ *
+ * Not modelled: selectors on device attributes, partitions, claims shared between pods, devices
+ * that several nodes can reach.
+ *
  * Source: kubernetes/pkg/scheduler/framework/plugins/dynamicresources.
  */
 import type { Pod } from '../../../spec/objects/index.ts';

@@ -1,5 +1,7 @@
 /**
- * ImageLocality: nodes that have the pod's images already, popular images weighing more.
+ * Models ImageLocality, which prefers nodes that have the pod's images. Widespread images weigh
+ * more.
+ *
  * Source: kubernetes/pkg/scheduler/framework/plugins/imagelocality/image_locality.go.
  */
 import type { PodSpec } from '../../../spec/objects/index.ts';

@@ -1,8 +1,9 @@
 /**
- * InterPodAffinity: terms of the incoming pod against pods that run, and terms of these against the
- * incoming one.
+ * Models InterPodAffinity, which matches the incoming pod's terms against running pods, and their
+ * terms against the incoming pod.
  *
- * One counter for each topology key and question; a node is asked by reading its value's count.
+ * There is one counter per topology key and query. Checking a node reads the count for its value.
+ *
  * Sources: kubernetes/pkg/scheduler/framework/plugins/interpodaffinity/{filtering,scoring}.go.
  */
 import {

@@ -1,6 +1,8 @@
 /**
- * Filters that read a pod's spec and one node: NodeUnschedulable, NodeName, TaintToleration,
- * NodeAffinity, NodePorts, NodeResourcesFit; and the raw scores of taints and node affinity.
+ * Implements the filters that read a pod's spec and one node (NodeUnschedulable, NodeName,
+ * TaintToleration, NodeAffinity, NodePorts, NodeResourcesFit), and the raw taint and node affinity
+ * scores.
+ *
  * Sources: kubernetes/pkg/scheduler/framework/plugins/{nodeunschedulable,tainttoleration,
  * nodeaffinity,nodeports,noderesources}.
  */

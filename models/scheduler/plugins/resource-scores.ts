@@ -1,6 +1,7 @@
 /**
- * Scores of resources, 0 to 100: NodeResourcesFit (LeastAllocated or MostAllocated, CPU and memory
- * weighing the same) and NodeResourcesBalancedAllocation. Integer arithmetic as in Go.
+ * Computes resource scores, 0 to 100: NodeResourcesFit (LeastAllocated or MostAllocated, with equal
+ * CPU and memory weights) and NodeResourcesBalancedAllocation. Uses integer arithmetic, as in Go.
+ *
  * Sources: kubernetes/pkg/scheduler/framework/plugins/noderesources/{least_allocated,
  * most_allocated,balanced_allocation,resource_allocation}.go.
  */

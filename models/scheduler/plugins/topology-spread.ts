@@ -1,7 +1,9 @@
 /**
- * PodTopologySpread: skew of matching pods between values of a node label.
+ * Models PodTopologySpread: the skew of matching pods across the values of a node label.
  *
- * Counts are kept by counters of the cache; a state is made again when nodes come, go or change.
+ * The cache's counters hold the counts. A state is rebuilt when nodes are added, removed or
+ * changed.
+ *
  * Sources: kubernetes/pkg/scheduler/framework/plugins/podtopologyspread/{filtering,scoring,
  * common}.go, KEP-895, KEP-3022 (minDomains), KEP-3094 (node inclusion policies).
  */

@@ -1,9 +1,11 @@
 /**
- * Filters of storage: VolumeRestrictions (ReadWriteOncePod), NodeVolumeLimits (CSI), VolumeBinding
- * (bound, immediate, WaitForFirstConsumer), VolumeZone. Only pods with claims come here.
+ * Implements the storage filters: VolumeRestrictions (ReadWriteOncePod), NodeVolumeLimits (CSI),
+ * VolumeBinding (bound, immediate, WaitForFirstConsumer), VolumeZone. They run only for pods with
+ * claims.
  *
- * Left out: storage capacity (CSIStorageCapacity), ephemeral inline volumes, access modes of
- * volumes, in-tree drivers' own limits.
+ * Not modelled: storage capacity (CSIStorageCapacity), ephemeral inline volumes, volume access
+ * modes, in-tree drivers' own limits.
+ *
  * Sources: kubernetes/pkg/scheduler/framework/plugins/{volumerestrictions,nodevolumelimits,
  * volumebinding,volumezone}.
  */

@@ -1,8 +1,9 @@
 /**
- * Cluster events that may make a pod schedulable, and the hints by which plugins judge them.
+ * Defines the cluster events that may make a pod schedulable, and the plugins' queueing hints.
  *
- * Without hints (before 1.32, but for the first releases of 1.28) a registered event of a plugin
- * that rejected the pod is enough; with them the plugin looks at what changed.
+ * Without hints (before 1.32, except the first 1.28 releases), any event registered by a plugin
+ * that rejected the pod requeues it. With hints, the plugin examines what changed.
+ *
  * Sources: kubernetes/pkg/scheduler/framework/types.go, eventhandlers.go, `EventsToRegister` and
  * `isSchedulableAfter*` of the plugins, KEP-4247.
  */

@@ -1,4 +1,4 @@
-/** A binary heap that knows where its items are, so that any of them can be taken out. */
+/** Implements a binary heap that tracks item positions, so that any item can be removed. */
 
 export interface HeapItem {
   /** Place in the heap that has it; -1 = in none. */

@@ -1,13 +1,14 @@
 /**
- * Where pods wait: activeQ (by priority, then time), backoffQ (1 s doubling to 10 s), the
- * unschedulable (until an event that may help, at most 5 min), the gated.
+ * Models the scheduling queue: activeQ (by priority, then time), backoffQ (1 s doubling to 10 s),
+ * unschedulable pods (until an event that may help, at most 5 min), and gated pods.
  *
- * One idea: unschedulable pods lie in buckets of pods that events cannot tell apart, so an event is
- * judged once a bucket. Events that come while a pod is being scheduled are kept and judged when it
- * fails, so that none is missed.
+ * Unschedulable pods that events cannot distinguish share a bucket, so an event is evaluated once
+ * per bucket. Events that arrive while a pod is being scheduled are kept and evaluated if it fails,
+ * so none is missed.
  *
- * Left out: nominated pods of other schedulers, PreEnqueue plugins other than gates and running
+ * Not modelled: nominated pods of other schedulers, PreEnqueue plugins other than gates and running
  * preemptions.
+ *
  * Source: kubernetes/pkg/scheduler/backend/queue.
  */
 import type { Pod } from '../../../spec/objects/index.ts';
