@@ -5,7 +5,7 @@ kind: Scenario
 metadata: { name: ci-gate }
 horizon: 25s
 warmup: 5s
-replications: 2
+replications: 6
 etcd:
   members: 3
   disk: { fsync: { lognormal: { p50: 1ms, p99: 4ms } } }

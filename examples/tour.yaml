@@ -2,7 +2,7 @@
 apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: tour }
-horizon: 10s
+horizon: 15s
 warmup: 1s
 replications: 2
 etcd:

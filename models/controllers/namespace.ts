@@ -2,8 +2,8 @@
  * Models the namespace controller. It empties a terminating namespace, type by type, then finalizes
  * it. It waits and retries while objects are terminating gracefully or have finalizers.
  *
- * Follows
- * kubernetes/pkg/controller/namespace/{namespace_controller.go,deletion/namespaced_resources_deleter.go}.
+ * Follows namespace_controller.go and deletion/namespaced_resources_deleter.go in
+ * kubernetes/pkg/controller/namespace.
  * Its client has 20 times the QPS of the others
  * (kubernetes/cmd/kube-controller-manager/app/core.go).
  *

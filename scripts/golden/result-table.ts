@@ -1,4 +1,4 @@
-/** The result table in an experiment's README: one row per point, with the columns of table.yaml. */
+/** Builds the table in an experiment's README: one row per point, columns from table.yaml. */
 import { max, mean, sum } from 'simple-statistics';
 import { type FormatUnit, formatValue, NONE } from '../../src/output/format.ts';
 import { markdownTable } from '../../src/output/index.ts';

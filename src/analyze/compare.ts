@@ -224,8 +224,10 @@ export function evaluateGate(
     after: estimate(after)?.mean ?? null,
     difference: estimate(differences),
   };
-  if (e === null)
-    return { ...result, verdict: 'no-data', note: `no pair of runs has ${gate.word}` };
+  if (e === null) {
+    const note = `no pair of runs has enough samples for ${gate.word}; raise the horizon or the load`;
+    return { ...result, verdict: 'no-data', note };
+  }
   const verdict = judge(e.low ?? e.mean, e.high ?? e.mean, gate.operator, 0);
   const lost = before.filter((a, i) => a !== null && after[i] === null).length;
   if (verdict === 'pass' && lost > 0) {

@@ -11,6 +11,7 @@ import {
   type Summary,
   type ThresholdResult,
 } from '../analyze/index.ts';
+import { sloTitle } from '../scenario/index.ts';
 import {
   type Brief,
   type BriefOf,
@@ -26,6 +27,7 @@ import {
   availabilityOf,
   figureSpan,
   metricsNamed,
+  NO_SAMPLES,
   requestSpan,
   thresholdValue,
 } from './figures.ts';
@@ -137,15 +139,18 @@ function thresholdParts(thresholds: readonly ThresholdResult[], items: number): 
       span(t.expect, 'strong'),
       span(thresholdValue(t)),
       ...(windows ? [span(t.window)] : []),
-      span(t.metric, 'dim'),
+      span(sloTitle(t.metric), 'dim'),
     ]);
   const heads = [left('threshold'), left('expected'), right('value')];
   const columns = [...heads, ...(windows ? [left('window')] : []), left('metric')];
   const open = sorted.find(({ verdict, note }) => verdict !== 'pass' && note !== '');
+  const untested = sorted.filter((t) => thresholdValue(t) === NO_SAMPLES);
+  const note = `${counted(untested.length, 'threshold')} passed without samples: the load has no such requests.`;
   return [
     table(columns, rows),
     ...hiddenRows(sorted.length - rows.length, 'threshold'),
     paragraphs('Reason', open === undefined ? [] : [`${open.expect}: ${open.note}.`]),
+    paragraphs('Untested', untested.length === 0 ? [] : [note]),
   ];
 }
 
@@ -285,7 +290,7 @@ function sweepParts(summary: Summary, options: RunBriefOptions, items: number): 
   const [miss] = worstFirst(points.flatMap(({ thresholds }) => thresholds));
   const reason = (miss && miss.verdict !== 'pass' ? [miss] : []).map(
     (t) =>
-      `${t.metric}: expected ${t.expect}, got ${thresholdValue(t)}${t.note && ` (${t.note})`}.`,
+      `${sloTitle(t.metric)}: expected ${t.expect}, got ${thresholdValue(t)}${t.note && ` (${t.note})`}.`,
   );
   return [
     paragraphs('Reason', reason),

@@ -125,6 +125,15 @@ function shortName(row: MetricComparisonRow): string {
   return row.metric === 'apiserver_request_duration_seconds' ? `API ${values}` : comparedName(row);
 }
 
+/** Stages whose names do not explain themselves. */
+const STAGE_TEXTS: Readonly<Record<string, string>> = {
+  follower: "the wait for a follower's round trip and fsync",
+  'raft loop wait': 'the wait for the previous Raft batch and its fsync',
+  'next Ready': 'the wait for the next Raft batch',
+};
+
+const NO_P99 = 'Not shown: it needs 3,000 samples per run. Raise `horizon`.';
+
 const differs = ({ paired }: { readonly paired: MetricComparisonRow['paired'] }): boolean =>
   paired.verdict === 'higher' || paired.verdict === 'lower';
 
@@ -154,11 +163,19 @@ export function comparisonBrief(found: ComparisonFindings, options: ComparisonOp
       return `${gate.text}: ${values}${note && ` (${note})`}`;
     });
   const changed = `${all.filter(differs).length} of ${counted(all.length, 'value')} changed`;
+  const has = (figure: string): boolean =>
+    found.metrics.some(
+      (row) => row.figure === figure && all.some(({ metric }) => metric === row.metric),
+    );
   const causes = found.stages
     .filter(differs)
     .filter((row, i, moved) => moved.findIndex(({ op }) => op === row.op) === i)
     .flatMap(({ op, stage, shareOfChange: share }) =>
-      share === null || several ? [] : [`${op}: ${stage}, ${formatShare(share)} of the change.`],
+      share === null || several
+        ? []
+        : [
+            `${op}: ${formatShare(share)} of the change is in ${STAGE_TEXTS[stage] ?? `the stage "${stage}"`}.`,
+          ],
     );
   return (items) => ({
     title: `${found.first} → ${others.join(', ')}`,
@@ -176,10 +193,13 @@ export function comparisonBrief(found: ComparisonFindings, options: ComparisonOp
       paragraphs('Cause', firstOf(causes, Math.ceil(items / 4))),
       ...(rows.length > 0 ? [table(heads, rows.slice(0, items))] : []),
       ...hiddenRows(rows.length - items, 'value'),
+      paragraphs('p99', has('p50') && !has('p99') ? [NO_P99] : []),
       details('all rows and the change in each request stage'),
     ],
   });
 }
+
+const MORE_SEEDS = 'Repeat `wavetank run` with `--seeds 10` or more, also for the baseline.';
 
 /** `obstacle`: why the gate cannot pass whatever its checks find, or ''. */
 export function gateBrief({ name, thresholds, changes }: CheckReport, obstacle: string): BriefOf {
@@ -211,6 +231,7 @@ export function gateBrief({ name, thresholds, changes }: CheckReport, obstacle: 
       ...(rows.length > 0 ? [table(heads, rows.slice(0, items))] : []),
       ...hiddenRows(rows.length - items, 'check'),
       paragraphs('Reason', firstOf([...new Set(notes)], Math.ceil(items / 4))),
+      paragraphs('Next', verdicts.includes('inconclusive') && !blocked ? [MORE_SEEDS] : []),
       details('every check'),
     ],
   });

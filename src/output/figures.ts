@@ -71,10 +71,12 @@ export function relativeSpread(
   return `± ${percent < 10 ? percent.toFixed(1) : percent.toFixed(0)} %`;
 }
 
+export const NO_SAMPLES = 'no samples';
+
 /** Formats a threshold's value. '≈' marks a percentile from few samples. */
 export function thresholdValue({ value, sparse, unit, verdict }: ThresholdResult): string {
   if (value === null && sparse !== undefined) return `≈ ${formatValue(sparse.estimate, unit)}`;
-  return value === null && verdict === 'pass' ? 'no samples' : formatValue(value, unit);
+  return value === null && verdict === 'pass' ? NO_SAMPLES : formatValue(value, unit);
 }
 
 /** The 95 % interval of a threshold's figure, or the one bound that few samples give. */

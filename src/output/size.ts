@@ -65,7 +65,9 @@ function answerLines(findings: SizeFindings): Block {
     [verdict === 'bad' ? 'Failure' : 'Undecided', reasons],
     [
       'Evidence',
-      [`${runsText(findings.seeds, findings.seconds)} on ${size.hosts - 1} such hosts.`],
+      [
+        `${runsText(findings.seeds, findings.seconds)} with ${size.hosts - 1} of the ${size.hosts} hosts up.`,
+      ],
     ],
     ['Caution', findings.cautions],
   ]);

@@ -23,21 +23,26 @@ const CALLS = ['resource', 'subresource', 'verb', 'scope'];
 /** "Excluding virtual and aggregated resources and Custom Resource Definitions". */
 const BUILT_IN = 'resource!="customresources",subresource!="metrics.k8s.io"';
 
-const sigScalability: readonly Omit<ThresholdScenario, 'window'>[] = [
-  // Mutating calls of one object.
+interface Slo extends Omit<ThresholdScenario, 'window'> {
+  /** Printed instead of a selector that is too long to read. */
+  readonly title?: string;
+}
+
+const sigScalability: readonly Slo[] = [
   {
+    title: 'API latency: writes of one object',
     metric: `${DURATION}{scope="resource",verb!~"GET|LIST",${BUILT_IN}}`,
     expect: 'p99 <= 1s',
     each: CALLS,
   },
-  // Reads of one object.
   {
+    title: 'API latency: reads of one object',
     metric: `${DURATION}{scope="resource",verb=~"GET|LIST",${BUILT_IN}}`,
     expect: 'p99 <= 1s',
     each: CALLS,
   },
-  // Reads of a namespace or of the cluster.
   {
+    title: 'API latency: lists',
     metric: `${DURATION}{scope=~"namespace|cluster",verb="LIST",${BUILT_IN}}`,
     expect: 'p99 <= 30s',
     each: CALLS,
@@ -47,6 +52,11 @@ const sigScalability: readonly Omit<ThresholdScenario, 'window'>[] = [
   { metric: 'wavetank_schedulable_pod_startup_duration_seconds', expect: 'p99 <= 5s' },
   { metric: 'wavetank_readyz_polls_total', expect: 'availability >= 99.5%' },
 ];
+
+/** The title of the SLO whose result has this `metric`, or else `metric` itself. */
+export function sloTitle(metric: string): string {
+  return sigScalability.find((slo) => metric.startsWith(`${slo.metric} each(`))?.title ?? metric;
+}
 
 export function sloThresholds(
   { slos, kubernetes }: BaseValue,
@@ -62,5 +72,5 @@ export function sloThresholds(
   }
   const window = { text: 'all', fromNs: times.warmupNs, toNs: times.horizonNs };
   // One profile so far, whose thresholds stand once however often it is named.
-  return sigScalability.map((threshold) => ({ ...threshold, window }));
+  return sigScalability.map(({ title: _, ...threshold }) => ({ ...threshold, window }));
 }

@@ -68,9 +68,9 @@ const ci = `# A CI gate: keep this file beside your cluster configuration.
 apiVersion: ${API_VERSION}
 kind: Scenario
 metadata: { name: my-gate }
-horizon: 30s
+horizon: 25s
 warmup: 5s
-replications: 2
+replications: 6
 
 etcd:
   version: "3.6"
@@ -86,10 +86,11 @@ kubernetes:
   nodeGroups:
     - { name: worker, count: 10, cpu: 8, memory: 32Gi }
   load:
-    - { name: churn, churn: { pods: 2/s, replicas: 2, lifetime: 10s } }
+    - { name: churn, churn: { pods: 5/s, replicas: 5, lifetime: 60s } }
 
+# A comparison with a baseline needs 60 samples per run for a p50, and 3,000 for a p99.
 thresholds:
-  - { metric: 'apiserver_request_sli_duration_seconds{verb!="LIST"}', expect: p99 < 1s }
+  - { metric: 'apiserver_request_sli_duration_seconds{verb="POST"}', expect: p50 < 100ms }
   - { metric: wavetank_pod_startup_duration_seconds, expect: p50 < 5s }
   - { metric: etcd_server_leader_changes_seen_total, expect: count < 1 }
 `;

@@ -30,11 +30,16 @@ const rows = (out: string, name: string): Record<string, string>[] =>
 test('every template, and what npm start runs, ends with every threshold passed', async () => {
   for (const name of ['etcd', 'capacity', 'ci']) {
     const path = file(`${name}.yaml`, (await call(['init', '-', '--template', name])).out);
-    const { code, out, err } = await run(path, name, '--files', 'summary');
+    const { code, out, err } = await run(path, name);
     assert.equal(code, 0, out + err);
   }
   assert.ok(Number(rows('ci', 'summary.csv')[0].api_write_p50_ms) > 0);
-  assert.equal((await run('fsync-sweep', 'start', '--quick', '--files', 'summary')).code, 0);
+  const results = join(folder.path, 'ci');
+  const gate = await call(['gate', results, '--baseline', results]);
+  assert.equal(gate.code, 0, gate.out + gate.err);
+  const start = await run('fsync-sweep', 'start', '--quick', '--seeds', '7', '--files', 'summary');
+  assert.equal(start.code, 0);
+  assert.doesNotMatch(start.out, /–/, 'every p99 is printed');
   assert.deepEqual(
     rows('start', 'summary.csv').map((r) => r.disk),
     ['vm-disk', 'vm-disk', 'hdd', 'hdd'],

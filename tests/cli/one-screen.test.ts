@@ -53,6 +53,13 @@ test('a long sweep shows a sample of its points, one that fails, and its caution
   assert.match(out, /^Caution: /m);
 });
 
+test('SLOs have titles, and one that passes without samples is reported', async () => {
+  const short = ['-s', 'horizon=15s', '--out', join(folder, 'slos')];
+  const { out } = await call(['run', 'first-cluster', ...short]);
+  assert.match(out, /no samples +API latency: lists$/m);
+  assert.match(out, /^Untested: +1 threshold passed without samples/m);
+});
+
 test('help groups the commands, and the earlier names still work', async () => {
   const { out } = await call(['--help']);
   assert.match(out, /^Get started:\n {2}init /m);

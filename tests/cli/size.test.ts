@@ -48,7 +48,7 @@ thresholds: [{ metric: wavetank_readyz_polls_total, expect: availability > 99% }
 `);
   assert.equal(printed.code, 0, printed.err + printed.out);
   assert.match(printed.out, /Size: 3 hosts, each with 2 cores, 4 GiB/);
-  assert.match(printed.out, /on 2 such hosts[\s\S]*no DaemonSets/);
+  assert.match(printed.out, /with 2 of the 3 hosts up[\s\S]*no DaemonSets/);
 });
 
 test('missing thresholds and an impossible headroom are errors', async () => {

@@ -1,6 +1,6 @@
 /**
  * Defines the allowed imports between modules and where each package may be used.
- * docs/dev/architecture.md shows the module table, and a test keeps the two equal.
+ * docs/dev/architecture.md draws the layers.
  */
 import { posix } from 'node:path';
 import ts from 'typescript';

@@ -50,7 +50,9 @@ export function sizeCommand(
       code: 'WT8041',
       message: 'size takes either a scenario file or --nodes',
       path: '',
-      hint: 'wavetank size --nodes 200, or wavetank size my.yaml',
+      hint:
+        'Use `wavetank size --nodes 200`, or set the node count of a file:\n' +
+        'wavetank size my.yaml -s kubernetes.nodeGroups.worker.count=200',
     });
   }
   const own = options.nodes === undefined ? undefined : productionOf(options.nodes);

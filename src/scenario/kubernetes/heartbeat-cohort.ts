@@ -1,4 +1,4 @@
-/** How many nodes share one simulated heartbeat. docs/models/fidelity.md has the cost in accuracy. */
+/** Chooses how many nodes share one simulated heartbeat (docs/models/fidelity.md). */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { mean } from '../../../engine/dist/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
