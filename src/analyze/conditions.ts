@@ -31,6 +31,9 @@ const VALIDATED = {
   electionNs: 1000 * MS,
 } as const;
 
+/** Loads from which the model underestimates the cost of TLS: validation/etcd/tls.md. */
+const BUSY = { clients: 16, ratePerSecond: 2000 } as const;
+
 export function conditionsFor(scenario: Scenario): Condition[] {
   return [
     ...etcdConditions(scenario),
@@ -126,14 +129,20 @@ function hardwareConditions(scenario: Scenario): Condition[] {
   ];
 }
 
-function loadConditions({ workload }: Scenario): Condition[] {
-  return workload.flatMap(({ op, valueSize, clients }): Condition[] => {
+function loadConditions({ workload, etcd }: Scenario): Condition[] {
+  return workload.flatMap(({ op, valueSize, clients, ratePerSecond }): Condition[] => {
+    const isBusy = clients >= BUSY.clients || ratePerSecond >= BUSY.ratePerSecond;
     const most = op === 'watch' ? VALIDATED.watchers : VALIDATED.clients;
     return [
       {
         applies: op === 'put' && quantile(valueSize, 0.5) > VALIDATED.valueBytes,
         bias: 'optimistic',
         text: 'Most validation used values of up to 1 KiB. Real latency of larger values can be higher.',
+      },
+      {
+        applies: op === 'put' && isBusy && etcd.tls !== false,
+        bias: 'optimistic',
+        text: 'With TLS, a busy real etcd needed about 1.6 times the simulated CPU time per small put.',
       },
       {
         applies: clients > most,

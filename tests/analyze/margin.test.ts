@@ -59,4 +59,15 @@ test('a cluster whose scheduler can be limited by CPU gets a caution', () => {
   assert.ok(!mentions(cautionsOf(cluster()), 'scheduler_perf'));
 });
 
+test('a heavy load of puts gets a caution about the cost of TLS', () => {
+  const warns = (rate: string, tls: boolean) => {
+    const set = [`workload=[{ name: w, op: put, rate: ${rate} }]`, `etcd.tls=${tls}`];
+    return mentions(cautionsOf(cluster(...set)), 'a busy real etcd');
+  };
+  assert.deepEqual(
+    [warns('5000/s', true), warns('5000/s', false), warns('50/s', true)],
+    [true, false, false],
+  );
+});
+
 test.run();

@@ -14,8 +14,8 @@ test('TLS multiplies the CPU time of a put by as much as on a real etcd', () => 
   // The file has two runs of the same loads.
   const runs = [puts.slice(0, 4), puts.slice(4)];
   for (const [i, row] of runs[0].entries()) {
-    // A known miss, which the page reports.
-    if (row.value_bytes === '256' && row.clients === '16') continue;
+    // A known miss, which the page reports, must not get worse.
+    const lowest = row.value_bytes === '256' && row.clients === '16' ? 0.55 : 0.66;
     const extra = runs.map((run) => Number(run[i].extra_us) / Number(run[i].plain_us));
     const [plain, tls] = [false, true].map((isOn) => {
       const result = runFields(`horizon: 200ms
@@ -25,7 +25,7 @@ workload: [{ name: w, op: put, clients: ${row.clients}, valueSize: ${row.value_b
       return cpuNsOf(result, 'etcd/0') / requestsOf(result, 'ok');
     });
     const ratio = tls / plain / (1 + (extra[0] + extra[1]) / 2);
-    assert.ok(ratio > 0.66 && ratio < 1.5, `${row.value_bytes} B, ${row.clients}: ${ratio}`);
+    assert.ok(ratio > lowest && ratio < 1.5, `${row.value_bytes} B, ${row.clients}: ${ratio}`);
   }
 });
 
