@@ -11,7 +11,7 @@ export interface Control {
   readonly label: string;
   /** The real flag, or the field of the scenario. */
   readonly flag: string;
-  readonly group: 'etcd' | 'Load' | 'Control plane' | 'Chance';
+  readonly group: 'etcd' | 'Load' | 'Control plane' | 'Randomness';
   readonly shape: 'slider' | 'buttons' | 'list';
   readonly options: readonly Option[];
   readonly initial: string;
@@ -109,7 +109,7 @@ export const CONTROLS: readonly Control[] = [
   },
   {
     id: 'p99',
-    label: 'fsync, slowest 1 %',
+    label: 'fsync, p99',
     flag: 'etcd.disk.fsync p99',
     group: 'etcd',
     shape: 'slider',
@@ -188,7 +188,7 @@ export const CONTROLS: readonly Control[] = [
     id: 'seed',
     label: 'Random seed',
     flag: 'seed',
-    group: 'Chance',
+    group: 'Randomness',
     shape: 'slider',
     options: numbers([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]),
     initial: '1',
@@ -196,7 +196,12 @@ export const CONTROLS: readonly Control[] = [
 ];
 
 export const FAULTS: readonly Fault[] = [
-  fault('leader-dies', 'Kill the etcd leader', 'at: 8s, for: 3s, kill: etcd/leader'),
+  fault(
+    'leader-dies',
+    'Kill the etcd leader',
+    'at: 8s, for: 3s, kill: etcd/leader',
+    'leader-crash',
+  ),
   fault(
     'disk-stalls',
     "Stall the leader's disk for 1 s",
@@ -207,21 +212,33 @@ export const FAULTS: readonly Fault[] = [
       'leader-cut-off',
       'Partition the leader for 3 s',
       'at: 12s, for: 3s, partition: etcd/leader',
+      'partition',
     ),
     only: 'majority',
   },
   {
-    ...fault('api-server-dies', 'Kill an API server', 'at: 10s, for: 5s, kill: kube-apiserver/0'),
+    ...fault(
+      'api-server-dies',
+      'Kill an API server',
+      'at: 10s, for: 5s, kill: kube-apiserver/0',
+      'api-server-crash',
+    ),
     only: 'cluster',
   },
   {
-    ...fault('nodes-die', 'Crash 20 % of the nodes', 'at: 7s, kill: nodes/worker, part: 20%'),
+    ...fault(
+      'nodes-die',
+      'Crash 20 % of the nodes',
+      'at: 7s, kill: nodes/worker, part: 20%',
+      'node-crash',
+    ),
     only: 'cluster',
   },
 ];
 
-function fault(id: string, label: string, rest: string): Fault {
-  return { id, label, yaml: `{ name: ${id}, ${rest} }` };
+/** Shared links contain `id`, so it never changes. Charts show `name`. */
+function fault(id: string, label: string, rest: string, name = id): Fault {
+  return { id, label, yaml: `{ name: ${name}, ${rest} }` };
 }
 
 /** How a value reads: '5 ms'. */

@@ -135,7 +135,7 @@ if (!hasChromium) {
     await page.keyboard.press('Space');
     await done(page);
     assert.match(page.url(), /faults=disk-stalls%2Cleader-dies/);
-    assert.ok((await page.locator('#curves').textContent())?.includes('leader-dies'));
+    assert.ok((await page.locator('#curves').textContent())?.includes('leader-crash'));
     await page.close();
   });
 

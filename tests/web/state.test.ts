@@ -58,7 +58,7 @@ test('a cluster is not compared with etcd alone', () => {
 test('what was changed is said in words; what has no effect is not', () => {
   const now = { ...turn(turn(INITIAL, 'p99', '50'), 'rate', '10'), faults: ['leader-dies'] };
   assert.deepEqual(changes(now, INITIAL), [
-    { what: 'fsync, slowest 1 %', before: '5 ms', now: '50 ms' },
+    { what: 'fsync, p99', before: '5 ms', now: '50 ms' },
     { what: 'Kill the etcd leader', before: '', now: '' },
   ]);
 });

@@ -41,7 +41,7 @@ const CLUSTER: readonly Curve[] = [
   slowest('api', 'Slowest API call', API_LATENCY, (labels) => (isShortCall(labels) ? 'all' : '')),
   slowest('pods', 'Slowest pod start-up', POD_STARTUP_METRIC, all),
   answers('answers', 'API calls per second', API_REQUESTS, (labels) =>
-    isAvailable(labels) ? 'answered' : 'failed',
+    isAvailable(labels) ? 'succeeded' : 'failed',
   ),
   slowest('fsync', 'Slowest etcd fsync', FSYNC, all),
 ];

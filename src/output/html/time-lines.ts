@@ -37,7 +37,7 @@ interface Wanted extends Grouping {
 }
 
 export function outcomeOf(labels: Labels): string {
-  return isSuccess(labels) ? 'answered' : (labels.outcome ?? 'failed');
+  return isSuccess(labels) ? 'succeeded' : (labels.outcome ?? 'failed');
 }
 
 function codeOf(labels: Labels): string {

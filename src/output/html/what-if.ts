@@ -36,7 +36,7 @@ const SHORT_CALLS =
   'apiserver_request_duration_seconds{scope="resource",verb!~"LIST|WATCH|CONNECT"}';
 
 const CLUSTER: readonly Asked[] = [
-  ['API call, slowest 10 %', SHORT_CALLS, 'p90', 's', 'lower'],
+  ['API latency, p90', SHORT_CALLS, 'p90', 's', 'lower'],
   ['Pod start-up, median', POD_STARTUP_METRIC, 'p50', 's', 'lower'],
   ['Pods started', POD_STARTUP_METRIC, 'rate', '1/s', 'higher'],
   ['API calls succeeded', 'apiserver_request_total', 'availability', 'ratio', 'higher'],
@@ -44,7 +44,7 @@ const CLUSTER: readonly Asked[] = [
 
 const ETCD: readonly Asked[] = [
   ['Request, median', REQUEST_METRIC, 'p50', 's', 'lower'],
-  ['Request, slowest 1 %', REQUEST_METRIC, 'p99', 's', 'lower'],
+  ['Request latency, p99', REQUEST_METRIC, 'p99', 's', 'lower'],
   ['Requests succeeded', REQUESTS_METRIC, 'availability', 'ratio', 'higher'],
 ];
 
