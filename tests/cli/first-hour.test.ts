@@ -42,7 +42,7 @@ test('every template, and what npm start runs, ends with every threshold passed'
   assert.doesNotMatch(start.out, /–/, 'every p99 is printed');
   assert.deepEqual(
     rows('start', 'summary.csv').map((r) => r.disk),
-    ['vm-disk', 'vm-disk', 'hdd', 'hdd'],
+    ['vm-disk', 'hdd'].flatMap((disk) => Array(2 * 7).fill(disk)),
   );
 });
 
