@@ -132,7 +132,9 @@ function answerLines(answer: CapacityAnswer, findings: CapacityFindings): Block 
   const names = [row.bottleneck, row.next].filter((name) => name !== '');
   const [first, next] = bottlenecks?.map(resourceText) ?? names;
   const idle = bottlenecks !== undefined && (bottlenecks[0]?.used ?? 0) < SATURATED;
-  const isFull = bottlenecks !== undefined && (bottlenecks[1]?.used ?? 0) > bottlenecks[0]?.used;
+  // After an OOM kill, memory comes first even if another resource is fuller at the passing value.
+  const [firstUsed = 0, nextUsed = 0] = bottlenecks?.map(({ used }) => used) ?? [];
+  const isHarmless = row.good !== '' && nextUsed > firstUsed;
   let limit = first;
   if (idle) limit = `No measured resource is saturated. Fullest: ${first}`;
   else if (fullestIsConstant) limit = `No resource fills up with this value. Fullest: ${first}`;
@@ -141,7 +143,7 @@ function answerLines(answer: CapacityAnswer, findings: CapacityFindings): Block 
     ['Plan for', planOf(answer)],
     ['Varied', [`${row.path}${row.also === '' ? '' : ` with ${row.also}`}`]],
     ['Bottleneck', first === undefined ? [] : [`${limit}.`]],
-    ['Next', next === undefined ? [] : [`${next}${isFull ? ', but no threshold fails' : ''}.`]],
+    ['Next', next === undefined ? [] : [`${next}${isHarmless ? ', but no threshold fails' : ''}.`]],
     ['Failure', failures(answer)],
     ['Undecided', open.length === 0 ? [] : [...open.map(thresholdText), advice]],
     ['Interval', underConstants(answer, findings)],

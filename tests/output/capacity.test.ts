@@ -9,12 +9,12 @@ import {
 
 const test = suite('output: capacity');
 
-function reportOf(bottleneck: string, next: string): string {
+function reportOf(bottleneck: string, next: string, good = '', more = {}): string {
   const answer: CapacityAnswer = {
     row: {
       path: 'etcd.members',
       also: '',
-      good: '',
+      good,
       bad: '',
       low: '',
       high: '',
@@ -31,6 +31,7 @@ function reportOf(bottleneck: string, next: string): string {
     margins: [],
     headroom: [],
     decidedBy: null,
+    ...more,
   };
   const findings = { name: 'x', command: 'x', answers: [answer], constants: {}, plot: [] };
   return renderReport(capacityReport(findings), { kind: 'x' }, 'markdown', noColors);
@@ -42,6 +43,15 @@ test('what is fullest is named where it is known, and nothing is said where it i
   assert.doesNotMatch(undecided, /Bottleneck/);
   assert.match(reportOf('a (cpu)', ''), /Bottleneck: a \(cpu\)(?![\s\S]*Next)/);
   assert.match(reportOf('a (cpu)', 'b (disk)'), /Bottleneck: a \(cpu\)[\s\S]*Next: +b \(disk\)/);
+});
+
+test('a resource that is fuller than the bottleneck is called harmless only if a value passed', () => {
+  const bottlenecks = [
+    { kind: 'memory', name: 'a', used: 0.96, atMost: false },
+    { kind: 'cpu', name: 'b', used: 1, atMost: false },
+  ];
+  assert.match(reportOf('a', 'b', '3', { bottlenecks }), /Next: .*, but no threshold fails/);
+  assert.doesNotMatch(reportOf('a', 'b', '', { bottlenecks }), /no threshold fails/);
 });
 
 test.run();
