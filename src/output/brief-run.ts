@@ -26,8 +26,8 @@ import { requestKinds, warningText } from './build-report.ts';
 import {
   availabilityOf,
   figureSpan,
+  isUntested,
   metricsNamed,
-  NO_SAMPLES,
   requestSpan,
   thresholdValue,
 } from './figures.ts';
@@ -144,7 +144,7 @@ function thresholdParts(thresholds: readonly ThresholdResult[], items: number): 
   const heads = [left('threshold'), left('expected'), right('value')];
   const columns = [...heads, ...(windows ? [left('window')] : []), left('metric')];
   const open = sorted.find(({ verdict, note }) => verdict !== 'pass' && note !== '');
-  const untested = sorted.filter((t) => thresholdValue(t) === NO_SAMPLES);
+  const untested = sorted.filter(isUntested);
   const note = `${counted(untested.length, 'threshold')} passed without samples: the load has no such requests.`;
   return [
     table(columns, rows),

@@ -132,6 +132,11 @@ const STAGE_TEXTS: Readonly<Record<string, string>> = {
   'next Ready': 'the wait for the next Raft batch',
 };
 
+function causeText(op: string, stage: string, share: number): string {
+  const where = STAGE_TEXTS[stage] ?? `the stage "${stage}"`;
+  return `${op}: ${formatShare(share)} of the change is in ${where}.`;
+}
+
 const NO_P99 = 'Not shown: it needs 3,000 samples per run. Raise `horizon`.';
 
 const differs = ({ paired }: { readonly paired: MetricComparisonRow['paired'] }): boolean =>
@@ -171,11 +176,7 @@ export function comparisonBrief(found: ComparisonFindings, options: ComparisonOp
     .filter(differs)
     .filter((row, i, moved) => moved.findIndex(({ op }) => op === row.op) === i)
     .flatMap(({ op, stage, shareOfChange: share }) =>
-      share === null || several
-        ? []
-        : [
-            `${op}: ${formatShare(share)} of the change is in ${STAGE_TEXTS[stage] ?? `the stage "${stage}"`}.`,
-          ],
+      share === null || several ? [] : [causeText(op, stage, share)],
     );
   return (items) => ({
     title: `${found.first} → ${others.join(', ')}`,

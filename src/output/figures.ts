@@ -71,12 +71,16 @@ export function relativeSpread(
   return `± ${percent < 10 ? percent.toFixed(1) : percent.toFixed(0)} %`;
 }
 
-export const NO_SAMPLES = 'no samples';
+/** Whether a threshold passed only because its metric had no samples. */
+export function isUntested({ value, sparse, verdict }: ThresholdResult): boolean {
+  return verdict === 'pass' && value === null && sparse === undefined;
+}
 
 /** Formats a threshold's value. '≈' marks a percentile from few samples. */
-export function thresholdValue({ value, sparse, unit, verdict }: ThresholdResult): string {
+export function thresholdValue(threshold: ThresholdResult): string {
+  const { value, sparse, unit } = threshold;
   if (value === null && sparse !== undefined) return `≈ ${formatValue(sparse.estimate, unit)}`;
-  return value === null && verdict === 'pass' ? NO_SAMPLES : formatValue(value, unit);
+  return isUntested(threshold) ? 'no samples' : formatValue(value, unit);
 }
 
 /** The 95 % interval of a threshold's figure, or the one bound that few samples give. */
