@@ -111,7 +111,7 @@ export class ApiServer implements ApiEndpoint {
       sim,
       constants,
       constants.get('apiserver.coldNs'),
-      host.cpu.speed,
+      host.cpu.speedOf(name),
     );
     this.process = new ServerProcess(host, replica, coldness);
     // Not at once: whoever asks for memory has more to do in this event.

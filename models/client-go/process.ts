@@ -70,7 +70,7 @@ export class ComponentProcess {
       ctx.sim,
       ctx.constants,
       o.coldNs ?? ctx.constants.get('component.coldNs'),
-      host.cpu.speed,
+      host.cpu.speedOf(o.name),
     );
     this.#startType = ctx.sim.eventType(`${o.name}/start`, () => this.#start());
     this.#healthzType = ctx.sim.eventType(`${o.name}/healthz`, () => this.#healthz.shift()?.());

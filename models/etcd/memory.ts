@@ -99,7 +99,8 @@ export class MemberMemory {
     if (use.logEntries < SAMPLE_ENTRIES_MIN) return this.bytes;
     const growth = Math.max(1, this.#logEntriesMax / use.logEntries);
     const full = { ...use, logEntries: use.logEntries * growth, logBytes: use.logBytes * growth };
-    return residentBytes(full, this.#shared.constants);
+    const { constants } = this.#shared;
+    return this.bytes + residentBytes(full, constants) - residentBytes(use, constants);
   }
 
   onTick(): void {
@@ -126,7 +127,13 @@ export class MemberMemory {
 
   #update(): void {
     if (this.#isKilled || !this.#member.isUp) return;
-    this.#member.host.memory.set(this.#id, residentBytes(this.#use(), this.#shared.constants));
+    const { host, backend } = this.#member;
+    // bbolt maps the whole file with MAP_POPULATE.
+    host.memory.set(
+      this.#id,
+      residentBytes(this.#use(), this.#shared.constants),
+      backend.fileBytes,
+    );
   }
 
   #use(): MemoryUse {

@@ -29,6 +29,7 @@ export class EtcdProcess {
   readonly #wakes: Stream;
   readonly #spinNs: number;
   readonly #handOffNs: number;
+  readonly #speed: number;
   readonly #id: number;
   readonly #besideType: number;
   state: ProcessState = 'up';
@@ -48,6 +49,7 @@ export class EtcdProcess {
     this.name = name;
     this.host = host;
     this.#sim = ctx.sim;
+    this.#speed = host.cpu.speedOf(name);
     this.#coldNs = ctx.constants.get('etcd.coldNs');
     this.#coldIdleMaxNs = ctx.constants.get('etcd.coldIdleMaxNs');
     this.#backlogNs = ctx.constants.get('etcd.backlogNs');
@@ -80,7 +82,7 @@ export class EtcdProcess {
     }
     work = Math.round(work);
     // As if on one core: with several it is idle sooner, but then its threads still spin.
-    this.#busyUntilNs = Math.max(this.#busyUntilNs, now) + work / cpu.speed;
+    this.#busyUntilNs = Math.max(this.#busyUntilNs, now) + work / this.#speed;
     cpu.execute(this.#id, work, doneType, a, b);
   }
 

@@ -1,12 +1,16 @@
 /**
  * Collects a Cpu's measurements: the host's resource probe, and each process's CPU and wait time.
  */
+import { NS_PER_S } from '../../engine/core/index.ts';
 import type { Counter, ResourceProbe } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
+import { componentOfProcess } from '../../spec/scenario/index.ts';
 import { beforeCuts } from './before-cuts.ts';
 
 interface ProcessMeter {
   readonly used: Counter;
+  /** Only control-plane components export it. */
+  readonly seconds: Counter | undefined;
   readonly waited: Counter;
   /** CPU time of all jobs that arrived, less that of jobs that were dropped. */
   grantedNs: number;
@@ -34,7 +38,16 @@ export class CpuMeter {
 
   addProcess(process: string): void {
     const labels = { cpu: this.name, process };
+    const component = componentOfProcess(process);
+    const help = 'CPU time of a control-plane replica.';
     this.processes.push({
+      seconds:
+        component &&
+        this.ctx.metrics.counter(
+          'process_cpu_seconds_total',
+          { component, instance: process },
+          { help },
+        ),
       used: this.ctx.metrics.counter('wavetank_cpu_used_nanoseconds_total', labels),
       waited: this.ctx.metrics.counter('wavetank_cpu_waited_nanoseconds_total', labels),
       grantedNs: 0,
@@ -85,6 +98,7 @@ export class CpuMeter {
     const ns = Math.floor(usedNs);
     if (ns > p.usedFlushedNs) {
       p.used.add(ns - p.usedFlushedNs);
+      p.seconds?.add((ns - p.usedFlushedNs) / NS_PER_S);
       p.usedFlushedNs = ns;
     }
     p.waited.add(p.waitedNs - p.waitedFlushedNs);

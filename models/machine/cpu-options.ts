@@ -1,5 +1,6 @@
 /** Defines the options of a host's CPU and of the processes that use it. */
 import type { DistributionSpec } from '../../engine/dist/index.ts';
+import type { CalibrationScenario } from '../../spec/scenario/index.ts';
 
 export type ProcessId = number;
 
@@ -21,6 +22,7 @@ export interface CpuOptions {
   readonly cores: number;
   /** Work takes 1 / speed of its CPU time; 1 where absent. */
   readonly speed?: number;
+  readonly calibration?: CalibrationScenario;
   /** Latency of a wake-up of an idle core; the constant machine.wakeupNs where absent. */
   readonly wakeup?: DistributionSpec;
 }

@@ -18,6 +18,7 @@
 import { assert, type EventId, grown, NO_EVENT, type Simulation } from '../../engine/core/index.ts';
 import { createSampler, type Sampler } from '../../engine/dist/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
+import { calibrationOfProcess } from '../../spec/scenario/index.ts';
 import { CpuMeter } from './cpu-meter.ts';
 import type { CpuOptions, ProcessId, ProcessOptions } from './cpu-options.ts';
 import {
@@ -45,6 +46,8 @@ export class Cpu {
   readonly name: string;
   readonly cores: number;
   readonly speed: number;
+  private readonly calibration: CpuOptions['calibration'];
+  private readonly speeds: number[] = [];
   private readonly sim: Simulation;
   private readonly sharing: FluidSharing;
   private readonly meter: CpuMeter;
@@ -85,6 +88,7 @@ export class Cpu {
     this.name = name;
     this.cores = o.cores;
     this.speed = o.speed ?? 1;
+    this.calibration = o.calibration;
     this.sim = ctx.sim;
     this.meter = new CpuMeter(ctx, name, o.cores, () => this.flush());
     this.wakeupNs = Math.round(ctx.constants.get('machine.wakeupNs'));
@@ -97,6 +101,11 @@ export class Cpu {
     });
   }
 
+  /** The work of this process takes 1 / speed of its CPU time. */
+  speedOf(name: string): number {
+    return this.speed / (calibrationOfProcess(this.calibration, name)?.cpuFactor ?? 1);
+  }
+
   /** Registers a process (or cgroup); it lives as long as the host, through restarts. */
   process(name: string, o: ProcessOptions = {}): ProcessId {
     const quotaCores = o.quotaCores ?? Infinity;
@@ -104,6 +113,7 @@ export class Cpu {
     const threads = o.inOrder === true ? this.cores : Infinity;
     const turnNs = o.inOrder === true ? this.goPreemptNs : Infinity;
     this.turnNs.push(turnNs);
+    this.speeds.push(this.speedOf(name));
     const id = this.sharing.addProcess(o.weight ?? 1, quotaCores, threads, turnNs);
     this.meter.addProcess(name);
     this.quotaCores.push(quotaCores);
@@ -117,7 +127,7 @@ export class Cpu {
    * (doneType, a, b).
    */
   execute(process: ProcessId, workNs: number, doneType: number, a: number, b: number): void {
-    const ns = Math.round(workNs / this.speed);
+    const ns = Math.round(workNs / this.speeds[process]);
     assert(ns >= 0, 'work must be >= 0 ns');
     this.meter.arrive(process, ns);
     this.place(this.arrive(process, ns, doneType, a, b));
@@ -135,7 +145,7 @@ export class Cpu {
     a: number,
     b: number,
   ): void {
-    const ns = Math.round(workNs / this.speed);
+    const ns = Math.round(workNs / this.speeds[process]);
     assert(ns >= 0, 'work must be >= 0 ns');
     this.meter.arrive(process, ns);
     const job = this.arrive(process, ns, doneType, a, b);
@@ -150,7 +160,8 @@ export class Cpu {
    * idle cores, and stop for others, it is in nobody's way. Without an idle core there is none.
    */
   spin(process: ProcessId, ns: number): void {
-    if (this.runnable() < this.cores) this.meter.spin(process, Math.round(ns / this.speed));
+    if (this.runnable() < this.cores)
+      this.meter.spin(process, Math.round(ns / this.speeds[process]));
   }
 
   /** SIGSTOP: the jobs of the process stop where they are; new ones wait. */

@@ -1,7 +1,7 @@
 /** Models a host: its cores, memory, disks, clocks and zone, and whether it is up. */
 import { assert } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
-import type { HostScenario } from '../../spec/scenario/index.ts';
+import type { CalibrationScenario, HostScenario } from '../../spec/scenario/index.ts';
 import { Clock } from './clock.ts';
 import { Cpu } from './cpu.ts';
 import { Disk } from './disk.ts';
@@ -20,11 +20,11 @@ export class Host {
   private due: (() => void)[] = [];
   private current: HostState = 'up';
 
-  constructor(ctx: ModelContext, name: string, o: HostScenario) {
+  constructor(ctx: ModelContext, name: string, o: HostScenario, calibration?: CalibrationScenario) {
     this.name = name;
     this.zone = o.zone;
-    this.cpu = new Cpu(ctx, `${name}/cpu`, { cores: o.cores, speed: o.cpuSpeed });
-    this.memory = new Memory(ctx, `${name}/memory`, o.memoryBytes);
+    this.cpu = new Cpu(ctx, `${name}/cpu`, { cores: o.cores, speed: o.cpuSpeed, calibration });
+    this.memory = new Memory(ctx, `${name}/memory`, o.memoryBytes, calibration);
     this.clock = new Clock(ctx, `${name}/clock`, o.clock);
     this.disks = o.disks.map((disk) => new Disk(ctx, `${name}/disk/${disk.name}`, disk));
   }

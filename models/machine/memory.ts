@@ -15,6 +15,14 @@
 import { assert, type Simulation } from '../../engine/core/index.ts';
 import type { Counter, Level } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
+import {
+  type CalibrationScenario,
+  calibrationOfProcess,
+  componentOfProcess,
+} from '../../spec/scenario/index.ts';
+
+/** A negative calibration leaves a process at least this share of its modelled memory. */
+const CALIBRATED_SHARE_MIN = 0.1;
 
 export type MemoryId = number;
 
@@ -33,7 +41,13 @@ interface MemoryProcess {
   readonly isExpendable: boolean;
   readonly onOomKill: () => void;
   readonly level: Level;
+  /** Only control-plane components export it. It includes `mappedBytes`. */
+  readonly exported: Level | undefined;
+  /** What the calibration adds to `modelledBytes` while the process runs. */
+  readonly extraBytes: number;
+  modelledBytes: number;
   residentBytes: number;
+  mappedBytes: number;
 }
 
 export class Memory {
@@ -44,11 +58,18 @@ export class Memory {
   private readonly evictionBytes: number;
   private readonly kills: Counter;
   private readonly processes: MemoryProcess[] = [];
+  private readonly calibration: CalibrationScenario | undefined;
   private usedBytes = 0;
 
-  constructor(ctx: ModelContext, name: string, capacityBytes: number) {
+  constructor(
+    ctx: ModelContext,
+    name: string,
+    capacityBytes: number,
+    calibration?: CalibrationScenario,
+  ) {
     assert(capacityBytes > 0, `${name}: memory must be above 0 bytes`);
     this.ctx = ctx;
+    this.calibration = calibration;
     this.sim = ctx.sim;
     this.name = name;
     this.capacityBytes = capacityBytes;
@@ -59,6 +80,8 @@ export class Memory {
   process(name: string, o: MemoryProcessOptions = {}): MemoryId {
     const limitBytes = o.limitBytes ?? Infinity;
     assert(limitBytes > 0, `${this.name}: limitBytes of ${name} must be above 0`);
+    const component = componentOfProcess(name);
+    const help = "Resident memory of a control-plane replica, with etcd's mapped database pages.";
     this.processes.push({
       name,
       limitBytes,
@@ -68,24 +91,36 @@ export class Memory {
         memory: this.name,
         process: name,
       }),
+      exported:
+        component &&
+        this.ctx.metrics.level(
+          'process_resident_memory_bytes',
+          { component, instance: name },
+          { help },
+        ),
+      extraBytes: calibrationOfProcess(this.calibration, name)?.simulatedExtraBytes ?? 0,
+      modelledBytes: 0,
       residentBytes: 0,
+      mappedBytes: 0,
     });
     return this.processes.length - 1;
   }
 
   /**
    * Sets the resident bytes of a process; may kill it (over its limit) or the largest one (host
-   * full).
+   * full). `fileBytes` is the size of a mapped file. The kernel can reclaim its pages, so they are
+   * resident only as far as they fit, and never cause a kill.
    */
-  set(id: MemoryId, bytes: number): void {
+  set(id: MemoryId, bytes: number, fileBytes = 0): void {
     assert(bytes >= 0, 'resident bytes must be >= 0');
-    this.hold(this.processes[id], bytes);
-    if (bytes > this.processes[id].limitBytes) this.kill(this.processes[id]);
+    const process = this.processes[id];
+    this.hold(process, bytes, fileBytes);
+    if (process.residentBytes > process.limitBytes) this.kill(process);
     while (this.usedBytes > this.capacityBytes) this.kill(this.largest());
   }
 
   add(id: MemoryId, deltaBytes: number): void {
-    this.set(id, this.processes[id].residentBytes + deltaBytes);
+    this.set(id, this.processes[id].modelledBytes + deltaBytes);
   }
 
   residentBytes(id: MemoryId): number {
@@ -107,10 +142,17 @@ export class Memory {
     return fileBytes <= this.availableBytes ? 1 : this.availableBytes / fileBytes;
   }
 
-  private hold(process: MemoryProcess, bytes: number): void {
+  private hold(process: MemoryProcess, modelledBytes: number, fileBytes = 0): void {
+    const leastBytes = CALIBRATED_SHARE_MIN * modelledBytes;
+    const bytes =
+      modelledBytes === 0 ? 0 : Math.max(leastBytes, modelledBytes + process.extraBytes);
+    process.modelledBytes = modelledBytes;
     this.usedBytes += bytes - process.residentBytes;
     process.residentBytes = bytes;
     process.level.set(this.sim.nowNs, bytes);
+    const freeBytes = Math.min(this.availableBytes, process.limitBytes - bytes);
+    process.mappedBytes = Math.max(0, Math.min(fileBytes, freeBytes));
+    process.exported?.set(this.sim.nowNs, bytes + process.mappedBytes);
   }
 
   private kill(process: MemoryProcess): void {

@@ -18,6 +18,7 @@ import type {
 import type { KubernetesScenario } from './kubernetes.ts';
 
 export type * from './availability.ts';
+export * from './calibration.ts';
 export type * from './faults.ts';
 export type * from './kubernetes.ts';
 

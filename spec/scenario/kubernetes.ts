@@ -18,6 +18,7 @@ import type {
   User,
   Verb,
 } from '../objects/index.ts';
+import type { CalibrationScenario } from './calibration.ts';
 import type { NodeGroupScenario } from './nodes.ts';
 
 export type * from './nodes.ts';
@@ -34,6 +35,7 @@ export type WrittenValue =
 export interface KubernetesScenario {
   /** Absent: kubeadm. */
   readonly distribution?: 'k3s' | 'rke2';
+  readonly calibration?: CalibrationScenario;
   /** Minor version, '1.28' to '1.37'; selects defaults and mechanisms. */
   readonly version: string;
   /** Of members on hosts of the control plane. */

@@ -61,6 +61,7 @@ export {
   type RunPair,
   type StageComparison,
 } from './compare.ts';
+export { type ComponentUse, componentUse, type ReplicaUse } from './component-use.ts';
 export { conditionsOf, VALIDATED_CONDITIONS } from './conditions.ts';
 export {
   type ConstantValues,

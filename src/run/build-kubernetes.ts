@@ -282,10 +282,12 @@ class Base {
   #preloaded = new Map<ResourceName, KubeObject[]>();
 
   constructor(ctx: ModelContext, scenario: Scenario, kubernetes: KubernetesScenario) {
-    const { apiServer, version } = kubernetes;
+    const { apiServer, version, calibration } = kubernetes;
     this.#ctx = ctx;
     this.kubernetes = kubernetes;
-    this.#hosts = new Map(scenario.hosts.map((h) => [h.name, new Host(ctx, h.name, h)]));
+    this.#hosts = new Map(
+      scenario.hosts.map((h) => [h.name, new Host(ctx, h.name, h, calibration)]),
+    );
     this.credentials = new Credentials(ctx, this.#hosts);
     this.faults = faultsOfRun(scenario, ctx.sim);
     this.interfaces = new NodeInterfaces(scenario, this.faults);

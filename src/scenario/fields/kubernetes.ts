@@ -3,6 +3,7 @@
 import { resourceNames } from '../../../spec/objects/index.ts';
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
+import { calibration } from './calibration.ts';
 import { cpuSpeed } from './cpu-speed.ts';
 import { crds } from './crds.ts';
 import { garbageCollectorFields } from './go-runtime.ts';
@@ -438,6 +439,7 @@ export const kubernetesFields = {
     () => ({ name: 'controlPlane', description: 'Its hosts.', fields: controlPlaneFields }),
     { description: 'The control-plane hosts.' },
   ),
+  calibration,
   etcdPod,
   kubeAPIServer: field.group(
     () => ({ name: 'kubeAPIServer', description: 'API servers.', fields: apiServerFields }),

@@ -17,6 +17,7 @@ import type {
 import type { Checker } from '../checker.ts';
 import { cloudGroup, type KubernetesValue, type WebhookValue } from '../fields/kubernetes.ts';
 import { agentsOf } from './agents.ts';
+import { calibrationOf } from './calibration.ts';
 import { cloudApiOf } from './cloud-api.ts';
 import { disabledControllersOf } from './controller-names.ts';
 import { installedCrdsOf } from './crds.ts';
@@ -85,6 +86,7 @@ export function kubernetesOf(
       expected: `one of 1.${FIRST_MINOR} to 1.${LAST_MINOR}`,
     });
   }
+  const nodes = value.nodeGroups.reduce((sum, { count }) => sum + count, 0);
   const parts = new Parts(value, context, checker);
   checkDuplicates(value, checker);
   const priorities = new Map(
@@ -116,6 +118,7 @@ export function kubernetesOf(
       checker.reader,
     ),
     ...(distribution === 'kubeadm' ? {} : { distribution }),
+    ...(value.calibration && { calibration: calibrationOf(value.calibration, nodes) }),
   };
   // The checks below walk through every copy.
   if (!isWithinLimits(scenario, context.horizonNs, checker)) return scenario;
