@@ -1,4 +1,5 @@
 /** Holds the open requests of all clients. An event identifies a request by slot and generation. */
+import { nonResourcePathOf } from '../../spec/objects/index.ts';
 import { type Ending, Ledger } from './ledger.ts';
 import type { ApiRequest } from './request.ts';
 
@@ -11,6 +12,17 @@ export class RequestTable {
   /** Requests that have not ended, watches included. */
   get size(): number {
     return this.#requests.length - this.#free.length;
+  }
+
+  /** Leaves out watches, probes, and calls that wait for their client's rate limiter. */
+  waitingSinceNs(): number {
+    let sinceNs = Infinity;
+    for (const r of this.#requests) {
+      if (r === null || r.watch !== null || r.state === 'throttled') continue;
+      if (r.life === r.client.life && nonResourcePathOf(r.call) === null)
+        sinceNs = Math.min(sinceNs, r.startNs);
+    }
+    return sinceNs;
   }
 
   /** Drops all requests of a client that has stopped. */

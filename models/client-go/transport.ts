@@ -20,6 +20,7 @@ import {
 } from '../../spec/objects/index.ts';
 import type { ClientState } from './client-state.ts';
 import { type ConnectionOptions, Connections } from './connections.ts';
+import { DeprecatedTransport } from './deprecated-transport.ts';
 import type { NotConnected } from './dialer.ts';
 import { EndpointPort } from './endpoint-port.ts';
 import type { HttpConnection } from './http-connection.ts';
@@ -46,7 +47,12 @@ export interface TransportOptions extends Omit<ConnectionOptions, 'ports' | 'bal
   readonly onResult?: ResultListener;
 }
 
-export type ResultListener = (call: ApiCall, result: ApiResult, sentNs: number) => void;
+export type ResultListener = (
+  call: ApiCall,
+  result: ApiResult,
+  sentNs: number,
+  startNs: number,
+) => void;
 
 /** Who gets the result of a call. */
 export interface Receiver {
@@ -55,7 +61,7 @@ export interface Receiver {
   readonly watch: WatchHandler | null;
 }
 
-export class Transport implements RequestPath {
+export class Transport extends DeprecatedTransport implements RequestPath {
   readonly sim: ModelContext['sim'];
   readonly windowType: number;
   readonly #requests = new RequestTable();
@@ -81,6 +87,7 @@ export class Transport implements RequestPath {
   readonly #timeoutType: number;
 
   constructor(ctx: ModelContext, o: TransportOptions) {
+    super();
     const { sim, constants } = ctx;
     this.sim = sim;
     this.#onResult = o.onResult ?? null;
@@ -114,6 +121,11 @@ export class Transport implements RequestPath {
   /** Requests that have not ended, watches included. */
   get openRequests(): number {
     return this.#requests.size;
+  }
+
+  /** When the oldest call for a resource that waits for a server began; Infinity if none does. */
+  waitingSinceNs(): number {
+    return this.#requests.waitingSinceNs();
   }
 
   /** The first try of a watch takes no token (rest/request.go `Watch`). */
@@ -330,7 +342,7 @@ export class Transport implements RequestPath {
 
   #finish(r: ApiRequest, result: ApiResult): void {
     const { watch, done } = r;
-    this.#onResult?.(r.call, result, r.sentNs);
+    this.#onResult?.(r.call, result, r.sentNs, r.startNs);
     this.#requests.leave(r, result.code === 0 ? 'failed' : 'answered', result.code);
     if (watch !== null) watch.onOpen(result);
     else if (done !== null) done(result);

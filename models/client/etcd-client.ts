@@ -5,6 +5,10 @@
  * time, so a stall affects every request that was due during it. A closed loop sends the next
  * request when the previous one completes.
  *
+ * A client with several endpoints behaves as clientv3 does (options.go, retry.go). It waits until
+ * an endpoint is ready, and retries a read that failed as Unavailable. It never repeats a write
+ * unless the workload has `retries`. A pinned client fails at once if its member is down.
+ *
  * The timer of an idle Go process fires up to a millisecond late (golang/go#44343: netpoll waits in
  * whole milliseconds) unless something else wakes the process first.
  */
@@ -33,9 +37,20 @@ import { Targets } from './targets.ts';
 /** No message of gRPC is larger: the tail of a distribution of sizes ends here. */
 const VALUE_BYTES_MAX = 2 ** 30;
 
+/** clientv3 options.go `defaultUnaryMaxRetries`. */
+const READ_RETRIES_MAX = 100;
+/** The outcomes that have the gRPC code Unavailable. */
+const UNAVAILABLE: readonly OutcomeCode[] = [
+  Outcome.refused,
+  Outcome.reset,
+  Outcome.serverTimeout,
+  Outcome.leaderChanged,
+  Outcome.noLeader,
+];
+
 /** Who wants to know of every answer (outages). */
 export interface ClientObserver {
-  onAnswer(workload: number, outcome: OutcomeCode, ambiguous: boolean, sentNs: number): void;
+  onAnswer(outcome: OutcomeCode, ambiguous: boolean, sentNs: number, startNs: number): void;
 }
 
 export class EtcdClients {
@@ -79,6 +94,8 @@ export class EtcdClients {
   #choice: Stream | null = null;
   /** Requests whose planned time has come and whose timer has not fired yet. */
   #due: { slot: number; generation: number; event: EventId }[] = [];
+  /** Requests that wait for a ready endpoint: the generation of each slot. */
+  readonly #unsent = new Map<number, number>();
   #lastAckNs = -1;
   longestGapNs = 0;
   inFlight = 0;
@@ -147,7 +164,7 @@ export class EtcdClients {
     this.#inFlightLevel = metrics.level('wavetank_client_requests_in_flight', labels, {
       help: 'Requests in flight, including those waiting to be sent.',
     });
-    this.#stages = new StageRecorder(metrics, requests, this.#op);
+    this.#stages = new StageRecorder(cluster, this.#op);
   }
 
   /**
@@ -166,6 +183,8 @@ export class EtcdClients {
   start(): void {
     this.#cluster.registerWorkload(this.index, this.#port);
     this.#port.register(this.index, this, () => this.#wake());
+    this.#port.onConnected(() => this.#sendUnsent());
+    this.#cluster.onLeader(() => this.#sendUnsent());
     const { sim } = this.#cluster.shared;
     const w = this.workload;
     if (w.ratePerSecond > 0) {
@@ -189,7 +208,7 @@ export class EtcdClients {
     sim.schedule(this.#gapNs(), this.#arrivalType);
     if (this.inFlight >= w.maxInFlight) {
       this.#outcomes[Outcome.dropped].add();
-      this.#observer.onAnswer(this.index, Outcome.dropped, false, sim.nowNs);
+      this.#observer.onAnswer(Outcome.dropped, false, sim.nowNs, sim.nowNs);
       return;
     }
     const slot = this.#plan(-1);
@@ -276,12 +295,35 @@ export class EtcdClients {
   #onSent(slot: number, generation: number): void {
     const r = this.#requests;
     if (!r.isCurrent(slot, generation)) return;
+    const targets = this.#targets;
+    const member = targets.failsOver ? targets.nextReady(this.#port) : targets.next();
+    if (member < 0) {
+      r.sent[slot] = Number.NaN;
+      this.#unsent.set(slot, generation);
+      return;
+    }
     r.sent[slot] = this.#cluster.shared.sim.nowNs;
-    const member = this.#targets.next();
     r.member[slot] = member;
     r.lease[slot] = this.#leases.leaseFor(this.workload, r.op[slot], this.#holder(slot));
     if (!this.#port.send(member, slot, generation))
       this.#retryOrFinish(slot, generation, Outcome.refused);
+  }
+
+  #sendUnsent(): void {
+    const unsent = [...this.#unsent];
+    this.#unsent.clear();
+    for (const [slot, generation] of unsent) this.#onSent(slot, generation);
+  }
+
+  /** When the oldest request in flight was planned; Infinity if there is none. */
+  waitingSinceNs(): number {
+    const r = this.#requests;
+    let sinceNs = Infinity;
+    for (let slot = 0; this.inFlight > 0 && slot < r.capacity; slot++) {
+      if (r.inUse[slot] === 1 && r.workload[slot] === this.index)
+        sinceNs = Math.min(sinceNs, r.planned[slot]);
+    }
+    return sinceNs;
   }
 
   /** The connection on which this request waits is gone. */
@@ -301,7 +343,9 @@ export class EtcdClients {
 
   #retryOrFinish(slot: number, generation: number, outcome: OutcomeCode): void {
     const r = this.#requests;
-    if (r.attempts[slot] >= this.workload.retries) {
+    const isRepeatable =
+      this.#targets.failsOver && r.op[slot] === Op.range && UNAVAILABLE.includes(outcome);
+    if (r.attempts[slot] >= Math.max(this.workload.retries, isRepeatable ? READ_RETRIES_MAX : 0)) {
       this.#finish(slot, generation, outcome);
       return;
     }
@@ -330,8 +374,9 @@ export class EtcdClients {
     const client = r.client[slot];
     this.#inFlightLevel.set(now, --this.inFlight);
     const sentNs = r.sent[slot];
+    const startNs = r.planned[slot];
     r.release(slot);
-    this.#observer.onAnswer(this.index, outcome, isAmbiguous(outcome), sentNs);
+    this.#observer.onAnswer(outcome, isAmbiguous(outcome), sentNs, startNs);
     if (client < 0) return;
     const think = this.#think.next(now);
     if (think > 0 || outcome === Outcome.refused) {

@@ -3,8 +3,9 @@
  * breakdown, so that a summary can explain the p99.
  */
 
-import type { Metrics, Tally } from '../../engine/metrics/index.ts';
-import { Op, opNames, type RequestTable } from '../etcd/index.ts';
+import type { Tally } from '../../engine/metrics/index.ts';
+import { type EtcdCluster, Op, opNames, type RequestTable } from '../etcd/index.ts';
+import { PeerDelays } from './peer-delays.ts';
 
 /** Stages in causal order; a request has those whose both ends it passed. */
 export const stageNames = [
@@ -20,14 +21,15 @@ export const stageNames = [
   'read index', // arrived -> allowed to read
   'read', // read in the store
   'response', // answered -> received
+  'peer network', // travel between members, subtracted from the stages in which it happens
 ] as const;
 
 /** Requests whose 99th percentile tells which of the next ones are slow. */
 const WINDOW = 1024;
-const WRITE_STAGES = [0, 1, 2, 3, 4, 5, 6, 7, 8, 11];
-const READ_STAGES = [0, 1, 9, 10, 11];
+const WRITE_STAGES = [0, 1, 2, 3, 4, 5, 6, 7, 8, 11, 12];
+const READ_STAGES = [0, 1, 9, 10, 11, 12];
 /** A leader renews a lease by itself, once it has applied what is committed. */
-const RENEWAL_STAGES = [0, 1, 7, 8, 11];
+const RENEWAL_STAGES = [0, 1, 7, 8, 11, 12];
 
 function stagesOf(op: number): readonly number[] {
   if (op === Op.leaseKeepAlive) return RENEWAL_STAGES;
@@ -36,6 +38,7 @@ function stagesOf(op: number): readonly number[] {
 
 export class StageRecorder {
   readonly #requests: RequestTable;
+  readonly #peers: PeerDelays;
   readonly #all: Tally[];
   readonly #slow: Tally[];
   readonly #stages: readonly number[];
@@ -47,7 +50,9 @@ export class StageRecorder {
   #filled = 0;
   #slowAboveNs = Infinity;
 
-  constructor(metrics: Metrics, requests: RequestTable, op: number) {
+  constructor(cluster: EtcdCluster, op: number) {
+    const { metrics, requests } = cluster.shared;
+    this.#peers = new PeerDelays(cluster);
     this.#requests = requests;
     this.#stages = stagesOf(op);
     const tally = (name: string, stage: number, help: string): Tally =>
@@ -68,6 +73,8 @@ export class StageRecorder {
   record(slot: number, now: number): void {
     const lengths = this.#lengths;
     this.#measure(slot, now);
+    this.#peers.refresh(now);
+    lengths[12] = this.#takeNetwork(slot);
     const total = now - this.#requests.planned[slot];
     const slow = total > this.#slowAboveNs;
     this.#window[this.#filled++] = total;
@@ -111,6 +118,29 @@ export class StageRecorder {
       lengths[8] = applied - applying;
     }
     lengths[11] = now - responded;
+  }
+
+  /** Removes the travel time between members from the stages, and returns it. */
+  #takeNetwork(slot: number): number {
+    const r = this.#requests;
+    const { leaderRttNs, quorumRttNs } = this.#peers;
+    const oneWayNs = Math.round(leaderRttNs[r.member[slot]] / 2);
+    if (this.#stages === RENEWAL_STAGES) return this.#take(7, oneWayNs) + this.#take(8, oneWayNs);
+    // A follower forwards a write to the leader, and later hears that it was committed.
+    if (this.#stages === WRITE_STAGES)
+      return this.#take(3, oneWayNs) + this.#take(5, quorumRttNs) + this.#take(6, oneWayNs);
+    // A linearizable read first waits for the rest of the round that was running when it arrived.
+    const roundNs = r.serializable[slot] === 1 ? 0 : 2 * oneWayNs + quorumRttNs;
+    return this.#take(
+      9,
+      roundNs + between(r.batched[slot] + roundNs - r.arrived[slot], 0, roundNs),
+    );
+  }
+
+  #take(stage: number, wantedNs: number): number {
+    const takenNs = between(this.#lengths[stage], 0, wantedNs);
+    this.#lengths[stage] -= takenNs;
+    return takenNs;
   }
 }
 

@@ -1,25 +1,53 @@
-/** Picks the member for a client's next request, according to the workload's `target`. */
+/**
+ * Picks the member for a client's next request, according to the workload's `target`.
+ *
+ * A client with several endpoints uses only those whose connection is ready, as gRPC's round-robin
+ * balancer does. A member that hangs keeps its connection, and so its share of the requests.
+ * Evidence: validation/etcd/README.md, "Client failover".
+ */
 
 import type { Stream } from '../../engine/core/index.ts';
-import type { EtcdCluster } from '../etcd/index.ts';
+import type { WorkloadScenario } from '../../spec/scenario/index.ts';
+import type { ClientPort, EtcdCluster } from '../etcd/index.ts';
+
+const SEVERAL_ENDPOINTS: readonly string[] = ['all', 'random', 'follower'];
 
 export class Targets {
+  readonly failsOver: boolean;
+  /** Whether the client uses the chosen member even if that member is down. */
+  readonly isFixed: boolean;
   readonly #cluster: EtcdCluster;
   readonly #target: string;
   readonly #choice: Stream;
   #roundRobin = 0;
 
-  constructor(cluster: EtcdCluster, workload: { name: string; target: string }) {
+  constructor(cluster: EtcdCluster, { name, target, pinned }: WorkloadScenario) {
     this.#cluster = cluster;
-    this.#target = workload.target;
-    this.#choice = cluster.shared.sim.stream(`workload/${workload.name}/target`);
+    this.#target = target;
+    this.#choice = cluster.shared.sim.stream(`workload/${name}/target`);
+    this.failsOver = SEVERAL_ENDPOINTS.includes(target) && pinned !== true;
+    this.isFixed = !this.failsOver && target !== 'leader';
   }
 
-  /** True where the workload names one member and no other will do. */
-  get isFixed(): boolean {
-    return !['leader', 'all', 'random', 'follower'].includes(this.#target);
+  /** Returns the next of the endpoints that are ready, or -1 if none is. */
+  nextReady(port: ClientPort): number {
+    const { length } = this.#cluster.members;
+    let ready = 0;
+    for (let member = 0; member < length; member++) if (this.#isReady(port, member)) ready++;
+    if (ready === 0) return -1;
+    let skip = this.#target === 'random' ? this.#choice.below(ready) : this.#roundRobin++ % ready;
+    let member = 0;
+    while (!this.#isReady(port, member) || skip-- > 0) member++;
+    return member;
   }
 
+  #isReady(port: ClientPort, member: number): boolean {
+    const { members, leaderIndex } = this.#cluster;
+    if (this.#target === 'follower' && member === leaderIndex && members.length > 1) return false;
+    return members[member].inCluster && port.isConnected(member);
+  }
+
+  /** Returns the next member, ready or not. */
   next(): number {
     const { members } = this.#cluster;
     switch (this.#target) {

@@ -1,7 +1,7 @@
 /**
  * Models an etcd cluster: its members, the links between them, and the safety checks.
  *
- * The first member starts as leader: a campaign at time zero replaces the hours before the run.
+ * The first leader campaigns at time zero, which replaces the hours before the run.
  * Every run checks that a term has at most one leader and that the committed log only grows.
  */
 
@@ -68,7 +68,7 @@ export class EtcdCluster {
   readonly #shutdown: Shutdown;
   readonly #portOfWorkload: Pick<ClientPort, 'answer'>[] = [];
   /** Member that leads, or led last. */
-  leaderIndex = 0;
+  leaderIndex: number;
   #clients: number;
   #preloaded = false;
   leaderTerm = 0;
@@ -93,6 +93,7 @@ export class EtcdCluster {
   ) {
     const { etcd } = scenario;
     this.name = options.name ?? 'etcd';
+    this.leaderIndex = etcd.firstLeader ?? etcd.members.findIndex(({ learner }) => !learner);
     this.#clients = scenario.workload.length;
     const keys = new KeySpace();
     const window = 2 * (etcd.snapshotCount + etcd.snapshotCatchUpEntries) + PROPOSALS_IN_FLIGHT;
@@ -266,7 +267,7 @@ export class EtcdCluster {
     this.#onProcess.push(listener);
   }
 
-  /** Tickers at phases of their own; the first voter campaigns. */
+  /** Starts each member's ticker at a random phase, and the first leader's campaign. */
   start(): void {
     const { sim, scenario, keys } = this.shared;
     if (this.#preloaded) {
@@ -279,7 +280,7 @@ export class EtcdCluster {
       );
       member.start(phase);
     }
-    const first = this.members.find((m) => !m.raft.isLearner);
+    const first = this.members[this.leaderIndex];
     assert(first !== undefined, 'an etcd cluster needs a voter');
     first.raft.campaign();
     first.kick();

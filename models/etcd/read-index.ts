@@ -36,6 +36,7 @@ export class ReadIndexLoop {
   /** Read index of the current round, once known; -1 before. */
   #index = -1;
   #open = false;
+  #openedNs = 0;
   readonly #retryType: number;
   readonly #timeoutType: number;
   #retry: EventId = NO_EVENT;
@@ -63,7 +64,8 @@ export class ReadIndexLoop {
 
   add(slot: number, generation: number): void {
     this.#waiting.push(slot, generation);
-    if (!this.#open) this.#begin();
+    if (this.#open) this.#shared.requests.batched[slot] = this.#openedNs;
+    else this.#begin();
   }
 
   /** Raft answered; ids of earlier rounds are ignored. */
@@ -106,6 +108,7 @@ export class ReadIndexLoop {
     this.#round = this.#waiting;
     this.#waiting = round;
     this.#open = true;
+    this.#openedNs = this.#shared.sim.nowNs;
     this.#index = -1;
     this.#readId = (this.#readId + 1) & 0x3fffffff;
     const { sim, requestTimeoutNs, features } = this.#shared;

@@ -136,6 +136,7 @@ export class RequestTable {
   sent = new Float64Array(SLOTS_AT_START);
   arrived = new Float64Array(SLOTS_AT_START);
   proposed = new Float64Array(SLOTS_AT_START);
+  /** For a read: the start of the ReadIndex round that it had to wait for. */
   batched = new Float64Array(SLOTS_AT_START);
   synced = new Float64Array(SLOTS_AT_START);
   committed = new Float64Array(SLOTS_AT_START);

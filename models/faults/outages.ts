@@ -1,7 +1,7 @@
 /**
  * Records each fault's effect on clients: the first error, the longest gap, failed and ambiguous
  * requests, and the first success of a request sent after the fault began (requests already in
- * flight say nothing about the fault).
+ * flight say nothing about the fault). Time in which no client attempts anything is not a gap.
  */
 
 import type { Simulation } from '../../engine/core/index.ts';
@@ -62,22 +62,21 @@ interface OpenOutage {
   ambiguous: number;
 }
 
-function countGap(outage: OpenOutage, endNs: number): void {
-  if (endNs - outage.lastAckNs <= outage.longestGapNs) return;
-  outage.longestGapNs = endNs - outage.lastAckNs;
-  outage.longestGapEndNs = endNs;
-}
+/** Measurements count a gap from success to success, including the pauses of a steady load. */
+const PAUSE_NS_MAX = 100e6;
 
 export class OutageTracker {
   readonly #sim: Simulation;
   readonly #outages: OpenOutage[] = [];
-  readonly #isWaiting: () => boolean;
+  readonly #waitingSinceNs: () => number;
   #lastAckNs = 0;
+  /** The earliest start among the requests that ended since the last success. */
+  #attemptedNs = Infinity;
 
-  /** `isWaiting`: whether a client has a request in flight. */
-  constructor(sim: Simulation, isWaiting: () => boolean = () => false) {
+  /** `waitingSinceNs`: when the oldest request in flight began; Infinity if there is none. */
+  constructor(sim: Simulation, waitingSinceNs: () => number) {
     this.#sim = sim;
-    this.#isWaiting = isWaiting;
+    this.#waitingSinceNs = waitingSinceNs;
   }
 
   /** When the last fault so far began; NaN where there was none. */
@@ -105,11 +104,11 @@ export class OutageTracker {
     });
   }
 
-  /** `sentNs`: when the attempt that was answered was sent. */
-  onAnswer(outcome: OutcomeCode, ambiguous: boolean, sentNs: number): void {
+  /** `sentNs`: when the attempt that was answered was sent; `startNs`: the first attempt. */
+  onAnswer(outcome: OutcomeCode, ambiguous: boolean, sentNs: number, startNs: number): void {
     const now = this.#sim.nowNs;
     const ok = outcome === Outcome.ok || outcome === Outcome.notFound;
-    if (ok) this.#lastAckNs = now;
+    this.#ended(ok, sentNs, startNs);
     const outage = this.#outages.at(-1);
     if (outage === undefined) return;
     if (!ok) {
@@ -118,9 +117,7 @@ export class OutageTracker {
       const name = outcomeNames[outcome];
       outage.failed[name] = (outage.failed[name] ?? 0) + 1;
       if (ambiguous) outage.ambiguous++;
-      return;
     }
-    this.#answered(outage, sentNs);
   }
 
   /** A campaign began: somebody noticed. */
@@ -145,11 +142,11 @@ export class OutageTracker {
    * A client of the API has its result. An answer that says no for reasons of its own (404, 409) is
    * an answer; `members`: so many clients at once. Probes, scrapes and discovery tell nothing.
    */
-  onApiResult(call: ApiCall, { code, reason }: ApiResult, sentNs: number): void {
+  onApiResult(call: ApiCall, { code, reason }: ApiResult, sentNs: number, startNs: number): void {
     if (nonResourcePathOf(call) !== null) return;
     const now = this.#sim.nowNs;
     const isAnswer = (code >= 200 && code < 429 && code !== 401 && code !== 403) || code === 501;
-    if (isAnswer) this.#lastAckNs = now;
+    this.#ended(isAnswer, sentNs, startNs);
     const outage = this.#outages.at(-1);
     if (outage === undefined) return;
     const { members = 1 } = call;
@@ -163,22 +160,41 @@ export class OutageTracker {
       const isRead = call.verb === 'get' || call.verb === 'list' || call.verb === 'watch';
       const mayHaveHappened = (code === 0 && !NOT_SENT.includes(reason)) || code === 504;
       if (!isRead && mayHaveHappened) outage.ambiguous += members;
-      return;
     }
-    this.#answered(outage, sentNs);
   }
 
-  #answered(outage: OpenOutage, sentNs: number): void {
+  #ended(succeeded: boolean, sentNs: number, startNs: number): void {
+    this.#attemptedNs = Math.min(this.#attemptedNs, startNs);
+    if (!succeeded) return;
     const now = this.#sim.nowNs;
-    if (Number.isNaN(outage.firstSuccessNs) && sentNs >= outage.atNs) outage.firstSuccessNs = now;
-    countGap(outage, now);
-    outage.lastAckNs = now;
+    const outage = this.#outages.at(-1);
+    if (outage !== undefined) {
+      if (Number.isNaN(outage.firstSuccessNs) && sentNs >= outage.atNs) outage.firstSuccessNs = now;
+      this.#countGap(outage, now);
+      outage.lastAckNs = now;
+    }
+    this.#lastAckNs = now;
+    this.#attemptedNs = Infinity;
+  }
+
+  #countGap(outage: OpenOutage, endNs: number): void {
+    let startNs = outage.lastAckNs;
+    if (this.#attemptedNs - startNs > PAUSE_NS_MAX) {
+      const attemptedNs = Math.min(this.#attemptedNs, this.#waitingSinceNs());
+      if (attemptedNs - startNs > PAUSE_NS_MAX) startNs = attemptedNs;
+    }
+    if (endNs - startNs <= outage.longestGapNs) return;
+    outage.longestGapNs = endNs - startNs;
+    outage.longestGapEndNs = endNs;
   }
 
   /** A gap that no success has ended counts for as long as clients wait or fail. */
   #countOpenGap(outage: OpenOutage | undefined): void {
     if (outage === undefined) return;
-    countGap(outage, this.#isWaiting() ? this.#sim.nowNs : outage.lastErrorNs);
+    this.#countGap(
+      outage,
+      this.#waitingSinceNs() < Infinity ? this.#sim.nowNs : outage.lastErrorNs,
+    );
   }
 
   /** `events`: the rows of events.csv, which tell of restarts and of who noticed. */

@@ -10,4 +10,5 @@ export {
   type NetworkHost,
   type PartitionId,
   type PartitionMode,
+  pairBetween,
 } from './network.ts';

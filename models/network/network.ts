@@ -248,7 +248,7 @@ export class Network {
       const rtt: DistributionSpec = { kind: 'constant', value };
       return new Path({ from, to, rtt, lossProbability: 0, links: [] });
     }
-    const pair = this.pair(this.hosts[from], this.hosts[to]);
+    const pair = pairBetween(this.options.pairs, this.hosts[from], this.hosts[to]);
     const client = this.hosts[from].client === true || this.hosts[to].client === true;
     const links: Link[] = this.limited ? [this.out[from], this.in[to]] : [];
     if (pair !== null && pair.bandwidthBytesPerSecond < options.bandwidthBytesPerSecond) {
@@ -267,23 +267,6 @@ export class Network {
   }
 
   private readonly wires: Link[] = [];
-
-  /** The pair of the scenario that names both hosts most closely; of equals the last. */
-  private pair(a: NetworkHost, b: NetworkHost): NetworkPairScenario | null {
-    let best: NetworkPairScenario | null = null;
-    let bestScore = 0;
-    for (const pair of this.options.pairs) {
-      const [x, y] = pair.between;
-      const score = Math.max(
-        Math.min(1, named(a, x) * named(b, y)) * (named(a, x) + named(b, y)),
-        Math.min(1, named(a, y) * named(b, x)) * (named(a, y) + named(b, x)),
-      );
-      if (score === 0 || score < bestScore) continue;
-      best = pair;
-      bestScore = score;
-    }
-    return best;
-  }
 
   private get limited(): boolean {
     return this.options.bandwidthBytesPerSecond !== Infinity;
@@ -307,6 +290,27 @@ export class Network {
       for (const link of links) link.settle(nowNs);
     }
   }
+}
+
+/** The pair of the scenario that names both hosts most closely; of equals the last. */
+export function pairBetween(
+  pairs: readonly NetworkPairScenario[],
+  a: NetworkHost,
+  b: NetworkHost,
+): NetworkPairScenario | null {
+  let best: NetworkPairScenario | null = null;
+  let bestScore = 0;
+  for (const pair of pairs) {
+    const [x, y] = pair.between;
+    const score = Math.max(
+      Math.min(1, named(a, x) * named(b, y)) * (named(a, x) + named(b, y)),
+      Math.min(1, named(a, y) * named(b, x)) * (named(a, y) + named(b, x)),
+    );
+    if (score === 0 || score < bestScore) continue;
+    best = pair;
+    bestScore = score;
+  }
+  return best;
 }
 
 /** 2: by its own name, 1: by its zone, 0: not meant. */

@@ -66,6 +66,9 @@ interface Busy {
   readonly running: Operation[];
   readonly waiting: Operation[];
   speed: number;
+  /** The node's part of the measured servers in use, and of the queue. */
+  used: number;
+  queued: number;
   /** What is left of the running ones is as of this instant. */
   atNs: number;
   event: EventId;
@@ -82,6 +85,8 @@ export class RuntimeServers {
   readonly #slowerPerPod: number;
   readonly #upkeepCores: number;
   readonly #upkeepCoresPerPod: number;
+  /** Operations that one node runs at full speed. */
+  readonly #atOnce: number;
   #waiting = 0;
   #serving = 0;
   readonly #hungUntilNs = new Map<number, number>();
@@ -99,6 +104,7 @@ export class RuntimeServers {
     this.#upkeepCoresPerPod = ctx.constants.get('kubelet.upkeepCoresPerPod');
     // As many operations as go at full speed count as its servers.
     const atOnce = Math.max(1, Math.min(parallelism, Math.floor(this.#fullSpeed(cores))));
+    this.#atOnce = atOnce;
     this.#probe = ctx.metrics.resourceShare(options.resource ?? name, Math.max(1, nodes * atOnce));
     this.#endType = ctx.sim.eventType(`${name}/end`, (node) => this.#end(node));
     options.neighbours.onChange((first, end) => this.#replan(first, end));
@@ -120,7 +126,7 @@ export class RuntimeServers {
     this.#probe.service(serviceNs);
     let busy = this.#busy.get(node);
     if (busy === undefined) {
-      busy = { running: [], waiting: [], speed: 1, atNs: nowNs, event: 0 };
+      busy = { running: [], waiting: [], speed: 1, used: 0, queued: 0, atNs: nowNs, event: 0 };
       this.#busy.set(node, busy);
     }
     const operation: Operation = {
@@ -140,19 +146,29 @@ export class RuntimeServers {
     }
     assert(busy.waiting.length < QUEUE_MAX, 'operations pile up on one node');
     busy.waiting.push(operation);
-    this.#waiting++;
-    this.#probe.queue(nowNs, this.#waiting);
+    this.#measure(busy);
   }
 
   /** Whoever asked is gone: nothing of it runs or waits any more; nobody is told. */
   clear(node: number): void {
     const busy = this.#busy.get(node);
     if (busy === undefined) return;
-    const { nowNs } = this.#sim;
     if (busy.running.length > 0) this.#sim.cancel(busy.event);
     this.#busy.delete(node);
-    this.#waiting -= busy.waiting.length;
-    this.#serving -= busy.running.length;
+    busy.waiting.length = 0;
+    busy.running.length = 0;
+    this.#measure(busy);
+  }
+
+  /** Operations beyond those that fit at full speed take turns, so they count as queued. */
+  #measure(busy: Busy): void {
+    const { nowNs } = this.#sim;
+    const used = Math.min(busy.running.length, this.#atOnce);
+    const queued = busy.running.length - used + busy.waiting.length;
+    this.#serving += used - busy.used;
+    this.#waiting += queued - busy.queued;
+    busy.used = used;
+    busy.queued = queued;
     this.#probe.queue(nowNs, this.#waiting);
     this.#probe.busy(nowNs, this.#serving);
   }
@@ -178,8 +194,7 @@ export class RuntimeServers {
     // A hung runtime begins when it is itself again.
     if (hungUntilNs > nowNs) operation.notBeforeNs = hungUntilNs + operation.leftNs;
     busy.running.push(operation);
-    this.#serving++;
-    this.#probe.busy(nowNs, this.#serving);
+    this.#measure(busy);
   }
 
   /** Brings what is left of the running operations up to now. */
@@ -228,19 +243,16 @@ export class RuntimeServers {
         running[kept++] = operation;
         continue;
       }
-      this.#serving--;
       // What others cost it, waiting or running.
       this.#probe.wait(Math.max(0, nowNs - operation.sinceNs - operation.serviceNs));
       this.#sim.schedule(0, operation.doneType, operation.a, operation.b);
     }
     running.length = kept;
     while (waiting.length > 0 && running.length < this.#o.parallelism) {
-      this.#waiting--;
-      this.#probe.queue(nowNs, this.#waiting);
       // The queue is not empty.
       this.#begin(node, busy, waiting.shift() as Operation);
     }
-    this.#probe.busy(nowNs, this.#serving);
+    this.#measure(busy);
     if (running.length > 0) this.#plan(node, busy);
     else this.#busy.delete(node);
   }

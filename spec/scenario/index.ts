@@ -125,6 +125,8 @@ export interface EtcdScenario {
   readonly strictReconfigCheck: boolean;
   /** TLS on client and peer connections; absent = off. */
   readonly tls?: boolean;
+  /** Index of the member that leads at the start; absent = the first voter. */
+  readonly firstLeader?: number;
   /**
    * Flags that were given ('name=value'), are known and have no effect here; listed in the
    * summary.
@@ -197,6 +199,8 @@ export interface WorkloadScenario {
   readonly connections: number;
   /** 'leader', 'all' (round robin over the members), 'follower', 'random', or a member name. */
   readonly target: string;
+  /** Turns off the failover between the endpoints of 'all', 'follower' and 'random'. */
+  readonly pinned?: boolean;
   readonly consistency: 'linearizable' | 'serializable';
   readonly keyBytes: number;
   readonly valueSize: DistributionSpec;

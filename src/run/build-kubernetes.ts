@@ -309,7 +309,7 @@ class Base {
     this.timeline = new Timeline(ctx);
     this.fates = new Fates(ctx, scenario.thresholds);
     this.#thresholds = scenario.thresholds;
-    this.outages = new OutageTracker(ctx.sim);
+    this.outages = new OutageTracker(ctx.sim, () => this.library.transport.waitingSinceNs());
     this.etcd.onCampaign(() => this.outages.onCampaign());
     this.etcd.onLeader(() => this.outages.onElected());
     this.#store = new ObjectStore(this.etcd, this.eventsEtcd);
@@ -340,7 +340,7 @@ class Base {
       version,
       tls: apiServer.tls,
       credentials,
-      onResult: (call, result, sentNs) => this.outages.onApiResult(call, result, sentNs),
+      onResult: this.outages.onApiResult.bind(this.outages),
       observer: this.timeline,
       uids: this.uids,
       preloaded: (resource) => ({

@@ -30,13 +30,13 @@ export function buildCluster(ctx: ModelContext, scenario: Scenario): EtcdRunClus
   const network = new Network(ctx, scenario.network, networkHosts(scenario));
   const credentials = new Credentials(ctx, hosts);
   const etcd = new EtcdCluster(ctx, scenario, hosts, network, { credentials });
-  const outages = new OutageTracker(ctx.sim, (): boolean => clients.some((c) => c.inFlight > 0));
+  const outages = new OutageTracker(ctx.sim, (): number =>
+    Math.min(...clients.map((c) => c.waitingSinceNs())),
+  );
   etcd.onCampaign(() => outages.onCampaign());
   etcd.onLeader(() => outages.onElected());
   etcd.recovery.onRestored(({ keysLost }) => outages.onObjectsLost(keysLost));
-  const { clients, watchers } = createClients(etcd, scenario, {
-    onAnswer: (_, outcome, ambiguous, sentNs) => outages.onAnswer(outcome, ambiguous, sentNs),
-  });
+  const { clients, watchers } = createClients(etcd, scenario, outages);
   const clientHosts = [...new Set(scenario.workload.map((w) => w.host))];
   const world = {
     ctx,

@@ -10,8 +10,10 @@ import type { SchedulerPlugin } from '../../models/scheduler/index.ts';
 import { canonicalScenario, type Scenario } from '../scenario/index.ts';
 import { buildCluster } from './build.ts';
 import { buildKubernetes } from './build-kubernetes.ts';
+import { clockWarnings } from './clock-warning.ts';
 import type { Cluster, ClusterBuilder } from './cluster.ts';
 import { constantsOf } from './constants.ts';
+import { leaderWarnings } from './leader-placements.ts';
 import type { OwnComponent } from './own-components.ts';
 import type { QueueName } from './plan.ts';
 import type { RunResult } from './result.ts';
@@ -181,7 +183,11 @@ class ClusterRun implements Run {
       outages: end.outages,
       timeline: end.timeline ?? null,
       constants: [...this.#constants.entries()],
-      warnings: end.warnings,
+      warnings: [
+        ...end.warnings,
+        ...leaderWarnings(this.#scenario),
+        ...clockWarnings(this.#scenario),
+      ],
     };
     return this.#result;
   }

@@ -13,6 +13,7 @@ export {
   windowsOf,
 } from './availability.ts';
 export { buildCluster, type EtcdRunCluster } from './build.ts';
+export { clockWarnings } from './clock-warning.ts';
 export type { Cluster, ClusterBuilder, ClusterEnd } from './cluster.ts';
 export { allConstants, constantsOf, etcdRunConstants, knownConstants } from './constants.ts';
 export {
@@ -25,6 +26,7 @@ export {
   type RunSoFar,
 } from './create-run.ts';
 export { RunFailure, type RunFailureData } from './failure.ts';
+export { leaderWarnings, otherLeaders, withLeader } from './leader-placements.ts';
 export type {
   ClusterAccess,
   ComponentParts,

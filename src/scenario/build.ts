@@ -223,6 +223,7 @@ function clusterOf(input: BuildInput, checker: Checker): Cluster {
       members: members.slice(0, count),
       joining: members.slice(count),
       ...flags,
+      ...firstLeaderOf(etcd.firstLeader, all.slice(0, etcd.members), checker),
       timers: etcd.timers,
       tls: etcd.tls,
       preloadKeys: etcd.preload.keys,
@@ -234,6 +235,17 @@ function clusterOf(input: BuildInput, checker: Checker): Cluster {
     clientHost: shared ? SHARED_HOST : CLIENT_HOST,
     shared,
   };
+}
+
+function firstLeaderOf(
+  name: string | undefined,
+  voters: readonly string[],
+  checker: Checker,
+): Pick<EtcdScenario, 'firstLeader'> {
+  if (name === undefined) return {};
+  if (voters.includes(name)) return { firstLeader: voters.indexOf(name) };
+  checker.unknown('etcd.firstLeader', `there is no voting member ${name}`, name, voters);
+  return {};
 }
 
 function controlPlaneHosts({ kubernetes }: BaseValue): string[] {
@@ -417,6 +429,7 @@ function workloadOf(w: WorkloadValue, clientHost: string, horizonNs: number): Wo
     thinkTime: w.thinkTime.spec,
     connections: w.connections,
     target: w.target,
+    ...(w.pinned ? { pinned: true } : {}),
     consistency: w.consistency,
     keyBytes: w.keySize,
     valueSize: w.valueSize.spec,

@@ -27,7 +27,6 @@ import { judgeRuns } from './trials.ts';
  * 80 s (kubeadm).
  */
 const CLUSTER_FAULT_S = 120;
-const ETCD_FAULT_S = 10;
 const AFTER_S = 15;
 const WARMUP_MAX_S = 10;
 /** By then a member leads again, and what waited for it is answered. */
@@ -90,9 +89,19 @@ export async function review(
   };
 }
 
+/**
+ * The end of a fault is extrapolated to the recovery time, so the requests that an election lost
+ * must have timed out well before it. An election takes up to two election timeouts, and etcd's
+ * request timeout is 5 s plus two more.
+ */
+function etcdFaultSeconds({ etcd }: Scenario): number {
+  const settledS = 5 + (4 * etcd.electionTimeoutNs) / NS_PER_S;
+  return 10 * Math.ceil((2 * settledS) / 10);
+}
+
 /** Settings of a run that shows one fault; without one, what the others are held against. */
 function settings(scenario: Scenario, fault: ReviewFault | null) {
-  const lasts = scenario.kubernetes === null ? ETCD_FAULT_S : CLUSTER_FAULT_S;
+  const lasts = scenario.kubernetes === null ? etcdFaultSeconds(scenario) : CLUSTER_FAULT_S;
   const warmup = Math.ceil(Math.min(WARMUP_MAX_S, scenario.warmupNs / NS_PER_S));
   const at = warmup + 1;
   const until = fault?.once ? '' : `, for: ${lasts}s`;

@@ -255,6 +255,7 @@ function loadOf(row: PublishedRow) {
     clients: row.clients,
     connections: row.connections,
     target: row.target,
+    pinned: true,
     keyBytes: row.keyBytes,
     valueSize: { kind: 'constant', value: row.valueBytes },
     keySpace: row.keySpace,

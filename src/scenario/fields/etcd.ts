@@ -94,6 +94,11 @@ export const etcdFields = {
     flag: '--max-learners',
     example: '1',
   }),
+  firstLeader: field.string({
+    description: 'Member that leads at the start. In a real cluster, any voter can be the leader.',
+    defaultNote: 'etcd/0; if members differ, `run` and `compare` also try the others',
+    example: 'etcd/2',
+  }),
   placement: field.choice(['separate', 'shared'], {
     description: 'separate: one host per member. shared: all members and clients on host/0.',
     default: 'separate',

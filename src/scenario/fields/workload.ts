@@ -74,9 +74,16 @@ export const workloadFields = {
   }),
   target: field.string({
     description:
-      'Member to send to: leader, follower, all (round robin), random, or a member name.',
+      'Member to send to: leader, follower, all (round robin), random, or a member name. ' +
+      'With follower, all and random, the client fails over as clientv3 does.',
     default: 'leader',
     example: 'etcd/1',
+  }),
+  pinned: field.boolean({
+    description:
+      'Turns failover off, as in a benchmark with one client per member. Requests to a ' +
+      'member that is down fail at once.',
+    default: 'false',
   }),
   consistency: field.choice(['linearizable', 'serializable'], {
     description: 'range: whether a read needs a quorum or is served locally.',

@@ -1,0 +1,63 @@
+/** Finds the etcd members that would give different results as the leader. */
+import { compareText } from '../../engine/core/index.ts';
+import { pairBetween } from '../../models/network/index.ts';
+import type { Scenario } from '../../spec/scenario/index.ts';
+import { networkHosts } from './network-hosts.ts';
+import type { RunWarning } from './result.ts';
+
+/** Returns a text per voter. Voters with equal texts are interchangeable as the leader. */
+function voterTraits(scenario: Scenario): string[] {
+  const { etcd, hosts, network } = scenario;
+  const voters = etcd.members.filter(({ learner }) => !learner);
+  // The members come first, in their order.
+  const ends = networkHosts(scenario);
+  const clients = ends.filter(({ client }) => client);
+  return voters.map((member, i) => {
+    const host = hosts.find(({ name }) => name === member.host);
+    const disks = [member.walDisk, member.backendDisk].map((disk) => ({
+      ...host?.disks.find(({ name }) => name === disk),
+      name: '',
+    }));
+    const peers = ends.slice(0, voters.length).filter((_, other) => other !== i);
+    const paths = [...peers, ...clients].map((end) => {
+      const pair = pairBetween(network.pairs, ends[i], end);
+      const rtt = pair?.rtt ?? (end.client ? network.clientRtt : network.peerRtt);
+      const { lossProbability, bandwidthBytesPerSecond } = pair ?? network;
+      return JSON.stringify([end.client, rtt, lossProbability, bandwidthBytesPerSecond]);
+    });
+    const cpu = [host?.cores, host?.cpuSpeed, member.cpuQuotaCores];
+    return JSON.stringify([disks, cpu, paths.sort(compareText)]);
+  });
+}
+
+function choosesLeader({ etcd, faults, warmupNs }: Scenario): boolean {
+  return (
+    etcd.firstLeader !== undefined ||
+    faults.some(({ action, atNs }) => action.kind === 'moveLeader' && atNs <= warmupNs)
+  );
+}
+
+/**
+ * Returns the index of one voter for each kind that differs from etcd/0 in disk, CPU or distance.
+ * The list is empty if the scenario chooses its leader.
+ */
+export function otherLeaders(scenario: Scenario): number[] {
+  if (choosesLeader(scenario)) return [];
+  const traits = voterTraits(scenario);
+  return [...traits.keys()].filter((i) => i > 0 && traits.indexOf(traits[i]) === i);
+}
+
+/** Returns the scenario with this first leader, or the same object if that changes nothing. */
+export function withLeader(scenario: Scenario, firstLeader: number): Scenario {
+  const traits = voterTraits(scenario);
+  if (choosesLeader(scenario) || (traits[firstLeader] ?? traits[0]) === traits[0]) return scenario;
+  return { ...scenario, etcd: { ...scenario.etcd, firstLeader } };
+}
+
+export function leaderWarnings(scenario: Scenario): RunWarning[] {
+  const others = otherLeaders(scenario).map((i) => scenario.etcd.members[i].name);
+  if (others.length === 0) return [];
+  const message = 'The etcd members differ, and this result assumes that etcd/0 leads.';
+  const hint = `Any voter can lead: also check -s etcd.firstLeader=${others.join(' and ')}.`;
+  return [{ code: 'leader-placement', message, hint }];
+}
