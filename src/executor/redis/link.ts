@@ -5,7 +5,8 @@
  * Codes: WT8070 no address, WT8071 cannot connect, WT8072 connection permanently lost.
  */
 import { readFileSync } from 'node:fs';
-import { Redis, type RedisOptions } from 'ioredis';
+import { isIP } from 'node:net';
+import { type ChainableCommander, Redis, type RedisOptions } from 'ioredis';
 import { UserError } from '../../host/index.ts';
 
 /** Everything that wavetank keeps in a Redis begins with this. */
@@ -79,6 +80,8 @@ export function parseAddress(text: string, env: Environment = process.env): Addr
       ...(tls
         ? {
             tls: {
+              // Node sends no server name (SNI) by itself. RFC 6066 forbids an IP address there.
+              servername: isIP(host) === 0 ? host : undefined,
               ca: certificate(env, 'WAVETANK_REDIS_CA'),
               cert: certificate(env, 'WAVETANK_REDIS_CERT'),
               key: certificate(env, 'WAVETANK_REDIS_KEY'),
@@ -108,11 +111,13 @@ function refusal(address: Address, reason: string): UserError {
   });
 }
 
-/** A connection that comes back by itself; `lost` rejects when it was away for too long. */
+/** A connection that reconnects. Every wait fails once Redis has been away for too long. */
 export class Link {
   readonly address: Address;
   readonly redis: Redis;
-  readonly lost: Promise<never>;
+  /** Rejects each pending wait. A race with one long-lived promise would retain every reply. */
+  readonly #waits = new Set<(error: UserError) => void>();
+  #isLost = false;
   readonly #life: { open: boolean };
   #timer: NodeJS.Timeout | undefined;
 
@@ -120,17 +125,17 @@ export class Link {
     this.address = address;
     this.redis = redis;
     this.#life = life;
-    this.lost = new Promise((_, reject) => {
-      redis.on('close', () => {
-        this.#timer ??= setTimeout(() => reject(this.#gone()), address.patienceMs);
-      });
-      redis.on('ready', () => {
-        clearTimeout(this.#timer);
-        this.#timer = undefined;
-      });
+    redis.on('close', () => {
+      this.#timer ??= setTimeout(() => {
+        this.#isLost = true;
+        for (const reject of this.#waits) reject(this.#gone());
+        this.#waits.clear();
+      }, address.patienceMs);
     });
-    // Whoever waits for something of this Redis hears of it; nobody else needs to.
-    this.lost.catch(() => undefined);
+    redis.on('ready', () => {
+      clearTimeout(this.#timer);
+      this.#timer = undefined;
+    });
   }
 
   /** Refused at once where there is none, or where it does not let us in. */
@@ -161,7 +166,18 @@ export class Link {
 
   /** Waits for Redis, but not for ever. */
   wait<T>(answer: Promise<T>): Promise<T> {
-    return Promise.race([answer, this.lost]);
+    return new Promise((resolve, reject) => {
+      if (this.#isLost) reject(this.#gone());
+      else this.#waits.add(reject);
+      answer.then(resolve, reject).finally(() => this.#waits.delete(reject));
+    });
+  }
+
+  /** Runs a MULTI block. Redis reports a failed command inside a successful reply. */
+  async transact(commands: ChainableCommander): Promise<void> {
+    for (const [error] of (await this.wait(commands.exec())) ?? []) {
+      if (error !== null) throw refusal(this.address, error.message);
+    }
   }
 
   close(): void {

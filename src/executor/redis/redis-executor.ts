@@ -10,6 +10,7 @@ import { Queue } from 'bullmq';
 import { UserError } from '../../host/index.ts';
 import { contentKey, RunFailure, type RunPlan } from '../../run/index.ts';
 import type { RunListener, SweepExecutor } from '../executor.ts';
+import { errorNotes } from './error-notes.ts';
 import { type Address, Link } from './link.ts';
 import {
   type Answer,
@@ -75,8 +76,10 @@ class Sweep {
     this.#plans = plans;
     this.#listener = listener;
     this.#queue = new Queue(QUEUE, { ...QUEUE_OPTIONS, connection: link.redis });
-    // Failures of commands reach whoever waits for them; a connection comes back by itself.
-    this.#queue.on('error', () => undefined);
+    this.#queue.on(
+      'error',
+      errorNotes('Redis error', (text) => listener.note(text)),
+    );
     this.#sweeps = new Registry(link, 'sweeps');
     this.#workers = new Registry(link, 'workers');
     for (const [index, plan] of plans.entries()) {

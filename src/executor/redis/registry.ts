@@ -51,14 +51,13 @@ export class Registry<T extends Member> {
     const work = redis
       .multi()
       .set(this.#keyOf(member.id), JSON.stringify(member), 'EX', SILENCE_S)
-      .sadd(this.#set, member.id)
-      .exec();
-    await this.#link.wait(work);
+      .sadd(this.#set, member.id);
+    await this.#link.transact(work);
   }
 
   async leave(id: string): Promise<void> {
     const { redis } = this.#link;
-    await this.#link.wait(redis.multi().del(this.#keyOf(id)).srem(this.#set, id).exec());
+    await this.#link.transact(redis.multi().del(this.#keyOf(id)).srem(this.#set, id));
   }
 
   async has(id: string): Promise<boolean> {

@@ -10,6 +10,7 @@ import { type Job, UnrecoverableError, WaitingError, Worker } from 'bullmq';
 import { UserError } from '../../host/index.ts';
 import { RunFailure, type RunResult } from '../../run/index.ts';
 import { stopFlag, Threads } from '../threads.ts';
+import { errorNotes } from './error-notes.ts';
 import { type Address, Link } from './link.ts';
 import { type KeyedPlan, packAnswer, unpackParcel } from './messages.ts';
 import { INBOX_SECONDS, inboxOf, QUEUE, QUEUE_OPTIONS } from './queue.ts';
@@ -79,8 +80,9 @@ class Server {
       stalledInterval: Math.ceil(workerSilenceMs / 3),
       maxStalledCount: STALLED_MAX,
     });
-    // A Redis that restarts, or a job that another worker has finished meanwhile: no end of ours.
-    worker.on('error', () => undefined);
+    worker.on('error', errorNotes('worker error', note));
+    const onFailed = errorNotes('a job failed', note);
+    worker.on('failed', (_job, error) => onFailed(error));
     note(
       `${this.#id} is waiting for runs from ${address.name}, ${jobs} in parallel; press ` +
         'Ctrl-C to stop',
@@ -177,7 +179,7 @@ class Server {
     const inbox = inboxOf(sweep);
     const entry = packAnswer(key, this.#id, outcome);
     const { redis } = this.#link;
-    await this.#link.wait(redis.multi().rpush(inbox, entry).expire(inbox, INBOX_SECONDS).exec());
+    await this.#link.transact(redis.multi().rpush(inbox, entry).expire(inbox, INBOX_SECONDS));
     this.#done++;
   }
 }
