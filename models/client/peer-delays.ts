@@ -1,6 +1,5 @@
 /** Reads the current round-trip times between etcd members, to attribute latency to distance. */
 import type { EtcdCluster } from '../etcd/index.ts';
-import type { HostId } from '../network/index.ts';
 
 /** Round trips change only with faults and elections, so they are not read for every request. */
 const REFRESH_NS = 100e6;
@@ -11,7 +10,7 @@ export class PeerDelays {
   /** Mean round trip from the leader to the nearest quorum of running voters. */
   quorumRttNs = 0;
   readonly #cluster: EtcdCluster;
-  readonly #hosts: readonly HostId[];
+  readonly #hosts: readonly number[];
   #leader = -1;
   #readNs = 0;
 

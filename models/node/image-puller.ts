@@ -91,6 +91,8 @@ export class ImagePuller {
   readonly #probe: ResourceShare;
   #waiting = 0;
   #pulling = 0;
+  /** Pulls beyond a node's measured slots. They share its bandwidth, so they count as queued. */
+  #sharing = 0;
 
   constructor(
     ctx: ModelContext,
@@ -155,10 +157,9 @@ export class ImagePuller {
       if (this.#pulls[slot]?.node === node) this.#pulls[slot] = null;
     }
     this.#waiting -= images.queue.length;
-    this.#pulling -= images.pulling;
+    this.#countPulls(images, -images.pulling);
     images.queue.length = 0;
     images.fetching.clear();
-    images.pulling = 0;
     this.#measure();
     this.#downloads.clear(node);
   }
@@ -181,9 +182,8 @@ export class ImagePuller {
   #dispatch(images: NodePulls): void {
     while (images.pulling < this.#parallel && images.queue.length > 0) {
       const [pull] = images.queue.splice(0, 1);
-      images.pulling++;
       this.#waiting--;
-      this.#pulling++;
+      this.#countPulls(images, 1);
       pull.beganNs = this.#sim.nowNs;
       this.#probe.wait(pull.beganNs - pull.sinceNs);
       const slot = this.#free.pop() ?? this.#pulls.length;
@@ -196,9 +196,16 @@ export class ImagePuller {
     this.#measure();
   }
 
+  #countPulls(images: NodePulls, change: number): void {
+    this.#sharing -= Math.max(0, images.pulling - UNLIMITED_PULLS);
+    images.pulling += change;
+    this.#pulling += change;
+    this.#sharing += Math.max(0, images.pulling - UNLIMITED_PULLS);
+  }
+
   #measure(): void {
-    this.#probe.queue(this.#sim.nowNs, this.#waiting);
-    this.#probe.busy(this.#sim.nowNs, this.#pulling);
+    this.#probe.queue(this.#sim.nowNs, this.#waiting + this.#sharing);
+    this.#probe.busy(this.#sim.nowNs, this.#pulling - this.#sharing);
   }
 
   #takeToken(images: NodePulls): boolean {
@@ -291,8 +298,7 @@ export class ImagePuller {
     if (pull === null) return;
     this.#release(slot);
     const images = this.#pullsOf(pull.node);
-    images.pulling--;
-    this.#pulling--;
+    this.#countPulls(images, -1);
     this.#probe.service(this.#sim.nowNs - pull.beganNs);
     if (outcome === 'pulled') {
       this.store.addImage(pull.node, pull.image, this.#sim.nowNs);

@@ -90,8 +90,16 @@ export function gainOf(goal: Goal, relativeChange: number): number {
   return goal.smallerIsBetter ? -relativeChange : relativeChange;
 }
 
+/** A change has no effect only if its whole interval is within this fraction of the value. */
+const NEGLIGIBLE = 0.1;
+
 export function seedVerdict(goal: Goal, paired: PairedComparison | null): EffectVerdict {
-  if (paired === null || paired.verdict === 'same' || paired.verdict === 'undecided') return 'none';
+  if (paired === null || paired.verdict === 'same') return 'none';
+  if (paired.verdict === 'undecided') {
+    const { low, high, mean } = paired.difference;
+    const largest = Math.max(Math.abs(low ?? mean), Math.abs(high ?? mean));
+    return largest > NEGLIGIBLE * Math.abs(paired.before.mean) ? 'undecided' : 'none';
+  }
   return (paired.verdict === 'lower') === goal.smallerIsBetter ? 'better' : 'worse';
 }
 
@@ -126,8 +134,13 @@ export function rankEffects(goal: Goal, effects: readonly Effect[]): Effect[] {
   return [...effects].sort((a, b) => rank(a) - rank(b) || gain(b) - gain(a));
 }
 
-/** Picks the change to recommend from ranked effects, skipping any that lowers fault tolerance. */
+/**
+ * Picks the change to recommend from ranked effects. Skips any that lowers fault tolerance, or that
+ * the seeds do not confirm.
+ */
 export function bestOf(effects: readonly Effect[]): Effect | null {
   const helps = effects.filter(({ verdict }) => verdict === 'better' || verdict === 'undecided');
-  return helps.find(({ change }) => !change.lessSafe) ?? null;
+  return (
+    helps.find(({ change, paired }) => !change.lessSafe && paired?.verdict !== 'undecided') ?? null
+  );
 }

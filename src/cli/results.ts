@@ -142,10 +142,16 @@ export function briefOptions(
 }
 
 /** The one-screen summary of a run. */
-export function renderBrief(summary: Summary, loaded: Loaded, folder: string, io: Io): string {
+export function renderBrief(
+  summary: Summary,
+  loaded: Loaded,
+  folder: string,
+  io: Io,
+  leaders: readonly string[] = [],
+): string {
   const conclusion = verdictLine(summary, loaded).trim();
   return briefText(
-    runBrief(summary, { ...briefOptions(loaded, folder), conclusion }),
+    runBrief(summary, { ...briefOptions(loaded, folder), conclusion, leaders }),
     io.outColors,
   );
 }

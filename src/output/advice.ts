@@ -93,15 +93,36 @@ export function goalText({ threshold, word }: Goal): string {
   return `${word} of ${metric}${window.text === 'all' ? '' : `, ${window.text}`}`;
 }
 
+const CANDIDATES_MAX = 3;
+
+/** Describes the changes that may beat the best one but need more seeds; else that none helps. */
+export function unconfirmedTexts({ goal, effects }: GoalAdvice, { seeds }: Advice): string[] {
+  const best = bestOf(effects);
+  const open = effects
+    .slice(0, best === null ? effects.length : effects.indexOf(best))
+    .filter(({ verdict, change }) => verdict === 'undecided' && !change.lessSafe);
+  if (open.length === 0)
+    return best === null ? ['No change improves this without reducing fault tolerance.'] : [];
+  const sign = goal.smallerIsBetter ? -1 : 1;
+  const candidates = open
+    .filter(({ paired }) => sign * (paired?.difference.mean ?? 0) > 0)
+    .slice(0, CANDIDATES_MAX)
+    .map(({ change, paired }) => `${change.name} (${percentChange(paired?.relativeChange)})`);
+  const named = candidates.length === 0 ? '' : ` Candidates: ${candidates.join('; ')}.`;
+  return [`Inconclusive: the runs vary too much.${named} Repeat with --seeds ${4 * seeds}.`];
+}
+
 function sentence({ goal, effects }: GoalAdvice, advice: Advice): Span[][] {
+  const open = unconfirmedTexts({ goal, effects }, advice).map((text) => [span(text)]);
   const first = bestOf(effects);
-  if (first === null) return [[span('No change improves this without reducing fault tolerance.')]];
+  if (first === null) return open;
   const { change, paired, decidedBy, verdict } = first;
   const { before, after } = paired!;
   const figures = `${formatValue(before.mean, goal.unit)} → ${formatValue(after.mean, goal.unit)}`;
   const found = [
     [span('Best change: '), span(change.name, 'strong'), span(`, ${figures}`)],
     [span(advice.repeats[change.name], 'dim')],
+    ...open,
   ];
   if (verdict !== 'undecided') return found;
   const why =

@@ -51,6 +51,8 @@ export interface RunBriefOptions {
   readonly optimistic: readonly string[];
   /** An experiment's own interpretation of its verdict. */
   readonly conclusion?: string;
+  /** The result for each placement of the etcd leader, if the members differ. */
+  readonly leaders?: readonly string[];
   /** For a sweep, instead of the default columns. */
   readonly columns?: readonly BriefColumn[];
   /** Printed below the table of a sweep. */
@@ -66,6 +68,7 @@ export function runBrief(summary: Summary, options: RunBriefOptions): BriefOf {
     title: `${name}: ${size}${summary.interrupted ? ', INTERRUPTED' : ''}`,
     parts: [
       verdictOf(summary),
+      paragraphs('Leader', options.leaders ?? [], 'warn'),
       paragraphs('Conclusion', options.conclusion ? [options.conclusion] : []),
       ...(points.length === 1 && options.columns === undefined
         ? pointParts(points[0], items)

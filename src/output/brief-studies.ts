@@ -1,4 +1,5 @@
 /** The one-screen answers of `review`, `advise`, `compare` and `gate`. */
+import { compareText } from '../../engine/core/index.ts';
 import {
   bestOf,
   comparedName,
@@ -6,7 +7,14 @@ import {
   POD_STARTUP_METRIC,
   REQUEST_METRIC,
 } from '../analyze/index.ts';
-import { type Advice, EFFECT_VERDICTS, goalText, measurement, percentChange } from './advice.ts';
+import {
+  type Advice,
+  EFFECT_VERDICTS,
+  goalText,
+  measurement,
+  percentChange,
+  unconfirmedTexts,
+} from './advice.ts';
 import {
   type Brief,
   type BriefOf,
@@ -82,7 +90,7 @@ function goalParts({ goal, effects }: GoalAdvice, advice: Advice, items: number)
     span(change.but, change.lessSafe ? 'warn' : 'dim'),
   ]);
   const heads = [left('change'), right('result'), right('effect'), left(''), left('trade-off')];
-  const texts = ['No change improves this without reducing fault tolerance.'];
+  const texts: string[] = [];
   if (best?.paired) {
     const [from, to] = [best.paired.before, best.paired.after].map(({ mean }) =>
       formatValue(mean, goal.unit),
@@ -91,6 +99,7 @@ function goalParts({ goal, effects }: GoalAdvice, advice: Advice, items: number)
     texts[0] = `${best.change.name}, ${from} → ${to}${open ? ' (inconclusive)' : ''}`;
     if (open && best.decidedBy !== null) texts.push(measurement(best.decidedBy, advice.constants));
   }
+  texts.push(...unconfirmedTexts({ goal, effects }, advice));
   return [paragraphs('Goal', [goalText(goal)]), paragraphs('Best', texts), table(heads, rows)];
 }
 
@@ -127,14 +136,29 @@ function shortName(row: MetricComparisonRow): string {
 
 /** Stages whose names do not explain themselves. */
 const STAGE_TEXTS: Readonly<Record<string, string>> = {
-  follower: "the wait for a follower's round trip and fsync",
+  follower: "the wait for a follower's fsync and reply",
+  'peer network': 'the network between the members',
+  'network in': 'the network from the client',
+  response: 'the network back to the client',
   'raft loop wait': 'the wait for the previous Raft batch and its fsync',
   'next Ready': 'the wait for the next Raft batch',
 };
 
-function causeText(op: string, stage: string, share: number): string {
-  const where = STAGE_TEXTS[stage] ?? `the stage "${stage}"`;
-  return `${op}: ${formatShare(share)} of the change is in ${where}.`;
+/** Names the stage that changed most for each operation, in the setting where it changed most. */
+function causeTexts(stages: ComparisonFindings['stages'], severalFiles: boolean): string[] {
+  const size = ({ paired }: (typeof stages)[number]): number => Math.abs(paired.difference.mean);
+  return stages
+    .filter(differs)
+    .sort((a, b) => compareText(a.op, b.op) || size(b) - size(a))
+    .filter((row, i, moved) => moved.findIndex(({ op }) => op === row.op) === i)
+    .flatMap(({ op, stage, against, axes, shareOfChange: share }) => {
+      if (share === null) return [];
+      const setting = `${severalFiles ? against : ''} ${axes}`.trim();
+      const where = STAGE_TEXTS[stage] ?? `the stage "${stage}"`;
+      // Above 1, other stages moved in the opposite direction.
+      const part = share >= 1 ? 'all' : formatShare(share);
+      return [`${op}${setting && ` (${setting})`}: ${part} of the change is in ${where}.`];
+    });
 }
 
 const NO_P99 = 'Not shown: it needs 3,000 samples per run. Raise `horizon`.';
@@ -144,7 +168,10 @@ const differs = ({ paired }: { readonly paired: MetricComparisonRow['paired'] })
 
 export function comparisonBrief(found: ComparisonFindings, options: ComparisonOptions): BriefOf {
   const all = shownMetrics(found.metrics, options);
-  const sorted = [...all.filter(differs), ...all.filter((row) => !differs(row))];
+  // The same value in each setting comes together, so that a short table shows every setting.
+  const names = all.map((row) => `${comparedName(row)} ${row.figure}`);
+  const grouped = [...new Set(names)].flatMap((name) => all.filter((_, i) => names[i] === name));
+  const sorted = [...grouped.filter(differs), ...grouped.filter((row) => !differs(row))];
   const others = [...new Set(found.metrics.map(({ against }) => against))];
   const several = others.length > 1 || all.some(({ axes }) => axes !== '');
   const rows = sorted.map((row) => [
@@ -172,12 +199,7 @@ export function comparisonBrief(found: ComparisonFindings, options: ComparisonOp
     found.metrics.some(
       (row) => row.figure === figure && all.some(({ metric }) => metric === row.metric),
     );
-  const causes = found.stages
-    .filter(differs)
-    .filter((row, i, moved) => moved.findIndex(({ op }) => op === row.op) === i)
-    .flatMap(({ op, stage, shareOfChange: share }) =>
-      share === null || several ? [] : [causeText(op, stage, share)],
-    );
+  const causes = causeTexts(found.stages, others.length > 1);
   return (items) => ({
     title: `${found.first} → ${others.join(', ')}`,
     parts: [
@@ -192,6 +214,7 @@ export function comparisonBrief(found: ComparisonFindings, options: ComparisonOp
       paragraphs('Reason', firstOf(missed, Math.ceil(items / 3))),
       paragraphs('Result', [`${changed} significantly (95 % confidence; ~ marks the others).`]),
       paragraphs('Cause', firstOf(causes, Math.ceil(items / 4))),
+      paragraphs('Note', found.notes ?? []),
       ...(rows.length > 0 ? [table(heads, rows.slice(0, items))] : []),
       ...hiddenRows(rows.length - items, 'value'),
       paragraphs('p99', has('p50') && !has('p99') ? [NO_P99] : []),

@@ -37,6 +37,8 @@ export interface ComparisonFindings {
   readonly metrics: readonly MetricComparisonRow[];
   readonly stages: readonly StageComparisonRow[];
   readonly gates: readonly GateResult[];
+  /** Explanations that apply to the whole comparison. */
+  readonly notes?: readonly string[];
 }
 
 /**
@@ -189,6 +191,7 @@ export function comparisonReport(
     title: 'Effect of the change',
     facts: [
       '~ means no significant difference (95 % confidence). All metrics are in comparison.csv.',
+      ...(comparison.notes ?? []),
     ],
     sections: [...gateSection(gates), ...sections],
   };

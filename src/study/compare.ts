@@ -12,7 +12,7 @@ import {
 } from '../analyze/index.ts';
 import { UserError } from '../host/user-error.ts';
 import type { MetricComparisonRow, StageComparisonRow } from '../output/index.ts';
-import type { RunResult } from '../run/index.ts';
+import { clockWarnings, otherLeaders, type RunResult, withLeader } from '../run/index.ts';
 import { constantSamples, decidingConstant, runUnderConstants } from './constants.ts';
 import type { ResultPoint, ResultSet } from './result-set.ts';
 import type { Study } from './study.ts';
@@ -21,12 +21,16 @@ export interface Compared {
   readonly metrics: MetricComparisonRow[];
   readonly stages: StageComparisonRow[];
   readonly gates: GateResult[];
+  /** Explanations that apply to the whole comparison. */
+  readonly notes?: string[];
 }
 
 export interface CompareOptions {
   readonly gates: readonly Gate[];
   /** Samples of the constants; 0 = none. */
   readonly uncertainty: number;
+  /** Simulates a side with another leader. Absent for stored results, which stay as they are. */
+  readonly rerun?: Study['simulate'];
 }
 
 interface CommonPoint {
@@ -59,14 +63,49 @@ function commonPoints(a: ResultSet, b: ResultSet): CommonPoint[] {
   return found;
 }
 
+/** Repeats a point with each kind of etcd member as the leader. */
+async function byLeader(point: CommonPoint, rerun: Study['simulate']): Promise<CommonPoint[]> {
+  const others = new Set(point.sides.flatMap(({ scenario }) => otherLeaders(scenario)));
+  if (others.size === 0) return [point];
+  const ledBy = async (side: ResultPoint, leader: number): Promise<ResultPoint> => {
+    const scenario = withLeader(side.scenario, leader);
+    if (scenario === side.scenario) return side;
+    const [runs] = await rerun([scenario], `etcd/${leader} as the leader`);
+    return { ...side, scenario, runs };
+  };
+  const points: CommonPoint[] = [];
+  for (const leader of [0, ...others]) {
+    const a = await ledBy(point.sides[0], leader);
+    const b = await ledBy(point.sides[1], leader);
+    const axes = `${point.axes} leader=etcd/${leader}`.trim();
+    points.push({ axes, pairs: pairBySeed(a.runs, b.runs), sides: [a, b] });
+  }
+  return points;
+}
+
+function notesOn(points: readonly CommonPoint[], repeated: boolean): string[] {
+  const scenarios = points.flatMap(({ sides }) => sides.map(({ scenario }) => scenario));
+  const leader = repeated
+    ? 'The etcd members differ, and any can lead. Set etcd.firstLeader to see only one case.'
+    : 'The etcd members differ, and these results cover only etcd/0 as the leader.';
+  return [
+    ...(scenarios.some((scenario) => otherLeaders(scenario).length > 0) ? [leader] : []),
+    ...new Set(scenarios.flatMap(clockWarnings).map(({ message, hint }) => `${message} ${hint}`)),
+  ];
+}
+
 export async function compareSets(
   a: ResultSet,
   b: ResultSet,
-  { gates, uncertainty }: CompareOptions,
+  { gates, uncertainty, rerun }: CompareOptions,
   study: Study,
 ): Promise<Compared> {
-  const compared: Compared = { metrics: [], stages: [], gates: [] };
-  for (const point of commonPoints(a, b)) {
+  const points: CommonPoint[] = [];
+  for (const point of commonPoints(a, b))
+    points.push(...(rerun === undefined ? [point] : await byLeader(point, rerun)));
+  const notes = notesOn(points, rerun !== undefined);
+  const compared: Compared = { metrics: [], stages: [], gates: [], notes };
+  for (const point of points) {
     const { axes, pairs } = point;
     const of = { against: b.name, axes };
     const sampled = await underConstants(point, uncertainty, study);
@@ -78,8 +117,8 @@ export async function compareSets(
     }
     for (const row of compareStages(pairs)) compared.stages.push({ ...row, ...of });
     for (const gate of gates) {
-      const result = evaluateGate(gate, pairs);
-      compared.gates.push(await gateUnderConstants(result, point, sampled, study));
+      const result = await gateUnderConstants(evaluateGate(gate, pairs), point, sampled, study);
+      compared.gates.push({ ...result, note: [axes, result.note].filter(Boolean).join(': ') });
     }
   }
   return compared;

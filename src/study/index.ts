@@ -15,6 +15,7 @@ export {
   meanFigure,
   type PointFigures,
   sensitivityRows,
+  sparseFigure,
 } from './sensitivity.ts';
 export { findSize } from './size.ts';
 export { localStudy, type ReadScenario, type Study } from './study.ts';

@@ -118,7 +118,7 @@ export async function compareScenarios(
       command: '',
     }),
   );
-  return compareSets(a, b, { gates, uncertainty }, study);
+  return compareSets(a, b, { gates, uncertainty, rerun: study.simulate.bind(study) }, study);
 }
 
 /** `wavetank review`: the cost of each fault, the load with one host down, and timer conflicts. */

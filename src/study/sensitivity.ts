@@ -1,6 +1,7 @@
 /** Builds the sensitivity table from the points of a sweep. */
 import {
   type Axes,
+  evaluateThreshold,
   figureValues,
   POD_STARTUP_METRIC,
   REQUEST_METRIC,
@@ -44,6 +45,15 @@ export function meanFigure({ metric, word }: Figure, runs: readonly RunResult[])
     n++;
   }
   return n === 0 ? pooled : sum / n;
+}
+
+const NO_OVERLOAD = { overloaded: false, sinceNs: Infinity, growing: [], kinds: [], dropped: 0 };
+
+/** Estimates a percentile that has too few samples for `meanFigure`, as a threshold does. */
+export function sparseFigure({ metric, word }: Figure, runs: readonly RunResult[]): number | null {
+  const window = { text: 'all', fromNs: 0, toNs: Infinity };
+  const threshold = { metric, expect: `${word} < 0`, window };
+  return evaluateThreshold(threshold, runs, NO_OVERLOAD).sparse?.estimate ?? null;
 }
 
 /** Labels of an axis as numbers: their values where all of them have one, else their place. */

@@ -13,6 +13,7 @@ import { quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { parseFile } from '../load.ts';
+import { warnOfOtherLeaders } from '../other-leaders.ts';
 import { writeOwnFiles } from '../own-files.ts';
 import { loadOne, studyIn } from '../workbench/study.ts';
 
@@ -45,6 +46,7 @@ export function adviseCommand(
   return studyIn(options, io, async (study) => {
     const load = { set: options.set, seed: options.seed, replications: options.seeds };
     const scenario = loadOne('advise', file, load, io);
+    warnOfOtherLeaders(scenario, io);
     const { possible, impossible } = candidatesOf(scenario, (set) =>
       parseFile(file, { ...load, set: [...load.set, ...set] }),
     );

@@ -11,14 +11,14 @@ import {
   type ReportFormat,
   renderReport,
 } from '../../output/index.ts';
-import type { ResultSet } from '../../study/index.ts';
+import type { ResultSet, Study } from '../../study/index.ts';
 import { type Compared, compareSets, readGates, WarmUps } from '../../study/index.ts';
 import { quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import { type AlsoWanted, wantsMore } from '../export-kinds.ts';
 import type { Io } from '../io.ts';
 import { writeOwnFiles } from '../own-files.ts';
-import { allOf, readSetting, resultsOf } from '../workbench/result-set.ts';
+import { allOf, readSetting, resultsOf, simulatePoints } from '../workbench/result-set.ts';
 import { Interrupted, studyIn } from '../workbench/study.ts';
 
 export interface CompareCommandOptions extends AlsoWanted {
@@ -105,10 +105,21 @@ export async function compareCommand(
       sets.push(set);
     }
     const { uncertainty } = options;
+    const withSameSeeds: Study['simulate'] = async (scenarios, label) => {
+      const runs = await simulatePoints(
+        scenarios,
+        { ...options, ...study, label },
+        study.signal,
+        io,
+      );
+      if (runs === null) throw new Interrupted();
+      return runs;
+    };
+    const rerun = stored === undefined ? withSameSeeds : undefined;
     const [first, ...others] = sets;
     const compared: Compared[] = [];
     for (const other of others) {
-      compared.push(await compareSets(first, other, { gates, uncertainty }, study));
+      compared.push(await compareSets(first, other, { gates, uncertainty, rerun }, study));
     }
     return tell(names, sets, compared, options, io);
   });
@@ -132,6 +143,7 @@ async function tell(
     metrics: compared.flatMap((c) => c.metrics),
     stages: compared.flatMap((c) => c.stages),
     gates: compared.flatMap((c) => c.gates),
+    notes: [...new Set(compared.flatMap((c) => c.notes ?? []))],
   };
   const tables = comparisonFiles(found);
   writeOwnFiles(

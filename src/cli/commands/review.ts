@@ -12,6 +12,7 @@ import { quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { parseFile } from '../load.ts';
+import { warnOfOtherLeaders } from '../other-leaders.ts';
 import { writeOwnFiles } from '../own-files.ts';
 import { loadOne, studyIn } from '../workbench/study.ts';
 
@@ -45,6 +46,7 @@ export function reviewCommand(
     const read: ReadWith = (set) =>
       parseFile(file, { set: [...options.set, ...set], seed: options.seed }).scenario;
     const scenario = loadOne('review', file, { set: options.set, seed: options.seed }, io);
+    warnOfOtherLeaders(scenario, io);
     const { faults, fewer, ...rest } = await review(
       scenario,
       { recoveryTimeNs: options.recoveryTimeNs, read },

@@ -11,6 +11,7 @@ import { EXIT } from '../exit-codes.ts';
 import { type AlsoWanted, wantsMore } from '../export-kinds.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, loadScenario, plansOf } from '../load.ts';
+import { leaderLines } from '../other-leaders.ts';
 import {
   defaultFolder,
   type OutputFormat,
@@ -148,9 +149,15 @@ async function simulate(
   const keepsRuns = options.files === undefined || wantsMore(options);
   writeResults(folder, files, keepsRuns ? results : []);
   const names = files.map((output) => output.name);
+  const isWhole =
+    options.output === 'text' && points.length === 1 && !summary.interrupted && !failure;
+  const leaders = isWhole
+    ? await leaderLines(points[0].scenario, results, options, signal, io)
+    : [];
   if (options.output !== 'text') io.out(render(input, folder, names, options.output, io));
-  else if (!options.details) io.out(renderBrief(summary, loaded, folder, io));
+  else if (!options.details) io.out(renderBrief(summary, loaded, folder, io, leaders));
   else io.out(render(input, folder, names, 'text', io) + verdictLine(summary, loaded));
+  if (options.details) for (const line of leaders) io.out(`${line}\n`);
   if (failure !== null) throw failure;
   if (executed.interrupted) {
     const cut = results.filter((result) => result.interrupted).length;

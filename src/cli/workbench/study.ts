@@ -10,6 +10,7 @@ import type { AlsoWanted } from '../export-kinds.ts';
 import { lockFolder } from '../folder-lock.ts';
 import type { Io } from '../io.ts';
 import { type LoadOptions, loadScenario } from '../load.ts';
+import { warnOfOtherLeaders } from '../other-leaders.ts';
 import { simulatePoints } from './result-set.ts';
 import { FolderStore } from './run-store.ts';
 
@@ -84,5 +85,6 @@ export function scenarioReader(
   // The text is read once, because standard input cannot be read again.
   const source = loadScenario(file, { set, seed, source: given }, io);
   if (source === null) throw new InvalidScenario();
+  warnOfOtherLeaders(source.points[0].scenario, io);
   return (more) => loadOne(command, file, { set: [...set, ...more], seed, source }, io);
 }

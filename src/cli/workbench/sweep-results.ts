@@ -34,6 +34,7 @@ import {
   meanFigure,
   type PointFigures,
   sensitivityRows,
+  sparseFigure,
   WarmUps,
 } from '../../study/index.ts';
 import { replaceResults } from '../earlier-results.ts';
@@ -87,6 +88,13 @@ class StoredPoints {
 interface Digest extends Pick<Summary, 'warnings' | 'conditions'> {
   readonly summary: PointSummary;
   readonly figures: PointFigures;
+  /** The figures as they are printed. */
+  readonly texts: readonly string[];
+}
+
+function figureText(figure: Figure, value: number | null, runs: readonly RunResult[]): string {
+  const estimate = value === null ? sparseFigure(figure, runs) : null;
+  return `${estimate === null ? '' : '≈ '}${formatValue(value ?? estimate, unitOf(figure))}`;
 }
 
 /** The summary of one point, with its warnings and cautions. */
@@ -156,6 +164,7 @@ export function finishSweep(given: FinishedSweep, io: Io): number {
       // Without what is large: the screen, the manifest and small tables do not need it.
       summary: { ...summary, metrics: [], outages: [] },
       figures: { axes: summary.axes, values },
+      texts: figures.map((figure, i) => figureText(figure, values[i], runs)),
       warnings,
       conditions,
     });
@@ -184,7 +193,7 @@ export function finishSweep(given: FinishedSweep, io: Io): number {
   } else {
     const columns = figures.map((figure, i) => ({
       name: `${figure.word} of ${figure.metric}`,
-      texts: digests.map((digest) => formatValue(digest.figures.values[i], unitOf(figure))),
+      texts: digests.map((digest) => digest.texts[i]),
     }));
     io.out(briefText(sweepBrief(summary, columns, briefOptions(loaded, folder)), io.outColors));
   }
@@ -252,9 +261,9 @@ function screen(
     ],
     digests
       .slice(0, POINTS_SHOWN)
-      .map(({ summary, figures: { values } }) => [
+      .map(({ summary, texts }) => [
         ...axes.map((axis) => String(summary.axes[axis] ?? '')),
-        ...values.map((value, i) => formatValue(value, unitOf(figures[i]))),
+        ...texts,
         verdictOf(summary),
       ]),
     dim,
