@@ -134,6 +134,8 @@ export interface EtcdScenario {
   readonly flagsWithoutEffect: readonly string[];
   /** Keys already in the store at start, and the size of each (key + value). */
   readonly preloadKeys: number;
+  /** `preloadKeys` before `kubernetes.grow`; absent without growth. */
+  readonly writtenPreloadKeys?: number;
   readonly preloadKeyBytes: number;
   readonly preloadValueBytes: number;
 }

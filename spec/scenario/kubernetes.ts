@@ -35,6 +35,10 @@ export type WrittenValue =
 export interface KubernetesScenario {
   /** Absent: kubeadm. */
   readonly distribution?: 'k3s' | 'rke2';
+  /** The factor by which nodes, objects and load were multiplied; absent: 1. */
+  readonly grow?: number;
+  /** It has more nodes than were written or observed, but no more pods or load. */
+  readonly hasNodesWithoutLoad?: boolean;
   readonly calibration?: CalibrationScenario;
   /** Minor version, '1.28' to '1.37'; selects defaults and mechanisms. */
   readonly version: string;

@@ -17,6 +17,8 @@ export interface CapacityRange {
   readonly whole: boolean;
   /** The search stops when the two bounds differ by at most this fraction of the smaller one. */
   readonly tolerance: number;
+  /** Larger values are harder to pass and slower to simulate, so a search climbs from `low`. */
+  readonly climbs?: boolean;
 }
 
 export interface Capacity {

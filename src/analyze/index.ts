@@ -38,7 +38,7 @@ export {
   type CapacityVerdict,
   searchCapacity,
 } from './capacity.ts';
-export { cautionsOf } from './cautions.ts';
+export { cautionsOf, NODES_WITHOUT_LOAD } from './cautions.ts';
 export {
   type FailureRepair,
   type KOfNAvailability,
@@ -47,6 +47,7 @@ export {
   majority,
   unitAvailability,
 } from './closed-form.ts';
+export { type ClusterSize, clusterSize } from './cluster-size.ts';
 export {
   comparedName,
   compareMetrics,
@@ -94,6 +95,12 @@ export {
   lostSeconds,
   type ReviewedService,
 } from './fault-cost.ts';
+export {
+  atTopOfForecast,
+  type ComponentForecast,
+  type ForecastRange,
+  forecastOf,
+} from './forecast.ts';
 export { cappedGrowth, type Growth, queueGrowth } from './growth.ts';
 export { bottlenecksOf, type Headroom, type HeadroomKind, headroomOf } from './headroom.ts';
 export {

@@ -23,6 +23,8 @@ export interface TrialResult extends Pick<Usage, 'headroom'> {
   readonly verdict: CapacityVerdict;
   /** True if no longer run is needed: this one had full length or was clearly overloaded. */
   readonly final: boolean;
+  /** The search has used its budget: it confirms what it knows and tries no new value. */
+  readonly isOverBudget?: boolean;
 }
 
 type Steps<T> = Generator<Trial, T, TrialResult>;
@@ -37,6 +39,8 @@ const MISS_RATIO = 1.5;
 /** Ends that are this many times apart are split at their geometric mean. */
 const WIDE_RATIO = 4;
 const SECOND_PROBE_SHARE = 1 / 16;
+/** A climbing search tries at most this many times the last passing value. */
+const CLIMB_RATIO = 4;
 const DIGITS = 4;
 
 export function searchByPrediction(range: CapacityRange): Steps<Capacity> {
@@ -51,6 +55,7 @@ class PredictedSearch {
   #from: number;
   /** `full` once a full run has contradicted a probe. */
   #length: Trial['length'] = 'probe';
+  #isOverBudget = false;
   #stepsUp = 0;
   #stepsDown = 0;
 
@@ -65,8 +70,9 @@ class PredictedSearch {
       const { passing, bad } = this.#sides();
       const last = passing[passing.length - 1];
       const trusted = this.#length === 'probe' || (last.final && bad?.final !== false);
-      const value = trusted ? this.#next(passing, bad) : null;
-      if (value !== null) yield* this.#explore(value, passing);
+      const value = trusted && !this.#isOverBudget ? this.#next(passing, bad) : null;
+      const most = this.#range.climbs ? last.value * CLIMB_RATIO : Infinity;
+      if (value !== null) yield* this.#explore(Math.min(value, most), passing);
       else if (!last.final) yield* this.#try(last.value, 'full');
       else if (bad !== null && !bad.final) yield* this.#try(bad.value, 'full');
       else break;
@@ -91,6 +97,7 @@ class PredictedSearch {
       this.#length = 'full';
     }
     this.#known.set(value, known);
+    this.#isOverBudget = known.isOverBudget ?? false;
     return known;
   }
 
@@ -108,8 +115,8 @@ class PredictedSearch {
 
   /** Finds a value that does not fail, and with it the direction. False if there is none. */
   *#findStart(): Steps<boolean> {
-    const { low, high } = this.#range;
-    for (const value of [low, high, ...interiorValues(this.#range)]) {
+    const { low, high, climbs } = this.#range;
+    for (const value of climbs ? [low] : [low, high, ...interiorValues(this.#range)]) {
       let found = yield* this.#explore(value, []);
       if (found.verdict === 'bad' ? value === low : value === high)
         found = yield* this.#try(value, 'full');
@@ -180,7 +187,7 @@ class PredictedSearch {
   }
 
   #rounded(x: number): number {
-    const value = Number(x.toPrecision(DIGITS));
+    const value = Number(x.toPrecision(this.#range.climbs ? DIGITS - 1 : DIGITS));
     return this.#range.whole ? Math.round(value) : value;
   }
 
@@ -193,7 +200,7 @@ class PredictedSearch {
       const open = beyond.find(({ final }) => final);
       if (open === undefined) return;
       const from = (good ?? passing[0]).value;
-      const middle = this.#middle(from, open.value);
+      const middle = this.#isOverBudget ? null : this.#middle(from, open.value);
       if (middle === null && good !== undefined) return;
       const ratio = this.#stepRatio(step);
       const near = this.#rounded(this.#descending ? open.value * ratio : open.value / ratio);

@@ -1,6 +1,6 @@
 /** Scales a scenario's load by a factor. */
 
-import type { LoadScenario, Scenario } from '../scenario/index.ts';
+import { type Scenario, scaledLoad } from '../scenario/index.ts';
 import { WITH_REPLICAS } from './supported-limits.ts';
 
 /** Multiplies rates and client counts by `factor`. Objects that are created once are unchanged. */
@@ -16,21 +16,8 @@ export function scaleLoad(scenario: Scenario, factor: number): Scenario {
     kubernetes:
       kubernetes === null
         ? null
-        : { ...kubernetes, load: kubernetes.load.map((load) => scaled(load, factor)) },
+        : { ...kubernetes, load: kubernetes.load.map((load) => scaledLoad(load, factor)) },
   };
-}
-
-function scaled(load: LoadScenario, factor: number): LoadScenario {
-  switch (load.kind) {
-    case 'churn':
-      return { ...load, podsPerSecond: load.podsPerSecond * factor };
-    case 'requests': {
-      const clients = Math.round(load.clients * factor);
-      return { ...load, ratePerSecond: load.ratePerSecond * factor, clients };
-    }
-    default:
-      return load;
-  }
 }
 
 export function nodeCount({ kubernetes }: Scenario): number {

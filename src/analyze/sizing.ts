@@ -74,9 +74,12 @@ function worstUse(result: SizeResult, size: HostSize): HostUse {
 }
 
 /** `headroom`: the share of CPU, memory and disk that must stay free, 0..1. */
-export function* searchSize(headroom: number): Steps<Sizing> {
-  let found = yield* sizeFor(HOSTS[0], 1 - headroom);
-  for (const hosts of HOSTS.slice(1)) {
+export function* searchSize(
+  headroom: number,
+  hostCounts: readonly number[] = HOSTS,
+): Steps<Sizing> {
+  let found = yield* sizeFor(hostCounts[0], 1 - headroom);
+  for (const hosts of hostCounts.slice(1)) {
     if (found.verdict === 'bad') found = yield* sizeFor(hosts, 1 - headroom);
   }
   return found;

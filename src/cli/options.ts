@@ -213,3 +213,30 @@ export function addFidelityFlag(program: Command): void {
       });
   }
 }
+
+function growthFactor(text: string): number {
+  const factor = Number(/^(\d*\.?\d+)x?$/.exec(text)?.[1]);
+  if (factor > 0) return factor;
+  throw new InvalidArgumentError('Expected a factor above 0, such as 3 or 0.5.');
+}
+
+/**
+ * `--grow FACTOR`, short for `-s kubernetes.grow=FACTOR`. With one scenario, `compare` keeps it as
+ * written and adds the grown one.
+ */
+export function addGrowFlag(program: Command): void {
+  for (const command of program.commands) {
+    if (!['run', 'compare', 'size'].includes(command.name())) continue;
+    const help = 'multiply the nodes, objects and load of the cluster';
+    command
+      .addOption(new Option('--grow <factor>', help).argParser(growthFactor).conflicts('nodes'))
+      .hook('preAction', () => {
+        const { grow, set = [] } = command.opts<{ grow?: number; set?: string[] }>();
+        if (grow === undefined) return;
+        const setting = `kubernetes.grow=${grow}`;
+        const names: string[] = command.name() === 'compare' ? command.processedArgs[0] : [];
+        if (names.length === 1) names.push(`${names[0]}@${setting}`);
+        else command.setOptionValue('set', [...set, setting]);
+      });
+  }
+}

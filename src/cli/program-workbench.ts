@@ -176,6 +176,7 @@ function addCompare(program: Command, io: Io, finish: Finish): void {
           'compare before.yaml after.yaml --metric etcd_disk_wal_fsync_duration_seconds',
           'one metric',
         ],
+        ['compare my.yaml --grow 3', 'today against three times the cluster'],
         ['compare results/a results/b', 'existing results'],
       ]),
     )
@@ -233,7 +234,7 @@ function addCapacity(program: Command, io: Io, finish: Finish): void {
         'Short probes predict the limit; full runs confirm it.',
     )
     .argument('<file>', 'scenario with thresholds')
-    .requiredOption('--vary <range>', 'path=lo..hi, or path=log(lo,hi)')
+    .option('--vary <range>', 'path=lo..hi, or path=log(lo,hi) (default: grow the whole cluster)')
     .option(
       '--vary-also <values>',
       'repeat the search for each value of a second parameter: path=a,b,c',
@@ -271,6 +272,7 @@ function addCapacity(program: Command, io: Io, finish: Finish): void {
     .addHelpText(
       'after',
       examples([
+        ['capacity my.yaml', 'how far the cluster can grow'],
         ['capacity my.yaml --vary workload.writers.rate=100/s..20000/s', 'puts per second'],
         ['capacity my.yaml --vary kubernetes.nodeGroups.worker.count=100..5000', 'nodes'],
         ['capacity my.yaml --vary PATH=1..9 --vary-also PATH=a,b,c', 'two parameters'],
@@ -301,7 +303,7 @@ function addSize(program: Command, io: Io, finish: Finish): void {
     .argument('[file]', 'scenario; without thresholds, the sig-scalability SLOs apply')
     .option(
       '--nodes <n>',
-      'size a typical production cluster, without a file',
+      'total nodes to grow the cluster to; without a file, a typical production cluster',
       integerBetween(1, 20_000),
     )
     .option(
@@ -328,7 +330,7 @@ function addSize(program: Command, io: Io, finish: Finish): void {
       examples([
         ['size --nodes 200', 'hosts for a typical production cluster'],
         ['size my.yaml', 'hosts for the cluster as written'],
-        ['size my.yaml --headroom 50% -s kubernetes.nodeGroups.worker.count=3000', 'after growth'],
+        ['size my.yaml --grow 3 --headroom 50%', 'hosts for three times the cluster'],
       ]),
     )
     .action(async (file: string | undefined, options) => {

@@ -9,6 +9,7 @@ import { groupCommands } from './help.ts';
 import type { Io } from './io.ts';
 import {
   addFidelityFlag,
+  addGrowFlag,
   addSeedsAliases,
   antitheticOption,
   detailsOption,
@@ -368,6 +369,7 @@ export function createProgram(io: Io, finish: Finish): Command {
   addValidation(program, io, finish);
   groupCommands(program);
   addSeedsAliases(program);
+  addGrowFlag(program);
   addFidelityFlag(program);
   return program;
 }

@@ -3,11 +3,18 @@ import { createHash } from 'node:crypto';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { assert } from '../../engine/core/index.ts';
-import { cautionsOf, type Summary } from '../analyze/index.ts';
+import {
+  cautionsOf,
+  clusterSize,
+  isNodeCount,
+  NODES_WITHOUT_LOAD,
+  type Summary,
+} from '../analyze/index.ts';
 import type { OutputFile } from '../host/index.ts';
 import {
   briefText,
   type CsvFile,
+  clusterText,
   csvFiles,
   type FileEntry,
   manifest,
@@ -137,7 +144,14 @@ export function briefOptions(
   loaded: Loaded,
   folder: string,
 ): { report: string; optimistic: string[] } {
-  const optimistic = new Set(loaded.points.flatMap(({ scenario }) => cautionsOf(scenario)));
+  const addsEmptyNodes = loaded.points.some(
+    ({ axes = {}, scenario }) =>
+      Object.keys(axes).some(isNodeCount) && scenario.kubernetes?.written.production === undefined,
+  );
+  const optimistic = new Set([
+    ...(addsEmptyNodes ? [NODES_WITHOUT_LOAD] : []),
+    ...loaded.points.flatMap(({ scenario }) => cautionsOf(scenario)),
+  ]);
   return { report: quoteCommand(['report', folder]), optimistic: [...optimistic] };
 }
 
@@ -150,8 +164,10 @@ export function renderBrief(
   leaders: readonly string[] = [],
 ): string {
   const conclusion = verdictLine(summary, loaded).trim();
+  const size = loaded.points.length === 1 ? clusterSize(loaded.points[0].scenario) : undefined;
+  const name = size && size.grow !== 1 ? `${summary.name}, ${clusterText(size)}` : summary.name;
   return briefText(
-    runBrief(summary, { ...briefOptions(loaded, folder), conclusion, leaders }),
+    runBrief({ ...summary, name }, { ...briefOptions(loaded, folder), conclusion, leaders }),
     io.outColors,
   );
 }

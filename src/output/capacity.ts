@@ -2,12 +2,15 @@
 
 import type { ConstantEntry } from '../../engine/core/index.ts';
 import {
+  type ClusterSize,
+  type ComponentForecast,
   type DecidingConstant,
   type Headroom,
   isNodeCount,
   SATURATED,
   type ThresholdResult,
 } from '../analyze/index.ts';
+import { GROW_PATH } from '../scenario/index.ts';
 import { measurement } from './advice.ts';
 import {
   closingSection,
@@ -17,6 +20,7 @@ import {
   runsText,
   thresholdText,
 } from './answer-lines.ts';
+import { clusterText, forecastLines, grouped } from './cluster-lines.ts';
 import { type CsvFile, csvFile } from './csv-files.ts';
 import { formatCount, formatShare, formatValue } from './format.ts';
 import {
@@ -35,6 +39,12 @@ export interface CapacityAnswer {
   readonly row: CapacityRow;
   /** The limit less the margin for model error; '' if no value has that margin. */
   readonly recommended?: string;
+  /** The cluster at `recommended`, if `kubernetes.grow` was varied. */
+  readonly recommendedCluster?: ClusterSize;
+  /** The cluster at the last passing value, or else at the first value that does not pass. */
+  readonly cluster?: ClusterSize;
+  /** The use of each component at the last passing value. */
+  readonly forecast?: readonly ComponentForecast[];
   /** True if larger values are better, so the search is for the smallest passing value. */
   readonly descending: boolean;
   /** Number of values that stayed inconclusive because of noise. */
@@ -76,20 +86,23 @@ export interface CapacityFindings {
 /** Of each kind the fullest, and more of them where they are as full. */
 const EACH_KIND = 3;
 
-function headline({ row, descending, undecided }: CapacityAnswer): string {
-  const { good, bad, path } = row;
-  if (good === '' && (bad === '' || undecided > 0)) {
-    return `inconclusive, no value is proven to pass${bad === '' ? '' : ` (${grouped(bad)} fails)`}`;
-  }
-  if (good === '') return `none, every value tried fails from ${grouped(bad)} up`;
-  const value = `${grouped(good)}${isNodeCount(path) ? ' nodes' : ''}`;
-  if (bad === '') return `at least ${value} (no value tried fails)`;
-  return `${value}${descending ? ' or more' : ''} (${grouped(bad)} fails)`;
+/** A value of the varied field; '' stays ''. */
+function valueText({ path }: CapacityRow, value: string): string {
+  return `${grouped(value)}${path === GROW_PATH && value !== '' ? 'x' : ''}`;
 }
 
-/** 18500 -> 18,500; the unit stays. */
-function grouped(value: string): string {
-  return value.replace(/^\d+/, (digits) => digits.replace(/\B(?=(\d{3})+$)/g, ','));
+function headline({ row, descending, undecided, cluster }: CapacityAnswer): string {
+  const { path } = row;
+  const [good, bad] = [row.good, row.bad].map((value) => valueText(row, value));
+  const size = cluster && path === GROW_PATH ? `, ${clusterText(cluster)}` : '';
+  if (good === '' && (bad === '' || undecided > 0)) {
+    return `inconclusive, no value is proven to pass${bad === '' ? '' : ` (${bad} fails)`}`;
+  }
+  if (good === '' && size !== '') return `none, the cluster already fails at ${bad}${size}`;
+  if (good === '') return `none, every value tried fails from ${bad} up`;
+  const value = `${good}${isNodeCount(path) ? ' nodes' : size}`;
+  if (bad === '') return `at least ${value} (no value tried fails)`;
+  return `${value}${descending ? ' or more' : ''} (${bad} fails)`;
 }
 
 function underConstants(answer: CapacityAnswer, { constants }: CapacityFindings): string[] {
@@ -97,15 +110,15 @@ function underConstants(answer: CapacityAnswer, { constants }: CapacityFindings)
   if (row.samples === 0) return [];
   const samples = `${row.samples} sample${row.samples === 1 ? '' : 's'} of the model constants`;
   if (samplesWithout === row.samples) return [`No value passes in ${samples}.`];
-  const from = row.low === '' ? 'Up' : grouped(row.low);
-  const sentences = [`${from} to ${grouped(row.high)} over ${samples}.`];
+  const from = row.low === '' ? 'Up' : valueText(row, row.low);
+  const sentences = [`${from} to ${valueText(row, row.high)} over ${samples}.`];
   if (samplesWithout > 0) sentences.push(`No value passes in ${samplesWithout} of them.`);
   if (decidedBy !== null) sentences.push(`To narrow it, ${measurement(decidedBy, constants)}`);
   return sentences;
 }
 
 function failures({ row, ends, missingPods, oomKilled = '' }: CapacityAnswer): string[] {
-  const at = `At ${grouped(row.bad)}`;
+  const at = `At ${valueText(row, row.bad)}`;
   if (oomKilled !== '') return [`${at}, ${oomKilled} is OOM-killed.`];
   const found = ends.map((threshold) => `${at}, ${thresholdText(threshold)}`);
   if (missingPods > 0) {
@@ -120,9 +133,15 @@ function evidenceOf({ evidence, undecided }: CapacityAnswer): string[] {
   return [`${runsText(evidence.seeds, evidence.seconds)} at the limit; ${values}.`];
 }
 
-function planOf({ recommended, descending, row }: CapacityAnswer): string[] {
+function planOf({ recommended, recommendedCluster, descending, row }: CapacityAnswer): string[] {
   if (recommended === undefined) return [];
   if (recommended === '') return [`No value tried leaves the margin for ${MARGIN_TEXT}.`];
+  if (recommendedCluster !== undefined) {
+    return [
+      `${recommended}x or less: ${clusterText(recommendedCluster)}.`,
+      `This covers ${MARGIN_TEXT}.`,
+    ];
+  }
   const value = `${grouped(recommended)}${isNodeCount(row.path) ? ' nodes' : ''}`;
   return [`${value} or ${descending ? 'more' : 'less'}, to cover ${MARGIN_TEXT}.`];
 }
@@ -142,10 +161,15 @@ function answerLines(answer: CapacityAnswer, findings: CapacityFindings): Block 
   return labelled([
     ['Plan for', planOf(answer)],
     ['Varied', [`${row.path}${row.also === '' ? '' : ` with ${row.also}`}`]],
+    [
+      'Cluster',
+      answer.cluster && row.path !== GROW_PATH ? [`${clusterText(answer.cluster)} in total.`] : [],
+    ],
     ['Bottleneck', first === undefined ? [] : [`${limit}.`]],
     ['Next', next === undefined ? [] : [`${next}${isHarmless ? ', but no threshold fails' : ''}.`]],
     ['Failure', failures(answer)],
     ['Undecided', open.length === 0 ? [] : [...open.map(thresholdText), advice]],
+    ['Use', forecastLines(answer.forecast)],
     ['Interval', underConstants(answer, findings)],
     ['Evidence', evidenceOf(answer)],
     ['Caution', cautions],

@@ -23,6 +23,7 @@ export {
   junitXml,
   thresholdName,
 } from './ci.ts';
+export { clusterText } from './cluster-lines.ts';
 export { type Colors, noColors, paintVerdict } from './colors.ts';
 export {
   type ComparisonFindings,

@@ -1,5 +1,13 @@
 /** Reports the result of `wavetank size` as text, Markdown or JSON. */
-import type { Headroom, HostSize, HostUse, Sizing, ThresholdResult } from '../analyze/index.ts';
+import type {
+  ClusterSize,
+  ComponentForecast,
+  Headroom,
+  HostSize,
+  HostUse,
+  Sizing,
+  ThresholdResult,
+} from '../analyze/index.ts';
 import {
   closingSection,
   labelled,
@@ -8,6 +16,7 @@ import {
   runsText,
   thresholdText,
 } from './answer-lines.ts';
+import { clusterText, forecastLines } from './cluster-lines.ts';
 import { type CsvFile, csvFile } from './csv-files.ts';
 import { formatCount, formatShare } from './format.ts';
 import { type Block, left, type Report, right, span, table } from './report.ts';
@@ -20,6 +29,8 @@ export interface SizeFindings extends Sizing {
   readonly headroom: number;
   /** This field and the following ones describe the run at `size`. */
   readonly use: HostUse;
+  readonly cluster?: ClusterSize;
+  readonly forecast?: readonly ComponentForecast[];
   readonly fullest: Headroom | null;
   /** Thresholds that do not pass. */
   readonly missed: readonly ThresholdResult[];
@@ -31,12 +42,19 @@ export interface SizeFindings extends Sizing {
 }
 
 function sizeText({ hosts, cores, memoryGiB, disk }: HostSize): string {
-  return `${hosts} hosts, each with ${cores} cores, ${memoryGiB} GiB and a disk like ${disk}`;
+  const count = hosts === 1 ? '1 host' : `${hosts} hosts, each`;
+  return `${count} with ${cores} cores, ${memoryGiB} GiB and a disk like ${disk}`;
 }
 
 function headline({ verdict, size }: SizeFindings): string {
   if (verdict === 'good') return sizeText(size);
   return verdict === 'bad' ? 'none of the sizes tried is enough' : 'inconclusive';
+}
+
+function clusterLines({ cluster }: SizeFindings): string[] {
+  if (cluster === undefined) return [];
+  const growth = cluster.grow === 1 ? '' : `, ${Number(cluster.grow.toPrecision(3))}x the scenario`;
+  return [`${clusterText(cluster)}${growth}.`];
 }
 
 function answerLines(findings: SizeFindings): Block {
@@ -49,7 +67,9 @@ function answerLines(findings: SizeFindings): Block {
   const [first, ...others] = [...used]
     .sort((a, b) => b[1] - a[1])
     .map(([name, share]) => `${name}, ${formatShare(share)} used.`);
-  const goal = `Thresholds pass and ${formatShare(headroom)} stays free, with one host down.`;
+  const down = size.hosts === 1 ? '' : ', with one host down';
+  const up = size.hosts === 1 ? '' : ` with ${size.hosts - 1} of the ${size.hosts} hosts up`;
+  const goal = `Thresholds pass and ${formatShare(headroom)} stays free${down}.`;
   const reasons = missed.map(thresholdText);
   if (verdict === 'bad' && missingPods > 0) {
     reasons.push(`${formatCount(missingPods)} pods are not created or not scheduled.`);
@@ -57,18 +77,15 @@ function answerLines(findings: SizeFindings): Block {
   if (verdict === 'undecided') reasons.push('Raise `horizon` or --seeds-max.');
   const failed = verdict === 'bad' && fullest !== null;
   return labelled([
+    ['Cluster', clusterLines(findings)],
     ['Goal', [goal]],
     ['Margin', [`The size also covers ${MARGIN_TEXT}.`]],
     ['Last tried', verdict === 'good' ? [] : [`${sizeText(size)}.`]],
     ['Bottleneck', [failed ? `${resourceText(fullest)}.` : first]],
     ['Next', failed ? [] : [others.join(' ')]],
     [verdict === 'bad' ? 'Failure' : 'Undecided', reasons],
-    [
-      'Evidence',
-      [
-        `${runsText(findings.seeds, findings.seconds)} with ${size.hosts - 1} of the ${size.hosts} hosts up.`,
-      ],
-    ],
+    ['Use', forecastLines(findings.forecast)],
+    ['Evidence', [`${runsText(findings.seeds, findings.seconds)}${up}.`]],
     ['Caution', findings.cautions],
   ]);
 }

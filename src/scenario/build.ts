@@ -21,6 +21,7 @@ import { faultOf } from './faults.ts';
 import type { ClockValue, HostValue } from './fields/machine.ts';
 import type { BaseValue, MetadataValue } from './fields/scenario.ts';
 import type { WorkloadValue } from './fields/workload.ts';
+import { withGrownPreload } from './kubernetes/grow.ts';
 import { withHeartbeatCohort } from './kubernetes/heartbeat-cohort.ts';
 import { controlPlaneHost, kubernetesOf } from './kubernetes/index.ts';
 import { withPresets } from './kubernetes/presets.ts';
@@ -108,7 +109,10 @@ export function buildScenario(given: BuildInput, checker: Checker): Scenario {
     constants: constantsOf(base, checker),
   };
   const replications = base.replications ?? (hasChance(scenario) ? 5 : 1);
-  return withHeartbeatCohort({ ...scenario, replications }, base.kubernetes?.heartbeatCohort);
+  return withHeartbeatCohort(
+    withGrownPreload({ ...scenario, replications }),
+    base.kubernetes?.heartbeatCohort,
+  );
 }
 
 function checkName(name: string, checker: Checker): void {

@@ -51,7 +51,7 @@ function withTraceHashed(load: LoadScenario): object {
 export function canonicalScenario(scenario: Scenario): string {
   const { name: _n, description: _d, seed: _s, replications: _r, kubernetes, ...etcd } = scenario;
   if (kubernetes === null) return stringify(etcd as unknown as Plain);
-  const { written: _w, ...rest } = kubernetes;
+  const { written: _w, hasNodesWithoutLoad: _h, ...rest } = kubernetes;
   const cluster = {
     ...rest,
     nodeGroups: withImagesHashed(rest.nodeGroups),

@@ -8,6 +8,7 @@ import { entryOf, type MapNode, parseTree } from './document.ts';
 import { type Experiment, parseExperiment } from './experiment.ts';
 import { elsewhere } from './explain.ts';
 import { API_VERSION, scenarioGroup } from './fields/scenario.ts';
+import { withAddedNodes } from './kubernetes/added-nodes.ts';
 import { nearestName } from './nearest.ts';
 import { type Override, parseOverride, setAtPath } from './path.ts';
 import { type Problem, ProblemList } from './problem.ts';
@@ -165,7 +166,7 @@ function readScenario(
     checker,
   );
   return {
-    ...scenario,
+    ...withAddedNodes(scenario, root, tree, overrides),
     seed: String(options.seed ?? scenario.seed),
     replications: options.replications ?? scenario.replications,
   };
@@ -196,7 +197,9 @@ export * from './expression.ts';
 export { jsonSchema } from './json-schema.ts';
 export { isManifestTrue, MANIFEST_BOOLEAN } from './kubernetes/booleans.ts';
 export { UNLIMITED_QPS } from './kubernetes/flags.ts';
-export { PODS_IN_ALL_MAX } from './kubernetes/limits.ts';
+export { GROW_PATH, growthMax, growthTo } from './kubernetes/grow.ts';
+export { scaledLoad } from './kubernetes/grow-load.ts';
+export { PODS_IN_ALL_MAX, podCount } from './kubernetes/limits.ts';
 export { userOf } from './kubernetes/load.ts';
 export { containerFields, podFields, sleepSecondsOf } from './kubernetes/pod-spec.ts';
 export { type ReadPodSpec, readPodSpec } from './kubernetes/pod-spec-value.ts';

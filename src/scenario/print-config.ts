@@ -85,7 +85,7 @@ function etcdNode(etcd: EtcdScenario): Mapping {
     tls: etcd.tls ?? false,
     timers: etcd.timers,
     preload: {
-      keys: etcd.preloadKeys,
+      keys: etcd.writtenPreloadKeys ?? etcd.preloadKeys,
       keySize: formatUnit('bytes', etcd.preloadKeyBytes),
       valueSize: formatUnit('bytes', etcd.preloadValueBytes),
     },

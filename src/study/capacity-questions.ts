@@ -1,7 +1,14 @@
 /** Turns the options of a capacity search into one question per value of the second parameter. */
 import { isNodeCount, nodeCount, workloadSettings } from '../analyze/index.ts';
 import { UserError } from '../host/user-error.ts';
-import { type Range, readRange, type Scenario, valueText } from '../scenario/index.ts';
+import {
+  GROW_PATH,
+  growthMax,
+  type Range,
+  readRange,
+  type Scenario,
+  valueText,
+} from '../scenario/index.ts';
 import type { Question } from './capacity.ts';
 import type { ReadScenario } from './study.ts';
 import { checkThresholds } from './trials.ts';
@@ -33,7 +40,26 @@ function varied(text: string): { path: string; range: Range } {
   const [, path, scale, a, b, from, to] = match;
   const range = readRange(scale === 'log' ? 'log' : 'lin', a ?? from, b ?? to);
   if (typeof range === 'string') throw bad(range);
-  return { path, range };
+  return { path, range: path === GROW_PATH ? { ...range, whole: false } : range };
+}
+
+/** Kubernetes supports this many nodes. */
+const NODES_MAX = 5000;
+const GROWTH_MAX = 100;
+
+/** The default of `vary`: from the cluster as written to the supported size, or at least twice. */
+export function growthRange(read: ReadScenario): string {
+  const today = read([]).kubernetes && read([`${GROW_PATH}=1`]);
+  if (!today?.kubernetes || nodeCount(today) === 0) {
+    throw new UserError({
+      code: 'WT8041',
+      message: 'the scenario has no Kubernetes nodes to grow, so capacity needs --vary',
+      path: '',
+      hint: '--vary workload.writers.rate=100/s..20000/s',
+    });
+  }
+  const most = Math.min(GROWTH_MAX, NODES_MAX / nodeCount(today), growthMax(today.kubernetes));
+  return `${GROW_PATH}=1..${Math.max(2, Math.floor(most))}`;
 }
 
 function alsoValues(text: string | undefined): string[] {
@@ -48,6 +74,15 @@ function alsoValues(text: string | undefined): string[] {
 
 /** The scenario as written, whose pods and churn `--scale-workload` multiplies. */
 function scaledFrom(base: Scenario, path: string): Scenario {
+  if (base.kubernetes?.grow !== undefined) {
+    const message = `--scale-workload cannot be combined with ${GROW_PATH}`;
+    throw new UserError({
+      code: 'WT8041',
+      message,
+      path: '',
+      hint: 'Omit --vary and --scale-workload.',
+    });
+  }
   if (isNodeCount(path) && nodeCount(base) > 0) return base;
   throw new UserError({
     code: 'WT8041',
@@ -62,11 +97,13 @@ export function capacityQuestions(query: CapacityQuery, read: ReadScenario): Que
   const { uncertainty, search: method, scaleWorkload } = query;
   const { path, range } = varied(query.vary);
   const tolerance = query.tolerance / 100;
+  const slos =
+    path === GROW_PATH && read([]).thresholds.length === 0 ? ['slos=[sig-scalability]'] : [];
   return alsoValues(query.varyAlso).map((also) => {
     const second = also === '' ? [] : [also];
     const base = scaleWorkload ? scaledFrom(read(second), path) : null;
     const scenarioAt = (value: number): Scenario => {
-      const set = [...second, `${path}=${valueText(range, value)}`];
+      const set = [...slos, ...second, `${path}=${valueText(range, value)}`];
       const scenario = read(set);
       if (base === null) return scenario;
       return read([...set, ...workloadSettings(base, nodeCount(scenario) / nodeCount(base))]);

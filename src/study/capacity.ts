@@ -3,13 +3,17 @@
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {
   type Axes,
+  atTopOfForecast,
   bottlenecksOf,
   type CapacityRange,
   cautionsOf,
+  clusterSize,
+  forecastOf,
   type Headroom,
   headroomOf,
   isNodeCount,
   missingPods,
+  NODES_WITHOUT_LOAD,
   OS_GIB,
   searchByPrediction,
   searchCapacity,
@@ -17,7 +21,7 @@ import {
   valueWithMargin,
 } from '../analyze/index.ts';
 import type { CapacityAnswer, CapacityRow } from '../output/index.ts';
-import { type Range, type Scenario, valueText } from '../scenario/index.ts';
+import { GROW_PATH, type Range, type Scenario, valueText } from '../scenario/index.ts';
 import {
   type ConstantsInterval,
   NO_INTERVAL,
@@ -53,10 +57,14 @@ export interface Answered {
   readonly tried: readonly Tried[];
 }
 
+/** After this many simulated events, a search over `kubernetes.grow` tries no new value. */
+const GROWTH_EVENTS_MAX = 20e6;
+
 async function find(question: Question, options: SearchOptions): Promise<Searched> {
   const { scenarioAt, path, tolerance, method } = question;
   const { low, high, scale, whole } = question.range;
-  const range: CapacityRange = { low, high, scale, whole, tolerance };
+  const climbs = path === GROW_PATH;
+  const range: CapacityRange = { low, high, scale, whole, tolerance, climbs };
   const judged = new Map<number, Judged>();
   const judge = async ({ value, length }: Trial): Promise<Judged> => {
     const scenario = scenarioAt(value);
@@ -76,11 +84,14 @@ async function find(question: Question, options: SearchOptions): Promise<Searche
       next = search.next((await judge({ value: next.value, length: 'full' })).verdict);
     return searched(next.value);
   }
+  let events = 0;
   const search = searchByPrediction(range);
   let next = search.next();
   while (!next.done) {
     const { verdict, final, summary, scenario } = await judge(next.value);
-    next = search.next({ verdict, final, headroom: headroomOf(summary, scenario) });
+    for (const { eventCount } of summary.runs) events += eventCount;
+    const isOverBudget = climbs && events > GROWTH_EVENTS_MAX;
+    next = search.next({ verdict, final, isOverBudget, headroom: headroomOf(summary, scenario) });
   }
   return searched(next.value);
 }
@@ -137,10 +148,18 @@ function cautionsAt(question: Question, searched: Searched, sampled: boolean): s
   const { good, descending } = searched.capacity;
   const atGood = searched.judged.get(good ?? Number.NaN);
   if (good === null || atGood === undefined) return [];
-  const cautions = cautionsOf(atGood.scenario);
+  const cautions = cautionsOf(atGood.scenario).filter(
+    (text) => text !== NODES_WITHOUT_LOAD || !isNodeCount(path),
+  );
   const grows = scaleWorkload || atGood.scenario.kubernetes?.written.production !== undefined;
   if (isNodeCount(path) && !grows) {
-    cautions.unshift('Pods and churn do not grow with the nodes. Add --scale-workload for that.');
+    cautions.unshift(
+      'Pods and load do not grow with the nodes. Omit --vary to grow them together.',
+    );
+  }
+  const end = searched.capacity.bad ?? range.high;
+  if (path === GROW_PATH && end > good * (1 + 2 * question.tolerance)) {
+    cautions.push(`The limit may be higher. To search on, add --vary ${path}=${good}..${end}`);
   }
   const below = [...searched.judged].filter(([at, { verdict }]) => at < good && verdict === 'bad');
   if (!descending && below.length > 0) {
@@ -161,7 +180,7 @@ function recommended({ range }: Question, { capacity, judged }: Searched): strin
   if (good === null || at === undefined) return undefined;
   const useAt = (value: number, { summary, scenario }: Judged) => ({
     value,
-    headroom: headroomOf(summary, scenario),
+    headroom: atTopOfForecast(headroomOf(summary, scenario), forecastOf(summary, scenario)),
   });
   const [first] = judged;
   const value = valueWithMargin({
@@ -207,9 +226,15 @@ function described(
   const undecided = undecidedOf(searched);
   const open = atGood === undefined ? (undecided[0]?.summary.thresholds ?? []) : [];
   const failing = ['fail', 'overloaded'];
+  const plan = recommended(question, searched);
+  const shown = atGood ?? atBad ?? undecided[0];
   return {
     row,
-    recommended: recommended(question, searched),
+    recommended: plan,
+    recommendedCluster:
+      plan && path === GROW_PATH ? clusterSize(question.scenarioAt(Number(plan))) : undefined,
+    cluster: shown && clusterSize(shown.scenario),
+    forecast: atGood && forecastOf(atGood.summary, atGood.scenario),
     descending: capacity.descending,
     undecided: undecided.length,
     samplesWithout: limits.length - goods.length,

@@ -2,7 +2,7 @@
 export { adviseOn, candidatesOf } from './advise.ts';
 export { AvailabilityStudy } from './availability.ts';
 export { answer, type Tried } from './capacity.ts';
-export { type CapacityQuery, capacityQuestions } from './capacity-questions.ts';
+export { type CapacityQuery, capacityQuestions, growthRange } from './capacity-questions.ts';
 export { type Compared, compareSets } from './compare.ts';
 export { readGates } from './gates.ts';
 export * from './library.ts';

@@ -13,7 +13,7 @@ import {
 } from '../scenario/index.ts';
 import { adviseOn, candidatesOf } from './advise.ts';
 import { answer } from './capacity.ts';
-import { type CapacityQuery, capacityQuestions } from './capacity-questions.ts';
+import { type CapacityQuery, capacityQuestions, growthRange } from './capacity-questions.ts';
 import { type Compared, compareSets } from './compare.ts';
 import { STUDY_DEFAULTS } from './defaults.ts';
 import { readGates } from './gates.ts';
@@ -70,10 +70,11 @@ function searchOptions({ study, seeds, seedsMax }: LimitOptions): SearchOptions 
 /** `wavetank capacity`: the limit of a parameter. One answer per value of `varyAlso`. */
 export async function findCapacity(
   text: string,
-  options: LimitOptions & Partial<CapacityQuery> & Pick<CapacityQuery, 'vary'>,
+  options: LimitOptions & Partial<CapacityQuery> = {},
 ): Promise<CapacityAnswer[]> {
   const query: CapacityQuery = {
     ...options,
+    vary: options.vary ?? growthRange((set) => read(text, options, set)),
     search: options.search ?? 'predict',
     scaleWorkload: options.scaleWorkload ?? false,
     tolerance: options.tolerance ?? STUDY_DEFAULTS.tolerance,

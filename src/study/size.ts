@@ -2,8 +2,11 @@
 
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {
+  atTopOfForecast,
   bottlenecksOf,
   cautionsOf,
+  clusterSize,
+  forecastOf,
   type HostSize,
   hasFaults,
   headroomOf,
@@ -35,10 +38,10 @@ function goalOf(read: ReadScenario): Scenario {
 
 /**
  * The cluster is built without the host that is down. The quorum stays the same: two of three
- * members need both, and four of five need three.
+ * members need both, and four of five need three. A single host stays up.
  */
 function scenarioOn(size: HostSize, goal: Scenario, read: ReadScenario): Scenario {
-  const up = size.hosts - 1;
+  const up = Math.max(1, size.hosts - 1);
   const replicated = ['controlPlane', 'kubeAPIServer', 'kubeScheduler', 'kubeControllerManager'];
   const cluster = [
     ...replicated.map((part) => `kubernetes.${part}.replicas=${up}`),
@@ -65,7 +68,7 @@ function resultOf({ verdict, summary, scenario, oomKilled }: Judged): SizeResult
   const hosts = [...etcd.members, ...(kubernetes?.apiServer.replicas ?? [])].map(
     ({ host }) => host,
   );
-  const all = headroomOf(summary, scenario);
+  const all = atTopOfForecast(headroomOf(summary, scenario), forecastOf(summary, scenario));
   const headroom = all.filter(({ name }) =>
     hosts.some((host) => `${name}/`.startsWith(`${host}/`)),
   );
@@ -83,7 +86,12 @@ export async function findSize(
 ): Promise<Omit<SizeFindings, 'command'>> {
   const goal = goalOf(read);
   const tried: { row: Omit<SizeRow, 'chosen'>; judged: Judged }[] = [];
-  const search = searchSize(headroom);
+  // A real cluster with one host is sized as it is. Elsewhere, one replica may be just the default.
+  const isSingle =
+    goal.kubernetes?.calibration !== undefined &&
+    goal.kubernetes.apiServer.replicas.length === 1 &&
+    goal.etcd.members.length === 1;
+  const search = searchSize(headroom, isSingle ? [1] : undefined);
   let next = search.next();
   while (!next.done) {
     const { size, length } = next.value;
@@ -103,6 +111,8 @@ export async function findSize(
     size,
     headroom,
     use: last.row.use,
+    cluster: clusterSize(scenario),
+    forecast: forecastOf(summary, scenario),
     fullest: bottlenecksOf(summary, scenario)[0] ?? null,
     missed: summary.thresholds.filter((threshold) => threshold.verdict !== 'pass'),
     missingPods: missingPods(summary),
@@ -111,7 +121,9 @@ export async function findSize(
     cautions: [
       ...cautionsOf(scenario),
       `Memory includes ${OS_GIB} GiB for the OS, plus the etcd database file.`,
-      'The failover itself and disk stalls are not simulated; `wavetank review` covers both.',
+      isSingle
+        ? 'One host has no failover. To size three, add -s kubernetes.controlPlane.replicas=3.'
+        : 'The failover itself and disk stalls are not simulated; `wavetank review` covers both.',
       ...(hasFaults(goal)
         ? ["The scenario's faults and the thresholds on them are left out."]
         : []),

@@ -56,8 +56,7 @@ export const MODULES: Readonly<Record<string, Module>> = {
   },
   'models/machine': {
     what: 'hosts: cores, memory, disks, clocks',
-    code: BELOW_MODELS,
-    types: ['spec/scenario'],
+    code: [...BELOW_MODELS, 'spec/scenario'],
   },
   'models/network': {
     what: 'connections, links, partitions',

@@ -16,6 +16,7 @@ import {
   answer,
   type CapacityQuery,
   capacityQuestions,
+  growthRange,
   type SearchOptions,
   type Study,
   type Tried,
@@ -27,7 +28,8 @@ import type { Io } from '../io.ts';
 import { writeOwnFiles } from '../own-files.ts';
 import { scenarioReader, studyIn } from '../workbench/study.ts';
 
-export interface CapacityCommandOptions extends CapacityQuery, AlsoWanted {
+export interface CapacityCommandOptions extends Omit<CapacityQuery, 'vary'>, AlsoWanted {
+  readonly vary?: string;
   readonly details: boolean;
   readonly set: readonly string[];
   readonly seeds?: number;
@@ -40,7 +42,8 @@ export interface CapacityCommandOptions extends CapacityQuery, AlsoWanted {
 }
 
 function repeatOf(file: string, options: CapacityCommandOptions): string {
-  const argv = ['capacity', file, '--vary', options.vary];
+  const argv = ['capacity', file];
+  if (options.vary !== undefined) argv.push('--vary', options.vary);
   if (options.varyAlso !== undefined) argv.push('--vary-also', options.varyAlso);
   if (options.search !== 'predict') argv.push('--search', options.search);
   if (options.scaleWorkload) argv.push('--scale-workload');
@@ -79,7 +82,9 @@ export function capacityCommand(
 ): Promise<number> {
   return studyIn(options, io, async (study) => {
     const search: SearchOptions = { study, seeds: options.seeds, seedsMax: options.seedsMax };
-    const questions = capacityQuestions(options, scenarioReader('capacity', file, options, io));
+    const read = scenarioReader('capacity', file, options, io);
+    const vary = options.vary ?? growthRange(read);
+    const questions = capacityQuestions({ ...options, vary }, read);
     const [{ range, scenarioAt }] = questions;
     const answers: CapacityAnswer[] = [];
     const tried: Tried[] = [];

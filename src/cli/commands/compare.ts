@@ -1,10 +1,16 @@
 /** `wavetank compare`: measures a change's effect, paired by seed, and checks it against gates. */
 
-import { exitStatusOf, parseSelectorOrNull } from '../../analyze/index.ts';
+import {
+  clusterSize,
+  exitStatusOf,
+  NODES_WITHOUT_LOAD,
+  parseSelectorOrNull,
+} from '../../analyze/index.ts';
 import { UserError } from '../../host/index.ts';
 import {
   briefText,
   type ComparisonFindings,
+  clusterText,
   comparisonBrief,
   comparisonFiles,
   comparisonReport,
@@ -65,6 +71,18 @@ function tellRevisions(sets: readonly ResultSet[], io: Io): void {
     'wavetank: the results are from different model revisions; a difference may come from ' +
       'the model\n',
   );
+}
+
+/** Reports the size of each cluster if the node counts differ. */
+function reportSizes(sets: readonly ResultSet[], io: Io): void {
+  const scenarios = sets.map(({ points }) => points[0].scenario);
+  const sizes = scenarios.flatMap((scenario) => clusterSize(scenario) ?? []);
+  if (new Set(sizes.map(({ nodes }) => nodes)).size > 1) {
+    io.err(`wavetank: comparing ${sizes.map(clusterText).join(' with ')}\n`);
+  }
+  if (scenarios.some(({ kubernetes }) => kubernetes?.hasNodesWithoutLoad)) {
+    io.err(`wavetank: ${NODES_WITHOUT_LOAD}\n`);
+  }
 }
 
 export async function compareCommand(
@@ -133,6 +151,7 @@ async function tell(
   io: Io,
 ): Promise<number> {
   tellRevisions(sets, io);
+  reportSizes(sets, io);
   const warmUps = new WarmUps();
   for (const { points } of sets) {
     for (const { scenario, runs } of points) warmUps.add(scenario, runs);

@@ -2,8 +2,8 @@
 
 import { UserError } from '../../host/index.ts';
 import { type ReportFormat, renderReport, sizeFile, sizeReport } from '../../output/index.ts';
-import { initTemplate } from '../../scenario/index.ts';
-import { findSize } from '../../study/index.ts';
+import { GROW_PATH, growthTo, initTemplate } from '../../scenario/index.ts';
+import { findSize, type ReadScenario } from '../../study/index.ts';
 import { quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
@@ -13,7 +13,7 @@ import { type StudyOptions, scenarioReader, studyIn } from '../workbench/study.t
 export interface SizeCommandOptions extends StudyOptions {
   /** Percent. */
   readonly headroom: number;
-  /** In place of a file: a production cluster of this many nodes. */
+  /** Total nodes to grow the file's cluster to; without a file, of a production cluster. */
   readonly nodes?: number;
   readonly details: boolean;
   readonly set: readonly string[];
@@ -31,8 +31,21 @@ function productionOf(nodes: number) {
   return { set, source: { text: initTemplate('capacity'), files: {} } };
 }
 
+function grownTo(nodes: number, read: ReadScenario): ReadScenario {
+  const today = read([]).kubernetes && read([`${GROW_PATH}=1`]).kubernetes;
+  const factor = today && growthTo(today, nodes);
+  if (factor !== null) return (set) => read([`${GROW_PATH}=${factor}`, ...set]);
+  throw new UserError({
+    code: 'WT8041',
+    message: `--nodes: the scenario cannot grow to ${nodes} nodes`,
+    path: '',
+    hint: 'It needs worker nodes in kubernetes.nodeGroups, and --nodes includes its control-plane nodes.',
+  });
+}
+
 function repeatOf(file: string | undefined, options: SizeCommandOptions): string {
-  const cluster = file === undefined ? ['--nodes', `${options.nodes}`] : [file];
+  const cluster = file === undefined ? [] : [file];
+  if (options.nodes !== undefined) cluster.push('--nodes', `${options.nodes}`);
   const argv = ['size', ...cluster, '--headroom', `${options.headroom}`];
   for (const text of options.set) argv.push('-s', text);
   if (options.seeds !== undefined) argv.push('--seeds', `${options.seeds}`);
@@ -45,21 +58,21 @@ export function sizeCommand(
   options: SizeCommandOptions,
   io: Io,
 ): Promise<number> {
-  if ((file === undefined) === (options.nodes === undefined)) {
+  const { nodes } = options;
+  if (file === undefined && nodes === undefined) {
     throw new UserError({
       code: 'WT8041',
-      message: 'size takes either a scenario file or --nodes',
+      message: 'size needs a scenario file or --nodes',
       path: '',
-      hint:
-        'Use `wavetank size --nodes 200`, or set the node count of a file:\n' +
-        'wavetank size my.yaml -s kubernetes.nodeGroups.worker.count=200',
+      hint: 'Use `wavetank size --nodes 200` or `wavetank size my.yaml --grow 3`.',
     });
   }
-  const own = options.nodes === undefined ? undefined : productionOf(options.nodes);
+  const own = file === undefined && nodes !== undefined ? productionOf(nodes) : undefined;
   const input = { ...options, ...own, set: [...(own?.set ?? []), ...options.set] };
   return studyIn(options, io, async (study) => {
     const { seeds, seedsMax, out } = options;
-    const read = scenarioReader('size', file ?? 'the capacity template', input, io);
+    const written = scenarioReader('size', file ?? 'the capacity template', input, io);
+    const read = file === undefined || nodes === undefined ? written : grownTo(nodes, written);
     const found = await findSize(read, options.headroom / 100, { study, seeds, seedsMax });
     const findings = { ...found, command: repeatOf(file, options) };
     const csv = sizeFile(findings);

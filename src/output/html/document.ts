@@ -44,7 +44,7 @@ export function reportHtml(input: ReportInput): string {
     el(
       'div',
       { class: 'page' },
-      header(input, report.facts),
+      header(input, isUniform(input) ? report.facts : [unequalFacts(input)]),
       contents(sections),
       el('main', { id: 'content' }, ...sections.map(({ markup }) => markup)),
     ),
@@ -59,6 +59,16 @@ interface PageSection {
 
 function titleOf({ findings, summary }: ReportInput): string {
   return findings?.report.title ?? summary.name;
+}
+
+function isUniform({ summary, findings }: ReportInput): boolean {
+  const shapes = summary.points.map(({ runs }) => `${runs.length} ${runs[0]?.simulatedNs}`);
+  return findings === undefined || new Set(shapes).size <= 1;
+}
+
+/** A search runs its points with different lengths and seeds, so no one figure describes them. */
+function unequalFacts({ summary: { version, seed, points }, results }: ReportInput): string {
+  return `wavetank ${version} · seed ${seed} · ${points.length} points · ${results.length} runs in total`;
 }
 
 /** Of a study it is not the verdicts that count: it looks for what fails. */

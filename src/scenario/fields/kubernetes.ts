@@ -439,6 +439,15 @@ export const kubernetesFields = {
     () => ({ name: 'controlPlane', description: 'Its hosts.', fields: controlPlaneFields }),
     { description: 'The control-plane hosts.' },
   ),
+  grow: field.number({
+    description:
+      'Multiplies worker nodes, namespaces, workloads, other objects and load together. ' +
+      'A factor below 1 shrinks the cluster.',
+    defaultNote: '1',
+    min: '0.0001',
+    max: '100000',
+    example: '3',
+  }),
   calibration,
   etcdPod,
   kubeAPIServer: field.group(

@@ -22,6 +22,8 @@ import { cloudApiOf } from './cloud-api.ts';
 import { disabledControllersOf } from './controller-names.ts';
 import { installedCrdsOf } from './crds.ts';
 import { type ComponentName, FlagReader } from './flags.ts';
+import { grown } from './grow.ts';
+import { grownCounts } from './grow-nodes.ts';
 import { isWithinLimits } from './limits.ts';
 import { loadOf } from './load.ts';
 import { checkNames, checkTargets, withReferences } from './names.ts';
@@ -78,7 +80,8 @@ export function kubernetesOf(
   checker: Checker,
 ): KubernetesScenario {
   const path = 'kubernetes';
-  const value = withProduction(given, checker);
+  const nodes = grownCounts(given.nodeGroups, given.grow ?? 1).reduce((sum, n) => sum + n, 0);
+  const value = withProduction(given, nodes, checker);
   const { distribution = 'kubeadm' } = value.controlPlane;
   const minor = minorVersion(value.version);
   if (minor < FIRST_MINOR || minor > LAST_MINOR) {
@@ -86,7 +89,6 @@ export function kubernetesOf(
       expected: `one of 1.${FIRST_MINOR} to 1.${LAST_MINOR}`,
     });
   }
-  const nodes = value.nodeGroups.reduce((sum, { count }) => sum + count, 0);
   const parts = new Parts(value, context, checker);
   checkDuplicates(value, checker);
   const priorities = new Map(
@@ -124,10 +126,11 @@ export function kubernetesOf(
   if (!isWithinLimits(scenario, context.horizonNs, checker)) return scenario;
   checkNames(scenario, checker);
   checkTargets(scenario, checker);
+  const resolved = { ...scenario, ...withReferences(scenario, checker) };
+  const cluster = grown(resolved, given, context.horizonNs, checker);
   return {
-    ...scenario,
-    ...withReferences(scenario, checker),
-    nodeGroups: withImages(scenario).map((group) => autoscaled(group, scenario)),
+    ...cluster,
+    nodeGroups: withImages(cluster).map((group) => autoscaled(group, cluster)),
     flagsWithoutEffect: parts.withoutEffect,
   };
 }

@@ -34,7 +34,9 @@ export function nodeGroupOf(
     });
   }
   if (value.names.length > 0 && value.names.length !== value.count) {
-    checker.at(`${path}.names`, 'WT1109', `${value.names.length} names for ${value.count} nodes`);
+    checker.at(`${path}.names`, 'WT1109', `${value.names.length} names for ${value.count} nodes`, {
+      hint: 'to change the size of an imported cluster, use --grow or kubernetes.grow',
+    });
   }
   return {
     name: value.name,

@@ -61,10 +61,13 @@ function loadOf({ podsPerNode, podLifetime }: ProductionValue, nodes: number): o
   return [{ name: 'production-churn', churn }];
 }
 
-export function withProduction(value: KubernetesValue, checker: Checker): KubernetesValue {
+export function withProduction(
+  value: KubernetesValue,
+  nodes: number,
+  checker: Checker,
+): KubernetesValue {
   const { production } = value;
   if (production === undefined || !production.enabled) return value;
-  const nodes = value.nodeGroups.reduce((sum, { count }) => sum + count, 0);
   const contents = {
     objects: objectsOf(production, nodes),
     load: loadOf(production, nodes),

@@ -1,0 +1,85 @@
+/**
+ * Forecasts the CPU and memory of each component as a range. A calibration corrects the model by
+ * what it did not explain at the observed size. At one end of the range that correction stays
+ * fixed, and at the other it grows with the cluster.
+ */
+import type { ComponentCalibration, ControlPlaneComponent, Scenario } from '../scenario/index.ts';
+import { type ComponentUse, componentUse } from './component-use.ts';
+import type { Headroom } from './headroom.ts';
+import { nodeCount } from './scale-load.ts';
+import type { PointSummary } from './summary.ts';
+
+export interface ForecastRange {
+  readonly low: number;
+  /** The value to plan for. */
+  readonly high: number;
+  /** The value in the run. It is `high`, except for CPU with a `cpuFactor` below 1. */
+  readonly simulated: number;
+}
+
+/** The use of a component's busiest replica. */
+export interface ComponentForecast {
+  readonly component: ControlPlaneComponent;
+  readonly cores: ForecastRange;
+  /** Mean resident memory. */
+  readonly bytes: ForecastRange;
+}
+
+const UNCALIBRATED: ComponentCalibration = { cpuFactor: 1, extraBytes: 0, simulatedExtraBytes: 0 };
+
+/** Simulated nodes over observed nodes; 1 without a calibration. */
+export function timesObservedSize(scenario: Scenario): number {
+  const { calibration, grow = 1 } = scenario.kubernetes ?? {};
+  if (calibration === undefined) return 1;
+  return calibration.nodes === 0 ? grow : nodeCount(scenario) / calibration.nodes;
+}
+
+function rangeOf(simulated: number, other: number): ForecastRange {
+  return { low: Math.min(simulated, other), high: Math.max(simulated, other), simulated };
+}
+
+function coresOf(
+  { cores }: ComponentUse,
+  fit: ComponentCalibration,
+  growth: number,
+): ForecastRange {
+  const today = Math.min(cores, fit.observedCores ?? cores / growth);
+  const ifFixed = today + (cores - today) / fit.cpuFactor;
+  // A small factor would otherwise turn fast cores into more than proportional growth.
+  return rangeOf(cores, Math.min(ifFixed, Math.max(cores, today * growth)));
+}
+
+function bytesOf(
+  { residentBytes }: ComponentUse,
+  fit: ComponentCalibration,
+  growth: number,
+): ForecastRange {
+  const least = Math.min(residentBytes, fit.observedBytes ?? residentBytes / growth);
+  const lower = residentBytes - Math.abs(fit.extraBytes) * (growth - 1);
+  return rangeOf(residentBytes, Math.max(least, lower));
+}
+
+/** Without a calibration, or up to the observed size, each range is the simulated value. */
+export function forecastOf(
+  summary: Pick<PointSummary, 'metrics'>,
+  scenario: Scenario,
+): ComponentForecast[] {
+  const growth = Math.max(1, timesObservedSize(scenario));
+  const fits = growth > 1 ? scenario.kubernetes?.calibration?.components : undefined;
+  return componentUse(summary).map((use) => {
+    const { component } = use;
+    const fit = fits?.[component] ?? UNCALIBRATED;
+    return { component, cores: coresOf(use, fit, growth), bytes: bytesOf(use, fit, growth) };
+  });
+}
+
+/** Raises the CPU use of hosts to the top of the forecast. A run's memory is there already. */
+export function atTopOfForecast(
+  headroom: readonly Headroom[],
+  forecast: readonly ComponentForecast[],
+): Headroom[] {
+  const sum = (end: keyof ForecastRange): number =>
+    forecast.reduce((all, { cores }) => all + cores[end], 0);
+  const ratio = sum('high') / sum('simulated') || 1;
+  return headroom.map((one) => (one.kind === 'cpu' ? { ...one, used: one.used * ratio } : one));
+}

@@ -1,0 +1,35 @@
+/** Detects settings that add nodes to a cluster without adding pods or load. */
+
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { entryOf, type Node } from '../document.ts';
+import { parseUnit } from '../units.ts';
+
+const LOAD_SETTING = /^kubernetes\.(objects|load)(\b.*\.(copies|replicas|pods|rate|clients))?$/;
+
+function child(node: Node | undefined, key: string): Node | undefined {
+  return node?.kind === 'map' ? entryOf(node, key)?.value : undefined;
+}
+
+function nodesIn(root: Node): number {
+  const groups = child(child(root, 'kubernetes'), 'nodeGroups');
+  const counts = groups?.kind === 'list' ? groups.items.map((group) => child(group, 'count')) : [];
+  return counts.reduce((sum, count) => {
+    const parsed = count?.kind === 'scalar' ? parseUnit('number', count.text) : { value: 0 };
+    return sum + ('value' in parsed ? parsed.value : 0);
+  }, 0);
+}
+
+/** `file` and `changed` are the scenario's tree before and after the settings. */
+export function withAddedNodes(
+  scenario: Scenario,
+  file: Node,
+  changed: Node,
+  settings: readonly { readonly path: string }[],
+): Scenario {
+  const { kubernetes } = scenario;
+  if (kubernetes === null || kubernetes.written.production !== undefined) return scenario;
+  if (settings.some(({ path }) => LOAD_SETTING.test(path))) return scenario;
+  const before = Math.min(nodesIn(file), kubernetes.calibration?.nodes ?? Infinity);
+  if (nodesIn(changed) <= before) return scenario;
+  return { ...scenario, kubernetes: { ...kubernetes, hasNodesWithoutLoad: true } };
+}

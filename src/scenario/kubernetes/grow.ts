@@ -1,0 +1,104 @@
+/** `kubernetes.grow`: multiplies the nodes, objects and load of a resolved cluster together. */
+
+import { setsByTarget } from '../../../spec/objects/index.ts';
+import type { KubernetesScenario, Scenario } from '../../../spec/scenario/index.ts';
+import type { Checker } from '../checker.ts';
+import type { KubernetesValue } from '../fields/kubernetes.ts';
+import { grownAgent, grownLoad, scaledCount } from './grow-load.ts';
+import { grownGroups, nodeClones, totalNodes, workerGroups } from './grow-nodes.ts';
+import { clonesOf } from './grow-objects.ts';
+import { isWithinLimits, NODES_IN_ALL_MAX, PODS_IN_ALL_MAX, podCount } from './limits.ts';
+import { setsOf } from './names.ts';
+
+export const GROW_PATH = 'kubernetes.grow';
+/** A run's key is the hash of one text with all sets, and the length of a text is limited. */
+const SETS_MAX = 200_000;
+
+/** The largest factor at which the cluster can still be built. */
+export function growthMax(cluster: KubernetesScenario): number {
+  return Math.max(
+    1,
+    Math.floor(
+      Math.min(
+        SETS_MAX / (cluster.objects.length + cluster.load.length),
+        NODES_IN_ALL_MAX / totalNodes(cluster.nodeGroups),
+        PODS_IN_ALL_MAX / podCount(cluster),
+      ),
+    ),
+  );
+}
+
+/** The entries of `production` follow those of the file, and already have the grown size. */
+export function grown(
+  cluster: KubernetesScenario,
+  file: KubernetesValue,
+  horizonNs: number,
+  checker: Checker,
+): KubernetesScenario {
+  const { grow: factor = 1 } = file;
+  if (factor === 1 || checker.bad(GROW_PATH)) return cluster;
+  const { nodeGroups, autoscaler } = cluster;
+  if (nodeGroups.length + cluster.objects.length + cluster.load.length === 0) {
+    const hint = 'add kubernetes.nodeGroups; for etcd alone, set the rate of a workload';
+    checker.at(
+      GROW_PATH,
+      'WT1109',
+      'the scenario has no Kubernetes nodes, objects or load to grow',
+      { hint },
+    );
+    return cluster;
+  }
+  const objects = cluster.objects.slice(0, file.objects.length);
+  const load = cluster.load.slice(0, file.load.length);
+  const own = { ...cluster, objects, load };
+  if (factor > growthMax(own)) {
+    const expected = `at most ${growthMax(own)} for this cluster`;
+    checker.at(GROW_PATH, 'WT1007', 'the grown cluster is too large to simulate', { expected });
+    return cluster;
+  }
+  const targets = setsByTarget(setsOf(own));
+  // A smaller cluster must not lose a load, or its thresholds would have nothing to measure.
+  const loaded = load.flatMap((one) => {
+    if (one.kind === 'create') return one.set;
+    return ('target' in one && targets.get(one.target)) || [];
+  });
+  const clones = clonesOf(setsOf(own), factor, nodeClones(nodeGroups), new Set(loaded));
+  const growth = { factor, workers: totalNodes(workerGroups(nodeGroups)), clones, targets };
+  const result: KubernetesScenario = {
+    ...cluster,
+    grow: factor,
+    nodeGroups: grownGroups(nodeGroups, factor),
+    autoscaler: autoscaler && {
+      ...autoscaler,
+      groups: autoscaler.groups.map(({ group, min, max }) => ({
+        group,
+        min: scaledCount(min, factor),
+        max: scaledCount(max, factor),
+      })),
+    },
+    objects: [
+      ...clones.flatMap((clone) => objects.flatMap((set) => clone.get(set) ?? [])),
+      ...cluster.objects.slice(objects.length),
+    ],
+    load: [...load.flatMap((one) => grownLoad(one, growth)), ...cluster.load.slice(load.length)],
+    agents: cluster.agents.map((agent, i) =>
+      i < file.agents.length ? grownAgent(agent, factor) : agent,
+    ),
+  };
+  return isWithinLimits(result, horizonNs, checker) ? result : cluster;
+}
+
+/** Preloaded etcd keys stand for the cluster's other data, so they grow with it. */
+export function withGrownPreload(scenario: Scenario): Scenario {
+  const { etcd, kubernetes } = scenario;
+  if (kubernetes?.grow === undefined) return scenario;
+  const preloadKeys = scaledCount(etcd.preloadKeys, kubernetes.grow);
+  return { ...scenario, etcd: { ...etcd, preloadKeys, writtenPreloadKeys: etcd.preloadKeys } };
+}
+
+/** The factor that gives a cluster this total node count; null if there is none. */
+export function growthTo({ nodeGroups }: KubernetesScenario, nodes: number): number | null {
+  const workers = totalNodes(workerGroups(nodeGroups));
+  const wanted = nodes - (totalNodes(nodeGroups) - workers);
+  return workers > 0 && wanted > 0 ? wanted / workers : null;
+}
