@@ -44,3 +44,13 @@ export {
   SelectorError,
 } from './selector.ts';
 export type { Tally, TallyUnit } from './tally.ts';
+export {
+  WORK_DEADLINE_NS,
+  WORK_METRIC,
+  type WorkAccount,
+  type WorkGroup,
+  type WorkIdentity,
+  type WorkResult,
+  type WorkSeries,
+  type WorkState,
+} from './work.ts';

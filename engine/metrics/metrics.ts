@@ -6,6 +6,7 @@
  * cut or at the end of the run. The warm-up is in the time series but in no segment. Rates exist
  * only per segment, so request a cut at each edge of a window.
  */
+
 import { assert } from '../core/index.ts';
 import { BucketTable } from './buckets.ts';
 import { Counter } from './counter.ts';
@@ -16,6 +17,7 @@ import type { EventRow, Labels, MetricsResult, Segment, SeriesResult } from './r
 import { metricText } from './selector.ts';
 import type { TickContext } from './series.ts';
 import { Tally, type TallyUnit } from './tally.ts';
+import { WorkAccount, type WorkIdentity } from './work.ts';
 
 /** Label sets of one run, over all metrics. */
 export const METRICS_MAX = 20_000;
@@ -65,6 +67,8 @@ export class Metrics {
   readonly #probes = new Map<string, ResourceProbe>();
   readonly #tables = new Map<string, BucketTable>();
   readonly #events: EventRow[] = [];
+  readonly #accounts: WorkAccount[] = [];
+  readonly #workReporters: ((nowNs: number) => void)[] = [];
   #eventsDropped = 0;
 
   readonly #segments: Segment[] = [];
@@ -142,6 +146,18 @@ export class Metrics {
       this.#tallies.push(tally);
       return tally;
     });
+  }
+
+  /** Registers an account of offered work. Accounts with equal labels are added up. */
+  work(identity: WorkIdentity): WorkAccount {
+    const account = new WorkAccount(identity, this.#segments.length);
+    this.#accounts.push(account);
+    return account;
+  }
+
+  /** Calls `report` at the end of each segment, to enter open work into its accounts. */
+  onOpenWork(report: (nowNs: number) => void): void {
+    this.#workReporters.push(report);
   }
 
   /** What a resource uses to measure itself. Names are unique. */
@@ -239,6 +255,7 @@ export class Metrics {
       series: [...this.#byText.values()].flatMap((metric) => metric.series(this.#rowsClosed)),
       resources: [...this.#probes.values()].map((probe) => probe.result(this.#segments)),
       events: this.#events,
+      work: this.#accounts.map((account) => account.result()),
     };
   }
 
@@ -311,6 +328,7 @@ export class Metrics {
     for (const counter of this.#counters) counter.segmentStart();
     for (const level of this.#levels) level.segmentStart(this.#nowNs);
     for (const tally of this.#tallies) tally.segmentStart();
+    for (const account of this.#accounts) account.segmentStart();
   }
 
   #closeSegment(): void {
@@ -318,6 +336,8 @@ export class Metrics {
     for (const counter of this.#counters) counter.segmentEnd();
     for (const level of this.#levels) level.segmentEnd(this.#nowNs);
     for (const tally of this.#tallies) tally.segmentEnd();
+    for (const report of this.#workReporters) report(this.#nowNs);
+    for (const account of this.#accounts) account.segmentEnd();
     this.#segments.push({ fromNs: this.#segmentFromNs, toNs: this.#nowNs });
   }
 

@@ -3,6 +3,8 @@
  * integer counts that merge by addition.
  */
 
+import type { WorkResult } from './work.ts';
+
 export type Labels = Readonly<Record<string, string>>;
 
 /** A stretch of the run between two cuts; warm-up is never inside one. */
@@ -111,4 +113,6 @@ export interface MetricsResult {
   readonly series: readonly SeriesResult[];
   readonly resources: readonly ResourceResult[];
   readonly events: readonly EventRow[];
+  /** Accounts of offered work; absent in the results of earlier versions. */
+  readonly work?: readonly WorkResult[];
 }

@@ -55,6 +55,7 @@ export interface ReflectorParts {
 
 export class ListWatcher implements Reflector, WatchHandler {
   readonly resource: ResourceName;
+  gap: Reflector['gap'] = null;
   hasSynced = false;
   resourceVersion = 0;
   /** Lists that were begun, and watches: for tests and counts. */
@@ -110,6 +111,7 @@ export class ListWatcher implements Reflector, WatchHandler {
   }
 
   stop(): void {
+    this.gap = null;
     this.#life++;
     this.#state = 'stopped';
     this.#opened?.stop();
@@ -137,6 +139,7 @@ export class ListWatcher implements Reflector, WatchHandler {
     if (isSuccess(result)) {
       this.#openedNs = this.#library.ctx.sim.nowNs;
       this.#eventCount = 0;
+      if (this.#state === 'watching') this.gap = null;
       return;
     }
     this.#opened = null;
@@ -208,6 +211,7 @@ export class ListWatcher implements Reflector, WatchHandler {
 
   #list(): void {
     this.lists++;
+    this.gap ??= { sinceNs: this.#library.ctx.sim.nowNs, hasFailed: false };
     this.#items = new Map();
     if (this.#library.usesWatchList(this.#parts.client.user)) this.#stream();
     else this.#page(0, 0);
@@ -286,6 +290,7 @@ export class ListWatcher implements Reflector, WatchHandler {
   }
 
   #complete(resourceVersion: number): void {
+    this.gap = null;
     const items = this.#items === null ? [] : [...this.#items.values()];
     this.#items = null;
     this.#isExpired = false;
@@ -368,6 +373,7 @@ export class ListWatcher implements Reflector, WatchHandler {
   }
 
   #sleep(watchOnly: boolean): void {
+    this.gap = { sinceNs: this.gap?.sinceNs ?? this.#library.ctx.sim.nowNs, hasFailed: true };
     const { sim } = this.#library.ctx;
     this.#state = 'sleeping';
     this.#watchOnly = watchOnly;

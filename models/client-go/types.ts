@@ -220,6 +220,8 @@ export interface ReflectorSink {
 }
 
 export interface Reflector {
+  /** The time without a working watch; null while it watches, and while it is stopped. */
+  readonly gap?: { readonly sinceNs: number; readonly hasFailed: boolean } | null;
   readonly hasSynced: boolean;
   readonly resourceVersion: number;
   start(preloaded: boolean): void;

@@ -15,7 +15,7 @@
 
 import type { EventId, Stream } from '../../engine/core/index.ts';
 import { createSampler, type Sampler } from '../../engine/dist/index.ts';
-import type { Counter, Level, Tally } from '../../engine/metrics/index.ts';
+import type { Counter, Level, Tally, WorkAccount } from '../../engine/metrics/index.ts';
 import type { WorkloadScenario } from '../../spec/scenario/index.ts';
 import {
   type ClientPort,
@@ -33,6 +33,7 @@ import {
 import { LeaseHolders } from './lease-holders.ts';
 import { StageRecorder } from './stages.ts';
 import { Targets } from './targets.ts';
+import { pauseOf, requestAccount } from './work.ts';
 
 /** No message of gRPC is larger: the tail of a distribution of sizes ends here. */
 const VALUE_BYTES_MAX = 2 ** 30;
@@ -86,6 +87,8 @@ export class EtcdClients {
   readonly #latency: Tally;
   readonly #outcomes: Counter[];
   readonly #inFlightLevel: Level;
+  readonly #work: WorkAccount;
+  readonly #pauseNs: number;
   readonly #stages: StageRecorder;
   /** Whose clients make these requests, where they are not its own. */
   #lender: EtcdClients = this;
@@ -164,6 +167,8 @@ export class EtcdClients {
     this.#inFlightLevel = metrics.level('wavetank_client_requests_in_flight', labels, {
       help: 'Requests in flight, including those waiting to be sent.',
     });
+    this.#pauseNs = pauseOf(workload);
+    this.#work = requestAccount(cluster, index, labels, this.#pauseNs);
     this.#stages = new StageRecorder(cluster, this.#op);
   }
 
@@ -208,6 +213,7 @@ export class EtcdClients {
     sim.schedule(this.#gapNs(), this.#arrivalType);
     if (this.inFlight >= w.maxInFlight) {
       this.#outcomes[Outcome.dropped].add();
+      this.#work.ended.add('skipped', 'dropped at maxInFlight', 0);
       this.#observer.onAnswer(Outcome.dropped, false, sim.nowNs, sim.nowNs);
       return;
     }
@@ -369,7 +375,8 @@ export class EtcdClients {
       if (this.#lastAckNs >= 0)
         this.longestGapNs = Math.max(this.longestGapNs, now - this.#lastAckNs);
       this.#lastAckNs = now;
-    }
+      this.#work.succeeded(1, now - r.planned[slot]);
+    } else this.#work.requestFailed(outcomeNames[outcome], now - r.planned[slot], this.#pauseNs);
     this.#leases.onDone(this.workload, this.#op, this.#holder(slot), outcome, r.lease[slot]);
     const client = r.client[slot];
     this.#inFlightLevel.set(now, --this.inFlight);
@@ -420,6 +427,7 @@ export class EtcdClients {
       return;
     }
     const client = r.client[slot];
+    this.#work.requestFailed(outcomeNames[outcome], sim.nowNs - r.planned[slot], this.#pauseNs);
     this.#inFlightLevel.set(sim.nowNs, --this.inFlight);
     r.release(slot);
     if (client < 0) return;

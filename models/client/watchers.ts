@@ -14,7 +14,7 @@
  */
 
 import { assert } from '../../engine/core/index.ts';
-import type { Counter, Tally } from '../../engine/metrics/index.ts';
+import type { Counter, Tally, WorkAccount } from '../../engine/metrics/index.ts';
 import type { WorkloadScenario } from '../../spec/scenario/index.ts';
 import {
   addCohort,
@@ -28,6 +28,7 @@ import {
   type WatchSubscriber,
 } from '../etcd/index.ts';
 import { Targets } from './targets.ts';
+import { eventAccount } from './work.ts';
 
 const BACKOFF_FIRST_NS = 1.25e6;
 const BACKOFF_FACTOR = 1.25;
@@ -81,6 +82,7 @@ export class EtcdWatchers implements WatchSubscriber {
   readonly #lag: Tally;
   readonly #last: Tally;
   readonly #events: Counter;
+  readonly #work: WorkAccount;
   readonly #reopened: Counter;
   readonly #compacted: Counter;
 
@@ -102,6 +104,7 @@ export class EtcdWatchers implements WatchSubscriber {
     this.#history.addReader(() => this.#firstNeeded());
     this.#targets = new Targets(cluster, workload);
     this.streams = makeStreams(workload);
+    this.#work = eventAccount(cluster, workload, this.#history, this.streams);
     const name = `workload/${workload.name}/watch`;
     const on = (what: string, handler: (stream: ClientStream) => void): number =>
       sim.eventType(`${name}/${what}`, (id, life) => {
@@ -352,6 +355,7 @@ export class EtcdWatchers implements WatchSubscriber {
     const appliedNs = history.appliedNs[member][at];
     const events = history.events[at];
     this.#events.add(count * events);
+    this.#work.succeeded(count * events);
     for (let i = count - 1; i >= 0; i--) {
       const tookNs = nowNs - Math.round((after + i) * this.#eventNs);
       const arrivedNs = appliedNs > tookNs ? appliedNs : tookNs;

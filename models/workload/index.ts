@@ -1,4 +1,6 @@
 /** Models a cluster's workload (objects, churn, requests, agents) and pod startup time by stage. */
+
+export { ObjectWork } from './accounts/object-work.ts';
 export { Agent } from './agents.ts';
 export { Fates } from './fates.ts';
 export { InitialState, type Settle } from './initial.ts';

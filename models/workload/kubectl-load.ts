@@ -2,12 +2,18 @@
  * Runs a kubectl command once or repeatedly. The next run starts when it is due, but not before the
  * previous one has ended.
  */
+
 import type { Counter, Tally } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { LoadScenario } from '../../spec/scenario/index.ts';
 import { type ApiClient, kubectl } from '../client-go/index.ts';
+import { LIST_NS_MAX, OpenCalls } from './accounts/open-calls.ts';
 
 type Command = Extract<LoadScenario, { readonly command: readonly string[] }>;
+
+/** These commands wait for pods, which have their own accounts. */
+const WAITING_VERBS = ['drain', 'delete', 'rollout'];
+const WAITING_NS_MAX = 300e9;
 
 export class KubectlLoad {
   readonly #ctx: ModelContext;
@@ -17,6 +23,7 @@ export class KubectlLoad {
   readonly #requests: Counter;
   readonly #failures: Counter;
   readonly #nextType: number;
+  readonly #commands: OpenCalls;
   #startNs = 0;
 
   constructor(ctx: ModelContext, load: Command, client: ApiClient) {
@@ -34,6 +41,13 @@ export class KubectlLoad {
     this.#failures = metrics.counter('wavetank_kubectl_failures', labels, {
       help: 'Failed requests of kubectl commands, excluding NotFound.',
     });
+    const series = [{ name: this.#durations.name, labels, countsAll: true }];
+    const waits = load.command.some((word) => WAITING_VERBS.includes(word));
+    this.#commands = new OpenCalls(
+      metrics,
+      { labels: { kind: 'commands', ...labels }, series },
+      { pauseNs: load.everyNs || Infinity, slowNs: waits ? WAITING_NS_MAX : LIST_NS_MAX },
+    );
     this.#nextType = ctx.sim.eventType(`load/${load.name}/kubectl`, () => this.#run());
   }
 
@@ -50,6 +64,7 @@ export class KubectlLoad {
     const { command, name, stopNs } = this.#load;
     if (sim.nowNs >= stopNs) return;
     this.#startNs = sim.nowNs;
+    const open = this.#commands.begin(sim.nowNs);
     sim.spawn(
       `load/${name}`,
       kubectl(sim, this.#client, command, ({ requests, failures, failed }) => {
@@ -58,6 +73,7 @@ export class KubectlLoad {
         this.#resultsOf(failed === '' ? 'ok' : failed).record(durationNs);
         this.#requests.add(requests);
         this.#failures.add(failures);
+        this.#commands.end(open, sim.nowNs, failed);
         this.#again();
       }),
     );

@@ -4,6 +4,7 @@
  * A load schedules its calls by time (open loop) or by responses (closed loop). It knows only the
  * objects that it created and those that the scenario lists.
  */
+
 import { assert, hashText, type Stream } from '../../engine/core/index.ts';
 import type { Counter, Tally } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
@@ -33,6 +34,8 @@ import {
   type ClientOptions,
   isSuccess,
 } from '../client-go/index.ts';
+import type { ObjectWork } from './accounts/object-work.ts';
+import { LIST_NS_MAX, OpenCalls } from './accounts/open-calls.ts';
 import { KubectlLoad } from './kubectl-load.ts';
 import {
   copyPath,
@@ -53,6 +56,7 @@ const CHURNED_BYTES = 3000;
 export interface LoadWorld {
   readonly uids: Uids;
   readonly timeline: Timeline;
+  readonly work: ObjectWork;
   /** Sets at the start and those of create loads, by name. */
   readonly sets: ReadonlyMap<string, ObjectSetScenario>;
   /** Paths of what was there at the start. */
@@ -72,8 +76,11 @@ export class LoadMeter {
   readonly #load: string;
   readonly #latency = new Map<string, Tally>();
   readonly #outcomes = new Map<string, Counter>();
+  readonly #calls = new Map<string, OpenCalls>();
+  readonly #isClosedLoop: boolean;
 
-  constructor(ctx: ModelContext, load: string) {
+  constructor(ctx: ModelContext, load: string, isClosedLoop = false) {
+    this.#isClosedLoop = isClosedLoop;
     this.#ctx = ctx;
     this.#load = load;
   }
@@ -85,10 +92,36 @@ export class LoadMeter {
     plannedNs: number,
     done: ((result: ApiResult) => void) | null,
   ): void {
+    const calls = this.#callsLike(call);
+    const open = calls.begin(plannedNs);
     client.call(call, (result) => {
+      calls.end(open, this.#ctx.sim.nowNs, errorOf(call, result));
       this.record(call, result, this.#ctx.sim.nowNs - plannedNs);
       done?.(result);
     });
+  }
+
+  #callsLike({ verb, resource }: ApiCall): OpenCalls {
+    const key = `${verb} ${resource}`;
+    const known = this.#calls.get(key);
+    if (known !== undefined) return known;
+    const load = this.#load;
+    const labels = { load, verb, resource };
+    const series = [
+      { name: 'wavetank_load_request_duration_seconds', labels, countsAll: true },
+      { name: 'wavetank_load_requests', labels },
+    ];
+    const pace = {
+      pauseNs: this.#isClosedLoop ? 0 : Infinity,
+      slowNs: verb === 'list' || verb === 'deletecollection' ? LIST_NS_MAX : 0,
+    };
+    const calls = new OpenCalls(
+      this.#ctx.metrics,
+      { labels: { kind: 'requests', load }, series },
+      pace,
+    );
+    this.#calls.set(key, calls);
+    return calls;
   }
 
   record(call: ApiCall, result: Pick<ApiResult, 'code' | 'reason'>, latencyNs: number): void {
@@ -122,6 +155,13 @@ export class LoadMeter {
   }
 }
 
+/** '' for a success. NotFound, and a conflict between updates, are correct responses. */
+function errorOf({ verb }: ApiCall, result: ApiResult): string {
+  const { code, reason } = result;
+  if (isSuccess(result) || (verb !== 'create' && (code === 404 || code === 409))) return '';
+  return code === 0 ? reason : `HTTP ${code}`;
+}
+
 export class Load {
   readonly scenario: LoadScenario;
   /** A write of objects was refused, or not answered; none is tried again. */
@@ -146,7 +186,8 @@ export class Load {
     this.scenario = scenario;
     this.#ctx = ctx;
     this.#world = world;
-    this.#meter = new LoadMeter(ctx, scenario.measuredAs ?? scenario.name);
+    const isClosedLoop = scenario.kind === 'requests' && scenario.ratePerSecond === 0;
+    this.#meter = new LoadMeter(ctx, scenario.measuredAs ?? scenario.name, isClosedLoop);
     const name = `load/${scenario.name}`;
     this.#arrivals = ctx.sim.inputStream(`${name}/arrival`);
     this.#nextType = ctx.sim.eventType(`${name}/next`, () => this.#step());
@@ -209,6 +250,7 @@ export class Load {
 
   #createObject(object: KubeObject): void {
     const { resource, meta } = object;
+    this.#world.work.requested(object);
     this.#world.timeline.requested(object, this.#ctx.sim.nowNs);
     this.#send({ verb: 'create', resource, namespace: meta.namespace, object, aboutUid: meta.uid });
   }

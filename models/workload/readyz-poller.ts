@@ -8,11 +8,13 @@
  *
  * Not modelled: the per-host polls, which clusterloader2 reports but does not evaluate.
  */
+
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { parseSelector } from '../../engine/metrics/index.ts';
 import { clusterAdmin, READYZ } from '../../spec/objects/index.ts';
 import type { ThresholdScenario } from '../../spec/scenario/index.ts';
 import type { ClientLibrary } from '../client-go/index.ts';
+import { OpenCalls } from './accounts/open-calls.ts';
 import { loadHost } from './pod-watcher.ts';
 
 const POLLS = 'wavetank_readyz_polls_total';
@@ -38,11 +40,19 @@ export function startReadyzPoller(
   const help = 'External polls of /readyz; ok means status 200.';
   const ok = metrics.counter(POLLS, { outcome: 'ok' }, { help });
   const failed = metrics.counter(POLLS, { outcome: 'failed' }, { help });
-  const pollType = sim.eventType('readyz-poller/poll', () =>
-    client.call(READYZ, ({ code }) => {
+  const identity = {
+    labels: { kind: 'polls', load: '/readyz' },
+    series: [{ name: POLLS, labels: {} }],
+  };
+  const polls = new OpenCalls(metrics, identity, { pauseNs: PAUSE_NS });
+  const pollType = sim.eventType('readyz-poller/poll', () => {
+    const open = polls.begin(sim.nowNs);
+    client.call(READYZ, ({ code, reason }) => {
+      const error = code === 0 ? reason : `HTTP ${code}`;
+      polls.end(open, sim.nowNs, code === 200 ? '' : error);
       (code === 200 ? ok : failed).add();
       sim.schedule(PAUSE_NS, pollType);
-    }),
-  );
+    });
+  });
   sim.schedule(PAUSE_NS, pollType);
 }

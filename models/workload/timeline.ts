@@ -26,6 +26,7 @@ import {
   type KubeObject,
   NOMINATED,
   type Pod,
+  type PodSpec,
   type PodStage,
   podStages,
   type ReplicaSet,
@@ -91,6 +92,20 @@ export interface TimelineReport {
   /** The oldest pods that are waiting for a node, followed by the newest pods. */
   readonly pods: readonly PodReport[];
   readonly messages: readonly MessageReport[];
+}
+
+/** How far a starting pod has come. */
+export interface PodProgress {
+  /** When it fitted after failed attempts; Infinity if it still does not, 0 if none failed. */
+  readonly unfitUntilNs: number;
+  /** The scheduler has chosen a node. */
+  readonly hasNode: boolean;
+  /** NaN before the binding. */
+  readonly boundNs: number;
+  readonly isReceived: boolean;
+  readonly isPulling: boolean;
+  /** Time of its finished pulls and init containers. */
+  readonly excusedNs: number;
 }
 
 interface Request {
@@ -250,14 +265,10 @@ export class Timeline implements ClusterObserver {
     const at = this.#freeRow();
     const old = this.#table[at];
     if (old !== undefined) this.#rows.delete(old.uid);
-    const { containers, initContainers } = pod.spec;
-    const pulls = containers.some((c) => c.imagePullPolicy === 'Always');
-    const isPlain = containers.every((c) => c.sidecarAfter === undefined);
-    const stateless = initContainers.length === 0 && isPlain && !pulls && !hasState(pod.spec);
     this.#table[at] = {
       uid,
       path: pod.meta.path,
-      stateless,
+      stateless: isPlainPod(pod.spec),
       isSchedulable: true,
       hasRun: false,
       excusedNs: 0,
@@ -372,6 +383,23 @@ export class Timeline implements ClusterObserver {
     return this.#followed.has(aboutUid) && this.#messages.length < MESSAGES_MAX;
   }
 
+  progressOf(uid: number): PodProgress {
+    const at = this.#rows.get(uid);
+    const timeNs = (stage: PodStage): number =>
+      at === undefined ? Number.NaN : this.#times[at * STAGES + stageIndex[stage]];
+    const reached = (stage: PodStage): boolean => !Number.isNaN(timeNs(stage));
+    const { last = null, isSchedulable = true, excusedNs = 0 } = this.#rowOf(uid) ?? {};
+    const fittedNs = last === null || last.nodeName === '' ? Infinity : last.atNs;
+    return {
+      unfitUntilNs: isSchedulable ? 0 : fittedNs,
+      hasNode: fittedNs < Infinity,
+      boundNs: timeNs('bound'),
+      isReceived: reached('received'),
+      isPulling: reached('sandboxReady') && !reached('imagesPulled'),
+      excusedNs,
+    };
+  }
+
   report(notCreated = 0): TimelineReport {
     const pods: PodReport[] = [];
     for (const [uid, at] of this.#rows) {
@@ -440,6 +468,15 @@ export class Timeline implements ClusterObserver {
       before = Number.isNaN(before) ? t : Math.max(before, t);
     }
   }
+}
+
+/** Whether a pod's start-up is reported with kind="stateless". */
+export function isPlainPod(spec: PodSpec): boolean {
+  return (
+    spec.initContainers.length === 0 &&
+    spec.containers.every((c) => c.sidecarAfter === undefined && c.imagePullPolicy !== 'Always') &&
+    !hasState(spec)
+  );
 }
 
 function waitsForNode({ nodeName, deletedNs }: PodReport): boolean {

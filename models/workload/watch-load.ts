@@ -6,6 +6,7 @@
  * that time, in the way that their version does, and the load's latency is the time until they
  * sync.
  */
+
 import type { Simulation } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import {
@@ -15,6 +16,7 @@ import {
   type ReflectorSink,
   type ResponseBody,
 } from '../client-go/index.ts';
+import { accountForWatches } from './accounts/watches.ts';
 import type { LoadMeter, LoadWorld } from './loads.ts';
 import { type Requests, scopeAround } from './request-load.ts';
 
@@ -44,12 +46,15 @@ export class WatchLoad {
     const path = paths.length === 0 ? '' : paths[targets.below(paths.length)];
     const what = scopeAround(path, selects < 1 ? 'resource' : scope);
     const count = Math.max(1, clients, Math.round(ratePerSecond * WATCH_S));
-    this.#reflectors = world.library.cohort(options, count).map(({ client, members }) => {
+    const watches = world.library.cohort(options, count).map(({ client, members }) => {
       const synced = () =>
         meter.record({ verb: 'watch', resource, members }, SYNCED, sim.nowNs - startNs);
       const sink = startNs === 0 ? NO_SINK : new DecodingSink(ctx, client.name, synced);
-      return world.library.reflector(client, resource, { ...what, members, encoding }, sink);
+      const informer = { ...what, members, encoding };
+      return { reflector: world.library.reflector(client, resource, informer, sink), members };
     });
+    this.#reflectors = watches.map(({ reflector }) => reflector);
+    accountForWatches(ctx.metrics, load.measuredAs ?? name, resource, watches);
   }
 
   start(): void {

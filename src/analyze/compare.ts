@@ -2,16 +2,18 @@
  * Compares two configurations, paired by seed: the change in every statistic, the request stages
  * that caused it, and gates on the change.
  */
+
 import { compareText } from '../../engine/core/index.ts';
 import { type Labels, parseSelector, SelectorError } from '../../engine/metrics/index.ts';
 import type { RunResult } from '../run/index.ts';
 import { parseUnitValue, type WindowScenario } from '../scenario/index.ts';
 import { type Estimate, estimate } from './estimate.ts';
-import { judge, readExpectation } from './expectation.ts';
+import { isUpper, judge, readExpectation } from './expectation.ts';
 import { match, valuesIn } from './matched.ts';
 import {
   type ExportedUnit,
   type FigureName,
+  figureOf,
   type MetricKind,
   type MetricRow,
   metricRows,
@@ -21,6 +23,7 @@ import { latencyByStage } from './stages.ts';
 import { type ThresholdResult, unitOf, type Verdict } from './thresholds.ts';
 import { independentOf } from './twins.ts';
 import { selectSegments } from './window.ts';
+import { LOST_SHARE_MAX, lostShare, lostWorkText, workOf } from './work.ts';
 
 /** The before and after runs of one seed. */
 export interface RunPair {
@@ -78,7 +81,7 @@ export function compareMetrics(pairs: readonly RunPair[]): MetricComparison[] {
   for (const { row, x, y } of groups.values()) {
     for (const figure of FIGURES[row.kind]) {
       const values = (rows: readonly (MetricRow | null)[]) =>
-        independent(rows.map((r) => r?.[figure] ?? null));
+        independent(rows.map((r) => figureOf(r, row.kind, figure)));
       const paired = comparePaired(values(x), values(y));
       if (paired === null) continue;
       const unit = figure === 'rate' ? '1/s' : row.unit;
@@ -196,6 +199,19 @@ function sidesOf({ metric, word, operator }: Gate, pairs: readonly RunPair[], wi
   };
 }
 
+/** Describes work that the change loses. Its latency is missing, so the rest may look faster. */
+function newLoss({ metric }: Gate, pairs: readonly RunPair[], windows: Windows): string {
+  if (pairs.some(({ before }) => before.metrics.work === undefined)) return '';
+  const belongs = parseSelector(metric).matches;
+  const [before, after] = (['before', 'after'] as const).map((side) =>
+    workOf(
+      pairs.map((pair) => pair[side]),
+      { belongs, window: windows[side] },
+    ),
+  );
+  return lostShare(...after) > lostShare(...before) + LOST_SHARE_MAX ? lostWorkText(after[0]) : '';
+}
+
 /**
  * Evaluates a gate. A relative gate tests the mean of after - (1 + limit) before against zero with
  * a Student interval. This includes the variance of both sides and avoids a ratio of means. A
@@ -224,6 +240,8 @@ export function evaluateGate(
     after: estimate(after)?.mean ?? null,
     difference: estimate(differences),
   };
+  const loss = unit === 's' && isUpper(gate.operator) ? newLoss(gate, pairs, windows) : '';
+  if (loss !== '') return { ...result, verdict: 'fail', note: loss };
   if (e === null) {
     const note = `no pair of runs has enough samples for ${gate.word}; raise the horizon or the load`;
     return { ...result, verdict: 'no-data', note };

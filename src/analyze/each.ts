@@ -6,10 +6,17 @@
  * number of such series is reported, because more samples might exceed it. A known metric with no
  * series also passes, because no such event occurred.
  */
+
 import { compareText } from '../../engine/core/index.ts';
-import type { Labels, MetricsResult, Selector } from '../../engine/metrics/index.ts';
+import {
+  type Labels,
+  type MetricsResult,
+  type Selector,
+  WORK_METRIC,
+} from '../../engine/metrics/index.ts';
 import { isWorseFigure } from './expectation.ts';
 import { logfmt } from './labels.ts';
+import type { Belongs } from './matched.ts';
 import type { ThresholdResult, Verdict } from './thresholds.ts';
 
 interface Series {
@@ -17,23 +24,30 @@ interface Series {
   readonly labels: Labels;
 }
 
+/** Includes the series that do not exist because none of their work has finished. */
+function seriesOf({ tallies, counters, levels, work = [] }: MetricsResult): Series[] {
+  const offered = work.flatMap(({ labels, series }) => [{ name: WORK_METRIC, labels }, ...series]);
+  return [...tallies, ...counters, ...levels, ...offered];
+}
+
 /** Series of all runs that a selector matches, by the values of the labels, in order. */
 export function seriesByLabels(
   runs: readonly { readonly metrics: MetricsResult }[],
   selector: Selector,
   each: readonly string[],
-): readonly (readonly [string, ReadonlySet<Series>])[] {
-  const groups = new Map<string, Set<Series>>();
-  for (const { metrics } of runs) {
-    for (const list of [metrics.tallies, metrics.counters, metrics.levels]) {
-      for (const series of list) {
-        if (!selector.matches(series)) continue;
-        const key = logfmt(Object.fromEntries(each.map((l) => [l, series.labels[l] ?? ''])));
-        const group = groups.get(key);
-        if (group === undefined) groups.set(key, new Set([series]));
-        else group.add(series);
-      }
-    }
+): readonly (readonly [string, Belongs])[] {
+  const groups = new Map<string, Belongs>();
+  for (const { labels } of runs.flatMap(({ metrics }) =>
+    seriesOf(metrics).filter(selector.matches),
+  )) {
+    const values = Object.fromEntries(each.map((label) => [label, labels[label] ?? '']));
+    groups.set(
+      logfmt(values),
+      (series) =>
+        series.name === selector.name &&
+        each.every((l) => (series.labels[l] ?? '') === values[l]) &&
+        selector.matches(series),
+    );
   }
   return [...groups].sort(([a], [b]) => compareText(a, b));
 }
@@ -43,8 +57,8 @@ export function labelsOf(
   runs: readonly { readonly metrics: MetricsResult }[],
   name: string,
 ): ReadonlySet<string> | null {
-  const all = runs.flatMap(({ metrics: { tallies, counters, levels } }) =>
-    [...tallies, ...counters, ...levels].filter((series) => series.name === name),
+  const all = runs.flatMap(({ metrics }) =>
+    seriesOf(metrics).filter((series) => series.name === name),
   );
   return all.length === 0 ? null : new Set(all.flatMap(({ labels }) => Object.keys(labels)));
 }

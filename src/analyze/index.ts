@@ -151,6 +151,7 @@ export {
   oomKilled,
   pointVerdict,
   probeHorizonNs,
+  withRequiredWork,
 } from './point-verdict.ts';
 export { searchByPrediction, type Trial, type TrialResult } from './predicted-search.ts';
 export { type ReviewFault, reviewFaults } from './review-faults.ts';
@@ -208,3 +209,5 @@ export {
 } from './warnings.ts';
 export { standardWhatIfs, type WhatIf } from './what-ifs.ts';
 export { selectSegments, WHOLE_RUN, type WindowSelection } from './window.ts';
+export { lostShare, lostWorkText, type WorkSummary, workName } from './work.ts';
+export { type WorkChange, workChanges } from './work-changes.ts';

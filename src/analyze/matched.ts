@@ -1,4 +1,5 @@
 /** Finds the series that a selector matches in one run and window, and computes their statistic. */
+
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {
   type HistogramData,
@@ -6,6 +7,7 @@ import {
   type MetricsResult,
   mergeHistograms,
   quantileOf,
+  WORK_METRIC,
 } from '../../engine/metrics/index.ts';
 import type { WindowScenario } from '../scenario/index.ts';
 import { type Expectation, exportedLimit, isWorseFigure } from './expectation.ts';
@@ -13,6 +15,7 @@ import { labelText } from './labels.ts';
 import { counterSum, histogramFigures, levelRow, scaleOf, tallyData } from './metric-row.ts';
 import { isAvailable, REQUEST_METRIC, tellsOutcome } from './outcome.ts';
 import { selectSegments, type WindowSelection } from './window.ts';
+import { lostWork, sumWork, workOf } from './work.ts';
 
 export type Belongs = (series: { readonly name: string; readonly labels: Labels }) => boolean;
 
@@ -61,6 +64,17 @@ export function match(metrics: MetricsResult, belongs: Belongs, span?: WindowSce
       hasOutcome ||= tellsOutcome(counter.labels);
     }
     return { kind: 'counter', total, good, hasOutcome, window };
+  }
+  if (metrics.work?.some(({ labels }) => belongs({ name: WORK_METRIC, labels }))) {
+    const work = workOf([{ metrics }], { window: span, belongs });
+    const good = sumWork(work, ({ succeeded }) => succeeded);
+    return {
+      kind: 'counter',
+      total: good + sumWork(work, lostWork),
+      good,
+      hasOutcome: true,
+      window,
+    };
   }
   const levels = metrics.levels.filter(belongs);
   if (levels.length === 0) return { kind: 'none', window };

@@ -189,3 +189,13 @@ export function unitOfName(name: string): ExportedUnit {
 function perSecond(count: number, window: WindowSelection): number | null {
   return window.durationNs > 0 ? (count * NS_PER_S) / window.durationNs : null;
 }
+
+/** A series begins with its first event, so a run that lacks it (`row` is null) counted zero. */
+export function figureOf(
+  row: MetricRow | null,
+  kind: MetricKind,
+  figure: FigureName,
+): number | null {
+  if (row !== null) return row[figure];
+  return kind !== 'level' && (figure === 'count' || figure === 'rate') ? 0 : null;
+}

@@ -1,24 +1,58 @@
 /** Judges one simulated point of a capacity or sizing study, and finds why it is inconclusive. */
+
 import { NS_PER_S } from '../../engine/core/index.ts';
 import type { RunResult } from '../run/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+import { ALL_WORK_DONE, type Scenario } from '../scenario/index.ts';
 import type { CapacityVerdict } from './capacity.ts';
 import type { PointSummary } from './summary.ts';
+import { evaluateThreshold } from './thresholds.ts';
 import { MISSING_PODS_MAX } from './warnings.ts';
+import { WHOLE_RUN } from './window.ts';
+import { offeredWork, type WorkSummary } from './work.ts';
 
 /** A cluster's slowest regular traffic, the node lease renewal, has a period of 10 s. */
 const CLUSTER_PROBE_NS = 10 * NS_PER_S;
 const ETCD_PROBE_NS = 2 * NS_PER_S;
 const PROBE_SHARE = 1 / 8;
 
-/** Pods that were not created or not scheduled: no latency metric counts them. */
-export function missingPods({ pods }: PointSummary): number {
-  return pods === undefined ? 0 : pods.notCreated + pods.unscheduled;
+function podWork({ work = [] }: PointSummary): WorkSummary | undefined {
+  return work.find(({ kind }) => kind === 'pods');
 }
 
-function lacksPods(summary: PointSummary): boolean {
-  const { created = 0, notCreated = 0 } = summary.pods ?? {};
-  return missingPods(summary) > MISSING_PODS_MAX * (created + notCreated);
+/** Pods of the load that were never created, or that fit on no node. */
+export function missingPods(summary: PointSummary): number {
+  const { neverAttempted = 0, unschedulable = 0 } = podWork(summary) ?? {};
+  return neverAttempted + unschedulable;
+}
+
+/** Pods that do not fit put no load on the cluster, so the point says nothing about that load. */
+function lacksNodes(summary: PointSummary): boolean {
+  const pods = podWork(summary);
+  return pods !== undefined && pods.unschedulable > MISSING_PODS_MAX * offeredWork(pods);
+}
+
+/**
+ * Adds a failed threshold if the offered work is not done. A scenario with its own limit on lost
+ * work keeps that limit, and one with faults is judged only in the windows of its thresholds.
+ */
+export function withRequiredWork(
+  summary: PointSummary,
+  scenario: Scenario,
+  runs: readonly RunResult[],
+): PointSummary {
+  const { thresholds, warmupNs, horizonNs } = scenario;
+  const limited = thresholds.filter(({ expect }) => /^\s*availability/.test(expect));
+  if (limited.some(({ metric }) => metric.startsWith(ALL_WORK_DONE.metric))) return summary;
+  const metric = `${ALL_WORK_DONE.metric}${limited.length > 0 ? '{kind!~"requests|polls"}' : ''}`;
+  const windows = hasFaults(scenario)
+    ? thresholds.map(({ window }) => window)
+    : [{ text: WHOLE_RUN, fromNs: warmupNs, toNs: horizonNs }];
+  const miss = windows
+    .map((window) =>
+      evaluateThreshold({ ...ALL_WORK_DONE, metric, window }, runs, summary.overload),
+    )
+    .find(({ verdict }) => verdict === 'fail');
+  return miss === undefined ? summary : { ...summary, thresholds: [...summary.thresholds, miss] };
 }
 
 export function hasFaults({ faults, randomFaults = [] }: Scenario): boolean {
@@ -33,7 +67,7 @@ export function oomKilled(scenario: Scenario, runs: readonly RunResult[]): strin
 }
 
 export function pointVerdict(summary: PointSummary): CapacityVerdict {
-  if (lacksPods(summary)) return 'bad';
+  if (lacksNodes(summary)) return 'bad';
   const verdicts = summary.thresholds.map(({ verdict }) => verdict);
   if (verdicts.includes('fail') || verdicts.includes('overloaded')) return 'bad';
   return verdicts.every((verdict) => verdict === 'pass') ? 'good' : 'undecided';
@@ -41,7 +75,7 @@ export function pointVerdict(summary: PointSummary): CapacityVerdict {
 
 /** A queue grows without bound, so a longer run could only be worse. */
 export function isOverloaded({ thresholds }: PointSummary): boolean {
-  return thresholds.some(({ verdict }) => verdict === 'overloaded');
+  return thresholds.some(({ verdict, growing }) => verdict === 'overloaded' || growing);
 }
 
 /** True if a threshold is inconclusive because its percentile has too few samples. */

@@ -21,6 +21,14 @@ export interface SparseQuantile {
   readonly samplesToDecide: number | null;
 }
 
+/** Wilson's 95 % score interval of a share of `n` independent samples. */
+export function wilsonInterval(share: number, n: number): { low: number; high: number } {
+  const centre = (share + (Z * Z) / (2 * n)) / (1 + (Z * Z) / n);
+  const spread = Z * Math.sqrt((share * (1 - share)) / n + (Z * Z) / (4 * n * n));
+  const half = spread / (1 + (Z * Z) / n);
+  return { low: centre - half, high: centre + half };
+}
+
 /** `below` is the share of the samples below the limit; values are divided by `scale`. */
 export function sparseQuantile(
   data: HistogramData,

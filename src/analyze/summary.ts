@@ -1,4 +1,5 @@
 /** Summarizes the results of a scenario or experiment as plain data that all renderers share. */
+
 import { compareText } from '../../engine/core/index.ts';
 import { type HistogramData, type Labels, mergeHistograms } from '../../engine/metrics/index.ts';
 import type { OutageResult, RunResult } from '../run/index.ts';
@@ -13,6 +14,7 @@ import {
   compareRows,
   type ExportedUnit,
   type FigureName,
+  figureOf,
   histogramFigures,
   type MetricFigures,
   type MetricKind,
@@ -35,6 +37,7 @@ import {
 import { independentOf } from './twins.ts';
 import { type SummaryWarning, warningsOf } from './warnings.ts';
 import { selectSegments } from './window.ts';
+import { type WorkSummary, workOf } from './work.ts';
 
 /** Value of each axis at a point. */
 export type Axes = Readonly<Record<string, string | number>>;
@@ -113,6 +116,8 @@ export interface PointSummary {
   readonly partTimeRates?: ReturnType<typeof partTimeRates>;
   /** Present only in Kubernetes scenarios. */
   readonly pods?: PodSummary;
+  /** What became of the offered work, worst first; absent if there was none. */
+  readonly work?: readonly WorkSummary[];
 }
 
 export interface Summary {
@@ -193,6 +198,7 @@ function summarizePoint(
 ): PointSummary {
   const overload = findOverload(runs);
   const pods = podsOf(runs);
+  const work = workOf(runs);
   const partTime = partTimeRates(point.scenario, runs);
   return {
     point: index,
@@ -218,6 +224,7 @@ function summarizePoint(
     leaderChanges: electionsOf(runs, point.scenario.warmupNs) / runs.length,
     ...(partTime.length === 0 ? {} : { partTimeRates: partTime }),
     ...(pods === null ? {} : { pods }),
+    ...(work.length === 0 ? {} : { work }),
   };
 }
 
@@ -261,7 +268,7 @@ function summarizeMetrics(runs: readonly RunResult[]): MetricSummary[] {
     const row = rows.find((candidate) => candidate !== null)!;
     const estimates: Partial<Record<FigureName, Estimate>> = {};
     for (const figure of FIGURES) {
-      const values = rows.map((r) => r?.[figure] ?? null);
+      const values = rows.map((r) => figureOf(r, row.kind, figure));
       const e = estimator.estimate(independent(values));
       if (e !== null) estimates[figure] = { ...e, n: countKnown(values) };
     }

@@ -4,8 +4,10 @@
  * A threshold passes if the whole 95 % interval meets the limit, and fails if none of it does. It
  * is inconclusive if the interval straddles the limit; more replications or a longer horizon can
  * decide it. A single replication uses the interval of its own samples for means and percentiles
- * (one-run.ts), and its value for other statistics.
+ * (one-run.ts), and its value for other statistics. Failed and unfinished work counts against the
+ * verdict (work-verdict.ts).
  */
+
 import {
   countBelow,
   type HistogramData,
@@ -13,6 +15,7 @@ import {
   parseSelector,
   quantileOf,
   type Selector,
+  WORK_METRIC,
 } from '../../engine/metrics/index.ts';
 import type { RunResult } from '../run/index.ts';
 import type { ThresholdScenario } from '../scenario/index.ts';
@@ -30,9 +33,15 @@ import { type Belongs, isEmpty, type Matched, match, valuesIn } from './matched.
 import { type ExportedUnit, scaleOf, unitOfName } from './metric-row.ts';
 import { intervalOfOneRun, type OneRunInterval } from './one-run.ts';
 import { type Overload, overloadedSince } from './overload.ts';
-import { howToDecide, type SparseQuantile, sparseQuantile, Z } from './sparse-quantile.ts';
+import {
+  howToDecide,
+  type SparseQuantile,
+  sparseQuantile,
+  wilsonInterval,
+} from './sparse-quantile.ts';
 import { type Independent, independentOf } from './twins.ts';
 import { isMeasured, selectSegments, WHOLE_RUN } from './window.ts';
+import { judgeCompletion, withLostWork, withoutSamples } from './work-verdict.ts';
 
 export type Verdict = 'pass' | 'fail' | 'inconclusive' | 'no-data' | 'overloaded';
 
@@ -61,6 +70,10 @@ export interface ThresholdResult {
   readonly ofOneRun?: OneRunInterval;
   /** The estimate of a percentile that has too few samples for `value`. */
   readonly sparse?: SparseQuantile;
+  /** The share of work that failed or waited past a latency limit. `value` does not cover it. */
+  readonly unfinished?: number;
+  /** The latency has no steady state, because a queue is still growing. */
+  readonly growing?: true;
 }
 
 /** Judges one threshold over the replications of one point. */
@@ -76,18 +89,33 @@ export function evaluateThreshold(
     const judged = evaluateMatched(threshold, selector, matched, overload, independent);
     const alone = runs.length === 1 && judged.value !== null;
     const own = alone ? intervalOfOneRun(runs[0].metrics, belongs, threshold) : null;
-    const result = own === null ? withAdvice(judged, runs) : judgedAlone(judged, own);
-    return { labels, result, thin: isThin(matched, readExpectation(threshold.expect), result) };
+    const ofSamples = own === null ? withAdvice(judged, runs) : judgedAlone(judged, own);
+    const thin = isThin(matched, readExpectation(threshold.expect), ofSamples);
+    const result = withLostWork(ofSamples, runs, belongs, matched);
+    return { labels, result, thin: thin && result.unfinished === undefined };
   };
   const each = threshold.each === undefined ? '' : ` each(${threshold.each.join(', ')})`;
   const metric = `${threshold.metric}${each}`;
   const undecided = (note: string): ThresholdResult => {
-    const { ofOneRun: _, sparse: __, ...result } = judgeSeries(selector.matches, '').result;
+    const {
+      ofOneRun: _,
+      sparse: __,
+      unfinished: ___,
+      ...result
+    } = judgeSeries(selector.matches, '').result;
     return { ...result, ...NO_DATA, metric, note };
   };
   const { fromNs, toNs } = threshold.window;
   const measured = runs.some(({ metrics }) => isMeasured(metrics.segments, fromNs, toNs));
   if (!measured) return undecided('the runs have no separate data for this window');
+  if (selector.name === WORK_METRIC && readExpectation(threshold.expect).word === 'availability') {
+    return judgeCompletion(undecided(''), runs, selector.matches);
+  }
+  const nothing = runs.every((run) =>
+    isEmpty(match(run.metrics, selector.matches, threshold.window)),
+  );
+  const lost = nothing ? withoutSamples(judgeSeries(selector.matches, '').result, runs) : null;
+  if (lost?.unfinished !== undefined) return { ...lost, metric };
   if (threshold.each === undefined) return judgeSeries(selector.matches, '').result;
   const groups = seriesByLabels(runs, selector, threshold.each);
   const labels = labelsOf(runs, selector.name);
@@ -95,12 +123,9 @@ export function evaluateThreshold(
   const selected = groups.length === 0 ? selector.matchers.map(({ label }) => label) : [];
   const unknown = [...threshold.each, ...selected].find((label) => !labels.has(label));
   if (unknown !== undefined) return undecided(`${selector.name} has no label ${unknown}`);
-  const judged = groups.map(([text, series]) => judgeSeries((s) => series.has(s), text));
+  const judged = groups.map(([text, belongs]) => judgeSeries(belongs, text));
   const result = worstSeries(judged) ?? judgeSeries(selector.matches, '').result;
-  const nothing =
-    result.verdict === 'no-data' &&
-    runs.every((run) => isEmpty(match(run.metrics, selector.matches, threshold.window)));
-  if (!nothing) return { ...result, metric };
+  if (!nothing || result.verdict !== 'no-data') return { ...result, metric };
   return { ...result, metric, verdict: 'pass', note: 'no such event occurred' };
 }
 
@@ -168,7 +193,7 @@ function evaluateMatched(
   }
   if (isLatency(matched, expectation) && base.toNs > overloadSince(matched, overload)) {
     const note = `${overload.growing[0].name} is still growing`;
-    return { ...base, ...NO_DATA, verdict: 'overloaded', note };
+    return { ...base, ...NO_DATA, verdict: 'overloaded', note, growing: true };
   }
   const values = valuesIn(matched, expectation);
   if (expectation.quantile !== null && values.some((value) => value === null)) {
@@ -322,11 +347,9 @@ function judgeByShare(matched: readonly Matched[], expectation: Expectation): Ju
   const inclusive = expectation.operator === '<=' || expectation.operator === '>';
   const limit = expectation.duration ? expectation.limit : expectation.limit * scale;
   const below = countBelow(data, inclusive ? Math.floor(limit) + 1 : Math.ceil(limit)) / n;
-  const centre = (below + (Z * Z) / (2 * n)) / (1 + (Z * Z) / n);
-  const spread = Z * Math.sqrt((below * (1 - below)) / n + (Z * Z) / (4 * n * n));
-  const half = spread / (1 + (Z * Z) / n);
+  const { low, high } = wilsonInterval(below, n);
   const upper = isUpper(expectation.operator);
-  const share = judge(centre - half, centre + half, upper ? '>=' : '<', p);
+  const share = judge(low, high, upper ? '>=' : '<', p);
   const pooled = quantileOf(data, p);
   return {
     ...NO_DATA,

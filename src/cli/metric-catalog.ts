@@ -1,5 +1,7 @@
 /** Every metric that a run can have, for `list metrics` and `validate`. */
+
 import { compareText } from '../../engine/core/index.ts';
+import { WORK_METRIC } from '../../engine/metrics/index.ts';
 import { createRun } from '../run/index.ts';
 import { parseScenario } from '../scenario/index.ts';
 import { everythingScenario } from './library.ts';
@@ -64,6 +66,11 @@ export function metricCatalog(): CatalogEntry[] {
       found.set(name, entry);
     }
   }
+  found.set(WORK_METRIC, {
+    name: WORK_METRIC,
+    text: 'For thresholds: `availability` is the share of offered work that got done.',
+    labels: new Set(['kind', 'load']),
+  });
   for (const [needs, names] of Object.entries(OCCASIONAL)) {
     for (const name of names.split(' ')) {
       if (!found.has(name)) found.set(name, { name, text: `Only with ${needs}.`, labels: null });

@@ -8,7 +8,7 @@ import {
   type PointSummary,
   type ThresholdResult,
 } from '../analyze/index.ts';
-import { type FormatUnit, formatValue, NONE } from './format.ts';
+import { type FormatUnit, formatShare, formatValue, NONE } from './format.ts';
 import { type Span, span } from './report.ts';
 
 /**
@@ -78,6 +78,13 @@ export function isUntested({ value, sparse, verdict }: ThresholdResult): boolean
 
 /** Formats a threshold's value. '≈' marks a percentile from few samples. */
 export function thresholdValue(threshold: ThresholdResult): string {
+  const measured = measuredValue(threshold);
+  if (threshold.unfinished === undefined) return measured;
+  const lost = `${formatShare(threshold.unfinished)} not done`;
+  return measured === NONE ? lost : `${measured}, ${lost}`;
+}
+
+function measuredValue(threshold: ThresholdResult): string {
   const { value, sparse, unit } = threshold;
   if (value === null && sparse !== undefined) return `≈ ${formatValue(sparse.estimate, unit)}`;
   return isUntested(threshold) ? 'no samples' : formatValue(value, unit);

@@ -30,6 +30,7 @@ import {
   InitialState,
   Load,
   loadHost,
+  ObjectWork,
   PodWatcher,
   type Settle,
   startReadyzPoller,
@@ -278,6 +279,7 @@ class Base {
   readonly #thresholds: Scenario['thresholds'];
   readonly kubernetes: KubernetesScenario;
   readonly #hosts: ReadonlyMap<string, Host>;
+  readonly #work: ObjectWork;
   readonly #store: ObjectStore;
   #preloaded = new Map<ResourceName, KubeObject[]>();
 
@@ -307,6 +309,7 @@ class Base {
       : null;
     this.#etcdPods = createEtcdPods(ctx, this.etcd, kubernetes);
     this.timeline = new Timeline(ctx);
+    this.#work = new ObjectWork(ctx, this.timeline, kubernetes.scheduler);
     this.fates = new Fates(ctx, scenario.thresholds);
     this.#thresholds = scenario.thresholds;
     this.outages = new OutageTracker(ctx.sim, () => this.library.transport.waitingSinceNs());
@@ -364,9 +367,12 @@ class Base {
     this.etcd.shared.contents.listener = (previous, value) => {
       invariants.listener(previous, value);
       fates.changed(asObject(previous), asObject(value));
+      this.#work.changed(asObject(previous), asObject(value));
     };
     this.etcd.recovery.onRestored(({ changes, keysLost }) => {
       invariants.restored(changes);
+      for (const { before, after } of changes)
+        this.#work.changed(asObject(before), asObject(after));
       this.outages.onObjectsLost(keysLost);
     });
     return invariants;
@@ -435,6 +441,7 @@ class Base {
     const world = {
       uids: this.uids,
       timeline: this.timeline,
+      work: this.#work,
       sets: initial.sets,
       created: new Map(),
       pathsOf: (resource: ResourceName) =>
@@ -478,6 +485,7 @@ class Base {
   start(): void {
     if (this.credentials.isSkewed) this.library.tokens.watchClocks();
     this.invariants.start();
+    this.#work.start([...this.#preloaded.values()].flat());
     this.etcd.start();
     this.eventsEtcd?.start();
     for (const pod of this.#etcdPods) pod.start();

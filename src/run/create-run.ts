@@ -18,6 +18,7 @@ import type { OwnComponent } from './own-components.ts';
 import type { QueueName } from './plan.ts';
 import type { RunResult } from './result.ts';
 import { MODEL_REVISION, VERSION } from './version.ts';
+import { withWorkDeadlines } from './work-deadlines.ts';
 
 export interface RunOptions {
   /** The seed of this replication, not of the scenario. 1 and '1' are the same seed. */
@@ -179,7 +180,7 @@ class ClusterRun implements Run {
       eventCount: sim.eventCount,
       simulatedNs: endNs,
       interrupted,
-      metrics: this.#metrics.finish(endNs),
+      metrics: withWorkDeadlines(this.#metrics.finish(endNs), this.#scenario.thresholds),
       outages: end.outages,
       timeline: end.timeline ?? null,
       constants: [...this.#constants.entries()],

@@ -18,7 +18,7 @@ import { parseSweep, type SweepOptions } from './sweep-file.ts';
 import { describeNode, headSpan } from './words.ts';
 
 export { IDEAL_CLOCK } from './build.ts';
-export { sloTitle } from './slos.ts';
+export { ALL_WORK_DONE, sloTitle } from './slos.ts';
 export interface ParseOptions {
   /** Name of the file, for messages. */
   readonly file: string;

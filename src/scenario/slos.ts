@@ -12,6 +12,7 @@
  * that return 200 (models/workload/readyz-poller.ts).
  */
 
+import { WORK_METRIC } from '../../engine/metrics/index.ts';
 import type { ThresholdScenario } from '../../spec/scenario/index.ts';
 import type { Checker } from './checker.ts';
 import type { BaseValue } from './fields/scenario.ts';
@@ -27,6 +28,9 @@ interface Slo extends Omit<ThresholdScenario, 'window'> {
   /** Printed instead of a selector that is too long to read. */
   readonly title?: string;
 }
+
+/** Requires that each kind of offered work gets done. */
+export const ALL_WORK_DONE = { metric: WORK_METRIC, expect: 'availability >= 99%' } as const;
 
 const sigScalability: readonly Slo[] = [
   {
@@ -51,6 +55,7 @@ const sigScalability: readonly Slo[] = [
   // from their creationTimestamp on, whose whole seconds add half a one on average.
   { metric: 'wavetank_schedulable_pod_startup_duration_seconds', expect: 'p99 <= 5s' },
   { metric: 'wavetank_readyz_polls_total', expect: 'availability >= 99.5%' },
+  ALL_WORK_DONE,
 ];
 
 /** The title of the SLO whose result has this `metric`, or else `metric` itself. */

@@ -25,7 +25,9 @@ const etcd =
   'at: 15s, stallDisk: etcd/leader, for: 2s }\n\n# {{thresholds}}\nthresholds:\n  - metric: ' +
   'wavetank_client_request_duration_seconds{op="put"}\n    expect: p99 < 50ms\n    window: ' +
   'before(stall)\n  - metric: wavetank_client_request_duration_seconds{op="put"}\n    ' +
-  'expect: p99 < 50ms\n    window: after(stall)+10s\n';
+  'expect: p99 < 50ms\n    window: after(stall)+10s\n' +
+  '  # Failed and stuck requests count against this one.\n  - metric: wavetank_offered_work\n' +
+  '    expect: availability >= 99%\n    window: after(stall)+10s\n';
 
 const capacity = `# How many nodes can this control plane handle? Set the hosts, nodes and pods to yours, then:
 #   wavetank run FILE
@@ -60,6 +62,8 @@ kubernetes:
 thresholds:
   - { metric: 'apiserver_request_sli_duration_seconds{verb!="LIST"}', expect: p99 < 1s }
   - { metric: wavetank_pod_startup_duration_seconds, expect: p50 < 5s }
+  # Failed, stuck and never created pods and requests count against this one.
+  - { metric: wavetank_offered_work, expect: availability >= 99% }
 `;
 
 const ci = `# A CI gate: keep this file beside your cluster configuration.
@@ -93,6 +97,8 @@ thresholds:
   - { metric: 'apiserver_request_sli_duration_seconds{verb="POST"}', expect: p50 < 100ms }
   - { metric: wavetank_pod_startup_duration_seconds, expect: p50 < 5s }
   - { metric: etcd_server_leader_changes_seen_total, expect: count < 1 }
+  # Failed, stuck and never created pods and requests count against this one.
+  - { metric: wavetank_offered_work, expect: availability >= 99% }
 `;
 
 const TEMPLATES = { etcd, capacity, ci };

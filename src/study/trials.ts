@@ -11,6 +11,7 @@ import {
   probeHorizonNs,
   summarize,
   type Trial,
+  withRequiredWork,
 } from '../analyze/index.ts';
 import { UserError } from '../host/user-error.ts';
 import { MODEL_REVISION, type RunResult, VERSION } from '../run/index.ts';
@@ -48,7 +49,8 @@ export interface SearchOptions {
 
 export function judgeRuns(scenario: Scenario, runs: readonly RunResult[]): Judged {
   const about = { version: VERSION, modelRevision: MODEL_REVISION };
-  const [summary] = summarize(runs, [{ scenario }], about).points;
+  const [point] = summarize(runs, [{ scenario }], about).points;
+  const summary = withRequiredWork(point, scenario, runs);
   const killed = oomKilled(scenario, runs);
   const verdict = killed === '' ? pointVerdict(summary) : 'bad';
   return { verdict, summary, scenario, oomKilled: killed, final: true };

@@ -2,6 +2,7 @@
 
 import { appendFileSync } from 'node:fs';
 import { isTwin } from '../../../engine/core/index.ts';
+import { WORK_METRIC } from '../../../engine/metrics/index.ts';
 import {
   type ExitStatus,
   evaluateGate,
@@ -12,6 +13,7 @@ import {
   pairBySeed,
   parseGate,
   WHOLE_RUN,
+  workChanges,
 } from '../../analyze/index.ts';
 import { UserError } from '../../host/index.ts';
 import {
@@ -80,9 +82,10 @@ function changesOf(set: ResultSet, baseline: ResultSet, maxChange: number): Chec
     const text = logfmt(axes);
     const other = others.get(text);
     const pairs = pairBySeed(other?.runs ?? [], runs);
-    return scenario.thresholds.flatMap(({ metric, expect, window }) => {
+    const work = workChanges(pairs, maxChange).map((change) => ({ axes: text, ...change }));
+    const figures = scenario.thresholds.flatMap(({ metric, expect, window }) => {
       const [, word, operator] = /^\s*([\w.]+)\s*([<>]=?)/.exec(expect) ?? [];
-      if (operator === undefined) return [];
+      if (operator === undefined || (metric.startsWith(WORK_METRIC) && pairs.length > 0)) return [];
       const worse = operator.startsWith('<') ? `<= +${maxChange}%` : `>= -${maxChange}%`;
       const gate = parseGate(`${metric} ${word} ${worse}`);
       if (gate === null) return [];
@@ -96,6 +99,7 @@ function changesOf(set: ResultSet, baseline: ResultSet, maxChange: number): Chec
       else if (earlier === undefined) why = 'no baseline threshold uses this window';
       return [{ axes: text, text: name, verdict, before, after, unit, note: why }];
     });
+    return [...figures, ...work];
   });
 }
 

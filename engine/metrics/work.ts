@@ -1,0 +1,154 @@
+/**
+ * Accounts for offered work. A latency histogram holds only the work that succeeded; an account
+ * also holds the work that failed, still waits or was never attempted.
+ *
+ * Open work is read when a segment ends, so accounting schedules no events.
+ */
+import { Histogram } from './histogram.ts';
+import type { HistogramData, Labels } from './result.ts';
+
+/** The name by which thresholds select accounts. */
+export const WORK_METRIC = 'wavetank_offered_work';
+/** The default deadline: the SIG Scalability limit for pod start-up. */
+export const WORK_DEADLINE_NS = 5e9;
+const RECORDED_AT_ONCE_MAX = 2 ** 20;
+
+export type WorkState =
+  | 'failed'
+  /** Never attempted, because its closed-loop client was busy with a request that failed. */
+  | 'skipped'
+  /** Withdrawn before it was done, such as a pod that is deleted before it starts. */
+  | 'withdrawn'
+  | 'waiting'
+  /** Not attempted yet, because something upstream has not acted. */
+  | 'blocked'
+  /** Waiting by design, such as for an init container or a grace period. */
+  | 'excused'
+  /** A pod that fits on no node, although no fault has taken its nodes away. */
+  | 'unschedulable'
+  /** Continuous work that is being served, such as an open watch. */
+  | 'served';
+
+export interface WorkGroup {
+  readonly state: WorkState;
+  /** Completes a sentence that starts with a count: 'not scheduled'. */
+  readonly cause: string;
+  /** How long each unit has waited, in ns. */
+  readonly waits: HistogramData;
+}
+
+export interface WorkSegment {
+  readonly succeeded: number;
+  /** Work that ended without success in the segment. */
+  readonly ended: readonly WorkGroup[];
+  /** Work that is open at the end of the segment, whenever it began. */
+  readonly open: readonly WorkGroup[];
+}
+
+/** A series that would have recorded the work if it had finished. */
+export interface WorkSeries {
+  readonly name: string;
+  readonly labels: Labels;
+  /** The series also measures excused and unschedulable work. */
+  readonly countsAll?: boolean;
+}
+
+export interface WorkIdentity {
+  /** `kind` is a plural noun, such as 'pods'. `load` is '' for the work of the whole cluster. */
+  readonly labels: { readonly kind: string; readonly load: string };
+  /** Work that has waited longer is overdue. */
+  readonly deadlineNs: number;
+  readonly series: readonly WorkSeries[];
+}
+
+export interface WorkResult extends WorkIdentity {
+  readonly perSegment: readonly WorkSegment[];
+}
+
+class WorkGroups {
+  readonly #groups = new Map<string, { state: WorkState; cause: string; waits: Histogram }>();
+
+  add(state: WorkState, cause: string, waitedNs: number, count = 1): void {
+    if (count < 1) return;
+    const key = `${state} ${cause}`;
+    const group = this.#groups.get(key) ?? { state, cause, waits: new Histogram() };
+    this.#groups.set(key, group);
+    const value = Math.max(0, Math.round(waitedNs));
+    for (let left = Math.floor(count); left > 0; left -= RECORDED_AT_ONCE_MAX) {
+      group.waits.recordMany(value, Math.min(left, RECORDED_AT_ONCE_MAX));
+    }
+  }
+
+  take(): WorkGroup[] {
+    const groups = [...this.#groups.values()].map((one) => ({ ...one, waits: one.waits.data() }));
+    this.#groups.clear();
+    return groups;
+  }
+}
+
+const STUCK_CLIENT = 'never sent by a stuck client';
+
+export class WorkAccount {
+  readonly ended = new WorkGroups();
+  /** Filled by the callbacks of `Metrics.onOpenWork`. */
+  readonly open = new WorkGroups();
+  /** The longest duration of a success so far; 0 before the first. */
+  longestNs = 0;
+  readonly #identity: WorkIdentity;
+  readonly #perSegment: WorkSegment[];
+  #succeeded = 0;
+  #succeededBefore = 0;
+  #durationsNs = 0;
+
+  constructor(identity: WorkIdentity, segmentsClosed: number) {
+    this.#identity = identity;
+    const empty = { succeeded: 0, ended: [], open: [] };
+    this.#perSegment = new Array<WorkSegment>(segmentsClosed).fill(empty);
+  }
+
+  succeeded(count = 1, tookNs = 0): void {
+    this.#succeeded += count;
+    this.#durationsNs += count * tookNs;
+    if (tookNs > this.longestNs) this.longestNs = tookNs;
+  }
+
+  /**
+   * Counts a failed request. `pauseNs` is the time between the requests of a closed-loop client,
+   * which offers nothing else while it waits; it is Infinity for an open loop.
+   */
+  requestFailed(error: string, tookNs: number, pauseNs = Infinity): void {
+    this.ended.add('failed', `failed (${error})`, tookNs);
+    this.ended.add('skipped', STUCK_CLIENT, tookNs, this.#requestsIn(tookNs, pauseNs) - 1);
+  }
+
+  /** Reports an open request. It is excused until it has waited `excusedNs`. */
+  requestWaits(waitedNs: number, pauseNs = Infinity, excusedNs = 0): void {
+    const isExcused = waitedNs < excusedNs;
+    this.open.add(isExcused ? 'excused' : 'waiting', 'without a response', waitedNs);
+    if (isExcused || waitedNs <= this.#identity.deadlineNs) return;
+    this.open.add('blocked', STUCK_CLIENT, waitedNs, this.#requestsIn(waitedNs, pauseNs) - 1);
+  }
+
+  /** The requests that a client makes in this time at its mean pace so far. */
+  #requestsIn(durationNs: number, pauseNs: number): number {
+    const cycleNs = pauseNs + this.#durationsNs / Math.max(1, this.#succeeded);
+    return cycleNs > 0 ? Math.floor(durationNs / cycleNs) : 0;
+  }
+
+  /** @internal */
+  segmentStart(): void {
+    this.#succeededBefore = this.#succeeded;
+    this.ended.take();
+  }
+
+  /** @internal */
+  segmentEnd(): void {
+    const succeeded = this.#succeeded - this.#succeededBefore;
+    this.#perSegment.push({ succeeded, ended: this.ended.take(), open: this.open.take() });
+  }
+
+  /** @internal */
+  result(): WorkResult {
+    return { ...this.#identity, perSegment: this.#perSegment };
+  }
+}

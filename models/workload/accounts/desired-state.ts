@@ -1,0 +1,89 @@
+/** Reads from a workload object what it wants, and whether its controller has delivered it. */
+import {
+  type CronJob,
+  type DaemonSet,
+  type Deployment,
+  isBeingDeleted,
+  type Job,
+  type KubeObject,
+  type ReplicaSet,
+  type StatefulSet,
+} from '../../../spec/objects/index.ts';
+
+export type Workload = Deployment | ReplicaSet | StatefulSet | DaemonSet | Job;
+
+const WORKLOADS: ReadonlySet<string> = new Set([
+  'deployments',
+  'replicasets',
+  'replicationcontrollers',
+  'statefulsets',
+  'daemonsets',
+  'jobs',
+]);
+/** The Job controller's delay after a failed pod doubles from 10 s to 10 min. */
+const JOB_BACKOFF_NS = 10e9;
+const JOB_BACKOFF_NS_MAX = 600e9;
+const JOB_DOUBLINGS_MAX = 6;
+
+export function isWorkload(object: KubeObject): object is Workload {
+  return WORKLOADS.has(object.resource);
+}
+
+/** The pods that should be active. `completed` counts the pods of a Job that have succeeded. */
+export function wantedPods(object: Workload, completed: number): number {
+  if (isBeingDeleted(object)) return 0;
+  if (object.resource === 'jobs') {
+    const { spec, status } = object;
+    if (status.finished !== '' || status.failing !== undefined) return 0;
+    return Math.max(0, Math.min(spec.parallelism, spec.completions - completed));
+  }
+  if (object.resource !== 'daemonsets') return object.spec.replicas;
+  // Only its controller knows the number of nodes.
+  return object.status.observedGeneration === 0 ? 1 : object.status.desired;
+}
+
+/** Whether its controller waits for some pods to be ready or gone before it acts on others. */
+export function isPaced(object: Workload, isRolling: boolean): boolean {
+  if (object.resource === 'jobs') return object.status.failed > 0;
+  if (object.resource !== 'statefulsets') return isRolling;
+  return isRolling || object.spec.podManagementPolicy === 'OrderedReady';
+}
+
+/** The pause that its controller makes by design between two steps. */
+export function pauseNs(object: Workload): number {
+  if (object.resource !== 'jobs') return object.spec.minReadyNs;
+  const { failed } = object.status;
+  if (failed === 0) return 0;
+  return Math.min(
+    JOB_BACKOFF_NS_MAX,
+    JOB_BACKOFF_NS * (1 << Math.min(JOB_DOUBLINGS_MAX, failed - 1)),
+  );
+}
+
+/** Whether its controller has replaced all the pods that it is going to replace. */
+export function isRolledOut(object: Workload): boolean {
+  if (object.resource === 'jobs') return true;
+  if (object.status.observedGeneration < object.meta.generation) return false;
+  if (object.resource === 'deployments') {
+    const { spec, status } = object;
+    const counts = [status.replicas, status.updatedReplicas, status.availableReplicas];
+    return spec.paused || counts.every((count) => count === spec.replicas);
+  }
+  if (object.resource === 'statefulsets') {
+    const { strategy, replicas, partition } = object.spec;
+    return strategy === 'OnDelete' || (object.status.updatedReplicas ?? 0) >= replicas - partition;
+  }
+  if (object.resource !== 'daemonsets') return true;
+  const { updated = 0, desired } = object.status;
+  return object.spec.strategy === 'OnDelete' || updated >= desired;
+}
+
+/** The scheduled times up to now for which a CronJob has no Job yet. */
+export function missedSchedulesNs({ spec, status, meta }: CronJob, nowNs: number): number[] {
+  const { suspend, concurrencyPolicy, everyNs, phaseNs } = spec;
+  if (suspend || (concurrencyPolicy === 'Forbid' && status.active > 0)) return [];
+  const lastNs = Math.max(0, meta.createdNs, status.lastScheduleNs || 0);
+  const first = Math.max(0, Math.floor((lastNs - phaseNs) / everyNs) + 1);
+  const count = Math.floor((nowNs - phaseNs) / everyNs) - first + 1;
+  return Array.from({ length: Math.max(0, count) }, (_, i) => phaseNs + (first + i) * everyNs);
+}

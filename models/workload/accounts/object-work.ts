@@ -1,0 +1,176 @@
+/**
+ * Accounts for the work that API objects request: pods, rollouts, deletions and Jobs. It follows
+ * the writes in etcd, so it covers every load, autoscaler and fault. It does not affect the run.
+ *
+ * Not accounted for: pods that stop serving after they were ready (see fates.ts), endpoints, load
+ * balancers and the writes of agents.
+ */
+
+import { WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
+import type { ModelContext } from '../../../engine/resource/index.ts';
+import {
+  type CronJob,
+  controllerOf,
+  isBeingDeleted,
+  type KubeObject,
+  type Node,
+  type Pod,
+} from '../../../spec/objects/index.ts';
+import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
+import type { Timeline } from '../timeline.ts';
+import { ObjectAccounts, stateAfter } from './accounts.ts';
+import { isWorkload, missedSchedulesNs, type Workload } from './desired-state.ts';
+import { LostNodes } from './lost-nodes.ts';
+import { PodStarts } from './pod-starts.ts';
+import { NEVER_CREATED, WorkloadProgress } from './workload-progress.ts';
+
+/** The namespace controller waits 5 s, and then polls until the pods' grace periods are over. */
+const NAMESPACE_DELETION_NS = 60e9;
+
+interface Deletion {
+  readonly object: KubeObject;
+  readonly sinceNs: number;
+  readonly allowedNs: number;
+}
+
+export class ObjectWork {
+  readonly #ctx: ModelContext;
+  readonly #accounts: ObjectAccounts;
+  readonly #lostNodes = new LostNodes();
+  readonly #starts: PodStarts;
+  /** A Deployment is also listed under the uids of its ReplicaSets. */
+  readonly #workloads = new Map<number, WorkloadProgress>();
+  readonly #cronJobs = new Map<number, CronJob>();
+  readonly #deletions = new Map<number, Deletion>();
+  /** Pods that a load has sent and that etcd does not have. */
+  readonly #sentPods = new Map<number, Pod>();
+  #hasStarted = false;
+
+  constructor(
+    ctx: ModelContext,
+    timeline: Timeline,
+    { profiles }: KubernetesScenario['scheduler'],
+  ) {
+    const schedulers = profiles.map(({ schedulerName }) => schedulerName);
+    this.#ctx = ctx;
+    this.#accounts = new ObjectAccounts(ctx.metrics);
+    this.#starts = new PodStarts(this.#accounts, timeline, this.#lostNodes, schedulers);
+    ctx.metrics.onOpenWork((nowNs) => this.#report(nowNs));
+  }
+
+  /** Takes the objects that exist when the run begins, in any order. */
+  start(objects: readonly KubeObject[]): void {
+    this.#hasStarted = true;
+    const workloads = objects.filter(isWorkload);
+    for (const object of workloads) if (!isPartOfDeployment(object)) this.#register(object);
+    for (const object of workloads) if (isPartOfDeployment(object)) this.#register(object);
+    for (const object of objects) {
+      if (object.resource === 'cronjobs') this.changed(null, object);
+      if (object.resource !== 'pods') continue;
+      const pod = object as Pod;
+      this.#ownerOf(pod)?.count(pod, 1);
+      if (pod.nodeName === '') this.#starts.begin(pod, 0, true);
+    }
+    for (const workload of new Set(this.#workloads.values())) workload.settle();
+  }
+
+  /** A load sends this object. Its pods are wanted from now on, even if the request fails. */
+  requested(object: KubeObject): void {
+    if (object.resource === 'pods') this.#sentPods.set(object.meta.uid, object as Pod);
+    else if (isWorkload(object)) this.changed(null, object);
+  }
+
+  /** Takes a write that etcd has applied. */
+  changed(before: KubeObject | null, after: KubeObject | null): void {
+    const object = after ?? before;
+    if (object === null || !this.#hasStarted) return;
+    const { resource, meta } = object;
+    if (resource === 'pods') this.#podChanged(meta.uid, before as Pod | null, after as Pod | null);
+    else if (resource === 'nodes')
+      this.#lostNodes.changed(before as Node | null, after as Node | null);
+    else if (resource === 'namespaces') this.#trackDeletion(before, after, NAMESPACE_DELETION_NS);
+    else if (resource === 'cronjobs') {
+      if (after === null) this.#cronJobs.delete(meta.uid);
+      else this.#cronJobs.set(meta.uid, after as CronJob);
+    } else if (isWorkload(object)) {
+      const workload = this.#workloads.get(meta.uid) ?? this.#register(object);
+      if (workload === undefined || isPartOfDeployment(object)) return;
+      workload.changed(after === null ? null : object, this.#ctx.sim.nowNs);
+      this.#forgetIfGone(workload);
+    }
+  }
+
+  #register(object: Workload): WorkloadProgress | undefined {
+    const workload = isPartOfDeployment(object)
+      ? this.#ownerOf(object)
+      : new WorkloadProgress(this.#accounts, object, this.#ctx.sim.nowNs);
+    if (workload === undefined) return undefined;
+    workload.uids.add(object.meta.uid);
+    this.#workloads.set(object.meta.uid, workload);
+    return workload;
+  }
+
+  #forgetIfGone(workload: WorkloadProgress | undefined): void {
+    if (workload?.isGone) for (const uid of workload.uids) this.#workloads.delete(uid);
+  }
+
+  #ownerOf(object: KubeObject | null): WorkloadProgress | undefined {
+    return object === null ? undefined : this.#workloads.get(controllerOf(object)?.uid ?? 0);
+  }
+
+  #podChanged(uid: number, before: Pod | null, after: Pod | null): void {
+    const { nowNs } = this.#ctx.sim;
+    if (before === null && after !== null) {
+      this.#sentPods.delete(uid);
+      this.#starts.begin(after, nowNs, false);
+    }
+    this.#starts.changed(uid, after, nowNs);
+    const earlier = this.#ownerOf(before);
+    const owner = this.#ownerOf(after);
+    if (earlier !== owner) earlier?.podChanged(before, null, nowNs);
+    owner?.podChanged(earlier === owner ? before : null, after, nowNs);
+    this.#forgetIfGone(earlier);
+    if (after === null) this.#trackDeletion(before, null, 0);
+    else if (isBeingDeleted(after)) {
+      // A pod that is evicted from a failed node stays Terminating. Its replacement is the work.
+      if (this.#lostNodes.has(after.nodeName) && (owner?.missing ?? 1) > 0) return;
+      const stopsNs = Math.max(...after.spec.containers.map((c) => c.behaviour.stopsAfterNs));
+      this.#trackDeletion(before, after, Math.min(stopsNs, after.meta.deletionGraceNs));
+    }
+  }
+
+  #trackDeletion(before: KubeObject | null, after: KubeObject | null, allowedNs: number): void {
+    if (before === null) return;
+    const { uid } = before.meta;
+    if (after === null) {
+      this.#deletions.delete(uid);
+      this.#accounts.deletions.succeeded();
+    } else if (isBeingDeleted(after) && !isBeingDeleted(before)) {
+      this.#deletions.set(uid, { object: after, sinceNs: this.#ctx.sim.nowNs, allowedNs });
+    }
+  }
+
+  #report(nowNs: number): void {
+    const accounts = this.#accounts;
+    const overdue: KubeObject[] = this.#starts.report(nowNs);
+    for (const { object, sinceNs, allowedNs } of this.#deletions.values()) {
+      const waitedNs = nowNs - sinceNs;
+      accounts.deletions.open.add(stateAfter(waitedNs, allowedNs), 'still Terminating', waitedNs);
+      if (waitedNs > allowedNs + WORK_DEADLINE_NS) overdue.push(object);
+    }
+    const held = new Set(overdue.map((object) => this.#ownerOf(object)));
+    for (const one of new Set(this.#workloads.values())) one.report(nowNs, held.has(one));
+    for (const { spec, meta } of this.#sentPods.values()) {
+      accounts.pods(spec).open.add('blocked', NEVER_CREATED, nowNs - meta.createdNs);
+    }
+    for (const cronJob of this.#cronJobs.values()) {
+      for (const dueNs of missedSchedulesNs(cronJob, nowNs)) {
+        accounts.jobs.open.add('blocked', NEVER_CREATED, nowNs - dueNs);
+      }
+    }
+  }
+}
+
+function isPartOfDeployment(object: Workload): boolean {
+  return controllerOf(object)?.resource === 'deployments';
+}

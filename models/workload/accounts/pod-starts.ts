@@ -1,0 +1,138 @@
+/** Accounts for each pod from its creation until it is ready, and finds what it waits for. */
+import {
+  WORK_DEADLINE_NS,
+  type WorkAccount,
+  type WorkState,
+} from '../../../engine/metrics/index.ts';
+import {
+  type Container,
+  hasState,
+  isBeingDeleted,
+  type Pod,
+  type PodSpec,
+  type Probe,
+} from '../../../spec/objects/index.ts';
+import type { Timeline } from '../timeline.ts';
+import { type ObjectAccounts, stateAfter } from './accounts.ts';
+import type { LostNodes } from './lost-nodes.ts';
+
+/** Time allowed for volumes or an image pull: the kubelet's timeout for attaching and mounting. */
+const SLOW_STEP_NS = 120e9;
+/** The kubelet notices the end of an init container at its next relist. */
+const RELIST_NS = 1e9;
+
+interface Start {
+  pod: Pod;
+  readonly sinceNs: number;
+  readonly isInitial: boolean;
+  /** It was found unschedulable while no node that could run it was lost. */
+  neverFitted: boolean;
+}
+
+function probeNs(probe: Probe | null): number {
+  return probe === null ? 0 : probe.initialDelayNs + probe.periodNs * probe.successThreshold;
+}
+
+/** The time that a pod's own init containers and probes take. */
+function designedNs({ initContainers, containers }: PodSpec): number {
+  const finite = (ns: number): number => (ns < Infinity ? ns : 0);
+  const readyNs = ({ behaviour, startupProbe, readinessProbe }: Container): number =>
+    finite(behaviour.readyAfterNs) + probeNs(startupProbe) + probeNs(readinessProbe);
+  let sumNs = 0;
+  for (const { behaviour } of initContainers) sumNs += finite(behaviour.runsForNs) + RELIST_NS;
+  for (const container of containers) sumNs += readyNs(container);
+  return sumNs;
+}
+
+export class PodStarts {
+  readonly #starts = new Map<number, Start>();
+  readonly #accounts: ObjectAccounts;
+  readonly #timeline: Timeline;
+  readonly #lostNodes: LostNodes;
+  readonly #schedulers: readonly string[];
+
+  constructor(
+    accounts: ObjectAccounts,
+    timeline: Timeline,
+    lostNodes: LostNodes,
+    schedulers: readonly string[],
+  ) {
+    this.#accounts = accounts;
+    this.#timeline = timeline;
+    this.#lostNodes = lostNodes;
+    this.#schedulers = schedulers;
+  }
+
+  begin(pod: Pod, sinceNs: number, isInitial: boolean): void {
+    this.#starts.set(pod.meta.uid, { pod, sinceNs, isInitial, neverFitted: false });
+  }
+
+  /** `pod` is null once it is removed. */
+  changed(uid: number, pod: Pod | null, nowNs: number): void {
+    const start = this.#starts.get(uid);
+    if (start === undefined) return;
+    const account = this.#accountOf(start);
+    const waitedNs = nowNs - start.sinceNs;
+    if (pod === null || isBeingDeleted(pod)) {
+      const [state, cause] = this.#stateOf(start, waitedNs);
+      account.ended.add(state === 'waiting' ? 'withdrawn' : state, cause, waitedNs);
+    } else if (pod.status.ready || pod.status.phase === 'Succeeded') account.succeeded();
+    else if (pod.status.phase === 'Failed') {
+      // Without a reason from the kubelet, its containers ran and exited with an error.
+      if (pod.status.reason === '') account.succeeded();
+      else account.ended.add('failed', `failed (${pod.status.reason})`, waitedNs);
+    } else {
+      start.pod = pod;
+      start.neverFitted ||=
+        pod.status.scheduled === 'Unschedulable' && !this.#lostNodes.couldRun(pod.spec);
+      return;
+    }
+    this.#starts.delete(uid);
+  }
+
+  /** Reports the pods that are still starting, and returns those that are overdue. */
+  report(nowNs: number): Pod[] {
+    const overdue: Pod[] = [];
+    for (const start of this.#starts.values()) {
+      const waitedNs = nowNs - start.sinceNs;
+      const [state, cause] = this.#stateOf(start, waitedNs);
+      // A pod that did not fit before the run is not part of the load.
+      if (start.isInitial && state === 'unschedulable') continue;
+      this.#accountOf(start).open.add(state, cause, waitedNs);
+      if (state === 'waiting' && waitedNs > WORK_DEADLINE_NS) overdue.push(start.pod);
+    }
+    return overdue;
+  }
+
+  #accountOf({ pod, isInitial }: Start): WorkAccount {
+    return isInitial ? this.#accounts.pendingPods : this.#accounts.pods(pod.spec);
+  }
+
+  #stateOf({ pod, sinceNs, neverFitted }: Start, waitedNs: number): [WorkState, string] {
+    const { spec, status, nodeName, meta } = pod;
+    const progress = this.#timeline.progressOf(meta.uid);
+    const volumesNs = hasState(spec) ? SLOW_STEP_NS : 0;
+    const unfitNs = Math.max(0, progress.unfitUntilNs - sinceNs);
+    if (nodeName === '') {
+      if (spec.schedulingGates.length > 0 || !this.#schedulers.includes(spec.schedulerName)) {
+        return ['unschedulable', 'gated or without a scheduler'];
+      }
+      if (unfitNs < Infinity) {
+        const allowedNs = unfitNs + (progress.hasNode ? volumesNs : 0);
+        return [stateAfter(waitedNs, allowedNs), 'not scheduled'];
+      }
+      return neverFitted || !this.#lostNodes.couldRun(spec)
+        ? ['unschedulable', 'unschedulable']
+        : ['waiting', 'unschedulable after nodes became unavailable'];
+    }
+    if (/^Err|BackOff$/.test(status.reason)) return ['waiting', `in ${status.reason}`];
+    const queuedNs = unfitNs < Infinity ? unfitNs : 0;
+    const bindingNs = Math.min(volumesNs, progress.boundNs - sinceNs || 0);
+    if (!progress.isReceived)
+      return [stateAfter(waitedNs, queuedNs + bindingNs), 'not seen by their kubelet'];
+    const pullsNs = progress.isPulling ? SLOW_STEP_NS : progress.excusedNs;
+    const state = stateAfter(waitedNs, queuedNs + volumesNs + pullsNs + designedNs(spec));
+    if (status.phase === 'Running') return [state, 'not ready'];
+    return [state, progress.isPulling ? 'pulling images' : 'not started by their kubelet'];
+  }
+}

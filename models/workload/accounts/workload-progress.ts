@@ -1,0 +1,158 @@
+/**
+ * Compares one workload's desired state with its pods. The difference is work that a controller
+ * still owes: pods to create or delete, a rollout, or the end of a Job.
+ */
+import { isBeingDeleted, isTerminal, type Pod } from '../../../spec/objects/index.ts';
+import { type ObjectAccounts, stateAfter } from './accounts.ts';
+import { isPaced, isRolledOut, pauseNs, type Workload, wantedPods } from './desired-state.ts';
+
+export const NEVER_CREATED = 'never created';
+/** The default of progressDeadlineSeconds. */
+const PROGRESS_DEADLINE_NS = 600e9;
+
+export class WorkloadProgress {
+  /** Uids by which pods name it as their owner: its own and those of its ReplicaSets. */
+  readonly uids = new Set<number>();
+  readonly #accounts: ObjectAccounts;
+  #object: Workload;
+  #isRemoved = false;
+  #active = 0;
+  #unready = 0;
+  #terminating = 0;
+  #completed: number;
+  /** Pods that were missing when the run began. They are not part of the load. */
+  #missingAtStart = 0;
+  /** Pods to create, oldest first. */
+  readonly #owed: { readonly sinceNs: number; count: number }[] = [];
+  #owedCount = 0;
+  /** Template changes that are not rolled out yet. */
+  #rollouts = 0;
+  /** When one of its pods last changed state, or it last got work while it had none. */
+  #progressNs: number;
+
+  constructor(accounts: ObjectAccounts, object: Workload, nowNs: number) {
+    this.#accounts = accounts;
+    this.#object = object;
+    this.#progressNs = nowNs;
+    this.#completed = object.resource === 'jobs' ? object.status.succeeded : 0;
+  }
+
+  get isGone(): boolean {
+    return this.#isRemoved && this.#active + this.#terminating === 0;
+  }
+
+  /** Wanted minus active pods; negative if there are too many. */
+  get missing(): number {
+    return (this.#isRemoved ? 0 : wantedPods(this.#object, this.#completed)) - this.#active;
+  }
+
+  /** Called once the initial pods are counted. */
+  settle(): void {
+    if (this.#object.resource !== 'jobs') this.#missingAtStart = Math.max(0, this.missing);
+    this.#reconcile(0, false);
+  }
+
+  count(pod: Pod, sign: 1 | -1): void {
+    if (isTerminal(pod) && !isBeingDeleted(pod)) return;
+    if (isBeingDeleted(pod)) this.#terminating += sign;
+    else {
+      this.#active += sign;
+      if (!pod.status.ready) this.#unready += sign;
+    }
+  }
+
+  podChanged(before: Pod | null, after: Pod | null, nowNs: number): void {
+    const [active, unready, terminating] = [this.#active, this.#unready, this.#terminating];
+    if (before !== null) this.count(before, -1);
+    if (after !== null) this.count(after, 1);
+    if (active === this.#active && unready === this.#unready && terminating === this.#terminating)
+      return;
+    if (this.#active < active && after?.status.phase === 'Succeeded') this.#completed++;
+    this.#progressNs = nowNs;
+    this.#reconcile(nowNs, false);
+  }
+
+  /** `object` is null once it is removed. */
+  changed(object: Workload | null, nowNs: number): void {
+    const before = this.#object;
+    const wasIdle = this.#rollouts === 0 && this.missing === this.#missingAtStart;
+    if (wasIdle) this.#progressNs = nowNs;
+    this.#isRemoved = object === null;
+    this.#object = object ?? before;
+    const { rollouts, jobs } = this.#accounts;
+    if (this.#object.spec.template.hash !== before.spec.template.hash) this.#rollouts++;
+    else if (this.#rollouts > 0 && (object === null || isRolledOut(object))) {
+      if (object !== null) rollouts.succeeded(this.#rollouts);
+      this.#rollouts = 0;
+    }
+    if (object?.resource === 'jobs' && before.resource === 'jobs' && !before.status.finished) {
+      const { finished, failing = 'Failed' } = object.status;
+      if (finished === 'Complete') jobs.succeeded();
+      if (finished === 'Failed') jobs.ended.add('failed', `failed (${failing})`, 0);
+    }
+    this.#reconcile(nowNs, true);
+    if (object === null) this.#progressNs = nowNs;
+  }
+
+  /** `isWithdrawn`: fewer pods are owed because fewer are wanted, not because one was created. */
+  #reconcile(nowNs: number, isWithdrawn: boolean): void {
+    const missing = Math.max(0, this.missing);
+    this.#missingAtStart = Math.min(this.#missingAtStart, missing);
+    let change = missing - this.#missingAtStart - this.#owedCount;
+    this.#owedCount += change;
+    if (change > 0) this.#owed.push({ sinceNs: nowNs, count: change });
+    while (change < 0) {
+      const [oldest] = this.#owed;
+      const count = Math.min(oldest.count, -change);
+      if (isWithdrawn) {
+        const waitedNs = this.#owedForNs(oldest.sinceNs, nowNs, false);
+        const { ended } = this.#accounts.pods(this.#object.spec.template.spec);
+        ended.add('withdrawn', NEVER_CREATED, waitedNs, count);
+      }
+      change += count;
+      oldest.count -= count;
+      if (oldest.count === 0) this.#owed.shift();
+    }
+  }
+
+  /** Time without progress, apart from waiting for pods that are within their own deadlines. */
+  #stalledNs(nowNs: number, hasOverduePod: boolean): number {
+    const object = this.#object;
+    const idleNs = nowNs - this.#progressNs - pauseNs(object);
+    const limitNs =
+      object.resource === 'deployments' ? object.spec.progressDeadlineNs : PROGRESS_DEADLINE_NS;
+    const waitsForPods = this.#unready + this.#terminating > 0 && !hasOverduePod;
+    return waitsForPods && idleNs < limitNs ? 0 : idleNs;
+  }
+
+  #owedForNs(sinceNs: number, nowNs: number, hasOverduePod: boolean): number {
+    const { resource } = this.#object;
+    const replacesInPlace = resource === 'statefulsets' || resource === 'daemonsets';
+    const waits =
+      isPaced(this.#object, this.#rollouts > 0) || (replacesInPlace && this.#terminating > 0);
+    return Math.min(nowNs - sinceNs, waits ? this.#stalledNs(nowNs, hasOverduePod) : Infinity);
+  }
+
+  report(nowNs: number, hasOverduePod: boolean): void {
+    const object = this.#object;
+    const { rollouts, deletions, jobs } = this.#accounts;
+    for (const { sinceNs, count } of this.#owed) {
+      const { open } = this.#accounts.pods(object.spec.template.spec);
+      open.add('blocked', NEVER_CREATED, this.#owedForNs(sinceNs, nowNs, hasOverduePod), count);
+    }
+    const stalledNs = this.#stalledNs(nowNs, hasOverduePod);
+    const idleNs = nowNs - this.#progressNs;
+    rollouts.open.add('waiting', 'without progress', stalledNs, this.#rollouts);
+    // A DaemonSet keeps its pods on nodes that it no longer counts, such as unreachable ones.
+    if (this.#rollouts === 0 && (this.#isRemoved || object.resource !== 'daemonsets')) {
+      const waitedNs = isPaced(object, false) ? stalledNs : idleNs;
+      deletions.open.add('blocked', 'never begun by a controller', waitedNs, -this.missing);
+    }
+    if (object.resource !== 'jobs' || this.#isRemoved || object.status.finished !== '') return;
+    if (object.spec.parallelism === 0) return;
+    const { containers } = object.spec.template.spec;
+    const runsNs = Math.max(...containers.map(({ behaviour }) => behaviour.runsForNs));
+    const isRunning = this.#active > this.#unready;
+    jobs.open.add(stateAfter(stalledNs, isRunning ? runsNs : 0), 'without progress', stalledNs);
+  }
+}

@@ -1,0 +1,91 @@
+/** Compares the completed and the lost work of paired runs. */
+import type { RunResult } from '../run/index.ts';
+import type { RunPair } from './compare.ts';
+import { comparePaired, type PairedComparison } from './paired.ts';
+import type { Verdict } from './thresholds.ts';
+import { independentOf } from './twins.ts';
+import {
+  LOST_SHARE_MAX,
+  lostShare,
+  lostWorkText,
+  offeredWork,
+  type WorkSummary,
+  workName,
+  workOf,
+} from './work.ts';
+
+/** A harmless change can move this many units, such as one small Deployment, past the horizon. */
+const EDGE_UNITS = 5;
+
+export interface WorkChange {
+  readonly text: string;
+  readonly verdict: Verdict;
+  readonly before: number | null;
+  readonly after: number;
+  readonly unit: 'ratio';
+  readonly note: string;
+}
+
+function named(all: readonly WorkSummary[], like: WorkSummary): WorkSummary | undefined {
+  return all.find((work) => workName(work) === workName(like));
+}
+
+function completedShare(work: WorkSummary): number {
+  return work.succeeded / offeredWork(work);
+}
+
+function pairedShares(pairs: readonly RunPair[], like: WorkSummary): PairedComparison | null {
+  const shares = (runs: readonly RunResult[]) =>
+    independentOf(runs)(
+      runs.map((run) => {
+        const work = named(workOf([run]), like);
+        return work === undefined ? null : completedShare(work);
+      }),
+    );
+  return comparePaired(shares(pairs.map((p) => p.before)), shares(pairs.map((p) => p.after)));
+}
+
+/**
+ * Two checks for each kind of work: the lost share may rise by one percentage point, and the
+ * completed share may fall by `percentMax` of its value. Shares let the load itself change.
+ */
+export function workChanges(pairs: readonly RunPair[], percentMax: number): WorkChange[] {
+  const baseline = workOf(pairs.map(({ before }) => before));
+  const isKnown = pairs.every(({ before }) => before.metrics.work !== undefined);
+  return workOf(pairs.map(({ after }) => after)).flatMap((now): WorkChange[] => {
+    const earlier = named(baseline, now);
+    const before = earlier === undefined ? null : lostShare(earlier);
+    const isWorse = lostShare(now) > (before ?? 0) + LOST_SHARE_MAX;
+    const unknown = isKnown ? '' : '; the baseline is from a version that did not count this';
+    const lost: WorkChange = {
+      text: `${workName(now)} failed or overdue <= +${LOST_SHARE_MAX * 100} point`,
+      verdict: !isWorse ? 'pass' : isKnown ? 'fail' : 'inconclusive',
+      before,
+      after: lostShare(now),
+      unit: 'ratio',
+      note: isWorse ? `${lostWorkText(now)}${unknown}` : '',
+    };
+    return earlier === undefined
+      ? [lost]
+      : [lost, completedChange(pairs, earlier, now, percentMax)];
+  });
+}
+
+function completedChange(
+  pairs: readonly RunPair[],
+  earlier: WorkSummary,
+  now: WorkSummary,
+  percentMax: number,
+): WorkChange {
+  const [before, after] = [completedShare(earlier), completedShare(now)];
+  const text = `${workName(now)} completed >= -${percentMax}%`;
+  const change = { text, before, after, unit: 'ratio' } as const;
+  const fewer = (before - after) * offeredWork(now);
+  if (after >= before * (1 - percentMax / 100) || fewer * pairs.length <= EDGE_UNITS) {
+    return { ...change, verdict: 'pass', note: '' };
+  }
+  const isCertain = pairs.length === 1 || pairedShares(pairs, now)?.verdict === 'lower';
+  const unfit = now.unschedulable > earlier.unschedulable ? ', and more are unschedulable' : '';
+  const note = `${Math.ceil(fewer)} fewer ${workName(now)} completed per run${unfit}`;
+  return { ...change, verdict: isCertain ? 'fail' : 'inconclusive', note };
+}
