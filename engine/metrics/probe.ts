@@ -94,11 +94,7 @@ export class ResourceProbe {
       kind: this.kind,
       servers: this.servers,
       arrivals: count,
-      // A token bucket is never busy: its service is the time to refill what was taken.
-      utilization:
-        this.kind === 'token-bucket'
-          ? sumOf(services) / measuredNs(segments)
-          : used.mean / this.servers,
+      utilization: used.mean / this.servers,
       queueMean: queued.mean,
       queueMax: queued.max,
       waitNsMean: waits.total === 0 ? 0 : meanOf(waits),

@@ -38,12 +38,14 @@ export class TokenBucket {
   readonly #probe: ResourceProbe;
   readonly #waiters: JobRing = new JobRing(QUEUE_LIMIT_DEFAULT);
   readonly #refillType: number;
+  readonly #fullType: number;
   readonly #ratePerSecond: number;
   /** Tokens at #startNs: the bucket was full then, or made then. */
   #startTokens: number;
   #startNs: number;
   /** Tokens taken since #startNs; whole, so the sum is exact. */
   #taken = 0;
+  #isRefilling = false;
 
   constructor(ctx: ModelContext, name: string, options: TokenBucketOptions) {
     const { ratePerSecond, burst, initial = burst } = options;
@@ -58,6 +60,16 @@ export class TokenBucket {
     this.#startTokens = initial;
     this.#startNs = ctx.sim.nowNs;
     this.#refillType = ctx.sim.eventType(`${name}/refill`, () => this.#refilled());
+    this.#fullType = ctx.sim.eventType(`${name}/full`, () => this.#measure());
+  }
+
+  /** The bucket counts as busy from a grant until it is full again. */
+  #measure(): void {
+    const { nowNs } = this.#sim;
+    const fullNs = this.#readyNs(this.burst);
+    this.#isRefilling = fullNs > nowNs;
+    this.#probe.busy(nowNs, this.#isRefilling ? 1 : 0);
+    if (this.#isRefilling) this.#sim.scheduleAt(fullNs, this.#fullType);
   }
 
   /** Takers that wait. */
@@ -123,6 +135,7 @@ export class TokenBucket {
 
   #grant(tokens: number, waitNs: number): void {
     this.#taken += tokens;
+    if (!this.#isRefilling) this.#measure();
     this.#probe.wait(waitNs);
     this.#probe.service(Math.round((tokens * NS_PER_S) / this.#ratePerSecond));
   }

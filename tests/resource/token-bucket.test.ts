@@ -155,4 +155,14 @@ test('Utilization is the share of the rate that is taken: 60 of 100 a second is 
   assert.equal(resource.waitNsMax, 0);
 });
 
+test('A burst keeps the bucket busy only for the rest of the run.', () => {
+  const ctx = testBed(10 * S);
+  const bucket = new TokenBucket(ctx, 'bucket', { ratePerSecond: 1, burst: 100 });
+  ctx.sim.scheduleAt(
+    6 * S,
+    ctx.sim.eventType('test/take', () => bucket.tryTake(100)),
+  );
+  assert.equal(runToEnd(ctx).resources[0].utilization, 0.4);
+});
+
 test.run();

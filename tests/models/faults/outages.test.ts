@@ -58,7 +58,27 @@ test('A server whose etcd is stalled answers scrapes, and is not back by that.',
   const agents = [{ name: 'prometheus', kind: 'deployment', scrapes: '5s' }];
   const faults = [{ name: 'disk', at: '10s', stallDisk: 'etcd/0', for: '30s' }];
   const { outages } = simulate(clusterOf({ agents }, { faults, horizon: '50s' })).result;
-  assert.ok(outages[0].longestGapNs >= 30e9, `${outages[0].longestGapNs} ns`);
+  // The gap begins with the first call after the stall: leaders renew their leases every 2 s.
+  assert.ok(outages[0].longestGapNs >= 28e9, `${outages[0].longestGapNs} ns`);
+});
+
+test('Time before a workload starts, and between rare requests, is no outage.', () => {
+  const bed = open(
+    clusterScenario({
+      members: 1,
+      horizon: 12_000,
+      workload: [workload({ ratePerSecond: 0.5, arrivals: 'constant', startNs: 4 * S })],
+      faults: [{ ...fault(1000, { kind: 'pause', target: 'etcd/0' }), forNs: S }],
+    }),
+  );
+  assert.ok(bed.end().outcomes().ok >= 3);
+  assert.ok(bed.built.outages.results()[0].longestGapNs < 20 * MS);
+});
+
+test('A harmless fault in a quiet Kubernetes cluster is no outage.', () => {
+  const faults = [{ name: 'disk', at: '10s', stallDisk: 'etcd/0', for: '1ms' }];
+  const { outages } = simulate(clusterOf({}, { faults, horizon: '30s' })).result;
+  assert.ok(outages[0].longestGapNs < 200 * MS, `${outages[0].longestGapNs} ns`);
 });
 
 test.run();

@@ -1,0 +1,69 @@
+/** Tests the Redis connection: memory, TLS server name and errors. */
+import * as assert from 'node:assert/strict';
+import { setImmediate } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { Queue } from 'bullmq';
+import { suite } from 'uvu';
+import { errorNotes } from '../../src/executor/redis/error-notes.ts';
+import { Link, parseAddress } from '../../src/executor/redis/link.ts';
+import { QUEUE, QUEUE_OPTIONS } from '../../src/executor/redis/queue.ts';
+import { serve } from '../../src/executor/redis/serve.ts';
+import { temporaryFolder } from '../cli/support.ts';
+import { redisTests } from './redis-server.ts';
+
+const test = suite('executor: Redis connection');
+const { path: folder, remove } = temporaryFolder();
+test.after(remove);
+const redisTest = redisTests(test, folder);
+
+async function withLink(url: string, body: (link: Link) => Promise<void>): Promise<void> {
+  const link = await Link.open(parseAddress(url, {}));
+  await body(link).finally(() => link.close());
+}
+
+redisTest('replies are not retained', ({ url }) =>
+  withLink(url, async (link) => {
+    const replies: WeakRef<object>[] = [];
+    for (let i = 0; i < 200; i++) replies.push(new WeakRef(await link.wait(link.redis.time())));
+    await setImmediate();
+    setFlagsFromString('--expose-gc');
+    runInNewContext('gc')();
+    assert.ok(replies.filter((reply) => reply.deref() !== undefined).length < 5);
+  }),
+);
+
+redisTest('a failed command inside a transaction is an error', ({ url }) =>
+  withLink(url, async (link) => {
+    await assert.rejects(link.transact(link.redis.multi().set('a', 1).rpush('a', 1)), /WRONGTYPE/);
+  }),
+);
+
+redisTest('a worker reports a job that it cannot run', ({ url }) =>
+  withLink(url, async ({ address, redis }) => {
+    await new Queue(QUEUE, { ...QUEUE_OPTIONS, connection: redis }).add('runs', {});
+    const stop = new AbortController();
+    const notes: string[] = [];
+    const note = (text: string): void => {
+      if (notes.push(text) === 2) stop.abort();
+    };
+    await serve({ address, jobs: 1, note }, stop.signal);
+    assert.match(notes[1], /^a job failed: ./);
+  }),
+);
+
+test('TLS names the server, unless it is an IP address', () => {
+  const names = ['cache.example', '192.0.2.1', '[::1]'].map(
+    (host) => parseAddress(`rediss://${host}`, {}).options.tls?.servername,
+  );
+  assert.deepEqual(names, ['cache.example', undefined, undefined]);
+});
+
+test('an error that repeats is reported once', () => {
+  const notes: string[] = [];
+  const report = errorNotes('worker error', (text) => notes.push(text));
+  for (const text of ['refused', 'reset', 'refused']) report(new Error(text));
+  assert.deepEqual(notes, ['worker error: refused', 'worker error: reset']);
+});
+
+test.run();
