@@ -1,0 +1,83 @@
+/** A minimal Kubernetes API client: one HTTP/2 connection to a server on loopback. */
+import { type ClientHttp2Session, connect, constants } from 'node:http2';
+import { createInterface } from 'node:readline';
+
+const PROTOBUF = 'application/vnd.kubernetes.protobuf,application/json';
+
+export class Api {
+  readonly #session: ClientHttp2Session;
+  readonly #authorization: string;
+
+  constructor(port: number, ca: Buffer, token: string) {
+    this.#session = connect(`https://127.0.0.1:${port}`, { ca }).on('error', () => {});
+    this.#authorization = `Bearer ${token}`;
+  }
+
+  /** The code is 0 if the connection failed. */
+  send(
+    method: string,
+    path: string,
+    body?: object,
+    accept = PROTOBUF,
+  ): Promise<{ code: number; text: string }> {
+    if (this.#session.destroyed || this.#session.closed)
+      return Promise.resolve({ code: 0, text: '' });
+    const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
+    const headers = { ':method': method, ':path': path, 'content-type': type, accept };
+    return new Promise((resolve) => {
+      const response = { code: 0, text: '' };
+      this.#session
+        .request({ ...headers, authorization: this.#authorization }, { endStream: false })
+        .on('response', (received) => {
+          response.code = Number(received[':status']);
+        })
+        .on('data', (chunk) => {
+          response.text += chunk;
+        })
+        .on('error', () => {})
+        .on('close', () => resolve(response))
+        .end(JSON.stringify(body));
+    });
+  }
+
+  async create(path: string, object: object): Promise<void> {
+    const { code, text } = await this.send('POST', path, object, 'application/json');
+    if (code !== 201) throw new Error(`POST ${path}: ${code} ${text}`);
+  }
+
+  /**
+   * Watches until the returned function is called, and reopens a watch that the server ends.
+   * Without `onEvent` the events come as protobuf and are discarded.
+   */
+  watch<T>(path: string, selector = '', onEvent?: (type: string, object: T) => void): () => void {
+    const query = `watch=1&resourceVersion=0&allowWatchBookmarks=true&fieldSelector=${selector}`;
+    const accept = onEvent === undefined ? PROTOBUF : 'application/json';
+    let close = (): void => {};
+    let stopped = false;
+    const open = (): void => {
+      if (stopped || this.#session.destroyed || this.#session.closed) return;
+      const stream = this.#session
+        .request({ ':path': `${path}?${query}`, accept, authorization: this.#authorization })
+        .on('error', () => {})
+        .on('close', () => setTimeout(open, 1000).unref());
+      close = () => stream.close(constants.NGHTTP2_CANCEL);
+      if (onEvent === undefined) return void stream.resume();
+      createInterface(stream)
+        .on('error', () => {})
+        .on('line', (line) => {
+          if (!/^\{"type":"(ADDED|MODIFIED|DELETED)"/.test(line) || this.#session.destroyed) return;
+          const { type, object } = JSON.parse(line);
+          onEvent(type, object);
+        });
+    };
+    open();
+    return () => {
+      stopped = true;
+      close();
+    };
+  }
+
+  close(): void {
+    this.#session.destroy();
+  }
+}

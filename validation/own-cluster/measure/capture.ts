@@ -1,0 +1,58 @@
+/**
+ * Starts a real cluster, lets its load settle, and saves two scrapes of each component and a dump.
+ *
+ *   npx tsx validation/own-cluster/measure/capture.ts BIN SHAPE NODES SECONDS DIRECTORY
+ */
+import { execFile } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import { gzipSync } from 'node:zlib';
+import { Cluster, SHAPES } from './clusters.ts';
+import { ControlPlane, PROCESSES } from './control-plane.ts';
+
+const [bin, shape, nodes, seconds, directory] = process.argv.slice(2);
+const plane = new ControlPlane(bin, 26_443);
+const files = new Map<string, string>();
+
+async function scrapeAll(suffix: string): Promise<void> {
+  await Promise.all(
+    PROCESSES.map(async (name) => files.set(`${name}-${suffix}.txt`, await plane.scrape(name))),
+  );
+}
+
+async function dump(): Promise<string> {
+  const custom = Array.from({ length: SHAPES[shape].crds }, (_, i) => `thing${i}s`);
+  const kinds = `nodes,ns,pods,deploy,rs,ds,jobs,svc,cm,secrets,crds,${custom.join()}`;
+  const { stdout } = await promisify(execFile)(
+    join(bin, 'kubectl'),
+    [
+      `--kubeconfig=${plane.kubeconfig('admin')}`,
+      'get',
+      kinds,
+      '-A',
+      '-ojson',
+      '--show-managed-fields',
+    ],
+    { maxBuffer: 500e6 },
+  );
+  return JSON.stringify(JSON.parse(stdout));
+}
+
+try {
+  await plane.start(Number(nodes));
+  const cluster = new Cluster(plane, SHAPES[shape], Number(nodes));
+  await cluster.fill();
+  const stopLoad = cluster.startLoad();
+  await sleep(Number(seconds) * 500);
+  await Promise.all([scrapeAll('before'), sleep(Number(seconds) * 1000)]);
+  await scrapeAll('after');
+  // The dump comes last, because its lists use CPU and memory.
+  files.set('dump.json', await dump());
+  stopLoad();
+} finally {
+  await plane.stop();
+}
+mkdirSync(directory, { recursive: true });
+for (const [name, text] of files) writeFileSync(join(directory, `${name}.gz`), gzipSync(text));

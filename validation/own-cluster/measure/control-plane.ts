@@ -1,0 +1,142 @@
+/** Runs a real etcd, API server, controller manager and scheduler on loopback. */
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Api } from './api.ts';
+
+export const PROCESSES = ['apiserver', 'controller-manager', 'scheduler', 'etcd'] as const;
+
+export async function until(what: string, isDone: () => Promise<boolean> | boolean): Promise<void> {
+  for (let attempt = 0; attempt < 1200; attempt++) {
+    if (await isDone()) return;
+    await sleep(500);
+  }
+  throw new Error(`timed out: ${what}`);
+}
+
+export class ControlPlane {
+  readonly #directory = mkdtempSync(join(tmpdir(), 'wavetank-cluster-'));
+  readonly #secret = randomUUID();
+  readonly #children: ChildProcess[] = [];
+  readonly #clients: Api[] = [];
+  readonly #bin: string;
+  readonly #port: number;
+
+  /** `bin` has the programs. The processes listen on `port` and the four ports after it. */
+  constructor(bin: string, port: number) {
+    this.#bin = bin;
+    this.#port = port;
+  }
+
+  async start(nodes: number): Promise<void> {
+    this.#writeCredentials(nodes);
+    const port = this.#port;
+    const [etcd, peer] = [3, 4].map((offset) => `http://127.0.0.1:${port + offset}`);
+    this.#spawn(
+      'etcd',
+      `--data-dir=data --listen-client-urls=${etcd} --advertise-client-urls=${etcd}
+      --listen-peer-urls=${peer} --initial-advertise-peer-urls=${peer}
+      --initial-cluster=default=${peer}`,
+    );
+    const serving = '--bind-address=127.0.0.1 --tls-cert-file=cert --tls-private-key-file=key';
+    // Both features need watch progress requests, which etcd has from 3.4.31 on.
+    this.#spawn(
+      'kube-apiserver',
+      `${serving} --secure-port=${port} --etcd-servers=${etcd}
+      --advertise-address=127.0.0.1 --endpoint-reconciler-type=none --token-auth-file=tokens
+      --service-account-issuer=https://kubernetes.default.svc --service-account-key-file=key
+      --service-account-signing-key-file=key --service-cluster-ip-range=10.96.0.0/16
+      --authorization-mode=Node,RBAC --http2-max-streams-per-connection=1000
+      --feature-gates=WatchList=false,SizeBasedListCostEstimate=false`,
+    );
+    await until('API server', async () => (await this.#get(port, '/readyz')).code === 200);
+    const common = `${serving} --authorization-always-allow-paths=/metrics --kube-api-qps=100
+      --kube-api-burst=100 --leader-elect-renew-deadline=50s --leader-elect-lease-duration=60s`;
+    this.#spawn(
+      'kube-controller-manager',
+      `${common} --secure-port=${port + 1} --root-ca-file=cert
+      --kubeconfig=${this.kubeconfig('system:kube-controller-manager')} --flex-volume-plugin-dir=flex
+      --service-account-private-key-file=key --use-service-account-credentials`,
+    );
+    this.#spawn(
+      'kube-scheduler',
+      `${common} --secure-port=${port + 2}
+      --kubeconfig=${this.kubeconfig('system:kube-scheduler')}`,
+    );
+  }
+
+  client(user: string, port = this.#port): Api {
+    const api = new Api(port, readFileSync(join(this.#directory, 'cert')), this.#secret + user);
+    this.#clients.push(api);
+    return api;
+  }
+
+  /** Writes a kubeconfig with the context `loopback`, and returns its path. */
+  kubeconfig(user: string): string {
+    const path = join(this.#directory, `${user.replaceAll(':', '-')}.json`);
+    const cluster = { server: `https://127.0.0.1:${this.#port}`, 'certificate-authority': 'cert' };
+    const config = {
+      apiVersion: 'v1',
+      kind: 'Config',
+      clusters: [{ name: 'loopback', cluster }],
+      users: [{ name: user, user: { token: this.#secret + user } }],
+      contexts: [{ name: 'loopback', context: { cluster: 'loopback', user } }],
+      'current-context': 'loopback',
+    };
+    writeFileSync(path, JSON.stringify(config));
+    return path;
+  }
+
+  async scrape(process: (typeof PROCESSES)[number]): Promise<string> {
+    const port = this.#port + PROCESSES.indexOf(process);
+    if (process === 'etcd') return (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
+    const { code, text } = await this.#get(port, '/metrics');
+    if (code !== 200) throw new Error(`${process} /metrics: ${code} ${text}`);
+    return text;
+  }
+
+  async stop(): Promise<void> {
+    for (const client of this.#clients) client.close();
+    await Promise.all(this.#children.map((child) => child.kill('SIGKILL') && once(child, 'exit')));
+    rmSync(this.#directory, { recursive: true });
+  }
+
+  async #get(port: number, path: string): ReturnType<Api['send']> {
+    const api = this.client('admin', port);
+    const response = await api.send('GET', path, undefined, 'text/plain');
+    api.close();
+    return response;
+  }
+
+  #writeCredentials(nodes: number): void {
+    const request = `req -x509 -newkey rsa:2048 -nodes -keyout key -out cert -days 1
+      -subj /CN=loopback -addext subjectAltName=IP:127.0.0.1`;
+    execFileSync('openssl', request.split(/\s+/), { cwd: this.#directory, stdio: 'ignore' });
+    const users = [
+      ['admin', 'system:masters'],
+      ['operator', 'operators'],
+      ['viewer', 'viewers'],
+      ...['controller-manager', 'scheduler', 'proxy'].map((name) => [
+        `system:kube-${name}`,
+        'none',
+      ]),
+      ...Array.from({ length: nodes }, (_, i) => [`system:node:node-${i}`, 'system:nodes']),
+    ];
+    const lines = users.map(([user, group]) => `${this.#secret}${user},${user},${user},${group}\n`);
+    writeFileSync(join(this.#directory, 'tokens'), lines.join(''));
+  }
+
+  #spawn(program: string, flags: string): void {
+    const log = openSync(join(this.#directory, `${program}.log`), 'w');
+    const child = spawn(join(this.#bin, program), flags.split(/\s+/), {
+      cwd: this.#directory,
+      stdio: ['ignore', log, log],
+    });
+    this.#children.push(child);
+    process.once('exit', () => child.kill('SIGKILL'));
+  }
+}
