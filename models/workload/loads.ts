@@ -42,11 +42,14 @@ import {
   hasOwnService,
   INSTANCE,
   newDeployment,
+  newJob,
   objectsOf,
   podTemplate,
   resourceOf,
 } from './objects.ts';
+import { openWatches } from './open-watches.ts';
 import { RequestLoad } from './request-load.ts';
+import { type RolloutTarget, rolloutOrder } from './rollout-order.ts';
 import type { Timeline } from './timeline.ts';
 import { WatchLoad } from './watch-load.ts';
 
@@ -59,6 +62,7 @@ export interface LoadWorld {
   readonly work: ObjectWork;
   /** Sets at the start and those of create loads, by name. */
   readonly sets: ReadonlyMap<string, ObjectSetScenario>;
+  readonly initialSets: readonly ObjectSetScenario[];
   /** Paths of what was there at the start. */
   pathsOf(resource: ResourceName): string[];
   /** Of each resource that a load of requests creates: paths of what it has created. */
@@ -180,7 +184,8 @@ export class Load {
   /** Index of the next copy, deployment or pod of a trace. */
   #next = 0;
   /** Churn: paths that are to be deleted, in order. */
-  readonly #alive: string[] = [];
+  readonly #alive: Pick<ApiCall, 'resource' | 'path'>[] = [];
+  #rolloutOrder: readonly RolloutTarget[] | undefined;
 
   constructor(ctx: ModelContext, scenario: LoadScenario, options: ClientOptions, world: LoadWorld) {
     this.scenario = scenario;
@@ -199,6 +204,7 @@ export class Load {
     });
     const client = () => world.library.client(options);
     if (scenario.kind === 'kubectl') this.#other = new KubectlLoad(ctx, scenario, client());
+    else if (scenario.kind === 'watches') this.#other = openWatches(scenario, options, world);
     else if (scenario.kind !== 'requests') this.#client = client();
     else if (scenario.verb === 'watch') {
       this.#other = new WatchLoad(ctx, scenario, options, world, this.#meter);
@@ -221,6 +227,9 @@ export class Load {
         return;
       case 'churn':
         this.#churn(scenario);
+        return;
+      case 'rollouts':
+        this.#restartNext(scenario);
         return;
       case 'scale':
       case 'rollout':
@@ -274,21 +283,31 @@ export class Load {
     const namespace = `${load.name}-${index % load.namespaces}`;
     const labels = { ...load.template.labels, [INSTANCE]: name };
     const meta = metaOf(this.#world.uids, sim.nowNs, { name, namespace, labels });
-    const deployment = newDeployment(meta, CHURNED_BYTES, {
-      replicas: load.replicas,
-      selector: selectorOf({ [INSTANCE]: name }),
-      template: podTemplate(load.template, labels, 'v1'),
-    });
-    this.#createObject(deployment);
-    this.#alive.push(meta.path);
+    const { replicas } = load;
+    const template = podTemplate(load.template, labels, 'v1');
+    const selector = selectorOf({ [INSTANCE]: name });
+    const workload = load.asJobs
+      ? newJob(meta, CHURNED_BYTES, replicas, template)
+      : newDeployment(meta, CHURNED_BYTES, { replicas, selector, template });
+    this.#createObject(workload);
+    this.#alive.push({ resource: workload.resource, path: meta.path });
     sim.schedule(load.lifetimeNs, this.#endType, index);
     sim.schedule(this.#gapNs(load.podsPerSecond / load.replicas, load.arrivals), this.#nextType);
   }
 
-  /** A deployment of the churn has lived. */
+  /** Deletes a churned workload. */
   #end(index: number): void {
-    const path = this.#alive[index];
-    this.#send({ verb: 'delete', resource: 'deployments', path, propagation: 'Background' });
+    this.#send({ verb: 'delete', ...this.#alive[index], propagation: 'Background' });
+  }
+
+  #restartNext({ name, podsPerSecond }: Of<'rollouts'>): void {
+    const { sim } = this.#ctx;
+    this.#rolloutOrder ??= rolloutOrder(this.#world.initialSets, podsPerSecond);
+    if (this.#rolloutOrder.length === 0) return;
+    const { path, replicas } = this.#rolloutOrder[this.#next++ % this.#rolloutOrder.length];
+    const mutate = rolledOut(templateHash(name, sim.nowNs), null);
+    this.#send({ verb: 'patch', resource: 'deployments', path, mutate, bodyBytes: 500 });
+    sim.schedule(this.#gapNs(podsPerSecond / replicas, 'constant'), this.#nextType);
   }
 
   #change(load: Changing): void {

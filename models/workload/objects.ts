@@ -116,6 +116,20 @@ export function newDeployment(
   };
 }
 
+/** A Job whose pods all run in parallel, with the defaults of batch/v1. */
+export function newJob(meta: Job['meta'], bytes: number, pods: number, template: PodTemplate): Job {
+  const spec = {
+    parallelism: pods,
+    completions: pods,
+    indexed: false,
+    backoffLimit: 6,
+    activeDeadlineNs: Infinity,
+    ttlAfterFinishedNs: Infinity,
+    template,
+  };
+  return { resource: 'jobs', meta, bytes, resourceVersion: 0, spec, status: NEW_JOB_STATUS };
+}
+
 export function activeNamespace(meta: Namespace['meta'], bytes: number): Namespace {
   const labels = { ...meta.labels, [LABEL_NAME]: meta.name };
   return {

@@ -18,3 +18,16 @@ export function setsByTarget<T extends NamedSet>(sets: readonly T[]): Map<string
   }
   return found;
 }
+
+/** Whether an object set has Deployments whose rollout can finish. */
+export function isRestartable(set: {
+  readonly kind: string;
+  readonly copies: number;
+  readonly replicas: number;
+  readonly pending: number;
+  readonly paused: boolean;
+}): boolean {
+  return (
+    set.kind === 'Deployment' && set.copies * set.replicas > 0 && set.pending === 0 && !set.paused
+  );
+}

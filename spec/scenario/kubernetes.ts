@@ -396,12 +396,27 @@ export type LoadScenario = {
   | {
       /** Pods come and go: deployments of `replicas` pods are created, and deleted later. */
       readonly kind: 'churn';
+      /** Jobs instead of Deployments. */
+      readonly asJobs?: boolean;
       readonly template: PodTemplateScenario;
       readonly podsPerSecond: number;
       readonly replicas: number;
       readonly lifetimeNs: number;
       readonly namespaces: number;
       readonly arrivals: 'poisson' | 'constant';
+    }
+  | {
+      /** Restarts the initial Deployments, one after the other. */
+      readonly kind: 'rollouts';
+      readonly podsPerSecond: number;
+    }
+  | {
+      readonly kind: 'watches';
+      readonly resource: ResourceName;
+      readonly count: number;
+      readonly perNode: number;
+      /** They receive no events. */
+      readonly idle: boolean;
     }
   | {
       readonly kind: 'scale' | 'rollout' | 'delete';

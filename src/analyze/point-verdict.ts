@@ -93,7 +93,11 @@ export function isStationary(scenario: Scenario): boolean {
   return (
     !hasFaults(scenario) &&
     thresholds.every(({ window, expect }) => window.text === 'all' && !/^\s*count/.test(expect)) &&
-    loads.every((load) => load.kind === 'churn' || (load.kind === 'requests' && !load.stretches)) &&
+    loads.every(
+      (load) =>
+        ['churn', 'rollouts', 'watches'].includes(load.kind) ||
+        (load.kind === 'requests' && !load.stretches),
+    ) &&
     [...workload, ...loads].every(
       ({ startNs, stopNs }) => startNs <= warmupNs && stopNs >= horizonNs,
     )

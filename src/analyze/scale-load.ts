@@ -55,6 +55,7 @@ export function workloadSettings({ kubernetes }: Scenario, factor: number): stri
   const loads = (kubernetes?.load ?? []).slice(0, inFile('load')).flatMap((load, i) => {
     const path = `kubernetes.load[${i}]`;
     if (load.kind === 'churn') return [`${path}.churn.pods=${rate(load.podsPerSecond)}`];
+    if (load.kind === 'rollouts') return [`${path}.rollouts.pods=${rate(load.podsPerSecond)}`];
     if (load.kind !== 'requests') return [];
     if (load.clients > 0) return [`${path}.requests.clients=${count(load.clients)}`];
     return load.ratePerSecond > 0 ? [`${path}.requests.rate=${rate(load.ratePerSecond)}`] : [];

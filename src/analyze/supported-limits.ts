@@ -148,6 +148,8 @@ interface Flow {
 function flowsOf(load: LoadScenario, nodes: number): Flow[] {
   const { startNs: fromNs, stopNs: toNs } = load;
   if (load.kind === 'requests') return [{ fromNs, toNs, perSecond: load.ratePerSecond }];
+  // Each replaced pod is one creation and one deletion.
+  if (load.kind === 'rollouts') return [{ fromNs, toNs, perSecond: 2 * load.podsPerSecond }];
   if (load.kind === 'churn') {
     const { lifetimeNs, podsPerSecond: perSecond } = load;
     const deletions = { fromNs: fromNs + lifetimeNs, toNs: toNs + lifetimeNs, perSecond };

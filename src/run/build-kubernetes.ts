@@ -443,6 +443,7 @@ class Base {
       timeline: this.timeline,
       work: this.#work,
       sets: initial.sets,
+      initialSets: this.kubernetes.objects,
       created: new Map(),
       pathsOf: (resource: ResourceName) =>
         (this.#preloaded.get(resource) ?? []).map(({ meta }) => meta.path),

@@ -11,13 +11,17 @@ const churnFields = {
     min: '0.0001/s',
     example: '20/s',
   }),
+  kind: field.choice(['Deployment', 'Job'], {
+    description: 'Kind of the churned workloads.',
+    default: 'Deployment',
+  }),
   replicas: field.integer({
-    description: 'Pods per churned Deployment.',
+    description: 'Pods per churned workload.',
     default: '10',
     min: '1',
   }),
   lifetime: field.duration({
-    description: "Time from a Deployment's creation to its deletion.",
+    description: "Time from a workload's creation to its deletion.",
     default: '60s',
     min: '1s',
   }),
@@ -88,6 +92,38 @@ const requestFields = {
   size: field.bytes({ description: 'Size of the written object.', default: '1KB', min: '1' }),
 };
 
+const rolloutsFields = {
+  pods: field.rate({
+    description:
+      'Pods replaced per second. Deployments with more than 30 s of this rate are left out, ' +
+      'unless there are no smaller ones.',
+    required: true,
+    min: '0.0001/s',
+    max: '100000/s',
+    example: '1/s',
+  }),
+};
+
+const watchesFields = {
+  resource: requestFields.resource,
+  count: field.number({
+    description: 'Watches that do not depend on the size of the cluster.',
+    default: '0',
+    min: '0',
+    max: '10000000',
+  }),
+  perNode: field.number({
+    description: 'Further watches per node.',
+    default: '0',
+    min: '0',
+    max: '100000',
+  }),
+  idle: field.boolean({
+    description: 'true: they select an object that never changes. false: they get every event.',
+    default: 'false',
+  }),
+};
+
 const scaleFields = {
   target: field.string({
     description:
@@ -129,6 +165,8 @@ export const loadVerbs = {
   }),
   churn: group('churn', 'Continuously creates and deletes pods.', churnFields),
   requests: group('requests', 'Sends raw API requests.', requestFields),
+  rollouts: group('rollouts', 'Continuously restarts the initial Deployments.', rolloutsFields),
+  watches: group('watches', 'Keeps watches open for the whole run.', watchesFields),
   scale: group('scale', 'Scales workloads.', scaleFields),
   rollout: group('rollout', 'Changes the template of workloads.', rolloutFields),
   delete: group('delete', 'Deletes workloads and their services.', targetFields),

@@ -27,6 +27,7 @@ export function scaledCount(count: number, factor: number): number {
 export function scaledLoad(load: LoadScenario, factor: number): LoadScenario {
   switch (load.kind) {
     case 'churn':
+    case 'rollouts':
       return { ...load, podsPerSecond: load.podsPerSecond * factor };
     case 'requests': {
       const clients = scaledCount(load.clients, factor);

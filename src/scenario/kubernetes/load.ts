@@ -28,7 +28,8 @@ export function userOf(name: string, agent: string): User {
       authentication: 'serviceAccountToken',
     };
   }
-  return { name, groups: ['system:authenticated'], agent, authentication: 'x509' };
+  const group = name.startsWith('system:node:') ? 'system:nodes' : 'system:authenticated';
+  return { name, groups: [group], agent, authentication: 'x509' };
 }
 
 function loadUserOf({ name, user, authentication }: LoadValue): User {
@@ -72,7 +73,8 @@ export function loadOf(
     return {
       ...base,
       kind: 'churn',
-      template: templateOf(churn.template, value.name, 'Deployment', {
+      ...(churn.kind === 'Job' && { asJobs: true }),
+      template: templateOf(churn.template, value.name, churn.kind, {
         path: `${path}.churn.template`,
         checker,
         priorities,
@@ -83,6 +85,18 @@ export function loadOf(
       namespaces: churn.namespaces,
       arrivals: churn.arrivals,
     };
+  }
+  if (value.rollouts !== undefined) {
+    return { ...base, kind: 'rollouts', podsPerSecond: value.rollouts.pods };
+  }
+  if (value.watches !== undefined) {
+    if (value.start > 0 || value.stop < Infinity) {
+      checker.at(`${path}.watches`, 'WT1105', 'watches have no start or stop', {
+        expected: 'requests: { verb: watch } for watches that begin or end during the run',
+      });
+    }
+    const resource = resourceOf(value.watches.resource, `${path}.watches.resource`, checker);
+    return { ...base, kind: 'watches', ...value.watches, resource };
   }
   const change = changeOf(value, path, checker, priorities);
   if (change !== null) return { ...base, ...change };

@@ -1,7 +1,7 @@
 /**
  * Checks that object set names are unique and that references from loads and other sets resolve.
  */
-import { setsByTarget } from '../../../spec/objects/index.ts';
+import { isRestartable, setsByTarget } from '../../../spec/objects/index.ts';
 import type { KubernetesScenario, ObjectSetScenario } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import { checkNetworkPlugins } from './network-plugin.ts';
@@ -39,6 +39,11 @@ export function checkTargets(scenario: KubernetesScenario, checker: Checker): vo
     checker,
   );
   scenario.load.forEach((load, i) => {
+    if (load.kind === 'rollouts' && !scenario.objects.some(isRestartable)) {
+      checker.at(`kubernetes.load[${i}].rollouts`, 'WT1109', 'there is no Deployment to restart', {
+        expected: 'a Deployment in kubernetes.objects that has pods and is not paused or pending',
+      });
+    }
     if (!('target' in load)) return;
     const where = `kubernetes.load[${i}].${load.kind}.target`;
     const set = byTarget.get(load.target);

@@ -1,0 +1,32 @@
+/** Chooses the Deployments that a continuous rollout load restarts. */
+import { isRestartable } from '../../spec/objects/index.ts';
+import type { ObjectSetScenario } from '../../spec/scenario/index.ts';
+import { copyPath } from './objects.ts';
+
+/** A larger Deployment would take a short run far above the load's mean rate. */
+const PERIOD_S_MAX = 30;
+/** Multiples of the golden ratio sample a list evenly, however few of them are used. */
+const GOLDEN_RATIO = 0.6180339887498949;
+
+export interface RolloutTarget {
+  readonly path: string;
+  readonly replicas: number;
+}
+
+export function rolloutOrder(
+  sets: readonly ObjectSetScenario[],
+  podsPerSecond: number,
+): RolloutTarget[] {
+  const running = sets.filter(isRestartable);
+  const smallest = running.reduce((least, { replicas }) => Math.min(least, replicas), Infinity);
+  return running
+    .filter(({ replicas }) => replicas <= Math.max(smallest, podsPerSecond * PERIOD_S_MAX))
+    .flatMap((set) =>
+      Array.from({ length: set.copies }, (_, copy) => ({
+        path: copyPath(set, copy),
+        replicas: set.replicas,
+      })),
+    )
+    .map((target, i) => ({ ...target, rank: (i * GOLDEN_RATIO) % 1 }))
+    .sort((a, b) => a.rank - b.rank);
+}
