@@ -4,7 +4,8 @@ import { resourceInfos } from '../../../spec/objects/index.ts';
 import { Configuration } from './configuration.ts';
 import { CrdCollector } from './crds.ts';
 import type { Breakage, DumpSink, Place } from './documents.ts';
-import { ETCD_MEMBERS, ETCD_SETTINGS, etcdObjectOfMap } from './etcd-settings.ts';
+import { ETCD_MEMBERS } from './etcd-settings.ts';
+import { HOST_KINDS, HostFiles, hostObjectOfMap } from './host-files.ts';
 import { at, isMap, type Json, type JsonMap, jsonBytes, mapOf, textOf } from './json.ts';
 import { groupOf, kindOf } from './kinds.ts';
 import { LimitRanges } from './limit-ranges.ts';
@@ -45,7 +46,7 @@ const MADE = [
 ];
 const CONFIGURATIONS = [
   ETCD_MEMBERS,
-  ETCD_SETTINGS,
+  ...HOST_KINDS,
   'ClusterConfiguration',
   'InitConfiguration',
   'JoinConfiguration',
@@ -68,6 +69,7 @@ const CONFIG_MAPS: Readonly<Record<string, string>> = {
 export class Collector implements DumpSink {
   readonly tally = new Tally();
   readonly configuration = new Configuration();
+  readonly #hostFiles = new HostFiles(this.configuration);
   readonly nodes = new NodeCollector(this.tally);
   readonly priorities = new PriorityClasses();
   readonly limitRanges = new LimitRanges();
@@ -102,6 +104,7 @@ export class Collector implements DumpSink {
 
   /** After the last object. */
   finish(): void {
+    this.#hostFiles.finish(this.tally);
     for (const add of this.#waiting) add();
     this.#waiting.length = 0;
   }
@@ -113,9 +116,9 @@ export class Collector implements DumpSink {
       return;
     }
     const kind = kindOf(value);
-    const etcd = kind === '' ? etcdObjectOfMap(value) : null;
-    if (etcd !== null) {
-      this.#object(etcd, place);
+    const settings = kind === '' ? hostObjectOfMap(value, place.file) : null;
+    if (settings !== null) {
+      this.#object(settings, place);
       return;
     }
     if (kind === '') {
@@ -215,9 +218,6 @@ export class Collector implements DumpSink {
       case ETCD_MEMBERS:
         configuration.etcdMemberList(value);
         break;
-      case ETCD_SETTINGS:
-        configuration.etcdSettings(value);
-        break;
       case 'ClusterConfiguration':
         configuration.cluster(value, note);
         break;
@@ -240,6 +240,8 @@ export class Collector implements DumpSink {
       case 'ValidatingWebhookConfiguration':
         configuration.webhookConfiguration('validating', value, note);
         break;
+      default:
+        this.#hostFiles.add(kind, value, note);
     }
   }
 

@@ -5,6 +5,13 @@
  */
 import { minorVersion } from '../../../spec/objects/index.ts';
 import { UNLIMITED_QPS } from '../../scenario/index.ts';
+import {
+  type Flags,
+  flagEntries,
+  flagsOf,
+  kubeletFieldsOf,
+  kubeProxyFieldsOf,
+} from './command-flags.ts';
 import { flagsOfEnv, membersOfInitialCluster } from './etcd-settings.ts';
 import {
   at,
@@ -41,8 +48,8 @@ const COMPONENTS: readonly ComponentKey[] = [
 const OF_THE_PLACE =
   /url|cert|key-file|keyfile|client-key|-ca-|ca-file|cafile|kubeconfig|address|-dir$|^name$|initial-|servers|cidr|ip-range|issuer|oidc|headers|header-|signing|-port$|config-file|policy-file|log-path|provider-config$|authorization-mode|allow-privileged|admission-control-config|authentication|^config$|preferred|cluster-name|runtime-config/;
 
-/** Given twice, these add up; of others the last counts. */
-const LIST_FLAGS = /^(feature-gates|controllers|.*-admission-plugins|.*-sizes|.*-overrides)$/;
+/** Flags whose URLs show whether etcd uses TLS. Its metrics listener is often plain anyway. */
+const ETCD_URLS = /^(etcd-servers|initial-cluster|.*-(client|peer)-urls)$/;
 /** Flags of kubelets that mean what fields of a scenario do. */
 const KUBELET_FLAGS =
   /^(max-pods|(kube-api|event|registry)-(qps|burst)|serialize-.*|.*-frequency)$/;
@@ -92,6 +99,13 @@ export class Configuration {
   /** Endpoints in the --etcd-servers of an API server. */
   etcdServers = 0;
   hasEtcdFile = false;
+  /** False if all of etcd's known URLs are plain HTTP. */
+  etcdTls: boolean | undefined;
+  encryption: string | undefined;
+  distribution: 'k3s' | 'rke2' | undefined;
+  supervisor: 'systemd' | undefined;
+  #kubeletFile: JsonMap = {};
+  #hasProxyFile = false;
   kubelet: JsonMap = {};
   kubeProxy: JsonMap = {};
   scheduler: JsonMap = {};
@@ -122,7 +136,7 @@ export class Configuration {
       if (key === 'etcd' && at(container, 'envFrom') !== undefined) {
         note("etcd's variables from envFrom are not read", '');
       }
-      this.#flagsOf(key, words.slice(1));
+      this.#merge(key, flagsOf(flagEntries(words.slice(1))));
       const tag = /:v?(\d+\.\d+(?:\.\d+)?)/.exec(textOf(at(container, 'image')))?.[1];
       if (tag === undefined) continue;
       if (key === 'etcd') this.etcdVersion = tag;
@@ -131,16 +145,36 @@ export class Configuration {
     return found;
   }
 
-  #flagsOf(key: ComponentKey, words: readonly string[]): void {
-    const flags: Record<string, string> = {};
-    words.forEach((word, i) => {
-      const match = /^--?([\w-]+)(?:=(.*))?$/s.exec(word);
-      if (match === null) return;
-      const next = words[i + 1];
-      const apart = next === undefined || next.startsWith('-') ? 'true' : next;
-      addFlag(flags, match[1], match[2] ?? apart);
-    });
-    this.#merge(key, flags);
+  /** Flags of a systemd service, or those that k3s passes on. They override configuration files. */
+  programFlags(program: string, flags: Flags, note: Note): void {
+    const key = COMPONENTS.find((name) => name === program);
+    if (key !== undefined) this.#merge(key, flags);
+    else if (program === 'kubelet') {
+      if (flags.config !== undefined && this.#kubeletFile.kind === undefined)
+        note('the file of --config of kubelet is not read; also import it', '');
+      this.kubeletConfiguration({ ...this.#kubeletFile, ...kubeletFieldsOf(flags) });
+    } else if (flags.config === undefined)
+      this.kubeProxyConfiguration(kubeProxyFieldsOf(flags), note);
+    // kube-proxy ignores its other flags when it has --config.
+    else if (!this.#hasProxyFile)
+      note('the file of --config of kube-proxy is not read; also import it', '');
+  }
+
+  /** Each unit stands for one host that runs the program. */
+  countUnit(program: string): void {
+    const key = COMPONENTS.find((name) => name === program);
+    if (key !== undefined) this.#manifests.set(key, (this.#manifests.get(key) ?? 0) + 1);
+    if (key === 'kube-apiserver') this.supervisor = 'systemd';
+  }
+
+  externalEndpoints(urls: readonly string[]): void {
+    this.externalEtcd = urls.length;
+    this.#seeEtcdUrls(urls.join());
+  }
+
+  #seeEtcdUrls(text: string): void {
+    if (text.includes('https://')) this.etcdTls = true;
+    else if (text.includes('http://')) this.etcdTls ??= false;
   }
 
   #merge(key: ComponentKey, flags: Readonly<Record<string, string>>): void {
@@ -151,13 +185,14 @@ export class Configuration {
       if (name === 'initial-cluster') {
         this.initialMembers = Math.max(this.initialMembers, membersOfInitialCluster(value));
       }
+      if (ETCD_URLS.test(name)) this.#seeEtcdUrls(value);
       if (value !== '') this.#given.add(`${key} ${name}`);
       if (!OF_THE_PLACE.test(name)) known[name] = value;
     }
     this.flags.set(key, known);
   }
 
-  /** An environment file, a systemd unit or the configuration file of etcd. */
+  /** The configuration file of etcd. */
   etcdSettings({ flags }: JsonMap): void {
     this.hasEtcdFile = true;
     this.#merge('etcd', textsOf(flags));
@@ -165,12 +200,13 @@ export class Configuration {
 
   etcdMemberList({ members }: JsonMap): void {
     const learners = listOf(members).filter((one) => at(one, 'isLearner') === true).length;
+    this.#seeEtcdUrls(JSON.stringify(listOf(members)));
     this.etcdMembers = { voters: listOf(members).length - learners, learners };
   }
 
   /** kubeadm InitConfiguration or JoinConfiguration, which are of one node. */
   registration(value: JsonMap, note: Note): void {
-    if (listOf(value.skipPhases).includes('addon/kube-proxy')) this.#replaceProxy(note);
+    if (listOf(value.skipPhases).includes('addon/kube-proxy')) this.replaceProxy(note);
     for (const name of Object.keys(
       extraArgsOf(at(value, 'nodeRegistration', 'kubeletExtraArgs')),
     )) {
@@ -178,14 +214,14 @@ export class Configuration {
     }
   }
 
-  #replaceProxy(note: Note): void {
+  replaceProxy(note: Note): void {
     this.kubeProxy = REPLACED_PROXY;
     note('there is no kube-proxy: mode ebpf represents its replacement', '');
   }
 
   /** kubeadm ClusterConfiguration, v1beta3 (mappings) and v1beta4 (lists). */
   cluster(value: JsonMap, note: Note): void {
-    if (at(value, 'proxy', 'disabled') === true) this.#replaceProxy(note);
+    if (at(value, 'proxy', 'disabled') === true) this.replaceProxy(note);
     const version = textOf(value.kubernetesVersion);
     if (/^v?1\.\d+/.test(version)) this.version = minorOf(version);
     const parts: readonly (readonly [ComponentKey, Json | undefined])[] = [
@@ -198,7 +234,7 @@ export class Configuration {
     for (const [key, part] of parts) this.#merge(key, extraArgsOf(at(part, 'extraArgs')));
     const tag = /^v?(\d+\.\d+\.\d+)/.exec(textOf(at(value, 'etcd', 'local', 'imageTag')))?.[1];
     if (tag !== undefined) this.etcdVersion = tag;
-    this.externalEtcd = listOf(at(value, 'etcd', 'external', 'endpoints')).length;
+    this.externalEndpoints(textList(at(value, 'etcd', 'external', 'endpoints')));
     if (this.externalEtcd > 0) return;
     // kubeadm app/phases/etcd/local.go `getEtcdCommand`; before 3.6 etcd's own is ten times that.
     this.flags.set('etcd', { 'snapshot-count': '10000', ...this.flags.get('etcd') });
@@ -207,6 +243,7 @@ export class Configuration {
 
   /** kubernetes pkg/kubelet/apis/config/v1beta1/defaults.go `SetDefaults_KubeletConfiguration`. */
   kubeletConfiguration(value: JsonMap): void {
+    this.#kubeletFile = value;
     const kept: Record<string, Json | undefined> = {};
     for (const name of KUBELET_FIELDS) kept[name] = value[name];
     for (const name of KUBELET_COUNTS) kept[name] = value[name] || undefined;
@@ -218,6 +255,7 @@ export class Configuration {
   }
 
   kubeProxyConfiguration(value: JsonMap, note: Note): void {
+    this.#hasProxyFile = true;
     if (this.kubeProxy === REPLACED_PROXY) return;
     const mode = textOf(value.mode, 'iptables') || 'iptables';
     const part = at(value, mode);
@@ -289,21 +327,12 @@ function commandOf(container: Json): readonly string[] {
   return words.slice(Math.max(0, first));
 }
 
-function addFlag(flags: Record<string, string>, name: string, value: string): void {
-  const adds = LIST_FLAGS.test(name) && Object.hasOwn(flags, name);
-  flags[name] = adds ? `${flags[name]},${value}` : value;
-}
-
-function extraArgsOf(value: Json | undefined): Record<string, string> {
-  const flags: Record<string, string> = {};
-  if (isMap(value)) {
-    for (const [name, text] of Object.entries(value)) flags[name] = textOf(text);
-  } else {
-    for (const item of listOf(value)) {
-      addFlag(flags, textOf(at(item, 'name')), textOf(at(item, 'value')));
-    }
-  }
-  return flags;
+function extraArgsOf(value: Json | undefined): Flags {
+  if (isMap(value))
+    return flagsOf(Object.entries(value).map(([name, text]) => [name, textOf(text)]));
+  return flagsOf(
+    listOf(value).map((item) => [textOf(at(item, 'name')), textOf(at(item, 'value'))]),
+  );
 }
 
 /** A scenario has the election of schedulers as flags alone. */

@@ -4,7 +4,7 @@
  */
 
 import { RENDER_HINT } from './breakages.ts';
-import { etcdObjectOfText } from './etcd-settings.ts';
+import { hostObjectOfText } from './host-files.ts';
 import type { Json } from './json.ts';
 import { preambleOf } from './preamble.ts';
 import { JsonObjects } from './read-json.ts';
@@ -115,9 +115,9 @@ export function readObjects(input: ImportInput, sink: DumpSink): void {
 /** Picks the reader by the first piece of the text and feeds it that; null: reading is over. */
 function begin(input: ImportInput, head: string, sink: DumpSink): ObjectReader | null {
   const start = { file: input.name, index: 0, line: 1 };
-  const etcd = head.length < SETTINGS_CHARS_MAX ? etcdObjectOfText(head) : null;
-  if (etcd !== null) {
-    sink.object(etcd, start);
+  const settings = head.length < SETTINGS_CHARS_MAX ? hostObjectOfText(head, input.name) : null;
+  if (settings !== null) {
+    sink.object(settings, start);
     return null;
   }
   const preamble = preambleOf(head);

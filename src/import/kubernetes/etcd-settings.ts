@@ -37,37 +37,15 @@ export function membersOfInitialCluster(text: string): number {
   return new Set(text.match(/[^,=\s]+(?==)/g)).size;
 }
 
-const ASSIGNMENT = /(?:^|[\s"'=])(ETCD_[A-Z\d_]+)=("[^"\n]*"|'[^'\n]*'|[^\s"']*)/g;
-const VARIABLE_LINE = /^[ \t]*(export +|Environment=["']?)?ETCD_[A-Z\d_]+=/m;
 const MEMBER_LINE = /^[| ]*[\da-f]{8,16} *[,|] *(un)?started *[,|].*$/gm;
 
-/**
- * An environment file, a systemd unit or the text of `etcdctl member list`, as an object for the
- * collector; null where the text is none of them.
- */
-export function etcdObjectOfText(text: string): JsonMap | null {
-  if (/^[-\s{[]{0,99}"?(apiVersion|kind|items)"?:/m.test(text)) return null;
-  const lines = text.match(MEMBER_LINE);
-  if (lines !== null) {
-    const members = lines.map((line) => ({ isLearner: /[,|] *true[ |\r]*$/.test(line) }));
-    return { kind: ETCD_MEMBERS, members };
-  }
-  if (!VARIABLE_LINE.test(text)) return null;
-  const active = text.replace(/^[ \t]*[#;].*/gm, '').replace(/\\\r?\n/g, ' ');
-  const flags: Record<string, string> = {};
-  for (const [, name, value] of active.matchAll(ASSIGNMENT)) {
-    const flag = flagOf(name);
-    if (flag !== null && unquoted(value) !== '') flags[flag] = unquoted(value);
-  }
-  const command = /^ExecStart=.*/m.exec(active)?.[0] ?? '';
-  for (const [, flag, value] of command.matchAll(/ --([\w-]+)(?:[= ]+([^\s-]\S*))?/g)) {
-    if (isEtcdFlag(flag) && !value?.startsWith('$')) flags[flag] = unquoted(value ?? 'true');
-  }
-  return { kind: ETCD_SETTINGS, flags };
-}
-
-function unquoted(value: string): string {
-  return value.replace(/^(["'])(.*)\1$/, '$2');
+/** Converts the text of `etcdctl member list` to an object for the collector, or returns null. */
+export function membersOfText(text: string): JsonMap | null {
+  const members = text.match(MEMBER_LINE)?.map((line) => ({
+    isLearner: /[,|] *true[ |\r]*$/.test(line),
+    peerURLs: line.match(/https?:\/\//g),
+  }));
+  return members === undefined ? null : { kind: ETCD_MEMBERS, members };
 }
 
 /** The same for a mapping without a kind: `etcdctl member list -w json`, or etcd's config file. */

@@ -33,7 +33,12 @@ export function noteUnreadFiles(configuration: Configuration, tally: Tally): voi
     if (!configuration.isGiven(key, flag)) return;
     tally.note('warning', NOWHERE, '', `the file of --${flag} of ${key} is not read`, '', hint);
   };
-  miss('kube-apiserver', 'encryption-provider-config', 'Set kubernetes.kubeAPIServer.encryption.');
+  if (configuration.encryption === undefined)
+    miss(
+      'kube-apiserver',
+      'encryption-provider-config',
+      'Import it with the others, or set kubernetes.kubeAPIServer.encryption.',
+    );
   if (!configuration.hasEtcdFile) miss('etcd', 'config-file', 'Import it with the others.');
   if (!configuration.hasSchedulerFile)
     miss('kube-scheduler', 'config', 'Import it with the others.');

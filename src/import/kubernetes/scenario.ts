@@ -67,6 +67,7 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): stri
       extraArgs: { ...configuration.flags.get('kube-apiserver') },
       eventsEtcd: configuration.storedApart.includes(EVENTS) || undefined,
       audit: auditOf(configuration),
+      encryption: configuration.encryption,
       webhooks: configuration.webhooks,
       priorityLevels: priorityLevelsOf(collector.priorityLevels, tally),
       flowSchemas: flowSchemasOf(collector.flowSchemas, collector.priorityLevels, tally),
@@ -87,7 +88,7 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): stri
     kind: 'Scenario',
     metadata: compact({ name: options.name, description: options.description }),
     horizon: '5m',
-    etcd: etcdOf(collector),
+    etcd: etcdOf(collector, nodes.controlPlane.length),
     kubernetes,
   };
   return repaired(value, tally);
@@ -149,13 +150,15 @@ function noteMissingSchedulers(roots: readonly Workload[], collector: Collector)
   }
 }
 
-function etcdOf({ configuration }: Collector): JsonMap {
+function etcdOf({ configuration }: Collector, hosts: number): JsonMap {
   const { etcdMembers, externalEtcd, initialMembers, etcdServers } = configuration;
   const seen = Math.max(externalEtcd, configuration.replicasOf('etcd'), initialMembers);
-  const members = etcdMembers?.voters || seen || etcdServers || 1;
+  const embedded = configuration.distribution === undefined ? 0 : hosts;
+  const members = etcdMembers?.voters || seen || embedded || etcdServers || 1;
   return compact({
     version: /^3\.[4-7]/.exec(configuration.etcdVersion)?.[0],
     members,
+    tls: configuration.etcdTls === false ? false : undefined,
     learners: etcdMembers?.learners || undefined,
     extraArgs: { ...configuration.flags.get('etcd') },
   });
@@ -172,6 +175,8 @@ function controlPlaneOf(
     cores: host === undefined ? undefined : Math.max(1, Math.floor(host.cpuMilli / 1000)),
     memory:
       host === undefined ? undefined : formatUnit('bytes', Math.max(2 ** 30, host.memoryBytes)),
+    distribution: configuration.distribution,
+    supervisor: configuration.supervisor,
     topology: configuration.externalEtcd > 0 ? 'external' : undefined,
   });
 }

@@ -1,0 +1,69 @@
+/** Parses the flags of a command line, and converts those of node components to their fields. */
+import type { Json, JsonMap } from './json.ts';
+
+export type Flags = Readonly<Record<string, string>>;
+
+/** Given twice, these add up. For other flags the last value counts. */
+const LIST_FLAGS = /^(feature-gates|controllers|.*-admission-plugins|.*-sizes|.*-overrides)$/;
+
+/** Returns each `--name=value`, `--name value` and `--name`, in order. */
+export function flagEntries(words: readonly string[]): [string, string][] {
+  return words.flatMap((word, i): [string, string][] => {
+    const match = /^--?([\w-]+)(?:=(.*))?$/s.exec(word);
+    if (match === null) return [];
+    const next = words[i + 1];
+    // The value of k3s's --etcd-arg is itself a flag.
+    const isSwitch = next === undefined || (next.startsWith('-') && !match[1].endsWith('-arg'));
+    return [[match[1], match[2] ?? (isSwitch ? 'true' : next)]];
+  });
+}
+
+export function flagsOf(entries: readonly (readonly [string, string])[]): Flags {
+  const flags: Record<string, string> = {};
+  for (const [name, value] of entries) {
+    const adds = LIST_FLAGS.test(name) && Object.hasOwn(flags, name);
+    flags[name] = adds ? `${flags[name]},${value}` : value;
+  }
+  return flags;
+}
+
+function fieldsOf(flags: Flags, flagOfField: Flags): JsonMap {
+  const fields: Record<string, Json> = {};
+  for (const [field, flag] of Object.entries(flagOfField)) {
+    const text = flags[flag];
+    if (!text) continue;
+    const isBoolean = text === 'true' || text === 'false';
+    fields[field] = isBoolean ? text === 'true' : Number.isFinite(+text) ? +text : text;
+  }
+  return fields;
+}
+
+/** The fields of a KubeletConfiguration that these flags set. */
+export function kubeletFieldsOf(flags: Flags): JsonMap {
+  return fieldsOf(flags, {
+    maxPods: 'max-pods',
+    kubeAPIQPS: 'kube-api-qps',
+    kubeAPIBurst: 'kube-api-burst',
+    eventRecordQPS: 'event-qps',
+    eventBurst: 'event-burst',
+    registryPullQPS: 'registry-qps',
+    registryBurst: 'registry-burst',
+    serializeImagePulls: 'serialize-image-pulls',
+    nodeStatusUpdateFrequency: 'node-status-update-frequency',
+    syncFrequency: 'sync-frequency',
+    runtimeRequestTimeout: 'runtime-request-timeout',
+  });
+}
+
+/** The KubeProxyConfiguration that these flags describe. */
+export function kubeProxyFieldsOf(flags: Flags): JsonMap {
+  const mode = flags['proxy-mode'] || 'iptables';
+  return {
+    mode,
+    [mode]: fieldsOf(flags, {
+      minSyncPeriod: `${mode}-min-sync-period`,
+      syncPeriod: `${mode}-sync-period`,
+    }),
+    clientConnection: fieldsOf(flags, { qps: 'kube-api-qps', burst: 'kube-api-burst' }),
+  };
+}

@@ -1,0 +1,92 @@
+/**
+ * Imports the files of a host that are not Kubernetes objects. They override each other in a fixed
+ * order, so they are applied after the last one has been read.
+ */
+import { compareText } from '../../../engine/core/index.ts';
+import { flagEntries, flagsOf } from './command-flags.ts';
+import type { Configuration } from './configuration.ts';
+import { encryptionOf } from './encryption.ts';
+import { ETCD_SETTINGS, etcdObjectOfMap, flagsOfEnv, membersOfText } from './etcd-settings.ts';
+import { type JsonMap, listOf, mapOf, textOf } from './json.ts';
+import { isK3sConfiguration, K3sOptions } from './k3s.ts';
+import { type Service, servicesOf, type UnitFile, unitFilesOf } from './systemd.ts';
+import { NOWHERE, type Note, type Tally } from './tally.ts';
+
+const UNIT = 'systemd unit';
+const K3S = 'k3s or RKE2 configuration';
+const ENCRYPTION = 'EncryptionConfiguration';
+export const HOST_KINDS: readonly string[] = [ETCD_SETTINGS, UNIT, K3S, ENCRYPTION];
+
+/** The options of k3s that its install script writes as variables. */
+const K3S_VARIABLES: Readonly<Record<string, string>> = {
+  K3S_URL: 'server',
+  K3S_CLUSTER_INIT: 'cluster-init',
+  K3S_DATASTORE_ENDPOINT: 'datastore-endpoint',
+};
+
+/** Converts a text that is neither JSON nor YAML to an object for the collector, or returns null. */
+export function hostObjectOfText(text: string, path: string): JsonMap | null {
+  if (/^[-\s{[]{0,99}"?(apiVersion|kind|items)"?:/m.test(text)) return null;
+  const units = unitFilesOf(text, path);
+  if (units === null) return membersOfText(text);
+  return { kind: units.every(({ program }) => program === 'etcd') ? ETCD_SETTINGS : UNIT, units };
+}
+
+/** The same for a mapping without a kind. */
+export function hostObjectOfMap(value: JsonMap, path: string): JsonMap | null {
+  return isK3sConfiguration(value, path)
+    ? { kind: K3S, options: value, path }
+    : etcdObjectOfMap(value);
+}
+
+export class HostFiles {
+  readonly #configuration: Configuration;
+  readonly #units: UnitFile[] = [];
+  readonly #k3sFiles: JsonMap[] = [];
+  readonly #etcdFiles: JsonMap[] = [];
+
+  constructor(configuration: Configuration) {
+    this.#configuration = configuration;
+  }
+
+  add(kind: string, value: JsonMap, note: Note): void {
+    if (kind === ENCRYPTION) this.#configuration.encryption = encryptionOf(value, note);
+    else if (kind === K3S) this.#k3sFiles.push(value);
+    else if (value.units === undefined) this.#etcdFiles.push(value);
+    else {
+      // `hostObjectOfText` made them.
+      const units = listOf(value.units) as readonly UnitFile[];
+      if (units.every(({ program }) => program === ''))
+        note('it names neither etcd nor a Kubernetes component', '');
+      this.#units.push(...units);
+    }
+  }
+
+  finish(tally: Tally): void {
+    const note: Note = (reason, detail) => tally.note('warning', NOWHERE, '', reason, detail);
+    const k3s = new K3sOptions();
+    const files = this.#k3sFiles
+      .splice(0)
+      .sort((a, b) => compareText(textOf(a.path), textOf(b.path)));
+    for (const { options, path } of files) k3s.addFile(mapOf(options), textOf(path));
+    for (const service of servicesOf(this.#units.splice(0), note)) this.#apply(service, k3s, note);
+    k3s.applyTo(this.#configuration, note);
+    for (const file of this.#etcdFiles.splice(0)) this.#configuration.etcdSettings(file);
+  }
+
+  #apply({ program, args, variables, hasUnit }: Service, k3s: K3sOptions, note: Note): void {
+    // A flag whose value is an unresolved variable has been reported.
+    const entries = flagEntries(args).filter(([, value]) => !value.startsWith('$'));
+    if (program === 'k3s' || program === 'rke2') {
+      for (const [name, option] of Object.entries(K3S_VARIABLES)) {
+        if (variables[name]) entries.unshift([option, variables[name]]);
+      }
+      k3s.addCommand(program, entries);
+      return;
+    }
+    const env = Object.entries(variables).map(([name, value]) => ({ name, value }));
+    const inherited = program === 'etcd' ? flagsOfEnv(env, note) : {};
+    this.#configuration.programFlags(program, { ...inherited, ...flagsOf(entries) }, note);
+    if (hasUnit) this.#configuration.countUnit(program);
+  }
+}
