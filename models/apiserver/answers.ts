@@ -107,10 +107,10 @@ export class Answers {
       const { memory } = this.#links();
       request.heldKilobytes = memory.hold(request.kind.info, result, members, encoding);
     }
-    process.execute(workNs, this.#encodeType, request.slot, this.#life);
+    process.execute(workNs, this.#encodeType, request.slot, this.#life, request.account);
     // Nobody waits for the answers to those beside it, nor for the collector.
     const besideNs = (abreast - 1) * workNs + members * request.garbageNs;
-    if (besideNs > 0) process.execute(besideNs, this.#encodeType, 0, NO_LIFE);
+    if (besideNs > 0) process.execute(besideNs, this.#encodeType, 0, NO_LIFE, request.account);
   }
 
   #encoded(request: Request): void {

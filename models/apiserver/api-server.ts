@@ -145,6 +145,7 @@ export class ApiServer implements ApiEndpoint {
     this.#memory = new ServerMemory(ctx, this.process, this.storage, this.#watches, costs, {
       streamingLists: this.#features.streamingLists,
       crdBytes: crdCost(constants, scenario, 'MemoryBytes'),
+      crdCount: scenario.crds?.count ?? 0,
       gc: scenario.gc,
     });
     this.#path = new RequestPath(ctx, name, () => this.#links);

@@ -128,13 +128,15 @@ export class RequestPath implements RequestDriver {
       ? source.deadlineNs
       : Math.min(source.deadlineNs, nowNs + timeoutNs);
     request.begin(source, kind, nowNs, deadlineNs);
+    this.#links().process.requestAccounts.assign(request);
     request.connection = connection;
     if (!kind.longRunning) this.#answers.count(request, 1);
     const { authentication } = links;
     authentication.ask(source.user);
     const onceNs = links.costs.httpNs + authentication.workNs;
     const authnNs =
-      (request.members / request.abreast) * onceNs + (isFirst ? this.#shakeHands(source) : 0);
+      (request.members / request.abreast) * onceNs +
+      (isFirst ? this.#shakeHands(source, request) : 0);
     if (request.abreast > 1) {
       this.#runBeside(request, onceNs);
       links.process.omitWakeUps(request.abreast - 1);
@@ -146,24 +148,25 @@ export class RequestPath implements RequestDriver {
     }
     if (authentication.refuses(source)) {
       request.code = 401;
-      links.process.execute(authnNs, this.#authnType, request.slot, this.#life);
+      links.process.execute(authnNs, this.#authnType, request.slot, this.#life, request.account);
       return request;
     }
     if (links.process.hasFreeCore && links.gate.prepare(request)) {
       if (this.#asked(request)) this.#admit(request, authnNs);
       return request;
     }
-    links.process.execute(authnNs, this.#authnType, request.slot, this.#life);
+    links.process.execute(authnNs, this.#authnType, request.slot, this.#life, request.account);
     return request;
   }
 
   /** Handshakes of a cohort are spread over the cores. Returns what the request waits for. */
-  #shakeHands({ handshakes = 1 }: ServerRequest): number {
+  #shakeHands({ handshakes = 1 }: ServerRequest, request: Request): number {
     const { costs, process } = this.#links();
     if (costs.tlsHandshakeNs === 0) return 0;
     const parts = Math.min(handshakes, process.host.cpu.cores);
     const partNs = (handshakes * costs.tlsHandshakeNs) / parts;
-    for (let i = 1; i < parts; i++) process.execute(partNs, this.#authnType, 0, NO_LIFE);
+    for (let i = 1; i < parts; i++)
+      process.execute(partNs, this.#authnType, 0, NO_LIFE, request.account);
     return partNs;
   }
 
@@ -172,6 +175,7 @@ export class RequestPath implements RequestDriver {
     const kind = this.#links().kinds.of(source.call);
     const request = this.#pool.take();
     request.begin(source, kind, this.#sim.nowNs, source.deadlineNs);
+    this.#links().process.requestAccounts.assign(request);
     if (!kind.longRunning) this.#answers.count(request, 1);
     request.retryAfterS = retryAfterS;
     this.#respond(request, code, reason, null);
@@ -182,6 +186,7 @@ export class RequestPath implements RequestDriver {
     const request = this.#pool.take();
     const kind = this.#links().kinds.of(source.call);
     request.begin(source, kind, this.#sim.nowNs, source.deadlineNs);
+    this.#links().process.requestAccounts.assign(request);
     request.phase = 'storing';
     return request;
   }
@@ -301,6 +306,7 @@ export class RequestPath implements RequestDriver {
     const kind = this.#links().kinds.of(call);
     const source = { ...parent.source!, call };
     request.begin(source, kind, this.#sim.nowNs, parent.deadlineNs);
+    request.account = parent.account;
     request.parent = parent;
     request.phase = 'storing';
     return request;
@@ -325,7 +331,13 @@ export class RequestPath implements RequestDriver {
 
   #reviewed(request: Request): void {
     const workNs = request.authnNs;
-    this.#links().process.execute(workNs, this.#authnType, request.slot, this.#life);
+    this.#links().process.execute(
+      workNs,
+      this.#authnType,
+      request.slot,
+      this.#life,
+      request.account,
+    );
   }
 
   #authenticated(request: Request): void {
@@ -379,13 +391,13 @@ export class RequestPath implements RequestDriver {
     request.admissionNs = admissionNs;
     request.step = beforeNs > 0 ? 1 : 0;
     const workNs = beforeNs + authzNs + admissionNs;
-    process.execute(workNs, this.#admitType, request.slot, this.#life);
+    process.execute(workNs, this.#admitType, request.slot, this.#life, request.account);
     if (abreast > 1) this.#runBeside(request, authzNs + admissionNs);
   }
 
   /** Work of those made side by side with the one that is followed: nobody waits for it here. */
-  #runBeside({ abreast }: Request, workNs: number): void {
-    this.#links().process.execute((abreast - 1) * workNs, this.#authnType, 0, NO_LIFE);
+  #runBeside({ abreast, account }: Request, workNs: number): void {
+    this.#links().process.execute((abreast - 1) * workNs, this.#authnType, 0, NO_LIFE, account);
   }
 
   #admitted(request: Request): void {

@@ -2,6 +2,7 @@
  * Holds one request inside a replica, from arrival to response. Slots are reused. If a request is
  * abandoned during a storage call, its slot stays occupied until the call ends.
  */
+
 import type {
   ApiCall,
   FieldSelector,
@@ -11,6 +12,7 @@ import type {
   ServerRequest,
   User,
 } from '../../spec/objects/index.ts';
+import type { Account } from '../machine/index.ts';
 import type { ServerConnection } from './connections.ts';
 import { Ticket } from './flow-control/ticket.ts';
 import type { RequestKind } from './kinds.ts';
@@ -64,6 +66,8 @@ export class Request implements GetOptions, ListOptions, CreateOptions, Precondi
   /** null where it has none of its own: a delete of a collection, a refusal. */
   connection: ServerConnection | null = null;
   kind: RequestKind = NO_KIND;
+  /** Its CPU time is charged here. */
+  account: Account | undefined = undefined;
   /** Identical calls that it stands for. */
   members = 1;
   /** Of these, such as are made side by side: all writes; reads of a cohort follow each other. */

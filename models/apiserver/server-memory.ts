@@ -11,6 +11,7 @@ import { NS_PER_S, type Simulation } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import { decodedBytes, type Encoding, type ResourceInfo } from '../../spec/objects/index.ts';
 import type { ApiServerScenario } from '../../spec/scenario/index.ts';
+import type { ProcessDemand } from '../machine/index.ts';
 import type { Costs } from './costs.ts';
 import { Encoder } from './encoder.ts';
 import type { ServerProcess } from './server-process.ts';
@@ -27,6 +28,7 @@ const DEFAULT_GC = { percent: 100, limitBytes: Infinity } as const;
 interface MemoryOptions {
   readonly streamingLists: boolean;
   readonly crdBytes: number;
+  readonly crdCount: number;
   readonly gc: ApiServerScenario['gc'];
 }
 
@@ -35,6 +37,7 @@ export class ServerMemory {
   readonly #process: ServerProcess;
   readonly #storage: ReplicaStorage;
   readonly #watches: WatchTable;
+  readonly #options: MemoryOptions;
   readonly #baseBytes: number;
   readonly #cacheRatio: number;
   readonly #versionRatio: number;
@@ -59,6 +62,7 @@ export class ServerMemory {
     costs: Costs,
     o: MemoryOptions,
   ) {
+    this.#options = o;
     this.#gc = o.gc ?? DEFAULT_GC;
     this.#encoder = new Encoder(ctx.constants);
     this.#etcdCopies = costs.get('etcdResponseCopies');
@@ -139,8 +143,8 @@ export class ServerMemory {
     this.#process.setMemory(this.#bytes());
   }
 
-  #cachedBytes(): number {
-    return this.#storage.memoryBytes(this.#cacheRatio, this.#versionRatio);
+  #cachedBytes(demand?: ProcessDemand): number {
+    return this.#storage.memoryBytes(this.#cacheRatio, this.#versionRatio, demand);
   }
 
   /** These were measured with the headroom of GOGC=100 in them. */
@@ -148,12 +152,24 @@ export class ServerMemory {
     return this.#baseBytes + this.#watches.count * this.#watchBytes;
   }
 
+  /** The resident bytes now. Also updates the accounts of their causes. */
   #bytes(): number {
-    const liveBytes = this.#cachedBytes() + this.#heldBytes;
+    const { demand } = this.#process;
+    const liveBytes = this.#cachedBytes(demand) + this.#heldBytes;
     const measuredBytes = this.#measuredBytes();
     const measuredLiveBytes = Math.round(LIVE_SHARE * measuredBytes);
     const neededBytes = liveBytes + measuredBytes - measuredLiveBytes;
     const headroomBytes = (liveBytes + measuredLiveBytes) * (this.#gc.percent / 100);
-    return Math.max(neededBytes, Math.min(neededBytes + headroomBytes, this.#gc.limitBytes));
+    const bytes = Math.max(neededBytes, Math.min(neededBytes + headroomBytes, this.#gc.limitBytes));
+    const { crdBytes, crdCount } = this.#options;
+    const watches = this.#watches.count;
+    // The measured parts keep their own headroom, unless the collector's settings leave less.
+    const share = Math.min(1, (bytes - liveBytes) / measuredBytes);
+    demand.memory('baseline').set(share * (this.#baseBytes - crdBytes));
+    demand.memory('CRDs').set(share * crdBytes, crdCount);
+    demand.memory('watches').set(share * watches * this.#watchBytes, watches);
+    demand.memory('lists').set(this.#heldBytes, this.#heldLists);
+    demand.memory('GC headroom').set(Math.max(0, bytes - liveBytes - measuredBytes));
+    return bytes;
   }
 }

@@ -2,7 +2,8 @@
  * Models the process of one kube-apiserver: its CPU share, its memory and whether it is running.
  */
 import type { ComponentScenario } from '../../spec/scenario/index.ts';
-import type { Coldness, Host, MemoryId } from '../machine/index.ts';
+import type { Account, Coldness, Host, MemoryId, ProcessDemand } from '../machine/index.ts';
+import { RequestAccounts } from './request-accounts.ts';
 import type { ReplicaCpu } from './storage/types.ts';
 
 /**
@@ -14,6 +15,8 @@ const OMITTED_COST_SHARE = 0.5;
 export class ServerProcess implements ReplicaCpu {
   readonly name: string;
   readonly host: Host;
+  readonly demand: ProcessDemand;
+  readonly requestAccounts: RequestAccounts;
   readonly #cpu: number;
   readonly #coldness: Coldness;
   readonly #memory: MemoryId;
@@ -32,9 +35,13 @@ export class ServerProcess implements ReplicaCpu {
     this.name = o.name;
     this.#coldness = coldness;
     this.host = host;
+    const demand = host.addDemand(o.name);
+    this.demand = demand;
+    this.requestAccounts = new RequestAccounts(demand);
     const { cpuWeight: weight, cpuQuotaCores: quotaCores } = o;
-    this.#cpu = host.cpu.process(o.name, { weight, quotaCores, inOrder: true });
+    this.#cpu = host.cpu.process(o.name, { weight, quotaCores, inOrder: true, demand });
     this.#memory = host.memory.process(o.name, {
+      demand,
       limitBytes: o.memoryLimitBytes,
       onOomKill: () => {
         this.#isDoomed = true;
@@ -48,12 +55,15 @@ export class ServerProcess implements ReplicaCpu {
     this.#onOom = listener;
   }
 
-  execute(workNs: number, doneType: number, a: number, b: number): void {
+  execute(workNs: number, doneType: number, a: number, b: number, account?: Account): void {
     const { cpu } = this.host;
-    cpu.execute(this.#cpu, this.#coldness.workNs(workNs, cpu.isHeld(this.#cpu)), doneType, a, b);
+    const totalNs = this.#coldness.workNs(workNs, cpu.isHeld(this.#cpu));
+    this.demand.charge(workNs, totalNs, doneType, account);
+    cpu.execute(this.#cpu, totalNs, doneType, a, b);
   }
 
   omitWakeUps(count: number): void {
+    this.demand.wakeUps.add(0, count);
     this.host.cpu.spin(this.#cpu, Math.round(OMITTED_COST_SHARE * this.#coldness.omit(count)));
   }
 
@@ -77,6 +87,7 @@ export class ServerProcess implements ReplicaCpu {
   leak(bytes: number): void {
     if (!this.alive) return;
     this.#leakedBytes += bytes;
+    this.demand.memory('leaks').set(this.#leakedBytes);
     this.setMemory(this.#accountedBytes);
   }
 

@@ -79,7 +79,8 @@ export class Factory implements InformerFactory {
     const library = this.#library;
     const { constants, sim } = library.ctx;
     const process = this.#process;
-    const loop = process === null ? null : new SerialLoop(sim, process, `informer ${key}`);
+    const account = process?.demand.cpu('cache updates', resource);
+    const loop = process === null ? null : new SerialLoop(sim, process, `informer ${key}`, account);
     const costs = {
       eventNs: constants.get('clientGo.eventNs'),
       handlerNs: constants.get('clientGo.handlerNs'),

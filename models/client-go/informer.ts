@@ -7,6 +7,7 @@
  *
  * Sources: client-go tools/cache/shared_informer.go, delta_fifo.go, thread_safe_store.go.
  */
+
 import type {
   KubeObject,
   ObjectOf,
@@ -15,6 +16,7 @@ import type {
   WatchEvent,
 } from '../../spec/objects/index.ts';
 import { decodedBytes, NONE, resourceInfo, sentBytes } from '../../spec/objects/index.ts';
+import type { Account } from '../machine/index.ts';
 import type { ComponentProcess } from './process.ts';
 import type { ListWatcher } from './reflector.ts';
 import type { SerialLoop } from './serial-loop.ts';
@@ -56,6 +58,7 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
   readonly #indexes = new Map<string, Index<ObjectOf<R>>>();
   readonly #indexList: Index<ObjectOf<R>>[] = [];
   readonly #handlers: InformerHandlers<ObjectOf<R>>[] = [];
+  readonly #objects: Account | undefined;
   #life = 0;
   #memoryBytes = 0;
 
@@ -71,6 +74,7 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
     this.#info = resourceInfo(resource);
     this.#options = options;
     this.#process = process;
+    this.#objects = process?.demand.memory('objects', resource);
     this.#loop = loop;
     this.#costs = costs;
     this.#onSynced = onSynced;
@@ -150,6 +154,7 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
       if (object !== null) bytes += sentBytes(object, this.#options.metadataOnly) * copies;
       count += copies;
     }
+    this.#loop?.account?.add(0, count);
     if (count > events.length) this.#process?.omitWakeUps(count - events.length);
     const workNs = count * this.#eventNs + bytes * this.#costs.byteNs;
     this.#work(workNs, () => this.#apply(events));
@@ -203,6 +208,7 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
     const { path } = object.meta;
     const old = this.#cache.get(path);
     this.#cache.set(path, object);
+    if (old === undefined) this.#objects?.add(0, 1);
     this.#memoryBytes += this.#decodedBytes(object) - (old ? this.#decodedBytes(old) : 0);
     for (const index of this.#indexList) {
       if (old === undefined) insert(index, object);
@@ -221,6 +227,7 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
     const old = this.#cache.get(path);
     if (old === undefined) return;
     this.#cache.delete(path);
+    this.#objects?.add(0, -1);
     this.#memoryBytes -= this.#decodedBytes(old);
     for (const index of this.#indexList) remove(index, old);
     const life = this.#life;
@@ -233,7 +240,7 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
   /** Tells the machine how large the cache has become. */
   #remember(): void {
     if (this.#process === null || this.#memoryBytes === 0) return;
-    this.#process.addMemory(this.#memoryBytes);
+    this.#process.addMemory(this.#memoryBytes, this.#objects);
     this.#memoryBytes = 0;
   }
 

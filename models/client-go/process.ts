@@ -14,10 +14,12 @@ import { assert, NO_EVENT, type Process, type Waitable } from '../../engine/core
 import type { Labels, Level } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import {
+  type Account,
   Coldness,
   ContainerProbes,
   type Host,
   type MemoryId,
+  type ProcessDemand,
   type ProcessId,
   RestartBackoff,
 } from '../machine/index.ts';
@@ -27,6 +29,7 @@ import type { ComponentProcessOptions, ProcessState } from './types.ts';
 export class ComponentProcess {
   readonly name: string;
   readonly host: Host;
+  readonly demand: ProcessDemand;
   readonly options: ComponentProcessOptions;
   /** Incremented on every start and exit. Work from an earlier value is discarded. */
   life = 0;
@@ -56,11 +59,14 @@ export class ComponentProcess {
   constructor(ctx: ModelContext, host: Host, o: ComponentProcessOptions, minor: number) {
     this.name = o.name;
     this.host = host;
+    const demand = host.addDemand(o.name);
+    this.demand = demand;
     this.options = o;
     this.#ctx = ctx;
     const { cpuWeight: weight, cpuQuotaCores: quotaCores } = o;
-    this.#cpu = host.cpu.process(o.name, { weight, quotaCores, inOrder: true });
+    this.#cpu = host.cpu.process(o.name, { weight, quotaCores, inOrder: true, demand });
     this.#memory = host.memory.process(o.name, {
+      demand,
       limitBytes: o.memoryLimitBytes,
       onOomKill: () => this.exit('OOMKilled'),
     });
@@ -91,7 +97,7 @@ export class ComponentProcess {
         this.#startLater(0);
       }
     });
-    host.memory.set(this.#memory, this.#baseBytes);
+    this.#setBaseMemory();
   }
 
   get state(): ProcessState {
@@ -123,20 +129,23 @@ export class ComponentProcess {
   }
 
   /** Runs `workNs` of CPU time in parallel with other jobs, then fires event (doneType, a, b). */
-  execute(workNs: number, doneType: number, a: number, b: number): void {
+  execute(workNs: number, doneType: number, a: number, b: number, account?: Account): void {
     if (!this.#isUp) assert(false, `${this.name} is down and cannot execute`);
     const { cpu } = this.host;
-    cpu.execute(this.#cpu, this.#coldness.workNs(workNs, cpu.isHeld(this.#cpu)), doneType, a, b);
+    const totalNs = this.#coldness.workNs(workNs, cpu.isHeld(this.#cpu));
+    this.demand.charge(workNs, totalNs, doneType, account);
+    cpu.execute(this.#cpu, totalNs, doneType, a, b);
   }
 
   /** Accounts for `count` more wake-ups, whose work is merged into the current job. */
   omitWakeUps(count: number): void {
+    this.demand.wakeUps.add(0, count);
     this.host.cpu.spin(this.#cpu, this.#coldness.omit(count));
   }
 
   /** Like `execute`, for generators: `yield component.work(50_000)`. */
-  work(workNs: number): Waitable {
-    return { wait: (_sim, type, a, b) => this.execute(workNs, type, a, b) };
+  work(workNs: number, account?: Account): Waitable {
+    return { wait: (_sim, type, a, b) => this.execute(workNs, type, a, b, account) };
   }
 
   /** If the process is frozen, delays event (type, a, b) until it resumes and returns true. */
@@ -159,8 +168,15 @@ export class ComponentProcess {
     return gauge;
   }
 
-  addMemory(deltaBytes: number): void {
-    if (this.#isUp) this.host.memory.add(this.#memory, deltaBytes);
+  addMemory(deltaBytes: number, account: Account = this.demand.memory('leaks')): void {
+    if (!this.#isUp) return;
+    account.add(deltaBytes, 0);
+    this.host.memory.add(this.#memory, deltaBytes);
+  }
+
+  #setBaseMemory(): void {
+    this.demand.memory('baseline').set(this.#baseBytes);
+    this.host.memory.set(this.#memory, this.#baseBytes);
   }
 
   /** CPU time used so far, in ns. */
@@ -257,7 +273,7 @@ export class ComponentProcess {
     this.#isUp = true;
     this.life++;
     this.restarts++;
-    this.host.memory.set(this.#memory, this.#baseBytes);
+    this.#setBaseMemory();
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'start', this.name, '');
     this.#probes?.start(false);
     for (const listener of this.#startListeners) listener();

@@ -2,10 +2,13 @@
  * Models a goroutine that reads jobs from a channel and runs them sequentially, on at most one
  * core. A callback runs after each job's CPU time. All jobs are dropped when the process exits.
  */
+
 import { dropFirst, type Simulation } from '../../engine/core/index.ts';
+import type { Account } from '../machine/index.ts';
 import type { ComponentProcess } from './process.ts';
 
 export class SerialLoop {
+  readonly account: Account | undefined;
   readonly #process: ComponentProcess;
   readonly #doneType: number;
   readonly #workNs: number[] = [];
@@ -14,7 +17,8 @@ export class SerialLoop {
   #head = 0;
   #isBusy = false;
 
-  constructor(sim: Simulation, process: ComponentProcess, name: string) {
+  constructor(sim: Simulation, process: ComponentProcess, name: string, account?: Account) {
+    this.account = account;
     this.#process = process;
     this.#doneType = sim.eventType(`${process.name}/${name}`, (life) => {
       if (life === process.life) this.#done();
@@ -42,7 +46,13 @@ export class SerialLoop {
 
   #next(): void {
     this.#isBusy = true;
-    this.#process.execute(this.#workNs[this.#head], this.#doneType, this.#process.life, 0);
+    this.#process.execute(
+      this.#workNs[this.#head],
+      this.#doneType,
+      this.#process.life,
+      0,
+      this.account,
+    );
   }
 
   #done(): void {

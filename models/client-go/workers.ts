@@ -69,7 +69,7 @@ export class Workers {
 
   *#pass(key: string): Process {
     const { queue, process, sync } = this.#options;
-    yield process.work(this.#costNs(key));
+    yield process.work(this.#costNs(key), process.demand.cpu('syncs', queue.name));
     const steps = sync(key);
     assert(typeof steps?.next === 'function', 'sync is a generator, not async: *sync(key) { … }');
     const outcome = yield* steps;

@@ -103,6 +103,7 @@ export class Admission {
     if (!requests.isCurrent(slot, generation)) return;
     const requestNs = this.#requestNs + (features.deepCalls ? this.#stackNs : 0);
     const bytes = requests.keyBytes[slot] + requests.valueBytes[slot];
+    this.#member.process.demand.cpu('requests').add(0, requests.copies[slot]);
     this.#member.process.owe(bytes * requests.copies[slot] * this.#besideByteNs);
     const byteNs = this.#byteNs + (requests.op[slot] === Op.range ? 0 : this.#tlsByteNs);
     this.#execute(requestNs + bytes * byteNs, this.#acceptType, slot, generation);
@@ -115,7 +116,8 @@ export class Admission {
     const copies = requests.copies[slot];
     const isRead = requests.op[slot] === Op.range;
     process.execute(isRead ? workNs * copies : workNs, doneType, slot, generation);
-    if (!isRead && copies > 1) process.executeBeside((copies - 1) * workNs);
+    if (!isRead && copies > 1)
+      process.executeBeside((copies - 1) * workNs, process.demand.cpu('requests'));
   }
 
   /** Answers a request with this outcome: CPU, then the network. */

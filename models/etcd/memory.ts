@@ -10,7 +10,7 @@
  */
 
 import { type Constants, NS_PER_S } from '../../engine/core/index.ts';
-import type { MemoryId } from '../machine/index.ts';
+import type { MemoryId, ProcessDemand } from '../machine/index.ts';
 import type { EtcdMember } from './member.ts';
 import type { MemberLinks } from './member-links.ts';
 import type { RaftLog } from './raft/index.ts';
@@ -34,23 +34,33 @@ export interface MemoryUse {
   readonly watchers: number;
   /** Events that wait for slow watchers. */
   readonly watchBufferBytes: number;
+  readonly responses?: number;
   readonly responseBytes: number;
 }
 
-export function residentBytes(use: MemoryUse, constants: Constants): number {
-  const living =
-    use.keys * (constants.get('etcd.indexKeyBytes') + use.keyBytes) +
-    use.revisions * constants.get('etcd.indexRevisionBytes') +
-    use.logEntries * constants.get('etcd.logEntryBytes') +
-    use.logBytes +
-    use.watchBufferBytes;
-  return Math.round(
-    constants.get('etcd.baseMemoryBytes') +
-      HEAP_GROWTH * living +
-      use.watchStreams * constants.get('etcd.watchStreamBytes') +
-      use.watchers * constants.get('etcd.watcherBytes') +
-      use.responseBytes * constants.get('etcd.responseMemoryRatio'),
-  );
+/** With `demand`, it also updates the accounts of the causes. */
+export function residentBytes(
+  use: MemoryUse,
+  constants: Constants,
+  demand?: ProcessDemand,
+): number {
+  const base = constants.get('etcd.baseMemoryBytes');
+  const index = use.keys * (constants.get('etcd.indexKeyBytes') + use.keyBytes);
+  const revisions = use.revisions * constants.get('etcd.indexRevisionBytes');
+  const log = use.logEntries * constants.get('etcd.logEntryBytes') + use.logBytes;
+  const watches =
+    use.watchStreams * constants.get('etcd.watchStreamBytes') +
+    use.watchers * constants.get('etcd.watcherBytes');
+  const responses = use.responseBytes * constants.get('etcd.responseMemoryRatio');
+  const living = index + revisions + log + use.watchBufferBytes;
+  demand?.memory('baseline').set(base);
+  demand?.memory('key index').set(index, use.keys);
+  demand?.memory('revisions').set(revisions, use.revisions);
+  demand?.memory('Raft log').set(log, use.logEntries);
+  demand?.memory('watches').set(watches + use.watchBufferBytes, use.watchers);
+  demand?.memory('lists').set(responses, use.responses);
+  demand?.memory('GC headroom').set((HEAP_GROWTH - 1) * living);
+  return Math.round(base + HEAP_GROWTH * living + watches + responses);
 }
 
 type MemoryLinks = Pick<MemberLinks, 'onExit' | 'revive'>;
@@ -86,7 +96,11 @@ export class MemberMemory {
     this.#links = links;
     this.limitBytes = limitBytes;
     const onOomKill = (): void => this.#onOomKill();
-    this.#id = member.host.memory.process(member.name, { limitBytes, onOomKill });
+    this.#id = member.host.memory.process(member.name, {
+      limitBytes,
+      onOomKill,
+      demand: member.process.demand,
+    });
   }
 
   get bytes(): number {
@@ -127,11 +141,11 @@ export class MemberMemory {
 
   #update(): void {
     if (this.#isKilled || !this.#member.isUp) return;
-    const { host, backend } = this.#member;
+    const { host, backend, process } = this.#member;
     // bbolt maps the whole file with MAP_POPULATE.
     host.memory.set(
       this.#id,
-      residentBytes(this.#use(), this.#shared.constants),
+      residentBytes(this.#use(), this.#shared.constants, process.demand),
       backend.fileBytes,
     );
   }
@@ -156,6 +170,7 @@ export class MemberMemory {
       watchStreams: watches.open.length,
       watchers: watches.watchers,
       watchBufferBytes: buffered > 0 ? (buffered * keys.revisionBytes) / keys.revisions : 0,
+      responses: this.#responses.length,
       responseBytes: this.#responses.reduce((sum, { bytes }) => sum + bytes, 0),
     };
   }

@@ -11,7 +11,7 @@
 
 import type { Simulation, Stream } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
-import { coldWorkNs, type Host } from '../machine/index.ts';
+import { type Account, coldWorkNs, type Host, type ProcessDemand } from '../machine/index.ts';
 
 export type ProcessState = 'up' | 'down' | 'paused';
 
@@ -21,6 +21,7 @@ const OWED_NS = 200_000;
 export class EtcdProcess {
   readonly name: string;
   readonly host: Host;
+  readonly demand: ProcessDemand;
   readonly #sim: Simulation;
   readonly #coldNs: number;
   readonly #coldIdleMaxNs: number;
@@ -48,6 +49,7 @@ export class EtcdProcess {
   ) {
     this.name = name;
     this.host = host;
+    this.demand = host.addDemand(name);
     this.#sim = ctx.sim;
     this.#speed = host.cpu.speedOf(name);
     this.#coldNs = ctx.constants.get('etcd.coldNs');
@@ -59,7 +61,7 @@ export class EtcdProcess {
     this.#handOffNs = Math.round(ctx.constants.get('etcd.handOffNs'));
     this.#besideType = ctx.sim.eventType(`${name}/beside`, () => {});
     const { weight, quotaCores } = options;
-    this.#id = host.cpu.process(name, { weight, quotaCores, inOrder: true });
+    this.#id = host.cpu.process(name, { weight, quotaCores, inOrder: true, demand: this.demand });
   }
 
   /** Runs `workNs` of one core, then hands (doneType, a, b); a killed process's jobs never end. */
@@ -67,6 +69,7 @@ export class EtcdProcess {
     const { cpu } = this.host;
     if (cpu.isHeld(this.#id)) {
       // It will be cold once, when it goes on, not for each piece that has waited.
+      this.demand.charge(workNs, workNs + this.#backlogNs, doneType);
       cpu.execute(this.#id, workNs + this.#backlogNs, doneType, a, b);
       return;
     }
@@ -83,13 +86,15 @@ export class EtcdProcess {
     work = Math.round(work);
     // As if on one core: with several it is idle sooner, but then its threads still spin.
     this.#busyUntilNs = Math.max(this.#busyUntilNs, now) + work / this.#speed;
+    this.demand.charge(workNs, work, doneType);
     cpu.execute(this.#id, work, doneType, a, b);
   }
 
   /** Work of goroutines for which no request waits, and that keep none of its caches warm. */
-  executeBeside(workNs: number): void {
-    if (workNs > 0 && this.state === 'up')
-      this.host.cpu.execute(this.#id, workNs, this.#besideType, 0, 0);
+  executeBeside(workNs: number, account?: Account): void {
+    if (!(workNs > 0 && this.state === 'up')) return;
+    this.demand.charge(workNs, workNs, this.#besideType, account);
+    this.host.cpu.execute(this.#id, workNs, this.#besideType, 0, 0);
   }
 
   /** CPU time, beside a piece of work, of threads that look for some, so long after the last. */

@@ -41,7 +41,7 @@ export class Ticker {
     if (!process.isCurrent(incarnation)) return;
     loop.tick();
     memory.onTick();
-    process.executeBeside(this.#timersNs);
+    process.executeBeside(this.#timersNs, process.demand.cpu('baseline'));
     const delay = process.localDelay(this.#shared.scenario.heartbeatIntervalNs);
     this.#shared.sim.schedule(delay, this.#tickType, 0, incarnation);
   }

@@ -346,6 +346,7 @@ export class WatchableStore {
     const further = Math.max(0, chunk.events - chunk.responses);
     const workNs =
       chunk.responses * this.#responseNs + further * this.#eventNs + chunk.bytes * this.#byteNs;
+    this.#member.process.demand.cpu('event delivery').add(0, chunk.events);
     this.#member.process.owe(chunk.bytes * this.#besideByteNs);
     this.#member.process.execute(workNs, this.#sentType, chunk.slot, chunk.generation);
     return workNs;

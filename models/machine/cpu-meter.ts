@@ -1,13 +1,16 @@
 /**
  * Collects a Cpu's measurements: the host's resource probe, and each process's CPU and wait time.
  */
+
 import { NS_PER_S } from '../../engine/core/index.ts';
 import type { Counter, ResourceProbe } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import { componentOfProcess } from '../../spec/scenario/index.ts';
 import { beforeCuts } from './before-cuts.ts';
+import type { ProcessDemand } from './demand.ts';
 
 interface ProcessMeter {
+  readonly demand: ProcessDemand | undefined;
   readonly used: Counter;
   /** Only control-plane components export it. */
   readonly seconds: Counter | undefined;
@@ -36,7 +39,7 @@ export class CpuMeter {
     beforeCuts(ctx, name, flush);
   }
 
-  addProcess(process: string): void {
+  addProcess(process: string, demand?: ProcessDemand): void {
     const labels = { cpu: this.name, process };
     const component = componentOfProcess(process);
     const help = 'CPU time of a control-plane replica.';
@@ -50,6 +53,7 @@ export class CpuMeter {
         ),
       used: this.ctx.metrics.counter('wavetank_cpu_used_nanoseconds_total', labels),
       waited: this.ctx.metrics.counter('wavetank_cpu_waited_nanoseconds_total', labels),
+      demand,
       grantedNs: 0,
       waitedNs: 0,
       usedFlushedNs: 0,
@@ -64,7 +68,9 @@ export class CpuMeter {
   }
 
   /** CPU time that no job has had. */
-  spin(process: number, ns: number): void {
+  spin(process: number, workNs: number, speed: number): void {
+    const ns = Math.round(workNs / speed);
+    this.processes[process].demand?.wakeUps.add(workNs, 0);
     this.processes[process].grantedNs += ns;
     this.probe.busyBeside(ns);
   }
@@ -99,8 +105,10 @@ export class CpuMeter {
     if (ns > p.usedFlushedNs) {
       p.used.add(ns - p.usedFlushedNs);
       p.seconds?.add((ns - p.usedFlushedNs) / NS_PER_S);
+      p.demand?.onCpuUsed(ns - p.usedFlushedNs);
       p.usedFlushedNs = ns;
     }
+    if (this.ctx.sim.nowNs < this.ctx.metrics.options.warmupNs) p.demand?.reset();
     p.waited.add(p.waitedNs - p.waitedFlushedNs);
     p.waitedFlushedNs = p.waitedNs;
   }

@@ -1,6 +1,8 @@
 /** Defines the options of a host's CPU and of the processes that use it. */
+
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type { CalibrationScenario } from '../../spec/scenario/index.ts';
+import type { ProcessDemand } from './demand.ts';
 
 export type ProcessId = number;
 
@@ -15,6 +17,7 @@ export interface ProcessOptions {
    * process with GOMAXPROCS threads. Else all jobs share.
    */
   readonly inOrder?: boolean;
+  readonly demand?: ProcessDemand;
 }
 
 export interface CpuOptions {

@@ -115,7 +115,7 @@ export class Cpu {
     this.turnNs.push(turnNs);
     this.speeds.push(this.speedOf(name));
     const id = this.sharing.addProcess(o.weight ?? 1, quotaCores, threads, turnNs);
-    this.meter.addProcess(name);
+    this.meter.addProcess(name, o.demand);
     this.quotaCores.push(quotaCores);
     this.held.push(this.frozen ? FROZEN : 0);
     if (this.frozen) this.sharing.hold(id);
@@ -160,8 +160,7 @@ export class Cpu {
    * idle cores, and stop for others, it is in nobody's way. Without an idle core there is none.
    */
   spin(process: ProcessId, ns: number): void {
-    if (this.runnable() < this.cores)
-      this.meter.spin(process, Math.round(ns / this.speeds[process]));
+    if (this.runnable() < this.cores) this.meter.spin(process, ns, this.speeds[process]);
   }
 
   /** SIGSTOP: the jobs of the process stop where they are; new ones wait. */

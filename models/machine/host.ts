@@ -1,9 +1,14 @@
 /** Models a host: its cores, memory, disks, clocks and zone, and whether it is up. */
 import { assert } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
-import type { CalibrationScenario, HostScenario } from '../../spec/scenario/index.ts';
+import {
+  type CalibrationScenario,
+  componentOfProcess,
+  type HostScenario,
+} from '../../spec/scenario/index.ts';
 import { Clock } from './clock.ts';
 import { Cpu } from './cpu.ts';
+import { ProcessDemand, type ReplicaDemand } from './demand.ts';
 import { Disk } from './disk.ts';
 import { Memory } from './memory.ts';
 
@@ -17,11 +22,16 @@ export class Host {
   readonly clock: Clock;
   readonly disks: readonly Disk[];
   private readonly listeners: ((state: HostState) => void)[] = [];
+  private readonly ctx: ModelContext;
+  private readonly calibration: CalibrationScenario | undefined;
+  private readonly demands = new Map<string, ProcessDemand>();
   private due: (() => void)[] = [];
   private current: HostState = 'up';
 
   constructor(ctx: ModelContext, name: string, o: HostScenario, calibration?: CalibrationScenario) {
     this.name = name;
+    this.ctx = ctx;
+    this.calibration = calibration;
     this.zone = o.zone;
     this.cpu = new Cpu(ctx, `${name}/cpu`, { cores: o.cores, speed: o.cpuSpeed, calibration });
     this.memory = new Memory(ctx, `${name}/memory`, o.memoryBytes, calibration);
@@ -33,6 +43,26 @@ export class Host {
     const found = this.disks.find((disk) => disk.options.name === name);
     if (found === undefined) assert(false, `host ${this.name} has no disk ${name}`);
     return found;
+  }
+
+  /** Opens the accounts of a process. */
+  addDemand(process: string): ProcessDemand {
+    const demand = new ProcessDemand(this.ctx.sim);
+    this.demands.set(process, demand);
+    return demand;
+  }
+
+  /** The use of its control-plane replicas by cause, since the end of the warm-up. */
+  demand(): ReplicaDemand[] {
+    const { sim, metrics } = this.ctx;
+    const measuredNs = (sim.finished ? sim.horizonNs : sim.nowNs) - metrics.options.warmupNs;
+    return [...this.demands].flatMap(([instance, demand]) => {
+      const component = componentOfProcess(instance);
+      if (component === undefined || measuredNs <= 0) return [];
+      const cpuFactor = this.calibration?.components[component].cpuFactor ?? 1;
+      const cpu = demand.cpuCauses(measuredNs, cpuFactor);
+      return { component, instance, cpu, memory: demand.memoryCauses() };
+    });
   }
 
   get state(): HostState {

@@ -9,6 +9,7 @@ export { ContainerProbes, type Probed, type ProbeKind } from './container-probes
 export { Cpu } from './cpu.ts';
 export type { CpuOptions, ProcessId, ProcessOptions } from './cpu-options.ts';
 export { Credentials, type Validity } from './credentials.ts';
+export type { Account, CauseDemand, ProcessDemand, ReplicaDemand } from './demand.ts';
 export { Disk } from './disk.ts';
 export { Host, type HostState } from './host.ts';
 export { Memory, type MemoryId, type MemoryProcessOptions } from './memory.ts';

@@ -12,6 +12,7 @@
  *
  * Source: worked examples in tests/models/machine/memory.test.ts.
  */
+
 import { assert, type Simulation } from '../../engine/core/index.ts';
 import type { Counter, Level } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
@@ -20,6 +21,7 @@ import {
   calibrationOfProcess,
   componentOfProcess,
 } from '../../spec/scenario/index.ts';
+import type { ProcessDemand } from './demand.ts';
 
 /** A negative calibration leaves a process at least this share of its modelled memory. */
 const CALIBRATED_SHARE_MIN = 0.1;
@@ -33,6 +35,7 @@ export interface MemoryProcessOptions {
   readonly isExpendable?: boolean;
   /** The process was killed; it has already lost its memory. Called from within `set` or `add`. */
   readonly onOomKill?: () => void;
+  readonly demand?: ProcessDemand;
 }
 
 interface MemoryProcess {
@@ -41,13 +44,13 @@ interface MemoryProcess {
   readonly isExpendable: boolean;
   readonly onOomKill: () => void;
   readonly level: Level;
-  /** Only control-plane components export it. It includes `mappedBytes`. */
+  /** Only control-plane components export it. It includes mapped pages. */
   readonly exported: Level | undefined;
   /** What the calibration adds to `modelledBytes` while the process runs. */
   readonly extraBytes: number;
   modelledBytes: number;
   residentBytes: number;
-  mappedBytes: number;
+  readonly demand: ProcessDemand | undefined;
 }
 
 export class Memory {
@@ -101,7 +104,7 @@ export class Memory {
       extraBytes: calibrationOfProcess(this.calibration, name)?.simulatedExtraBytes ?? 0,
       modelledBytes: 0,
       residentBytes: 0,
-      mappedBytes: 0,
+      demand: o.demand,
     });
     return this.processes.length - 1;
   }
@@ -151,8 +154,9 @@ export class Memory {
     process.residentBytes = bytes;
     process.level.set(this.sim.nowNs, bytes);
     const freeBytes = Math.min(this.availableBytes, process.limitBytes - bytes);
-    process.mappedBytes = Math.max(0, Math.min(fileBytes, freeBytes));
-    process.exported?.set(this.sim.nowNs, bytes + process.mappedBytes);
+    const mappedBytes = Math.max(0, Math.min(fileBytes, freeBytes));
+    process.exported?.set(this.sim.nowNs, bytes + mappedBytes);
+    process.demand?.onMemory(modelledBytes, bytes - modelledBytes, mappedBytes);
   }
 
   private kill(process: MemoryProcess): void {

@@ -38,6 +38,7 @@ export {
   type CapacityVerdict,
   searchCapacity,
 } from './capacity.ts';
+export { type ComponentCauses, componentCauses, type RankedCauses } from './causes.ts';
 export { cautionsOf, NODES_WITHOUT_LOAD } from './cautions.ts';
 export {
   type FailureRepair,

@@ -7,6 +7,7 @@ import type { DiskProfile, Scenario } from '../scenario/index.ts';
 import { partTimeRates } from './active-rate.ts';
 import { backWithin } from './back-within.ts';
 import { type Bottlenecks, rankBottlenecks } from './bottlenecks.ts';
+import { type ComponentCauses, componentCauses } from './causes.ts';
 import { conditionsOf } from './conditions.ts';
 import { countKnown, type Estimate, Estimator } from './estimate.ts';
 import { labelText } from './labels.ts';
@@ -116,6 +117,8 @@ export interface PointSummary {
   readonly partTimeRates?: ReturnType<typeof partTimeRates>;
   /** Present only in Kubernetes scenarios. */
   readonly pods?: PodSummary;
+  /** CPU and memory by cause; absent in results of earlier versions. */
+  readonly causes?: readonly ComponentCauses[];
   /** What became of the offered work, worst first; absent if there was none. */
   readonly work?: readonly WorkSummary[];
 }
@@ -224,6 +227,7 @@ function summarizePoint(
     leaderChanges: electionsOf(runs, point.scenario.warmupNs) / runs.length,
     ...(partTime.length === 0 ? {} : { partTimeRates: partTime }),
     ...(pods === null ? {} : { pods }),
+    ...(runs.some(({ demand }) => demand) && { causes: componentCauses(runs) }),
     ...(work.length === 0 ? {} : { work }),
   };
 }

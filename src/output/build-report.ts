@@ -12,6 +12,7 @@ import {
   type ThresholdResult,
   VALIDATED_CONDITIONS,
 } from '../analyze/index.ts';
+import { causesSection } from './causes.ts';
 import { availabilityOf, figureValue, metricsNamed, p99Spread, requestSpan } from './figures.ts';
 import { formatCount, formatPercent, formatSeconds, formatShare, NONE } from './format.ts';
 import { kubernetesSections, POD_HEADS, podSpans } from './kubernetes-sections.ts';
@@ -84,6 +85,7 @@ function pointSections(point: PointSummary): Section[] {
     ...requestsSection(point),
     ...stagesSection(point),
     ...bottlenecksSection(point),
+    ...causesSection(point.causes),
     ...faultsSection(point),
     ...componentsSection(point),
   ];

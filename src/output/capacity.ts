@@ -3,6 +3,7 @@
 import type { ConstantEntry } from '../../engine/core/index.ts';
 import {
   type ClusterSize,
+  type ComponentCauses,
   type ComponentForecast,
   type DecidingConstant,
   type Headroom,
@@ -20,6 +21,7 @@ import {
   runsText,
   thresholdText,
 } from './answer-lines.ts';
+import { causeLines, causesSection } from './causes.ts';
 import { clusterText, forecastLines, grouped } from './cluster-lines.ts';
 import { type CsvFile, csvFile } from './csv-files.ts';
 import { formatCount, formatShare, formatValue } from './format.ts';
@@ -45,6 +47,7 @@ export interface CapacityAnswer {
   readonly cluster?: ClusterSize;
   /** The use of each component at the last passing value. */
   readonly forecast?: readonly ComponentForecast[];
+  readonly causes?: readonly ComponentCauses[];
   /** True if larger values are better, so the search is for the smallest passing value. */
   readonly descending: boolean;
   /** Number of values that stayed inconclusive because of noise. */
@@ -170,6 +173,7 @@ function answerLines(answer: CapacityAnswer, findings: CapacityFindings): Block 
     ['Failure', failures(answer)],
     ['Undecided', open.length === 0 ? [] : [...open.map(thresholdText), advice]],
     ['Use', forecastLines(answer.forecast)],
+    ['Causes', causeLines(answer.causes)],
     ['Interval', underConstants(answer, findings)],
     ['Evidence', evidenceOf(answer)],
     ['Caution', cautions],
@@ -217,6 +221,7 @@ export function capacityReport(findings: CapacityFindings): Report {
     const details = [
       ...(margins.length === 0 ? [] : [marginsOf(margins)]),
       ...(headroom.length === 0 ? [] : [headroomTable(headroom)]),
+      ...causesSection(answer.causes).flatMap(({ blocks }) => blocks),
     ];
     return {
       title: `Capacity: ${headline(answer)}`,

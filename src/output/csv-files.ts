@@ -6,6 +6,7 @@ import {
   windowsTable,
 } from './tables/availability.ts';
 import { constantsRows, constantsTable } from './tables/constants.ts';
+import { demandRows, demandTable } from './tables/demand.ts';
 import { estimatesRows, estimatesTable } from './tables/estimates.ts';
 import { eventsRows, eventsTable } from './tables/events.ts';
 import { histogramsRows, histogramsTable } from './tables/histograms.ts';
@@ -48,6 +49,7 @@ export const tables: readonly TableShape[] = [
   constantsTable,
   summaryTable,
   workloadsTable,
+  demandTable,
   availabilityEstimatesTable,
   availabilityTable,
   windowsTable,
@@ -74,6 +76,7 @@ export function csvFiles(input: OutputInput): CsvFile[] {
     csvFile(constantsTable, () => constantsRows(input)),
     csvFile(summaryTableOf(input), () => input.results),
     csvFile(workloadsTable, () => workloadsRows(input)),
+    csvFile(demandTable, () => demandRows(input)),
   ];
 }
 

@@ -1,6 +1,7 @@
 /** Reports the result of `wavetank size` as text, Markdown or JSON. */
 import type {
   ClusterSize,
+  ComponentCauses,
   ComponentForecast,
   Headroom,
   HostSize,
@@ -16,6 +17,7 @@ import {
   runsText,
   thresholdText,
 } from './answer-lines.ts';
+import { causeLines, causesSection } from './causes.ts';
 import { clusterText, forecastLines } from './cluster-lines.ts';
 import { type CsvFile, csvFile } from './csv-files.ts';
 import { formatCount, formatShare } from './format.ts';
@@ -31,6 +33,7 @@ export interface SizeFindings extends Sizing {
   readonly use: HostUse;
   readonly cluster?: ClusterSize;
   readonly forecast?: readonly ComponentForecast[];
+  readonly causes?: readonly ComponentCauses[];
   readonly fullest: Headroom | null;
   /** Thresholds that do not pass. */
   readonly missed: readonly ThresholdResult[];
@@ -85,6 +88,7 @@ function answerLines(findings: SizeFindings): Block {
     ['Next', failed ? [] : [others.join(' ')]],
     [verdict === 'bad' ? 'Failure' : 'Undecided', reasons],
     ['Use', forecastLines(findings.forecast)],
+    ['Causes', causeLines(findings.causes)],
     ['Evidence', [`${runsText(findings.seeds, findings.seconds)}${up}.`]],
     ['Caution', findings.cautions],
   ]);
@@ -119,6 +123,7 @@ export function sizeReport(findings: SizeFindings, briefFor?: string): Report {
     facts: [],
     sections: [
       { title: `Size: ${headline(findings)}`, blocks: [answerLines(findings), ...details] },
+      ...(briefFor === undefined ? causesSection(findings.causes) : []),
       closingSection(findings.command, briefFor),
     ],
   };

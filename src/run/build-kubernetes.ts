@@ -134,6 +134,7 @@ export function buildKubernetes(
       faults.start();
     },
     finish: () => ({
+      demand: [...base.hosts.values()].flatMap((host) => host.demand()),
       outages: outages.results(ctx.metrics.eventRows),
       timeline: timeline.report(podsNotCreated(etcd)),
       warnings: [
@@ -278,7 +279,7 @@ class Base {
   readonly #ctx: ModelContext;
   readonly #thresholds: Scenario['thresholds'];
   readonly kubernetes: KubernetesScenario;
-  readonly #hosts: ReadonlyMap<string, Host>;
+  readonly hosts: ReadonlyMap<string, Host>;
   readonly #work: ObjectWork;
   readonly #store: ObjectStore;
   #preloaded = new Map<ResourceName, KubeObject[]>();
@@ -287,21 +288,21 @@ class Base {
     const { apiServer, version, calibration } = kubernetes;
     this.#ctx = ctx;
     this.kubernetes = kubernetes;
-    this.#hosts = new Map(
+    this.hosts = new Map(
       scenario.hosts.map((h) => [h.name, new Host(ctx, h.name, h, calibration)]),
     );
-    this.credentials = new Credentials(ctx, this.#hosts);
+    this.credentials = new Credentials(ctx, this.hosts);
     this.faults = faultsOfRun(scenario, ctx.sim);
     this.interfaces = new NodeInterfaces(scenario, this.faults);
     this.network = new Network(ctx, scenario.network, networkHosts(scenario, this.interfaces.all));
     const progressNotifyNs = PROGRESS_NOTIFY_NS;
     const { credentials } = this;
-    this.etcd = new EtcdCluster(ctx, scenario, this.#hosts, this.network, {
+    this.etcd = new EtcdCluster(ctx, scenario, this.hosts, this.network, {
       progressNotifyNs,
       credentials,
     });
     this.eventsEtcd = apiServer.eventsEtcd
-      ? new EtcdCluster(ctx, eventsScenario(scenario), this.#hosts, this.network, {
+      ? new EtcdCluster(ctx, eventsScenario(scenario), this.hosts, this.network, {
           name: 'etcd-events',
           progressNotifyNs,
           credentials,
@@ -317,7 +318,7 @@ class Base {
     this.etcd.onLeader(() => this.outages.onElected());
     this.#store = new ObjectStore(this.etcd, this.eventsEtcd);
     this.servers = new ApiServers(ctx, apiServer, {
-      hosts: this.#hosts,
+      hosts: this.hosts,
       uids: this.uids,
       observer: this.timeline,
       credentials,
@@ -333,7 +334,7 @@ class Base {
         : apiServer.replicas.map((replica) => replica.name);
     this.library = new ClientLibrary(ctx, {
       network: this.network,
-      hosts: this.#hosts,
+      hosts: this.hosts,
       endpoints: this.servers.replicas,
       loadBalancer: {
         kind: apiServer.loadBalancer,
@@ -380,7 +381,7 @@ class Base {
 
   /** A component talks to the API server of its own host, where there is one. */
   optionsOf(component: ComponentScenario) {
-    const host = this.#hosts.get(component.host);
+    const host = this.hosts.get(component.host);
     if (host === undefined) throw new Error(`no host ${component.host}`);
     const own = this.kubernetes.apiServer.replicas.find((r) => r.host === component.host);
     return {
@@ -475,7 +476,7 @@ class Base {
       eventsEtcd,
       network,
       credentials,
-      hosts: this.#hosts,
+      hosts: this.hosts,
       networkHostsOf: machineInterfaces(scenario),
       clientHosts: [...new Set(scenario.workload.map((w) => w.host))],
       outages,

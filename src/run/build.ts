@@ -64,6 +64,7 @@ export function buildCluster(ctx: ModelContext, scenario: Scenario): EtcdRunClus
       faults.start();
     },
     finish: () => ({
+      demand: [...hosts.values()].flatMap((host) => host.demand()),
       outages: outages.results(ctx.metrics.eventRows),
       warnings: etcdWarnings(etcd, null),
     }),

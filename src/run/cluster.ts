@@ -1,11 +1,14 @@
 /** Defines the interface between a run and its cluster. */
+
 import type { ModelContext } from '../../engine/resource/index.ts';
+import type { ReplicaDemand } from '../../models/machine/index.ts';
 import type { Scenario } from '../../spec/scenario/index.ts';
 import type { OutageResult, RunWarning, TimelineReport } from './result.ts';
 
 export interface ClusterEnd {
   readonly outages: readonly OutageResult[];
   readonly timeline?: TimelineReport;
+  readonly demand?: readonly ReplicaDemand[];
   readonly warnings: readonly RunWarning[];
 }
 

@@ -183,6 +183,7 @@ class ClusterRun implements Run {
       metrics: withWorkDeadlines(this.#metrics.finish(endNs), this.#scenario.thresholds),
       outages: end.outages,
       timeline: end.timeline ?? null,
+      demand: end.demand ?? [],
       constants: [...this.#constants.entries()],
       warnings: [
         ...end.warnings,

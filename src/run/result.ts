@@ -3,9 +3,11 @@
 import type { ConstantEntry } from '../../engine/core/index.ts';
 import type { MetricsResult } from '../../engine/metrics/index.ts';
 import type { OutageResult } from '../../models/faults/index.ts';
+import type { ReplicaDemand } from '../../models/machine/index.ts';
 import type { TimelineReport } from '../../models/workload/index.ts';
 
 export type { OutageResult } from '../../models/faults/index.ts';
+export type { CauseDemand, ReplicaDemand } from '../../models/machine/index.ts';
 export type {
   MessageReport,
   PodCounts,
@@ -35,6 +37,8 @@ export interface RunResult {
   readonly outages: readonly OutageResult[];
   /** Per-pod and per-message records; null if the scenario has no Kubernetes. */
   readonly timeline: TimelineReport | null;
+  /** CPU and memory by cause. Results of earlier versions do not have it. */
+  readonly demand?: readonly ReplicaDemand[];
   readonly constants: readonly ConstantEntry[];
   readonly warnings: readonly RunWarning[];
 }

@@ -234,6 +234,7 @@ function described(
     recommendedCluster:
       plan && path === GROW_PATH ? clusterSize(question.scenarioAt(Number(plan))) : undefined,
     cluster: shown && clusterSize(shown.scenario),
+    causes: atGood?.summary.causes,
     forecast: atGood && forecastOf(atGood.summary, atGood.scenario),
     descending: capacity.descending,
     undecided: undecided.length,

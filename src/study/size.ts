@@ -113,6 +113,7 @@ export async function findSize(
     use: last.row.use,
     cluster: clusterSize(scenario),
     forecast: forecastOf(summary, scenario),
+    causes: summary.causes,
     fullest: bottlenecksOf(summary, scenario)[0] ?? null,
     missed: summary.thresholds.filter((threshold) => threshold.verdict !== 'pass'),
     missingPods: missingPods(summary),

@@ -39,6 +39,7 @@ test('a run writes every CSV, its runs and the manifest, and nothing else', asyn
   assert.strictEqual(code, 0);
   assert.deepStrictEqual(readdirSync(out).sort(), [
     'constants.csv',
+    'demand.csv',
     'estimates.csv',
     'events.csv',
     'histograms.csv',

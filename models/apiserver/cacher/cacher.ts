@@ -419,11 +419,12 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   // --- Links ------------------------------------------------------------------------------------
 
   #createWatcherHost(): WatcherHost {
+    const delivery = this.#shared.cpu.demand?.cpu('event delivery', this.#info.name);
     return {
       replica: this.#shared.replica,
       info: this.#info,
       costs: this.#shared.costs,
-      execute: (watcher, workNs) => this.#shared.execute(watcher, workNs),
+      execute: (watcher, workNs) => this.#shared.execute(watcher, workNs, delivery),
       onRoom: (watcher) => this.dispatcher.onRoom(watcher),
       remove: (watcher) => {
         this.#watchers.remove(watcher);
@@ -432,7 +433,10 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
         this.dispatcher.onRoom(watcher);
       },
       lastBookmark: (watcher) => this.#bookmarks.lastOf(watcher, this.#shared.ctx.sim.nowNs),
-      count: (events) => this.#sent.add(events),
+      count: (events) => {
+        this.#sent.add(events);
+        delivery?.add(0, events);
+      },
     };
   }
 
@@ -440,11 +444,19 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     ConstructorParameters<typeof FreshReads>[0] {
     const { sim } = this.#shared.ctx;
     const { cpu, dispatchType, budgetType, freshType, costs } = this.#shared;
+    const updates = cpu.demand?.cpu('cache updates', this.#info.name);
+    const delivery = cpu.demand?.cpu('event delivery', this.#info.name);
     return {
       costs,
       clock: sim,
       cache: this,
-      execute: (workNs) => cpu.execute(workNs, dispatchType, this.index, this.life),
+      execute: (workNs, events) => {
+        cpu.execute(workNs, dispatchType, this.index, this.life, delivery);
+        // This part of the job does not depend on the number of watchers.
+        const updateNs = events * (costs.eventNs + costs.dispatchNs);
+        delivery?.add(-updateNs, 0);
+        updates?.add(updateNs, events);
+      },
       budgetAfter: (delayNs) => sim.schedule(delayNs, budgetType, this.index, this.life),
       cancel: (event) => sim.cancel(event),
       hasFreeCore: () => this.#shared.cpu.hasFreeCore,

@@ -1,5 +1,7 @@
 /** Holds the state shared by a replica's watch caches: event types, CPU and the open watches. */
+
 import type { ModelContext } from '../../../engine/resource/index.ts';
+import type { Account } from '../../machine/index.ts';
 import type { CpuTasks } from '../storage/cpu-tasks.ts';
 import type { ReplicaCpu } from '../storage/types.ts';
 import type { WatchCache } from './cacher.ts';
@@ -90,14 +92,15 @@ export class Cachers {
    * Work of one watch; of each of its members, over the cores. They are goroutines of their own,
    * all before whoever comes later: so no part is long enough to be sent to the end of the queue.
    */
-  execute(watcher: CacheWatcher, workNs: number): void {
+  execute(watcher: CacheWatcher, workNs: number, account?: Account): void {
     const { slot, members } = watcher;
     const rounds = Math.max(1, Math.ceil((workNs * members) / this.cores / PART_NS_MAX));
     const parts = Math.min(members, rounds * this.cores);
     const partNs = (workNs * members) / parts;
     const life = this.#lives[slot];
     this.#jobs[slot] = parts;
-    for (let i = 0; i < parts; i++) this.cpu.execute(partNs, this.#watcherType, slot, life);
+    for (let i = 0; i < parts; i++)
+      this.cpu.execute(partNs, this.#watcherType, slot, life, account);
   }
 
   #onWatcher(slot: number, life: number): void {
@@ -120,7 +123,9 @@ export class Cachers {
     for (const cache of this.list) count += cache.countBookmarks(second);
     const parts = Math.min(Math.ceil(count / BOOKMARKS_TOGETHER), this.cores);
     const partNs = (count * this.costs.bookmarkNs) / parts;
-    for (let i = 0; i < parts; i++) this.cpu.execute(partNs, this.#bookmarkedType, 0, 0);
+    const account = this.cpu.demand?.cpu('watches');
+    account?.add(0, count);
+    for (let i = 0; i < parts; i++) this.cpu.execute(partNs, this.#bookmarkedType, 0, 0, account);
     this.#ticking = false;
     this.#tick();
   }

@@ -31,7 +31,7 @@ export interface DispatcherHost {
   };
   hasFreeCore(): boolean;
   /** Work of the goroutine; `onWorked` comes after it. */
-  execute(workNs: number): void;
+  execute(workNs: number, events: number): void;
   /** Comes back as `onBudgetSpent`. */
   budgetAfter(delayNs: number): EventId;
   cancel(event: EventId): void;
@@ -90,16 +90,18 @@ export class Dispatcher {
     const { costs } = this.#host;
     this.#taken = this.#watchers.count === 0 ? left : 1;
     let workNs = 0;
+    let events = 0;
     for (let i = 0; i < this.#taken; i++) {
       const event = this.#queue[this.#head + i];
       workNs += (costs.eventNs + costs.dispatchNs) * event.copies;
+      events += event.copies;
       if (this.#watchers.count === 0) continue;
       this.#watchers.concerned(currentOf(event), previousOf(event), this.#concerned);
       for (const { members } of this.#concerned) {
         workNs += costs.dispatchWatcherNs * members * event.copies;
       }
     }
-    this.#host.execute(workNs);
+    this.#host.execute(workNs, events);
   }
 
   onWorked(): void {

@@ -21,6 +21,7 @@ import {
 import type { ApiServerScenario } from '../../../spec/scenario/index.ts';
 import type { EtcdCluster } from '../../etcd/index.ts';
 import { tlsCostsOf } from '../../etcd/index.ts';
+import type { ProcessDemand } from '../../machine/index.ts';
 import { WatchCache } from '../cacher/cacher.ts';
 import { Cachers } from '../cacher/cachers.ts';
 import { Compactor } from './compactor.ts';
@@ -192,15 +193,18 @@ export class EtcdReplicaStorage implements ReplicaStorage {
     return this.#backends.every(({ health }) => health.isHealthy);
   }
 
-  memoryBytes(cacheRatio: number, versionRatio: number): number {
+  memoryBytes(cacheRatio: number, versionRatio: number, demand?: ProcessDemand): number {
     let sum = 0;
     for (const { resource, size, bytes, historySize, historyBytes } of this.#cachers.list) {
       const info = resourceInfo(resource);
-      sum += decodedBytes(info, size, bytes, cacheRatio);
-      sum += decodedBytes(info, historySize, historyBytes, versionRatio);
+      const objects = decodedBytes(info, size, bytes, cacheRatio);
+      const history = decodedBytes(info, historySize, historyBytes, versionRatio);
       // There twice, for the tokens in them (kubernetes/pkg/kubeapiserver/options/authentication.go
       // has an informer of them). Other kinds that the server itself watches were measured so.
-      if (resource === 'secrets') sum += bytes;
+      const copies = resource === 'secrets' ? bytes : 0;
+      demand?.memory('objects', resource).set(objects + copies, size);
+      demand?.memory('event history', resource).set(history, historySize);
+      sum += objects + history + copies;
     }
     return sum;
   }

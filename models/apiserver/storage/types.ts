@@ -8,6 +8,7 @@
  * dispatching and encoding watch events. The caller charges result encoding, admission and the
  * rest.
  */
+
 import type {
   Encoding,
   FieldSelector,
@@ -17,13 +18,15 @@ import type {
   ResourceName,
   WatchSink,
 } from '../../../spec/objects/index.ts';
+import type { Account, ProcessDemand } from '../../machine/index.ts';
 import type { Cacher, CacheWatch } from '../cacher/types.ts';
 
 /** The replica's CPU: work ends with an event; work of a process that died never ends. */
 export interface ReplicaCpu {
   /** Work would begin at once. */
   readonly hasFreeCore: boolean;
-  execute(workNs: number, doneType: number, a: number, b: number): void;
+  readonly demand?: ProcessDemand;
+  execute(workNs: number, doneType: number, a: number, b: number, account?: Account): void;
   /** The current work stands for `count` more pieces that would each wake the process. */
   omitWakeUps(count: number): void;
 }
@@ -216,7 +219,7 @@ export interface ReplicaStorage {
    * Memory of its watch caches, where a stored byte of fields takes `cacheRatio` bytes in an object
    * and `versionRatio` in an older version, which only the history of changes holds.
    */
-  memoryBytes(cacheRatio: number, versionRatio: number): number;
+  memoryBytes(cacheRatio: number, versionRatio: number, demand?: ProcessDemand): number;
   /** The process starts; `preloaded`: caches begin filled, nothing is charged. */
   start(preloaded: boolean): void;
   /** The process is gone: caches, watches and calls under way with it; nothing is answered. */

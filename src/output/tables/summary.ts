@@ -1,8 +1,9 @@
 /** summary.csv: one row per run with the headline figures, for spreadsheets. */
 
 import { compareText } from '../../../engine/core/index.ts';
-import { figureValues } from '../../analyze/index.ts';
+import { componentCauses, figureValues } from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';
+import { COMPONENTS, type ControlPlaneComponent } from '../../scenario/index.ts';
 import { type Column, column, type Table } from '../csv.ts';
 import { type OutputInput, runColumns } from './shared.ts';
 
@@ -27,6 +28,30 @@ function figure(name: string, metric: string, word: string): Column<RunResult> {
 
 function latency(name: string, unit: 'ms' | 's', metric: string): Column<RunResult>[] {
   return ['p50', 'p99', 'max'].map((word) => figure(`${name}_${word}_${unit}`, metric, word));
+}
+
+function useColumns(component: ControlPlaneComponent): Column<RunResult>[] {
+  const name = component.replace('kube-', '').replace('-', '_');
+  const total =
+    (resource: 'cpu' | 'memory', factor: number) =>
+    (run: RunResult): number | null => {
+      const use = componentCauses([run]).find((one) => one.component === component);
+      return use === undefined ? null : Number((use[resource].total * factor).toPrecision(6));
+    };
+  return [
+    column(
+      `${name}_cpu_cores`,
+      'cores',
+      `Mean CPU use of the busiest ${component}.`,
+      total('cpu', 1),
+    ),
+    column(
+      `${name}_memory_max_mib`,
+      'MiB',
+      `Peak resident memory of the largest ${component}.`,
+      total('memory', UNITS.mib[1]),
+    ),
+  ];
 }
 
 const API = 'apiserver_request_sli_duration_seconds';
@@ -55,6 +80,7 @@ const figureColumns: Column<RunResult>[] = [
   ...latency('etcd_wal_fsync', 'ms', 'etcd_disk_wal_fsync_duration_seconds'),
   figure('etcd_db_size_max_mib', 'etcd_mvcc_db_total_size_in_bytes', 'max'),
   figure('etcd_leader_changes_seen', 'etcd_server_leader_changes_seen_total', 'count'),
+  ...COMPONENTS.flatMap(useColumns),
 ];
 
 export const summaryTable: Table<RunResult> = {

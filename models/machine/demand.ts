@@ -1,0 +1,174 @@
+/**
+ * Accounts for one process's CPU time and peak memory by cause. Models keep their accounts and add
+ * to them, so recording allocates nothing and schedules no event.
+ */
+import { NS_PER_S, type Simulation } from '../../engine/core/index.ts';
+import type { ControlPlaneComponent } from '../../spec/scenario/index.ts';
+import {
+  CPU_CAUSES,
+  type CpuCause,
+  causeOfEvent,
+  MEMORY_CAUSES,
+  type MemoryCause,
+} from './demand-causes.ts';
+
+export interface CauseDemand {
+  readonly cause: string;
+  /** A resource, a client and verb, or a work queue; '' if the cause is not divided. */
+  readonly detail: string;
+  /** CPU: mean cores. Memory: bytes at the peak. */
+  readonly amount: number;
+  /** CPU: per second. Memory: at the peak. */
+  readonly count: number;
+  /** What `count` counts; '' if the cause has no count. */
+  readonly counted: string;
+}
+
+/** The causes sum to the replica's mean CPU use, and to its peak resident memory. */
+export interface ReplicaDemand {
+  readonly component: ControlPlaneComponent;
+  readonly instance: string;
+  readonly cpu: readonly CauseDemand[];
+  readonly memory: readonly CauseDemand[];
+}
+
+export class Account {
+  readonly cause: string;
+  readonly detail: string;
+  readonly counted: string;
+  /** CPU: ns since the warm-up, at speed 1. Memory: bytes now. */
+  amount = 0;
+  count = 0;
+  peakAmount = 0;
+  peakCount = 0;
+
+  constructor(cause: string, detail: string, counted: string) {
+    this.cause = cause;
+    this.detail = detail;
+    this.counted = counted;
+  }
+
+  add(amount: number, count: number): void {
+    this.amount += amount;
+    this.count += count;
+  }
+
+  set(amount: number, count = 0): void {
+    this.amount = amount;
+    this.count = count;
+  }
+}
+
+class Accounts {
+  readonly all: Account[] = [];
+  readonly #byCause = new Map<string, Map<string, Account>>();
+
+  get(cause: string, detail: string, counted: string): Account {
+    const known = this.#byCause.get(cause)?.get(detail);
+    if (known !== undefined) return known;
+    const account = new Account(cause, detail, counted);
+    this.#byCause.set(cause, (this.#byCause.get(cause) ?? new Map()).set(detail, account));
+    this.all.push(account);
+    return account;
+  }
+}
+
+export class ProcessDemand {
+  readonly #sim: Simulation;
+  readonly #cpu = new Accounts();
+  readonly #memory = new Accounts();
+  readonly #byEvent = new Map<number, Account>();
+  readonly wakeUps = this.cpu('wake-ups');
+  readonly #unexplained = this.memory('unexplained');
+  readonly #mapped = this.memory('mapped database');
+  #usedNs = 0;
+  #residentBytes = 0;
+  #peakBytes = 0;
+
+  constructor(sim: Simulation) {
+    this.#sim = sim;
+  }
+
+  cpu(cause: CpuCause, detail = ''): Account {
+    return this.#cpu.get(cause, detail, CPU_CAUSES[cause]);
+  }
+
+  /** Update it before the process reports its memory to the host. */
+  memory(cause: MemoryCause, detail = ''): Account {
+    return this.#memory.get(cause, detail, MEMORY_CAUSES[cause]);
+  }
+
+  /** Records a CPU job. `totalNs` is `workNs` plus the cost of waking the process. */
+  charge(workNs: number, totalNs: number, doneType: number, account?: Account): void {
+    const to = account ?? this.#byEvent.get(doneType) ?? this.#accountOfEvent(doneType);
+    to.add(workNs, to.counted === 'jobs' ? 1 : 0);
+    if (totalNs - workNs >= 1) this.wakeUps.add(totalNs - workNs, 1);
+  }
+
+  #accountOfEvent(type: number): Account {
+    const account = this.cpu(causeOfEvent(this.#sim.typeName(type)));
+    this.#byEvent.set(type, account);
+    return account;
+  }
+
+  /** The host has run the process for this much more CPU time. */
+  onCpuUsed(ns: number): void {
+    this.#usedNs += ns;
+  }
+
+  /** `modelledBytes` is the sum of the models' accounts, or 0 when the process has ended. */
+  onMemory(modelledBytes: number, unexplainedBytes: number, mappedBytes: number): void {
+    if (modelledBytes === 0) for (const account of this.#memory.all) account.set(0);
+    this.#unexplained.set(unexplainedBytes);
+    this.#mapped.set(mappedBytes);
+    this.#residentBytes = modelledBytes + unexplainedBytes + mappedBytes;
+    if (this.#residentBytes > this.#peakBytes) this.#recordPeak();
+  }
+
+  #recordPeak(): void {
+    this.#peakBytes = this.#residentBytes;
+    for (const account of this.#memory.all) {
+      account.peakAmount = account.amount;
+      account.peakCount = account.count;
+    }
+  }
+
+  /** Discards the warm-up. */
+  reset(): void {
+    this.#usedNs = 0;
+    for (const account of this.#cpu.all) account.set(0);
+    this.#recordPeak();
+  }
+
+  /**
+   * A job is charged when it arrives, and may still wait at the end. So the accounts divide the CPU
+   * time that was used, which also applies the speed of the host.
+   */
+  cpuCauses(measuredNs: number, cpuFactor: number): CauseDemand[] {
+    const cores = this.#usedNs / measuredNs;
+    const charged = this.#cpu.all.filter(({ amount }) => amount >= 1);
+    const chargedNs = charged.reduce((sum, { amount }) => sum + amount, 0);
+    const causes = charged.map(({ cause, detail, counted, amount, count }) => ({
+      cause,
+      detail,
+      counted,
+      amount: (cores / cpuFactor) * (amount / chargedNs),
+      count: (count * NS_PER_S) / measuredNs,
+    }));
+    if (cpuFactor === 1) return causes;
+    const amount = cores - cores / cpuFactor;
+    return [...causes, { cause: 'unexplained', detail: '', counted: '', amount, count: 0 }];
+  }
+
+  memoryCauses(): CauseDemand[] {
+    return this.#memory.all
+      .filter(({ peakAmount }) => peakAmount !== 0)
+      .map(({ cause, detail, counted, peakAmount: amount, peakCount: count }) => ({
+        cause,
+        detail,
+        counted,
+        amount,
+        count,
+      }));
+  }
+}
