@@ -18,7 +18,13 @@ import { type Io, nodeIo } from '../src/cli/io.ts';
 import { main } from '../src/cli/main.ts';
 import { experimentNames, loadExperiment } from './generate-claims.ts';
 import { resultTable } from './golden/result-table.ts';
-import { digestRow, digestsWith, type Size, summaryText } from './golden/summary.ts';
+import {
+  digestRow,
+  digestsWith,
+  needsNewRevision,
+  type Size,
+  summaryText,
+} from './golden/summary.ts';
 import { readTable, TABLES } from './golden/tables.ts';
 import { withPart } from './page-part.ts';
 
@@ -90,6 +96,11 @@ async function golden(root: string, name: string, out: string, options: Options)
     !(await simulate(join(root, 'experiments', name, 'experiment.yaml'), out, options))
   ) {
     console.error(`${name}: did not run to its end`);
+    return false;
+  }
+  const committed = readTable(join(root, 'results', 'golden'), 'digests');
+  if (needsNewRevision(committed, digestRow(name, options.size, out))) {
+    console.error(`${name}: the events changed. Raise MODEL_REVISION in src/run/version.ts.`);
     return false;
   }
   let equal = true;

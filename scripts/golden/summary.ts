@@ -1,7 +1,9 @@
 /** What is committed of a result: its thresholds with rounded values, and digests of the rest. */
-import { createHash } from 'node:crypto';
+
 import { stringify } from 'csv-stringify/sync';
+import { findPackageRoot } from '../../src/cli/io.ts';
 import { MODEL_REVISION } from '../../src/run/index.ts';
+import { dataDigest, digestOf } from '../regenerate/fingerprint.ts';
 import { type Row, readTable, TABLES, tableText } from './tables.ts';
 
 export type Size = 'full' | 'quick';
@@ -34,13 +36,18 @@ export function digestRow(experiment: string, size: Size, directory: string): Ro
     passed: `${passed}`,
     failed: `${failed}`,
     inconclusive: `${verdicts.length - passed - failed}`,
+    input: dataDigest(findPackageRoot(), [`experiments/${experiment}`], /(?<!table\.yaml|\.md)$/),
     events: digestOf(runs.map((row) => row.digest)),
     tables: digestOf(TABLES.map((name) => tableText(directory, name))),
   };
 }
 
-function digestOf(texts: readonly string[]): string {
-  return createHash('sha256').update(JSON.stringify(texts)).digest('hex').slice(0, 16);
+/** Whether the same input gave other events under the same model revision. */
+export function needsNewRevision(rows: readonly Row[], now: Row): boolean {
+  const same = ['experiment', 'size', 'input', 'model_revision'];
+  return rows.some(
+    (row) => same.every((key) => row[key] === now[key]) && row.events !== now.events,
+  );
 }
 
 /** The text of digests.csv, with `row` in place of the row of the same experiment and size. */

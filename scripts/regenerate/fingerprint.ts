@@ -1,0 +1,34 @@
+/** Hashes what a generator depends on, to tell whether its output is up to date. */
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { buildSync } from 'esbuild';
+import { filesBelow, isDirectory } from '../../src/host/index.ts';
+
+export function digestOf(texts: readonly string[]): string {
+  return createHash('sha256').update(JSON.stringify(texts)).digest('hex').slice(0, 16);
+}
+
+/** Of the entry points and all that they import. Comments and formatting do not count. */
+export function codeDigest(root: string, entryPoints: readonly string[]): string {
+  const contents = entryPoints.map((path) => `import ${JSON.stringify(`./${path}`)};`).join('');
+  const { outputFiles } = buildSync({
+    stdin: { contents, resolveDir: root },
+    absWorkingDir: root,
+    bundle: true,
+    minifyWhitespace: true,
+    write: false,
+    platform: 'node',
+    format: 'esm',
+    packages: 'external',
+  });
+  return digestOf([outputFiles[0].text]);
+}
+
+/** Of files, and of the files below directories whose names match. */
+export function dataDigest(root: string, paths: readonly string[], name = /(?<!\.ts)$/): string {
+  const files = paths
+    .map((path) => join(root, path))
+    .flatMap((path) => (isDirectory(path) ? filesBelow(path, name) : [path]));
+  return digestOf(files.map((path) => (existsSync(path) ? readFileSync(path, 'latin1') : '')));
+}

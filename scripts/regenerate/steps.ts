@@ -1,0 +1,79 @@
+/** Lists every generator, in an order in which each finds its inputs up to date. */
+import { readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { filesBelow } from '../../src/host/index.ts';
+import { experimentNames } from '../generate-claims.ts';
+import { readTable } from '../golden/tables.ts';
+import { codeDigest, dataDigest, digestOf } from './fingerprint.ts';
+
+export interface Step {
+  readonly name: string;
+  /** A script and its arguments. */
+  readonly command: readonly string[];
+  /** Left out by --quick. */
+  readonly isSlow: boolean;
+  /** The step is skipped while this stays the same. Without it the step always runs. */
+  readonly fingerprint?: () => string;
+}
+
+/** Tests that write a table or a snapshot if WAVETANK_UPDATE is set. */
+function writingTests(root: string): string[] {
+  return filesBelow(join(root, 'tests'), /\.test\.ts$/)
+    .filter((path) =>
+      /support\/(page-part|golden)|env\.WAVETANK_UPDATE/.test(readFileSync(path, 'utf8')),
+    )
+    .map((path) => relative(root, path));
+}
+
+/** A full experiment takes minutes, so its quick digests stand for the code that it depends on. */
+function fullExperiment(root: string, name: string): Step {
+  const fingerprint = (): string => {
+    const rows = readTable(join(root, 'results/golden'), 'digests');
+    const own = JSON.stringify(rows.filter(({ experiment }) => experiment === name));
+    const files = [`experiments/${name}`, `results/golden/${name}.csv`];
+    return digestOf([own, dataDigest(root, files, /\.(yaml|csv)$/)]);
+  };
+  const command = ['scripts/golden.ts', '--update', name];
+  return { name: `experiment/${name}`, command, isSlow: true, fingerprint };
+}
+
+export function stepsOf(root: string): Step[] {
+  const page = (name: string): Step => ({
+    name,
+    command: [`scripts/generate-${name}.ts`],
+    isSlow: false,
+  });
+  const step = (name: string, command: string[], data: string[], code = [command[0]]): Step => ({
+    name,
+    command,
+    isSlow: true,
+    fingerprint: () => digestOf([codeDigest(root, code), dataDigest(root, data)]),
+  });
+  const tests = (name: string, files: string[], data: string[]): Step =>
+    step(name, ['scripts/test.ts', ...files], data, files);
+  const table = (name: string, script: string): Step =>
+    step(name, [`validation/${name}/${script}.ts`], [`validation/${name}`]);
+  const quick = (slow: Step): Step => ({ ...slow, isSlow: false });
+  const names = experimentNames(root);
+  const experiments = names.map((name) => `experiments/${name}/experiment.yaml`);
+  const writers = writingTests(root);
+  const measured = writers.filter((path) => /observed|footprint|scheduler-perf/.test(path));
+  const snapshots = writers.filter((path) => !measured.includes(path));
+  const measurements = ['api-server', 'control-plane', 'node', 'etcd/data'];
+  return [
+    page('reference'),
+    quick(step('digests', ['scripts/golden.ts', '--update', '--quick'], experiments)),
+    ...names.map((name) => fullExperiment(root, name)),
+    tests(
+      'components',
+      measured,
+      measurements.map((name) => `validation/${name}`),
+    ),
+    step('etcd', ['bin/wavetank.mjs', 'accuracy'], ['validation/etcd'], ['src/cli/entry.ts']),
+    table('reports', 'generate'),
+    table('sizing', 'compare'),
+    table('own-cluster', 'forecast'),
+    ...['claims', 'symptoms', 'accuracy'].map(page),
+    quick(tests('snapshots', snapshots, ['README.md', 'docs', 'examples', 'tests/testdata'])),
+  ];
+}
