@@ -1,6 +1,7 @@
 /** Streams input files of any size and reports read progress. */
 import { filesBelow, isDirectory, readTextChunks, sizeOfFile, UserError } from '../host/index.ts';
 import type { Io } from './io.ts';
+import { metricsFilesBelow } from './observed/capture-files.ts';
 import { Progress } from './progress.ts';
 
 /** Words for the user: the command, what a file is, and what is done when all is read. */
@@ -20,11 +21,13 @@ function lineTooLong(path: string): UserError {
   return new UserError({ code: 'WT8003', message, path, hint: 'Is this the right file?' });
 }
 
-/** The paths, with each directory replaced by the manifests below it. */
+/** The paths, with each directory replaced by the manifests and metrics below it. */
 export function manifestFiles(paths: readonly string[]): string[] {
   return paths.flatMap((path) => {
     if (!isDirectory(path)) return [path];
-    const files = filesBelow(path, /\.(ya?ml|jsonl?)$/i);
+    const files = [
+      ...new Set([...filesBelow(path, /\.(ya?ml|jsonl?)(\.gz)?$/i), ...metricsFilesBelow(path)]),
+    ];
     if (files.length > 0) return files;
     throw new UserError({
       code: 'WT8006',

@@ -3,6 +3,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { Io } from './io.ts';
 import {
   assignment,
+  detailsOption,
   durationNs,
   examples,
   type Finish,
@@ -116,6 +117,50 @@ function addCalibrate(program: Command, io: Io, finish: Finish): void {
     });
 }
 
+function addImport(program: Command, io: Io, finish: Finish): void {
+  const command = program
+    .command('import')
+    .summary('Build a scenario from a live cluster, or its dumps and metrics')
+    .description(
+      'Builds a scenario that is ready to run. Reads a live cluster, kubectl output, manifests, ' +
+        'component configuration, /metrics output and Prometheus, in any combination. With ' +
+        'metrics, it fits the load, CPU and memory to them. Lists what it had to assume.',
+    )
+    .argument('[file...]', "files or directories, gzipped or not; '-' reads standard input")
+    .option('--cluster', 'read a live cluster with kubectl; observes it for --elapsed (60s)')
+    .addOption(
+      new Option('--context <name>', 'kubectl context (default: the current one)').implies({
+        cluster: true,
+      }),
+    )
+    .option('--from-prometheus <source...>', 'Prometheus URL or saved query responses')
+    .option('--out <file>', "output file; '-' is stdout", 'scenario.yaml')
+    .option('--name <name>', 'scenario name (default: the file name)')
+    .option('--partial', 'accept a truncated dump', false)
+    .addOption(
+      new Option('-o, --output <format>', 'output format')
+        .choices(['text', 'json'])
+        .default('text'),
+    );
+  withSource(command)
+    .addHelpText(
+      'after',
+      examples([
+        ['import --cluster --out cluster.yaml', 'the current kubectl context'],
+        ['import capture/ --elapsed 300s', 'a dump and two scrapes of each component'],
+        ['import dump.json kubeadm-config.yaml', 'objects and control-plane flags'],
+      ]),
+    )
+    .action(async (files: string[], options) => {
+      if (files.length === 0 && !options.cluster && options.fromPrometheus === undefined) {
+        command.error("error: missing required argument 'file', --cluster or --from-prometheus");
+      }
+      if (options.elapsed === 0) command.error('error: --elapsed must be above 0s');
+      const { importCommand } = await import('./commands/import.ts');
+      await finish(importCommand(files, options, io));
+    });
+}
+
 function addValidateAgainst(program: Command, io: Io, finish: Finish): void {
   const command = program
     .command('compare-cluster')
@@ -128,11 +173,12 @@ function addValidateAgainst(program: Command, io: Io, finish: Finish): void {
     .argument('<scenario>', 'scenario or result directory')
     .argument(
       '<observed...>',
-      'Prometheus URL, saved query responses, /metrics files or OpenMetrics files',
+      'Prometheus URL, saved query responses, /metrics or OpenMetrics files, or a directory',
     )
     .addOption(setOption())
     .option('--seed <text>', "override the scenario's random seed", seedText)
     .option('--replications <n>', 'number of runs, each with its own seed', integerBetween(1, 1000))
+    .addOption(detailsOption())
     .option('--all', 'also print metrics that are excluded from the verdict', false)
     .addOption(
       new Option('-o, --output <format>', 'output format')
@@ -213,5 +259,6 @@ function addPostmortem(program: Command, io: Io, finish: Finish): void {
 export function addObserved(program: Command, io: Io, finish: Finish): void {
   addPostmortem(program, io, finish);
   addValidateAgainst(program, io, finish);
+  addImport(program, io, finish);
   addCalibrate(program, io, finish);
 }

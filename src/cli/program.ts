@@ -267,39 +267,6 @@ function addReplay(program: Command, io: Io, finish: Finish): void {
     });
 }
 
-function addImport(program: Command, io: Io, finish: Finish): void {
-  program
-    .command('import')
-    .summary('Build a scenario from a kubectl dump or manifests')
-    .description(
-      'Builds a scenario from kubectl output (-o json or -o yaml), manifests, kubeadm and ' +
-        'component configuration, and static pods. Reports how each object was used.',
-    )
-    .argument(
-      '<file...>',
-      "dumps, manifests, configuration files or directories; '-' reads standard input",
-    )
-    .option('--out <file>', "output file; '-' is stdout", 'scenario.yaml')
-    .option('--name <name>', 'scenario name (default: the file name)')
-    .option('--partial', 'accept a truncated dump', false)
-    .addOption(
-      new Option('-o, --output <format>', 'output format')
-        .choices(['text', 'json'])
-        .default('text'),
-    )
-    .addHelpText(
-      'after',
-      examples([
-        ['import dump.json --out cluster.yaml', 'kubectl get nodes,pods,... -A -o json'],
-        ['import dump.json kubeadm-config.yaml', 'include control-plane flags'],
-      ]),
-    )
-    .action(async (files: string[], options) => {
-      const { importCommand } = await import('./commands/import.ts');
-      await finish(Promise.resolve(importCommand(files, options, io)));
-    });
-}
-
 function addValidation(program: Command, io: Io, finish: Finish): void {
   program
     .command('accuracy')
@@ -364,7 +331,6 @@ export function createProgram(io: Io, finish: Finish): Command {
   addExplainPod(program, io, finish);
   addWritingCommands(program, io, finish);
   addObserved(program, io, finish);
-  addImport(program, io, finish);
   addReplay(program, io, finish);
   addValidation(program, io, finish);
   groupCommands(program);

@@ -8,7 +8,7 @@ const SPREADSHEET = 'Save a spreadsheet as CSV; unpack an archive.';
 const CONVERT = 'Save it as UTF-8.';
 /** First bytes in hex, what such a file is, and what to do. */
 const SIGNATURES: readonly (readonly [string, string, string])[] = [
-  ['1f8b', 'compressed with gzip', 'Unpack it, or pipe it in: gunzip -c FILE | wavetank ... -'],
+  ['1f8b', 'compressed twice with gzip', UNPACK],
   ['28b52ffd', 'compressed with zstd', UNPACK],
   ['fd377a585a', 'compressed with xz', UNPACK],
   ['504b0304', 'a ZIP archive or a spreadsheet (.xlsx, .ods)', SPREADSHEET],

@@ -22,6 +22,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { decodeText, encodingOf } from './encoding.ts';
+import { decompressed, isGzip } from './gzip.ts';
 import { UserError } from './user-error.ts';
 
 /** One that is imported from a cluster of 15,000 different workloads stays below this. */
@@ -117,7 +118,8 @@ export function readTextFile(path: string, options: ReadOptions): string {
     const stat = fstatSync(file);
     if (stat.isDirectory()) throw Object.assign(new Error(path), { code: 'EISDIR' });
     if (stat.size > options.bytesMax) throw tooLarge(path, stat.size, options);
-    bytes = stat.isFile() ? readFileSync(file) : readPipe(file, path, options);
+    bytes = stat.isFile() ? readFileSync(file) : joined(piecesOf(file), path, options);
+    if (isGzip(bytes)) bytes = joined(decompressed(path, [bytes]), path, options);
   } catch (error) {
     if (error instanceof UserError) throw error;
     throw readError(path, options.what, error);
@@ -127,15 +129,22 @@ export function readTextFile(path: string, options: ReadOptions): string {
   return decode(path, bytes, options.what);
 }
 
-/** A pipe has no size, and may have no end: reading stops at the limit. */
-function readPipe(file: number, path: string, options: ReadOptions): Buffer {
+/** Each piece is overwritten by the next. */
+function* piecesOf(file: number): Generator<Buffer> {
   const buffer = Buffer.allocUnsafe(CHUNK_BYTES);
+  for (let read = readSync(file, buffer); read > 0; read = readSync(file, buffer)) {
+    yield buffer.subarray(0, read);
+  }
+}
+
+/** A pipe or a compressed file has no known size, so reading stops at the limit. */
+function joined(pieces: Iterable<Buffer>, path: string, options: ReadOptions): Buffer {
   const chunks: Buffer[] = [];
   let size = 0;
-  for (let read = readSync(file, buffer); read > 0; read = readSync(file, buffer)) {
-    size += read;
+  for (const piece of pieces) {
+    size += piece.length;
     if (size > options.bytesMax) throw tooLarge(path, size, options);
-    chunks.push(Buffer.from(buffer.subarray(0, read)));
+    chunks.push(Buffer.from(piece));
   }
   return Buffer.concat(chunks);
 }
@@ -298,12 +307,12 @@ export function* readTextChunks(path: string, what: string): Generator<string, v
   try {
     file = path === '-' ? 0 : openSync(path, 'r');
     if (fstatSync(file).isDirectory()) throw Object.assign(new Error(path), { code: 'EISDIR' });
-    const buffer = Buffer.allocUnsafe(CHUNK_BYTES);
-    const next = () => buffer.subarray(0, readSync(file, buffer, 0, CHUNK_BYTES, null));
-    let bytes = next();
-    const decoder = new TextDecoder(encodingOf(path, what, bytes));
-    for (; bytes.length > 0; bytes = next()) yield decoder.decode(bytes, { stream: true });
-    yield decoder.decode();
+    let decoder: TextDecoder | undefined;
+    for (const bytes of decompressed(path, piecesOf(file))) {
+      decoder ??= new TextDecoder(encodingOf(path, what, bytes));
+      yield decoder.decode(bytes, { stream: true });
+    }
+    yield decoder?.decode() ?? '';
   } catch (error) {
     if (error instanceof UserError || systemCode(error) === '') throw error;
     throw readError(path, what, error);

@@ -17,12 +17,15 @@ export { profileYaml } from './profile-yaml.ts';
 export { namedProfiles, profilesByName } from './profiles/index.ts';
 export {
   ClusterDraft,
+  type ClusterOptions,
   callKey,
+  componentInstances,
   growth,
   instanceOf,
   isCounter,
   isKnownMetric,
   isRead,
+  isSameStart,
   isWrite,
   levelOf,
   type MetricSeries,
@@ -31,8 +34,13 @@ export {
   type ObserveOptions,
   type OwnWork,
   observe,
+  observedUse,
+  observedWatches,
   Questions,
   REPLICA_LABELS,
+  resourceOf,
+  type TextInput,
+  type Use,
   withoutTarget,
 } from './prometheus/index.ts';
 export {

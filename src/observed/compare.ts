@@ -15,7 +15,11 @@ import {
   observedFigures,
   runFigures,
 } from './figures.ts';
+import { type KeyFigure, keyFigures, unscrapedFactor } from './key-figures.ts';
+import { RunMetrics } from './own-work.ts';
 
+/** Settings, and counts that a scenario is given. Their match says nothing about the model. */
+const CONSTANTS = /_limit_seats$|_work_estimated_seats$|^apiserver_(storage|resource)_objects$/;
 /** --min-allowed-api-request-count of perf-tests. */
 const COUNT_MIN = 10;
 /** A gauge whose mean is less certain than this may be off by chance alone. */
@@ -40,11 +44,12 @@ export interface ComparedMetric {
 export type AgainstVerdict = 'close' | 'not close' | 'undecided';
 
 export interface Against {
+  readonly figures: readonly KeyFigure[];
   readonly rows: readonly ComparedMetric[];
   readonly counted: number;
   readonly close: number;
   readonly verdict: AgainstVerdict;
-  /** Why it is undecided; else ''. */
+  /** The reason, where the share of close metrics is not; else ''. */
   readonly note: string;
   /** Metrics that only one side has. */
   readonly onlyObserved: readonly string[];
@@ -52,17 +57,31 @@ export interface Against {
 }
 
 export function compareAgainst(runs: readonly RunResult[], observation: Observation): Against {
-  const observed = observedFigures(observation, new Questions(observation));
+  const ask = new Questions(observation);
+  const scale = unscrapedFactor(ask, new RunMetrics(runs[0]));
+  const observed = observedFigures(observation, ask).map((one) =>
+    one.name.startsWith('apiserver_') && one.kind !== 'mean'
+      ? { ...one, amount: scale * one.amount }
+      : one,
+  );
+  const figures = keyFigures(runs, ask);
+  const wrongUse = figures.find(({ close, field }) => !close && field.startsWith('calibration.'));
   const rows = compared(runs.flatMap(runFigures), observed, runs.length);
   const counted = rows.filter(({ leftOut }) => leftOut === '');
   const close = counted.filter((row) => row.close).length;
   const names = (figures: readonly Figure[]) => new Set(figures.map(({ name }) => name));
   const [ofRun, ofCluster] = [names(runFigures(runs[0])), names(observed)];
   return {
+    figures,
     rows,
     counted: counted.length,
     close,
-    ...verdictOf(runs, observed, close, counted.length),
+    ...(wrongUse === undefined
+      ? verdictOf(runs, observed, close, counted.length)
+      : {
+          verdict: 'not close',
+          note: `the ${wrongUse.figure} use of ${wrongUse.component} differs`,
+        }),
     onlyObserved: [...ofCluster].filter((name) => !ofRun.has(name)).sort(compareText),
     onlySimulated: [...ofRun].filter((name) => !ofCluster.has(name)).sort(compareText),
   };
@@ -143,7 +162,7 @@ function sharedLabels(a: readonly Figure[], b: readonly Figure[]): Map<string, r
     const [name, label] = key.split(' ');
     if (LABELS_LEFT_OUT.includes(label)) continue;
     const others = theirs.get(key);
-    if (others === undefined || ![...values].some((value) => others.has(value))) continue;
+    if (label !== 'client' && ![...values].some((value) => others?.has(value))) continue;
     shared.set(name, [...(shared.get(name) ?? []), label].sort(compareText));
   }
   return shared;
@@ -199,6 +218,7 @@ function figureOf({ name, kind, amount, count, instances }: Group, runs: number)
 }
 
 function reasonOf(cluster: Group, run: Group, a: number, b: number): string {
+  if (CONSTANTS.test(cluster.name)) return 'a constant';
   if (a === 0 && b === 0) return 'both zero';
   const few = (count: number) => count < COUNT_MIN;
   if (cluster.kind === 'level') {

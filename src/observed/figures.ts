@@ -4,6 +4,7 @@
  */
 import { metricRows, selectSegments } from '../analyze/index.ts';
 import {
+  componentInstances,
   instanceOf,
   isCounter,
   levelOf,
@@ -12,6 +13,8 @@ import {
   withoutTarget,
 } from '../import/index.ts';
 import type { RunResult } from '../run/index.ts';
+import { COMPONENTS } from '../scenario/index.ts';
+import { commonLabels } from './real-names.ts';
 
 export type FigureKind = 'mean' | 'rate' | 'level';
 
@@ -36,9 +39,16 @@ export function isPerMember(name: string): boolean {
 
 /** States, settings, clocks: equal in every cluster that runs, or in none. */
 const NO_FIGURES =
-  /^(etcd_server_(has_leader|is_leader|is_learner|quota|id|version)|etcd_cluster_version|process_|go_|kubernetes_build_info|wavetank_)/;
+  /^(etcd_server_(has_leader|is_leader|is_learner|quota|id|version)|etcd_cluster_version|process_|go_|kubernetes_|leader_election_master|node_collector_zone_size|wavetank_)/;
 /** Histograms of these say by their rate how work is gathered. */
 const WITH_RATE = /^etcd_disk_/;
+/** Every Go client has these, so they are compared per component. */
+const OF_CLIENTS = /^(rest_client|workqueue)_/;
+
+function labelsOf(name: string, labels: Figure['labels'], component = 'unknown'): Figure['labels'] {
+  const common = commonLabels(name, withoutTarget(labels));
+  return OF_CLIENTS.test(name) ? { ...common, client: component.split('/')[0] } : common;
+}
 
 export function runFigures({ metrics }: RunResult): Figure[] {
   const window = selectSegments(metrics.segments);
@@ -47,7 +57,13 @@ export function runFigures({ metrics }: RunResult): Figure[] {
     if (NO_FIGURES.test(name)) return [];
     const count = row.count ?? 0;
     const instance = labels.member ?? labels.instance ?? '';
-    const base = { name, labels: withoutTarget(labels), count, instance, relativeError: 0 };
+    const base = {
+      name,
+      labels: labelsOf(name, labels, labels.component),
+      count,
+      instance,
+      relativeError: 0,
+    };
     if (kind === 'counter') return [{ ...base, kind: 'rate', amount: row.rate ?? 0 }];
     if (kind === 'level') return [{ ...base, kind: 'level', amount: row.mean ?? 0 }];
     const mean: Figure = { ...base, kind: 'mean', amount: row.sum ?? 0 };
@@ -56,6 +72,9 @@ export function runFigures({ metrics }: RunResult): Figure[] {
 }
 
 export function observedFigures(observation: Observation, ask: Questions): Figure[] {
+  const components = new Map(
+    COMPONENTS.flatMap((name) => componentInstances(ask, name).map((instance) => [instance, name])),
+  );
   const sums = new Map<string, number>();
   const identity = (name: string, labels: Readonly<Record<string, string>>): string =>
     `${name} ${JSON.stringify(Object.entries(labels).sort())}`;
@@ -67,7 +86,11 @@ export function observedFigures(observation: Observation, ask: Questions): Figur
     if (NO_FIGURES.test(name) || /_(bucket|sum)$/.test(name) || 'quantile' in labels) return [];
     const seconds = ask.secondsOf(one);
     const instance = instanceOf(labels);
-    const base = { labels: withoutTarget(labels), instance, relativeError: 0 };
+    const base = {
+      labels: labelsOf(name, labels, labels.component ?? components.get(instance)),
+      instance,
+      relativeError: 0,
+    };
     const count = ask.increase(one);
     const rate = seconds > 0 ? count / seconds : 0;
     if (name.endsWith('_count')) {

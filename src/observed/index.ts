@@ -8,6 +8,7 @@ export {
   compareAgainst,
 } from './compare.ts';
 export { type Change, changesOf, findIncident, type Incident } from './incident.ts';
+export { type KeyFigure, keyFigures } from './key-figures.ts';
 export { ownWork } from './own-work.ts';
 export {
   EXPLAINED_MIN,

@@ -1,33 +1,77 @@
 /** Measures the load of the simulated components themselves, to subtract from a real cluster's. */
-
-import { NS_PER_S } from '../../engine/core/index.ts';
-import { type Labels, meanOf, mergeHistograms } from '../../engine/metrics/index.ts';
+import type { Labels } from '../../engine/metrics/index.ts';
+import { type MetricRow, metricRows, selectSegments } from '../analyze/index.ts';
 import { callKey, isRead, isWrite, type OwnWork } from '../import/index.ts';
 import type { RunResult } from '../run/index.ts';
+import { COMPONENTS } from '../scenario/index.ts';
 
-export function ownWork({ metrics }: RunResult): OwnWork {
-  const seconds =
-    metrics.segments.reduce((sum, { fromNs, toNs }) => sum + toNs - fromNs, 0) / NS_PER_S;
-  const calls = new Map<string, number>();
-  for (const { name, labels, perSegment } of metrics.counters) {
-    if (name !== 'apiserver_request_total') continue;
-    const count = perSegment.reduce((sum, one) => sum + one, 0);
-    calls.set(callKey(labels), (calls.get(callKey(labels)) ?? 0) + count / seconds);
+type Figure = 'rate' | 'mean' | 'sum' | 'count';
+
+export class RunMetrics {
+  readonly #rows: readonly MetricRow[];
+
+  constructor({ metrics }: RunResult) {
+    this.#rows = metricRows(metrics, selectSegments(metrics.segments));
   }
-  const inStore = (match: (labels: Labels) => boolean): number | null => {
-    const tallies = metrics.tallies.filter(
-      ({ name, labels }) => name === 'etcd_request_duration_seconds' && match(labels),
-    );
-    const all = mergeHistograms(tallies.flatMap(({ perSegment }) => perSegment));
-    return all.total === 0 ? null : meanOf(all) / NS_PER_S;
-  };
-  const sizes = metrics.levels
-    .filter(({ name }) => name === 'etcd_mvcc_db_total_size_in_use_in_bytes')
-    .map(({ perSegment }) => perSegment[perSegment.length - 1]?.last ?? 0);
+
+  /** One value per matching series. */
+  #values(name: string, figure: Figure, match: (labels: Labels) => boolean = () => true): number[] {
+    return this.#rows
+      .filter((row) => row.name === name && match(row.labels))
+      .map((row) => row[figure] ?? 0);
+  }
+
+  sum(name: string, figure: Figure, match?: (labels: Labels) => boolean): number {
+    return this.#values(name, figure, match).reduce((a, b) => a + b, 0);
+  }
+
+  max(name: string, figure: Figure, match?: (labels: Labels) => boolean): number {
+    return Math.max(0, ...this.#values(name, figure, match));
+  }
+
+  /** Of the matching histograms together; null without samples. */
+  mean(name: string, match?: (labels: Labels) => boolean): number | null {
+    const count = this.sum(name, 'count', match);
+    return count === 0 ? null : this.sum(name, 'sum', match) / count;
+  }
+
+  ratesBy(name: string, keyOf: (labels: Labels) => string): Map<string, number> {
+    const rates = new Map<string, number>();
+    for (const { labels, rate } of this.#rows.filter((row) => row.name === name)) {
+      rates.set(keyOf(labels), (rates.get(keyOf(labels)) ?? 0) + (rate ?? 0));
+    }
+    return rates;
+  }
+
+  get use(): OwnWork['use'] {
+    return COMPONENTS.map((component) => {
+      const isOwn = (labels: Labels): boolean => labels.component === component;
+      return {
+        component,
+        cores: this.max('process_cpu_seconds_total', 'rate', isOwn),
+        residentBytes: this.max('process_resident_memory_bytes', 'mean', isOwn),
+      };
+    }).filter(({ cores }) => cores > 0);
+  }
+}
+
+export function ownWork(result: RunResult): OwnWork {
+  const run = new RunMetrics(result);
   return {
-    calls,
-    storeBytes: Math.max(0, ...sizes),
-    readSeconds: inStore(isRead),
-    writeSeconds: inStore(isWrite),
+    calls: run.ratesBy('apiserver_request_total', callKey),
+    flows: run.ratesBy(
+      'apiserver_flowcontrol_dispatched_requests_total',
+      (labels) => labels.flow_schema,
+    ),
+    receivedEvents: run.ratesBy(
+      'apiserver_watch_cache_events_received_total',
+      ({ resource }) => resource,
+    ),
+    sentEvents: run.ratesBy('apiserver_watch_events_total', ({ resource }) => resource),
+    watches: run.sum('apiserver_longrunning_requests', 'mean'),
+    use: run.use,
+    storeBytes: run.max('etcd_mvcc_db_total_size_in_bytes', 'mean'),
+    readSeconds: run.mean('etcd_request_duration_seconds', isRead),
+    writeSeconds: run.mean('etcd_request_duration_seconds', isWrite),
   };
 }

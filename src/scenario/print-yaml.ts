@@ -8,11 +8,13 @@ const LINE_MAX = 88;
 
 /**
  * Collections that fit on a line are written on one; the outermost level never is, nor is one with
- * a comment inside. Comments stand above what they speak of, by its path in dots.
+ * a comment inside. Comments stand above what they speak of, by its path in dots. Mappings
+ * whose path matches `oneLine` are never broken.
  */
 export function printYaml(
   value: YamlValue,
   comments: Readonly<Record<string, string>> = {},
+  oneLine?: RegExp,
 ): string {
   const document = new Document(value, { aliasDuplicateObjects: false });
   const commented = Object.keys(comments);
@@ -34,7 +36,8 @@ export function printYaml(
       length += layOut(key, own, depth) + 1 + layOut(inner, own, depth + 1);
       flat &&= !(isSeq(inner) && inner.items.length > 8);
     }
-    const fits = depth > 0 && length + 2 * depth < LINE_MAX && flat;
+    const isForced = !isSeq(node) && oneLine?.test(path);
+    const fits = isForced || (depth > 0 && length + 2 * depth < LINE_MAX && flat);
     const inside = `${path}.`;
     if (fits && !commented.some((other) => other.startsWith(inside))) node.flow = true;
     return length;

@@ -208,10 +208,18 @@ test('pieces of UTF-16, as PowerShell writes it, are the same text', ({ folder }
   }
 });
 
-test('pieces of a file that is compressed are refused, with the way to unpack it', ({ folder }) => {
+test('reads gzip files, and refuses truncated and oversized ones', ({ folder }) => {
   const path = join(folder, 'audit.log.gz');
-  writeFileSync(path, gzipSync('{}'));
-  assert.throws(() => [...readTextChunks(path, 'trace')], /is compressed with gzip/);
+  const text = Array.from({ length: 700_000 }, (_, i) => `ä${i}`).join();
+  const packed = gzipSync(text);
+  writeFileSync(path, Buffer.concat([packed, gzipSync('end')]));
+  assert.ok([...readTextChunks(path, 'trace')].join('') === `${text}end`);
+  assert.throws(
+    () => readTextFile(path, { bytesMax: 2 * packed.length, what: 'trace' }),
+    /can be at most/,
+  );
+  writeFileSync(path, packed.subarray(0, 50_000));
+  assert.throws(() => [...readTextChunks(path, 'trace')], /truncated or damaged/);
 });
 
 test.run();

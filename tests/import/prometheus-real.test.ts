@@ -3,12 +3,11 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ClusterDraft, type Observation, observe } from '../../src/import/index.ts';
 import { findIncident, observedTimeline } from '../../src/observed/index.ts';
-import { file, text } from './support.ts';
+import { file, NO_WORK, text } from './support.ts';
 
 const test = suite('prometheus: real captures');
 const capture = (name: string): string => file(`tests/testdata/prometheus/${name}`).text;
 const RANGE = capture('replaced-api-server.jsonl');
-const NO_WORK = { calls: new Map(), storeBytes: 0, readSeconds: null, writeSeconds: null };
 
 function observed(...texts: readonly string[]): Observation {
   const inputs = texts.map((content, i) => text(`input-${i}`, content));
@@ -20,7 +19,7 @@ function observed(...texts: readonly string[]): Observation {
 /** The calibrated scenario without its comments. */
 function scenario(...texts: readonly string[]): string {
   const draft = new ClusterDraft(observed(...texts), { name: 'x' });
-  if (draft.needsRun) draft.complete(NO_WORK);
+  draft.steps[0]?.apply(NO_WORK);
   return draft.text().replace(/^ *#.*\n/gm, '');
 }
 

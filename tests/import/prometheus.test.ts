@@ -1,23 +1,22 @@
 /** Tests building a scenario from a real cluster's metrics in every supported format. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { ClusterDraft, type OwnWork, observe, Questions } from '../../src/import/index.ts';
+import { ClusterDraft, observe, Questions } from '../../src/import/index.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
 import { read } from '../tidy/sources.ts';
+import { NO_WORK } from './support.ts';
 
 const test = suite('prometheus');
-
-const IDLE: OwnWork = { calls: new Map(), storeBytes: 0, readSeconds: null, writeSeconds: null };
 
 const file = (name: string) => ({ name, text: read(`examples/prometheus/${name}`) });
 const ETCD = [file('etcd-before.txt'), file('etcd-after.txt')];
 const API = [file('apiserver-before.txt'), file('apiserver-after.txt')];
 
-function drafted(inputs: readonly { name: string; text: string }[], own = IDLE) {
+function drafted(inputs: readonly { name: string; text: string }[], own = NO_WORK) {
   const { observation, notes } = observe(inputs);
   assert.ok(observation, JSON.stringify(notes.list));
   const draft = new ClusterDraft(observation, { name: 'test' });
-  if (draft.needsRun) draft.complete(own);
+  draft.steps[0]?.apply(own);
   const text = draft.text();
   const { scenario, problems } = parseScenario(text, { file: 'test.yaml' });
   assert.deepEqual(problems, [], text);
@@ -57,11 +56,11 @@ test('etcd and API server together give a whole cluster', () => {
     ],
   );
   assert.match(text, /name: churn, churn: \{ pods: 2\/s, replicas: 4/);
-  assert.match(text, /verb: list\n\s+resource: pods\n\s+rate: 1\.95\/s/);
+  assert.match(text, /verb: list, resource: pods, rate: 1\.95\/s/);
 });
 
 test('what simulated components do by themselves is no load of the scenario', () => {
-  const own = { ...IDLE, calls: new Map([['GET configmaps', 15]]) };
+  const own = { ...NO_WORK, calls: new Map([['GET configmaps', 15]]) };
   const { text } = drafted([...ETCD, ...API], own);
   assert.doesNotMatch(text, /get-configmaps/);
   assert.match(text, /patch-configmaps/);

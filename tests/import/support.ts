@@ -92,3 +92,16 @@ export function histogramText(
 
 export const WAL = 'etcd_disk_wal_fsync_duration_seconds';
 export const COMMIT = 'etcd_disk_backend_commit_duration_seconds';
+
+/** A run in which the simulated components did nothing. */
+export const NO_WORK = {
+  calls: new Map(),
+  flows: new Map(),
+  receivedEvents: new Map(),
+  sentEvents: new Map(),
+  watches: 0,
+  use: [],
+  storeBytes: 0,
+  readSeconds: null,
+  writeSeconds: null,
+};

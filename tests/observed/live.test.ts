@@ -99,7 +99,7 @@ async function checkTexts(elapsed: string): Promise<void> {
   assert.equal(made.code, 0, made.err);
   // In this process: a worker takes longer to start than the run does.
   const short = ['--replications', '1', '--jobs', '1', '-s', 'warmup=2s', '-s', 'horizon=12s'];
-  const against = await call(['validate-against', 'real.yaml', ...sources, ...short]);
+  const against = await call(['validate-against', 'real.yaml', ...sources, ...short, '--details']);
   console.log(against.out);
   assert.equal(against.code, 0, against.out + against.err);
   assert.match(against.out, /etcd_disk_wal_fsync_duration_seconds +rate/);

@@ -246,6 +246,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'csv-stringify': ['src/output/csv.ts'],
   'hyparquet-writer': ['src/cli/parquet.ts'],
   'fast-priority-queue': ['engine/core/queue/reference-queue.ts'],
+  fflate: ['src/host/gzip.ts'],
   ioredis: ['src/executor/redis/link.ts'],
   picocolors: ['src/cli/io.ts'],
   seedrandom: ['engine/core/stream.ts'],

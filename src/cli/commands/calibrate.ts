@@ -56,8 +56,14 @@ export async function calibrateCommand(
   io: Io,
 ): Promise<number> {
   if (options.fromPrometheus !== undefined) {
-    const { calibrateCluster } = await import('../observed/calibrate-cluster.ts');
-    return calibrateCluster([...options.fromPrometheus, ...files], options, io);
+    const { importCommand } = await import('./import.ts');
+    const out = options.out ?? `${options.name ?? 'cluster'}.yaml`;
+    const name = options.name ?? (out === '-' ? 'cluster' : undefined);
+    return importCommand(
+      [],
+      { ...options, out, name, fromPrometheus: [...options.fromPrometheus, ...files] },
+      io,
+    );
   }
   const read = { bytesMax: DATA_BYTES_MAX, what: 'file of measurements' };
   const inputs = files.map((name) => ({ name, text: readTextFile(name, read) }));

@@ -26,7 +26,7 @@ import { type ExecuteOptions, execute } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { loadScenario } from '../load.ts';
-import { scenarioText } from '../observed/calibrate-cluster.ts';
+import { fitCluster } from '../observed/fit.ts';
 import { loadObservation, type SourceOptions } from '../observed/load.ts';
 import { refuseOtherFiles, writeWithBackup } from '../replaceable.ts';
 
@@ -111,7 +111,7 @@ async function calibrated(
   io: Io,
 ): Promise<string | null> {
   const calm = partOf(observation, observation.from, observation.from + incident.from);
-  const text = await scenarioText(calm, 'incident', signal, io);
+  const text = (await fitCluster(calm, { name: 'incident' }, signal, io))?.text ?? null;
   if (text === null) return null;
   writeWithBackup(options.out, text, io);
   io.err(`${options.out}: the cluster before the incident\n`);

@@ -1,11 +1,12 @@
 /** Reads the files or server given by `--from-prometheus` or OBSERVED into one observation. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { DATA_BYTES_MAX, readTextFile } from '../../host/index.ts';
-import { type Observation, observe } from '../../import/index.ts';
+import { isDirectory, readTextChunks } from '../../host/index.ts';
+import { type Observation, observe, type TextInput } from '../../import/index.ts';
 import type { Io } from '../io.ts';
 import { printNotes } from '../notes.ts';
 import { Progress } from '../progress.ts';
-import { fetchRange, shownAddress } from './prometheus.ts';
+import { metricsFilesBelow, metricsInput } from './capture-files.ts';
+import { fetchLabels, fetchRange, type RangeOptions, shownAddress } from './prometheus.ts';
 
 /** Options of every command that reads metrics of a real cluster. */
 export interface SourceOptions {
@@ -33,19 +34,27 @@ export async function loadObservation(
   sources: readonly string[],
   options: SourceOptions,
   io: Io,
+  scrapes: readonly TextInput[] = [],
 ): Promise<Observation | null> {
   const labels = labelValues(options.label);
-  const inputs: { name: string; text: string }[] = [];
+  const inputs = [...scrapes];
+  const otherLabels: Record<string, string>[] = [];
   for (const source of sources) {
     if (isAddress(source)) {
-      inputs.push({ name: shownAddress(source), text: await range(source, options, labels, io) });
-    } else {
-      const read = { bytesMax: DATA_BYTES_MAX, what: 'file of metrics' };
-      inputs.push({ name: source, text: readTextFile(source, read) });
+      const range = rangeOf(options, labels);
+      const text = await readRange(source, range, io);
+      inputs.push({ name: shownAddress(source), text });
+      const isEmpty = !text.includes('"metric"');
+      if (isEmpty) otherLabels.push(...(await fetchLabels(source, range, Object.keys(labels))));
+      continue;
+    }
+    // Read in chunks, which may hold NUL bytes: the controller manager's `zone` label has one.
+    for (const path of isDirectory(source) ? metricsFilesBelow(source) : [source]) {
+      inputs.push(metricsInput(path, readTextChunks(path, 'file of metrics')));
     }
   }
   const elapsedSeconds = options.elapsed === undefined ? undefined : options.elapsed / NS_PER_S;
-  const { observation, notes } = observe(inputs, { elapsedSeconds, labels });
+  const { observation, notes } = observe(inputs, { elapsedSeconds, labels, otherLabels });
   printNotes(notes.list, io);
   return observation;
 }
@@ -54,33 +63,10 @@ function isAddress(source: string): boolean {
   return /^https?:\/\//i.test(source);
 }
 
-/** The same metrics once more, as words of a command line; passwords are left out. */
-export function sourceWords(sources: readonly string[], options: SourceOptions): string[] {
-  const { last, from, to, step, elapsed, tokenFile, label } = options;
-  const live = sources.some(isAddress);
-  const seconds = (ns: number | undefined) => (ns === undefined ? undefined : `${ns / NS_PER_S}s`);
-  const given: readonly (readonly [string, string | number | undefined])[] = [
-    ['--last', live && from === undefined ? seconds(last) : undefined],
-    ['--from', from],
-    ['--to', to],
-    ['--step', seconds(step)],
-    ['--elapsed', seconds(elapsed)],
-    ['--token-file', tokenFile],
-    ['--tenant', options.tenant],
-    ...label.map((one) => ['--label', one] as const),
-  ];
-  return [
-    ...sources.map((source) => (isAddress(source) ? shownAddress(source) : source)),
-    ...given.flatMap(([name, value]) => (value === undefined ? [] : [name, `${value}`])),
-  ];
-}
-
-async function range(
-  address: string,
+function rangeOf(
   options: SourceOptions,
   labels: Readonly<Record<string, readonly string[]>>,
-  io: Io,
-): Promise<string> {
+): RangeOptions {
   // The time of the real cluster, not of a simulated one.
   const to = options.to ?? Math.floor(Date.now() / 1000);
   const from = options.from ?? to - options.last / NS_PER_S;
@@ -91,17 +77,13 @@ async function range(
   const matchers = Object.entries(labels).map(
     ([name, values]) => `${name}=~${JSON.stringify(values.map(escaped).join('|'))}`,
   );
+  return { from, to, step, matchers, tokenFile: options.tokenFile, tenant: options.tenant };
+}
+
+async function readRange(address: string, range: RangeOptions, io: Io): Promise<string> {
   const progress = new Progress(io, 'reading');
   try {
-    const asked = {
-      from,
-      to,
-      step,
-      matchers,
-      tokenFile: options.tokenFile,
-      tenant: options.tenant,
-    };
-    return await fetchRange(address, asked, (fraction) =>
+    return await fetchRange(address, range, (fraction) =>
       progress.update(fraction, shownAddress(address)),
     );
   } finally {

@@ -38,7 +38,7 @@ export async function fetchRange(
 ): Promise<string> {
   const server = new Server(address, options);
   const { from, to, step, matchers } = options;
-  const names = await server.names();
+  const names = await server.list('label/__name__/values');
   const all = Array.isArray(names.data) ? names.data : [];
   const wanted = all.filter((name) => /^[\w:]+$/.test(name) && isKnownMetric(name));
   if (wanted.length === 0) {
@@ -70,6 +70,27 @@ export async function fetchRange(
   return `[${answers.join(',')}]`;
 }
 
+/** One label set per value of the `wanted` labels, or per existing label if they have none. */
+export async function fetchLabels(
+  address: string,
+  options: RangeOptions,
+  wanted: readonly string[],
+): Promise<Record<string, string>[]> {
+  const server = new Server(address, options);
+  const listed = async (path: string): Promise<readonly string[]> => {
+    const { data } = await server.list(path);
+    return Array.isArray(data) ? data : [];
+  };
+  const found: Record<string, string>[] = [];
+  for (const name of wanted) {
+    const values = await listed(`label/${encodeURIComponent(name)}/values`);
+    for (const value of values) found.push({ [name]: value });
+    if (values.length === 0)
+      for (const other of await listed('labels')) found.push({ [other]: '' });
+  }
+  return found;
+}
+
 function tooMuch(path: string): UserError {
   const message = `${path} returns more than ${DATA_BYTES_MAX / 1024 / 1024} MiB of metrics`;
   return new UserError({ code: 'WT8003', message, path, hint: ASK_FOR_LESS });
@@ -99,9 +120,9 @@ class Server {
     }
   }
 
-  names(): Promise<ApiAnswer<readonly string[]>> {
+  list(path: string): Promise<ApiAnswer<readonly string[]>> {
     const { from, to } = this.#options;
-    return this.post('api/v1/label/__name__/values', null, `?start=${from}&end=${to}`);
+    return this.post(`api/v1/${path}`, null, `?start=${from}&end=${to}`);
   }
 
   /** A GET where there is no form. */

@@ -6,7 +6,7 @@ import { CrdCollector } from './crds.ts';
 import type { Breakage, DumpSink, Place } from './documents.ts';
 import { ETCD_MEMBERS } from './etcd-settings.ts';
 import { HOST_KINDS, HostFiles, hostObjectOfMap } from './host-files.ts';
-import { at, isMap, type Json, type JsonMap, jsonBytes, mapOf, textOf } from './json.ts';
+import { at, isMap, type Json, type JsonMap, mapOf, textOf } from './json.ts';
 import { groupOf, kindOf } from './kinds.ts';
 import { LimitRanges } from './limit-ranges.ts';
 import { NodeCollector } from './nodes.ts';
@@ -14,6 +14,7 @@ import { type OtherObject, otherOf } from './others.ts';
 import { PriorityClasses } from './priority-classes.ts';
 import { MANIFEST_OPTIONS } from './read-yaml.ts';
 import { StorageCollector } from './storage.ts';
+import { storedBytes } from './stored-size.ts';
 import { type Note, Tally } from './tally.ts';
 import {
   controllerOf,
@@ -127,7 +128,7 @@ export class Collector implements DumpSink {
       this.tally.refuse('(no kind)', 'it has no kind', place, name);
       return;
     }
-    const bytes = jsonBytes(value);
+    const bytes = storedBytes(value);
     this.tally.read(kind, bytes);
     if (CONFIGURATIONS.includes(kind)) {
       this.#configure(kind, value, place);

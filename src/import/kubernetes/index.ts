@@ -2,6 +2,7 @@
 import { printable } from '../../scenario/index.ts';
 import { Collector } from './collector.ts';
 import { type ImportInput, readObjects } from './documents.ts';
+import type { Json } from './json.ts';
 import { type ScenarioOptions, scenarioOf } from './scenario.ts';
 import type { ImportNote, KindCount } from './tally.ts';
 
@@ -11,6 +12,8 @@ export type { ImportNote, KindCount } from './tally.ts';
 export interface ClusterImport {
   /** The scenario as YAML; null where there is none. */
   readonly yaml: string | null;
+  /** The same scenario as data. */
+  readonly value: Json;
   readonly kinds: readonly KindCount[];
   readonly customKinds: ReadonlySet<string>;
   readonly notes: readonly ImportNote[];
@@ -22,16 +25,16 @@ export interface ClusterImportOptions extends ScenarioOptions {
 }
 
 export function importCluster(
-  inputs: readonly ImportInput[],
+  inputs: Iterable<ImportInput>,
   options: ClusterImportOptions,
 ): ClusterImport {
   const collector = new Collector();
   for (const input of inputs) readObjects(input, collector);
   const broke = collector.broke && !options.partial;
-  const yaml = scenarioOf(collector, options);
+  const { yaml = null, value = null } = scenarioOf(collector, options) ?? {};
   const { kinds, customKinds, notes } = collector.tally;
   const used = kinds.some((kind) => kind.used > 0);
-  return { yaml: broke || !used ? null : yaml, kinds, customKinds, notes };
+  return { yaml: broke || !used ? null : yaml, value, kinds, customKinds, notes };
 }
 
 /** Custom kinds with a row of their own: a cluster with some operators has hundreds. */

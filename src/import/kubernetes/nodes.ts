@@ -7,13 +7,13 @@ import {
   compact,
   type Json,
   type JsonMap,
-  jsonBytes,
   keyOf,
   listOf,
   mapOf,
   textOf,
   textsOf,
 } from './json.ts';
+import { storedBytes } from './stored-size.ts';
 import type { Tally } from './tally.ts';
 
 const BEFORE_TOPOLOGY = 'failure-domain.beta.kubernetes.io/';
@@ -90,7 +90,6 @@ export class NodeCollector {
     const host = labels[LABEL_HOSTNAME] ?? name;
     if (host !== name) this.nameOfHost.set(host, name);
     const pods = allocatable.nano.get('pods') ?? capacity.nano.get('pods');
-    const { images: _, ...status } = mapOf(node.status);
     this.#rows.push({
       name,
       zone: labels[LABEL_ZONE] ?? labels[`${BEFORE_TOPOLOGY}zone`] ?? '',
@@ -98,7 +97,7 @@ export class NodeCollector {
       fields: fieldsOf(node, capacity.nano, allocatable.nano),
       maxPods: pods === undefined ? null : unitsOf(pods),
       runtime: textOf(at(info, 'containerRuntimeVersion')).startsWith('cri-o') ? 'cri-o' : '',
-      bytes: jsonBytes({ ...node, status }),
+      bytes: storedBytes(node),
     });
     this.#tally.used('Node');
   }

@@ -13,13 +13,18 @@ const TOO_LARGE = 'WT1013';
 /** All groups have the same settings, but for the number of pods. */
 const OF_ALL_GROUPS = /(?<=nodeGroups\[)\d+(?=\]\.(kubelet|kubeProxy)\.(?!maxPods))/;
 
-export function repaired(value: JsonMap, tally: Tally): string | null {
+export interface ValidScenario {
+  readonly yaml: string;
+  readonly value: Json;
+}
+
+export function repaired(value: JsonMap, tally: Tally): ValidScenario | null {
   let current: Json = value;
   for (let i = 0; i < REPAIRS_MAX; i++) {
     // Compacted JSON has no null.
     const text = printYaml(current as YamlValue);
     const { problems } = parseScenario(text, { file: 'the scenario' });
-    if (problems.length === 0) return text;
+    if (problems.length === 0) return { yaml: text, value: current };
     const objects = listOf(at(current, 'kubernetes', 'objects'));
     const [{ code, expected, message }] = problems;
     if (code === TOO_LARGE) {

@@ -18,7 +18,7 @@ import {
 import { auditOf, noteUnreadFiles, schedulerFlagsOf } from './named-files.ts';
 import { type OtherObject, otherSets, SELECTS_NOTHING_LABEL } from './others.ts';
 import { withNodeNames } from './pod-spec.ts';
-import { repaired } from './repair.ts';
+import { repaired, type ValidScenario } from './repair.ts';
 import { NOWHERE } from './tally.ts';
 import { pathKey, type Workload } from './workloads.ts';
 
@@ -33,7 +33,7 @@ const POD_BYTES = 5000;
 /** As --etcd-servers-overrides names them. */
 const EVENTS = '/events';
 
-export function scenarioOf(collector: Collector, options: ScenarioOptions): string | null {
+export function scenarioOf(collector: Collector, options: ScenarioOptions): ValidScenario | null {
   const { configuration, storage, tally } = collector;
   collector.finish();
   const roots = collector.workloads.finish(collector.nodes.names).map((root) => ({

@@ -34,7 +34,7 @@ export interface NamedObject {
   readonly name: string;
   readonly namespace: string;
   readonly place: Place;
-  /** As JSON. */
+  /** As stored in etcd. */
   readonly bytes: number;
 }
 

@@ -1,14 +1,37 @@
 /** Holds a draft scenario in which each value has a reason, which becomes its comment. */
 import { printYaml, type YamlValue } from '../../scenario/index.ts';
-import { wrapLists } from '../profile-yaml.ts';
 
 type Tree = { [key: string]: YamlValue };
 
-const COLUMNS_MAX = 92;
+const COLUMNS_MAX = 100;
+
+const ASSUMED = 'Assumed: ';
+/** Fields in the order of the file. What people edit comes first, and long lists come last. */
+const FIRST = `apiVersion kind metadata horizon warmup replications slos thresholds etcd network
+  version controlPlane calibration kubeControllerManager`.split(/\s+/);
+const LAST = ['kubeAPIServer', 'kubeScheduler', 'nodeGroups', 'crds', 'objects'];
+/** Printed on one line, however long. Lists have one such line per item. */
+const ONE_LINE =
+  /^(metadata|thresholds|etcd\.\w+|.*\.extraArgs|kubernetes\.(load|(calibration|kubeAPIServer|kubeScheduler)\.\w+))$/;
 
 export class Draft {
-  readonly #root: Tree = {};
-  readonly #comments: Record<string, string> = {};
+  readonly #root: Tree;
+  readonly #comments = new Map<string, string>();
+
+  /** The draft takes `root` over and changes it. */
+  constructor(root: Tree = {}) {
+    this.#root = root;
+  }
+
+  /** The part of each comment that follows 'Assumed: ', after its field. */
+  get assumptions(): string[] {
+    return [...this.#comments].flatMap(([path, text]) =>
+      text
+        .split('\n')
+        .filter((line) => line.includes(ASSUMED))
+        .map((line) => `${path}: ${line.split(ASSUMED)[1]}`),
+    );
+  }
 
   /** `path` in dots. The comment is a sentence or two; '' for what needs none. */
   put(path: string, value: YamlValue, comment = ''): void {
@@ -22,12 +45,19 @@ export class Draft {
       at = at[step] as Tree;
     }
     at[last] = value;
-    if (comment !== '') this.#comments[path] = wrapped(comment, 2 * steps.length).trimStart();
+    if (comment !== '') this.#comments.set(path, comment);
   }
 
-  /** Says more of a value that is there. */
-  comment(path: string, text: string): void {
-    this.#comments[path] = wrapped(text, 2 * (path.split('.').length - 1)).trimStart();
+  putIfAbsent(path: string, value: YamlValue, comment = ''): void {
+    if (this.get(path) === undefined) this.put(path, value, comment);
+  }
+
+  /** Adds items to a list, and a line to its comment. */
+  append(path: string, items: readonly YamlValue[], comment = ''): void {
+    if (items.length === 0) return;
+    const before = this.get(path);
+    const text = `${this.#comments.get(path) ?? ''}\n${comment}`.trim();
+    this.put(path, [...(Array.isArray(before) ? before : []), ...items], text);
   }
 
   get(path: string): YamlValue | undefined {
@@ -41,9 +71,21 @@ export class Draft {
 
   text(head: string): string {
     const lines = wrapped(head, 0).split('\n');
-    const yaml = wrapLists(printYaml(this.#root, this.#comments));
+    const comments = [...this.#comments].map(([path, text]) => [
+      path,
+      wrapped(text, 2 * (path.split('.').length - 1)).trimStart(),
+    ]);
+    const root = ordered(this.#root);
+    if (root.kubernetes !== undefined) root.kubernetes = ordered(root.kubernetes as Tree);
+    const yaml = printYaml(root, Object.fromEntries(comments), ONE_LINE);
     return `${lines.map((line) => `#${line}`).join('\n')}\n${yaml}`;
   }
+}
+
+function ordered(tree: Tree): Tree {
+  const rank = (key: string): number =>
+    FIRST.includes(key) ? FIRST.indexOf(key) : FIRST.length + 1 + LAST.indexOf(key);
+  return Object.fromEntries(Object.entries(tree).sort(([a], [b]) => rank(a) - rank(b)));
 }
 
 /** Lines that each begin with a space, as they follow a '#'. */

@@ -36,8 +36,7 @@ export function addEtcd(draft: Draft, ask: Questions, notes: Notes): void {
   addPeerRtt(draft, ask);
   const quota = ask.level('etcd_server_quota_backend_bytes');
   if (quota !== null && quota > 0) {
-    const text = 'etcd_server_quota_backend_bytes.';
-    draft.put('etcd.extraArgs', { 'quota-backend-bytes': String(Math.round(quota)) }, text);
+    draft.put('etcd.extraArgs.quota-backend-bytes', String(Math.round(quota)));
   }
 }
 
@@ -46,7 +45,7 @@ function addVersion(draft: Draft, ask: Questions): void {
   const minor = VERSIONS.find((version) => full.startsWith(`${version}.`));
   if (minor !== undefined) draft.put('etcd.version', minor, `etcd_server_version: ${full}.`);
   else if (full === '')
-    draft.put('etcd.version', '3.6', 'Assumed: etcd_server_version is missing.');
+    draft.putIfAbsent('etcd.version', '3.6', 'Assumed: etcd_server_version is missing.');
   else {
     const nearest = /^3\.[0-3]\./.test(full) || full.startsWith('2.') ? VERSIONS[0] : VERSIONS[3];
     const text = `Assumed: the cluster runs ${full}, and this is the nearest supported version.`;
@@ -71,7 +70,7 @@ function addMembers(draft: Draft, ask: Questions, notes: Notes): void {
     told > seen
       ? `${seen} of them reported metrics; the others are their peers in ${PEER_RTT}.`
       : `Processes with ${HAS_LEADER}.`;
-  draft.put('etcd.members', members, why);
+  if (members >= Number(draft.get('etcd.members') ?? 0)) draft.put('etcd.members', members, why);
   if (learners > 0) draft.put('etcd.learners', learners, 'etcd_server_is_learner.');
   if (told > seen) {
     notes.warn(
@@ -94,8 +93,7 @@ function addDisks(draft: Draft, ask: Questions, notes: Notes): void {
     );
     return;
   }
-  const known = 'This includes queueing, so the disk model adds none.';
-  draft.put('etcd.walDisk', diskOf(distributionOf(fsync)), `${FSYNC}: ${toldOf(fsync)}. ${known}`);
+  draft.put('etcd.walDisk', diskOf(distributionOf(fsync)), `${FSYNC}: ${toldOf(fsync)}.`);
   addUnequalDisks(ask, notes);
   const commit = ask.histogram(COMMIT);
   if (commit === null || commit.count < SAMPLES_MIN) {

@@ -31,6 +31,9 @@ const OLD_NAMES: Readonly<Record<string, OldName>> = {
   // Up to 1.21, from 1.21, from 1.34.
   etcd_object_counts: { name: 'apiserver_storage_objects', scale: 1 },
   apiserver_resource_objects: { name: 'apiserver_storage_objects', scale: 1 },
+  apiserver_longrunning_gauge: { name: 'apiserver_longrunning_requests', scale: 1 },
+  // The simulator's name for this metric has a prefix.
+  watch_cache_capacity: { name: 'apiserver_watch_cache_capacity', scale: 1 },
   etcd_db_total_size_in_bytes: { name: 'apiserver_storage_size_bytes', scale: 1 },
   apiserver_storage_db_total_size_in_bytes: { name: 'apiserver_storage_size_bytes', scale: 1 },
 };
@@ -46,7 +49,7 @@ const BUCKETS_WANTED: readonly string[] = [
 ];
 
 const PREFIXES =
-  /^(etcd|grpc_server_handled|apiserver|kubernetes_build_info|scheduler|workqueue|rest_client|kubelet|kubeproxy|process_start|go_memstats_last_gc|go_gc_duration|go_sched_gomaxprocs)/;
+  /^(etcd|grpc_server_handled|apiserver|kubernetes_(build_info|feature_enabled)|leader_election_master|node_collector_zone_size|scheduler|workqueue|rest_client|kubelet|kubeproxy|process_(start|cpu_seconds|resident_memory)|go_memstats_last_gc|go_gc_(duration|gogc|gomemlimit)|go_sched_gomaxprocs)/;
 
 export interface KnownName {
   readonly name: string;

@@ -13,8 +13,11 @@ export interface ObserveOptions {
   readonly elapsedSeconds?: number;
   /** Only series with one of these values, by label; series without the label are kept. */
   readonly labels?: Readonly<Record<string, readonly string[]>>;
+  /** Labels of series that a server has already filtered out, for the error message. */
+  readonly otherLabels?: readonly Labels[];
 }
 
+const NAMES_SHOWN_MAX = 40;
 const EXPECTED =
   '/metrics output, OpenMetrics, or a saved Prometheus response (query or query_range)';
 
@@ -37,10 +40,12 @@ export function observe(
       if (reason !== null) notes.fail(name, reason, `Expected ${EXPECTED}.`);
     } else if (/^\s*</.test(text)) {
       notes.fail(name, 'this is a web page', 'The response came from a login page or a proxy.');
-    } else texts.push({ name, text });
+    } else texts.push({ ...input, text });
   }
   readTexts(texts, options.elapsedSeconds, collector, notes);
   const all = collector.finish();
+  const unfiltered = [...all.map(({ labels }) => labels), ...(options.otherLabels ?? [])];
+  if (unfiltered.length > 0) checkLabels(unfiltered, options.labels ?? {}, notes);
   const wanted = all.filter(({ labels }) => isWanted(labels, options.labels ?? {}));
   const series = withoutOtherServers(withoutDuplicates(wanted, notes), notes);
   if (collector.full) {
@@ -48,12 +53,10 @@ export function observe(
     notes.fail('', `there are more than ${POINTS_MAX} samples`, hint);
   }
   if (series.length === 0 && !notes.failed) {
+    const names = inputs.map(({ name }) => name).join(', ');
     const filtered = wanted.length < all.length;
-    notes.fail(
-      inputs.map(({ name }) => name).join(', '),
-      filtered ? 'no series has the requested labels' : 'found no etcd or Kubernetes metrics',
-      filtered ? `There are: ${instancesText(all)}.` : `Expected ${EXPECTED}.`,
-    );
+    if (filtered) notes.fail(names, 'no series has all of the requested labels');
+    else notes.fail(names, 'found no etcd or Kubernetes metrics', `Expected ${EXPECTED}.`);
   }
   if (notes.failed) return { observation: null, notes };
   noteResets(series, notes);
@@ -81,14 +84,21 @@ function isWanted(labels: Labels, wanted: NonNullable<ObserveOptions['labels']>)
   );
 }
 
-function instancesText(series: readonly MetricSeries[]): string {
-  const names = new Set(series.map(({ labels }) => labels.instance ?? ''));
-  return (
-    [...names]
-      .filter((name) => name !== '')
-      .slice(0, 8)
-      .join(', ') || 'no instances'
-  );
+/** Fails for a requested label that matches none of the series, and names what they have. */
+function checkLabels(
+  all: readonly Labels[],
+  wanted: NonNullable<ObserveOptions['labels']>,
+  notes: Notes,
+): void {
+  const listed = (texts: readonly string[]): string =>
+    [...new Set(texts)].sort().slice(0, NAMES_SHOWN_MAX).join(', ');
+  for (const [name, values] of Object.entries(wanted)) {
+    const found = all.flatMap((labels) => labels[name] ?? []);
+    if (found.some((value) => values.includes(value))) continue;
+    const message = `no series has the requested labels: ${name}=${values.join('|')}`;
+    if (found.length > 0) notes.fail('', message, `${name} has the values: ${listed(found)}.`);
+    else notes.warn('', message, `The labels are: ${listed(all.flatMap(Object.keys))}.`);
+  }
 }
 
 /**

@@ -2,13 +2,14 @@
  * Approximates the hidden etcd of a managed cluster with one member, from the read and write
  * latency that the API servers see. The network path takes as long as a read, and the disk takes
  * the rest of a write. This matches the real etcd's latency but not its failure behaviour.
+ * If the dump shows the members, they are kept, and only their disk is fitted.
  */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { DistributionSpec } from '../../../engine/dist/index.ts';
 import { distributionNode, formatUnit } from '../../scenario/index.ts';
 import { distributionOf } from '../latencies.ts';
 import { formatNs } from '../units.ts';
-import type { OwnWork } from './cluster-part.ts';
+import type { OwnWork } from './calls.ts';
 import type { Draft } from './draft.ts';
 import { roundedNs } from './etcd-part.ts';
 import type { Notes } from './notes.ts';
@@ -38,11 +39,17 @@ export class OpaqueStore {
   readonly #ask: Questions;
   readonly #readNs: number | null;
   readonly #writeNs: number | null;
+  readonly #hasMembers: boolean;
   #fit: Fit;
 
   constructor(draft: Draft, ask: Questions, notes: Notes) {
     this.#draft = draft;
     this.#ask = ask;
+    this.#hasMembers =
+      Number(draft.get('etcd.members')) > 1 ||
+      ['etcd.version', 'etcd.extraArgs', 'kubernetes.controlPlane.cores'].some(
+        (path) => draft.get(path) !== undefined,
+      );
     const read = ask.mean(STORE, isRead);
     const write = ask.mean(STORE, isWrite);
     this.#readNs = read === null ? null : read * NS_PER_S;
@@ -52,13 +59,14 @@ export class OpaqueStore {
     }
     const rttNs = Math.max(RTT_NS_MIN, (this.#readNs ?? 600_000) / 2);
     this.#fit = { rttNs, syncNs: Math.max(SYNC_NS_MIN, (this.#writeNs ?? 2e6) - 2 * rttNs) };
-    notes.info('', `etcd's own metrics are missing: an opaque store is fitted. ${NOT_TO_ASK}`);
+    if (!this.#hasMembers)
+      notes.info('', `etcd's own metrics are missing: an opaque store is fitted. ${NOT_TO_ASK}`);
     this.#put('');
   }
 
   /** After a run: what its API servers saw of it goes to what the real ones saw. */
   adjust({ readSeconds, writeSeconds }: OwnWork): void {
-    const readOff = difference(this.#readNs, readSeconds);
+    const readOff = this.#hasMembers ? 0 : difference(this.#readNs, readSeconds);
     const writeOff = difference(this.#writeNs, writeSeconds);
     const rttNs = Math.max(RTT_NS_MIN, this.#fit.rttNs + readOff);
     const moved = rttNs - this.#fit.rttNs;
@@ -76,14 +84,19 @@ export class OpaqueStore {
   #put(fitted: string): void {
     const { rttNs, syncNs } = this.#fit;
     const draft = this.#draft;
-    draft.put('etcd.version', '3.6', 'Assumed: etcd’s own metrics are missing.');
-    const why = `An opaque store replaces the hidden etcd, fitted to ${STORE}. ${NOT_TO_ASK}`;
-    draft.put('etcd.members', 1, why);
+    draft.putIfAbsent(
+      'etcd.version',
+      '3.6',
+      "Assumed: 3.6, because etcd's own metrics are missing.",
+    );
     const fsync = distributionNode(this.#syncs(syncNs), 'duration');
     const disk = `Extra latency of a write over a read, mean ${formatNs(syncNs)}.${fitted}`;
     draft.put('etcd.walDisk', { fsync, fsyncKind: 'response' }, disk);
     const backend = 'Assumed: commits in the hidden store do not block requests.';
     draft.put('etcd.backendDisk', { fsync: { constant: '50us' } }, backend);
+    if (this.#hasMembers) return;
+    const why = `An opaque store replaces the hidden etcd, fitted to ${STORE}. ${NOT_TO_ASK}`;
+    draft.put('etcd.members', 1, why);
     const rtt = formatUnit('duration', Math.round(rttNs));
     draft.put('kubernetes.controlPlane.topology', 'external');
     draft.put(

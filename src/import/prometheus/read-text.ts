@@ -6,6 +6,7 @@
 import { GC_PERIOD_SECONDS, LAST_GC, PROCESS_START } from '../process-times.ts';
 import { type PrometheusSample, parsePrometheus } from '../prometheus-text.ts';
 import type { Collector } from './collector.ts';
+import { componentsOf } from './components.ts';
 import { isCounter, knownName } from './names.ts';
 import type { Notes } from './notes.ts';
 import { type Labels, labelsKey } from './series.ts';
@@ -18,6 +19,8 @@ const CLOCK_ERROR_MAX = 0.2;
 export interface TextInput {
   readonly name: string;
   readonly text: string;
+  /** When the scrape was taken, on any clock that all scrapes share. */
+  readonly atSeconds?: number;
 }
 
 interface Scrape {
@@ -27,6 +30,8 @@ interface Scrape {
   readonly startSeconds: number;
   readonly lastGcSeconds: number;
   readonly gcCount: number;
+  readonly cpuSeconds: number;
+  readonly atSeconds: number;
   readonly samples: readonly PrometheusSample[];
 }
 
@@ -61,18 +66,18 @@ export function readTexts(
       for (const { name, labels, timestampMs, value } of samples) {
         if (timestampMs !== null) collector.add(name, labels, timestampMs / 1000, value);
       }
-    } else addScrape(scrapeOf(input.name, samples), processes);
+    } else addScrape(scrapeOf(input, samples), processes);
   }
   for (const process of processes) addProcess(process, elapsedSeconds, collector, notes);
 }
 
-function scrapeOf(input: string, samples: readonly PrometheusSample[]): Scrape {
+function scrapeOf(input: TextInput, samples: readonly PrometheusSample[]): Scrape {
   const first = (name: string) => samples.find((sample) => sample.name === name);
-  const has = (prefix: string) => samples.some(({ name }) => name.startsWith(prefix));
-  const component = has('etcd_server_') ? 'etcd' : has('apiserver_request') ? 'apiserver' : '';
   return {
-    input,
-    component,
+    input: input.name,
+    atSeconds: input.atSeconds ?? Number.NaN,
+    cpuSeconds: first('process_cpu_seconds_total')?.value ?? Number.NaN,
+    component: componentsOf(samples)[0] ?? '',
     id: first(SERVER_ID)?.labels.server_id ?? '',
     startSeconds: first(PROCESS_START)?.value ?? Number.NaN,
     lastGcSeconds: first(LAST_GC)?.value ?? Number.NaN,
@@ -83,16 +88,47 @@ function scrapeOf(input: string, samples: readonly PrometheusSample[]): Scrape {
 
 /** A text belongs to the process of an earlier one, or begins another. */
 function addScrape(scrape: Scrape, processes: Process[]): void {
-  const known = processes.find(({ scrapes }) => {
-    const last = scrapes[scrapes.length - 1];
-    if (last.component !== scrape.component) return false;
-    if (scrape.id !== '' && last.id !== '') return last.id === scrape.id;
-    const same = Math.abs(last.startSeconds - scrape.startSeconds) < 1;
-    // One that started after the other was scraped has taken its place.
-    return same || !(scrape.startSeconds <= last.lastGcSeconds);
-  });
+  const candidates = processes.filter(({ scrapes }) => scrapes[0].component === scrape.component);
+  const find = (matches: (last: Scrape) => boolean): Process | undefined =>
+    candidates.find(({ scrapes }) => {
+      const last = scrapes[scrapes.length - 1];
+      return scrape.id !== '' && last.id !== '' ? last.id === scrape.id : matches(last);
+    });
+  // A process that started after the other one was scraped has replaced it.
+  const replaces = (a: Scrape, b: Scrape): boolean => !(a.startSeconds <= b.lastGcSeconds);
+  const known =
+    find((last) => isSameStart(last.startSeconds, scrape.startSeconds)) ??
+    find((last) => replaces(scrape, last) || replaces(last, scrape));
+  const file = scrape.input.replace(/^.*[\\/]/, '');
+  const name = processes.some((other) => other.name === file) ? scrape.input : file;
   if (known !== undefined) known.scrapes.push(scrape);
-  else processes.push({ name: scrape.input.replace(/^.*[\\/]/, ''), scrapes: [scrape] });
+  else processes.push({ name, scrapes: [scrape] });
+}
+
+/** A start time is in 10 ms ticks since boot. The boot time can move by one whole second. */
+export function isSameStart(aSeconds: number, bSeconds: number): boolean {
+  return [0, 100].includes(Math.round(100 * Math.abs(aSeconds - bSeconds)));
+}
+
+/** Seconds that the counters cover: between the scrapes, or since the start for a single one. */
+function spanOf(
+  scrapes: readonly Scrape[],
+  elapsedSeconds: number | undefined,
+  notes: Notes,
+): number | null {
+  const last = scrapes[scrapes.length - 1];
+  if (scrapes.length > 1)
+    return last.atSeconds - scrapes[0].atSeconds || (elapsedSeconds ?? clockSpan(scrapes, notes));
+  if (elapsedSeconds === undefined) return clockSpan(scrapes, notes);
+  const uptime = last.lastGcSeconds - last.startSeconds;
+  const contradicts = elapsedSeconds < uptime || elapsedSeconds > uptime + GC_PERIOD_SECONDS;
+  if (!contradicts || uptime <= 0) return elapsedSeconds;
+  notes.warn(
+    last.input,
+    `the only scrape of its process: rates are means over its uptime of ${Math.round(uptime)} s`,
+    'Scrapes through a load balancer can reach different replicas. Scrape each replica twice.',
+  );
+  return uptime;
 }
 
 function addProcess(
@@ -103,7 +139,7 @@ function addProcess(
 ): void {
   // `before.txt after.txt` as a shell sorts them.
   if (all.every(({ lastGcSeconds }) => Number.isFinite(lastGcSeconds))) {
-    all.sort((a, b) => a.lastGcSeconds - b.lastGcSeconds);
+    all.sort((a, b) => a.lastGcSeconds - b.lastGcSeconds || a.cpuSeconds - b.cpuSeconds || 0);
   }
   const last = all[all.length - 1];
   const scrapes = all.filter(({ startSeconds }) => !(startSeconds < last.startSeconds - 1));
@@ -111,7 +147,7 @@ function addProcess(
     notes.warn(last.input, 'the process restarted between the scrapes: counting from the restart');
   }
   const to = Number.isFinite(last.lastGcSeconds) ? last.lastGcSeconds : 0;
-  const span = elapsedSeconds ?? clockSpan(scrapes, notes);
+  const span = spanOf(scrapes, elapsedSeconds, notes);
   if (span === null) return;
   // What appears only later was zero before: it has not been counted yet.
   const seen = new Map<string, readonly [string, Labels]>();

@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
+import { isKnownMetric } from '../../../src/import/index.ts';
 import { Cluster, SHAPES } from './clusters.ts';
 import { ControlPlane, PROCESSES } from './control-plane.ts';
 
@@ -16,9 +17,16 @@ const [bin, shape, nodes, seconds, directory] = process.argv.slice(2);
 const plane = new ControlPlane(bin, 26_443);
 const files = new Map<string, string>();
 
+/** The metrics that wavetank reads are a tenth of a scrape. */
+function usedLines(scrape: string): string {
+  return scrape.replace(/^(\w*).*\n/gm, (line, name) => (isKnownMetric(name) ? line : ''));
+}
+
 async function scrapeAll(suffix: string): Promise<void> {
   await Promise.all(
-    PROCESSES.map(async (name) => files.set(`${name}-${suffix}.txt`, await plane.scrape(name))),
+    PROCESSES.map(async (name) =>
+      files.set(`${name}-${suffix}.txt`, usedLines(await plane.scrape(name))),
+    ),
   );
 }
 

@@ -1,0 +1,100 @@
+/** Builds a scenario from a dump and metrics, with the simulation runs that fit it to them. */
+import {
+  ClusterDraft,
+  type ClusterOptions,
+  type Observation,
+  profilesByName,
+  Questions,
+} from '../../import/index.ts';
+import { type KeyFigure, keyFigures, ownWork } from '../../observed/index.ts';
+import { knownConstants, planRuns } from '../../run/index.ts';
+import { type Problem, parseScenario } from '../../scenario/index.ts';
+import { execute } from '../execute.ts';
+import type { Io } from '../io.ts';
+import { type Note, printNotes } from '../notes.ts';
+
+export interface FittedCluster {
+  readonly text: string;
+  readonly draft: ClusterDraft;
+  readonly cautions: readonly string[];
+  /** `unfitted`: with all objects and load, but without `kubernetes.calibration`. */
+  readonly figures: readonly (KeyFigure & { readonly unfitted: number | null })[];
+}
+
+/** The unfitted model may need more memory than the real host has, and must not be OOM-killed. */
+const FITTING = ['kubernetes.controlPlane.memory=1TiB'];
+
+function noteOf({ path, message }: Problem): Note {
+  const hint = 'Check that all inputs are from one cluster, or import fewer of them.';
+  return {
+    level: 'error',
+    file: '',
+    message: `the inputs give no valid ${path || 'scenario'}: ${message}`,
+    hint,
+  };
+}
+
+/** Where the fitted scenario is still more optimistic than the cluster. */
+function cautionsOf(figures: FittedCluster['figures']): string[] {
+  const low = figures.filter(({ close, ratio }) => !close && ratio < 1);
+  const cautions: [boolean, string][] = [
+    [
+      figures.length > 0 && !figures.some(({ unit }) => unit === 'cores'),
+      'The metrics lack process_cpu_seconds_total or process_resident_memory_bytes, so CPU and ' +
+        'memory are not fitted. Real use can be several times higher.',
+    ],
+    [
+      low.some(({ unit }) => unit === 's'),
+      'Real latency is higher than simulated, so latency thresholds pass too easily. Look for ' +
+        'other work on the hosts, CPU limits and slow webhooks.',
+    ],
+    [
+      low.some(({ unit }) => unit !== 's'),
+      'The scenario has less load than the cluster (✗). Check the rate limits in extraArgs.',
+    ],
+  ];
+  return cautions.flatMap(([applies, text]) => (applies ? text : []));
+}
+
+/** Returns null if it was interrupted, or after printing why there is no scenario. */
+export async function fitCluster(
+  observation: Observation | null,
+  options: ClusterOptions,
+  signal: AbortSignal,
+  io: Io,
+): Promise<FittedCluster | null> {
+  const draft = new ClusterDraft(observation, options);
+  let figures: FittedCluster['figures'] = [];
+  for (const [i, step] of draft.steps.entries()) {
+    const { scenario, problems } = parseScenario(draft.text(), {
+      file: options.name,
+      profiles: profilesByName,
+      constants: knownConstants(),
+      overrides: FITTING,
+    });
+    if (scenario === null || observation === null) {
+      printNotes(problems.map(noteOf), io);
+      return null;
+    }
+    const label = `${step.label} (${i + 1}/${draft.steps.length})`;
+    // One thread keeps its compiled code from run to run.
+    const { results, interrupted } = await execute(
+      planRuns([scenario]),
+      { label, executor: 'in-process' },
+      signal,
+      io,
+    );
+    if (interrupted) return null;
+    step.apply(ownWork(results[0]));
+    figures = keyFigures(results, new Questions(observation)).map((now) => {
+      const before = figures.find(
+        ({ component, figure }) => component === now.component && figure === now.figure,
+      );
+      return { ...now, unfitted: before?.simulated ?? null };
+    });
+  }
+  printNotes(draft.notes, io);
+  return draft.notes.some(({ level }) => level === 'error')
+    ? null
+    : { text: draft.text(), draft, figures, cautions: cautionsOf(figures) };
+}

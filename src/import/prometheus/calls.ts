@@ -1,0 +1,51 @@
+/** Names kinds of API requests, so that simulated ones can be subtracted from observed ones. */
+import type { Use } from './components.ts';
+import type { Questions } from './questions.ts';
+import { resourceOf, UNMODELLED } from './resources.ts';
+import type { Labels } from './series.ts';
+
+export const REQUESTS = 'apiserver_request_total';
+
+/** What a simulated run of the draft did. Rates are per second, summed over the API servers. */
+export interface OwnWork {
+  /** By `callKey`. */
+  readonly calls: ReadonlyMap<string, number>;
+  /** Requests by flow schema. */
+  readonly flows: ReadonlyMap<string, number>;
+  /** By resource: events from etcd, and events to watchers. */
+  readonly receivedEvents: ReadonlyMap<string, number>;
+  readonly sentEvents: ReadonlyMap<string, number>;
+  readonly watches: number;
+  readonly use: readonly Use[];
+  readonly storeBytes: number;
+  /** Mean time of the API servers' reads and writes in etcd, s; null where there were none. */
+  readonly readSeconds: number | null;
+  readonly writeSeconds: number | null;
+}
+
+/** The metrics of some or all of a cluster's API servers. */
+export interface Servers {
+  readonly ask: Questions;
+  readonly replicas: number;
+  /** All replicas over those that were scraped. */
+  readonly scale: number;
+}
+
+/** 'PATCH pods'. The resource is empty for requests that no load can stand for. */
+export function callKey(labels: Labels): string {
+  const verb = labels.verb === 'APPLY' ? 'PATCH' : (labels.verb ?? '');
+  const isWrite = /^(POST|PUT|PATCH)$/.test(verb);
+  const storesNothing = labels.dry_run || (isWrite && /^[^23]/.test(labels.code ?? ''));
+  const isPlain = ['', 'status', 'scale'].includes(labels.subresource ?? '');
+  const resource = isPlain && !storesNothing ? resourceOf(labels) : '';
+  if (resource !== UNMODELLED) return `${verb} ${resource}`;
+  // Writes of a built-in kind without a model load etcd as those of a ConfigMap do.
+  return `${verb} ${isWrite ? 'configmaps' : ''}`;
+}
+
+/** Requests per second in the whole cluster. */
+export function callRate({ ask, scale }: Servers, key: string, scope?: string): number {
+  const matches = (labels: Labels): boolean =>
+    callKey(labels) === key && (scope === undefined || (labels.scope ?? 'namespace') === scope);
+  return scale * (ask.rate(REQUESTS, matches) ?? 0);
+}

@@ -1,0 +1,199 @@
+/**
+ * Joins a dump and metrics, or either one, into a scenario. What depends on the simulated
+ * components is fitted in steps, each after one run of the draft so far.
+ */
+import { ALL_WORK_DONE, type YamlValue } from '../../scenario/index.ts';
+import type { ClusterImport } from '../kubernetes/index.ts';
+import { numberOf } from '../kubernetes/json.ts';
+import { addCalibration } from './calibration.ts';
+import { type OwnWork, REQUESTS, type Servers } from './calls.ts';
+import { observedUse } from './components.ts';
+import { addControlPlane } from './control-plane.ts';
+import { Draft } from './draft.ts';
+import { addEtcd, addEtcdClients, addStore, hasEtcd } from './etcd-part.ts';
+import { Notes, type ObservedNote } from './notes.ts';
+import { addCrds, addObjects, addRolloutHistory } from './objects.ts';
+import { OpaqueStore } from './opaque-store.ts';
+import { addPodLoad, assumePodLoad, LIFETIME } from './pod-load.ts';
+import { Questions } from './questions.ts';
+import { addRequests } from './request-load.ts';
+import type { Observation } from './series.ts';
+import { nodesOf } from './sets.ts';
+import { addWatches } from './watch-load.ts';
+
+export interface ClusterOptions {
+  readonly name: string;
+  readonly dump?: ClusterImport;
+  /** API servers that are known to exist, scraped or not. */
+  readonly apiServers?: number;
+}
+
+export interface FitStep {
+  readonly label: string;
+  readonly apply: (run: OwnWork) => void;
+}
+
+const NOTHING: Observation = { series: [], from: 0, to: 0, source: '', notes: [] };
+/** The value of a key that stands for Events and old revisions. */
+const FILLER_BYTES = 1900;
+const DEFAULT_QUOTA_BYTES = 2 * 1024 * 1024 * 1024;
+/** SIG Scalability's limits, with statistics that the samples of a short run can decide. */
+const THRESHOLDS = [
+  { metric: 'apiserver_request_sli_duration_seconds{verb!="LIST"}', expect: 'p99 <= 1s' },
+  { metric: 'apiserver_request_sli_duration_seconds', expect: 'max <= 30s' },
+  { metric: 'wavetank_schedulable_pod_startup_duration_seconds', expect: 'p50 <= 5s' },
+  ALL_WORK_DONE,
+];
+
+export class ClusterDraft {
+  readonly #draft: Draft;
+  readonly #ask: Questions;
+  readonly #notes = new Notes();
+  /** Size of the simulated database without added keys. */
+  #unfilledBytes = 0;
+  readonly steps: readonly FitStep[] = [];
+
+  constructor(observation: Observation | null, { name, dump, apiServers = 0 }: ClusterOptions) {
+    // A scenario has no null or undefined values.
+    const draft = new Draft(dump?.value as Record<string, YamlValue> | undefined);
+    const notes = this.#notes;
+    const ask = new Questions(observation ?? NOTHING, notes);
+    this.#draft = draft;
+    this.#ask = ask;
+    const isKubernetes = dump !== undefined || ask.has(REQUESTS);
+    draft.put('apiVersion', 'wavetank/v1alpha1');
+    draft.put('kind', 'Scenario');
+    draft.putIfAbsent('metadata', { name });
+    draft.put('horizon', isKubernetes ? '80s' : '90s');
+    draft.put('warmup', isKubernetes ? LIFETIME : '10s');
+    if (hasEtcd(ask)) addEtcd(draft, ask, notes);
+    if (!isKubernetes) {
+      this.#addEtcdAlone();
+      return;
+    }
+    draft.put('replications', 1);
+    const store = !hasEtcd(ask) && ask.has(REQUESTS) ? new OpaqueStore(draft, ask, notes) : null;
+    addControlPlane(draft, ask, apiServers);
+    if (ask.has(REQUESTS)) {
+      const servers = this.#servers();
+      addObjects(draft, ask, dump?.kinds ?? [], notes);
+      addCrds(draft, ask);
+      addPodLoad(draft, servers);
+      this.steps = this.#stepsOf(servers, store);
+    } else {
+      assumePodLoad(draft);
+      if (!hasEtcd(ask))
+        draft.put('etcd.disk', {}, 'Assumed: a fast SSD. Measure yours with `wavetank calibrate`.');
+    }
+    addRolloutHistory(draft, ask, dump?.kinds ?? []);
+    draft.put(
+      'thresholds',
+      THRESHOLDS,
+      'SLOs. The cluster is within its capacity while they pass.',
+    );
+  }
+
+  get notes(): readonly ObservedNote[] {
+    return this.#notes.list;
+  }
+
+  get assumptions(): readonly string[] {
+    return this.#draft.assumptions;
+  }
+
+  get nodes(): number {
+    return nodesOf(this.#draft);
+  }
+
+  text(): string {
+    return this.#draft.text(
+      'Imported from a real cluster. Check the values whose comment says "Assumed".',
+    );
+  }
+
+  #addEtcdAlone(): void {
+    if (hasEtcd(this.#ask)) {
+      addEtcdClients(this.#draft, this.#ask, this.#notes);
+      addStore(this.#draft, this.#ask);
+      return;
+    }
+    const hint = 'Pass the /metrics output of etcd, a kube-apiserver, or both.';
+    this.#notes.fail('', 'found no etcd or API server metrics', hint);
+  }
+
+  #servers(): Servers {
+    const scraped = this.#ask.concurrent(REQUESTS);
+    const replicas = Math.max(
+      scraped,
+      numberOf(this.#draft.get('kubernetes.controlPlane.replicas'), 1),
+    );
+    if (scraped < replicas) {
+      this.#notes.warn(
+        '',
+        `metrics of ${scraped} of ${replicas} API servers: the others are assumed to have the same load`,
+        'The controller manager uses only one of them, so the pod rate can be far off. Scrape all.',
+      );
+    }
+    return { ask: this.#ask, replicas, scale: replicas / scraped };
+  }
+
+  #stepsOf(servers: Servers, store: OpaqueStore | null): FitStep[] {
+    const draft = this.#draft;
+    const step = (label: string, fit: FitStep['apply']): FitStep => ({
+      label,
+      apply: (run) => {
+        fit(run);
+        store?.adjust(run);
+      },
+    });
+    const load = [
+      step('fitting requests', (run) => {
+        addRequests(draft, servers, run, this.#notes);
+        this.#fitDatabase(run);
+      }),
+      step('fitting watches', (run) => {
+        addWatches(draft, servers, run);
+        this.#fitDatabase(run);
+      }),
+    ];
+    const hasUse = observedUse(this.#ask).length > 0;
+    return [
+      ...load,
+      step('fitting CPU and memory', (run) => hasUse && addCalibration(draft, this.#ask, run.use)),
+      { label: 'checking the fit', apply: (run) => store?.judge(run) },
+    ];
+  }
+
+  /** Adds keys until the database has the size of the real file, which is what the quota limits. */
+  #fitDatabase({ storeBytes }: OwnWork): void {
+    const level = (name: string): number => this.#ask.level(name) ?? Infinity;
+    // Compaction frees up to about half of a file. More free space is left from an earlier peak.
+    const bytes = Math.min(
+      this.#ask.level('etcd_mvcc_db_total_size_in_bytes') ?? level('apiserver_storage_size_bytes'),
+      2 * level('etcd_mvcc_db_total_size_in_use_in_bytes'),
+    );
+    if (bytes === Infinity) return;
+    if (bytes > DEFAULT_QUOTA_BYTES) {
+      const quota = Math.max(4 * DEFAULT_QUOTA_BYTES, Math.round(1.25 * bytes));
+      this.#draft.putIfAbsent(
+        'etcd.extraArgs.quota-backend-bytes',
+        `${quota}`,
+        'Assumed: a quota above the observed database size.',
+      );
+    }
+    const before = numberOf(this.#draft.get('etcd.preload.keys'), 0);
+    if (before === 0) this.#unfilledBytes = storeBytes;
+    // The first guess is low, so that it cannot exceed the quota. The next run shows a key's size.
+    const keyBytes =
+      before === 0
+        ? 2 * FILLER_BYTES
+        : Math.max(FILLER_BYTES, (storeBytes - this.#unfilledBytes) / before);
+    const keys = Math.max(0, before + Math.round((bytes - storeBytes) / keyBytes));
+    if (keys + before === 0) return;
+    this.#draft.put(
+      'etcd.preload',
+      { keys, keySize: '64', valueSize: `${FILLER_BYTES}` },
+      'Stands for Events and old revisions, up to the observed database size.',
+    );
+  }
+}

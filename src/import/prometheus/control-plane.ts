@@ -1,0 +1,112 @@
+/** Adds the control plane's version, hosts and API server settings, where the dump has none. */
+import { formatUnit } from '../../scenario/index.ts';
+import { numberOf } from '../kubernetes/json.ts';
+import { REQUESTS } from './calls.ts';
+import { observedUse } from './components.ts';
+import type { Draft } from './draft.ts';
+import type { Questions } from './questions.ts';
+import { instanceOf, type Labels, levelOf } from './series.ts';
+import { sumOf } from './sets.ts';
+
+const MINOR_MIN = 28;
+const MINOR_MAX = 37;
+const REPLICAS_MAX = 9;
+const GIB = 1024 * 1024 * 1024;
+const ASSUMED_CORES = 8;
+/** As in general-purpose cloud instances. */
+const ASSUMED_GIB_PER_CORE = 4;
+/** The sum of the two default in-flight limits. */
+const DEFAULT_SEATS = 600;
+/** The gates that the model has. */
+const GATES = ['APIResponseCompression', 'SizeBasedListCostEstimate'];
+
+/** `servers`: API servers that are known to exist, scraped or not. */
+export function addControlPlane(draft: Draft, ask: Questions, servers: number): void {
+  addVersion(draft, ask);
+  const path = 'kubernetes.controlPlane';
+  const seen = Math.max(servers, ask.concurrent(REQUESTS));
+  if (seen > numberOf(draft.get(`${path}.replicas`), 0))
+    draft.put(`${path}.replicas`, Math.min(REPLICAS_MAX, seen));
+  if (draft.get(`${path}.cores`) === undefined)
+    draft.putIfAbsent(`${path}.replicas`, 1, 'Assumed: one host.');
+  const [server] = ask.instances(REQUESTS);
+  const ofServer = (labels: Labels): boolean => instanceOf(labels) === server;
+  const threads = ask.level('go_sched_gomaxprocs_threads', ofServer);
+  const cores = Math.round(threads ?? ASSUMED_CORES);
+  draft.putIfAbsent(
+    `${path}.cores`,
+    cores,
+    threads === null
+      ? `Assumed: ${cores} cores per host. Set yours.`
+      : 'go_sched_gomaxprocs_threads.',
+  );
+  const usedGiB = sumOf(observedUse(ask), ({ residentBytes }) => residentBytes) / GIB;
+  const memory = `${Math.max(cores * ASSUMED_GIB_PER_CORE, Math.ceil(1.5 * usedGiB))}GiB`;
+  draft.putIfAbsent(
+    `${path}.memory`,
+    memory,
+    `Assumed: ${memory} per host. Set yours: the answer of \`capacity\` depends on it.`,
+  );
+  addServerSettings(draft, ask, ofServer);
+  if (draft.get('kubernetes.kubeControllerManager.extraArgs') === undefined) {
+    draft.put(
+      'kubernetes.kubeControllerManager.extraArgs',
+      {},
+      'Assumed: default flags, such as kube-api-qps 20.',
+    );
+  }
+}
+
+function addServerSettings(
+  draft: Draft,
+  ask: Questions,
+  ofServer: (labels: Labels) => boolean,
+): void {
+  const path = 'kubernetes.kubeAPIServer';
+  const gogc = Math.round(ask.level('go_gc_gogc_percent', ofServer) ?? 100);
+  if (gogc !== 100 && gogc >= 1 && gogc <= 10_000) draft.putIfAbsent(`${path}.gogc`, gogc);
+  // Go reports no limit as the largest int64.
+  const limit = Math.round(ask.level('go_gc_gomemlimit_bytes', ofServer) ?? Infinity);
+  if (Number.isSafeInteger(limit))
+    draft.putIfAbsent(`${path}.goMemLimit`, formatUnit('bytes', limit));
+  if (draft.get(`${path}.extraArgs`) !== undefined) return;
+  const off = GATES.filter(
+    (gate) =>
+      ask.level(
+        'kubernetes_feature_enabled',
+        (labels) => ofServer(labels) && labels.name === gate,
+      ) === 0,
+  );
+  if (off.length > 0)
+    draft.put(`${path}.extraArgs.feature-gates`, off.map((gate) => `${gate}=false`).join());
+  const levels = ask.series('apiserver_flowcontrol_nominal_limit_seats', ofServer);
+  const seats = sumOf(levels, levelOf);
+  // Each priority level rounds its share up.
+  if (seats === 0 || Math.abs(seats - DEFAULT_SEATS) <= levels.length) return;
+  draft.put(`${path}.extraArgs.max-requests-inflight`, `${Math.round((2 * seats) / 3)}`);
+  draft.put(`${path}.extraArgs.max-mutating-requests-inflight`, `${Math.round(seats / 3)}`);
+}
+
+function addVersion(draft: Draft, ask: Questions): void {
+  // Kubelets and other components have the metric too. After an upgrade the newest counts.
+  const servers = ask.instances(REQUESTS);
+  const [newest] = ask
+    .series('kubernetes_build_info', (labels) => servers.includes(instanceOf(labels)))
+    .toSorted((a, b) => b.times[b.times.length - 1] - a.times[a.times.length - 1]);
+  const full = newest?.labels.git_version ?? '';
+  const minor = Number(/^v?1\.(\d+)/.exec(full)?.[1] ?? Number.NaN);
+  if (Number.isNaN(minor)) {
+    draft.putIfAbsent(
+      'kubernetes.version',
+      '1.35',
+      'Assumed: no API server has kubernetes_build_info.',
+    );
+    return;
+  }
+  const used = Math.min(MINOR_MAX, Math.max(MINOR_MIN, minor));
+  const text =
+    used === minor
+      ? `kubernetes_build_info: ${full}.`
+      : `Assumed: the cluster runs ${full}, and this is the nearest supported version.`;
+  draft.put('kubernetes.version', `1.${used}`, text);
+}

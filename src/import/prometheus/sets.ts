@@ -1,0 +1,46 @@
+/** Counts the nodes and objects that a draft already has. */
+import { resourceInfos } from '../../../spec/objects/index.ts';
+import { parseUnit } from '../../scenario/index.ts';
+import { at, type JsonMap, listOf, mapOf, numberOf, textOf } from '../kubernetes/json.ts';
+import type { Draft } from './draft.ts';
+
+export const sumOf = <T>(items: readonly T[], value: (item: T) => number): number =>
+  items.reduce((sum, item) => sum + value(item), 0);
+
+export function nodesOf(draft: Draft): number {
+  return sumOf(listOf(draft.get('kubernetes.nodeGroups')), (group) =>
+    numberOf(at(group, 'count'), 0),
+  );
+}
+
+export function setsOf(draft: Draft, resource: string): JsonMap[] {
+  const kind = resourceInfos.find(({ name }) => name === resource)?.kind;
+  return listOf(draft.get('kubernetes.objects'))
+    .map(mapOf)
+    .filter((set) => set.kind === kind);
+}
+
+export const copiesOf = (set: JsonMap): number => numberOf(set.copies, 1);
+export const replicasOf = (set: JsonMap): number => copiesOf(set) * numberOf(set.replicas, 1);
+
+export function podsOf(draft: Draft): number {
+  const owners = ['deployments', 'replicasets', 'statefulsets', 'pods'];
+  const daemons = sumOf(setsOf(draft, 'daemonsets'), copiesOf) * nodesOf(draft);
+  return (
+    daemons +
+    sumOf(
+      owners.flatMap((resource) => setsOf(draft, resource)),
+      replicasOf,
+    )
+  );
+}
+
+/** A field with a unit, as ns or bytes. */
+export function amountOf(
+  kind: 'duration' | 'bytes',
+  value: JsonMap[string],
+  fallback: number,
+): number {
+  const parsed = parseUnit(kind, textOf(value));
+  return 'value' in parsed ? parsed.value : fallback;
+}

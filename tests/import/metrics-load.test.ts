@@ -1,0 +1,158 @@
+/** Tests how scrapes are assigned to processes, and how their rates become load. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { ClusterDraft, observe, observedUse, Questions } from '../../src/import/index.ts';
+import { commonLabels } from '../../src/observed/real-names.ts';
+import { NO_WORK } from './support.ts';
+
+const test = suite('load from metrics');
+type Values = Record<string, number>;
+
+/** Two scrapes, 100 s apart, of a process that has run for 10,000 s. */
+function scrapes(name: string, gauges: Values, rates: Values, start = 1000) {
+  return [10_100, 10_000].map((uptime) => ({
+    name: `${name}/${uptime}.txt`,
+    text: [
+      ...Object.entries({
+        process_start_time_seconds: start,
+        go_memstats_last_gc_time_seconds: start + 10_000,
+        process_resident_memory_bytes: 1e8,
+        ...gauges,
+      }),
+      ...Object.entries({ process_cpu_seconds_total: 0.5, ...rates }).map(([key, rate]) => [
+        key,
+        rate * uptime,
+      ]),
+    ]
+      .map((pair) => `${pair.join(' ')}\n`)
+      .join(''),
+  }));
+}
+
+const observed = (inputs: ReturnType<typeof scrapes>) => observe(inputs, { elapsedSeconds: 100 });
+const call = (verb: string, resource: string, more = '') =>
+  `apiserver_request_total{verb="${verb}",resource="${resource}"${more}}`;
+const objects = (counts: Values) =>
+  Object.fromEntries(
+    Object.entries(counts).map(([name, n]) => [`apiserver_storage_objects{resource="${name}"}`, n]),
+  );
+
+function scenario(gauges: Values, rates: Values, own = {}, apiServers = 1) {
+  const all = {
+    ...objects({
+      nodes: 10,
+      pods: 100,
+      deployments: 20,
+      secrets: 500,
+      customresourcedefinitions: 7,
+    }),
+    ...gauges,
+  };
+  const draft = new ClusterDraft(observed(scrapes('api', all, rates)).observation, {
+    name: 'x',
+    apiServers,
+  });
+  for (const step of draft.steps) step.apply({ ...NO_WORK, ...own });
+  return draft.text();
+}
+
+test('components that started together stay apart, also with equal file names', () => {
+  const inputs = ['kube-controller-manager', 'kube-scheduler'].flatMap((name, i) =>
+    scrapes(
+      name,
+      { [`leader_election_master_status{name="${name}"}`]: 0 },
+      { process_cpu_seconds_total: i + 1 },
+    ),
+  );
+  assert.deepEqual(
+    observedUse(new Questions(observed(inputs).observation!)).map(({ cores }) => cores),
+    [1, 2],
+  );
+});
+
+test('the use of a k3s process is counted once', () => {
+  const { observation } = observed(
+    scrapes('k3s', { scheduler_pending_pods: 0 }, { [call('GET', 'pods')]: 1 }),
+  );
+  assert.deepEqual(
+    observedUse(new Questions(observation!)).map(({ cores }) => cores),
+    [0.25, 0.25],
+  );
+});
+
+test('two scrapes of different replicas are not subtracted', () => {
+  const { observation, notes } = observed(
+    [1000, 1000.5].map((start) => scrapes(`${start}`, {}, { [call('GET', 'pods')]: 3 }, start)[1]),
+  );
+  assert.equal(new Questions(observation!).rate('apiserver_request_total'), 6);
+  assert.match(notes.list[0].hint, /load balancer/);
+});
+
+test('a mistyped label is named, with the values that exist', () => {
+  const inputs = scrapes('api', {}, { [call('GET', 'pods', ',cluster="prod"')]: 1 });
+  const [{ level, message, hint }] = observe(inputs, {
+    elapsedSeconds: 100,
+    labels: { cluster: ['prd'] },
+  }).notes.list;
+  assert.match(`${level} ${message} ${hint}`, /^error .*cluster=prd.*values: prod/);
+});
+
+test('pod creations are divided into rollouts and Jobs', () => {
+  // 0.4 ReplicaSets of 5 pods and one Job per second.
+  const text = scenario(
+    {},
+    { [call('POST', 'pods')]: 3, [call('POST', 'replicasets')]: 0.4, [call('POST', 'jobs')]: 1 },
+  );
+  assert.match(text, /rollouts: \{ pods: 2\/s/);
+  assert.match(text, /pods: 1\/s, replicas: 1, lifetime: 20s, kind: Job/);
+  assert.match(text, /crds: \[ \{ count: 7/);
+});
+
+test("kubelets' lists of one Secret stay lists of one object, in their flow schema", () => {
+  const labels = '{verb="LIST",resource="secrets",scope="namespace"}';
+  const text = scenario(
+    {},
+    {
+      [`apiserver_request_total${labels}`]: 1,
+      [`apiserver_response_sizes_count${labels}`]: 1,
+      [`apiserver_response_sizes_sum${labels}`]: 2300,
+      'apiserver_flowcontrol_dispatched_requests_total{flow_schema="system-nodes"}': 1,
+    },
+  );
+  assert.match(text, /resource: secrets, rate: 1\/s, scope: resource.*system:node/);
+});
+
+test('the load of API servers that were not scraped is added', () => {
+  assert.match(scenario({}, { [call('GET', 'pods')]: 2 }, {}, 3), /resource: pods, rate: 6\/s/);
+});
+
+test('watches on every node grow with the nodes, and those of operators do not', () => {
+  const things = 'group="example.com",resource="things"';
+  const text = scenario(
+    {
+      [`apiserver_longrunning_requests{${things},scope="cluster",verb="WATCH"}`]: 23,
+      'apiserver_longrunning_requests{resource="secrets",scope="resource",verb="WATCH"}': 503,
+    },
+    {
+      [call('GET', 'pods')]: 1,
+      [`apiserver_watch_cache_events_received_total{${things}}`]: 2,
+      'apiserver_watch_events_total{group="example.com",kind="Thing"}': 47,
+    },
+    { receivedEvents: new Map([['customresources', 2]]), watches: 100 },
+  );
+  assert.match(text, /resource: customresources, count: 3, perNode: 2 /);
+  assert.match(text, /idle: true, count: 3, perNode: 40 /);
+});
+
+test('simulated and real labels are matched', () => {
+  assert.equal(commonLabels('workqueue_depth', { name: 'endpointslice' }).name, 'endpoint_slice');
+  assert.deepEqual(commonLabels('etcd_request_duration_seconds', { type: 'deployments.apps' }), {
+    resource: 'deployments',
+  });
+  assert.equal(
+    commonLabels('apiserver_request_total', { group: 'example.com', resource: 'things' }).resource,
+    'customresources',
+  );
+});
+
+test.run();
