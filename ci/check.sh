@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Simulates $SCENARIO into $OUT, then judges it, against $BASELINE where that directory exists. Leaves
+# Simulates $SCENARIO into $OUT, then judges it, against $BASELINE if that is set. Leaves
 # $OUT/junit.xml, $OUT/benchmark.json and $OUT/bencher.json. Exits with the verdict: 0, 98 or 99.
+# A baseline without results gives 98 at best. MINIMAL=true leaves out the large CSV files.
 # The command is that of this clone, which is installed when needed, or $WAVETANK.
 set -uo pipefail
 : "${SCENARIO:?the scenario to simulate}"
@@ -15,14 +16,16 @@ if [ ${#wavetank[@]} -eq 0 ]; then
   wavetank=(node "$clone/bin/wavetank.mjs")
 fi
 
-"${wavetank[@]}" run "$SCENARIO" --out "$OUT"
+run=(run "$SCENARIO" --out "$OUT")
+if [ "${MINIMAL:-}" = true ]; then run+=(--minimal); fi
+"${wavetank[@]}" "${run[@]}"
 code=$?
 # 98 and 99 are verdicts of thresholds: the check below tells them again, with its reports.
 if [ "$code" -ne 0 ] && [ "$code" -ne 98 ] && [ "$code" -ne 99 ]; then exit "$code"; fi
 
 against=()
-if [ -n "${BASELINE:-}" ] && [ -f "$BASELINE/manifest.json" ]; then
-  against=(--baseline "$BASELINE" --max-change "$MAX_CHANGE" --rerun)
+if [ -n "${BASELINE:-}" ]; then
+  against=(--baseline "$BASELINE" --max-change "$MAX_CHANGE" --rerun --allow-missing-baseline)
 fi
 "${wavetank[@]}" check "$OUT" ${against[@]+"${against[@]}"} --junit "$OUT/junit.xml" \
   --benchmark "$OUT/benchmark.json" --bencher "$OUT/bencher.json"

@@ -50,7 +50,7 @@ export function figureTiles(
     const parts = [
       make('dt', {}, figure.name),
       make('dd', { class: 'value' }, figure.text),
-      make('dd', { class: 'of' }, figure.of),
+      make('dd', { class: 'of' }, figure.lost ?? figure.of),
     ];
     if (difference !== null && earlier !== undefined) {
       const was = difference.tone === 'same' ? '' : `, was ${earlier.text}`;
@@ -80,7 +80,10 @@ export function headline(
     const difference = differenceOf(figure, earlier);
     return difference === null || figure.of !== '' ? [] : [{ figure, earlier, difference }];
   });
-  const [most] = found.sort((a, b) => b.difference.weight - a.difference.weight);
+  const [largest] = found.sort((a, b) => b.difference.weight - a.difference.weight);
+  // Latencies cover only the work that was done, so they can improve when work is lost.
+  const loss = found.find(({ figure, difference }) => figure.lost && difference.tone === 'worse');
+  const most = loss ?? largest;
   if (most === undefined) return chips;
   const { figure, earlier, difference } = most;
   const words =

@@ -13,11 +13,14 @@ inputs:
     description: Directory of the results
     default: wavetank-results
   baseline:
-    description: Directory of results to compare with; skipped where it does not exist
+    description: Directory of results to compare with; the verdict is inconclusive if it has none
     default: ""
   max-change:
     description: Percent that a figure of a threshold may get worse
     default: "5"
+  minimal:
+    description: Leave out the large CSV files (true or false)
+    default: "false"
   wavetank:
     description: Command that runs wavetank; that of this repository where empty
     default: ""
@@ -36,4 +39,5 @@ runs:
         OUT: ${{ inputs.out }}
         BASELINE: ${{ inputs.baseline }}
         MAX_CHANGE: ${{ inputs.max-change }}
+        MINIMAL: ${{ inputs.minimal }}
       run: bash "$GITHUB_ACTION_PATH/../check.sh"

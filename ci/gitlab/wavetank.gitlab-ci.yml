@@ -10,10 +10,11 @@
     OUT: wavetank-results
     BASELINE: ""
     MAX_CHANGE: "5"
+    MINIMAL: "false"
   script:
     - git clone --depth 1 "https://gitlab-ci-token:$CI_JOB_TOKEN@$CI_SERVER_HOST/$WAVETANK_PROJECT.git" .wavetank
     - bash .wavetank/ci/check.sh
-  # Undecided: more seeds or a longer run would decide.
+  # Inconclusive: too few runs or samples, or no baseline. Lost work fails with 99.
   allow_failure:
     exit_codes: 98
   artifacts:

@@ -99,6 +99,9 @@ export class WorkAccount {
   #succeeded = 0;
   #succeededBefore = 0;
   #durationsNs = 0;
+  /** The span of the latest unbroken series of withdrawals. A success ends it. */
+  #starvedFromNs = 0;
+  #starvedToNs = -Infinity;
 
   constructor(identity: WorkIdentity, segmentsClosed: number) {
     this.#identity = identity;
@@ -108,8 +111,20 @@ export class WorkAccount {
 
   succeeded(count = 1, tookNs = 0): void {
     this.#succeeded += count;
+    this.#starvedToNs = -Infinity;
     this.#durationsNs += count * tookNs;
     if (tookNs > this.longestNs) this.longestNs = tookNs;
+  }
+
+  /**
+   * Counts work that is no longer wanted. Short-lived work never reaches its deadline, so it takes
+   * over the wait of the work withdrawn before it, as long as nothing succeeds.
+   */
+  withdrawn(cause: string, nowNs: number, waitedNs: number, count = 1): void {
+    const sinceNs = nowNs - waitedNs;
+    if (sinceNs > this.#starvedToNs) this.#starvedFromNs = sinceNs;
+    this.#starvedToNs = nowNs;
+    this.ended.add('withdrawn', cause, nowNs - Math.min(sinceNs, this.#starvedFromNs), count);
   }
 
   /**

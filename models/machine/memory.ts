@@ -59,6 +59,7 @@ export class Memory {
   private readonly ctx: ModelContext;
   private readonly sim: Simulation;
   private readonly evictionBytes: number;
+  private readonly used: Level;
   private readonly kills: Counter;
   private readonly processes: MemoryProcess[] = [];
   private readonly calibration: CalibrationScenario | undefined;
@@ -78,6 +79,8 @@ export class Memory {
     this.capacityBytes = capacityBytes;
     this.evictionBytes = ctx.constants.get('machine.evictionMemoryBytes');
     this.kills = ctx.metrics.counter('wavetank_memory_oom_kills_total', { memory: name });
+    const help = 'Resident memory of all simulated processes on a host.';
+    this.used = ctx.metrics.level('wavetank_host_memory_used_bytes', { memory: name }, { help });
   }
 
   process(name: string, o: MemoryProcessOptions = {}): MemoryId {
@@ -152,6 +155,7 @@ export class Memory {
     process.modelledBytes = modelledBytes;
     this.usedBytes += bytes - process.residentBytes;
     process.residentBytes = bytes;
+    this.used.set(this.sim.nowNs, this.usedBytes);
     process.level.set(this.sim.nowNs, bytes);
     const freeBytes = Math.min(this.availableBytes, process.limitBytes - bytes);
     const mappedBytes = Math.max(0, Math.min(fileBytes, freeBytes));

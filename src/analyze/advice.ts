@@ -2,8 +2,10 @@
  * Measures a change's effect on the statistics that thresholds check, paired by seed. Also tests
  * whether the effect holds across the ranges of the model constants.
  */
+import { WORK_METRIC } from '../../engine/metrics/index.ts';
 import type { RunResult } from '../run/index.ts';
 import type { Scenario, ThresholdScenario } from '../scenario/index.ts';
+import { pairBySeed } from './compare.ts';
 import type { DecidingConstant } from './constant-samples.ts';
 import { isUpper, readExpectation } from './expectation.ts';
 import { REQUEST_METRIC } from './outcome.ts';
@@ -12,6 +14,7 @@ import { POD_STARTUP_METRIC } from './pods.ts';
 import { evaluateThreshold, type ThresholdResult } from './thresholds.ts';
 import type { WhatIf } from './what-ifs.ts';
 import { WHOLE_RUN } from './window.ts';
+import { newLosses } from './work-changes.ts';
 
 /** A statistic to improve. */
 export interface Goal {
@@ -53,7 +56,7 @@ export function goalsOf(scenario: Scenario, runs: readonly RunResult[]): Goal[] 
     const expect = few ? threshold.expect.replace(word, 'mean') : threshold.expect;
     const used = { ...threshold, expect };
     const { unit, value } = evaluateThreshold(used, runs, NO_OVERLOAD);
-    if (value === null) continue;
+    if (value === null || (used.metric === WORK_METRIC && value === 1)) continue;
     const goal = {
       threshold: used,
       word: few ? 'mean' : word,
@@ -111,7 +114,8 @@ export function effectOf(
 ): Effect {
   const values = (runs: readonly RunResult[]) => runs.map((run) => goalValue(goal, run));
   const paired = comparePaired(values(before), values(after));
-  const verdict = seedVerdict(goal, paired);
+  const verdict =
+    newLosses(pairBySeed(before, after)).length > 0 ? 'worse' : seedVerdict(goal, paired);
   return { change, paired, underConstants: [], verdict, decidedBy: null };
 }
 

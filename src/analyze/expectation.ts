@@ -4,7 +4,15 @@ import { type Operator, parseExpectation } from '../scenario/index.ts';
 
 export type { Operator };
 
-export type Statistic = 'quantile' | 'mean' | 'max' | 'min' | 'rate' | 'count' | 'availability';
+export type Statistic =
+  | 'quantile'
+  | 'mean'
+  | 'max'
+  | 'min'
+  | 'sum'
+  | 'rate'
+  | 'count'
+  | 'availability';
 
 export interface Expectation {
   readonly statistic: Statistic;

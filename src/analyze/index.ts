@@ -211,4 +211,4 @@ export {
 export { standardWhatIfs, type WhatIf } from './what-ifs.ts';
 export { selectSegments, WHOLE_RUN, type WindowSelection } from './window.ts';
 export { lostShare, lostWorkText, type WorkSummary, workName } from './work.ts';
-export { type WorkChange, workChanges } from './work-changes.ts';
+export { newLosses, type WorkChange, workChanges } from './work-changes.ts';

@@ -7,6 +7,7 @@ import {
   type MetricsResult,
   mergeHistograms,
   quantileOf,
+  sumOf,
   WORK_METRIC,
 } from '../../engine/metrics/index.ts';
 import type { WindowScenario } from '../scenario/index.ts';
@@ -110,8 +111,9 @@ function valueIn(m: Matched, expectation: Expectation): number | null {
     case 'counter':
       return counterValue(m.total, m.good, m.hasOutcome, m.window, expectation);
     case 'level': {
-      // Each series for itself; the worst one counts.
       const statistic = expectation.statistic;
+      if (statistic === 'sum') return m.rows.reduce((sum, { mean }) => sum + (mean ?? 0), 0);
+      // Each series is judged separately, and the worst one counts.
       if (statistic !== 'mean' && statistic !== 'max' && statistic !== 'min') return null;
       const values = m.rows.map((row) => row[statistic]).filter((value) => value !== null);
       if (values.length === 0) return null;
@@ -132,6 +134,8 @@ function tallyValue(
     return value === null ? null : value / scale;
   }
   switch (expectation.statistic) {
+    case 'sum':
+      return sumOf(data) / scale;
     case 'count':
       return data.total;
     case 'rate':
@@ -153,6 +157,7 @@ function counterValue(
   expectation: Expectation,
 ): number | null {
   switch (expectation.statistic) {
+    case 'sum':
     case 'count':
       return total;
     case 'rate':

@@ -14,21 +14,24 @@ import { offeredWork, type WorkSummary } from './work.ts';
 const CLUSTER_PROBE_NS = 10 * NS_PER_S;
 const ETCD_PROBE_NS = 2 * NS_PER_S;
 const PROBE_SHARE = 1 / 8;
+/** The default --kube-api-burst. A smaller backlog of pod creations is normal. */
+const BURST_PODS = 30;
 
 function podWork({ work = [] }: PointSummary): WorkSummary | undefined {
   return work.find(({ kind }) => kind === 'pods');
 }
 
-/** Pods of the load that were never created, or that fit on no node. */
+/** Pods of the load that are not created yet, or that fit on no node. */
 export function missingPods(summary: PointSummary): number {
-  const { neverAttempted = 0, unschedulable = 0 } = podWork(summary) ?? {};
-  return neverAttempted + unschedulable;
+  const { neverAttempted = 0, pending = 0, unschedulable = 0 } = podWork(summary) ?? {};
+  const backlog = Math.min(summary.pods?.notCreated ?? 0, neverAttempted + pending);
+  return unschedulable + (backlog > BURST_PODS ? backlog : neverAttempted);
 }
 
-/** Pods that do not fit put no load on the cluster, so the point says nothing about that load. */
-function lacksNodes(summary: PointSummary): boolean {
+/** Missing pods put no load on the cluster, so the point has not shown that it bears that load. */
+function lacksPods(summary: PointSummary): boolean {
   const pods = podWork(summary);
-  return pods !== undefined && pods.unschedulable > MISSING_PODS_MAX * offeredWork(pods);
+  return pods !== undefined && missingPods(summary) > MISSING_PODS_MAX * offeredWork(pods);
 }
 
 /**
@@ -67,7 +70,7 @@ export function oomKilled(scenario: Scenario, runs: readonly RunResult[]): strin
 }
 
 export function pointVerdict(summary: PointSummary): CapacityVerdict {
-  if (lacksNodes(summary)) return 'bad';
+  if (lacksPods(summary)) return 'bad';
   const verdicts = summary.thresholds.map(({ verdict }) => verdict);
   if (verdicts.includes('fail') || verdicts.includes('overloaded')) return 'bad';
   return verdicts.every((verdict) => verdict === 'pass') ? 'good' : 'undecided';

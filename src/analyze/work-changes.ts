@@ -1,6 +1,7 @@
 /** Compares the completed and the lost work of paired runs. */
+import { WORK_METRIC } from '../../engine/metrics/index.ts';
 import type { RunResult } from '../run/index.ts';
-import type { RunPair } from './compare.ts';
+import type { GateResult, RunPair } from './compare.ts';
 import { comparePaired, type PairedComparison } from './paired.ts';
 import type { Verdict } from './thresholds.ts';
 import { independentOf } from './twins.ts';
@@ -69,6 +70,17 @@ export function workChanges(pairs: readonly RunPair[], percentMax: number): Work
       ? [lost]
       : [lost, completedChange(pairs, earlier, now, percentMax)];
   });
+}
+
+/** One failed gate for each kind of work that is lost after a change but was not before it. */
+export function newLosses(pairs: readonly RunPair[]): GateResult[] {
+  const limit = { operator: '>=', limit: -LOST_SHARE_MAX, relative: false } as const;
+  return workChanges(pairs, 100)
+    .filter(({ verdict }) => verdict === 'fail')
+    .map(({ text, ...change }) => {
+      const gate = { text, metric: WORK_METRIC, word: 'availability', ...limit };
+      return { ...change, gate, difference: null };
+    });
 }
 
 function completedChange(

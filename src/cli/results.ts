@@ -54,10 +54,11 @@ export function outputFiles(
   loaded: Loaded,
   executed: Executed,
   names?: readonly string[],
+  withDiagram = true,
 ): OutputFile[] {
   const files = chosenFiles(csvFiles(input), names);
   const diagram = sequenceDiagram(input.results[0]?.timeline?.messages ?? []);
-  if (diagram !== '') files.push({ name: 'sequence.mmd', text: [diagram] });
+  if (withDiagram && diagram !== '') files.push({ name: 'sequence.mmd', text: [diagram] });
   const volatile = { wallSeconds: executed.wallMs / 1000, executor: executed.executor };
   return withManifest(files, input.summary, loaded, volatile);
 }

@@ -2,6 +2,7 @@
 
 import type { Headroom, HeadroomKind, ThresholdResult } from '../analyze/index.ts';
 import { MODEL_ERROR } from '../analyze/index.ts';
+import { losesWork } from './figures.ts';
 import { formatSeconds, formatShare, formatValue } from './format.ts';
 import { type Block, lines, type Section, span } from './report.ts';
 
@@ -40,7 +41,9 @@ export function thresholdText(threshold: ThresholdResult): string {
   const { metric, expect, value, unit, verdict, note } = threshold;
   const name = metric.replace(/\{.{40,}/, '');
   const found =
-    value === null || verdict !== 'fail' ? note.split(/[:;]/)[0] : formatValue(value, unit);
+    value === null || verdict !== 'fail' || losesWork(threshold)
+      ? note.split(/[:;]/)[0]
+      : formatValue(value, unit);
   return `${name} ${verdict === 'fail' || verdict === 'overloaded' ? 'misses' : 'needs'} ${expect}: ${found || verdict}.`;
 }
 

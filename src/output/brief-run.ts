@@ -3,6 +3,7 @@
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {
   API_REQUESTS_METRIC,
+  lostShare,
   type MetricSummary,
   POD_STARTUP_METRIC,
   type PointSummary,
@@ -35,6 +36,7 @@ import { formatCount, formatPercent, formatSeconds, formatShare, NONE } from './
 import { limiterTexts } from './kubernetes-sections.ts';
 import { type Block, left, lines, right, type Span, span, table } from './report.ts';
 import { requestName, verdictSpan } from './sections.ts';
+import { lostWorkTexts } from './work.ts';
 
 type Parts = Brief['parts'];
 
@@ -69,6 +71,7 @@ export function runBrief(summary: Summary, options: RunBriefOptions): BriefOf {
     parts: [
       verdictOf(summary),
       paragraphs('Leader', options.leaders ?? [], 'warn'),
+      paragraphs('Not done', firstOf(lostWorkTexts(points), Math.ceil(items / 4)), 'warn'),
       paragraphs('Conclusion', options.conclusion ? [options.conclusion] : []),
       ...(points.length === 1 && options.columns === undefined
         ? pointParts(points[0], items)
@@ -211,7 +214,12 @@ function requestTexts(point: PointSummary): string[] {
     .map((metric) => {
       const rate = requestSpan(point, metric, 'rate').text;
       const times = percentiles((figure) => requestSpan(point, metric, figure));
-      return `${requestName(metric)}: ${rate}, ${succeeded(point, metric)} succeeded${times}.`;
+      const work = point.work?.find(({ load }) => load === metric.labels.workload);
+      const lost = work === undefined ? 0 : lostShare(work);
+      const outcome =
+        lost > 0 ? `${formatShare(lost)} failed or stuck` : `${succeeded(point, metric)} succeeded`;
+      const scope = lost > 0 && times !== '' ? ' (successes only)' : '';
+      return `${requestName(metric)}: ${rate}, ${outcome}${times}${scope}.`;
     });
 }
 

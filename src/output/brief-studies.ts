@@ -223,7 +223,7 @@ export function comparisonBrief(found: ComparisonFindings, options: ComparisonOp
   });
 }
 
-const MORE_SEEDS = 'Repeat `wavetank run` with `--seeds 10` or more, also for the baseline.';
+const MORE_SEEDS = 'Raise `replications`, and repeat `wavetank run`, also for the baseline.';
 
 /** `obstacle`: why the gate cannot pass whatever its checks find, or ''. */
 export function gateBrief({ name, thresholds, changes }: CheckReport, obstacle: string): BriefOf {

@@ -12,6 +12,7 @@ import {
   type ThresholdResult,
   VALIDATED_CONDITIONS,
 } from '../analyze/index.ts';
+import { sloTitle } from '../scenario/index.ts';
 import { causesSection } from './causes.ts';
 import { availabilityOf, figureValue, metricsNamed, p99Spread, requestSpan } from './figures.ts';
 import { formatCount, formatPercent, formatSeconds, formatShare, NONE } from './format.ts';
@@ -39,6 +40,7 @@ import {
   thresholdsSection,
   verdictSpan,
 } from './sections.ts';
+import { workSection } from './work.ts';
 
 export interface ReportOptions {
   /** The directory and the names of the files that were written; none by default. */
@@ -81,6 +83,7 @@ function replicationsOf({ replications, points }: Summary): string {
 function pointSections(point: PointSummary): Section[] {
   return [
     ...thresholdsSection(point.thresholds),
+    ...workSection([point]),
     ...kubernetesSections(point),
     ...requestsSection(point),
     ...stagesSection(point),
@@ -92,7 +95,12 @@ function pointSections(point: PointSummary): Section[] {
 }
 
 function experiment(summary: Summary): Section[] {
-  return [...pointsSection(summary), ...curveSection(summary), ...experimentThresholds(summary)];
+  return [
+    ...pointsSection(summary),
+    ...curveSection(summary),
+    ...experimentThresholds(summary),
+    ...workSection(summary.points),
+  ];
 }
 
 /** Kinds of requests of all points, in order of name. */
@@ -153,7 +161,7 @@ function lastSpans(point: PointSummary): Span[] {
   return [
     span(first?.name ?? NONE),
     span(first === undefined ? NONE : formatShare(first.utilization.mean)),
-    point.overload.overloaded
+    point.overload.overloaded && worst !== 'fail'
       ? verdictSpan('overloaded')
       : worst === undefined
         ? span(NONE, 'dim')
@@ -206,7 +214,7 @@ function experimentThresholds(summary: Summary): Section[] {
       span(`${passed} of ${group.length}`, passed === group.length ? 'good' : 'bad'),
       span(threshold.expect, 'strong'),
       span(threshold.window),
-      span(threshold.metric, 'dim'),
+      span(sloTitle(threshold.metric), 'dim'),
       span(broken === undefined ? '' : logfmt(broken.point.axes)),
     ];
   });

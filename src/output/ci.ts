@@ -2,7 +2,9 @@
  * Formats verdicts for CI tools: JUnit XML, a Markdown summary, github-action-benchmark and Bencher
  * Metric Format. All are pure functions of the checked thresholds.
  */
+
 import { isUpper, type ThresholdResult } from '../analyze/index.ts';
+import { sloTitle } from '../scenario/index.ts';
 import { thresholdValue } from './figures.ts';
 import { formatValue } from './format.ts';
 import { markdownTable } from './markdown-table.ts';
@@ -30,6 +32,8 @@ export interface CheckReport {
   readonly changes: readonly CheckedChange[];
   /** What is missing from the results or the baseline. Each entry is a case that cannot pass. */
   readonly incomplete?: readonly string[];
+  /** Why the results were not compared with the baseline that was asked for. */
+  readonly uncompared?: string;
 }
 
 /** Characters that XML 1.0 cannot hold become U+FFFD; the five that mean something are escaped. */
@@ -50,7 +54,7 @@ export function inWindow(window: string): string {
 }
 
 export function thresholdName({ metric, expect, window }: ThresholdResult): string {
-  return `${metric} ${expect}${inWindow(window)}`;
+  return `${sloTitle(metric)} ${expect}${inWindow(window)}`;
 }
 
 function found(threshold: ThresholdResult): string {
@@ -75,9 +79,19 @@ interface Case {
   readonly message: string;
 }
 
-function casesOf({ name, thresholds, changes, incomplete = [] }: CheckReport): Case[] {
+function casesOf({ name, thresholds, changes, incomplete = [], uncompared }: CheckReport): Case[] {
   const suite = (axes: string, kind: string) => `${name}${axes === '' ? '' : ` ${axes}`}${kind}`;
   return [
+    ...(uncompared === undefined
+      ? []
+      : [
+          {
+            suite: name,
+            name: 'the results are compared with a baseline',
+            verdict: 'inconclusive',
+            message: uncompared,
+          },
+        ]),
     ...incomplete.map((message) => ({
       suite: name,
       name: 'the results are complete',

@@ -1,4 +1,5 @@
 /** Builds the report sections for one point, in the order in which an SRE needs them. */
+
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {
   isSuccess,
@@ -16,6 +17,7 @@ import {
   UTILIZATION_HIGH,
   type Verdict,
 } from '../analyze/index.ts';
+import { sloTitle } from '../scenario/index.ts';
 import {
   availabilityOf,
   figureSpan,
@@ -77,7 +79,7 @@ export function thresholdsSection(thresholds: readonly ThresholdResult[]): Secti
     span(thresholdValue(t), t.value === null ? 'dim' : 'plain'),
     span(thresholdInterval(t), 'dim'),
     span(t.window),
-    span(t.metric, 'dim'),
+    span(sloTitle(t.metric), 'dim'),
   ]);
   const interval = thresholds.some((t) => t.ofOneRun !== undefined) ? ONE_RUN : '95 % CI';
   const columns = [

@@ -310,7 +310,7 @@ class Base {
       : null;
     this.#etcdPods = createEtcdPods(ctx, this.etcd, kubernetes);
     this.timeline = new Timeline(ctx);
-    this.#work = new ObjectWork(ctx, this.timeline, kubernetes.scheduler);
+    this.#work = new ObjectWork(ctx, this.timeline, kubernetes);
     this.fates = new Fates(ctx, scenario.thresholds);
     this.#thresholds = scenario.thresholds;
     this.outages = new OutageTracker(ctx.sim, () => this.library.transport.waitingSinceNs());

@@ -13,7 +13,7 @@ import { formatUnit, parseUnit, type UnitKind } from './units.ts';
 
 export type Aggregate =
   | { readonly kind: 'quantile' /** 0 < p < 1 */; readonly p: number }
-  | { readonly kind: 'mean' | 'max' | 'min' | 'rate' | 'count' | 'availability' };
+  | { readonly kind: 'mean' | 'max' | 'min' | 'sum' | 'rate' | 'count' | 'availability' };
 
 export type Operator = '<' | '<=' | '>' | '>=' | '==' | '!=';
 
@@ -55,8 +55,20 @@ export interface ExpressionError {
 
 export type Parsed<T> = { readonly value: T } | { readonly error: ExpressionError };
 
-const WORDS = ['p50', 'p90', 'p99', 'p99.9', 'mean', 'max', 'min', 'rate', 'count', 'availability'];
-const PLAIN = ['mean', 'max', 'min', 'rate', 'count', 'availability'] as const;
+const WORDS = [
+  'p50',
+  'p90',
+  'p99',
+  'p99.9',
+  'mean',
+  'max',
+  'min',
+  'sum',
+  'rate',
+  'count',
+  'availability',
+];
+const PLAIN = ['mean', 'max', 'min', 'sum', 'rate', 'count', 'availability'] as const;
 
 function fail(
   code: ProblemCode,

@@ -53,14 +53,22 @@ const sigScalability: readonly Slo[] = [
   },
   // Stateless pods that could be scheduled when they were created, pulls and init containers apart;
   // from their creationTimestamp on, whose whole seconds add half a one on average.
-  { metric: 'wavetank_schedulable_pod_startup_duration_seconds', expect: 'p99 <= 5s' },
-  { metric: 'wavetank_readyz_polls_total', expect: 'availability >= 99.5%' },
-  ALL_WORK_DONE,
+  {
+    title: 'Start-up of schedulable pods',
+    metric: 'wavetank_schedulable_pod_startup_duration_seconds',
+    expect: 'p99 <= 5s',
+  },
+  {
+    title: 'API availability (/readyz)',
+    metric: 'wavetank_readyz_polls_total',
+    expect: 'availability >= 99.5%',
+  },
+  { title: 'Offered work done', ...ALL_WORK_DONE },
 ];
 
 /** The title of the SLO whose result has this `metric`, or else `metric` itself. */
 export function sloTitle(metric: string): string {
-  return sigScalability.find((slo) => metric.startsWith(`${slo.metric} each(`))?.title ?? metric;
+  return sigScalability.find((slo) => metric.split(' each(')[0] === slo.metric)?.title ?? metric;
 }
 
 export function sloThresholds(

@@ -67,7 +67,7 @@ thresholds:
 `;
 
 const ci = `# A CI gate: keep this file beside your cluster configuration.
-#   wavetank run FILE --out results/new      exit code 0 = pass, 98 = inconclusive, 99 = fail
+#   wavetank run FILE --minimal --out results/new    exit code 0 = pass, 98 = inconclusive, 99 = fail
 #   wavetank gate results/new --baseline results/main --junit wavetank.xml
 apiVersion: ${API_VERSION}
 kind: Scenario

@@ -7,6 +7,7 @@ import {
   type GateResult,
   logfmt,
   type MetricComparison,
+  newLosses,
   pairBySeed,
   type RunPair,
 } from '../analyze/index.ts';
@@ -116,6 +117,10 @@ export async function compareSets(
       compared.metrics.push({ ...row, ...of, underConstants });
     }
     for (const row of compareStages(pairs)) compared.stages.push({ ...row, ...of });
+    for (const loss of newLosses(pairs)) {
+      if (gates.length > 0) compared.gates.push(loss);
+      else notes.push(`${`${b.name} ${axes}`.trim()}: ${loss.note}. Latencies omit them.`);
+    }
     for (const gate of gates) {
       const result = await gateUnderConstants(evaluateGate(gate, pairs), point, sampled, study);
       compared.gates.push({ ...result, note: [axes, result.note].filter(Boolean).join(': ') });

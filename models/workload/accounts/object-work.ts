@@ -2,8 +2,8 @@
  * Accounts for the work that API objects request: pods, rollouts, deletions and Jobs. It follows
  * the writes in etcd, so it covers every load, autoscaler and fault. It does not affect the run.
  *
- * Not accounted for: pods that stop serving after they were ready (see fates.ts), endpoints, load
- * balancers and the writes of agents.
+ * Not accounted for: pods that stop serving after they were ready (see fates.ts), endpoints,
+ * and the writes of agents.
  */
 
 import { WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
@@ -15,11 +15,13 @@ import {
   type KubeObject,
   type Node,
   type Pod,
+  type Service,
 } from '../../../spec/objects/index.ts';
 import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
 import type { Timeline } from '../timeline.ts';
 import { ObjectAccounts, stateAfter } from './accounts.ts';
 import { isWorkload, missedSchedulesNs, type Workload } from './desired-state.ts';
+import { LoadBalancers } from './load-balancers.ts';
 import { LostNodes } from './lost-nodes.ts';
 import { PodStarts } from './pod-starts.ts';
 import { NEVER_CREATED, WorkloadProgress } from './workload-progress.ts';
@@ -37,6 +39,7 @@ export class ObjectWork {
   readonly #ctx: ModelContext;
   readonly #accounts: ObjectAccounts;
   readonly #lostNodes = new LostNodes();
+  readonly #balancers: LoadBalancers | null;
   readonly #starts: PodStarts;
   /** A Deployment is also listed under the uids of its ReplicaSets. */
   readonly #workloads = new Map<number, WorkloadProgress>();
@@ -46,15 +49,12 @@ export class ObjectWork {
   readonly #sentPods = new Map<number, Pod>();
   #hasStarted = false;
 
-  constructor(
-    ctx: ModelContext,
-    timeline: Timeline,
-    { profiles }: KubernetesScenario['scheduler'],
-  ) {
-    const schedulers = profiles.map(({ schedulerName }) => schedulerName);
+  constructor(ctx: ModelContext, timeline: Timeline, { scheduler, cloud }: KubernetesScenario) {
+    const schedulers = scheduler.profiles.map(({ schedulerName }) => schedulerName);
     this.#ctx = ctx;
     this.#accounts = new ObjectAccounts(ctx.metrics);
     this.#starts = new PodStarts(this.#accounts, timeline, this.#lostNodes, schedulers);
+    this.#balancers = cloud && new LoadBalancers(ctx.metrics, cloud.loadBalancerLatency);
     ctx.metrics.onOpenWork((nowNs) => this.#report(nowNs));
   }
 
@@ -89,7 +89,9 @@ export class ObjectWork {
     else if (resource === 'nodes')
       this.#lostNodes.changed(before as Node | null, after as Node | null);
     else if (resource === 'namespaces') this.#trackDeletion(before, after, NAMESPACE_DELETION_NS);
-    else if (resource === 'cronjobs') {
+    else if (resource === 'services') {
+      this.#balancers?.changed(meta.uid, after as Service | null, this.#ctx.sim.nowNs);
+    } else if (resource === 'cronjobs') {
       if (after === null) this.#cronJobs.delete(meta.uid);
       else this.#cronJobs.set(meta.uid, after as CronJob);
     } else if (isWorkload(object)) {

@@ -75,7 +75,8 @@ export class PodStarts {
     const waitedNs = nowNs - start.sinceNs;
     if (pod === null || isBeingDeleted(pod)) {
       const [state, cause] = this.#stateOf(start, waitedNs);
-      account.ended.add(state === 'waiting' ? 'withdrawn' : state, cause, waitedNs);
+      if (state === 'waiting') account.withdrawn(cause, nowNs, waitedNs);
+      else account.ended.add(state, cause, waitedNs);
     } else if (pod.status.ready || pod.status.phase === 'Succeeded') account.succeeded();
     else if (pod.status.phase === 'Failed') {
       // Without a reason from the kubelet, its containers ran and exited with an error.

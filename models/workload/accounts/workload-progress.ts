@@ -106,8 +106,8 @@ export class WorkloadProgress {
       const count = Math.min(oldest.count, -change);
       if (isWithdrawn) {
         const waitedNs = this.#owedForNs(oldest.sinceNs, nowNs, false);
-        const { ended } = this.#accounts.pods(this.#object.spec.template.spec);
-        ended.add('withdrawn', NEVER_CREATED, waitedNs, count);
+        const account = this.#accounts.pods(this.#object.spec.template.spec);
+        account.withdrawn(NEVER_CREATED, nowNs, waitedNs, count);
       }
       change += count;
       oldest.count -= count;

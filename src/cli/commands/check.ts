@@ -1,20 +1,9 @@
 /** `wavetank gate`: re-evaluates thresholds on saved results and compares them with a baseline. */
 
-import { appendFileSync } from 'node:fs';
+import { appendFileSync, existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { isTwin } from '../../../engine/core/index.ts';
-import { WORK_METRIC } from '../../../engine/metrics/index.ts';
-import {
-  type ExitStatus,
-  evaluateGate,
-  evaluateThreshold,
-  exitStatusOf,
-  findOverload,
-  logfmt,
-  pairBySeed,
-  parseGate,
-  WHOLE_RUN,
-  workChanges,
-} from '../../analyze/index.ts';
+import { exitStatusOf } from '../../analyze/index.ts';
 import { UserError } from '../../host/index.ts';
 import {
   bencherJson,
@@ -26,7 +15,6 @@ import {
   formatValue,
   gateBrief,
   githubBenchmark,
-  inWindow,
   junitXml,
   paintVerdict,
   textTable,
@@ -34,8 +22,8 @@ import {
   thresholdValue,
 } from '../../output/index.ts';
 import { MODEL_REVISION } from '../../run/index.ts';
-import type { Scenario, ThresholdScenario, WindowScenario } from '../../scenario/index.ts';
-import type { ResultSet } from '../../study/index.ts';
+import type { ThresholdScenario } from '../../scenario/index.ts';
+import { baselineChanges, checkedThresholds, type ResultSet } from '../../study/index.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { loadScenario } from '../load.ts';
@@ -48,6 +36,7 @@ export interface CheckCommandOptions {
   /** Percent that a figure of a threshold may get worse. */
   readonly maxChange: number;
   readonly details: boolean;
+  readonly allowMissingBaseline?: boolean;
   readonly rerun: boolean;
   readonly junit?: string;
   readonly benchmark?: string;
@@ -59,57 +48,16 @@ export interface CheckCommandOptions {
   readonly executor?: string;
 }
 
-function checkThresholds(set: ResultSet, given: readonly ThresholdScenario[] | null) {
-  return set.points.flatMap(({ axes, scenario, runs }) => {
-    const overload = findOverload(runs);
-    return (given ?? scenario.thresholds).map((threshold) => ({
-      axes: logfmt(axes),
-      threshold: evaluateThreshold(threshold, runs, overload),
-    }));
-  });
-}
-
-/** Runs keep the figures of those windows apart that a threshold of their scenario names. */
-function windowIn(scenario: Scenario, window: WindowScenario): WindowScenario | undefined {
-  if (window.text === WHOLE_RUN) return window;
-  return scenario.thresholds.find((t) => t.window.text === window.text)?.window;
-}
-
-/** Each figure that a threshold looks at, in the direction that is worse. */
-function changesOf(set: ResultSet, baseline: ResultSet, maxChange: number): CheckedChange[] {
-  const others = new Map(baseline.points.map((point) => [logfmt(point.axes), point]));
-  return set.points.flatMap(({ axes, scenario, runs }) => {
-    const text = logfmt(axes);
-    const other = others.get(text);
-    const pairs = pairBySeed(other?.runs ?? [], runs);
-    const work = workChanges(pairs, maxChange).map((change) => ({ axes: text, ...change }));
-    const figures = scenario.thresholds.flatMap(({ metric, expect, window }) => {
-      const [, word, operator] = /^\s*([\w.]+)\s*([<>]=?)/.exec(expect) ?? [];
-      if (operator === undefined || (metric.startsWith(WORK_METRIC) && pairs.length > 0)) return [];
-      const worse = operator.startsWith('<') ? `<= +${maxChange}%` : `>= -${maxChange}%`;
-      const gate = parseGate(`${metric} ${word} ${worse}`);
-      if (gate === null) return [];
-      const name = `${gate.text}${inWindow(window.text)}`;
-      const earlier = other === undefined ? undefined : windowIn(other.scenario, window);
-      const comparable = earlier === undefined ? [] : pairs;
-      const windows = { before: earlier, after: window };
-      const { verdict, before, after, unit, note } = evaluateGate(gate, comparable, windows);
-      let why = note;
-      if (pairs.length === 0) why = 'the baseline has no run with this point and seed';
-      else if (earlier === undefined) why = 'no baseline threshold uses this window';
-      return [{ axes: text, text: name, verdict, before, after, unit, note: why }];
-    });
-    return [...figures, ...work];
-  });
-}
-
-/** The baseline as this model has it; null where it cannot be compared. */
+/** The baseline as this model simulates it, or the reason why it cannot be compared. */
 async function baselineFor(
   set: ResultSet,
   options: CheckCommandOptions,
   io: Io,
-): Promise<ResultSet | ExitStatus | 105> {
+): Promise<ResultSet | string | 105> {
   const folder = options.baseline ?? '';
+  if (options.allowMissingBaseline && !existsSync(join(folder, 'manifest.json'))) {
+    return `the baseline '${folder}' has no results`;
+  }
   const baseline = readResults(folder, io);
   if (baseline.modelRevision === set.modelRevision && baseline.version === set.version) {
     return baseline;
@@ -121,7 +69,7 @@ async function baselineFor(
         'A difference may come from the model, not from your change.\n  hint: --rerun ' +
         'simulates the baseline again with this version\n',
     );
-    return EXIT.inconclusive;
+    return 'the baseline is not comparable';
   }
   const scenarios = baseline.points.map((point) => point.scenario);
   const antithetic = baseline.points.some(({ runs }) => runs.some(({ seed }) => isTwin(seed)));
@@ -207,27 +155,32 @@ export async function checkCommand(
     given = loaded.points[0].scenario.thresholds;
   }
   let changes: CheckedChange[] = [];
-  let status: ExitStatus = 0;
+  let uncompared: string | undefined;
   if (options.baseline !== undefined) {
     const baseline = await baselineFor(set, options, io);
     if (baseline === EXIT.interrupted) return EXIT.interrupted;
-    if (typeof baseline === 'number') status = EXIT.inconclusive;
+    if (typeof baseline === 'string') uncompared = `${baseline}, so nothing was compared`;
     else {
-      changes = changesOf(set, baseline, options.maxChange);
+      changes = baselineChanges(set, baseline, options.maxChange);
       if (baseline.incomplete) incomplete.push(`Baseline: ${baseline.incomplete}`);
     }
   }
-  if (incomplete.length > 0) status = EXIT.inconclusive;
-  const report = { name: folder, thresholds: checkThresholds(set, given), changes, incomplete };
+  const obstacle = incomplete.length > 0 ? 'the results are incomplete' : (uncompared ?? '');
+  const report = {
+    name: folder,
+    thresholds: checkedThresholds(set, given),
+    changes,
+    incomplete,
+    uncompared,
+  };
   writeReports(report, options);
   if (options.details) {
     io.out(screen(report, io));
     if (incomplete.length > 0) io.out('Incomplete results: the check cannot pass.\n');
-  } else {
-    const why =
-      incomplete.length > 0 ? 'the results are incomplete' : 'the baseline is not comparable';
-    io.out(briefText(gateBrief(report, status === 0 ? '' : why), io.outColors));
-  }
+  } else io.out(briefText(gateBrief(report, obstacle), io.outColors));
   const verdicts = [...report.thresholds.map((t) => t.threshold), ...changes].map((r) => r.verdict);
-  return Math.max(status, exitStatusOf(verdicts));
+  // The one-screen verdict names only one reason.
+  const isUnsaid = options.details || verdicts.includes('fail') || obstacle !== uncompared;
+  if (uncompared !== undefined && isUnsaid) io.out(`Warning:    ${uncompared}.\n`);
+  return Math.max(obstacle === '' ? EXIT.good : EXIT.inconclusive, exitStatusOf(verdicts));
 }

@@ -27,6 +27,8 @@ import { type UntilOptions, untilArguments, untilDecided } from '../workbench/un
 /** The tables of so long a simulation take seconds as well. */
 const LONG_RUN_MS = 10_000;
 
+const MINIMAL_FILES = ['summary', 'thresholds'];
+
 export interface RunCommandOptions extends UntilOptions, AlsoWanted {
   readonly set: readonly string[];
   readonly seed?: string;
@@ -35,6 +37,8 @@ export interface RunCommandOptions extends UntilOptions, AlsoWanted {
   readonly out?: string;
   /** CSV files to write, without their ending; all where it is not there. */
   readonly files?: readonly string[];
+  /** Write MINIMAL_FILES, any `files`, and the compressed runs. */
+  readonly minimal?: boolean;
   readonly output: OutputFormat;
   readonly details: boolean;
   readonly verify: boolean;
@@ -43,6 +47,13 @@ export interface RunCommandOptions extends UntilOptions, AlsoWanted {
   readonly jobs?: number;
   readonly executor?: string;
   readonly quick: boolean;
+}
+
+function fileNamesOf(
+  { minimal, files }: RunCommandOptions,
+  ...needed: string[]
+): readonly string[] | undefined {
+  return minimal ? [...MINIMAL_FILES, ...needed, ...(files ?? [])] : files;
 }
 
 function withoutFile(io: Io): number {
@@ -145,8 +156,8 @@ async function simulate(
   // Missing runs are an interruption too, even where each that is there is complete.
   const summary = executed.interrupted ? { ...whole, interrupted: true } : whole;
   const input: OutputInput = { summary, results, points };
-  const files = outputFiles(input, loaded, executed, options.files);
-  const keepsRuns = options.files === undefined || wantsMore(options);
+  const files = outputFiles(input, loaded, executed, fileNamesOf(options), !options.minimal);
+  const keepsRuns = options.files === undefined || options.minimal || wantsMore(options);
   writeResults(folder, files, keepsRuns ? results : []);
   const names = files.map((output) => output.name);
   const isWhole =
@@ -220,7 +231,12 @@ export async function runLoaded(
   const interrupts = io.interrupts(() => undefined);
   try {
     if (asksForAvailability(loaded)) {
-      const job = { loaded, folder, command, files: options.files };
+      const job = {
+        loaded,
+        folder,
+        command,
+        files: fileNamesOf(options, 'availability-estimates'),
+      };
       const code = await runAvailability(job, options, interrupts.signal, io);
       return { code, results: [] };
     }

@@ -214,7 +214,7 @@ function tableMarkup(columns: readonly ReportColumn[], rows: readonly (readonly 
   const body = rows.map((row) =>
     row.map((cell, i) => {
       const wide = cell.text.length >= WIDE_FROM ? 'wide' : undefined;
-      return el('td', { class: side(i) ?? wide }, spanMarkup(cell));
+      return el('td', { class: side(i) ?? wide, 'data-head': columns[i].head }, spanMarkup(cell));
     }),
   );
   const name = columns[0].head === '' ? 'table' : columns[0].head;

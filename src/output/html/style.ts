@@ -102,6 +102,12 @@ table{border-collapse:collapse;margin:.4rem 0;font-variant-numeric:tabular-nums;
 th,td{padding:.22rem .6rem .22rem 0;text-align:left;vertical-align:top;border-bottom:1px solid var(--rule)}
 th{font-weight:600;color:var(--soft);white-space:nowrap}.right{text-align:right;white-space:nowrap}
 td{min-width:3.2em}td.wide{min-width:15em}
+@media screen and (max-width:560px){table:has([data-head]){width:100%}
+table:has([data-head]) thead{position:absolute;left:-999rem}
+tr:has([data-head]){display:flex;flex-wrap:wrap;gap:0 .5rem;padding:.3rem 0;border-bottom:1px solid var(--rule)}
+td[data-head]{border:0;min-width:0;text-align:left;white-space:normal;overflow-wrap:anywhere}
+td[data-head]::before{content:attr(data-head);display:block;color:var(--soft);font-size:.75rem}
+td[data-head]:empty,td[data-head]:has(>span:empty){display:none}}
 details{margin:.4rem 0}summary{cursor:pointer;color:var(--soft)}
 pre{background:var(--panel);border:1px solid var(--rule);border-radius:.4rem;padding:.6rem;overflow-x:auto;font-size:.82rem;line-height:1.4}
 .skip{position:absolute;left:-99rem}.skip:focus{left:.5rem;top:.5rem;background:var(--paper);padding:.4rem}

@@ -1,10 +1,11 @@
 /** Builds the headline values and detail charts of a finished run for the what-if page. */
 import {
   figureValues,
+  lostShare,
+  lostWorkText,
   POD_STARTUP_METRIC,
   type PointSummary,
   REQUEST_METRIC,
-  REQUESTS_METRIC,
 } from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import { type FormatUnit, formatShare, formatValue } from '../format.ts';
@@ -22,6 +23,8 @@ export interface HeadFigure {
   readonly better: 'lower' | 'higher';
   /** The value's subject if that can change (the busiest resource), or why there is no value. */
   readonly of: string;
+  /** Describes the work that failed or is stuck, if there is any. */
+  readonly lost?: string;
 }
 
 type Asked = readonly [
@@ -39,22 +42,33 @@ const CLUSTER: readonly Asked[] = [
   ['API latency, p90', SHORT_CALLS, 'p90', 's', 'lower'],
   ['Pod start-up, median', POD_STARTUP_METRIC, 'p50', 's', 'lower'],
   ['Pods started', POD_STARTUP_METRIC, 'rate', '1/s', 'higher'],
-  ['API calls succeeded', 'apiserver_request_total', 'availability', 'ratio', 'higher'],
+  ['API calls succeeded', 'rest_client_requests_total', 'availability', 'ratio', 'higher'],
 ];
 
 const ETCD: readonly Asked[] = [
   ['Request, median', REQUEST_METRIC, 'p50', 's', 'lower'],
   ['Request latency, p99', REQUEST_METRIC, 'p99', 's', 'lower'],
-  ['Requests succeeded', REQUESTS_METRIC, 'availability', 'ratio', 'higher'],
 ];
+
+/** A cluster has several kinds of work, and shows the worst. */
+function workFigure({ work = [] }: PointSummary, cluster: boolean): HeadFigure {
+  const value = work.length === 0 ? null : 1 - lostShare(...(cluster ? work.slice(0, 1) : work));
+  const name = cluster ? 'Offered work done' : 'Requests succeeded';
+  const of = value === null ? 'no work was offered' : '';
+  const lost = value !== null && value < 1 ? { lost: lostWorkText(work[0]) } : {};
+  return { name, text: formatValue(value, 'ratio'), value, better: 'higher', of, ...lost };
+}
 
 /** Returns the headline values. Runs of one kind get the same set, so they can be compared. */
 export function headFigures(run: RunResult, summary: PointSummary, cluster: boolean): HeadFigure[] {
-  const figures = (cluster ? CLUSTER : ETCD).map(([name, metric, word, unit, better]) => {
-    const [value] = figureValues(metric, word, [run]).values;
-    const of = value === null ? 'too few samples' : '';
-    return { name, text: formatValue(value, unit), value, better, of };
-  });
+  const figures = (cluster ? CLUSTER : ETCD).map(
+    ([name, metric, word, unit, better]): HeadFigure => {
+      const [value] = figureValues(metric, word, [run]).values;
+      const of = value === null ? 'too few samples' : '';
+      return { name, text: formatValue(value, unit), value, better, of };
+    },
+  );
+  figures.push(workFigure(summary, cluster));
   const [busiest] = summary.bottlenecks.ranking;
   if (busiest === undefined) return figures;
   const { mean } = busiest.utilization;

@@ -34,15 +34,15 @@ export const thresholdFields = {
   }),
   expect: field.string({
     description:
-      'The condition: a statistic (p50, p99.9, mean, max, min, rate, count or availability), ' +
-      'an operator (<, <=, >, >=, ==, !=) and a value.',
+      'The condition: a statistic (p50, p99.9, mean, max, min, sum, rate, count or ' +
+      'availability), an operator (<, <=, >, >=, ==, !=) and a value.',
     required: true,
     example: 'p99 < 50ms',
   }),
   each: field.list(field.string({ description: 'Name of a label.', example: 'verb' }), {
     description:
-      'Check each value of these labels separately; the worst decides. Default: all series ' +
-      'together.',
+      'Check each value of these labels separately; the worst decides. By default, counters ' +
+      'and histograms are merged. Of a gauge, the worst series decides; `sum` adds their means.',
     example: '[resource, verb]',
   }),
   window: field.string({
@@ -139,7 +139,7 @@ export const baseFields = {
   slos: field.list(field.choice(sloProfiles, { description: 'A profile.' }), {
     description:
       'Built-in threshold sets for Kubernetes. sig-scalability: the SIG Scalability SLOs for ' +
-      'API calls, pod start-up and availability.',
+      'API calls, pod start-up and availability, and that 99 % of the offered work gets done.',
     example: '[sig-scalability]',
   }),
   fidelity: field.choice(['auto', 'exact'], {

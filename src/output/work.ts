@@ -1,0 +1,37 @@
+/** Shows what became of the offered work. */
+import { logfmt, lostShare, lostWorkText, type PointSummary, workName } from '../analyze/index.ts';
+import { formatCount } from './format.ts';
+import { left, lines, right, type Section, span, table } from './report.ts';
+
+const COLUMNS = [
+  ['succeeded', 'succeeded'],
+  ['failed', 'failed'],
+  ['overdue', 'overdue'],
+  ['neverAttempted', 'never attempted'],
+  ['pending', 'not yet due'],
+  ['unschedulable', 'cannot fit'],
+] as const;
+
+/** One sentence for each point and kind of work that lost some, worst first. */
+export function lostWorkTexts(points: readonly PointSummary[]): string[] {
+  return points
+    .flatMap(({ work = [], axes }) => work.map((one) => ({ one, where: logfmt(axes) })))
+    .filter(({ one }) => lostShare(one) > 0)
+    .sort((a, b) => lostShare(b.one) - lostShare(a.one))
+    .map(({ one, where }) => `${lostWorkText(one)}${where && ` at ${where}`}.`);
+}
+
+export function workSection(points: readonly PointSummary[]): Section[] {
+  const { work = [] } = points.length === 1 ? points[0] : {};
+  const rows = work.map((one) => [
+    span(workName(one), 'strong'),
+    ...COLUMNS.map(([count]) => span(formatCount(one[count]))),
+  ]);
+  const columns = [left('per run'), ...COLUMNS.map(([, head]) => right(head))];
+  const lost = lostWorkTexts(points).map((text) => [span(text, 'warn')]);
+  const blocks = [
+    ...(rows.length > 0 ? [table(columns, rows)] : []),
+    ...(lost.length > 0 ? [lines(...lost)] : []),
+  ];
+  return blocks.length === 0 ? [] : [{ title: 'Offered work', blocks }];
+}
