@@ -51,7 +51,8 @@ function hosts(summary: PointSummary, scenario: Scenario): Headroom[] {
     };
     add('cpu', ranks.get(`${name}/cpu`)?.utilization.mean);
     const bytes = resident.get(`${name}/memory`);
-    add('memory', bytes === undefined ? undefined : bytes / memoryBytes);
+    // The processes peak at different times, so the sum can exceed what the host has.
+    add('memory', bytes === undefined ? undefined : Math.min(1, bytes / memoryBytes));
     for (const disk of disks) {
       const rank = ranks.get(`${name}/disk/${disk.name}`);
       const of = `${name}/${disk.name}`;

@@ -13,7 +13,9 @@ const SCHEDULER_LIMITED = { qps: 50, nodes: 1000 } as const;
 export const BARE_NODES =
   'The nodes run no DaemonSets or agents (CNI, logging). Real nodes cost several times more: set `kubernetes.production: true`.';
 
-export function hasBareNodes({ objects, agents }: KubernetesScenario): boolean {
+export function hasBareNodes({ objects, agents, calibration }: KubernetesScenario): boolean {
+  // A calibration covers whatever runs on the real nodes.
+  if (calibration !== undefined) return false;
   const hasDaemonSets = objects.some(({ kind }) => kind === 'DaemonSet');
   return !hasDaemonSets && !agents.some(({ kind }) => kind === 'daemon');
 }

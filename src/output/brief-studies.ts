@@ -130,6 +130,8 @@ export function adviceBrief(advice: Advice): BriefOf {
 function shortName(row: MetricComparisonRow): string {
   const values = row.labels.replace(/\w+=/g, '').replaceAll('""', '').replace(/ +/g, ' ').trim();
   if (row.metric === REQUEST_METRIC) return values;
+  if (row.metric === 'process_cpu_seconds_total') return `${values.split(' ')[1]} CPU seconds`;
+  if (row.metric === 'process_resident_memory_bytes') return `${values.split(' ')[1]} memory`;
   if (row.metric === POD_STARTUP_METRIC) return `pod start-up, ${values}`;
   return row.metric === 'apiserver_request_duration_seconds' ? `API ${values}` : comparedName(row);
 }

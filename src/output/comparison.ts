@@ -119,7 +119,14 @@ export function shownMetrics(
       return row.metric === metric && HEADLINE_FIGURES.includes(row.figure) && happened;
     }),
   );
-  return [...headlines, ...movedCalls(rows)];
+  return [...rows.filter(isGrownUse), ...headlines, ...movedCalls(rows)];
+}
+
+/** CPU or peak memory of a component's first replica, in a comparison with a grown cluster. */
+function isGrownUse({ against, metric, labels, figure }: MetricComparisonRow): boolean {
+  if (!against.includes('@kubernetes.grow=') || !/\/0"?$/.test(labels)) return false;
+  if (metric === 'process_cpu_seconds_total') return figure === 'rate';
+  return metric === 'process_resident_memory_bytes' && figure === 'max';
 }
 
 /** Kinds of calls of the API whose mean moved, the farthest first. */

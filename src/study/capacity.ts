@@ -29,7 +29,7 @@ import {
   type Searched,
   searchedInterval,
 } from './capacity-interval.ts';
-import { type Judged, judgeTrial, type SearchOptions, usualSeeds } from './trials.ts';
+import { eventsOf, type Judged, judgeTrial, type SearchOptions, usualSeeds } from './trials.ts';
 
 export interface Question {
   readonly path: string;
@@ -89,7 +89,7 @@ async function find(question: Question, options: SearchOptions): Promise<Searche
   let next = search.next();
   while (!next.done) {
     const { verdict, final, summary, scenario } = await judge(next.value);
-    for (const { eventCount } of summary.runs) events += eventCount;
+    events += eventsOf(summary);
     const isOverBudget = climbs && events > GROWTH_EVENTS_MAX;
     next = search.next({ verdict, final, isOverBudget, headroom: headroomOf(summary, scenario) });
   }
@@ -173,6 +173,13 @@ function cautionsAt(question: Question, searched: Searched, sampled: boolean): s
 
 const GIB = 1024 * 1024 * 1024;
 
+/** etcd's database is resident too, although the kernel kills no process to keep it. */
+function mappedBytes({ scenario, summary }: Judged, host: string): number {
+  if (!scenario.etcd.members.some((member) => member.host === host)) return 0;
+  const file = headroomOf(summary, scenario).find(({ kind }) => kind === 'etcd size');
+  return (file?.used ?? 0) * scenario.etcd.quotaBackendBytes;
+}
+
 /** The value to plan for; '' if no value has the margin, undefined if no value passes. */
 function recommended({ range }: Question, { capacity, judged }: Searched): string | undefined {
   const { good, bad, descending } = capacity;
@@ -190,7 +197,7 @@ function recommended({ range }: Question, { capacity, judged }: Searched): strin
     isMemoryBound: (judged.get(bad ?? Number.NaN)?.oomKilled ?? '') !== '',
     osShare: (host) => {
       const bytes = at.scenario.hosts.find(({ name }) => name === host)?.memoryBytes ?? Infinity;
-      return (OS_GIB * GIB) / bytes;
+      return (OS_GIB * GIB + mappedBytes(at, host)) / bytes;
     },
   });
   if (value === null) return '';

@@ -95,7 +95,7 @@ export async function findSize(
   let next = search.next();
   while (!next.done) {
     const { size, length } = next.value;
-    const label = `${size.hosts} hosts, ${size.cores} cores, ${size.memoryGiB} GiB, ${size.disk}`;
+    const label = `${size.hosts} host${size.hosts === 1 ? '' : 's'}, ${size.cores} cores, ${size.memoryGiB} GiB, ${size.disk}`;
     const judged = await judgeTrial(scenarioOn(size, goal, read), length, label, options);
     const result = resultOf(judged);
     const row = { size, run: length, verdict: judged.verdict, use: hostUse(result, size) };

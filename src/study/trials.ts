@@ -24,6 +24,8 @@ const LONGER_MAX = 8;
 const SEEDS_MIN = 3;
 /** A run of more events takes seconds, and has enough samples for an interval of its own. */
 const CHEAP_EVENTS = 500_000;
+/** A grown or calibrated cluster stays undecided once its runs have this many events. */
+const FORECAST_EVENTS_MAX = 5e6;
 /** API servers account for their memory once per second. */
 const START_WARMUP_NS = 1e9;
 const START_NS = 5e9;
@@ -65,6 +67,15 @@ export function isCheap({ summary }: Judged): boolean {
   return summary.runs[0].eventCount <= CHEAP_EVENTS;
 }
 
+export function eventsOf({ runs }: PointSummary): number {
+  return runs.reduce((sum, { eventCount }) => sum + eventCount, 0);
+}
+
+function isOverBudget({ scenario: { kubernetes }, summary }: Judged): boolean {
+  const isForecast = (kubernetes?.grow ?? kubernetes?.calibration) !== undefined;
+  return isForecast && eventsOf(summary) > FORECAST_EVENTS_MAX;
+}
+
 /** A scenario without faults over another time; its thresholds cover all that is measured. */
 export function withTimes(scenario: Scenario, warmupNs: number, horizonNs: number): Scenario {
   const window = { text: 'all', fromNs: warmupNs, toNs: horizonNs };
@@ -99,7 +110,7 @@ async function judgeFully(
     judged = await judgeOnce({ ...scenario, replications }, label, study);
   }
   const longestNs = isStationary(scenario) ? (scenario.horizonNs - warmupNs) * LONGER_MAX : 0;
-  while (judged.verdict === 'undecided') {
+  while (judged.verdict === 'undecided' && !isOverBudget(judged)) {
     const { replications, horizonNs } = judged.scenario;
     const longerNs = (horizonNs - warmupNs) * GROWTH;
     let next = { ...judged.scenario, replications: Math.min(seedsMax, replications * GROWTH) };

@@ -21,15 +21,23 @@ const cpu = (used: number): Headroom[] => [{ kind: 'cpu', name: 'host', used, at
 function search(
   judge: (trial: Trial) => CapacityVerdict,
   used: (value: number) => number = () => 0,
+  range = NODES,
+  trialsMax = Infinity,
 ): Capacity & { trials: Trial[] } {
   const trials: Trial[] = [];
-  const steps = searchByPrediction(NODES);
+  const steps = searchByPrediction(range);
   for (let next = steps.next(); ; ) {
     if (next.done) return { ...next.value, trials };
     const trial = next.value;
     trials.push(trial);
     const final = trial.length === 'full';
-    next = steps.next({ verdict: judge(trial), final, headroom: cpu(used(trial.value)) });
+    const isOverBudget = trials.length >= trialsMax;
+    next = steps.next({
+      verdict: judge(trial),
+      final,
+      isOverBudget,
+      headroom: cpu(used(trial.value)),
+    });
   }
 }
 
@@ -113,6 +121,20 @@ test('twice the demand per unit halves the limit', () => {
   assert.equal(predictLimit(line(1 / 64)), 48);
   const atLimit = demandsOf({ value: 8, headroom: cpu(0.375) }, { value: 48, headroom: cpu(1) });
   assert.equal(limitUnder(atLimit, line(1 / 64), line(1 / 32)), 24);
+});
+
+const GROWTH: CapacityRange = { ...NODES, low: 1, high: 100, whole: false, climbs: true };
+
+test('a climbing search never simulates far beyond the limit', () => {
+  const found = search(({ value }) => (value <= 5 ? 'good' : 'bad'), undefined, GROWTH);
+  assertEncloses(found, 5);
+  assert.ok(found.trials.every(({ value }) => value <= 20));
+  assert.ok(search(() => 'bad', undefined, GROWTH).trials.every(({ value }) => value === 1));
+});
+
+test('a search that is over its budget confirms its last value and ends', () => {
+  const { good, bad, trials } = search(() => 'good', undefined, GROWTH, 2);
+  assert.deepEqual([good, bad, trials.slice(2)], [4, null, [{ value: 4, length: 'full' }]]);
 });
 
 test.run();

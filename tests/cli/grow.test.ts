@@ -1,0 +1,62 @@
+import * as assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { suite } from 'uvu';
+import { call, temporaryFolder } from './support.ts';
+
+const test = suite('cli: --grow');
+const { path: folder, remove } = temporaryFolder();
+const file = join(folder, 'cluster.yaml');
+writeFileSync(
+  file,
+  `apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: own }
+horizon: 30s
+warmup: 2s
+replications: 2
+etcd: { members: 1 }
+thresholds: [{ metric: etcd_disk_wal_fsync_duration_seconds, expect: mean < 1s }]
+kubernetes:
+  controlPlane: { memory: 8GiB }
+  calibration: { nodes: 2, kubeAPIServer: { extraMemory: 1GiB } }
+  nodeGroups: [{ count: 2, names: [a, b] }]
+  objects: [{ replicas: 4 }]
+`,
+);
+const wavetank = (command: string, ...more: string[]) =>
+  call([command, file, '--out', join(folder, command), '--jobs', '1', ...more]);
+
+test.after(remove);
+
+test('size gives the same hosts for --grow and --nodes, at the top of the range', async () => {
+  const { code, out, err } = await wavetank('size', '--grow', '4');
+  assert.equal(code, 0, err);
+  // (4.5 GiB x 1.33 + 1 GiB) / 0.7 is 10 GiB. With fixed unexplained memory, 8 GiB would do.
+  assert.match(out, /1 host with 2 cores, 16 GiB.*\n.*8 nodes and 16 pods/);
+  assert.match(out, /1\.\d+ GiB to 4\.\d+ GiB[\s\S]*unexplained 9\d %/);
+  assert.equal((await wavetank('size', '--nodes', '8')).out, out);
+});
+
+test('capacity grows the cluster by default, and its report counts all runs', async () => {
+  const { code, out, err } = await wavetank('capacity', '--uncertainty', '0', '--out', 'report');
+  assert.equal(code, 0, err);
+  // Each node adds 0.5 GiB to a base of about 0.5 GiB.
+  assert.match(out, /Capacity: 7[.\d]*x, 1[45] nodes[\s\S]*OOM-killed[\s\S]*the observed size/);
+  const [header] = readFileSync(join(folder, 'capacity', 'report.html'), 'utf8').split('</header>');
+  assert.match(header, /\d+ runs in total/);
+});
+
+test('run and compare print the size of the grown cluster', async () => {
+  assert.match((await wavetank('run', '--grow', '0.5')).out, /own, 1 node and 2 pods/);
+  const { out, err } = await wavetank('compare', '--grow', '3');
+  assert.match(err, /2 nodes and 4 pods with 6 nodes and 12 pods/);
+  assert.match(out, /kube-apiserver\/0 memory +max +1\.\d+ GiB +3\.\d+ GiB/);
+});
+
+test('rejects a factor of 0, and --grow with --nodes', async () => {
+  assert.match((await wavetank('run', '--grow', '0')).err, /a factor above 0/);
+  assert.match((await wavetank('size', '--grow', '2', '--nodes', '9')).err, /cannot be used with/);
+});
+
+test.run();
