@@ -12,7 +12,7 @@ export interface Usage {
 }
 
 const GNU_TIME = '/usr/bin/time';
-const WAVETANK = fileURLToPath(new URL('../bin/wavetank.mjs', import.meta.url));
+export const WAVETANK = fileURLToPath(new URL('../bin/wavetank.mjs', import.meta.url));
 
 export function canMeasure(): boolean {
   return process.platform === 'linux' && existsSync(GNU_TIME);

@@ -24,6 +24,7 @@ import { renderCsv, renderTable, runCoreBench } from './core.ts';
 import { renderEtcdCsv, renderEtcdTable, runEtcdBench } from './etcd.ts';
 import { allCases, quickCases } from './fidelity/cases.ts';
 import { agrees, renderFidelityCsv, renderFidelityTable, runFidelityBench } from './fidelity.ts';
+import { runImportBench } from './import.ts';
 import { renderModulesCsv, renderModulesTable, runModulesBench } from './modules.ts';
 import { renderPeerCsv, renderPeerTable, runPeerBench } from './peer.ts';
 import { renderScalingCsv, renderScalingTable, runScalingBench } from './scaling.ts';
@@ -64,6 +65,7 @@ const BENCHES: Readonly<Record<string, (options: ClusterBenchOptions) => Answer>
     const rows = runScalingBench(options);
     return { table: renderScalingTable(rows), csv: renderScalingCsv(rows) };
   },
+  import: runImportBench,
   peer: (options) => {
     const rows = runPeerBench(options);
     return { table: renderPeerTable(rows), csv: renderPeerCsv(rows) };
@@ -118,7 +120,7 @@ const program = new Command('npm run bench --')
     new Argument(
       '[bench...]',
       'the etcd model, a cluster, accuracy of its cohorts, auto against exact fidelity, growth ' +
-        'with cluster size, another simulator, the event core, CPU time by module',
+        'with cluster size, import, another simulator, the event core, CPU time by module',
     ).choices(Object.keys(BENCHES)),
   )
   .option('--quick', 'fewer and smaller cases', false)

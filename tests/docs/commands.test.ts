@@ -32,7 +32,7 @@ function runsElsewhere(argv: readonly string[]): boolean {
 
 function enter(): () => void {
   const { path, remove } = temporaryFolder();
-  for (const folder of ['examples', 'experiments']) {
+  for (const folder of ['examples', 'experiments', 'validation/own-cluster/data']) {
     if (existsSync(join(ROOT, folder))) {
       cpSync(join(ROOT, folder), join(path, folder), { recursive: true });
     }

@@ -65,7 +65,7 @@ export class ClusterDraft {
     draft.put('kind', 'Scenario');
     draft.putIfAbsent('metadata', { name });
     draft.put('horizon', isKubernetes ? '80s' : '90s');
-    draft.put('warmup', isKubernetes ? LIFETIME : '10s');
+    if (ask.has(REQUESTS)) draft.put('warmup', LIFETIME);
     if (hasEtcd(ask)) addEtcd(draft, ask, notes);
     if (!isKubernetes) {
       this.#addEtcdAlone();

@@ -163,7 +163,8 @@ function countedSets({ count, size, place }: Missing, nodes: number): YamlValue[
     pods -= copies * replicas;
   };
   const addDeployments = (name: string, copies: number, replicas: number): void => {
-    const served = Math.min(services, copies);
+    // One Service is the API server's own.
+    const served = Math.min(Math.max(0, services - 1), copies);
     services -= served;
     add('Deployment', name, served, replicas, { service: 'ClusterIP' });
     add('Deployment', served > 0 ? `other-${name}` : name, copies - served, replicas);

@@ -99,6 +99,13 @@ export class ControlPlane {
     return text;
   }
 
+  /** From /proc, because a scrape itself takes CPU time. */
+  cpuSeconds(process: (typeof PROCESSES)[number]): number {
+    const child = this.#children.find(({ spawnfile }) => spawnfile.endsWith(process));
+    const fields = readFileSync(`/proc/${child?.pid}/stat`, 'utf8').split(' ');
+    return (Number(fields[13]) + Number(fields[14])) / 100;
+  }
+
   async stop(): Promise<void> {
     for (const client of this.#clients) client.close();
     await Promise.all(this.#children.map((child) => child.kill('SIGKILL') && once(child, 'exit')));
