@@ -57,7 +57,10 @@ function smallRun(
     m.event(6 * S, 'fault', 'etcd/0', 'stall, "hard"');
   };
   const { outages, constants } = stallRun(scenario, 0);
-  return buildRun(scenario, { point, replication, script, outages, constants });
+  const cpu = [{ cause: 'requests', detail: '', amount: 0.04, count: 320, counted: 'requests' }];
+  const memory = [{ cause: 'baseline', detail: '', amount: 5e6, count: 0, counted: '' }];
+  const demand = [{ component: 'etcd' as const, instance: 'etcd/0', cpu, memory }];
+  return { ...buildRun(scenario, { point, replication, script, outages, constants }), demand };
 }
 
 function input(): OutputInput {

@@ -22,12 +22,12 @@ export const demandTable: Table<Row> = {
     column('resource', '', '`cpu` or `memory`.', (r) => r.resource),
     column('cause', '', '`unexplained` is the calibration, and can be negative.', (r) => r.cause),
     column('detail', '', 'API resource, client and verb, or work queue.', (r) => r.detail),
-    column('amount', '', 'cpu: mean cores. memory: bytes at the peak.', (r) => r.amount),
-    column('count', '', 'cpu: per second. memory: at the peak.', (r) =>
+    column('amount', '', 'CPU: mean cores. Memory: bytes at the peak.', (r) => r.amount),
+    column('count', '', 'CPU: per second. Memory: at the peak.', (r) =>
       r.counted === '' ? null : r.count,
     ),
     column('counted', '', 'What `count` counts. `jobs` are pieces of CPU work.', (r) => r.counted),
-    column('unit_cost', '', 'amount / count: CPU seconds or bytes each.', (r) =>
+    column('unit_cost', '', '`amount` / `count`: CPU seconds or bytes each.', (r) =>
       r.count > 0 ? r.amount / r.count : null,
     ),
   ],
