@@ -89,7 +89,7 @@ test('directories of results are compared by the runs that they keep, without si
   const printed = await compare(join(folder, 'a'), join(folder, 'b'), '--details');
   assert.equal(printed.code, 0, printed.err);
   assert.match(printed.out, /2 seeds/);
-  assert.match(printed.out, /follower/);
+  assert.match(printed.out, /peer network/);
 });
 
 test('results that lack a run, no results at all, other seeds, bad gates: what to do', async () => {

@@ -1,5 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { stringify } from 'yaml';
 import { featuresOf } from '../../models/apiserver/features.ts';
 import { flowSchemas } from '../../models/apiserver/flow-control/bootstrap.ts';
 import { readTrace, type Trace, withHashedSubjects } from '../../src/import/index.ts';
@@ -281,6 +282,33 @@ test('resources of Kubernetes that have no model are named, and those of others 
         'controllerrevisions (2), podtemplates (1)',
     ],
   );
+});
+
+test('YAML documents and lists give the same loads as JSON lines', () => {
+  const documents = events.map((one) => `---\n${stringify(one)}`).join('');
+  for (const text of [
+    documents,
+    stringify(events),
+    stringify({ kind: 'EventList', items: events }),
+  ]) {
+    assert.equal(trace(text).loads, trace(lines(events)).loads);
+  }
+  const protoPayload = {
+    serviceName: 'k8s.io',
+    methodName: 'io.k8s.core.v1.secrets.update',
+    resourceName: 'core/v1/namespaces/a/secrets/b',
+  };
+  const [load] = requestsOf(trace(stringify({ protoPayload, timestamp: '2026-03-01T12:00:00Z' })));
+  assert.equal([load.verb, load.resource], ['update', 'secrets']);
+});
+
+test('the old field timestamp is read, and a missing time is named', () => {
+  const old = lines(events).replaceAll('requestReceivedTimestamp', 'other');
+  assert.equal(
+    trace(old.replaceAll('stageTimestamp', 'timestamp')).loads,
+    trace(lines(events)).loads,
+  );
+  assert.match(trace(old.replaceAll('stageTimestamp', 'at')).notes[0].message, 'stageTimestamp');
 });
 
 test.run();

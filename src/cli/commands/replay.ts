@@ -4,7 +4,6 @@
 
 import { join } from 'node:path';
 import { HORIZON_NS_MAX, NS_PER_DAY, NS_PER_S } from '../../../engine/core/index.ts';
-import { countOf } from '../../../engine/metrics/index.ts';
 import { readTextChunks, UserError } from '../../host/index.ts';
 import {
   nodeGroupsOf,
@@ -13,7 +12,7 @@ import {
   type Trace,
   withHashedSubjects,
 } from '../../import/index.ts';
-import { knownConstants, type RunResult } from '../../run/index.ts';
+import { knownConstants } from '../../run/index.ts';
 import {
   type LoadScenario,
   type NodeGroupScenario,
@@ -27,6 +26,7 @@ import { inputsOf } from '../inputs.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, loadScenario, printProblems } from '../load.ts';
 import { printNotes } from '../notes.ts';
+import { LONG_TAIL_NS, needsLongTail, outcomeText, SHORT_TAIL_NS } from '../replay-outcome.ts';
 import { checkFileNames, type RunCommandOptions, runLoaded } from './run.ts';
 
 export interface ReplayCommandOptions extends RunCommandOptions {
@@ -53,11 +53,8 @@ kubernetes:
   controlPlane: { replicas: 1, cores: 16, memory: 64GiB }
   nodeGroups: [{ name: node, count: 10, zones: [a, b, c] }]
 `;
-/** After the last arrival, for the pods that came last. */
-const TAIL_NS = 60e9;
 const WARMUP_NS = 10e9;
 const READING = { label: 'replay', what: 'trace', next: 'building the load' };
-const CALLS = 'wavetank_load_requests';
 
 export async function replayCommand(
   given: string | undefined,
@@ -80,6 +77,8 @@ export async function replayCommand(
     return EXIT.invalidScenario;
   }
   const set = [...options.set];
+  if (options.scenario === undefined && trace.objects?.length)
+    set.unshift(`kubernetes.objects=${JSON.stringify(trace.objects)}`);
   if (files.nodes !== undefined) {
     const name = files.nodes;
     const list = nodeGroupsOf({ name, chunks: readTextChunks(name, 'list of nodes') });
@@ -98,7 +97,7 @@ export async function replayCommand(
   const command = repeatCommand(given ?? files.trace, options);
   const ran = await runLoaded(withTrace(loaded, trace), command, options, io);
   if (options.output === 'text') {
-    for (const result of ran.results) io.out(outcomeText(result));
+    for (const result of ran.results) io.out(outcomeText(result, trace));
   }
   return ran.code;
 }
@@ -119,19 +118,27 @@ function filesOf(given: string | undefined, { nodes }: ReplayCommandOptions) {
   });
 }
 
-/** As long as warm-up and trace; how long the first is shows only when the scenario is read. */
-function loadFor({ spanNs }: Trace, options: ReplayCommandOptions, io: Io): Loaded | null {
-  const loaded = load(WARMUP_NS + spanNs, options, io);
-  const warmupNs = Math.max(0, ...(loaded?.points ?? []).map(({ scenario }) => scenario.warmupNs));
-  if (warmupNs <= WARMUP_NS || options.scenario === '-') return loaded;
-  return load(warmupNs + spanNs, options, io);
+/** Sets the horizon to warm-up, trace and tail. The warm-up is known only after a first reading. */
+function loadFor(trace: Trace, options: ReplayCommandOptions, io: Io): Loaded | null {
+  const loaded = load(WARMUP_NS + trace.spanNs + LONG_TAIL_NS, options, io);
+  if (loaded === null || options.scenario === '-') return loaded;
+  const scenarios = loaded.points.map(({ scenario }) => scenario);
+  const warmupNs = Math.max(...scenarios.map((scenario) => scenario.warmupNs));
+  if (scenarios.length > 1 || needsLongTail(trace, scenarios[0])) {
+    return warmupNs <= WARMUP_NS
+      ? loaded
+      : load(warmupNs + trace.spanNs + LONG_TAIL_NS, options, io);
+  }
+  // The default warm-up would shrink with the horizon.
+  const set = [`warmup=${warmupNs}ns`, ...options.set];
+  return load(warmupNs + trace.spanNs + SHORT_TAIL_NS, { ...options, set }, io);
 }
 
 /** The scenario that was given, or a small control plane. */
 function load(lastNs: number, options: ReplayCommandOptions, io: Io): Loaded | null {
   const { scenario: file } = options;
   const hasHorizon = options.set.some((assignment) => assignment.startsWith('horizon='));
-  const set = hasHorizon ? options.set : [horizonOf(lastNs + TAIL_NS), ...options.set];
+  const set = hasHorizon ? options.set : [horizonOf(lastNs), ...options.set];
   if (file !== undefined) return loadScenario(file, { ...options, set }, io);
   const { scenario, problems } = parseScenario(DEFAULT_SCENARIO, {
     file: 'the replay scenario',
@@ -222,38 +229,6 @@ function countsText({ counts, pods, loads }: Trace): string {
   return [`${rows} rows, ${used} used: ${pods.length} pods, ${loads.length} loads`, ...left].join(
     '\n  ',
   );
-}
-
-/** What became of the trace's pods and requests. */
-function outcomeText(result: RunResult): string {
-  const counters = result.metrics.counters.filter(
-    ({ name, labels }) => name === CALLS && /^(replay|audit-)/.test(labels.load ?? ''),
-  );
-  const accepted = countOf(counters, CALLS, ({ outcome = '' }) => /^[123]/.test(outcome));
-  const rejected = countOf(counters, CALLS) - accepted;
-  const codes = [...new Set(counters.map(({ labels }) => labels.outcome ?? ''))]
-    .filter((code) => !/^[123]/.test(code))
-    .map((code) => `${code}: ${countOf(counters, CALLS, ({ outcome }) => outcome === code)}`);
-  const why = rejected === 0 ? '' : ` (${codes.join(', ')})`;
-  const counts = result.timeline?.counts;
-  const lines = [
-    `\nReplay ${result.replication}: ${accepted} calls accepted, ${rejected} rejected${why}`,
-  ];
-  if (counters.some(({ labels }) => labels.outcome === '404')) {
-    lines.push(
-      '  404 does not mean overload: the scenario lacks these objects. Import them and pass ' +
-        '--scenario.',
-    );
-  }
-  if (counts !== undefined && counts.created > 0) {
-    const { created, unscheduled, deletedEarly, started, failed } = counts;
-    const placed = created - unscheduled - deletedEarly;
-    lines.push(
-      `  ${created} pods created: ${placed} placed, ${unscheduled} unscheduled, ` +
-        `${started} started, ${failed} failed, ${deletedEarly} deleted before they started`,
-    );
-  }
-  return `${lines.join('\n')}\n`;
 }
 
 function repeatCommand(trace: string, options: ReplayCommandOptions): string {

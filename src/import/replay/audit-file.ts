@@ -5,6 +5,7 @@
 import type { ImportInput, ObjectSink } from '../kubernetes/documents.ts';
 import { type JsonMap, listOf } from '../kubernetes/json.ts';
 import { JsonObjects } from '../kubernetes/read-json.ts';
+import { YamlObjects } from '../kubernetes/read-yaml.ts';
 import type { Tally } from '../kubernetes/tally.ts';
 import { TRACE_KIND } from './arrivals.ts';
 import type { AuditLog } from './audit.ts';
@@ -32,14 +33,28 @@ export function readAuditLines({ name, chunks }: ImportInput, log: AuditLog, tal
   }
 }
 
-export function readAuditJson({ name, chunks }: ImportInput, log: AuditLog, tally: Tally): void {
+/** `gcloud logging read` prints YAML unless it is asked for JSON. */
+export function isAuditYaml(head: string): boolean {
+  return /^[- ]*(protoPayload|auditID):/m.test(head);
+}
+
+export function readAuditDocuments(
+  { name, chunks }: ImportInput,
+  syntax: 'json' | 'yaml',
+  log: AuditLog,
+  tally: Tally,
+): void {
   const sink: ObjectSink = {
-    object: (value, place) => log.add(value, place),
+    object: (value, place) => {
+      for (const record of syntax === 'yaml' && Array.isArray(value) ? value : [value])
+        log.add(record, place);
+    },
     broken: ({ place, message }) => {
       tally.note('error', place, '', message, '', 'The events before it are used.');
     },
   };
-  const reader = new JsonObjects(name, sink, LISTS);
+  const reader =
+    syntax === 'yaml' ? new YamlObjects(name, sink) : new JsonObjects(name, sink, LISTS);
   for (const chunk of chunks) if (!reader.push(chunk)) return;
   reader.end();
 }

@@ -17,6 +17,7 @@ import { isOwnWork, whyLeftOut } from './audit-left-out.ts';
 import { isOfCloudLogging, unwrapped } from './audit-wrappers.ts';
 import { stretchesOf } from './stretches.ts';
 import type { TraceOptions } from './types.ts';
+import { UpdatedObjects } from './updated-objects.ts';
 
 type Requests = Extract<LoadScenario, { readonly kind: 'requests' }>;
 type FlowSchemaScenario = KubernetesScenario['apiServer']['flowSchemas'][number];
@@ -67,6 +68,8 @@ type Call = { readonly atNs: number } & (
       readonly kind: Kind;
       readonly bytes: number;
       readonly isList: boolean;
+      /** Namespace and name of its object. */
+      readonly path: string;
       /** A watch of a component: only the objects that it begins with are replayed. */
       readonly isOwnWatch: boolean;
       /** Its resource, where that is one of Kubernetes' own without a model; else ''. */
@@ -89,6 +92,7 @@ interface Line {
 }
 
 export class AuditLog {
+  readonly updated = new UpdatedObjects();
   readonly #tally: Tally;
   readonly #options: TraceOptions;
   readonly #kinds = new Map<string, Counted>();
@@ -122,10 +126,16 @@ export class AuditLog {
     const verb = VERBS.find((known) => known === textOf(at(value, 'verb')));
     const name = textOf(at(value, 'objectRef', 'resource'));
     // Not when it came: an `exec` that ends in the log may have begun days before it.
-    const time = at(value, 'stageTimestamp') ?? at(value, 'requestReceivedTimestamp');
+    const time =
+      at(value, 'stageTimestamp') ??
+      at(value, 'requestReceivedTimestamp') ??
+      // The alpha and beta versions of the API.
+      at(value, 'timestamp');
     const atNs = timestampNs(textOf(time));
     if (at(value, 'auditID') === undefined || Number.isNaN(atNs)) {
-      this.#tally.refuse(TRACE_KIND, 'not an audit event', place, '');
+      const isEvent = at(value, 'auditID') !== undefined;
+      const reason = isEvent ? 'an event without a valid stageTimestamp' : 'not an audit event';
+      this.#tally.refuse(TRACE_KIND, reason, place, '');
       return;
     }
     if (verb === undefined || name === '') {
@@ -186,6 +196,7 @@ export class AuditLog {
     const { cameNs, kind, bytes, isList, isOwnWatch, unmodelled } = call;
     if (unmodelled !== '')
       this.#unmodelled.set(unmodelled, (this.#unmodelled.get(unmodelled) ?? 0) + 1);
+    if (kind.verb === 'update' || kind.verb === 'patch') this.updated.add(kind.resource, call.path);
     // Watches are informers, whatever version they began with.
     const replayed: Kind = kind.verb === 'watch' ? { ...kind, consistency: 'any' } : kind;
     const counted = isOwnWatch ? null : this.#counted(replayed, bytes);
@@ -317,6 +328,7 @@ function callOf(value: Json, verb: Verb, atNs: number): Call {
     kind: kindOf(value, verb, resource ?? 'customresources'),
     unmodelled: isBuiltIn && resource === undefined ? name : '',
     bytes: body === undefined ? 1000 : jsonBytes(body),
+    path: ['namespace', 'name'].map((key) => textOf(at(value, 'objectRef', key))).join('/'),
     isList,
     isOwnWatch: isList && isOwnWork(value, verb),
   };

@@ -4,7 +4,7 @@ import type { ImportInput, Place } from '../kubernetes/documents.ts';
 import { Tally } from '../kubernetes/tally.ts';
 import { Arrivals, TRACE_KIND } from './arrivals.ts';
 import { AuditLog } from './audit.ts';
-import { isJsonLines, readAuditJson, readAuditLines } from './audit-file.ts';
+import { isAuditYaml, isJsonLines, readAuditDocuments, readAuditLines } from './audit-file.ts';
 import { addOpenb, addOwn, isOpenb, isOwnCsv, unknownColumns } from './csv-traces.ts';
 import { LINE_END } from './lines.ts';
 import { HEADER_LINES_MAX, headerOf, readRows } from './rows.ts';
@@ -28,7 +28,11 @@ export function readTrace(input: ImportInput, options: TraceOptions): Trace {
   const place = (line: number): Place => ({ file: input.name, index: 0, line });
   const lines = head.replace(/^\uFEFF/, '').split(LINE_END, 2);
   if (isJsonLines(lines) || /^\s*[{[]/.test(head)) {
-    return readAudit({ name: input.name, chunks: all }, isJsonLines(lines), options);
+    return readAudit(
+      { name: input.name, chunks: all },
+      isJsonLines(lines) ? 'lines' : 'json',
+      options,
+    );
   }
   const found = headerOf(head, (names) => isOpenb(names) || isOwnCsv(names));
   if (found === null) return readWithoutHeader({ name: input.name, chunks: all }, head, options);
@@ -64,18 +68,24 @@ export function readTrace(input: ImportInput, options: TraceOptions): Trace {
   return traceOf(openb ? 'openb' : 'csv', pods, [], pods.at(-1)?.atNs ?? 0, tally);
 }
 
-function readAudit(input: ImportInput, isLines: boolean, options: TraceOptions): Trace {
+function readAudit(
+  input: ImportInput,
+  syntax: 'lines' | 'json' | 'yaml',
+  options: TraceOptions,
+): Trace {
   const tally = new Tally();
   const log = new AuditLog(tally, options);
-  (isLines ? readAuditLines : readAuditJson)(input, log, tally);
-  return traceOf('audit', [], log.finish(), log.spanNs, tally);
+  if (syntax === 'lines') readAuditLines(input, log, tally);
+  else readAuditDocuments(input, syntax, log, tally);
+  return { ...traceOf('audit', [], log.finish(), log.spanNs, tally), objects: log.updated.sets() };
 }
 
 /** An audit log below other text, such as a shell prompt; else nothing that is known. */
 function readWithoutHeader(input: ImportInput, head: string, options: TraceOptions): Trace {
+  if (isAuditYaml(head)) return readAudit(input, 'yaml', options);
   const start = jsonStart(head);
   if (start >= 0 && isJsonLines(head.slice(start).split(LINE_END, 1))) {
-    return readAudit(input, true, options);
+    return readAudit(input, 'lines', options);
   }
   const tally = new Tally();
   const first = head.trimStart().slice(0, 80).split(LINE_END, 1)[0];

@@ -25,6 +25,8 @@ export interface Trace {
   readonly pods: readonly TracePod[];
   /** Beside the pods: sets that are created, requests. Times as above. */
   readonly loads: readonly LoadScenario[];
+  /** Entries of `kubernetes.objects` for the objects that an audit log updates. */
+  readonly objects?: readonly object[];
   /** Until the last arrival. */
   readonly spanNs: number;
   readonly counts: TraceCounts;

@@ -1,0 +1,109 @@
+/** Decides how long a replay continues after its trace, and reports the trace's own results. */
+import { NS_PER_S } from '../../engine/core/index.ts';
+import { countOf } from '../../engine/metrics/index.ts';
+import { API_REQUESTS_METRIC } from '../analyze/index.ts';
+import type { Trace } from '../import/index.ts';
+import { formatValue } from '../output/index.ts';
+import type { RunResult } from '../run/index.ts';
+import type { Scenario, Stretch } from '../scenario/index.ts';
+
+const CALLS = 'wavetank_load_requests';
+/** Time for the last pods to start, or for a burst of calls to succeed or time out. */
+export const LONG_TAIL_NS = 60e9;
+export const SHORT_TAIL_NS = 0.5e9;
+/** A log ends in a burst if this last part of it has many calls, at over twice the mean rate. */
+const END_NS = 5e9;
+const BURST_CALLS_MIN = 50;
+
+function stretchesOf(loads: Trace['loads']): Stretch[] {
+  return loads.flatMap((load) => ('stretches' in load ? (load.stretches ?? []) : []));
+}
+
+function callsSince(loads: Trace['loads'], fromNs: number): number {
+  return stretchesOf(loads).reduce((sum, { firstNs, lastNs, calls }) => {
+    if (lastNs < fromNs) return sum;
+    return sum + (firstNs >= fromNs ? calls : (calls * (lastNs - fromNs)) / (lastNs - firstNs));
+  }, 0);
+}
+
+/** Idle time after the trace lowers every rate and utilization, so it is added only if needed. */
+export function needsLongTail({ spanNs, pods, loads }: Trace, scenario: Scenario): boolean {
+  const { faults, thresholds, workload, kubernetes, warmupNs } = scenario;
+  const hasLaterEvents =
+    faults.length > 0 ||
+    thresholds.some(({ window }) => window.text !== 'all') ||
+    [...workload, ...(kubernetes?.load ?? [])].some(({ startNs }) => startNs > warmupNs);
+  const last = callsSince(loads, spanNs - END_NS);
+  const isSteady = spanNs > 2 * END_NS && last / END_NS <= (2 * callsSince(loads, 0)) / spanNs;
+  return pods.length > 0 || hasLaterEvents || (!isSteady && last >= BURST_CALLS_MIN);
+}
+
+/** Reports the rate of API calls during the trace, if the run's own rates include idle time. */
+function rateLines({ metrics, simulatedNs }: RunResult, { spanNs }: Trace): string[] {
+  const { seriesIntervalNs: stepNs, series, segments } = metrics;
+  const { fromNs } = segments[0];
+  const idleNs = simulatedNs - fromNs - spanNs;
+  if (idleNs < END_NS) return [];
+  const [first, last] = [fromNs, fromNs + spanNs].map((ns) => Math.floor(ns / stepNs));
+  let sum = 0;
+  for (const { name, field, values } of series) {
+    if (name !== API_REQUESTS_METRIC || field !== 'rate') continue;
+    for (const value of values.slice(first, last + 1)) sum += value || 0;
+  }
+  return [
+    `  API calls during the trace: ${formatValue(sum / (last + 1 - first), '1/s')}. The averages ` +
+      `above include ${Math.round(idleNs / NS_PER_S)} s after its end.`,
+  ];
+}
+
+/** What became of the trace's pods and requests. */
+export function outcomeText(result: RunResult, trace: Trace): string {
+  const counters = result.metrics.counters.filter(
+    ({ name, labels }) => name === CALLS && /^(replay|audit-)/.test(labels.load ?? ''),
+  );
+  const accepted = countOf(counters, CALLS, ({ outcome = '' }) => /^[123]/.test(outcome));
+  const rejected = countOf(counters, CALLS) - accepted;
+  const codes = [...new Set(counters.map(({ labels }) => labels.outcome ?? ''))]
+    .filter((code) => !/^[123]/.test(code))
+    .map((code) => `${code}: ${countOf(counters, CALLS, ({ outcome }) => outcome === code)}`);
+  const why = rejected === 0 ? '' : ` (${codes.join(', ')})`;
+  const counts = result.timeline?.counts;
+  const lines = [
+    `\nReplay ${result.replication}: ${accepted} calls accepted, ${rejected} rejected${why}`,
+  ];
+  if (counters.some(({ labels }) => labels.outcome === '404')) {
+    lines.push(
+      '  404 does not mean overload: the scenario lacks these objects. Import them and pass ' +
+        '--scenario.',
+    );
+  }
+  if (counts !== undefined && counts.created > 0) {
+    const { created, unscheduled, deletedEarly, started, failed } = counts;
+    const placed = created - unscheduled - deletedEarly;
+    lines.push(
+      `  ${created} pods created: ${placed} placed, ${unscheduled} unscheduled, ` +
+        `${started} started, ${failed} failed, ${deletedEarly} deleted before they started`,
+    );
+  }
+  const open = callsSince(trace.loads, 0) - accepted - rejected;
+  if (open > 0) {
+    const horizonS = Math.ceil(
+      (result.metrics.segments[0].fromNs + trace.spanNs + LONG_TAIL_NS) / NS_PER_S,
+    );
+    lines.push(
+      `  ${open} calls had not finished at the end. To wait, add -s horizon=${horizonS}s.`,
+    );
+  }
+  const created = countOf(
+    counters,
+    CALLS,
+    ({ load = '', outcome }) => outcome === '201' && /-(update|patch)-/.test(load),
+  );
+  if (created > 0) {
+    lines.push(
+      `  ${created} updates were replayed as creations, because the scenario lacks their objects.`,
+    );
+  }
+  lines.push(...rateLines(result, trace));
+  return `${lines.join('\n')}\n`;
+}
