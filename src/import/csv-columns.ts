@@ -1,5 +1,5 @@
 /** Finds the latency column and the time column of a CSV by their names. */
-import type { CsvTable } from '../scenario/index.ts';
+import { type CsvTable, withDecimalPoint } from '../scenario/index.ts';
 import type { Report } from './problems.ts';
 import type { TimeUnit } from './types.ts';
 import { unitOf } from './units.ts';
@@ -42,7 +42,9 @@ function namedColumn(name: string, index: number): NamedColumn {
     (part, i) => unitOf(part) !== null && (part !== 's' || i === parts.length - 1),
   );
   const unit = at < 0 ? null : unitOf(parts.splice(at, 1)[0]);
-  return { index, name, label: `column '${name.slice(0, 80)}'`, word: parts.join('_'), unit };
+  // A row of units can repeat the unit of the name: 'time_ms ms'.
+  const words = parts.filter((part) => unit === null || unitOf(part) !== unit);
+  return { index, name, label: `column '${name.slice(0, 80)}'`, word: words.join('_'), unit };
 }
 
 function isLatency({ word, unit }: NamedColumn): boolean {
@@ -107,10 +109,21 @@ export function latencyColumn(
     single[0] ??
     found[0] ??
     columns.find(({ word }) => STATISTIC.test(word)) ??
-    (columns.length === 1 ? columns[0] : undefined);
+    (columns.length === 1 && !holdsTimes(columns[0], table) ? columns[0] : undefined);
   if (column !== undefined) return reviewed(input, table, column, false, report);
   const message = `no latency column found; the columns are ${namesOf(columns)}`;
   return refuse('WT6030', message, 'Rename the column, or pick it: --column NAME.');
+}
+
+/** Whether a column that is not named as a latency holds points in time: its values only grow. */
+function holdsTimes({ index }: NamedColumn, table: CsvTable): boolean {
+  const values = table.sample.map(({ cells }) =>
+    Number.parseFloat(withDecimalPoint(cells[index] ?? '', table) ?? ''),
+  );
+  const falls = values.filter((value, i) => value < values[i - 1]).length;
+  const rises = values.filter((value, i) => value > values[i - 1]).length;
+  // Allows for a few rows out of order, and for the newest row first.
+  return 20 * Math.min(falls, rises) < Math.max(falls, rises);
 }
 
 /** A profile needs one fsync per row, of one disk. Reports tables that hold something else. */
@@ -122,6 +135,22 @@ function reviewed(
   report: Report,
 ): Column | null {
   const others = (table.header ?? []).map(namedColumn).filter((c) => c.index !== column.index);
+  const twoUnits = [column, ...others].find(
+    ({ word, unit }) => unit !== null && unitOf(word.split('_').at(-1) ?? '') !== null,
+  );
+  if (twoUnits !== undefined) {
+    const message = `${twoUnits.label} has two different units`;
+    const hint = 'Make the header and the row of units agree.';
+    report.problem({
+      code: 'WT6033',
+      input,
+      line: table.headerLine,
+      message,
+      expected: 'one unit',
+      hint,
+    });
+    return null;
+  }
   const statistic = STATISTIC.test(column.word)
     ? column
     : others.find(({ word }) => BUCKET_NAME.test(word));

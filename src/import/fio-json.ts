@@ -10,20 +10,11 @@
 
 import { jsonStart } from '../scenario/index.ts';
 import { FIO_COMMAND, isOn, reviewJobs, reviewOptions } from './fio-review.ts';
-import {
-  type Bucket,
-  disjoint,
-  fioBinWidthNs,
-  LATENCY_NS_MAX,
-  type Latencies,
-  latenciesOf,
-  mergeLatencies,
-} from './latencies.ts';
-import type { Report } from './problems.ts';
+import { COUNT_MAX, isMagnitude, isObject, type Json, readStat } from './fio-stat.ts';
+import { reviewTimeSpent, withSlowWrites } from './fio-writes.ts';
+import { type Latencies, mergeLatencies } from './latencies.ts';
+import { Report } from './problems.ts';
 import type { CalibrateInput, CalibrateOptions } from './types.ts';
-
-/** A JSON object of which nothing is known yet. */
-type Json = Readonly<Record<string, unknown>>;
 
 export interface FioRun {
   readonly latencies: Latencies;
@@ -55,22 +46,6 @@ interface JobLatencies {
 
 /** Syncs of the usual test of a disk for etcd: 22 MB in writes of 2300 bytes. */
 const COUNT_ASSUMED = 10_000;
-/** More than any run counts, and exact in a double. */
-const COUNT_MAX = 1e15;
-const UNIT_SUFFIXES: readonly (readonly [string, number])[] = [
-  ['_ns', 1],
-  ['_us', 1e3],
-  ['_usec', 1e3],
-  ['_ms', 1e6],
-  ['_msec', 1e6],
-  // fio before 3.0 wrote microseconds under the bare name.
-  ['', 1e3],
-];
-
-function isObject(value: unknown): value is Json {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
 /** What fio wrote to JSON; text may stand around it. Null, with a problem, where it is none. */
 export function parseFioText(input: CalibrateInput, report: Report): Json | null {
   const whole = input.text.slice(Math.max(0, jsonStart(input.text)));
@@ -246,7 +221,7 @@ function jobLatencies(input: CalibrateInput, job: FioJob, report: Report): JobLa
   }
   if (isObject(job.json.sync)) {
     const sync = syncLatencies(input, job, job.json.sync, report);
-    if (sync !== null) return sync;
+    if (sync !== null) return { ...sync, latencies: withWrites(input, job, sync, report) };
   }
   if (report.failed) return null;
   const syncs = isOn(job.options.fdatasync) || isOn(job.options.fsync);
@@ -265,6 +240,34 @@ function jobLatencies(input: CalibrateInput, job: FioJob, report: Report): JobLa
     if (write !== null) return { latencies: write, from: 'write' };
   }
   return null;
+}
+
+function withWrites(
+  input: CalibrateInput,
+  job: FioJob,
+  sync: JobLatencies,
+  report: Report,
+): Latencies {
+  const { options, json } = job;
+  const section = {
+    ...(isObject(json.write) && json.write),
+    total_ios: writesOf(job) || sync.latencies.count,
+  };
+  // Findings about the writes would repeat those about the syncs.
+  const writes = readStat(input, 'write', section, ['clat', 'lat'], new Report());
+  const latencies =
+    writes === null ? sync.latencies : withSlowWrites(input.name, sync.latencies, writes, report);
+  const seconds = runtimeOf([job]);
+  const isSerial =
+    ['numjobs', 'iodepth'].every((key) => Number(options[key] ?? 1) === 1) &&
+    !PACING.some((key) => isOn(options[key]));
+  if (sync.isCountAssumed) return latencies;
+  if (seconds !== null && isSerial) reviewTimeSpent(input.name, latencies, seconds * 1e9, report);
+  else if (writes === null) {
+    const message = 'the latencies of the writes are missing, and a disk can be slow there';
+    report.warning(input.name, 'writes-unknown', message, 'Pass fio’s whole output.');
+  }
+  return latencies;
 }
 
 function writesOf({ json }: FioJob): number {
@@ -297,141 +300,6 @@ function syncLatencies(
     );
   }
   return { latencies, from: 'sync', isCountAssumed: known === 0 };
-}
-
-/** The first of the named statistics that has samples. */
-function readStat(
-  input: CalibrateInput,
-  where: string,
-  section: Json,
-  names: readonly string[],
-  report: Report,
-): Latencies | null {
-  for (const name of names) {
-    for (const [suffix, unitNs] of UNIT_SUFFIXES) {
-      const stat = section[name + suffix];
-      if (!isObject(stat)) continue;
-      const count = stat.N ?? stat.samples ?? section.total_ios;
-      const path = `${where}.${name}${suffix}`;
-      const latencies = latenciesOfStat(input, path, stat, { unitNs, count }, report);
-      if (latencies !== null) return latencies;
-    }
-  }
-  return null;
-}
-
-function latenciesOfStat(
-  input: CalibrateInput,
-  where: string,
-  stat: Json,
-  o: { unitNs: number; count: unknown },
-  report: Report,
-): Latencies | null {
-  const bad = (field: string, value: unknown): null => {
-    report.problem({
-      code: 'WT6013',
-      input: input.name,
-      message: `${where}: ${field} is ${String(value).slice(0, 40)}`,
-      expected:
-        'a non-negative number that is consistent with the others; a latency of at most an hour',
-      hint: 'Use the file exactly as fio wrote it.',
-    });
-    return null;
-  };
-  const latencyMax = LATENCY_NS_MAX / o.unitNs;
-  for (const field of ['min', 'max', 'mean']) {
-    if (!isMagnitude(stat[field], latencyMax)) return bad(field, stat[field]);
-  }
-  const { min, max, mean } = stat as { min: number; max: number; mean: number };
-  // fio 2 names its bins by index, not by latency: its percentiles are used.
-  const bins =
-    isObject(stat.bins) && !('FIO_IO_U_PLAT_BITS' in stat.bins) ? Object.entries(stat.bins) : [];
-  let buckets: Bucket[] = [];
-  if (bins.length > 0) {
-    for (const [value, count] of bins) {
-      if (value.trim() === '' || !isMagnitude(Number(value), latencyMax)) {
-        return bad('a bin', value);
-      }
-      if (!isMagnitude(count, COUNT_MAX)) return bad(`the count of bin ${value}`, count);
-    }
-    buckets = bucketsOfBins(bins, o.unitNs);
-  } else {
-    const count = o.count ?? 0;
-    if (!isMagnitude(count, COUNT_MAX)) return bad('N', count);
-    if (count === 0) return null;
-    const percentiles = percentilesOf(stat.percentile);
-    for (const [p, value] of percentiles) {
-      const known = p > 0 && p <= 100 && isMagnitude(value, latencyMax);
-      if (!known) return bad(`percentile ${p}`, value);
-    }
-    buckets = bucketsOfPercentiles(percentiles, { count, min, max, unitNs: o.unitNs });
-    report.warning(
-      input.name,
-      'percentiles-only',
-      `${where} has ${percentiles.length} percentiles but no bins: the distribution is ` +
-        'interpolated linearly, so the tail is coarse',
-      'For the whole distribution, run fio with --output-format=json+.',
-    );
-  }
-  const total = buckets.reduce((sum, bucket) => sum + bucket.count, 0);
-  if (total === 0) return null;
-  if (min > mean || mean > max) return bad(`mean, of latencies from ${min} to ${max},`, mean);
-  return latenciesOf(buckets, {
-    sumNs: mean * o.unitNs * total,
-    minNs: min * o.unitNs,
-    maxNs: max * o.unitNs,
-  });
-}
-
-function isMagnitude(value: unknown, max: number): value is number {
-  return typeof value === 'number' && value >= 0 && value <= max;
-}
-
-/** fio names a bin by its midpoint, so its edges lie half a width to either side. */
-function bucketsOfBins(bins: readonly (readonly [string, unknown])[], unitNs: number): Bucket[] {
-  const buckets = bins.map(([name, count]) => {
-    const value = Number(name);
-    const width = fioBinWidthNs(value);
-    // Bins of width 1 are exact values.
-    const half = width === 1 ? 0 : width / 2;
-    return {
-      lowerNs: (value - half) * unitNs,
-      upperNs: (value + half) * unitNs,
-      count: Number(count),
-    };
-  });
-  return disjoint(buckets);
-}
-
-function percentilesOf(value: unknown): (readonly [number, unknown])[] {
-  if (!isObject(value)) return [];
-  // Older versions pad the list with entries "0.00": 0.
-  return Object.entries(value)
-    .filter(([p, latency]) => Number(p) !== 0 || latency !== 0)
-    .map(([p, latency]) => [Number(p), latency] as const)
-    .sort((a, b) => a[0] - b[0]);
-}
-
-/**
- * Between two percentiles lie (p2 - p1) n latencies, spread evenly; below the first one and above
- * the last one, the recorded minimum and maximum end them.
- */
-function bucketsOfPercentiles(
-  percentiles: readonly (readonly [number, unknown])[],
-  o: { count: number; min: number; max: number; unitNs: number },
-): Bucket[] {
-  const buckets: Bucket[] = [];
-  let lower = o.min;
-  let seen = 0;
-  for (const [p, value] of [...percentiles, [100, o.max] as const]) {
-    // A percentile is the midpoint of a bin and may lie past the exact maximum.
-    const upper = Math.min(Math.max(value as number, lower), o.max);
-    const next = Math.round((o.count * p) / 100);
-    buckets.push({ lowerNs: lower * o.unitNs, upperNs: upper * o.unitNs, count: next - seen });
-    lower = upper;
-    seen = next;
-  }
-  return buckets;
 }
 
 function runtimeOf(jobs: readonly FioJob[]): number | null {

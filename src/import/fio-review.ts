@@ -1,4 +1,5 @@
 /** Checks from a fio job's options how well it represents etcd's write-ahead log. */
+import { NO_DEVICE_MEAN_NS } from './evidence.ts';
 import { type Latencies, mergeLatencies } from './latencies.ts';
 import type { Report } from './problems.ts';
 import type { CalibrateInput } from './types.ts';
@@ -8,8 +9,6 @@ export const FIO_COMMAND =
   'fio --name=wal --rw=write --ioengine=sync --fdatasync=1 --bs=2300 --size=22m ' +
   '--directory=DIR --output-format=json+ --output=disk.json';
 
-/** Enterprise NVMe with power-loss protection needs 12 to 58 µs (smalldatum, January 2026). */
-const NO_DEVICE_MEAN_NS = 5_000;
 /** etcd's WAL writes in a Kubernetes cluster were 2200 to 2400 bytes (IBM Cloud blog, 2019). */
 const WAL_WRITE_BYTES = 2300;
 const RUNTIME_FOR_STALLS_SECONDS = 600;

@@ -12,8 +12,8 @@ type Json = Readonly<Record<string, unknown>>;
 
 const JOB_START = /^(?=[^\n]{1,300}: \(groupid=\d+, jobs=\d+\))/m;
 const JOB_LINE = /^\s*(.+?): \(groupid=\d+, jobs=(\d+)\)(?:: err= ?(\d+))?(?:.*?pid=(\d+))?/;
-const SYNC_LINE = /\bsync \((\w+)\) ?: min= ?([^\s,]+), max= ?([^\s,]+), avg= ?([^\s,]+)/;
-const PERCENTILES = /\bsync percentiles \((\w+)\):((?:\s*\|.*)*)/;
+const FIGURES = String.raw`\((\w+)\) ?: min= ?([^\s,]+), max= ?([^\s,]+), avg= ?([^\s,]+)`;
+const PERCENTILES = String.raw`percentiles \((\w+)\):((?:\s*\|.*)*)`;
 const PERCENTILE = /(\d{1,3}\.\d{1,6})th=\[ *(\d+)\]/g;
 
 export function looksLikeFioText(text: string): boolean {
@@ -33,19 +33,25 @@ export function parseFioReport({ name, text }: CalibrateInput, report: Report): 
   const parts = text.split(JOB_START.test(text) ? JOB_START : /^(?=[ \t]{0,20}sync \()/m);
   for (const [i, part] of parts.entries()) {
     const [, jobname = 'sync', numjobs = '1', error = '0', pid = i] = JOB_LINE.exec(part) ?? [];
-    const sync = syncOf(part);
+    const sync = statOf(part, 'sync');
     if (sync === null && error === '0') {
       if (!/\bsync (percentiles )?\(/.test(part)) continue;
       const hint = 'Copy the whole section, from the line "sync (usec): min=..." to "99.99th".';
       return refuse('the sync section of fio’s output is incomplete', hint);
     }
     const issued = /issued rwts: total=\d+,(\d+),\d+,(\d+)/.exec(part);
-    const runtime = /^ *write: .*\/(\d+)msec\)/m.exec(part)?.[1];
+    const runtime = /^[ \t]*write: .*\/(\d+)msec\)/m.exec(part)?.[1];
+    // A section of reads comes first, with lines of the same names.
+    const writes = statOf(part.slice(Math.max(0, part.search(/\bwrite: /))), 'c?lat');
     jobs.set(`${jobname} ${pid}`, {
       jobname,
       error: Number(error),
       'job options': { ...optionsOf(text, jobname), numjobs },
-      write: { total_ios: Number(issued?.[1] ?? 0), runtime: Number(runtime ?? 0) },
+      write: {
+        total_ios: Number(issued?.[1] ?? 0),
+        runtime: Number(runtime ?? 0),
+        clat_ns: writes,
+      },
       sync: { total_ios: Number(issued?.[2] ?? 0), lat_ns: sync },
     });
   }
@@ -59,14 +65,14 @@ export function parseFioReport({ name, text }: CalibrateInput, report: Report): 
   );
 }
 
-/** The statistics of the sync section in ns; null where a part of it is missing. */
-function syncOf(part: string): Json | null {
-  const line = SYNC_LINE.exec(part);
-  const table = PERCENTILES.exec(part);
-  const [unit, tableUnit] = [unitOf(line?.[1] ?? ''), unitOf(table?.[1] ?? '')];
-  if (line === null || table === null || unit === null || tableUnit === null) return null;
-  const rows = [...table[2].matchAll(PERCENTILE)];
-  if (!rows.some((row) => Number(row[1]) >= 99)) return null;
+/** Returns a section's statistics in ns, or null if incomplete. Writes need no percentiles. */
+function statOf(part: string, name: 'sync' | 'c?lat'): Json | null {
+  const line = new RegExp(`\\b${name} ${FIGURES}`).exec(part);
+  const table = new RegExp(`\\b${name} ${PERCENTILES}`).exec(part);
+  const [unit, tableUnit] = [unitOf(line?.[1] ?? ''), unitOf(table?.[1] ?? 'ns')];
+  if (line === null || unit === null || tableUnit === null) return null;
+  const rows = [...(table?.[2] ?? '').matchAll(PERCENTILE)];
+  if (name === 'sync' && !rows.some((row) => Number(row[1]) >= 99)) return null;
   const [min, max, mean] = line.slice(2).map((figure) => figureOf(figure) * nsPer(unit));
   const percentile = Object.fromEntries(rows.map((row) => [row[1], +row[2] * nsPer(tableUnit)]));
   // fio cuts off the fractions of min and max, so the mean may lie just above the printed max.

@@ -26,6 +26,8 @@ export interface Judged {
   readonly stalls: StallFit | null;
   /** False where the input did not measure durable writes: then nothing can be judged. */
   readonly durable: boolean;
+  /** Reasons why the evidence is incomplete or impossible. Any of them rules out 'good'. */
+  readonly doubts: readonly string[];
   readonly kind: 'service' | 'response';
   readonly fsyncsPerSecond: number | null;
 }
@@ -40,7 +42,14 @@ export function judge(judged: Judged): Verdict {
   );
   // A good commit does not make up for a WAL of which nothing is known.
   const level = wal.level === 'unknown' && worst !== 'bad' ? 'unknown' : (worst ?? 'unknown');
-  return { level, rules, remarks: judged.durable ? remarksOf(judged) : [] };
+  const remarks = judged.durable ? remarksOf(judged) : [];
+  if (level !== 'good' || judged.doubts.length === 0) return { level, rules, remarks };
+  const undecided = (one: VerdictRule): VerdictRule =>
+    one.level === 'good'
+      ? { ...one, level: 'uncertain', text: one.text.replace(/good\.$/, 'undecided.') }
+      : one;
+  const reason = `This input cannot show that the disk is fast enough: ${judged.doubts.join('; ')}.`;
+  return { level: 'uncertain', rules: rules.map(undecided), remarks: [reason, ...remarks] };
 }
 
 /** Even few samples can show that long fsyncs are too many; that they are rare takes 100,000. */
@@ -58,7 +67,8 @@ function rareRule(judged: Judged): VerdictRule {
   const { lowNs, highNs } = quantileInterval(judged.fsync, RARE_QUANTILE);
   const level = levelOf(lowNs, highNs, RARE_NS);
   const { estimateNs } = quantileRow(judged.fsync, RARE_QUANTILE);
-  if (level === 'uncertain' && estimateNs === null) return unknown;
+  // A short run without any long fsync says nothing. One with a long fsync leaves the rule open.
+  if (level === 'uncertain' && countAbove(judged.fsync, RARE_NS - 1).atMost === 0) return unknown;
   const asked = `etcd’s maintainers recommend less than ${formatNs(RARE_NS)}`;
   const conclusion = { good: 'good', bad: 'too slow', uncertain: 'undecided', unknown: '' }[level];
   return {

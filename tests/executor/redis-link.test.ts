@@ -1,6 +1,5 @@
 /** Tests the Redis connection: memory, TLS server name and errors. */
 import * as assert from 'node:assert/strict';
-import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { Queue } from 'bullmq';
@@ -26,7 +25,6 @@ redisTest('replies are not retained', ({ url }) =>
   withLink(url, async (link) => {
     const replies: WeakRef<object>[] = [];
     for (let i = 0; i < 200; i++) replies.push(new WeakRef(await link.wait(link.redis.time())));
-    await setImmediate();
     setFlagsFromString('--expose-gc');
     runInNewContext('gc')();
     assert.ok(replies.filter((reply) => reply.deref() !== undefined).length < 5);

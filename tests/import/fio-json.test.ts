@@ -35,6 +35,8 @@ const TWO_BINS = {
   },
 };
 
+const CACHED = { clat_ns: { min: 5000, max: 20_000, mean: 9000, N: 4000 } };
+
 test('a real json+ run of fio 3.33 gives its mean exactly and its quantiles within a bin', () => {
   const { calibration, profile } = profileOf([example('fio-disk.json')]);
   assert.is(calibration.format, 'fio-json');
@@ -135,12 +137,12 @@ test('options that etcd does not have are findings', () => {
     const { calibration } = profileOf([text('disk.json', fio({ options, sync: TWO_BINS }))]);
     assert.ok(idsOf(calibration).includes(id), id);
   }
-  const clean = profileOf([text('disk.json', fio({ sync: TWO_BINS }))]);
+  const clean = profileOf([text('disk.json', fio({ write: CACHED, sync: TWO_BINS }))]);
   assert.equal(idsOf(clean.calibration), []);
 });
 
 test('global options count for every job', () => {
-  const run = JSON.parse(fio({ options: {}, sync: TWO_BINS }));
+  const run = JSON.parse(fio({ options: {}, write: CACHED, sync: TWO_BINS }));
   run['global options'] = { rw: 'write', fdatasync: '1', bs: '128k' };
   const { calibration } = profileOf([text('disk.json', JSON.stringify(run))]);
   assert.equal(idsOf(calibration), ['block-size']);

@@ -4,7 +4,7 @@ import type { Note } from './tally.ts';
 
 const PROVIDERS = ['aescbc', 'aesgcm', 'secretbox', 'kms'];
 
-/** Returns the value of `kubeAPIServer.encryption`. Only a rule's first provider encrypts writes. */
+/** Returns `kubeAPIServer.encryption`. Only a rule's first provider encrypts writes. */
 export function encryptionOf(value: JsonMap, note: Note): string {
   for (const rule of listOf(value.resources)) {
     const [first] = listOf(at(rule, 'providers'));

@@ -24,7 +24,7 @@ const K3S_VARIABLES: Readonly<Record<string, string>> = {
   K3S_DATASTORE_ENDPOINT: 'datastore-endpoint',
 };
 
-/** Converts a text that is neither JSON nor YAML to an object for the collector, or returns null. */
+/** Converts text other than JSON and YAML to an object for the collector, or returns null. */
 export function hostObjectOfText(text: string, path: string): JsonMap | null {
   if (/^[-\s{[]{0,99}"?(apiVersion|kind|items)"?:/m.test(text)) return null;
   const units = unitFilesOf(text, path);
