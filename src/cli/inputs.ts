@@ -25,8 +25,14 @@ function lineTooLong(path: string): UserError {
 export function manifestFiles(paths: readonly string[]): string[] {
   return paths.flatMap((path) => {
     if (!isDirectory(path)) return [path];
+    // Other .conf files are kubeconfigs.
+    const dropIns = filesBelow(path, /\.conf$/).filter((file) => file.includes('.service.d'));
     const files = [
-      ...new Set([...filesBelow(path, /\.(ya?ml|jsonl?)(\.gz)?$/i), ...metricsFilesBelow(path)]),
+      ...new Set([
+        ...filesBelow(path, /\.(ya?ml|jsonl?|service|env)(\.gz)?$/i),
+        ...dropIns,
+        ...metricsFilesBelow(path),
+      ]),
     ];
     if (files.length > 0) return files;
     throw new UserError({

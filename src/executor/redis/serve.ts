@@ -137,10 +137,11 @@ class Server {
     this.#active.add(active);
     // A worker before us may have been lost in the middle.
     const answered = new Set(Array.isArray(job.progress) ? (job.progress as string[]) : []);
+    const stop = stopFlag(active.stop.signal);
     try {
       for (const run of parcel.runs) {
         if (answered.has(run.key)) continue;
-        const outcome = await this.#simulate(run, active);
+        const outcome = await this.#simulate(run, stop);
         if (outcome === null) {
           if (!this.#signal.aborted) return;
           // Others go on with it at once.
@@ -159,11 +160,11 @@ class Server {
   /** Null where it was stopped. Throws where its thread died: others may have more memory. */
   async #simulate(
     { key, plan }: KeyedPlan,
-    active: Active,
+    stop: Int32Array,
   ): Promise<RunResult | RunFailure | null> {
     this.#runs.set(key, [0, 0]);
     try {
-      const result = await this.#threads.run(plan, stopFlag(active.stop.signal), (progress) =>
+      const result = await this.#threads.run(plan, stop, (progress) =>
         this.#runs.set(key, [progress.nowNs, progress.eventCount]),
       );
       return result === null || result.interrupted ? null : result;
