@@ -122,6 +122,14 @@ test("kubelets' lists of one Secret stay lists of one object, in their flow sche
   assert.match(text, /resource: secrets, rate: 1\/s, scope: resource.*system:node/);
 });
 
+test('a list of one CRD does not return the objects of all', () => {
+  const counts = objects({ 'as.example.com': 100, 'bs.example.com': 300 });
+  assert.match(
+    scenario(counts, { [call('LIST', 'as', ',group="example.com",scope="cluster"')]: 1 }),
+    /selects: 25%/,
+  );
+});
+
 test('the load of API servers that were not scraped is added', () => {
   assert.match(scenario({}, { [call('GET', 'pods')]: 2 }, {}, 3), /resource: pods, rate: 6\/s/);
 });

@@ -150,6 +150,23 @@ export interface OthersFound {
   readonly sets: readonly JsonMap[];
 }
 
+/** Beyond this many, a line for each would make the scenario too large. */
+const MOUNTED_MAX = 20_000;
+
+/** Kubelets read these by name, so they keep their names and their own sizes. */
+function mountedKeys(workloads: Iterable<Workload>): Set<string> {
+  const keys = new Set<string>();
+  for (const { namespace, spec } of workloads) {
+    for (const volume of listOf(spec.volumes)) {
+      const [secret, map] = [at(volume, 'secret', 'secretName'), at(volume, 'configMap', 'name')];
+      if (secret) keys.add(pathKey('Secret', namespace, textOf(secret)));
+      if (map) keys.add(pathKey('ConfigMap', namespace, textOf(map)));
+    }
+    if (keys.size >= MOUNTED_MAX) break;
+  }
+  return keys;
+}
+
 /** `workloads` by their key: what autoscalers scale. */
 export function otherSets(
   others: readonly OtherObject[],
@@ -158,6 +175,7 @@ export function otherSets(
   tally: Tally,
 ): readonly JsonMap[] {
   const buckets = new Map<string, Bucket>();
+  const mounted = mountedKeys(workloads.values());
   const apart = new Map<string, Set<string>>();
   for (const { kind, namespace } of others) {
     apart.set(kind, (apart.get(kind) ?? new Set()).add(namespace));
@@ -171,7 +189,11 @@ export function otherSets(
     const { targetKind: _, usedPercent, ...fields } = other.fields ?? {};
     const scaled = workloads.get(targetOf(other));
     const cpuDemand = scaled && demandOf(scaled, numberOf(usedPercent, 0));
-    const named = other.fields !== null;
+    // The sets of the other objects are named `secrets` and `configmaps`.
+    const isMounted =
+      mounted.has(pathKey(kind, other.namespace, other.name)) &&
+      !/^(secrets|configmaps)(-\d+)?$/.test(other.name);
+    const named = other.fields !== null || isMounted;
     const name = named ? other.name : other.kind.toLowerCase().replace(/\.|$/, 's$&');
     const namespace = many && !named ? 'imported' : other.namespace;
     const key = keyOf([kind, other.kind, namespace, named ? name : '', fields]);

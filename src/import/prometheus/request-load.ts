@@ -7,7 +7,7 @@ import { callKey, callRate, type OwnWork, REQUESTS, type Servers } from './calls
 import type { Draft } from './draft.ts';
 import type { Notes } from './notes.ts';
 import { objectCounts, observedBytes } from './objects.ts';
-import { resourceOf } from './resources.ts';
+import { resourceKey, resourceOf } from './resources.ts';
 import type { Labels } from './series.ts';
 import { amountOf, copiesOf, setsOf, sumOf } from './sets.ts';
 
@@ -138,6 +138,23 @@ function objectBytes(draft: Draft, { ask }: Servers, resource: string): number {
   return drafted || (observedBytes(ask, resource) ?? typical);
 }
 
+/** Objects of the listed kind, as a mean over the lists. A list covers one CRD, not all. */
+function listedKindSize({ ask }: Servers, key: string): number {
+  const lists = ask.series(REQUESTS, (labels) => callKey(labels) === key);
+  const objects = (listed: Labels): number =>
+    Math.max(
+      1,
+      ask.level(
+        'apiserver_storage_objects',
+        (labels) => resourceKey(labels) === resourceKey(listed),
+      ) ?? 1,
+    );
+  return (
+    sumOf(lists, (one) => ask.increase(one) * objects(one.labels)) /
+    sumOf(lists, (one) => ask.increase(one))
+  );
+}
+
 function listFields(
   draft: Draft,
   servers: Servers,
@@ -174,7 +191,10 @@ function listFields(
   const counts = objectCounts(ask);
   const inScope =
     (counts.get(resource) ?? 0) / (scope === 'cluster' ? 1 : (counts.get('namespaces') ?? 1));
-  const part = Math.max(0.0001, Math.max(bySize, byCount) / inScope);
+  const part = Math.max(
+    0.0001,
+    Math.min(listedKindSize(servers, key), Math.max(bySize, byCount)) / inScope,
+  );
   const selects = part < 0.95 && { selects: `${significant(part * 100)}%` };
   return { scope, consistency: stored > cached ? 'consistent' : 'any', ...selects };
 }

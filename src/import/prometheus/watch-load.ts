@@ -59,7 +59,7 @@ function watchedResources({ ask, scale, replicas }: Servers, nodes: number): Wat
       fixed: wide - onNodes(wide),
       writesPerSecond,
       receivers,
-      nodeReceivers: onNodes(receivers),
+      nodeReceivers: Math.min(onNodes(wide), nodes * Math.round(receivers / nodes)),
     };
   });
 }
