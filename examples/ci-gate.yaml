@@ -18,3 +18,4 @@ kubernetes:
 thresholds:
   - { metric: 'apiserver_request_sli_duration_seconds{verb="POST"}', expect: p50 < 100ms }
   - { metric: wavetank_pod_startup_duration_seconds, expect: p50 < 5s }
+  - { metric: wavetank_offered_work, expect: availability >= 99% }

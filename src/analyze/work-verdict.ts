@@ -51,7 +51,7 @@ export function judgeCompletion(
   return { ...empty, verdict, value, replications: runs.length, note: reasonOf(work) };
 }
 
-/** Applies the work that is missing from `matched` to an upper latency or lower availability limit. */
+/** Applies the work that `matched` lacks to an upper latency or lower availability limit. */
 export function withLostWork(
   result: ThresholdResult,
   runs: readonly RunResult[],

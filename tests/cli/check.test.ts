@@ -46,7 +46,7 @@ test('the same results are no regression, a slower disk is one, within a wide li
   assert.equal((await check(at('a'), '--baseline', at('a'))).code, 0);
   const slower = await check(at('slow'), '--baseline', at('a'));
   assert.equal(slower.code, 99);
-  assert.match(slower.out, /^Verdict: +Fail \(exit 99\): 1 of 2 checks passed/m);
+  assert.match(slower.out, /^Verdict: +Fail \(exit 99\): 3 of 4 checks passed/m);
   assert.match(slower.out, /fail .*mean <= \+5%/);
   assert.equal((await check(at('slow'), '--baseline', at('a'), '--max-change', '9000%')).code, 0);
   assert.equal((await check(at('a'), '--baseline', at('slow'))).code, 0);
@@ -93,7 +93,7 @@ test('reports for CI: JUnit, github-action-benchmark, Bencher, Markdown', async 
   const argv = ['--junit', at('j.xml'), '--benchmark', at('b.json'), '--bencher', at('m.json')];
   await check(at('slow'), '--baseline', at('a'), ...argv, '--markdown', at('s.md'));
   const xml = readFileSync(at('j.xml'), 'utf8');
-  assert.match(xml, /<testsuites name="wavetank" tests="2" failures="1" errors="0">/);
+  assert.match(xml, /<testsuites name="wavetank" tests="4" failures="1" errors="0">/);
   assert.match(
     xml,
     /name="wavetank_client_request_duration_seconds\{op=&quot;put&quot;\} mean &lt; 1s"\/>/,
@@ -107,7 +107,7 @@ test('reports for CI: JUnit, github-action-benchmark, Bencher, Markdown', async 
   );
   assert.match(name, / mean$/);
   assert.equal(Math.round(measures.latency.value), Math.round(entry.value * 1e9));
-  assert.match(readFileSync(at('s.md'), 'utf8'), /^### wavetank: .*: 1 of 2 do not pass/);
+  assert.match(readFileSync(at('s.md'), 'utf8'), /^### wavetank: .*: 1 of 4 do not pass/);
 });
 
 test('what is no directory of results, or half a manifest, is told', async () => {

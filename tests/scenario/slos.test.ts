@@ -20,7 +20,15 @@ test('sig-scalability adds its thresholds behind those of the scenario, after wa
   const thresholds = scenario?.thresholds ?? [];
   assert.deepEqual(
     thresholds.map((t) => t.expect),
-    ['count > 0', 'p99 <= 1s', 'p99 <= 1s', 'p99 <= 30s', 'p99 <= 5s', 'availability >= 99.5%'],
+    [
+      'count > 0',
+      'p99 <= 1s',
+      'p99 <= 1s',
+      'p99 <= 30s',
+      'p99 <= 5s',
+      'availability >= 99.5%',
+      'availability >= 99%',
+    ],
   );
   for (const { window } of thresholds) {
     assert.deepEqual(window, { text: 'all', fromNs: 10e9, toNs: 60e9 });

@@ -1,0 +1,188 @@
+/** Tests that the commands fail an outage, name its cause and say what they did not compare. */
+import * as assert from 'node:assert/strict';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { suite } from 'uvu';
+import { initTemplate } from '../../src/scenario/index.ts';
+import { call, type Printed, ROOT, temporaryFolder } from '../cli/support.ts';
+import { HEAD, judged } from './support.ts';
+
+const test = suite('verdicts: commands');
+const folder = temporaryFolder();
+const at = (name: string): string => join(folder.path, name);
+test.after(folder.remove);
+
+const IN_PROCESS = ['--executor', 'in-process'];
+const FLAGS = 'kubernetes.kubeControllerManager.extraArgs';
+/** Without the threshold on offered work, so that only the gate's own checks can find an outage. */
+const CI = initTemplate('ci').replace(/.*wavetank_offered_work.*\n/, '');
+const SLOS = `${HEAD}horizon: 30s
+warmup: 5s
+replications: 1
+slos: [sig-scalability]
+etcd: { members: 1 }
+kubernetes:
+  nodeGroups: [{ name: worker, count: 3, cpu: 8 }]
+  load: [{ name: churn, churn: { pods: 2/s, replicas: 1, lifetime: 60s } }]
+`;
+const ETCD = `${HEAD}horizon: 6s
+warmup: 2s
+replications: 2
+workload: [{ name: writers, op: put, rate: 50/s, deadline: 1s }]
+thresholds: [{ metric: wavetank_client_request_duration_seconds, each: [op], expect: p50 < 50ms }]
+`;
+
+function run(name: string, text: string, ...settings: string[]): Promise<Printed> {
+  writeFileSync(at(`${name}.yaml`), text);
+  const set = settings.flatMap((setting) => ['-s', setting]);
+  return call(['run', at(`${name}.yaml`), '--minimal', '--out', at(name), ...IN_PROCESS, ...set]);
+}
+
+async function gated(name: string, ...settings: string[]): Promise<Printed> {
+  await run(name, CI, ...settings);
+  return call(['gate', at(name), '--baseline', at('main')]);
+}
+
+test.before(async () => {
+  await run('main', CI);
+  await run('etcd', ETCD);
+});
+
+for (const time of ['0s', '15s']) {
+  test(`the SLOs fail when the schedulers crash at ${time}, in run, gate and report`, async () => {
+    const ran = await run(
+      time,
+      SLOS,
+      `faults=[{ at: ${time}, kill: kube-scheduler/all, for: 1h }]`,
+    );
+    const gate = await call(['gate', at(time)]);
+    assert.deepEqual([ran.code, gate.code], [99, 99]);
+    const page = readFileSync((await call(['report', at(time)])).out.trim(), 'utf8');
+    for (const text of [ran.out, gate.out, page]) {
+      assert.match(text, /\d+ of \d+ pods not scheduled/);
+      assert.match(text, /API latency: writes of one object/);
+    }
+  });
+}
+
+test('attempts without a success fail, and are not called untested', async () => {
+  const { code, out } = await run('down', ETCD, 'faults=[{ at: 1s, kill: etcd/all }]');
+  assert.equal(code, 99);
+  assert.match(out, /requests of writers failed/);
+  assert.doesNotMatch(out, /Untested/);
+});
+
+test('the gate fails a QPS limit that loses pods', async () => {
+  const { code, out } = await gated('qps', `${FLAGS}.kube-api-qps=5`, `${FLAGS}.kube-api-burst=10`);
+  assert.equal(code, 99);
+  assert.match(out, /pods never created/);
+  assert.match(out, /fail +wavetank_pod_startup_duration_seconds p50 <= \+5%/);
+});
+
+test('the gate fails API servers that crash near the end', async () => {
+  const { code, out } = await gated('crash', 'faults=[{ at: 19s, kill: kube-apiserver/all }]');
+  assert.equal(code, 99);
+  assert.match(out, /fail +requests of churn failed or overdue/);
+});
+
+test('the gate passes one more node', async () => {
+  const { code, out } = await gated('node', 'kubernetes.nodeGroups.worker.count=11');
+  assert.equal(code, 0, out);
+});
+
+test('compare reports lost work, and fails a gate on another metric for it', async () => {
+  await run('late', ETCD, 'faults=[{ at: 4s, kill: etcd/all }]');
+  const argv = ['compare', at('etcd'), at('late'), '--out', at('compared'), '--uncertainty', '0'];
+  assert.match((await call(argv)).out, /Note: [\s\S]*requests\s+of\s+writers/);
+  const gate = ['--gate', 'etcd_disk_wal_fsync_duration_seconds mean < +500%'];
+  assert.equal((await call([...argv, ...gate])).code, 99);
+});
+
+test('a missing baseline is inconclusive on the console and in the summary', async () => {
+  const flags = ['--baseline', at('typo'), '--allow-missing-baseline', '--markdown', at('s.md')];
+  const { code, out } = await call(['gate', at('etcd'), ...flags]);
+  assert.equal(code, 98);
+  for (const text of [out, readFileSync(at('s.md'), 'utf8')])
+    assert.match(text, /nothing\s+was\s+compared/);
+});
+
+test('an inconclusive gate names no flag that it lacks', async () => {
+  await run('close', ETCD, 'workload.writers.rate=60/s');
+  const { code, out } = await call([
+    'gate',
+    at('close'),
+    '--baseline',
+    at('etcd'),
+    '--max-change',
+    '0',
+  ]);
+  assert.equal(code, 98);
+  assert.match(out, /raise `replications`/);
+  assert.doesNotMatch(out, /--seeds/);
+});
+
+for (const stored of ['run', 'run-9f8dd15']) {
+  test(`the released results in ${stored} work as a baseline`, async () => {
+    const released = join(ROOT, 'tests/testdata/released');
+    await run('tiny', readFileSync(join(released, 'tiny.yaml'), 'utf8'));
+    const flags = ['--baseline', join(released, stored), '--rerun', ...IN_PROCESS];
+    const { code, out } = await call(['gate', at('tiny'), ...flags]);
+    assert.equal(code, 0, out);
+    assert.match(out, /pass +requests of \w+ failed or overdue/);
+  });
+}
+
+test('--minimal writes two tables and under 300 kB per run', () => {
+  assert.deepEqual(readdirSync(at('main')).sort(), [
+    'manifest.json',
+    'runs',
+    'summary.csv',
+    'thresholds.csv',
+  ]);
+  const sizes = readdirSync(at('main/runs')).map((name) => statSync(at(`main/runs/${name}`)).size);
+  assert.equal(sizes.filter((bytes) => bytes < 300e3).length, 6);
+});
+
+test('a counter that a run lacks counts as zero in the estimates', async () => {
+  const flags = [
+    '--minimal',
+    '--out',
+    at('json'),
+    '-o',
+    'json',
+    '-s',
+    'horizon=10s',
+    ...IN_PROCESS,
+  ];
+  const [point] = JSON.parse((await call(['run', at('main.yaml'), ...flags])).out).points;
+  let [posts, servers] = [0, 0];
+  for (const { name, labels, estimates } of point.metrics) {
+    const isPost = labels.verb === 'POST' && labels.resource === 'deployments';
+    if (name !== 'apiserver_request_total' || !isPost) continue;
+    posts += estimates.count.mean;
+    servers++;
+  }
+  const sent = point.work.find(({ load }: { load: string }) => load === 'churn').succeeded;
+  assert.ok(servers > 1 && Math.abs(posts - sent) < 0.5, `${posts} of ${sent} on ${servers}`);
+});
+
+test('the etcd template prints its failures beside its latency', async () => {
+  const { code, out } = await run('template', initTemplate('etcd'));
+  assert.equal(code, 0);
+  assert.match(out, /writers.* % failed or stuck, p50 .*p99/);
+});
+
+test("a gauge is judged by its worst series, and its sum is the host's memory", () => {
+  const host = '{memory=~"control-plane/0.*"}';
+  const thresholds = [
+    { metric: `wavetank_memory_resident_bytes${host}`, expect: 'mean < 8GiB' },
+    { metric: `wavetank_memory_resident_bytes${host}`, expect: 'sum < 8GiB' },
+    { metric: `wavetank_host_memory_used_bytes${host}`, expect: 'mean < 8GiB' },
+  ];
+  const { point } = judged(SLOS, ['horizon=7s', `thresholds=${JSON.stringify(thresholds)}`]);
+  const [worst, sum, used] = point.thresholds.map(({ value }) => Number(value));
+  assert.ok(worst > 0 && worst < sum);
+  assert.ok(Math.abs(sum / used - 1) < 1e-9);
+});
+
+test.run();

@@ -1,0 +1,188 @@
+/** Tests that each kind of load fails when it is stuck, and passes when it is slow by design. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import { judgeRuns } from '../../src/study/trials.ts';
+import { HEAD, judged } from './support.ts';
+
+const test = suite('verdicts: loads');
+
+const CLUSTER = `${HEAD}horizon: 20s
+warmup: 1s
+etcd: { members: 1 }
+kubernetes:
+  nodeGroups: [{ name: worker, count: 3, cpu: 8 }]
+  objects:
+    - { name: web, replicas: 4, template: { readyAfter: 2s, readinessProbe: 1s } }
+    - { name: db, kind: StatefulSet, replicas: 12 }
+    - { name: agent, kind: DaemonSet }
+    - { name: huge, replicas: 30, template: { cpu: 64 } }
+thresholds: [{ metric: wavetank_offered_work, expect: availability >= 99% }]
+`;
+const NO_MANAGER = 'kill: kube-controller-manager/all, for: 1h';
+const NO_KUBELETS = 'kill: nodes/worker, for: 1h';
+const FROZEN_API = 'pause: kube-apiserver/all';
+
+/** Each load starts at 4 s. Its fault starts at 3 s, unless it has its own time. */
+const LOADS: readonly (readonly [load: string, fault: string, cause: RegExp, ...string[]])[] = [
+  ['rollout: { target: web }', NO_MANAGER, /1 of 1 rollouts without progress/],
+  ['rollout: { target: web }', 'crashLoop: web, runs: 100ms', /rollouts without progress/],
+  ['rollout: { target: db }', `at: 10s, ${NO_MANAGER}`, /rollouts without progress/],
+  ['rollout: { target: agent }', NO_MANAGER, /rollouts without progress/],
+  ['scale: { target: web, replicas: 9 }', NO_MANAGER, /5 of 5 pods never created/],
+  ['scale: { target: web, replicas: 1 }', NO_MANAGER, /3 of 3 deletions never begun/],
+  ['scale: { target: db, replicas: 50 }', `at: 10s, ${NO_MANAGER}`, /pods never created/],
+  ['scale: { target: db, replicas: 0 }', `at: 6s, ${NO_MANAGER}`, /deletions never begun/],
+  ['delete: { target: web }', NO_MANAGER, /4 of 4 deletions never begun/],
+  ['delete: { target: web }', NO_KUBELETS, /4 of 4 deletions still Terminating/],
+  [
+    'create: { kind: Pod, copies: 3 }',
+    'kill: kube-apiserver/all, for: 1h',
+    /3 of 3 pods never created/,
+  ],
+  ['create: { kind: DaemonSet }', NO_MANAGER, /pods never created/],
+  [
+    'create: { kind: Job, completions: 50, template: { runsFor: 1s } }',
+    `at: 9s, ${NO_MANAGER}`,
+    /jobs without/,
+  ],
+  ['create: { kind: Job, template: { runsFor: 6s } }', `at: 8s, ${NO_KUBELETS}`, /jobs without/],
+  [
+    'create: { kind: CronJob, every: 5s, template: { runsFor: 1s } }',
+    NO_MANAGER,
+    /jobs never created/,
+  ],
+  ['create: { template: { readyAfter: 1m, readinessProbe: 1s } }', NO_KUBELETS, /not seen by/],
+  [
+    'churn: { pods: 2/s, replicas: 1, lifetime: 6s }',
+    'kill: kube-scheduler/all, for: 1h',
+    /not scheduled/,
+  ],
+  [
+    'churn: { pods: 2/s, replicas: 1, lifetime: 3s }',
+    'kill: kube-scheduler/all, for: 1h',
+    /not scheduled/,
+  ],
+  [
+    'qps: 50, requests: { verb: get, resource: pods, clients: 1 }',
+    `at: 13s, ${FROZEN_API}`,
+    /stuck client/,
+  ],
+  [
+    'requests: { verb: list, resource: pods, rate: 2/s }',
+    `at: 10s, ${FROZEN_API}`,
+    /without a response/,
+  ],
+  [
+    'requests: { verb: watch, resource: pods, clients: 5 }',
+    'at: 10s, kill: kube-apiserver/all, for: 1h',
+    /5 of 5 watches of it disconnected/,
+  ],
+  ['kubectl: get pods, every: 1s', `at: 10s, ${FROZEN_API}`, /commands of it/],
+  ['kubectl: top nodes, every: 1s', 'metricsServer: down', /commands of it.* failed/],
+  [
+    'kubectl: get pods, every: 1s',
+    'deadBackend: kube-apiserver/0',
+    /commands of it/,
+    'kubernetes.controlPlane.replicas=2',
+    'kubernetes.kubeAPIServer.loadBalancer=loadBalancer',
+  ],
+  [
+    'create: { service: LoadBalancer }',
+    'cloudApi: down',
+    /load balancers without an address/,
+    'kubernetes.cloudControllerManager={ loadBalancer: 2s }',
+  ],
+];
+
+function loadOf(load: string): string {
+  return `kubernetes.load=[{ name: it, start: 4s, ${load} }]`;
+}
+
+for (const [load, fault, cause, ...settings] of LOADS) {
+  test(`${load} passes, but not under ${fault}`, () => {
+    const healthy = judged(CLUSTER, [loadOf(load), ...settings]);
+    assert.equal(healthy.exitStatus, 0, healthy.reasons);
+    const faults = `faults=[{ ${fault.startsWith('at:') ? '' : 'at: 3s, '}${fault} }]`;
+    assert.match(judged(CLUSTER, [loadOf(load), ...settings, faults]).reasons, cause);
+  });
+}
+
+test('pods that a full ResourceQuota rejects are never created', () => {
+  const quota = 'kubernetes.objects=[{ kind: ResourceQuota, name: few, hard: { pods: 2 } }]';
+  const { reasons } = judged(CLUSTER, [quota, loadOf('create: { replicas: 6 }')]);
+  assert.match(reasons, /4 of 6 pods never created/);
+});
+
+test('pods that cannot fit count only against the start-up of all pods', () => {
+  const { point } = judged(CLUSTER, [
+    loadOf('create: { replicas: 3, template: { cpu: 64 } }'),
+    'faults=[{ at: 2s, cordon: node/worker-0 }]',
+    'slos=[sig-scalability]',
+    'thresholds=[{ metric: wavetank_pod_startup_duration_seconds, expect: p50 < 5s }]',
+  ]);
+  const failed = point.thresholds.filter(({ verdict }) => verdict === 'fail');
+  assert.deepEqual(
+    failed.map(({ note }) => note),
+    ['3 of 3 pods unschedulable'],
+  );
+});
+
+test('a study requires the work without a threshold for it, but not pods that never fitted', () => {
+  const verdictOf = (...settings: string[]) => {
+    const { scenario, run } = judged(CLUSTER, [
+      loadOf('scale: { target: web, replicas: 1 }'),
+      'thresholds=[{ metric: etcd_server_leader_changes_seen_total, expect: count < 1 }]',
+      ...settings,
+    ]);
+    return judgeRuns(scenario, [run]).verdict;
+  };
+  assert.equal(verdictOf(), 'good');
+  assert.equal(verdictOf(`faults=[{ at: 3s, ${NO_MANAGER} }]`), 'bad');
+});
+
+test('a /readyz poll that never returns counts against availability', () => {
+  const settings = ['slos=[sig-scalability]', `faults=[{ at: 7s, ${FROZEN_API} }]`];
+  assert.match(
+    judged(CLUSTER, settings).reasons,
+    /wavetank_readyz_polls_total: .*without a response/,
+  );
+});
+
+const ETCD = `${HEAD}horizon: 6s
+warmup: 1s
+workload: [{ name: writers, op: put, rate: 200/s }]
+thresholds: [{ metric: wavetank_client_request_duration_seconds, expect: p99 < 500ms }]
+`;
+const pausedAt = (at: string): string => `faults=[{ name: frozen, at: ${at}, pause: etcd/all }]`;
+
+test('a waiting request is a miss only after it has waited past the limit', () => {
+  assert.equal(judged(ETCD, [pausedAt('5.6s')]).point.thresholds[0].unfinished, undefined);
+  assert.match(judged(ETCD, [pausedAt('5.2s')]).reasons, /without a response/);
+});
+
+test('a closed loop that hangs owes the requests that it would have sent', () => {
+  const closed = 'workload=[{ name: writers, op: put, clients: 1, thinkTime: 2ms }]';
+  const { point, exitStatus } = judged(ETCD, [closed, pausedAt('4s')]);
+  assert.equal(exitStatus, 99);
+  // It hangs for 2 s of the 5 s that are measured.
+  assert.ok(Math.abs((point.thresholds[0].unfinished ?? 0) - 0.4) < 0.03);
+});
+
+test('a window before the outage passes, and does not change the totals', () => {
+  const whole = judged(ETCD, [pausedAt('4s')]);
+  const windowed = judged(ETCD, [pausedAt('4s'), 'thresholds[0].window=1s..3.5s']);
+  assert.equal(windowed.exitStatus, 0);
+  assert.deepEqual(windowed.point.work, whole.point.work);
+});
+
+test('events that watchers do not receive count against their latency', () => {
+  const settings = [
+    'workload=[{ name: w, op: put, rate: 200/s, prefix: /a }, { name: eyes, op: watch, prefix: /a, clients: 3, target: etcd/2 }]',
+    'thresholds=[{ metric: wavetank_watch_event_seconds, expect: p99 < 500ms }]',
+  ];
+  assert.equal(judged(ETCD, settings).exitStatus, 0);
+  const fault = 'faults=[{ at: 4s, pause: etcd/2 }]';
+  assert.match(judged(ETCD, [...settings, fault]).reasons, /events of eyes not delivered/);
+});
+
+test.run();

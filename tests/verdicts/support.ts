@@ -1,0 +1,37 @@
+/** Judges one run of a scenario text as `wavetank run` does. */
+
+import * as assert from 'node:assert/strict';
+import {
+  evaluateThreshold,
+  exitStatusOf,
+  findOverload,
+  type PointSummary,
+} from '../../src/analyze/index.ts';
+import { workOf } from '../../src/analyze/work.ts';
+import { profilesByName } from '../../src/import/index.ts';
+import { planRuns, type RunResult, runToEnd, startRun } from '../../src/run/index.ts';
+import { parseScenario, renderProblem, type Scenario } from '../../src/scenario/index.ts';
+
+export const HEAD = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: small }\n';
+
+export interface JudgedRun {
+  readonly scenario: Scenario;
+  readonly run: RunResult;
+  readonly point: Pick<PointSummary, 'thresholds' | 'work'>;
+  readonly exitStatus: number;
+  /** The notes of the thresholds that fail. */
+  readonly reasons: string;
+}
+
+export function judged(text: string, overrides: readonly string[] = []): JudgedRun {
+  const options = { file: 'small.yaml', overrides, profiles: profilesByName };
+  const { scenario, problems } = parseScenario(text, options);
+  assert.ok(scenario !== null, problems.map(renderProblem).join('\n'));
+  const run = runToEnd(startRun(planRuns([scenario])[0]));
+  const overload = findOverload([run]);
+  const thresholds = scenario.thresholds.map((one) => evaluateThreshold(one, [run], overload));
+  const exitStatus = exitStatusOf(thresholds.map(({ verdict }) => verdict));
+  const failed = thresholds.filter(({ verdict }) => verdict === 'fail');
+  const reasons = failed.map(({ metric, note }) => `${metric}: ${note}`).join('\n');
+  return { scenario, run, point: { thresholds, work: workOf([run]) }, exitStatus, reasons };
+}
