@@ -2,7 +2,7 @@
 import { WORK_METRIC } from '../../engine/metrics/index.ts';
 import type { RunResult } from '../run/index.ts';
 import type { GateResult, RunPair } from './compare.ts';
-import { comparePaired, type PairedComparison } from './paired.ts';
+import { comparePaired, type PairedVerdict } from './paired.ts';
 import type { Verdict } from './thresholds.ts';
 import { independentOf } from './twins.ts';
 import {
@@ -35,15 +35,26 @@ function completedShare(work: WorkSummary): number {
   return work.succeeded / offeredWork(work);
 }
 
-function pairedShares(pairs: readonly RunPair[], like: WorkSummary): PairedComparison | null {
+/** Whether the share moves in this direction beyond what differs between seeds. */
+function moves(
+  direction: PairedVerdict,
+  shareOf: (work: WorkSummary) => number,
+  pairs: readonly RunPair[],
+  like: WorkSummary,
+): boolean {
+  if (pairs.length === 1) return true;
   const shares = (runs: readonly RunResult[]) =>
     independentOf(runs)(
       runs.map((run) => {
         const work = named(workOf([run]), like);
-        return work === undefined ? null : completedShare(work);
+        return work === undefined ? null : shareOf(work);
       }),
     );
-  return comparePaired(shares(pairs.map((p) => p.before)), shares(pairs.map((p) => p.after)));
+  const paired = comparePaired(
+    shares(pairs.map((p) => p.before)),
+    shares(pairs.map((p) => p.after)),
+  );
+  return paired?.verdict === direction;
 }
 
 /**
@@ -57,10 +68,12 @@ export function workChanges(pairs: readonly RunPair[], percentMax: number): Work
     const earlier = named(baseline, now);
     const before = earlier === undefined ? null : lostShare(earlier);
     const isWorse = lostShare(now) > (before ?? 0) + LOST_SHARE_MAX;
+    // What a fault loses on both sides varies from seed to seed.
+    const isCertain = (before ?? 0) <= LOST_SHARE_MAX || moves('higher', lostShare, pairs, now);
     const unknown = isKnown ? '' : '; the baseline is from a version that did not count this';
     const lost: WorkChange = {
       text: `${workName(now)} failed or overdue <= +${LOST_SHARE_MAX * 100} point`,
-      verdict: !isWorse ? 'pass' : isKnown ? 'fail' : 'inconclusive',
+      verdict: !isWorse ? 'pass' : isKnown && isCertain ? 'fail' : 'inconclusive',
       before,
       after: lostShare(now),
       unit: 'ratio',
@@ -96,7 +109,7 @@ function completedChange(
   if (after >= before * (1 - percentMax / 100) || fewer * pairs.length <= EDGE_UNITS) {
     return { ...change, verdict: 'pass', note: '' };
   }
-  const isCertain = pairs.length === 1 || pairedShares(pairs, now)?.verdict === 'lower';
+  const isCertain = moves('lower', completedShare, pairs, now);
   const unfit = now.unschedulable > earlier.unschedulable ? ', and more are unschedulable' : '';
   const note = `${Math.ceil(fewer)} fewer ${workName(now)} completed per run${unfit}`;
   return { ...change, verdict: isCertain ? 'fail' : 'inconclusive', note };

@@ -109,7 +109,8 @@ function groupSection(group: Group): string {
 const expressions =
   '## Expressions\n\nAn expectation is an aggregate, an operator and a value: `p99 < 50ms`, ' +
   '`availability > 99.5%`,\n`count == 0`, `rate >= 900/s`. Aggregates: `p50`, `p99.9` and ' +
-  'every other quantile,\n`mean`, `max`, `min`, `rate`, `count`, `availability`. Operators: ' +
+  'every other quantile,\n`mean`, `max`, `min`, `sum`, `rate`, `count`, `availability`. ' +
+  'Operators: ' +
   '`<`, `<=`,\n`>`, `>=`, `==`, `!=`.\n\nA metric is a name with labels in Prometheus ' +
   'syntax: `wavetank_client_requests{op="put"}`.\n\n| window | from | to |\n|---|---|---|\n| ' +
   '`all` | end of the warm-up | horizon |\n| `before(fault)` | end of the warm-up | start of ' +

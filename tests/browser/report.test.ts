@@ -46,6 +46,7 @@ test.after(async ({ browser }) => {
 const TITLES = {
   still: 'the report fetches nothing, runs nothing and says nothing on the console',
   phone: 'the report fits a phone and a desk',
+  cells: 'every column of the summary tables is on a phone screen',
   dark: 'the report is dark where the reader is, and light on paper',
   tree: 'a screen reader finds landmarks, headings and a name for every picture',
 };
@@ -110,6 +111,15 @@ if (!hasChromium) {
       assert.equal(wide, width);
       await page.close();
     }
+  });
+
+  test(TITLES.cells, async ({ browser }) => {
+    const { page } = await open(browser, 390);
+    const edges: number[] = await page.evaluate(
+      `[...document.querySelectorAll('section > .scroll td')].map((td) => td.getBoundingClientRect().right)`,
+    );
+    assert.ok(edges.length > 20 && Math.max(...edges) <= 390, edges.join());
+    await page.close();
   });
 
   test(TITLES.dark, async ({ browser }) => {

@@ -136,6 +136,10 @@ test('the script of the CI templates runs, judges and leaves its reports', () =>
   assert.equal(readFileSync(at('output'), 'utf8'), 'verdict=0\n');
   assert.match(readFileSync(at('summary.md'), 'utf8'), /all thresholds pass/);
   assert.match(readFileSync(join(at('ci'), 'junit.xml'), 'utf8'), /against the baseline/);
+  const typo = { ...env, BASELINE: at('sloww'), OUT: at('ci-typo'), MINIMAL: 'true' };
+  const skipped = spawnSync('bash', [script], { env: typo, encoding: 'utf8' });
+  assert.equal(skipped.status, 98, skipped.stderr);
+  assert.match(readFileSync(at('summary.md'), 'utf8'), /has no results, so nothing was compared/);
 });
 
 test('without a command the script takes that of its clone', () => {

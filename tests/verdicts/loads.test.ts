@@ -1,6 +1,8 @@
 /** Tests that each kind of load fails when it is stuck, and passes when it is slow by design. */
+
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { headFigures } from '../../src/output/index.ts';
 import { judgeRuns } from '../../src/study/trials.ts';
 import { HEAD, judged } from './support.ts';
 
@@ -138,6 +140,14 @@ test('a study requires the work without a threshold for it, but not pods that ne
   };
   assert.equal(verdictOf(), 'good');
   assert.equal(verdictOf(`faults=[{ at: 3s, ${NO_MANAGER} }]`), 'bad');
+});
+
+test('the what-if page shows the work that is not done', () => {
+  const fault = `faults=[{ at: 3s, ${NO_MANAGER} }]`;
+  const { scenario, run } = judged(CLUSTER, [loadOf('create: { replicas: 2 }'), fault]);
+  const figures = headFigures(run, judgeRuns(scenario, [run]).summary, true);
+  const { text, lost } = figures.find(({ name }) => name === 'Offered work done') ?? {};
+  assert.deepEqual([text, lost], ['0 %', '2 of 2 pods never created']);
 });
 
 test('a /readyz poll that never returns counts against availability', () => {
