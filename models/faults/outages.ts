@@ -105,7 +105,12 @@ export class OutageTracker {
   }
 
   /** `sentNs`: when the attempt that was answered was sent; `startNs`: the first attempt. */
-  onAnswer(outcome: OutcomeCode, ambiguous: boolean, sentNs: number, startNs: number): void {
+  onAnswer(
+    outcome: OutcomeCode,
+    ambiguous: boolean,
+    sentNs: number,
+    startNs: number = sentNs,
+  ): void {
     const now = this.#sim.nowNs;
     const ok = outcome === Outcome.ok || outcome === Outcome.notFound;
     this.#ended(ok, sentNs, startNs);
@@ -142,7 +147,12 @@ export class OutageTracker {
    * A client of the API has its result. An answer that says no for reasons of its own (404, 409) is
    * an answer; `members`: so many clients at once. Probes, scrapes and discovery tell nothing.
    */
-  onApiResult(call: ApiCall, { code, reason }: ApiResult, sentNs: number, startNs: number): void {
+  onApiResult(
+    call: ApiCall,
+    { code, reason }: ApiResult,
+    sentNs: number,
+    startNs: number = sentNs,
+  ): void {
     if (nonResourcePathOf(call) !== null) return;
     const now = this.#sim.nowNs;
     const isAnswer = (code >= 200 && code < 429 && code !== 401 && code !== 403) || code === 501;
