@@ -26,7 +26,7 @@ function rangeText({ low, high }: ForecastRange, format: (value: number) => stri
 export function forecastLines(forecast: readonly ComponentForecast[] = []): string[] {
   const rows = forecast.map(({ component, cores, bytes }) => [
     component,
-    `${rangeText(cores, formatCores)} cores`,
+    `${rangeText(cores, formatCores)} cores,`,
     rangeText(bytes, formatBytes),
   ]);
   const width = (column: number): number => Math.max(...rows.map((row) => row[column].length));

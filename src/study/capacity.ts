@@ -137,7 +137,7 @@ function isConstant(fullest: Headroom | undefined, { capacity, judged }: Searche
   const at = judged.get(easiest ?? Number.NaN);
   if (fullest === undefined || at === undefined || capacity.good === null) return false;
   if (easiest === capacity.good) return false;
-  const before = headroomOf(at.summary, at.scenario).find(
+  const before = bottlenecksOf(at.summary, at.scenario).find(
     ({ kind, name }) => kind === fullest.kind && name === fullest.name,
   );
   return before !== undefined && fullest.used - before.used < GROWTH_MIN;

@@ -51,6 +51,8 @@ function scenarioOn(size: HostSize, goal: Scenario, read: ReadScenario): Scenari
   const scenario = read([
     ...['faults=[]', 'randomFaults=[]', 'thresholds=[]', 'slos=[]', 'etcd.overrides={}'],
     ...[`etcd.members=${up}`, `etcd.disk={ fsync: { profile: ${size.disk} } }`],
+    // An import describes the observed disk as a WAL disk and a backend disk.
+    ...(goal.kubernetes?.calibration ? ['etcd.walDisk=null', 'etcd.backendDisk=null'] : []),
     // Stalls of a profile are assumed, and a single one would decide a run of minutes.
     'etcd.disk.assumedStalls=false',
     ...(goal.kubernetes === null ? [] : cluster),
@@ -121,6 +123,9 @@ export async function findSize(
     seconds: scenario.horizonNs / NS_PER_S,
     cautions: [
       ...cautionsOf(scenario),
+      ...(scenario.etcd.members.some(({ walDisk, backendDisk }) => walDisk !== backendDisk)
+        ? ["The scenario's own `walDisk` or `backendDisk` was kept, whatever disk the size names."]
+        : []),
       `Memory includes ${OS_GIB} GiB for the OS, plus the etcd database file.`,
       isSingle
         ? 'One host has no failover. To size three, add -s kubernetes.controlPlane.replicas=3.'

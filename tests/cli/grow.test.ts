@@ -38,6 +38,18 @@ test('size gives the same hosts for --grow and --nodes, at the top of the range'
   assert.equal((await wavetank('size', '--nodes', '8')).out, out);
 });
 
+test('size simulates the disk that it names, not the observed one', async () => {
+  const { code, out, err } = await wavetank(
+    'size',
+    '-s',
+    'etcd.walDisk={ fsync: 2s }',
+    '--seeds',
+    '2',
+  );
+  assert.equal(code, 0, err);
+  assert.doesNotMatch(out, /was kept/);
+});
+
 test('capacity grows the cluster by default, and its report counts all runs', async () => {
   const { code, out, err } = await wavetank('capacity', '--uncertainty', '0', '--out', 'report');
   assert.equal(code, 0, err);
