@@ -45,6 +45,11 @@ async function watches(api: Api): Promise<void> {
     api.send('PATCH', `${MAPS}/watched`, { data: { time: `${performance.now()}` } });
   await api.create(MAPS, { metadata: { name: 'watched' }, data: { text: 'x'.repeat(1000) } });
   await phase('patches without watchers', 300, () => paced(300, 20, patch));
+  // As in validation/api-server. These two phases give the speed of this machine.
+  const shared = Array.from({ length: 100 }, () => api.watch(MAPS));
+  await sleep(1000);
+  await phase('patches with 100 watchers on one connection', 300, () => paced(300, 20, patch));
+  for (const stop of shared) stop();
   await phase('collected: no connections', 0, collect);
   const clients: Api[] = [];
   await phase('connect', CONNECTIONS, () =>
