@@ -47,7 +47,6 @@ import {
   podTemplate,
   resourceOf,
 } from './objects.ts';
-import { openWatches } from './open-watches.ts';
 import { RequestLoad } from './request-load.ts';
 import { type RolloutTarget, rolloutOrder } from './rollout-order.ts';
 import type { Timeline } from './timeline.ts';
@@ -204,9 +203,8 @@ export class Load {
     });
     const client = () => world.library.client(options);
     if (scenario.kind === 'kubectl') this.#other = new KubectlLoad(ctx, scenario, client());
-    else if (scenario.kind === 'watches') this.#other = openWatches(scenario, options, world);
-    else if (scenario.kind !== 'requests') this.#client = client();
-    else if (scenario.verb === 'watch') {
+    else if (scenario.kind !== 'requests' && scenario.kind !== 'watches') this.#client = client();
+    else if (scenario.kind === 'watches' || scenario.verb === 'watch') {
       this.#other = new WatchLoad(ctx, scenario, options, world, this.#meter);
     } else this.#other = new RequestLoad(ctx, scenario, client(), world, this.#meter);
   }

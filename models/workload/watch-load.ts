@@ -9,8 +9,10 @@
 
 import type { Simulation } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
+import type { LoadScenario } from '../../spec/scenario/index.ts';
 import {
   type ClientOptions,
+  type InformerOptions,
   NO_SINK,
   type Reflector,
   type ReflectorSink,
@@ -24,15 +26,36 @@ import { type Requests, scopeAround } from './request-load.ts';
 const WATCH_S = 450;
 const SYNCED = { code: 200, reason: '' } as const;
 
+const NO_OBJECT = { fieldSelector: { field: 'metadata.name', value: 'unchanging' } } as const;
+
+type Watches = Requests | Extract<LoadScenario, { readonly kind: 'watches' }>;
+
+function informersOf(
+  load: Watches,
+  world: LoadWorld,
+  sim: Simulation,
+): InformerOptions & { count: number } {
+  if (load.kind === 'watches') {
+    const count = Math.round(load.count + load.perNode * world.pathsOf('nodes').length);
+    return { count, ...(load.idle && NO_OBJECT) };
+  }
+  const { name, resource, ratePerSecond, clients, selects, scope, encoding } = load;
+  const paths = world.pathsOf(resource);
+  const targets = sim.stream(`load/${name}/target`);
+  const path = paths.length === 0 ? '' : paths[targets.below(paths.length)];
+  const count = Math.max(1, clients, Math.round(ratePerSecond * WATCH_S));
+  return { count, ...scopeAround(path, selects < 1 ? 'resource' : scope), encoding };
+}
+
 export class WatchLoad {
   readonly #sim: Simulation;
-  readonly #load: Requests;
+  readonly #load: Watches;
   /** One for each API server. */
   readonly #reflectors: readonly Reflector[];
 
   constructor(
     ctx: ModelContext,
-    load: Requests,
+    load: Watches,
     options: ClientOptions,
     world: LoadWorld,
     meter: LoadMeter,
@@ -40,19 +63,17 @@ export class WatchLoad {
     const { sim } = ctx;
     this.#sim = sim;
     this.#load = load;
-    const { name, resource, startNs, ratePerSecond, clients, selects, scope, encoding } = load;
-    const paths = world.pathsOf(resource);
-    const targets = sim.stream(`load/${name}/target`);
-    const path = paths.length === 0 ? '' : paths[targets.below(paths.length)];
-    const what = scopeAround(path, selects < 1 ? 'resource' : scope);
-    const count = Math.max(1, clients, Math.round(ratePerSecond * WATCH_S));
-    const watches = world.library.cohort(options, count).map(({ client, members }) => {
-      const synced = () =>
-        meter.record({ verb: 'watch', resource, members }, SYNCED, sim.nowNs - startNs);
-      const sink = startNs === 0 ? NO_SINK : new DecodingSink(ctx, client.name, synced);
-      const informer = { ...what, members, encoding };
-      return { reflector: world.library.reflector(client, resource, informer, sink), members };
-    });
+    const { name, resource, startNs } = load;
+    const { count, ...what } = informersOf(load, world, sim);
+    const watches = (count === 0 ? [] : world.library.cohort(options, count)).map(
+      ({ client, members }) => {
+        const synced = () =>
+          meter.record({ verb: 'watch', resource, members }, SYNCED, sim.nowNs - startNs);
+        const sink = startNs === 0 ? NO_SINK : new DecodingSink(ctx, client.name, synced);
+        const informer = { ...what, members };
+        return { reflector: world.library.reflector(client, resource, informer, sink), members };
+      },
+    );
     this.#reflectors = watches.map(({ reflector }) => reflector);
     accountForWatches(ctx.metrics, load.measuredAs ?? name, resource, watches);
   }

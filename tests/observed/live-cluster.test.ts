@@ -54,14 +54,13 @@ async function imported() {
 }
 
 test.after(remove);
-if (BIN === '')
+if (BIN === '') {
   console.log(
     'skipped: a live cluster\n  set KUBERNETES_BIN: see validation/own-cluster/README.md',
   );
-
-(BIN === '' ? test.skip : test)(
-  'imports, sizes and grows a real cluster without an edit',
-  async () => {
+  test.skip('imports a real cluster', () => assert.fail());
+} else {
+  test('imports, sizes and grows a real cluster without an edit', async () => {
     const { admin, viewer } = await imported();
     assert.match(viewer, /skipped \(Forbidden\): .*\/metrics, nodes, secrets/);
     assert.match(admin, /apiserver memory .*✓/);
@@ -78,7 +77,7 @@ if (BIN === '')
       await wavetank(`capacity cluster.yaml --uncertainty 0 ${host}`),
       /Capacity: .*nodes/,
     );
-  },
-);
+  });
+}
 
 test.run();

@@ -166,7 +166,7 @@ export const loadVerbs = {
   churn: group('churn', 'Continuously creates and deletes pods.', churnFields),
   requests: group('requests', 'Sends raw API requests.', requestFields),
   rollouts: group('rollouts', 'Continuously restarts the initial Deployments.', rolloutsFields),
-  watches: group('watches', 'Keeps watches open for the whole run.', watchesFields),
+  watches: group('watches', 'Keeps watches open, in all or per node.', watchesFields),
   scale: group('scale', 'Scales workloads.', scaleFields),
   rollout: group('rollout', 'Changes the template of workloads.', rolloutFields),
   delete: group('delete', 'Deletes workloads and their services.', targetFields),

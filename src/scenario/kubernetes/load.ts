@@ -90,11 +90,6 @@ export function loadOf(
     return { ...base, kind: 'rollouts', podsPerSecond: value.rollouts.pods };
   }
   if (value.watches !== undefined) {
-    if (value.start > 0 || value.stop < Infinity) {
-      checker.at(`${path}.watches`, 'WT1105', 'watches have no start or stop', {
-        expected: 'requests: { verb: watch } for watches that begin or end during the run',
-      });
-    }
     const resource = resourceOf(value.watches.resource, `${path}.watches.resource`, checker);
     return { ...base, kind: 'watches', ...value.watches, resource };
   }
