@@ -93,7 +93,13 @@ export function latencyColumn(
     const hint = 'Add a header line, or pick the column by its number: --column 2.';
     return refuse('WT6030', `${width} columns and no header: the latency column is unknown`, hint);
   }
-  const named = columns.filter(isLatency);
+  // A row of units that was not recognized looks like a second header, with 'ms' above the times.
+  const isSecondHeader = table.titles.some(
+    ({ cells }) => cells.length > 1 && isLatencyHeader(cells),
+  );
+  const named = columns.filter(
+    (one) => isLatency(one) && !(isSecondHeader && one.word === '' && holdsTimes(one, table)),
+  );
   // 'fsync_id' beside 'fsync_ms' is no second latency.
   const found = named.some(({ unit }) => unit !== null)
     ? named.filter(

@@ -84,6 +84,7 @@ test('a row of units may repeat the units of the header, but not contradict them
   for (const units of ['ms,-\n', '[msec],µs\n'])
     assert.deepEqual(profileOf(csv(units)).profile, profile);
   assert.deepEqual(codesOf(csv('ms,ms\n')), ['WT6033']);
+  assert.deepEqual(codesOf(csv('*ms*,-\n')), ['WT6030']);
 });
 
 test.run();
