@@ -10,7 +10,6 @@ import {
   REQUEST_METRIC,
   REQUESTS_METRIC,
   type Summary,
-  type ThresholdResult,
 } from '../analyze/index.ts';
 import { sloTitle } from '../scenario/index.ts';
 import {
@@ -114,7 +113,7 @@ function pointParts(point: PointSummary, items: number): Parts {
   const few = Math.ceil(items / 3);
   return [
     paragraphs('Bottleneck', bottleneckTexts(point)),
-    ...thresholdParts(point.thresholds, items),
+    ...thresholdParts(point, items),
     paragraphs('Pods', podTexts(point)),
     paragraphs('API', apiTexts(point)),
     paragraphs('Requests', firstOf(requestTexts(point), few)),
@@ -134,7 +133,8 @@ function bottleneckTexts(point: PointSummary): string[] {
 }
 
 /** Worst first, with the reason for the worst verdict. */
-function thresholdParts(thresholds: readonly ThresholdResult[], items: number): Parts {
+function thresholdParts(point: PointSummary, items: number): Parts {
+  const { thresholds } = point;
   if (thresholds.length === 0) return [];
   const sorted = worstFirst(thresholds);
   const windows = sorted.some(({ window }) => window !== 'all');
@@ -150,12 +150,14 @@ function thresholdParts(thresholds: readonly ThresholdResult[], items: number): 
   const heads = [left('threshold'), left('expected'), right('value')];
   const columns = [...heads, ...(windows ? [left('window')] : []), left('metric')];
   const open = sorted.find(({ verdict, note }) => verdict !== 'pass' && note !== '');
+  // A note that `Not done` has printed is not repeated.
+  const isNew = open !== undefined && `${open.note}.` !== lostWorkTexts([point])[0];
   const untested = sorted.filter(isUntested);
   const note = `${counted(untested.length, 'threshold')} passed without samples: the load has no such requests.`;
   return [
     table(columns, rows),
     ...hiddenRows(sorted.length - rows.length, 'threshold'),
-    paragraphs('Reason', open === undefined ? [] : [`${open.expect}: ${open.note}.`]),
+    paragraphs('Reason', isNew ? [`${open.expect}: ${open.note}.`] : []),
     paragraphs('Untested', untested.length === 0 ? [] : [note]),
   ];
 }

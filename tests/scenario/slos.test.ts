@@ -35,7 +35,7 @@ test('sig-scalability adds its thresholds behind those of the scenario, after wa
   }
   assert.deepEqual(
     thresholds.map((t) => t.each !== undefined),
-    [false, true, true, true, false, false],
+    [false, true, true, true, false, false, false],
   );
 });
 
