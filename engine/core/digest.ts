@@ -8,7 +8,7 @@
  */
 import { hex32, mix32 } from './hash.ts';
 
-/** A checkpoint of the digest is kept after every so many events. */
+/** Number of events between two checkpoints of the digest. */
 export const CHECKPOINT_EVENTS = 2 ** 16;
 
 export class Digest {

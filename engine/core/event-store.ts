@@ -11,10 +11,7 @@ import { grown } from './grown.ts';
 export const PENDING_MAX = 2 ** 24;
 
 const SLOT_COUNT = 0x1000000;
-/**
- * In place of the type of an event that was cancelled while a queue still refers to it; types are
- * not negative.
- */
+/** Replaces the type of a cancelled event that is still queued. Real types are not negative. */
 const CANCELLED = -1;
 const CAPACITY_FIRST = 1024;
 
@@ -26,7 +23,7 @@ export class EventStore {
   #capacity = CAPACITY_FIRST;
   #free = new Int32Array(CAPACITY_FIRST);
   #freeCount = 0;
-  /** Slots from here on were never used. */
+  /** The first slot that has never been used. */
   #fresh = 0;
 
   /** Slots in use; includes cancelled events that a queue still refers to. */
@@ -57,14 +54,14 @@ export class EventStore {
     this.ints[(slot << 3) | TYPE] = CANCELLED;
   }
 
-  /** Slot of a live id, or -1 where the event already ran or was cancelled. */
+  /** Returns the slot of a pending event, or -1 if the event already ran or was cancelled. */
   slotOf(id: number): number {
     const slot = id % SLOT_COUNT;
     const isCurrent = slot < this.#fresh && this.floats[(slot << 2) | ID] === id;
     return isCurrent && this.isLive(slot) ? slot : -1;
   }
 
-  /** Live events by type, for a report: looks at every slot. */
+  /** Counts pending events by type, for error reports. Scans every slot. */
   liveByType(): number[] {
     const counts: number[] = [];
     const free = new Set(this.#free.subarray(0, this.#freeCount));

@@ -6,7 +6,7 @@ import { CHECKPOINT_EVENTS } from './digest.ts';
 import type { Simulation } from './simulation.ts';
 import type { TracedEvent, TraceOptions } from './trace.ts';
 
-/** Builds a run anew, ready to advance, with the same events every time it is called. */
+/** Builds a new simulation. Every call must produce the same events. */
 export type SimulationFactory = (trace?: TraceOptions) => Simulation;
 
 export interface NamedEvent extends TracedEvent {
@@ -16,15 +16,14 @@ export interface NamedEvent extends TracedEvent {
 export interface FirstDifference {
   /** Place of the event in the order of handling; the first event of a run is 1. */
   readonly event: number;
-  /** What the runs handed over there; undefined for a run that had ended by then. */
+  /** The event that each run dispatched at this position; undefined if the run had ended. */
   readonly first: NamedEvent | undefined;
   readonly second: NamedEvent | undefined;
 }
 
 /**
- * The first event that two runs do not share, or null where they are equal. Each is run twice where
- * they differ, the second time only to the end of the interval of 2^16 events that holds the
- * difference.
+ * Returns the first event in which two runs differ, or null if they are equal. Differing runs are
+ * repeated with tracing, up to the end of the 2^16-event interval that holds the difference.
  */
 export function findFirstDifference(
   makeFirst: SimulationFactory,

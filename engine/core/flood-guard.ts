@@ -4,19 +4,19 @@
  */
 import { LimitError } from './errors.ts';
 
-/** Events within one stretch of simulated time beyond which a run is given up. */
+/** A run is aborted if it handles this many events within `FLOOD_SPAN_NS`. */
 export const FLOOD_EVENTS_MAX = 2 ** 25;
-/** The stretch, ns: 1 ms, in which even the largest clusters make some thousands of events. */
+/** 1 ms of simulated time, in which even the largest clusters have only thousands of events. */
 export const FLOOD_SPAN_NS = 1_000_000;
 
 export interface FloodLimit {
-  /** Events; looked at every 2^16 of them. */
+  /** Maximum number of events within `spanNs`. Checked every 2^16 events. */
   readonly events: number;
-  /** Simulated ns that they must move the clock by. */
+  /** The simulated time that must pass within that number of events. */
   readonly spanNs: number;
 }
 
-/** Kinds of events with their counts, largest first: '61 % etcd/0/raft/tick (1234), 3 % ...'. */
+/** Formats the most frequent event types with their shares: 'etcd/0/raft/tick 61 %, ...'. */
 export function topTypes(
   counts: readonly number[],
   nameOf: (type: number) => string,
@@ -36,7 +36,7 @@ export class FloodGuard {
   readonly #nameOf: (type: number) => string;
   #sinceNs = 0;
   #sinceEvent = 0;
-  /** Events by type since the run became suspect; null while it is not. */
+  /** Event counts by type since the run began to look stuck; null while it makes progress. */
   #counts: number[] | null = null;
 
   constructor(nameOf: (type: number) => string, limit: FloodLimit) {
@@ -44,7 +44,7 @@ export class FloodGuard {
     this.#limit = limit;
   }
 
-  /** Whether `count` wants to hear of every event. */
+  /** Whether the event loop must call `count` for every event. */
   get counting(): boolean {
     return this.#counts !== null;
   }
@@ -55,7 +55,7 @@ export class FloodGuard {
     this.#counts[type]++;
   }
 
-  /** Throws where too much happened since the clock last moved on. */
+  /** Throws if too many events ran since simulated time last advanced by `spanNs`. */
   check(nowNs: number, eventCount: number): void {
     const { events, spanNs } = this.#limit;
     if (nowNs - this.#sinceNs >= spanNs) {

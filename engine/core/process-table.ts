@@ -11,7 +11,7 @@ export class ProcessTable {
   readonly #wakeType: number;
   readonly #processes: (Process | undefined)[] = [];
   readonly #names: string[] = [];
-  /** Raised when an entry is reused, so that a late second wake is noticed. */
+  /** Incremented when an entry is reused, to detect a stale wake-up. */
   readonly #generations: number[] = [];
   readonly #free: number[] = [];
 

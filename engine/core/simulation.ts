@@ -26,7 +26,7 @@ import type { Process } from './waitable.ts';
 export type EventHandler = (a: number, b: number) => void;
 /** Handle of one pending event. */
 export type EventId = number;
-/** The handle of no event; `cancel` answers false to it. */
+/** A handle that refers to no event. `cancel` returns false for it. */
 export const NO_EVENT: EventId = 0;
 
 export type QueueKind = 'two-tier' | 'fast-priority-queue';
@@ -39,11 +39,11 @@ export interface SimulationOptions {
   readonly queue?: QueueKind;
   /** Records a window of events; off by default. */
   readonly trace?: TraceOptions;
-  /** Events without progress beyond which the run is given up; tests lower it. */
+  /** Limit on events without progress, at which the run is aborted. Tests lower it. */
   readonly flood?: FloodLimit;
 }
 
-/** Events that wait for the queue at most. */
+/** Maximum number of new events that are buffered before insertion into the queue. */
 const ADDED_MAX = 64;
 
 export class Simulation {
@@ -66,8 +66,8 @@ export class Simulation {
   readonly #trace: EventTrace | undefined;
   readonly #flood: FloodGuard;
   /**
-   * Events that the queue does not know yet, in the order in which they came. Without the queue
-   * behind it, scheduling is short enough for the compiler to inline it into every handler.
+   * Newly scheduled events that are not in the queue yet, in order. Deferring the insertion keeps
+   * scheduling short enough for the compiler to inline it into every handler.
    */
   readonly #added = new Int32Array(ADDED_MAX);
   #addedCount = 0;
@@ -115,7 +115,7 @@ export class Simulation {
    */
   schedule(delayNs: number, type: number, a = 0, b = 0): EventId {
     const timeNs = this.nowNs + delayNs;
-    // Infinity minus itself is not 0 either.
+    // This also rejects Infinity, because Infinity - Infinity is NaN.
     if (!(delayNs >= 0 && timeNs - Math.floor(timeNs) === 0)) this.#refuseTime(timeNs, type);
     return this.#add(timeNs, type, a, b);
   }
@@ -221,7 +221,7 @@ export class Simulation {
     return this.#trace;
   }
 
-  /** The rest of scheduling, but for the queue: the loop hands it the event. */
+  /** Stores and buffers an event. `#insertAdded` moves it into the queue later. */
   #add(timeNs: number, type: number, a: number, b: number): EventId {
     if (type >>> 0 !== type || type >= this.#handlers.length || (a | 0) !== a || (b | 0) !== b) {
       this.#refuse(type, a, b);
@@ -238,7 +238,7 @@ export class Simulation {
     return floats[(slot << 2) | ID];
   }
 
-  /** Before the queue is asked for anything. */
+  /** Moves buffered events into the queue. Must run before any other queue operation. */
   #insertAdded(): void {
     const { queue } = this;
     const added = this.#added;
@@ -247,7 +247,7 @@ export class Simulation {
     for (let i = 0; i < count; i++) queue.insert(added[i]);
   }
 
-  /** Hands over up to `count` events; fewer where nothing more is due before the horizon. */
+  /** Dispatches up to `count` events before the horizon and returns how many ran. */
   #run(count: number): number {
     const store = this.#store;
     const queue = this.queue;
@@ -267,8 +267,8 @@ export class Simulation {
       if (timeNs < this.nowNs) assert(false, 'simulated time went back');
       this.nowNs = timeNs;
       this.eventCount++;
-      // The digest. The upper part of a time has 21 bits, types are few. Each lane has one
-      // multiplication on its chain.
+      // Update the digest. The upper 21 bits of the time share a word with the small type number.
+      // Each lane has only one multiplication in its dependency chain.
       const kind = ((timeNs * 2.3283064365386963e-10) << 11) ^ type;
       const c = Math.imul(a, 0x85ebca77);
       const d = Math.imul(b, 0x27d4eb2f);

@@ -93,14 +93,14 @@ export class Sfc32 implements Stream {
   }
 }
 
-/** Draws 1 - u where the stream of the same state draws u. */
+/** An antithetic stream: draws 1 - u when `Sfc32` with the same state draws u. */
 class MirroredSfc32 extends Sfc32 {
   override uniform(): number {
     return 1 - super.uniform();
   }
 }
 
-/** Ends the seed of the second of two antithetic twins; the first has the same without it. */
+/** Seed suffix of the second run of an antithetic pair. */
 const TWIN = '/twin';
 
 export function twinOf(seed: string): string {
@@ -111,7 +111,7 @@ export function isTwin(seed: string): boolean {
   return seed.endsWith(TWIN);
 }
 
-/** The seed that both have in common. */
+/** Returns the base seed that both runs of an antithetic pair share. */
 export function pairSeed(seed: string): string {
   return isTwin(seed) ? seed.slice(0, -TWIN.length) : seed;
 }
@@ -121,12 +121,15 @@ function streamOf(Generator: typeof Sfc32, seed: string, name: string): Stream {
   return new Generator(generator.int32(), generator.int32(), generator.int32(), generator.int32());
 }
 
-/** The same for both twins. */
+/** Creates a stream that is identical in both runs of an antithetic pair. */
 export function createStream(seed: string, name: string): Stream {
   return streamOf(Sfc32, seed, name);
 }
 
-/** For what comes from outside, load and faults, by inversion alone: twins draw u and 1 - u. */
+/**
+ * Creates a stream for load and faults. The runs of an antithetic pair draw u and 1 - u, so sample
+ * from it only by inversion.
+ */
 export function createInputStream(seed: string, name: string): Stream {
   return streamOf(isTwin(seed) ? MirroredSfc32 : Sfc32, seed, name);
 }

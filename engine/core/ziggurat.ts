@@ -54,7 +54,7 @@ const normalZiggurat = build(
   (y) => Math.sqrt(-2 * log(y)),
 );
 
-/** [2^-33, 1): the half keeps 0, and so the logarithm's pole, out. */
+/** Uniform in [2^-33, 1). Adding 0.5 excludes 0, whose logarithm is infinite. */
 function uniform(source: BitSource): number {
   return ((source.bits() >>> 0) + 0.5) * 2 ** -32;
 }
@@ -64,11 +64,11 @@ export function exponentialOf(source: BitSource): number {
   const { x } = exponentialZiggurat;
   const layer = source.bits() & 255;
   const value = uniform(source) * x[layer];
-  // The plus tells the compiler that both are doubles; else it allocates for either.
+  // The unary plus tells V8 that both branches are doubles, which avoids a heap allocation.
   return value < x[layer + 1] ? value : +exponentialEdge(source, layer, value);
 }
 
-/** What 2 % of the variates need: the tail, or a comparison with the density. */
+/** Slow path for 2 % of the variates: samples the tail or does the rejection test. */
 function exponentialEdge(source: BitSource, layer: number, value: number): number {
   const { y, tail } = exponentialZiggurat;
   if (layer === 0) return tail - log(uniform(source));

@@ -119,15 +119,16 @@ function paretoMoment(spec: ParetoSpec, k: number): number {
 }
 
 /**
- * E[min(X, x)] as a function of x, by midpoints of the quantile function: enough for a display, not
- * for a draw. The points are computed once, as who inverts a distribution asks for many x.
+ * Returns E[min(X, x)] as a function of x, by the midpoint rule on the quantile function. This is
+ * accurate enough for display, not for sampling. The points are precomputed, because inverting a
+ * distribution evaluates many x.
  */
 export function limitedMeanOf(law: Law): (x: number) => number {
   if (!law.random) return (x) => Math.min(law.mean, x);
   const count = 1024;
-  /** Rising, as quantiles do. */
+  /** Quantiles in ascending order. */
   const points = new Float64Array(count);
-  /** Sum of the points before each. */
+  /** Prefix sums of `points`. */
   const sums = new Float64Array(count + 1);
   for (let i = 0; i < count; i += 1) {
     points[i] = law.quantile((i + 0.5) / count);

@@ -5,10 +5,9 @@ import type { Law } from './law.ts';
 import type { HistogramSpec } from './spec.ts';
 
 /**
- * n sorted samples, quantiles interpolated between them: x at position p (n - 1) (Hyndman & Fan
- * type 7). Draws never leave [min, max]; the mean is that of the interpolated law, sum of (x[i] +
- * x[i+1]) / 2 over n - 1, which differs from the samples' own by ((min + max) / 2 - mean) / (n -
- * 1).
+ * The distribution of n samples, with the p-quantile interpolated at position p (n - 1) (Hyndman &
+ * Fan type 7). Draws stay within [min, max]. The mean is the sum of (x[i] + x[i+1]) / 2 divided by
+ * n - 1, which is the sample mean minus ((min + max) / 2 - mean) / (n - 1).
  */
 export class SamplesLaw implements Law {
   readonly random = true;
@@ -190,7 +189,7 @@ export class HistogramLaw implements Law {
     return this.#lower[bucket] + this.#width[bucket] * position;
   }
 
-  /** By bisection of the quantile function. */
+  /** Computes P(X <= x) by bisection of the quantile function. */
   cdf(x: number): number {
     let low = 0;
     let high = 1;

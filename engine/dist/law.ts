@@ -2,7 +2,7 @@
 export interface Law {
   readonly random: boolean;
   readonly mean: number;
-  /** E[X^2]: a draw that meets a stall waits E[L^2] / (2 E[L]) on average. */
+  /** E[X^2]. Needed because the mean remaining time of a stall of length L is E[L^2] / (2 E[L]). */
   readonly secondMoment: number;
   /** x with P(X <= x) = p, 0 < p < 1. */
   quantile(p: number): number;

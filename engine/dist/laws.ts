@@ -16,7 +16,7 @@ import { DistributionError } from './errors.ts';
 import type { Law } from './law.ts';
 import type { DistributionSpec, HistogramSpec, MixtureSpec } from './spec.ts';
 
-/** Throws a DistributionError where the specification is none. */
+/** Like `lawOf`, but throws a DistributionError if the specification is invalid. */
 export function checkedLaw(spec: DistributionSpec): Law {
   const problem = checkDistribution(spec);
   if (problem !== null) throw new DistributionError(problem);
@@ -52,8 +52,8 @@ export function lawOf(spec: DistributionSpec): Law {
 }
 
 /**
- * A scaled mixture scales its body and the length of its stalls, a shifted one shifts its body: a
- * draw that meets a stall still ends when the stall does.
+ * Moves a scale or shift inside a mixture, so that a stalled draw still ends with its stall.
+ * Scaling applies to the body and the stall length; shifting applies only to the body.
  */
 export function pushInward(spec: DistributionSpec): DistributionSpec {
   if (spec.kind !== 'scaled' && spec.kind !== 'shifted') return spec;
@@ -84,7 +84,7 @@ function scaledLaw(by: number, of: Law): Law {
   };
 }
 
-/** Draws below zero count as zero; `by` is meant to be small beside them where it is negative. */
+/** Negative results are clamped to zero. A negative `by` should be small relative to the draws. */
 function shiftedLaw(by: number, of: Law): Law {
   if (!of.random) return constantLaw(Math.max(0, of.mean + by));
   return {
@@ -97,7 +97,7 @@ function shiftedLaw(by: number, of: Law): Law {
   };
 }
 
-/** Share of draws that meet a stall, and how long those wait for its end. */
+/** The fraction of draws that hit a stall, and the distribution of their wait. */
 interface StallLaw {
   readonly share: number;
   readonly waitMean: number;
@@ -123,9 +123,8 @@ function stallByRate(perSecond: number, correlation: number, length: Law): Stall
 }
 
 /**
- * Draws one after the other: one that follows no stall begins one with probability p, one that
- * follows a stall with q = c + (1 - c) p; in the long run p / (1 - q + p) of the draws wait for a
- * whole stall.
+ * Models sequential draws. A draw starts a stall with probability p, or q = c + (1 - c) p right
+ * after a stall. In the long run, p / (1 - q + p) of the draws wait for a whole stall.
  */
 function stallByDraw(probability: number, correlation: number, length: Law): StallLaw {
   const again = correlation + (1 - correlation) * probability;
@@ -166,7 +165,7 @@ function mixtureLaw({ body, stall }: MixtureSpec): Law {
   };
 }
 
-/** Smallest x with cdf(x) >= p, to 1e-12 of itself. */
+/** Returns the smallest x with cdf(x) >= p, with a relative error of 1e-12. */
 function invert(cdf: (x: number) => number, p: number, atLeast: number): number {
   let low = 0;
   let high = Math.max(atLeast, 1);

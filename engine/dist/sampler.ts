@@ -16,7 +16,7 @@ import type { DistributionSpec } from './spec.ts';
 import { type Draw, EpisodeTimeline, StallByDraw, StallByRate } from './stall.ts';
 
 export interface Sampler {
-  /** An integer >= 0. `nowNs` is when the draw's subject begins: only stalls depend on it. */
+  /** Draws an integer >= 0. `nowNs` is the start of the sampled operation; only stalls use it. */
   next(nowNs: number): number;
 }
 
@@ -26,10 +26,10 @@ export interface SamplerOptions {
   readonly stallStream?: Stream;
 }
 
-/** Draws of a heavy tail end here: 52 days in ns. */
+/** Upper limit of a draw, which truncates heavy tails: 52 days in ns. */
 export const DRAW_MAX = 4503599627370496;
 
-/** Throws a DistributionError where the specification is none. */
+/** Throws a DistributionError if the specification is invalid. */
 export function createSampler(
   spec: DistributionSpec,
   stream: Stream,

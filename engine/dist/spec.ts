@@ -50,7 +50,9 @@ export interface ParetoSpec {
   readonly max?: number;
 }
 
-/** A body, and rare stalls that hold every draw that overlaps them until the stall ends. */
+/**
+ * A base distribution (`body`) with rare stalls. A draw that overlaps a stall waits for its end.
+ */
 export interface MixtureSpec {
   readonly kind: 'mixture';
   readonly body: DistributionSpec;

@@ -16,7 +16,7 @@ export interface Draw {
   draw(nowNs: number): number;
 }
 
-/** Episodes in progress or to come, in order of time; made as far ahead as draws look. */
+/** Current and future stall episodes in time order, generated on demand. */
 export class EpisodeTimeline {
   readonly startsNs: number[] = [];
   readonly endsNs: number[] = [];
@@ -36,7 +36,7 @@ export class EpisodeTimeline {
 
   #append(mayFollow: boolean): void {
     const stream = this.#stream;
-    // Gaps by inversion: the timeline is the same under every option of the body.
+    // Gaps are always sampled by inversion, so they do not depend on the sampler's options.
     const follows = mayFollow && this.#correlation > 0 && stream.uniform() < this.#correlation;
     const gap = follows ? 0 : this.#gapNs * stream.exponentialInverse();
     const start = this.#lastEndNs + gap;
@@ -45,7 +45,7 @@ export class EpisodeTimeline {
     this.endsNs.push(this.#lastEndNs);
   }
 
-  /** Forgets what ended at or before `fromNs`, and knows every start before `toNs`. */
+  /** Drops episodes that ended by `fromNs` and generates all that start before `toNs`. */
   cover(fromNs: number, toNs: number): void {
     while (this.endsNs.length > 0 && this.endsNs[0] <= fromNs) {
       this.startsNs.shift();
@@ -56,7 +56,7 @@ export class EpisodeTimeline {
   }
 }
 
-/** Stalls that begin by the clock of the simulation, whether or not a draw is in progress. */
+/** Stalls that start at a rate in simulated time, whether or not a draw is in progress. */
 export class StallByRate implements Draw {
   readonly #body: Draw;
   readonly #episodes: EpisodeTimeline;
@@ -78,7 +78,7 @@ export class StallByRate implements Draw {
   }
 }
 
-/** Stalls that draws begin: a rate per sync, not per second. */
+/** Stalls that start with a probability per draw, such as per fsync. */
 export class StallByDraw implements Draw {
   readonly #body: Draw;
   readonly #length: Draw;

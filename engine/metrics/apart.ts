@@ -6,10 +6,10 @@
 import { parseSelector, type Selector } from './selector.ts';
 
 const FIRST_MAX = 30;
-/** Stands for the names of those that are measured together. */
+/** Label value of the shared series for everything beyond the cardinality limit. */
 export const OTHERS = '(others)';
 
-/** What a threshold judges: a selector as text, and labels of which each value is judged. */
+/** A threshold's metric selector, and the labels whose values it checks separately. */
 export interface Judged {
   readonly metric: string;
   readonly each?: readonly string[];
@@ -20,7 +20,7 @@ export class Apart {
   readonly #selectors: readonly Selector[];
   #asked = 0;
 
-  /** Of the metrics whose names begin with `prefix`; `label` tells the things from each other. */
+  /** Limits the number of values of `label` in the metrics whose names begin with `prefix`. */
   constructor(prefix: string, label: string, thresholds: readonly Judged[]) {
     this.#label = label;
     this.#selectors = thresholds.flatMap(({ metric, each = [] }) => {
@@ -30,7 +30,7 @@ export class Apart {
     });
   }
 
-  /** Whether the next thing, whose metrics have these values of the label, is measured apart. */
+  /** Whether the next group or app, which has these label values, gets its own series. */
   admits(values: readonly string[]): boolean {
     if (this.#asked++ < FIRST_MAX) return true;
     return this.#selectors.some(({ name, matches }) =>

@@ -10,11 +10,11 @@ import { BIN_COUNT_MAX, binIndex, binLower, binWidth, type Histogram } from './h
 
 /** Bounds of one metric's buckets, shared by all its label sets. */
 export class BucketTable {
-  /** As given, in the exported unit. */
+  /** Upper bounds of the buckets, in the exported unit. */
   readonly bounds: readonly number[];
   /** Largest integer value of each bucket; the last bucket (+Inf) has none. */
   readonly upperInclusive: Float64Array;
-  /** 1 where a bound divides the bin. */
+  /** Per histogram bin: 1 if a bucket bound falls inside the bin. */
   readonly divided: Uint8Array = new Uint8Array(BIN_COUNT_MAX);
 
   /** `scale`: recorded units in one exported unit (1e9 for ns exported as seconds). */
@@ -27,7 +27,7 @@ export class BucketTable {
         'bucket bounds are finite; +Inf is added',
       );
       assert(i === 0 || bounds[i] > bounds[i - 1], 'bucket bounds ascend');
-      // Bounds are decimal fractions of a second: the nearest ns is the one that is meant.
+      // Decimal bounds are inexact in binary, so snap to a whole ns that is within rounding error.
       const nearest = Math.round(bounds[i] * scale);
       const exact = bounds[i] * scale;
       const upper = Math.abs(nearest - exact) <= exact * 1e-12 ? nearest : Math.floor(exact);
@@ -49,7 +49,7 @@ export class BucketTable {
     return from;
   }
 
-  /** Adds the undivided bins of a histogram to bucket counts. */
+  /** Adds to `counts` the histogram bins that lie entirely within one bucket. */
   addUndivided(histogram: Histogram, counts: Float64Array): void {
     if (histogram.empty) return;
     const last = binIndex(histogram.max);

@@ -12,7 +12,9 @@ export class Counter {
 
   #valueAtSegment = 0;
   #valueAtTick = 0;
-  /** It did not grow in the last row: another such row changes no column. */
+  /**
+   * True if the counter was unchanged in the last interval, so the next idle one can be skipped.
+   */
   #wasStill = true;
   readonly #perSegment: number[];
   readonly #rate: Column | null;

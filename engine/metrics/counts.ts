@@ -1,7 +1,7 @@
 /** Queries on the counters of a result. */
 import type { CounterResult, Labels } from './result.ts';
 
-/** Increments of the counters of a name, over all segments; of those with wanted labels alone. */
+/** Sums the counters with this name over all segments. `isWanted` filters them by label. */
 export function countOf(
   counters: readonly CounterResult[],
   name: string,

@@ -66,7 +66,7 @@ export class Histogram {
   sumLow = 0;
   min = Number.POSITIVE_INFINITY;
   max = -1;
-  /** Bins that are not 0, in no order: a few values may lie thousands of bins apart. */
+  /** Indexes of the non-empty bins, unordered. Avoids scanning thousands of empty bins. */
   readonly #used: number[] = [];
 
   get empty(): boolean {
@@ -88,7 +88,7 @@ export class Histogram {
     return index;
   }
 
-  /** Values of 2^32 and more (4.3 s in ns), and everything that must not be recorded at all. */
+  /** Slow path: records values of 2^32 and more (4.3 s in ns) and rejects invalid values. */
   #recordLarge(value: number): number {
     if (!(value >= 0 && value <= VALUE_MAX && Math.floor(value) === value)) refuse(value);
     const index = binIndex(value);
@@ -112,7 +112,7 @@ export class Histogram {
     this.#count(index, times);
     const high = Math.floor(value / TWO_32);
     this.sumHigh += high * times;
-    // Folded, the low part is below 2^32; the product is below 2^52: both are exact.
+    // After the carry, `sumLow` is below 2^32. The product is below 2^52, so their sum is exact.
     this.#fold();
     this.sumLow += (value - high * TWO_32) * times;
     return index;
@@ -164,7 +164,7 @@ export class Histogram {
     this.max = -1;
   }
 
-  /** Values counted. */
+  /** Returns the number of recorded values. */
   total(): number {
     let total = 0;
     for (const index of this.#used) total += this.bins[index];

@@ -9,16 +9,16 @@ export class Level {
   readonly help: string;
   /** The value now; 0 until it is first set. */
   value = 0;
-  /** Of a quantity that changes all the time: asked whenever a row or a segment ends. */
+  /** Samples a continuously changing value at the end of each time-series row and segment. */
   readonly #read: ((nowNs: number) => number) | null;
 
-  /** Since when `value` holds. */
+  /** The time at which `value` was last set. */
   #sinceNs: number;
   /** Integral, min and max since the last boundary (tick or segment). */
   #integral = 0;
   #min = 0;
   #max = 0;
-  /** The same, of the open segment and of the open tick, up to the last boundary. */
+  /** Totals of the current segment and time-series row, up to the last boundary. */
   #segment = { integral: 0, min: 0, max: 0 };
   #tickIntegral = 0;
   #tickMax = 0;
@@ -58,7 +58,7 @@ export class Level {
     this.set(nowNs, this.value + delta);
   }
 
-  /** It has been higher for a while, which is only told now: value x ns of the difference. */
+  /** Adds usage that is reported after the fact to the time integral, in value x ns. */
   addPast(integral: number): void {
     this.#integral += integral;
   }
@@ -67,7 +67,7 @@ export class Level {
     assert(false, `level ${this.name} set at ${nowNs} ns, before ${this.#sinceNs} ns`);
   }
 
-  /** Moves what was gathered into the open tick and segment. */
+  /** Adds the running integral, min and max to the current time-series row and segment. */
   #settle(nowNs: number): void {
     this.set(nowNs, this.#read === null ? this.value : this.#read(nowNs));
     const segment = this.#segment;

@@ -19,13 +19,13 @@ import type { TickContext } from './series.ts';
 import { Tally, type TallyUnit } from './tally.ts';
 import { WorkAccount, type WorkIdentity } from './work.ts';
 
-/** Label sets of one run, over all metrics. */
+/** Maximum number of label sets in one run, over all metrics. */
 export const METRICS_MAX = 20_000;
-/** Rows of the time series. */
+/** Maximum number of rows in the time series. */
 export const SERIES_ROWS_MAX = 100_000;
-/** Numbers in all columns of the time series together (8 bytes each in the result). */
+/** Maximum number of values in all time series together (8 bytes each in the result). */
 export const SERIES_VALUES_MAX = 32_000_000;
-/** Rows of events.csv; what comes after is counted, not kept. */
+/** Maximum number of rows in events.csv. Further events are only counted. */
 export const EVENT_ROWS_MAX = 100_000;
 
 export interface MetricsOptions {
@@ -44,7 +44,9 @@ export interface MetricHelp {
 }
 
 export interface LevelHelp extends MetricHelp {
-  /** In place of `set`: read whenever a row or a segment ends, as a scrape would. */
+  /**
+   * Alternative to `set`: sampled at the end of each time-series row and segment, like a scrape.
+   */
   readonly read?: (nowNs: number) => number;
 }
 
@@ -122,7 +124,7 @@ export class Metrics {
     });
   }
 
-  /** Registers a level; it is 0 until it is set. */
+  /** Registers a gauge. Its value is 0 until it is set. */
   level(name: string, labels: Labels = {}, help: LevelHelp = {}): Level {
     return this.#register('level', name, labels, help, (key) => {
       assert(key === undefined || key instanceof Level, `${name} is not a level`);
@@ -160,7 +162,7 @@ export class Metrics {
     this.#workReporters.push(report);
   }
 
-  /** What a resource uses to measure itself. Names are unique. */
+  /** Registers the metrics of a queueing resource. The name must be unique. */
   resource(name: string, kind: ResourceKind, servers: number): ResourceProbe {
     assert(!this.#probes.has(name), `resource ${name} is registered twice`);
     assert(servers > 0, `resource ${name} needs servers`);
@@ -178,14 +180,14 @@ export class Metrics {
     return probe;
   }
 
-  /** For a pool of servers that is measured together with all that ask under this name. */
+  /** Registers a server pool. Pools with the same name are measured as one resource. */
   resourceShare(name: string, servers: number): ResourceShare {
     const known = this.#probes.get(name);
     if (known !== undefined) known.servers += servers;
     return (known ?? this.resource(name, 'server-pool', servers)).share();
   }
 
-  /** A row of events.csv. */
+  /** Appends a row to events.csv. */
   event(nowNs: number, kind: string, subject: string, detail: string): void {
     if (this.#events.length >= EVENT_ROWS_MAX) {
       this.#eventsDropped += 1;
@@ -194,7 +196,7 @@ export class Metrics {
     this.#events.push({ timeNs: nowNs, kind, subject, detail });
   }
 
-  /** When `cut` wants to be called next; Infinity where nothing is left but `finish`. */
+  /** Returns when `cut` must be called next, or Infinity if only `finish` remains. */
   nextCutNs(): number {
     return this.#nextCutNs;
   }
@@ -204,7 +206,7 @@ export class Metrics {
     return this.#events;
   }
 
-  /** Closed rows of the time series of these metrics, to draw a run that goes on. */
+  /** Returns the completed time-series rows of these metrics, for plotting a run in progress. */
   seriesSoFar(names: readonly string[]): SeriesResult[] {
     return [...this.#byText.values()]
       .filter(({ name }) => names.includes(name))
@@ -212,8 +214,8 @@ export class Metrics {
   }
 
   /**
-   * Closes every row, segment and quarter that ends at or before nowNs. To be called when the clock
-   * stands at `nextCutNs()`; what is recorded at that instant before the call belongs to the past.
+   * Closes every time-series row, segment and quarter that ends by `nowNs`. Call it at
+   * `nextCutNs()`. Values recorded at that instant before the call belong to the closed interval.
    */
   cut(nowNs: number): void {
     assert(!this.#finished, 'cut after finish');

@@ -35,17 +35,17 @@ export class ResourceProbe {
     this.#parts = parts;
   }
 
-  /** One arrival that is let in, whether it waits or not. */
+  /** Counts an admitted job, whether or not it has to wait. */
   arrive(): void {
     this.#parts.arrivals.add(1);
   }
 
-  /** One arrival that was turned away because the queue is full; not an arrival. */
+  /** Counts a job rejected because the queue is full. It is not counted as an arrival. */
   reject(): void {
     this.#parts.rejected.add(1);
   }
 
-  /** Jobs that wait, without those in service. */
+  /** Sets the number of waiting jobs, excluding those in service. */
   queue(nowNs: number, length: number): void {
     this.#parts.queue.set(nowNs, length);
   }
@@ -55,12 +55,12 @@ export class ResourceProbe {
     this.#parts.busy.set(nowNs, servers);
   }
 
-  /** Servers were in use, for so many ns in all, without a job. */
+  /** Adds busy time that belongs to no job, in ns summed over all servers. */
   busyBeside(ns: number): void {
     this.#parts.busy.addPast(ns);
   }
 
-  /** A job's wait is over: integer ns, 0 for one that did not wait. */
+  /** Records a job's queueing time in whole ns; 0 if it did not wait. */
   wait(waitNs: number): void {
     this.#parts.wait.record(waitNs);
   }
@@ -127,7 +127,7 @@ export class ResourceShare {
     this.#queued = length;
   }
 
-  /** Whole servers: sums of fractions would drift. */
+  /** `servers` must be an integer, because a running sum of fractions would drift. */
   busy(nowNs: number, servers: number): void {
     this.#whole.busy(nowNs, this.#parts.busy.value - this.#busy + servers);
     this.#busy = servers;

@@ -8,7 +8,7 @@ const TWO_32 = 4294967296;
 /** A quantile is only given where at least this many samples lie beyond it. */
 export const SAMPLES_BEYOND_MIN = 30;
 
-/** p * n may come out a hair above the integer that is meant (0.07 * 100 = 7.000000000000001). */
+/** Tolerance for rounding error in p * n (0.07 * 100 = 7.000000000000001). */
 const RANK_SLACK = 1e-12;
 
 /** The sum of histograms; counts, min, max and sum are exact, whatever the order. */
@@ -77,7 +77,7 @@ export function quantileOf(data: HistogramData, p: number): number | null {
   return sampleOfRank(data, quantileRank(data.total, p));
 }
 
-/** The sample of a rank 1..total, by the rule above, whatever the number of samples. */
+/** Estimates the sample of rank 1..total like `quantileOf`, but with no minimum sample count. */
 export function sampleOfRank(data: HistogramData, rank: number): number {
   let before = 0;
   for (let i = 0; i < data.index.length; i += 1) {

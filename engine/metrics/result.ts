@@ -7,7 +7,7 @@ import type { WorkResult } from './work.ts';
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** A stretch of the run between two cuts; warm-up is never inside one. */
+/** A measured time interval of the run. It never includes the warm-up. */
 export interface Segment {
   readonly fromNs: number;
   readonly toNs: number;
@@ -91,9 +91,9 @@ export interface ResourceResult {
   readonly waitNsMean: number;
   readonly waitNsMax: number;
   readonly serviceNsMean: number;
-  /** Sum of all waiting; the ranking's share is over all resources. */
+  /** Total waiting time. The bottleneck ranking divides it by the total of all resources. */
   readonly waitNsTotal: number;
-  /** Queue length at the end of each quarter of the measured time, for the test of growth. */
+  /** Queue length at the end of each quarter of the measured time, to detect a growing queue. */
   readonly queueAtQuarters: readonly number[];
 }
 

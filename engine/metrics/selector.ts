@@ -19,7 +19,7 @@ export interface Selector {
   matches(metric: { readonly name: string; readonly labels: Labels }): boolean;
 }
 
-/** The text is no selector; `position` counts characters from 0. */
+/** A syntax error in a selector. `position` is a zero-based character offset. */
 export class SelectorError extends Error {
   readonly code = 'WT2203';
   readonly position: number;
@@ -52,7 +52,7 @@ class Reader {
     this.position += SPACE.exec(this.text)?.[0].length ?? 0;
   }
 
-  /** Reads what matches, or fails naming what was expected. */
+  /** Consumes a match of `pattern`, or throws a SelectorError that names `expected`. */
   take(pattern: RegExp, expected: string): RegExpExecArray {
     this.skipSpace();
     pattern.lastIndex = this.position;
@@ -116,7 +116,7 @@ function satisfied(matcher: LabelMatcher, labels: Labels): boolean {
   }
 }
 
-/** Throws a SelectorError where the text is no selector. */
+/** Throws a SelectorError if the text is not a valid selector. */
 export function parseSelector(text: string): Selector {
   const reader = new Reader(text);
   const name = reader.take(NAME, 'a metric name')[0];
@@ -131,7 +131,7 @@ export function parseSelector(text: string): Selector {
   };
 }
 
-/** Identity of a metric as text, labels sorted by name: `name{a="x",b="y"}`; sorts and compares. */
+/** Returns a metric's canonical key, with labels sorted by name: `name{a="x",b="y"}`. */
 export function metricText(name: string, labels: Labels): string {
   const names = Object.keys(labels).sort();
   if (names.length === 0) return name;

@@ -3,7 +3,7 @@
  * one row to the next, so a column stores only its changes.
  */
 
-/** Where the registry stands when a metric is registered: one that comes late fills in its past. */
+/** The run's progress when a metric is registered, so that it can backfill earlier segments. */
 export interface TickContext {
   readonly nowNs: number;
   /** Segments already closed. */
@@ -11,24 +11,24 @@ export interface TickContext {
 }
 
 export class Column {
-  /** A row, and the value that holds from there on; and so forth. */
+  /** Flat pairs of a row index and the value that applies from that row on. */
   readonly #changes: number[];
   #value = Number.NaN;
 
-  /** `past`: of the rows before the first that is set. */
+  /** `past` is the value of all rows before the first call to `set`. */
   constructor(past: number) {
     this.#changes = [0, past];
     this.#value = past;
   }
 
-  /** Of this row and those after it; rows come in their order. */
+  /** Sets the value from this row on. Rows must be set in ascending order. */
   set(row: number, value: number): void {
     if (Object.is(value, this.#value)) return;
     this.#value = value;
     this.#changes.push(row, value);
   }
 
-  /** A value for each of the first `rows`. */
+  /** Expands the column to one value per row, for the first `rows` rows. */
   values(rows: number): Float64Array {
     const changes = this.#changes;
     const values = new Float64Array(rows);

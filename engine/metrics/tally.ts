@@ -15,23 +15,23 @@ export class Tally {
   readonly help: string;
   readonly unit: TallyUnit;
 
-  /** Values since the last boundary: the only one that `record` touches. */
+  /** Values since the last row or segment boundary. `record` updates only this histogram. */
   readonly #current: Histogram = new Histogram();
-  /** Values of the open row before `#current`; used where a segment ends inside a row. */
+  /** Earlier values of the current time-series row, if a segment ended inside the row. */
   readonly #tick: Histogram = new Histogram();
   readonly #segment: Histogram = new Histogram();
   readonly #perSegment: HistogramData[];
   readonly #series: readonly Column[];
-  /** Neither the last row nor `#tick` has values: another row without any changes no column. */
+  /** True if the last row and `#tick` are empty, so the next empty row can be skipped. */
   #isStill = true;
 
   readonly #buckets: BucketTable | null;
   readonly #divided: Uint8Array;
-  /** Counts of the open segment from divided bins. */
+  /** Prometheus bucket counts in the current segment, for bins that straddle a bucket bound. */
   readonly #bucketCounts: Float64Array;
   readonly #bucketsPerSegment: Float64Array[] = [];
 
-  /** `buckets.divided` is all zero for a tally without Prometheus buckets. */
+  /** `buckets.divided` is all zero for a histogram without Prometheus buckets. */
   constructor(
     identity: { name: string; labels: Labels; help: string; unit: TallyUnit },
     buckets: BucketTable,
@@ -55,13 +55,13 @@ export class Tally {
       : [];
   }
 
-  /** Counts one integer value, in the tally's unit. */
+  /** Records one integer value, in the histogram's unit. */
   record(value: number): void {
     const bin = this.#current.record(value);
     if (this.#divided[bin] !== 0) this.#recordDivided(value);
   }
 
-  /** Counts 1 to 2^20 equal values: members of a population that are alike. */
+  /** Records the same value 1 to 2^20 times, such as for a group of identical clients. */
   recordMany(value: number, times: number): void {
     const current = this.#current;
     const bin = times === 1 ? current.record(value) : current.recordMany(value, times);
@@ -88,7 +88,7 @@ export class Tally {
   #writeRow(slot: number, row: Histogram): void {
     const [count, mean, p50, p99, max] = this.#series;
     const total = row.total();
-    // Most rows have too few values for a quantile, and so need no bins in their order.
+    // Most rows have too few values for a quantile, so skip sorting their bins.
     const data = quantileKnown(total, 0.5) ? row.data() : null;
     count.set(slot, total);
     mean.set(slot, row.empty ? Number.NaN : sumOf(row) / total);

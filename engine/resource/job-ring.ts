@@ -1,7 +1,7 @@
 /** First-in-first-out ring of waiting jobs in parallel typed arrays; it doubles until its limit. */
 const CAPACITY_INITIAL = 16;
 
-/** Jobs that may wait at a resource unless it says otherwise. */
+/** Default limit on the number of jobs that wait for a resource. */
 export const QUEUE_LIMIT_DEFAULT = 1_048_576;
 
 /** The fields are indexed by `slot(i)`, i = 0 the oldest. */
@@ -26,7 +26,7 @@ export class JobRing {
     return (this.#head + i) & this.#mask;
   }
 
-  /** False where the limit is reached. */
+  /** Appends a job. Returns false if the ring is at its limit. */
   push(arrivedNs: number, amount: number, type: number, a: number, b: number): boolean {
     if (this.length >= this.limit) return false;
     if (this.length > this.#mask) this.#grow();
@@ -40,7 +40,7 @@ export class JobRing {
     return true;
   }
 
-  /** Forgets the oldest job; its slot stays readable until the next push. */
+  /** Removes the oldest job. Its slot stays readable until the next push. */
   drop(): void {
     this.#head = (this.#head + 1) & this.#mask;
     this.length -= 1;

@@ -12,7 +12,7 @@ import type { ModelContext } from './context.ts';
 import { JobRing, QUEUE_LIMIT_DEFAULT } from './job-ring.ts';
 
 export interface TokenBucketOptions {
-  /** Tokens a second, > 0. */
+  /** Tokens per second, > 0. */
   readonly ratePerSecond: number;
   /** Tokens the bucket holds, an integer >= 1. */
   readonly burst: number;
@@ -20,10 +20,7 @@ export interface TokenBucketOptions {
   readonly initial?: number;
 }
 
-/**
- * Quotients this close to an integer, relatively, are that integer: a few units in the last
- * place.
- */
+/** Relative tolerance for rounding a quotient to an integer: a few units in the last place. */
 const SLACK = 1e-15;
 
 function nearestInteger(x: number): number {
@@ -40,7 +37,7 @@ export class TokenBucket {
   readonly #refillType: number;
   readonly #fullType: number;
   readonly #ratePerSecond: number;
-  /** Tokens at #startNs: the bucket was full then, or made then. */
+  /** Tokens at `#startNs`, the time at which the bucket was created or last found full. */
   #startTokens: number;
   #startNs: number;
   /** Tokens taken since #startNs; whole, so the sum is exact. */
@@ -72,7 +69,7 @@ export class TokenBucket {
     if (this.#isRefilling) this.#sim.scheduleAt(fullNs, this.#fullType);
   }
 
-  /** Takers that wait. */
+  /** Number of requests that wait for tokens. */
   get queueLength(): number {
     return this.#waiters.length;
   }
@@ -84,10 +81,7 @@ export class TokenBucket {
     return Math.min(this.burst, this.#startTokens + refilled - this.#taken);
   }
 
-  /**
-   * Schedules (grantedType, a, b) when the tokens are the caller's: by a zero delay where they
-   * are there.
-   */
+  /** Schedules (grantedType, a, b) when the tokens are granted, which may be with zero delay. */
   take(tokens: number, grantedType: number, a: number, b: number): void {
     if (this.tryTake(tokens)) {
       this.#sim.schedule(0, grantedType, a, b);
@@ -101,7 +95,10 @@ export class TokenBucket {
     if (this.#waiters.length === 1) this.#sim.scheduleAt(this.#readyNs(tokens), this.#refillType);
   }
 
-  /** Takes the tokens where they are there and nobody waits. A refusal is no arrival. */
+  /**
+   * Takes the tokens if they are available and the queue is empty. A refusal is not counted as an
+   * arrival.
+   */
   tryTake(tokens: number): boolean {
     assert(tokens >= 0 && Math.floor(tokens) === tokens, 'tokens are whole');
     if (this.#waiters.length > 0) return false;
@@ -118,7 +115,7 @@ export class TokenBucket {
     return { wait: (_sim, wakeType, a, b) => this.take(tokens, wakeType, a, b) };
   }
 
-  /** The first ns at which `tokens`, or a full bucket where that is less, are there. */
+  /** Returns the earliest time at which the bucket holds min(tokens, burst) tokens. */
   #readyNs(tokens: number): number {
     const missing = Math.min(tokens, this.burst) + this.#taken - this.#startTokens;
     if (missing <= 0) return this.#startNs;
@@ -126,7 +123,7 @@ export class TokenBucket {
     return this.#startNs + refillNs;
   }
 
-  /** The bucket is full, and what would flow over is lost. */
+  /** Restarts the accounting from a full bucket, discarding tokens beyond `burst`. */
   #restart(nowNs: number): void {
     this.#startNs = nowNs;
     this.#startTokens = this.burst;

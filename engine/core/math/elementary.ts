@@ -179,7 +179,7 @@ function expm1Scaled(r: number, e: number, k: number): number {
  */
 export function cbrt(x: number): number {
   if (x === 0 || !Number.isFinite(x)) return x;
-  // Brought to a size whose cube neither overflows nor loses bits.
+  // Scale the input so that cubing neither overflows nor loses bits.
   const exponent = Math.abs(x) < 2 ** -500 ? 600 : Math.abs(x) > 2 ** 500 ? -600 : 0;
   const size = Math.abs(x) * powerOfTwo(exponent);
   // 715094163 is (1023 - 1023/3 - 0.0331) * 2^20, as in FreeBSD's s_cbrt.c: right to 5 bits.

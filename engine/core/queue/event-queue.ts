@@ -4,18 +4,16 @@
  */
 
 export interface EventQueue {
-  /**
-   * Takes in an event whose time is already in the store, and not before that of the last taken.
-   */
+  /** Inserts an event. Its time must be in the store, and not before the last event taken. */
   insert(slot: number): void;
   /**
-   * The earliest event before the horizon, removed; never a cancelled one. -1 where there is none:
-   * after that, nothing may be inserted that is due before the horizon.
+   * Removes and returns the earliest event before the horizon, skipping cancelled ones. Returns -1
+   * if there is none; after that, no event before the horizon may be inserted.
    */
   take(): number;
   /**
-   * Forgets a pending event. True: the slot may be given back now. False: the queue still refers to
-   * the slot, and gives it back to the store itself when it comes across it.
+   * Removes a pending event. Returns true if the caller may release the slot now, and false if the
+   * queue still refers to the slot and will release it later.
    */
   remove(slot: number): boolean;
 }

@@ -11,11 +11,11 @@ export class NearWheel {
   // `declare`: see docs/dev/performance.md.
   declare private readonly store: EventStore;
   /**
-   * The last slot of every bucket, -1 where it is empty, and the bits. A bucket is a circular
-   * chain: the next slot after its last is its first.
+   * The last slot of each bucket (-1 if empty), followed by the occupancy bitmaps. A bucket is a
+   * circular linked list, so its last slot points to its first.
    */
   readonly #buckets = new Int32Array(NEAR_LENGTH);
-  /** The bucket of 1,024 ns whose events are in those of 1 ns; -1 at first. */
+  /** The 1,024 ns bucket that is currently spread over the 1 ns buckets; -1 at first. */
   #current = -1;
 
   constructor(store: EventStore) {
@@ -23,18 +23,18 @@ export class NearWheel {
     this.#buckets.fill(NO_SLOT, 0, NEAR_BUCKETS);
   }
 
-  /** Turns to the next 2^21 ns that have events. Nothing may be left. */
+  /** Starts the next 2^21 ns interval that has events. The wheel must be empty. */
   enter(): void {
     this.#current = -1;
   }
 
-  /** Takes in an event that is due at a time with these lower 32 bits. */
+  /** Inserts an event. `low` is the lower 32 bits of its time. */
   insert(slot: number, low: number): void {
     const bucket = ((low >> 10) & 2047) + 1024;
     this.#append(bucket === this.#current ? low & 1023 : bucket, slot);
   }
 
-  /** The earliest event, removed; -1 where there is none. */
+  /** Removes and returns the earliest event, or -1 if the wheel is empty. */
   take(): number {
     const { ints } = this.store;
     const buckets = this.#buckets;
@@ -81,7 +81,7 @@ export class NearWheel {
     if (bits === 0) buckets[SUMMARY + (bucket >> 10)] ^= 0x80000000 >>> (bucket >> 5);
   }
 
-  /** Deals a chain to the buckets of 1 ns, from its first slot to its last. */
+  /** Distributes the list that ends at `last` over the 1 ns buckets, in order. */
   #deal(last: number): void {
     const { floats, ints } = this.store;
     let slot = ints[(last << 3) | PLACE];

@@ -11,7 +11,7 @@ interface QueuedEvent {
   readonly timeNs: number;
   readonly sequence: number;
   readonly slot: number;
-  /** The slot has another id by now where this event was cancelled. */
+  /** Differs from the slot's current id if this event was cancelled. */
   readonly id: number;
 }
 

@@ -17,20 +17,18 @@ export class SlotLists {
   declare private readonly store: EventStore;
   /** First chunk of a list; meaningless while it is empty. */
   declare private readonly firsts: Int32Array;
-  /**
-   * Where the next entry of a list goes: the end of its last chunk where that is full; 0: empty.
-   */
+  /** The position after each list's last entry; 0 if the list is empty. */
   declare private readonly ends: Int32Array;
   /** One bit per list that is not empty. */
   declare private readonly occupied: Int32Array;
   #chunks = new Int32Array(CHUNK * 1024);
-  /** Chunks from here on were never used. The first one is not, as 0 means none. */
+  /** The first chunk that has never been used. Chunk 0 is reserved, because 0 means none. */
   #fresh = CHUNK;
-  /** First of the chunks given back, chained by their links. */
+  /** Head of the linked list of free chunks. */
   #free = 0;
-  /** Integers in gaps. */
+  /** Total size of the gaps left by cancelled events, in integers. */
   #gaps = 0;
-  /** What `take` found: slot and lower bits of the time in turn. */
+  /** The output of `take`: pairs of a slot and the lower 32 bits of its time. */
   taken = new Int32Array(256);
 
   constructor(store: EventStore, count: number) {
@@ -40,12 +38,12 @@ export class SlotLists {
     this.occupied = new Int32Array((count >> 5) + 1);
   }
 
-  /** Integers that the chunks take up. */
+  /** Allocated size of all chunks, in integers. */
   get capacity(): number {
     return this.#chunks.length;
   }
 
-  /** Adds an event that is due at a time with these lower 32 bits. */
+  /** Appends an event to a list. `low` is the lower 32 bits of its time. */
   append(list: number, slot: number, low: number): void {
     let at = this.ends[list];
     if ((at & IN_CHUNK) === 0) at = this.#extend(list);
@@ -55,13 +53,13 @@ export class SlotLists {
     this.store.ints[(slot << 3) | PLACE] = at;
   }
 
-  /** Forgets an event, given that it is in a list. */
+  /** Removes an event, which must be in a list. */
   remove(slot: number): void {
     this.#chunks[this.store.ints[(slot << 3) | PLACE]] = NO_SLOT;
     this.#gaps += 2;
   }
 
-  /** Empties a list into `taken`; answers how many integers that has now. */
+  /** Empties a list into `taken` and returns the number of integers written. */
   take(list: number): number {
     const end = this.ends[list];
     if (end === 0) return 0;
@@ -89,7 +87,7 @@ export class SlotLists {
     return count;
   }
 
-  /** Empties a list into the near wheel: as `take`, without the way through `taken`. */
+  /** Empties a list directly into the near wheel, without copying it to `taken`. */
   deal(list: number, near: NearWheel): void {
     const end = this.ends[list];
     const chunks = this.#chunks;
@@ -108,7 +106,7 @@ export class SlotLists {
     this.#clear(list, last);
   }
 
-  /** The first list from `list` on, and before `end`, that is not empty; -1 where there is none. */
+  /** Returns the first non-empty list in [list, end), or -1 if there is none. */
   next(list: number, end: number): number {
     const occupied = this.occupied;
     let word = list >> 5;
@@ -122,7 +120,7 @@ export class SlotLists {
     return found < end ? found : -1;
   }
 
-  /** Gives the chunks of a list back, given its last one. */
+  /** Frees the chunks of a list. `last` is its last chunk. */
   #clear(list: number, last: number): void {
     this.#chunks[last] = this.#free;
     this.#free = this.firsts[list];
@@ -130,11 +128,11 @@ export class SlotLists {
     this.occupied[list >> 5] &= ~(1 << (list & 31));
   }
 
-  /** Gives a chunk to a list that is empty or whose last one is full; answers where to go on. */
+  /** Adds a chunk to a list that is empty or full. Returns the position for the next entry. */
   #extend(list: number): number {
     if (this.#free === 0 && this.#fresh === this.#chunks.length) this.#makeRoom();
     const end = this.ends[list];
-    // Closing the gaps may have made room in this very list.
+    // Compaction may have freed space in this list's last chunk.
     if ((end & IN_CHUNK) !== 0) return end;
     let chunk = this.#free;
     if (chunk > 0) {
@@ -152,12 +150,10 @@ export class SlotLists {
     return chunk + 2;
   }
 
-  /**
-   * Closes the gaps where they are half of everything; doubles the chunks where that frees none.
-   */
+  /** Compacts the lists if gaps fill over half the buffer. Doubles it if no chunk is free. */
   #makeRoom(): void {
     if (this.#gaps * 2 > this.#chunks.length) {
-      // Whoever appends may still be reading what was taken last.
+      // The caller of `append` may still be reading the old `taken` array.
       this.taken = new Int32Array(256);
       const end = this.ends.length;
       for (let list = this.next(0, end); list >= 0; list = this.next(list + 1, end)) {

@@ -20,7 +20,7 @@ export class TwoTierQueue implements EventQueue {
   declare private readonly store: EventStore;
   declare private readonly near: NearWheel;
   declare private readonly horizonNs: number;
-  /** Coarse buckets before the horizon; one more behind them holds what lies beyond it. */
+  /** Number of coarse buckets before the horizon. One extra bucket holds all later events. */
   declare private readonly turnCount: number;
   /** The fine buckets of the current turn, then the coarse ones. */
   declare private readonly buckets: SlotLists;
@@ -73,10 +73,7 @@ export class TwoTierQueue implements EventQueue {
     return true;
   }
 
-  /**
-   * Makes the next bucket with events the current one. False where there is none before the
-   * horizon.
-   */
+  /** Advances to the next non-empty bucket. Returns false if there is none before the horizon. */
   #advance(): boolean {
     const buckets = this.buckets;
     let bucket = buckets.next(this.#bucket + 1, BUCKET_COUNT);
@@ -91,7 +88,7 @@ export class TwoTierQueue implements EventQueue {
     return true;
   }
 
-  /** Deals the events of a coarse bucket to the fine ones, before any other can come there. */
+  /** Distributes a coarse bucket over the fine wheel, before newer events can be added there. */
   #beginTurn(turn: number): void {
     this.#enter(turn, -1);
     const buckets = this.buckets;
