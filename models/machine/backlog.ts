@@ -3,13 +3,13 @@
  * one and so overtake most of it, but they do not overtake each other.
  */
 export class Backlog {
-  /** By the bits of a request's size. */
+  /** Backlog per size class. The index is the bit length of the request size. */
   private readonly amounts = new Float64Array(32);
-  /** Bits: which of them are above zero. */
+  /** Bitmap of the size classes that have a backlog. */
   private filled = 0;
   private total = 0;
 
-  /** So much is left in all: what has gone since was of the smallest. */
+  /** Reduces the backlog to `total`, draining the smallest requests first. */
   settle(total: number): void {
     let gone = this.total - total;
     while (gone > 0 && this.filled !== 0) {
@@ -33,7 +33,7 @@ export class Backlog {
     this.total += amount;
   }
 
-  /** Of requests that are no larger than this one, to the next power of two. */
+  /** Returns the backlog of requests up to this size, rounded up to a power of two. */
   ofUpTo(size: number): number {
     let sum = 0;
     for (let bits = bitsOf(size); bits >= 0; bits--) sum += this.amounts[bits];

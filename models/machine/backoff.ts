@@ -21,7 +21,7 @@ export class Backoff {
     this.#maxNs = options.maxNs;
   }
 
-  /** Current wait; 0 where nothing failed yet, or too long ago. */
+  /** Returns the current delay; 0 before the first failure and after the back-off has expired. */
   waitNs(atNs: number): number {
     if (this.#waitNs > 0 && atNs - this.#sinceNs > 2 * this.#maxNs) this.#waitNs = 0;
     return this.#waitNs;
@@ -32,7 +32,7 @@ export class Backoff {
     return nowNs - failedNs < this.waitNs(failedNs);
   }
 
-  /** Counts one more try after a failure at `failedNs`: Next. It is forgotten from `nowNs` on. */
+  /** Increases the delay after a failure at `failedNs` (Next). Expiry is counted from `nowNs`. */
   next(failedNs: number, nowNs = failedNs): void {
     const waitNs = this.waitNs(failedNs);
     this.#waitNs = waitNs === 0 ? this.#initialNs : Math.min(2 * waitNs, this.#maxNs);

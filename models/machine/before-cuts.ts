@@ -5,9 +5,8 @@
 import type { ModelContext } from '../../engine/resource/index.ts';
 
 /**
- * Calls `flush` one ns before each moment at which the metrics close a row, a segment or a quarter,
- * and before the horizon: at the moment itself it is not said whether they have been closed
- * already. One event each.
+ * Calls `flush` 1 ns before the end of each metrics row, segment and quarter, and before the
+ * horizon. At the boundary itself, the interval might already be closed. Each call is one event.
  */
 export function beforeCuts(ctx: ModelContext, name: string, flush: () => void): void {
   const { sim, metrics } = ctx;
@@ -20,7 +19,7 @@ export function beforeCuts(ctx: ModelContext, name: string, flush: () => void): 
     plan();
   });
   function plan(): void {
-    // A moment counts as ahead while its flush, one ns before it, is still to come.
+    // Skip boundaries whose flush time, 1 ns earlier, is not in the future.
     const afterNs = sim.nowNs + 1;
     let nextNs = Infinity;
     for (const atNs of singleNs) if (atNs > afterNs && atNs < nextNs) nextNs = atNs;

@@ -34,9 +34,9 @@ export class Clock {
   private readonly stepThresholdNs: number;
   private driftPpm: number;
   private slewPpm = 0;
-  /** What its time server is ahead of true time. */
+  /** How far the NTP server is ahead of true time. */
   private serverErrorNs = 0;
-  /** 'none' until a server that misleads is heard. */
+  /** The NTP mode. `misleadNtp` changes 'none' to 'step'. */
   private ntp: ClockScenario['ntp'];
   /** Local ns per simulated ns. */
   private rate = 1;
@@ -69,12 +69,12 @@ export class Clock {
     if (o.ntp !== 'none') this.startPolls();
   }
 
-  /** Since the start of the run, by this host's oscillator. */
+  /** Time since the start of the run, as measured by this host's oscillator. */
   monotonicNs(): number {
     return Math.floor(this.localNs());
   }
 
-  /** As shown, where true time is simulated time; may go back. */
+  /** The host's wall-clock time. It can differ from simulated time and can go backwards. */
   wallNs(): number {
     return Math.floor(this.localNs() + this.wallOffsetNs + this.shapeNs());
   }
@@ -88,7 +88,7 @@ export class Clock {
     return Math.ceil(localDelayNs / this.rate);
   }
 
-  /** The wall clock jumps; the monotonic one does not notice. */
+  /** Steps the wall clock. The monotonic clock is not affected. */
   step(byNs: number): void {
     this.wallOffsetNs += byNs;
     this.notify();
@@ -102,8 +102,8 @@ export class Clock {
   }
 
   /**
-   * Its time server says so much more than the truth from now on; 0: the truth again. A clock
-   * without NTP gets a daemon that steps, as its owner trusts it to be right.
+   * Puts the NTP server `byNs` ahead of true time; 0 corrects it. A clock without NTP is assumed to
+   * be synchronized, so it gets a stepping NTP daemon.
    */
   misleadNtp(byNs: number): void {
     this.serverErrorNs = byNs;
@@ -112,7 +112,7 @@ export class Clock {
     this.startPolls();
   }
 
-  /** Rate error as built, in ppm: what a fault goes back to. */
+  /** The configured drift in ppm, which is restored when a fault ends. */
   get builtDriftPpm(): number {
     return this.options.driftPpm;
   }
@@ -159,7 +159,10 @@ export class Clock {
     return 0;
   }
 
-  /** One normal step a second, drawn in order whoever asks when; a straight line in between. */
+  /**
+   * Returns the random walk's offset: one normal step per second, interpolated linearly. Steps are
+   * drawn in order, so the walk does not depend on when it is read.
+   */
   private walkNs(): number {
     const second = Math.floor(this.sim.nowNs / NS_PER_S);
     while (this.walkSecond < second) {

@@ -11,7 +11,7 @@ export function coldWorkNs(idleNs: number, perMsNs: number, idleMaxNs: number): 
   return threeQuarterPower(Math.min(idleNs, idleMaxNs) / 1e6, perMsNs);
 }
 
-/** How much of what it knew a process has forgotten after `idleNs`: from 0 to 1. */
+/** How cold a process's CPU caches are after `idleNs`, from 0 (warm) to 1 (fully cold). */
 export function coldShare(idleNs: number, idleMaxNs: number): number {
   return threeQuarterPower(Math.min(idleNs, idleMaxNs) / idleMaxNs, 1);
 }
@@ -29,15 +29,15 @@ export class Coldness {
   readonly #perMsNs: number;
   readonly #idleMaxNs: number;
   readonly #speed: number;
-  /** As if on one core: with several it is idle sooner, but then its threads still spin. */
+  /** When the process goes idle, assuming one core. With more it ends sooner, but threads spin. */
   #busyUntilNs = 0;
-  /** Omitted wake-ups that had not happened by `#omittedAtNs`; a mean, so not whole. */
+  /** Expected number of omitted wake-ups still to come at `#omittedAtNs`; may be fractional. */
   #omitted = 0;
   #omittedAtNs = 0;
-  /** CPU time of their cold starts since the last call of `omit`. */
+  /** Cold-start CPU time of the omitted wake-ups since the last call of `omit`. */
   #owedNs = 0;
 
-  /** `perMsNs`: the overhead after 1 ms. `speed`: of the host's cores. */
+  /** `perMsNs` is the overhead after 1 ms idle. `speed` is the host's relative CPU speed. */
   constructor(sim: Simulation, constants: Constants, perMsNs: number, speed = 1) {
     this.#speed = speed;
     this.#sim = sim;
@@ -46,9 +46,9 @@ export class Coldness {
   }
 
   /**
-   * One piece of work stands for `count` more, which a real process handles at other times. They
-   * keep it warm, and each has a cold start of its own: returns the CPU time of those cold starts
-   * since the last call, in ns, for the caller to charge.
+   * Accounts for `count` wake-ups that the simulation batches but a real process handles
+   * separately. They shorten its idle times, and each has its own cold start. Returns the CPU time
+   * of those cold starts since the last call, in ns, for the caller to charge.
    */
   omit(count: number): number {
     if (this.#omitted === 0) this.#omittedAtNs = this.#sim.nowNs;
@@ -58,7 +58,9 @@ export class Coldness {
     return owedNs;
   }
 
-  /** The omitted wake-ups that fall into an idle time divide it; returns the last part. */
+  /**
+   * Splits an idle period at the omitted wake-ups inside it, and returns the last part's length.
+   */
   #divide(idleNs: number): number {
     const sinceNs = this.#sim.nowNs - this.#omittedAtNs;
     const perNs = this.#omitted / (OMITTED_SPREAD_NS + sinceNs);
@@ -71,8 +73,8 @@ export class Coldness {
   }
 
   /**
-   * What work that comes now takes. `isHeld`: the process stands still, and will be cold once when
-   * it goes on, not for each piece that has waited.
+   * Returns the CPU time of a job that arrives now, including cold-start overhead. A paused process
+   * (`isHeld`) pays none per queued job, because it is cold only once when it resumes.
    */
   workNs(warmNs: number, isHeld: boolean): number {
     if (warmNs === 0 || isHeld) return warmNs;

@@ -3,7 +3,7 @@ import type { ConstantEntry } from '../../engine/core/index.ts';
 
 const S = 1_000_000_000;
 
-/** Of whoever starts processes again: for the control plane and for pods alike. */
+/** Restart delays of the kubelet and systemd, for both control plane processes and pods. */
 export const restartConstants: readonly ConstantEntry[] = [
   {
     name: 'kubelet.workerRetryNs',

@@ -23,13 +23,13 @@ export type ProbeKind = keyof ProbesScenario;
 export interface Probed {
   readonly name: string;
   readonly host: Host;
-  /** It is probed by HTTPS, and stands still: a probe ends with its handshake's timeout. */
+  /** True for a paused process with HTTPS probes, which fail at the TLS handshake timeout. */
   readonly hangsInHandshake: boolean;
-  /** Answers when it can, and only if it can. */
+  /** Sends a probe. `answer` is never called if the process cannot respond. */
   probe(kind: ProbeKind, timeoutNs: number, answer: (isHealthy: boolean) => void): void;
-  /** SIGTERM, which a process that stands still does not get. */
+  /** Sends SIGTERM, which a paused process does not handle. */
   terminate(reason: string): void;
-  /** SIGKILL, when its grace period is over. */
+  /** Sends SIGKILL at the end of the grace period. */
   kill(reason: string): void;
 }
 
@@ -38,17 +38,17 @@ interface Worker {
   readonly probe: ProbeScenario;
   readonly successes: Counter;
   readonly failures: Counter;
-  /** Its ticks are here and at each period since. */
+  /** Offset of the worker's ticker within the probe period. */
   readonly phaseNs: number;
   failed: number;
   /** When the last probe began. */
   askedNs: number;
-  /** Ends the probe that is under way. */
+  /** The timeout event of the in-flight probe. */
   timeout: EventId;
 }
 
 export class ContainerProbes {
-  /** The last container was told to end by them. */
+  /** Whether failed probes terminated the most recent container. */
   hasKilled = false;
   readonly #sim: Simulation;
   readonly #ctx: ModelContext;
@@ -58,7 +58,7 @@ export class ContainerProbes {
   readonly #timeoutType: number;
   readonly #graceType: number;
   readonly #kills: Counter;
-  /** Raised by each start and end of the container. */
+  /** Incremented when the container starts or stops, to invalidate pending events. */
   #life = 0;
   #startNs = 0;
   #isStarted = false;
@@ -96,7 +96,7 @@ export class ContainerProbes {
     return { kind, probe, phaseNs, ...counters, failed: 0, askedNs: -1, timeout: NO_EVENT };
   }
 
-  /** The container runs; `isStarted`: it has for long. */
+  /** Starts probing. `isStarted` skips the startup probe and the initial delays. */
   start(isStarted: boolean): void {
     this.stop();
     this.hasKilled = false;
@@ -108,13 +108,13 @@ export class ContainerProbes {
     else if (startup !== undefined) this.#next(startup);
   }
 
-  /** It has ended, or is about to. */
+  /** Stops probing, because the container has exited or is terminating. */
   stop(): void {
     this.#life++;
     for (const worker of this.#workers) this.#sim.cancel(worker.timeout);
   }
 
-  /** Until the first of them looks at the container again; 0 where there are none. */
+  /** Time until the first probe worker's next tick; 0 if there are no probes. */
   untilTickNs(): number {
     if (this.#workers.length === 0) return 0;
     const { nowNs } = this.#sim;
@@ -125,7 +125,7 @@ export class ContainerProbes {
     for (const worker of this.#workers) if (worker.kind !== 'startup') this.#next(worker);
   }
 
-  /** The next tick; at once where one passed while the last probe was under way. */
+  /** Schedules the next probe; immediately if a tick passed during the previous probe. */
   #next(worker: Worker): void {
     const fromNs = Math.max(worker.askedNs + 1, this.#startNs + worker.probe.initialDelayNs);
     const atNs = Math.max(this.#sim.nowNs, tickNs(worker, fromNs));
@@ -134,7 +134,7 @@ export class ContainerProbes {
 
   #ask(worker: Worker): void {
     worker.askedNs = this.#sim.nowNs;
-    // The kubelet stands still with its machine.
+    // The kubelet does not probe while its host is paused or down.
     if (this.#probed.host.state !== 'up') {
       this.#next(worker);
       return;
@@ -145,7 +145,7 @@ export class ContainerProbes {
     const timeout = this.#sim.schedule(timeoutNs, this.#timeoutType, index, this.#life);
     worker.timeout = timeout;
     this.#probed.probe(worker.kind, timeoutNs, (isHealthy) => {
-      // Later answers than the timeout, and those of an earlier container, come to nobody.
+      // Ignore responses that arrive after the timeout or from an earlier container.
       if (this.#sim.cancel(timeout)) this.#done(worker, isHealthy);
     });
   }
@@ -164,7 +164,7 @@ export class ContainerProbes {
     }
   }
 
-  /** No probes from here on: a container that is to end is on hold. */
+  /** Terminates the container. The kubelet suspends its probes until the next one starts. */
   #kill(reason: string): void {
     const { name } = this.#probed;
     this.#ctx.metrics.event(this.#sim.nowNs, 'unhealthy', name, reason);
@@ -176,7 +176,7 @@ export class ContainerProbes {
   }
 }
 
-/** Its first tick at or after a time. */
+/** Returns the worker's first tick at or after `fromNs`. */
 function tickNs({ phaseNs, probe }: Worker, fromNs: number): number {
   return phaseNs + Math.ceil((fromNs - phaseNs) / probe.periodNs) * probe.periodNs;
 }

@@ -12,13 +12,13 @@ import type { ProcessDemand } from './demand.ts';
 interface ProcessMeter {
   readonly demand: ProcessDemand | undefined;
   readonly used: Counter;
-  /** Only control-plane components export it. */
+  /** `process_cpu_seconds_total`, which only control plane components export. */
   readonly seconds: Counter | undefined;
   readonly waited: Counter;
   /** CPU time of all jobs that arrived, less that of jobs that were dropped. */
   grantedNs: number;
   waitedNs: number;
-  /** What the counters already have. */
+  /** The amounts already added to the counters. */
   usedFlushedNs: number;
   waitedFlushedNs: number;
 }
@@ -29,9 +29,7 @@ export class CpuMeter {
   private readonly probe: ResourceProbe;
   private readonly processes: ProcessMeter[] = [];
 
-  /**
-   * `flush` is called just before each cut of the metrics, to bring levels and counters up to date.
-   */
+  /** `flush` updates the gauges and counters. It is called just before a metrics interval ends. */
   constructor(ctx: ModelContext, name: string, cores: number, flush: () => void) {
     this.ctx = ctx;
     this.name = name;
@@ -67,7 +65,7 @@ export class CpuMeter {
     this.probe.service(workNs);
   }
 
-  /** CPU time that no job has had. */
+  /** Records the CPU time of spinning threads, which belongs to no job. */
   spin(process: number, workNs: number, speed: number): void {
     const ns = Math.round(workNs / speed);
     this.processes[process].demand?.wakeUps.add(workNs, 0);
@@ -75,13 +73,13 @@ export class CpuMeter {
     this.probe.busyBeside(ns);
   }
 
-  /** A job is on a core, or leaves the shared cores: ns that it stood in the run queue. */
+  /** Records how long a job waited in the run queue. */
   waited(process: number, waitNs: number): void {
     this.processes[process].waitedNs += waitNs;
     this.probe.wait(waitNs);
   }
 
-  /** A job vanishes with `leftNs` of work not done. */
+  /** Subtracts the unfinished work of a dropped job. */
   abandon(process: number, leftNs: number): void {
     this.processes[process].grantedNs -= leftNs;
   }

@@ -12,9 +12,9 @@ export interface ProcessOptions {
   /** CFS quota in cores, spent at full speed within each period of 100 ms; Infinity = none. */
   readonly quotaCores?: number;
   /**
-   * As many jobs as the host has cores run at a time, the others wait in the order in which they
-   * came, and one that has run for machine.goPreemptNs goes to their end: the run queue of a Go
-   * process with GOMAXPROCS threads. Else all jobs share.
+   * Schedules jobs like a Go process with GOMAXPROCS threads: one job per core runs, the others
+   * wait in FIFO order, and a job is preempted after machine.goPreemptNs. Otherwise all jobs share
+   * the CPU equally.
    */
   readonly inOrder?: boolean;
   readonly demand?: ProcessDemand;
@@ -23,9 +23,9 @@ export interface ProcessOptions {
 export interface CpuOptions {
   /** Whole cores, >= 1. */
   readonly cores: number;
-  /** Work takes 1 / speed of its CPU time; 1 where absent. */
+  /** Relative CPU speed: work takes 1 / speed as long. Default 1. */
   readonly speed?: number;
   readonly calibration?: CalibrationScenario;
-  /** Latency of a wake-up of an idle core; the constant machine.wakeupNs where absent. */
+  /** Latency of waking an idle core. Defaults to the constant machine.wakeupNs. */
   readonly wakeup?: DistributionSpec;
 }

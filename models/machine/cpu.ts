@@ -38,7 +38,7 @@ import { FluidSharing } from './fluid-sharing.ts';
 import { emptyRecord, type JobRecord } from './job-record.ts';
 import { RunQueue } from './run-queue.ts';
 
-/** Bits of why a process does not run. */
+/** Bit flags for the reasons why a process is paused. */
 const STOPPED = 1;
 const FROZEN = 2;
 
@@ -58,9 +58,9 @@ export class Cpu {
   private readonly moved = emptyRecord();
   private arrivals = 0;
   private frozen = false;
-  /** Moment of the last look for ended jobs. */
+  /** When `settle` last ran. */
   private settledNs = -1;
-  /** Before this no direct job ends, nor can one be removed. */
+  /** Lower bound on the next time at which a direct job ends or can be removed. */
   private nextEndNs = Infinity;
   /** Why each process does not run: bits STOPPED, FROZEN. */
   private readonly held: number[] = [];
@@ -73,7 +73,7 @@ export class Cpu {
    */
   private jobs = new Float64Array(16 * FIELDS);
   private count = 0;
-  /** Of these, jobs that occupy a core as far as the probe knows. */
+  /** Number of direct jobs that the metrics still count as occupying a core. */
   private running = 0;
   /** The direct job that ended last. */
   private endedNs = -1;
@@ -101,7 +101,9 @@ export class Cpu {
     });
   }
 
-  /** The work of this process takes 1 / speed of its CPU time. */
+  /**
+   * Returns the effective CPU speed for a process: the host's speed over its calibration factor.
+   */
   speedOf(name: string): number {
     return this.speed / (calibrationOfProcess(this.calibration, name)?.cpuFactor ?? 1);
   }
@@ -123,8 +125,8 @@ export class Cpu {
   }
 
   /**
-   * Runs `workNs` of CPU time at speed 1 (rounded to whole ns) for the process, then hands over
-   * (doneType, a, b).
+   * Runs a job of `workNs` CPU time at speed 1, then dispatches (doneType, a, b). The scaled time
+   * is rounded to whole ns.
    */
   execute(process: ProcessId, workNs: number, doneType: number, a: number, b: number): void {
     const ns = Math.round(workNs / this.speeds[process]);
@@ -134,9 +136,9 @@ export class Cpu {
   }
 
   /**
-   * As `execute`, for work that waited for something outside of the CPU: where a core is idle it
-   * must first be woken (futex wake, VM exit). Nothing is added while all cores are busy or shared.
-   * The core is taken meanwhile.
+   * Like `execute`, for work that was blocked on something other than the CPU. Adds the latency of
+   * waking an idle core (futex wake, VM exit), during which the core is occupied. Adds nothing if
+   * all cores are busy or shared.
    */
   executeAfterWakeup(
     process: ProcessId,
@@ -156,8 +158,8 @@ export class Cpu {
   }
 
   /**
-   * CPU time of threads that looked for work and found none. It counts as used; as they do so on
-   * idle cores, and stop for others, it is in nobody's way. Without an idle core there is none.
+   * Records the CPU time of threads that spin in search of work. They spin only on idle cores and
+   * yield to other work, so the time counts as used but delays no job.
    */
   spin(process: ProcessId, ns: number): void {
     if (this.runnable() < this.cores) this.meter.spin(process, ns, this.speeds[process]);
@@ -168,7 +170,7 @@ export class Cpu {
     this.setHeld(process, this.held[process] | STOPPED);
   }
 
-  /** SIGCONT: they go on with the work that was left. */
+  /** SIGCONT: the process's jobs continue with their remaining work. */
   resume(process: ProcessId): void {
     this.setHeld(process, this.held[process] & ~STOPPED);
   }
@@ -204,7 +206,7 @@ export class Cpu {
     for (let p = 0; p < this.held.length; p++) this.setHeld(p, this.held[p] & ~FROZEN);
   }
 
-  /** Whether the process stands still, by a signal or with its machine. */
+  /** Whether the process is paused, by SIGSTOP or because its host is frozen. */
   isHeld(process: ProcessId): boolean {
     return this.held[process] !== 0;
   }
@@ -215,7 +217,9 @@ export class Cpu {
     return this.running + this.waiting.length + this.sharing.runnable;
   }
 
-  /** Whether the process has fewer jobs than the host has cores: those of Go wake a thread then. */
+  /**
+   * Whether the process has fewer jobs than cores, in which case Go wakes a thread for new work.
+   */
   hasIdleThread(process: ProcessId): boolean {
     if (this.sharing.active) return this.sharing.jobs(process) < this.cores;
     this.settle();
@@ -244,7 +248,9 @@ export class Cpu {
     for (let p = 0; p < this.held.length; p++) this.meter.count(p, this.usedNs(p));
   }
 
-  /** Whether a job of the process may have a core or wait for one, whatever the others do. */
+  /**
+   * Whether the process's jobs can bypass fluid sharing: it is off, and no pause or quota applies.
+   */
   private isDirect(process: ProcessId): boolean {
     return (
       !this.sharing.active && this.held[process] === 0 && this.quotaCores[process] >= this.cores
@@ -263,7 +269,7 @@ export class Cpu {
     job.process = process;
     job.leftNs = ns;
     job.waitedNs = 0;
-    // It goes on in the thread, and in the turn, of one that has just ended.
+    // If a job of this process just ended, continue on its thread and time slice.
     const goesOn = this.endedNs === this.sim.nowNs && this.endedOwner === process;
     job.turnNs = goesOn ? this.ofTurn(process, this.endedTurnsFromNs) : 0;
     job.order = this.arrivals++;
@@ -273,7 +279,7 @@ export class Cpu {
     return job;
   }
 
-  /** What has gone of the present turn of a process whose turns began at `fromNs`. */
+  /** Returns the elapsed part of the current time slice, for slices that began at `fromNs`. */
   private ofTurn(process: ProcessId, fromNs: number): number {
     const turnNs = this.turnNs[process];
     const goneNs = this.sim.nowNs - fromNs;
@@ -296,13 +302,13 @@ export class Cpu {
     } else this.share(job);
   }
 
-  /** Whether the job, once it has a core, is done within a turn. */
+  /** Whether the job fits in one time slice, which the run queue requires. */
   private mayWait(job: JobRecord): boolean {
     const turnNs = this.turnNs[job.process];
     return turnNs !== Infinity && job.leftNs <= turnNs;
   }
 
-  /** Whether all cores work for the process, and none of its jobs beyond the end of its turn. */
+  /** Whether all running jobs belong to this process and end within their time slices. */
   private ownsCores(process: ProcessId): boolean {
     const { jobs } = this;
     const turnNs = this.turnNs[process];
@@ -322,7 +328,7 @@ export class Cpu {
     if (this.nextId === NO_EVENT) this.planNext();
   }
 
-  /** After the done event of the job that ends first: it may go on, before anybody who waits. */
+  /** Schedules `startNext` just after the earliest done event, so a continuation runs first. */
   private planNext(): void {
     let endNs = Infinity;
     for (let at = 0; at < this.count * FIELDS; at += FIELDS) {
@@ -346,7 +352,7 @@ export class Cpu {
     this.meter.queue(this.sim.nowNs, 0);
   }
 
-  /** A job on a core of its own: its end is certain as long as nobody crowds it out. */
+  /** Starts a job on its own core. Its end time is fixed unless it moves to fluid sharing. */
   private start(job: JobRecord): void {
     if (this.count * FIELDS === this.jobs.length) this.jobs = grown(this.jobs);
     const { jobs } = this;
@@ -374,7 +380,7 @@ export class Cpu {
   }
 
   private share(job: JobRecord): void {
-    // A held process lays its job aside; that needs no sharing among the others.
+    // A paused process only parks its job, so the other jobs can keep their cores.
     if (this.held[job.process] === 0) this.moveAllToSharing();
     this.sharing.add(job);
     this.sharing.plan();
@@ -395,11 +401,11 @@ export class Cpu {
     this.leaveQueue();
   }
 
-  /** Takes back the done event of a direct job and puts aside what is left of it. */
+  /** Cancels a direct job's done event and moves its remaining work to fluid sharing. */
   private moveToSharing(i: number): void {
     const { jobs, moved: job } = this;
     const at = i * FIELDS;
-    // Integers again, or all records would hold them as doubles from then on.
+    // Convert to integers, or V8 would store these fields as doubles in all records.
     job.process = jobs[at + OWNER] | 0;
     job.leftNs = jobs[at + END] - this.sim.nowNs;
     job.waitedNs = jobs[at + WAITED];
@@ -411,7 +417,7 @@ export class Cpu {
     if (this.withdraw(i)) this.sharing.add(job);
   }
 
-  /** Cancels the done event of a direct job, where it is still to come, and forgets the job. */
+  /** Removes a direct job. Returns true if its done event was pending and is now cancelled. */
   private withdraw(i: number): boolean {
     const cancelled = this.sim.cancel(this.jobs[i * FIELDS + EVENT]);
     if (this.jobs[i * FIELDS + METERED] === 0) {
@@ -430,8 +436,8 @@ export class Cpu {
       this.settle();
       this.sharing.hold(process);
       for (let i = this.count - 1; i >= 0; i--) {
-        // One that ended at this instant may still be under way: it is laid aside with no work
-        // left.
+        // A job that ended at this instant may still have a pending done event. It is parked with
+        // no work left.
         if (this.jobs[i * FIELDS + OWNER] === process) this.moveToSharing(i);
       }
       if (this.waiting.process === process) this.moveWaiting();
@@ -450,7 +456,7 @@ export class Cpu {
    */
   private settle(): void {
     const nowNs = this.sim.nowNs;
-    // Once an instant: what starts in it ends later, or is metered when it starts.
+    // Once per instant is enough: a job that starts now ends later or is measured at its start.
     if (nowNs === this.settledNs) return;
     this.settledNs = nowNs;
     if (nowNs < this.nextEndNs) return;

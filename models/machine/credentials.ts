@@ -12,13 +12,13 @@ import type { ClockScenario } from '../../spec/scenario/index.ts';
 import { Clock } from './clock.ts';
 import type { Host } from './host.ts';
 
-/** By wall clocks, ns; both ends included. */
+/** A validity period in wall-clock ns, inclusive at both ends. */
 export interface Validity {
   readonly notBeforeNs: number;
   readonly notAfterNs: number;
 }
 
-/** The clock of a node at its start. */
+/** A node's clock before any fault. */
 const IDEAL: ClockScenario = {
   shape: 'ideal',
   offsetNs: 0,
@@ -31,7 +31,7 @@ const IDEAL: ClockScenario = {
   ntpPollNs: 64e9,
   ntpMaxSlewPpm: 500,
 };
-/** Clocks that differ by less from true time are taken as right where tokens are issued. */
+/** Token issuing ignores clock errors smaller than this. */
 const RIGHT_NS = 1e9;
 
 export class Credentials {
@@ -45,12 +45,12 @@ export class Credentials {
     this.#hosts = hosts;
   }
 
-  /** Something is not good for ever. */
+  /** Whether any credential has a limited validity period. */
   get isUsed(): boolean {
     return this.#validities.size > 0;
   }
 
-  /** Some machine's wall clock is wrong by a second or more. */
+  /** Whether any host's wall clock is off by one second or more. */
   get isSkewed(): boolean {
     const { nowNs } = this.#ctx.sim;
     for (const { clock } of this.#hosts.values()) {
@@ -59,26 +59,26 @@ export class Credentials {
     return false;
   }
 
-  /** Limits a certificate or a token; null: good for ever again. */
+  /** Sets the validity period of a certificate or token. With null, it never expires. */
   limit(key: string, validity: Validity | null): void {
     if (validity === null) this.#validities.delete(key);
     else this.#validities.set(key, validity);
   }
 
-  /** Whether somebody whose clock shows `wallNs` takes it, with `leewayNs` at both ends. */
+  /** Whether the credential is valid at the verifier's `wallNs`, with `leewayNs` at both ends. */
   isGood(key: string, wallNs: number, leewayNs = 0): boolean {
     const validity = this.#validities.get(key);
     if (validity === undefined) return true;
     return wallNs + leewayNs >= validity.notBeforeNs && wallNs - leewayNs <= validity.notAfterNs;
   }
 
-  /** Of a machine by its name, of a node as `node/NAME`; true time for everybody else. */
+  /** Returns the wall time of a host, or of a node given as `node/NAME`. Others get true time. */
   wallNs(owner: string): number {
     const clock = this.#hosts.get(owner)?.clock ?? this.#nodeClocks.get(owner);
     return clock === undefined ? this.#ctx.sim.nowNs : clock.wallNs();
   }
 
-  /** For faults: the clock of a node, from now on its own. */
+  /** Returns a node's clock for fault injection, creating it on first use. */
   nodeClock(node: string): Clock {
     const owner = `node/${node}`;
     let clock = this.#nodeClocks.get(owner);

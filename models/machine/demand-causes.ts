@@ -40,7 +40,7 @@ export const MEMORY_CAUSES = {
 export type CpuCause = keyof typeof CPU_CAUSES;
 export type MemoryCause = keyof typeof MEMORY_CAUSES;
 
-/** The first match wins. */
+/** Maps event names to CPU causes. The first match wins. */
 const BY_EVENT: readonly (readonly [eventName: RegExp, cause: CpuCause])[] = [
   [/\/(healthz|timers\/task)$/, 'baseline'],
   [/\/(raft|peer)\//, 'Raft'],

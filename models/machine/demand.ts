@@ -93,7 +93,7 @@ export class ProcessDemand {
     return this.#cpu.get(cause, detail, CPU_CAUSES[cause]);
   }
 
-  /** Update it before the process reports its memory to the host. */
+  /** Returns a memory account. Update it before the process reports its memory to the host. */
   memory(cause: MemoryCause, detail = ''): Account {
     return this.#memory.get(cause, detail, MEMORY_CAUSES[cause]);
   }

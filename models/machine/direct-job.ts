@@ -2,12 +2,12 @@
  * Defines the field offsets of a direct job in the array of `Cpu`. Each job has `FIELDS` numbers.
  */
 export const END = 0;
-/** Its done event. */
+/** The id of the job's done event. */
 export const EVENT = 1;
-/** 1 once the probe knows that the job has ended. */
+/** 1 once the job's end is recorded in the metrics. */
 export const METERED = 2;
 export const WAITED = 3;
-/** When its turns began, were all of them on this core. */
+/** The time from which the job's time slices are counted. */
 export const TURNS_FROM = 4;
 export const ORDER = 5;
 export const OWNER = 6;

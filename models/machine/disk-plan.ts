@@ -12,11 +12,11 @@ export type RequestKind = 'sync' | 'write' | 'read';
 interface Request {
   kind: RequestKind;
   arrivedNs: number;
-  /** When the buckets let it through. */
+  /** When the request has passed the IOPS and bandwidth limits. */
   readyNs: number;
   startNs: number;
   endNs: number;
-  /** Service time of a disk that is not slowed, and of this one. */
+  /** Service time before (`baseNs`) and after (`serviceNs`) the slowdown factor. */
   baseNs: number;
   serviceNs: number;
   started: boolean;
@@ -36,10 +36,10 @@ export class DiskPlan {
   private count = 0;
   private waiting = 0;
   private inService = 0;
-  /** When each slot is free of what has been planned; empty where slots are unlimited. */
+  /** When each queue slot finishes its scheduled requests. Empty if the depth is unlimited. */
   private readonly slotFreeNs: Float64Array;
 
-  /** `beforeCut`: called where what is measured lazily has to be brought up to date. */
+  /** `beforeCut` updates lazily measured metrics just before a metrics interval ends. */
   constructor(ctx: ModelContext, name: string, slots: number, beforeCut: (nowNs: number) => void) {
     this.sim = ctx.sim;
     this.slots = slots;
@@ -79,7 +79,7 @@ export class DiskPlan {
     this.waiting++;
     if (r.startNs > nowNs) this.probe.queue(nowNs, this.waiting);
     else this.start(r);
-    // What ends at once is accounted for at once: levels cannot be set in the past of a cut.
+    // Record an instant request now: gauges cannot be updated after their interval has closed.
     if (r.endNs === nowNs) this.settle();
   }
 
@@ -91,7 +91,7 @@ export class DiskPlan {
   stall(untilNs: number): void {
     this.settle();
     const fromNs = Math.max(this.sim.nowNs, this.stalledUntilNs);
-    // For ever is until the horizon: what ends after it never ends.
+    // Cap an endless stall at the horizon, after which no event runs.
     const endNs = Math.min(untilNs, this.sim.horizonNs);
     if (endNs <= fromNs) return;
     this.stalledUntilNs = endNs;
@@ -101,7 +101,7 @@ export class DiskPlan {
     this.placeWaiting();
   }
 
-  /** New service times for what has not started. */
+  /** Recomputes the service times of the requests that have not started. */
   replan(baseOf: (kind: RequestKind, baseNs: number) => number, factor: number): void {
     this.settle();
     for (let i = 0; i < this.count; i++) {
@@ -113,7 +113,7 @@ export class DiskPlan {
     this.placeWaiting();
   }
 
-  /** Start and end of a request behind everything that is planned. */
+  /** Computes a request's start and end, queued behind all scheduled requests. */
   private place(r: Request): void {
     let startNs = Math.max(r.readyNs, this.sim.nowNs);
     if (startNs < this.stalledUntilNs) startNs = this.stalledUntilNs;

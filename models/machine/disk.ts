@@ -33,7 +33,7 @@ export class Disk {
   readonly options: DiskScenario;
   /** Bytes in use: grows by `allocate`, shrinks by `free`. */
   usedBytes = 0;
-  /** Told of every sync that arrives. */
+  /** Called when an fsync is accepted. */
   onSync: (() => void) | null = null;
   private readonly sim: Simulation;
   private readonly plan: DiskPlan;
@@ -102,9 +102,8 @@ export class Disk {
   }
 
   /**
-   * Writes `bytes` and makes them durable; (doneType, a, b) comes when they are. False: no space
-   * left, nothing was written and no event will come; a caller that goes on regardless waits for
-   * ever.
+   * Writes `bytes` and dispatches (doneType, a, b) when they are durable. Returns false if the disk
+   * is full; then nothing is written and the event never fires.
    */
   fsync(bytes: number, doneType: number, a: number, b: number): boolean {
     if (this.isFull) return this.refuse();
@@ -115,10 +114,7 @@ export class Disk {
     return true;
   }
 
-  /**
-   * Writes `bytes` to the device without flushing it: takes of the limits, has no latency of its
-   * own.
-   */
+  /** Writes `bytes` without flushing. Only the IOPS and bandwidth limits add latency. */
   write(bytes: number, doneType: number, a: number, b: number): boolean {
     if (this.isFull) return this.refuse();
     this.plan.add('write', this.transfer(bytes), 0, 0, doneType, a, b);
@@ -131,19 +127,19 @@ export class Disk {
     this.plan.add('read', this.transfer(bytes), this.readNs, serviceNs, doneType, a, b);
   }
 
-  /** Nothing ends until `untilNs`; what was in service then goes on with what it had left. */
+  /** Stalls the disk until `untilNs`. Requests in service then resume with their remaining time. */
   stall(untilNs: number): void {
     this.plan.stall(untilNs);
   }
 
-  /** Syncs and reads that begin from now on take `factor` times as long; 1 = as built. */
+  /** Multiplies the latency of syncs and reads that start from now on. 1 restores normal speed. */
   slow(factor: number): void {
     assert(factor > 0, 'a disk is slowed by a factor above 0');
     this.factor = factor;
     this.plan.replan((_kind, baseNs) => baseNs, factor);
   }
 
-  /** Another latency for syncs that begin from now on. */
+  /** Replaces the latency distribution for syncs that start from now on. */
   setFsync(spec: DistributionSpec): void {
     this.sampler = this.samplerOf(spec);
     const nowNs = this.sim.nowNs;
@@ -158,7 +154,7 @@ export class Disk {
     this.isFull = on;
   }
 
-  /** Space for `bytes` more; false: no space left. Files that only overwrite need none. */
+  /** Reserves `bytes`, or returns false if the disk is full. Overwrites need no reservation. */
   allocate(bytes: number): boolean {
     if (this.isFull || this.usedBytes + bytes > this.options.capacityBytes) return this.refuse();
     this.usedBytes += bytes;

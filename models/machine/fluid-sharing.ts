@@ -27,9 +27,9 @@ import type { CpuMeter } from './cpu-meter.ts';
 import { JobPool } from './job-pool.ts';
 import { emptyRecord, type JobRecord } from './job-record.ts';
 
-/** Work below this many ns is done: absorbs the rounding of the virtual clocks. */
+/** A job with less work left counts as done. This absorbs rounding in the virtual clocks. */
 const EPSILON_NS = 1e-3;
-/** Taken entries at the front of a queue before it is moved up. */
+/** A queue's array is compacted after this many entries have been dequeued. */
 const QUEUE_HEAD_MAX = 1024;
 
 export interface SharingOwner {
@@ -42,29 +42,29 @@ interface Share {
   readonly weight: number;
   /** Quota in core-ns per period; Infinity = none. */
   readonly quotaNs: number;
-  /** It is among `busy`. */
+  /** Whether the process is in the `busy` list. */
   isBusy: boolean;
-  /** Does not run: stopped, or its machine is frozen. */
+  /** Whether the process is paused, by SIGSTOP or because its host is frozen. */
   held: boolean;
   heldSinceNs: number;
-  /** Time held before `heldSinceNs`, which no job counts as waiting. */
+  /** Total paused time before `heldSinceNs`. It does not count as run-queue wait. */
   heldNs: number;
   /** CPU time given to each job of the process since it last had none. */
   virtualNs: number;
-  /** Rate of each of its jobs, 0..1 cores. */
+  /** CPU rate of each running job, 0..1 cores. */
   rate: number;
   budgetNs: number;
   periodEndNs: number;
-  /** Jobs that run at the same time, at least as many as cores; the others wait in their order. */
+  /** Maximum number of running jobs, at least the core count. Other jobs wait in FIFO order. */
   readonly threads: number;
-  /** Virtual time after which a job that runs makes room for one that waits; Infinity = never. */
+  /** Length of a time slice in virtual time; Infinity disables preemption. */
   readonly turnNs: number;
-  /** Binary heap of job slots by (virtual end, order of arrival): those that run. */
+  /** Binary heap of the running jobs' slots, ordered by (virtual end, arrival order). */
   readonly heap: number[];
   /** Job slots that wait for a thread, from `head` on. */
   readonly queue: number[];
   head: number;
-  /** When a job ended last, and what it had had of its turn. */
+  /** When the last job ended, and how much of its time slice it had used. */
   endedNs: number;
   endedTurnNs: number;
 }
@@ -80,7 +80,7 @@ export class FluidSharing {
   private readonly meter: CpuMeter;
   private readonly owner: SharingOwner;
   private readonly shares: Share[] = [];
-  /** Those that have jobs, in the same order: mostly one or two of a host's many. */
+  /** The processes that have jobs, ordered by id. Usually only one or two. */
   private readonly busy: Share[] = [];
   private readonly wakeType: number;
   private wakeId: EventId = 0;
@@ -88,7 +88,7 @@ export class FluidSharing {
   private updatedNs = 0;
   private jobCount = 0;
   private readonly record: JobRecord = emptyRecord();
-  /** The probe's levels are ours: jobs have been shared since they were last zero. */
+  /** Whether this class has set the busy and queue gauges, and must reset them on leaving. */
   private measured = false;
 
   private readonly pool = new JobPool();
@@ -140,12 +140,12 @@ export class FluidSharing {
     return this.shares.length - 1;
   }
 
-  /** Jobs that could run now (those of throttled processes included, of held ones not). */
+  /** Number of runnable jobs, including those of throttled processes but not of paused ones. */
   get runnable(): number {
     return this.jobCount;
   }
 
-  /** While true every new job of the host has to come here. */
+  /** Whether fluid sharing is in use. If so, it must get every new job on the host. */
   get active(): boolean {
     return this.jobCount > 0;
   }
@@ -155,8 +155,8 @@ export class FluidSharing {
   }
 
   /**
-   * Adds a job without planning: call `plan` once after the last of them. `waits`: a thread that is
-   * free is not for it, yet.
+   * Adds a job. Call `plan` once after adding a batch. With `waits`, the job is queued even if a
+   * thread is free.
    */
   add(job: JobRecord, waits = false): void {
     this.advance();
@@ -166,7 +166,7 @@ export class FluidSharing {
     const { pool } = this;
     const slot = pool.take();
     pool.order[slot] = job.order;
-    // What the job has waited before counts as if it had come that much earlier.
+    // Backdate the arrival by the time that the job has already waited.
     pool.enteredNs[slot] = this.sim.nowNs - job.waitedNs;
     pool.heldAtEntryNs[slot] = this.heldTotalNs(share);
     pool.work[slot] = job.leftNs;
@@ -188,7 +188,7 @@ export class FluidSharing {
     share.isBusy = true;
   }
 
-  /** The job has a thread for so much work. */
+  /** Runs a job on a thread for at most `turnNs` of CPU time. */
   private run(share: Share, slot: number, turnNs: number): void {
     const { pool } = this;
     const partNs = Math.min(pool.rest[slot], Math.max(turnNs, 0));
@@ -198,7 +198,7 @@ export class FluidSharing {
     pool.push(share.heap, slot);
   }
 
-  /** Threads that nobody goes on with are for the jobs that have waited longest. */
+  /** Assigns free threads to the jobs that have waited longest. */
   private fillThreads(): void {
     for (const share of this.busy) while (this.hasFreeThread(share)) this.runNext(share);
   }
@@ -238,7 +238,7 @@ export class FluidSharing {
     this.jobCount += jobsOf(share);
   }
 
-  /** Forgets the jobs of the process. */
+  /** Discards all jobs of the process. */
   drop(process: number): void {
     this.advance();
     const share = this.shares[process];
@@ -277,7 +277,7 @@ export class FluidSharing {
       return;
     }
     if (this.hasThreadForWaiting()) {
-      // After the events of the jobs that have ended, which may go on.
+      // Fill the threads after the pending done events, whose continuations have priority.
       this.wakeBy(this.sim.nowNs);
       return;
     }
@@ -302,7 +302,7 @@ export class FluidSharing {
     }
   }
 
-  /** Processes that are left without a job are not busy any more. */
+  /** Completes finished jobs, and removes processes without jobs from `busy`. */
   private finishAllDone(): void {
     const { busy } = this;
     let count = 0;
@@ -324,14 +324,14 @@ export class FluidSharing {
     }
   }
 
-  /** The first job makes room: another turn comes after all that wait. */
+  /** Preempts the job at the top of the heap and moves it to the back of the queue. */
   private endTurn(share: Share): void {
     const slot = this.pool.pop(share.heap);
     share.queue.push(slot);
     this.runNext(share);
   }
 
-  /** Takes the first job out and gives it back with `leftNs` of work. */
+  /** Returns the job at the top of the heap to the `Cpu`, with `leftNs` of work left. */
   private handBack(share: Share, leftNs: number): void {
     const slot = this.pool.pop(share.heap);
     this.jobCount--;
@@ -356,8 +356,8 @@ export class FluidSharing {
   }
 
   /**
-   * With hysteresis, so that a load around the number of cores does not move its jobs back and
-   * forth.
+   * Whether the jobs can return to dedicated cores. The threshold is half the cores, so that a load
+   * near the core count does not switch back and forth.
    */
   private mayLeave(): boolean {
     if (this.jobCount > this.cores >> 1) return false;
@@ -398,7 +398,7 @@ export class FluidSharing {
     }
   }
 
-  /** Hands out the cores by weight; whoever has fewer jobs than its part gets one core a job. */
+  /** Divides the cores by weight (water-filling). No job gets more than one core. */
   private fillWater(): void {
     let jobs = 0;
     for (const share of this.busy) {
@@ -413,7 +413,7 @@ export class FluidSharing {
     let weights = 0;
     for (const share of this.busy) {
       if (share.rate === 0) continue;
-      // -1 marks a process whose part is still open.
+      // -1 marks a process whose rate is not assigned yet.
       share.rate = -1;
       weights += share.weight;
     }
@@ -454,7 +454,7 @@ export class FluidSharing {
     return nextNs;
   }
 
-  /** Moves the wake-up; to let one that comes too early find nothing was measured to cost more. */
+  /** Reschedules the wake-up. In benchmarks this was faster than ignoring early wake-ups. */
   private wakeBy(atNs: number): void {
     if (atNs === this.wakeAtNs) return;
     if (this.wakeId !== 0) this.sim.cancel(this.wakeId);

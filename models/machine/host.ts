@@ -45,14 +45,14 @@ export class Host {
     return found;
   }
 
-  /** Opens the accounts of a process. */
+  /** Creates the CPU and memory accounting of a process. */
   addDemand(process: string): ProcessDemand {
     const demand = new ProcessDemand(this.ctx.sim);
     this.demands.set(process, demand);
     return demand;
   }
 
-  /** The use of its control-plane replicas by cause, since the end of the warm-up. */
+  /** CPU and memory use of the host's control plane replicas by cause, excluding the warm-up. */
   demand(): ReplicaDemand[] {
     const { sim, metrics } = this.ctx;
     const measuredNs = (sim.finished ? sim.horizonNs : sim.nowNs) - metrics.options.warmupNs;
@@ -74,13 +74,13 @@ export class Host {
     this.listeners.push(listener);
   }
 
-  /** What a supervisor on it does: now, or when a pause is over; never where it goes down. */
+  /** Runs `step` now, or when the paused host resumes. Drops it if the host is or goes down. */
   whenRunning(step: () => void): void {
     if (this.current === 'up') step();
     else if (this.current === 'paused') this.due.push(step);
   }
 
-  /** Every process of the host stands still (VM pause, live migration); its clocks go on. */
+  /** Pauses every process on the host (VM pause, live migration). The clocks keep running. */
   pause(): void {
     if (this.current !== 'up') return;
     this.cpu.freeze();
@@ -93,7 +93,7 @@ export class Host {
     this.enter('up');
   }
 
-  /** Power failure: its owners must drop their processes. */
+  /** Simulates a power failure. State listeners must kill their own processes. */
   crash(): void {
     if (this.current === 'down') return;
     if (this.current === 'paused') this.cpu.thaw();

@@ -2,19 +2,19 @@
 import { grown } from '../../engine/core/index.ts';
 
 export class JobPool {
-  /** Virtual time of its process at which the job is done, or its turn is over. */
+  /** The process's virtual time at which the job finishes or is preempted. */
   virtualEnd = new Float64Array(64);
-  /** Virtual time at which its turn is over, should it work so long; Infinity = never. */
+  /** Virtual time at which the job's time slice ends; Infinity = never. */
   turnEnd = new Float64Array(64);
-  /** Work beyond the present turn; all that is left while the job waits in a queue. */
+  /** Work left after the current time slice. For a queued job, all its remaining work. */
   rest = new Float64Array(64);
   /** Order of arrival. */
   order = new Float64Array(64);
-  /** When it came, less what it had waited before. */
+  /** When the job was added, minus the time that it had already waited. */
   enteredNs = new Float64Array(64);
-  /** How long its process had been held when it came. */
+  /** The process's total paused time when the job was added. */
   heldAtEntryNs = new Float64Array(64);
-  /** Work left when it came. */
+  /** Remaining work when the job was added. */
   work = new Float64Array(64);
   doneType = new Int32Array(64);
   a = new Int32Array(64);

@@ -5,9 +5,9 @@ export interface JobRecord {
   process: number;
   /** Work left; 0 = it is done now. */
   leftNs: number;
-  /** Time that it has stood in the run queue so far. */
+  /** Time spent in the run queue so far. */
   waitedNs: number;
-  /** What it has had of its present turn, shorter than a turn. */
+  /** The used part of the current time slice; less than a full slice. */
   turnNs: number;
   /** Order of arrival. */
   order: number;

@@ -10,7 +10,7 @@
  * Not modelled: swap (Kubernetes runs without it), NUMA, fragmentation, kernel memory, reclaim
  * cost, memory.high throttling.
  *
- * Source: worked examples in tests/models/machine/memory.test.ts.
+ * Source: worked examples in tests/models/machine/memory-host.test.ts.
  */
 
 import { assert, type Simulation } from '../../engine/core/index.ts';
@@ -31,9 +31,9 @@ export type MemoryId = number;
 export interface MemoryProcessOptions {
   /** cgroup memory.max in bytes; Infinity = none. */
   readonly limitBytes?: number;
-  /** Not critical to its node: killed before all that are. */
+  /** The process is not node-critical, so the OOM killer picks it before critical ones. */
   readonly isExpendable?: boolean;
-  /** The process was killed; it has already lost its memory. Called from within `set` or `add`. */
+  /** Called from `set` or `add` after the process was OOM-killed and its memory freed. */
   readonly onOomKill?: () => void;
   readonly demand?: ProcessDemand;
 }
@@ -44,7 +44,7 @@ interface MemoryProcess {
   readonly isExpendable: boolean;
   readonly onOomKill: () => void;
   readonly level: Level;
-  /** Only control-plane components export it. It includes mapped pages. */
+  /** `process_resident_memory_bytes` of a control plane component, including mapped pages. */
   readonly exported: Level | undefined;
   /** What the calibration adds to `modelledBytes` while the process runs. */
   readonly extraBytes: number;
@@ -133,7 +133,7 @@ export class Memory {
     return this.processes[id].residentBytes;
   }
 
-  /** Neither resident nor needed: page cache and free memory together. */
+  /** Free memory plus page cache. */
   get availableBytes(): number {
     return this.capacityBytes - this.usedBytes;
   }
@@ -171,7 +171,10 @@ export class Memory {
     process.onOomKill();
   }
 
-  /** The scores of the two classes are further apart than all of the memory counts. */
+  /**
+   * Picks the OOM victim: the largest process, non-critical ones first. The gap in oom_score_adj
+   * outweighs any difference in size.
+   */
   private largest(): MemoryProcess {
     let found = this.processes[0];
     for (const p of this.processes) {

@@ -27,8 +27,8 @@ export class RateBucket {
   private freeNs = Number.NaN;
 
   /**
-   * `queue`: units of others' debt that a request can never pass. `probe`: it is busy while the
-   * bucket is in debt.
+   * `queue` is the size of the device queue, which a request cannot overtake. `probe` counts the
+   * bucket as busy while it is in debt.
    */
   constructor(ratePerSecond: number, burst: number, queue: number, probe: ResourceProbe | null) {
     this.perNs = ratePerSecond / 1e9;
@@ -50,7 +50,7 @@ export class RateBucket {
     return throughNs;
   }
 
-  /** Brings the probe up to `nowNs`. */
+  /** Updates the utilization metric to `nowNs`. */
   settle(nowNs: number): void {
     if (this.probe === null || !(this.freeNs <= nowNs)) return;
     this.probe.busy(this.freeNs, 0);
@@ -81,7 +81,7 @@ export class RateBucket {
     return Math.ceil((units + others) / this.perNs);
   }
 
-  /** As `take`, for a request that waits for nobody but itself. */
+  /** Like `take`, but the delay ignores the backlog of other requests. */
   takeAlone(units: number, nowNs: number): number {
     if (this.perNs === Infinity || units === 0) return 0;
     this.level = this.refill(nowNs) - units;

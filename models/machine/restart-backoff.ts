@@ -15,18 +15,18 @@ import type { Backoff } from './backoff.ts';
 import type { ContainerProbes } from './container-probes.ts';
 import { SyncRetries } from './sync-retries.ts';
 
-/** Of the PLEG's relists, and of the looks at which syncs are due. */
+/** Period of PLEG relists and of the kubelet's check for due pod syncs. */
 const TICK_NS = NS_PER_S;
-/** The default: a scenario does not configure the kubelets of the control plane. */
+/** The kubelet's default syncFrequency. Scenarios cannot configure control plane kubelets. */
 const SYNC_FREQUENCY_NS = 60 * NS_PER_S;
 /** From the sync to the running container, as measured with containerd. */
 const START_NS = 0.3 * NS_PER_S;
 
 export interface RestartBackoffOptions {
-  /** Of the process. */
+  /** The process name. */
   readonly name: string;
   readonly supervisor: 'kubelet' | 'systemd';
-  /** Of the kubelet's version. */
+  /** The kubelet's minor version. */
   readonly minor: number;
   readonly probes: ContainerProbes | null;
 }
@@ -39,7 +39,7 @@ export class RestartBackoff {
   readonly #probes: ContainerProbes | null;
   readonly #retries: SyncRetries;
   #backoff: Backoff;
-  /** Of the last container that has ended; NaN: none has. */
+  /** When the previous container exited; NaN if none has. */
   #endedNs = Number.NaN;
 
   constructor({ sim, constants }: ModelContext, o: RestartBackoffOptions) {
@@ -52,7 +52,7 @@ export class RestartBackoff {
     this.#backoff = this.#retries.crashBackoff();
   }
 
-  /** The process has ended now: until the next one runs. */
+  /** Records that the process has just exited, and returns the delay until it runs again. */
   delayNs(): number {
     if (this.#supervisor === 'systemd') {
       return Math.round(this.#constants.get('component.systemdRestartNs'));
@@ -62,7 +62,7 @@ export class RestartBackoff {
     const sinceLastNs = nowNs - this.#endedNs;
     this.#endedNs = nowNs;
     if (this.#probes?.hasKilled === true && !(sinceLastNs < waitNs)) {
-      // That sync goes by what it saw before the kill: the end before this one, if there was one.
+      // The killing sync uses the pod status from before the kill, so it sees only an earlier exit.
       if (!Number.isNaN(sinceLastNs)) this.#backoff.next(nowNs);
       return START_NS;
     }
@@ -71,12 +71,12 @@ export class RestartBackoff {
     return syncNs + START_NS;
   }
 
-  /** The machine has booted: its kubelet knows of no back-off. */
+  /** Clears the back-off, as a host reboot does. */
   reset(): void {
     this.#backoff = this.#retries.crashBackoff();
   }
 
-  /** From now to the first sync that comes `waitNs` later or more. */
+  /** Returns the delay until the first pod sync that is at least `waitNs` from now. */
   #firstSyncNs(waitNs: number): number {
     const draw = (ns: number) => Math.floor(ns * this.#stream.uniform());
     let syncNs = draw(TICK_NS);

@@ -3,11 +3,11 @@ import { emptyRecord, type JobRecord } from './job-record.ts';
 
 export class RunQueue {
   length = 0;
-  /** Whose jobs they are, while there are any. */
+  /** The process that owns the queued jobs. Valid only while the queue is not empty. */
   process = -1;
-  /** Work of all of them. */
+  /** Total work of the queued jobs. */
   leftNs = 0;
-  /** A ring; its records are used again. */
+  /** Ring buffer of reusable records. */
   private records: JobRecord[] = Array.from({ length: 16 }, emptyRecord);
   private head = 0;
 
@@ -19,7 +19,7 @@ export class RunQueue {
     this.leftNs += job.leftNs;
     record.process = job.process;
     record.leftNs = job.leftNs;
-    // Becomes the time waited when it is taken.
+    // `take` adds the dequeue time, which turns this into the total wait.
     record.waitedNs = job.waitedNs - nowNs;
     record.order = job.order;
     record.doneType = job.doneType;
@@ -27,7 +27,7 @@ export class RunQueue {
     record.b = job.b;
   }
 
-  /** The first one, which begins a turn; good until the next `push`. */
+  /** Dequeues the oldest job, with a new time slice. The record is valid until the next `push`. */
   take(nowNs: number): JobRecord {
     const record = this.records[this.head];
     this.head = (this.head + 1) & (this.records.length - 1);

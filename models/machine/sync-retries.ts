@@ -18,7 +18,7 @@ export class SyncRetries {
   readonly #awaitsBackoff: boolean;
   readonly #syncFrequencyNs: number;
 
-  /** `minor`: of the kubelet's version. */
+  /** `minor` is the kubelet's minor version. */
   constructor(constants: Constants, minor: number, syncFrequencyNs: number) {
     this.#crashInitialNs = constants.get('kubelet.crashBackoffNs');
     this.#crashMaxNs = constants.get('kubelet.crashBackoffMaxNs');
@@ -27,18 +27,21 @@ export class SyncRetries {
     this.#syncFrequencyNs = syncFrequencyNs;
   }
 
-  /** Of a container that has not crashed yet. */
+  /** Creates the initial CrashLoopBackOff state of a container. */
   crashBackoff(): Backoff {
     return new Backoff({ initialNs: this.#crashInitialNs, maxNs: this.#crashMaxNs });
   }
 
-  /** The least wait after a sync; `backoffLeftNs`: of the first crashed container, or Infinity. */
+  /**
+   * Returns the minimum delay before a failed sync is retried. `backoffLeftNs` is the remaining
+   * back-off of the first crashed container, or Infinity.
+   */
   periodNs(backoffLeftNs = Number.POSITIVE_INFINITY): number {
     const awaits = this.#awaitsBackoff && backoffLeftNs < Number.POSITIVE_INFINITY;
     return awaits ? Math.min(backoffLeftNs, this.#syncFrequencyNs) : this.#retryNs;
   }
 
-  /** A wait of `periodNs` and up to half as long again, by a `draw` from [0, 1). */
+  /** Adds up to 50 % jitter to `periodNs`. `draw` is uniform in [0, 1). */
   delayNs(periodNs: number, draw: number): number {
     return Math.floor(periodNs * (1 + JITTER * draw));
   }
