@@ -6,7 +6,7 @@
 import type { Tcp } from './tcp.ts';
 
 export class AckWindow {
-  /** First message that was not acknowledged; -1 = none yet. */
+  /** When the first unacknowledged message was sent; -1 if there is none. */
   sinceNs = -1;
   private bytes = 0;
 
@@ -18,7 +18,7 @@ export class AckWindow {
   takes(bytes: number, nowNs: number, rttNs: number, tcp: Tcp): boolean {
     if (this.sinceNs < 0) this.sinceNs = nowNs;
     if (nowNs >= this.sinceNs + tcp.rtoNs(rttNs)) return false;
-    // What did not fit is in the way of all that follows.
+    // A message that exceeds the window still counts, because it blocks all later ones.
     this.bytes += bytes;
     return this.bytes <= tcp.unackedBytes;
   }

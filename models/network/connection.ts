@@ -25,33 +25,33 @@ export type DownReason = 'reset' | 'timeout' | 'dialTimeout';
 
 export interface ConnectionOptions {
   /**
-   * I/O timeout of its owner: broken when nothing has come through for this long while the path is
-   * cut. The owner is taken to send keep-alives at least every third of it, so that a path that
-   * works never times out. Default Infinity.
+   * The application's I/O timeout: the connection breaks after this long without traffic during a
+   * partition. Assumes keep-alives at least three times per timeout, so a healthy path never times
+   * out. Default Infinity.
    */
   readonly idleTimeoutNs?: number;
-  /** TCP's keep-alives: a cut that swallows the last, at `lastNs`, breaks it `gapNs` later. */
+  /** TCP keep-alive. If a partition lasts to the final probe (`lastNs`), fails `gapNs` later. */
   readonly probes?: { readonly lastNs: number; readonly gapNs: number };
   /**
-   * Broken this long after what waits has filled the socket (network.socketBytes), as a write then
-   * blocks. Default Infinity.
+   * The connection breaks this long after a write blocks on a full socket (network.socketBytes).
+   * Default Infinity.
    */
   readonly writeTimeoutNs?: number;
   /**
-   * Period of the owner's keep-alives, where they count: lost in a cut, one holds up what is sent
-   * after the cut until it is sent again.
+   * Period of the application's keep-alives. One that is lost in a partition blocks later messages
+   * until it is retransmitted.
    */
   readonly keepAliveNs?: number;
   /** `reopen` gives up after this; default Infinity. */
   readonly dialTimeoutNs?: number;
   /**
-   * Bytes that can wait for a path that is cut; beyond it `send` refuses. Default
+   * Bytes that can be buffered during a partition before `send` fails. Default
    * network.sendBufferBytes.
    */
   readonly sendBufferBytes?: number;
-  /** It broke, or could not be opened; messages that waited are lost. Not called by `close`. */
+  /** Called when the connection breaks or a dial fails, but not by `close`. Unsent data is lost. */
   readonly onDown?: (reason: DownReason) => void;
-  /** `reopen` has succeeded. */
+  /** Called when `reopen` succeeds. */
   readonly onUp?: () => void;
 }
 
@@ -63,7 +63,7 @@ export class Connection {
   options: ConnectionOptions;
   sentMessages = 0;
   sentBytes = 0;
-  /** Put on the wire for good: every one of them arrives. */
+  /** Messages whose delivery is scheduled. All of them will arrive. */
   deliveredMessages = 0;
   deliveredBytes = 0;
   /** Refused by `send`, or waiting when the connection broke. */
@@ -76,26 +76,26 @@ export class Connection {
   private readonly tcp: Tcp;
   private readonly events: NetworkEvents;
   private readonly index: number;
-  /** One-way latency: drawn, or the same for all (-1 = drawn). */
+  /** Samples the one-way latency. If null, it is the constant `fixedNs`, which is otherwise -1. */
   private readonly latency: Sampler | null;
   private readonly fixedNs: number;
   private lossStream: Stream | null = null;
   private state: State = 'up';
-  /** Changes whenever the connection opens or breaks: events of an earlier life are void. */
+  /** Incremented on every dial and disconnect, to invalidate pending events. */
   private life = 0;
-  /** Messages go through `sendSlowly`: the path is cut or messages wait. */
+  /** True from the start of a partition until the buffered messages are retransmitted. */
   private held = false;
   private lastArrivalNs = 0;
   private lastSendNs = 0;
   private gapNs = 0;
   private dialNs = 0;
 
-  // While the path is cut.
+  // State of the current partition.
   private cutNs = 0;
   private healedNs = 0;
   private readonly unacked = new AckWindow();
   private waitingBytes = 0;
-  /** Since when the socket is full; of meaning while it is. */
+  /** When the socket became full. Valid only while `isFull`. */
   private fullNs = 0;
   private readonly waiting: number[] = [];
 
@@ -143,8 +143,8 @@ export class Connection {
   }
 
   /**
-   * Sends a message; (deliverType, a, b) comes where it arrives. False: not up or buffer full, it
-   * is lost.
+   * Sends a message and dispatches (deliverType, a, b) on arrival. Drops it and returns false if
+   * the connection is not up or the send buffer is full.
    */
   send(bytes: number, deliverType: number, a: number, b: number): boolean {
     this.sentMessages++;
@@ -156,7 +156,7 @@ export class Connection {
     return true;
   }
 
-  /** The owner gives it up: what waits is lost, what is under way arrives. */
+  /** Closes the connection. Buffered messages are lost; those in flight still arrive. */
   close(): void {
     this.lose();
     this.state = 'down';
@@ -164,8 +164,8 @@ export class Connection {
   }
 
   /**
-   * Dials again: up after one round trip, once the path lets a SYN through; then `onUp`, else
-   * `onDown`. `changed`: options that are others from now on.
+   * Reconnects, which takes one round trip once a SYN gets through. Calls `onUp` on success and
+   * `onDown` on failure. `changed` overrides options from now on.
    */
   reopen(changed?: ConnectionOptions): void {
     assert(this.state === 'down', `${this.name}: only a connection that is down can be reopened`);
@@ -180,7 +180,7 @@ export class Connection {
     this.dial();
   }
 
-  /** @internal The path has just been cut: packets, or acknowledgements, or both. */
+  /** @internal Called when a partition starts to block packets, acknowledgements or both. */
   pathCut(): void {
     if (this.state !== 'up') return;
     if (this.path.refuses) {
@@ -195,7 +195,7 @@ export class Connection {
     this.armIdleCheck();
   }
 
-  /** @internal Nothing stops the path any more. */
+  /** @internal Called when the last partition on the path ends. */
   pathHealed(): void {
     if (this.state !== 'up' || !this.held) return;
     const nowNs = this.sim.nowNs;
@@ -228,7 +228,7 @@ export class Connection {
     else this.armIdleCheck();
   }
 
-  /** @internal A SYN goes out, or its answer is due (`answered`). */
+  /** @internal Sends a SYN or, if `answered`, handles the reply to it. */
   dialStep(life: number, answered: boolean): void {
     if (life !== this.life || this.state !== 'dialing') return;
     if (!answered) {
@@ -302,7 +302,7 @@ export class Connection {
     return false;
   }
 
-  /** Smoothed time between sends, by which a lost segment is followed. */
+  /** Updates and returns the moving average of the time between sends, for loss detection. */
   private nextGapNs(): number {
     const nowNs = this.sim.nowNs;
     this.gapNs += (nowNs - this.lastSendNs - this.gapNs) / 8;
@@ -310,7 +310,7 @@ export class Connection {
     return this.gapNs;
   }
 
-  /** When the first message or keep-alive since the cut was sent, or will be; else Infinity. */
+  /** The send time of the first message or keep-alive since the partition began, or Infinity. */
   private firstLostNs(): number {
     const messageNs = this.waiting.length > 0 ? this.unacked.sinceNs : Infinity;
     const { keepAliveNs } = this.options;
@@ -327,7 +327,7 @@ export class Connection {
     if (atNs !== Infinity) this.sim.scheduleAt(atNs, this.events.idleCheck, this.index, this.life);
   }
 
-  /** When the first of its timeouts is over, if nothing changes. */
+  /** Returns the earliest of the idle, keep-alive and write deadlines. */
   private deadlineNs(): number {
     const { idleTimeoutNs = Infinity, probes, writeTimeoutNs = Infinity } = this.options;
     const heardNs = Math.max(this.lastArrivalNs, this.cutNs - Math.floor(idleTimeoutNs / 3));

@@ -22,7 +22,7 @@ export class Lane {
   private readonly sim: Simulation;
   private readonly tcp: Tcp;
   private readonly path: Path;
-  /** One-way latency: drawn, or the same for all (-1 = drawn). */
+  /** Samples the one-way latency. If null, it is the constant `fixedNs`, which is otherwise -1. */
   private readonly latency: Sampler | null;
   private readonly fixedNs: number;
   private lossStream: Stream | null = null;
@@ -40,18 +40,18 @@ export class Lane {
     this.fixedNs = random ? -1 : sampler.next(0);
   }
 
-  /** Neither packets nor their acknowledgements are stopped. */
+  /** Whether both packets and acknowledgements get through. */
   get isOpen(): boolean {
     return this.path.open;
   }
 
-  /** Whether a message still arrives where its acknowledgement does not. */
+  /** Whether a message still arrives during a partition that drops only acknowledgements. */
   passesUnacknowledged(bytes: number, window: AckWindow): boolean {
     const { path, sim, tcp } = this;
     return path.isOneWay && window.takes(bytes, sim.nowNs, path.rttNs, tcp);
   }
 
-  /** What is sent is answered by a reset. */
+  /** Whether packets on this path get a TCP reset. */
   get refuses(): boolean {
     return this.path.refuses;
   }
@@ -62,8 +62,8 @@ export class Lane {
   }
 
   /**
-   * When `bytes` that leave now arrive, after what the stream sent before (`lastArrivalNs`). Ask
-   * only while the path is open.
+   * Returns the arrival time of `bytes` sent now, no earlier than the stream's previous message
+   * (`lastArrivalNs`). Call only while the path is open.
    */
   arrivalNs(bytes: number, lastArrivalNs: number): number {
     const { path, sim } = this;
@@ -73,7 +73,7 @@ export class Lane {
     return Math.max(atNs, lastArrivalNs);
   }
 
-  /** The first retransmission at or after now of what was first sent at `sentNs` into a cut. */
+  /** Returns the next retransmission time of data first sent at `sentNs` during a partition. */
   retransmissionNs(sentNs: number): number {
     return this.tcp.nextRetransmissionNs(sentNs, this.path.rttNs, this.sim.nowNs);
   }
@@ -83,7 +83,7 @@ export class Lane {
     return this.tcp.nextSynNs(sentNs, this.sim.nowNs + 1);
   }
 
-  /** The path, or the way back, was cut or opened. */
+  /** Calls `listener` when the path is partitioned or healed, in either direction. */
   onChange(listener: (change: LaneChange) => void): void {
     this.listeners.push(listener);
   }

@@ -15,7 +15,7 @@ export class Link {
   private readonly nsPerByte: number;
   private readonly queueNs: number;
   private readonly probe: ResourceProbe | null;
-  /** When everything accepted so far is through. */
+  /** When the link finishes transmitting all accepted messages. */
   private freeNs = 0;
   private busy = false;
   private readonly backlog = new Backlog();
@@ -54,7 +54,7 @@ export class Link {
     return bytes * this.nsPerByte;
   }
 
-  /** Brings the levels up to `nowNs`. */
+  /** Updates the queue and utilization gauges to `nowNs`. */
   settle(nowNs: number): void {
     const { probe } = this;
     if (probe === null) return;

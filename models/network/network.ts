@@ -30,18 +30,20 @@ export type PartitionMode = 'blackhole' | 'reset';
 
 export interface NetworkHost {
   readonly name: string;
-  /** Whose its interface is said to be; absent: its own. */
+  /** The machine name used in the network interface's metrics. Defaults to `name`. */
   readonly machine?: string;
   readonly zone: string;
-  /** Other names under which pairs of the scenario may mean it: its member, 'client'. */
+  /**
+   * Other names for the host in the scenario's network pairs, such as an etcd member or 'client'.
+   */
   readonly aliases?: readonly string[];
-  /** It stands for many machines, each with a card of its own: its interface limits nothing. */
+  /** The host represents many machines with their own NICs, so its bandwidth is unlimited. */
   readonly isCrowd?: boolean;
   /** A host of clients: clientRtt applies to and from it. */
   readonly client?: boolean;
 }
 
-/** Event types that all connections share; a = index of the connection, b = its life. */
+/** Event types shared by all connections. `a` is the connection's index, `b` its generation. */
 export interface NetworkEvents {
   readonly retransmit: number;
   readonly idleCheck: number;
@@ -123,7 +125,7 @@ export class Network {
     return this.path(from, to).rttNs;
   }
 
-  /** The way from one host to another for many light streams; one for each pair and direction. */
+  /** Returns the lane that lightweight client streams share from one host to another. */
   lane(from: HostId, to: HostId): Lane {
     const path = this.path(from, to);
     if (path.lane !== null) return path.lane;
@@ -132,7 +134,7 @@ export class Network {
     return path.lane;
   }
 
-  /** Stops what goes from A to B, and unless `oneWay` also from B to A. */
+  /** Blocks traffic from A to B and, unless `oneWay`, from B to A. */
   partition(
     groupA: readonly HostId[],
     groupB: readonly HostId[],
@@ -150,12 +152,12 @@ export class Network {
     });
   }
 
-  /** The host has lost its power or its cable: nothing comes or goes. */
+  /** Drops all traffic to and from a host, as after a power or cable failure. */
   isolate(host: HostId): PartitionId {
     return this.partition([host], [...this.hosts.keys()], { mode: 'blackhole' });
   }
 
-  /** Every message between them takes `addNs` longer, each way. */
+  /** Adds `addNs` of latency in each direction between the two groups. */
   addDelay(groupA: readonly HostId[], groupB: readonly HostId[], addNs: number): DisturbanceId {
     return this.disturb({
       touches: between(groupA, groupB, false),
@@ -168,7 +170,7 @@ export class Network {
     });
   }
 
-  /** Segments between them are lost with at least this probability, each way. */
+  /** Drops segments between the two groups with at least this probability, in each direction. */
   setLoss(
     groupA: readonly HostId[],
     groupB: readonly HostId[],
@@ -202,10 +204,7 @@ export class Network {
     return disturbance.id;
   }
 
-  /**
-   * Changes a path and tells the connections on it, and on the way back, where that cut or opened
-   * it.
-   */
+  /** Applies a change to a path. If that partitions or heals it, notifies both directions. */
   private change(path: Path, apply: (path: Path) => void): void {
     const wasOpen = path.open;
     const refused = path.refuses;
@@ -292,7 +291,7 @@ export class Network {
   }
 }
 
-/** The pair of the scenario that names both hosts most closely; of equals the last. */
+/** Returns the most specific network pair that matches both hosts. The last one wins ties. */
 export function pairBetween(
   pairs: readonly NetworkPairScenario[],
   a: NetworkHost,
@@ -313,7 +312,7 @@ export function pairBetween(
   return best;
 }
 
-/** 2: by its own name, 1: by its zone, 0: not meant. */
+/** Scores a match: 2 for the host's name or alias, 1 for its zone, 0 for none. */
 function named(host: NetworkHost, name: string): number {
   if (host.name === name || host.aliases?.includes(name) === true) return 2;
   return host.zone === name ? 1 : 0;

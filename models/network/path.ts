@@ -9,7 +9,7 @@ export interface PathParts {
   readonly to: number;
   readonly rtt: DistributionSpec;
   readonly lossProbability: number;
-  /** What a message passes, in this order; empty where nothing limits it. */
+  /** The links that a message crosses, in order. Empty if bandwidth is unlimited. */
   readonly links: readonly Link[];
 }
 
@@ -19,13 +19,13 @@ export class Path {
   readonly rtt: DistributionSpec;
   readonly links: readonly Link[];
   readonly connections: Connection[] = [];
-  /** Shared by streams in great numbers; null until somebody asks. */
+  /** The lane shared by lightweight client streams; null until first use. */
   lane: Lane | null = null;
-  /** The way back; set by the network right after both exist. */
+  /** The reverse path, set by the network after it creates both. */
   back: Path = this;
-  /** Told of every message that leaves, before it does. */
+  /** Called just before a connection transmits a message. */
   onMessage: (() => void) | null = null;
-  /** Disturbances in force. */
+  /** Effects of the active network faults. */
   blackholes = 0;
   resets = 0;
   addedNs = 0;
@@ -44,12 +44,12 @@ export class Path {
     this.meanRttNs = Math.round(mean(parts.rtt));
   }
 
-  /** Round trip as TCP has smoothed it. */
+  /** TCP's smoothed round-trip time, including injected delays. */
   get rttNs(): number {
     return this.meanRttNs + this.addedNs + this.back.addedNs;
   }
 
-  /** Neither packets nor their acknowledgements are stopped. */
+  /** Whether both packets and acknowledgements get through. */
   get open(): boolean {
     return this.blackholes + this.resets + this.back.blackholes + this.back.resets === 0;
   }
@@ -64,9 +64,9 @@ export class Path {
   }
 
   /**
-   * What `bytes` that leave now take on the links, ns. Cut-through: the bytes are on the next link
-   * while they still leave the last one, so the longest queue and the slowest link count. Every
-   * link is joined now, whatever the queue before it: levels know no future.
+   * Returns the queueing and transmission time of `bytes` sent now. Forwarding is cut-through, so
+   * only the longest queue and the slowest link count. The message joins every link's queue now,
+   * because gauges cannot be updated for a future time.
    */
   linksNs(bytes: number, nowNs: number): number {
     const { links } = this;
@@ -80,7 +80,7 @@ export class Path {
     return Math.ceil(waitNs + serialNs);
   }
 
-  /** The worst of the losses in force counts. */
+  /** Adds a packet loss fault. The highest active probability applies. */
   addLoss(probability: number): void {
     this.losses.push(probability);
     this.lossProbability = Math.max(this.builtLossProbability, ...this.losses);

@@ -96,8 +96,8 @@ function nextAttempt(sentNs: number, firstNs: number, mostNs: number, nowNs: num
 }
 
 /**
- * When a timer that is set at `nowNs` fires: never early, and the later the coarser. Those of 63
- * jiffies and more are looked at every 8th jiffy, of 504 and more every 64th (Linux
+ * Returns when a kernel timer set at `nowNs` fires. It is never early, and longer timers are
+ * coarser: the granularity is 8 jiffies from 63 jiffies, and 64 from 504 (Linux
  * kernel/time/timer.c, the timer wheel).
  */
 function firesNs(nowNs: number, delayNs: number): number {
