@@ -35,7 +35,7 @@ import { StageRecorder } from './stages.ts';
 import { Targets } from './targets.ts';
 import { pauseOf, requestAccount } from './work.ts';
 
-/** No message of gRPC is larger: the tail of a distribution of sizes ends here. */
+/** Cap on sampled value sizes, which keeps them within a gRPC message. */
 const VALUE_BYTES_MAX = 2 ** 30;
 
 /** clientv3 options.go `defaultUnaryMaxRetries`. */
@@ -49,7 +49,7 @@ const UNAVAILABLE: readonly OutcomeCode[] = [
   Outcome.noLeader,
 ];
 
-/** Who wants to know of every answer (outages). */
+/** Receives the outcome of every request, for outage tracking. */
 export interface ClientObserver {
   onAnswer(outcome: OutcomeCode, ambiguous: boolean, sentNs: number, startNs: number): void;
 }
@@ -64,7 +64,9 @@ export class EtcdClients {
   readonly #op: number;
   readonly #firstKey: number;
   readonly #arrivals: Stream;
-  /** How late the timer of an idle client is: drawn only then, so apart from the arrivals. */
+  /**
+   * Random timer delay of an idle client. A separate stream, so that it does not shift arrivals.
+   */
   readonly #lateness: Stream;
   readonly #keys: Stream;
   readonly #targets: Targets;
@@ -90,9 +92,9 @@ export class EtcdClients {
   readonly #work: WorkAccount;
   readonly #pauseNs: number;
   readonly #stages: StageRecorder;
-  /** Whose clients make these requests, where they are not its own. */
+  /** The workload whose clients issue this workload's requests; itself by default. */
   #lender: EtcdClients = this;
-  /** Workloads whose requests the clients make as well, and how many of all: 0 to 1. */
+  /** Other workloads that share these clients, each with its fraction of the requests. */
   readonly #borrowers: { readonly clients: EtcdClients; readonly share: number }[] = [];
   #choice: Stream | null = null;
   /** Requests whose planned time has come and whose timer has not fired yet. */
@@ -173,8 +175,8 @@ export class EtcdClients {
   }
 
   /**
-   * The closed loops of `lender` make these requests too: whoever is answered draws what to ask
-   * next, and it is one of these with probability `share`.
+   * Shares the closed-loop clients of `lender`. Each of their requests belongs to this workload
+   * with probability `share`.
    */
   borrow(lender: EtcdClients, share: number): void {
     this.#lender = lender;
@@ -184,7 +186,7 @@ export class EtcdClients {
     );
   }
 
-  /** Plans the first arrivals. */
+  /** Registers the workload and schedules its first requests. */
   start(): void {
     this.#cluster.registerWorkload(this.index, this.#port);
     this.#port.register(this.index, this, () => this.#wake());
@@ -230,7 +232,7 @@ export class EtcdClients {
     this.#due.push({ slot, generation, event });
   }
 
-  /** The process runs for another reason: timers that are due fire now. */
+  /** Fires overdue timers now, because something else has woken the client process. */
   #wake(): void {
     const due = this.#due;
     if (due.length === 0) return;
@@ -254,7 +256,7 @@ export class EtcdClients {
     asked.#start(slot, this.#requests.generation[slot]);
   }
 
-  /** What a client asks next: this, or something of those who borrow it. */
+  /** Picks the workload of a client's next request: this one, or one that shares its clients. */
   #choose(): EtcdClients {
     if (this.#choice === null) return this;
     let rest = this.#choice.uniform();
@@ -265,7 +267,7 @@ export class EtcdClients {
     return this;
   }
 
-  /** A new request, planned for now. */
+  /** Creates a request whose planned send time is now, and returns its slot. */
   #plan(client: number): number {
     const { sim } = this.#cluster.shared;
     const r = this.#requests;
@@ -288,7 +290,7 @@ export class EtcdClients {
     return slot;
   }
 
-  /** The client's goroutine runs: marshal, write. */
+  /** Charges the client's CPU for marshalling and writing the request. */
   #start(slot: number, generation: number): void {
     const r = this.#requests;
     if (!r.isCurrent(slot, generation)) return;
@@ -332,7 +334,7 @@ export class EtcdClients {
     return sinceNs;
   }
 
-  /** The connection on which this request waits is gone. */
+  /** Called when the connection of an in-flight request breaks. */
   onConnectionLost(slot: number, generation: number): void {
     if (this.#requests.isCurrent(slot, generation))
       this.#retryOrFinish(slot, generation, Outcome.reset);
@@ -396,7 +398,7 @@ export class EtcdClients {
     } else this.#lender.#issue(client);
   }
 
-  /** The event by which answers of this workload are handed to the client's CPU. */
+  /** Charges the client's CPU for reading a response, then handles it. */
   receive(slot: number, generation: number): void {
     const r = this.#requests;
     if (!r.isCurrent(slot, generation)) return;
@@ -405,16 +407,13 @@ export class EtcdClients {
     this.#port.process.execute(this.#receiveNs + tlsNs, this.#receivedType, slot, generation);
   }
 
-  /** Who holds the lease of a request: its client; in an open loop one of `keySpace` holders. */
+  /** Returns a request's lease holder: its client or, in an open loop, its key's index. */
   #holder(slot: number): number {
     const r = this.#requests;
     return r.client[slot] >= 0 ? r.client[slot] : r.key[slot] - this.#firstKey;
   }
 
-  /**
-   * The lease that had to be granted first is there, so the request itself begins now; or it is
-   * not.
-   */
+  /** Handles the lease grant that precedes a request. Sends the request only if it succeeded. */
   #onGranted(slot: number, generation: number, outcome: OutcomeCode): void {
     const r = this.#requests;
     const { sim } = this.#cluster.shared;

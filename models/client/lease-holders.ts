@@ -7,11 +7,11 @@ import type { WorkloadScenario } from '../../spec/scenario/index.ts';
 import { Op, Outcome, type OutcomeCode } from '../etcd/index.ts';
 
 export class LeaseHolders {
-  /** By workload: the lease of each client, 0 none, and the clients in the order of their first. */
+  /** Per workload: each client's lease (0 for none), and the clients in order of first grant. */
   readonly #leases = new Map<string, Map<number, number>>();
   readonly #holders = new Map<string, number[]>();
 
-  /** What the client has to ask for next: its own request, or first a grant. */
+  /** Returns `op`, or a lease grant if `op` needs a lease and the client has none. */
   opFor(workload: WorkloadScenario, op: number, holder: number): number {
     const needsLease = op === Op.leaseKeepAlive || op === Op.leaseRevoke;
     return needsLease && this.#leaseOf(workload.name, holder) === 0 ? Op.leaseGrant : op;
@@ -42,7 +42,7 @@ export class LeaseHolders {
     leases.set(holder, lease);
   }
 
-  /** The client's own request is over. */
+  /** Updates the client's lease after a request completes. */
   onDone(
     workload: WorkloadScenario,
     op: number,

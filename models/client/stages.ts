@@ -7,7 +7,7 @@ import type { Tally } from '../../engine/metrics/index.ts';
 import { type EtcdCluster, Op, opNames, type RequestTable } from '../etcd/index.ts';
 import { PeerDelays } from './peer-delays.ts';
 
-/** Stages in causal order; a request has those whose both ends it passed. */
+/** The latency stages of a request. Each kind of request passes through only some of them. */
 export const stageNames = [
   'client queue', // planned -> sent: timer, client CPU
   'network in', // sent -> arrived, gRPC of the server included
@@ -24,7 +24,7 @@ export const stageNames = [
   'peer network', // travel between members, subtracted from the stages in which it happens
 ] as const;
 
-/** Requests whose 99th percentile tells which of the next ones are slow. */
+/** Number of requests per window. A window's p99 defines which requests are slow in the next. */
 const WINDOW = 1024;
 const WRITE_STAGES = [0, 1, 2, 3, 4, 5, 6, 7, 8, 11, 12];
 const READ_STAGES = [0, 1, 9, 10, 11, 12];
@@ -43,9 +43,7 @@ export class StageRecorder {
   readonly #slow: Tally[];
   readonly #stages: readonly number[];
   readonly #lengths = new Float64Array(stageNames.length);
-  /**
-   * Latencies of the window under way; at its end its own 99th percentile is the next one's limit.
-   */
+  /** Latencies in the current window. */
   readonly #window = new Float64Array(WINDOW);
   #filled = 0;
   #slowAboveNs = Infinity;
@@ -69,7 +67,7 @@ export class StageRecorder {
     );
   }
 
-  /** The answer of `slot` was received now. */
+  /** Records the stage durations of the request in `slot`, whose response has just arrived. */
   record(slot: number, now: number): void {
     const lengths = this.#lengths;
     this.#measure(slot, now);
@@ -101,7 +99,7 @@ export class StageRecorder {
       lengths[wait] = r.applying[slot] - r.arrived[slot];
       lengths[work] = r.applied[slot] - r.applying[slot];
     } else {
-      // A point that was not passed (a leader changed midway) counts with the point after it.
+      // A leader change can leave timestamps unset. Use an adjacent timestamp instead.
       const applied = r.applied[slot] >= 0 ? r.applied[slot] : responded;
       const applying = r.applying[slot] >= 0 ? r.applying[slot] : applied;
       const handed = r.handed[slot] >= 0 ? r.handed[slot] : applying;
@@ -144,7 +142,7 @@ export class StageRecorder {
   }
 }
 
-/** `value` held within [low, high]; `low` where it is unset. */
+/** Clamps `value` to [low, high]. Returns `low` for NaN. */
 function between(value: number, low: number, high: number): number {
   if (!(value >= low)) return low;
   return Math.min(value, high);

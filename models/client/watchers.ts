@@ -33,7 +33,7 @@ import { eventAccount } from './work.ts';
 const BACKOFF_FIRST_NS = 1.25e6;
 const BACKOFF_FACTOR = 1.25;
 const BACKOFF_MAX_NS = 100e6;
-/** Watchers that one create message stands for; the time is that of as many messages in turn. */
+/** Maximum watchers per simulated create message. A batch takes as long as sequential creates. */
 const CREATE_MAX = 64;
 const CREATE_BYTES = 64;
 const WINDOW_UPDATE_BYTES = 13;
@@ -42,14 +42,14 @@ const WINDOW_UPDATE_BYTES = 13;
 interface ClientStream {
   readonly id: number;
   member: number;
-  /** Grows whenever the stream breaks: what belongs to an earlier life is ignored. */
+  /** Incremented when the stream breaks, to invalidate pending events. */
   life: number;
   server: WatchStream | null;
-  /** Watchers that were created, those still to be, and those that are being created. */
+  /** The stream's watchers: established, waiting to be created, and being created. */
   readonly attached: Cohort[];
   readonly detached: Cohort[];
   creating: Cohort | null;
-  /** From the first create message of a row of them to the last answer. */
+  /** True from the first create request of a series until the last response. */
   isCreating: boolean;
   createMax: number;
   backoffNs: number;
@@ -64,7 +64,7 @@ export class EtcdWatchers implements WatchSubscriber {
   readonly #historyNumber: number;
   readonly #history: WatchHistory;
   readonly #targets: Targets;
-  /** Column of the history: watchers that have each row's events. */
+  /** Index of the history column that counts the watchers that received each row. */
   readonly #arrived: number;
   readonly #openType: number;
   readonly #createType: number;
@@ -179,7 +179,7 @@ export class EtcdWatchers implements WatchSubscriber {
     this.#sendCreate(stream);
   }
 
-  /** The member that the target means, or another one where that may be; -1 none. */
+  /** Returns the target member, or another connected one if failover is allowed; -1 if none. */
   #reachable(): number {
     const first = this.#targets.next();
     if (this.#port.isConnected(first)) return first;
@@ -198,7 +198,7 @@ export class EtcdWatchers implements WatchSubscriber {
     stream.backoffNs = Math.min(BACKOFF_MAX_NS, stream.backoffNs * BACKOFF_FACTOR);
   }
 
-  /** The next watchers of the stream are asked for. */
+  /** Sends the create request for the stream's next batch of watchers. */
   #sendCreate(stream: ClientStream): void {
     const cohort = stream.detached[0];
     stream.isCreating = cohort !== undefined;
@@ -215,16 +215,16 @@ export class EtcdWatchers implements WatchSubscriber {
     if (!this.#port.request(member, bytes, this.#createType, id, life)) this.#break(stream);
   }
 
-  /** At the member: the request is read. */
+  /** Server side: charges the member's CPU for reading a create request. */
   #onCreate(stream: ClientStream): void {
     const member = this.#cluster.members[stream.member];
-    // A process that was killed meanwhile knows nothing of the stream; the connection will tell.
+    // A member that was killed has lost the stream. The client notices when the connection breaks.
     if (!member.isListening || stream.creating === null || stream.server?.isOpen === false) return;
     const workNs = stream.creating.count * this.#requestNs;
     member.process.execute(workNs, this.#createdType, stream.id, stream.life);
   }
 
-  /** At the member: the watchers are there from now on, and the client is told so. */
+  /** Server side: creates the watchers and sends the response. */
   #onCreated(stream: ClientStream): void {
     const { id, life, creating } = stream;
     const { watches } = this.#cluster.members[stream.member];
@@ -243,7 +243,7 @@ export class EtcdWatchers implements WatchSubscriber {
     this.#port.process.execute(creating.count * this.#eventNs, this.#nextType, id, life);
   }
 
-  /** The next message asks for several watchers, which would have taken a round trip each. */
+  /** Schedules the next create batch, delayed by one round trip per additional watcher. */
   #createNext(stream: ClientStream): void {
     stream.createMax = Math.min(CREATE_MAX, stream.createMax * 2);
     const next = Math.min(stream.createMax, stream.detached[0]?.count ?? 0);
@@ -251,7 +251,7 @@ export class EtcdWatchers implements WatchSubscriber {
     this.#cluster.shared.sim.schedule(extraNs, this.#sendType, stream.id, stream.life);
   }
 
-  // --- Losing -----------------------------------------------------------------------------------
+  // --- Broken streams ---------------------------------------------------------------------------
 
   #onLost(member: number): void {
     for (const stream of this.streams) {
@@ -293,7 +293,7 @@ export class EtcdWatchers implements WatchSubscriber {
     this.#port.wake();
   }
 
-  /** The chunk, where the stream that carries it is still the client's. */
+  /** Returns the chunk, or null if it is stale or the client has abandoned its stream. */
   #current(slot: number, generation: number): WatchChunk | null {
     const { chunks } = this.#cluster.shared;
     const chunk = chunks.find(slot, generation);
@@ -303,7 +303,7 @@ export class EtcdWatchers implements WatchSubscriber {
     return null;
   }
 
-  /** The client's goroutine has taken the chunk: its events are with the watchers. */
+  /** Called when the client has read a chunk. Delivers its events to the watchers. */
   readonly #onRead = (slot: number, generation: number): void => {
     const chunk = this.#current(slot, generation);
     if (chunk === null || chunk.stream === null) return;
@@ -323,7 +323,7 @@ export class EtcdWatchers implements WatchSubscriber {
     if (!stream.isCreating && stream.detached.length > 0) this.#sendCreate(stream);
   };
 
-  /** One run of equal responses, `after` of the chunk's responses behind it. */
+  /** Handles one run of identical responses. `after` more responses follow it in the chunk. */
   #receive(stream: ClientStream, chunk: WatchChunk, run: number, after: number): void {
     const count = chunk.counts[run];
     const from = chunk.froms[run];
@@ -346,7 +346,7 @@ export class EtcdWatchers implements WatchSubscriber {
     }
   }
 
-  /** `count` watchers have the events of a row; they took them one after the other until now. */
+  /** Records latencies for `count` watchers that received a history row, one after another. */
   #record(member: number, row: number, count: number, after: number): void {
     const history = this.#history;
     const at = history.at(row);
@@ -382,7 +382,7 @@ export class EtcdWatchers implements WatchSubscriber {
   }
 }
 
-/** Watchers at a row leave it, whatever the revision from which they count. */
+/** Removes `count` watchers from the cohorts at `row`, regardless of their start revision. */
 function take(cohorts: Cohort[], count: number, row: number): void {
   let left = count;
   for (let i = 0; i < cohorts.length && left > 0; i++) {
