@@ -39,7 +39,7 @@ export const clockFaults: FaultHandlers<ClockAction['kind']> = {
   },
 };
 
-/** Of machines and nodes. */
+/** Returns the clocks of the targeted hosts and nodes. */
 function clocksOf(target: string, world: FaultWorld, part = 1): Clock[] {
   const targets = resolveTargets(target, world, part);
   const { kubernetes, credentials } = world;

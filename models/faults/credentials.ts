@@ -32,7 +32,7 @@ export const credentialFaults: FaultHandlers<CredentialAction['kind']> = {
   },
 };
 
-/** Names of certificates, as those who look at them ask for them. */
+/** Returns the keys under which verifiers look up the target's certificates. */
 function keysOf(target: Target, which: Which, world: FaultWorld): string[] {
   switch (target.kind) {
     case 'member':
@@ -52,7 +52,7 @@ function chosen(name: string, has: readonly Which[], which: Which): string[] {
   return has.filter((kind) => which === 'all' || kind === which).map((kind) => `${name}/${kind}`);
 }
 
-/** As a client it shows one to etcd. */
+/** An API server's client certificate is the one that it presents to etcd. */
 function apiServerKeys(name: string, which: Which): string[] {
   const client = which === 'all' || which === 'client' ? [`${name}/etcd`] : [];
   return [...chosen(name, ['server'], which), ...client];

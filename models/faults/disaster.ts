@@ -16,7 +16,7 @@ import { resourceFaults } from './resources.ts';
 import { clusterOf, resolveTargets } from './targets.ts';
 import type { FaultWorld } from './world.ts';
 
-/** How often the operator looks whether etcd, then the API, is back. */
+/** Interval at which the operator polls for etcd, and then the API, to recover. */
 const LOOK_NS = NS_PER_S;
 const LOOKS_MAX = 3600;
 
@@ -49,7 +49,7 @@ export const disasterFaults: FaultHandlers<DisasterAction['kind']> = {
   },
 };
 
-/** Measures what restores cost, from the first one on. */
+/** Counts the keys lost in etcd restores. The metric appears with the first restore. */
 export function watchRestores({ ctx, etcd, eventsEtcd }: FaultWorld): void {
   for (const [name, cluster] of [
     ['etcd', etcd],
@@ -67,8 +67,8 @@ export function watchRestores({ ctx, etcd, eventsEtcd }: FaultWorld): void {
 }
 
 /**
- * Snapshots that faults will ask for by their age are taken at that time; what is older than the
- * run is what stood at its start.
+ * Schedules a snapshot `ageNs` before each restore fault. If that time is before the run, the
+ * snapshot holds the initial state.
  */
 export function planSnapshots(faults: readonly FaultScenario[], world: FaultWorld): void {
   const { horizonNs } = world.ctx.sim;
@@ -92,7 +92,7 @@ function take(action: Restore, world: FaultWorld): void {
   else known.push(snapshot);
 }
 
-/** Restores of one age come in the order of their snapshots. */
+/** Key of a snapshot queue. Restores with the same target and age consume it in order. */
 function keyOf({ target, ageNs }: Restore): string {
   return `${target}/${ageNs}`;
 }
@@ -143,7 +143,7 @@ function apiIsReady({ kubernetes }: FaultWorld): boolean {
   return kubernetes === null || kubernetes.servers.replicas.some((server) => server.isReady);
 }
 
-/** Acts when the condition holds, as seen by one who looks every second, for an hour. */
+/** Polls `holds` every second for up to an hour, and calls `act` when it is true. */
 function when(holds: () => boolean, world: FaultWorld, act: () => void): void {
   let looks = 0;
   const look = (): void => {

@@ -11,7 +11,7 @@ import { Holds } from './holds.ts';
 import { watchNodes } from './signs.ts';
 import type { FaultWorld, WorldParts } from './world.ts';
 
-/** More than this many occurrences of one fault is a scenario that cannot be meant. */
+/** Cap on the repetitions of one fault. More are assumed to be a mistake in the scenario. */
 const OCCURRENCES_MAX = 100_000;
 
 export class FaultDriver {
@@ -22,7 +22,7 @@ export class FaultDriver {
   readonly #endType: number;
   readonly #undo: Undo[] = [];
   readonly #later: (() => void)[] = [];
-  /** Made when first needed, so that runs without them are as before. */
+  /** Registered on first use, so that runs that do not need it are unaffected. */
   #laterType = -1;
   #stream: Stream | null = null;
 

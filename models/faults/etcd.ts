@@ -51,7 +51,7 @@ export const etcdFaults: FaultHandlers<EtcdAction['kind']> = {
   },
 };
 
-/** Nobody where a group has nobody left, such as the followers of a last member. */
+/** Returns the first matching member, or none, such as for the followers of a single member. */
 function firstOf(target: string, world: FaultWorld): MemberOf[] {
   return membersOf(target, world).slice(0, 1);
 }

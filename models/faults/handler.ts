@@ -4,17 +4,17 @@ import type { FaultWorld } from './world.ts';
 
 export type Undo = () => void;
 
-/** What each of several targets has to undo, in their order. */
+/** Combines several undo functions into one that runs them in order. */
 export function undoAll(undos: readonly (Undo | null)[]): Undo {
   return () => {
     for (const undo of undos) undo?.();
   };
 }
 
-/** `forNs`: how long it lasts; null where there is nothing to undo. */
+/** Applies a fault that lasts `forNs`. Returns its undo function, or null if it needs none. */
 export type FaultHandler<A> = (action: A, world: FaultWorld, forNs: number) => Undo | null;
 
-/** The handlers of some verbs. */
+/** Maps each fault kind in `K` to its handler. */
 export type FaultHandlers<K extends FaultAction['kind']> = {
   readonly [V in K]: FaultHandler<Extract<FaultAction, { readonly kind: V }>>;
 };

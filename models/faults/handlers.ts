@@ -22,6 +22,6 @@ const handlers: FaultHandlers<FaultAction['kind']> = {
 };
 
 export function handlerOf(action: FaultAction): FaultHandler<FaultAction> {
-  // Each entry takes its own action alone, and is given no other.
+  // The cast is safe, because a handler is only called with an action of its own kind.
   return handlers[action.kind] as FaultHandler<FaultAction>;
 }

@@ -3,7 +3,7 @@ import { assert } from '../../engine/core/index.ts';
 
 export class Holds {
   readonly #counts = new Map<string, number>();
-  /** Of faults that are not over, in the order in which they began. */
+  /** The settings of the active faults by key, oldest first. */
   readonly #settings = new Map<string, readonly { readonly apply: () => void }[]>();
 
   isHeld(key: string): boolean {
@@ -11,8 +11,8 @@ export class Holds {
   }
 
   /**
-   * Begins where nobody held it before. What is returned gives it up, once, and ends where nobody
-   * holds it any more.
+   * Takes a reference-counted hold on `key` and returns a function to release it, once. `begin`
+   * runs on the first hold and `end` on the last release.
    */
   hold(key: string, begin: () => void, end: () => void): () => void {
     const count = this.#counts.get(key) ?? 0;
@@ -22,8 +22,8 @@ export class Holds {
   }
 
   /**
-   * For what has one value at a time: that of the latest fault that is not over holds, and `reset`
-   * comes after the last. What is returned ends this one.
+   * Applies a setting for which the newest active fault wins. Returns a function that ends it and
+   * restores the previous setting, or calls `reset` if none is left.
    */
   set(key: string, apply: () => void, reset: () => void): () => void {
     const setting = { apply };

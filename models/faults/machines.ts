@@ -17,7 +17,7 @@ export function crashHost(host: Host, world: FaultWorld, loseData: boolean): voi
   host.crash();
 }
 
-/** What was held down for itself stays down. */
+/** Boots a host and its etcd members, except members that another fault keeps down. */
 export function bootHost(host: Host, world: FaultWorld): void {
   world.event('hostBoot', host.name, '');
   for (const id of world.cuts.get(host.name) ?? []) world.network.heal(id);

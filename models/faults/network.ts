@@ -16,7 +16,7 @@ type Cut = Extract<NetworkAction, { readonly kind: 'partition' | 'flap' }>;
 export const networkFaults: FaultHandlers<NetworkAction['kind']> = {
   partition: (action, world) => cut(action, endsOf(action, world), world),
 
-  /** Both edges are of the clock: cut, open, cut, until it is over. */
+  /** Alternates between partitioned (`downNs`) and healthy (`upNs`) until the fault ends. */
   flap: (action, world) => {
     const ends = endsOf(action, world);
     let isOver = false;
@@ -49,7 +49,7 @@ export const networkFaults: FaultHandlers<NetworkAction['kind']> = {
   },
 };
 
-/** The groups as hosts of the network; `everything` is what no other group has. */
+/** Resolves each group to network hosts. `everything` means all hosts that no group names. */
 function endsOf({ groups, part }: Cut, world: FaultWorld): HostId[][] {
   const ends = groups.map((names) => names.flatMap((name) => networkEnd(name, world, part)));
   const named = new Set(ends.flat());
@@ -71,7 +71,7 @@ function cut({ oneWay, mode }: Cut, ends: readonly HostId[][], { network }: Faul
   };
 }
 
-/** Hosts of the network that an end of the scenario means. */
+/** Resolves one endpoint name of a network fault to network hosts. */
 function networkEnd(name: string, world: FaultWorld, part = 1): HostId[] {
   const { network, kubernetes } = world;
   switch (name) {

@@ -19,9 +19,9 @@ import { type FaultHandlers, undoAll } from './handler.ts';
 import { kubernetesOf, nodeNamesOf, resolveTargets, type Target } from './targets.ts';
 import type { FaultWorld, KubernetesWorld } from './world.ts';
 
-/** Smallest draw of a quantile: one of 0 has none. */
+/** Lower bound on a random probability, because the quantile at 0 is undefined. */
 const DRAW_MIN = 1e-9;
-/** Events of a storm are recorded in turns of at least this long. */
+/** Minimum interval between batches of events in an event storm. */
 const TURN_NS = 10e6;
 
 type NodeVerb = 'hangRuntime' | 'cniDown' | 'pressure' | 'crashLoop' | 'eventStorm';
@@ -29,13 +29,13 @@ type NodeVerb = 'hangRuntime' | 'cniDown' | 'pressure' | 'crashLoop' | 'eventSto
 export const nodeFaults: FaultHandlers<NodeVerb> = {
   hangRuntime: ({ target, part, hangs }, world, forNs) => {
     const { sim } = world.ctx;
-    // Past the end of the run is for ever.
+    // Cap an endless hang at a finite time beyond the end of the run.
     const durationNs = Math.min(forNs, 2 * sim.horizonNs);
     const { nodes } = kubernetesOf(world);
     for (const node of nodeNamesOf(target, world, part)) {
       nodes.hangRuntime(node, durationNs, hangs === 'everything');
     }
-    // It ends by itself.
+    // The hang ends by itself, so there is nothing to undo.
     return () => {};
   },
 
@@ -73,7 +73,7 @@ export const nodeFaults: FaultHandlers<NodeVerb> = {
   },
 
   eventStorm: ({ target, part, eventsPerSecond, about }, world) => {
-    // The hosts of a zone record nothing.
+    // A zone target also includes hosts, which emit no events.
     const sources = resolveTargets(target, world, part)
       .filter(({ kind }) => kind === 'node' || kind === 'component')
       .map((one) => source(one, about, world));
@@ -89,9 +89,9 @@ function drawNs(runs: DistributionSpec, world: FaultWorld): number {
   return Math.max(0, Math.round(quantile(runs, Math.max(DRAW_MIN, world.draw()))));
 }
 
-// --- Whose pods ---------------------------------------------------------------------------------
+// --- Pod selection ------------------------------------------------------------------------------
 
-/** Labels and namespaces that tell pods of an object set, or of a load. */
+/** The labels and namespace that identify the pods of an object set or a load. */
 interface Maker {
   readonly labels: Labels;
   readonly namespace: string;
@@ -117,7 +117,7 @@ function loadMaker(entry: LoadScenario, name: string): Maker[] {
   return [{ labels: entry.template.labels, namespace: entry.name }];
 }
 
-/** Several namespaces of a set are its own name and a number. */
+/** Matches a pod by labels and namespace. A set with several namespaces names them `NAME-N`. */
 function isMadeBy({ meta }: Pod, { labels, namespace }: Maker): boolean {
   if (meta.namespace !== namespace && !meta.namespace.startsWith(`${namespace}-`)) return false;
   for (const [key, value] of Object.entries(labels)) {
@@ -135,7 +135,7 @@ interface Source {
   next: number;
 }
 
-/** Who records events: a kubelet, or a component, by a client of its own with its limits. */
+/** Creates an event source for a kubelet or component, with its own rate-limited client. */
 function source(target: Target, about: number, world: FaultWorld): Source {
   const { library, scenario, nodes, frontDoor } = kubernetesOf(world);
   const { nowNs } = world.ctx.sim;
@@ -175,7 +175,7 @@ function userOf(component: string, name: string): User {
   return { name: `system:${component}`, groups: [], agent: component, authentication: 'x509' };
 }
 
-/** QPS and burst of events: of kubelets `eventRecordQPS`, of components their clients'. */
+/** Returns the event rate limits: a kubelet's `eventRecordQPS`, or a component's client limits. */
 function limitsOf(node: string, component: string, scenario: KubernetesWorld['scenario']) {
   const ordinal = /-\d+$/.exec(node);
   const stem = node.slice(0, ordinal?.index ?? 0);
@@ -195,7 +195,7 @@ function limitsOf(node: string, component: string, scenario: KubernetesWorld['sc
   return { qps: of.qps, burst: of.burst };
 }
 
-/** Each event has a message of its own; sources take turns. */
+/** Emits events with unique messages, round robin over the sources. Returns a stop function. */
 function storm(sources: readonly Source[], perSecond: number, world: FaultWorld): () => void {
   const gapNs = NS_PER_S / perSecond;
   const turnNs = Math.max(TURN_NS, Math.round(gapNs));

@@ -42,7 +42,7 @@ function drainOf(action: Extract<FaultAction, { kind: 'drain' }>): string[] {
   return command;
 }
 
-/** One command for each node, some at a time. */
+/** Runs one kubectl command per node, at most `parallel` at a time. */
 class Commands {
   readonly #world: FaultWorld;
   readonly #nodes: readonly string[];
@@ -67,7 +67,7 @@ class Commands {
     for (let i = 0; i < this.#parallel; i++) this.#next();
   }
 
-  /** Those that run are broken off, and no more are begun; the nodes of those that were. */
+  /** Aborts running commands and starts no more. Returns the nodes whose command had started. */
   stop(): readonly string[] {
     this.#isStopped = true;
     return this.#nodes.slice(0, this.#begun);

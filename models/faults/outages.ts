@@ -29,11 +29,11 @@ export interface OutageResult {
   readonly ambiguous: number;
 }
 
-/** Rows of events.csv that tell of a process or a machine that is there again. */
+/** Kinds of events.csv rows that count as a process or machine restart. */
 const RESTARTS: readonly string[] = ['started', 'start', 'apiserverListening', 'nodeBoot'];
-/** Rows that tell that somebody has noticed. */
+/** Kinds of events.csv rows that count as detection of a fault. */
 const NOTICED: readonly string[] = ['campaign', 'leading', 'nodeNotReady', 'replicaUnhealthy'];
-/** What clients saw of requests without an answer. */
+/** Error names to report for requests that got no HTTP response. */
 const UNANSWERED: Readonly<Record<string, string>> = {
   Refused: 'refused',
   Reset: 'reset',
@@ -42,7 +42,7 @@ const UNANSWERED: Readonly<Record<string, string>> = {
   Unresolved: 'refused',
 };
 
-/** No connection was made. */
+/** Failure reasons for which the request never reached a server. */
 const NOT_SENT: readonly string[] = ['Refused', 'Untrusted', 'Unresolved'];
 
 interface OpenOutage {
@@ -104,7 +104,7 @@ export class OutageTracker {
     });
   }
 
-  /** `sentNs`: when the attempt that was answered was sent; `startNs`: the first attempt. */
+  /** Records an etcd response. `sentNs` is the time of the last attempt, `startNs` of the first. */
   onAnswer(
     outcome: OutcomeCode,
     ambiguous: boolean,
@@ -125,7 +125,7 @@ export class OutageTracker {
     }
   }
 
-  /** A campaign began: somebody noticed. */
+  /** Called when an etcd member starts an election, which counts as detecting the fault. */
   onCampaign(): void {
     const outage = this.#outages.at(-1);
     if (outage !== undefined && Number.isNaN(outage.detectedNs))
@@ -137,15 +137,15 @@ export class OutageTracker {
     if (outage !== undefined) outage.elections++;
   }
 
-  /** etcd went back to a snapshot that has no such keys. */
+  /** Counts the objects lost by restoring an etcd snapshot. */
   onObjectsLost(objects: number): void {
     const outage = this.#outages.at(-1);
     if (outage !== undefined) outage.objectsLost += objects;
   }
 
   /**
-   * A client of the API has its result. An answer that says no for reasons of its own (404, 409) is
-   * an answer; `members`: so many clients at once. Probes, scrapes and discovery tell nothing.
+   * Records the result of an API call, which may represent several clients (`members`). Errors such
+   * as 404 and 409 show that the API is available. Probes, scrapes and discovery are ignored.
    */
   onApiResult(
     call: ApiCall,
@@ -207,7 +207,7 @@ export class OutageTracker {
     );
   }
 
-  /** `events`: the rows of events.csv, which tell of restarts and of who noticed. */
+  /** Returns the outages, with restarts and detection times taken from the rows of events.csv. */
   results(
     events: readonly EventRow[] = [],
   ): (OutageResult & { readonly longestGapEndNs: number })[] {

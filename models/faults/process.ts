@@ -48,7 +48,7 @@ export const processFaults: FaultHandlers<ProcessAction['kind']> = {
   },
 };
 
-/** Of all that is not there yet, nothing can be had in it. */
+/** Marks a zone as lost, so that no new nodes can start in it. */
 function loseZone(target: string, { holds, kubernetes }: FaultWorld): Undo {
   const set = (isLost: boolean) => kubernetes?.nodes.setZone(target.slice(ZONE.length), isLost);
   return holds.hold(
@@ -73,7 +73,7 @@ function nameOf(target: Target): string {
   }
 }
 
-/** null: somebody else starts it again. */
+/** Kills a target. Returns a function that restarts it, or null if its supervisor does that. */
 export function kill(
   target: Target,
   world: FaultWorld,
@@ -88,7 +88,7 @@ export function kill(
   return null;
 }
 
-/** When somebody on its node starts it again. */
+/** The automatic restart delay of a kubelet or kube-proxy; Infinity for other targets. */
 function ownRestartNs({ kind }: Target): number {
   if (kind === 'kubelet') return KUBELET_RESTART_NS;
   return kind === 'proxy' ? PROXY_RESTART_NS : Infinity;
@@ -102,7 +102,7 @@ function holdDown(target: Target, world: FaultWorld, loseData: boolean): Undo {
   );
 }
 
-/** A crash that a supervisor sees to; false where nothing does. */
+/** Crashes an API server or component for its supervisor to restart. False for other targets. */
 function crash(target: Target): boolean {
   if (target.kind === 'apiServer') target.server.kill();
   else if (target.kind === 'component') target.component.process.crash();
@@ -157,7 +157,7 @@ function bringUp(target: Target, world: FaultWorld): void {
 const REBOOT_NS = 60e9;
 /** RestartSec of kubelet.service as kubeadm's packages have it (kubernetes/release). */
 const KUBELET_RESTART_NS = 10e9;
-/** A container of a DaemonSet: the relist that misses it, and its start. */
+/** Restart delay of kube-proxy: the PLEG relist that detects the exit, plus container start. */
 const PROXY_RESTART_NS = 2e9;
 
 type NodeTarget = Extract<Target, { readonly node: string }>;
@@ -176,7 +176,7 @@ function bringNodeUp({ kind, node }: NodeTarget, world: FaultWorld): void {
   else nodes.boot(node);
 }
 
-/** What is down is not restarted: it is somebody else's to start. */
+/** Restarts a target, unless another fault keeps it down. */
 export function restart(target: Target, graceful: boolean, world: FaultWorld): void {
   if (world.holds.isHeld(`${nameOf(target)}/down`)) return;
   switch (target.kind) {
@@ -205,7 +205,7 @@ export function restart(target: Target, graceful: boolean, world: FaultWorld): v
   }
 }
 
-/** A leader that ends in order gives its lease back first, where it was told to. */
+/** In a graceful restart, a leader first releases its lease if it is configured to. */
 function restartComponent(component: FaultComponent, graceful: boolean): void {
   const { process } = component;
   if (!process.isRunning) return;

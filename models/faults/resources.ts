@@ -16,14 +16,14 @@ import { type FaultHandlers, type Undo, undoAll } from './handler.ts';
 import { type MemberOf, resolveTargets, type Target } from './targets.ts';
 import type { FaultWorld } from './world.ts';
 
-/** A busy thread is shown to the CPU in pieces as long as a time slice. */
+/** A busy thread is simulated as consecutive CPU jobs of one time slice each. */
 const SLICE_NS = 10e6;
-/** Writes without syncs of their own come so often. */
+/** A neighbour's write rate if the fault sets no sync rate. */
 const WRITES_PER_SECOND = 10;
-/** Syncs that it has under way at most; it waits for them, as databases do. */
+/** Maximum in-flight fsyncs of a neighbour. Like a database, it waits for them to finish. */
 const SYNCS_MAX = 32;
 const LEAK_STEP_NS = NS_PER_S;
-/** The kubelet sees a container that ended, and starts it again. */
+/** Time for the kubelet to detect an exited container and restart it. */
 const RESTART_NS = 2 * NS_PER_S;
 
 type Kinds = 'noisyNeighbour' | 'leakMemory' | 'oomKill';
@@ -47,7 +47,7 @@ export const resourceFaults: FaultHandlers<Kinds> = {
       world.after(LEAK_STEP_NS, step);
     };
     step();
-    // What has leaked stays until the process ends.
+    // Leaked memory stays allocated until the process exits.
     return () => {
       isOver = true;
     };
@@ -76,7 +76,7 @@ function neighbour(host: Host, action: Neighbour, world: FaultWorld): Undo[] {
   return ends;
 }
 
-/** Threads that never wait; the last one runs for its part of the time, as one with a quota. */
+/** Runs always-busy threads on the host. A CFS quota enforces a fractional core count. */
 function burn(host: Host, name: string, { cores, weight }: Neighbour, world: FaultWorld): Undo {
   const { sim } = world.ctx;
   const id = host.cpu.process(`${host.name}/${name}`, { weight, quotaCores: cores });
@@ -104,13 +104,13 @@ function burn(host: Host, name: string, { cores, weight }: Neighbour, world: Fau
 }
 
 function occupy(host: Host, name: string, bytes: number): Undo {
-  // Pods of users are not critical to the node.
+  // User pods are not node-critical, so the OOM killer picks them first.
   const id = host.memory.process(`${host.name}/${name}`, { isExpendable: true });
   host.memory.set(id, bytes);
   return () => host.memory.set(id, 0);
 }
 
-/** Syncs of so many bytes, at random times; none while as many as it may have are under way. */
+/** Issues fsyncs of `bytes` at Poisson times, skipping them while `SYNCS_MAX` are in flight. */
 function write(
   disk: Disk,
   name: string,
@@ -154,7 +154,7 @@ function leakOf(target: Target, world: FaultWorld): Leak {
   }
 }
 
-/** What a member of etcd leaks is accounted beside its own memory. */
+/** An etcd member's leak is tracked as a separate process in the host's memory. */
 function memberLeak(target: MemberOf, world: FaultWorld): Leak {
   const { member } = target;
   const { memory } = member.host;

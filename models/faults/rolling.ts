@@ -5,9 +5,9 @@
 import { kubernetesOf, type Target } from './targets.ts';
 import type { FaultWorld } from './world.ts';
 
-/** How often the operator looks, and how long a process takes at most to notice its signal. */
+/** The operator's polling interval, and the longest a process takes to react to a signal. */
 const LOOK_NS = 1e9;
-/** After so many looks the operator goes on: it will not come. */
+/** After this many polls, the operator gives up on a target and restarts the next. */
 const LOOKS_MAX = 600;
 
 export function rollingRestart(
@@ -41,7 +41,7 @@ export function rollingRestart(
   if (targets.length > 0) begin();
 }
 
-/** A leader of etcd hands over first, and may then be down and back between two looks. */
+/** Detects restarts between polls: an etcd leader transfers leadership before it goes down. */
 function lifeOf(target: Target): number {
   return target.kind === 'member' ? target.member.process.incarnation : 0;
 }
@@ -61,7 +61,7 @@ function isReady(target: Target, world: FaultWorld): boolean {
       return kubernetesOf(world).nodes.stateOf(target.node) === 'up';
     case 'proxy':
     case 'runtime':
-      // Named one by one: none comes after it.
+      // These are always single targets, so no later restart waits for them.
       return true;
   }
 }

@@ -22,10 +22,10 @@ import type {
   Scenario,
 } from '../../spec/scenario/index.ts';
 
-/** More occurrences in one run are a slip of the unit. */
+/** Maximum number of random faults in a run. More suggest a wrong time unit in the scenario. */
 export const RANDOM_FAULTS_MAX = 100_000;
 
-/** What a stretch of time down is to the run: who, what, from when to when. */
+/** One interval during which a random fault is active. */
 interface Stretch {
   readonly name: string;
   readonly action: FaultAction;
@@ -34,8 +34,8 @@ interface Stretch {
 }
 
 /**
- * The random faults that begin before the horizon, in the order of their times, as faults with a
- * time. Stretches of one action on one target that overlap are one fault.
+ * Samples the random faults that begin before the horizon, and returns them as scheduled faults in
+ * time order. Overlapping intervals of the same action and target are merged.
  */
 export function drawFaults(
   entries: readonly RandomFaultScenario[],
@@ -55,12 +55,12 @@ export function drawFaults(
     }
   }
   const stretches = [...byTarget.values()].flatMap((list) => union(list));
-  // A sort is stable: what begins at the same time keeps the order of the entries.
+  // The sort is stable, so simultaneous faults keep the order of their entries.
   stretches.sort((a, b) => a.fromNs - b.fromNs);
   return stretches.map(({ name, action, fromNs, toNs }) => ({
     name,
     atNs: fromNs,
-    // What is not mended stays, as a restart or a jump of the clock.
+    // A fault without a repair time, such as a restart or a clock step, is never undone.
     forNs: toNs === fromNs ? Number.POSITIVE_INFINITY : toNs - fromNs,
     everyNs: 0,
     times: 1,
@@ -68,7 +68,7 @@ export function drawFaults(
   }));
 }
 
-/** All faults of one run: those with a time, and those by chance. */
+/** Returns the scheduled and the random faults of one run. */
 export function faultsOfRun(scenario: Scenario, sim: Simulation): readonly FaultScenario[] {
   const { faults, randomFaults } = scenario;
   if (randomFaults === undefined) return faults;
@@ -84,14 +84,14 @@ function refuse(name: string): never {
 }
 
 interface FailureProcess {
-  /** Of its streams. */
+  /** Name prefix of the random streams. */
   readonly name: string;
   readonly unit: string;
   readonly mtbf: DistributionSpec;
   readonly actions: readonly FaultAction[];
 }
 
-/** One process a unit, and one for the common cause. */
+/** Returns one failure process per unit, and one for common-cause failures. */
 function processesOf(entry: RandomFaultScenario): FailureProcess[] {
   const { name, units, commonCause, mtbf } = entry;
   const share = (part: number): DistributionSpec =>
@@ -115,7 +115,7 @@ function processesOf(entry: RandomFaultScenario): FailureProcess[] {
   return [...alone, common];
 }
 
-/** Up for a draw of mtbf, down for one of mttr, and again. */
+/** Samples downtime intervals, alternating uptimes from `mtbf` and repair times from `mttr`. */
 function drawStretches(
   mttr: DistributionSpec | null,
   mtbf: DistributionSpec,
@@ -128,7 +128,7 @@ function drawStretches(
   const stretches: [number, number][] = [];
   let nowNs = 0;
   for (;;) {
-    // At least 1 ns, so that a distribution with zeros comes to an end.
+    // Advance by at least 1 ns, so that the loop ends even if the distribution returns zeros.
     const fromNs = nowNs + Math.max(1, Math.round(quantile(mtbf, up.uniform())));
     if (fromNs >= horizonNs) return stretches;
     const downNs = mttr === null ? 0 : Math.max(1, Math.round(quantile(mttr, down.uniform())));
@@ -145,7 +145,7 @@ function add(byTarget: Map<string, Stretch[]>, stretch: Stretch): void {
   else list.push(stretch);
 }
 
-/** What overlaps or touches is one stretch, with the name of what began it. */
+/** Merges intervals that overlap or touch. The result keeps the name of the earliest. */
 function union(stretches: Stretch[]): Stretch[] {
   stretches.sort((a, b) => a.fromNs - b.fromNs);
   const joined: Stretch[] = [];

@@ -9,7 +9,7 @@ import { kill } from './process.ts';
 import { kubernetesOf, resolveTargets } from './targets.ts';
 import type { FaultWorld } from './world.ts';
 
-/** A process that no supervisor starts again before the fault is over. */
+/** Any finite downtime makes `kill` keep the process down until the fault is undone. */
 const AWAY_NS = 1;
 
 type ServiceVerb = 'webhook' | 'registry' | 'cloudApi' | 'metricsServer' | 'dns' | 'deadBackend';

@@ -20,7 +20,7 @@ const CONDITIONS: readonly (readonly [keyof NodeConditions, string])[] = [
   ['networkUnavailable', 'NetworkUnavailable'],
 ];
 
-/** Looks at every change of the etcd that holds nodes, after whoever looks there already. */
+/** Observes Node updates in the main etcd cluster, after any existing listener. */
 export function watchNodes({ ctx, etcd, outages }: FaultWorld): void {
   const { contents } = etcd.shared;
   const signs = new NodeSigns(ctx, outages);
@@ -72,7 +72,7 @@ class NodeSigns {
   }
 }
 
-/** Other contents, such as values of clients of etcd, are no nodes. */
+/** Returns the stored value if it is a Node, otherwise null. */
 function nodeOf(value: object): Node | null {
   return (value as Partial<KubeObject>).resource === 'nodes' ? (value as Node) : null;
 }

@@ -23,7 +23,7 @@ export type Target =
   | { readonly kind: 'proxy'; readonly node: string }
   | { readonly kind: 'runtime'; readonly node: string };
 
-/** `part`: of nodes of a group, or of all in a zone, the first so many; at least one. */
+/** Resolves a target name. For a node group or zone, `part` selects a fraction, rounded up. */
 export function resolveTargets(target: string, world: FaultWorld, part = 1): Target[] {
   const [prefix, ...rest] = target.split('/');
   const name = rest.join('/');
@@ -57,7 +57,7 @@ export function resolveTargets(target: string, world: FaultWorld, part = 1): Tar
   }
 }
 
-/** Machines that the targets are or run on, each once; nodes have no machine of this kind. */
+/** Returns the distinct hosts of the targets. Worker nodes have no `Host` and are skipped. */
 export function hostsOf(targets: readonly Target[], world: FaultWorld): Host[] {
   const hosts: Host[] = [];
   for (const target of targets) {
@@ -69,14 +69,14 @@ export function hostsOf(targets: readonly Target[], world: FaultWorld): Host[] {
   return [...new Set(hosts)];
 }
 
-/** Of a target `etcd/...` or `etcd-events/...`. */
+/** Returns the etcd cluster of a target `etcd/...` or `etcd-events/...`. */
 export function clusterOf(target: string, world: FaultWorld): EtcdCluster {
   if (!target.startsWith('etcd-events/')) return world.etcd;
   if (world.eventsEtcd === null) assert(false, `events have no etcd for ${target}`);
   return world.eventsEtcd;
 }
 
-/** Names of the nodes among those that are meant; hosts of a zone are none. */
+/** Returns the names of the targeted worker nodes, ignoring a zone's control plane hosts. */
 export function nodeNamesOf(target: string, world: FaultWorld, part?: number): string[] {
   return resolveTargets(target, world, part).flatMap((t) => (t.kind === 'node' ? [t.node] : []));
 }
@@ -102,7 +102,7 @@ function apiServers(name: string, world: FaultWorld): Target[] {
   return [{ kind: 'apiServer', server: servers.replica(`kube-apiserver/${name}`) }];
 }
 
-/** `leader` where nobody leads: nobody. */
+/** Resolves a component's replicas. `leader` matches nothing while there is no leader. */
 function components(prefix: string, name: string, world: FaultWorld): Target[] {
   return kubernetesOf(world)
     .components.filter((component) => {
@@ -113,7 +113,7 @@ function components(prefix: string, name: string, world: FaultWorld): Target[] {
     .map((component) => ({ kind: 'component', component }));
 }
 
-/** All hosts of the zone, and its nodes; `part` of each. */
+/** Returns the fraction `part` of a zone's hosts and of its nodes. */
 function zoneTargets(zone: string, world: FaultWorld, part: number): Target[] {
   const hosts: Target[] = [...world.hosts.values()]
     .filter((host) => host.zone === zone)
@@ -122,7 +122,7 @@ function zoneTargets(zone: string, world: FaultWorld, part: number): Target[] {
   return [...firstPart(hosts, part), ...firstPart(nodes, part)];
 }
 
-/** Nodes that are there or were, in the order of their numbers in each group. */
+/** Returns the matching nodes, including failed ones, in index order within each group. */
 function nodesOf(world: FaultWorld, takes: (group: string, zone: string) => boolean): Target[] {
   if (world.kubernetes === null) return [];
   const { pools } = world.kubernetes.nodes;

@@ -13,11 +13,11 @@ import type { OutageTracker } from './outages.ts';
 
 /** A replica of the scheduler, the controller manager or the cloud controller manager. */
 export interface FaultComponent {
-  /** 'kube-scheduler/0'. */
+  /** The replica's name, such as 'kube-scheduler/0'. */
   readonly name: string;
   readonly process: ComponentProcess;
   readonly isLeader: boolean;
-  /** Gives its lease back where it leads and was told to. */
+  /** Releases the leader lease, if the replica holds it and is configured to release it. */
   release(done: () => void): void;
 }
 
@@ -25,7 +25,7 @@ export interface KubernetesWorld {
   readonly scenario: KubernetesScenario;
   readonly servers: ApiServers;
   readonly library: ClientLibrary;
-  /** How nodes and people reach the API. */
+  /** The API endpoints that nodes and users connect to. */
   readonly frontDoor: readonly string[];
   readonly nodes: Nodes;
   readonly components: readonly FaultComponent[];
@@ -33,16 +33,16 @@ export interface KubernetesWorld {
   readonly cloud: Cloud | null;
 }
 
-/** What `src/run` hands over. */
+/** The parts of a run that `src/run` passes to the fault driver. */
 export interface WorldParts {
   readonly ctx: ModelContext;
   readonly etcd: EtcdCluster;
-  /** null: events are in `etcd`. */
+  /** The separate etcd cluster for Events; null if they are stored in `etcd`. */
   readonly eventsEtcd: EtcdCluster | null;
   readonly network: Network;
   readonly credentials: Credentials;
   readonly hosts: ReadonlyMap<string, Host>;
-  /** Names of the network's hosts that are on a machine, by its name. */
+  /** Maps a machine name to the names of its network hosts. */
   readonly networkHostsOf: ReadonlyMap<string, readonly string[]>;
   /** Machines that clients of etcd run on. */
   readonly clientHosts: readonly string[];
@@ -51,18 +51,18 @@ export interface WorldParts {
 }
 
 export interface FaultWorld extends WorldParts {
-  /** Who keeps what down: overlapping faults of one thing end with the last of them. */
+  /** Tracks overlapping faults, so that a target recovers only when the last one ends. */
   readonly holds: Holds;
   /** Partitions that keep machines cut off while they are down, by machine. */
   readonly cuts: Map<string, readonly PartitionId[]>;
-  /** Snapshots that were taken for a restore to come, by what it asks for, in order. */
+  /** Snapshots for upcoming restore faults, keyed by target and age, oldest first. */
   readonly snapshots: Map<string, StoreSnapshot[]>;
-  /** Neighbours so far, for names of their own. */
+  /** The noisy neighbours created so far, used to give each a unique name. */
   readonly neighbours: string[];
-  /** Acts once, later. */
+  /** Calls `act` once after `delayNs`. */
   after(delayNs: number, act: () => void): void;
   /** Uniform in [0, 1), from the stream of faults. */
   draw(): number;
-  /** A row of events.csv. */
+  /** Appends a row to events.csv. */
   event(kind: string, subject: string, detail: string): void;
 }
