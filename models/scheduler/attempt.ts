@@ -8,7 +8,7 @@ import type { Algorithm } from './framework/algorithm.ts';
 import type { PreemptionOutcome } from './framework/preemption.ts';
 import { filterNames } from './framework/verdict.ts';
 
-/** Best nodes that are named. */
+/** Number of top-scoring nodes to report. */
 const TOP = 3;
 const NO_NOMINATION = {
   noVictims: 'No preemption victims found for incoming pod',
@@ -53,7 +53,7 @@ function removedNodes({ decision, reasons }: Algorithm): SchedulingAttempt['remo
   return removed;
 }
 
-/** The chosen one first: of those with the same score one is drawn. */
+/** Returns the top-scoring nodes. The chosen node comes first, as ties are broken at random. */
 function bestNodes(algorithm: Algorithm, table: NodeTable): SchedulingAttempt['top'] {
   const { decision, feasible, total } = algorithm;
   const chosen = feasible.indexOf(decision.row);

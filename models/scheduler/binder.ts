@@ -35,17 +35,17 @@ export interface Binding {
   readonly queued: QueuedPod;
   readonly nodeName: string;
   readonly volumes: readonly VolumeDecision[];
-  /** When its scheduling cycle began. */
+  /** When the pod's scheduling cycle began. */
   readonly startNs: number;
 }
 
 export interface BinderOwner {
   claimNow(path: string): PersistentVolumeClaim | undefined;
-  /** Informers have a pod and a node of these names. */
+  /** Whether the informers still have the pod and the node. */
   hasPodAndNode(binding: Binding): boolean;
-  /** Its volumes or devices will take a while: others may want to know its node meanwhile. */
+  /** Publishes nominatedNodeName before the slow binding of volumes or devices, if enabled. */
   announce(binding: Binding, then: () => void): void;
-  /** `result` null: its volumes were not bound. `postedNs`: when its binding was sent. */
+  /** Ends a binding. `result` is null if volumes did not bind. `postedNs` is the POST's time. */
   onBound(binding: Binding, result: ApiResult | null, postedNs: number): void;
 }
 
@@ -116,7 +116,7 @@ export class Binder {
     }
   }
 
-  /** A volume that exists is claimed; where there is none the claim names the node. */
+  /** Binds an existing PV to the claim, or sets the claim's selected node for provisioning. */
   #writeDecision(
     { claim, volume }: VolumeDecision,
     nodeName: string,
@@ -152,7 +152,7 @@ export class Binder {
     this.#client.call({ verb: 'patch', resource: 'persistentvolumes', path, mutate }, done);
   }
 
-  /** binder.go `checkBindings`: it is an error that pod, node or a claim has gone. */
+  /** Polls until the claims are bound (`checkBindings`). Fails if a pod, node or claim is gone. */
   #poll(slot: number): void {
     const binding = this.#at(slot);
     const claims = binding.volumes.map(({ claim }) => this.#owner.claimNow(claim.meta.path));
@@ -164,8 +164,8 @@ export class Binder {
   }
 
   /**
-   * dynamicresources.go `bindClaim`, one claim after the other: a finalizer, so that nobody deletes
-   * it, then its allocation and the pod that it is reserved for.
+   * Binds ResourceClaims sequentially (dynamicresources.go `bindClaim`). Each takes two patches:
+   * one adds a finalizer, and one records the allocation and reservation.
    */
   #allocate(slot: number, step: number): void {
     const { nodeName, queued } = this.#at(slot);

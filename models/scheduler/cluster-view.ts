@@ -36,11 +36,11 @@ import type { SchedulerState } from './state.ts';
 
 export interface ViewListener {
   readonly nowNs: number;
-  /** Pods of a lower priority are not seen; absent: all are. */
+  /** Pods with a lower priority are ignored. By default, none are. */
   readonly priorityMin?: number;
-  /** A pod has come into the queue for the first time. */
+  /** Called when a pod first enters the scheduling queue. */
   onQueued(pod: Pod): void;
-  /** The queue may have something to pop. */
+  /** Called when the queue may have a pod to schedule. */
   onChange(): void;
 }
 
@@ -50,9 +50,9 @@ type Gone<T> = (state: SchedulerState, object: T) => void;
 export class ClusterView {
   readonly #factory: InformerFactory;
   readonly #listener: ViewListener;
-  /** By resource, in the order in which a new memory is filled. */
+  /** Functions that load each informer's objects into a new scheduler state, in order. */
   readonly #fills: ((state: SchedulerState) => void)[] = [];
-  /** Null while it does not lead: informers fill, nothing else does. */
+  /** Null on a standby replica, which only keeps its informers synced. */
   #state: SchedulerState | null = null;
 
   constructor(factory: InformerFactory, listener: ViewListener) {
@@ -68,7 +68,7 @@ export class ClusterView {
         this.#move(NODE_DELETE, node, null);
       },
     );
-    // Last: what plugins look up and nodes come before the pods that are on them.
+    // Pods come last, so that nodes and the objects that plugins read are loaded before them.
     this.#watch(
       'pods',
       (state, pod, old) => this.#setPod(state, pod, old),
@@ -76,7 +76,7 @@ export class ClusterView {
     );
   }
 
-  /** Volumes count against the limit of a node until they are detached. Ask before `attach`. */
+  /** Watches VolumeAttachments, which count toward node volume limits. Call before `attach`. */
   watchAttachments(): void {
     this.#watch(
       'volumeattachments',
@@ -88,7 +88,7 @@ export class ClusterView {
     );
   }
 
-  /** Fills the memory of a scheduler that begins to lead. */
+  /** Fills the cache and queue from the informers when the scheduler becomes leader. */
   attach(state: SchedulerState): void {
     this.#state = state;
     state.cache.ownerSelector = (owner) => this.#ownerSelector(owner);
@@ -99,7 +99,7 @@ export class ClusterView {
     this.#state = null;
   }
 
-  /** What the informer has of a pod now. */
+  /** Returns the informer's current version of a pod. */
   podNow(path: string): Pod | undefined {
     return this.#factory.informer('pods').get(path);
   }
@@ -150,7 +150,7 @@ export class ClusterView {
       ({ cache }, budget) => cache.budgets.set(budget.meta.path, budget),
       ({ cache }, { meta }) => cache.budgets.delete(meta.path),
     );
-    // Read where they are, by the owners of pods.
+    // These informers need no handlers: pod owners are looked up in them directly.
     for (const resource of ['replicasets', 'replicationcontrollers', 'statefulsets'] as const) {
       this.#factory.informer(resource);
     }
@@ -176,13 +176,13 @@ export class ClusterView {
       );
     };
     keep('storageclasses', ({ cache }) => cache.volumes.classes);
-    // Watched for what that costs; their limits stand in the nodes.
+    // CSINodes are watched only for the load. The model keeps volume limits in the Node.
     this.#factory.informer('csinodes');
     keep(
       'persistentvolumes',
       ({ cache }) => cache.volumes.volumes,
       ({ cache }, { meta, spec }) => {
-        // What was assumed is seen, or it was somebody else's.
+        // The PV is now bound, to the assumed claim or to another one.
         if (spec.claim !== '') cache.volumes.assumed.delete(meta.path);
       },
     );
@@ -210,7 +210,7 @@ export class ClusterView {
     const labels = known?.pod.meta.labels;
     if (isNew) {
       const queued = queue.get(uid);
-      // While it is being bound its binding ends it.
+      // A pod that is in flight is removed by its own scheduling or binding cycle.
       if (queued !== undefined && queued.queue !== 'none') queue.remove(uid);
       nominator.delete(uid);
     }
@@ -254,12 +254,15 @@ export class ClusterView {
     else this.#forget(state, pod);
   }
 
-  /** `handleAssumedPodDeletion`. */
+  /** Forgets an assumed pod that is being deleted (`handleAssumedPodDeletion`). */
   #forget({ cache, features }: SchedulerState, pod: Pod): void {
     if (features.forgetsDeleted && cache.forget(pod.meta.uid)) this.#move(POD_DELETE, null, pod);
   }
 
-  /** `updatePodInSchedulingQueue`, `deletePodFromSchedulingQueue`: the promised room is free. */
+  /**
+   * Requeues pods that may fit now that a nomination has ended (`updatePodInSchedulingQueue`,
+   * `deletePodFromSchedulingQueue`).
+   */
   #endNomination({ features }: SchedulerState, pod: Pod): void {
     if (pod.status.nominatedNodeName === '' || !features.wakesAfterNomination) return;
     this.#tell({ kinds: POD_DELETE, node: null, pod, priorityMax: pod.spec.priority });

@@ -24,7 +24,7 @@ import type { SchedulerFeatures } from './versions.ts';
 
 /** A strategic merge patch of one condition. */
 const PATCH_BYTES = 500;
-/** client-go util/retry `DefaultBackoff`: between four tries, each pause up to a tenth longer. */
+/** Delays between four attempts, plus 10 % jitter (client-go util/retry `DefaultBackoff`). */
 const PATCH_PAUSES_NS = [10e6, 50e6, 250e6] as const;
 const PATCH_JITTER = 0.1;
 
@@ -45,8 +45,8 @@ export class FailureHandler {
   }
 
   /**
-   * Event and condition PodScheduled=False; `then` once the patch has an answer. `updatePod` sends
-   * none where the pod says all that already, whoever wrote it. `message`: as `scheduledMessage`.
+   * Records a FailedScheduling event, patches PodScheduled=False, and calls `then`. Like
+   * `updatePod`, skips the patch if the status is unchanged. `message` identifies the message text.
    */
   report(
     pod: Pod,
@@ -70,21 +70,21 @@ export class FailureHandler {
     this.#patch(pod, (current) => withPodStatus(current, change), then);
   }
 
-  /** Writes which node the pod is promised; '' none. Whether that went well changes nothing. */
+  /** Patches nominatedNodeName; '' clears it. Errors are ignored. */
   nominate(pod: Pod, nominatedNodeName: string, then: () => void): void {
     this.#patch(pod, (current) => withPodStatus(current, { nominatedNodeName }), then);
   }
 
   /**
-   * Deletes the victims, and takes back promises to pods of lower priority: `prepareCandidate` once
-   * all victims are deleted, `prepareCandidateAsync` first.
+   * Deletes the victims and clears the nominations of lower-priority pods (`promised`).
+   * `prepareCandidate` deletes first; `prepareCandidateAsync` clears first.
    */
   evict(victims: readonly Pod[], promised: readonly Pod[], done: (failed: boolean) => void): void {
     const { asyncPreemption, skipsDeletedVictims } = this.#links.features;
     const left = skipsDeletedVictims ? victims.filter((pod) => !isBeingDeleted(pod)) : victims;
     const unlessFailed = (next: () => void) => (failed: boolean) => (failed ? done(true) : next());
     if (asyncPreemption) {
-      // The last one after the others, unless one of them has failed.
+      // Evict the last victim after the others, and only if they all succeeded.
       const evictLast = unlessFailed(() => this.#evictAll(left.slice(-1), done));
       this.#takeBack(promised, () => this.#evictAll(left.slice(0, -1), evictLast));
     } else {
@@ -93,7 +93,7 @@ export class FailureHandler {
     }
   }
 
-  /** `clearNominatedNodeName`: one after the other. */
+  /** Clears the pods' nominations sequentially (`clearNominatedNodeName`). */
   #takeBack(promised: readonly Pod[], then: () => void): void {
     if (promised.length === 0) then();
     else this.nominate(promised[0], '', () => this.#takeBack(promised.slice(1), then));
@@ -110,7 +110,7 @@ export class FailureHandler {
     for (const victim of victims) this.#evictOne(victim, one);
   }
 
-  /** Condition DisruptionTarget, then DELETE with the pod's own grace. */
+  /** Sets the DisruptionTarget condition, then deletes the pod with its own grace period. */
   #evictOne(victim: Pod, done: (ok: boolean) => void): void {
     const { path, uid } = victim.meta;
     this.#patch(

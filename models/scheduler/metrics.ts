@@ -32,7 +32,7 @@ export class SchedulerMetrics {
   readonly #sli: (Tally | undefined)[] = [];
   readonly #pending: readonly Level[];
   readonly #points = new Map<ExtensionPoint, Tally>();
-  /** By plugin; made when it first rejects a pod. */
+  /** `scheduler_unschedulable_pods` per plugin, created when the plugin first rejects a pod. */
   readonly #rejected: (Level | undefined)[] = [];
   readonly #ctx: ModelContext;
   readonly #process: ComponentProcess;
@@ -73,7 +73,7 @@ export class SchedulerMetrics {
     );
   }
 
-  /** Of a cycle that took so long, what each extension point had of it. */
+  /** Splits a cycle's duration among the extension points in proportion to their work. */
   cyclePoints(
     { parallelNs, parallelOf, serialNs, serialOf }: CycleWork,
     workers: number,
@@ -104,7 +104,7 @@ export class SchedulerMetrics {
     this.#durations[result].record(durationNs);
   }
 
-  /** From the first time in activeQ to the end of the binding. */
+  /** Records a bound pod. `sinceQueuedNs` runs from first entering activeQ to the binding's end. */
   scheduled(sinceQueuedNs: number, attempts: number): void {
     this.#podAttempts.record(attempts);
     const label = Math.min(attempts, ATTEMPTS_MAX);

@@ -40,13 +40,13 @@ export interface SchedulerOptions {
   readonly host: Host;
   readonly uids: Uids;
   readonly observer: ClusterObserver;
-  /** '1.35'. */
+  /** The Kubernetes version, such as '1.35'. */
   readonly version: string;
   /** Addresses of the API servers (`ClientOptions.servers`). */
   readonly servers: readonly string[];
-  /** Beside the built-in ones. */
+  /** Custom plugins, which run in addition to the built-in ones. */
   readonly plugins?: readonly SchedulerPlugin[];
-  /** Some node has a limit of volumes; where none has, attachments are not watched. */
+  /** Whether any node has a volume limit. If none has, VolumeAttachments are not watched. */
   readonly hasVolumeLimits?: boolean;
 }
 
@@ -72,7 +72,7 @@ export class Scheduler {
   readonly #loop: SchedulingLoop;
   readonly #stateOptions: StateOptions;
   readonly #resumption: Tally;
-  /** In this life it has begun to ask for the lease. */
+  /** Whether the process has joined the leader election since it last started. */
   #isCandidate = false;
 
   constructor(
@@ -137,22 +137,22 @@ export class Scheduler {
     return this.#elector.isLeader;
   }
 
-  /** Gives the lease back where it was told to, as who ends in order does. */
+  /** Releases the leader lease during a graceful shutdown. */
   release(done: () => void): void {
     this.#elector.release(done);
   }
 
-  /** Pods by queue; null while it does not schedule. */
+  /** The scheduling queue; null unless this replica is scheduling. */
   get queue() {
     return this.#loop.state?.queue ?? null;
   }
 
-  /** The lease of the start, where this replica holds it. */
+  /** Returns the Lease for a run that starts with this replica as leader. */
   initialLease(): Lease {
     return this.#elector.initialLease();
   }
 
-  /** `preloaded`: the cluster has been running. */
+  /** Starts the replica. With `preloaded`, it skips start-up, as in an already running cluster. */
   start(preloaded: boolean): void {
     this.#isCandidate = preloaded;
     if (preloaded) {
@@ -162,9 +162,9 @@ export class Scheduler {
   }
 
   /**
-   * It waits for a ConfigMap, which is read from etcd, and goes on whatever the answer: here there
-   * is no such object (apiserver pkg/server/options/authentication.go `createRequestHeaderConfig`).
-   * Then it asks which API events have (client-go `NewEventBroadcasterAdapterWithContext`).
+   * Makes the start-up requests. First reads the authentication ConfigMap from etcd and ignores the
+   * result, as the model has none (apiserver authentication.go `createRequestHeaderConfig`). Then
+   * discovers the Events API (client-go `NewEventBroadcasterAdapterWithContext`).
    */
   *#setUp(): Process {
     yield this.#api.start({ verb: 'get', resource: 'configmaps', path: AUTHENTICATION });
@@ -181,7 +181,7 @@ export class Scheduler {
     }
   }
 
-  /** Both must hold: it leads, and its caches are full. */
+  /** Starts scheduling once the replica is leader and its informers have synced. */
   #begin(): void {
     if (!this.#elector.isLeader || !this.#factory.hasSynced || this.#loop.state !== null) return;
     const state = new SchedulerState(this.#stateOptions);
@@ -210,7 +210,7 @@ export class Scheduler {
     });
   }
 
-  /** Each of its clients has its own bucket; they share connections. */
+  /** Creates an API client with its own rate limiter. The replica's clients share connections. */
   #client(purpose: string, timeoutNs: number): ApiClient {
     return this.#o.library.client(
       {

@@ -48,11 +48,11 @@ export interface LoopOptions {
   readonly metrics: SchedulerMetrics;
   readonly parallelism: number;
   readonly features: SchedulerFeatures;
-  /** The first pod since it leads has its node. */
+  /** Called when the replica binds its first pod as leader. */
   readonly onFirstBound: () => void;
 }
 
-/** The cycle under way. */
+/** The scheduling cycle in progress. */
 interface Cycle {
   readonly queued: QueuedPod;
   readonly algorithm: Algorithm;
@@ -80,7 +80,7 @@ export class SchedulingLoop implements BinderOwner {
   #state: SchedulerState | null = null;
   #cycle: Cycle | null = null;
   #workersLeft = 0;
-  /** Workers of the cycle under way. */
+  /** Number of parallel workers in the current cycle. */
   #workers = 1;
   #lastEndNs = 0;
   #flushAtNs = Number.POSITIVE_INFINITY;
@@ -109,7 +109,7 @@ export class SchedulingLoop implements BinderOwner {
     return this.#state;
   }
 
-  /** It leads from now on, with this memory. */
+  /** Starts scheduling with this state, after the replica has become leader. */
   begin(state: SchedulerState, view: ClusterView): void {
     this.#state = state;
     this.#view = view;
@@ -117,7 +117,7 @@ export class SchedulingLoop implements BinderOwner {
     this.kick();
   }
 
-  /** The process is gone. */
+  /** Discards the scheduling state when the process stops. */
   end(): void {
     this.#state = null;
     this.#cycle = null;
@@ -139,7 +139,7 @@ export class SchedulingLoop implements BinderOwner {
     else this.#failures.nominate(queued.pod, nodeName, then);
   }
 
-  /** Something has changed: there may be a pod to take. */
+  /** Starts a scheduling cycle if none is running and the queue has a pod. */
   kick(): void {
     const state = this.#state;
     if (state === null) return;
@@ -196,10 +196,10 @@ export class SchedulingLoop implements BinderOwner {
     return algorithm.volumes.decide(node) ?? NONE;
   }
 
-  /** One core runs the serial part and its share; helpers run the other shares beside it. */
+  /** Charges the cycle's CPU time. Workers split the parallel part; one also runs the rest. */
   #execute({ work }: Algorithm): void {
     const { parallelism, process } = this.#o;
-    // What it knows of the nodes leaves the caches between two cycles.
+    // Node data drops out of the CPU caches while the scheduler is idle.
     const idleNs = this.#ctx.sim.nowNs - this.#lastEndNs;
     const cold = 1 + this.#coldRatio * coldShare(idleNs, this.#coldIdleMaxNs);
     const parallelNs = (work.parallelNs - work.steadyNs) * cold + work.steadyNs;
@@ -235,7 +235,7 @@ export class SchedulingLoop implements BinderOwner {
     const { cache, nominator, queue } = state;
     const { uid } = queued.pod.meta;
     if (queue.get(uid) !== queued || cache.podOf(uid) !== undefined) {
-      // Deleted, or bound by somebody else, while it was being looked at.
+      // The pod was deleted, or bound by another client, during the cycle.
       queue.done(queued);
       return;
     }
@@ -275,7 +275,7 @@ export class SchedulingLoop implements BinderOwner {
     else {
       queued.pod = pod;
       queue.fail(queued, 0, true, nowNs);
-      // Answers of one code have one text; that of a broken connection has its port in it.
+      // Equal status codes give equal messages. Connection errors (0) differ, as they name a port.
       const message = result?.code ?? 0;
       this.#failures.report(pod, 'SchedulerError', message, '', () => {});
     }
@@ -332,7 +332,7 @@ export class SchedulingLoop implements BinderOwner {
     });
   }
 
-  /** The pod as the informer has it now; null = gone, or on a node. */
+  /** Returns the informer's current version of the pod; null if it is deleted or bound. */
   #latest(queued: QueuedPod): Pod | null {
     const now = this.#view.podNow(queued.pod.meta.path);
     if (now === undefined || now.meta.uid !== queued.pod.meta.uid) return null;
@@ -349,7 +349,7 @@ export class SchedulingLoop implements BinderOwner {
     this.kick();
   }
 
-  /** Back-offs are looked at every second, the unschedulable every 30 s, where there are any. */
+  /** Schedules the next flush, if needed: backoffQ on a 1 s tick, unschedulable pods on 30 s. */
   #planFlush({ queue }: SchedulerState): void {
     const { sim } = this.#ctx;
     let dueNs = tickAtOrAfter(sim, FLUSH_BACKOFF_NS, queue.nextBackoffNs);
@@ -362,7 +362,7 @@ export class SchedulingLoop implements BinderOwner {
     sim.scheduleAt(dueNs, this.#flushType, this.#o.process.life);
   }
 
-  /** Pods that events made the queue look at cost CPU, beside the cycle. */
+  /** Charges the CPU time of queueing hints, which run in parallel with the cycle. */
   #payForMoves({ queue }: SchedulerState): void {
     if (queue.visited === 0) return;
     this.#o.process.execute(Math.round(queue.visited * this.#moveNs), this.#moveType, 0, 0);

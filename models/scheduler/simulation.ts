@@ -22,7 +22,7 @@ import { defaultProfile, defaultWeights, profileOf } from './framework/profile.t
 import { SchedulerState } from './state.ts';
 import { featuresOf } from './versions.ts';
 
-/** Filters decide alone. */
+/** A profile with only filters: all score weights are 0. */
 const FILTERS = profileOf({
   ...defaultProfile,
   weights: Object.fromEntries(Object.keys(defaultWeights).map((name) => [name, 0])),
@@ -30,7 +30,7 @@ const FILTERS = profileOf({
 });
 const NOBODY: Nominations = Object.freeze({ count: 0, on: () => [] });
 
-/** A node that was taken away, and what became of its pods. */
+/** A simulated node removal, with its pods' old and new placements. */
 interface Move {
   readonly node: Node;
   readonly lifted: readonly PodEntry[];
@@ -46,13 +46,13 @@ export class SchedulingSimulation {
   /** Undoes `addNode` and `fit`, the last one first. */
   readonly #trial: (() => void)[] = [];
   #lastTaken = '';
-  /** Where a pod found room, by uid: tried first, so that answers do not flap. */
+  /** The node that each pod fit on last time, by uid. It is tried first, to keep results stable. */
   #hints = new Map<number, string>();
   #newHints = new Map<number, string>();
 
   /**
-   * Before the factory starts: it asks for what filters look at. Pods below `priorityMin` are as if
-   * they were not there.
+   * Registers the informers that the filters need, so call it before the factory starts. Pods below
+   * `priorityMin` are ignored.
    */
   constructor(
     { constants, sim }: ModelContext,
@@ -69,7 +69,7 @@ export class SchedulingSimulation {
       onChange: () => {},
     });
     const ties = sim.stream(`${name}/ties`);
-    // Its queue and its scores are not used, so any version will do.
+    // The queue and the scores are not used, so the version does not matter.
     const features = featuresOf('1.28');
     const costs = cycleCosts(constants, features);
     // Without a profile every pod is another scheduler's: nothing is queued.
@@ -88,12 +88,12 @@ export class SchedulingSimulation {
     [this.#state, this.#algorithm] = this.#fresh();
   }
 
-  /** The informers are full. */
+  /** Loads the cache. Call after the informers have synced. */
   start(): void {
     this.#view.attach(this.#state);
   }
 
-  /** The informers are emptied: so is this, until the next `start`. */
+  /** Clears the cache until the next `start`. */
   stop(): void {
     this.#view.detach();
     [this.#state, this.#algorithm] = this.#fresh();
@@ -106,7 +106,7 @@ export class SchedulingSimulation {
     return row === undefined ? [] : pods[row].map(({ pod }) => pod);
   }
 
-  /** Requested over allocatable: of cpu or memory, whichever is more. */
+  /** Returns the larger of the node's CPU and memory ratios of requested to allocatable. */
   utilization(node: string): number {
     const { allocCpu, allocMemory, rowOf, usedCpu, usedMemory } = this.#state.cache.table;
     const row = rowOf.get(node);
@@ -114,7 +114,7 @@ export class SchedulingSimulation {
     return Math.max(usedCpu[row] / allocCpu[row], usedMemory[row] / allocMemory[row]);
   }
 
-  /** As if this node were there, and not the one that it stands for; until `takeBack`. */
+  /** Adds a hypothetical node and hides the node `inPlaceOf`, until `takeBack`. */
   addNode(node: Node, inPlaceOf = ''): void {
     const { cache } = this.#state;
     const hidden = cache.table.nodes[cache.table.rowOf.get(inPlaceOf) ?? -1] ?? null;
@@ -127,7 +127,7 @@ export class SchedulingSimulation {
     });
   }
 
-  /** Whether a waiting pod finds room, first where the last one did; it has it until `takeBack`. */
+  /** Places a pending pod until `takeBack`, trying the last used node first. False if none fits. */
   fit(pod: Pod): boolean {
     const { cache } = this.#state;
     const hinted = { ...pod, status: { ...pod.status, nominatedNodeName: this.#lastTaken } };
@@ -140,8 +140,8 @@ export class SchedulingSimulation {
   }
 
   /**
-   * Those of these waiting pods that do not `fit`, side by side with the others. As soon as one
-   * finds no room, none of its template is tried (hinting_simulator.go, similar pods).
+   * Places the pending pods and returns those that do not fit. After one fails, pods with the same
+   * spec are not tried (hinting_simulator.go, similar pods).
    */
   withoutRoom(pods: readonly Pod[]): Pod[] {
     const refused = new Set<PodSpec>();
@@ -151,15 +151,14 @@ export class SchedulingSimulation {
     });
   }
 
-  /** The last so many nodes that were added and pods that were fitted are not there any more. */
+  /** Undoes the last `count` node additions and pod placements. */
   takeBack(count = this.#trial.length): void {
     for (let i = 0; i < count; i++) this.#trial.pop()?.();
   }
 
   /**
-   * Takes the node away and finds room for these of its pods. Where all fit they stay there, and
-   * the node stays away, until `restore`; otherwise nothing has changed. A node that is not there
-   * is away already.
+   * Simulates removing a node and rescheduling these pods. If all fit, returns true and keeps the
+   * change until `restore`; otherwise changes nothing. Returns true for an unknown node.
    */
   moveAway(name: string, pods: readonly Pod[]): boolean {
     const { cache } = this.#state;
@@ -183,7 +182,7 @@ export class SchedulingSimulation {
     return true;
   }
 
-  /** Everything is where the informers have it. */
+  /** Undoes all `moveAway` calls, and keeps their placements as hints. */
   restore(): void {
     for (let move = this.#moves.pop(); move !== undefined; move = this.#moves.pop()) {
       this.#undo(move);

@@ -65,7 +65,7 @@ export class SchedulerState {
     });
   }
 
-  /** The profile that this pod asks for; undefined = another scheduler's. */
+  /** Returns the algorithm of the pod's profile; undefined if it names another scheduler. */
   algorithmOf(pod: Pod): Algorithm | undefined {
     return this.#algorithms.get(pod.spec.schedulerName);
   }
@@ -92,7 +92,7 @@ export class SchedulerState {
   }
 }
 
-/** Ticks of the flushes, and what is due at them. */
+/** Flush intervals of backoffQ and of the unschedulable pods. */
 export const FLUSH_BACKOFF_NS = 1e9;
 export const FLUSH_UNSCHEDULABLE_NS = 30e9;
 

@@ -10,19 +10,19 @@ export interface SchedulerFeatures {
   readonly hints: boolean;
   /** SchedulerAsyncPreemption. */
   readonly asyncPreemption: boolean;
-  /** A victim that is going already gets neither condition nor DELETE (kubernetes#134927). */
+  /** A victim that is already terminating is not patched or deleted (kubernetes#134927). */
   readonly skipsDeletedVictims: boolean;
   /** SchedulerPopFromBackoffQ. */
   readonly popFromBackoff: boolean;
-  /** A nomination that ends is an event, as the deletion of a pod from its node is. */
+  /** Clearing a nomination requeues other pods, like deleting an assigned pod. */
   readonly wakesAfterNomination: boolean;
-  /** NodeResourcesBalancedAllocation scores what a pod does to the balance, not the balance. */
+  /** NodeResourcesBalancedAllocation scores the change in balance that the pod causes. */
   readonly balanceByChange: boolean;
-  /** NodeVolumeLimits counts VolumeAttachments (nodevolumelimits/csi.go)... */
+  /** NodeVolumeLimits counts VolumeAttachments (nodevolumelimits/csi.go). */
   readonly countsAttachments: boolean;
-  /** ...and finds those of a node by an index; without it each node costs a list of them all. */
+  /** NodeVolumeLimits indexes VolumeAttachments by node, instead of listing all for each node. */
   readonly indexesAttachments: boolean;
-  /** The snapshot follows claims in use by their changes (kubernetes#139238). */
+  /** The snapshot tracks the PVCs in use incrementally (kubernetes#139238). */
   readonly followsClaims: boolean;
   /** A pod that is deleted while it is assumed is forgotten then, not when its binding fails. */
   readonly forgetsDeleted: boolean;

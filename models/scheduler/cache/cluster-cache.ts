@@ -35,15 +35,15 @@ export class ClusterCache {
   readonly #namespaces = new Map<string, Labels>();
   readonly #services = new Map<string, Map<string, Service>>();
   namespaceVersion = 1;
-  /** Changes when a service comes, goes or selects otherwise. */
+  /** Incremented when a Service is added or removed, or its selector changes. */
   serviceVersion = 1;
   /** No pod on any node has a lower priority. */
   priorityMin = Number.POSITIVE_INFINITY;
-  /** Since the last cycle a node has got its first pod with terms, or lost its last. */
+  /** Whether a node gained its first or lost its last pod with affinity since the last cycle. */
   termsChanged = false;
-  /** Since then a pod with claims has come to a node, or left it. */
+  /** Whether a pod with PVCs was added to or removed from a node since the last cycle. */
   claimsChanged = false;
-  /** What a controlling owner selects by; null where it is not known. */
+  /** Returns the label selector of a pod's controller, or null if it is unknown. */
   ownerSelector: (owner: OwnerReference) => LabelSelector | null = () => null;
 
   get podCount(): number {
@@ -68,13 +68,13 @@ export class ClusterCache {
     this.images.set(row, null);
   }
 
-  /** The pod will be bound to this node: it counts from now on. */
+  /** Assumes a pod: it uses the node's resources before its binding completes. */
   assume(pod: Pod, row: number): PodEntry {
     assert(!this.#pods.has(pod.meta.uid), 'a pod is assumed once');
     return this.#noted(this.#insert(pod, row, true));
   }
 
-  /** The binding failed: as if it had never been assumed. False: it is not assumed. */
+  /** Removes an assumed pod after a failed binding. Returns false if it is not assumed. */
   forget(uid: number): boolean {
     const entry = this.#pods.get(uid);
     if (entry === undefined || !entry.assumed) return false;
@@ -82,7 +82,7 @@ export class ClusterCache {
     return true;
   }
 
-  /** The API shows the pod on a node. */
+  /** Adds or updates a pod that the API reports as bound to a node. */
   addPod(pod: Pod): void {
     const row = this.table.rowFor(pod.nodeName);
     const known = this.#pods.get(pod.meta.uid);
@@ -102,7 +102,7 @@ export class ClusterCache {
     return true;
   }
 
-  /** A cycle has seen all changes. */
+  /** Clears the change flags when a scheduling cycle takes its snapshot. */
   snapshot(): void {
     this.termsChanged = false;
     this.claimsChanged = false;
@@ -165,7 +165,7 @@ export class ClusterCache {
     return this.#services.get(namespace)?.values() ?? [];
   }
 
-  /** It has just come to its node, or is about to go, and not for a trial: `UpdateSnapshot`. */
+  /** Sets the change flags for `UpdateSnapshot`. Call after a real add or before a real removal. */
   #noted(entry: PodEntry): PodEntry {
     const { affinity, request, row } = entry;
     if (request.claims.length > 0) this.claimsChanged = true;

@@ -7,7 +7,7 @@ import type { Node } from '../../../spec/objects/index.ts';
 export interface ImageState {
   readonly sizeBytes: number;
   nodes: number;
-  /** By row. */
+  /** Per node row: 1 if the node has the image. */
   has: Uint8Array;
 }
 
@@ -19,7 +19,7 @@ export class ImageTable {
     return this.#states.get(name);
   }
 
-  /** The images of a node are now these; null = it is gone. */
+  /** Replaces a node's images. Pass null when the node is deleted. */
   set(row: number, images: Node['status']['images'] | null): void {
     const before = this.#imagesOf[row] ?? null;
     if (before === images) return;

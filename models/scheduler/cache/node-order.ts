@@ -13,7 +13,7 @@ export class NodeOrder {
     return this.#count;
   }
 
-  /** Rows in that order. */
+  /** The node rows in evaluation order. */
   get rows(): Int32Array {
     if (this.#stale) this.#interleave();
     return this.#rows;

@@ -19,12 +19,12 @@ export interface ExtendedColumn {
   used: Float64Array;
 }
 
-/** A column of its own: the value of every node is its row. */
+/** A synthetic topology key under which every node is its own domain. */
 export const ROW_KEY = '\u0000row';
 
 export class NodeTable {
   capacity = 64;
-  /** Rows that a name has; also of nodes that are gone while pods are still bound to them. */
+  /** Maps node names to rows. Deleted nodes keep theirs, as pods may still be bound to them. */
   readonly rowOf = new Map<string, number>();
   readonly names: string[] = [];
   readonly nodes: (Node | null)[] = [];
@@ -39,13 +39,13 @@ export class NodeTable {
   usedCpu = new Float64Array(this.capacity);
   usedMemory = new Float64Array(this.capacity);
   usedEphemeral = new Float64Array(this.capacity);
-  /** With defaults for containers that request nothing (util/pod_resources.go). */
+  /** Requests with defaults for containers that set none (util/pod_resources.go). */
   nonZeroCpu = new Float64Array(this.capacity);
   nonZeroMemory = new Float64Array(this.capacity);
   podCount = new Int32Array(this.capacity);
-  /** Changes with everything that filters or resource scores read of the row. */
+  /** Per node: changes whenever an input of the filters or resource scores changes. */
   generation = new Int32Array(this.capacity);
-  /** Changes with labels, taints, spec of the Node. */
+  /** Per node: changes when its labels, taints or `unschedulable` flag change. */
   staticGeneration = new Int32Array(this.capacity);
   /** Pods with affinity or anti-affinity terms, and with required anti-affinity. */
   affinityPods = new Int32Array(this.capacity);
@@ -55,9 +55,9 @@ export class NodeTable {
   totalPods = 0;
   totalAffinityPods = 0;
   totalAntiAffinityPods = 0;
-  /** Changes when a node comes or goes, or its labels or taints change. */
+  /** Incremented when a node is added or removed, or its labels or taints change. */
   version = 1;
-  /** Changes when one of these happens to a node that has pods: counts by topology are stale. */
+  /** Like `version`, but only for nodes with pods. A change invalidates topology counts. */
   placementVersion = 1;
   readonly extended: ExtendedColumn[] = [];
   readonly #extendedIndex = new Map<string, number>();
@@ -77,7 +77,7 @@ export class NodeTable {
     return row;
   }
 
-  /** True where something changed that a filter or score may see. */
+  /** Adds or updates a node. Returns true if an input of the filters or scores changed. */
   setNode(node: Node): boolean {
     const row = this.rowFor(node.meta.name);
     const old = this.nodes[row];
@@ -147,7 +147,7 @@ export class NodeTable {
     return index;
   }
 
-  /** Adds (sign 1) or takes away (-1) what a pod asks. */
+  /** Adds a pod's requests to a node's totals (sign 1), or subtracts them (-1). */
   count(row: number, request: PodRequest, sign: 1 | -1): void {
     this.usedCpu[row] += sign * request.cpu;
     this.usedMemory[row] += sign * request.memory;

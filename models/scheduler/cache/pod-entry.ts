@@ -18,13 +18,13 @@ export interface PodRequest {
   readonly cpu: number;
   readonly memory: number;
   readonly ephemeral: number;
-  /** What scores count for it on a node, and while it looks for one. */
+  /** Requests used in scoring, for a placed pod (`nonZero`) and for a pending one (`incoming`). */
   readonly nonZeroCpu: number;
   readonly nonZeroMemory: number;
   readonly incomingCpu: number;
   readonly incomingMemory: number;
   readonly extended: readonly { readonly index: number; readonly amount: number }[];
-  /** Those that ResourceClaims ask for. */
+  /** Devices requested through ResourceClaims. */
   readonly devices: readonly { readonly index: number; readonly amount: number }[];
   readonly ports: readonly HostPort[];
   readonly claims: readonly string[];
@@ -34,7 +34,7 @@ export interface PodRequest {
 export interface PodEntry {
   pod: Pod;
   readonly row: number;
-  /** Place in the list of its node. */
+  /** Index in the node's list of pods. */
   slot: number;
   group: PodGroup;
   readonly affinity: AffinityGroup | null;
@@ -92,7 +92,7 @@ function effective(spec: PodSpec, amount: (container: Container) => number): num
   return sum;
 }
 
-/** True where both want the same port (framework/types.go `CheckConflict`). */
+/** Whether two pods' host ports conflict (framework/types.go `CheckConflict`). */
 export function portsConflict(a: PodRequest['ports'], b: PodRequest['ports']): boolean {
   for (const x of a) {
     for (const y of b) {

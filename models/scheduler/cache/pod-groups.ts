@@ -7,7 +7,7 @@
 import type { Affinity, Labels } from '../../../spec/objects/index.ts';
 import { PodSource, type TopologyCounter } from './topology.ts';
 
-/** Pods on nodes, by namespace. */
+/** The number of bound or assumed pods in one namespace. */
 export interface NamespacePods {
   pods: number;
 }
@@ -48,11 +48,11 @@ export class AffinityGroup extends PodSource {
   }
 }
 
-/** Which groups a counter counts, and by how much. */
+/** Selects and weights the pod groups that a topology counter counts. */
 export interface PodMatcher {
-  /** What one pod of the group adds; 0 = does not count. */
+  /** Returns the weight of each pod in the group; 0 if the group does not match. */
   weightOf(group: PodGroup): number;
-  /** The only namespace that it looks at; null = any. */
+  /** The only namespace that can match; null for any. */
   readonly namespace: string | null;
 }
 
@@ -66,7 +66,7 @@ export class PodGroups {
   readonly #byContent = new Map<string, PodGroup>();
   readonly #byNamespace = new Map<string, PodGroup[]>();
   readonly #namespaceOf = new Map<TopologyCounter, string | null>();
-  /** Watches by the one namespace that they look at; null: at all. */
+  /** Subscribed counters by namespace. The key null holds those for all namespaces. */
   readonly #watches = new Map<string | null, Watch[]>();
   readonly #affinityByIdentity = new WeakMap<Affinity, AffinityGroup[]>();
   readonly #affinityByContent = new Map<string, AffinityGroup>();
@@ -113,7 +113,7 @@ export class PodGroups {
     return group;
   }
 
-  /** The counter counts what the matcher matches, groups that come later included. */
+  /** Subscribes a counter to all current and future pod groups that match. */
   watch(counter: TopologyCounter, matcher: PodMatcher): void {
     let watches = this.#watches.get(matcher.namespace);
     if (watches === undefined) {

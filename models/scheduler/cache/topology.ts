@@ -9,10 +9,10 @@
  */
 import { grown } from '../../../engine/core/index.ts';
 
-/** Values of one label, numbered; -1 where a node has none. */
+/** Assigns a numeric id to each value of one node label. */
 export class TopologyColumn {
   readonly key: string;
-  /** By row of the node. */
+  /** The value's id per node row; -1 if the node lacks the label. */
   valueOf: Int32Array;
   readonly values = new Map<string, number>();
 
@@ -41,13 +41,13 @@ export class TopologyColumn {
 
 interface Subscription {
   readonly counter: TopologyCounter;
-  /** What one pod of the source adds. */
+  /** The amount that each pod adds to the counter. */
   readonly weight: number;
 }
 
-/** Pods that are alike in what a counter asks: where they are, and who counts them. */
+/** A set of equivalent pods. Tracks their nodes and updates the subscribed counters. */
 export class PodSource {
-  /** Row of a node to how many of them it has. */
+  /** Pod count by node row. */
   readonly rows = new Map<number, number>();
   total = 0;
   #subscriptions: Subscription[] = [];
@@ -73,23 +73,23 @@ export class PodSource {
   }
 }
 
-/** What decides where a counter counts: rows of nodes that exist. */
+/** Marks the rows whose Node exists. Counters ignore pods on other rows. */
 export interface RowSet {
   readonly isNode: Uint8Array;
 }
 
-/** Weighted number of pods by value of a column, over the nodes that have the label. */
+/** Weighted pod count per topology domain, over the nodes that have the label. */
 export class TopologyCounter {
   readonly column: TopologyColumn;
   readonly #rows: RowSet;
-  /** By row: 1 where pods on it count; null = everywhere. */
+  /** Per node row: 1 if its pods are counted. Null counts all nodes. */
   readonly #eligible: Uint8Array | null;
   readonly #sources: PodSource[] = [];
   readonly #weights: number[] = [];
   counts: Int32Array;
-  /** Values whose count is not 0. */
+  /** Number of domains with a non-zero count. */
   nonZero = 0;
-  /** Pods that count. */
+  /** Number of counted pods, unweighted. */
   matched = 0;
 
   constructor(column: TopologyColumn, rows: RowSet, eligible: Uint8Array | null) {
@@ -99,7 +99,7 @@ export class TopologyCounter {
     this.counts = new Int32Array(Math.max(8, column.values.size));
   }
 
-  /** Counts the pods of this source from now on, those that it has included. */
+  /** Counts the current and future pods of this source. */
   subscribe(source: PodSource, weight: number): void {
     this.#sources.push(source);
     this.#weights.push(weight);
@@ -107,7 +107,7 @@ export class TopologyCounter {
     for (const [row, count] of source.rows) this.add(row, count, weight);
   }
 
-  /** Where the nodes have changed: counts everything again. */
+  /** Recomputes all counts after nodes have changed. */
   recount(): void {
     this.counts.fill(0);
     this.nonZero = 0;
@@ -121,7 +121,7 @@ export class TopologyCounter {
     for (const source of this.#sources) source.unsubscribe(this);
   }
 
-  /** So many pods of a source that weighs so much. */
+  /** Adds `pods` x `weight` to the count of the node's domain. */
   add(row: number, pods: number, weight: number): void {
     if (this.#rows.isNode[row] === 0) return;
     if (this.#eligible !== null && this.#eligible[row] === 0) return;
@@ -136,7 +136,7 @@ export class TopologyCounter {
     else if (after === 0) this.nonZero--;
   }
 
-  /** Of the value that this node has; 0 where it has none. */
+  /** Returns the count of the node's domain; 0 if the node lacks the label. */
   at(row: number): number {
     const value = this.column.valueOf[row];
     return value >= 0 && value < this.counts.length ? this.counts[value] : 0;

@@ -16,13 +16,13 @@ export class VolumeCache {
   readonly claims = new Map<string, PersistentVolumeClaim>();
   readonly volumes = new Map<string, PersistentVolume>();
   readonly classes = new Map<string, StorageClass>();
-  /** Empty where no filter looks at them. */
+  /** Paths of all VolumeAttachments. Empty unless NodeVolumeLimits uses them. */
   readonly attachments = new Set<string>();
-  /** Names of their volumes, by node. */
+  /** Names of the attached volumes, by node. */
   readonly attachedTo = new Map<string, Set<string>>();
   /** Pods on nodes that use a claim, by its path. */
   readonly users = new Map<string, number>();
-  /** Volumes that pods were given and that the API does not show as claimed yet: to their claim. */
+  /** Maps each assumed PV to its claim, until the API shows the binding. */
   readonly assumed = new Map<string, string>();
 
   use(path: string, delta: 1 | -1): void {
@@ -42,7 +42,7 @@ export class VolumeCache {
     this.attachedTo.get(spec.nodeName)?.delete(spec.volumeName);
   }
 
-  /** Nobody has it, in the API or by assumption. */
+  /** Whether a PV is available and has no claim, real or assumed. */
   isFree(volume: PersistentVolume): boolean {
     return (
       volume.phase === 'Available' &&
@@ -51,7 +51,7 @@ export class VolumeCache {
     );
   }
 
-  /** What attaches for this claim: its volume, or the claim itself while it has none. */
+  /** Returns a claim's volume and CSI driver. An unbound claim stands in for its future volume. */
   attachmentOf(path: string): { readonly volume: string; readonly driver: string } | null {
     const claim = this.claims.get(path);
     if (claim === undefined) return null;

@@ -46,7 +46,7 @@ import {
 /** schedule_one.go `minFeasibleNodesToFind`, `minFeasibleNodesPercentageToFind`. */
 const FEASIBLE_NODES_MIN = 100;
 const FEASIBLE_PERCENTAGE_MIN = 5;
-/** Results that are remembered by class and node; it changes how fast this is, no result. */
+/** Memory limit for cached filter and score results. Affects only simulation speed. */
 const MEMO_BYTES_MAX = 64e6;
 
 /** schedule_one.go `numFeasibleNodesToFind`. */
@@ -61,18 +61,18 @@ export interface AlgorithmOptions {
   /** 0 = adaptive. */
   readonly percentageOfNodesToScore: number;
   readonly costs: CycleCosts;
-  /** Of the library's user, of this profile. */
+  /** The custom plugins of this profile. */
   readonly plugins?: readonly SchedulerPlugin[];
 }
 
-/** Pods that were promised room on a node by preemption, by row. */
+/** The pods that preemption has nominated to each node. */
 export interface Nominations {
   readonly count: number;
-  /** Those on this row of at least this priority, but for one pod. */
+  /** Returns the node's nominated pods of at least this priority, except `exceptUid`. */
   on(row: number, priority: number, exceptUid: number): readonly Pod[];
 }
 
-/** Where the search for nodes begins: all profiles of a scheduler share it. */
+/** The index at which the next node search starts, shared by all profiles. */
 export interface Rotation {
   next: number;
 }
@@ -82,11 +82,11 @@ export class Algorithm {
   readonly reasons: Reasons;
   readonly decision = new Decision();
   readonly work: CycleWork;
-  /** Rows that passed, in the order in which they were found; `decision.feasible` of them. */
+  /** Rows of the feasible nodes. Only the first `decision.feasible` entries are valid. */
   feasible = new Int32Array(128);
-  /** Total scores of these. */
+  /** Total score of each node in `feasible`. */
   total = new Float64Array(128);
-  /** By row: verdict of the last cycle, where it was examined in it. */
+  /** Filter result per node row. Valid only for nodes rejected in the last cycle. */
   verdicts = new Int32Array(128);
   readonly #examinedIn = { stamps: new Int32Array(128), cycle: 0 };
   readonly #cache: ClusterCache;
@@ -97,7 +97,7 @@ export class Algorithm {
   readonly #images: ImageScore;
   readonly #ties: Stream;
   readonly #rotation: Rotation;
-  /** Of the library's user: those that filter, and those that score. */
+  /** Custom filter and score plugins. */
   readonly #filters: readonly SchedulerPlugin[];
   readonly #scores: readonly SchedulerPlugin[];
   #pod: Pod | null = null;
@@ -131,7 +131,7 @@ export class Algorithm {
     this.reasons = new Reasons((index) => cache.table.extended[index].name);
   }
 
-  /** The pod of the last cycle has claims: `volumes` decides about them. */
+  /** Whether the last cycle's pod has unbound PVCs, for which `volumes` picks volumes. */
   get usesVolumes(): boolean {
     return this.#hasVolumes && this.#volumes.hasBindings;
   }
@@ -140,7 +140,7 @@ export class Algorithm {
     return this.#volumes;
   }
 
-  /** Pods that ask the same of nodes. */
+  /** Returns the class of pods that have the same node requirements as this spec. */
   classOf(spec: PodSpec): PodClass {
     return this.#classes.of(spec);
   }
@@ -173,20 +173,20 @@ export class Algorithm {
     return decision;
   }
 
-  /** Of the pod of the last cycle: of what pods on a node do, its filters see what they ask. */
+  /** Whether the last cycle's filters depend on other pods only through their requests. */
   get onlyResourcesMatter(): boolean {
     const hasPorts = this.#shape.podClass.request.ports.length > 0;
     if (hasPorts || this.#hasDevices || this.#filters.length > 0) return false;
     return this.#spread === null && this.#podAffinity === null && !this.#hasVolumes;
   }
 
-  /** Verdict of one node with the cache as it is now: for trials of preemption. */
+  /** Runs the filters on one node without cached results, for preemption dry runs. */
   check(row: number): number {
     this.#refresh();
     return this.#verdict(row, false);
   }
 
-  /** PreFilter states that depend on counts of pods. */
+  /** Updates the PreFilter states that depend on pod counts. */
   #refresh(): void {
     this.#spread?.preFilter();
     const { podAffinity } = this.#shape;
@@ -264,7 +264,7 @@ export class Algorithm {
     }
     const examined = Int32Array.from(rows);
     this.#examine(pod, examined, 0, examined.length, nominations);
-    // The others were never candidates: the absent nodes' status of the diagnosis.
+    // Report nodes that PreFilter excluded as rejected by NodeAffinity, as the diagnosis does.
     const others = this.decision.total - examined.length;
     for (let i = 0; this.decision.feasible === 0 && i < others; i++) {
       this.decision.remove(unresolvable(F_AFFINITY, NOT_NAMED));
@@ -312,7 +312,7 @@ export class Algorithm {
     decision.feasible = found;
   }
 
-  /** All filters in their order; the first that fails decides. */
+  /** Runs the filters in order and returns the first failure. */
   #verdict(row: number, remember: boolean): number {
     const verdict = remember ? this.#remembered(row) : this.#evaluate(row);
     if (verdict !== FEASIBLE) return verdict;
@@ -348,7 +348,7 @@ export class Algorithm {
     return FEASIBLE;
   }
 
-  /** schedule_one.go `RunFilterPluginsWithNominatedPods`: with the promised pods, and without. */
+  /** Filters a node with and without nominated pods (`RunFilterPluginsWithNominatedPods`). */
   #verdictWithNominated(pod: Pod, row: number, nominations: Nominations): number {
     const others =
       nominations.count === 0 ? [] : nominations.on(row, pod.spec.priority, pod.meta.uid);
@@ -447,7 +447,7 @@ export class Algorithm {
     }
   }
 
-  /** Plugins that read one node: remembered raw scores, normalized over the feasible nodes. */
+  /** Sums the cached scores of the single-node plugins, normalized over the feasible nodes. */
   #scoreNodes(count: number): void {
     const { feasible, total } = this;
     const { podClass } = this.#shape;
@@ -480,7 +480,7 @@ export class Algorithm {
     }
   }
 
-  /** schedule_one.go `selectHost`: uniformly among those of the highest score. */
+  /** Picks a random node among those with the highest score (schedule_one.go `selectHost`). */
   #select(count: number): number {
     const { feasible, total } = this;
     let best = total[0];

@@ -12,61 +12,61 @@ import type { Decision } from './decision.ts';
 import type { PodShape } from './pod-shape.ts';
 import { F_FIT, F_POD_AFFINITY, F_SPREAD } from './verdict.ts';
 
-/** CPU time, ns. */
+/** CPU time of each step of a scheduling cycle, in ns. */
 export interface CycleCosts {
-  /** Pop, snapshot, state of the cycle, assume, start of the binding cycle. */
+  /** Fixed cost per cycle: pop, snapshot, cycle state, assume, and starting the binding. */
   readonly cycleNs: number;
-  /** A node, where the lists of the snapshot are made anew; serial. */
+  /** Cost per node when the snapshot's lists are rebuilt; serial. */
   readonly snapshotNodeNs: number;
-  /** A claim in use, likewise; 0 where the snapshot follows claims by their changes. */
+  /** Cost per PVC in use in a snapshot rebuild; 0 if PVCs are tracked incrementally. */
   readonly snapshotClaimNs: number;
-  /** Plugins of PreFilter or of PreScore that look at the pod alone; serial. */
+  /** Cost of the PreFilter or PreScore plugins that read only the pod; serial. */
   readonly pointNs: number;
   /** Starting the workers of one pass over nodes, and waiting for the last; serial. */
   readonly passNs: number;
-  /** A node examined: filters that compare a few fields. */
+  /** Cost of the basic filters per examined node. */
   readonly filterNodeNs: number;
   /** Matching required node affinity of one node. */
   readonly nodeAffinityNs: number;
-  /** An extended resource of the pod on one node; huge pages, which cost less, count as one. */
+  /** Cost per extended resource and node. Huge pages are cheaper but are charged the same. */
   readonly extendedNodeNs: number;
-  /** Filter of volumes on one node, each claim. */
+  /** Cost of the volume filters per claim and node. */
   readonly volumeNodeNs: number;
-  /** Each of the three kinds of `VolumeVisits`. */
+  /** Cost per item for the three counts in `VolumeVisits`. */
   readonly mountedVolumeNs: number;
   readonly attachmentNs: number;
   readonly volumeVisitNs: number;
   /** Allocating the devices of one claim on one node. */
   readonly deviceNodeNs: number;
-  /** A node scored by one plugin. */
+  /** Cost of one score plugin per node. */
   readonly scoreNodeNs: number;
-  /** A node visited to count pods of one spread constraint. */
+  /** Cost per node of counting pods for one spread constraint. */
   readonly spreadNodeNs: number;
-  /** A node removed by a filter: its status, under a lock. */
+  /** Cost of recording a rejected node's status under a lock. */
   readonly removedNodeNs: number;
   /** Filter or Score of InterPodAffinity on one node. */
   readonly podAffinityNs: number;
-  /** A node visited for terms of pods. */
+  /** Cost per node scanned for inter-pod affinity terms. */
   readonly affinityNodeNs: number;
-  /** A pod visited there, compared with one selector or term. */
+  /** Cost of matching one pod against one selector or affinity term. */
   readonly podVisitNs: number;
-  /** A pod passed over for its namespace by a spread constraint. */
+  /** Cost for a spread constraint to skip a pod in another namespace. */
   readonly podSkipNs: number;
-  /** The same by a term of (anti-)affinity, which has a set of namespaces. */
+  /** Cost for an affinity term, which has a set of namespaces, to skip a pod. */
   readonly termSkipNs: number;
-  /** A pod or term that matches: noting its topology pair. */
+  /** Cost of recording the topology pair of a matching pod or term. */
   readonly matchNs: number;
-  /** Merging one such note into the result; serial. */
+  /** Cost of merging one topology pair into the result; serial. */
   readonly mergeNs: number;
   /** Diagnosis of a pod that fits nowhere; serial. */
   readonly failNs: number;
-  /** A candidate node of preemption. */
+  /** Cost per candidate node in a preemption dry run. */
   readonly dryRunNodeNs: number;
-  /** Each pod of that copy, and a look at its priority. */
+  /** Cost per pod of copying a candidate node and checking priorities. */
   readonly dryRunCopyNs: number;
-  /** A pod that is taken off it, or put back, filters included. */
+  /** Cost of removing or re-adding one pod in a dry run, including the filters. */
   readonly dryRunPodNs: number;
-  /** Such a pod compared with a PodDisruptionBudget of its namespace. */
+  /** Cost of matching a potential victim against one PodDisruptionBudget in its namespace. */
   readonly budgetNs: number;
 }
 
@@ -86,11 +86,11 @@ export class CycleWork {
   serialNs = 0;
   parallelNs = 0;
   /**
-   * Its part that takes no longer after an idle time: it reads the same for node after node, or
-   * all pods, which no cache holds.
+   * The part of `parallelNs` that cold CPU caches do not slow down. It either rereads the same data
+   * for every node, or scans all pods, which never fit in the CPU caches.
    */
   steadyNs = 0;
-  /** What each extension point had of both. */
+  /** Serial and parallel work per extension point. */
   readonly serialOf = new Float64Array(cyclePoints.length);
   readonly parallelOf = new Float64Array(cyclePoints.length);
 
@@ -114,7 +114,7 @@ export class CycleWork {
     this.parallelOf.fill(0);
   }
 
-  /** What was done since the end of the point before belongs to this one. */
+  /** Attributes the work since the previous extension point to this one. */
   end(point: number): void {
     let serialNs = this.serialNs - this.#beforeNs;
     let { parallelNs } = this;
@@ -126,7 +126,7 @@ export class CycleWork {
     this.parallelOf[point] = parallelNs;
   }
 
-  /** PodTopologySpread and InterPodAffinity count pods; the others look at the pod. */
+  /** Charges PreFilter. Only PodTopologySpread and InterPodAffinity scan other pods. */
   preFilter(table: NodeTable, shape: PodShape): void {
     const costs = this.#costs;
     const nodes = table.order.length;
@@ -161,7 +161,7 @@ export class CycleWork {
     // Later filters see what the earlier ones let through.
     let left = examined;
     for (let plugin = 1; plugin < F_FIT; plugin++) left -= removedBy[plugin];
-    // noderesources/fit.go `fitsRequest` validates the name of each, by regular expressions.
+    // noderesources/fit.go `fitsRequest` validates each extended resource name with regexps.
     this.#steady(Math.max(0, left) * podClass.request.extended.length * costs.extendedNodeNs);
     left = Math.max(0, left - removedBy[F_FIT]);
     if (visits !== null) {
@@ -183,13 +183,13 @@ export class CycleWork {
     }
   }
 
-  /** What PodTopologySpread and InterPodAffinity count before they score. */
+  /** Charges PreScore, in which PodTopologySpread and InterPodAffinity count pods. */
   preScore(table: NodeTable, shape: PodShape): void {
     const costs = this.#costs;
     const { podAffinity, spreadScore } = shape;
     this.serialNs += costs.pointNs;
     if (spreadScore !== null) {
-      // All nodes are looked at, but pods of a host are not counted for its own score.
+      // All nodes are visited, but hostname constraints do not count pods in PreScore.
       this.#visitForSpread(table, shape, spreadScore.constraints, spreadScore.countedConstraints);
     }
     const own = podAffinity.preferredTerms;
@@ -214,7 +214,7 @@ export class CycleWork {
     if (byPods) this.parallelNs += feasible * costs.podAffinityNs;
   }
 
-  /** A score plugin of the library's user. */
+  /** Charges a custom plugin for this many nodes. */
   own(nodes: number, nodeNs: number = this.#costs.scoreNodeNs): void {
     this.parallelNs += nodes * nodeNs;
   }
@@ -223,13 +223,13 @@ export class CycleWork {
     this.serialNs += this.#costs.failNs;
   }
 
-  /** A candidate of preemption is copied with its pods; so many of them are taken off. */
+  /** Charges for copying a preemption candidate with `pods` pods and removing `lifted` of them. */
   dryRun(pods: number, lifted: number): void {
     const { dryRunNodeNs, dryRunCopyNs, dryRunPodNs } = this.#costs;
     this.parallelNs += dryRunNodeNs + pods * dryRunCopyNs + lifted * dryRunPodNs;
   }
 
-  /** One of these is put back, after a look at all budgets; `own` are of its namespace. */
+  /** Charges for re-adding a victim and scanning all PDBs, of which `own` are in its namespace. */
   reprieve(budgets: number, own: number): void {
     const { budgetNs, dryRunPodNs, podSkipNs } = this.#costs;
     this.parallelNs += dryRunPodNs;
@@ -241,12 +241,12 @@ export class CycleWork {
     this.steadyNs += workNs;
   }
 
-  /** Workers are started for a pass, as many as have something to do. */
+  /** Charges for starting the workers of a parallel pass, at most one per node. */
   #pass(nodes: number): void {
     this.serialNs += this.#costs.passNs * Math.min(1, nodes / PASS_WORKERS);
   }
 
-  /** All nodes for each constraint, and their pods for those that count them here. */
+  /** Charges for visiting all nodes per constraint, and all pods for `counted` constraints. */
   #visitForSpread(table: NodeTable, shape: PodShape, constraints: number, counted: number): void {
     const own = shape.group.space.pods;
     this.#pass(table.order.length);
@@ -254,7 +254,7 @@ export class CycleWork {
     this.#steady(counted * this.#lookNs(own, table.totalPods, this.#costs.podSkipNs));
   }
 
-  /** All pods for one term of the pod. */
+  /** Returns the cost of checking all pods against one affinity term. */
   #termNs(table: NodeTable, shape: PodShape): number {
     const own = shape.podAffinity.isOwnNamespaceOnly ? shape.group.space.pods : table.totalPods;
     return this.#lookNs(own, table.totalPods, this.#costs.termSkipNs);
@@ -264,7 +264,7 @@ export class CycleWork {
     return visited * this.#costs.podVisitNs + (total - visited) * skipNs;
   }
 
-  /** Each match is noted with its topology pair by a worker, and merged by one. */
+  /** Charges for recording matches in parallel and merging them serially. */
   #merge(matched: number, notes = matched): void {
     this.parallelNs += matched * this.#costs.matchNs;
     this.serialNs += notes * this.#costs.mergeNs;

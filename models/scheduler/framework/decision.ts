@@ -4,18 +4,18 @@ import { FILTERS, pluginOf } from './verdict.ts';
 export class Decision {
   /** Chosen node; -1 = none. */
   row = -1;
-  /** Nodes of the cluster. */
+  /** Number of nodes in the cluster. */
   total = 0;
   examined = 0;
   feasible = 0;
   /** Highest total score; NaN where nothing was scored. */
   score = Number.NaN;
-  /** Why no node was even looked at: a PreFilter plugin and its reason. */
+  /** The PreFilter plugin that rejected the pod (0 if none), and its reason. */
   refusedBy = 0;
   refusal = '';
-  /** Nodes by verdict, feasible ones not included. */
+  /** Number of rejected nodes per filter result. */
   readonly removed = new Map<number, number>();
-  /** Nodes by the filter that removed them. */
+  /** Number of rejected nodes per filter plugin. */
   readonly removedBy = new Int32Array(FILTERS);
   #lastVerdict = 0;
   #lastCount = 0;
@@ -34,7 +34,7 @@ export class Decision {
     this.#lastCount = 0;
   }
 
-  /** One more node is out. */
+  /** Counts a rejected node. */
   remove(verdict: number): void {
     this.removedBy[pluginOf(verdict)]++;
     if (verdict === this.#lastVerdict) {
@@ -52,7 +52,7 @@ export class Decision {
     this.#lastCount = 0;
   }
 
-  /** Bit by filter plugin that removed a node, or refused all. */
+  /** Bitmask of the plugins that rejected a node in Filter or the pod in PreFilter. */
   get rejectors(): number {
     let bits = this.refusedBy === 0 ? 0 : 1 << this.refusedBy;
     for (let plugin = 1; plugin < FILTERS; plugin++) {
@@ -61,11 +61,11 @@ export class Decision {
     return bits;
   }
 
-  /** Equal where the message of the failure would be; never 0. */
+  /** A non-zero hash that stands in for the FailedScheduling message. */
   get messageHash(): number {
     let hash = hashOf(this.refusal, this.total);
     for (const [verdict, nodes] of this.removed) {
-      // A sum: the order in which verdicts were met says nothing.
+      // Use a sum, so that the hash does not depend on the order of the filter results.
       hash = (hash + mix32(Math.imul(verdict, 0x9e3779b1) ^ nodes)) | 0;
     }
     return hash === 0 ? 1 : hash;

@@ -10,7 +10,7 @@ import type { NodeTable } from '../cache/node-table.ts';
 import { type PodRequest, requestOf } from '../cache/pod-entry.ts';
 import type { PodShape } from './pod-shape.ts';
 
-/** Bytes of one row of a memo: two generations, a verdict, two scores, two raw counts. */
+/** Cache size per node: two generations, two filter results, two scores, two raw scores. */
 export const MEMO_ROW_BYTES = 4 + 4 + 4 + 4 + 1 + 1 + 2 + 4;
 
 export class ClassMemo {
@@ -44,7 +44,7 @@ export class PodClass {
   readonly id: number;
   readonly spec: PodSpec;
   readonly request: PodRequest;
-  /** Nodes that required terms name by metadata.name; null = they do not. */
+  /** The nodes that required affinity selects by metadata.name; null if not restricted by name. */
   readonly nodeNames: readonly string[] | null;
   readonly tolerations: PodSpec['tolerations'];
   readonly hasNodeSelector: boolean;
@@ -52,7 +52,7 @@ export class PodClass {
   /** NodeResourcesBalancedAllocation skips pods that ask for neither CPU nor memory. */
   readonly isBestEffort: boolean;
   memo: ClassMemo | null = null;
-  /** By id of the pod's group: what depends on namespace and labels as well. */
+  /** Plugin state that also depends on namespace and labels, by pod group id. */
   readonly shapes = new Map<number, PodShape[]>();
 
   constructor(id: number, spec: PodSpec, table: NodeTable) {
@@ -86,7 +86,7 @@ function namedNodes(spec: PodSpec): readonly string[] | null {
   return [...names];
 }
 
-/** Classes of one profile: by identity of the spec, then by content. */
+/** Finds the pod class of a spec, by object identity and then by content. One per profile. */
 export class PodClasses {
   readonly #table: NodeTable;
   readonly #memoBytesMax: number;
@@ -110,7 +110,7 @@ export class PodClasses {
     return found;
   }
 
-  /** Where results for this class are kept; the least recently used class gives way. */
+  /** Returns the class's result cache, evicting the least recently used one if needed. */
   memoOf(podClass: PodClass): ClassMemo {
     let memo = podClass.memo;
     if (memo === null || memo.capacity !== this.#table.capacity) {
@@ -123,7 +123,7 @@ export class PodClasses {
   }
 
   #byContentOf(spec: PodSpec): PodClass {
-    // Pods of a DaemonSet name their node: each is a class of its own, and is soon forgotten.
+    // Each DaemonSet pod names its node and so has a unique class, which is not worth caching.
     const fresh = new PodClass(this.#count + 1, spec, this.#table);
     if (fresh.nodeNames !== null) {
       this.#count++;
@@ -155,7 +155,7 @@ export class PodClasses {
   }
 }
 
-/** Contents that are remembered; beyond, all are forgotten and come back as they are met. */
+/** Maximum number of classes indexed by content. The index is cleared when it is full. */
 const CLASSES_MAX = 20_000;
 
 function contentOf(spec: PodSpec): string {

@@ -14,7 +14,7 @@ import { PodAffinityState } from '../plugins/inter-pod-affinity.ts';
 import { SpreadFilter, SpreadScore, systemDefaults } from '../plugins/topology-spread.ts';
 import type { PodClass } from './pod-class.ts';
 
-/** Shapes whose states are kept; each costs up to some bytes a node. */
+/** Maximum number of cached pod shapes. Each uses up to a few bytes per node. */
 const SHAPES_MAX = 512;
 
 /** plugins/helper/spread.go `DefaultSelector`. */
@@ -29,7 +29,7 @@ export interface PodShape {
   readonly group: PodGroup;
   /** uid of the controlling owner; 0 = none. */
   readonly owner: number;
-  /** Of the services that decided the default constraints; -1 where they are not looked at. */
+  /** The cache's `serviceVersion` when the default constraints were built; -1 if not used. */
   serviceVersion: number;
   spreadFilter: SpreadFilter | null;
   spreadScore: SpreadScore | null;
@@ -123,14 +123,14 @@ export class PodShapes {
       return;
     }
     const { requirements, complete } = this.#defaultSelector(pod);
-    // An owner that is not known yet may be known next time.
+    // If the owner is not in the informer yet, rebuild the constraints next time.
     shape.serviceVersion = complete ? this.#cache.serviceVersion : 0;
     if (requirements.length === 0) return;
     const specs = systemDefaults({ requirements });
     shape.spreadScore = new SpreadScore(context, podClass, group.namespace, specs, false);
   }
 
-  /** plugins/helper/spread.go `DefaultSelector`: of services, and of the controlling owner. */
+  /** Combines the selectors of a pod's Services and controller (spread.go `DefaultSelector`). */
   #defaultSelector(pod: Pod): { requirements: SelectorRequirement[]; complete: boolean } {
     const byKey = new Map<string, SelectorRequirement>();
     for (const { spec } of this.#cache.services(pod.meta.namespace)) {

@@ -36,12 +36,12 @@ export interface Candidate {
 
 export type PreemptionOutcome =
   | { readonly kind: 'nominated'; readonly candidate: Candidate }
-  /** Nothing would help; a nomination that the pod had is void. */
+  /** Preemption cannot help. Any earlier nomination is cleared. */
   | { readonly kind: 'none'; readonly why: 'noVictims' | 'notHelpful' }
-  /** It waits for room that others make, or for the victims of an earlier preemption. */
+  /** The pod may not preempt, or its earlier victims are still terminating. */
   | { readonly kind: 'waits'; readonly why: 'never' | 'underWay' };
 
-/** By namespace. */
+/** PodDisruptionBudgets by namespace. */
 type Budgets = ReadonlyMap<string, readonly PodDisruptionBudget[]>;
 
 export class Preemption {
@@ -53,7 +53,7 @@ export class Preemption {
     this.#offsets = offsets;
   }
 
-  /** After a cycle of `algorithm` that found no node for the pod. */
+  /** Tries preemption. Call right after `algorithm` found no node for the pod. */
   run(pod: Pod, algorithm: Algorithm, nominations: Nominations, nowNs: number): PreemptionOutcome {
     if (pod.spec.preemptionPolicy === 'Never') return { kind: 'waits', why: 'never' };
     if (!this.#isEligible(pod, algorithm)) return { kind: 'waits', why: 'underWay' };
@@ -93,7 +93,7 @@ export class Preemption {
     );
     const offset = this.#offsets.below(potential.length);
     const budgets = byNamespace(this.#cache.budgets.values());
-    // Asked once: a trial on the cache changes the states of plugins until the next.
+    // Read this once, because dry runs change the plugin state that it depends on.
     const onlyResources = algorithm.onlyResourcesMatter;
     const safe: Candidate[] = [];
     const violating: Candidate[] = [];
@@ -101,7 +101,7 @@ export class Preemption {
       const row = potential[(offset + i) % potential.length];
       const { priority } = pod.spec;
       if (priority <= this.#cache.priorityMin) {
-        // The real one looks at each pod of the node to find none that it may take.
+        // No victim can exist, but the real scheduler still scans the node's pods.
         algorithm.work.dryRun(this.#cache.table.pods[row].length, 0);
         continue;
       }
@@ -162,7 +162,7 @@ function keepsOthersAway({ spec }: Pod): boolean {
   return (spec.affinity?.antiRequired.length ?? 0) > 0;
 }
 
-/** True where the pod may stay: with it back, the preemptor still fits. */
+/** Spares a potential victim and returns true if the preemptor fits with it on the node. */
 function reprieve(entry: PodEntry, trial: Trial, victims: Pod[]): boolean {
   trial.putBack(entry);
   if (trial.fits()) return true;
@@ -171,7 +171,7 @@ function reprieve(entry: PodEntry, trial: Trial, victims: Pod[]): boolean {
   return false;
 }
 
-/** util/utils.go `MoreImportantPod`: higher priority, then longer running; never equal here. */
+/** Orders by priority, then start time (util/utils.go `MoreImportantPod`), then uid. */
 export function isMoreImportant(a: Pod, b: Pod, nowNs: number): boolean {
   if (a.spec.priority !== b.spec.priority) return a.spec.priority > b.spec.priority;
   const startA = startOf(a, nowNs);
@@ -194,7 +194,7 @@ function byNamespace(all: Iterable<PodDisruptionBudget>): Budgets {
   return budgets;
 }
 
-/** Those that a pod is compared with: none where it has no labels. */
+/** Returns the PDBs in the pod's namespace, or none if the pod has no labels. */
 function budgetsOf({ meta }: Pod, budgets: Budgets): readonly PodDisruptionBudget[] {
   const own = budgets.get(meta.namespace);
   return own === undefined || Object.keys(meta.labels).length === 0 ? [] : own;
@@ -214,7 +214,7 @@ function splitByBudgets(
     let violates = false;
     for (const budget of budgetsOf(entry.pod, budgets)) {
       if (!matches(budget.spec.selector, labels)) continue;
-      // Already being disrupted: it counts against nobody.
+      // A pod that is already being disrupted does not use the budget again.
       if (budget.status.disruptedPods[name] !== undefined) continue;
       const left = (allowed.get(budget) ?? budget.status.disruptionsAllowed) - 1;
       allowed.set(budget, left);
@@ -225,7 +225,7 @@ function splitByBudgets(
   return { violating, others };
 }
 
-/** preemption.go `pickOneNodeForPreemption`: each criterion among those that the last left. */
+/** Picks a node; each criterion breaks the previous one's ties (`pickOneNodeForPreemption`). */
 export function pickCandidate(candidates: readonly Candidate[], nowNs: number): Candidate {
   const criteria: ((c: Candidate) => number)[] = [
     (c) => -c.violations,
@@ -244,7 +244,7 @@ export function pickCandidate(candidates: readonly Candidate[], nowNs: number): 
   return left[0];
 }
 
-/** util/utils.go `GetEarliestPodStartTime`: of the victims of the highest priority. */
+/** Earliest start among the highest-priority victims (utils.go `GetEarliestPodStartTime`). */
 function earliestStart(victims: readonly Pod[], nowNs: number): number {
   const highest = victims[0].spec.priority;
   let earliest = Number.POSITIVE_INFINITY;

@@ -21,9 +21,9 @@ export type Weights = Readonly<Record<ScorePlugin, number>>;
 
 export interface Profile {
   readonly schedulerName: string;
-  /** Bit by filter plugin. */
+  /** Bitmask of the enabled filter plugins. */
   readonly filters: number;
-  /** 0 = does not score. */
+  /** Weight of each score plugin; 0 disables it. */
   readonly weights: Weights;
   readonly strategy: ScoringStrategy;
   /** See `SchedulerFeatures`. */

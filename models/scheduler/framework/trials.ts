@@ -14,9 +14,9 @@ import { FEASIBLE } from './verdict.ts';
 export interface Trial {
   lift(entry: PodEntry): void;
   putBack(entry: PodEntry): void;
-  /** The preemptor fits as it is now. */
+  /** Whether the preemptor fits with the pods that are now on the node. */
   fits(): boolean;
-  /** As if it had never been; `tried` may be lifted or back. */
+  /** Restores the node. Each pod in `tried` may currently be removed or present. */
   end(tried: readonly PodEntry[]): void;
 }
 
@@ -27,7 +27,7 @@ export class CacheTrial implements Trial {
   readonly #generation: number;
   readonly #promised: readonly PodEntry[];
 
-  /** `promised`: pods that will have the node before the preemptor. */
+  /** `promised` are the node's nominated pods of equal or higher priority. */
   constructor(cache: ClusterCache, row: number, algorithm: Algorithm, promised: readonly Pod[]) {
     this.#cache = cache;
     this.#row = row;
@@ -44,7 +44,7 @@ export class CacheTrial implements Trial {
     this.#cache.putBack(entry);
   }
 
-  /** With the promised pods and without (schedule_one.go `RunFilterPluginsWithNominatedPods`). */
+  /** Filters with and without the nominated pods (`RunFilterPluginsWithNominatedPods`). */
   fits(): boolean {
     const algorithm = this.#algorithm;
     if (algorithm.check(this.#row) !== FEASIBLE) return false;
@@ -60,12 +60,12 @@ export class CacheTrial implements Trial {
     for (const entry of tried) {
       if (this.#cache.podOf(entry.pod.meta.uid) === undefined) this.#cache.putBack(entry);
     }
-    // What is remembered of the node is right again.
+    // The node is restored, so its cached filter results are valid again.
     this.#cache.table.generation[this.#row] = this.#generation;
   }
 }
 
-/** plugins/noderesources/fit.go on what would be free. */
+/** A dry run that checks only the node's free resources (plugins/noderesources/fit.go). */
 export class ResourceTrial implements Trial {
   readonly #request: PodRequest;
   readonly #extended: Float64Array;
@@ -74,7 +74,7 @@ export class ResourceTrial implements Trial {
   #ephemeral: number;
   #pods: number;
 
-  /** `promised`: what pods ask for that will have the node before the preemptor. */
+  /** `promised` are the requests of nominated pods of equal or higher priority. */
   constructor(table: NodeTable, row: number, request: PodRequest, promised: readonly PodRequest[]) {
     this.#request = request;
     this.#cpu = table.allocCpu[row] - table.usedCpu[row];

@@ -11,8 +11,8 @@ import type { Taint } from '../../../spec/objects/index.ts';
 export const FEASIBLE = 0;
 
 /**
- * Filter plugins in the order of apis/config/v1/default_plugins.go; 0 is none. The last stands for
- * all of the library's user.
+ * Filter plugins in the order of apis/config/v1/default_plugins.go. Index 0 means none, and the
+ * last entry represents all custom plugins.
  */
 export const filterNames = [
   '',
@@ -51,13 +51,13 @@ export const FILTERS = 15;
 const UNRESOLVABLE = 16;
 const DETAIL = 5;
 
-/** Resources of a Fit verdict, as bits of its detail; extended ones from bit 4. */
+/** Bits for the insufficient resources in a NodeResourcesFit result. Extended ones start at 4. */
 export const FIT_PODS = 1;
 export const FIT_CPU = 2;
 export const FIT_MEMORY = 4;
 export const FIT_EPHEMERAL = 8;
 export const FIT_EXTENDED_BIT = 4;
-/** Extended resources beyond so many share the last bit. */
+/** Extended resources from this index on share the last bit. */
 export const FIT_EXTENDED_MAX = 22;
 
 export function resolvable(plugin: number, detail = 0): number {
@@ -85,7 +85,7 @@ export const volumeBindingDetail = BINDING;
 
 export const SPREAD_SKEW = 0;
 export const SPREAD_NO_LABEL = 1;
-/** Of NodeAffinity: the pod names other nodes. */
+/** NodeAffinity failure detail: the pod selects other nodes by name. */
 export const NOT_NAMED = 1;
 export const POD_AFFINITY = 0;
 export const POD_ANTI_AFFINITY = 1;
@@ -119,7 +119,7 @@ const texts: Readonly<Record<number, readonly string[]>> = {
   [F_DEVICES]: ['cannot allocate all claims'],
 };
 
-/** Numbers of taints, and the texts of verdicts. */
+/** Assigns ids to taints and custom reasons, and converts filter results to messages. */
 export class Reasons {
   readonly #taints: string[] = [];
   readonly #taintIds = new Map<string, number>();
@@ -142,7 +142,7 @@ export class Reasons {
     return unresolvable(F_TAINT, id);
   }
 
-  /** Of a plugin of the library's user. Pods that go may help: the plugin is asked again. */
+  /** Encodes a custom plugin's rejection. It counts as resolvable by preemption. */
   ownVerdict(plugin: string, reason: string): number {
     const key = `${plugin}: ${reason}`;
     let id = this.#ownIds.get(key);
@@ -159,7 +159,7 @@ export class Reasons {
     return plugin === F_OWN ? this.#own[verdict >>> DETAIL].plugin : filterNames[plugin];
   }
 
-  /** One reason, or several of a node that lacks several resources. */
+  /** Returns the messages of a filter result. NodeResourcesFit has one per missing resource. */
   textsOf(verdict: number): readonly string[] {
     const plugin = pluginOf(verdict);
     const detail = verdict >>> DETAIL;

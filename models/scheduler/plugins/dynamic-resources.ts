@@ -16,7 +16,7 @@ import type { NodeTable } from '../cache/node-table.ts';
 import type { PodRequest } from '../cache/pod-entry.ts';
 import { F_DEVICES, FEASIBLE, resolvable, unresolvable } from '../framework/verdict.ts';
 
-/** PreEnqueue: a claim of the pod is still to be made. */
+/** PreEnqueue check: whether the pod's ResourceClaims have yet to be created. */
 export function waitsForClaims({ spec, status }: Pod): boolean {
   return (spec.deviceClaims?.length ?? 0) > 0 && status.hasClaims !== true;
 }

@@ -73,7 +73,7 @@ class TermMatcher implements PodMatcher {
   }
 }
 
-/** State for one shape of incoming pods; made again when groups with terms or namespaces change. */
+/** InterPodAffinity state for one pod shape. Updated when affinity groups or namespaces change. */
 export class PodAffinityState {
   readonly #context: PodAffinityContext;
   readonly #group: PodGroup;
@@ -81,16 +81,16 @@ export class PodAffinityState {
   #groupsSeen = -1;
   #namespacesSeen = -1;
   #placementSeen = -1;
-  /** Required affinity: one counter a key, of pods that match all terms. */
+  /** Required affinity: per topology key, counts the pods that match all terms. */
   #required: { column: TopologyColumn; counter: TopologyCounter }[] = [];
   #anti: TopologyCounter[] = [];
-  /** Of pods whose required anti-affinity matches the incoming pod, by key. */
+  /** Per topology key, counts the pods whose required anti-affinity matches the incoming pod. */
   readonly #existingByKey = new Map<string, TopologyCounter>();
   #existingAnti: TopologyCounter[] = [];
-  /** Of all preferences, both ways, by key. */
+  /** Per topology key, sums the score weights of the incoming and the existing pods' terms. */
   readonly #scoreByKey = new Map<string, TopologyCounter>();
   #score: TopologyCounter[] = [];
-  /** All terms of the pod are about its own namespace. */
+  /** Whether all of the pod's terms select only its own namespace. */
   readonly isOwnNamespaceOnly: boolean;
   #matchesItself = false;
   #raw = new Float64Array(64);
@@ -194,7 +194,7 @@ export class PodAffinityState {
     this.#groupsSeen = -1;
   }
 
-  /** filtering.go `satisfyPodAffinity`: the first of a series may match itself. */
+  /** filtering.go `satisfyPodAffinity`. If no pod matches yet, one that matches itself passes. */
   #satisfiesRequired(row: number): boolean {
     let podsExist = true;
     let none = true;
@@ -244,7 +244,7 @@ export class PodAffinityState {
     this.#groupsSeen = 0;
   }
 
-  /** Groups of pods with terms that have come since it looked. */
+  /** Subscribes to the affinity groups that were added since the last call. */
   #addGroups(): void {
     const { affinityGroups } = this.#context.groups;
     for (let i = this.#groupsSeen; i < affinityGroups.length; i++) {
@@ -307,7 +307,7 @@ interface WeightedTerm {
   readonly weight: number;
 }
 
-/** Preferred terms, anti-affinity counting down. */
+/** Returns the preferred terms, with negative weights for anti-affinity. */
 function ownPreferences(affinity: Affinity | null): WeightedTerm[] {
   if (affinity === null) return [];
   return [

@@ -41,7 +41,7 @@ export function toleratesAny(tolerations: readonly Toleration[], taint: Taint): 
   return false;
 }
 
-/** Filters that do not depend on the pods of the node. `enabled`: bit by plugin. */
+/** Runs the filters that do not depend on the node's pods. `enabled` is a plugin bitmask. */
 export function staticVerdict(c: PodClass, node: Node, enabled: number, reasons: Reasons): number {
   if (
     node.spec.unschedulable &&
@@ -102,8 +102,8 @@ export function dynamicVerdict(c: PodClass, table: NodeTable, row: number, on: n
 }
 
 /**
- * noderesources/fit.go `fitsRequest`: all that lacks is named; what the node could not give even
- * when empty does not get better by preemption.
+ * Reports every insufficient resource (noderesources/fit.go `fitsRequest`). A request above the
+ * node's allocatable amount cannot be resolved by preemption.
  */
 function fit(request: PodRequest, table: NodeTable, row: number): number {
   let lacks = 0;

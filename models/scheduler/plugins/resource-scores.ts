@@ -35,14 +35,14 @@ export function fitScore(
 
 function share(strategy: ScoringStrategy, requested: number, capacity: number): number {
   if (strategy === 'MostAllocated') {
-    // "might be larger than the capacity, as pods that ask nothing count as something"
+    // Requests can exceed the capacity, because pods without requests are given defaults.
     return Math.floor((Math.min(requested, capacity) * MAX_NODE_SCORE) / capacity);
   }
   if (requested > capacity) return 0;
   return Math.floor(((capacity - requested) * MAX_NODE_SCORE) / capacity);
 }
 
-/** `byChange`: 75 where the pod leaves the balance as it is. Best-effort pods are not scored. */
+/** Scores CPU and memory balance; 0 for best-effort pods. With `byChange`, no change gives 75. */
 export function balancedScore(
   request: PodRequest,
   table: NodeTable,

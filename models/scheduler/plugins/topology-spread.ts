@@ -59,7 +59,7 @@ export class SpreadMatcher implements PodMatcher {
   }
 
   weightOf(group: PodGroup): number {
-    // An empty one counts none (common.go `countPodsMatchSelector`).
+    // An empty selector matches no pods (common.go `countPodsMatchSelector`).
     if (this.selector.requirements.length === 0) return 0;
     return !group.terminating && matches(this.selector, group.labels) ? 1 : 0;
   }
@@ -70,7 +70,7 @@ interface Constraint {
   readonly column: TopologyColumn;
   readonly counter: TopologyCounter;
   readonly selfMatch: number;
-  /** By value of the column: nodes that take part; a value without any is no domain. */
+  /** Eligible nodes per label value. A value without any does not count as a domain. */
   readonly domainNodes: Int32Array;
   readonly domains: number;
 }
@@ -176,7 +176,7 @@ interface ScoredConstraint {
   readonly column: TopologyColumn;
   readonly counter: TopologyCounter;
   readonly isHostname: boolean;
-  /** By value + 1 (0: no label): the cycle that last saw it among the feasible. Not of hosts. */
+  /** The last cycle with a feasible node, per label value + 1 (0: none). Unused for hostname. */
   seen: Int32Array;
   weight: number;
 }
@@ -212,7 +212,7 @@ export class SpreadScore {
     return this.#specs.length;
   }
 
-  /** Of the constraints that count all nodes' pods before scoring: those not by host. */
+  /** Number of constraints that count pods in PreScore: all except those by hostname. */
   get countedConstraints(): number {
     let n = 0;
     for (const spec of this.#specs) if (spec.topologyKey !== LABEL_HOSTNAME) n++;
@@ -298,7 +298,7 @@ export class SpreadScore {
     return false;
   }
 
-  /** -1: the node takes no part. */
+  /** Returns a node's raw score, or -1 if it lacks a required topology label. */
   #scoreOf(row: number): number {
     if (this.#isIgnored(row)) return -1;
     let score = 0;
@@ -326,7 +326,7 @@ function eligibleRows(
   return eligible;
 }
 
-/** No policy of the constraint can leave out a node. */
+/** Whether the constraint's node inclusion policies admit every node. */
 function includesAll(podClass: PodClass, spec: TopologySpreadConstraint): boolean {
   const byAffinity = spec.nodeAffinityPolicy === 'Honor' && podClass.hasNodeSelector;
   return !byAffinity && spec.nodeTaintsPolicy === 'Ignore';

@@ -34,20 +34,20 @@ import {
   volumeBindingDetail,
 } from '../framework/verdict.ts';
 
-/** What is to be done before the pod can be bound. */
+/** How to satisfy one unbound PVC before the pod is bound. */
 export interface VolumeDecision {
   readonly claim: PersistentVolumeClaim;
   /** A volume that exists; null = one is provisioned for the node. */
   readonly volume: PersistentVolume | null;
 }
 
-/** What the real filters have looked at since PreFilter, beyond the claims of the pod. */
+/** Counts the objects that the real volume filters would scan in this cycle, for the CPU cost. */
 export interface VolumeVisits {
-  /** Claims of the pods on nodes that have a limit. */
+  /** PVCs of the existing pods on nodes that have a volume limit. */
   mounted: number;
-  /** All VolumeAttachments, for each such node. */
+  /** All VolumeAttachments, once per node that has a volume limit. */
   attachments: number;
-  /** All volumes of their class, bound or not, for each claim without one on each node. */
+  /** All PVs of the storage class, bound or not, once per unbound claim and node. */
   volumes: number;
 }
 
@@ -61,7 +61,7 @@ export class VolumeState {
   #candidates: PersistentVolume[] = [];
   #isExclusive = false;
   #paths: string[] = [];
-  /** Volumes of the classes of the unbound claims. */
+  /** Number of PVs in the claim's storage class, summed over the unbound claims. */
   #ofClasses = 0;
 
   constructor(volumes: VolumeCache, table: NodeTable) {
@@ -69,7 +69,7 @@ export class VolumeState {
     this.#table = table;
   }
 
-  /** '' or why no node will do: volume_binding.go PreFilter. */
+  /** Returns why the pod fits no node, or '' (volume_binding.go PreFilter). */
   preFilter(pod: Pod, request: PodRequest): string {
     this.visits = { mounted: 0, attachments: 0, volumes: 0 };
     this.#ofClasses = 0;
@@ -138,7 +138,7 @@ export class VolumeState {
     return FEASIBLE;
   }
 
-  /** Volumes for what is unbound, smallest that fit first; null = this node cannot. */
+  /** Picks the smallest fitting PV, or provisioning, per unbound claim. Null if that fails. */
   decide(node: Node): VolumeDecision[] | null {
     const decisions: VolumeDecision[] = [];
     const taken = new Set<string>();
@@ -164,7 +164,7 @@ export class VolumeState {
     return decisions;
   }
 
-  /** nodevolumelimits/csi.go: distinct volumes of a driver on the node, those of the pod added. */
+  /** Whether the pod would exceed a driver's volume limit on the node (nodevolumelimits/csi.go). */
   #exceedsLimits(row: number, node: Node): boolean {
     const limits = node.status.volumeLimits;
     if (limits === undefined) return false;
@@ -202,14 +202,14 @@ export class VolumeState {
   }
 }
 
-/** The volume's own node affinity. */
+/** Whether the node matches the PV's node affinity. */
 export function admitsNode(volume: PersistentVolume, node: Node): boolean {
   const terms = volume.spec.nodeAffinity;
   if (terms === null) return true;
   return terms.some((term) => termMatches(term, node.meta.labels, node.meta.name));
 }
 
-/** volumezone/volume_zone.go: a node without such labels takes part in no zones. */
+/** VolumeZone filter (volume_zone.go). A node without zone and region labels always passes. */
 function inZone(volume: PersistentVolume, node: Node): boolean {
   const { labels } = node.meta;
   if (labels[LABEL_ZONE] === undefined && labels[LABEL_REGION] === undefined) return true;

@@ -41,29 +41,29 @@ export const NODE_DELETE = 2;
 export const NODE_ALLOCATABLE = 4;
 export const NODE_LABEL = 8;
 export const NODE_TAINT = 16;
-/** A pod on a node: came, changed, went. */
+/** Events of pods that are assigned to a node. */
 export const POD_ADD = 32;
 export const POD_UPDATE = 64;
 export const POD_DELETE = 128;
-/** Claims, volumes, classes, limits of nodes. */
+/** A change to a PVC, PV, StorageClass or VolumeAttachment. */
 export const STORAGE = 256;
-/** Everything: the flush of pods that waited too long. */
+/** The periodic flush of unschedulable pods, which matches every plugin. */
 export const FLUSH = 512;
 
 export interface ClusterEvent {
-  /** Several bits for a Node that changed in several ways. */
+  /** Bitmask of event kinds. A Node update can set several. */
   readonly kinds: number;
   readonly node: Node | null;
-  /** Of a Node that changed: as it was. */
+  /** The previous version of an updated Node. */
   readonly oldNode?: Node;
   readonly pod: Pod | null;
-  /** Pods of a higher priority stay where they are. */
+  /** Pods with a higher priority are not requeued. */
   readonly priorityMax?: number;
 }
 
 const NODE_CHANGE = NODE_ADD | NODE_LABEL | NODE_TAINT;
 
-/** By filter plugin: events after which it may let a pod pass. */
+/** Per filter plugin, the events that can make a rejected pod schedulable. */
 const registered: readonly number[] = (() => {
   const table = new Array<number>(FILTERS).fill(0);
   table[F_UNSCHEDULABLE] = NODE_ADD | NODE_TAINT;
@@ -80,7 +80,7 @@ const registered: readonly number[] = (() => {
   table[F_SPREAD] = NODE_CHANGE | NODE_DELETE | pods;
   table[F_POD_AFFINITY] = NODE_ADD | NODE_LABEL | pods;
   table[F_DEVICES] = NODE_ADD | NODE_ALLOCATABLE | POD_DELETE;
-  // A plugin that registers no events is asked again after all of them.
+  // Custom plugins register no events, so every event requeues their pods.
   table[F_OWN] = NODE_CHANGE | NODE_DELETE | NODE_ALLOCATABLE | pods | STORAGE;
   return table;
 })();

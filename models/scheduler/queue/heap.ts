@@ -1,7 +1,7 @@
 /** Implements a binary heap that tracks item positions, so that any item can be removed. */
 
 export interface HeapItem {
-  /** Place in the heap that has it; -1 = in none. */
+  /** The item's index in its heap; -1 if it is in none. */
   heapIndex: number;
 }
 
@@ -9,7 +9,7 @@ export class Heap<T extends HeapItem> {
   readonly #items: T[] = [];
   readonly #isBefore: (a: T, b: T) => boolean;
 
-  /** `isBefore` must order any two different items, so that runs repeat. */
+  /** `isBefore` must be a total order, so that runs are deterministic. */
   constructor(isBefore: (a: T, b: T) => boolean) {
     this.#isBefore = isBefore;
   }

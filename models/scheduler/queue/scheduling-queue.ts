@@ -20,7 +20,7 @@ export type QueueName = 'active' | 'backoff' | 'unschedulable' | 'gated';
 
 export interface QueuedPod extends HeapItem {
   pod: Pod;
-  /** Order of arrival in the queue that it is in. */
+  /** When the pod was enqueued or last failed. `sequence` breaks ties. */
   timestampNs: number;
   sequence: number;
   /** First put into activeQ (`moveToActiveQ`: InitialAttemptTimestamp); NaN = never yet. */
@@ -28,20 +28,20 @@ export interface QueuedPod extends HeapItem {
   attempts: number;
   unschedulableCount: number;
   errorCount: number;
-  /** Bit by filter plugin that rejected it last. */
+  /** Bitmask of the filter plugins that rejected the pod in its last attempt. */
   rejectors: number;
-  /** They are counted in `rejected`. */
+  /** Whether `rejectors` is included in the queue's `rejected` counts. */
   isCounted: boolean;
   backoffUntilNs: number;
-  /** NaN-free: none = it is being scheduled or bound. */
+  /** The pod's current queue; 'none' while it is being scheduled or bound. */
   queue: QueueName | 'none';
-  /** Of `#buckets`. */
+  /** The pod's key in `#buckets` while it is unschedulable. */
   bucket: string;
-  /** Index of the first event that it has not seen, while it is being scheduled. */
+  /** Index of the first cluster event after the pod was popped. */
   seenEvents: number;
-  /** Its victims are being deleted: it waits. */
+  /** True while the pod's victims are being deleted. It is not requeued until then. */
   isPreempting: boolean;
-  /** An event would have let it try again meanwhile. */
+  /** Whether an event would have requeued the pod while it was preempting. */
   wasHeld: boolean;
 }
 
@@ -50,7 +50,7 @@ export interface QueueOptions {
   readonly maxBackoffNs: number;
   /** An idle scheduler takes pods before their back-off ends (1.33). */
   readonly popFromBackoff: boolean;
-  /** Which bucket: what events cannot tell apart. */
+  /** Returns a key that is equal for pods that react identically to cluster events. */
   bucketOf(queued: QueuedPod): string;
   readonly hints: HintContext;
 }
@@ -77,7 +77,7 @@ export class SchedulingQueue {
   #unschedulable = 0;
   /** Pods that each plugin rejected in their last attempt, until they are tried again. */
   readonly rejected: number[] = Array.from({ length: FILTERS }, () => 0);
-  /** Pods that events made somebody look at: they cost. */
+  /** Number of pods examined for cluster events whose CPU time is not charged yet. */
   visited = 0;
 
   constructor(options: QueueOptions) {
@@ -145,7 +145,7 @@ export class SchedulingQueue {
     return queued;
   }
 
-  /** A new version of a pod that waits; it is worth a try where its spec or labels changed. */
+  /** Updates a pending pod. Requeues it if it was ungated, or its spec or labels changed. */
   update(pod: Pod, isGated: boolean, nowNs: number): void {
     const queued = this.#pods.get(pod.meta.uid);
     if (queued === undefined) return;
@@ -165,7 +165,7 @@ export class SchedulingQueue {
     }
   }
 
-  /** Gone, or bound by somebody else. */
+  /** Removes a pod that was deleted, or bound by another client. */
   remove(uid: number): void {
     const queued = this.#pods.get(uid);
     if (queued === undefined) return;
@@ -188,7 +188,7 @@ export class SchedulingQueue {
     return queued;
   }
 
-  /** It is bound, or will not be. */
+  /** Removes an in-flight pod that is bound or no longer needs scheduling. */
   done(queued: QueuedPod): void {
     this.#endFlight(queued);
     if (this.#pods.get(queued.pod.meta.uid) === queued) this.#pods.delete(queued.pod.meta.uid);
@@ -218,7 +218,7 @@ export class SchedulingQueue {
     } else this.#enterBucket(queued);
   }
 
-  /** The calls of its preemption have ended; `retry`: they failed, it is tried again anyway. */
+  /** Called when the preemption API calls end. `retry` requeues the pod because they failed. */
   endPreemption(queued: QueuedPod, retry: boolean, nowNs: number): void {
     queued.isPreempting = false;
     const wasHeld = queued.wasHeld;
@@ -229,7 +229,7 @@ export class SchedulingQueue {
     this.#requeue(queued, nowNs);
   }
 
-  /** Something happened: whom it may help is tried again. */
+  /** Requeues the unschedulable pods that the event may help. Returns whether any moved. */
   move(event: ClusterEvent, nowNs: number): boolean {
     if (this.#inFlight.size > 0) this.#events.push(event);
     let moved = false;
@@ -275,7 +275,7 @@ export class SchedulingQueue {
     return Math.min(first, this.#errors.peek()?.backoffUntilNs ?? Infinity);
   }
 
-  /** Pods that no event has helped for long enough. */
+  /** Requeues pods that have been unschedulable for longer than `UNSCHEDULABLE_MAX_NS`. */
   flushUnschedulable(nowNs: number): void {
     for (const [key, pods] of this.#buckets) {
       for (const queued of [...pods.values()]) {
@@ -289,7 +289,7 @@ export class SchedulingQueue {
     if (this.#inFlight.size > 0) this.#events.push(FLUSH_EVENT);
   }
 
-  /** Once after each attempt, and back at the next one, or when it goes. */
+  /** Adds the pod to `rejected` (1) or removes it (-1). Repeated calls have no effect. */
   #countRejected(queued: QueuedPod, by: 1 | -1): void {
     if (queued.isCounted === by > 0) return;
     queued.isCounted = by > 0;
@@ -352,7 +352,7 @@ export class SchedulingQueue {
     queued.queue = 'none';
   }
 
-  /** Events since it was popped. */
+  /** Returns the cluster events since the pod was popped. */
   #missed(queued: QueuedPod): readonly ClusterEvent[] {
     if (!this.#inFlight.has(queued)) return [];
     return this.#events.slice(queued.seenEvents - this.#eventsBefore);
@@ -365,7 +365,7 @@ export class SchedulingQueue {
       this.#events = [];
       return;
     }
-    // Pods took off in order: nobody needs what came before the oldest of them.
+    // The set is in pop order, so events from before its first pod can be dropped.
     for (const oldest of this.#inFlight) {
       const unneeded = oldest.seenEvents - this.#eventsBefore;
       if (unneeded < 1024) break;
