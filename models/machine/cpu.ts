@@ -67,10 +67,7 @@ export class Cpu {
   private readonly quotaCores: number[] = [];
   private readonly turnNs: number[] = [];
 
-  /**
-   * Jobs whose done event is already scheduled, in no order, `FIELDS` numbers each; removed lazily
-   * once their end has passed.
-   */
+  /** Jobs with a scheduled done event, unordered, `FIELDS` numbers each. Removed lazily. */
   private jobs = new Float64Array(16 * FIELDS);
   private count = 0;
   /** Number of direct jobs that the metrics still count as occupying a core. */
@@ -101,9 +98,7 @@ export class Cpu {
     });
   }
 
-  /**
-   * Returns the effective CPU speed for a process: the host's speed over its calibration factor.
-   */
+  /** Returns a process's CPU speed: the host's speed divided by its calibration factor. */
   speedOf(name: string): number {
     return this.speed / (calibrationOfProcess(this.calibration, name)?.cpuFactor ?? 1);
   }
@@ -124,10 +119,7 @@ export class Cpu {
     return id;
   }
 
-  /**
-   * Runs a job of `workNs` CPU time at speed 1, then dispatches (doneType, a, b). The scaled time
-   * is rounded to whole ns.
-   */
+  /** Runs `workNs` of CPU time at speed 1 (rounded to ns), then dispatches (doneType, a, b). */
   execute(process: ProcessId, workNs: number, doneType: number, a: number, b: number): void {
     const ns = Math.round(workNs / this.speeds[process]);
     assert(ns >= 0, 'work must be >= 0 ns');
@@ -193,9 +185,7 @@ export class Cpu {
     this.setHeld(process, this.held[process] & ~STOPPED);
   }
 
-  /**
-   * The whole machine stops (VM pause, live migration): every process, also those that come later.
-   */
+  /** Pauses all current and future processes on the host (VM pause, live migration). */
   freeze(): void {
     this.frozen = true;
     for (let p = 0; p < this.held.length; p++) this.setHeld(p, this.held[p] | FROZEN);
@@ -217,9 +207,7 @@ export class Cpu {
     return this.running + this.waiting.length + this.sharing.runnable;
   }
 
-  /**
-   * Whether the process has fewer jobs than cores, in which case Go wakes a thread for new work.
-   */
+  /** Whether the process has fewer jobs than cores, so that Go wakes a thread for new work. */
   hasIdleThread(process: ProcessId): boolean {
     if (this.sharing.active) return this.sharing.jobs(process) < this.cores;
     this.settle();
@@ -248,9 +236,7 @@ export class Cpu {
     for (let p = 0; p < this.held.length; p++) this.meter.count(p, this.usedNs(p));
   }
 
-  /**
-   * Whether the process's jobs can bypass fluid sharing: it is off, and no pause or quota applies.
-   */
+  /** Whether the process can bypass fluid sharing: it is off, and no pause or quota applies. */
   private isDirect(process: ProcessId): boolean {
     return (
       !this.sharing.active && this.held[process] === 0 && this.quotaCores[process] >= this.cores
