@@ -17,9 +17,9 @@ import { tlsCostsOf } from './tls.ts';
 
 /** v3_server.go `maxGapBetweenApplyAndCommitIndex`. */
 const APPLY_GAP_MAX = 5000;
-/** A lease's id in a message. */
+/** Size of a lease id in a message. */
 const LEASE_BYTES = 8;
-/** storage/quota.go: what a put is taken to cost on top of its key and value. */
+/** Overhead that the quota check adds to a put's key and value (storage/quota.go). */
 const QUOTA_OVERHEAD_BYTES = 256;
 const ALARM_ENTRY_BYTES = 64;
 
@@ -97,7 +97,7 @@ export class Admission {
     });
   }
 
-  /** The request's bytes have arrived; reading them takes CPU. */
+  /** Charges the gRPC CPU time for reading a request that has arrived. */
   arrive(slot: number, generation: number): void {
     const { features, requests } = this.#shared;
     if (!requests.isCurrent(slot, generation)) return;
@@ -109,7 +109,7 @@ export class Admission {
     this.#execute(requestNs + bytes * byteNs, this.#acceptType, slot, generation);
   }
 
-  /** Work of each copy: those of reads follow each other, of writes all but one run beside it. */
+  /** Charges `workNs` per represented request. Reads run in series; extra writes in parallel. */
   #execute(workNs: number, doneType: number, slot: number, generation: number): void {
     const { requests } = this.#shared;
     const { process } = this.#member;
@@ -132,7 +132,7 @@ export class Admission {
     this.#execute(this.#responseNs, this.#respondType, slot, generation);
   }
 
-  /** A read whose index was confirmed, or that is serializable. */
+  /** Serves a read that is serializable or whose ReadIndex has been confirmed. */
   serveRead(slot: number, generation: number): void {
     const { requests, sim } = this.#shared;
     if (!requests.isCurrent(slot, generation)) return;
@@ -157,7 +157,7 @@ export class Admission {
     this.#member.process.execute(work, this.#readType, slot, generation);
   }
 
-  /** What a read of named keys finds. */
+  /** Looks up the result of a read of named keys. */
   #look(slot: number): void {
     const { requests, keys, contents } = this.#shared;
     const read = requests.groupRead[slot] ?? null;
@@ -176,7 +176,7 @@ export class Admission {
     requests.valueBytes[slot] = value === null ? 0 : value.bytes;
   }
 
-  /** The backend's lock is free again. */
+  /** Resumes the reads and keep-alives that waited for the backend lock. */
   onStoreUnlocked(): void {
     let waiting = this.#blockedReads.size;
     while (waiting-- > 0) {
@@ -191,7 +191,7 @@ export class Admission {
     }
   }
 
-  /** A leader is known: proposals that waited for one go on. */
+  /** Retries the proposals that waited for a leader. */
   onLeader(): void {
     let waiting = this.#leaderless.size;
     while (waiting-- > 0) {
@@ -201,7 +201,7 @@ export class Admission {
     }
   }
 
-  /** The process is gone, and everything that waited in it. */
+  /** Drops all waiting requests when the process exits. */
   reset(): void {
     this.#leaderless.clear();
     this.#blockedReads.clear();
@@ -209,7 +209,7 @@ export class Admission {
     this.#countPending(0);
   }
 
-  /** Nobody waits for the result of this request's proposal any more. */
+  /** Stops counting this request's proposal as pending. */
   forget(slot: number): void {
     const { requests } = this.#shared;
     const life = requests.waitsIn[slot];
@@ -218,7 +218,7 @@ export class Admission {
       this.#countPending(this.#pendingCount - requests.copies[slot]);
   }
 
-  /** v3_server.go `processInternalRaftRequestOnce`: from the propose to the result or timeout. */
+  /** A proposal is pending until its result or timeout (`processInternalRaftRequestOnce`). */
   #countPending(count: number): void {
     this.#pendingCount = count;
     this.#pending.set(this.#shared.sim.nowNs, count);
@@ -260,8 +260,8 @@ export class Admission {
   }
 
   /**
-   * api/v3rpc/quota.go `check`: in place of each write that does not fit when it comes an alarm is
-   * proposed. The write is refused when that has ended, in whatever way.
+   * Whether a write exceeds the backend quota (api/v3rpc/quota.go `check`). If so, a NOSPACE alarm
+   * is proposed instead, and the write is rejected once that proposal succeeds or fails.
    */
   #isOverQuota(slot: number): boolean {
     const { features, requests, scenario } = this.#shared;
@@ -309,7 +309,7 @@ export class Admission {
     }
   }
 
-  /** A proposal whose result this request waits for. */
+  /** Creates a proposal whose result this request waits for. */
   #createAwaited(kind: KindCode, slot: number, generation: number): number {
     const { proposals } = this.#shared;
     const id = proposals.create(kind, this.#member.index);
@@ -330,7 +330,7 @@ export class Admission {
     proposals.keyBytes[row] = requests.keyBytes[slot];
     proposals.valueBytes[row] = requests.valueBytes[slot];
     proposals.count[row] = requests.compareFails[slot] === 1 ? -1 : requests.count[slot];
-    // A client compacts what it knows: up to the revision of its last answer, or of one before.
+    // Compact up to the requested revision, but not beyond the current one.
     if (requests.op[slot] === Op.compact) {
       const { revision } = this.#shared.keys;
       const asked = requests.expected[slot];
@@ -347,7 +347,7 @@ export class Admission {
     return id;
   }
 
-  /** An expired lease: the leader proposes its revoke. Null where no leader is known. */
+  /** Proposes to revoke an expired lease. Returns false if rejected, null if there is no leader. */
   proposeRevoke(lease: number): boolean | null {
     const { proposals } = this.#shared;
     const { applyGap, index, process, raft } = this.#member;

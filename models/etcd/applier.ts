@@ -22,27 +22,25 @@ import { evaluate, Result } from './state-machine.ts';
 /** Warn "apply request took too long" (embed/config.go `WarningApplyDuration`). */
 const SLOW_APPLY_NS = 100e6;
 /**
- * Entries of a run at most: some 300 us of work, which a commit may have to wait for where it would
- * get between two entries.
+ * Maximum entries per apply batch, about 300 us of work. This bounds the extra wait of a backend
+ * commit, which in etcd could run between two entries.
  */
 const RUN_MAX = 32;
-/** A lease in the backend's file (estimate). */
+/** Size of a lease in the database file (estimate). */
 const LEASE_FILE_BYTES = 64;
 
 export interface ApplierLinks {
-  /** The waiter of this request may be answered. */
+  /** Responds to the client that waits for this request. */
   respond(slot: number, generation: number, outcome: OutcomeCode): void;
-  /** CPU inside the transaction to notify the watchers of a key, of its group where it has one. */
+  /** Returns the CPU time to notify the watchers of a key or its group, inside the transaction. */
   notifyNs(key: number, group: number): number;
-  /**
-   * The entry at `index` is applied here: watchers look, of one group of named keys or (0) all.
-   */
+  /** Notifies watchers that the entry at `index` was applied. Group 0 checks all histories. */
   onRevision(index: number, revision: number, group: number): void;
   onGrant(lease: number): void;
   onRevoke(lease: number, done: boolean): void;
   onCompact(revision: number): void;
   onConfChange(entry: number): void;
-  /** The applied index moved and the queue is empty or at an entry boundary. */
+  /** Called after each apply batch, with the new applied index. */
   onApplied(index: number): void;
 }
 
@@ -57,20 +55,20 @@ export class Applier {
   appliedIndex = 0;
   handedIndex = 0;
   applying = false;
-  /** First entry of the run that is being applied. */
+  /** Index of the first entry in the batch being applied. */
   #runFrom = 0;
-  /** Its proposals, kept: a snapshot may take them out of the log meanwhile. */
+  /** The batch's proposals, copied because a snapshot may remove them from the log. */
   readonly #run: number[] = [];
   /** A snapshot is being installed. */
   #suspended = false;
-  /** The worker writes a snapshot. */
+  /** True while the apply worker writes a disk snapshot. */
   #away = false;
   /**
    * Entries up to here are already in the backend's file: a restart replays them without effect.
    */
   #skipTo = 0;
   #startNs = 0;
-  /** Request that the last entry answers; -1 = none. */
+  /** The request to respond to for the last applied entry; -1 if none. */
   #answerSlot = -1;
   #answerGeneration = 0;
   #answerOutcome: OutcomeCode = Outcome.ok;
@@ -117,7 +115,7 @@ export class Applier {
     });
   }
 
-  /** Committed entries up to `index` may be applied. */
+  /** Queues the committed entries up to `index` for applying. */
   hand(index: number): void {
     if (index <= this.handedIndex) return;
     const now = this.#shared.sim.nowNs;
@@ -127,13 +125,13 @@ export class Applier {
     this.kick();
   }
 
-  /** Raft took a snapshot up to `index`: what was to be applied before it is gone from the log. */
+  /** Stops applying while a received snapshot, which replaces the log up to `index`, installs. */
   suspend(index: number): void {
     this.#suspended = true;
     this.handedIndex = Math.max(this.handedIndex, index);
   }
 
-  /** The snapshot is installed; what was handed over meanwhile is applied now. */
+  /** Resumes applying after the snapshot at `index` is installed. */
   resume(index: number): void {
     this.#suspended = false;
     this.appliedIndex = Math.max(this.appliedIndex, index);
@@ -141,13 +139,13 @@ export class Applier {
     this.kick();
   }
 
-  /** The worker leaves its queue for something else, or comes back. */
+  /** Pauses or resumes applying while the worker writes a disk snapshot. */
   setAway(away: boolean): void {
     this.#away = away;
     this.kick();
   }
 
-  /** A new life of the process: entries up to `skipTo` are in the file (etcd `consistentIndex`). */
+  /** Resets after a restart. The database holds the entries up to `skipTo` (`consistentIndex`). */
   restart(raft: Raft, skipTo: number): void {
     this.#raft = raft;
     this.appliedIndex = raft.applied;
@@ -165,7 +163,7 @@ export class Applier {
     if (this.appliedIndex >= this.handedIndex) return;
     if (this.#backend.locked) return;
     const index = this.appliedIndex + 1;
-    // Raft has taken a snapshot; its installation begins with the next Ready.
+    // Raft has received a snapshot, which the next Ready installs.
     if (index < this.#raft.log.firstIndex) return;
     const now = this.#shared.sim.nowNs;
     this.applying = true;
@@ -188,7 +186,7 @@ export class Applier {
     this.#process.execute(work, this.#doneType, 0, 0);
   }
 
-  /** A write of keys that came through another member, and that no watcher here hears of. */
+  /** Whether an entry can be batched: a put from another member that has no watchers here. */
   #isQuiet(proposal: number): boolean {
     if (proposal <= 0) return false;
     const { proposals } = this.#shared;
@@ -199,7 +197,7 @@ export class Applier {
     return this.#links.notifyNs(proposals.key[row], proposals.group[row]) === 0;
   }
 
-  /** CPU time inside the lock. */
+  /** Returns the CPU time to apply an entry while holding the backend lock. */
   #workNs(index: number, proposal: number): number {
     if (proposal <= 0 || index <= this.#skipTo) return this.#applyNs;
     const { features, proposals } = this.#shared;
@@ -213,7 +211,7 @@ export class Applier {
     return work;
   }
 
-  /** Txns of this entry, each of which reads before it writes; copies are entries of their own. */
+  /** Returns the number of txns that this entry represents. Each reads before it writes. */
   #compares(row: number): number {
     const { proposals } = this.#shared;
     if (proposals.expected[row] !== NO_COMPARE) return proposals.count[row];
@@ -230,11 +228,11 @@ export class Applier {
     if (requests.isCurrent(slot, proposals.generation[row])) requests.applying[slot] = now;
   }
 
-  /** Operations of a txn beyond the first; keys that a lease's end deletes. */
+  /** Counts an entry's extra operations: the rest of a txn, or the keys that a revoke deletes. */
   #furtherOperations(row: number): number {
     const { proposals, leases } = this.#shared;
     if (proposals.kind[row] === Kind.txn) return proposals.count[row] - 1;
-    // Copies are entries of their own.
+    // Each extra represented write costs a full entry, which equals two operations.
     if (proposals.expected[row] !== NO_COMPARE) return 2 * (proposals.count[row] - 1);
     if (proposals.kind[row] !== Kind.leaseRevoke) return 0;
     const known = proposals.result[row] !== Result.pending;
@@ -274,7 +272,7 @@ export class Applier {
       else if (index > this.#skipTo) this.#apply(index, run[i]);
     }
     this.#backend.tryCommit();
-    // Whom a goroutine wakes waits for a thread; it goes on with the next entry itself.
+    // The apply goroutine continues with the next entry before the goroutines it woke can run.
     this.kick();
     this.#links.onApplied(last);
     this.#answer();
@@ -297,14 +295,14 @@ export class Applier {
     } else this.#finish(row);
   }
 
-  /** The entry took effect here: its waiter, if it waits at this member, is to be answered. */
+  /** Completes an applied entry, and prepares the response if its client waits at this member. */
   #finish(row: number): void {
     const { proposals, requests } = this.#shared;
     if (proposals.kind[row] === Kind.leaseRevoke)
       this.#links.onRevoke(proposals.lease[row], proposals.result[row] === Result.done);
     if (proposals.origin[row] !== this.#id) return;
     const value = proposals.value[row];
-    // The ring is long: it must not keep contents that are gone everywhere else.
+    // Drop the reference, so that the long proposal ring does not keep old values alive.
     proposals.value[row] = null;
     if (proposals.incarnation[row] !== this.#process.incarnation) return;
     const slot = proposals.request[row];
@@ -336,9 +334,7 @@ export class Applier {
     this.#links.respond(slot, this.#answerGeneration, this.#answerOutcome);
   }
 
-  /**
-   * What the entry does to this member's backend, watchers and lessor; true where it must commit.
-   */
+  /** Updates this member's backend, watchers and lessor. Returns true if a commit must follow. */
   #account(row: number, index: number): boolean {
     const { proposals, features } = this.#shared;
     if (proposals.result[row] !== Result.done) return false;

@@ -16,7 +16,7 @@ const NOTES = 10;
 /** revision.go `revInterval`. */
 const REVISION_INTERVAL_NS = 300e9;
 
-/** `compact` keeps so many revisions. */
+/** Starts automatic compaction. `compact` receives the number of revisions to keep. */
 export function startAutoCompactor(
   { sim, scenario, keys }: EtcdShared,
   name: string,
@@ -27,7 +27,7 @@ export function startAutoCompactor(
   const intervalNs = Math.min(retention, HOUR_NS);
   const isPeriodic = mode === 'periodic';
   const everyNs = isPeriodic ? Math.ceil(intervalNs / NOTES) : REVISION_INTERVAL_NS;
-  /** Revisions of the last retention, the oldest first. */
+  /** Revisions sampled during the last retention period, oldest first. */
   const noted = [keys.revision];
   let nextNs = sim.nowNs + retention;
   const type = sim.eventType(`${name}/autoCompaction`, () => {

@@ -29,11 +29,11 @@ type Holder = 'none' | 'commit' | 'defrag' | 'compaction' | 'watch';
 const Step = { write: 0, firstSync: 1, secondSync: 2, grow: 3 } as const;
 
 export interface BackendLinks {
-  /** The lock is free again: applies and reads that waited go on. */
+  /** Called when the backend lock is released, to resume waiting applies and reads. */
   onUnlock(): void;
   /** True while an apply runs inside the lock. */
   isApplying(): boolean;
-  /** No space left: etcd ends itself ("failed to commit tx"). */
+  /** Called when the disk is full, which makes etcd exit ("failed to commit tx"). */
   onFailure(): void;
   /** Index of the last entry whose effects are in the pending transaction. */
   appliedIndex(): number;
@@ -52,7 +52,7 @@ export class Backend {
   #commitWanted = false;
   #commitStartNs = 0;
   #afterCommit: (() => void)[] = [];
-  /** The file holds the effects of entries up to here. */
+  /** Index of the last raft entry that is committed to the database file. */
   committedIndex = 0;
   #committingIndex = 0;
   /** Size of the file, and the part of it on the freelist. */
@@ -61,7 +61,7 @@ export class Backend {
   /** Read transactions that pin pages: a snapshot being streamed. Freed pages wait for them. */
   #pinned = 0;
   #pinnedFree = 0;
-  /** A defragmentation has its copy and waits for them (backend.go `defrag`, bbolt `Close`). */
+  /** A finished defrag is waiting for open read transactions (`defrag`, bbolt `Close`). */
   #closing = false;
   readonly #timerType: number;
   readonly #stepType: number;
@@ -128,7 +128,7 @@ export class Backend {
     });
   }
 
-  /** Applies stop and new reads cannot start. */
+  /** Whether the batch transaction lock is held, which blocks applies and new reads. */
   get locked(): boolean {
     return this.#holder !== 'none';
   }
@@ -170,7 +170,7 @@ export class Backend {
     if (this.pending >= this.#shared.scenario.backendBatchLimit) this.#commitWanted = true;
   }
 
-  /** CPU time by which `reads` new read transactions begin. */
+  /** Starts `reads` read transactions and returns the CPU time of copying the read buffer. */
   beginReadsNs(reads: number): number {
     return this.#readBuffer.copyBytes(reads) * this.#readCopyByteNs;
   }
@@ -204,9 +204,8 @@ export class Backend {
   }
 
   /**
-   * Holds the lock for `workNs` of one core and then `syncs` syncs in a row, of `bytes` in all
-   * (defrag, compaction batch, watchers that catch up); `then` runs before the lock is free. False
-   * where the lock is taken: try again later.
+   * Holds the lock for `workNs` of CPU time, then for `syncs` sequential fsyncs of `bytes` in
+   * total. Calls `then` before unlocking. Returns false if the lock is busy; the caller must retry.
    */
   hold(
     holder: 'defrag' | 'compaction' | 'watch',
@@ -240,14 +239,14 @@ export class Backend {
     return true;
   }
 
-  /** Pages whose revisions are gone; reusable once no read transaction pins them. */
+  /** Frees the pages of compacted revisions, once no read transaction pins them. */
   free(bytes: number): void {
     if (this.#pinned > 0) this.#pinnedFree += bytes;
     else this.freeBytes = Math.min(this.fileBytes, this.freeBytes + bytes);
     this.#record();
   }
 
-  /** The file grows by this much at once (a fault, not a request). */
+  /** Grows the database file instantly, for fault injection. */
   grow(bytes: number): void {
     this.fileBytes += bytes;
     this.#record();
@@ -265,14 +264,14 @@ export class Backend {
     }
   }
 
-  /** Another file, without free pages, takes the place of this one. */
+  /** Replaces the database file with one that has no free pages. */
   replaceFile(bytes: number): void {
     this.fileBytes = Math.max(64 * 1024, bytes);
     this.freeBytes = 0;
     this.#record();
   }
 
-  /** Another file takes the place of this one, and it knows nothing of the log. */
+  /** Replaces the database file with a restored snapshot, and resets the consistent index. */
   restore(bytes: number): void {
     this.committedIndex = 0;
     this.#committingIndex = 0;

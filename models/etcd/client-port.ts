@@ -29,36 +29,36 @@ const BACKOFF_MAX_NS = 120e9;
 const BACKOFF_JITTER = 0.2;
 /** How long one attempt to connect may take (grpc/doc/connection-backoff.md: 20 s at least). */
 const DIAL_TIMEOUT_NS = 20e9;
-/** A dial hangs at a member that listens and does not serve; so often it is looked at. */
+/** Polling interval while a dial hangs on a member that listens but does not serve yet. */
 const READY_LOOK_NS = 50e6;
-/** Frames and headers of a request or an answer. */
+/** Size of the frames and headers of a request or response. */
 const FRAME_BYTES = 96;
 
 export interface ClientPortOptions {
-  /** 'clients/HOST', 'kube-apiserver/0/etcd': of its streams and events. */
+  /** Prefix of random stream and event names: 'clients/HOST', 'kube-apiserver/0/etcd'. */
   readonly name: string;
-  /** Its node of the network. */
+  /** The client's host name in the network model. */
   readonly networkHost: string;
-  /** The machine on which a process for it is made; unless it is part of one. */
+  /** The machine that the client runs on. */
   readonly hostName: string;
-  /** The process that it is part of; null = one of its own. */
+  /** The process that embeds this client; null creates a dedicated process. */
   readonly cpu: WorkProcess | null;
-  /** A connection through which nothing comes for so long is given up; Infinity never. */
+  /** A connection is closed after this long without traffic; Infinity disables the timeout. */
   readonly idleTimeoutNs: number;
 }
 
-/** The clients of one workload, as their port sees them. */
+/** Callbacks to the clients of one workload. */
 export interface PortClients {
   receive(slot: number, generation: number): void;
   onConnectionLost(slot: number, generation: number): void;
 }
 
-/** Two directions that live and die together. */
+/** Both directions of a connection to a member. They open and fail together. */
 interface MemberConnection {
   readonly to: Connection;
   readonly from: Connection;
   backoffNs: number;
-  /** 'draining': after a GOAWAY, what has begun goes on. 'dialing': SYNs are under way. */
+  /** 'draining' means that after a GOAWAY only existing calls and watches continue. */
   state: 'connected' | 'draining' | 'dialing' | 'none';
   /** The next attempt to dial. */
   next: EventId;
@@ -70,10 +70,10 @@ export class ClientPort {
   readonly #wakers: (() => void)[] = [];
   readonly #onLostListeners: ((member: number) => void)[] = [];
   readonly #onConnectedListeners: (() => void)[] = [];
-  /** By member: what reads the watch events of that connection, one after the other. */
+  /** Per member: the goroutine that reads the connection's watch events sequentially. */
   readonly readers: readonly SerialWork[];
   readonly #shared: EtcdShared;
-  /** Its machine and its certificate, as members see it. */
+  /** The client's host and certificate, for TLS handshakes. */
   readonly #own: { readonly host: string; readonly certificate: string };
   readonly #members: readonly EtcdMember[];
   readonly #connections: MemberConnection[];
@@ -122,7 +122,7 @@ export class ClientPort {
     });
   }
 
-  /** Of clients that have one to themselves. */
+  /** The dedicated client process. Throws if the client is embedded in another process. */
   get process(): EtcdProcess {
     assert(this.#process !== null, 'this port is part of another process');
     return this.#process;
@@ -137,7 +137,7 @@ export class ClientPort {
     return this.#connections[member].state === 'connected';
   }
 
-  /** The process of the clients is gone: whatever is on its way to it finds nobody. */
+  /** Drops all connections and stops redialing when the client process exits. */
   close(): void {
     this.#isOpen = false;
     for (const connection of this.#connections) {
@@ -147,7 +147,7 @@ export class ClientPort {
     }
   }
 
-  /** It starts again, and dials every member. */
+  /** Dials every member after the client process restarts. */
   open(): void {
     this.#isOpen = true;
     for (let member = 0; member < this.#connections.length; member++) {
@@ -165,12 +165,12 @@ export class ClientPort {
     this.#onLostListeners.push(listener);
   }
 
-  /** Called when there is a connection that was not there before. */
+  /** Registers a listener for newly established connections. */
   onConnected(listener: () => void): void {
     this.#onConnectedListeners.push(listener);
   }
 
-  /** Something other than a request (for a watch) leaves for the member; false: no connection. */
+  /** Sends a watch control message to a member. Returns false if there is no connection. */
   request(member: number, bytes: number, type: number, a: number, b: number): boolean {
     const connection = this.#connections[member];
     return carries(connection) && connection.to.send(FRAME_BYTES + bytes, type, a, b);
@@ -186,7 +186,7 @@ export class ClientPort {
     return connection.to.send(bytes, this.#members[member].requestArriveType, slot, generation);
   }
 
-  /** A member's answer leaves for this host. */
+  /** Sends a member's response to this client. */
   answer(member: number, slot: number, generation: number): void {
     const { requests } = this.#shared;
     const isRange = requests.op[slot] === Op.range;
@@ -197,13 +197,13 @@ export class ClientPort {
     this.#connections[member].from.send(bytes, this.#arriveType, slot, generation);
   }
 
-  /** Something other than an answer (a watch event) leaves for this host; false: no connection. */
+  /** Sends a member's watch message to this client. Returns false if there is no connection. */
   deliver(member: number, bytes: number, type: number, a: number, b: number): boolean {
     const connection = this.#connections[member];
     return carries(connection) && connection.from.send(bytes, type, a, b);
   }
 
-  /** The member takes no new calls (grpc-go clientconn.go `createTransport`, `onClose`). */
+  /** Handles a member's GOAWAY (grpc-go clientconn.go `createTransport`, `onClose`). */
   onGoAway(member: number): void {
     const connection = this.#connections[member];
     if (connection.state !== 'connected') return;
@@ -212,7 +212,7 @@ export class ClientPort {
     this.#dial(member);
   }
 
-  /** The member has closed the connections, or its kernel has: half a round trip later here. */
+  /** Called when a member closes its connections. The client notices half a round trip later. */
   onMemberDown(member: number): void {
     const connection = this.#connections[member];
     const delay = Math.round(connection.to.rttNs / 2);
@@ -241,13 +241,13 @@ export class ClientPort {
       this.#clients.get(requests.workload[slot])?.onConnectionLost(slot, requests.generation[slot]);
     }
     for (const listener of this.#onLostListeners) listener(member);
-    // Who waits for its next dial hears nothing of the end.
+    // A client that is already backing off keeps its scheduled redial.
     if (!wasConnected && connection.next !== NO_EVENT) return;
     connection.backoffNs = BACKOFF_FIRST_NS;
     this.#dial(member);
   }
 
-  /** The network broke one direction, or an attempt to dial it. */
+  /** Called when one direction of a connection breaks, or its dial fails. */
   #onDown(member: number): void {
     const connection = this.#connections[member];
     for (const direction of [connection.to, connection.from])
@@ -320,7 +320,7 @@ function handshakesOf(
   };
 }
 
-/** The kernel accepts a connection for one that stands still, and nobody greets on it. */
+/** A paused member's kernel accepts connections, but the gRPC handshake never completes. */
 function isServing({ isReady, process }: EtcdMember): boolean {
   return isReady && process.state === 'up';
 }

@@ -30,7 +30,7 @@ import { etcdFeatures } from './versions.ts';
 import { WatchChunks } from './watch-chunks.ts';
 import { type KeyRange, WatchHistories } from './watch-history.ts';
 
-/** Entries on their way beyond those that logs keep. */
+/** Extra capacity in the proposal ring for in-flight entries. */
 const PROPOSALS_IN_FLIGHT = 1 << 16;
 /** Between a stop and the next start of a process: exec and supervisor. */
 const RESTART_NS = 100e6;
@@ -41,15 +41,15 @@ const VALUE_BYTES_MAX = 1.5e6;
 /** api/v3rpc/watch.go `progressReportInterval`. */
 const PROGRESS_NS = 600e9;
 
-/** How the process of a member has changed; who ends it from outside sees to its next start. */
+/** A member's process event. After 'killed', whoever killed it is responsible for the restart. */
 export type ProcessChange = 'started' | 'killed' | 'exited';
 
 export interface EtcdClusterOptions {
-  /** Of its events and of the ports of its clients; several clusters of a run differ in it. */
+  /** Prefix of event and client names. Must be unique among the etcd clusters of a run. */
   readonly name?: string;
   /** --watch-progress-notify-interval; 10 min where absent. */
   readonly progressNotifyNs?: number;
-  /** Absent: all certificates are good for ever. */
+  /** If absent, certificates never expire. */
   readonly credentials?: Credentials;
 }
 
@@ -60,14 +60,14 @@ export class EtcdCluster {
   readonly ports = new Map<string, ClientPort>();
   readonly #peers: Peers;
   readonly #membership: Membership;
-  /** Snapshots of the store, and the way back to one. */
+  /** Snapshot backup and restore. */
   readonly recovery: Recovery;
-  /** Procedures of operators. */
+  /** Member replacement and rolling upgrades. */
   readonly operations: Operations;
   readonly #bootType: number;
   readonly #shutdown: Shutdown;
   readonly #portOfWorkload: Pick<ClientPort, 'answer'>[] = [];
-  /** Member that leads, or led last. */
+  /** Index of the current or most recent leader. */
   leaderIndex: number;
   #clients: number;
   #preloaded = false;
@@ -81,7 +81,7 @@ export class EtcdCluster {
   /** Campaigns begun since the start, the first one not counted. */
   campaigns = 0;
   readonly #campaignTerm: number[] = [];
-  /** By member: when it last began to listen; absent, before the run. */
+  /** Per member: when it last began to listen. Absent if it has been up since before the run. */
   readonly #bootedNs: number[] = [];
 
   constructor(
@@ -145,7 +145,7 @@ export class EtcdCluster {
     });
     this.operations = this.#createOperations();
     this.#shutdown = this.#createShutdown();
-    // Those that join later are known by name and stay away until an operator adds them.
+    // Members that join later exist already, but stay down until an operator adds them.
     for (const member of this.members.slice(etcd.members.length)) {
       member.stayOut();
       this.#peers.onDown(member.index);
@@ -188,7 +188,7 @@ export class EtcdCluster {
     };
   }
 
-  /** The port of the clients on a host; made at first use. */
+  /** Returns the etcd client connections of a host, creating them on first use. */
   port(hostName: string): ClientPort {
     let port = this.ports.get(hostName);
     if (port === undefined) {
@@ -204,7 +204,7 @@ export class EtcdCluster {
     return port;
   }
 
-  /** A port that is part of another process; `name` is its own. */
+  /** Creates client connections for another process, such as an API server. */
   openPort(options: ClientPortOptions): ClientPort {
     assert(!this.ports.has(options.name), `a second port ${options.name}`);
     const port = new ClientPort(this.shared, this.members, options);
@@ -212,12 +212,12 @@ export class EtcdCluster {
     return port;
   }
 
-  /** A number for clients that no workload of the scenario describes (`registerWorkload`). */
+  /** Allocates a `registerWorkload` id for a client that is not a scenario workload. */
   nextClient(): number {
     return this.#clients++;
   }
 
-  /** A group of named keys, with a history that may be watched. Call before `start`. */
+  /** Adds a watchable group of named keys, such as one resource. Call before `start`. */
   addGroup(name: string): { readonly group: number; readonly history: number } {
     const { contents, histories } = this.shared;
     const group = contents.addGroup(name);
@@ -226,7 +226,7 @@ export class EtcdCluster {
     return { group, history };
   }
 
-  /** A named key that was written before the run; its revision becomes the value's. */
+  /** Stores a named key that exists before the run, and sets the value's resourceVersion. */
   preload(group: number, name: string, keyBytes: number, value: StoredValue, copies = 1): void {
     const { keys, contents } = this.shared;
     const key = contents.acquire(group, name, 0);
@@ -235,7 +235,7 @@ export class EtcdCluster {
     this.#preloaded = true;
   }
 
-  /** Keeps what watchers of these keys are told; its number. Call before `start`. */
+  /** Adds a watch history for these key ranges and returns its index. Call before `start`. */
   addHistory(ranges: readonly KeyRange[]): number {
     const number = this.shared.histories.add(ranges, this.members.length);
     this.#readBy(number);
@@ -293,7 +293,7 @@ export class EtcdCluster {
     return index;
   }
 
-  /** Members that a target of the scenario means: a name, etcd/leader, etcd/followers, etcd/all. */
+  /** Resolves a member name, etcd/leader, etcd/followers or etcd/all to member indexes. */
   resolve(target: string): number[] {
     const all = this.members.filter((m) => m.inCluster).map((m) => m.index);
     switch (target) {
@@ -308,14 +308,13 @@ export class EtcdCluster {
     }
   }
 
-  // --- Operations of faults and operators
-  // ------------------------------------------------------------
+  // --- Faults and operator actions --------------------------------------------------------------
 
   kill(index: number, loseData: boolean): void {
     this.#end(index, loseData, 'killed');
   }
 
-  /** Its process ends, and what started it may start it again. */
+  /** Ends a member's process as if it had exited by itself. Its supervisor may restart it. */
   exit(index: number): void {
     this.#end(index, false, 'exited');
   }
@@ -331,7 +330,7 @@ export class EtcdCluster {
     for (const listener of this.#onProcess) listener(index, change);
   }
 
-  /** Starts a member's process; one that was removed ends at once. */
+  /** Starts a member's process, unless the member was removed or a restore is running. */
   boot(index: number): void {
     const member = this.members[index];
     if (member.isUp || !member.inCluster || this.recovery.isRestoring) return;
@@ -341,7 +340,7 @@ export class EtcdCluster {
     for (const listener of this.#onProcess) listener(index, 'started');
   }
 
-  /** As whoever watches over its process does: once its host runs, unless it is to stay down. */
+  /** Restarts a member as its supervisor would: once its host runs, unless a fault prevents it. */
   revive(index: number): void {
     const member = this.members[index];
     member.host.whenRunning(() => {
@@ -353,12 +352,12 @@ export class EtcdCluster {
     this.shared.sim.schedule(delayNs, this.#bootType, index, 0);
   }
 
-  /** SIGTERM; `end` is to end the process when it has let its clients and its leadership go. */
+  /** Sends SIGTERM. Calls `end` after draining clients and transferring leadership. */
   terminate(index: number, end: () => void): void {
     this.#shutdown.begin(this.members[index], end);
   }
 
-  /** A stop and, `downNs` after the end, a start; `graceful`: by SIGTERM. */
+  /** Stops a member, by SIGTERM if `graceful`, and starts it `downNs` after it exits. */
   restart(index: number, graceful: boolean, downNs = RESTART_NS): void {
     const end = () => {
       this.kill(index, false);
@@ -368,7 +367,7 @@ export class EtcdCluster {
     else end();
   }
 
-  /** To the peer that is up longest (util.go `longestConnected`); false where there is none. */
+  /** Transfers leadership to the longest-running voter (`longestConnected`). False if none. */
   #handOver(from: number): boolean {
     const since = (m: EtcdMember): number => this.#bootedNs[m.index] ?? 0;
     const [to] = this.members
@@ -395,8 +394,8 @@ export class EtcdCluster {
   }
 
   /**
-   * Every member's file grows to this fraction of the quota at once: somebody stored something
-   * large. `superseded`: it was overwritten since, so that a compaction frees it.
+   * Instantly grows every member's database to this fraction of the quota. With `superseded`, the
+   * added data counts as old revisions, which a compaction frees.
    */
   fillQuota(fraction: number, superseded = false): void {
     const bytes = fraction * this.shared.scenario.quotaBackendBytes;
@@ -445,8 +444,7 @@ export class EtcdCluster {
     leader.kick();
   }
 
-  // --- What members tell
-  // ---------------------------------------------------------------------------
+  // --- Member callbacks -------------------------------------------------------------------------
 
   #onBooted(member: number): void {
     this.#bootedNs[member] = this.shared.sim.nowNs;

@@ -13,24 +13,24 @@
 import { assert } from '../../engine/core/index.ts';
 import type { KeySpace } from './mvcc.ts';
 
-/** A value of a client, immutable but for its revision. */
+/** A value stored by a client. Only its resourceVersion is mutable. */
 export interface StoredValue {
-  /** Bytes of it in etcd, per copy. */
+  /** Size in etcd of one copy. */
   readonly bytes: number;
   /** Revision that wrote it; 0 until applied. */
   resourceVersion: number;
 }
 
-/** One change of one key, as watchers of its group are told. */
+/** A watch event: one change to one key. */
 export class KeyEvent {
   readonly revision: number;
-  /** Null: deleted. */
+  /** The new value; null for a delete. */
   readonly value: StoredValue | null;
-  /** Null: created. */
+  /** The previous value; null for a create. */
   readonly previous: StoredValue | null;
-  /** Identical keys that the key stands for. */
+  /** Number of identical keys that this key represents. */
   readonly copies: number;
-  /** What readers derive from it, once for all of them. */
+  /** Caches data that consumers derive from the event, so that they compute it once. */
   view: unknown = null;
 
   constructor(
@@ -49,47 +49,47 @@ export class KeyEvent {
 interface KeyGroup {
   readonly name: string;
   readonly keys: Map<string, number>;
-  /** Keys that exist, copies counted. */
+  /** Number of live keys, including the identical keys that each represents. */
   live: number;
 }
 
-/** A named key that exists, as a snapshot of the store keeps it. */
+/** A live named key in a snapshot. */
 export interface StoredKey {
   readonly group: number;
   readonly name: string;
-  /** Its number at that time. */
+  /** The key's id when the snapshot was taken. */
   readonly key: number;
   readonly value: StoredValue;
 }
 
-/** What a restored snapshot changed of a named key. */
+/** The change that a snapshot restore made to a named key. */
 export interface KeyChange {
   readonly group: string;
-  /** Null: was not there, is not there any more. */
+  /** The value before and after the restore; null if the key did not exist. */
   readonly before: StoredValue | null;
   readonly after: StoredValue | null;
-  /** Identical keys that the key stands for. */
+  /** Number of identical keys that this key represents. */
   readonly copies: number;
 }
 
-/** Told of every change as it is applied, in the order of revisions; it must not act on the run. */
+/** Called for every applied change, in revision order. Must not affect the simulation. */
 export type ContentsListener = (previous: StoredValue | null, value: StoredValue | null) => void;
 
-/** Requests that still mean an old key have ended long before. */
+/** Delay before a deleted key's id is reused. It outlasts any request that refers to the key. */
 const RELEASE_AFTER_NS = 180e9;
 
 export class KeyContents {
   readonly groups: KeyGroup[] = [{ name: '', keys: new Map(), live: 0 }];
   readonly values: (StoredValue | null)[] = [];
-  /** Checks of a run listen here; what stood there at the start counts as changes. */
+  /** Hook for invariant checks. Preloaded keys are also reported as changes. */
   listener: ContentsListener | null = null;
   readonly #keySpace: KeySpace;
-  /** 0 where the key is not there. */
+  /** Mod revision per key; 0 if the key does not exist. */
   readonly #modRevision: number[] = [];
   readonly #group: number[] = [];
   readonly #names: string[] = [];
   readonly #free: number[] = [];
-  // Keys that were deleted, or asked for and never written, in the order of time.
+  // Queue of key ids to recycle, oldest first: keys that were deleted, or never written.
   readonly #oldKey: number[] = [];
   readonly #oldRevision: number[] = [];
   readonly #oldNs: number[] = [];
@@ -104,7 +104,7 @@ export class KeyContents {
     return this.groups.length - 1;
   }
 
-  /** The key of this name; a name that is new gets a number. */
+  /** Returns the id of a named key, allocating one for a new name. */
   acquire(group: number, name: string, nowNs: number): number {
     const { keys } = this.groups[group];
     const known = keys.get(name);
@@ -131,7 +131,7 @@ export class KeyContents {
     return key >= 0 && key < this.#group.length ? this.#group[key] : 0;
   }
 
-  /** Number of a name's key; -1 where it never had one. */
+  /** Returns the id of a named key, or -1 if it has none. */
   find(group: number, name: string): number {
     return this.groups[group].keys.get(name) ?? -1;
   }
@@ -141,7 +141,7 @@ export class KeyContents {
     return this.#modRevision[key];
   }
 
-  /** A write was applied; the revision becomes the value's. Returns the value before. */
+  /** Applies a write and sets the value's resourceVersion. Returns the previous value. */
   store(key: number, value: StoredValue, revision: number, copies: number): StoredValue | null {
     const previous = this.values[key];
     if (previous === null) this.groups[this.#group[key]].live += copies;
@@ -152,7 +152,7 @@ export class KeyContents {
     return previous;
   }
 
-  /** A delete was applied. Returns what was there. */
+  /** Applies a delete and returns the previous value. */
   remove(key: number, revision: number, copies: number, nowNs: number): StoredValue | null {
     const previous = this.values[key];
     assert(previous !== null, 'a key without a value was deleted');
@@ -188,8 +188,8 @@ export class KeyContents {
   }
 
   /**
-   * Goes back to what a snapshot has, whose key space will be the store's. `copies`: by the
-   * snapshot's numbers. Returns what changed, and today's numbers of the snapshot's keys.
+   * Restores the named keys of a snapshot. `copies` is indexed by the snapshot's key ids. Returns
+   * the changes, and a map from the snapshot's key ids to the current ones.
    */
   restore(
     stored: readonly StoredKey[],
@@ -219,7 +219,7 @@ export class KeyContents {
     return { changes, numbers };
   }
 
-  /** Nothing is there any more. Returns what was. */
+  /** Deletes all named keys and returns their previous values. */
   #clear(
     revision: number,
     nowNs: number,
@@ -242,7 +242,7 @@ export class KeyContents {
     return before;
   }
 
-  /** Gives back the numbers of keys that are gone from every file. */
+  /** Recycles the ids of deleted keys whose tombstones have been compacted. */
   onCompacted(revision: number, nowNs: number): void {
     while (this.#oldHead < this.#oldKey.length) {
       const at = this.#oldHead;
@@ -253,7 +253,7 @@ export class KeyContents {
     if (this.#oldHead > 4096 && this.#oldHead * 2 > this.#oldKey.length) this.#trim();
   }
 
-  /** Where it lives again it will retire again; a later retirement of it decides. */
+  /** Frees a key's id, unless the key exists again or was queued again later. */
   #release(key: number, at: number): void {
     if (this.values[key] !== null || this.#lastRetired[key] !== at + this.#dropped) return;
     this.groups[this.#group[key]].keys.delete(this.#names[key]);
@@ -262,7 +262,7 @@ export class KeyContents {
     this.#free.push(key);
   }
 
-  /** By key: number of its last retirement. */
+  /** Per key: the position of its latest entry in the recycling queue. */
   readonly #lastRetired: number[] = [];
   #dropped = 0;
 
@@ -287,11 +287,11 @@ export class KeyContents {
  */
 export class GroupRead {
   readonly group: number;
-  /** Keys of a page; 0 = all. */
+  /** Maximum keys per page; 0 for no limit. */
   limit: number;
-  /** Of a prefix within the group; null = all of it. */
+  /** Selects the values under a prefix; null reads the whole group. */
   readonly #accepts: ((value: StoredValue) => boolean) | null;
-  /** Taken when the first page is read. */
+  /** All matching values, captured when the first page is read. */
   values: readonly StoredValue[] | null = null;
   revision = 0;
   /** The page: values from .. to - 1, and their bytes. */
@@ -299,7 +299,7 @@ export class GroupRead {
   to = 0;
   #next = 0;
   bytes = 0;
-  /** Its revision was compacted since the page before. */
+  /** Whether the read's revision has been compacted since the previous page. */
   compacted = false;
 
   constructor(
@@ -316,7 +316,7 @@ export class GroupRead {
     return this.values !== null && this.to >= this.values.length;
   }
 
-  /** Another read that goes on where this one stands. */
+  /** Returns an independent read that continues from the same position. */
   copy(): GroupRead {
     const read = new GroupRead(this.group, this.limit, this.#accepts);
     read.values = this.values;
@@ -325,12 +325,12 @@ export class GroupRead {
     return read;
   }
 
-  /** The page has come: what is read next begins here, as a rule after it. */
+  /** Sets the start of the next page, by default the end of the current one. */
   advance(to = this.to): void {
     this.#next = to;
   }
 
-  /** The page, at the member that reads; maybe again, where an answer was lost. */
+  /** Reads the current page on the server. A retry reads the same page again. */
   readPage(contents: KeyContents, keySpace: KeySpace): void {
     if (this.values === null) {
       const values = contents.valuesOf(this.group);

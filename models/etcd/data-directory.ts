@@ -15,7 +15,7 @@ export interface InitialCluster {
 export class DataDirectory {
   /** Index up to which the backend file was complete when the process stopped. */
   backendIndex = 0;
-  /** The data was lost while the leader may still count on its entries. */
+  /** Whether the data was lost. The leader may still assume that this member has its entries. */
   isLost = false;
   readonly #shared: EtcdShared;
   readonly #id: number;

@@ -40,7 +40,7 @@ export class Inbox {
   readonly #byteNs: number;
   readonly #loopEntryNs: number;
 
-  /** `onLostLog`: the leader counts on entries that this member does not have. */
+  /** `onLostLog` is called if the leader's commit index refers to entries that were lost here. */
   constructor(
     shared: EtcdShared,
     member: InboxMember,
@@ -61,7 +61,7 @@ export class Inbox {
     this.#loopEntryNs = constants.get('etcd.loopEntryNs');
   }
 
-  /** A message that was read, or a snapshot's that is on disk, goes to raft. */
+  /** Passes a decoded message, or a saved snapshot's message, to raft. */
   step(slot: number): void {
     const message = this.#pool.get(slot);
     const { raft, loop } = this.#member;
@@ -77,7 +77,7 @@ export class Inbox {
     loop.kick();
   }
 
-  /** The process is gone, and what was in its sockets. */
+  /** Drops all unread messages when the process exits. */
   reset(): void {
     if (this.#reading >= 0) this.#pool.release(this.#pool.get(this.#reading));
     this.#reading = -1;
@@ -129,8 +129,8 @@ export class Inbox {
   }
 
   /**
-   * log.go `commitTo` panics: "tocommit is out of range. Was the raft log corrupted, truncated, or
-   * lost?" A heartbeat names what this member once acknowledged.
+   * Detects a heartbeat that commits entries which this member acknowledged and then lost. log.go
+   * `commitTo` panics: "tocommit is out of range. Was the raft log corrupted, truncated, or lost?"
    */
   #isBeyondLog(message: Message): boolean {
     const { raft } = this.#member;

@@ -16,7 +16,7 @@ import {
 } from '../../engine/core/index.ts';
 import type { EtcdProcess } from './process.ts';
 
-/** Mean time until one comes: long beside the gaps between entries, short beside a fault. */
+/** Mean delay of an extra write: longer than the gaps between entries, shorter than a fault. */
 const SPREAD_NS = 1e9;
 
 export interface JointWritesLinks {
@@ -26,9 +26,9 @@ export interface JointWritesLinks {
   readonly entryNs: number;
   /** CPU time of reading one message from a peer. */
   readonly messageNs: number;
-  /** Messages from peers that this turn would bring the member, and that are not simulated. */
+  /** Returns the number of peer messages in this loop iteration that are not simulated. */
   messagesPerTurn(): number;
-  /** One has come. */
+  /** Called when an extra write arrives. */
   onDue(): void;
 }
 
@@ -36,9 +36,9 @@ export class JointWrites {
   readonly #links: JointWritesLinks;
   readonly #stream: Stream;
   readonly #dueType: number;
-  /** Writes that no turn has taken; a mean, so not whole. */
+  /** Expected number of extra writes that the raft loop has not processed; may be fractional. */
   #left = 0;
-  /** When the first of them comes, or came. */
+  /** Arrival time of the earliest unprocessed write. */
   #firstNs = Number.POSITIVE_INFINITY;
   #timer: EventId = NO_EVENT;
   #takenNs = 0;
@@ -52,13 +52,13 @@ export class JointWrites {
     });
   }
 
-  /** An entry was synced that stands for so many other writes. */
+  /** Adds the extra writes that a synced entry represents. */
   add(writes: number): void {
     this.#left += writes;
     if (writes > 0 && this.#firstNs > this.#links.sim.nowNs) this.#draw();
   }
 
-  /** The loop has nothing else to do: true where some have come, else `onDue` is called then. */
+  /** Whether an extra write has arrived. If not, schedules `onDue` for the next one. */
   areDue(): boolean {
     const { sim, process } = this.#links;
     if (this.#firstNs <= sim.nowNs) return true;
@@ -68,13 +68,13 @@ export class JointWrites {
     return false;
   }
 
-  /** A turn begins, and takes all that have come; false where there are none. */
+  /** Consumes the extra writes that have arrived and charges their CPU time. False if none has. */
   take(): boolean {
     const { sim, process, entryNs, messageNs } = this.#links;
     if (this.#firstNs > sim.nowNs) return false;
     const left = (this.#left - 1) * exp((this.#firstNs - sim.nowNs) / SPREAD_NS);
     const taken = this.#left - left;
-    // The process has woken for each. The turn itself pays for one wake-up.
+    // Each write woke the process. The loop iteration itself pays for one wake-up.
     const idleNs = (sim.nowNs - this.#takenNs) / (taken + 1);
     const messages = this.#links.messagesPerTurn();
     process.spin((taken + messages) * process.lookingNs(idleNs) + messages * messageNs);
@@ -85,7 +85,7 @@ export class JointWrites {
     return true;
   }
 
-  /** The process is gone. */
+  /** Drops the pending writes when the process exits. */
   reset(): void {
     this.#left = 0;
     this.#draw();

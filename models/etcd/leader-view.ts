@@ -28,7 +28,7 @@ export class LeaderView {
     });
   }
 
-  /** Takes another view; returns the one before it. */
+  /** Records the current leader and returns the previous one. */
   see(lead: number): number {
     const before = this.lead;
     this.lead = lead;

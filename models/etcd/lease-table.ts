@@ -15,12 +15,12 @@ import { assert, grown } from '../../engine/core/index.ts';
 
 const ROW_BITS = 20;
 const ROW_MASK = (1 << ROW_BITS) - 1;
-/** Leases alive at once; row 0 stands for no lease. */
+/** Maximum number of live leases. Row 0 means no lease. */
 export const LEASES_MAX = ROW_MASK;
 const GENERATION_MASK = 0x7ff;
 const NONE = -1;
 
-/** A lease as a snapshot of the store keeps it, and the keys that hang on it. */
+/** A lease in a snapshot, with its attached keys. */
 export interface StoredLease {
   readonly lease: number;
   readonly ttlMs: number;
@@ -28,7 +28,7 @@ export interface StoredLease {
 }
 
 export class LeaseTable {
-  /** 3/2 of the election's ticks, rounded up to a second (etcd server.go `minTTL`). */
+  /** Minimum TTL: 1.5 election timeouts, rounded up to a second (etcd server.go `minTTL`). */
   readonly ttlMsMin: number;
   /** Leases alive, as the member furthest ahead sees it. */
   live = 0;
@@ -36,7 +36,7 @@ export class LeaseTable {
   ttlMs = new Float64Array(64);
   grantedNs = new Float64Array(64);
   renewedNs = new Float64Array(64);
-  /** Index of the grant and, where it was revoked, of the revoke; else Infinity. */
+  /** Raft indexes of the grant and the revoke. The latter is Infinity for a live lease. */
   #grantedIndex = new Float64Array(64);
   #revokedIndex = new Float64Array(64).fill(0);
   #generation = new Int32Array(64);
@@ -57,7 +57,7 @@ export class LeaseTable {
     this.ttlMsMin = 1000 * Math.ceil(ttlNsMin / 1e9);
   }
 
-  /** Row of a lease in the columns above, whether it still lives there or not. */
+  /** Returns a lease's row, without checking that the lease is still live. */
   row(lease: number): number {
     return lease & ROW_MASK;
   }
@@ -77,7 +77,7 @@ export class LeaseTable {
     return this.leaseIn(row);
   }
 
-  /** The lease that lives, or last lived, in a row. */
+  /** Returns the id of the current or most recent lease in a row. */
   leaseIn(row: number): number {
     return this.#generation[row] * (ROW_MASK + 1) + row;
   }
@@ -87,14 +87,14 @@ export class LeaseTable {
     return row > 0 && this.leaseIn(row) === lease && this.#revokedIndex[row] === Infinity;
   }
 
-  /** A member that has applied up to `index` has this lease. */
+  /** Whether the lease exists on a member that has applied up to `index`. */
   isPresent(lease: number, index: number): boolean {
     const row = lease & ROW_MASK;
     if (row === 0 || this.leaseIn(row) !== lease) return false;
     return this.#grantedIndex[row] <= index && index < this.#revokedIndex[row];
   }
 
-  /** Forgets a lease whose keys were taken away by `takeKey`; false where it was not there. */
+  /** Revokes a lease after `takeKey` has detached its keys. Returns false if it is not live. */
   revoke(lease: number, index: number): boolean {
     if (!this.isLive(lease)) return false;
     const row = lease & ROW_MASK;
@@ -112,7 +112,7 @@ export class LeaseTable {
     return key;
   }
 
-  /** A put ties the key to this lease (0: to none) and unties it from the one before. */
+  /** Attaches a key to a lease (0 for none), detaching it from its previous one. */
   attach(key: number, lease: number, keyBytes: number): void {
     this.detach(key);
     if (lease === 0) return;
@@ -140,7 +140,7 @@ export class LeaseTable {
     this.#leaseOfKey[key] = 0;
   }
 
-  /** Keys that hang on a lease. */
+  /** Returns the number of keys attached to a lease. */
   keyCount(lease: number): number {
     return this.isLive(lease) ? this.#keyCount[lease & ROW_MASK] : 0;
   }
@@ -170,8 +170,8 @@ export class LeaseTable {
   }
 
   /**
-   * Goes back to the leases of a snapshot. One that has ended since gets a number of its own, for
-   * its row may be another's now. Returns today's numbers.
+   * Restores a snapshot's leases. One that was revoked since gets a new id, because its row may
+   * have been reused. Returns a map from the snapshot's ids to the current ones.
    */
   restore(
     stored: readonly StoredLease[],
@@ -185,7 +185,7 @@ export class LeaseTable {
       if (!this.isLive(lease)) continue;
       while (this.takeKey(lease) >= 0);
       if (!kept.has(lease)) this.revoke(lease, 0);
-      // The log begins anew, and every member has it from its beginning.
+      // The raft log restarts, so the lease exists on every member from index 0.
       else this.#grantedIndex[row] = 0;
     }
     for (const { lease: before, ttlMs, keys } of stored) {

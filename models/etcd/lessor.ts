@@ -30,9 +30,9 @@ const SCAN_NS = 500e6;
 const REVOKE_RATE = 1000;
 const SCAN_LEASES_MAX = REVOKE_RATE / 2;
 const PENDING_REVOKES_MAX = 16;
-/** `Promote`: fewer expiries a second than can be revoked. */
+/** `Promote` limits expiries per second to less than the revoke rate. */
 const EXPIRES_PER_SECOND = (3 * REVOKE_RATE) / 4;
-/** server.go `isActive`: a tick within so many intervals. */
+/** The raft loop counts as active if it ticked within this many intervals (`isActive`). */
 const ACTIVE_TICKS = 3;
 
 /** What a lessor needs of its member. */
@@ -47,7 +47,7 @@ export interface LessorMember {
   readonly admission: { proposeRevoke(lease: number): boolean | null };
 }
 
-/** What one scan found; its leases are revoked in order. */
+/** The expired leases found by one scan, which are revoked in order. */
 interface RevokeList {
   readonly leases: readonly number[];
   readonly foundNs: number;
@@ -70,13 +70,13 @@ export class Lessor {
   readonly #member: LessorMember;
   /** Manages deadlines: true from the first applied entry of its term to the loss of leadership. */
   primary = false;
-  /** By row, on this host's monotonic clock. */
+  /** Deadline per lease row, on this host's monotonic clock. */
   #deadlineNs = new Float64Array(64);
   readonly #queue = new ExpiryQueue();
   readonly #revokes = new Map<number, Revoke>();
   #attempts = 0;
   readonly #leaderless: number[] = [];
-  /** Lists found while the raft loop was stuck (`ensureLeadership`). */
+  /** Expired leases found while the raft loop was stuck. They wait for `ensureLeadership`. */
   #suspects: RevokeList[] = [];
   #scanning = false;
   readonly #phaseNs: number;
@@ -137,15 +137,14 @@ export class Lessor {
     return this.#deadlineNs[leases.row(lease)];
   }
 
-  // --- What the log says
-  // ---------------------------------------------------------------------------
+  // --- Applied entries --------------------------------------------------------------------------
 
   onGrant(lease: number): void {
     this.#granted.add();
     if (this.primary) this.#refresh(lease, 0);
   }
 
-  /** The keys are gone and so is the lease. */
+  /** Called when a revoke is applied. `done` is false if the lease was not found. */
   onRevoke(lease: number, done: boolean): void {
     if (done) {
       this.#revoked.add();
@@ -154,7 +153,7 @@ export class Lessor {
     this.#finish(lease, done);
   }
 
-  /** The leader applied the empty entry of its term. */
+  /** Takes over lease expiry, once the new leader has applied its term's first entry. */
   promote(): void {
     const { leases, scenario } = this.#shared;
     this.primary = true;
@@ -197,12 +196,12 @@ export class Lessor {
     return 'ok';
   }
 
-  /** The process starts: the scan's timer has a phase of its own. */
+  /** Records the process start time, from which expiry scans are scheduled. */
   start(): void {
     this.#startNs = this.#shared.sim.nowNs;
   }
 
-  /** The process is gone. */
+  /** Drops all deadlines and pending revokes when the process exits. */
   reset(): void {
     this.demote();
     this.#revokes.clear();
@@ -310,7 +309,7 @@ export class Lessor {
     else this.#revokeMore(list);
   }
 
-  /** server.go `isActive`: the raft loop turned lately. */
+  /** Whether the raft loop has ticked recently (server.go `isActive`). */
   get isActive(): boolean {
     const { scenario, sim } = this.#shared;
     const allowedNs = this.#process.localDelay(ACTIVE_TICKS * scenario.heartbeatIntervalNs);
@@ -318,8 +317,8 @@ export class Lessor {
   }
 
   /**
-   * `ensureLeadership` of a member that was stuck is a linearizable read: it ends when the loop
-   * turns again, and only who still leads then goes on. Here it is looked at with the next scan.
+   * Models `ensureLeadership`, a linearizable read that ends when a stuck raft loop runs again. The
+   * revokes proceed only if this member is still leader. The model checks at each scan.
    */
   #resolveSuspects(): void {
     if (this.#suspects.length === 0 || !this.isActive) return;
@@ -346,7 +345,7 @@ export class Lessor {
     }
   }
 
-  /** False where the server refuses; without a leader the proposal waits for one. */
+  /** Proposes a revoke, or queues it until there is a leader. Returns false if it is rejected. */
   #propose(lease: number): boolean {
     const proposed = this.#member.admission.proposeRevoke(lease);
     if (proposed === null) this.#leaderless.push(lease);
@@ -363,7 +362,7 @@ export class Lessor {
     this.#revokeMore(revoke.list);
   }
 
-  /** The end of a lease that this lessor found expired, even if it had given up on the answer. */
+  /** Reports the revoke of a lease that expired here, even if its proposal had timed out. */
   #report(lease: number): void {
     const { leases, metrics, sim } = this.#shared;
     const row = leases.row(lease);

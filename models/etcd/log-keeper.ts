@@ -28,7 +28,7 @@ export class LogKeeper {
   /** Index of the last disk snapshot; 0 none yet. */
   snapshotAt = 0;
   #compactedAt = 0;
-  /** Last entry before the disk snapshot that is due; 0 none is. */
+  /** The last entry to apply before a due disk snapshot; 0 if none is due. */
   #batchEnd = 0;
 
   constructor(shared: EtcdShared, member: LogMember) {
@@ -40,7 +40,7 @@ export class LogKeeper {
   onApplied(index: number): void {
     const { scenario, features } = this.#shared;
     const { raft, maintenance } = this.#member;
-    // Raft learns at advance, a moment later than the apply worker, what was applied.
+    // Raft's applied index lags the apply worker's until `advance`.
     const applied = Math.min(index, raft.applied);
     if (applied - this.snapshotAt > scenario.snapshotCount && this.#isBatchDone(index)) {
       this.snapshotAt = applied;
@@ -60,7 +60,7 @@ export class LogKeeper {
     return true;
   }
 
-  /** The data is gone, and the snapshots with it. */
+  /** Resets the snapshot state after the member's data is lost. */
   forget(): void {
     this.snapshotAt = 0;
     this.#compactedAt = 0;

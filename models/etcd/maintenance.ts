@@ -25,7 +25,7 @@ const DEFRAG_BATCH_KEYS = 10_000;
  * `releaseDelayAfterSnapshot`).
  */
 const RELEASE_AFTER_SNAPSHOT_NS = 30e9;
-/** Of a disk snapshot, which holds the membership alone: its file, the record in the WAL. */
+/** A disk snapshot holds only the membership. It syncs its .snap file and a WAL record. */
 const SNAPSHOT_SYNCS = 2;
 const SNAPSHOT_FILE_BYTES = 4096;
 
@@ -41,11 +41,11 @@ export interface MaintenanceLinks {
 }
 
 interface Compaction {
-  /** Of those that it walks; the share of them that goes, and the bytes freed for each. */
+  /** Revisions left to scan, the fraction that is removed, and bytes freed per scanned one. */
   revisionsLeft: number;
   readonly removedShare: number;
   readonly bytesPerRevision: number;
-  /** The last beat of its ticker that it has taken, or its beginning. */
+  /** The last tick that the compaction consumed, or its start time. */
   beatNs: number;
 }
 
@@ -54,14 +54,13 @@ export class Maintenance {
   readonly #member: EtcdMember;
   readonly #links: MaintenanceLinks;
   sendingSnapshots = 0;
-  /** The last file that a leader sent here. */
+  /** The last snapshot file received from a leader. */
   received: SnapshotFile = { bytes: 0, freeBytes: 0 };
   #compactions: Compaction[] = [];
   #compactedTo = 0;
   #compactionSleeping = false;
   #defrag: (() => void) | null = null;
   #installing = -1;
-  /** Messages whose snapshot waits for the commit that precedes its reading. */
   readonly #compactType: number;
   readonly #saveType: number;
   readonly #syncType: number;
@@ -107,7 +106,7 @@ export class Maintenance {
     this.#saveDone.length = 0;
   }
 
-  /** The lock is free: whoever waited for it tries again. */
+  /** Retries a defrag or compaction that waited for the backend lock. */
   onStoreUnlocked(): void {
     if (this.#defrag !== null) this.#tryDefrag();
     else this.#tryCompact();
@@ -137,7 +136,7 @@ export class Maintenance {
     this.#tryCompact();
   }
 
-  /** By compactions under way, which a start ends (kvstore.go `restore`): here at once. */
+  /** Bytes that running compactions have yet to free. A restart frees them at once (`restore`). */
   get #bytesToFree(): number {
     return this.#compactions.reduce(
       (sum, job) => sum + job.revisionsLeft * job.bytesPerRevision,
@@ -166,7 +165,7 @@ export class Maintenance {
     });
   }
 
-  /** Until the next batch: a sleep, or the beat of a ticker whose channel holds one. */
+  /** Returns the pause before the next batch: a fixed sleep, or the time to the next tick. */
   #pauseNs(job: Compaction): number {
     const { features, sim } = this.#shared;
     const periodNs = this.#member.process.localDelay(COMPACT_SLEEP_NS);
@@ -219,8 +218,9 @@ export class Maintenance {
   }
 
   /**
-   * server.go `snapshot`: commit the backend, sync a small .snap file, then a record of the WAL.
-   * Who applies does all of it from 3.6 on, once what raft writes is on disk; before, the commit.
+   * Writes a disk snapshot (server.go `snapshot`): commits the backend, then syncs a .snap file and
+   * a WAL record. From 3.6 this blocks applies and waits for the current Ready to be saved. For
+   * earlier versions only the commit is modelled.
    */
   diskSnapshot(): void {
     const { applier, backend, loop } = this.#member;
@@ -244,7 +244,7 @@ export class Maintenance {
     else applier.setAway(false);
   }
 
-  /** A follower needs entries that are compacted: the whole file goes to it. */
+  /** Sends the whole database to a follower that needs compacted log entries. */
   send(message: Message): void {
     const startNs = this.#shared.sim.nowNs;
     const { backend } = this.#member;
@@ -256,7 +256,7 @@ export class Maintenance {
     });
   }
 
-  /** The receiver has the file, or never will (server.go `sendMergedSnap`). */
+  /** Called when a snapshot transfer succeeds or fails (server.go `sendMergedSnap`). */
   onSent(to: number, ok: boolean): void {
     const { process, raft } = this.#member;
     raft.reportSnapshot(to + 1, ok);
@@ -271,7 +271,7 @@ export class Maintenance {
       );
   }
 
-  /** Raft accepted a snapshot: the store is opened anew; nothing is applied meanwhile. */
+  /** Reopens the store from a received snapshot. Applies are suspended meanwhile. */
   installSnapshot(index: number): void {
     const { constants } = this.#shared;
     const { bytes } = this.received;

@@ -5,23 +5,22 @@ import type { Message } from './raft/index.ts';
 
 export interface MemberLinks {
   sendPeer(from: number, message: Message): void;
-  /** The answer leaves for the client's host. */
+  /** Sends a response to the client. */
   sendResponse(member: number, slot: number, generation: number): void;
-  /** This member has a new view of who leads (0 none). */
+  /** Called when the member's known leader (0 for none) or its role changes. */
   onLeaderSeen(member: number, lead: number): void;
   /** The process ended by itself (WAL failure). */
   onExit(member: number): void;
-  /** Its supervisor starts it again. */
+  /** Restarts the member, as its supervisor would. */
   revive(member: number): void;
   /** A configuration change was applied here. */
   onConfChange(member: number, entry: number): void;
-  /** The member with this index. */
   member(index: number): EtcdMember;
   /** HTTP to a peer; false where it cannot be reached. */
   http(from: number, to: number, bytes: number, type: number, a: number, b: number): boolean;
   sendSnapshot(from: number, message: Message, file: SnapshotFile): void;
-  /** Other members whose process listens. */
+  /** Returns the number of other members that are listening. */
   activePeers(member: number): number;
-  /** It serves again after a start. */
+  /** Called when the member has finished starting and listens again. */
   onBooted(member: number): void;
 }

@@ -54,13 +54,13 @@ export class EtcdMember {
   readonly memory: MemberMemory;
   raft: Raft;
   readonly loop: ReadyLoop;
-  /** Removed from the configuration, or not yet added: it takes no part. */
+  /** False if the member has been removed from the cluster, or not added yet. */
   inCluster = true;
-  /** No fault keeps it down: its supervisor may start it. */
+  /** False while a fault prevents the supervisor from restarting the member. */
   mayStart = true;
-  /** It was told to end, and takes no new connections of clients. */
+  /** True during a graceful shutdown, when new client connections are refused. */
   isClosing = false;
-  /** Members may run different versions. */
+  /** A per-member copy, because members may run different versions. */
   readonly #shared: OwnShared;
   #nextFeatures: EtcdFeatures | null = null;
   readonly #links: MemberLinks;
@@ -71,7 +71,7 @@ export class EtcdMember {
   readonly #logKeeper: LogKeeper;
   readonly #inbox: Inbox;
   #booting = false;
-  /** What it must have applied to be ready; Infinity until it has heard of a leader. */
+  /** The index to apply before serving clients. Infinity after a boot, until a leader is known. */
   #readyIndex = 0;
   readonly #view: LeaderView;
   readonly #startTicks: StartTicks;
@@ -138,14 +138,15 @@ export class EtcdMember {
     return this.#requestType;
   }
 
-  /** Up, and past its start. */
+  /** Whether the process is running and has finished starting. */
   get isListening(): boolean {
     return this.isUp && !this.#booting;
   }
 
   /**
-   * It serves clients (embed/serve.go `serve`) once it has applied its own first proposal
-   * (server.go `publishV3`); here, all that its leader had committed before that one.
+   * Whether the member serves clients (embed/serve.go `serve`). etcd waits until it has applied its
+   * own first proposal (`publishV3`); the model waits for the leader's commit index at first
+   * contact.
    */
   get isReady(): boolean {
     return this.isListening && this.applier.appliedIndex >= this.#readyIndex;
@@ -173,12 +174,12 @@ export class EtcdMember {
     this.#ticker.start(phaseNs);
   }
 
-  /** Something happened to raft outside of a message: look whether the loop has work. */
+  /** Wakes the raft loop after a local change, such as a proposal. */
   kick(): void {
     this.loop.kick();
   }
 
-  // --- Life of the process ----------------------------------------------------------------------
+  // --- Process lifecycle ------------------------------------------------------------------------
 
   /** SIGKILL: everything in memory is gone, the disk keeps what was synced. */
   kill(loseData: boolean): void {
@@ -200,7 +201,7 @@ export class EtcdMember {
     this.#view.see(0);
   }
 
-  /** Removed for good: its data goes with it, and the next member of this name begins empty. */
+  /** Removes the member and deletes its data. A replacement with the same name starts empty. */
   leave(): void {
     this.inCluster = false;
     this.kill(true);
@@ -210,8 +211,8 @@ export class EtcdMember {
   }
 
   /**
-   * Its files are made anew from a snapshot, as those of the first members of a cluster of `voters`
-   * (`etcdutl snapshot restore`). Terms go on counting, where etcd begins again at 1.
+   * Recreates the data directory for a new cluster of `voters` (`etcdutl snapshot restore`). The
+   * model keeps the term, whereas etcd restarts at 1.
    */
   restore(voters: readonly number[], term: number): void {
     this.kill(true);
@@ -237,12 +238,12 @@ export class EtcdMember {
     this.#startup.begin();
   }
 
-  /** Of the release that it runs. */
+  /** The behaviour of the etcd version that this member runs. */
   get features(): EtcdFeatures {
     return this.#shared.features;
   }
 
-  /** After its next stop another release is started. */
+  /** Sets the version that the member runs after its next restart. */
   upgrade(features: EtcdFeatures): void {
     this.#nextFeatures = features;
   }
@@ -259,7 +260,7 @@ export class EtcdMember {
 
   resume(): void {
     this.process.resume();
-    // Time has passed before anything is read: else a deposed leader would count it as a follower.
+    // Handle elapsed ticks before messages, or a deposed leader would count them as a follower.
     if (this.process.state === 'up') this.loop.wallTicks(0);
   }
 
@@ -326,12 +327,12 @@ export class EtcdMember {
 
   // --- Peers ------------------------------------------------------------------------------------
 
-  /** A message of a peer, once it was read or, a snapshot's, is on disk. */
+  /** Passes a peer's message to raft. For a snapshot, call this after its file is saved. */
   stepReceived(slot: number): void {
     this.#inbox.step(slot);
   }
 
-  /** raft panics; what started the process may start it again, to the same end. */
+  /** Models raft's panic on a lost log. A restarted member panics again. */
   #onLostLog(): void {
     assert(this.#data.isLost, `${this.name}: the leader counts on entries that were never here`);
     this.#shared.metrics.event(
@@ -346,7 +347,7 @@ export class EtcdMember {
   #onSoftState(lead: number): void {
     const before = this.#view.see(lead);
     const isNew = lead !== 0 && lead !== before;
-    // The leader of the first term stands for one that was there before the run.
+    // The first term's leader represents one from before the run, so it is not a change.
     if (isNew && this.raft.term > 1) this.readIndex.onLeaderChange();
     if (isNew && !this.isReady) this.#readyIndex = this.#links.member(lead - 1).raft.committed;
     if (isNew) this.admission.onLeader();
@@ -355,7 +356,7 @@ export class EtcdMember {
     if (isNew) this.lessor.onLeader();
     this.#links.onLeaderSeen(this.index, lead);
   }
-  // --- Stations tell each other -----------------------------------------------------------------
+  // --- Callbacks between stages -----------------------------------------------------------------
 
   #onUnlock(): void {
     this.applier.kick();
@@ -373,7 +374,7 @@ export class EtcdMember {
   }
 
   /**
-   * A configuration change, or the first entry of a term: its leader may now count on its leases.
+   * Applies a configuration change, or a term's first entry, which promotes the leader's lessor.
    */
   #onRaftEntry(entry: number): void {
     if (entry === EMPTY_ENTRY && this.isLeader) this.lessor.promote();
@@ -385,7 +386,7 @@ export class EtcdMember {
     this.renewals.onRevoked();
   }
 
-  /** Answers of this member: used by stations that end a request. */
+  /** Responds to a request with an error. */
   fail(slot: number, generation: number, outcome: OutcomeCode = Outcome.serverTimeout): void {
     this.admission.respond(slot, generation, outcome);
   }

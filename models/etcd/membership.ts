@@ -21,7 +21,7 @@ const CONF_CHANGE_BYTES = 96;
 
 export interface MembershipLinks {
   leader(): EtcdMember;
-  /** Starts the process, resets connections; ends the process and those. */
+  /** Start and kill a member's process, along with its connections. */
   boot(index: number): void;
   kill(index: number): void;
   event(kind: string, subject: string, detail: string): void;
@@ -31,7 +31,7 @@ export class Membership {
   readonly #shared: EtcdShared;
   readonly #members: readonly EtcdMember[];
   readonly #links: MembershipLinks;
-  /** By member: since when it listens, as far as it started during the run. */
+  /** Per member: when it last began to listen. Initial members count as healthy from the start. */
   readonly #listeningSinceNs: number[];
 
   constructor(shared: EtcdShared, members: readonly EtcdMember[], links: MembershipLinks) {
@@ -72,7 +72,7 @@ export class Membership {
     member.raft.applyConfChange(change.kind, change.node);
     if (change.kind === 'removeNode') {
       const removed = this.#members[change.node - 1];
-      // Whoever applies it first stops talking to it, and it hears of that.
+      // The removed member exits once the leader's configuration no longer includes it.
       if (removed.inCluster && !this.#isKept(change.node)) {
         this.#links.kill(removed.index);
         removed.leave();
@@ -81,7 +81,7 @@ export class Membership {
     if (member.inCluster) member.kick();
   }
 
-  /** A replayed removal of a member that was added again since. */
+  /** Whether the leader still lists the member, as when an old removal is replayed. */
   #isKept(node: number): boolean {
     const { raft } = this.#links.leader();
     return raft.voterIds().includes(node) || raft.learnerIds().includes(node);
@@ -110,7 +110,7 @@ export class Membership {
     return healthy - 1 >= quorumOfRest ? null : 'unhealthy cluster';
   }
 
-  /** Connected for as long as the server wants it to be. */
+  /** Whether the member has been listening for at least `HealthInterval`. */
   #isHealthy(index: number): boolean {
     const sinceNs = this.#shared.sim.nowNs - this.#listeningSinceNs[index];
     return this.#members[index].isListening && sinceNs >= HEALTHY_AFTER_NS;

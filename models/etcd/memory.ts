@@ -19,10 +19,10 @@ import type { EtcdShared } from './shared.ts';
 const HEAP_GROWTH = 2;
 /** Smaller responses are part of the collector's headroom. */
 const RESPONSE_BYTES_MIN = 256 * 1024;
-/** Fewer entries do not show how large they are on average. */
+/** Minimum number of log entries needed to estimate their mean size. */
 const SAMPLE_ENTRIES_MIN = 100;
 
-/** What a member holds. */
+/** The quantities that determine a member's memory use. */
 export interface MemoryUse {
   readonly keys: number;
   /** Mean length of a key. */
@@ -38,7 +38,7 @@ export interface MemoryUse {
   readonly responseBytes: number;
 }
 
-/** With `demand`, it also updates the accounts of the causes. */
+/** Returns a member's resident memory. With `demand`, also records the breakdown by cause. */
 export function residentBytes(
   use: MemoryUse,
   constants: Constants,
@@ -107,7 +107,7 @@ export class MemberMemory {
     return this.#member.host.memory.residentBytes(this.#id);
   }
 
-  /** What it will hold once the Raft log has its full length, with entries like those so far. */
+  /** Projected memory use once the raft log is at full length, at the current mean entry size. */
   get bytesWithFullLog(): number {
     const use = this.#use();
     if (use.logEntries < SAMPLE_ENTRIES_MIN) return this.bytes;
@@ -130,7 +130,7 @@ export class MemberMemory {
     this.#update();
   }
 
-  /** The process is gone. */
+  /** Frees the member's memory when the process exits. */
   reset(): void {
     this.#responses = [];
     this.#summed.offset = -1;
@@ -156,7 +156,7 @@ export class MemberMemory {
     this.#responses = this.#responses.filter((r) => requests.isCurrent(r.slot, r.generation));
     const revisions = keys.revisions * backend.storedShare;
     const length = raft.log.lastIndex - raft.log.offset;
-    // One entry of the simulation may stand for several real ones, of which etcd keeps no more.
+    // A simulated entry may represent several real ones. Cap them at etcd's maximum log length.
     const represented = length * this.#copiesPerEntry();
     const logEntries = Math.min(represented, Math.max(length, this.#logEntriesMax));
     // Watchers of the same event share it.
@@ -203,7 +203,7 @@ export class MemberMemory {
     return this.#logBytes;
   }
 
-  /** The kernel may pick it in the middle of anybody's work, so it ends by an event of its own. */
+  /** Exits in a separate event, because an OOM kill can occur inside any process's handler. */
   #onOomKill(): void {
     const { constants, sim } = this.#shared;
     const { index, name, process } = this.#member;

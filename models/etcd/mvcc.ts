@@ -11,19 +11,19 @@
 import { grown } from '../../engine/core/index.ts';
 import { revisionFileBytes } from './pages.ts';
 
-/** Revisions between two points of the superseded curve; doubles when the curve gets long. */
+/** Revisions between samples of the superseded totals. Doubles when there are too many samples. */
 const CURVE_STRIDE = 64;
 const CURVE_POINTS_MAX = 1 << 16;
 
 export interface CompactionPlan {
-  /** Revisions that a compaction up to here removes, and their bytes in the file. */
+  /** The number of revisions that the compaction removes, and their size in the file. */
   readonly revisions: number;
   readonly fileBytes: number;
-  /** All revisions up to here, those that stay too: it looks at each. */
+  /** The number of revisions that the compaction scans, including those that it keeps. */
   readonly walked: number;
 }
 
-/** A key space as a snapshot of the store keeps it. */
+/** The key space as stored in a snapshot. */
 export interface KeySpaceState {
   readonly revision: number;
   readonly compactRevision: number;
@@ -36,7 +36,7 @@ export interface KeySpaceState {
   readonly curveCount: readonly number[];
   readonly curveBytes: readonly number[];
   readonly stride: number;
-  /** Keys that exist, and by each: bytes in the file, lease, identical keys that it stands for. */
+  /** The live keys, with parallel arrays of file size, lease and number of represented keys. */
   readonly keys: Int32Array;
   readonly fileBytes: Float64Array;
   readonly leases: Int32Array;
@@ -59,7 +59,7 @@ export class KeySpace {
   #alive = new Uint8Array(1024);
   #fileBytes = new Float64Array(1024);
   #lease = new Int32Array(1024);
-  /** Identical keys that the key stands for. */
+  /** Per key: the number of identical keys that it represents. */
   #copies = new Int32Array(1024);
   #keys = 0;
   /** Keys that were ever created, and the sum of their lengths. */
@@ -98,7 +98,7 @@ export class KeySpace {
     this.#countPreloaded(count, keyBytes, bytes);
   }
 
-  /** One key that stands for `copies` identical ones, the same way. */
+  /** Preloads one key that represents `copies` identical keys. */
   preloadCopies(key: number, copies: number, keyBytes: number, valueBytes: number): void {
     const bytes = revisionFileBytes(keyBytes, valueBytes);
     this.#alive[key] = 1;
@@ -133,15 +133,14 @@ export class KeySpace {
     return this.#lease[key];
   }
 
-  /** Identical keys that this one stands for. */
+  /** Returns the number of identical keys that this key represents. */
   copiesOf(key: number): number {
     return this.#copies[key];
   }
 
   /**
-   * One put of `key` in the current revision, or of as many identical keys; returns bytes of file
-   * it takes. A key that is there stays as many as it is: further copies are puts of its like,
-   * each of which takes the place of an older one.
+   * Applies `copies` identical puts and returns their size in the file. A new key represents
+   * `copies` keys. An existing key keeps its count, and each put supersedes one older revision.
    */
   put(key: number, keyBytes: number, valueBytes: number, lease: number, copies = 1): number {
     const oneBytes = revisionFileBytes(keyBytes, valueBytes);
@@ -167,7 +166,7 @@ export class KeySpace {
     if (this.#alive[key] !== 1) return 0;
     const copies = this.#copies[key];
     const bytes = revisionFileBytes(keyBytes, 0) * copies;
-    // The old revision and, from the next compaction on, the tombstone itself.
+    // A compaction can remove both the old revision and the tombstone.
     this.#supersede(this.#fileBytes[key] + bytes, 2 * copies);
     this.liveBytes += bytes;
     this.#alive[key] = 0;
@@ -194,7 +193,7 @@ export class KeySpace {
     const upTo = Math.min(revision, this.revision);
     let i = this.#curveRevision.length - 1;
     while (i >= 0 && this.#curveRevision[i] > upTo) i--;
-    // Each later revision is taken to be of one key.
+    // Assume that each later revision changed one key.
     const walked = Math.max(0, this.revisions - (this.revision - upTo));
     if (upTo >= this.revision) {
       return { revisions: this.#supersededCount, fileBytes: this.#supersededBytes, walked };
@@ -218,7 +217,7 @@ export class KeySpace {
     this.#curveBytes = this.#curveBytes.slice(from).map((n) => n - plan.fileBytes);
   }
 
-  /** Old versions of other keys, as if from before: the next compaction frees them. */
+  /** Adds old revisions that the next compaction frees, for fault injection. */
   addSuperseded(count: number, bytes: number): void {
     this.revisions += count;
     this.revisionBytes += bytes;
@@ -252,8 +251,8 @@ export class KeySpace {
   }
 
   /**
-   * Goes back to what a snapshot has; its revision moves on by `bump`. `keyOf` and `leaseOf` tell
-   * which numbers a key and a lease of the snapshot have today. Returns how many keys are lost.
+   * Restores a snapshot and adds `bump` to its revision. `keyOf` and `leaseOf` map the snapshot's
+   * ids to current ones. Returns the number of keys lost.
    */
   restore(
     state: KeySpaceState,
@@ -276,7 +275,7 @@ export class KeySpace {
       this.liveBytes += state.fileBytes[i];
     });
     this.revision = state.revision + bump;
-    // Watches from before begin anew: their rows are gone (watch-history.ts).
+    // Older watches must restart, because their history is gone (watch-history.ts).
     this.compactRevision = this.revision;
     this.appliedMax = 0;
     this.alarmNoSpace = state.alarmNoSpace;

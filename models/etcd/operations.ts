@@ -18,9 +18,9 @@ import type { EtcdShared } from './shared.ts';
 import { etcdFeatures } from './versions.ts';
 
 const LOOK_NS = 1e9;
-/** A procedure that gets nowhere for so long is given up. */
+/** A procedure is abandoned after this many polls. */
 const LOOKS_MAX = 600;
-/** Entries that a healthy member may be behind: what is on its way. */
+/** Maximum lag of a healthy member in entries, which allows for those in flight. */
 const LAG_MAX = 1000;
 
 export interface OperationsLinks {
@@ -28,12 +28,12 @@ export interface OperationsLinks {
   leader(): EtcdMember;
   changeMember(index: number, kind: ConfChangeKind): void;
   moveLeader(to: number): void;
-  /** By SIGTERM. */
+  /** Restarts a member gracefully, with SIGTERM. */
   restart(index: number, downNs: number): void;
   event(kind: string, subject: string, detail: string): void;
 }
 
-/** Looks, and acts; true where it is over. */
+/** Checks a procedure's progress and takes the next action. Returns true when it is complete. */
 type Step = () => boolean;
 
 interface Procedure {
@@ -55,7 +55,7 @@ export class Operations {
     this.#lookType = shared.sim.eventType(`${name}/operation`, (i) => this.#look(i));
   }
 
-  /** Removes the member, whose data goes with it, and adds one of its name that begins empty. */
+  /** Removes a member and its data, then adds an empty member with the same name. */
   replaceMember(index: number, learner: boolean): void {
     const { changeMember, members } = this.#links;
     const member = members[index];
@@ -103,7 +103,7 @@ export class Operations {
     });
   }
 
-  /** False where nobody else can lead. */
+  /** Transfers leadership to a healthy voter. Returns false if there is none. */
   #handOver(from: number): boolean {
     const to = this.#links.members.find(
       (m) => m.index !== from && m.inCluster && !m.raft.isLearner && this.#isHealthy(m),
@@ -113,7 +113,7 @@ export class Operations {
     return true;
   }
 
-  /** It serves, knows a leader, and has what was committed. */
+  /** Whether the member is listening, knows a leader, and is within `LAG_MAX` of its commit. */
   #isHealthy(member: EtcdMember): boolean {
     const leader = this.#links.leader();
     if (!member.isListening || member.isClosing) return false;

@@ -32,7 +32,7 @@ const streamNames = ['app', 'general', 'snapshot', 'http'];
 interface Transfer {
   readonly from: number;
   readonly to: number;
-  /** Of the sender's process. */
+  /** The sender's process incarnation, to detect a restart. */
   readonly incarnation: number;
 }
 
@@ -44,9 +44,9 @@ export class Peers {
   /** [from][to][stream]. */
   readonly #connections: (Connection[] | null)[][] = [];
   readonly #redialType: number;
-  /** By the slot of the snapshot's message. */
+  /** Snapshot transfers in progress, by message slot. */
   readonly #transfers = new Map<number, Transfer>();
-  /** The same way; a file may arrive after its sender has given it up. */
+  /** Snapshot files by message slot. Separate, as a file can arrive after its transfer failed. */
   readonly #files: SnapshotFile[] = [];
   readonly #arriveType: number;
   readonly #storedType: number;
@@ -94,7 +94,7 @@ export class Peers {
     this.#members[from].raft.reportUnreachable(to + 1);
   }
 
-  /** Raft hears of it when the receiver has answered (rafthttp snapshot_sender.go `send`). */
+  /** Sends a snapshot. Raft gets the result after the receiver responds (snapshot_sender.go). */
   sendSnapshot(from: number, message: Message, file: SnapshotFile): void {
     const { slot } = message;
     const to = message.to - 1;
@@ -105,7 +105,7 @@ export class Peers {
     if (!connection.send(file.bytes, this.#arriveType, slot, 0)) this.#drop(slot);
   }
 
-  /** The file goes to the disk before the receiver's raft hears of it. */
+  /** Saves a received snapshot to disk before its message is passed to raft. */
   #onArrive(slot: number): void {
     const { isListening, process, walDisk } = this.#members[this.#pool.get(slot).to - 1];
     const { bytes } = this.#files[slot];
@@ -146,13 +146,13 @@ export class Peers {
     return this.#between(from, to)[Stream.http].send(bytes, type, a, b);
   }
 
-  /** The process of this member died: both ends of its connections are gone. */
+  /** Closes a member's peer connections and fails its snapshot transfers when it exits. */
   onDown(member: number): void {
     this.#forEach(member, (connection) => connection.close());
     this.#failTransfers(({ from, to }) => from === member || to === member);
   }
 
-  /** It listens again: the others' next dial succeeds. */
+  /** Reconnects a member and its running peers once it listens again. */
   onUp(member: number): void {
     for (let other = 0; other < this.#members.length; other++) {
       if (other === member || !this.#members[other].isUp) continue;
@@ -216,12 +216,12 @@ export class Peers {
   }
 }
 
-/** By the release of who reads the stream, which is who dials it. */
+/** Returns a stream's timeouts. `features` are those of the reader, which dials the stream. */
 function timeoutsOf(stream: number, features: EtcdFeatures): ConnectionOptions {
   if (stream !== Stream.app && stream !== Stream.general) return { idleTimeoutNs: IO_TIMEOUT_NS };
   return {
     idleTimeoutNs: features.streamReadTimeout ? IO_TIMEOUT_NS : Infinity,
-    // Nine of them, the first after 30 s of silence.
+    // Nine TCP keep-alive probes, the first after 30 s of silence.
     probes: { lastNs: 30e9 + 8 * features.probeGapNs, gapNs: features.probeGapNs },
     writeTimeoutNs: IO_TIMEOUT_NS,
     keepAliveNs: LINK_HEARTBEAT_NS,

@@ -15,7 +15,7 @@ import { type Account, coldWorkNs, type Host, type ProcessDemand } from '../mach
 
 export type ProcessState = 'up' | 'down' | 'paused';
 
-/** CPU time that is put off until there is so much of it. */
+/** Deferred background CPU time is charged once it reaches this amount. */
 const OWED_NS = 200_000;
 
 export class EtcdProcess {
@@ -34,7 +34,7 @@ export class EtcdProcess {
   readonly #id: number;
   readonly #besideType: number;
   state: ProcessState = 'up';
-  /** Grows at every start; events of an older life are ignored. */
+  /** Incremented on every exit, so that events from before a restart are ignored. */
   incarnation = 1;
   #busyUntilNs = 0;
   #owedNs = 0;
@@ -68,7 +68,7 @@ export class EtcdProcess {
   execute(workNs: number, doneType: number, a: number, b: number): void {
     const { cpu } = this.host;
     if (cpu.isHeld(this.#id)) {
-      // It will be cold once, when it goes on, not for each piece that has waited.
+      // A paused process is cold only once when it resumes, so queued jobs pay no cold start.
       this.demand.charge(workNs, workNs + this.#backlogNs, doneType);
       cpu.execute(this.#id, workNs + this.#backlogNs, doneType, a, b);
       return;
@@ -78,36 +78,36 @@ export class EtcdProcess {
     const idleNs = now - this.#busyUntilNs;
     cpu.spin(this.#id, this.lookingNs(idleNs));
     if (idleNs > 0) {
-      // What waits for a core keeps the threads awake (runtime/proc.go `wakep`).
+      // There is no thread to wake while all are busy (runtime/proc.go `wakep`).
       const wakes = cpu.hasIdleThread(this.#id);
       if (wakes) work += this.#wakeNs * this.#wakes.exponential();
       work += coldWorkNs(idleNs, this.#coldNs, this.#coldIdleMaxNs);
     }
     work = Math.round(work);
-    // As if on one core: with several it is idle sooner, but then its threads still spin.
+    // Assume one core. With more, the work ends sooner, but the threads keep spinning.
     this.#busyUntilNs = Math.max(this.#busyUntilNs, now) + work / this.#speed;
     this.demand.charge(workNs, work, doneType);
     cpu.execute(this.#id, work, doneType, a, b);
   }
 
-  /** Work of goroutines for which no request waits, and that keep none of its caches warm. */
+  /** Runs background work, which no request waits for and which does not warm the CPU caches. */
   executeBeside(workNs: number, account?: Account): void {
     if (!(workNs > 0 && this.state === 'up')) return;
     this.demand.charge(workNs, workNs, this.#besideType, account);
     this.host.cpu.execute(this.#id, workNs, this.#besideType, 0, 0);
   }
 
-  /** CPU time, beside a piece of work, of threads that look for some, so long after the last. */
+  /** Returns the CPU time that Go threads spend spinning for a job that follows `idleNs` idle. */
   lookingNs(idleNs: number): number {
     return this.#handOffNs + Math.min(Math.max(idleNs, 0), this.#spinNs);
   }
 
-  /** That of so many pieces of work which are not simulated. */
+  /** Records thread spinning time for jobs that are not simulated individually. */
   spin(ns: number): void {
     this.host.cpu.spin(this.#id, Math.round(ns));
   }
 
-  /** Small work of the same kind, done once there is enough of it: as garbage is collected. */
+  /** Accumulates small amounts of background work, such as GC, and runs them in batches. */
   owe(workNs: number): void {
     this.#owedNs += workNs;
     if (this.#owedNs < OWED_NS) return;
@@ -115,12 +115,12 @@ export class EtcdProcess {
     this.#owedNs = 0;
   }
 
-  /** What work costs on top after so long an idle time, on average. */
+  /** Returns the mean wake-up and cold-cache overhead after `idleNs` idle. */
   wakingNs(idleNs: number): number {
     return this.#wakeNs + coldWorkNs(idleNs, this.#coldNs, this.#coldIdleMaxNs);
   }
 
-  /** Nothing of it ran just now, as far as its own work tells. */
+  /** Whether the process has finished its foreground work, ignoring CPU contention. */
   get isIdle(): boolean {
     return this.#sim.nowNs > this.#busyUntilNs;
   }
@@ -129,7 +129,7 @@ export class EtcdProcess {
     return incarnation === this.incarnation && this.state !== 'down';
   }
 
-  /** A timer or a completion that comes while the process is stopped is handed over at resume. */
+  /** If the process is paused, queues the event for when it resumes and returns true. */
   deferWhilePaused(type: number, a: number): boolean {
     if (this.state !== 'paused') return false;
     this.#deferredType.push(type);

@@ -16,13 +16,13 @@ export const Kind = {
   leaseRevoke: 4,
   compact: 5,
   alarm: 6,
-  /** Of one named key, where its mod revision is the expected one. */
+  /** Txns that change one named key if its mod revision is the expected one. */
   compareAndPut: 7,
   compareAndDelete: 8,
 } as const;
 export type KindCode = (typeof Kind)[keyof typeof Kind];
 
-/** No compare: `expected` of a proposal or request that has none. */
+/** The `expected` value of a proposal or request that has no comparison. */
 export const NO_COMPARE = -1;
 
 const ROWS_AT_START = 1024;
@@ -43,9 +43,9 @@ export class ProposalTable {
    */
   count = new Float64Array(ROWS_AT_START);
   lease = new Int32Array(ROWS_AT_START);
-  /** compareAnd..: mod revision that the key must have, 0 = not be there. */
+  /** Compare txns: the required mod revision; 0 if the key must not exist. */
   expected = new Float64Array(ROWS_AT_START);
-  /** compareAndPut: what is put. After a compare that failed: what was there. Grows by rows. */
+  /** The value to put or, after a failed compare, the current value. */
   readonly value: (StoredValue | null)[] = [null];
   /** Member that proposed it, and the request that waits there (-1 none). */
   origin = new Int16Array(ROWS_AT_START);
@@ -58,10 +58,10 @@ export class ProposalTable {
    * not found.
    */
   result = new Uint8Array(ROWS_AT_START);
-  /** Revision of the store after it. */
+  /** The store's revision after the proposal was applied. */
   revision = new Float64Array(ROWS_AT_START);
   next = 1;
-  /** Some stand for several equal writes. */
+  /** Whether any proposal has represented several identical writes. */
   hasCopies = false;
 
   /** `window`: entries that any log may keep, plus those on their way. */
@@ -99,7 +99,7 @@ export class ProposalTable {
     return row;
   }
 
-  /** Entries that an entry of the log stands for: copies are entries of their own. */
+  /** Returns the number of real raft entries that a simulated entry represents. */
   entriesOf(id: number): number {
     // Not a proposal: a new leader's first entry, or a change of members.
     if (id <= 0) return 1;
@@ -107,7 +107,7 @@ export class ProposalTable {
     return this.expected[row] === NO_COMPARE ? 1 : this.count[row];
   }
 
-  /** Before the first turn, so rows stay where they are. A whole ring has some 40 MB. */
+  /** Grows the ring on demand (about 40 MB in full). Runs before it wraps, so no row moves. */
   #grow(): void {
     this.#id = grown(this.#id);
     this.kind = grown(this.kind);

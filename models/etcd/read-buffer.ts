@@ -13,7 +13,7 @@
  */
 import type { EtcdFeatures } from './versions.ts';
 
-/** `bucketBufferInitialSize`, and two slices of Go for each entry. */
+/** Initial capacity (`bucketBufferInitialSize`). Each entry is two Go slice headers. */
 const ROOM_ENTRIES = 512;
 const ENTRY_BYTES = 48;
 
@@ -21,14 +21,14 @@ export class ReadBuffer {
   readonly #copying: () => EtcdFeatures['readCopies'];
   #used = 0;
   #room = ROOM_ENTRIES;
-  /** Nothing was written since the last copy, which others may share. */
+  /** True if nothing was written since the last copy, so that new reads can reuse it. */
   #isShared = false;
 
   constructor(copying: () => EtcdFeatures['readCopies']) {
     this.#copying = copying;
   }
 
-  /** A process begins with an empty one. */
+  /** Empties the buffer and restores its initial capacity when the process starts. */
   reset(): void {
     this.#room = ROOM_ENTRIES;
     this.commit();
@@ -51,7 +51,7 @@ export class ReadBuffer {
     if (reads === 0 || copying === 'never' || (copying !== 'each' && this.#isShared)) return 0;
     this.#isShared = true;
     if (copying === 'used') return this.#used * ENTRY_BYTES;
-    // The bucket of keys, and that of the index which every write stores along.
+    // Both the key bucket and the meta bucket, which holds the consistent index, are copied.
     const bytes = (this.#room + ROOM_ENTRIES) * ENTRY_BYTES;
     return copying === 'each' ? bytes * reads : bytes;
   }

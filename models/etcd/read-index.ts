@@ -21,7 +21,7 @@ export interface ReadIndexLinks {
   /** Asks raft for a read index under this id. */
   ask(readId: number): void;
   appliedIndex(): number;
-  /** The read may look at the store. */
+  /** Serves a read whose index has been confirmed and applied. */
   serve(slot: number, generation: number): void;
   fail(slot: number, generation: number, outcome: OutcomeCode): void;
 }
@@ -76,12 +76,12 @@ export class ReadIndexLoop {
     this.onApplied();
   }
 
-  /** The member applied further. */
+  /** Serves the current round's reads once the applied index reaches its read index. */
   onApplied(): void {
     if (!this.#open || this.#index < 0 || this.#links.appliedIndex() < this.#index) return;
     this.#open = false;
     const finished = this.#round;
-    // Serving schedules work and never adds a read, so the round cannot grow under our hands.
+    // Serving only schedules work, so no read is added to the round during this loop.
     while (finished.size > 0) {
       finished.shift();
       this.#links.serve(finished.slot, finished.generation);
@@ -89,12 +89,12 @@ export class ReadIndexLoop {
     if (this.#waiting.size > 0) this.#begin();
   }
 
-  /** A new leader is known; the loss of one is no change (raft.go `start`, `newLeader`). */
+  /** Fails an unconfirmed round on a new leader, but not on losing one (raft.go `newLeader`). */
   onLeaderChange(): void {
     if (this.#open && this.#index < 0) this.#endRound(Outcome.leaderChanged);
   }
 
-  /** The process ended; its callers were told by the connection. */
+  /** Drops all reads when the process exits. Clients see their connection break. */
   reset(): void {
     this.#cancelTimers();
     this.#waiting.clear();

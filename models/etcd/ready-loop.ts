@@ -24,7 +24,7 @@ export interface ReadyLoopLinks {
   onReadState(readId: number, index: number): void;
   /** Leader or role changed, as this member sees it. */
   onSoftState(lead: number): void;
-  /** A received snapshot must be installed; call back when the store holds it. */
+  /** Starts installing a received snapshot. */
   installSnapshot(index: number): void;
   /** The WAL could not be written: the process exits. */
   onWalFailure(): void;
@@ -47,9 +47,9 @@ export class ReadyLoop {
   #handAfterSync = false;
   #afterTurn: (() => void) | null = null;
   #syncStartNs = 0;
-  /** Entries up to here carry a commit time. */
+  /** The last entry whose commit time has been recorded. */
   #committedSeen = 0;
-  /** Start of the cycle and time of the last heartbeat to each member, for etcd's own warning. */
+  /** Time of the last heartbeat to each member, for etcd's late-heartbeat warning. */
   readonly #heartbeatAtNs = new Float64Array(32).fill(-1);
   readonly #turnType: number;
   readonly #syncType: number;
@@ -121,7 +121,7 @@ export class ReadyLoop {
     return this.#busy;
   }
 
-  /** The ticker fired. */
+  /** Handles a raft tick. While the loop is busy or paused, one tick waits and others are lost. */
   tick(): void {
     if (this.#busy || this.#process.state === 'paused') {
       if (this.#tickWaiting) this.#lostTicks.add();
@@ -137,9 +137,7 @@ export class ReadyLoop {
     this.#raft.tick();
   }
 
-  /**
-   * The wall clock has gone so many intervals further (`timers: wall`), at once where it stepped.
-   */
+  /** Handles `count` wall-clock ticks (`timers: wall`). A clock step delivers many at once. */
   wallTicks(count: number): void {
     this.#wallTicksWaiting += count;
     if (this.#busy || this.#process.state === 'paused') return;
@@ -147,7 +145,7 @@ export class ReadyLoop {
     this.kick();
   }
 
-  /** Starts a turn when raft has something to do. Call after every step, proposal or tick. */
+  /** Starts a loop iteration if raft has work. Call after every step, proposal or tick. */
   kick(): void {
     if (this.#busy) return;
     this.stampCommitted();
@@ -173,13 +171,13 @@ export class ReadyLoop {
     this.#process.execute(work, this.#turnType, 0, 0);
   }
 
-  /** Runs `then` once what the loop writes now is on disk: at once where that is nothing. */
+  /** Runs `then` after the current Ready is persisted, or now if the loop is idle. */
   afterTurn(then: () => void): void {
     if (this.#busy) this.#afterTurn = then;
     else then();
   }
 
-  /** A new life of the process: nothing is under way. */
+  /** Resets the loop after a process restart. */
   restart(raft: Raft): void {
     this.#raft = raft;
     this.#busy = false;
@@ -242,7 +240,7 @@ export class ReadyLoop {
     this.#finish();
   }
 
-  /** One append to each follower and its answer, unless the turn has simulated entries too. */
+  /** Counts the appends or responses received in an iteration that has no simulated entries. */
   #messagesPerTurn(): number {
     if (this.#ready.entryCount > 0) return 0;
     return this.#raft.state === 'leader' ? this.#shared.scenario.members.length - 1 : 1;
@@ -276,8 +274,8 @@ export class ReadyLoop {
   }
 
   /**
-   * However many are due, a follower's timer fires once and a leader asks once for its quorum: they
-   * would compare times, not count ticks.
+   * Delivers pending wall-clock ticks, with at most one election timeout or quorum check. Software
+   * that compares times, instead of counting ticks, would react to a step only once.
    */
   #takeWallTicks(): void {
     const raft = this.#raft;
@@ -313,7 +311,7 @@ export class ReadyLoop {
       this.#slowHeartbeats.add();
   }
 
-  /** Writes now into a column of the requests that entries from..to belong to. */
+  /** Records the current time in `column` for the requests of entries from..to. */
   #stamp(column: Float64Array, from: number, to: number): void {
     const { proposals, requests, sim } = this.#shared;
     const log = this.#raft.log;

@@ -23,7 +23,7 @@ import type { EtcdMember } from './member.ts';
 import { KeySpace, type KeySpaceState } from './mvcc.ts';
 import type { EtcdShared } from './shared.ts';
 
-/** One file of a snapshot. */
+/** The contents of a snapshot file. */
 export interface StoreSnapshot {
   readonly takenNs: number;
   readonly bytes: number;
@@ -33,7 +33,7 @@ export interface StoreSnapshot {
 }
 
 export interface RestoreOptions {
-  /** Bytes a second at which a member's files are made from the snapshot. */
+  /** The rate at which a member's data directory is restored from the snapshot. */
   readonly bytesPerSecond: number;
   /** Added to the revision of the snapshot, and all before marked as compacted; 0 = neither. */
   readonly bumpRevision: number;
@@ -45,9 +45,9 @@ export interface RestoreReport {
   /** Revisions of the store before and after. */
   readonly revisionBefore: number;
   readonly revision: number;
-  /** Keys that were there before and are not any more. */
+  /** Number of keys that existed before the restore but not after it. */
   readonly keysLost: number;
-  /** Of named keys. */
+  /** The changes to named keys. */
   readonly changes: readonly KeyChange[];
 }
 
@@ -64,7 +64,7 @@ export interface RecoveryLinks {
 const RESTORE_NS_MIN = 1e9;
 
 export class Recovery {
-  /** The last one that an operator saved. */
+  /** The most recent snapshot that an operator saved. */
   last: StoreSnapshot | null = null;
   readonly #shared: EtcdShared;
   readonly #links: RecoveryLinks;
@@ -84,21 +84,21 @@ export class Recovery {
     return this.#restoring !== null;
   }
 
-  /** Called when the store has gone back, before any member serves again. */
+  /** Registers a listener that runs after a restore, before any member serves again. */
   onRestored(listener: (report: RestoreReport) => void): void {
     this.#listeners.push(listener);
   }
 
-  // --- A store that is gone ---------------------------------------------------------------------
+  // --- Data loss --------------------------------------------------------------------------------
 
-  /** A member died; its data may be gone with it. */
+  /** Records whether a killed member lost its data. */
   onKilled(index: number, loseData: boolean): void {
     if (loseData) this.#lost.add(index);
   }
 
   /**
-   * A member is about to start. Where a quorum has no data any more, it elects one of itself, and
-   * whoever has some cannot follow: all are the first members of a new and empty cluster.
+   * Called before a member starts. If a majority has lost its data, it elects a leader that the
+   * others cannot follow, so the model restarts all members as a new, empty cluster.
    */
   onBoot(): void {
     const empty = this.#members.filter((member) => !this.#hasData(member));
@@ -111,7 +111,7 @@ export class Recovery {
     for (const member of running) this.#links.boot(member.index);
   }
 
-  /** Who lost it has data again once a leader has sent some. */
+  /** A member that lost its data has data again once it has received log entries. */
   #hasData({ index, raft }: EtcdMember): boolean {
     return !this.#lost.has(index) || raft.log.lastIndex > 0;
   }
@@ -122,7 +122,7 @@ export class Recovery {
 
   // --- Snapshots --------------------------------------------------------------------------------
 
-  /** The store as it is now, as of the member that is furthest. */
+  /** Takes a snapshot of the store, as of the highest applied index of any member. */
   capture(): StoreSnapshot {
     const { sim, keys, contents, leases } = this.#shared;
     return {
@@ -154,7 +154,7 @@ export class Recovery {
     for (const { index } of this.#members) this.#links.boot(index);
   }
 
-  /** All files are those of a new cluster with this in its store. */
+  /** Resets all members to a new cluster that holds the snapshot's data. */
   #begin(snapshot: StoreSnapshot, bump: number): void {
     const report = this.#goBack(snapshot, bump);
     const voters = this.#members.map(({ index }) => index + 1);
@@ -191,12 +191,12 @@ export class Recovery {
 /** Names of the three ways in which a restore changes a key. */
 type ChangeName = 'lost' | 'returned' | 'reverted';
 
-/** Was there and is not; was not there any more and is again; is as it was before. */
+/** Classifies a key as removed, brought back after deletion, or reset to an older value. */
 function nameOfChange({ before, after }: KeyChange): ChangeName {
   return after === null ? 'lost' : before === null ? 'returned' : 'reverted';
 }
 
-/** Keys by group and by what became of them, in the order of groups. */
+/** Counts the lost, returned and reverted keys per group. */
 export function countChanges(
   changes: readonly KeyChange[],
 ): Map<string, Record<ChangeName, number>> {

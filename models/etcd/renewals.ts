@@ -16,9 +16,7 @@ import { TimeoutRing } from './timeout-ring.ts';
 
 /** leasehttp `applyTimeout`, the same as v3_server.go's. */
 const APPLY_WAIT_NS = 1e9;
-/**
- * v3_server.go: pause before the leader is asked again; before 3.6 there was none but the attempt.
- */
+/** Delay before retrying at the leader (v3_server.go). Before 3.6, only the attempt took time. */
 const RETRY_NS = 50e6;
 const RETRY_NS_BEFORE_3_6 = 1e6;
 /** An HTTP request or answer with its headers. */
@@ -38,7 +36,7 @@ export class Renewals {
   readonly #retryType: number;
   readonly #stuckType: number;
   readonly #waiting = new SlotQueue();
-  /** For each that waits, the index that was committed when it came (server.go `ApplyWait`). */
+  /** Per waiting keep-alive: the commit index when it arrived (server.go `ApplyWait`). */
   readonly #waitsFor: number[] = [];
   readonly #expired = new SlotQueue();
   readonly #timeouts: TimeoutRing;
@@ -81,7 +79,7 @@ export class Renewals {
     );
   }
 
-  /** A client's keep-alive was read. */
+  /** Starts handling a client's keep-alive. */
   add(slot: number, generation: number): void {
     const { requests, sim, requestTimeoutNs } = this.#shared;
     requests.proposed[slot] = sim.nowNs;
@@ -89,7 +87,7 @@ export class Renewals {
     this.#begin(slot, generation);
   }
 
-  /** The member applied further. */
+  /** Resumes the keep-alives whose commit index has now been applied. */
   onApplied(): void {
     const { appliedIndex } = this.#member.applier;
     while (this.#waiting.size > 0 && this.#waitsFor[0] <= appliedIndex) {
@@ -101,12 +99,12 @@ export class Renewals {
     }
   }
 
-  /** A lease is gone: those that waited for its end hear so. */
+  /** Retries the keep-alives that waited for an expired lease to be revoked. */
   onRevoked(): void {
     if (this.#expired.size > 0) this.#drain(this.#expired, (slot, g) => this.#renew(slot, g));
   }
 
-  /** Another leader, or this member no longer is one. */
+  /** Retries waiting and forwarded keep-alives after a leader change. */
   onLeader(): void {
     this.#drain(this.#expired, (slot, g) => this.#renew(slot, g));
     const { requests } = this.#shared;
@@ -118,7 +116,7 @@ export class Renewals {
     }
   }
 
-  /** It was sent to a leader that has not answered; `committed` holds when. */
+  /** Whether the keep-alive was forwarded to a leader. `committed` stores the send time. */
   #isForwarded(slot: number, generation: number): boolean {
     const { requests } = this.#shared;
     if (requests.op[slot] !== Op.leaseKeepAlive || !this.#isOwn(slot, generation)) return false;
@@ -135,7 +133,7 @@ export class Renewals {
     this.#expired.clear();
   }
 
-  /** The client still waits for an answer, here or at the member that asked this one. */
+  /** Whether this member is listening and the client still waits for a response. */
   #isOpen(slot: number, generation: number): boolean {
     const { requests } = this.#shared;
     if (!this.#member.isListening || !requests.isCurrent(slot, generation)) return false;
@@ -165,7 +163,7 @@ export class Renewals {
     else this.#forward(slot, generation);
   }
 
-  /** At the leader, for a client of its own or for another member. */
+  /** Renews a lease on the leader, for a direct or a forwarded request. */
   #renewHere(slot: number, generation: number): void {
     const { features, scenario, sim } = this.#shared;
     const { process, lessor } = this.#member;
@@ -181,7 +179,7 @@ export class Renewals {
     } else this.#execute(this.#renewNs, this.#renewType, slot, generation);
   }
 
-  /** `ensureLeadership` of a member whose raft loop was stuck: who leads no more, refuses. */
+  /** Models `ensureLeadership` after a stuck raft loop: a deposed leader rejects the request. */
   #onStuck(slot: number, generation: number): void {
     const { lessor, isLeader } = this.#member;
     if (!lessor.isActive || isLeader) this.#renewHere(slot, generation);
@@ -231,7 +229,7 @@ export class Renewals {
     sim.schedule(this.#member.process.localDelay(delayNs), this.#retryType, slot, generation);
   }
 
-  /** To the client, or to the member that asked; its own client knows of it only then. */
+  /** Responds to the client, or to the member that forwarded the request. */
   #answer(slot: number, generation: number, outcome: OutcomeCode): void {
     const { requests, sim } = this.#shared;
     if (this.#isOwn(slot, generation)) {
@@ -245,7 +243,7 @@ export class Renewals {
     this.#http(to, answerType, slot, generation);
   }
 
-  /** Anything but a renewal or a lease that is not there makes the member ask again. */
+  /** Handles the leader's response. Retries unless the lease was renewed or not found. */
   #onAnswer(slot: number, generation: number): void {
     const outcome = this.#shared.requests.outcome[slot] as OutcomeCode;
     if (outcome === Outcome.ok || outcome === Outcome.notFound) {

@@ -80,7 +80,7 @@ export function isAmbiguous(outcome: OutcomeCode): boolean {
 }
 
 const SLOTS_AT_START = 1024;
-/** Requests in flight, all clients together; more is a scenario that cannot be meant. */
+/** Limit on in-flight requests of all clients. More suggest a mistake in the scenario. */
 export const REQUESTS_IN_FLIGHT_MAX = 1 << 21;
 
 export class RequestTable {
@@ -98,16 +98,16 @@ export class RequestTable {
   member = new Int16Array(SLOTS_AT_START);
   attempts = new Uint16Array(SLOTS_AT_START);
   outcome = new Uint8Array(SLOTS_AT_START);
-  /** Of the attempt: whatever still refers to an earlier one finds that it is not current. */
+  /** Incremented on every retry and release, to invalidate references to an earlier attempt. */
   generation = new Int32Array(SLOTS_AT_START);
-  /** Of the request, all attempts together. */
+  /** Like `generation`, but unchanged by retries. */
   requestGeneration = new Int32Array(SLOTS_AT_START);
   key = new Int32Array(SLOTS_AT_START);
   keyBytes = new Int32Array(SLOTS_AT_START);
   valueBytes = new Int32Array(SLOTS_AT_START);
   /** range: keys returned; txn: operations. */
   count = new Int32Array(SLOTS_AT_START);
-  /** Lease of a put, a grant's TTL in ms, a keep-alive's or revoke's lease. */
+  /** The lease that the request uses or was granted; 0 for none. */
   lease = new Int32Array(SLOTS_AT_START);
   compareFails = new Uint8Array(SLOTS_AT_START);
   /**
@@ -115,21 +115,21 @@ export class RequestTable {
    * compact: up to which revision.
    */
   expected = new Float64Array(SLOTS_AT_START).fill(NO_COMPARE);
-  /** Identical requests that this one stands for: each is charged. */
+  /** Number of identical requests that this one represents. Each is charged. */
   copies = new Int32Array(SLOTS_AT_START).fill(1);
-  /** A write that did not fit when its member looked at it. */
+  /** 1 if the write exceeded the backend quota on admission. */
   overQuota = new Uint8Array(SLOTS_AT_START);
-  /** The compare held. */
+  /** 1 if the txn's comparison succeeded. */
   matched = new Uint8Array(SLOTS_AT_START);
   /** Revision of the answer: of the write, or of the store that was read. */
   revision = new Float64Array(SLOTS_AT_START);
-  /** What a txn puts (null: it deletes); in an answer the value that was read or stood there. */
+  /** The value that a txn puts (null deletes). In a response, the value read or stored. */
   value: (StoredValue | null)[] = [];
   /** range over a group of keys. */
   groupRead: (GroupRead | null)[] = [];
   /** Closed loop: index of the client within its workload. */
   client = new Int32Array(SLOTS_AT_START);
-  /** Life of the member's process in which its proposal waits for its result; 0 where none does. */
+  /** Incarnation of the member process in which the proposal is pending; 0 if it is not. */
   waitsIn = new Int32Array(SLOTS_AT_START);
   // Simulated times (ns) at which the request passed each point; NaN where it has not.
   planned = new Float64Array(SLOTS_AT_START);
@@ -144,7 +144,7 @@ export class RequestTable {
   applying = new Float64Array(SLOTS_AT_START);
   applied = new Float64Array(SLOTS_AT_START);
   responded = new Float64Array(SLOTS_AT_START);
-  /** The client gives up an attempt whose proposal still waits. */
+  /** Called when a client abandons an attempt whose proposal is still pending. */
   onGivenUp: (slot: number) => void = () => {};
   #free = new Int32Array(SLOTS_AT_START);
   #freeCount = 0;
@@ -174,7 +174,7 @@ export class RequestTable {
     return slot;
   }
 
-  /** Begins another attempt: an answer to the one before is no answer to it. */
+  /** Starts another attempt. Responses to the previous one are ignored. */
   retry(slot: number): void {
     if (this.waitsIn[slot] !== 0) this.onGivenUp(slot);
     this.attempts[slot]++;
@@ -195,7 +195,7 @@ export class RequestTable {
     return false;
   }
 
-  /** Forgets the points passed after sending. */
+  /** Clears the server-side timestamps. */
   clearTimes(slot: number): void {
     this.arrived[slot] = Number.NaN;
     this.proposed[slot] = Number.NaN;

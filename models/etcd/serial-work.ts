@@ -4,7 +4,7 @@ import { dropFirst, type Simulation } from '../../engine/core/index.ts';
 
 export type WorkDone = (a: number, b: number) => void;
 
-/** Whoever's CPU it is. */
+/** The process that is charged for the CPU time. */
 export interface WorkProcess {
   execute(workNs: number, doneType: number, a: number, b: number): void;
 }
@@ -12,7 +12,7 @@ export interface WorkProcess {
 export class SerialWork {
   readonly #process: WorkProcess;
   readonly #doneType: number;
-  // What waits; the piece of work at hand stands apart, as it is mostly the only one.
+  // The queued jobs. The running job has its own fields, because it is usually the only one.
   readonly #workNs: number[] = [];
   readonly #done: WorkDone[] = [];
   readonly #a: number[] = [];
@@ -31,7 +31,7 @@ export class SerialWork {
     });
   }
 
-  /** `done` is a function that lives as long as the run, not one made for the call. */
+  /** Queues a job. Pass a long-lived function as `done`, to avoid allocating a closure. */
   run(workNs: number, done: WorkDone, a: number, b: number): void {
     if (!this.#busy) {
       this.#begin(workNs, done, a, b);
@@ -43,7 +43,7 @@ export class SerialWork {
     this.#b.push(b);
   }
 
-  /** What was to be done is forgotten; what is under way ends in nothing. */
+  /** Drops the queued jobs and ignores the completion of the running one. */
   reset(): void {
     for (const column of [this.#workNs, this.#done, this.#a, this.#b]) column.length = 0;
     this.#head = 0;

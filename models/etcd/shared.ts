@@ -21,7 +21,7 @@ export interface EtcdShared extends ModelContext {
   readonly features: EtcdFeatures;
   readonly hosts: ReadonlyMap<string, Host>;
   readonly network: Network;
-  /** null: all certificates are good for ever. */
+  /** If null, certificates never expire. */
   readonly credentials: Credentials | null;
   readonly keys: KeySpace;
   readonly contents: KeyContents;
@@ -37,8 +37,8 @@ export interface EtcdShared extends ModelContext {
 }
 
 /**
- * Both sides look at each other's certificate when they shake hands, and never again on that
- * connection (crypto/tls, `--client-cert-auth`, `--peer-client-cert-auth`).
+ * Whether a mutual TLS handshake succeeds. Certificates are not checked again on an open connection
+ * (crypto/tls, `--client-cert-auth`, `--peer-client-cert-auth`).
  */
 export function shakesHands(
   { credentials }: EtcdShared,

@@ -12,7 +12,7 @@ import type { ClientPort } from './client-port.ts';
 import type { EtcdMember } from './member.ts';
 import type { EtcdShared } from './shared.ts';
 
-/** So often it is looked whether the last call has ended. */
+/** Polling interval while waiting for in-flight calls to end. */
 const DRAIN_LOOK_NS = 1e6;
 
 export interface ShutdownLinks {
@@ -27,9 +27,9 @@ export class Shutdown {
   readonly #links: ShutdownLinks;
   readonly #drainType: number;
   readonly #handOverType: number;
-  /** By member: when it gives up what it waits for. */
+  /** Per member: the deadline of the current shutdown phase. */
   readonly #deadlineNs: number[] = [];
-  /** By member: what ends its process. */
+  /** Per member: the callback that ends its process. */
   readonly #ends: (() => void)[] = [];
 
   constructor(shared: EtcdShared, name: string, links: ShutdownLinks) {
@@ -69,7 +69,7 @@ export class Shutdown {
     } else this.#ends[index]();
   }
 
-  /** server.go `MoveLeader`: it looks each heartbeat interval who leads. */
+  /** Polls every heartbeat interval until another member leads (server.go `MoveLeader`). */
   #awaitSuccessor(member: EtcdMember): void {
     const { index, raft } = member;
     const { heartbeatIntervalNs } = this.#shared.scenario;
@@ -82,7 +82,7 @@ export class Shutdown {
     this.#deadlineNs[index] = this.#shared.sim.nowNs + this.#shared.requestTimeoutNs;
   }
 
-  /** False where its time is up. */
+  /** Schedules another poll. Returns false if the deadline has passed. */
   #lookAgain({ index, process }: EtcdMember, type: number, delayNs: number): boolean {
     const { sim } = this.#shared;
     if (sim.nowNs >= this.#deadlineNs[index]) return false;

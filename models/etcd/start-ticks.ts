@@ -27,7 +27,7 @@ export class StartTicks {
     });
   }
 
-  /** `hasSnapshot`: a disk snapshot of an earlier life is there. */
+  /** `hasSnapshot` is true if the member has a disk snapshot from before the restart. */
   start(hasSnapshot: boolean): void {
     const { raft } = this.#member;
     if (!raft.singleton) this.#look(0);
@@ -45,7 +45,7 @@ export class StartTicks {
     }
   }
 
-  /** All ticks of the election timeout but `left`. */
+  /** Advances raft until `left` ticks of the election timeout remain. */
   #skip(left: number): void {
     const { raft } = this.#member;
     for (let i = raft.options.electionTicks - left; i > 0; i--) raft.tick();

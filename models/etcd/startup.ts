@@ -10,7 +10,7 @@
 import type { EtcdMember } from './member.ts';
 import type { EtcdShared } from './shared.ts';
 
-/** Reading in pieces lets other users of the disk take turns, and ends with the process. */
+/** Files are read in chunks, so that other I/O interleaves and a kill stops the reading. */
 const READ_BYTES = 16 * 1024 * 1024;
 /** `etcd.bootNs` was measured with a small store and includes this much work on the index. */
 const INDEX_NS_IN_BOOT = 50e6;

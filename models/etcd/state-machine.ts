@@ -12,7 +12,7 @@ import type { EtcdShared } from './shared.ts';
 /** Result of the replicated state machine, in ProposalTable.result. */
 export const Result = { pending: 0, done: 1, compareFailed: 2, notFound: 3, noSpace: 4 } as const;
 
-/** The entry of `row`, at `index` of the log. */
+/** Applies the proposal in `row`, which is at `index` in the raft log. */
 export function evaluate(shared: EtcdShared, row: number, index: number): void {
   const { proposals, keys } = shared;
   let result: number = Result.done;
@@ -48,7 +48,7 @@ export function evaluate(shared: EtcdShared, row: number, index: number): void {
       keys.alarmNoSpace = proposals.count[row] > 0;
       if (keys.alarmNoSpace && Number.isNaN(keys.outOfSpaceNs))
         keys.outOfSpaceNs = shared.sim.nowNs;
-      // Who waits for an alarm is the write that did not fit.
+      // The request that waits for an alarm is the write that exceeded the quota.
       if (keys.alarmNoSpace) result = Result.noSpace;
       break;
     default:
@@ -72,7 +72,7 @@ function put(shared: EtcdShared, row: number, index: number): number {
   return Result.done;
 }
 
-/** `mod_revision(key) = expected`; else the txn's other branch reads what is there. */
+/** Checks `mod_revision(key) = expected`. On failure, reads the current value (else branch). */
 function holds({ proposals, contents }: EtcdShared, row: number): boolean {
   const key = proposals.key[row];
   if (contents.modRevision(key) === proposals.expected[row]) return true;
@@ -86,7 +86,7 @@ function putValue(shared: EtcdShared, row: number, index: number): number {
   const keyBytes = proposals.keyBytes[row];
   const valueBytes = proposals.valueBytes[row];
   const lease = proposals.lease[row];
-  // As a double it would make one of every revision, an object of its own in each stored value.
+  // Keep this an integer, or V8 would box the revision as a double in every stored value.
   const copies = proposals.count[row] | 0;
   if (lease !== 0 && !leases.isLive(lease)) return Result.notFound;
   keys.put(key, keyBytes, valueBytes, lease, copies);
@@ -98,7 +98,7 @@ function putValue(shared: EtcdShared, row: number, index: number): number {
   return Result.done;
 }
 
-/** A value that a client sent once more after it was stored becomes another version. */
+/** Copies a value that is already stored, so that the stored version keeps its revision. */
 function unstored(value: StoredValue): StoredValue {
   return value.resourceVersion === 0 ? value : { ...value, resourceVersion: 0 };
 }
@@ -183,7 +183,7 @@ function removeLeased(
   history?.record(index, revision, copies, keyBytes * copies, Number.NaN, event);
 }
 
-/** Watchers of the key will hear of it; when the request was planned is known while it waits. */
+/** Adds a change to the watch histories, with its request's planned time if still in flight. */
 function record(
   shared: EtcdShared,
   row: number,

@@ -4,7 +4,7 @@
  */
 import type { EtcdShared } from './shared.ts';
 
-/** All are 0 without TLS. */
+/** CPU costs of TLS. All are 0 if it is disabled. */
 export interface TlsCosts {
   /** At a member, for each request that it reads and each response that it writes. */
   readonly callNs: number;
@@ -12,7 +12,7 @@ export interface TlsCosts {
   readonly watchNs: number;
   /** At a client or a peer, for each message that it sends or receives. */
   readonly recordNs: number;
-  /** At each end. */
+  /** Cost per byte and per handshake, at each end of a connection. */
   readonly byteNs: number;
   readonly handshakeNs: number;
 }

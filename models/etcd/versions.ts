@@ -22,12 +22,12 @@ export interface EtcdFeatures {
    */
   readonly compactLogOften: boolean;
   /**
-   * The apply worker itself writes a disk snapshot, and applies nothing meanwhile (3.6 server.go
-   * `snapshot`); before, a goroutine beside it.
+   * The apply worker writes disk snapshots itself, which blocks applies (3.6 server.go `snapshot`).
+   * Earlier versions use a separate goroutine.
    */
   readonly snapshotStopsApply: boolean;
   /**
-   * Between its batches a compaction waits for a ticker, and so not at all after a long one
+   * Compaction paces its batches with a ticker, so there is no pause after a long batch
    * (kvstore_compaction.go `batchTicker`, etcd#19406; 3.5.16 to 3.5.18).
    */
   readonly compactionTicks: boolean;
@@ -51,9 +51,9 @@ export interface EtcdFeatures {
    */
   readonly leaseQueueWallClock: boolean;
   /**
-   * When a read transaction copies the writes that are not committed yet: each (3.4, etcd#10523),
-   * the first after a write (3.4.24, 3.5, etcd#12933), that one and only what is `used` of the
-   * buffer (3.6, etcd#16508).
+   * Which read transactions copy the buffer of uncommitted writes. 'each': all (3.4, etcd#10523).
+   * 'first': the first after a write (3.4.24, 3.5, etcd#12933). 'used': like 'first', but only the
+   * used part of the buffer (3.6, etcd#16508).
    */
   readonly readCopies: 'never' | 'each' | 'first' | 'used';
   /**
@@ -61,12 +61,9 @@ export interface EtcdFeatures {
    * `rangeEventsWithReuse`; 3.6.0, reverted in 3.6.9).
    */
   readonly syncReusesEvents: boolean;
-  /** What a txn compares it reads in such a transaction (3.5 shares the buffer). */
+  /** A txn's comparison also copies the read buffer. From 3.5 it shares the buffer. */
   readonly txnCopies: boolean;
-  /**
-   * The stack of a request's goroutine begins small and is copied once more as it grows: calls are
-   * deeper (measured; 3.6).
-   */
+  /** Deeper calls make each request's goroutine stack grow one more time (measured; 3.6). */
   readonly deepCalls: boolean;
   /**
    * A stream from a peer through which nothing comes for 5 s is given up. Since 3.5 that read
@@ -74,7 +71,7 @@ export interface EtcdFeatures {
    * `DialContext` of `NewTransport` overrides).
    */
   readonly streamReadTimeout: boolean;
-  /** Between TCP's keep-alives on such a stream: 30 s, or 15 s since Go 1.23 (3.5.19). */
+  /** Interval of TCP keep-alives on peer streams: 30 s, or 15 s since Go 1.23 (3.5.19). */
   readonly probeGapNs: number;
   /**
    * How often a start rebuilds the key index. 3.4 builds one only to read the consistent index

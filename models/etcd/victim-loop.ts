@@ -9,17 +9,17 @@ import type { EtcdProcess } from './process.ts';
 import type { EtcdShared } from './shared.ts';
 
 const RETRY_NS = 10e6;
-/** Attempts of one stream in a slice. */
+/** Maximum retries per watch stream in one CPU job. */
 const SLICE_ATTEMPTS = 256;
 
-/** What a round of attempts did; `left` are victims still. */
+/** The result of retrying blocked watchers (victims). `left` are still blocked. */
 export interface VictimRound {
   readonly attempts: number;
   readonly moved: number;
   readonly left: number;
 }
 
-/** Tries up to so many watchers of each stream. */
+/** Retries up to `attempts` blocked watchers per stream. */
 type Retry = (attempts: number) => VictimRound;
 
 export class VictimLoop {
@@ -31,7 +31,7 @@ export class VictimLoop {
   readonly #attemptNs: number;
   #running = false;
   #timer: EventId = NO_EVENT;
-  /** Attempts left in the pass under way (-1 before its first), watchers that it moved. */
+  /** Retries left in the current pass (-1 at its start), and the watchers unblocked so far. */
   #passLeft = 0;
   #moved = 0;
 
@@ -50,7 +50,7 @@ export class VictimLoop {
     this.#attemptNs = shared.constants.get('etcd.watchNotifyNs');
   }
 
-  /** There is a new victim. */
+  /** Wakes the loop when a watcher finds its channel full. */
   signal(): void {
     if (this.#running) return;
     if (this.#timer !== NO_EVENT) this.#shared.sim.cancel(this.#timer);

@@ -6,14 +6,14 @@
 import { assert } from '../../engine/core/index.ts';
 import type { WatchStream } from './watch-stream.ts';
 
-/** What a run of equal responses says. */
+/** The kinds of watch response. */
 export const ResponseKind = { events: 0, progress: 1, compacted: 2 } as const;
 
 export class WatchChunk {
   readonly slot: number;
   generation = 0;
   stream: WatchStream | null = null;
-  /** Responses, one a watcher and batch; bytes and events of all of them. */
+  /** Totals for the chunk. There is one response per watcher and batch of events. */
   responses = 0;
   bytes = 0;
   events = 0;
@@ -51,7 +51,7 @@ export class WatchChunks {
     return chunk;
   }
 
-  /** The chunk of a message; null where it was given back meanwhile. */
+  /** Returns the chunk in a slot, or null if it has been released. */
   find(slot: number, generation: number): WatchChunk | null {
     const chunk = this.#all[slot];
     return chunk.generation === generation ? chunk : null;

@@ -18,11 +18,11 @@ export interface KeyRange {
   readonly count: number;
 }
 
-/** Group of a history of keys without names. */
+/** The group id of a history that covers numeric key ranges instead of named keys. */
 const NO_GROUP = 0;
 
 export class WatchHistory {
-  /** Its keys are those of a group of named keys, and rows carry what happened; 0 = of ranges. */
+  /** The group of named keys whose events are stored; 0 if the history covers `ranges`. */
   readonly group: number;
   readonly ranges: readonly KeyRange[];
   /** Rows base .. next - 1 are kept; a row's number never changes. */
@@ -35,14 +35,14 @@ export class WatchHistory {
   /** Events of the revision under this prefix, and bytes of their keys and values. */
   events = new Int32Array(ROWS_AT_START);
   bytes = new Float64Array(ROWS_AT_START);
-  /** When the request was planned; NaN where nobody knows (a lease's end, a lost client). */
+  /** The write's planned send time; NaN if unknown (lease revoke, abandoned request). */
   plannedNs = new Float64Array(ROWS_AT_START);
   /** By member: when it applied the revision. */
   readonly appliedNs: Float64Array[];
-  /** Readers say which row is the first that they may still ask for. */
+  /** Each callback returns the first row that one reader still needs. */
   readonly #readers: (() => number)[] = [];
   readonly #counts: Int32Array[] = [];
-  /** Of a group: the event of each row, or the events of a revision that has several. */
+  /** The event or events of each row. Stored only for groups of named keys. */
   readonly #details: (KeyEvent | KeyEvent[] | undefined)[] = [];
 
   constructor(ranges: readonly KeyRange[], members: number, group = NO_GROUP) {
@@ -51,7 +51,7 @@ export class WatchHistory {
     this.appliedNs = Array.from({ length: members }, () => new Float64Array(ROWS_AT_START));
   }
 
-  /** Whether a key without a name belongs to it. */
+  /** Whether a numeric key is in this history's ranges. */
   covers(key: number): boolean {
     for (const { first, count } of this.ranges) {
       if (key >= first && key < first + count) return true;
@@ -63,7 +63,7 @@ export class WatchHistory {
     this.#readers.push(firstNeeded);
   }
 
-  /** A column of counts, zero for every new row; its number for `counts`. */
+  /** Adds a per-row counter column and returns its index for `counts`. */
   addCounts(): number {
     this.#counts.push(new Int32Array(this.mask + 1));
     return this.#counts.length - 1;
@@ -73,7 +73,7 @@ export class WatchHistory {
     return this.#counts[column];
   }
 
-  /** Adds to the last row where that is the same entry's, else a new row. */
+  /** Records events. Those of the same raft entry share a row. */
   record(
     index: number,
     revision: number,
@@ -101,7 +101,7 @@ export class WatchHistory {
     for (const appliedNs of this.appliedNs) appliedNs[at] = Number.NaN;
   }
 
-  /** Place of a kept row in the columns. */
+  /** Returns the array index of a row, which must still be retained. */
   at(row: number): number {
     if (row < this.base || row >= this.next) {
       assert(false, `row ${row} of a watched history is not kept`);
@@ -109,7 +109,7 @@ export class WatchHistory {
     return row & this.mask;
   }
 
-  /** What happened in a kept row of a group's history. */
+  /** Returns the key events of a row. Only for groups of named keys. */
   detail(row: number): KeyEvent | readonly KeyEvent[] {
     const detail = this.#details[this.at(row)];
     assert(detail !== undefined, 'a watched history of keys without names has no details');
@@ -122,7 +122,7 @@ export class WatchHistory {
     else this.#details[at] = before === undefined ? detail : [before, detail];
   }
 
-  /** First kept row of a revision beyond this one. */
+  /** Returns the first retained row with a higher revision. */
   firstAfterRevision(revision: number): number {
     let low = this.base;
     let high = this.next;
@@ -134,7 +134,7 @@ export class WatchHistory {
     return low;
   }
 
-  /** First kept row of an entry beyond `index`. */
+  /** Returns the first retained row with a higher raft index. */
   firstAfter(index: number): number {
     let low = this.base;
     let high = this.next;
@@ -146,7 +146,7 @@ export class WatchHistory {
     return low;
   }
 
-  /** The store went back to a snapshot: nothing of what was told before can be told again. */
+  /** Drops all rows after a snapshot restore. */
   forget(): void {
     if (this.group !== NO_GROUP) this.#details.fill(undefined);
     this.base = this.next;
@@ -156,7 +156,7 @@ export class WatchHistory {
     let needed = this.next;
     for (const reader of this.#readers) needed = Math.min(needed, reader());
     const base = Math.max(this.base, needed);
-    // What nobody can ask for any more is let go, contents too.
+    // Release the events of dropped rows, so that their values can be garbage collected.
     if (this.group !== NO_GROUP) {
       for (let row = this.base; row < base; row++) this.#details[row & this.mask] = undefined;
     }
@@ -192,7 +192,7 @@ export class WatchHistory {
   }
 }
 
-/** The histories of all watched prefixes; none where nobody watches. */
+/** The histories of all watched prefixes. */
 export class WatchHistories {
   readonly list: WatchHistory[] = [];
 
@@ -200,11 +200,11 @@ export class WatchHistories {
     return this.list.length;
   }
 
-  /** By group of named keys: its history, where somebody may watch it. */
+  /** The history of each group of named keys; null if it cannot be watched. */
   readonly #ofGroup: (WatchHistory | null)[] = [];
   readonly #numbers: number[] = [];
 
-  /** Number of the new history. Call before the run starts. */
+  /** Adds a history and returns its index. Call before the run starts. */
   add(ranges: readonly KeyRange[], members: number, group = NO_GROUP): number {
     const history = new WatchHistory(ranges, members, group);
     this.list.push(history);
@@ -221,7 +221,7 @@ export class WatchHistories {
     return group < this.#ofGroup.length ? this.#ofGroup[group] : null;
   }
 
-  /** Number of a group's history; -1 where nobody may watch it. */
+  /** Returns the index of a group's history, or -1 if it has none. */
   numberOfGroup(group: number): number {
     return this.ofGroup(group) === null ? -1 : this.#numbers[group];
   }

@@ -25,7 +25,7 @@ const WINDOW_BYTES = 2 * 64 * 1024;
 const RESPONSE_BYTES = 48;
 const EVENT_BYTES = 24;
 
-/** The client's end. */
+/** The client side of a watch stream. */
 export interface WatchSubscriber {
   /** Sends towards the client; false where the connection is gone. */
   deliver(member: number, bytes: number, chunk: WatchChunk): boolean;
@@ -33,16 +33,16 @@ export interface WatchSubscriber {
   onClosed(stream: WatchStream): void;
 }
 
-/** Watchers that stand at the same row. */
+/** A set of watchers at the same position in the watch history. */
 export interface Cohort {
   count: number;
-  /** First row that they have not been sent. */
+  /** The first history row not yet sent to these watchers. */
   row: number;
   /** Lowest revision that they accept (`minRev`). */
   minRevision: number;
 }
 
-/** Watchers whose response found no place: rows from..to, once more each. */
+/** Watchers that found the channel full. Each must still be sent the rows from..to. */
 export interface Victims {
   count: number;
   readonly from: number;
@@ -55,17 +55,17 @@ export class WatchStream {
   readonly history: WatchHistory;
   readonly historyNumber: number;
   readonly subscriber: WatchSubscriber;
-  /** The client's number for it, and the member's. */
+  /** The stream's id at the client (`id`) and at the member (`number`). */
   readonly id: number;
   readonly number: number;
   isOpen = true;
-  /** Watchers that follow the store, all at its row. */
+  /** Number of synced watchers, which have been sent everything that the member has applied. */
   synced = 0;
-  /** Created for revisions that this member has yet to apply. */
+  /** Watchers that start at a revision that this member has not applied yet. */
   readonly ahead: Cohort[] = [];
   readonly unsynced: Cohort[] = [];
   readonly victims: Victims[] = [];
-  /** Nothing was sent since the last look of the progress ticker. */
+  /** True if nothing was sent since the last progress notification tick. */
   quiet = true;
   // The channel: runs of equal responses.
   readonly #kinds: number[] = [];
@@ -135,7 +135,7 @@ export class WatchStream {
     return taken;
   }
 
-  /** The piece of work ended: its responses are on the wire. */
+  /** Sends the current chunk once its CPU job has finished, and starts the next. */
   onSent(): void {
     const chunk = this.#chunk;
     assert(chunk !== null, 'a watch stream sent nothing');
@@ -151,20 +151,20 @@ export class WatchStream {
     this.#sendNext();
   }
 
-  /** The client has read so much. True where the send loop waits for that. */
+  /** Records that the client read `bytes`. Returns true if the sender needs a window update. */
   onRead(bytes: number): boolean {
     this.#unreadBytes -= bytes;
     return this.#blocked && this.#unreadBytes < WINDOW_BYTES;
   }
 
-  /** The window's update arrived. */
+  /** Resumes sending after an HTTP/2 window update. */
   resume(): void {
     if (!this.#blocked || !this.isOpen) return;
     this.#blocked = false;
     this.#sendNext();
   }
 
-  /** Events that wait in the channel, for the gauge, when the stream ends. */
+  /** Subtracts unsent events from the pending-events gauge when the stream closes. */
   dropPending(): void {
     let events = this.#chunk === null ? 0 : this.#chunk.events;
     for (let i = this.#head; i < this.#kinds.length; i++) {
@@ -176,7 +176,7 @@ export class WatchStream {
     this.#chunk = null;
   }
 
-  /** Responses in the channel; those of the piece at work leave it one by one. */
+  /** Returns the channel's occupancy. The current chunk's responses leave it gradually. */
   #occupied(): number {
     if (this.#chunk === null) return this.#queued;
     if (this.#chunkWorkNs <= 0) return this.#queued;

@@ -24,15 +24,15 @@ export class WatchSync {
   readonly #phaseNs: number;
   readonly #readKeyNs: number;
   readonly #notifyNs: number;
-  /** The loop's last turn, to which its ticker was reset. */
+  /** When the ticker was last reset, at the end of a sync round. */
   #baseNs = 0;
   #armed = false;
-  /** A round waits for the store. */
+  /** True while a sync round waits for the backend lock. */
   #waiting = false;
   #waitingSinceNs = 0;
-  /** Streams take turns to be first. */
+  /** Rotates the stream that each round serves first. */
   #turn = 0;
-  /** Revisions that the last round has read and kept: from the one, and below the other. */
+  /** The revisions [from, to) that the last round read and cached. */
   #keptFrom = 0;
   #keptTo = 0;
 
@@ -58,7 +58,7 @@ export class WatchSync {
     this.#keptTo = 0;
   }
 
-  /** There is an unsynced watcher: the ticker's next beat looks at it. */
+  /** Schedules a sync round at the next tick, because a watcher is unsynced. */
   arm(): void {
     if (this.#armed) return;
     const { process } = this.#member;
@@ -67,7 +67,7 @@ export class WatchSync {
     this.#schedule((Math.floor(sinceNs / periodNs) + 1) * periodNs - sinceNs);
   }
 
-  /** The store may be free. */
+  /** Starts a waiting sync round if the backend lock is free. */
   tryRun(): void {
     if (!this.#waiting) return;
     const { from, events } = this.#missed();
@@ -95,14 +95,14 @@ export class WatchSync {
     this.tryRun();
   }
 
-  /** The oldest revision missed, from which it reads; events, each looked up for every watcher. */
+  /** Returns the oldest revision that this round must read, and the events over all watchers. */
   #missed(): { from: number; events: number } {
     const { revision } = this.#store;
     let minRevision = revision + 1;
     let events = 0;
     const { compactRevision } = this.#shared.keys;
     this.#choose((stream, cohort) => {
-      // It is told so without a read.
+      // These watchers get a compacted error, which needs no read.
       if (cohort.minRevision < compactRevision) return;
       minRevision = Math.min(minRevision, cohort.minRevision);
       events += cohort.count * this.#rowsFor(stream, cohort.row);

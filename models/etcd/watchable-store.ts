@@ -34,7 +34,7 @@ const PROGRESS_JITTER = 0.1;
 /** What a watch create request asks for: watchers of one prefix, all from the same row on. */
 export interface WatchCreate {
   readonly count: number;
-  /** 0: from now on. */
+  /** The start revision; 0 watches only future changes. */
   readonly minRevision: number;
   /** First row wanted, where `minRevision` is given. */
   readonly row: number;
@@ -46,13 +46,13 @@ export class WatchableStore {
   revision = 1;
   readonly #shared: EtcdShared;
   readonly #member: EtcdMember;
-  /** Open streams in the order in which they were opened; of each history the same. */
+  /** Open streams in order of creation: all of them, and per history. */
   readonly open: WatchStream[] = [];
   readonly #byHistory: WatchStream[][] = [];
   #opened = 0;
-  /** A restore has put another store in the place of the one that watchers knew. */
+  /** Whether the store was restored from a backup, so that revision numbers may repeat. */
   #isAnew = false;
-  /** Rows of each history that are applied here. */
+  /** Per history: the number of rows that this member has applied. */
   readonly #applied: number[] = [];
   readonly #victims: VictimLoop;
   readonly #sync: WatchSync;
@@ -116,7 +116,7 @@ export class WatchableStore {
     return count;
   }
 
-  /** Rows of a history that are applied here. */
+  /** Returns the number of a history's rows that this member has applied. */
   applied(history: number): number {
     return this.#applied[history] ?? this.#shared.histories.list[history].base;
   }
@@ -141,7 +141,7 @@ export class WatchableStore {
     return stream;
   }
 
-  /** Adds watchers; returns where they stand. */
+  /** Creates watchers and returns their starting position. */
   create(stream: WatchStream, o: WatchCreate): Cohort {
     const fromNow = o.minRevision === 0;
     const { base } = stream.history;
@@ -165,20 +165,20 @@ export class WatchableStore {
     streams.splice(streams.indexOf(stream), 1);
   }
 
-  /** The process begins to serve. */
+  /** Called when the member starts serving. */
   start(): void {
     this.revision = Math.max(this.revision, this.#shared.keys.revision);
     this.#sync.start();
   }
 
-  /** The process is gone, and its streams with it; clients learn it from their connection. */
+  /** Closes all streams when the process exits. Clients see their connection break. */
   reset(): void {
     for (const stream of [...this.open]) this.close(stream);
     this.#victims.reset();
     this.#sync.reset();
   }
 
-  /** The store is at `index` of the log; what follows is applied (again). */
+  /** Positions every history at raft index `index`, from which applying continues. */
   restart(index: number): void {
     this.#shared.histories.list.forEach((history, i) => {
       this.#applied[i] = history.firstAfter(index);
@@ -210,7 +210,7 @@ export class WatchableStore {
 
   // --- Applying ---------------------------------------------------------------------------------
 
-  /** CPU of telling the watchers of a key, inside the transaction that applies its revision. */
+  /** Returns the CPU time to notify a key's watchers, spent inside the apply transaction. */
   notifyNs(key: number, group: number): number {
     let watchers = 0;
     const { histories } = this.#shared;
@@ -227,7 +227,7 @@ export class WatchableStore {
     return watchers * this.#notifyNs;
   }
 
-  /** The entry at `index` was applied here; of a group only its watchers care. */
+  /** Notifies watchers that the entry at `index` was applied. Group 0 checks all histories. */
   onRevision(index: number, revision: number, group: number): void {
     if (revision > 0) this.revision = revision;
     const { histories } = this.#shared;
@@ -248,7 +248,7 @@ export class WatchableStore {
     for (const stream of this.#ofHistory(number)) this.#notify(stream, row);
   }
 
-  /** A client asks for the store's revision (`RequestProgress`): told where all are in step. */
+  /** Handles `RequestProgress`. Responds only if all of the stream's watchers are synced. */
   requestProgress(stream: WatchStream): void {
     if (!stream.isOpen) return;
     const row = this.applied(stream.historyNumber);
@@ -275,7 +275,7 @@ export class WatchableStore {
     if (stream.ahead.length > 0) this.#admitAhead(stream, row + 1, revision + 1);
   }
 
-  /** Who wants revisions beyond this one is told nothing (`minRev`), be they lost ones. */
+  /** Marks watchers as synced once the store reaches their start revision (`minRev`). */
   #admitAhead(stream: WatchStream, row: number, revision: number): void {
     for (let i = stream.ahead.length - 1; i >= 0; i--) {
       if (stream.ahead[i].row > row || stream.ahead[i].minRevision > revision) continue;
@@ -295,10 +295,10 @@ export class WatchableStore {
     this.#victims.signal();
   }
 
-  /** Slow watchers have been sent the rows before `row`: in step now, or still behind. */
+  /** Reclassifies slow watchers that now have the rows before `row`: unsynced, synced or ahead. */
   settle(stream: WatchStream, count: number, row: number, minRevision: number): void {
     if (minRevision <= this.revision) {
-      // A restored store has counted again through revisions that they knew of the one before.
+      // A restored store reuses revision numbers, so look up the row by revision.
       const from = this.#isAnew ? stream.history.firstAfterRevision(minRevision - 1) : row;
       addCohort(stream.unsynced, count, Math.max(row, from), minRevision);
       this.#sync.arm();
@@ -306,7 +306,7 @@ export class WatchableStore {
     }
     this.#addSlow(-count);
     const applied = this.applied(stream.historyNumber);
-    // Whoever watched a store that is gone may want rows of long ago, but not what they tell.
+    // After a restore, skip applied rows: their revisions are below the watcher's start.
     const next = this.#isAnew ? Math.max(row, applied) : row;
     assert(next >= applied, 'a watcher in step misses a revision');
     if (next > applied || minRevision > this.revision + 1)
@@ -314,7 +314,7 @@ export class WatchableStore {
     else stream.synced += count;
   }
 
-  /** `moveVictims`: every stream tries up to so many of its victims. */
+  /** Retries up to `attemptsMax` blocked watchers per stream (`moveVictims`). */
   #retry(attemptsMax: number): VictimRound {
     let attempts = 0;
     let moved = 0;
@@ -364,7 +364,7 @@ export class WatchableStore {
     if (events !== 0) this.#pendingLevel.add(this.nowNs, events);
   }
 
-  /** Unsynced watchers were told that what they want is compacted, which ends them. */
+  /** Removes unsynced watchers that were cancelled with a compacted error. */
   removeSlow(count: number): void {
     if (count === 0) return;
     this.#watcherLevel.add(this.nowNs, -count);
@@ -388,7 +388,7 @@ export class WatchableStore {
     this.#shared.sim.schedule(delayNs, this.#progressType, number, process.incarnation);
   }
 
-  /** Watchers that were sent nothing since the last time hear of the present revision. */
+  /** Sends a progress notification if the stream has been quiet since the last tick. */
   #onProgress(number: number, incarnation: number): void {
     if (!this.#member.process.isCurrent(incarnation)) return;
     if (this.#member.process.deferWhilePaused(this.#progressType, number)) return;

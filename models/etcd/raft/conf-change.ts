@@ -13,7 +13,7 @@ export type ConfChangeKind = 'addNode' | 'removeNode' | 'addLearner';
 export interface ConfChange {
   readonly kind: ConfChangeKind;
   readonly node: number;
-  /** Any number of the proposer's below CONF_CHANGE_REQUESTS, e.g. to find who waits. */
+  /** A caller-defined request id below CONF_CHANGE_REQUESTS. */
   readonly request: number;
 }
 

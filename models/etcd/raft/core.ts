@@ -25,8 +25,8 @@ export interface RaftOptions {
   /** 1-based, at most 30. */
   readonly id: number;
   /**
-   * Initial configuration of the group: what held before the first entry of its log, so for a
-   * member that joins later still the original one, without itself. A restarted member has its own.
+   * The voters before the log's first entry. A member that joins later also starts from these,
+   * without itself. A restarted member uses its persisted configuration.
    */
   readonly voters: readonly number[];
   readonly learners?: readonly number[];
@@ -49,12 +49,12 @@ export interface RaftOptions {
   readonly maxMessageBytes: number;
   /** Uniform integer in [0, n): the randomised timeout, drawn once a term or role change. */
   readonly random: (n: number) => number;
-  /** Messages of one Ready to one member share a record. Default true; false is the slow oracle. */
+  /** Merges a Ready's messages to one peer. Default true; tests use false as a reference. */
   readonly coalesce?: boolean;
   readonly pool: MessagePool;
 }
 
-/** What a member finds on its disk when it starts again. */
+/** The persisted state from which a member restarts. */
 export interface RaftPersisted {
   term: number;
   vote: number;
@@ -74,7 +74,7 @@ interface DiskState {
   readonly learners: number;
 }
 
-/** Own messages of a Ready, sent to nobody. */
+/** The vote that a candidate casts for itself, counted once its Ready is persisted. */
 export type SelfVote = 'none' | 'preVote' | 'vote';
 
 /** Postponed reads of a leader that has not committed in its term; more are dropped. */
@@ -112,15 +112,16 @@ export class RaftCore {
   /** Index of a snapshot that a Ready still has to install; 0: none. */
   pendingSnapshot = 0;
   /**
-   * Index of the entry that has added it to a running cluster. In etcd it has a new ID, which no
-   * configuration before that names; here it has the ID of the member that it replaces.
+   * Index of the entry that added this member to a running cluster; it cannot campaign before that
+   * commits. Needed because the model reuses a replaced member's ID, whereas etcd assigns a new
+   * one.
    */
   joinIndex = 0;
   /** The pending snapshot that the Ready under way has handed out; 0: none. */
   handedSnapshot = 0;
-  /** What a pending snapshot will replace, still all that the disk holds. */
+  /** The log and configuration that remain on disk until a pending snapshot is saved. */
   onDisk: DiskState | null = null;
-  /** What it will hold when the Ready under way is on disk, if another snapshot came meanwhile. */
+  /** The disk state after the current Ready is saved, if a second snapshot arrived meanwhile. */
   onDiskNext: DiskState | null = null;
   readonly reads = new ReadOnlyQueue();
   /** Reads postponed until this leader commits in its term: id and origin, alternating. */
@@ -130,7 +131,7 @@ export class RaftCore {
   readCount = 0;
 
   readonly outbox = new MessageList();
-  /** Answers that may leave once what they promise is on disk. */
+  /** Responses that can be sent only after their entries or vote are persisted. */
   readonly afterAppend = new MessageList();
   selfAckIndex = 0;
   selfVote: SelfVote = 'none';
@@ -211,7 +212,7 @@ export class RaftCore {
     this.pendingConfIndex = this.log.lastIndex;
   }
 
-  /** Everything that a change of term or role forgets. Draws the randomised timeout. */
+  /** Resets the state for a new term or role, and draws a new election timeout. */
   private reset(term: number): void {
     if (this.term !== term) {
       this.term = term;
@@ -278,7 +279,7 @@ export class RaftCore {
     return message;
   }
 
-  /** A vote's answer, in the term that the request named. */
+  /** Queues a vote response with the given term. */
   sendVoteResponse(type: 'voteResp' | 'preVoteResp', to: number, term: number): Message {
     const message = this.pool.acquire(type, this.id, to, term);
     this.afterAppend.push(message);
@@ -305,7 +306,7 @@ export class RaftCore {
     return message;
   }
 
-  /** Entries of the MsgProp to `to` in the outbox, for one more. */
+  /** Returns the entry buffer of a queued MsgProp to `to`, for appending one more proposal. */
   forwardedProposals(to: number): EntryBuffer {
     let message = this.openProp;
     if (
@@ -329,7 +330,7 @@ export class RaftCore {
     this.readCount++;
   }
 
-  /** The outbox was handed out: nothing may join its messages any more. */
+  /** Empties the outbox after a Ready took it, so that nothing is merged into those messages. */
   protected closeOutbox(): void {
     this.outbox.clear();
     this.afterAppend.clear();
@@ -341,8 +342,8 @@ export class RaftCore {
   // --- Configuration ---------------------------------------------------------------------------
 
   /**
-   * Takes over a snapshot: the log restarts after it. False when it is of no use: older than what
-   * is committed, contained in the log, or not for a member.
+   * Restarts the log from a snapshot. Returns false if the snapshot is already committed or in the
+   * log, or if its configuration excludes this member.
    */
   restore(index: number, term: number, voters: number, learners: number): boolean {
     if (index <= this.committed) return false;

@@ -31,7 +31,7 @@ function runCampaign(r: RaftCore, campaign: Campaign): void {
   const term = preVote ? r.term + 1 : r.term; // pre-votes ask about the term that would follow
   if (r.legacy) {
     if (r.recordVote(r.id, true) === 'won') {
-      // Alone among voters, raft <= 3.5 tells learners with its next message only.
+      // In raft <= 3.5, a sole voter does not notify learners until its next message.
       if (preVote) runCampaign(r, 'election');
       else takeOffice(r);
       return;
@@ -58,7 +58,7 @@ function winElection(r: RaftCore): void {
 export function handleVoteResponse(r: RaftCore, from: number, granted: boolean): void {
   const result = r.recordVote(from, granted);
   if (result === 'won') winElection(r);
-  // A pre-candidate's answers carry a future term: it stays in its own.
+  // Pre-vote responses can carry a future term, so keep the current one.
   else if (result === 'lost') r.becomeFollower(r.term, 0);
 }
 
@@ -69,7 +69,7 @@ export function handleVoteRequest(r: RaftCore, m: Message): void {
     r.vote === m.from || (r.vote === 0 && r.lead === 0) || (preVote && m.term > r.term);
   const response = preVote ? 'preVoteResp' : 'voteResp';
   if (canVote && isUpToDate(r, m.logTerm, m.index)) {
-    // The request's term: a pre-candidate would ignore an answer in an older one.
+    // Respond with the request's term, because a pre-candidate ignores older terms.
     r.sendVoteResponse(response, m.from, m.term);
     if (preVote) return;
     r.electionElapsed = 0;
@@ -84,7 +84,7 @@ function isUpToDate(r: RaftCore, logTerm: number, index: number): boolean {
   return logTerm > lastTerm || (logTerm === lastTerm && index >= r.log.lastIndex);
 }
 
-/** The vote lease: this member hears a leader and ignores votes, unless one is forced. */
+/** Whether a leader was heard within the election timeout, so unforced votes are ignored. */
 export function inLease(r: RaftCore): boolean {
   return r.options.checkQuorum && r.lead !== 0 && r.electionElapsed < r.options.electionTicks;
 }
@@ -123,7 +123,7 @@ export function stepFollower(r: RaftCore, m: Message): void {
       if (r.lead !== 0) r.send('transferLeader', r.lead).from = m.from;
       break;
     case 'timeoutNow':
-      startCampaign(r, 'transfer'); // never a pre-vote: nobody was cut off
+      startCampaign(r, 'transfer'); // no pre-vote, as this is not a recovery from a partition
       break;
     default:
       break;
@@ -166,7 +166,7 @@ function handleSnapshot(r: RaftCore, m: Message): void {
   r.sendAnswer(m.from, restored ? r.log.lastIndex : r.committed);
 }
 
-/** One MsgProp each in etcd; those of one Ready share a record. */
+/** Forwards a proposal to the leader. etcd sends one MsgProp each; a Ready's are merged here. */
 export function forwardProposal(r: RaftCore, proposal: number, bytes: number): boolean {
   if (r.lead === 0) return false;
   r.forwardedProposals(r.lead).push(proposal, bytes, 0);

@@ -16,7 +16,7 @@ export function takeOffice(r: RaftCore): void {
   appendEntry(r, EMPTY_ENTRY, EMPTY_ENTRY_BYTES);
 }
 
-/** Takes office and replicates at once. */
+/** Becomes leader and immediately replicates the new term's empty entry. */
 export function startLeading(r: RaftCore): void {
   takeOffice(r);
   broadcastAppend(r);
@@ -27,7 +27,7 @@ export function proposeAsLeader(r: RaftCore, proposal: number, bytes: number): '
   let entry = proposal;
   let size = bytes;
   if (isConfChange(proposal)) {
-    // One at a time: a second one becomes an empty entry and its proposer hears nothing.
+    // Only one conf change may be pending. A second is silently replaced by an empty entry.
     if (r.pendingConfIndex > r.applied) {
       entry = EMPTY_ENTRY;
       size = EMPTY_ENTRY_BYTES;
@@ -43,7 +43,7 @@ export function proposeAsLeader(r: RaftCore, proposal: number, bytes: number): '
 function appendEntry(r: RaftCore, proposal: number, bytes: number): void {
   const index = r.log.append(proposal, bytes, r.term);
   if (!r.legacy) {
-    r.selfAckIndex = index; // counts at advance
+    r.selfAckIndex = index; // acknowledged in `advance`, after the WAL sync
     return;
   }
   r.progress[r.id]!.maybeUpdate(index);
@@ -51,8 +51,8 @@ function appendEntry(r: RaftCore, proposal: number, bytes: number): void {
 }
 
 /**
- * The leader's own entries up to `index` are on disk. Raft 3.6 acknowledges each of them to itself,
- * so that one that was late for its followers tells them of each commit in a message of its own.
+ * Acknowledges the leader's own persisted entries up to `index`, one by one as in raft 3.6. A
+ * leader whose disk is slower than its followers' therefore sends a message for each commit.
  */
 export function acknowledgeSelf(r: RaftCore, index: number): void {
   const own = r.progress[r.id];
@@ -76,7 +76,7 @@ export function broadcastHeartbeat(r: RaftCore, context: number): void {
     if (id === r.id) continue;
     const progress = r.progress[id]!;
     const message = r.send('heartbeat', id);
-    // The follower may not hold what is committed: never name more than it matches.
+    // Never send a commit index beyond the follower's match index.
     message.commit = Math.min(progress.match, r.committed);
     message.context = context;
     progress.sentCommit = message.commit;
@@ -97,7 +97,7 @@ export function maybeSendAppend(r: RaftCore, to: number, evenEmpty: boolean): bo
   const previous = progress.next - 1;
   const previousTerm = log.term(previous);
   if (previousTerm < 0) return maybeSendSnapshot(r, to, progress);
-  // A throttled follower gets empty messages, so that it is heard of when the others were lost.
+  // With a full window, send empty messages so that the follower responds even after losses.
   let last = previous;
   if (progress.state !== 'replicate' || !progress.inflights.full) {
     last = log.limit(progress.next, log.lastIndex, r.options.maxMessageBytes);
@@ -287,7 +287,7 @@ export function startTransfer(r: RaftCore, to: number): void {
     r.transferee = 0;
   }
   if (to === r.id) return;
-  r.electionElapsed = 0; // it has one election timeout to succeed
+  r.electionElapsed = 0; // the transfer must finish within one election timeout
   r.transferee = to;
   if (progress.match === r.log.lastIndex) r.send('timeoutNow', to);
   else maybeSendAppend(r, to, true);

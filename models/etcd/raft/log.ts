@@ -71,7 +71,7 @@ export class RaftLog {
     return index;
   }
 
-  /** Copies the entries from..to behind those of `out`. */
+  /** Appends the entries from..to to `out`. */
   copy(from: number, to: number, out: EntryBuffer): void {
     for (let index = from; index <= to; index++) {
       const at = index & this.mask;
@@ -113,7 +113,7 @@ export class RaftLog {
     if (this.stable > index) this.stable = index;
   }
 
-  /** Becomes the empty log after a snapshot. */
+  /** Empties the log, so that it continues after the snapshot at `index`. */
   restart(index: number, term: number): void {
     this.offset = index;
     this.offsetTerm = term;

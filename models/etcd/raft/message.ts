@@ -10,11 +10,11 @@
  */
 import { assert, grown } from '../../../engine/core/index.ts';
 
-/** Entry numbers below zero are raft's own: the empty entry of a new leader ... */
+/** The proposal number of a new leader's empty entry. Negative numbers are reserved for raft. */
 export const EMPTY_ENTRY = -1;
 /** Encoded size of the empty entry: type, term and index of raftpb.Entry. */
 export const EMPTY_ENTRY_BYTES = 8;
-/** ... and configuration changes, which `conf-change.ts` packs into numbers from here down. */
+/** Proposal numbers from this one down encode configuration changes (`conf-change.ts`). */
 export const CONF_CHANGE_FIRST = -2;
 
 export type MessageType =
@@ -172,7 +172,7 @@ export class MessagePool {
     return message;
   }
 
-  /** A second copy, for networks that duplicate. */
+  /** Copies a message, to simulate duplication by the network. */
   copy(other: Message): Message {
     const message = this.acquire(other.type, other.from, other.to, other.term);
     message.index = other.index;
@@ -189,7 +189,7 @@ export class MessagePool {
     return message;
   }
 
-  /** Moves the first `count` entries of an app to another, empty one that goes before it. */
+  /** Splits a merged message by moving its first `count` entries to the empty message `head`. */
   moveFirst(message: Message, head: Message, count: number): void {
     const { entries } = message;
     assert(

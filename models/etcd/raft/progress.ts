@@ -63,7 +63,7 @@ export class Progress {
   sentCommit = 0;
   /** probe: one MsgApp per answer or heartbeat. replicate: pipelined. snapshot: nothing. */
   state: ProgressState = 'probe';
-  /** Of state snapshot: the index that was sent. */
+  /** In the snapshot state, the index of the snapshot that was sent. */
   pendingSnapshot = 0;
   /** Heard from since the last check of the quorum. Always true for the leader itself. */
   recentActive = false;
@@ -121,7 +121,7 @@ export class Progress {
     return index > this.sentCommit && this.sentCommit < this.next - 1;
   }
 
-  /** An acknowledgement; false when it tells nothing new. */
+  /** Handles an acknowledgement. Returns false if it does not advance the match index. */
   maybeUpdate(index: number): boolean {
     if (index <= this.match) return false;
     this.match = index;

@@ -44,13 +44,13 @@ import type { RaftState, Ready } from './ready.ts';
 export type ProposeResult = 'ok' | 'dropped' | 'noLeader';
 
 export class Raft extends RaftCore {
-  /** What the last Ready handed out. */
+  /** The hard and soft state in the last Ready. */
   private priorTerm: number;
   private priorVote: number;
   private priorCommit: number;
   private priorLead = 0;
   private priorState: RaftState = 'follower';
-  /** What is on disk. */
+  /** The persisted hard state. */
   private diskTerm: number;
   private diskVote: number;
   private diskCommit: number;
@@ -98,7 +98,7 @@ export class Raft extends RaftCore {
     if (this.electionElapsed >= this.options.electionTicks) {
       this.electionElapsed = 0;
       if (this.options.checkQuorum) checkQuorum(this);
-      this.transferee = 0; // it had its time
+      this.transferee = 0; // abort a leadership transfer that has timed out
     }
     if (this.state !== 'leader' || this.heartbeatElapsed < this.options.heartbeatTicks) return;
     this.heartbeatElapsed = 0;
@@ -107,7 +107,7 @@ export class Raft extends RaftCore {
 
   // --- Requests ----------------------------------------------------------------------------------
 
-  /** Proposes an entry of `bytes` encoded size; `proposal` is any number >= 0 of the owner's. */
+  /** Proposes an entry with an encoded size of `bytes`. `proposal` is the caller's id, >= 0. */
   propose(proposal: number, bytes: number): ProposeResult {
     assert(proposal >= 0, 'raft: proposal numbers below zero are reserved');
     return this.proposeEntry(proposal, bytes);
@@ -184,7 +184,7 @@ export class Raft extends RaftCore {
     );
   }
 
-  /** False: ignored under the vote lease. */
+  /** Handles a higher term. Returns false to ignore a vote request while the leader is active. */
   private stepHigherTerm(m: Message): boolean {
     if ((m.type === 'vote' || m.type === 'preVote') && !m.force && inLease(this)) return false;
     if (m.type === 'preVote' || (m.type === 'preVoteResp' && !m.reject)) return true;
@@ -232,7 +232,7 @@ export class Raft extends RaftCore {
     return this.lead !== this.priorLead || this.state !== this.priorState;
   }
 
-  /** Fills `out` with all there is to do. The next one comes after `advance`. */
+  /** Fills `out` with the pending work. Call `advance` before taking the next Ready. */
   ready(out: Ready): void {
     assert(!this.inReady, 'raft: a second Ready before advance');
     this.inReady = true;
@@ -298,12 +298,12 @@ export class Raft extends RaftCore {
       this.onDiskNext = null;
       this.handedSnapshot = 0;
     }
-    // What was replaced meanwhile comes with the next Ready.
+    // Entries that were overwritten meanwhile are persisted by the next Ready.
     const log = this.onDisk?.log ?? this.log;
     log.stable = Math.max(log.stable, Math.min(ready.entriesTo, log.handedOut));
   }
 
-  /** All of this Ready is done. Own acknowledgements count now (raft 3.6). */
+  /** Completes a Ready. In raft 3.6, the member's own vote and entries count from here. */
   advance(ready: Ready): void {
     assert(this.inReady, 'raft: advance without a Ready');
     this.persist(ready);
@@ -375,7 +375,7 @@ export class Raft extends RaftCore {
     this.log.compact(index);
   }
 
-  /** The process dies: returns what a restarted member finds. This object must not be used on. */
+  /** Simulates a crash and returns the persisted state. Do not use this object afterwards. */
   crash(): RaftPersisted {
     const log = this.onDisk?.log ?? this.log;
     log.truncate(log.stable);

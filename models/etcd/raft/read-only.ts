@@ -18,7 +18,7 @@ export class ReadOnlyQueue {
   private readonly indexes: number[] = [];
   private readonly acks: number[] = [];
 
-  /** Adds a request at this commit index; the same request twice is one (addRequest). */
+  /** Queues a request at this commit index, ignoring duplicates. Returns its sequence number. */
   add(readId: number, origin: number, commit: number, ackSet: number): number {
     for (let i = 0; i < this.count; i++) {
       if (this.readIds[i] === readId && this.origins[i] === origin) return this.first + i;

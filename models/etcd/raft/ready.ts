@@ -34,7 +34,7 @@ export class Ready {
    */
   snapshotIndex = 0;
   snapshotTerm = 0;
-  /** To send; the receiver of this Ready owns them and releases them to the pool. */
+  /** Outgoing messages. The consumer of this Ready must release them to the pool. */
   readonly messages = new MessageList();
   /** Answered reads: `readIds[i]` may be served once `readIndexes[i]` is applied. */
   readonly readIds: number[] = [];
