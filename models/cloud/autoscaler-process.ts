@@ -51,20 +51,20 @@ const ELECTION = {
 const STATUS = { name: 'cluster-autoscaler-status', namespace: 'kube-system' };
 const STATUS_PATH = `${STATUS.namespace}/${STATUS.name}`;
 const STATUS_BYTES = 2000;
-/** factory.go getCorrelationOptions: one event of a reason and an object in this time. */
+/** Minimum interval between events with the same object and reason (`getCorrelationOptions`). */
 const QUIET_NS = 300e9;
 
 type Steps = Generator<number | Waitable, void, void>;
 
 export class AutoscalerProcess {
   readonly process: ComponentProcess;
-  /** Of all but the election. */
+  /** The API client for everything except leader election. */
   readonly client: ApiClient;
   readonly #ctx: ModelContext;
   readonly #o: AutoscalerPlace;
   readonly #elector: LeaderElector;
   readonly #recorder: EventRecorder;
-  /** Until when no such event is recorded, by uid and reason; the earliest first. */
+  /** When the suppression of an event ends, by pod uid and reason; earliest first. */
   readonly #quietNs = new Map<string, number>();
 
   constructor(ctx: ModelContext, o: AutoscalerPlace, onLeading: (preloaded: boolean) => void) {
@@ -98,7 +98,7 @@ export class AutoscalerProcess {
     this.#elector.start(preloaded);
   }
 
-  /** processors/status/eventing_scale_up_processor.go. */
+  /** Records a rate-limited event on each pod (status/eventing_scale_up_processor.go). */
   tell(pods: readonly Pod[], reason: 'TriggeredScaleUp' | 'NotTriggerScaleUp'): void {
     const { nowNs } = this.#ctx.sim;
     for (const [key, untilNs] of this.#quietNs) {
@@ -113,7 +113,7 @@ export class AutoscalerProcess {
     }
   }
 
-  /** status.go WriteStatusConfigMap: an error is logged. */
+  /** Writes the status ConfigMap and ignores errors (status.go `WriteStatusConfigMap`). */
   *writeStatus(): Steps {
     const target = { resource: 'configmaps', path: STATUS_PATH } as const;
     const read = this.client.start({ verb: 'get', ...target });

@@ -35,39 +35,42 @@ export interface AutoscalerOptions extends AutoscalerPlace {
   readonly version: string;
 }
 
-/** What the cloud has for the groups. */
+/** The cloud instances behind the node groups. */
 export interface Machines {
   spare(group: string): readonly Spare[];
-  /** A node as it would be when it is ready. */
+  /** Returns the Node that a new instance would be once it is ready. */
   template(group: NodeGroupScenario, zone: string, name: string): Node;
-  /** The machine boots for so long; its name, or '' where there is no more. */
+  /** Launches an instance that boots in `bootNs`. Returns its name, or '' if none is available. */
   order(group: string, zone: string, bootNs: number): string;
-  /** The cloud takes this machine back. */
+  /** Terminates a node's instance. */
   release(node: string): void;
-  /** Its Node object has gone: where the machine has too, its name may come again. */
+  /** Frees the name of a deleted Node for reuse, if its instance is also gone. */
   reuse(node: string): void;
 }
 
 const INDEX_NODE = 'nodeName';
-/** --initial-node-group-backoff-duration, --max-...: a group whose order failed is left alone. */
+/** Back-off after a failed scale-up (--initial- and --max-node-group-backoff-duration). */
 const BACKOFF_FIRST_NS = 300e9;
 const BACKOFF_MAX_NS = 1800e9;
 /** --scale-down-delay-after-failure. */
 const DELAY_AFTER_FAILURE_NS = 180e9;
-/** --max-node-provision-time: no pod waits for a node any longer. */
+/** --max-node-provision-time: how long a requested node counts as upcoming. */
 const PROVISION_NS = 900e9;
 /** --max-nodes-per-scaleup. */
 const ORDER_MAX = 1000;
-/** unschedulablePodTimeBuffer, unschedulablePodWithGpuTimeBuffer: more pods may be to come. */
+/**
+ * Scale-up waits for more pods while all are this new (`unschedulablePodTimeBuffer`,
+ * `unschedulablePodWithGpuTimeBuffer`).
+ */
 const NEW_POD_NS = 2e9;
 const NEW_GPU_POD_NS = 30e9;
 const GPU = 'nvidia.com/gpu';
 
 interface Upcoming {
   readonly zone: string;
-  /** When its machine boots. */
+  /** When the instance finishes booting. */
   readonly bootsNs: number;
-  /** Until when it is waited for. */
+  /** When provisioning times out. */
   dueNs: number;
 }
 
@@ -75,11 +78,11 @@ interface Group {
   readonly scenario: NodeGroupScenario;
   readonly min: number;
   readonly max: number;
-  /** Ordered and not ready yet, by name. */
+  /** Nodes that were requested and are not ready yet, by name. */
   readonly upcoming: Map<string, Upcoming>;
-  /** When the nodes of its last order are overdue; Infinity: none is waited for. */
+  /** When the last scale-up times out; Infinity if none is in progress. */
   dueNs: number;
-  /** After failed orders: until when nothing is ordered, and how many there were in a row. */
+  /** The end of the scale-up back-off, and the number of consecutive failures. */
   backoffUntilNs: number;
   failures: number;
 }
@@ -103,9 +106,9 @@ export class ClusterAutoscaler {
   readonly #simulation: SchedulingSimulation;
   readonly #unneeded: UnneededNodes;
   readonly #removals: NodeRemovals;
-  /** No node is taken away before this. */
+  /** The end of the scale-down cool-down. */
   #cooldownUntilNs = 0;
-  /** Nodes that were there when it ended: some may have gone before the next one looks. */
+  /** The nodes known at the last exit, used to detect deletions while the process was down. */
   readonly #lastSeen = new Set<string>();
   readonly #scaledUp: Counter;
   readonly #failedScaleUps: Counter;
@@ -163,7 +166,7 @@ export class ClusterAutoscaler {
   #begin(): void {
     for (const name of this.#lastSeen) if (this.#nodes.get(name) === undefined) this.#onGone(name);
     this.#lastSeen.clear();
-    // clusterstate.go updateUnregisteredNodes: a process counts from when it first misses a node.
+    // The timeout of unregistered nodes restarts with the process (`updateUnregisteredNodes`).
     for (const { upcoming } of this.#groups) {
       for (const [name, machine] of upcoming) {
         if (this.#nodes.get(name) === undefined) machine.dueNs = this.#ctx.sim.nowNs + PROVISION_NS;
@@ -174,7 +177,7 @@ export class ClusterAutoscaler {
     this.#main.process.spawn(this.#loop());
   }
 
-  /** Only what the cloud knows outlives the process: machines on their way, and those gone. */
+  /** Drops in-memory state on exit. Only cloud state survives: booting and deleted instances. */
   #end(): void {
     for (const { meta } of this.#nodes.values()) this.#lastSeen.add(meta.name);
     this.#factory.stop();
@@ -198,13 +201,13 @@ export class ClusterAutoscaler {
         if (group.upcoming.size > 0) yield* this.#removeUnregistered(group);
       }
       if (!this.#isHealthy()) this.#unneeded.clear();
-      // RunOnce: a scan that ordered nodes, or waits for more pods, ends there.
+      // As in `RunOnce`, skip scale-down if this scan scaled up or waits for more pods.
       else if (!(yield* this.#scaleUp())) yield* this.#scaleDown();
       yield* this.#main.writeStatus();
     }
   }
 
-  /** clusterstate.go updateScaleRequests: an order has succeeded only when its nodes are there. */
+  /** Ends a scale-up when its nodes are ready, or backs off on timeout (`updateScaleRequests`). */
   #checkOrder(group: Group): void {
     const { dueNs, upcoming } = group;
     if (dueNs === Infinity) return;
@@ -215,7 +218,7 @@ export class ClusterAutoscaler {
     group.dueNs = Infinity;
   }
 
-  /** static_autoscaler.go removeOldUnregisteredNodes; here of machines that have booted. */
+  /** Deletes booted instances that did not register in time (`removeOldUnregisteredNodes`). */
   *#removeUnregistered(group: Group): Generator<number | Waitable, void, void> {
     const { cloud, machines } = this.#o;
     const { nowNs } = this.#ctx.sim;
@@ -228,7 +231,7 @@ export class ClusterAutoscaler {
     for (const [name] of overdue) {
       group.upcoming.delete(name);
       machines.release(name);
-      // Of one that has registered during the call the Node object has to go first.
+      // If the node registered during the call, its name stays taken until the Node is deleted.
       if (this.#nodes.get(name) === undefined) machines.reuse(name);
     }
   }
@@ -238,7 +241,7 @@ export class ClusterAutoscaler {
     return isClusterHealthy(this.#nodes.values(), this.#ctx.sim.nowNs, isGone);
   }
 
-  /** Upcoming until pods can run on it. */
+  /** Stops counting a node as upcoming once it is ready and has no start-up taints. */
   #onNode(node: Node): void {
     if (node.status.conditions.ready !== 'True' || isTainted(node)) return;
     for (const group of this.#groups) group.upcoming.delete(node.meta.name);
@@ -275,7 +278,7 @@ export class ClusterAutoscaler {
     return true;
   }
 
-  /** Of the groups that would help, the one that wastes least; pods are told where none would. */
+  /** Picks the least wasteful scale-up. If no group helps, records NotTriggerScaleUp events. */
   #plan(): Order | 'wait' | null {
     const waiting = [...this.#pods.byIndex(INDEX_NODE, '')]
       .filter((pod) => this.#needsNode(pod))
@@ -292,7 +295,7 @@ export class ClusterAutoscaler {
         this.#simulation.addNode(nodeOf(scenario, zone, `upcoming-${name}`), name);
       }
     }
-    // Some fit by now: nodes have come or will, and the scheduler has not tried again.
+    // Skip pods that already fit on existing or upcoming nodes.
     const pending = this.#simulation.withoutRoom(waiting);
     if (areAllNew(pending, this.#ctx.sim.nowNs)) return 'wait';
     let best: Order | null = null;
@@ -313,7 +316,7 @@ export class ClusterAutoscaler {
     return best;
   }
 
-  /** orchestrator.go IsNodeGroupReadyToScaleUp: nothing is ordered from one that is unhealthy. */
+  /** Returns the group's spare capacity in healthy zones (`IsNodeGroupReadyToScaleUp`). */
   #spareOf({ scenario, upcoming }: Group): Spare[] {
     const nodes = [...this.#nodes.values()].filter(
       ({ meta }) => isOf(meta.name, scenario) && this.#removals.of(meta.name) !== 'gone',
@@ -323,14 +326,14 @@ export class ClusterAutoscaler {
       .filter(({ zone }) => isZoneHealthy(nodes, zone, (name) => upcoming.has(name)));
   }
 
-  /** core/utils/expendable.go: not one that may wait, or for which preemption makes room. */
+  /** Whether a pod is unschedulable, not expendable and not nominated (utils/expendable.go). */
   #needsNode(pod: Pod): boolean {
     const { scheduled, nominatedNodeName } = pod.status;
     if (scheduled !== 'Unschedulable' || isTerminal(pod)) return false;
     return pod.spec.priority >= PRIORITY_MIN && this.#nodes.get(nominatedNodeName) === undefined;
   }
 
-  /** utils/backoff/exponential_backoff.go, which forgets after three hours. */
+  /** Backs off a node group (exponential_backoff.go). Its three-hour reset is not modelled. */
   #backOff(group: Group): void {
     const waitNs = Math.min(BACKOFF_MAX_NS, BACKOFF_FIRST_NS * (1 << Math.min(group.failures, 10)));
     group.failures++;
@@ -338,7 +341,7 @@ export class ClusterAutoscaler {
     this.#failedScaleUps.add();
   }
 
-  /** Nodes at the cloud, ordered ones included. */
+  /** Returns the group's size in the cloud, including upcoming nodes. */
   #sizeOf({ scenario, upcoming }: Group): number {
     let size = upcoming.size;
     for (const { meta } of this.#nodes.values()) {
@@ -381,7 +384,7 @@ export class ClusterAutoscaler {
     else this.#coolDown(DELAY_AFTER_FAILURE_NS);
   }
 
-  /** isScaleDownInCooldown. */
+  /** Blocks scale-down for at least `delayNs` (`isScaleDownInCooldown`). */
   #coolDown(delayNs: number): void {
     this.#cooldownUntilNs = Math.max(this.#cooldownUntilNs, this.#ctx.sim.nowNs + delayNs);
   }
@@ -395,7 +398,7 @@ function groupsOf({ groups }: AutoscalerScenario, all: readonly NodeGroupScenari
   });
 }
 
-/** static_autoscaler.go allPodsAreNew; those with a GPU hold up the others too. */
+/** Whether all pending pods, or all GPU pods, are too new to scale up for (`allPodsAreNew`). */
 function areAllNew(pods: readonly Pod[], nowNs: number): boolean {
   const areYounger = (some: readonly Pod[], ageNs: number) =>
     some.length > 0 && some.every(({ meta }) => meta.createdNs + ageNs > nowNs);
@@ -408,7 +411,7 @@ function isOf(name: string, group: NodeGroupScenario): boolean {
   return name.startsWith(`${group.name}-`) && /^\d+$/.test(name.slice(group.name.length + 1));
 }
 
-/** It carries a taint of nodes that are not in service yet. */
+/** Whether the node has a system taint, such as not-ready or uninitialized. */
 function isTainted(node: Node): boolean {
   return node.spec.taints.some(
     ({ key }) => key.startsWith('node.kubernetes.io/') || key.startsWith('node.cloudprovider'),

@@ -31,10 +31,10 @@ export const cloudCalls = [
 ] as const;
 export type CloudCall = (typeof cloudCalls)[number];
 
-/** Why a call failed; '' = it did not. */
+/** The error of a cloud API call; '' for success. */
 export type CloudError = '' | 'Unavailable' | 'RequestLimitExceeded';
 
-/** Three retries, as the SDK counts. */
+/** One attempt plus the SDK's three retries. */
 const TRIES_MAX = 4;
 const RETRY_NS = 500e6;
 
@@ -50,14 +50,14 @@ interface Kind {
 
 export class Cloud {
   readonly #ctx: ModelContext;
-  /** Names of nodes that have a route: what ListRoutes gives. */
+  /** Names of the nodes that have a route, as ListRoutes returns them. */
   readonly routes = new Set<string>();
   readonly #kinds = new Map<CloudCall, Kind>();
   readonly #boot: Sampler;
   readonly #refusal: Sampler;
   readonly #retries: Stream;
   #isDown = false;
-  /** Calls of each kind a second; Infinity: as the scenario says. */
+  /** Calls per second of each kind during a throttling fault; Infinity otherwise. */
   #throttleQps = Number.POSITIVE_INFINITY;
 
   constructor(ctx: ModelContext, scenario: CloudApiScenario) {
@@ -120,18 +120,18 @@ export class Cloud {
     this.#retries = sim.stream('cloud/retries');
   }
 
-  /** Every call fails until it is up again. */
+  /** Starts or ends an outage in which every call fails. */
   setDown(isDown: boolean): void {
     this.#isDown = isDown;
   }
 
-  /** No more than so many calls of each kind a second are served; null: as the scenario says. */
+  /** Rejects calls of each kind above `qps` per second. Null ends the throttling. */
   setThrottle(qps: number | null): void {
     this.#throttleQps = qps ?? Number.POSITIVE_INFINITY;
     for (const kind of this.#kinds.values()) kind.allowedNs = this.#ctx.sim.nowNs;
   }
 
-  /** One call, for a process: waits for the limit, then for the answer; '' or why it failed. */
+  /** Makes a rate-limited call with SDK retries. Returns the error, or '' on success. */
   *call(call: CloudCall): Generator<number | Waitable, CloudError, void> {
     const kind = this.#kinds.get(call);
     if (kind === undefined) throw new Error(`the cloud has no call ${call}`);
@@ -162,7 +162,7 @@ export class Cloud {
     return '';
   }
 
-  /** From the order of an instance to its kubelet. */
+  /** Samples the time from requesting an instance until its kubelet starts. */
   bootNs(): number {
     return this.#boot.next(this.#ctx.sim.nowNs);
   }

@@ -9,12 +9,12 @@ import { LABEL_ZONE, type Node } from '../../spec/objects/index.ts';
 
 /** --ok-total-unready-count. */
 const OK_UNREADY = 3;
-/** --max-total-unready-percentage, as a part. */
+/** --max-total-unready-percentage, as a fraction. */
 const UNREADY_PART_MAX = 0.45;
 /** MaxNodeStartupTime: a node that is younger may still be starting. */
 const STARTUP_NS = 900e9;
 
-/** `isGone`: the cloud has taken its machine back. */
+/** Whether few enough nodes are unready. `isGone` identifies nodes whose instance is deleted. */
 export function isClusterHealthy(
   nodes: Iterable<Node>,
   nowNs: number,
@@ -25,14 +25,14 @@ export function isClusterHealthy(
   for (const node of nodes) {
     count++;
     if (isReady(node) || isGone(node.meta.name)) continue;
-    // Nodes of the start have been there for long.
+    // Nodes that exist at the start of the run count as old.
     const { createdNs } = node.meta;
     if (createdNs === 0 || createdNs + STARTUP_NS <= nowNs) unready++;
   }
   return areFew(unready, count);
 }
 
-/** The same about the nodes of a group in one zone; young ones count, unless they are awaited. */
+/** Whether few enough of a group's nodes in one zone are unready, ignoring upcoming nodes. */
 export function isZoneHealthy(
   nodes: readonly Node[],
   zone: string,
@@ -47,7 +47,7 @@ function areFew(unready: number, count: number): boolean {
   return unready <= OK_UNREADY || unready <= UNREADY_PART_MAX * count;
 }
 
-/** utils/kubernetes/ready.go. */
+/** The autoscaler's definition of a ready node (utils/kubernetes/ready.go). */
 function isReady({ status }: Node): boolean {
   const { ready, networkUnavailable } = status.conditions;
   return ready === 'True' && networkUnavailable !== 'True';

@@ -39,7 +39,7 @@ export interface CloudOptions {
   readonly host: Host;
   readonly servers: readonly string[];
   readonly cloud: Cloud;
-  /** False: the machine of this node has gone. */
+  /** Whether the node's cloud instance still exists. */
   exists(node: string): boolean;
 }
 
@@ -53,10 +53,10 @@ const USER: User = {
 const TAINT = 'node.cloudprovider.kubernetes.io/uninitialized';
 const LIFECYCLE_PERIOD_NS = 5e9;
 const ROUTES_AT_ONCE = 200;
-/** controllers/node UpdateNodeSpecBackoff, with a jitter of as much again. */
+/** Retries of a conflicting node update, with up to 100 % jitter (`UpdateNodeSpecBackoff`). */
 const UPDATE_TRIES = 20;
 const UPDATE_RETRY_NS = 50e6;
-/** A patch of conditions or addresses. */
+/** Size of a patch of node conditions or addresses. */
 const PATCH_BYTES = 300;
 
 type Steps = Generator<number | Waitable, void, void>;
@@ -78,7 +78,7 @@ export class CloudControllerManager {
   readonly #balancers: ServiceController;
   readonly #workers: readonly Workers[];
   readonly #routesMade: Counter;
-  /** It leads from the start of the run; a standby that takes over lists everything. */
+  /** Whether this replica has led since before the run. A new leader resyncs everything. */
   #isPreloaded = false;
 
   constructor(
@@ -147,7 +147,7 @@ export class CloudControllerManager {
     return this.#elector.isLeader;
   }
 
-  /** Gives the lease back where it was told to, as who ends in order does. */
+  /** Releases the leader lease during a graceful shutdown, if configured to. */
   release(done: () => void): void {
     this.#elector.release(done);
   }
@@ -204,26 +204,26 @@ export class CloudControllerManager {
 
   #onNode(node: Node, old: Node | null): void {
     if (isNew(node)) this.#newNodes.add(node.meta.name);
-    // controllers/service: AddFunc, and shouldSyncUpdatedNode.
+    // Load balancers resync on a new node or providerID (`AddFunc`, `shouldSyncUpdatedNode`).
     const isChange = old === null || node.spec.providerID !== old.spec.providerID;
     if (isChange && this.#nodes.hasSynced) this.#balancers.nodesChanged();
   }
 
-  /** syncNode: looked up in the cloud, then its taint goes, and it gets its addresses. */
+  /** Looks up a new node's instance, removes its taint and sets its addresses (`syncNode`). */
   *#initialize(name: string): Sync {
     const node = this.#nodes.get(name);
     if (node === undefined || !isNew(node)) return true;
-    // The queue's back-off takes over (controllers/node syncNode: AddRateLimited).
+    // On failure, the work queue retries with back-off (`syncNode`, `AddRateLimited`).
     if ((yield* this.#o.cloud.call('describe')) !== '') return false;
     if (!(yield* this.#untaint(name))) return false;
-    // updateNodeAddress: an error is logged.
+    // `updateNodeAddress` only logs errors, so the result is ignored.
     const addressed = patch(node, (current) => ({ ...current, resourceVersion: 0 }));
     yield this.#nodeClient.start({ ...addressed, subresource: 'status' });
     this.#recorder.record(node, 'Synced');
     return true;
   }
 
-  /** syncNode: the node of the cache is put, and after a conflict what the cache has by then. */
+  /** Removes the uninitialized taint, retrying conflicts with the cached node (`syncNode`). */
   *#untaint(name: string): Sync {
     for (let tries = 1; ; tries++) {
       const node = this.#nodes.get(name);
@@ -245,7 +245,7 @@ export class CloudControllerManager {
     }
   }
 
-  /** Every node, one call each (cloud-provider controllers/node UpdateNodeStatus). */
+  /** Refreshes node addresses with one cloud call per node (`UpdateNodeStatus`). */
   *#addresses(): Steps {
     for (const node of [...this.#nodes.values()]) {
       if (!isNew(node)) yield* this.#o.cloud.call('describe');
@@ -279,9 +279,9 @@ export class CloudControllerManager {
     }
   }
 
-  /** First all routes that are missing; no node is told before the last of them has its answer. */
+  /** Creates all missing routes, and only then updates the NetworkUnavailable conditions. */
   *#reconcile(): Steps {
-    // ListRoutes: without its answer nothing is done in this pass.
+    // Skip this pass if ListRoutes fails.
     if ((yield* this.#o.cloud.call('describe')) !== '') return;
     const { routes } = this.#o.cloud;
     const due = [...this.#nodes.values()].filter(
@@ -292,7 +292,7 @@ export class CloudControllerManager {
     const missing = due.filter(({ meta }) => !routes.has(meta.name));
     const left = missing.values();
     yield this.#together(missing.slice(0, ROUTES_AT_ONCE).map(() => this.#makeRoutes(left)));
-    // One whose route has failed is said to have no network (NoRouteCreated) until a later pass.
+    // A node whose route failed is NetworkUnavailable (NoRouteCreated) until a later pass.
     yield this.#together(
       due.map((node) => this.#tellNetwork(node, routes.has(node.meta.name) ? 'False' : 'True')),
     );
@@ -305,7 +305,7 @@ export class CloudControllerManager {
     return group;
   }
 
-  /** One of several that take from the same nodes. */
+  /** One route worker. All workers consume the same iterator. */
   *#makeRoutes(nodes: Iterable<Node>): Steps {
     for (const { meta } of nodes) {
       if ((yield* this.#o.cloud.call('createRoute')) !== '') continue;
@@ -315,7 +315,7 @@ export class CloudControllerManager {
   }
 
   *#tellNetwork(node: Node, networkUnavailable: 'True' | 'False'): Steps {
-    // updateNetworkingCondition: one that says NoRouteCreated already is left alone.
+    // Skip a node that already reports NoRouteCreated (`updateNetworkingCondition`).
     const isKnown = node.status.conditions.networkUnavailable === 'True';
     if (isKnown && networkUnavailable === 'True') return;
     yield this.#routeClient.start({
@@ -343,6 +343,6 @@ function patch(node: Node, mutate: (current: Node) => Node): ApiCall {
     resource: 'nodes',
     path: node.meta.path,
     bodyBytes: PATCH_BYTES,
-    mutate: (current: KubeObject) => mutate(current as Node), // Of the path of a node.
+    mutate: (current: KubeObject) => mutate(current as Node), // The path names a Node.
   };
 }

@@ -33,18 +33,18 @@ export interface DrainRules {
 }
 
 /**
- * --expendable-pods-priority-cutoff: pods below it are in no snapshot (core/utils/expendable.go).
- * They get no node, keep none, and are not evicted: they end with their machine.
+ * --expendable-pods-priority-cutoff (core/utils/expendable.go). Pods below it neither trigger
+ * scale-up nor block scale-down. They are not evicted, and end when their instance is deleted.
  */
 export const PRIORITY_MIN = -10;
-/** utils/drain PodLongTerminatingExtraThreshold: after its grace the pod no longer counts. */
+/** A pod this far past its grace period is ignored (`PodLongTerminatingExtraThreshold`). */
 const TERMINATING_EXTRA_NS = 30e9;
 
 export function isOfDaemonSet(pod: Pod): boolean {
   return controllerOf(pod)?.resource === 'daemonsets';
 }
 
-/** The pods, or why one of them keeps the node. */
+/** Returns the pods that must be rescheduled, or the reason why one blocks the node's removal. */
 export function podsToMove(
   pods: Iterable<Pod>,
   rules: DrainRules,
@@ -61,7 +61,7 @@ export function podsToMove(
   return moving;
 }
 
-/** core/scaledown/pdb/basic.go RemovePods: what the budgets have to spare once these are gone. */
+/** Subtracts these pods from their PDBs' allowed disruptions (pdb/basic.go `RemovePods`). */
 export function afterEvicting(pods: readonly Pod[], rules: DrainRules): DrainRules {
   const budgets = rules.budgets.map((budget) => {
     const { length } = pods.filter((pod) => covers(budget, pod));

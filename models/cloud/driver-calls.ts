@@ -25,7 +25,7 @@ type DriverCall = keyof typeof TIMEOUTS_NS;
 interface Operation {
   readonly call: DriverCall;
   readonly pause: Pause;
-  /** null while the cloud is at it. */
+  /** The result; null while the cloud operation is running. */
   error: CloudError | null;
 }
 
@@ -33,7 +33,7 @@ export class DriverCalls {
   readonly #sim: Simulation;
   readonly #process: ComponentProcess;
   readonly #cloud: Cloud;
-  /** Those whose end no caller has heard of, by uid of their object. */
+  /** Operations whose result has not been returned to a caller, by object uid. */
   readonly #operations = new Map<number, Operation>();
 
   constructor(sim: Simulation, process: ComponentProcess, cloud: Cloud) {
@@ -43,13 +43,13 @@ export class DriverCalls {
     process.onStop(() => this.#operations.clear());
   }
 
-  /** One at a time for an object; '' or why it failed. */
+  /** Calls the driver and returns the error, or ''. Only one call per object may run at a time. */
   *call(
     call: DriverCall,
     { meta: { uid } }: KubeObject,
   ): Generator<Waitable, CloudError | 'DeadlineExceeded', void> {
     let operation = this.#operations.get(uid);
-    // One that has failed while nobody waited is begun anew.
+    // Restart an operation that failed after its caller had timed out.
     if (operation?.call !== call || (operation.error !== null && operation.error !== '')) {
       operation = { call, pause: new Pause(this.#sim), error: null };
       this.#operations.set(uid, operation);
@@ -61,7 +61,7 @@ export class DriverCalls {
     return operation.error;
   }
 
-  /** The object has gone. */
+  /** Drops the operation of a deleted object. */
   forget({ meta }: KubeObject): void {
     this.#operations.delete(meta.uid);
   }

@@ -10,7 +10,7 @@ import {
 } from '../../spec/objects/index.ts';
 import { FINALIZER, zoneOf } from './volume-driver.ts';
 
-/** Volumes know their zone, attachments their driver, nodes what they have and use. */
+/** Sets the zone of PVs, the finalizer of VolumeAttachments, and the volume status of Nodes. */
 export function leftByDriver(objects: readonly KubeObject[]): KubeObject[] {
   const nodes = new Map<string, Node>();
   /** Name of the node by path of the claim. */
@@ -19,7 +19,7 @@ export function leftByDriver(objects: readonly KubeObject[]): KubeObject[] {
   const attached = new Map<string, string[]>();
   /** Path of the claim by name of the volume. */
   const claims = new Map<string, string>();
-  // Each object is of the type that its resource names.
+  // The casts are safe, because `resource` determines an object's type.
   for (const object of objects) {
     if (object.resource === 'nodes') nodes.set(object.meta.name, object as Node);
     if (

@@ -18,13 +18,13 @@ import {
 } from '../../spec/objects/index.ts';
 import type { SchedulingSimulation } from '../scheduler/index.ts';
 
-/** Machines of a group that may still be ordered in a zone. */
+/** The number of instances that a node group can still add in one zone. */
 export interface Spare {
   readonly zone: string;
   readonly count: number;
 }
 
-/** What is left of a new node for other pods. */
+/** Subtracts the requests of matching DaemonSet pods from a template node's allocatable. */
 export function besideDaemons(node: Node, sets: Iterable<DaemonSet>): Node {
   const { status } = node;
   const extended = { ...status.allocatable.extended };
@@ -52,13 +52,13 @@ function isAdmitted(spec: PodSpec, node: Node): boolean {
 }
 
 export interface Estimate {
-  /** Of each node that is needed. */
+  /** The zone of each new node. */
   readonly zones: readonly string[];
-  /** Those that would have room then. */
+  /** The pending pods that would fit after the scale-up. */
   readonly pods: readonly Pod[];
 }
 
-/** With `most` nodes at most; the simulation is left as it was. */
+/** Bin-packs pending pods onto at most `most` new nodes. Leaves the simulation unchanged. */
 export function estimate(
   pending: readonly Pod[],
   simulation: SchedulingSimulation,
@@ -92,7 +92,7 @@ export function estimate(
   return { zones, pods };
 }
 
-/** expander/waste/waste.go: the part of the CPU that nobody asks for, plus that of the memory. */
+/** Returns the unrequested fractions of the new nodes' CPU and memory, summed (waste.go). */
 export function wasteOf({ pods, zones }: Estimate, { status: { capacity } }: Node): number {
   const unused = (name: 'cpuMilli' | 'memoryBytes') =>
     1 -

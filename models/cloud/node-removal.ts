@@ -26,20 +26,20 @@ import type { UnneededNode } from './unneeded-nodes.ts';
 
 /** utils/taints ToBeDeletedTaint. */
 const TAINT = 'ToBeDeletedByClusterAutoscaler';
-/** --node-delete-delay-after-taint: schedulers hear of the taint. */
+/** --node-delete-delay-after-taint: gives schedulers time to see the taint. */
 const AFTER_TAINT_NS = 5e9;
 /** --max-pod-eviction-time; drain.go DefaultEvictionRetryTime, DefaultPodEvictionHeadroom. */
 const EVICTION_MAX_NS = 120e9;
 const EVICTION_RETRY_NS = 10e9;
 const HEADROOM_NS = 30e9;
-/** DrainNodeWithPods: between two looks for pods that are left. */
+/** Polling interval while waiting for evicted pods to disappear (`DrainNodeWithPods`). */
 const POLL_NS = 5e9;
 const TAINT_BYTES = 300;
 const EVICTION_BYTES = 200;
 
 type Steps<T = void> = Generator<number | Waitable, T, void>;
 
-/** 'gone': its machine is, its Node object is not yet. */
+/** The state of a node removal. 'gone': the instance is deleted, but the Node still exists. */
 type Removal = 'empty' | 'draining' | 'gone';
 
 export interface RemovalLinks {
@@ -48,7 +48,7 @@ export interface RemovalLinks {
   readonly cloud: Cloud;
   podsOn(node: string): Iterable<Pod>;
   rules(): DrainRules;
-  /** The cloud has taken the machine back. */
+  /** Called after the node's instance is deleted. */
   release(node: string): void;
 }
 
@@ -74,19 +74,19 @@ export class NodeRemovals {
     return [...this.#removals].flatMap(([name, removal]) => (removal === 'draining' ? name : []));
   }
 
-  /** The Node object has gone. */
+  /** Completes a removal when the Node object is deleted. */
   forget(node: string): void {
     if (this.#removals.get(node) === 'gone') this.#removals.delete(node);
   }
 
-  /** The process has ended, and what it had begun; the taints stay. */
+  /** Abandons unfinished removals when the process exits. Their taints remain. */
   abandon(): void {
     for (const [name, removal] of this.#removals) {
       if (removal !== 'gone') this.#removals.delete(name);
     }
   }
 
-  /** static_autoscaler.go cleanUpIfRequired: taints that an earlier process has left go. */
+  /** Removes taints left from before a restart (static_autoscaler.go `cleanUpIfRequired`). */
   cleanUp(nodes: Iterable<Node>): void {
     for (const node of nodes) {
       const { meta, spec } = node;
@@ -96,7 +96,7 @@ export class NodeRemovals {
     }
   }
 
-  /** Returns when they are tainted; false where that failed. */
+  /** Taints the nodes and starts removing them. Rolls back and returns false if a taint fails. */
   *start(chosen: readonly UnneededNode[]): Steps<boolean> {
     for (const { isEmpty, node } of chosen) {
       this.#removals.set(node.meta.name, isEmpty ? 'empty' : 'draining');
@@ -111,7 +111,7 @@ export class NodeRemovals {
     return !failed;
   }
 
-  /** budgets.go CropNodes: as many as may be taken away side by side. */
+  /** Limits the nodes to the scale-down and drain parallelism (budgets.go `CropNodes`). */
   crop(nodes: readonly UnneededNode[]): UnneededNode[] {
     const { maxDrainParallelism, maxScaleDownParallelism } = this.#scenario;
     const draining = this.draining.length;
@@ -144,7 +144,7 @@ export class NodeRemovals {
     release(name);
   }
 
-  /** True once the pods have gone; those of DaemonSets are evicted, and not waited for. */
+  /** Evicts pods and returns whether they ended in time. Does not wait for DaemonSet pods. */
   *#drain(node: string, pods: readonly Pod[]): Steps<boolean> {
     for (const pod of this.#links.podsOn(node)) {
       if (isOfDaemonSet(pod)) this.#links.client.call(this.#eviction(pod), () => {});
@@ -159,7 +159,7 @@ export class NodeRemovals {
     return false;
   }
 
-  /** All side by side; those that are refused are asked for again, for so long. */
+  /** Evicts pods in parallel, retrying rejected evictions for up to `EVICTION_MAX_NS`. */
   *#evict(pods: readonly Pod[]): Steps<boolean> {
     const untilNs = this.#ctx.sim.nowNs + EVICTION_MAX_NS;
     let waiting = pods;
@@ -183,14 +183,14 @@ export class NodeRemovals {
       const call = this.#links.client.start({ verb: 'get', resource: 'pods', path: meta.path });
       yield call;
       const { code, object } = call.result ?? { code: 0, object: null };
-      // A pod of a StatefulSet comes again elsewhere under its name.
+      // A StatefulSet pod is recreated on another node with the same name.
       const isElsewhere = code === 200 && (object as Pod).nodeName !== node;
       if (code !== 404 && !isElsewhere) return false;
     }
     return true;
   }
 
-  /** taints.CleanToBeDeleted. The real one gives up at an error; ours asks until it is answered. */
+  /** Removes the taint (`CleanToBeDeleted`). Unlike the real autoscaler, retries on errors. */
   *#rollBack(node: Node): Steps {
     for (;;) {
       const call = this.#links.client.start(this.#taint(node, false));
@@ -223,7 +223,7 @@ export class NodeRemovals {
       path: meta.path,
       bodyBytes: TAINT_BYTES,
       mutate: (current: KubeObject) => {
-        const node = current as Node; // Of the path of a node.
+        const node = current as Node; // The path names a Node.
         const others = node.spec.taints.filter(({ key }) => key !== TAINT);
         if (!isSet && others.length === node.spec.taints.length) return node;
         const taints = isSet ? [...others, taint] : others;

@@ -17,7 +17,7 @@ export class Pause implements Waitable {
     this.#sim = sim;
   }
 
-  /** `yield pause.atMost(10e9)`. */
+  /** Returns a wait of up to `durationNs`: `yield pause.atMost(10e9)`. */
   atMost(durationNs: number): Waitable {
     this.#untilNs = this.#sim.nowNs + durationNs;
     return this;
@@ -30,7 +30,7 @@ export class Pause implements Waitable {
     this.#b = b;
   }
 
-  /** False where nobody waits. */
+  /** Ends the wait now. Returns false if no process is waiting. */
   interrupt(): boolean {
     if (this.#timer === NO_EVENT || this.#sim.nowNs >= this.#untilNs) return false;
     this.#sim.cancel(this.#timer);

@@ -16,7 +16,7 @@ import { Pause } from './pause.ts';
 const FREQUENT_LOOPS_SINCE = 35;
 /** maxPodChangeAge. */
 const RECENT_NS = 10e9;
-/** `Wait` is given the start of the last scan but one. */
+/** Two scans follow a change, because `Wait` gets the start of the second-to-last scan. */
 const SCANS_AFTER_CHANGE = 2;
 
 export class ScanTrigger {
@@ -24,7 +24,7 @@ export class ScanTrigger {
   readonly #intervalNs: number;
   readonly #isFrequent: boolean;
   readonly #pause: Pause;
-  /** Scans that follow without a pause. */
+  /** Number of scans to run without waiting for the interval. */
   #due = 0;
 
   constructor(sim: Simulation, pods: Informer<'pods'>, o: { version: string; intervalNs: number }) {
@@ -46,18 +46,18 @@ export class ScanTrigger {
     return 0;
   }
 
-  /** Nodes were ordered, or their removal has begun. */
+  /** Called after a scan starts a scale-up or scale-down. */
   onChange(): void {
     if (this.#isFrequent) this.#due = SCANS_AFTER_CHANGE;
   }
 
-  /** The process has ended. */
+  /** Cancels the pending scans when the process exits. */
   forget(): void {
     this.#pause.interrupt();
     this.#due = 0;
   }
 
-  /** isRecentUnschedulablePod; of a condition that was there before, the pod's age is taken. */
+  /** Triggers a scan for a new or newly unschedulable pod (`isRecentUnschedulablePod`). */
   #onPod(pod: Pod, old: Pod): void {
     if (pod.status.scheduled !== 'Unschedulable' || pod.nodeName !== '' || isTerminal(pod)) return;
     const { createdNs } = pod.meta;

@@ -34,7 +34,7 @@ export interface ServiceControllerOptions {
   readonly client: ApiClient;
   readonly services: Informer<'services'>;
   readonly cloud: Cloud;
-  /** --concurrent-service-syncs: of services, and as many for their hosts. */
+  /** --concurrent-service-syncs. The model uses as many workers again for backend updates. */
   readonly workers: number;
 }
 
@@ -75,14 +75,14 @@ export class ServiceController {
     process.onStop(() => this.#balanced.clear());
   }
 
-  /** A new leader looks at every load balancer; services that come later wait behind them. */
+  /** Queues every load balancer when a new leader starts. New Services wait behind them. */
   ensureAll(): void {
     for (const { spec, meta } of this.#o.services.values()) {
       if (spec.type === 'LoadBalancer') this.#queue.add(meta.path);
     }
   }
 
-  /** A node has come, has got its providerID or has gone. */
+  /** Queues a backend update for every load balancer after the set of nodes changes. */
   nodesChanged(): void {
     for (const path of this.#balanced) this.#hostsQueue.add(path);
   }
@@ -90,7 +90,7 @@ export class ServiceController {
   *#sync(path: string): Sync {
     const service = this.#o.services.get(path);
     if (service === undefined) return yield* this.#delete(path);
-    // To ensure one that is there takes what it takes to tell it its hosts.
+    // Ensuring an existing load balancer costs the same as updating its backends.
     return yield* service.status.loadBalancerReady
       ? this.#updateHosts(path)
       : this.#ensure(service);
@@ -109,7 +109,7 @@ export class ServiceController {
       namespace,
       path,
       bodyBytes: PATCH_BYTES,
-      // Of the path of a service.
+      // The cast is safe, because the path names a Service.
       mutate: (current) =>
         ({ ...current, resourceVersion: 0, status: { loadBalancerReady: true } }) as Service,
     });

@@ -18,7 +18,7 @@ const TAINT = 'DeletionCandidateOfClusterAutoscaler';
 const NODES_MAX = 10;
 const DURATION_MAX_NS = 3e9;
 
-/** UpdateSoftDeletionTaints: those that are needed again come first. */
+/** Untaints nodes that are needed again, then taints unneeded ones (`UpdateSoftDeletionTaints`). */
 export function* updateSoftTaints(
   sim: Simulation,
   client: ApiClient,

@@ -21,7 +21,7 @@ const RECHECK_NS = 300e9;
 /** --scale-down-unready-time. */
 const UNREADY_NS = 1200e9;
 
-/** simulator/cluster.go UnremovableReason, of those that are modelled. */
+/** The modelled subset of simulator/cluster.go `UnremovableReason`. */
 type Reason =
   | 'NotUnderutilized'
   | 'RecentlyUnremovable'
@@ -30,7 +30,7 @@ type Reason =
   | 'NotUnneededLongEnough'
   | 'NodeGroupMinSizeReached';
 
-/** A node that may go, by its group's leave. */
+/** A scale-down candidate: a node whose group is above its minimum size. */
 export interface Candidate {
   readonly node: Node;
   readonly group: string;
@@ -38,7 +38,7 @@ export interface Candidate {
 
 export interface UnneededNode extends Candidate {
   readonly sinceNs: number;
-  /** No pods but those of DaemonSets. */
+  /** Whether the node has no pods that need rescheduling. */
   readonly isEmpty: boolean;
 }
 
@@ -49,7 +49,7 @@ export class UnneededNodes {
   readonly #simulation: SchedulingSimulation;
   readonly #budgets: Informer<'poddisruptionbudgets'>;
   #nodes = new Map<string, UnneededNode>();
-  /** Nodes that could not go, by name: until when nobody looks again. */
+  /** When each unremovable node will be checked again, by name. */
   readonly #recheckNs = new Map<string, number>();
   readonly #unneeded: Level;
   readonly #unremovable = new Map<Reason, { readonly level: Level; count: number }>();
@@ -77,18 +77,18 @@ export class UnneededNodes {
     return this.#nodes.has(node);
   }
 
-  /** planner.go CleanUpUnneededNodes: whoever was unneeded begins anew. */
+  /** Resets the time for which each node has been unneeded (planner.go `CleanUpUnneededNodes`). */
   clear(): void {
     this.#nodes = new Map();
   }
 
-  /** The process has ended. */
+  /** Drops all state when the process exits. */
   forget(): void {
     this.clear();
     this.#recheckNs.clear();
   }
 
-  /** planner.go UpdateClusterState; `draining`: nodes whose pods are on their way to others. */
+  /** Recomputes the unneeded nodes (`UpdateClusterState`), allowing for nodes being drained. */
   update(candidates: readonly Candidate[], draining: readonly string[]): void {
     for (const reason of this.#unremovable.values()) reason.count = 0;
     const found = new Map<string, UnneededNode>();
@@ -122,8 +122,9 @@ export class UnneededNodes {
   }
 
   /**
-   * podlistprocessor/currently_drained_nodes.go: their pods need room, but for those that end
-   * and have successors. Where they do not fit, no other node can be missed.
+   * Reserves capacity for the pods of draining nodes, except terminating pods, which already have
+   * replacements. If they do not fit, no other node is unneeded
+   * (podlistprocessor/currently_drained_nodes.go).
    */
   #hasRoomFor(draining: readonly string[]): boolean {
     const rules = { skipSystemPods: false, skipLocalStorage: false, budgets: [] };
@@ -134,7 +135,10 @@ export class UnneededNodes {
     });
   }
 
-  /** Empty nodes first, then those of the last time (processors/scaledowncandidates). */
+  /**
+   * Returns the underutilized candidates: empty nodes first, then those that were unneeded in the
+   * last scan (processors/scaledowncandidates).
+   */
   #eligible(candidates: readonly Candidate[]): Candidate[] {
     const { nowNs } = this.#ctx.sim;
     const ranks: Candidate[][] = [[], [], []];
@@ -172,7 +176,7 @@ export class UnneededNodes {
     }
   }
 
-  /** planner.go unneededNodesLimit: no more than could be removed in time. */
+  /** Caps the unneeded nodes at what could be removed in time (planner.go `unneededNodesLimit`). */
   #limit(): number {
     const { maxScaleDownParallelism, scaleDownUnneededNs, scanIntervalNs } = this.#scenario;
     const scans = Math.max(1, Math.floor(scaleDownUnneededNs / scanIntervalNs));

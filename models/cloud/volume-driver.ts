@@ -101,7 +101,7 @@ export class VolumeDriver {
   readonly #attacher: ApiClient;
   readonly #recorder: EventRecorder;
   readonly #toProvision: ItemQueue;
-  /** Volumes that the cloud has made and the API has not taken, by name. */
+  /** Provisioned volumes whose PV object has not been created yet, by name. */
   readonly #unsaved = new Map<string, PersistentVolume>();
   readonly #toSave: ItemQueue;
   readonly #toDelete: ItemQueue;
@@ -198,7 +198,7 @@ export class VolumeDriver {
 
   // --- Provisioner ------------------------------------------------------------------------------
 
-  /** shouldProvision: unbound, of a class that makes volumes, and a node was chosen if need be. */
+  /** Whether a PVC is ready for dynamic provisioning (`shouldProvision`). */
   #isOurs(claim: PersistentVolumeClaim): boolean {
     if (claim.phase !== 'Pending' || claim.spec.volumeName !== '' || isBeingDeleted(claim)) {
       return false;
@@ -224,7 +224,7 @@ export class VolumeDriver {
     return true;
   }
 
-  /** volume_store.go `queueStore`: tried again with the usual back-off of a controller. */
+  /** Creates the PV object. Failures use the default back-off (volume_store.go `queueStore`). */
   *#save(name: string): Sync {
     const volume = this.#unsaved.get(name);
     if (volume === undefined) return true;
@@ -255,8 +255,8 @@ export class VolumeDriver {
   }
 
   /**
-   * The chosen one; else one of the zone that a hash of the claim's name points to, moved on by the
-   * ordinal of a StatefulSet (pkg/controller/topology.go `getPVCNameHashAndIndexOffset`).
+   * Returns the claim's selected node. Without one, picks a zone by the hash of the claim's name
+   * plus its StatefulSet ordinal (pkg/controller/topology.go `getPVCNameHashAndIndexOffset`).
    */
   #nodeFor({ meta, selectedNode }: PersistentVolumeClaim): Node | undefined {
     if (selectedNode !== '') return this.#nodes.get(selectedNode);
@@ -271,7 +271,7 @@ export class VolumeDriver {
     return byZone.get(zones[index % zones.length]);
   }
 
-  /** Reclaim policy Delete. */
+  /** Deletes a released volume and its PV (reclaim policy Delete). */
   *#delete(name: string): Sync {
     const volume = this.#volumes.get(name);
     if (volume === undefined || volume.phase !== 'Released') return true;
@@ -297,12 +297,12 @@ export class VolumeDriver {
   *#detach(attachment: VolumeAttachment): Sync {
     const error = yield* this.#calls.call('detachVolume', attachment);
     if (error !== '') return yield* this.#fail(attachment);
-    // util.go `markAsDetached`: the finalizer first, then the status of what is mostly gone.
+    // `markAsDetached` removes the finalizer first, so the status patch usually finds no object.
     if (!(yield* this.#patch(attachment, release))) return false;
     return yield* this.#patch(attachment, rewrite, 'status');
   }
 
-  /** `saveAttachError`, `saveDetachError`. */
+  /** Records the error in the attachment's status (`saveAttachError`, `saveDetachError`). */
   *#fail(attachment: VolumeAttachment): Sync {
     const failed = isBeingDeleted(attachment) ? 'detach' : 'attach';
     yield* this.#patch(attachment, (current) => ({ ...rewrite(current), failed }), 'status');
@@ -320,7 +320,7 @@ export class VolumeDriver {
       subresource,
       path: meta.path,
       bodyBytes: PATCH_BYTES,
-      mutate: (current) => mutate(current as VolumeAttachment), // Of the path of one.
+      mutate: (current) => mutate(current as VolumeAttachment), // The path names an attachment.
     });
   }
 }
@@ -329,7 +329,7 @@ function* ask(client: ApiClient, call: ApiCall): Steps<boolean> {
   const pending = client.start(call);
   yield pending;
   const { result } = pending;
-  // What is there already, or gone already, is as it should be.
+  // An object that already exists or is already deleted counts as success.
   return result !== null && (isSuccess(result) || result.code === 404 || result.code === 409);
 }
 
@@ -349,7 +349,7 @@ function rewrite(current: VolumeAttachment): VolumeAttachment {
   return { ...current, resourceVersion: 0 };
 }
 
-/** controller.go `shouldEnqueueVAChange`: the error that it has written ends no back-off. */
+/** Whether only the error changed, which must not end the back-off (`shouldEnqueueVAChange`). */
 function isErrorAlone(now: VolumeAttachment, old: VolumeAttachment): boolean {
   return (
     now.meta.uid === old.meta.uid &&
@@ -364,7 +364,7 @@ function release(current: VolumeAttachment): VolumeAttachment {
   return withMeta({ ...current, attached: false }, { finalizers });
 }
 
-/** Accessible topology (pkg/controller/topology.go); null = everywhere. */
+/** Returns a PV node affinity for the node's zone, or null if it has none (topology.go). */
 export function zoneOf(node: Node | undefined): PersistentVolume['spec']['nodeAffinity'] {
   const zone = node?.meta.labels[LABEL_ZONE];
   if (zone === undefined) return null;
