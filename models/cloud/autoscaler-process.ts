@@ -51,7 +51,10 @@ const ELECTION = {
 const STATUS = { name: 'cluster-autoscaler-status', namespace: 'kube-system' };
 const STATUS_PATH = `${STATUS.namespace}/${STATUS.name}`;
 const STATUS_BYTES = 2000;
-/** Minimum interval between events with the same object and reason (`getCorrelationOptions`). */
+/**
+ * Minimum interval between events with the same object and reason (factory.go
+ * `getCorrelationOptions`).
+ */
 const QUIET_NS = 300e9;
 
 type Steps = Generator<number | Waitable, void, void>;

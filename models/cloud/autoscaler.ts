@@ -166,7 +166,8 @@ export class ClusterAutoscaler {
   #begin(): void {
     for (const name of this.#lastSeen) if (this.#nodes.get(name) === undefined) this.#onGone(name);
     this.#lastSeen.clear();
-    // The timeout of unregistered nodes restarts with the process (`updateUnregisteredNodes`).
+    // The timeout of unregistered nodes restarts with the process (clusterstate.go
+    // `updateUnregisteredNodes`).
     for (const { upcoming } of this.#groups) {
       for (const [name, machine] of upcoming) {
         if (this.#nodes.get(name) === undefined) machine.dueNs = this.#ctx.sim.nowNs + PROVISION_NS;
@@ -207,7 +208,10 @@ export class ClusterAutoscaler {
     }
   }
 
-  /** Ends a scale-up when its nodes are ready, or backs off on timeout (`updateScaleRequests`). */
+  /**
+   * Ends a scale-up when its nodes are ready, or backs off on timeout (clusterstate.go
+   * `updateScaleRequests`).
+   */
   #checkOrder(group: Group): void {
     const { dueNs, upcoming } = group;
     if (dueNs === Infinity) return;
@@ -218,7 +222,10 @@ export class ClusterAutoscaler {
     group.dueNs = Infinity;
   }
 
-  /** Deletes booted instances that did not register in time (`removeOldUnregisteredNodes`). */
+  /**
+   * Deletes booted instances that did not register in time (static_autoscaler.go
+   * `removeOldUnregisteredNodes`).
+   */
   *#removeUnregistered(group: Group): Generator<number | Waitable, void, void> {
     const { cloud, machines } = this.#o;
     const { nowNs } = this.#ctx.sim;
@@ -316,7 +323,10 @@ export class ClusterAutoscaler {
     return best;
   }
 
-  /** Returns the group's spare capacity in healthy zones (`IsNodeGroupReadyToScaleUp`). */
+  /**
+   * Returns the group's spare capacity in healthy zones (orchestrator.go
+   * `IsNodeGroupReadyToScaleUp`).
+   */
   #spareOf({ scenario, upcoming }: Group): Spare[] {
     const nodes = [...this.#nodes.values()].filter(
       ({ meta }) => isOf(meta.name, scenario) && this.#removals.of(meta.name) !== 'gone',
@@ -398,7 +408,10 @@ function groupsOf({ groups }: AutoscalerScenario, all: readonly NodeGroupScenari
   });
 }
 
-/** Whether all pending pods, or all GPU pods, are too new to scale up for (`allPodsAreNew`). */
+/**
+ * Whether all pending pods, or all GPU pods, are too new to scale up for (static_autoscaler.go
+ * `allPodsAreNew`).
+ */
 function areAllNew(pods: readonly Pod[], nowNs: number): boolean {
   const areYounger = (some: readonly Pod[], ageNs: number) =>
     some.length > 0 && some.every(({ meta }) => meta.createdNs + ageNs > nowNs);

@@ -88,7 +88,10 @@ export class UnneededNodes {
     this.#recheckNs.clear();
   }
 
-  /** Recomputes the unneeded nodes (`UpdateClusterState`), allowing for nodes being drained. */
+  /**
+   * Recomputes the unneeded nodes (planner.go `UpdateClusterState`), allowing for nodes being
+   * drained.
+   */
   update(candidates: readonly Candidate[], draining: readonly string[]): void {
     for (const reason of this.#unremovable.values()) reason.count = 0;
     const found = new Map<string, UnneededNode>();

@@ -297,7 +297,7 @@ export class VolumeDriver {
   *#detach(attachment: VolumeAttachment): Sync {
     const error = yield* this.#calls.call('detachVolume', attachment);
     if (error !== '') return yield* this.#fail(attachment);
-    // `markAsDetached` removes the finalizer first, so the status patch usually finds no object.
+    // util.go `markAsDetached` removes the finalizer first, so the status patch usually gets a 404.
     if (!(yield* this.#patch(attachment, release))) return false;
     return yield* this.#patch(attachment, rewrite, 'status');
   }
@@ -349,7 +349,10 @@ function rewrite(current: VolumeAttachment): VolumeAttachment {
   return { ...current, resourceVersion: 0 };
 }
 
-/** Whether only the error changed, which must not end the back-off (`shouldEnqueueVAChange`). */
+/**
+ * Whether only the error changed, which must not end the back-off (controller.go
+ * `shouldEnqueueVAChange`).
+ */
 function isErrorAlone(now: VolumeAttachment, old: VolumeAttachment): boolean {
   return (
     now.meta.uid === old.meta.uid &&

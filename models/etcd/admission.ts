@@ -218,7 +218,10 @@ export class Admission {
       this.#countPending(this.#pendingCount - requests.copies[slot]);
   }
 
-  /** A proposal is pending until its result or timeout (`processInternalRaftRequestOnce`). */
+  /**
+   * A proposal is pending until its result or timeout (v3_server.go
+   * `processInternalRaftRequestOnce`).
+   */
   #countPending(count: number): void {
     this.#pendingCount = count;
     this.#pending.set(this.#shared.sim.nowNs, count);

@@ -61,7 +61,9 @@ export class Backend {
   /** Read transactions that pin pages: a snapshot being streamed. Freed pages wait for them. */
   #pinned = 0;
   #pinnedFree = 0;
-  /** A finished defrag is waiting for open read transactions (`defrag`, bbolt `Close`). */
+  /**
+   * A finished defrag is waiting for open read transactions (backend.go `defrag`, bbolt `Close`).
+   */
   #closing = false;
   readonly #timerType: number;
   readonly #stepType: number;

@@ -367,7 +367,9 @@ export class EtcdCluster {
     else end();
   }
 
-  /** Transfers leadership to the longest-running voter (`longestConnected`). False if none. */
+  /**
+   * Transfers leadership to the longest-running voter (util.go `longestConnected`). False if none.
+   */
   #handOver(from: number): boolean {
     const since = (m: EtcdMember): number => this.#bootedNs[m.index] ?? 0;
     const [to] = this.members

@@ -32,7 +32,9 @@ const SCAN_LEASES_MAX = REVOKE_RATE / 2;
 const PENDING_REVOKES_MAX = 16;
 /** `Promote` limits expiries per second to less than the revoke rate. */
 const EXPIRES_PER_SECOND = (3 * REVOKE_RATE) / 4;
-/** The raft loop counts as active if it ticked within this many intervals (`isActive`). */
+/**
+ * The raft loop counts as active if it ticked within this many intervals (server.go `isActive`).
+ */
 const ACTIVE_TICKS = 3;
 
 /** What a lessor needs of its member. */

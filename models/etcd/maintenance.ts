@@ -136,7 +136,10 @@ export class Maintenance {
     this.#tryCompact();
   }
 
-  /** Bytes that running compactions have yet to free. A restart frees them at once (`restore`). */
+  /**
+   * Bytes that running compactions have yet to free. A restart frees them at once (kvstore.go
+   * `restore`).
+   */
   get #bytesToFree(): number {
     return this.#compactions.reduce(
       (sum, job) => sum + job.revisionsLeft * job.bytesPerRevision,

@@ -145,8 +145,8 @@ export class EtcdMember {
 
   /**
    * Whether the member serves clients (embed/serve.go `serve`). etcd waits until it has applied its
-   * own first proposal (`publishV3`); the model waits for the leader's commit index at first
-   * contact.
+   * own first proposal (server.go `publishV3`); the model waits for the leader's commit index at
+   * first contact.
    */
   get isReady(): boolean {
     return this.isListening && this.applier.appliedIndex >= this.#readyIndex;

@@ -152,7 +152,10 @@ export class Binder {
     this.#client.call({ verb: 'patch', resource: 'persistentvolumes', path, mutate }, done);
   }
 
-  /** Polls until the claims are bound (`checkBindings`). Fails if a pod, node or claim is gone. */
+  /**
+   * Polls until the claims are bound (binder.go `checkBindings`). Fails if a pod, node or claim is
+   * gone.
+   */
   #poll(slot: number): void {
     const binding = this.#at(slot);
     const claims = binding.volumes.map(({ claim }) => this.#owner.claimNow(claim.meta.path));

@@ -140,7 +140,6 @@ export class Algorithm {
     return this.#volumes;
   }
 
-  /** Returns the class of pods that have the same node requirements as this spec. */
   classOf(spec: PodSpec): PodClass {
     return this.#classes.of(spec);
   }

@@ -225,7 +225,10 @@ function splitByBudgets(
   return { violating, others };
 }
 
-/** Picks a node; each criterion breaks the previous one's ties (`pickOneNodeForPreemption`). */
+/**
+ * Picks a node; each criterion breaks the previous one's ties (preemption.go
+ * `pickOneNodeForPreemption`).
+ */
 export function pickCandidate(candidates: readonly Candidate[], nowNs: number): Candidate {
   const criteria: ((c: Candidate) => number)[] = [
     (c) => -c.violations,

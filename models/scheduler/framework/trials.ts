@@ -44,7 +44,10 @@ export class CacheTrial implements Trial {
     this.#cache.putBack(entry);
   }
 
-  /** Filters with and without the nominated pods (`RunFilterPluginsWithNominatedPods`). */
+  /**
+   * Filters with and without the nominated pods (schedule_one.go
+   * `RunFilterPluginsWithNominatedPods`).
+   */
   fits(): boolean {
     const algorithm = this.#algorithm;
     if (algorithm.check(this.#row) !== FEASIBLE) return false;
