@@ -115,15 +115,27 @@ function otherEtcdRatios(results: string): Ratios[] {
   ];
 }
 
+function forecastHeadline(forecasts: readonly Row[]): string[] {
+  const range = (figure: RegExp): string => {
+    const ratios = forecasts
+      .filter((row) => figure.test(row.figure))
+      .map((row) => Number(row['dump and metrics']));
+    return `${min(ratios).toFixed(2)} to ${max(ratios).toFixed(2)}`;
+  };
+  return [
+    '- **Forecasts.** For two real clusters, imported and grown 3 and 4 times, API server memory is',
+    `  ${range(/apiserver memory/)} times the real value, its CPU ${range(/apiserver CPU/)}, and the other components ${range(/^(?!kube-apiserver)/)}.`,
+  ];
+}
+
 function headline(load: readonly Row[], components: readonly Ratios[]): string[] {
-  const [throughput, p50] = ['throughput_ops', 'p50_ms'].map((name) => etcdRatios(load, name)[0]);
-  const [p99, excluded] = etcdRatios(load, 'p99_ms');
+  const [throughput, p50, p99] = ['throughput_ops', 'p50_ms', 'p99_ms'].map((name) =>
+    etcdRatios(load, name),
+  );
   const all = components.flatMap(([, ratios]) => ratios);
   return [
-    `- **etcd.** Against a real etcd, the median error is ${medianError(throughput)} for throughput,`,
-    `  ${medianError(p50)} for p50 and ${medianError(p99)} for p99. The p99 figure excludes ` +
-      `${excluded.length} measurements with a`,
-    `  saturated CPU. There the model gives a median of ${medianRatio(excluded)} times the measured p99.`,
+    `- **etcd.** The median error is ${medianError(throughput[0])} for throughput, ${medianError(p50[0])} for p50 and ${medianError(p99[0])} for p99. All three`,
+    `  exclude a saturated CPU, where the model gives ${medianRatio(throughput[1])}, ${medianRatio(p50[1])} and ${medianRatio(p99[1])} times the real values.`,
     `- **Kubernetes.** ${all.filter(isClose).length} of ${all.length} simulated CPU times, ` +
       'latencies and memory sizes are 0.66 to 1.5',
     '  times those of real components. Some of these measurements were also used for fitting.',
@@ -135,6 +147,7 @@ export function accuracyPages(root: string): Map<string, string> {
   const read = (path: string): string => readFileSync(join(root, path), 'utf8');
   const results = join(root, 'results/golden/validation-etcd');
   const load = readTable(results, 'load');
+  const forecasts = readTable(join(root, 'validation/own-cluster'), 'forecasts');
   const components = COMPARISONS.map(([title, page, part, columns, rows]): Ratios => {
     const table = partOf(read(`validation/${page}`), part);
     return [`[${title}](../validation/${page})`, ratiosOf(table, columns, rows)];
@@ -152,7 +165,9 @@ export function accuracyPages(root: string): Map<string, string> {
       'etcd events': ratioTable(otherEtcdRatios(results)),
       components: ratioTable(components),
     }),
-    filled('README.md', { accuracy: headline(load, components) }),
+    filled('README.md', {
+      accuracy: [...forecastHeadline(forecasts), ...headline(load, components)],
+    }),
   ]);
 }
 

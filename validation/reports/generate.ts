@@ -10,7 +10,7 @@ import { isClose, summarize, type ThresholdResult } from '../../src/analyze/inde
 import { profilesByName } from '../../src/import/index.ts';
 import { formatValue } from '../../src/output/format.ts';
 import { MODEL_REVISION, VERSION } from '../../src/run/index.ts';
-import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import { parseScenario, parseUnit, type Scenario } from '../../src/scenario/index.ts';
 import { localStudy } from '../../src/study/index.ts';
 
 interface Row {
@@ -70,6 +70,18 @@ function cellsOf(row: Row, { value, limit, unit, verdict }: ThresholdResult): st
   return [...lead, ...figures, result, row.first_run];
 }
 
+function matchedAtFirstRun({ first_run, observed }: Row): boolean {
+  return (
+    first_run === 'match' ||
+    (['duration', 'bytes'] as const).some((kind) => {
+      const [first, real] = [first_run, observed].map((text) =>
+        parseUnit(kind, text.replace(' ', '')),
+      );
+      return 'value' in first && 'value' in real && isClose(first.value / real.value);
+    })
+  );
+}
+
 const rows: Row[] = parse(readFileSync(new URL('reports.csv', import.meta.url)), { columns: true });
 const keyOf = ({ scenario, variant }: Row): string => `${scenario} ${variant}`;
 const table: string[][] = [];
@@ -82,9 +94,11 @@ for (const key of new Set(rows.map(keyOf))) {
   table.push(...group.map((row, i) => cellsOf(row, thresholds[i])));
 }
 
+const predicted = rows.filter(matchedAtFirstRun).length;
 const matches = table.filter((cells) => cells[6] === 'match').length;
 const text = `
-${matches} of ${table.length} observations match. An outcome matches if it happens.
+**${predicted} of ${table.length} observations matched at first run.** After changes to the models and the inputs, ${matches} match.
+An outcome matches if it happens.
 
 | scenario | source | figure | observed | simulated | ratio | result | first run |
 |---|---|---|---|---|---|---|---|
