@@ -19,9 +19,9 @@ sweep:
       reported: {}
       fixed:
         kubernetes.kubeScheduler.extraArgs: &long
-          leader-elect-lease-duration: 120s
-          leader-elect-renew-deadline: 100s
-          leader-elect-retry-period: 10s
+          leader-elect-lease-duration: 45s
+          leader-elect-renew-deadline: 30s
+          leader-elect-retry-period: 2s
         kubernetes.kubeControllerManager.extraArgs: *long
 seeds: 1
 
@@ -40,5 +40,5 @@ thresholds:
     where: { variant: fixed }
 
 verdict:
-  good: A lost lease takes etcd and the API server down too. Longer leases survive the stall.
+  good: A lost lease takes etcd and the API server down too. Longer leases survive a stall below 30 s.
   bad: The simulation no longer matches the report, or the fix no longer works.

@@ -44,6 +44,7 @@ export class StaticPod implements Probed {
   readonly #cluster: EtcdCluster;
   readonly #member: EtcdMember;
   readonly #startsWithoutSpace: boolean;
+  readonly #startsWithoutQuorum: boolean;
   readonly #probes: ContainerProbes;
   readonly #backoff: RestartBackoff;
   /** Its number as a client of etcd. */
@@ -63,6 +64,7 @@ export class StaticPod implements Probed {
     this.#member = member;
     member.memory.hasKubelet = true;
     this.#startsWithoutSpace = o.minor >= READYZ_SINCE;
+    this.#startsWithoutQuorum = o.probes.serializableStartup === true;
     this.#probes = new ContainerProbes(ctx, o.probes, this);
     this.#backoff = new RestartBackoff(ctx, {
       name: this.name,
@@ -104,7 +106,7 @@ export class StaticPod implements Probed {
     requests.workload[slot] = this.#client;
     requests.client[slot] = -1;
     requests.member[slot] = this.#member.index;
-    requests.serializable[slot] = kind === 'liveness' ? 1 : 0;
+    requests.serializable[slot] = kind === 'liveness' || this.#startsWithoutQuorum ? 1 : 0;
     requests.key[slot] = NO_KEY;
     requests.keyBytes[slot] = 0;
     requests.valueBytes[slot] = 0;

@@ -20,6 +20,7 @@ import {
   type ApiCall,
   type ApiResult,
   claimPathOf,
+  LABEL_COPY,
   mountsClaims,
   type PersistentVolume,
   type PersistentVolumeClaim,
@@ -143,7 +144,7 @@ export class PodVolumes {
       this.#token(worker);
     }
     worker.watches = this.#o.strategy === 'Watch';
-    const objects = objectsOf(spec);
+    const objects = objectsOf(worker.pod);
     for (let index = 0; index < objects.length; index++) {
       worker.volumesMissing++;
       if (this.#object(worker, objects[index], index)) this.#here(worker);
@@ -166,7 +167,7 @@ export class PodVolumes {
     if (!worker.watches) return;
     worker.watches = false;
     const watched = this.#watched.get(worker.member);
-    for (const { resource, name } of objectsOf(worker.pod.spec)) {
+    for (const { resource, name } of objectsOf(worker.pod)) {
       const key = `${resource}/${pathOf(worker.pod.meta.namespace, name)}`;
       const object = watched?.get(key);
       if (object === undefined || --object.users > 0) continue;
@@ -186,7 +187,7 @@ export class PodVolumes {
     this.#rereads.follow(worker, 'earlier');
     if (this.#o.strategy !== 'Watch') return;
     worker.watches = true;
-    for (const { resource, name } of objectsOf(worker.pod.spec)) {
+    for (const { resource, name } of objectsOf(worker.pod)) {
       const path = pathOf(worker.pod.meta.namespace, name);
       const watched = this.#watchedOf(worker.member);
       const key = `${resource}/${path}`;
@@ -211,8 +212,7 @@ export class PodVolumes {
     this.#rereads.follow(worker, 'never');
     if (usesToken(pod.spec)) this.#token(worker);
     worker.watches = this.#o.strategy === 'Watch';
-    for (const [index, object] of objectsOf(pod.spec).entries())
-      this.#object(worker, object, index);
+    for (const [index, object] of objectsOf(pod).entries()) this.#object(worker, object, index);
   }
 
   /** One watch for all nodes that have been using an object. */
@@ -451,12 +451,14 @@ export function usesToken(spec: PodSpec): boolean {
 }
 
 /** ConfigMaps and Secrets of a pod; that of the cluster's CA comes with the token. */
-function objectsOf(spec: PodSpec): ObjectName[] {
+function objectsOf({ spec, meta }: Pod): ObjectName[] {
   const found: ObjectName[] = [];
   if (usesToken(spec)) found.push({ resource: 'configmaps', name: ROOT_CA });
   for (const volume of spec.volumes) {
-    if (volume.kind === 'configMap') found.push({ resource: 'configmaps', name: volume.name });
-    if (volume.kind === 'secret') found.push({ resource: 'secrets', name: volume.name });
+    if (volume.kind !== 'configMap' && volume.kind !== 'secret') continue;
+    const copy = volume.perCopy ? meta.labels[LABEL_COPY] : undefined;
+    const name = copy === undefined ? volume.name : volume.name + copy.slice(copy.lastIndexOf('-'));
+    found.push({ resource: volume.kind === 'secret' ? 'secrets' : 'configmaps', name });
   }
   return found;
 }
@@ -464,7 +466,7 @@ function objectsOf(spec: PodSpec): ObjectName[] {
 /** Of its ConfigMaps and Secrets, then of its resource claims. */
 function getsOf(pod: Pod): ApiCall[] {
   const gets: ApiCall[] = [];
-  for (const { resource, name } of objectsOf(pod.spec)) {
+  for (const { resource, name } of objectsOf(pod)) {
     gets.push({ verb: 'get', resource, path: pathOf(pod.meta.namespace, name) });
   }
   for (const deviceClass of pod.spec.deviceClaims ?? []) {

@@ -6,6 +6,7 @@ import { NS_PER_S } from '../../engine/core/index.ts';
 import {
   type ApiCall,
   type KubeObject,
+  type Labels,
   metaOf,
   type OpaqueObject,
   pathOf,
@@ -19,6 +20,7 @@ const NAMESPACE = 'kube-system';
 export interface AgentWriterOptions {
   readonly name: string;
   readonly members: number;
+  readonly labels: Labels | undefined;
   readonly send: (member: number, call: ApiCall, done: (code: number) => void) => void;
 }
 
@@ -79,7 +81,8 @@ export class AgentWriter {
     }
     this.#created.add(name);
     const { uids, ctx } = this.#library;
-    const meta = metaOf(uids, ctx.sim.nowNs, { name, namespace: NAMESPACE });
+    const { labels } = this.#options;
+    const meta = metaOf(uids, ctx.sim.nowNs, { name, namespace: NAMESPACE, labels });
     // The resources that an agent may write have no content that a controller reads.
     const object = { resource, meta, bytes, resourceVersion: 0, data: {} } as OpaqueObject;
     this.#options.send(member, { verb: 'create', resource, namespace: NAMESPACE, object }, done);

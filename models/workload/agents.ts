@@ -10,14 +10,15 @@
  * have a few thousand lines.
  */
 import type { ModelContext } from '../../engine/resource/index.ts';
-import type {
-  ApiCall,
-  FieldSelector,
-  KubeObject,
-  Lease,
-  Pod,
-  ResourceName,
-  Service,
+import {
+  type ApiCall,
+  type FieldSelector,
+  type KubeObject,
+  LABEL_AGENT,
+  type Lease,
+  type Pod,
+  type ResourceName,
+  type Service,
 } from '../../spec/objects/index.ts';
 import type { AgentScenario, ClockScenario } from '../../spec/scenario/index.ts';
 import {
@@ -32,6 +33,7 @@ import {
 import { AgentProcess } from './agent-process.ts';
 import { AgentWriter } from './agent-writer.ts';
 import { loadHost } from './pod-watcher.ts';
+import { NO_OBJECT } from './watch-load.ts';
 
 /** scrape_timeout of Prometheus. */
 const SCRAPE_TIMEOUT_NS = 10e9;
@@ -106,7 +108,8 @@ export class Agent {
     const send = (member: number, call: ApiCall, done: (code: number) => void) => {
       if (this.#isActive) this.#clientOf(member).call(call, ({ code }) => done(code));
     };
-    const writer = { name: scenario.name, members: this.#members, send };
+    const labels = scenario.crds && { [LABEL_AGENT]: scenario.name };
+    const writer = { name: scenario.name, members: this.#members, labels, send };
     this.#writer = writes ? new AgentWriter(library, writes, writer) : null;
   }
 
@@ -139,6 +142,7 @@ export class Agent {
     const all = (watches ? lists : []).flatMap((resource) =>
       ownNodeOnly ? this.#onEachNode(resource) : this.#onCluster(resource),
     );
+    if (watches) all.push(...this.#onIdleCrds());
     this.#reflectors = ownPods ? [...all, ...this.#onEachNode('pods')] : all;
     // A preloaded cache can exceed the memory limit, which ends the process.
     for (const reflector of this.#reflectors) if (this.#isActive) reflector.start(preloaded);
@@ -151,9 +155,16 @@ export class Agent {
     for (const { client } of this.#parts) client.stop();
   }
 
-  #formatOf(resource: ResourceName): Pick<InformerOptions, 'encoding' | 'metadataOnly'> {
-    const { encoding, metadataOnly } = this.#scenario;
+  #viewOf(
+    resource: ResourceName,
+  ): Pick<InformerOptions, 'encoding' | 'metadataOnly' | 'labelSelector'> {
+    const { encoding, metadataOnly, crds } = this.#scenario;
+    const values = resource === 'customresources' ? (crds?.otherAgents ?? []) : [];
+    const labelSelector = {
+      requirements: [{ key: LABEL_AGENT, operator: 'NotIn' as const, values }],
+    };
     return {
+      ...(values.length === 0 ? {} : { labelSelector }),
       ...(encoding === undefined ? {} : { encoding }),
       ...(metadataOnly?.includes(resource) ? { metadataOnly: true } : {}),
     };
@@ -162,15 +173,25 @@ export class Agent {
   #onCluster(resource: ResourceName): Reflector[] {
     const sink = this.#observed(resource, 0, this.#sinkOf(resource));
     return this.#parts.map(({ client, members }, i) => {
-      const options = { members, ...this.#formatOf(resource) };
+      const options = { members, ...this.#viewOf(resource) };
       return this.#library.reflector(client, resource, options, i === 0 ? sink : NO_SINK);
+    });
+  }
+
+  /** The watch of `customresources` carries the events of all its CRDs. The others stay idle. */
+  #onIdleCrds(): Reflector[] {
+    const { crds, lists } = this.#scenario;
+    const idle = (crds?.count ?? 0) - (lists.includes('customresources') ? 1 : 0);
+    return (idle > 0 ? this.#parts : []).map(({ client, members }) => {
+      const options = { members: members * idle, namespace: 'kube-system', ...NO_OBJECT };
+      return this.#library.reflector(client, 'customresources', options, NO_SINK);
     });
   }
 
   #onEachNode(resource: ResourceName): Reflector[] {
     const sink = this.#sinkOf(resource);
     return Array.from({ length: this.#members }, (_, member) => {
-      const options = { fieldSelector: this.#ownNode(member), ...this.#formatOf(resource) };
+      const options = { fieldSelector: this.#ownNode(member), ...this.#viewOf(resource) };
       const its = this.#observed(resource, member, sink);
       return this.#library.reflector(this.#clientOf(member), resource, options, its);
     });
@@ -178,7 +199,7 @@ export class Agent {
 
   /** Adds the writes that pods cause, and the memory of the first member, which stands for all. */
   #observed(resource: ResourceName, member: number, sink: ReflectorSink): ReflectorSink {
-    const { metadataOnly } = this.#formatOf(resource);
+    const { metadataOnly } = this.#viewOf(resource);
     const cache = member === 0 ? this.#process?.cache(resource, metadataOnly) : undefined;
     const writer = resource === 'pods' ? this.#writer : null;
     if (cache === undefined && writer === null) return sink;
@@ -274,20 +295,25 @@ export class Agent {
   }
 
   #list(member: number): void {
-    const { lists, consistency, ownNodeOnly, relistNs } = this.#scenario;
+    const { lists, consistency, ownNodeOnly, relistNs, pageSize } = this.#scenario;
     for (const resource of this.#isActive ? lists : []) {
-      this.#clientOf(member).call(
-        {
-          verb: 'list',
-          resource,
-          consistency,
-          wantItems: false,
-          ...this.#formatOf(resource),
-          ...(ownNodeOnly ? { fieldSelector: this.#ownNode(member) } : {}),
-        },
-        () => {},
-      );
+      this.#listPages(member, {
+        verb: 'list',
+        resource,
+        consistency,
+        wantItems: false,
+        ...this.#viewOf(resource),
+        ...(ownNodeOnly ? { fieldSelector: this.#ownNode(member) } : {}),
+        ...(pageSize === undefined ? {} : { limit: pageSize }),
+      });
     }
     this.#ctx.sim.schedule(relistNs, this.#listType, member);
+  }
+
+  #listPages(member: number, call: ApiCall): void {
+    this.#clientOf(member).call(call, ({ code, continueAt, resourceVersion }) => {
+      if (code !== 200 || continueAt === 0 || !this.#isActive) return;
+      this.#listPages(member, { ...call, consistency: 'exact', continueAt, resourceVersion });
+    });
   }
 }

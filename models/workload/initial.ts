@@ -61,7 +61,7 @@ export class InitialState {
     const placement = new Placement(nodes, isChurned ? seed : null, volumesOf(kubernetes));
     const given: KubeObject[] = [];
     for (const set of kubernetes.objects) {
-      for (let copy = 0; copy < set.copies; copy++) given.push(...objectsOf(set, copy, uids, 0));
+      for (const copy of placementOrder(set)) given.push(...objectsOf(set, copy, uids, 0));
     }
     const claims = copiesOf(kubernetes, 'PersistentVolumeClaim');
     const unbound = claims.filter(({ set, copy }) => copy >= set.copies - set.pending);
@@ -87,6 +87,18 @@ export class InitialState {
     const pods = this.objects.filter((object) => object.resource === 'pods') as Pod[];
     return pods.filter(({ nodeName }) => nodeName === '');
   }
+}
+
+/**
+ * Orders the copies by namespace, so that the pods of a namespace spread over the nodes. Copies go
+ * round robin over both. In index order, a namespace would return to the same few nodes whenever
+ * the two counts have a common factor, and the kubelets would need too few watches.
+ */
+function placementOrder({ copies, namespaces, nodes, pending }: ObjectSetScenario): number[] {
+  const order = Array.from({ length: copies }, (_, copy) => copy);
+  // `nodes` and `pending` refer to pods in index order.
+  if (namespaces === 1 || nodes.length > 0 || pending > 0) return order;
+  return order.sort((a, b) => (a % namespaces) - (b % namespaces) || a - b);
 }
 
 interface Copy {

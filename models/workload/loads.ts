@@ -14,6 +14,7 @@ import {
   type Deployment,
   type Job,
   type KubeObject,
+  LABEL_COPY,
   metaOf,
   type Pod,
   pendingPod,
@@ -40,7 +41,6 @@ import { KubectlLoad } from './kubectl-load.ts';
 import {
   copyPath,
   hasOwnService,
-  INSTANCE,
   newDeployment,
   newJob,
   objectsOf,
@@ -279,11 +279,11 @@ export class Load {
     const index = this.#next++;
     const name = `${load.name}-${index}`;
     const namespace = `${load.name}-${index % load.namespaces}`;
-    const labels = { ...load.template.labels, [INSTANCE]: name };
+    const labels = { ...load.template.labels, [LABEL_COPY]: name };
     const meta = metaOf(this.#world.uids, sim.nowNs, { name, namespace, labels });
     const { replicas } = load;
     const template = podTemplate(load.template, labels, 'v1');
-    const selector = selectorOf({ [INSTANCE]: name });
+    const selector = selectorOf({ [LABEL_COPY]: name });
     const workload = load.asJobs
       ? newJob(meta, CHURNED_BYTES, replicas, template)
       : newDeployment(meta, CHURNED_BYTES, { replicas, selector, template });
@@ -298,9 +298,9 @@ export class Load {
     this.#send({ verb: 'delete', ...this.#alive[index], propagation: 'Background' });
   }
 
-  #restartNext({ name, podsPerSecond }: Of<'rollouts'>): void {
+  #restartNext({ name, podsPerSecond, only }: Of<'rollouts'>): void {
     const { sim } = this.#ctx;
-    this.#rolloutOrder ??= rolloutOrder(this.#world.initialSets, podsPerSecond);
+    this.#rolloutOrder ??= rolloutOrder(this.#world.initialSets, podsPerSecond, only);
     if (this.#rolloutOrder.length === 0) return;
     const { path, replicas } = this.#rolloutOrder[this.#next++ % this.#rolloutOrder.length];
     const mutate = rolledOut(templateHash(name, sim.nowNs), null);

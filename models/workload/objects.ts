@@ -7,6 +7,7 @@ import {
   type HorizontalPodAutoscaler,
   type Job,
   type KubeObject,
+  LABEL_COPY,
   LABEL_NAME,
   type LabelSelector,
   type Labels,
@@ -42,9 +43,6 @@ const PROGRESS_DEADLINE_NS = 600 * S;
 const REVISION_HISTORY = 10;
 const QUARTER = { kind: 'fraction', value: 0.25 } as const;
 
-/** Label that tells copies of one set apart; no manifest has it. */
-export const INSTANCE = 'wavetank/copy';
-
 export function copyName(set: Pick<ObjectSetScenario, 'name' | 'copies'>, copy: number): string {
   return set.copies === 1 ? set.name : `${set.name}-${copy}`;
 }
@@ -66,12 +64,12 @@ export function copyPath(set: ObjectSetScenario, copy: number): string {
 }
 
 function copyLabels(set: ObjectSetScenario, copy: number): Labels {
-  return set.copies === 1 ? set.labels : { ...set.labels, [INSTANCE]: copyName(set, copy) };
+  return set.copies === 1 ? set.labels : { ...set.labels, [LABEL_COPY]: copyName(set, copy) };
 }
 
 function copySelector(set: ObjectSetScenario, copy: number): LabelSelector {
   if (Object.keys(set.selector).length > 0) return selectorOf(set.selector);
-  return selectorOf(set.copies === 1 ? set.labels : { [INSTANCE]: copyName(set, copy) });
+  return selectorOf(set.copies === 1 ? set.labels : { [LABEL_COPY]: copyName(set, copy) });
 }
 
 export function podTemplate(

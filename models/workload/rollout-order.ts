@@ -16,8 +16,9 @@ export interface RolloutTarget {
 export function rolloutOrder(
   sets: readonly ObjectSetScenario[],
   podsPerSecond: number,
+  only?: string,
 ): RolloutTarget[] {
-  const running = sets.filter(isRestartable);
+  const running = sets.filter((set) => isRestartable(set) && (only ?? set.name) === set.name);
   const smallest = running.reduce((least, { replicas }) => Math.min(least, replicas), Infinity);
   return running
     .filter(({ replicas }) => replicas <= Math.max(smallest, podsPerSecond * PERIOD_S_MAX))

@@ -26,7 +26,9 @@ import { type Requests, scopeAround } from './request-load.ts';
 const WATCH_S = 450;
 const SYNCED = { code: 200, reason: '' } as const;
 
-const NO_OBJECT = { fieldSelector: { field: 'metadata.name', value: 'unchanging' } } as const;
+export const NO_OBJECT = {
+  fieldSelector: { field: 'metadata.name', value: 'unchanging' },
+} as const;
 
 type Watches = Requests | Extract<LoadScenario, { readonly kind: 'watches' }>;
 

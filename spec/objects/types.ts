@@ -177,7 +177,12 @@ export type PodVolume =
       readonly claimName: string;
       readonly readOnly: boolean;
     }
-  | { readonly kind: 'configMap' | 'secret'; readonly name: string }
+  | {
+      readonly kind: 'configMap' | 'secret';
+      readonly name: string;
+      /** Copy N of the workload mounts NAME-N. */
+      readonly perCopy?: boolean;
+    }
   | { readonly kind: 'emptyDir' | 'hostPath' | 'projected' };
 
 /** Shared by all pods of one template: never copied, compared by identity. */
@@ -296,6 +301,10 @@ export interface Node extends KubeObject {
 
 /** Every namespace has its name as a label. */
 export const LABEL_NAME = 'kubernetes.io/metadata.name';
+/** Tells the copies of an object set apart: NAME-N. No manifest has it. */
+export const LABEL_COPY = 'wavetank/copy';
+/** The agent to whose CRDs a custom resource belongs. */
+export const LABEL_AGENT = 'wavetank/agent';
 export const LABEL_HOSTNAME = 'kubernetes.io/hostname';
 export const LABEL_ZONE = 'topology.kubernetes.io/zone';
 export const LABEL_REGION = 'topology.kubernetes.io/region';

@@ -86,6 +86,8 @@ export interface ProbesScenario {
   readonly startup: ProbeScenario | null;
   readonly liveness: ProbeScenario | null;
   readonly readiness: ProbeScenario | null;
+  /** etcd: the startup probe needs no quorum. */
+  readonly serializableStartup?: boolean;
 }
 
 export interface ProbeScenario {
@@ -408,6 +410,8 @@ export type LoadScenario = {
   | {
       /** Restarts the initial Deployments, one after the other. */
       readonly kind: 'rollouts';
+      /** Name of an object set. Absent: all of them. */
+      readonly only?: string;
       readonly podsPerSecond: number;
     }
   | {
@@ -504,6 +508,10 @@ export interface AgentScenario {
   /** Absent: protobuf. */
   readonly encoding?: 'json';
   readonly metadataOnly?: readonly ResourceName[];
+  /** Objects per page of a relist. Absent: no paging. */
+  readonly pageSize?: number;
+  /** It has `count` watches of CRDs, and does not see the custom resources of `otherAgents`. */
+  readonly crds?: { readonly count: number; readonly otherAgents: readonly string[] };
   readonly writes?: readonly AgentWriteScenario[];
   /** Absent: it never exits, and its memory is not reported. */
   readonly process?: AgentProcessScenario;

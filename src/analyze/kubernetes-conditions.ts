@@ -91,7 +91,7 @@ function distributionConditions({ distribution }: KubernetesScenario): Condition
     {
       applies: distribution === 'k3s',
       bias: 'optimistic',
-      text: 'k3s also exits on its other leases, and defragments etcd when it starts. Real restarts are more frequent and longer.',
+      text: 'k3s defragments etcd when it starts. Real restarts take longer.',
     },
   ];
 }

@@ -62,7 +62,7 @@ import {
   type OwnComponent,
   type StartedComponent,
 } from './own-components.ts';
-import { joinProcesses } from './single-process.ts';
+import { joinProcesses, type K3sCandidate, k3sCandidates } from './single-process.ts';
 import { overfullWarning, unplacedWarning } from './start-warnings.ts';
 import { podsNotCreated, unfinishedWarnings } from './unfinished.ts';
 
@@ -107,7 +107,7 @@ export function buildKubernetes(
   for (const one of [...components, ...cloud.drivers]) initial.addLease(one.initialLease());
   if (cloud.autoscaler !== null) initial.addLease(cloud.autoscaler.initialLease());
   const agents = createAgents(ctx, base, nodes, initial);
-  if (kubernetes.distribution === 'k3s') joinProcesses(ctx, etcd, servers, components);
+  const k3s = kubernetes.distribution === 'k3s' ? createK3s(ctx, base, components, initial) : [];
   base.preload(cloud.drivers.length === 0 ? initial.objects : leftByDriver(initial.objects));
   const { unplaced, overfull } = initial;
   for (const pod of unplaced) timeline.pendingAtStart(pod);
@@ -124,13 +124,13 @@ export function buildKubernetes(
     start: () => {
       base.start();
       for (const component of components) component.start(true);
+      for (const { elector } of k3s) elector.start(true);
       nodes.start(true);
       cloud.autoscaler?.start(true);
       for (const driver of cloud.drivers) driver.start(true);
       watcher.start();
       for (const component of added) component.start(true);
-      for (const load of loads) load.start();
-      for (const agent of agents) agent.start();
+      for (const client of [...loads, ...agents]) client.start();
       faults.start();
     },
     finish: () => ({
@@ -176,6 +176,18 @@ function createComponents(
         new ControllerManager(ctx, controllerManager, component, base.optionsOf(component)),
     ),
   ];
+}
+
+function createK3s(
+  ctx: ModelContext,
+  { library, etcd, servers }: Base,
+  components: readonly Component[],
+  initial: InitialState,
+): K3sCandidate[] {
+  const candidates = k3sCandidates(library, servers);
+  initial.addLease(candidates[0].elector.initialLease());
+  joinProcesses(ctx, etcd, servers, [...components, ...candidates]);
+  return candidates;
 }
 
 function createAgents(ctx: ModelContext, base: Base, nodes: Nodes, initial: InitialState): Agent[] {

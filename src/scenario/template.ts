@@ -53,7 +53,8 @@ kubernetes:
     - { name: worker, count: 20, cpu: 8, memory: 32Gi }
   # A typical production cluster, in proportion to the nodes: pods, DaemonSets, Services, Secrets,
   # ConfigMaps, CRDs, agents and churn. \`wavetank explain kubernetes.production\` lists the fields.
-  production: { podsPerNode: 25, daemonSets: 5, crds: 50 }
+  # Profiles: light (about 50 CRDs, no sidecars), typical (150 CRDs), heavy (400 CRDs, a mesh).
+  production: { profile: typical }
   # More pods that are created and deleted, such as CI jobs.
   load:
     - { name: churn, churn: { pods: 2/s, replicas: 2, lifetime: 10s } }

@@ -85,6 +85,120 @@ test('a lost lease ends etcd and the API server in k3s, but not in RKE2', () => 
   assert.ok(!rke2.includes('killed etcd/0'));
 });
 
+test('k3s exits on its own lease after 30 s, whatever the leader-elect flags say', () => {
+  const long = '{ leader-elect-lease-duration: 120s, leader-elect-renew-deadline: 100s }';
+  const after = (stall: string) =>
+    eventsOf(
+      'horizon=45s',
+      `faults=[{ name: stall, at: 2s, stallDisk: etcd/0, for: ${stall} }]`,
+      'kubernetes.controlPlane.distribution=k3s',
+      `kubernetes.kubeScheduler.extraArgs=${long}`,
+      `kubernetes.kubeControllerManager.extraArgs=${long}`,
+    );
+  assert.ok(!after('20s').includes('killed etcd/0'));
+  const events = after('40s');
+  assert.ok(events.includes('exit k3s/0 leader election lost'));
+  assert.ok(events.includes('killed etcd/0'));
+});
+
+test('RKE2 encrypts at rest, unless the file says otherwise', () => {
+  const of = (...set: string[]) =>
+    cluster('kubernetes.controlPlane.distribution=rke2', ...set).kubernetes?.apiServer.encryption;
+  assert.deepEqual([of(), of('kubernetes.kubeAPIServer.encryption=none')], ['aescbc', 'none']);
+});
+
+test('the startup probe of RKE2 does not kill a member that has no quorum', () => {
+  const kills = (name: string) =>
+    figure(
+      'wavetank_probe_kills_total{container="etcd/0"}',
+      'count > 0',
+      'horizon=45s',
+      'etcd.members=3',
+      `kubernetes.controlPlane={ distribution: ${name}, replicas: 3 }`,
+      'kubernetes.etcdPod.startupProbe={ failureThreshold: 1 }',
+      'faults=[{ name: a, at: 1s, kill: etcd/1 }, { name: b, at: 1s, kill: etcd/2 }, { name: c, at: 2s, restart: etcd/0, graceful: false }]',
+    );
+  assert.ok(kills('kubeadm') > 0);
+  assert.equal(kills('rke2'), 0);
+});
+
+const watches = (...set: string[]): number =>
+  figure('apiserver_longrunning_requests', 'min > 0', 'horizon=2s', 'warmup=1s', ...set);
+
+test('each copy of a workload mounts its own Secrets', () => {
+  const of = (secrets: number) =>
+    watches(
+      `kubernetes.objects=[{ copies: 10, replicas: 4, template: { cpu: 1m, secrets: ${secrets} } }]`,
+    );
+  assert.equal(of(1) - of(0), 10 * 2);
+});
+
+test('the pods of a namespace spread, even with as many namespaces as nodes', () => {
+  const of = (namespaces: number) =>
+    watches(
+      'kubernetes.nodeGroups.worker.count=12',
+      `kubernetes.objects=[{ copies: 48, replicas: 2, namespaces: ${namespaces} }]`,
+    );
+  assert.equal(of(12), of(11));
+});
+
+test('an agent holds one watch per CRD, and does not cache the objects of other agents', () => {
+  const of = (crds: string) =>
+    watches(
+      'kubernetes.crds=[{ name: c, count: 20 }]',
+      `kubernetes.agents=[{ preset: cilium, crds: ${crds} }]`,
+    );
+  assert.deepEqual([of('6') - of('1'), of('unlimited') - of('1')], [2 * 5, 2 * 19]);
+  const isKilled = (owner: string) =>
+    eventsOf(
+      'kubernetes.agents=[cilium, { preset: flux, memoryLimit: 64MiB }]',
+      `kubernetes.objects=[{ kind: CustomResource, copies: 50, size: 1MB, labels: { wavetank/agent: ${owner} } }]`,
+    ).includes('exit agent/flux/0 OOMKilled');
+  assert.deepEqual([isKilled('flux'), isKilled('cilium')], [true, false]);
+});
+
+test('Argo CD relists in pages of 500', () => {
+  const lists = 'apiserver_request_total{verb="LIST",resource="roles"}';
+  const roles = 'kubernetes.objects=[{ kind: Role, copies: 1200 }]';
+  assert.equal(figure(lists, 'count > 0', roles, 'kubernetes.agents=[argocd]'), 3);
+});
+
+test('production lists, runs Jobs and updates EndpointSlices', () => {
+  const set = ['kubernetes.production={ listsPerNode: 1/s }', 'kubernetes.production.agents=false'];
+  for (const labels of [
+    'verb="LIST",resource="secrets"',
+    'verb="POST",resource="jobs"',
+    'verb="PUT",resource="endpointslices"',
+  ]) {
+    assert.ok(figure(`apiserver_request_total{${labels}}`, 'count > 0', ...set) > 0, labels);
+  }
+});
+
+test('production does not restart the Deployments of the file', () => {
+  const created = (...set: string[]) =>
+    figure(
+      'apiserver_request_total{verb="POST",resource="pods"}',
+      'count > 0',
+      'horizon=20s',
+      'kubernetes.production=true',
+      ...set,
+    );
+  assert.equal(created('kubernetes.objects=[{ name: mine, replicas: 1 }]'), created());
+});
+
+test('a profile sets the sizes, and fields of the file override it', () => {
+  const { kubernetes } = cluster(
+    'kubernetes.production={ profile: heavy, podSize: 7KB }',
+    'kubernetes.nodeGroups=[{ name: a, count: 1 }, { name: b, count: 1, objectSize: 10KB }]',
+  );
+  assert.deepEqual(
+    kubernetes?.nodeGroups.map(({ objectBytes }) => objectBytes),
+    [50_000, 10_000],
+  );
+  const apps = kubernetes?.objects.find(({ kind }) => kind === 'Deployment');
+  assert.deepEqual([apps?.bytes, apps?.template?.bytes], [16_000, 7000]);
+});
+
 test('fields of the file override a preset, and the printed configuration reads back', () => {
   const scenario = cluster(
     'kubernetes.controlPlane.distribution=k3s',

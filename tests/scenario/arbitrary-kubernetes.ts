@@ -43,6 +43,7 @@ const special: Readonly<Record<string, fc.Arbitrary<Plain> | null>> = {
   'nodeGroup.reservedCpu': fc.constantFrom<Plain>('70m', 0.05),
   'nodeGroup.reservedMemory': fc.constantFrom('1GiB', 0),
   'scale.target': fc.constant('changing'),
+  'rollouts.only': fc.constant('changing'),
   'scale.replicas': fc.constantFrom(0, 3),
   'scale.replicasMax': fc.constantFrom(3, 9),
   'rollout.target': fc.constant('changing'),

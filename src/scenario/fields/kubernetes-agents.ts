@@ -80,6 +80,21 @@ export const agentFields = {
     default: '0s',
     min: '0s',
   }),
+  pageSize: field.integer({
+    description: 'Objects per page of a relist.',
+    defaultNote: 'no paging',
+    min: '1',
+    example: '500',
+  }),
+  crds: field.integer({
+    description:
+      'CRDs that it watches, with one watch each. It does not see the custom resources of other ' +
+      'agents that set this field. unlimited: every installed CRD, and all custom resources.',
+    defaultNote: 'one watch, if `lists` has customresources',
+    infinite: 'unlimited',
+    min: '1',
+    example: '6',
+  }),
   consistency: field.choice(['any', 'consistent'], {
     description: 'any: resourceVersion=0. consistent: no resourceVersion.',
     default: 'any',

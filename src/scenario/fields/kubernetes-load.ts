@@ -102,6 +102,11 @@ const rolloutsFields = {
     max: '100000/s',
     example: '1/s',
   }),
+  only: field.string({
+    description: 'Name of the object set to restart.',
+    defaultNote: 'all Deployments',
+    example: 'web',
+  }),
 };
 
 const watchesFields = {

@@ -107,13 +107,13 @@ export const templateFields = {
     default: 'none',
   }),
   secrets: field.integer({
-    description: 'Secrets that the pod mounts.',
+    description: 'Secrets that the pod mounts. Each copy of a workload has its own.',
     default: '0',
     min: '0',
     max: '100',
   }),
   configMaps: field.integer({
-    description: 'ConfigMaps that the pod mounts, excluding the root CA.',
+    description: 'ConfigMaps that the pod mounts, excluding the root CA. Each copy has its own.',
     default: '0',
     min: '0',
     max: '100',

@@ -1,11 +1,43 @@
 /** Fields of the typical contents of a production cluster. Sources: docs/models/add-ons.md. */
-import type { ValueOf } from '../field.ts';
+import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
+
+/** Differences from the defaults of the fields. */
+export const PRODUCTION_PROFILES = {
+  light: {
+    podsPerNode: 15,
+    daemonSets: 3,
+    podLifetime: '8h',
+    crds: 50,
+    listsPerNode: '0.002/s',
+    podSize: '5.5KB',
+    nodeSize: '13KB',
+    workloadSize: '4.5KB',
+  },
+  typical: {},
+  heavy: {
+    podsPerNode: 40,
+    daemonSets: 10,
+    podLifetime: '1h',
+    crds: 400,
+    mounts: 4,
+    listsPerNode: '0.05/s',
+    podSize: '20KB',
+    nodeSize: '50KB',
+    workloadSize: '16KB',
+  },
+} as const;
 
 const productionFields = {
   enabled: field.boolean({
     description: 'Whether it is added; also written in its place: `production: true`.',
     default: 'true',
+  }),
+  profile: field.choice(['light', 'typical', 'heavy'], {
+    description:
+      'Sets the defaults of the other fields. light: single-container pods, about 50 CRDs. ' +
+      'typical: some sidecars, about 150 CRDs. heavy: a service mesh or GPU nodes, about 400 CRDs.',
+    default: 'typical',
   }),
   podsPerNode: field.integer({
     description: 'Application pods per node. Their Services, Secrets and ConfigMaps scale along.',
@@ -25,9 +57,63 @@ const productionFields = {
     infinite: 'forever',
     min: '1m',
   }),
+  jobShare: field.ratio({
+    description: 'Share of the pod churn that comes from Jobs. The rest comes from rollouts.',
+    default: '30%',
+    min: '0',
+    max: '0.99',
+  }),
+  listsPerNode: field.rate({
+    description: 'LISTs of the pods or Secrets of one namespace, as from kubectl, CI and Helm.',
+    default: '0.01/s',
+    min: '0/s',
+    max: '10/s',
+  }),
+  mounts: field.integer({
+    description: 'Secrets that each Deployment mounts. It mounts as many ConfigMaps.',
+    default: '1',
+    min: '0',
+    max: '100',
+  }),
+  podSize: field.bytes({
+    description: 'Stored size of a pod, with its managedFields.',
+    default: '10KB',
+    min: '500',
+    max: '1MiB',
+  }),
+  nodeSize: field.bytes({
+    description: 'Stored size of a node, with its image list, unless its group sets objectSize.',
+    default: '27KB',
+    min: '500',
+    max: '1MiB',
+  }),
+  workloadSize: field.bytes({
+    description: 'Stored size of a Deployment, ReplicaSet or DaemonSet.',
+    default: '8KB',
+    min: '500',
+    max: '1MiB',
+  }),
+  configSize: field.bytes({
+    description: 'Stored size of a Secret or ConfigMap.',
+    default: '2.5KB',
+    min: '500',
+    max: '1MiB',
+  }),
+  helmReleaseSize: field.bytes({
+    description: 'Stored size of a Helm release Secret.',
+    default: '50KB',
+    min: '500',
+    max: '1MiB',
+  }),
+  customResourceSize: field.bytes({
+    description: 'Stored size of a custom resource.',
+    default: '2KB',
+    min: '500',
+    max: '1MiB',
+  }),
   crds: field.integer({
     description: 'Installed CRDs, each with two versions of 20KB.',
-    default: '50',
+    default: '150',
     min: '0',
     max: '100000',
   }),
@@ -43,9 +129,13 @@ const description =
   'Adds the pods, DaemonSets, Secrets, ConfigMaps, CRDs, agents and churn of a typical ' +
   'production cluster, in proportion to the nodes.';
 
-export const production = field.optionalGroup(
-  () => ({ name: 'production', description, fields: productionFields, shorthand: 'enabled' }),
-  { description },
-);
+export const productionGroup: Group<typeof productionFields> = {
+  name: 'production',
+  description,
+  fields: productionFields,
+  shorthand: 'enabled',
+};
+
+export const production = field.optionalGroup(() => productionGroup, { description });
 
 export type ProductionValue = ValueOf<typeof productionFields>;

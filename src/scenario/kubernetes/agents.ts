@@ -9,8 +9,20 @@ const JITTER = 1.2;
 /** Each replica of an election is simulated by itself. */
 const CANDIDATES_MAX = 20;
 
-export function agentsOf(values: readonly AgentValue[], checker: Checker): AgentScenario[] {
-  const agents = values.map((value, i) => agentOf(value, `kubernetes.agents[${i}]`, checker));
+export function agentsOf(
+  values: readonly AgentValue[],
+  installedCrds: number,
+  checker: Checker,
+): AgentScenario[] {
+  const owners = values.flatMap(({ name = '', crds }) => (crds === undefined ? [] : name));
+  const agents = values.map((value, i): AgentScenario => {
+    const agent = agentOf(value, `kubernetes.agents[${i}]`, checker);
+    if (value.crds === undefined) return agent;
+    if (value.crds === Infinity)
+      return { ...agent, crds: { count: installedCrds, otherAgents: [] } };
+    const otherAgents = owners.filter((name) => name !== agent.name);
+    return { ...agent, crds: { count: value.crds, otherAgents } };
+  });
   // Processes, leases and written objects are named after their agent.
   const names = agents.map(({ name, process, writes }) => ((process ?? writes) ? name : ''));
   checker.duplicates('kubernetes.agents', names, 'agent');
@@ -18,7 +30,7 @@ export function agentsOf(values: readonly AgentValue[], checker: Checker): Agent
 }
 
 function agentOf(value: AgentValue, path: string, checker: Checker): AgentScenario {
-  const { name = '', ownPods, encoding } = value;
+  const { name = '', ownPods, encoding, pageSize } = value;
   if (value.name === undefined) {
     const hint = 'for example name: log-agent, or preset: argocd';
     checker.at(path, 'WT1003', '`name` is missing', { hint });
@@ -40,6 +52,7 @@ function agentOf(value: AgentValue, path: string, checker: Checker): AgentScenar
     enforceNs: value.enforcesAfter ?? Number.POSITIVE_INFINITY,
     assignsAddresses: value.assignsAddresses,
     user: userOf(value.user, name),
+    ...(pageSize === undefined ? {} : { pageSize }),
     ...(ownPods ? { ownPods } : {}),
     ...(encoding === 'json' ? { encoding } : {}),
     ...(value.metadataOnly.length === 0 ? {} : { metadataOnly: resources('metadataOnly') }),

@@ -98,7 +98,10 @@ export function kubernetesOf(
   );
   const scenario: KubernetesScenario = {
     version: `1.${minor}`,
-    etcdProbes: probesOf(value.etcdPod, value.controlPlane.supervisor),
+    etcdProbes: {
+      ...probesOf(value.etcdPod, value.controlPlane.supervisor),
+      ...(distribution === 'rke2' && { serializableStartup: true }),
+    },
     apiServer: parts.apiServer(),
     scheduler: parts.scheduler(),
     controllerManager: parts.controllerManager(),
@@ -113,7 +116,7 @@ export function kubernetesOf(
     ),
     initialPlacement: value.initialPlacement,
     load: value.load.map((load, i) => loadOf(load, `${path}.load[${i}]`, checker, priorities)),
-    agents: agentsOf(value.agents, checker),
+    agents: agentsOf(value.agents, installedCrdsOf(value.crds).crds?.count ?? 0, checker),
     flagsWithoutEffect: [],
     written: writtenOf(
       value === given ? { ...given, production: undefined } : given,

@@ -87,7 +87,8 @@ export function loadOf(
     };
   }
   if (value.rollouts !== undefined) {
-    return { ...base, kind: 'rollouts', podsPerSecond: value.rollouts.pods };
+    const { pods, only } = value.rollouts;
+    return { ...base, kind: 'rollouts', podsPerSecond: pods, ...(only !== undefined && { only }) };
   }
   if (value.watches !== undefined) {
     const resource = resourceOf(value.watches.resource, `${path}.watches.resource`, checker);

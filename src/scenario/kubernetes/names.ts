@@ -43,6 +43,11 @@ export function checkTargets(scenario: KubernetesScenario, checker: Checker): vo
       checker.at(`kubernetes.load[${i}].rollouts`, 'WT1109', 'there is no Deployment to restart', {
         expected: 'a Deployment in kubernetes.objects that has pods and is not paused or pending',
       });
+    } else if (load.kind === 'rollouts' && load.only !== undefined) {
+      const running = scenario.objects.filter(isRestartable).map(({ name }) => name);
+      if (running.includes(load.only)) return;
+      const message = `there is no Deployment ${load.only} to restart`;
+      checker.unknown(`kubernetes.load[${i}].rollouts.only`, message, load.only, running);
     }
     if (!('target' in load)) return;
     const where = `kubernetes.load[${i}].${load.kind}.target`;

@@ -219,10 +219,10 @@ function spreadOf(value: TemplateValue, labels: Readonly<Record<string, string>>
 function volumesOf(value: TemplateValue, name: string): PodVolume[] {
   const volumes: PodVolume[] = [{ kind: 'projected' }];
   for (let i = 0; i < value.secrets; i++) {
-    volumes.push({ kind: 'secret', name: `${name}-secret-${i}` });
+    volumes.push({ kind: 'secret', name: `${name}-secret-${i}`, perCopy: true });
   }
   for (let i = 0; i < value.configMaps; i++) {
-    volumes.push({ kind: 'configMap', name: `${name}-config-${i}` });
+    volumes.push({ kind: 'configMap', name: `${name}-config-${i}`, perCopy: true });
   }
   return volumes;
 }

@@ -1,16 +1,35 @@
 /**
- * Presets of agents and distributions: values for the fields that the file leaves out.
+ * Presets of agents, production and distributions: values for the fields that the file leaves out.
  * docs/models/add-ons.md has their sources.
  */
 import type { Checker } from '../checker.ts';
 import { parseTree } from '../document.ts';
 import type { Fields, Group, ValueOf } from '../field.ts';
+import type { KubernetesValue } from '../fields/kubernetes.ts';
 import { type AgentPreset, type AgentValue, agentGroup } from '../fields/kubernetes-agents.ts';
+import { PRODUCTION_PROFILES, productionGroup } from '../fields/production.ts';
 import type { BaseValue } from '../fields/scenario.ts';
 
 const DISCOVERY = ['services', 'endpointslices', 'namespaces'];
 const WORKLOADS = ['pods', 'deployments', 'replicasets', 'statefulsets', 'daemonsets', 'jobs'];
 const CONFIGURATION = ['configmaps', 'secrets'];
+/** The modelled resources that both Argo CD and kube-state-metrics watch. */
+const INVENTORY = [
+  ...DISCOVERY,
+  ...WORKLOADS,
+  ...CONFIGURATION,
+  'nodes',
+  'cronjobs',
+  'horizontalpodautoscalers',
+  'ingresses',
+  'networkpolicies',
+  'persistentvolumes',
+  'persistentvolumeclaims',
+  'poddisruptionbudgets',
+  'resourcequotas',
+  'volumeattachments',
+];
+const ACCESS = ['serviceaccounts', 'roles', 'rolebindings', 'clusterroles', 'clusterrolebindings'];
 
 const election = (leaseDuration: string, renewDeadline: string, retryPeriod: string) => ({
   leaderElection: { leaseDuration, renewDeadline, retryPeriod },
@@ -18,12 +37,17 @@ const election = (leaseDuration: string, renewDeadline: string, retryPeriod: str
 
 const AGENTS: Readonly<Record<AgentPreset, object>> = {
   argocd: {
-    lists: [...DISCOVERY, ...WORKLOADS, ...CONFIGURATION, 'nodes', 'customresources'],
+    lists: [...INVENTORY, ...ACCESS, 'customresources'],
+    crds: 'unlimited',
+    relist: '10m',
+    consistency: 'consistent',
+    pageSize: 500,
     encoding: 'json',
     writes: [{ rate: '0.5/s', size: '20KB' }],
   },
   'cert-manager': {
     lists: ['secrets', 'ingresses'],
+    crds: 6,
     metadataOnly: ['secrets'],
     encoding: 'json',
     ...election('60s', '40s', '15s'),
@@ -31,24 +55,25 @@ const AGENTS: Readonly<Record<AgentPreset, object>> = {
   cilium: {
     kind: 'daemon',
     lists: [...DISCOVERY, 'networkpolicies', 'customresources'],
+    crds: 6,
     ownPods: true,
     writes: [{ perPod: 1 }],
   },
   coredns: { count: 2, lists: DISCOVERY },
   flux: {
     lists: ['customresources'],
+    crds: 10,
     writes: [{ rate: '0.5/s', size: '5KB' }],
     ...election('35s', '30s', '5s'),
   },
   istiod: {
     count: 2,
     lists: [...DISCOVERY, ...CONFIGURATION, 'pods', 'nodes', 'ingresses', 'customresources'],
+    crds: 14,
     writes: [{ resource: 'configmaps', rate: '0.2/s', size: '500' }],
   },
-  'kube-state-metrics': {
-    lists: [...WORKLOADS, ...CONFIGURATION, 'services', 'namespaces', 'nodes', 'leases'],
-  },
-  prometheus: { count: 2, lists: [...DISCOVERY, 'pods', 'nodes'], scrapes: '30s' },
+  'kube-state-metrics': { lists: [...INVENTORY, 'leases', 'certificatesigningrequests'] },
+  prometheus: { count: 2, lists: [...DISCOVERY, 'endpoints', 'pods', 'nodes'], scrapes: '30s' },
 };
 
 /** k3s pkg/etcd/etcd.go; RKE2 starts its etcd with the same code. */
@@ -76,17 +101,38 @@ export function agentPreset(preset: AgentPreset, checker: Checker): AgentValue {
   return readDefaults(agentGroup, { ...values, ...AGENTS[preset] }, 'kubernetes.agents', checker);
 }
 
+function withWritten<T extends object>(preset: T, value: T, written: readonly string[]): T {
+  const own = Object.entries(value).filter(([key]) => written.includes(key));
+  return { ...preset, ...Object.fromEntries(own) };
+}
+
 function withAgentPreset(agent: AgentValue, index: number, checker: Checker): AgentValue {
   if (agent.preset === undefined) return agent;
   const written = checker.keysAt(`kubernetes.agents[${index}]`);
-  const own = Object.entries(agent).filter(([key]) => written.includes(key));
-  return { ...agentPreset(agent.preset, checker), ...Object.fromEntries(own) };
+  return withWritten(agentPreset(agent.preset, checker), agent, written);
+}
+
+function withProductionProfile(value: KubernetesValue, checker: Checker): KubernetesValue {
+  if (value.production?.enabled !== true) return value;
+  const path = 'kubernetes.production';
+  const profile = PRODUCTION_PROFILES[value.production.profile];
+  const production = withWritten(
+    readDefaults(productionGroup, profile, path, checker),
+    value.production,
+    checker.keysAt(path),
+  );
+  const nodeGroups = value.nodeGroups.map((group, i) =>
+    checker.keysAt(`kubernetes.nodeGroups[${i}]`).includes('objectSize')
+      ? group
+      : { ...group, objectSize: production.nodeSize },
+  );
+  return { ...value, production, nodeGroups };
 }
 
 export function withPresets(base: BaseValue, checker: Checker): BaseValue {
   if (base.kubernetes === undefined) return base;
   const agents = base.kubernetes.agents.map((agent, i) => withAgentPreset(agent, i, checker));
-  const kubernetes = { ...base.kubernetes, agents };
+  const kubernetes = { ...withProductionProfile(base.kubernetes, checker), agents };
   const { controlPlane, kubeAPIServer } = kubernetes;
   const { distribution = 'kubeadm', topology } = controlPlane;
   if (distribution === 'kubeadm') return { ...base, kubernetes };
@@ -97,6 +143,7 @@ export function withPresets(base: BaseValue, checker: Checker): BaseValue {
     checker.at(path, 'WT1109', 'k3s runs as a systemd service, not as static pods', { hint });
   }
   const isSingle = (kubeAPIServer.replicas ?? controlPlane.replicas) === 1;
+  const encrypts = !isK3s && checker.nodeAt('kubernetes.kubeAPIServer.encryption') === undefined;
   const flags = topology === 'stacked' ? EMBEDDED_ETCD : {};
   return {
     ...base,
@@ -106,6 +153,7 @@ export function withPresets(base: BaseValue, checker: Checker): BaseValue {
       controlPlane: isK3s ? { ...controlPlane, supervisor: 'systemd' } : controlPlane,
       kubeAPIServer: {
         ...kubeAPIServer,
+        encryption: encrypts ? 'aescbc' : kubeAPIServer.encryption,
         // Each node has its own load balancer.
         loadBalancer: kubeAPIServer.loadBalancer ?? (isSingle ? 'none' : 'clientList'),
       },

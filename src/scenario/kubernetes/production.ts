@@ -3,6 +3,7 @@
  * docs/models/add-ons.md has the source of each figure.
  */
 import { NS_PER_S } from '../../../engine/core/index.ts';
+import { LABEL_AGENT } from '../../../spec/objects/index.ts';
 import type { Checker } from '../checker.ts';
 import { type KubernetesValue, kubernetesGroup } from '../fields/kubernetes.ts';
 import type { ProductionValue } from '../fields/production.ts';
@@ -10,12 +11,16 @@ import { agentPreset, readDefaults } from './presets.ts';
 
 const REPLICAS = 5;
 const DEPLOYMENTS_PER_NAMESPACE = 5;
-/** Pods of the churn live this long, so that a short run sees their deletion too. */
-const CHURN_LIFETIME = '10s';
+/** Secrets per Deployment, mounted or not, and as many ConfigMaps. */
+const CONFIGS_MIN = 2;
+/** Jobs are short, so that a short run sees their completion and deletion too. */
+const JOB = { kind: 'Job', replicas: 1, lifetime: '15s' };
+const JOB_RUNS_FOR = '5s';
 /** The largest values of the fields; the limits of the whole cluster report what is beyond. */
 const COPIES_MAX = 10_000_000;
 const NAMESPACES_MAX = 100_000;
-const CHURN_MIN = 0.0001;
+const RATE_MAX = 100_000;
+const RATE_MIN = 0.0001;
 const AGENTS = [
   'cilium',
   'coredns',
@@ -25,8 +30,18 @@ const AGENTS = [
   'cert-manager',
 ] as const;
 
-function objectsOf({ podsPerNode, daemonSets }: ProductionValue, nodes: number): object[] {
-  const deployments = Math.round((nodes * podsPerNode) / REPLICAS);
+function deploymentCount({ podsPerNode }: ProductionValue, nodes: number): number {
+  return Math.ceil((nodes * podsPerNode) / REPLICAS);
+}
+
+/** The requests are small, so that the pods leave room on any node. */
+function podOf({ podSize }: ProductionValue): object {
+  return { cpu: '10m', memory: '32MiB', size: podSize };
+}
+
+function objectsOf(production: ProductionValue, nodes: number): object[] {
+  const { daemonSets, mounts, workloadSize: size } = production;
+  const deployments = deploymentCount(production, nodes);
   const namespaces = Math.min(NAMESPACES_MAX, Math.ceil(deployments / DEPLOYMENTS_PER_NAMESPACE));
   const each = (count: number, kind: string, name: string, more: object) => ({
     kind,
@@ -36,29 +51,59 @@ function objectsOf({ podsPerNode, daemonSets }: ProductionValue, nodes: number):
     namespaces,
     ...more,
   });
-  // The requests are small, so that the pods leave room on any node.
-  const template = { cpu: '10m', memory: '32MiB' };
-  const mounts = { ...template, secrets: 1, configMaps: 1 };
+  const template = podOf(production);
+  const mounting = { ...template, secrets: mounts, configMaps: mounts };
+  // These are the names that the pods mount.
+  const configs = Array.from({ length: Math.max(CONFIGS_MIN, mounts) }, (_, i) => [
+    each(1, 'Secret', `app-secret-${i}`, { size: production.configSize }),
+    each(1, 'ConfigMap', `app-config-${i}`, { size: production.configSize }),
+  ]);
+  const endpoint = { size: production.customResourceSize, labels: { [LABEL_AGENT]: 'cilium' } };
   const apps = [
-    each(1, 'Deployment', 'app', { replicas: REPLICAS, service: 'ClusterIP', template: mounts }),
-    each(5, 'ReplicaSet', 'history', { replicas: 0 }),
-    each(2, 'Secret', 'secret', { size: '2.5KB' }),
-    each(1, 'Secret', 'helm-release', { size: '50KB' }),
-    each(2, 'ConfigMap', 'config', { size: '2.5KB' }),
-    each(REPLICAS, 'CustomResource', 'endpoint', { size: '2KB' }),
+    each(1, 'Deployment', 'app', {
+      replicas: REPLICAS,
+      service: 'ClusterIP',
+      size,
+      template: mounting,
+    }),
+    each(5, 'ReplicaSet', 'history', { replicas: 0, size }),
+    ...configs.flat(),
+    each(1, 'Secret', 'helm-release', { size: production.helmReleaseSize }),
+    each(REPLICAS, 'CustomResource', 'endpoint', endpoint),
   ];
   const daemons = { kind: 'DaemonSet', name: 'production-daemon', namespace: 'kube-system' };
   return [
-    ...(daemonSets === 0 ? [] : [{ ...daemons, copies: daemonSets, template }]),
+    ...(daemonSets === 0 ? [] : [{ ...daemons, copies: daemonSets, size, template }]),
     ...(deployments === 0 ? [] : apps),
   ];
 }
 
-function loadOf({ podsPerNode, podLifetime }: ProductionValue, nodes: number): object[] {
-  const perSecond = (nodes * podsPerNode) / (podLifetime / NS_PER_S);
-  if (perSecond < CHURN_MIN) return [];
-  const churn = { pods: `${perSecond.toFixed(4)}/s`, replicas: REPLICAS, lifetime: CHURN_LIFETIME };
-  return [{ name: 'production-churn', churn }];
+function rateOf(perSecond: number): string {
+  return `${Math.min(RATE_MAX, Math.max(RATE_MIN, perSecond)).toFixed(6)}/s`;
+}
+
+function loadOf(production: ProductionValue, nodes: number): object[] {
+  if (deploymentCount(production, nodes) === 0) return [];
+  const { podsPerNode, podLifetime, jobShare, listsPerNode } = production;
+  const pods = (nodes * podsPerNode) / (podLifetime / NS_PER_S);
+  const rollouts = { pods: rateOf(pods * (1 - jobShare)), only: 'production-app' };
+  const template = { ...podOf(production), runsFor: JOB_RUNS_FOR };
+  const churn = { ...JOB, pods: rateOf(pods * jobShare), template };
+  const lists = (listsPerNode === 0 ? [] : ['pods', 'secrets']).map((resource) => ({
+    name: `production-list-${resource}`,
+    requests: {
+      verb: 'list',
+      resource,
+      scope: 'namespace',
+      encoding: 'json',
+      rate: rateOf((nodes * listsPerNode) / 2),
+    },
+  }));
+  return [
+    ...(pods < RATE_MIN ? [] : [{ name: 'production-churn', rollouts }]),
+    ...(pods * jobShare < RATE_MIN ? [] : [{ name: 'production-jobs', churn }]),
+    ...lists,
+  ];
 }
 
 export function withProduction(

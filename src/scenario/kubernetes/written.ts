@@ -18,15 +18,16 @@ type Written = Readonly<Record<string, WrittenValue>>;
 const SPELT_OUT_MAX = 50;
 
 export function writtenOf(value: KubernetesValue, reader: Reader): Written {
-  const list = (group: Group, entries: readonly Values[]) => {
+  const list = (group: Group, entries: readonly Values[], preset: Values = {}) => {
     if (entries.length <= SPELT_OUT_MAX) return entries.map((entry) => groupNode(group, entry));
-    const defaults = reader.group(group, undefined, 'kubernetes');
+    const defaults = { ...reader.group(group, undefined, 'kubernetes'), ...preset };
     const usual = groupNode(group, defaults);
     return entries.map((entry) => withoutDefaults(group, groupNode(group, entry, defaults), usual));
   };
+  const ofNodes = value.production ? { objectSize: value.production.nodeSize } : {};
   return {
     ...groupNode(kubernetesGroup, { ...value, nodeGroups: [], objects: [] }),
-    nodeGroups: list(nodeGroupGroup, value.nodeGroups),
+    nodeGroups: list(nodeGroupGroup, value.nodeGroups, ofNodes),
     objects: list(objectSetGroup, value.objects),
   };
 }
