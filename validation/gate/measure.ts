@@ -1,0 +1,79 @@
+/**
+ * Measures how often the CI template's gate fails a harmless change and catches a regression.
+ * A trial is a whole gate with its own scenario seed. Both changes share the trial's baseline.
+ *
+ *     npx tsx validation/gate/measure.ts [TRIALS]
+ *
+ * It adds the missing trials to trials.csv, then writes counts.csv and a part of docs/accuracy.md.
+ * Delete trials.csv to measure again.
+ */
+import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { withPart } from '../../scripts/page-part.ts';
+import { exitStatusOf } from '../../src/analyze/index.ts';
+import { MODEL_REVISION, planRuns, runToEnd, startRun, VERSION } from '../../src/run/index.ts';
+import { initTemplate, parseScenario } from '../../src/scenario/index.ts';
+import { baselineChanges, checkedThresholds } from '../../src/study/baseline.ts';
+import type { ResultSet } from '../../src/study/index.ts';
+
+const TRIALS = 'validation/gate/trials.csv';
+const COUNTS = 'validation/gate/counts.csv';
+const PAGE = 'docs/accuracy.md';
+/** The default of `gate --max-change`. */
+const PERCENT_MAX = 5;
+const CHANGES: Readonly<Record<string, string>> = {
+  'one more node': 'kubernetes.nodeGroups.worker.count=11',
+  'slower disk': 'etcd.disk.fsync={ lognormal: { p50: 1.41ms, p99: 5.64ms } }',
+};
+
+function simulate(seed: number, ...settings: string[]): ResultSet {
+  const overrides = [`seed=gate-${seed}`, ...settings];
+  const { scenario, problems } = parseScenario(initTemplate('ci'), { file: 'ci.yaml', overrides });
+  if (scenario === null) throw new Error(problems[0].message);
+  const runs = planRuns([scenario]).map((plan) => runToEnd(startRun(plan)));
+  const points = [{ axes: {}, scenario, runs }];
+  return { name: 'ci', command: '', version: VERSION, modelRevision: MODEL_REVISION, points };
+}
+
+function trial(seed: number): string {
+  const baseline = simulate(seed);
+  const rows = Object.entries(CHANGES).map(([name, setting]) => {
+    const changed = simulate(seed, setting);
+    const changes = baselineChanges(changed, baseline, PERCENT_MAX);
+    const checks = [...checkedThresholds(changed, null).map((one) => one.threshold), ...changes];
+    const status = exitStatusOf(checks.map(({ verdict }) => verdict));
+    const ratio = Number(changes[0].after) / Number(changes[0].before);
+    return `${seed},${name},${status},${ratio.toFixed(4)}\n`;
+  });
+  return rows.join('');
+}
+
+function storedTrials(): string[][] {
+  const [, ...lines] = readFileSync(TRIALS, 'utf8').trim().split('\n');
+  return lines.map((line) => line.split(','));
+}
+
+function countsOf(change: string): (string | number)[] {
+  const rows = storedTrials().filter(([, name]) => name === change);
+  const ratio = rows.reduce((sum, row) => sum + Number(row[3]), 0) / rows.length;
+  const counts = ['0', '98', '99'].map((code) => rows.filter((row) => row[2] === code).length);
+  return [change, (100 * (ratio - 1)).toFixed(1), rows.length, ...counts];
+}
+
+if (!existsSync(TRIALS)) writeFileSync(TRIALS, 'seed,change,exit_code,post_p50_ratio\n');
+const done = new Set(storedTrials().map(([seed]) => Number(seed)));
+for (let seed = 1; seed <= Number(process.argv[2] ?? 100); seed++) {
+  if (!done.has(seed)) appendFileSync(TRIALS, trial(seed));
+}
+const counts = Object.keys(CHANGES).map(countsOf);
+const head = 'change,post_p50_change_percent,gates,pass,inconclusive,fail';
+writeFileSync(COUNTS, `${[head, ...counts].join('\n')}\n`);
+const table = [
+  '| change | change of the POST p50, % | gates | pass | inconclusive | fail |',
+  '|---|---|---|---|---|---|',
+  ...counts.map((row) => `| ${row.join(' | ')} |`),
+];
+const text = `\n${table.join('\n')}\n\n`;
+writeFileSync(
+  PAGE,
+  withPart(readFileSync(PAGE, 'utf8'), 'gate', 'validation/gate/measure.ts', text),
+);
