@@ -111,21 +111,22 @@ thresholds:
     claim: stops
     shows: pods (of 10) kept Pending by the new nodes' taint
     where: { down: [all of them, cloud API] }
-  - metric: wavetank_pod_startup_duration_seconds
+  - metric: scheduler_pod_scheduling_sli_duration_seconds
     expect: max > 150s
     claim: stops
-    shows: longest start-up of a pod that needs a new node
+    shows: longest wait of a pod for a new node
     where: { down: [all of them, cloud API] }
-  - metric: wavetank_pod_startup_duration_seconds
+  - metric: scheduler_pod_scheduling_sli_duration_seconds
     expect: max < 10s
     claim: standby
-    shows: longest start-up of a pod that needs a new node
+    shows: longest wait of a pod for a new node
     where: { down: [nothing, one of three] }
-  - metric: wavetank_pod_startup_duration_seconds
+  # The kubelets' own metric, because pods that are bound to the failed machine never start.
+  - metric: kubelet_pod_start_sli_duration_seconds
     expect: max < 10s
     window: 61s..360s
     claim: works
-    shows: start-up time of pods on existing nodes
+    shows: start-up time of pods on healthy nodes
     where: { down: [all of them, cloud API] }
   - metric: wavetank_pods_started_total
     expect: count > 30

@@ -1,4 +1,4 @@
 - { title: Routes created, from: thresholds, where: { metric: wavetank_cloud_routes_total, window: '61s..360s' } }
 - { title: Load balancers created, from: thresholds, where: { metric: 'wavetank_cloud_calls_total*' } }
 - { title: Failed nodes removed, from: thresholds, where: { metric: 'apiserver_request_total*' } }
-- { title: Slowest pod start, from: thresholds, where: { metric: wavetank_pod_startup_duration_seconds, window: all } }
+- { title: Longest wait for a node, from: thresholds, where: { metric: scheduler_pod_scheduling_sli_duration_seconds, window: all } }

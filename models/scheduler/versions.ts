@@ -1,7 +1,7 @@
 /**
  * Lists how kube-scheduler differs between versions (kubernetes/pkg/features/kube_features.go).
- * SchedulerAsyncAPICalls is off, as in all of them (1.35.1 reverted it, kubernetes#135904), so a
- * failed pod's status is patched within its cycle.
+ * SchedulerAsyncAPICalls is off, so a failed pod's status is patched within its cycle. It was on
+ * only in early 1.34 and in 1.35.0 (kubernetes#135904).
  */
 import { minorVersion } from '../../spec/objects/index.ts';
 
