@@ -25,7 +25,8 @@ function voterTraits(scenario: Scenario): string[] {
       const { lossProbability, bandwidthBytesPerSecond } = pair ?? network;
       return JSON.stringify([end.client, rtt, lossProbability, bandwidthBytesPerSecond]);
     });
-    const cpu = [host?.cores, host?.cpuSpeed, member.cpuQuotaCores];
+    // Core counts are left out: a member beside an API server has more by default.
+    const cpu = [host?.cpuSpeed, member.cpuQuotaCores];
     return JSON.stringify([disks, cpu, paths.sort(compareText)]);
   });
 }
