@@ -31,7 +31,7 @@ export class Answers {
   readonly #writtenType: number;
   readonly #readOnly: Level;
   readonly #mutating: Level;
-  /** Requests with a client that are not answered, watches and such apart. */
+  /** Client requests in flight, excluding long-running ones such as watches. */
   inFlight = 0;
   #pool: RequestPool | null = null;
   #life = 0;
@@ -58,7 +58,7 @@ export class Answers {
     this.#mutating = level('mutating');
   }
 
-  /** A new process. */
+  /** Clears the in-flight counts when a new process starts. */
   reset(life: number, pool: RequestPool): void {
     this.#life = life;
     this.#pool = pool;
@@ -67,7 +67,7 @@ export class Answers {
     this.#mutating.set(this.#sim.nowNs, 0);
   }
 
-  /** The end of a request is known; `result`: what it is answered with. */
+  /** Starts the response. `result` is the storage result to encode. */
   respond(request: Request, code: number, reason: string, result: StoreResult | null): void {
     const { webhooks } = this.#links();
     request.code = code;
@@ -81,7 +81,7 @@ export class Answers {
     else this.#encode(request);
   }
 
-  /** One call for each object, one after the other, until one fails or the time is up. */
+  /** Calls the conversion webhook for each object in turn, until a failure or the deadline. */
   #convert(request: Request, webhook: Webhook, objects: number): void {
     const { nowNs } = this.#sim;
     const leftNs = Math.max(0, request.deadlineNs - nowNs);
@@ -108,7 +108,7 @@ export class Answers {
       request.heldKilobytes = memory.hold(request.kind.info, result, members, encoding);
     }
     process.execute(workNs, this.#encodeType, request.slot, this.#life, request.account);
-    // Nobody waits for the answers to those beside it, nor for the collector.
+    // The responses to the other concurrent copies, and garbage collection, run in the background.
     const besideNs = (abreast - 1) * workNs + members * request.garbageNs;
     if (besideNs > 0) process.execute(besideNs, this.#encodeType, 0, NO_LIFE, request.account);
   }
@@ -135,7 +135,7 @@ export class Answers {
     this.#release(request);
   }
 
-  /** An answer larger than a window: its handler is blocked, seats held, while it goes out. */
+  /** Writes a response larger than the HTTP/2 window. The handler blocks and keeps its seats. */
   #write(request: Request): void {
     this.#send(request);
     request.stepNs = this.#sim.nowNs;
@@ -173,7 +173,7 @@ export class Answers {
     // A client in a closed loop has read its list before it asks for the next.
     if (request.heldKilobytes > 0) this.#links().memory.free(request.heldKilobytes);
     this.#pool!.give(request);
-    // A watch that was closed meanwhile has said so itself.
+    // A watch that was closed meanwhile has already released its stream.
     if (watch === null || !watch.closed) this.#links().streamEnded(source.connection);
     if (this.inFlight === 0) this.#links().onIdle();
   }
@@ -201,7 +201,7 @@ export class Answers {
     if (request.encodeNs > 0) kind.stage(STAGE.encode, request.encodeNs, members);
   }
 
-  /** A request comes into flight, or leaves it. */
+  /** Adds a request to the in-flight counts, or removes it. */
   count(request: Request, sign: 1 | -1): void {
     const delta = sign * request.members;
     this.inFlight += delta;
@@ -210,7 +210,7 @@ export class Answers {
   }
 }
 
-/** Objects that came from etcd for it: a watch cache has them in the version that is asked for. */
+/** Number of objects to convert. Objects from the watch cache are already converted. */
 function decodedObjects({ kind }: Request, result: StoreResult | null): number {
   if (result === null || (result.fromCache && !kind.mutating)) return 0;
   return kind.verb === 'list' ? result.examined : 1;

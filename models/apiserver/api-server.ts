@@ -39,19 +39,22 @@ import { ServerWatch, WatchTable } from './watches.ts';
 import { calledWebhooks, WebhookTable } from './webhooks.ts';
 
 export type ServerState = 'down' | 'starting' | 'running' | 'draining';
-/** `reset` with connection -1: all of them. */
+/** Connection -1 means all connections. */
 export type DisconnectListener = (kind: 'reset' | 'goaway', connection: number) => void;
 
-/** Of what comes while it drains: pkg/server/filters with_retry_after.go, and waitgroup.go. */
+/** Retry-After during shutdown (pkg/server/filters with_retry_after.go, waitgroup.go). */
 const REFUSING_RETRY_AFTER_S = 5;
 const CLOSED_RETRY_AFTER_S = 1;
-/** pkg/storage/storagebackend/factory/etcd3.go `dialTimeout`: then a process that starts exits. */
+/**
+ * A starting server exits if it cannot connect to etcd within this time
+ * (pkg/storage/storagebackend/factory/etcd3.go `dialTimeout`).
+ */
 const DIAL_NS_MAX = 20 * NS_PER_S;
-/** How soon it notices an etcd that has come: gRPC's first back-off. */
+/** Interval between attempts to connect to etcd: gRPC's first back-off. */
 const DIAL_PERIOD_NS = NS_PER_S;
 /**
- * Before it drains it takes its address out of the Service `kubernetes`, and waits so long for an
- * etcd that does not answer (kubernetes pkg/controlplane/controller/kubernetesservice `Stop`).
+ * Before draining, a server removes its address from the Service `kubernetes`. It waits this long
+ * if etcd is unresponsive (kubernetes pkg/controlplane/controller/kubernetesservice `Stop`).
  */
 const LEAVE_NS_MAX = 20 * NS_PER_S;
 
@@ -79,17 +82,17 @@ export class ApiServer implements ApiEndpoint {
   readonly #shutdownListeners: (() => void)[] = [];
   readonly #stopListeners: ((drained: boolean) => void)[] = [];
   readonly #listenType: number;
-  /** Of this life of the process. */
+  /** Timers that are cancelled when the process exits. */
   readonly #timers: CpuTasks;
-  /** While it drains. */
+  /** Set during graceful shutdown. */
   #drain: Drain | null = null;
   /** Requests that came while the process was stopped (SIGSTOP). */
   #deferred: Arrival[] = [];
-  /** What the frozen listeners know. */
+  /** The state last reported to the `onFrozen` listeners. */
   #isFrozen = false;
-  /** SIGTERM has come. */
+  /** True after SIGTERM. */
   #stopping = false;
-  /** When a process that starts has everything but its CPU work. */
+  /** When the non-CPU part of startup ends. */
   #startedNs = 0;
 
   constructor(
@@ -114,7 +117,7 @@ export class ApiServer implements ApiEndpoint {
       host.cpu.speedOf(name),
     );
     this.process = new ServerProcess(host, replica, coldness);
-    // Not at once: whoever asks for memory has more to do in this event.
+    // The kill is deferred because the code that allocated the memory is still running.
     const oomType = sim.eventType(`${this.name}/oomKill`, (life) => {
       if (life === this.process.life) this.kill();
     });
@@ -159,23 +162,23 @@ export class ApiServer implements ApiEndpoint {
     return this.state === 'running' || this.#drain?.isListening === true;
   }
 
-  /** What /readyz says. */
+  /** The result of /readyz. */
   get isReady(): boolean {
     if (this.state !== 'running' || this.#stopping || !this.storage.etcdHealthy) return false;
     return this.#boot.isDone && this.#informers.haveSynced;
   }
 
-  /** Requests with a client that are not answered yet, watches apart. */
+  /** Client requests in flight, excluding long-running ones such as watches. */
   get requestsInFlight(): number {
     return this.#path.inFlight;
   }
 
-  /** Open watches, members counted. */
+  /** Open watches, counting each client that a watch represents. */
   get watchCount(): number {
     return this.#watches.count;
   }
 
-  /** `preloaded`: it has been running; its caches are full and nothing is charged. */
+  /** Starts the process. If `preloaded`, it starts with full caches and no startup cost. */
   start(preloaded: boolean): void {
     if (this.state !== 'down') return;
     const { sim, constants } = this.#shared;
@@ -199,7 +202,7 @@ export class ApiServer implements ApiEndpoint {
     this.process.execute(constants.get('apiserver.startCpuNs'), this.#listenType, life, 0);
   }
 
-  /** SIGTERM; `onStop` tells of the end. */
+  /** Sends SIGTERM. `onStop` reports the exit. */
   shutdown(): void {
     if (this.state === 'starting') this.kill();
     if (this.state !== 'running' || this.#stopping) return;
@@ -211,7 +214,7 @@ export class ApiServer implements ApiEndpoint {
     for (const listener of this.#shutdownListeners) listener();
   }
 
-  /** SIGKILL, OOM, power: nothing is answered, connections are reset. */
+  /** Models SIGKILL, an OOM kill or power loss: connections are reset without responses. */
   kill(): void {
     this.#end(false);
   }
@@ -242,17 +245,17 @@ export class ApiServer implements ApiEndpoint {
     this.#connections.forget(connection);
   }
 
-  /** A process begins, other than that of before the run. */
+  /** Listens for process starts, except the preloaded start at time 0. */
   onStart(listener: () => void): void {
     this.#startListeners.push(listener);
   }
 
-  /** It has been sent SIGTERM. */
+  /** Listens for SIGTERM. */
   onShutdown(listener: () => void): void {
     this.#shutdownListeners.push(listener);
   }
 
-  /** The process has ended; `drained` where it was asked to and went by itself. */
+  /** Listens for process exits. `drained` is true after a graceful shutdown. */
   onStop(listener: (drained: boolean) => void): void {
     this.#stopListeners.push(listener);
   }
@@ -276,7 +279,7 @@ export class ApiServer implements ApiEndpoint {
 
   #serve(source: ServerRequest, from: ServerConnection, fresh: boolean): ServedWatch | null {
     if (this.#drain !== null && this.#refuses(source)) return null;
-    // To listeners a number below 0, as probes have, would mean all connections.
+    // Probes have negative connection numbers, which listeners would read as all connections.
     const { connection } = source;
     if (connection >= 0 && this.#connections.drawGoaway()) this.#tell('goaway', connection);
     const request = this.#path.begin(source, from, fresh);
@@ -286,7 +289,7 @@ export class ApiServer implements ApiEndpoint {
     return watch;
   }
 
-  /** While it drains; probes are served for as long as it listens. */
+  /** Rejects a request during shutdown. Probes are served while the server still listens. */
   #refuses(source: ServerRequest): boolean {
     if (!this.isListening) {
       this.#path.refuse(source, 503, 'ServiceUnavailable', CLOSED_RETRY_AFTER_S);
@@ -298,7 +301,7 @@ export class ApiServer implements ApiEndpoint {
     return true;
   }
 
-  /** A watch that has been there since before the start: nothing is charged or counted. */
+  /** Registers a watch that was open before the run began, skipping the handler chain. */
   #adopt(source: ServerRequest): ServedWatch {
     this.#connections.open(this.#connections.of(source.connection));
     const request = this.#path.adopt(source);
@@ -367,7 +370,7 @@ export class ApiServer implements ApiEndpoint {
     for (const listener of this.#stopListeners) listener(drained);
   }
 
-  /** Whether its process stands still; when it goes on, it looks at what has arrived meanwhile. */
+  /** Reports a pause or resume to listeners. On resume, handles the deferred requests. */
   #tellFrozen(): void {
     const { isFrozen } = this.process;
     if (isFrozen === this.#isFrozen) return;

@@ -27,13 +27,13 @@ export class ApiServers {
     );
   }
 
-  /** They have been running: caches are full, nothing is charged. */
+  /** Starts all replicas as already running: with full caches and no startup cost. */
   start(): void {
     for (const replica of this.replicas) replica.start(true);
     for (const supervisor of this.#supervisors) supervisor.start();
   }
 
-  /** What is there at the start has passed admission once. */
+  /** Applies admission defaults to an object that exists when the run starts. */
   admitted(object: KubeObject): KubeObject {
     return this.#defaulting.created(object);
   }
@@ -44,17 +44,17 @@ export class ApiServers {
     return found;
   }
 
-  /** Whoever serves a webhook has gone, or is back. */
+  /** Starts or ends a webhook's outage on all replicas. */
   setWebhookOutage(name: string, outage: WebhookOutage): void {
     for (const webhook of this.#webhooks(name)) webhook.outage = outage;
   }
 
-  /** It answers as fast as this from now on; null: as fast as it did. */
+  /** Overrides a webhook's latency; null restores the configured latency. */
   setWebhookLatency(name: string, latency: DistributionSpec | null): void {
     for (const webhook of this.#webhooks(name)) webhook.setLatency(latency);
   }
 
-  /** The server of metrics.k8s.io has gone, or is back. */
+  /** Starts or ends an outage of metrics-server. */
   setMetricsServer(isDown: boolean): void {
     for (const { metricsServer } of this.replicas) metricsServer.isDown = isDown;
   }
@@ -65,7 +65,7 @@ export class ApiServers {
     );
   }
 
-  /** Stays down when it ends (`false`), or is started again as its supervisor does. */
+  /** Sets whether the supervisor restarts a replica after it exits. */
   setRestart(name: string, restart: boolean): void {
     const index = this.replicas.findIndex((replica) => replica.name === name);
     this.#supervisors[index].restarts = restart;

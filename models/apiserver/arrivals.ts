@@ -5,9 +5,9 @@ import type { ServedWatch, ServerRequest, WatchEvent } from '../../spec/objects/
 
 export class Arrival implements ServedWatch {
   readonly request: ServerRequest;
-  /** Once it is served. */
+  /** Set when a watch request is finally handled. */
   watch: ServedWatch | null = null;
-  /** The client has gone. */
+  /** True if the client cancelled the request. */
   stopped = false;
 
   constructor(request: ServerRequest) {

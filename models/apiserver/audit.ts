@@ -27,12 +27,12 @@ export class Audit {
   readonly #events: Counter | null;
   readonly #dropped: Counter | null;
   readonly #batchType: number;
-  /** Of a log: when the line before is written. */
+  /** Log backend: when all pending lines will have been written. */
   #freeNs = 0;
-  /** Of a webhook: events in the buffer, and the next batch that is planned. */
+  /** Webhook backend: buffered events, and the time of the next batch. */
   #buffered = 0;
   #plannedNs = Infinity;
-  /** Batches that may still go at once, as of `#tokensNs`. */
+  /** Throttle tokens, one per batch, as of `#tokensNs`. */
   #tokens = THROTTLE_BURST;
   #tokensNs = 0;
   #life = 0;
@@ -52,7 +52,7 @@ export class Audit {
     });
   }
 
-  /** One request has ended; ns that its answer waits for that. */
+  /** Logs finished requests. Returns how long the response is delayed (ns). */
   log(requests: number): number {
     if (this.#mode === 'off') return 0;
     this.#events?.add(requests);
@@ -99,7 +99,7 @@ export class Audit {
     this.#sim.scheduleAt(dueNs, this.#batchType, this.#life, 0);
   }
 
-  /** A batch goes; a slow backend takes them one after the other. */
+  /** Sends one batch. Batches are sequential, so a slow backend delays the next one. */
   #send(): void {
     const nowNs = this.#sim.nowNs;
     if (nowNs !== this.#plannedNs) return;
@@ -114,7 +114,7 @@ export class Audit {
     this.#sim.scheduleAt(this.#plannedNs, this.#batchType, this.#life, 0);
   }
 
-  /** Until the throttle lets the next batch go. */
+  /** Time until the throttle allows the next batch. */
   #throttleNs(): number {
     const nowNs = this.#sim.nowNs;
     const gained = Math.floor((nowNs - this.#tokensNs) / THROTTLE_NS);

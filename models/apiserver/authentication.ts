@@ -27,9 +27,9 @@ export class Authentication {
   readonly #tokenNs: number;
   readonly #cachedNs: number;
   readonly #reviewWaitNs: number;
-  /** Until when a user's token is in the cache. */
+  /** Expiry time of each user's cached token. */
   readonly #cached = new Map<string, number>();
-  /** Of the request asked about last: CPU, and time that passes elsewhere. */
+  /** Results of the last `ask`: CPU time, and the wait for a TokenReview webhook. */
   workNs = 0;
   waitNs = 0;
 
@@ -63,7 +63,7 @@ export class Authentication {
     if (webhook) this.waitNs = Math.round(this.#reviewWaitNs);
   }
 
-  /** Whether what the client shows is not valid by this machine's clock. */
+  /** Whether the client's credential is invalid by this host's clock. */
   refuses({ user, credential = '' }: ServerRequest): boolean {
     if (credential === '' || this.#credentials === null) return false;
     const leewayNs = user.authentication === 'serviceAccountToken' ? TOKEN_LEEWAY_NS : 0;

@@ -47,7 +47,7 @@ export class BootSequence {
     this.#crdHookNs = Math.round(this.#crdNs * constants.get('apiserver.crdHookShare'));
   }
 
-  /** `preloaded`: it has been running for long. */
+  /** If `preloaded`, the hooks count as finished. */
   start(preloaded: boolean): void {
     this.#isDone = preloaded;
     this.#awaitsCrds = this.#crdNs > 0;
@@ -74,7 +74,7 @@ export class BootSequence {
     return this.#isDone;
   }
 
-  /** /livez does not look at the hooks for so long. */
+  /** Whether /livez still ignores unfinished hooks (--livez-grace-period). */
   get isInGrace(): boolean {
     return this.#sim.nowNs - this.#listenNs < this.#scenario.livezGraceNs;
   }

@@ -10,22 +10,22 @@ import type { Arrival } from './arrivals.ts';
 import type { Flow, KnownUser, Speaker } from './flow-control/classifier.ts';
 
 export const STREAMS_MAX = 100;
-/** Probes, load balancers and the server itself have numbers below 0, down to -OWN_MAX. */
+/** Probes, load balancers and loopback use negative connection numbers, down to -OWN_MAX. */
 const OWN_MAX = 8;
 
-/** One connection; what is known of who speaks on it is kept with it. */
+/** One connection, with cached lookups for its user. */
 export class ServerConnection implements Speaker {
   /** Open streams. */
   streams = 0;
-  /** It has not been seen before: it has just shaken hands. */
+  /** True until the first request, which pays for the TLS handshake. */
   isNew = true;
-  /** What waits for a stream. */
+  /** Requests waiting for a free stream. */
   waiting: Arrival[] | null = null;
   user: User | null = null;
   flows: KnownUser | null = null;
   kind = -1;
   flow: Flow | null = null;
-  /** Whether the user who was last asked about is one of system:masters. */
+  /** Cached result: whether the user `mastersAsked` is in system:masters. */
   isOfMaster = false;
   mastersAsked: User | null = null;
 }
@@ -33,7 +33,7 @@ export class ServerConnection implements Speaker {
 export class Connections {
   readonly #goaways: Stream | null;
   readonly #goawayChance: number;
-  /** By number + OWN_MAX; numbers grow with every dial. */
+  /** Indexed by connection number + OWN_MAX. Each dial gets a higher number. */
   readonly #list: (ServerConnection | null)[] = [];
 
   constructor(sim: Simulation, name: string, goawayChance: number) {
@@ -54,7 +54,7 @@ export class Connections {
     return connection;
   }
 
-  /** Takes a stream; false where there is none. */
+  /** Takes a stream; returns false if none is free. */
   open(connection: ServerConnection): boolean {
     if (connection.streams >= STREAMS_MAX) return false;
     connection.streams++;
@@ -68,7 +68,7 @@ export class Connections {
     else connection.waiting.push(arrival);
   }
 
-  /** A stream ends; what has waited for it, where there is any. */
+  /** Releases a stream. Returns the next waiting request, if any. */
   close(number: number): Arrival | null {
     const connection = this.#list[number + OWN_MAX] ?? null;
     if (connection === null) return null;
@@ -86,7 +86,7 @@ export class Connections {
     return this.#goaways !== null && this.#goaways.uniform() < this.#goawayChance;
   }
 
-  /** Its client is gone; who waits for a stream of it is forgotten. Null where none is open. */
+  /** Discards the waiting requests of a closed connection. Returns null if no stream is open. */
   drop(number: number): ServerConnection | null {
     const connection = this.#list[number + OWN_MAX] ?? null;
     if (connection === null || connection.streams === 0) return null;
@@ -94,7 +94,7 @@ export class Connections {
     return connection;
   }
 
-  /** After a GOAWAY the client dials anew; what is open goes on. */
+  /** Removes a connection's record unless it still has open streams. */
   forget(number: number): void {
     const at = number + OWN_MAX;
     if (this.#list[at]?.streams === 0) this.#list[at] = null;

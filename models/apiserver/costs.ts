@@ -7,13 +7,13 @@ import type { Request } from './request.ts';
 import type { StoreResult } from './storage/types.ts';
 import type { WebhookTable } from './webhooks.ts';
 
-/** Responses above are compressed where the client accepts it (responsewriters/writers.go). */
+/** Larger responses are compressed if the client accepts gzip (responsewriters/writers.go). */
 const GZIP_BYTES_MIN = 128 * 1024;
-/** Body of a PATCH that says nothing else. */
+/** Default body size of a PATCH. */
 const PATCH_BYTES = 300;
 /** A line of /metrics, on average. */
 const METRICS_LINE_BYTES = 130;
-/** A Status, headers apart. */
+/** Size of a Status response, without headers. */
 const STATUS_BYTES = 200;
 
 export class Costs {
@@ -98,12 +98,12 @@ export class Costs {
     return this.#get(name);
   }
 
-  /** Authorization: nothing for system:masters. */
+  /** CPU time of authorization; 0 for system:masters. */
   authzNs(request: Request): number {
     return request.isOfMaster ? 0 : this.#authzNs;
   }
 
-  /** Decoding, merging and built-in admission of an object that is changed; 0 of reads. */
+  /** CPU time of a write's decoding, merging and admission, or of opening a watch; else 0. */
   admissionNs(request: Request, objectBytes: number, webhooks: WebhookTable): number {
     const { kind } = request;
     if (!kind.mutating) return kind.verb === 'watch' ? this.watchNs : 0;
@@ -116,8 +116,8 @@ export class Costs {
   }
 
   /**
-   * What is decoded, and the copies of its long strings. A custom resource is read whole, after a
-   * patch too, and held to its schema.
+   * CPU time to decode the body and copy its long strings. A custom resource is fully decoded and
+   * validated against its schema, even for a patch.
    */
   #bodyNs({ call, kind }: Request, objectBytes: number): number {
     const isKept = kind.verb !== 'delete' && kind.verb !== 'deletecollection';
@@ -129,12 +129,12 @@ export class Costs {
     return textNs + bodyBytes * (isJson ? this.#jsonDecodeByteNs : this.#decodeByteNs);
   }
 
-  /** `bytes`: of the objects of all calls. */
+  /** `bytes` is the total object size over all calls. */
   #webhooksNs(calls: number, bytes: number): number {
     return calls * this.#webhookNs + bytes * this.#webhookByteNs;
   }
 
-  /** What patches, managedFields and deletions take: they walk through all fields of the object. */
+  /** CPU time of patching, managedFields and deletion, which walk all fields of the object. */
   #mergeNs({ kind }: Request, objectBytes: number): number {
     const isWhole = kind.subresource === '' || kind.subresource === 'status';
     const isPlain = !isWhole || kind.info.isText;
@@ -157,8 +157,8 @@ export class Costs {
   }
 
   /**
-   * Encoding, compression and sending; sets the bytes of the response, and `garbageNs` of a list.
-   * Bytes that it has already come from another server.
+   * Returns the CPU time to encode, compress and send a response. Sets `responseBytes` and
+   * `garbageNs`. Any bytes already in `responseBytes` come from an aggregated API server.
    */
   responseNs(request: Request, result: StoreResult | null): number {
     const { kind, call } = request;

@@ -22,7 +22,7 @@ const TOLERATION_NS = 300 * NS_PER_S;
 const KEYS = ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'] as const;
 export const NAMESPACE_FINALIZER = 'kubernetes';
 
-/** What has become of the spec of a template, by the values of the labels that it depends on. */
+/** Defaulted specs of one pod template, keyed by the values of the labels they depend on. */
 interface Specs {
   readonly keys: readonly string[];
   readonly byValues: Map<string, PodSpec>;
@@ -38,9 +38,9 @@ export class Defaulting {
     this.#tolerations = plugins.includes('DefaultTolerationSeconds');
   }
 
-  /** The object as it is to be created. */
+  /** Returns a new object with its defaults applied. */
   created(object: KubeObject): KubeObject {
-    if (object.resource === 'pods') return this.#pod(object as Pod); // By its resource.
+    if (object.resource === 'pods') return this.#pod(object as Pod);
     if (object.resource !== 'namespaces') return object;
     const { finalizers } = object.meta;
     if (finalizers.includes(NAMESPACE_FINALIZER)) return object;

@@ -8,20 +8,20 @@
 import type { ApiCall } from '../../spec/objects/index.ts';
 import { isTerminal, type KubeObject, type Pod, withMeta } from '../../spec/objects/index.ts';
 
-/** An update function says so where the object is to be removed instead. */
+/** Returned by an update function to remove the object instead of updating it. */
 export const REMOVE = 'wavetank: remove';
 
 export function graceOf(object: KubeObject, askedNs: number | undefined): number {
   if (object.resource !== 'pods') return 0;
-  const pod = object as Pod; // By its resource.
+  const pod = object as Pod;
   if (pod.nodeName === '' || isTerminal(pod)) return 0;
   return askedNs ?? pod.spec.terminationGraceNs;
 }
 
 /**
- * The version that a delete makes of the current one: marked for deletion, the object itself where
- * that changes nothing, or REMOVE where nothing holds it any more. A pod is always marked first, be
- * it with a grace of 0 (delete.go `BeforeDelete` calls that graceful too).
+ * Returns the object marked for deletion, the same object if nothing changes, or REMOVE if nothing
+ * delays removal. A pod is always marked first, even with a grace period of 0 (delete.go
+ * `BeforeDelete` treats that as graceful).
  */
 export function markDeleted(
   object: KubeObject,
@@ -34,7 +34,7 @@ export function markDeleted(
   const marked = !Number.isNaN(meta.deletedNs);
   const isGraceful = object.resource === 'pods' && !(marked && meta.deletionGraceNs === 0);
   if (!isGraceful && finalizers.length === 0) return REMOVE;
-  // A grace is only ever shortened.
+  // A grace period can only be shortened.
   if (marked) graceNs = Math.min(graceNs, meta.deletionGraceNs);
   if (marked && graceNs === meta.deletionGraceNs && finalizers.length === meta.finalizers.length) {
     return object;
@@ -44,12 +44,12 @@ export function markDeleted(
   return object.resource === 'namespaces' ? Object.assign(after, { phase: 'Terminating' }) : after;
 }
 
-/** An update has taken away the last that held a deleted object (`ShouldDeleteDuringUpdate`). */
+/** Whether an update removed a deleted object's last finalizer (`ShouldDeleteDuringUpdate`). */
 export function isReleased(before: KubeObject, after: KubeObject): boolean {
   return before.meta.finalizers.length > 0 && isDue(after);
 }
 
-/** It is marked, and neither a grace nor a finalizer holds it. */
+/** Whether the object is marked for deletion and has no grace period or finalizer. */
 export function isDue({ meta }: KubeObject): boolean {
   return (
     !Number.isNaN(meta.deletedNs) && meta.finalizers.length === 0 && meta.deletionGraceNs === 0

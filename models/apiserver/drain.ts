@@ -17,19 +17,19 @@ import type { ApiServerScenario } from '../../spec/scenario/index.ts';
 import type { CpuTasks } from './storage/cpu-tasks.ts';
 import type { ServerWatch, WatchTable } from './watches.ts';
 
-/** What connections have after GOAWAY, with --shutdown-send-retry-after. */
+/** How long connections stay open after GOAWAY, with --shutdown-send-retry-after. */
 const LAST_NS = 2 * NS_PER_S;
 const ENDS_PER_SECOND_MIN = 200;
 
 export interface DrainLinks {
   readonly scenario: ApiServerScenario;
-  /** They are forgotten when the process ends. */
+  /** Timers that are cancelled when the process exits. */
   readonly timers: CpuTasks;
   readonly watches: WatchTable;
   readonly path: { readonly inFlight: number };
-  /** While it is not, calls that the server makes of itself are under way. */
+  /** While etcd is unhealthy, the server's loopback requests stay in flight and delay its exit. */
   readonly storage: { readonly etcdHealthy: boolean };
-  /** Every connection is told to go. */
+  /** Sends GOAWAY on every connection. */
   goAway(): void;
   exit(): void;
 }
@@ -54,7 +54,7 @@ export class Drain {
     this.onProgress();
   }
 
-  /** A request or a watch has ended. Not at once: who ended it has more to do in this event. */
+  /** Called when a request or watch ends. The check is deferred so that the caller can finish. */
   onProgress(): void {
     if (this.#links.path.inFlight === 0) this.#links.timers.after(0, () => this.#look());
   }
@@ -81,7 +81,7 @@ export class Drain {
     const watch = left.pop();
     this.#isEndingWatches = watch !== undefined;
     if (watch === undefined) {
-      // Those that were admitted meanwhile.
+      // End the watches that were admitted meanwhile.
       for (const late of this.#links.watches.list()) late.end('');
       this.onProgress();
       return;

@@ -19,12 +19,12 @@ import {
   type ResourceInfo,
 } from '../../spec/objects/index.ts';
 
-/** Stored bytes of the smallest pod: less than that is a smaller struct too. */
+/** Stored size of the smallest pod. The per-struct cost is scaled down for smaller objects. */
 const STRUCT_BYTES = 1300;
-/** Of the fields of a built-in object, so much is managedFields and other metadata. */
+/** Share of a built-in object's fields that is managedFields and other metadata. */
 const METADATA_SHARE = 0.5;
 
-/** In all methods `bytes` are those of one object as it is stored. */
+/** In all methods, `bytes` is the stored size of one object. */
 export class Encoder {
   readonly #structNs: number;
   readonly #fieldByteNs: number;
@@ -45,7 +45,7 @@ export class Encoder {
     this.#jsonEventByteNs = get('jsonEventByteNs');
   }
 
-  /** CPU of one object of an answer, garbage collection included. */
+  /** CPU time to encode one object of a response, including garbage collection. */
   objectNs(info: ResourceInfo, encoding: Encoding, bytes: number): number {
     const shown = shownBytes(info, encoding, bytes);
     const fields = fieldBytes(info, shown);
@@ -55,14 +55,14 @@ export class Encoder {
     return encoding === 'protobuf' ? ns : ns * this.#jsonRatio;
   }
 
-  /** CPU of a watch event: JSON is read once more when it is put into one (`json.RawMessage`). */
+  /** CPU time to encode a watch event. JSON is scanned again when embedded (`json.RawMessage`). */
   eventNs(info: ResourceInfo, encoding: Encoding, bytes: number): number {
     const ns = this.objectNs(info, encoding, bytes);
     if (encoding === 'protobuf' && info.encoding === 'protobuf') return ns;
     return ns + this.wireBytes(info, encoding, bytes) * this.#jsonEventByteNs;
   }
 
-  /** Before compression. */
+  /** Encoded size before compression. */
   wireBytes(info: ResourceInfo, encoding: Encoding, bytes: number): number {
     if (encoding === 'protobuf') return bytes;
     const shown = shownBytes(info, encoding, bytes);

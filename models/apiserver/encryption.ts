@@ -24,7 +24,7 @@ export function transformerOf(
     writeNs: workNs,
     readNs: workNs,
     writeWaitNs: () => perCallNs,
-    // Calls of a list are made one after the other, as its objects are decoded.
+    // A list calls the KMS plugin sequentially, as its objects are decoded.
     readWaitNs: (objects) => Math.max(0, objects - CACHED_KEYS) * perCallNs,
   };
 }

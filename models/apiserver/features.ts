@@ -4,15 +4,15 @@ import { minorVersion } from '../../spec/objects/index.ts';
 import type { ApiServerGate } from '../../spec/scenario/index.ts';
 
 export interface ApiServerFeatures {
-  /** Retry-After of flow control follows the drops (1.27). */
+  /** Flow control adapts Retry-After to the rate of dropped requests (1.27). */
   readonly retryAfterByDrops: boolean;
   /** Lists are estimated by bytes (SizeBasedListCostEstimate, 1.34). */
   readonly listSeatsBySize: boolean;
-  /** Watches that ask for all objects are as wide as lists (WatchList: 1.32, and from 1.34). */
+  /** Streamed lists take as many seats as lists (WatchList: 1.32, and from 1.34). */
   readonly wideWatchLists: boolean;
-  /** So are those from resourceVersion 0 (1.35, kubernetes#134601). */
+  /** Watches from resourceVersion 0 take as many seats as lists (1.35, kubernetes#134601). */
   readonly wideWatchesFromZero: boolean;
-  /** No flow schema takes Endpoints or ConfigMaps for locks (1.34, kubernetes#131215). */
+  /** No flow schema treats Endpoints or ConfigMaps as leader locks (1.34, kubernetes#131215). */
   readonly locksAreLeases: boolean;
   /** Lists without resourceVersion come from the cache (ConsistentListFromCache, 1.31). */
   readonly consistentListFromCache: boolean;
@@ -20,7 +20,7 @@ export interface ApiServerFeatures {
   readonly streamingLists: boolean;
   /** /readyz waits for the watch caches (WatchCacheInitializationPostStartHook, 1.36). */
   readonly readyWaitsForCaches: boolean;
-  /** Widths of writes count watchers (1.29, where it left its gate). */
+  /** The seats of a write depend on its number of watchers (1.23; GA in 1.29). */
   readonly mutatingSeatsByWatchers: boolean;
   /** Large responses are compressed (APIResponseCompression, 1.16). */
   readonly compressedResponses: boolean;
@@ -32,7 +32,7 @@ const gated: Readonly<Record<ApiServerGate, keyof ApiServerFeatures>> = {
   WatchCacheInitializationPostStartHook: 'readyWaitsForCaches',
 };
 
-/** '1.34' or '1.34.2'; `gates` over what it has. */
+/** Returns the features of a version such as '1.34' or '1.34.2'. `gates` override the defaults. */
 export function featuresOf(
   version: string,
   gates: Readonly<Partial<Record<ApiServerGate, boolean>>> = {},
@@ -51,7 +51,7 @@ export function featuresOf(
     compressedResponses: minor >= 16,
   };
   for (const [gate, feature] of Object.entries(gated)) {
-    // Keys of the table are gates.
+    // The cast is safe: every key of `gated` is a feature gate.
     const value = gates[gate as ApiServerGate];
     if (value !== undefined) features[feature] = value;
   }

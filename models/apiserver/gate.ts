@@ -15,9 +15,8 @@ import type { Request } from './request.ts';
 import type { ReplicaStorage } from './storage/types.ts';
 
 /**
- * A request waits for its seat for a quarter of what is left of its time, at most a minute; a watch
- * has no such time, and waits for a quarter of --request-timeout (priority-and-fairness.go
- * `getRequestWaitContext`).
+ * A request queues for at most a quarter of its remaining timeout, up to one minute. A watch uses a
+ * quarter of --request-timeout (priority-and-fairness.go `getRequestWaitContext`).
  */
 const WAIT_SHARE = 4;
 const WAIT_NS_MAX = 60e9;
@@ -36,7 +35,7 @@ export class Gate {
   readonly #features: ApiServerFeatures;
   readonly #storage: ReplicaStorage;
   readonly #requestTimeoutNs: number;
-  /** What `prepare` found out of the request that asks next. */
+  /** The flow that `prepare` found, for the following `ask`. */
   #flow: Flow | null = null;
 
   constructor(
@@ -75,7 +74,7 @@ export class Gate {
     this.#inFlight.reset();
   }
 
-  /** Sets its seats; true where it would run at once. To be followed by `ask`. */
+  /** Sets a request's seats. Returns true if it would not queue. Call before `ask`. */
   prepare(request: Request): boolean {
     const { kind, ticket } = request;
     const control = this.flowControl;
@@ -109,7 +108,7 @@ export class Gate {
     return this.#rejected(request, this.retryAfterS(request));
   }
 
-  /** Its seats are free again. */
+  /** Releases the request's seats. */
   leave(request: Request): void {
     if (!request.holdsSeat) return;
     request.holdsSeat = false;
@@ -117,7 +116,7 @@ export class Gate {
     else this.#inFlight.give(request.kind.mutating);
   }
 
-  /** It waits, and its client has gone. */
+  /** Removes a queued request whose client disconnected. */
   cancel(ticket: Ticket): void {
     this.flowControl?.cancel(ticket, 'cancelled');
   }
@@ -138,7 +137,7 @@ export class Gate {
     ticket.finalSeats = 0;
     ticket.additionalNs = 0;
     ticket.requests = request.abreast;
-    // Exempt requests too: their demand is lost to the others (apf_controller.go `startRequest`).
+    // Exempt requests also get seats, which other levels lose (apf_controller.go `startRequest`).
     const widthMax = control.widthMax(flow.level);
     if (kind.mutating) {
       if (this.#features.mutatingSeatsByWatchers) {
@@ -152,7 +151,7 @@ export class Gate {
       ticket.initialSeats = listSeats(call, stats, cached, bySize, widthMax);
     }
     if (members === 1 || control.isExempt(flow.level)) return;
-    // Members ask one by one: together as wide as the level lets them be.
+    // The represented clients would queue separately, so cap their total at the level's limit.
     const most = Math.max(1, control.currentSeats(flow.level));
     ticket.initialSeats = Math.min(ticket.initialSeats * members, most);
     ticket.finalSeats = Math.min(ticket.finalSeats * members, most);
@@ -165,7 +164,7 @@ export class Gate {
     return this.#features.consistentListFromCache || (limit ?? 0) < 0;
   }
 
-  /** Watchers that a change would be sent to, but for those of the pods of one node. */
+  /** Number of watchers that a write would notify, excluding per-node pod watches. */
   #interestedWatchers(request: Request): number {
     const { call } = request;
     if (request.kind.subresource === 'token') return 0;
@@ -176,12 +175,12 @@ export class Gate {
   }
 }
 
-/** What another server lists has one seat: its objects are not counted (list_work_estimator.go). */
+/** Excludes aggregated lists, which have no object count and one seat (list_work_estimator.go). */
 function isList({ kind }: Request): boolean {
   return kind.verb === 'list' && kind.subresource !== 'metrics.k8s.io';
 }
 
-/** It begins with a list, and that is counted (width.go `estimate`, list_work_estimator.go). */
+/** Whether a watch takes the seats of a list (width.go `estimate`, list_work_estimator.go). */
 function isWideWatch({ kind, call }: Request, features: ApiServerFeatures): boolean {
   if (kind.verb !== 'watch') return false;
   if (call.sendInitialEvents === true) return features.wideWatchLists;

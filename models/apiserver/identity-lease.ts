@@ -69,7 +69,7 @@ export class IdentityLease {
     this.#next();
   }
 
-  /** The server shuts down: it says nothing more. */
+  /** Stops renewing the lease. */
   stop(): void {
     this.#life++;
   }

@@ -29,7 +29,7 @@ export type RequestStage = (typeof requestStages)[number];
 
 export type Scope = 'resource' | 'namespace' | 'cluster' | '';
 
-/** endpoints/metrics/metrics.go `MonitorRequest`: from the method of HTTP. */
+/** Values of the `verb` label (endpoints/metrics/metrics.go `MonitorRequest`). */
 const VERBS: Readonly<Record<ApiCall['verb'], string>> = {
   get: 'GET',
   list: 'LIST',
@@ -49,7 +49,7 @@ export class RequestKind {
   readonly info: ResourceInfo;
   readonly subresource: string;
   readonly scope: Scope;
-  /** Counts against the changing requests in flight. */
+  /** Whether the request counts as a mutating request in flight. */
   readonly mutating: boolean;
   /** Watches, logs, exec: no seat, no deadline, no SLI. */
   readonly longRunning: boolean;
@@ -137,7 +137,7 @@ export class RequestKind {
     for (const counter of counters) counter.add(requests);
   }
 
-  /** What a server ends in self-defence is counted once more. */
+  /** Responses 429 and 504 are also counted as request terminations. */
   #newCounters(code: number): readonly Counter[] {
     const labels = { ...this.#labels, code: String(code), instance: this.#instance };
     const total = this.#metrics.counter('apiserver_request_total', labels);
@@ -174,7 +174,7 @@ const SUBRESOURCE_INDEX: Readonly<Record<string, number>> = {
 const SUBRESOURCES = Object.keys(SUBRESOURCE_INDEX).length;
 const SCOPES: readonly Scope[] = ['resource', 'namespace', 'cluster', ''];
 
-/** All kinds of one server, made when first asked for. */
+/** The request kinds of one server, created on first use. */
 export class RequestKinds {
   readonly #metrics: Metrics;
   readonly #instance: string;
@@ -205,7 +205,7 @@ export class RequestKinds {
   }
 }
 
-/** endpoints/installer.go `requestScope`: by its path; a create counts as of one object. */
+/** Index into SCOPES. A create has resource scope (endpoints/installer.go `requestScope`). */
 function scopeOf(call: ApiCall): number {
   if (nonResourcePathOf(call) !== null) return 3;
   const { verb } = call;

@@ -20,7 +20,7 @@ export function labelKeysOf({ affinity, topologySpread }: PodSpec): string[] {
   return selecting.flatMap((one) => one.labelSelector?.labelKeys ?? []).map(({ key }) => key);
 }
 
-/** The spec of a pod with these labels; keys that it lacks ask for nothing. */
+/** Merges a pod's label values into its selectors. Keys that the pod lacks are ignored. */
 export function withLabelKeys(spec: PodSpec, labels: Labels): PodSpec {
   const merged = <T extends Selecting>(one: T): T => {
     if (one.labelSelector?.labelKeys === undefined) return one;

@@ -12,7 +12,7 @@ import { inScope } from './cacher/scope.ts';
 import type { Request } from './request.ts';
 import type { ReplicaStorage } from './storage/types.ts';
 
-/** A PodMetrics or NodeMetrics in JSON, managed fields apart. */
+/** JSON size of a PodMetrics or NodeMetrics, without managed fields. */
 const ITEM_BYTES = 400;
 
 export class MetricsServer {
@@ -25,7 +25,7 @@ export class MetricsServer {
     this.#storage = storage;
   }
 
-  /** Of its answer: an item for each pod or node that is asked for. */
+  /** Response size: one item per selected pod or node. */
   bytesOf({ call, kind }: Request): number {
     if (kind.verb !== 'list') return 0;
     const { cacher, objectCount } = this.#storage.of(call.resource);

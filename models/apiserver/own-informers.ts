@@ -25,9 +25,9 @@ import type { ListOptions, ReplicaStorage, StoreResult } from './storage/types.t
 
 /** kubernetes plugin/pkg/auth/authorizer/node/graph_populator.go `AddGraphEventHandlers`. */
 const OF_GRAPH: readonly ResourceName[] = ['pods', 'persistentvolumes', 'volumeattachments'];
-/** They stand for the cluster's own too, which allow what the control plane does. */
+/** These also represent ClusterRoles and their bindings, which authorize the control plane. */
 const OF_RBAC: readonly ResourceName[] = ['roles', 'rolebindings'];
-/** Those of 1.35 that grow with a cluster; the others are in apiserver.startCpuNs. */
+/** Informers of 1.35 whose size grows with the cluster. The rest are in apiserver.startCpuNs. */
 const LISTED: readonly ResourceName[] = [
   ...OF_GRAPH,
   'nodes',
@@ -41,7 +41,7 @@ const LISTED: readonly ResourceName[] = [
   'limitranges',
   ...OF_RBAC,
 ];
-/** What a node may ask for only by way of that graph (node_authorizer.go `Authorize`). */
+/** Resources that the Node authorizer checks against its graph (node_authorizer.go `Authorize`). */
 const BY_GRAPH: readonly ResourceName[] = [
   'secrets',
   'configmaps',
@@ -51,14 +51,14 @@ const BY_GRAPH: readonly ResourceName[] = [
   'volumeattachments',
   'resourceclaims',
 ];
-/** AuthorizeNodeWithSelectors: the GET of a pod too (`authorizePod`). */
+/** With AuthorizeNodeWithSelectors, a pod GET also needs the graph (`authorizePod`). */
 const PODS_BY_GRAPH_MINOR = 32;
 /** client-go tools/pager `defaultPageSize`. */
 const PAGE_OBJECTS = 500;
 
 export interface OwnInformersLinks {
   readonly storage: ReplicaStorage;
-  /** They are forgotten when the process ends. */
+  /** Tasks that are cancelled when the process exits. */
   readonly tasks: CpuTasks;
   readonly version: string;
   /** --request-timeout. */
@@ -82,7 +82,7 @@ export class OwnInformers {
     this.#streams = this.#minor >= WATCH_LIST_SINCE;
   }
 
-  /** A new process listens. */
+  /** Starts all informers when the server begins to listen. */
   start(): void {
     for (const resource of LISTED) this.#missing.add(resource);
     for (const resource of LISTED) this.#list(resource, 0);
@@ -92,7 +92,7 @@ export class OwnInformers {
     return this.#missing.size === 0;
   }
 
-  /** No authorizer waits: RBAC finds no rule, the Node authorizer "no relationship". */
+  /** Whether unsynced informers cause a 403. RBAC and the Node authorizer do not wait for sync. */
   forbids(request: Request): boolean {
     if (this.haveSynced) return false;
     const { call, user } = request;
@@ -104,8 +104,8 @@ export class OwnInformers {
   }
 
   /**
-   * client-go tools/cache/reflector.go: `watchList` is refused by a cache that still fills, `list`
-   * is then answered by etcd, page by page.
+   * Lists a resource. While the watch cache fills, a streamed list is rejected, and etcd serves a
+   * plain list in pages (client-go tools/cache/reflector.go `watchList`, `list`).
    */
   #list(resource: ResourceName, continueAt: number): void {
     const { storage, tasks, timeoutNs } = this.#links;
@@ -127,7 +127,7 @@ export class OwnInformers {
     });
   }
 
-  /** As protobuf, not compressed (kubernetes pkg/controlplane/apiserver/config.go). */
+  /** Charges a list as uncompressed protobuf (kubernetes pkg/controlplane/apiserver/config.go). */
   #transfer(resource: ResourceName, { count, bytes, continueAt }: StoreResult): void {
     const { constants } = this.#ctx;
     const { tasks } = this.#links;
@@ -137,7 +137,7 @@ export class OwnInformers {
     const sendNs = count * (encodeNs + eventNs) + bytes * constants.get('apiserver.sendByteNs');
     const readNs =
       count * constants.get('clientGo.eventNs') + bytes * constants.get('clientGo.decodeByteNs');
-    // The two ends of a stream work side by side.
+    // The sender and receiver of a streamed list run concurrently.
     if (this.#streams) tasks.run(Math.min(sendNs, readNs), () => {});
     tasks.run(this.#streams ? Math.max(sendNs, readNs) : sendNs + readNs, () => {
       if (continueAt > 0) this.#list(resource, continueAt);

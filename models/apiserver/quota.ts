@@ -19,34 +19,36 @@ const NO_PRECONDITIONS = { uid: 0, resourceVersion: 0 };
 /** controller.go `checkQuotas`: a write and three retries; then the create is answered with 409. */
 const WRITES_MAX = 4;
 const RACES_LOST = 'the quota has been modified';
-/** controller.go `Evaluate`: then the create is answered with 500, and the evaluation goes on. */
+/**
+ * After this wait the create fails with 500, but evaluation continues (controller.go `Evaluate`).
+ */
 const WAIT_NS_MAX = 10e9;
 
 export interface QuotaOptions {
   readonly storage: ReplicaStorage;
   readonly metrics: Metrics;
   readonly clock: { readonly nowNs: number };
-  /** They are forgotten when the process ends. */
+  /** Timers that are cancelled when the process exits. */
   readonly timers: CpuTasks;
   /** Name of the API server. */
   readonly instance: string;
   /** Names of the admission plugins that are on. */
   readonly plugins: readonly string[];
-  /** ok, refused, or why a quota could not be written. */
+  /** `verdict` is 'ok', 'refused' (quota exceeded), or the error of the quota update. */
   readonly onDecided: (request: Request, verdict: StoreCode) => void;
 }
 
-/** A pod that is to be counted. */
+/** A pod creation waiting for quota admission. */
 interface Waiter {
   readonly pod: Pod;
   readonly deadlineNs: number;
-  /** null once it has been answered. */
+  /** null once the request has been decided. */
   request: Request | null;
 }
 
-/** Of one namespace. */
+/** Quota admission state of one namespace. */
 interface Evaluation {
-  /** The writes that are under way count these. */
+  /** Pods included in the quota updates in flight. */
   checking: Waiter[];
   waiting: Waiter[];
 }
@@ -55,10 +57,10 @@ export class QuotaAdmission {
   readonly #o: QuotaOptions;
   readonly #isOn: boolean;
   readonly #evaluations = new Map<string, Evaluation>();
-  /** Paths of the quotas by namespace, as of when there were so many. */
+  /** Quota paths by namespace. Rebuilt when the number of quotas differs from `#pathsOf`. */
   readonly #paths = new Map<string, string[]>();
   #pathsOf = -1;
-  /** What it has written and its cache may not have yet (resource_access.go `updatedQuotas`). */
+  /** Updated quotas that the cache may not have yet (resource_access.go `updatedQuotas`). */
   readonly #written = new Map<string, ResourceQuota>();
   readonly #refusals = new Map<string, Counter>();
 
@@ -67,7 +69,7 @@ export class QuotaAdmission {
     this.#isOn = options.plugins.includes('ResourceQuota');
   }
 
-  /** True where `onDecided` follows; false where no quota has a say. */
+  /** Returns true if `onDecided` will be called, false if no quota applies. */
   check(request: Request): boolean {
     const { kind, call } = request;
     if (
@@ -86,7 +88,7 @@ export class QuotaAdmission {
       this.#evaluations.set(namespace, evaluation);
     }
     const { deadlineNs } = request;
-    const waiter: Waiter = { pod: call.object as Pod, deadlineNs, request }; // By its kind.
+    const waiter: Waiter = { pod: call.object as Pod, deadlineNs, request };
     evaluation.waiting.push(waiter);
     if (this.#o.clock.nowNs + WAIT_NS_MAX < deadlineNs) {
       this.#o.timers.after(WAIT_NS_MAX, () => this.#decide(waiter, 'internal'));
@@ -113,16 +115,16 @@ export class QuotaAdmission {
       this.#paths.clear();
       for (const object of cacher.values()) {
         const { namespace, path } = object.meta;
-        if (!limitsPods(object as ResourceQuota)) continue; // By its resource.
+        if (!limitsPods(object as ResourceQuota)) continue;
         this.#paths.set(namespace, [...(this.#paths.get(namespace) ?? []), path]);
       }
     }
     return this.#paths.get(namespace);
   }
 
-  /** The latest version that this server knows of; none where it is gone. */
+  /** Returns the latest known version of a quota, or an empty array if it was deleted. */
   #known(path: string): ResourceQuota[] {
-    const cached = this.#cacher?.get(path) as ResourceQuota | undefined; // By its resource.
+    const cached = this.#cacher?.get(path) as ResourceQuota | undefined;
     if (cached === undefined) return [];
     const written = this.#written.get(path) ?? cached;
     return [written.resourceVersion > cached.resourceVersion ? written : cached];
@@ -150,7 +152,7 @@ export class QuotaAdmission {
     if (request !== null) this.#o.onDecided(request, verdict);
   }
 
-  /** Writes the first quota for those that fit into it and into the others; then the others. */
+  /** Charges the pods that fit all quotas to the first quota, then recurses on the others. */
   #charge(
     paths: readonly string[],
     waiters: readonly Waiter[],
@@ -176,13 +178,13 @@ export class QuotaAdmission {
     const storage = this.#o.storage.of('resourcequotas');
     storage.update(path, NO_PRECONDITIONS, count, options, ({ code, reason, object }) => {
       if (code === 'notFound') {
-        // A quota that is gone has no say, and another one may have come.
+        // Ignore the deleted quota, and rebuild the index in case another replaced it.
         this.#pathsOf = -1;
         for (const waiter of waiters) refusedBy.delete(waiter);
       } else if (code !== 'ok') {
         done(reason === RACES_LOST ? 'conflict' : code);
         return;
-      } else this.#written.set(path, object as ResourceQuota); // What was sent, as stored.
+      } else this.#written.set(path, object as ResourceQuota);
       const fitting = waiters.filter((waiter) => !refusedBy.has(waiter));
       this.#charge(others, fitting, refusedBy, done);
     });
@@ -202,7 +204,7 @@ export class QuotaAdmission {
   }
 }
 
-/** The first of the quotas with as many of the pods as fit into all, one after the other. */
+/** Returns the first quota, charged in order with each pod that fits all quotas. */
 function take(
   quotas: readonly ResourceQuota[],
   waiters: readonly Waiter[],
@@ -236,7 +238,7 @@ function isExceeded({ used, hardPods, hardRequests: hard }: ResourceQuota): bool
   );
 }
 
-/** One that names nothing of pods is neither asked nor written (`Matches` of the evaluator). */
+/** A quota without pod limits is neither checked nor updated (the evaluator's `Matches`). */
 function limitsPods({ hardPods, hardRequests: hard }: ResourceQuota): boolean {
   const limits = hard === null ? [] : [hard.cpuMilli, hard.memoryBytes, hard.ephemeralBytes];
   return Math.min(hardPods, ...limits) < Infinity;

@@ -25,15 +25,15 @@ import type { Request } from './request.ts';
 import { statusOf } from './storage/status.ts';
 import type { ResourceStorage, StoreResult } from './storage/types.ts';
 
-/** An apply that finds its object gone, there, and gone again gives up. */
+/** Limits how often an apply switches between create and update when it races with others. */
 const APPLY_TRIES = 5;
 /** Reads for a token: service account, pod, node. */
 const TOKEN_READS = 3;
 
-/** How the path hears of the end of a verb. */
+/** Callbacks from the registry to the request path. */
 export interface RegistryOwner {
   onDone(request: Request, code: number, reason: string, result: StoreResult | null): void;
-  /** A request of its own, without a client, for one object of a collection. */
+  /** Creates an internal request that deletes one object of a collection. */
   child(parent: Request, object: KubeObject): Request;
 }
 
@@ -57,20 +57,20 @@ export class Registry {
     });
   }
 
-  /** Size of the object that a write is about, as the watch cache has it. */
+  /** Size of the written object: from the request body, the watch cache, or a typical size. */
   bytesOf({ call, kind, path }: Request): number {
     if (call.object !== undefined) return call.object.bytes;
     return this.#links.storage.of(call.resource).cacher?.get(path)?.bytes ?? kind.info.typicalBytes;
   }
 
-  /** The version that an update begins with; null: of other verbs, or not known. */
+  /** The cached version that an update starts from; null for other verbs or a cache miss. */
   cachedFor({ call, kind }: Request): KubeObject | null {
     if (kind.verb !== 'update' && kind.verb !== 'patch' && kind.verb !== 'apply') return null;
     const path = call.path ?? call.object?.meta.path ?? '';
     return this.#links.storage.of(call.resource).cacher?.get(path) ?? null;
   }
 
-  /** The first call of storage. Watches are not served here. */
+  /** Makes the request's first storage call. Watches are not served here. */
   start(request: Request): void {
     const { call, kind } = request;
     const storage = this.#links.storage.of(call.resource);
@@ -103,7 +103,7 @@ export class Registry {
     }
   }
 
-  /** Storage has answered. */
+  /** Continues a request after a storage call returns. */
   stored(request: Request, result: StoreResult): void {
     const { kind } = request;
     if (kind.verb === 'delete' || kind.subresource === 'eviction') {
@@ -128,7 +128,7 @@ export class Registry {
     }
   }
 
-  /** `GuaranteedUpdate`'s function for whatever the request is doing. */
+  /** The update function passed to `GuaranteedUpdate`, for all verbs. */
   update(request: Request, current: KubeObject): KubeObject | null | string {
     const { call, kind } = request;
     if (kind.verb === 'delete' || kind.subresource === 'eviction') {
@@ -197,17 +197,17 @@ export class Registry {
     storage.create(created, request, request.onStored);
   }
 
-  /** NamespaceLifecycle: nothing is created in a namespace that is going. */
+  /** NamespaceLifecycle admission rejects creates in a terminating namespace. */
   #isTerminating(namespace: string): boolean {
     if (namespace === '') return false;
     const cacher = this.#links.storage.of('namespaces').cacher;
-    const found = cacher?.get(namespace) as Namespace | undefined; // By its resource.
+    const found = cacher?.get(namespace) as Namespace | undefined;
     return found !== undefined && isBeingDeleted(found);
   }
 
   /**
-   * The service account, then its pod, then its node as the watch cache has it (serviceaccount/
-   * storage/token.go). What is not there does not matter here: scenarios need not name accounts.
+   * A TokenRequest reads the service account, the pod, then the cached node
+   * (serviceaccount/storage/token.go). NotFound is ignored, so scenarios need not define accounts.
    */
   #tokenStep(request: Request, result: StoreResult): void {
     if (result.code !== 'ok' && result.code !== 'notFound') {
@@ -246,7 +246,7 @@ export class Registry {
     this.#removal.start(child);
   }
 
-  /** Apply creates what is not there; true where it goes on. */
+  /** Switches an apply between create and update. Returns true if it started another attempt. */
   #applyStep(request: Request, result: StoreResult): boolean {
     if (++request.step > APPLY_TRIES) return false;
     const { object } = request.call;
@@ -284,7 +284,7 @@ export class Registry {
     const { observer, sim } = this.#links;
     if (kind.verb === 'create' && kind.subresource === '') observer.created(object, sim.nowNs);
     if (object.resource !== 'pods') return;
-    const pod = object as Pod; // By its resource.
+    const pod = object as Pod;
     if (kind.subresource === 'binding') {
       observer.podStage(pod.meta.uid, 'bound', sim.nowNs);
     } else if (pod.status.ready && pod.status.phase === 'Running') {
@@ -294,14 +294,14 @@ export class Registry {
 }
 
 /**
- * An update may create a lease (`AllowCreateOnUpdate`), so `Store.Update` does not mind that there
- * is none; but the UID of one that was read is a precondition, and fails.
+ * Updating a deleted lease gives 409, not 404: `Store.Update` may create leases
+ * (`AllowCreateOnUpdate`), but the UID precondition fails.
  */
 function isLeaseGone({ call, kind }: Request, { code }: StoreResult): boolean {
   return code === 'notFound' && kind.verb === 'update' && call.resource === 'leases';
 }
 
-/** A version of its own, with its generation raised where its spec has changed. */
+/** Returns the version to store, with its generation incremented if the spec changed. */
 function newVersion(before: KubeObject, after: KubeObject, subresource: string): KubeObject {
   const changed =
     (subresource === '' || subresource === 'scale') &&
@@ -311,7 +311,7 @@ function newVersion(before: KubeObject, after: KubeObject, subresource: string):
   return after.resourceVersion === 0 ? after : { ...after, resourceVersion: 0 };
 }
 
-/** Some resources have one; it is compared by identity, as versions share what did not change. */
+/** Returns the spec, if any. Versions share an unchanged spec, so identity comparison works. */
 function specOf(object: KubeObject): unknown {
   return (object as { spec?: unknown }).spec;
 }

@@ -25,7 +25,7 @@ const STEP_CONDITION = 5;
 const STEP_READ_EVICTED = 6;
 const STEP_READ_BUDGET = 7;
 const STEP_LIST_BUDGETS = 8;
-/** eviction.go `EvictionsRetry`, of one that loses the race for a budget; its seat is held. */
+/** Retries after a conflict on a disruption budget, seat held (eviction.go `EvictionsRetry`). */
 const BUDGET_TRIES = 20;
 const BUDGET_SLEEP_NS = 500e6;
 const BUDGET_JITTER = 0.1;
@@ -33,13 +33,13 @@ const BUDGET_JITTER = 0.1;
 export interface RemovalLinks {
   readonly sim: Simulation;
   readonly storage: ReplicaStorage;
-  /** They are forgotten when the process ends. */
+  /** Timers that are cancelled when the process exits. */
   readonly timers: CpuTasks;
   readonly evictionJitter: Stream;
 }
 
 export interface RemovalOwner {
-  /** The verb ends as storage says. */
+  /** Finishes the request with this storage result. */
   finish(request: Request, result: StoreResult): void;
   onDone(request: Request, code: number, reason: string, result: StoreResult | null): void;
 }
@@ -59,12 +59,14 @@ export class Removal {
     this.#owner = owner;
   }
 
-  /** Of the object at the request's path. */
+  /** Starts deleting or evicting the object at the request's path. */
   start(request: Request): void {
     this.#get(request, STEP_READ);
   }
 
-  /** Removes it now. `released`: the request itself took away the last finalizer. */
+  /**
+   * Deletes the object from etcd. `released` means that this request removed the last finalizer.
+   */
   remove(request: Request, released: boolean): void {
     request.step = STEP_REMOVE;
     request.resourceVersion = 0;
@@ -90,7 +92,6 @@ export class Removal {
         else this.#owner.finish(request, result);
         break;
       case STEP_READ_BUDGET:
-        // A budget, by its resource.
         if (result.code === 'ok') this.#spend(request, result.object as PodDisruptionBudget);
         else this.#owner.finish(request, result);
         break;
@@ -105,7 +106,7 @@ export class Removal {
         this.#marked(request, result);
         break;
       default:
-        // It got a finalizer meanwhile.
+        // 'refused' means that a finalizer was added meanwhile.
         if (result.code === 'refused') this.#write(request, STEP_MARK);
         else this.#owner.finish(request, result);
     }
@@ -135,7 +136,9 @@ export class Removal {
     }
   }
 
-  /** Its grace runs, and is not shortened (`pendingGraceful` of `Store.Delete`). */
+  /**
+   * Whether a graceful deletion is pending and stays unchanged (`Store.Delete` `pendingGraceful`).
+   */
   #isPending({ call }: Request, object: KubeObject): boolean {
     if (!isBeingDeleted(object) || object.meta.deletionGraceNs === 0) return false;
     return markDeleted(object, call, this.#sim.nowNs) === object;
@@ -181,7 +184,7 @@ export class Removal {
 
   #listed(request: Request, items: readonly KubeObject[]): void {
     const pod = request.object as Pod; // Only pods are evicted.
-    const all = items as readonly PodDisruptionBudget[]; // By their resource.
+    const all = items as readonly PodDisruptionBudget[];
     const budgets = all.filter(({ spec }) => matches(spec.selector, pod.meta.labels));
     if (budgets.length > 1) {
       this.#owner.onDone(request, 500, 'InternalError', null);
@@ -194,14 +197,14 @@ export class Removal {
     }
   }
 
-  /** After a lost race. */
+  /** Reads the disruption budget again after a conflict. */
   #readBudget(request: Request): void {
     request.step = STEP_READ_BUDGET;
     request.resourceVersion = 0;
     this.#storage.of('poddisruptionbudgets').get(request.path, request, request.onStored);
   }
 
-  /** Only the version that was read is replaced. */
+  /** Decrements the disruption budget, conditional on the resourceVersion that was read. */
   #spend(request: Request, budget: PodDisruptionBudget): void {
     if (budget.status.disruptionsAllowed < 1) {
       this.#owner.onDone(request, 429, 'TooManyRequests', null);
@@ -230,14 +233,14 @@ export class Removal {
   }
 }
 
-/** A pod that is not ready disrupts nobody then (eviction.go, policy IfHealthyBudget). */
+/** A healthy budget allows unready pods to be evicted (eviction.go, policy IfHealthyBudget). */
 function isHealthy({ status }: PodDisruptionBudget): boolean {
   return status.desiredHealthy > 0 && status.currentHealthy >= status.desiredHealthy;
 }
 
 /**
- * A version with the condition DisruptionTarget (eviction.go `addConditionAndDeletePod`), which no
- * model reads; a pod that is going is taken to have it.
+ * Models the write of the DisruptionTarget condition (eviction.go `addConditionAndDeletePod`). No
+ * model reads the condition, so it is not stored. A terminating pod is assumed to have it.
  */
 function withCondition(pod: KubeObject): KubeObject {
   return isBeingDeleted(pod) ? pod : { ...pod, resourceVersion: 0 };
@@ -247,9 +250,9 @@ function heldByFinalizers(current: KubeObject): string | null {
   return current.meta.finalizers.length > 0 ? 'it has finalizers' : null;
 }
 
-/** One disruption less, and the pod remembered (eviction.go `checkAndDecrement`). */
+/** Decrements the allowed disruptions and records the pod (eviction.go `checkAndDecrement`). */
 function spend(current: KubeObject, request: Request, nowNs: number): KubeObject {
-  const budget = current as PodDisruptionBudget; // By its resource.
+  const budget = current as PodDisruptionBudget;
   const { status } = budget;
   const after: PodDisruptionBudget = {
     ...budget,

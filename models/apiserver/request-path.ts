@@ -30,12 +30,12 @@ import type { StoreCode, StoreResult } from './storage/types.ts';
 import type { WebhookTable } from './webhooks.ts';
 
 const WATCH_HEADER_BYTES = 200;
-/** endpoints/handlers/rest.go `requestTimeoutUpperBound`, of writes of one object. */
+/** Timeout of single-object writes (endpoints/handlers/rest.go `requestTimeoutUpperBound`). */
 const WRITE_NS_MAX = 34e9;
 /** endpoints/metrics/metrics.go requestFilterDuration. */
 const FILTER_BUCKETS = [0.0001, 0.0003, 0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 1, 5, 10, 15, 30];
 
-/** What a path is made of; the stations know each other through it. */
+/** The stages of the request path, which reach each other through this object. */
 export interface PathLinks {
   readonly process: ServerProcess;
   readonly costs: Costs;
@@ -49,21 +49,21 @@ export interface PathLinks {
   readonly registry: Registry;
   readonly quota: QuotaAdmission;
   readonly metricsServer: MetricsServer;
-  /** A watch has been admitted. */
+  /** Serves an admitted watch request. */
   serveWatch(request: Request): void;
-  /** The answer of a connection's request is complete. */
+  /** Releases a stream when its response is complete. */
   streamEnded(connection: number): void;
-  /** A probe's answer. */
+  /** Returns the result of a health probe. */
   health(call: ApiCall): boolean;
-  /** No request is under way any more. */
+  /** Called when the last in-flight request ends. */
   onIdle(): void;
-  /** Of large responses, while they are made and sent. */
+  /** Tracks the memory of large responses while they are encoded and sent. */
   readonly memory: Pick<ServerMemory, 'hold' | 'send' | 'free'>;
 }
 
 /**
- * Admission is within `GuaranteedUpdate` (registry/generic/registry/store.go `Update`): who loses
- * a race to another writer goes through the webhooks again.
+ * Admission runs inside `GuaranteedUpdate` (registry/generic/registry/store.go `Update`), so a
+ * write that conflicts calls the webhooks again.
  */
 const NOT_REVIEWED = 'wavetank: webhooks have seen another version';
 
@@ -77,11 +77,11 @@ export class RequestPath implements RequestDriver {
   readonly #waitType: number;
   readonly #aggregatedType: number;
   readonly #answers: Answers;
-  /** Of the filters only this one holds requests up; the others are CPU that is paid together. */
+  /** Time in the priority and fairness filter. The other filters only use CPU, charged together. */
   readonly #fairness: Tally;
   #life = 0;
 
-  /** `links` are asked for when they are needed: stations and path are made of each other. */
+  /** `links` is a function because the path and its stages refer to each other. */
   constructor(ctx: ModelContext, instance: string, links: () => PathLinks) {
     const { sim } = ctx;
     this.#sim = sim;
@@ -104,19 +104,19 @@ export class RequestPath implements RequestDriver {
     );
   }
 
-  /** A new process: what was under way in the old one is forgotten. */
+  /** Drops the previous process's requests when a new process starts. */
   reset(life: number): void {
     this.#life = life;
     this.#pool = new RequestPool(this);
     this.#answers.reset(life, this.#pool);
   }
 
-  /** Requests with a client that are not answered, watches and such apart. */
+  /** Client requests in flight, excluding long-running ones such as watches. */
   get inFlight(): number {
     return this.#answers.inFlight;
   }
 
-  /** The bytes of a request have arrived; `isFirst`: on its connection. */
+  /** Starts handling a request. `isFirst` marks the first request on its connection. */
   begin(source: ServerRequest, connection: ServerConnection, isFirst: boolean): Request {
     const links = this.#links();
     const nowNs = this.#sim.nowNs;
@@ -159,7 +159,7 @@ export class RequestPath implements RequestDriver {
     return request;
   }
 
-  /** Handshakes of a cohort are spread over the cores. Returns what the request waits for. */
+  /** Spreads a client group's TLS handshakes over the cores. Returns the request's own CPU time. */
   #shakeHands({ handshakes = 1 }: ServerRequest, request: Request): number {
     const { costs, process } = this.#links();
     if (costs.tlsHandshakeNs === 0) return 0;
@@ -170,7 +170,7 @@ export class RequestPath implements RequestDriver {
     return partNs;
   }
 
-  /** Answers without doing anything: the server is going down. */
+  /** Rejects a request during shutdown. */
   refuse(source: ServerRequest, code: number, reason: string, retryAfterS: number): void {
     const kind = this.#links().kinds.of(source.call);
     const request = this.#pool.take();
@@ -181,7 +181,7 @@ export class RequestPath implements RequestDriver {
     this.#respond(request, code, reason, null);
   }
 
-  /** A request that has passed everything before storage: a watch of before the start. */
+  /** Creates an already admitted request for a watch that was open before the run began. */
   adopt(source: ServerRequest): Request {
     const request = this.#pool.take();
     const kind = this.#links().kinds.of(source.call);
@@ -191,13 +191,13 @@ export class RequestPath implements RequestDriver {
     return request;
   }
 
-  /** A watch is not to be: the cache is not ready, the version too old. */
+  /** Rejects a watch, for example because the cache is not ready or the version is too old. */
   refuseWatch(request: Request, code: number, reason: string, retryAfterS: number): void {
     request.retryAfterS = retryAfterS;
     this.#respond(request, code, reason, null);
   }
 
-  /** A watch runs: its client is told, its seats may be held until it has been told all. */
+  /** Responds 200 to a watch. It may hold its seats until the initial events are sent. */
   acceptWatch(request: Request, resourceVersion: number): void {
     const source = request.source!;
     if (source.preloaded !== true) request.kind.count(200, request.members);
@@ -214,15 +214,15 @@ export class RequestPath implements RequestDriver {
     });
   }
 
-  /** A waiting request's client has gone. */
+  /** Removes a queued request whose client disconnected. */
   cancelQueued(request: Request): void {
     this.#links().gate.cancel(request.ticket);
     this.#pool.give(request);
   }
 
   /**
-   * A connection is gone: the contexts of its requests end. Who waits for seats leaves; who waits
-   * for something else gives them back, and comes to its end when that does.
+   * Cancels the requests of a closed connection. Queued requests are removed. Requests that wait
+   * for webhooks or storage release their seats now, and end when that wait ends.
    */
   clientGone(connection: ServerConnection): void {
     const links = this.#links();
@@ -243,7 +243,7 @@ export class RequestPath implements RequestDriver {
     if (this.inFlight === 0) links.onIdle();
   }
 
-  /** Seats have come free; as well while a process that has ended lets go of its requests. */
+  /** Continues a queued request that got its seats. May also be called during process exit. */
   dispatched(slot: number): void {
     if (!this.#links().process.alive) return;
     const request = this.#pool.at(slot);
@@ -277,14 +277,14 @@ export class RequestPath implements RequestDriver {
     return this.#links().registry.update(request, current);
   }
 
-  /** The verb has come to its end. */
+  /** Called when the registry has finished a request. */
   done(request: Request, code: number, reason: string, result: StoreResult | null): void {
     const { parent } = request;
     if (parent !== null) {
       parent.etcdNs += request.etcdNs;
       parent.stepNs = this.#sim.nowNs;
       this.#pool.give(request);
-      // store.go `DeleteCollection`: what is gone is passed over, a failure ends it.
+      // Missing objects are skipped; a server error ends the request (store.go `DeleteCollection`).
       if (code >= 500) this.#respond(parent, code, reason, null);
       else this.#links().registry.childDone(parent);
       return;
@@ -312,13 +312,13 @@ export class RequestPath implements RequestDriver {
     return request;
   }
 
-  /** A watch is served: its place is free as soon as its seats are. */
+  /** Releases the seats and the request slot of a watch. */
   release(request: Request): void {
     this.#links().gate.leave(request);
     this.#pool.give(request);
   }
 
-  /** Quota has decided. */
+  /** Continues or rejects a request after quota admission. */
   quotaDecided(request: Request, verdict: StoreCode): void {
     request.etcdNs += this.#sim.nowNs - request.stepNs;
     if (verdict === 'ok') this.#store(request);
@@ -351,7 +351,7 @@ export class RequestPath implements RequestDriver {
     if (this.#asked(request)) this.#admit(request, 0);
   }
 
-  /** Asks for seats; true where it has them. */
+  /** Requests seats. Returns true if the request can run now. */
   #asked(request: Request): boolean {
     const { gate } = this.#links();
     switch (gate.ask(request)) {
@@ -372,7 +372,7 @@ export class RequestPath implements RequestDriver {
     this.#respond(request, 429, 'TooManyRequests', null);
   }
 
-  /** With its seats: authorization, decoding and built-in admission. `beforeNs`: what is folded. */
+  /** Runs authorization, decoding and admission. `beforeNs` is merged authentication CPU time. */
   #admit(request: Request, beforeNs: number): void {
     const { costs, webhooks, process, registry, informers } = this.#links();
     const { members, abreast } = request;
@@ -385,7 +385,7 @@ export class RequestPath implements RequestDriver {
     let admissionNs = 0;
     if (informers.forbids(request)) request.code = 403;
     else admissionNs = inTurn * costs.admissionNs(request, objectBytes, webhooks);
-    // Kept as work until the end of the step tells how long it really took.
+    // These hold CPU time until `#admitted` scales them to elapsed time.
     if (beforeNs > 0) request.authnNs = beforeNs;
     request.authzNs = authzNs;
     request.admissionNs = admissionNs;
@@ -395,7 +395,7 @@ export class RequestPath implements RequestDriver {
     if (abreast > 1) this.#runBeside(request, authzNs + admissionNs);
   }
 
-  /** Work of those made side by side with the one that is followed: nobody waits for it here. */
+  /** Charges the CPU time of the request's other concurrent copies as background work. */
   #runBeside({ abreast, account }: Request, workNs: number): void {
     this.#links().process.execute((abreast - 1) * workNs, this.#authnType, 0, NO_LIFE, account);
   }
@@ -446,7 +446,7 @@ export class RequestPath implements RequestDriver {
     else this.#checkQuota(request);
   }
 
-  /** To the server of an aggregated API. */
+  /** Proxies the request to an aggregated API server. */
   #passOn(request: Request): void {
     const { isDown, waitNs } = this.#links().metricsServer;
     if (isDown) {

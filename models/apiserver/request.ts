@@ -27,7 +27,7 @@ import type { ServerWatch } from './watches.ts';
 
 export type Phase =
   | 'free'
-  /** Its first CPU work: HTTP, authentication. */
+  /** CPU work for HTTP and authentication. */
   | 'authenticating'
   /** Waits for seats. */
   | 'queued'
@@ -38,41 +38,41 @@ export type Phase =
   | 'storing'
   /** CPU work after storage. */
   | 'encoding'
-  /** Answered or given up, but its storage call is still under way. */
+  /** The request has ended, but its storage call is still in flight. */
   | 'abandoned';
 
-/** Runs a request further; given once by the server. */
+/** Storage callbacks, implemented once per server. */
 export interface RequestDriver {
   onStored(request: Request, result: StoreResult): void;
   update(request: Request, current: KubeObject): KubeObject | null | string;
 }
 
-/** Life of the process whose events are of no request: of work that nobody waits for. */
+/** A process generation that never matches, so the completion of background work is ignored. */
 export const NO_LIFE = -1;
 
-/** It is its own options for the storage: nothing is made for a call. */
+/** A request also serves as its storage options, which avoids an allocation per call. */
 export class Request implements GetOptions, ListOptions, CreateOptions, Preconditions {
   readonly slot: number;
   readonly ticket: Ticket;
   /** Callbacks for the storage, made once. */
   readonly onStored: (result: StoreResult) => void;
   readonly update: (current: KubeObject) => KubeObject | null | string;
-  /** Grows when the place is given to another request. */
+  /** Incremented each time the slot is released. */
   generation = 0;
   phase: Phase = 'free';
   source: ServerRequest | null = null;
   call: ApiCall = NO_CALL;
   user: User = NO_USER;
-  /** null where it has none of its own: a delete of a collection, a refusal. */
+  /** null for internal deletes, preloaded watches and requests rejected during shutdown. */
   connection: ServerConnection | null = null;
   kind: RequestKind = NO_KIND;
-  /** Its CPU time is charged here. */
+  /** The account charged with the request's CPU time. */
   account: Account | undefined = undefined;
-  /** Identical calls that it stands for. */
+  /** Number of identical calls that the request represents. */
   members = 1;
-  /** Of these, such as are made side by side: all writes; reads of a cohort follow each other. */
+  /** How many of `members` run concurrently: all for writes, 1 for reads. */
   abreast = 1;
-  /** End of its context: the client's deadline or the server's. */
+  /** Deadline of the request's context, set by the client or the server. */
   deadlineNs = Infinity;
   arrivalNs = Number.NaN;
   holdsSeat = false;
@@ -88,25 +88,25 @@ export class Request implements GetOptions, ListOptions, CreateOptions, Precondi
   continueAt = 0;
   wantItems = true;
   ttlNs = 0;
-  /** Path of the object that it is about. */
+  /** Path of the target object. */
   path = '';
-  /** A delete of a deletecollection: whose. */
+  /** The deletecollection request that this delete belongs to. */
   parent: Request | null = null;
-  /** What serves it, of a watch. */
+  /** Set for watch requests. */
   watch: ServerWatch | null = null;
-  /** deletecollection: what is left to delete. */
+  /** The objects that a deletecollection deletes. */
   rest: readonly KubeObject[] | null = null;
-  /** Which step of its verb comes next when storage answers. */
+  /** Current step of a verb that makes several storage calls. */
   step = 0;
   /** Object that the request carries from one step to the next. */
   object: KubeObject | null = null;
-  /** Of an update: the version that webhooks were shown. */
+  /** For an update, the object version that the webhooks reviewed. */
   reviewed: KubeObject | null = null;
-  /** deletecollection: index of the next of `rest`; of an eviction: its tries so far. */
+  /** For deletecollection, the next index in `rest`. For an eviction, the attempts so far. */
   next = 0;
-  /** It was refused for want of a seat, and has reached no handler. */
+  /** True if flow control rejected the request before it reached a handler. */
   isDropped = false;
-  // When steps ended, and what was spent where.
+  // Time spent in each stage.
   authnNs = 0;
   apfNs = 0;
   authzNs = 0;
@@ -116,22 +116,22 @@ export class Request implements GetOptions, ListOptions, CreateOptions, Precondi
   cacheNs = 0;
   aggregatedNs = 0;
   encodeNs = 0;
-  /** Beginning of the step under way. */
+  /** Start time of the current stage. */
   stepNs = Number.NaN;
-  // The answer.
+  // The response.
   code = 0;
   reason = '';
   answer: StoreResult | null = null;
   retryAfterS = 0;
-  /** Calls of a webhook that has converted what it answers with. */
+  /** Number of conversion webhook calls made for the response. */
   conversions = 0;
-  /** CPU of its answer that nobody waits for. */
+  /** Background garbage collection CPU time caused by the response. */
   garbageNs = 0;
   responseBytes = 0;
-  /** Memory that a large answer takes. */
+  /** Memory held by a large response. */
   heldKilobytes = 0;
 
-  /** Its user is one of system:masters, who may do everything. */
+  /** Whether the user is in system:masters, which bypasses authorization. */
   get isOfMaster(): boolean {
     const { connection, user } = this;
     if (connection === null) return user.groups.includes(MASTERS);
@@ -193,10 +193,10 @@ export class Request implements GetOptions, ListOptions, CreateOptions, Precondi
 const MASTERS = 'system:masters';
 const NO_CALL: ApiCall = { verb: 'get', resource: 'pods' };
 const NO_USER: User = { name: '', groups: [], agent: '', authentication: 'x509' };
-/** Never looked at: `begin` comes first. */
+/** Placeholder that `begin` replaces before any read. */
 const NO_KIND = null as unknown as RequestKind;
 
-/** Places for requests of one life of a process. */
+/** Reusable request slots. Each process start creates a new pool. */
 export class RequestPool {
   readonly #driver: RequestDriver;
   readonly #places: Request[] = [];
@@ -231,7 +231,7 @@ export class RequestPool {
     return this.#places[slot];
   }
 
-  /** All places, free ones as well. */
+  /** All slots, including free ones. */
   get places(): readonly Request[] {
     return this.#places;
   }

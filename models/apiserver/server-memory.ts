@@ -19,9 +19,9 @@ import type { ReplicaStorage, StoreResult } from './storage/types.ts';
 import type { WatchTable } from './watches.ts';
 
 const PERIOD_NS = NS_PER_S;
-/** Responses below do not show. */
+/** The memory of smaller responses is ignored. */
 const HELD_BYTES_MIN = 1e6;
-/** Of the measured memory of the base, CRDs and watches, so much is live heap (105 of 281 MB). */
+/** Share of live heap in the measured memory of the base, CRDs and watches (105 of 281 MB). */
 const LIVE_SHARE = 0.37;
 const DEFAULT_GC = { percent: 100, limitBytes: Infinity } as const;
 
@@ -50,7 +50,7 @@ export class ServerMemory {
   readonly #garbageShare: number;
   readonly #lookType: number;
   readonly #freeType: number;
-  /** Of responses under way; freed in units of kilobytes, as events carry 32 bits. */
+  /** Memory of responses in flight. Freed in kilobytes, because event arguments have 32 bits. */
   #heldBytes = 0;
   #heldLists = 0;
 
@@ -91,7 +91,7 @@ export class ServerMemory {
     this.#look();
   }
 
-  /** A list is being made for so many; what it takes, in kilobytes, until it was `sent`. */
+  /** Allocates a list's memory for `members` clients. Returns kilobytes for `send` or `free`. */
   hold(info: ResourceInfo, list: StoreResult, members: number, encoding: Encoding): number {
     const encoded = this.#streamingLists
       ? this.#garbageBytes(members * list.bytes)
@@ -107,7 +107,7 @@ export class ServerMemory {
     return kilobytes;
   }
 
-  /** It is encoded, and goes out now: `kilobytes` are free when the last of it has been sent. */
+  /** Frees `kilobytes` after the time needed to send the list. */
   send(listBytes: number, kilobytes: number): void {
     const forNs = Math.ceil((listBytes / this.#bytesPerSecond) * NS_PER_S);
     this.#sim.schedule(forNs, this.#freeType, kilobytes, this.#process.life);
@@ -121,8 +121,8 @@ export class ServerMemory {
   }
 
   /**
-   * Protobuf is sized before it is written. The buffer of JSON doubles as it grows, and a list that
-   * has a core to grow on also keeps the smaller buffers that it has outgrown.
+   * Size of a list's encoding buffer. Protobuf is allocated exactly. A JSON buffer grows by
+   * doubling, and up to one list per core also holds its earlier, smaller buffers.
    */
   #bufferBytes(info: ResourceInfo, { count, bytes }: StoreResult, encoding: Encoding): number {
     if (encoding === 'protobuf' && info.encoding === 'protobuf') return bytes;
@@ -147,7 +147,7 @@ export class ServerMemory {
     return this.#storage.memoryBytes(this.#cacheRatio, this.#versionRatio, demand);
   }
 
-  /** These were measured with the headroom of GOGC=100 in them. */
+  /** Memory of the base, CRDs and watches. The measurements include the headroom of GOGC=100. */
   #measuredBytes(): number {
     return this.#baseBytes + this.#watches.count * this.#watchBytes;
   }

@@ -21,11 +21,10 @@ export class ServerProcess implements ReplicaCpu {
   readonly #coldness: Coldness;
   readonly #memory: MemoryId;
   alive = false;
-  /** By SIGSTOP. */
+  /** True between SIGSTOP and SIGCONT. */
   paused = false;
-  /** Grows with every start and every end; events of an older life are ignored. */
+  /** Process generation, incremented on each start and exit. Older events are ignored. */
   life = 0;
-  /** Memory that was never given back. */
   #leakedBytes = 0;
   #accountedBytes = 0;
   #isDoomed = false;
@@ -50,7 +49,7 @@ export class ServerProcess implements ReplicaCpu {
     });
   }
 
-  /** The kernel has chosen it; it is killed after what it is in the midst of. */
+  /** Listens for the OOM killer choosing this process. The listener must kill it. */
   onOomKill(listener: () => void): void {
     this.#onOom = listener;
   }
@@ -67,12 +66,12 @@ export class ServerProcess implements ReplicaCpu {
     this.host.cpu.spin(this.#cpu, Math.round(OMITTED_COST_SHARE * this.#coldness.omit(count)));
   }
 
-  /** It stands still, by a signal or with its machine. */
+  /** Whether the process or its host is paused. */
   get isFrozen(): boolean {
     return this.alive && (this.paused || this.host.state === 'paused');
   }
 
-  /** A core is free, so that work begins at once and disturbs nobody. */
+  /** Whether new work would start at once without delaying other work. */
   get hasFreeCore(): boolean {
     return this.host.cpu.runnable() < this.host.cpu.cores;
   }
@@ -83,7 +82,7 @@ export class ServerProcess implements ReplicaCpu {
     this.host.memory.set(this.#memory, bytes + this.#leakedBytes);
   }
 
-  /** So much more is held until the process ends. */
+  /** Adds memory that is held until the process exits. */
   leak(bytes: number): void {
     if (!this.alive) return;
     this.#leakedBytes += bytes;

@@ -70,16 +70,16 @@ export class Supervisor implements Probed {
     return this.#server.process.isFrozen;
   }
 
-  /** The server has been running. */
+  /** Starts the probes of a server that is already running. */
   start(): void {
     this.#probes.start(true);
   }
 
-  /** kubeadm asks /livez at startup too. */
+  /** Sends a probe. As in kubeadm, the startup probe uses /livez. */
   probe(kind: ProbeKind, timeoutNs: number, answer: (isHealthy: boolean) => void): void {
     const server = this.#server;
     if (!server.isListening) {
-      // Nobody listens: refused.
+      // Connection refused.
       answer(false);
       return;
     }

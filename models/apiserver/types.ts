@@ -5,10 +5,9 @@ import type { ApiServerScenario } from '../../spec/scenario/index.ts';
 import type { Credentials, Host } from '../machine/index.ts';
 import type { ReplicaCpu, ReplicaStorage, Transformer } from './storage/types.ts';
 
-/** What the storage of one replica is made with. */
 export interface ReplicaStorageOptions {
   readonly ctx: ModelContext;
-  /** 'kube-apiserver/0'. */
+  /** Replica name, such as 'kube-apiserver/0'. */
   readonly name: string;
   readonly replica: number;
   readonly host: Host;
@@ -22,15 +21,15 @@ export interface ApiServersOptions {
   readonly hosts: ReadonlyMap<string, Host>;
   readonly uids: Uids;
   readonly observer: ClusterObserver;
-  /** Absent: whatever anybody shows is good for ever. */
+  /** If absent, all credentials are always valid. */
   readonly credentials?: Credentials;
   /** Minor version, '1.34'. */
   readonly version: string;
-  /** Makes the storage of one replica, on the etcd that they share. */
+  /** Creates one replica's storage on the shared etcd. */
   readonly createStorage: (o: ReplicaStorageOptions) => ReplicaStorage;
 }
 
-/** What all replicas share. */
+/** Context shared by all replicas. */
 export interface ApiServerShared extends ModelContext {
   readonly scenario: ApiServerScenario;
   readonly options: ApiServersOptions;

@@ -25,7 +25,7 @@ export class WatchHandler implements WatchesOwner {
     this.#links = links;
   }
 
-  /** Its request has passed everything before storage. */
+  /** Opens the storage watch for an admitted request. */
   serve(request: Request): void {
     const { sim, storage, table, path } = this.#links();
     const watch = request.watch!;

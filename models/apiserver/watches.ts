@@ -10,9 +10,9 @@ import type { CacheWatch } from './cacher/types.ts';
 import type { Request } from './request.ts';
 
 export interface WatchesOwner {
-  /** The watch is told all that there was: its seats are free. */
+  /** Called when the initial events have been sent, so that the seats can be released. */
   onInitialized(watch: ServerWatch): void;
-  /** It is over, however it ended. */
+  /** Called when the watch closes for any reason. */
   onClosed(watch: ServerWatch): void;
 }
 
@@ -23,16 +23,16 @@ export class ServerWatch implements ServedWatch, WatchSink {
   readonly connection: number;
   readonly members: number;
   readonly arrivalNs: number;
-  /** Its request, while that is not answered or its seats are held. */
+  /** The watch's request, until the response is sent and the seats are released. */
   request: Request | null;
   watch: CacheWatch | null = null;
   slot = -1;
   closed = false;
-  /** Its client has been told 200. */
+  /** True once the server has responded 200. */
   accepted = false;
-  /** Its client has been told why not. */
+  /** True once the server has responded with an error. */
   refused = false;
-  /** All that there was has been sent; true from the start where there was little or nothing. */
+  /** True once the initial events are sent, or from the start if there are few or none. */
   initialized: boolean;
 
   constructor(table: WatchTable, request: Request, nowNs: number) {
@@ -45,13 +45,13 @@ export class ServerWatch implements ServedWatch, WatchSink {
     this.initialized = request.call.sendInitialEvents !== true;
   }
 
-  /** It never begins; the place of its request is another's from now on. */
+  /** Marks the watch as rejected and detaches its request, whose slot will be reused. */
   refuse(): void {
     this.refused = true;
     this.request = null;
   }
 
-  /** The client has gone. */
+  /** Called when the client closes the watch. */
   stop(): void {
     this.#table.close(this);
   }
@@ -84,7 +84,7 @@ export class ServerWatch implements ServedWatch, WatchSink {
     return this.watch?.lastBookmark() ?? null;
   }
 
-  /** It is too slow, the cache is not what it was, or the server shuts down. */
+  /** Ends the watch because it is too slow, the cache relists, or the server shuts down. */
   end(reason: string): void {
     if (this.closed) return;
     this.#table.close(this);
@@ -105,10 +105,10 @@ export class WatchTable {
   readonly #open: Level;
   readonly #places: (ServerWatch | null)[] = [];
   readonly #free: number[] = [];
-  /** Grows with each use of a place. */
+  /** Use count of each slot, to ignore stale timeouts. */
   readonly #uses: number[] = [];
   readonly #timeoutType: number;
-  /** Members counted. */
+  /** Open watches, counting each client that a watch represents. */
   count = 0;
 
   constructor(
@@ -130,7 +130,7 @@ export class WatchTable {
     });
   }
 
-  /** When a watch that begins now will be ended. */
+  /** Returns the client's timeout, or draws the server's. */
   timeoutNs(askedNs: number | undefined): number {
     if (askedNs !== undefined && askedNs > 0) return askedNs;
     return Math.round(this.#minTimeoutNs * (1 + this.#timeouts.uniform()));
@@ -142,17 +142,17 @@ export class WatchTable {
     this.#uses[slot] = ((this.#uses[slot] ?? 0) + 1) | 0;
     watch.slot = slot;
     this.#count(watch.members);
-    // Where very many watches open at once the time of one may be over before its turn comes.
+    // If many watches open at once, a deadline may pass before its watch is added.
     const atNs = Math.max(deadlineNs, this.#sim.nowNs);
     this.#sim.scheduleAt(atNs, this.#timeoutType, slot, this.#uses[slot]);
   }
 
-  /** All that there was has been sent. */
+  /** Called when a watch has sent its initial events. */
   initialized(watch: ServerWatch): void {
     this.#owner.onInitialized(watch);
   }
 
-  /** Nothing is sent any more. */
+  /** Closes a watch without notifying its client. */
   close(watch: ServerWatch): void {
     if (watch.closed) return;
     watch.closed = true;
@@ -166,12 +166,12 @@ export class WatchTable {
     this.#owner.onClosed(watch);
   }
 
-  /** Those that are open. */
+  /** Returns the open watches. */
   list(): ServerWatch[] {
     return this.#places.filter((watch) => watch !== null);
   }
 
-  /** The process is gone: nobody is told anything. */
+  /** Drops all watches without callbacks when the process exits. */
   drop(): void {
     for (const watch of this.#places) if (watch !== null) watch.closed = true;
     this.#places.length = 0;

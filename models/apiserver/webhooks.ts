@@ -23,8 +23,8 @@ import type { Request } from './request.ts';
 export const WEBHOOK_BUCKETS = [0.005, 0.025, 0.1, 0.5, 1, 2.5, 10, 25];
 
 /**
- * 'timeout': a black hole; 'refused': nobody listens, known at once; 'error': it answers with an
- * error, after its usual time.
+ * 'timeout': no response. 'refused': the connection is refused at once. 'error': an error response
+ * after the usual latency.
  */
 export type WebhookOutage = 'none' | 'timeout' | 'refused' | 'error';
 
@@ -72,7 +72,7 @@ export class Webhook {
     this.#latency = createSampler(options.latency, this.#stream);
   }
 
-  /** Another latency from now on; null: its own again. */
+  /** Overrides the latency; null restores the configured latency. */
   setLatency(latency: DistributionSpec | null): void {
     this.#latency = createSampler(latency ?? this.options.latency, this.#stream);
   }
@@ -81,13 +81,13 @@ export class Webhook {
     const { resources, verbs } = this.options;
     // Rules name resources, not their subresources.
     if (kind.subresource !== '') return false;
-    // `*` means the heartbeats too (plugin/webhook/predicates/rules/rules.go).
+    // `*` also matches node leases (plugin/webhook/predicates/rules/rules.go).
     if (!resources.some((r) => r === '*' || r === kind.info.name)) return false;
     const operation = operationOf(kind.verb);
     return operation !== null && verbs.some((v) => v === '*' || v === operation);
   }
 
-  /** Time of one call that begins at `atNs`; negative: it failed after that time. */
+  /** Returns the duration of one call (ns), or `-duration - 1` if it fails the request. */
   call(atNs: number): number {
     const { timeoutNs } = this.options;
     let ns = this.outage === 'refused' ? 0 : this.#latency.next(atNs);
@@ -124,9 +124,9 @@ function operationOf(verb: RequestKind['verb']): 'create' | 'update' | 'delete' 
 interface Matching {
   readonly mutating: readonly Webhook[];
   readonly validating: readonly Webhook[];
-  /** Of the changing ones, those that are called again when a later one has run. */
+  /** Mutating webhooks that are reinvoked after a later one has run. */
   readonly again: readonly Webhook[];
-  /** To the version that is stored; one at most. */
+  /** The webhook that converts to the storage version, if any. */
   readonly converting: readonly Webhook[];
 }
 
@@ -162,14 +162,14 @@ export class WebhookTable {
     return null;
   }
 
-  /** Calls that a request of this kind makes. */
+  /** Number of webhook calls that the request makes. */
   callsOf(request: Request): number {
     if (this.all.length === 0) return 0;
     const { mutating, validating, again, converting } = this.#matching(request.kind);
     return mutating.length + validating.length + again.length + converting.length;
   }
 
-  /** Draws how long the webhooks take, and whether one of them fails. Read it at once. */
+  /** Draws the webhooks' total latency and outcome. The next call reuses the returned object. */
   admit(kind: RequestKind, nowNs: number): Admission {
     const { mutating, validating, again, converting } = this.#matching(kind);
     const admission = this.#admission;
@@ -219,7 +219,7 @@ export class WebhookTable {
   }
 }
 
-/** Those that an admission plugin calls that is on; conversion is no admission. */
+/** Returns the webhooks whose admission plugin is enabled, and all conversion webhooks. */
 export function calledWebhooks(scenario: ApiServerScenario): WebhookScenario[] {
   const { webhooks, admissionPlugins } = scenario;
   return webhooks.filter(

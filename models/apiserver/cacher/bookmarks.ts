@@ -11,20 +11,20 @@ import type { CacheWatcher } from './watcher.ts';
 /** cacher.go `defaultBookmarkFrequency`; a watch that ends gets one shortly before. */
 const PERIOD_S = 60;
 const LAST_S = 2;
-/** Seconds of which the versions are known: a period, and the last bookmark of a watch. */
+/** Seconds of version history kept: one period, plus a margin for a watch's final bookmark. */
 const KEPT_S = 64;
-/** Spreads what follows each other evenly. */
+/** Multiples of the golden ratio spread consecutive slots evenly over the period. */
 const GOLDEN = 0.6180339887498949;
 
 export class Bookmarks {
-  /** By second of the period: members whose turn it is then. */
+  /** Number of watchers due a bookmark in each second of the period. */
   readonly #members = new Float64Array(PERIOD_S);
-  /** What had been dispatched at the beginning of each of the last seconds. */
+  /** The last dispatched revision at the start of each recent second. */
   readonly #versions = new Float64Array(KEPT_S);
 
   add(watcher: CacheWatcher, nowNs: number): void {
     const second = Math.ceil(nowNs / 1e9);
-    // Those of the first moments are of a cluster that has been running: opened at any time.
+    // Watches opened in the first second represent older watches, so their phases are spread.
     const part = second <= 1 ? (watcher.slot * GOLDEN) % 1 : 0;
     watcher.bookmarksFromS = second - Math.floor(part * PERIOD_S);
     this.#members[turnOf(watcher)] += watcher.members;
@@ -34,13 +34,13 @@ export class Bookmarks {
     this.#members[turnOf(watcher)] -= watcher.members;
   }
 
-  /** A second begins, all up to `version` is dispatched. Returns how many members are told so. */
+  /** Records the dispatched `version` for this second. Returns the number of bookmarks due. */
   tick(second: number, version: number): number {
     this.#versions[second % KEPT_S] = version;
     return this.#members[second % PERIOD_S];
   }
 
-  /** The version that a watch was told last; 0: none. */
+  /** The version of a watch's latest bookmark; 0 if none. */
   lastOf({ bookmarksFromS, deadlineNs }: CacheWatcher, nowNs: number): number {
     const nowS = Math.floor(nowNs / 1e9);
     const lastS = Math.floor(deadlineNs / 1e9) - LAST_S;
@@ -51,7 +51,7 @@ export class Bookmarks {
   }
 }
 
-/** A second has begun since it was opened: a streamed list gets a bookmark at the first. */
+/** Whether the watch has seen a once-per-second tick, which gives a streamed list a bookmark. */
 export function hasMetTick({ bookmarksFromS }: CacheWatcher, nowNs: number): boolean {
   return nowNs >= bookmarksFromS * 1e9;
 }

@@ -2,7 +2,7 @@
 import type { Constants } from '../../../engine/core/index.ts';
 import { Encoder } from '../encoder.ts';
 
-/** Frame, type and version: nothing else is in one. */
+/** A bookmark contains only a frame, a type and a version. */
 export const BOOKMARK_BYTES = 200;
 
 export class CacherCosts {

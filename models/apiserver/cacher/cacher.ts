@@ -38,7 +38,7 @@ import { Watchers } from './watchers.ts';
 
 /** etcd3/store.go `maxLimit`. */
 const PAGE_OBJECTS = 10_000;
-/** cacher.go `NewCacherFromConfig`: between two runs of `startCaching`, however they ended. */
+/** Pause between two runs of `startCaching` (cacher.go `NewCacherFromConfig`). */
 const REST_NS = 1e9;
 /** util.go `calculateRetryAfterForUnreadyCache`: e^0.06 a second, within 1 to 30 s. */
 const RETRY_AFTER_BASE = 1.0618365465453596;
@@ -50,11 +50,11 @@ const BUCKETS_DISPATCH = [
 ];
 
 export interface WatchCacheOptions {
-  /** Waiting reads ask etcd how far it is (1.31). */
+  /** Whether waiting reads request progress notifications from etcd (1.31). */
   readonly asksForProgress: boolean;
-  /** It keeps objects; else it only passes changes on, from its first use. */
+  /** If false, no objects are stored; changes are only forwarded to watches. */
   readonly isCache: boolean;
-  /** It is compared with etcd every few minutes (1.34). */
+  /** Whether the cache is compared with etcd every few minutes (1.34). */
   readonly isChecked: boolean;
   readonly onReady: () => void;
 }
@@ -66,11 +66,11 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   readonly dispatcher: Dispatcher;
   readonly reads: FreshReads;
   readonly readiness: ReadyWaits;
-  /** Grows when the process dies or the cache begins anew. */
+  /** Incremented when the process exits or the cache relists, to invalidate pending events. */
   life = 0;
   isReady = false;
   resourceVersion = 0;
-  // As the caller of etcd.
+  // Fields of `EtcdCall`.
   readonly deadlineNs = Infinity;
   readonly json: boolean;
   readonly decoders: number;
@@ -82,19 +82,19 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   readonly #feed: EtcdFeed;
   readonly #objects = new ObjectIndex();
   readonly #ring = new EventRing();
-  /** By node: revision of the last change of a pod on it. It spares a search of the ring. */
+  /** Revision of the last pod change on each node. Avoids searching the event history. */
   readonly #changedOn = new Map<string, number>();
   readonly #watchers: Watchers;
-  /** Used within one call. */
+  /** Scratch array for `interestedWatchers`. */
   readonly #interested: CacheWatcher[] = [];
   readonly #watcherHost: WatcherHost;
   readonly #onReady: () => void;
   #read: GroupRead | null = null;
   #isRunning = false;
-  /** Revision up to which watches have been told. */
+  /** The last revision dispatched to watches. */
   #dispatched = 0;
   readonly #bookmarks = new Bookmarks();
-  /** Since when it is not ready. */
+  /** When the cache last became unready. */
   #downSinceNs = 0;
   readonly #check: ConsistencyCheck | null;
   readonly #initTally: Tally;
@@ -167,7 +167,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     return this.#objects.bytes;
   }
 
-  /** Of versions that are kept only for watches that are behind. */
+  /** Bytes of old object versions that only the event history holds. */
   get historyBytes(): number {
     return this.#ring.bytes;
   }
@@ -176,7 +176,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     return this.#watchers.members;
   }
 
-  /** Objects and events that it keeps in memory. */
+  /** Number of events in the history. */
   get historySize(): number {
     return this.#ring.size;
   }
@@ -185,7 +185,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     this.#watchers.concerned(object, null, this.#interested);
     let members = 0;
     for (const watcher of this.#interested) {
-      // pkg/util/flowcontrol/watch_tracker.go `updateIndexLocked` passes over those of one node.
+      // Per-node watches are skipped (pkg/util/flowcontrol/watch_tracker.go `updateIndexLocked`).
       if (watcher.scope.fieldSelector?.field !== 'spec.nodeName') members += watcher.members;
     }
     return members;
@@ -203,7 +203,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     return this.#objects.candidates(scope);
   }
 
-  /** What a refused client is told to wait. */
+  /** Retry-After for requests rejected while the cache is not ready. */
   get retryAfterS(): number {
     const downS = (this.#shared.ctx.sim.nowNs - this.#downSinceNs) / 1e9;
     let value = 1;
@@ -228,12 +228,12 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     this.#fill(objects as KubeObject[], keys.revision);
   }
 
-  /** Somebody lists or watches what is not cached: from now on its changes are followed. */
+  /** Starts following an uncached resource on its first list or watch. */
   startOnce(): void {
     if (!this.#isRunning) this.start(false);
   }
 
-  /** The process died. */
+  /** Called when the process exits. */
   stop(): void {
     this.#isRunning = false;
     this.#clear();
@@ -254,7 +254,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     this.dispatcher.reset();
   }
 
-  /** The etcd watch cannot go on. */
+  /** Relists because the etcd watch cannot continue. */
   onEnd(): void {
     const { sim } = this.#shared.ctx;
     this.#clear();
@@ -363,14 +363,14 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     return revision >= this.resourceVersion || this.#ring.reaches(revision);
   }
 
-  /** Begins with the changes after `revision`. */
+  /** Opens a watch that starts with the changes after `revision`. */
   watchAfter(start: WatchStart, revision: number): CacheWatcher {
     const isTold = revision >= this.resourceVersion || this.#isUnchanged(start.scope, revision);
     const events = isTold ? [] : this.#ring.since(revision);
     return this.#open(start, null, events, revision);
   }
 
-  /** A watch of one node's pods, or of one object that is there, has missed nothing since then. */
+  /** Whether a watch of one node's pods, or one existing object, has no events after `revision`. */
   #isUnchanged({ fieldSelector, namespace }: Scope, revision: number): boolean {
     if (fieldSelector === null || fieldSelector.field === 'spec.clusterIP') return false;
     if (fieldSelector.field === 'spec.nodeName') {
@@ -382,13 +382,13 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     return object !== undefined && object.resourceVersion <= revision;
   }
 
-  /** Begins with these objects, the state at this revision, and what has changed since. */
+  /** Opens a watch that starts with `objects`, the state at revision `at`, then later changes. */
   watchFromState(start: WatchStart, objects: readonly KubeObject[], at: number): CacheWatcher {
     const events = at < this.resourceVersion ? this.#ring.since(at) : [];
     return this.#open(start, objects, events, at);
   }
 
-  /** `start` of the watch makes it send. */
+  /** Registers a watch. The caller must call its `start`. */
   #open(
     start: WatchStart,
     objects: readonly KubeObject[] | null,
@@ -405,7 +405,7 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     return watcher;
   }
 
-  /** A second begins. Returns how many bookmarks it brings, members counted. */
+  /** Called once per second. Returns the number of bookmarks sent in that second. */
   countBookmarks(second: number): number {
     const count = this.#bookmarks.tick(second, this.#dispatched);
     if (count > 0) this.#sent.add(count);

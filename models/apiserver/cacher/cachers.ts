@@ -8,9 +8,9 @@ import type { WatchCache } from './cacher.ts';
 import { CacherCosts } from './cacher-costs.ts';
 import type { CacheWatcher } from './watcher.ts';
 
-/** Bookmarks that are charged as one piece of work, where there are cores enough. */
+/** Bookmarks per CPU job, if there are enough cores. */
 const BOOKMARKS_TOGETHER = 16;
-/** Half a turn of Go's scheduler, as a part may begin in the turn of the dispatcher. */
+/** Half of Go's time slice, because a job may start within the dispatcher's slice. */
 const PART_NS_MAX = 5e6;
 
 export class Cachers {
@@ -19,7 +19,7 @@ export class Cachers {
   readonly tasks: CpuTasks;
   readonly costs: CacherCosts;
   readonly name: string;
-  /** Number of the replica, for what is done once per replica. */
+  /** Index of the replica, used to encode each event once per replica. */
   readonly replica: number;
   /** Cores over which identical watches spread. */
   readonly cores: number;
@@ -28,12 +28,12 @@ export class Cachers {
   readonly budgetType: number;
   readonly freshType: number;
   readonly #watcherType: number;
-  // Open watches: slots are reused, `lives` tells a late event from the watch that lives there now.
+  // Open watches. Slots are reused; `lives` detects events meant for a slot's previous watch.
   readonly #watchers: (CacheWatcher | null)[] = [];
   readonly #lives: number[] = [];
   readonly #jobs: number[] = [];
   readonly #free: number[] = [];
-  // Bookmarks, by the second.
+  // State of the once-per-second bookmark tick.
   readonly #secondType: number;
   readonly #bookmarkedType: number;
   #ticking = false;
@@ -89,8 +89,9 @@ export class Cachers {
   }
 
   /**
-   * Work of one watch; of each of its members, over the cores. They are goroutines of their own,
-   * all before whoever comes later: so no part is long enough to be sent to the end of the queue.
+   * Runs `workNs` for each client that the watch represents, spread over the cores. Real watches
+   * are separate goroutines that all run before later work, so jobs are kept too short to be
+   * preempted.
    */
   execute(watcher: CacheWatcher, workNs: number, account?: Account): void {
     const { slot, members } = watcher;
@@ -108,7 +109,7 @@ export class Cachers {
     this.#watchers[slot]?.onDone();
   }
 
-  /** While there are watches. */
+  /** Schedules the next bookmark tick if any watch is open. */
   #tick(): void {
     if (this.#ticking || this.#free.length === this.#watchers.length) return;
     this.#ticking = true;
@@ -116,7 +117,7 @@ export class Cachers {
     sim.scheduleAt((Math.floor(sim.nowNs / 1e9) + 1) * 1e9, this.#secondType, 0, this.#life);
   }
 
-  /** What bookmarks take of the cores; nobody waits for the end of it. */
+  /** Charges the CPU time of this second's bookmarks as background work. */
   #onSecond(): void {
     const second = Math.round(this.ctx.sim.nowNs / 1e9);
     let count = 0;
@@ -130,7 +131,7 @@ export class Cachers {
     this.#tick();
   }
 
-  /** The process died. */
+  /** Drops all watches when the process exits. */
   reset(): void {
     this.#life++;
     this.#ticking = false;

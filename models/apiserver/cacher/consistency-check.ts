@@ -14,7 +14,6 @@ const PERIOD_NS = 300e9;
 const PERIOD_JITTER = 0.5;
 const PAGE_OBJECTS = 10_000;
 
-/** The cache that is compared. */
 export interface CheckedCache {
   readonly isReady: boolean;
   readonly size: number;
@@ -50,7 +49,7 @@ export class ConsistencyCheck implements EtcdCall {
     this.#listItemNs = listItemNs;
   }
 
-  /** `isRunning`: somewhere within a period that began before. */
+  /** Schedules the first check. If `isRunning`, a random part of the period has already passed. */
   start(isRunning: boolean): void {
     this.#read = null;
     const share = isRunning ? this.#jitter.uniform() : 1;

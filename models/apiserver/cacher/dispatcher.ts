@@ -19,7 +19,7 @@ import { TimeBudget } from './time-budget.ts';
 import type { CacheWatcher } from './watcher.ts';
 import type { Watchers } from './watchers.ts';
 
-/** What stays in a local run queue that overflows (Go runtime/proc.go `runqputslow`). */
+/** Goroutines left in a local run queue after overflow (Go runtime/proc.go `runqputslow`). */
 const LOCAL_GOROUTINES = 128;
 
 export interface DispatcherHost {
@@ -30,9 +30,9 @@ export interface DispatcherHost {
     readonly dispatchWatcherNs: number;
   };
   hasFreeCore(): boolean;
-  /** Work of the goroutine; `onWorked` comes after it. */
+  /** Runs a CPU job of the dispatch goroutine, then calls `onWorked`. */
   execute(workNs: number, events: number): void;
-  /** Comes back as `onBudgetSpent`. */
+  /** Schedules `onBudgetSpent`. */
   budgetAfter(delayNs: number): EventId;
   cancel(event: EventId): void;
   onDispatched(revision: number, tookNs: number): void;
@@ -46,7 +46,7 @@ export class Dispatcher {
   #queue: KeyEvent[] = [];
   #arrivedNs: number[] = [];
   #head = 0;
-  /** Events of the piece of work at hand. */
+  /** Number of events in the current CPU job. */
   #taken = 0;
   readonly #concerned: CacheWatcher[] = [];
   readonly #offered: CacheWatcher[] = [];
@@ -63,7 +63,7 @@ export class Dispatcher {
     return this.#queue.length - this.#head;
   }
 
-  /** `#next` when idle: begin. */
+  /** Queues an event, and starts dispatching if idle. */
   add(event: KeyEvent): void {
     this.#queue.push(event);
     this.#arrivedNs.push(this.#host.clock.nowNs);
@@ -80,7 +80,7 @@ export class Dispatcher {
     this.#budgetEvent = NO_EVENT;
   }
 
-  /** Nobody watches: all that waits is one piece of work. */
+  /** Starts the next CPU job: one event, or all queued events if there are no watchers. */
   #next(): void {
     const left = this.queued;
     if (left === 0) {
@@ -118,7 +118,7 @@ export class Dispatcher {
       if (this.#waitsFor(watcher, goroutines)) this.#blocked.push(watcher);
       else offered[count++] = watcher;
     }
-    // It keeps its core while there are events: its next work comes before theirs.
+    // The dispatcher keeps its core while it has events, so its next job precedes the watchers'.
     if (this.#blocked.length === 0) this.#end();
     else {
       const budgetNs = this.#budget.take(this.#host.clock.nowNs);
@@ -128,13 +128,13 @@ export class Dispatcher {
     for (let i = 0; i < count; i++) offered[i].offer(event);
   }
 
-  /** `goroutines`: of all watches that the event concerns. */
+  /** Whether dispatch blocks on a watcher. `goroutines` counts all watchers of the event. */
   #waitsFor(watcher: CacheWatcher, goroutines: number): boolean {
     if (!watcher.isFull) return false;
     return watcher.isHeldUp || goroutines > LOCAL_GOROUTINES || this.#host.hasFreeCore();
   }
 
-  /** A watcher has room, or is gone. */
+  /** Called when a watcher has buffer space again or has closed. */
   onRoom(watcher: CacheWatcher): void {
     if (this.#blocked.length === 0) return;
     const at = this.#blocked.indexOf(watcher);
@@ -148,7 +148,7 @@ export class Dispatcher {
     this.#end();
   }
 
-  /** Those that still have no room are too slow. */
+  /** Terminates the watchers whose buffers are still full. */
   onBudgetSpent(): void {
     this.#budgetEvent = NO_EVENT;
     const slow = this.#blocked.splice(0);

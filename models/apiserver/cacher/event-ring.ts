@@ -14,7 +14,7 @@ const FRESH_NS = 75e9;
 export class EventRing {
   capacity = CAPACITY_MIN;
   size = 0;
-  /** Of the versions that only history keeps: what each event replaced. */
+  /** Total size of the previous object versions, which only the history holds. */
   bytes = 0;
   /** Revision of the LIST that filled the cache; history begins after it. */
   listRevision = 0;
@@ -24,7 +24,7 @@ export class EventRing {
   /** An event has been dropped since the LIST. */
   #dropped = false;
 
-  /** A new LIST: what came before is not known any more. */
+  /** Clears the history after a relist. */
   reset(listRevision: number): void {
     this.size = 0;
     this.bytes = 0;
@@ -34,7 +34,7 @@ export class EventRing {
     this.#events.fill(undefined);
   }
 
-  /** One that stands for several takes as many places. */
+  /** Adds an event, using one entry for each copy that it represents. */
   push(event: KeyEvent, nowNs: number): void {
     for (let copy = 0; copy < event.copies; copy++) this.#push(event, nowNs);
   }
@@ -48,7 +48,7 @@ export class EventRing {
     this.bytes += replacedBytes(event);
   }
 
-  /** Changes after this revision are all here. */
+  /** Whether the history holds every change after this revision. */
   reaches(revision: number): boolean {
     if (!this.#dropped && this.listRevision > 0) return revision >= this.listRevision;
     if (this.size === 0) return false;

@@ -6,7 +6,7 @@
 import type { KubeObject, WatchEvent, WatchEventType } from '../../../spec/objects/index.ts';
 import type { KeyEvent } from '../../etcd/index.ts';
 
-/** An event, and of a change's first one: who has encoded it, and what else it is to watchers. */
+/** A watch event. The first one built for a change also tracks encodings and links the others. */
 export class ChangeEvent implements WatchEvent {
   readonly type: WatchEventType;
   readonly object: KubeObject | null;
@@ -14,9 +14,9 @@ export class ChangeEvent implements WatchEvent {
   readonly initialEventsEnd: boolean;
   readonly reason = '';
   readonly copies: number;
-  /** Bit i: replica i has encoded the change as it is stored. */
+  /** Bit i is set once replica i has encoded the change in its storage encoding. */
   encodedBy = 0;
-  /** The same of other forms, which few ask for. */
+  /** Like `encodedBy`, for the rarely requested other encodings. */
   otherForms: Map<string, number> | null = null;
   next: ChangeEvent | null = null;
 
@@ -43,7 +43,7 @@ export function previousOf(event: KeyEvent): KubeObject | null {
   return event.previous as KubeObject | null;
 }
 
-/** The change as an event of this type; leaving a selector is a delete of the version before. */
+/** Returns the shared watch event of this type. DELETED carries the previous object version. */
 export function watchEvent(event: KeyEvent, type: 'ADDED' | 'MODIFIED' | 'DELETED'): WatchEvent {
   const first = event.view as ChangeEvent | null;
   for (let view = first; view !== null; view = view.next) if (view.type === type) return view;
@@ -67,8 +67,9 @@ export function makeEvent(
 }
 
 /**
- * True the first time that this replica asks for a change in a form ('': as it is stored): it has
- * to encode it (pkg/storage/cacher/caching_object.go `CacheEncode`). The change has events.
+ * Returns true the first time a replica needs a change in this encoding ('' = storage encoding),
+ * and so must encode it (pkg/storage/cacher/caching_object.go `CacheEncode`). Call `watchEvent`
+ * first.
  */
 export function encodesFirst(event: KeyEvent, replica: number, form: string): boolean {
   const view = event.view as ChangeEvent;

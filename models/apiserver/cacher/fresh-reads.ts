@@ -17,7 +17,7 @@ interface WaitingRead {
 export interface FreshReadsHost {
   readonly clock: { readonly nowNs: number };
   readonly cache: { readonly resourceVersion: number };
-  /** Comes back as `onTick` after this. */
+  /** Schedules `onTick`. */
   tickAfter(delayNs: number): void;
   requestProgress(): void;
 }
@@ -25,7 +25,7 @@ export interface FreshReadsHost {
 export class FreshReads {
   readonly #host: FreshReadsHost;
   readonly #waited: Tally;
-  /** Before 1.31 nobody asks etcd, and only events and its own notifications help. */
+  /** Whether to request progress. Before 1.31, reads wait for events or periodic notifications. */
   readonly #asks: boolean;
   #waiting: WaitingRead[] = [];
   #ticking = false;
@@ -44,11 +44,11 @@ export class FreshReads {
       return;
     }
     this.#waiting.push({ revision, sinceNs: nowNs, done });
-    // The timer has run out while nobody waited.
+    // No timer is running, so progress can be requested at once.
     if (!this.#ticking) this.onTick();
   }
 
-  /** The cache moved on. */
+  /** Completes the reads whose revision the cache has reached. */
   onAdvance(): void {
     if (this.#waiting.length === 0) return;
     const { resourceVersion } = this.#host.cache;
@@ -65,13 +65,13 @@ export class FreshReads {
     this.#host.tickAfter(PROGRESS_NS);
   }
 
-  /** The cache is not ready any more; a tick that is under way does not come. */
+  /** Fails all reads when the cache becomes unready. The pending tick will not fire. */
   fail(): void {
     this.#ticking = false;
     this.#end(() => true, false);
   }
 
-  /** The process died: nobody hears of it. */
+  /** Drops all reads without callbacks when the process exits. */
   reset(): void {
     this.#waiting = [];
     this.#ticking = false;

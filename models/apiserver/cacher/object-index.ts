@@ -46,7 +46,7 @@ export class ObjectIndex {
     this.#byNode = null;
   }
 
-  /** Objects among which all of this scope are. */
+  /** Returns a superset of the objects in the scope. */
   candidates(scope: Scope): Iterable<KubeObject> {
     const { fieldSelector, namespace } = scope;
     if (fieldSelector?.field === 'spec.nodeName') {

@@ -14,7 +14,7 @@ export class ReadyWaits {
     this.#tasks = tasks;
   }
 
-  /** One of the two is called. */
+  /** Calls either `onReady` or `onTimeout`, never both. */
   wait(deadlineNs: number, onReady: () => void, onTimeout: () => void): void {
     this.#waiting.add(onReady);
     if (deadlineNs === Infinity) return;
@@ -29,7 +29,7 @@ export class ReadyWaits {
     for (const onReady of waiting) onReady();
   }
 
-  /** The process died: nobody hears of it. */
+  /** Drops all waiters without callbacks when the process exits. */
   reset(): void {
     this.#waiting.clear();
   }

@@ -9,7 +9,7 @@ export class TimeBudget {
   #budgetNs = 0;
   #refreshedNs = 0;
 
-  /** Everything that is there; what was not used is given back. */
+  /** Takes the whole budget. The caller returns the unused part with `giveBack`. */
   take(nowNs: number): number {
     const seconds = Math.floor((nowNs - this.#refreshedNs) / 1e9);
     this.#refreshedNs += seconds * 1e9;

@@ -7,37 +7,39 @@ import type { Scope } from './scope.ts';
 
 export interface Cacher {
   readonly resource: ResourceName;
-  /** Filled by its first LIST, and not in the middle of another one. */
+  /** True once the initial LIST has finished; false during a relist. */
   readonly isReady: boolean;
-  /** Revision that it has reached (by events and progress notifications). */
+  /** Revision that the cache has reached, through events and progress notifications. */
   readonly resourceVersion: number;
-  /** Objects in it. */
+  /** Number of cached objects. */
   readonly size: number;
-  /** Bytes of the objects in it. */
+  /** Total size of the cached objects. */
   readonly bytes: number;
-  /** Open watches, members counted; and of them those that a change of `object` concerns. */
+  /** Open watches, counting each client that a watch represents. */
   readonly watchers: number;
   interestedWatchers(object: KubeObject): number;
-  /** As of `resourceVersion`, and nothing is charged. */
+  /** Returns the cached object without charging CPU time. */
   get(path: string): KubeObject | undefined;
-  /** Objects in the order in which they came. */
+  /** Objects in insertion order. */
   values(): Iterable<KubeObject>;
-  /** Objects among which all of this scope are. */
+  /** Returns a superset of the objects in the scope. */
   candidates(scope: Scope): Iterable<KubeObject>;
 }
 
 /** One open watch. */
 export interface CacheWatch {
-  /** The client went away, or the server ends it: nothing is sent any more, `end` is not called. */
+  /** Stops sending events, without calling `sink.end`. */
   stop(): void;
-  /** As `ServedWatch` has it. */
+  /** See `ServedWatch.resume`. */
   resume(): void;
   /** False once it was stopped or terminated (then `sink.end` was called with the reason). */
   readonly isOpen: boolean;
-  /** More of its beginning is left than its channel takes (cache_watcher.go `processInterval`). */
+  /**
+   * Whether more initial events remain than fit the channel (cache_watcher.go `processInterval`).
+   */
   readonly isCatchingUp: boolean;
-  /** Last resourceVersion that was sent, bookmarks apart. */
+  /** Last resourceVersion sent, excluding periodic bookmarks. */
   readonly resourceVersion: number;
-  /** As `ServedWatch` has it; of one that is not open any more, as it ended. */
+  /** See `ServedWatch.lastBookmark`. A closed watch returns its final bookmark. */
   lastBookmark(): WatchEvent | null;
 }

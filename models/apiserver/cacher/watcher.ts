@@ -24,10 +24,10 @@ import { currentOf, encodesFirst, makeEvent, previousOf, watchEvent } from './ev
 import { inScope, type Scope } from './scope.ts';
 import type { CacheWatch } from './types.ts';
 
-/** Events of one piece of work: buffered ones, and objects of the beginning. */
+/** Maximum buffered events, and initial objects, per CPU job. */
 const BATCH_EVENTS = 16;
 const BATCH_OBJECTS = 256;
-/** A piece ends with the event that makes it so large: small beside a window. */
+/** A batch ends on reaching this size, which is small compared with an HTTP/2 window. */
 const BATCH_BYTES = 256 * 1024;
 /** Frame and type of an event besides its object. */
 const EVENT_BYTES = 40;
@@ -43,41 +43,41 @@ export interface WatcherHost {
     readonly sendByteNs: number;
     readonly encoder: Encoder;
   };
-  /** Work of this watcher; `onDone` of it comes. */
+  /** Runs a CPU job for the watcher, then calls its `onDone`. */
   execute(watcher: CacheWatcher, workNs: number): void;
-  /** There is room in its buffer again. */
+  /** Called when the watcher has buffer space. */
   onRoom(watcher: CacheWatcher): void;
-  /** It is over: take it out. */
+  /** Unregisters a closed watcher. */
   remove(watcher: CacheWatcher): void;
-  /** The version that its last bookmark had; 0: there was none. */
+  /** The version of the watcher's latest bookmark; 0 if none. */
   lastBookmark(watcher: CacheWatcher): number;
-  /** So many events were sent. */
+  /** Counts sent events. */
   count(events: number, bytes: number): void;
 }
 
-/** What a new watch asks for. */
+/** Parameters of a watch request. */
 export interface WatchStart {
   readonly scope: Scope;
   readonly sink: WatchSink;
   readonly members: number;
   readonly deadlineNs: number;
   readonly bookmarks: boolean;
-  /** After the objects of the beginning comes the bookmark that says so (WatchList). */
+  /** Whether a bookmark marks the end of the initial objects (WatchList). */
   readonly endsInitial: boolean;
   readonly metadataOnly: boolean;
   readonly encoding: Encoding;
 }
 
-/** What its cache gives it to begin with. */
+/** The initial state that the cache gives a new watch. */
 export interface WatchBeginning {
-  /** State at the beginning, as ADDED; null where it begins with a resourceVersion. */
+  /** Initial objects, sent as ADDED; null if the watch resumes from a resourceVersion. */
   readonly objects: readonly KubeObject[] | null;
   readonly objectsRevision: number;
-  /** Changes up to here are in the beginning. */
+  /** The initial state includes all changes up to this revision. */
   readonly revision: number;
-  /** Changes since its resourceVersion. */
+  /** Changes since the watch's starting resourceVersion. */
   readonly events: readonly KeyEvent[];
-  /** Places in its two channels. */
+  /** Combined capacity of the watcher's input and result channels. */
   readonly bufferSize: number;
 }
 
@@ -86,9 +86,9 @@ export class CacheWatcher implements CacheWatch {
   readonly members: number;
   readonly deadlineNs: number;
   readonly bookmarks: boolean;
-  /** Changes up to here are none of dispatch's business. */
+  /** The dispatcher skips changes up to this revision. */
   readonly #fromRevision: number;
-  /** Where its cache keeps it, and from when its bookmarks are counted; of no meaning to itself. */
+  /** Set by the cache: the watcher's slot, and the second from which bookmarks are timed. */
   slot = -1;
   bookmarksFromS = 0;
   isOpen = true;
@@ -102,20 +102,20 @@ export class CacheWatcher implements CacheWatch {
   #endsInitial: boolean;
   readonly #metadataOnly: boolean;
   readonly #encoding: Encoding;
-  /** What dispatch gave, or the beginning: an event, and what it comes from. */
+  /** Events waiting to be sent, and the etcd event behind each. */
   #pending: WatchEvent[] = [];
   #sources: KeyEvent[] = [];
   #head = 0;
-  /** Events of the beginning among them: they take no room. */
+  /** Number of pending initial events, which use no buffer space. */
   #free = 0;
-  /** Its goroutine works, or is blocked in a write. */
+  /** Whether the goroutine is busy, and whether it is blocked in a write. */
   #isBusy = false;
   #isBlocked = false;
-  /** It is too slow and gets no more events, but sends what it has. */
+  /** The watcher was too slow: it gets no new events but sends those it has. */
   #isDraining = false;
   #sending: readonly WatchEvent[] = NONE;
   #sendingBytes = 0;
-  /** The last one, once it is over. */
+  /** The final bookmark, saved when the watch closes. */
   #bookmark: WatchEvent | null = null;
 
   constructor(host: WatcherHost, start: WatchStart, beginning: WatchBeginning) {
@@ -138,18 +138,17 @@ export class CacheWatcher implements CacheWatch {
     this.#free = this.#pending.length;
   }
 
-  /** Begins to send. */
   start(): void {
     this.#next();
   }
 
-  /** Events in its buffer. */
+  /** Number of events that use buffer space. */
   get buffered(): number {
     return Math.max(0, this.#pending.length - this.#head - this.#free);
   }
 
   get isFull(): boolean {
-    // The objects of the beginning fill the second of its two channels.
+    // Initial objects fill the result channel, which leaves half of the buffer.
     return this.buffered >= (this.#objects === null ? this.#bufferSize : this.#bufferSize / 2);
   }
 
@@ -158,18 +157,18 @@ export class CacheWatcher implements CacheWatch {
     return objects + this.#free > this.#bufferSize / 2;
   }
 
-  /** A core would not empty its buffer: its client does not read, or there are objects to send. */
+  /** Whether the buffer is stalled by a slow client or by initial objects, not by lack of CPU. */
   get isHeldUp(): boolean {
     return this.#isBlocked || this.#objects !== null;
   }
 
-  /** The change, as this watcher sees it; false: it does not. */
+  /** Queues the change if it is in the watcher's scope; otherwise returns false. */
   offer(event: KeyEvent): boolean {
     const value = currentOf(event);
     const previous = previousOf(event);
     const { fieldSelector } = this.scope;
     if (fieldSelector !== null && fieldSelector.field === 'metadata.name') {
-      // Both versions are of one name: most of what a watch of one object looks at ends here.
+      // Fast path for single-object watches: both versions have the same name.
       const either = value ?? previous;
       if (either !== null && either.meta.name !== fieldSelector.value) return false;
     }
@@ -181,7 +180,7 @@ export class CacheWatcher implements CacheWatch {
     return true;
   }
 
-  /** Into the buffer, or at once to the goroutine where that is idle and nothing waits. */
+  /** Buffers the event, or starts sending it at once if the watcher is idle. */
   #put(event: WatchEvent, source: KeyEvent): void {
     if (this.slot >= 0 && this.isOpen && this.#hasSentAll) {
       const { costs } = this.#host;
@@ -196,7 +195,7 @@ export class CacheWatcher implements CacheWatch {
     if (this.slot >= 0) this.#next();
   }
 
-  /** CPU of one event for each member; its bytes are added to what is sent. */
+  /** Returns an event's CPU time per client, and adds its size to the current batch. */
   #workNs(event: WatchEvent, source: KeyEvent): number {
     const { costs } = this.#host;
     const bytes = event.object === null ? EVENT_BYTES : this.#wireBytes(event.object);
@@ -204,14 +203,14 @@ export class CacheWatcher implements CacheWatch {
     return (costs.watcherBatchNs + bytes * costs.sendByteNs) * source.copies;
   }
 
-  /** What the first of several members encodes, the others share: CPU of a member, on average. */
+  /** Encoding time per client. An event is encoded once and shared by all clients. */
   #onceNs(event: WatchEvent, source: KeyEvent): number {
     if (event.object === null) return 0;
     if (!encodesFirst(source, this.#host.replica, this.#form)) return 0;
     return (this.#encodeNs(event.object) * source.copies) / this.members;
   }
 
-  /** Watchers of one form share what is encoded. */
+  /** Key of the encoding. Watchers with the same key share encoded events. */
   get #form(): string {
     if (this.#metadataOnly) return 'metadata';
     const isAsStored = this.#encoding === 'protobuf' || this.#encoding === this.#host.info.encoding;
@@ -223,14 +222,14 @@ export class CacheWatcher implements CacheWatch {
     return costs.encoder.eventNs(info, this.#encoding, sentBytes(object, this.#metadataOnly));
   }
 
-  /** Of an event with this object. */
+  /** Wire size of an event that carries this object. */
   #wireBytes(object: KubeObject): number {
     const { costs, info } = this.#host;
     const bytes = sentBytes(object, this.#metadataOnly);
     return EVENT_BYTES + costs.encoder.wireBytes(info, this.#encoding, bytes);
   }
 
-  /** Neither does its goroutine work nor does anything wait for it. */
+  /** Whether the goroutine is idle and nothing is pending. */
   get #hasSentAll(): boolean {
     return !this.#isBusy && this.#objects === null && this.#head === this.#pending.length;
   }
@@ -252,7 +251,7 @@ export class CacheWatcher implements CacheWatch {
     this.#objects = null;
   }
 
-  /** The server ends it. */
+  /** Ends the watch from the server side and notifies the client. */
   terminate(reason: string): void {
     if (!this.isOpen) return;
     this.stop();
@@ -260,16 +259,15 @@ export class CacheWatcher implements CacheWatch {
   }
 
   /**
-   * Dispatch has waited for it in vain. A streamed list that has had a bookmark is sent to its end
-   * all the same, with what is in the buffer, so that its client can go on from there
-   * (`setDrainInputBufferLocked`).
+   * Terminates a watcher that is too slow. A streamed list that has had a bookmark first sends its
+   * remaining objects and buffer, so that its client can resume (`setDrainInputBufferLocked`).
    */
   drop(hadBookmark: boolean): void {
     if (this.#endsInitial && hadBookmark) this.#isDraining = true;
     else this.terminate(TOO_SLOW);
   }
 
-  /** Whether dispatch gives it the change of this revision. */
+  /** Whether the dispatcher should offer this revision to the watcher. */
   wants(revision: number): boolean {
     return revision > this.#fromRevision && !this.#isDraining;
   }
@@ -289,7 +287,7 @@ export class CacheWatcher implements CacheWatch {
     this.#host.execute(this, workNs);
   }
 
-  /** A piece of work ended. */
+  /** Sends the current batch when its CPU job finishes. */
   onDone(): void {
     if (!this.isOpen) return;
     const events = this.#sending;
@@ -322,7 +320,7 @@ export class CacheWatcher implements CacheWatch {
     if (this.isOpen && !this.isFull) this.#host.onRoom(this);
   }
 
-  /** Objects of the beginning, each encoded for this watch alone. */
+  /** Batches initial objects, which are encoded separately for each watch. Returns CPU time. */
   #takeObjects(objects: readonly KubeObject[]): number {
     const { costs } = this.#host;
     const end = Math.min(objects.length, this.#objectsAt + BATCH_OBJECTS);
@@ -350,7 +348,7 @@ export class CacheWatcher implements CacheWatch {
 
   #takeEvents(): number {
     const { costs } = this.#host;
-    // One goroutine keeps its core for the next piece; members wait for theirs again, so take all.
+    // A single goroutine keeps its core between batches. Many would queue again, so they take all.
     const batch = this.members === 1 ? BATCH_EVENTS : Infinity;
     const most = Math.min(this.#pending.length, this.#head + batch);
     let workNs = costs.watcherNs - costs.watcherBatchNs;

@@ -12,7 +12,7 @@ import {
 import type { Scope } from './scope.ts';
 import type { CacheWatcher } from './watcher.ts';
 
-/** cacher.go: places in the channel of a watcher. */
+/** Limits of a watcher's channel capacity (cacher.go). */
 const CHANNEL_MIN = 10;
 const CHANNEL_MAX_TRIGGER = 10;
 const CHANNEL_MAX_INDEXED = 1000;
@@ -24,12 +24,14 @@ type Bucket = CacheWatcher[];
 
 export class Watchers {
   count = 0;
-  /** Members counted. */
+  /** Like `count`, but counting each client that a watch represents. */
   members = 0;
   readonly #info: ResourceInfo;
   readonly #all: Bucket = [];
   readonly #byNamespace = new Map<string, Bucket>();
-  /** Of `metadata.name`: 'namespace/name', or 'name' for all namespaces. */
+  /**
+   * Watches that select `metadata.name`, keyed by 'namespace/name', or 'name' for all namespaces.
+   */
   readonly #byName = new Map<string, Bucket>();
   readonly #byNode = new Map<string, Bucket>();
 
@@ -60,7 +62,7 @@ export class Watchers {
     this.members -= watcher.members;
   }
 
-  /** Every watch, in the order of their kinds. */
+  /** Returns every watch, grouped by index. */
   list(): CacheWatcher[] {
     const found = [...this.#all];
     for (const map of [this.#byNamespace, this.#byName, this.#byNode]) {
@@ -69,9 +71,9 @@ export class Watchers {
     return found;
   }
 
-  /** Fills `into` with those that a change from `previous` to `current` may concern. */
+  /** Fills `into` with the watchers that may match a change from `previous` to `current`. */
   concerned(current: KubeObject | null, previous: KubeObject | null, into: CacheWatcher[]): void {
-    // By its length it would lose its memory, for the next push to take again.
+    // Setting `length = 0` would free the backing store and make the next push reallocate.
     while (into.length > 0) into.pop();
     const object = current ?? previous;
     if (object === null) return;

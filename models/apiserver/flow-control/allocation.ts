@@ -15,7 +15,7 @@ export interface AllocationClass {
   readonly target: number;
 }
 
-/** A target of nothing counts as this much, so that it can grow in proportion. */
+/** Replaces a target of 0, so that the allocation can still grow proportionally. */
 export const TARGET_MIN = 0.001;
 const EPSILON = 1e-7;
 
@@ -62,7 +62,7 @@ function fairProportion(sum: number, low: number, classes: readonly AllocationCl
   return slope > 0 ? proportion + (sum - reached) / slope : proportion;
 }
 
-/** A priority level when seats are given out anew; all numbers are seats. */
+/** A priority level's input to seat reallocation. All numbers are seats. */
 export interface LevelNeeds {
   readonly exempt: boolean;
   readonly nominal: number;
@@ -74,10 +74,10 @@ export interface LevelNeeds {
 }
 
 /**
- * Limits of the levels (apf_controller.go `updateBorrowingLocked`); null where they stay. Exempt
- * levels take what they asked for. Where that leaves the others too little for what they need at
- * least, they share the rest; where it does not, they share all seats of the server, those of
- * exempt levels as well, as `computeConcurrencyAllocation(nominalCLSum, items)` does.
+ * Returns each level's seat limit, or null to keep the current ones (apf_controller.go
+ * `updateBorrowingLocked`). Exempt levels get their demand. If the rest does not exceed the other
+ * levels' lower bounds, they share that rest. Otherwise they share all seats, including those of
+ * exempt levels, as in `computeConcurrencyAllocation(nominalCLSum, items)`.
  */
 export function limitsOf(levels: readonly LevelNeeds[]): number[] | null {
   let sum = 0;

@@ -15,9 +15,9 @@ export interface PriorityLevel {
   readonly exempt: boolean;
   readonly shares: number;
   readonly lendablePercent: number;
-  /** Infinity = whatever others lend. */
+  /** Infinity = no borrowing limit. */
   readonly borrowingLimitPercent: number;
-  /** 0 = what finds no seat is rejected. */
+  /** 0 = requests are rejected if no seat is free. */
   readonly queues: number;
   readonly handSize: number;
   readonly queueLengthLimit: number;
@@ -28,12 +28,12 @@ export type Distinguisher = 'user' | 'namespace' | 'none';
 export interface FlowSchema {
   readonly name: string;
   readonly level: string;
-  /** Lower is asked first; equal ones by name. */
+  /** Lower values are matched first; ties are ordered by name. */
   readonly precedence: number;
   readonly distinguisher: Distinguisher;
-  /** Decided once per user. */
+  /** The result is cached per user. */
   matchesUser(user: User): boolean;
-  /** By its verb, resource and subresource alone. */
+  /** Must depend only on the call's verb, resource and subresource. */
   matchesCall(call: ApiCall): boolean;
 }
 
@@ -72,7 +72,7 @@ const LEVELS: readonly PriorityLevel[] = [
 const everyCall = (): boolean => true;
 const everyUser = (): boolean => true;
 
-/** What a leader does to its lock, in any namespace. */
+/** Matches leader election calls on these resources, in any namespace. */
 function locks(...resources: readonly ResourceName[]) {
   return ({ verb, resource, subresource = '' }: ApiCall): boolean =>
     (verb === 'get' || verb === 'create' || verb === 'update') &&
@@ -147,7 +147,7 @@ const SCHEMAS: readonly FlowSchema[] = [
   schema('catch-all', 'catch-all', 10_000, 'user', everyUser, everyCall),
 ];
 
-/** From when Endpoints and ConfigMaps were locks. */
+/** Schemas for leader election on Endpoints and ConfigMaps, removed in 1.34. */
 const OLD_LOCK_SCHEMAS: readonly FlowSchema[] = [
   schema(
     'endpoint-controller',
@@ -183,7 +183,7 @@ export function priorityLevels(given: readonly PriorityLevelScenario[]): Priorit
   return levels;
 }
 
-/** Schemas in the order in which they are asked. */
+/** Returns the flow schemas in matching order. */
 export function flowSchemas(
   given: readonly FlowSchemaScenario[],
   features: ApiServerFeatures,

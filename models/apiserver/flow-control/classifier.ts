@@ -8,7 +8,7 @@ import type { ApiCall, User } from '../../../spec/objects/index.ts';
 import { type FlowSchema, namespaceOf, type PriorityLevel } from './bootstrap.ts';
 import { dealHand } from './dealer.ts';
 
-/** Requests that are treated alike. */
+/** Requests with the same flow schema and distinguisher. */
 export interface Flow {
   readonly schema: number;
   readonly level: number;
@@ -22,24 +22,24 @@ interface Candidate {
   readonly schema: FlowSchema;
   readonly index: number;
   readonly level: number;
-  /** Of distinguisher namespace: by namespace. */
+  /** Flows by namespace; null unless the schema distinguishes by namespace. */
   readonly byNamespace: Map<string, Flow> | null;
-  /** Null until a request needs it: dealing a hand takes longer than the rest. */
+  /** Created on first use, because shuffle sharding is the slowest step. */
   flow: Flow | null;
 }
 
-/** What is known of one user. */
+/** Cached classification of one user. */
 export interface KnownUser {
   readonly candidates: readonly Candidate[];
-  /** By kind of request; undefined not asked yet, null where it depends on more than the kind. */
+  /** Flow by request kind: undefined if not yet computed, null if it depends on the namespace. */
   readonly byKind: (Flow | null | undefined)[];
 }
 
-/** Where a user's next request is likely to come from: it keeps what was found last. */
+/** Per-connection cache of the last classification. */
 export interface Speaker {
   user: User | null;
   flows: KnownUser | null;
-  /** Kind that `flow` is of, where it depends on the kind alone; -1 none. */
+  /** The request kind for which `flow` is valid; -1 if none. */
   kind: number;
   flow: Flow | null;
 }
@@ -50,14 +50,14 @@ export class Classifier {
   readonly #users = new Map<string, KnownUser>();
   readonly #namespaces: (Map<string, Flow> | null)[];
 
-  /** `schemas` in the order of precedence; the last one matches whatever comes. */
+  /** `schemas` are in order of precedence. The last one must match every request. */
   constructor(schemas: readonly FlowSchema[], levels: readonly PriorityLevel[]) {
     this.#schemas = schemas;
     this.#levels = levels;
     this.#namespaces = schemas.map((s) => (s.distinguisher === 'namespace' ? new Map() : null));
   }
 
-  /** `kind`: a small number of its verb, resource and subresource. */
+  /** `kind` is the call's `RequestKind.index`. */
   classify(user: User, call: ApiCall, kind: number, speaker: Speaker | null = null): Flow {
     if (speaker === null) return this.#classify(this.#known(user), call, kind);
     const isSame = speaker.user === user;

@@ -7,10 +7,10 @@ import { hashText } from '../../../engine/core/index.ts';
 
 const TWO_32 = 2 ** 32;
 
-/** Queues of a flow, in the order in which they were dealt; of fewer than 2^21. */
+/** Returns a flow's queues in dealing order. `deckSize` must be below 2^21. */
 export function dealHand(flow: string, deckSize: number, handSize: number): number[] {
   const hash = hashText(flow);
-  // Divided as on paper, by digits of 32 bits: a BigInt takes several times as long.
+  // Long division with 32-bit digits, because BigInt is several times slower.
   let high = Number.parseInt(hash.slice(0, 8), 16);
   let low = Number.parseInt(hash.slice(8, 16), 16);
   const hand: number[] = [];

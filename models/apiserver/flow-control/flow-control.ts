@@ -26,11 +26,11 @@ export interface FlowControlOptions {
   readonly seats: number;
 }
 
-/** What a server does when flow control decides later. */
+/** Callbacks for queued requests. */
 export interface FlowControlOwner {
-  /** It waited, and has its seats now. */
+  /** Called when a queued request gets its seats. */
   onDispatch(ticket: Ticket): void;
-  /** It has waited too long: 429. */
+  /** Called when a queued request times out (429). */
   onWaitTooLong(ticket: Ticket): void;
 }
 
@@ -59,14 +59,14 @@ export class FlowControl {
   readonly #waitType: number;
   readonly #lingerType: number;
   readonly #tickets = new Map<number, Ticket>();
-  /** Seats that linger after their request: by number, with free numbers for reuse. */
+  /** Seats still held after their request finished, as parallel arrays with a free list. */
   readonly #lingerLevel: number[] = [];
   readonly #lingerQueue: number[] = [];
   readonly #lingerSeats: number[] = [];
   readonly #lingerFree: number[] = [];
   /** Grows with every start of the process. */
   #life = 0;
-  /** Requests that have waited, in all lives. */
+  /** Counter that gives each queue wait an ID. It is not reset on restart. */
   #waits = 0;
 
   constructor(
@@ -118,7 +118,7 @@ export class FlowControl {
     this.#lingerType = type('linger', (at, life) => this.#lingered(at, life));
   }
 
-  /** The process starts: everything is free, and the first adjustment comes at once. */
+  /** Frees all seats when the process starts, and runs the first reallocation. */
   start(): void {
     this.#life++;
     this.#lingerLevel.length = 0;
@@ -143,7 +143,7 @@ export class FlowControl {
     this.#borrow(this.#life);
   }
 
-  /** `kind`: a small number of its verb, resource and subresource. */
+  /** `kind` is the call's `RequestKind.index`. */
   classify(user: User, call: ApiCall, kind: number, speaker: Speaker | null): Flow {
     return this.#classifier.classify(user, call, kind, speaker);
   }
@@ -170,7 +170,7 @@ export class FlowControl {
     return this.#levels[level].queues.limit;
   }
 
-  /** Whether a request of so many seats would go at once. */
+  /** Whether a request that needs `seats` would run without queueing. */
   hasFreeSeats(level: number, seats: number): boolean {
     const { queues, config } = this.#levels[level];
     return (
@@ -179,9 +179,8 @@ export class FlowControl {
   }
 
   /**
-   * The ticket's seats are set. `waiting`: `onDispatch` or `onWaitTooLong` follows, the latter
-   * after `waitLimitNs`.
-   * `rejected`: 429 with `retryAfterS`.
+   * Admits a ticket whose seats are already set. After `waiting`, either `onDispatch` is called, or
+   * `onWaitTooLong` after `waitLimitNs`. `rejected` means 429 with `retryAfterS`.
    */
   admit(ticket: Ticket, flow: Flow, waitLimitNs: number): 'executing' | 'waiting' | 'rejected' {
     const nowNs = this.#sim.nowNs;
@@ -210,7 +209,7 @@ export class FlowControl {
     return outcome;
   }
 
-  /** The client of a waiting request has gone. */
+  /** Removes a queued request that was cancelled or timed out. */
   cancel(ticket: Ticket, reason: 'cancelled' | 'time-out'): void {
     const nowNs = this.#sim.nowNs;
     const level = this.#levels[ticket.level];
@@ -221,7 +220,7 @@ export class FlowControl {
     this.#reject(level, this.#metricsOf(ticket.schema), nowNs - ticket.arrivalNs, reason);
   }
 
-  /** The request has been answered (a watch: initialised). */
+  /** Called when a request has finished or a watch has sent its initial events. */
   finish(ticket: Ticket): void {
     const nowNs = this.#sim.nowNs;
     const level = this.#levels[ticket.level];
@@ -297,7 +296,7 @@ export class FlowControl {
     this.#note(level);
   }
 
-  /** Seats are given out anew. */
+  /** Reallocates seats among the priority levels. */
   #borrow(life: number): void {
     if (life !== this.#life) return;
     const nowNs = this.#sim.nowNs;

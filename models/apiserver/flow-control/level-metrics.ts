@@ -7,7 +7,7 @@ const WAIT_BUCKETS = [0, 0.005, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30];
 const QUEUE_LENGTH_BUCKETS = [0, 10, 25, 50, 100, 250, 500, 1000];
 const SEATS_BUCKETS = [1, 2, 4, 8, 16, 32, 64, 100];
 
-/** Of one priority level of one server. */
+/** Metrics of one priority level on one server. */
 export class LevelMetrics {
   readonly inQueue: Level;
   readonly executingRequests: Level;
@@ -32,7 +32,7 @@ export class LevelMetrics {
   }
 }
 
-/** Of one flow schema of one server; durations are those of all servers together. */
+/** Metrics of one flow schema. Counters are per server; histograms are shared by all servers. */
 export class SchemaMetrics {
   readonly dispatched: Counter;
   readonly waitExecuted: Tally;

@@ -15,7 +15,7 @@ export class MaxInFlight {
     this.#mutatingMax = mutatingMax;
   }
 
-  /** Takes a place; false where there is none. */
+  /** Counts a new request; returns false if the limit is reached. */
   take(mutating: boolean): boolean {
     if (mutating) {
       if (this.#mutatingMax > 0 && this.#mutating >= this.#mutatingMax) return false;

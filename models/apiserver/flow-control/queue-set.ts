@@ -21,7 +21,7 @@ import type { Ticket } from './ticket.ts';
 export const ESTIMATED_SERVICE_NS = 3e6;
 
 export interface QueueSetOptions {
-  /** 0 = reject what finds no seat; -1 = exempt: nobody is ever held up. */
+  /** 0 = reject requests if no seat is free; -1 = exempt from limits. */
   readonly queues: number;
   readonly queueLengthLimit: number;
 }
@@ -29,7 +29,7 @@ export interface QueueSetOptions {
 interface Queue {
   /** Oldest first. */
   readonly waiting: Ticket[];
-  /** Of the waiting: sum of their work. */
+  /** Total estimated work of the waiting requests. */
   workWaiting: number;
   nextDispatchR: number;
   executing: number;
@@ -51,16 +51,16 @@ export class QueueSet {
   #enqueues = 0;
   /** Queues with anything waiting or executing. */
   #active = 0;
-  /** Seats that belong to requests of queues (not those executing without one). */
+  /** Seats in use by requests that were assigned to a queue. */
   #queueSeatsInUse = 0;
-  /** The request that `start` is about: it learns of its dispatch by the outcome. */
+  /** The request inside `start`. Its dispatch is reported by the return value, not `onDispatch`. */
   #starting: Ticket | null = null;
   requestsWaiting = 0;
   seatsWaiting = 0;
   requestsExecuting = 0;
   seatsInUse = 0;
 
-  /** `onDispatch`: a request that waited goes now; it must not call back into the set. */
+  /** `onDispatch` is called when a queued request starts. It must not call back into the set. */
   constructor(options: QueueSetOptions, limit: number, onDispatch: (ticket: Ticket) => void) {
     this.#options = options;
     this.#limit = limit;
@@ -90,7 +90,7 @@ export class QueueSet {
     return queue < 0 ? 0 : this.#queues[queue].waiting.length;
   }
 
-  /** `hand`: the queues of its flow. */
+  /** Runs, queues or rejects a request. `hand` lists the queues that its flow may use. */
   start(nowNs: number, ticket: Ticket, hand: readonly number[] | null): StartOutcome {
     this.#sync(nowNs);
     ticket.seats = Math.max(ticket.initialSeats, ticket.finalSeats);
@@ -117,11 +117,11 @@ export class QueueSet {
     this.#starting = ticket;
     this.#dispatchAll(nowNs);
     this.#starting = null;
-    // A call, so that the compiler does not think that it knows what dispatching changed.
+    // A function call avoids TypeScript's narrowing of `state`, which dispatching may change.
     return isExecuting(ticket) ? 'executing' : 'waiting';
   }
 
-  /** A waiting request gives up; as in the original, nobody is dispatched for it. */
+  /** Removes a waiting request. As in Kubernetes, this dispatches no other request. */
   cancel(nowNs: number, ticket: Ticket): void {
     assert(ticket.state === 'waiting', 'only a waiting request can be cancelled');
     this.#sync(nowNs);
@@ -136,10 +136,7 @@ export class QueueSet {
     this.#noteDemand(nowNs);
   }
 
-  /**
-   * The request has been answered. Where seats linger (`additionalNs` > 0) they stay taken until
-   * `release`.
-   */
+  /** Finishes a request. If `additionalNs` > 0, its seats stay in use until `release`. */
   finish(nowNs: number, ticket: Ticket): void {
     assert(ticket.state === 'executing', 'only an executing request can finish');
     this.#sync(nowNs);
@@ -178,7 +175,7 @@ export class QueueSet {
     this.#currentR += (Math.min(requested, this.#limit) / this.#active) * spanNs;
   }
 
-  /** Nobody waits and there are seats: in at one end of its queue and out at the other. */
+  /** Fast path: runs a request at once when no request waits and seats are free. */
   #pass(nowNs: number, ticket: Ticket, index: number): void {
     const queue = this.#queues[index];
     if (queue.executing === 0) {
@@ -193,7 +190,7 @@ export class QueueSet {
     this.#execute(nowNs, ticket);
   }
 
-  /** The first of least work, from a place in the hand that moves on with every request. */
+  /** Picks the queue with the least waiting work. A rotating offset breaks ties. */
   #choose(hand: readonly number[]): number {
     const offset = this.#enqueues++ % hand.length;
     let best = -1;
@@ -281,7 +278,7 @@ export class QueueSet {
     return this.seatsInUse + seats <= this.#limit;
   }
 
-  /** Round robin from the queue after the last one, the first with the least virtual finish. */
+  /** Picks the queue with the earliest virtual finish time. Round robin breaks ties. */
   #nextQueue(): number {
     const { length } = this.#queues;
     let least = Infinity;

@@ -8,7 +8,7 @@
 const SMOOTHING = 0.977;
 
 export class SeatDemand {
-  /** Seats in use and waited for, now. */
+  /** Current demand: seats in use plus seats of waiting requests. */
   #value = 0;
   #sinceNs = 0;
   #startNs = 0;
@@ -31,7 +31,7 @@ export class SeatDemand {
     if (value > this.#max) this.#max = value;
   }
 
-  /** A period ends. */
+  /** Ends an adjustment period and updates the statistics. */
   update(nowNs: number): void {
     this.set(nowNs, this.#value);
     this.highWatermark = this.#max;

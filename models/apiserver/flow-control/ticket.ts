@@ -2,19 +2,19 @@
 export type TicketState = 'idle' | 'waiting' | 'executing';
 
 export class Ticket {
-  /** What it belongs to: an index of the owner's. */
+  /** Slot of the request that owns the ticket. */
   readonly owner: number;
   state: TicketState = 'idle';
-  /** Requests side by side that it stands for: each counts. */
+  /** Number of concurrent requests that the ticket represents in metrics. */
   requests = 1;
-  /** Index of its level and of its schema. */
+  /** Indexes of the request's priority level and flow schema. */
   level = -1;
   schema = -1;
-  /** Seats while it runs, seats afterwards, and for how long (ns). */
+  /** Seats during execution, seats after it, and how long the latter are held (ns). */
   initialSeats = 1;
   finalSeats = 0;
   additionalNs = 0;
-  /** Seats that it holds all along: the larger of the two. */
+  /** Seats held throughout: the larger of `initialSeats` and `finalSeats`. */
   seats = 1;
   /** Work in seat-nanoseconds, as expected at its arrival. */
   work = 0;
@@ -22,9 +22,9 @@ export class Ticket {
   arrivalNs = 0;
   arrivalR = 0;
   startNs = 0;
-  /** -1 = not of a queue. */
+  /** Queue index; -1 if the level has no queues. */
   queue = -1;
-  /** Number of its wait, which the event of its limit carries. */
+  /** ID of the current queue wait, used to ignore stale timeouts. */
   wait = 0;
 
   constructor(owner: number) {

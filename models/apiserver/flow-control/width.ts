@@ -5,19 +5,19 @@
 import type { ApiCall } from '../../../spec/objects/index.ts';
 import type { Ticket } from './ticket.ts';
 
-/** Least and most; the cap of a level is below (`seatsMax`). */
+/** Maximum seats of a list estimated by size. The level's cap (`seatsMax`) also applies. */
 const LIST_SEATS_MAX = 100;
-/** Of lists before they are estimated by size, and of writes. */
+/** Maximum seats of a write, or of a list estimated by object count. */
 const SEATS_MAX = 10;
 const OBJECTS_PER_SEAT = 100;
 const BYTES_PER_SEAT = 100_000;
 const CACHED_BYTES_MAX = 1_000_000;
 const OBJECT_BYTES_MAX = 1_500_000;
 const WATCHES_PER_SEAT = 10;
-/** What each tenth watcher's seat is taken for. */
+/** How long a write holds one extra seat per ten watchers. */
 const EVENT_NS = 5e6;
 
-/** What is known of a resource when one of its requests comes. */
+/** Statistics of a resource, used to estimate seats. */
 export interface ResourceStats {
   /** Objects stored; -1 = no longer known (counts are stale). */
   readonly objectCount: number;
@@ -26,8 +26,8 @@ export interface ResourceStats {
 }
 
 /**
- * A request takes at most 15 % of its level, and no more than one seat of each queue's share. A
- * level without queues (`handSize` 0) sets no cap (apf_controller.go
+ * Caps a request's seats at 15 % of its level's seats, and at those seats divided by the hand size.
+ * A level without queues (`handSize` 0) has no cap (apf_controller.go
  * `finishQueueSetReconfigsLocked`).
  */
 export function seatsMax(levelSeats: number, handSize: number): number {
@@ -37,7 +37,7 @@ export function seatsMax(levelSeats: number, handSize: number): number {
   return Math.max(1, Math.min(share, queued));
 }
 
-/** Lists, and watches that begin with all objects. */
+/** Seats of a list, or of a watch that starts by sending all objects. */
 export function listSeats(
   call: ApiCall,
   stats: ResourceStats,
@@ -72,8 +72,8 @@ export function listSeats(
 }
 
 /**
- * Writes: a seat while it runs, then what telling `watchers` costs, as a rectangle that is no wider
- * than the cap.
+ * Sets a write's seats: one during execution, then extra seats for notifying `watchers`. If the
+ * extra seats are capped, they are held proportionally longer.
  */
 export function setMutatingSeats(ticket: Ticket, watchers: number, levelMax: number): void {
   ticket.initialSeats = 1;

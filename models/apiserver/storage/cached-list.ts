@@ -13,7 +13,7 @@ interface Filtered {
   readonly examined: number;
 }
 
-/** What of the cache is in scope, as it is now. */
+/** Selects the cached objects that are in scope. */
 export function filter(cacher: WatchCache, scope: Scope, wantItems: boolean): Filtered {
   if (!wantItems && isEverything(scope)) {
     return { items: [], count: cacher.size, bytes: cacher.bytes, examined: cacher.size };

@@ -21,7 +21,7 @@ export class Compactor implements EtcdCall {
   readonly #client: EtcdClient;
   readonly #tasks: CpuTasks;
   readonly #intervalNs: number;
-  /** Mod revision of the key as last seen (0: not there), and the store's at that time. */
+  /** Last seen mod revision of the key (0 if absent), and etcd's revision at that time. */
   #keyRevision = 0;
   #revision = 0;
   #isCompacting = false;
@@ -33,7 +33,7 @@ export class Compactor implements EtcdCall {
     this.#intervalNs = intervalNs;
   }
 
-  /** `phaseNs` until the first try; where it has been running it knows the key. */
+  /** Schedules the first attempt after `phaseNs`. If `isRunning`, the key's state is known. */
   start(phaseNs: number, isRunning: boolean): void {
     this.#keyRevision = 0;
     this.#revision = 0;

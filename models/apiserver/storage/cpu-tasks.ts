@@ -18,17 +18,17 @@ export class CpuTasks {
     this.#delayType = sim.eventType(`${name}/delay`, (slot, life) => this.#run(slot, life));
   }
 
-  /** CPU of one core, then the call. */
+  /** Calls `task` after `workNs` of CPU time on one core. */
   run(workNs: number, task: () => void): void {
     this.#cpu.execute(workNs, this.#type, this.#take(task), this.#life);
   }
 
-  /** Time, then the call. */
+  /** Calls `task` after a delay, without using CPU. */
   after(delayNs: number, task: () => void): void {
     this.#sim.schedule(Math.round(delayNs), this.#delayType, this.#take(task), this.#life);
   }
 
-  /** The process died. */
+  /** Cancels all pending tasks. */
   reset(): void {
     this.#life++;
     this.#tasks = [];

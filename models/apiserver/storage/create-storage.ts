@@ -6,7 +6,7 @@ import type { ReplicaStorage } from './types.ts';
 
 export interface EtcdStorageOptions {
   readonly store: ObjectStore;
-  /** Node of the network of a replica, by its name ('kube-apiserver/0') and host. */
+  /** Returns a replica's network node, given its name ('kube-apiserver/0') and host. */
   networkHostOf(name: string, hostName: string): string;
 }
 

@@ -33,20 +33,20 @@ const RETRIES_MAX = 100;
 const RETRY_NS = 25e6;
 /** factory/etcd3.go `keepaliveTime` 30 s, `keepaliveTimeout` 10 s. */
 const IDLE_NS = 40e9;
-/** Deadlines further ahead are looked at again after this. */
+/** A later deadline gets its own timer only if the call is still in flight after this time. */
 const NEAR_NS = 5e9;
-/** Calls that wait for a connection are looked through for such as have ended beyond this. */
+/** Finished calls are purged from the connection wait list only above this length. */
 const WAITING_MIN = 1000;
 
-/** One call under way; `onAnswer` may read the row until it returns. */
+/** One call in flight. Its row in the request table is valid until `onAnswer` returns. */
 export interface EtcdCall {
-  /** Absolute; Infinity never. */
+  /** Absolute time; Infinity for no deadline. */
   readonly deadlineNs: number;
   /** Contents are JSON. */
   readonly json: boolean;
   /** Goroutines that decode a page of many objects. */
   readonly decoders: number;
-  /** When it was begun (set by the client). */
+  /** Start time of the call, set by the client. */
   startNs: number;
   onAnswer(outcome: OutcomeCode, slot: number): void;
 }
@@ -56,7 +56,7 @@ export interface EtcdClientOptions {
   readonly networkHost: string;
   readonly hostName: string;
   readonly cpu: ReplicaCpu;
-  /** Names of the members that it may talk to. */
+  /** Names of the etcd members that the client may use. */
   readonly members: readonly string[];
   readonly transformer: Transformer | null;
 }
@@ -155,12 +155,12 @@ export class EtcdClient implements PortClients {
     this.#start(slot);
   }
 
-  /** A linearizable read of one key; -1 = a key that nobody has (its revision is of interest). */
+  /** A linearizable read of one key. Key -1 does not exist, so only the revision is returned. */
   read(call: EtcdCall, key: number, keyBytes: number, copies: number): void {
     this.#start(this.#begin(call, Op.range, key, keyBytes, copies));
   }
 
-  /** The next page of a group. */
+  /** Reads the next page of a key range. */
   readGroup(call: EtcdCall, read: GroupRead, keyBytes: number): void {
     const slot = this.#begin(call, Op.range, -1, keyBytes, 1);
     this.requests.groupRead[slot] = read;
@@ -179,7 +179,7 @@ export class EtcdClient implements PortClients {
     this.#start(slot);
   }
 
-  /** The process is gone: nobody waits for what is under way. */
+  /** Drops all calls without callbacks when the process exits. */
   stop(): void {
     this.port.close();
     for (let slot = 0; slot < this.#calls.length; slot++) {
@@ -199,7 +199,7 @@ export class EtcdClient implements PortClients {
     return this.#members.some((member) => this.port.isConnected(member));
   }
 
-  /** A connected member whose turn it is; -1 none. */
+  /** Returns the next connected member in round-robin order, or -1. */
   nextMember(): number {
     const { length } = this.#members;
     for (let i = 0; i < length; i++) {
@@ -265,7 +265,7 @@ export class EtcdClient implements PortClients {
     } else this.#prepare(slot, generation);
   }
 
-  /** Encodes what is to be stored, frames the call. */
+  /** Charges the CPU time to encode the value and frame the call. */
   #prepare(slot: number, generation: number): void {
     const { requests } = this;
     const value = requests.value[slot];
@@ -312,7 +312,7 @@ export class EtcdClient implements PortClients {
     } else this.#decode(slot, generation);
   }
 
-  /** Objects that an answer brings. */
+  /** Number of objects in the response. */
   #objectsIn(slot: number): number {
     const { requests } = this;
     const read = requests.groupRead[slot] ?? null;
@@ -336,7 +336,7 @@ export class EtcdClient implements PortClients {
     this.#execute(workNs, this.#receivedType, slot, generation);
   }
 
-  /** Work of each copy: those of reads follow each other, of writes all but one run beside it. */
+  /** Charges `workNs` per copy of the call. Reads are sequential; extra writes run in parallel. */
   #execute(workNs: number, doneType: number, slot: number, generation: number): void {
     const copies = this.requests.copies[slot];
     const isRead = this.requests.op[slot] === Op.range;
@@ -344,7 +344,7 @@ export class EtcdClient implements PortClients {
     if (!isRead && copies > 1) this.#cpu.execute((copies - 1) * workNs, this.#besideType, 0, 0);
   }
 
-  /** What one goroutine does of it; the others run beside it, and nobody waits for them. */
+  /** Returns one goroutine's CPU time to decode a page. The others run as background work. */
   #decodePage(read: GroupRead, decoders: number): number {
     const objects = read.to - read.from;
     if (read.values === null || objects === 0) return 0;
@@ -380,7 +380,7 @@ export class EtcdClient implements PortClients {
     else this.#finish(slot, outcome);
   }
 
-  /** `outcome` is told where no try is left. */
+  /** Retries the call, or fails it with `outcome` if no retries are left. */
   #retry(slot: number, outcome: OutcomeCode): void {
     const { requests } = this;
     if (requests.attempts[slot] >= RETRIES_MAX) {

@@ -32,27 +32,27 @@ const CREATE_BYTES = 96;
 const PROGRESS_BYTES = 32;
 const WINDOW_UPDATE_BYTES = 13;
 
-/** pkg/storage/cacher: internal errors of a watch are retried for so long. */
+/** How long a watch's internal errors are retried (pkg/storage/cacher). */
 const ERRORS_NS_MAX = 30e9;
 
-/** Who is told. */
+/** Receives the events of an etcd watch. */
 export interface FeedReader {
   /** Events of one revision or several, decoded. */
   onEvents(events: readonly KeyEvent[]): void;
   /** Nothing further happened up to this revision. */
   onProgress(revision: number): void;
-  /** What it wants is compacted, or there was no leader for long: it must be listed again. */
+  /** Called when a relist is needed: the revision is compacted, or etcd had no leader for 30 s. */
   onEnd(): void;
 }
 
-/** All feeds of one replica at one etcd: they share event types, connection and life. */
+/** All watches of one replica on one etcd cluster. They share event types and a client. */
 export class EtcdFeeds {
   readonly ctx: ModelContext;
   readonly client: EtcdClient;
   readonly cpu: ReplicaCpu;
   readonly costs: StorageCosts;
   readonly name: string;
-  /** Events of one answer that are decoded at once. */
+  /** Number of events of one response that are decoded concurrently. */
   readonly decoders: number;
   readonly transformer: Transformer | null;
   readonly list: EtcdFeed[] = [];
@@ -120,7 +120,7 @@ export class EtcdFeeds {
     this.ctx.sim.schedule(electionTimeoutNs, this.#leaderType, 0, this.#life);
   }
 
-  /** api/v3rpc/interceptor.go `monitorLeader`: three looks without a leader. */
+  /** Cancels watches after three leaderless checks (api/v3rpc/interceptor.go `monitorLeader`). */
   #onLeaderCheck(life: number): void {
     if (life !== this.#life) return;
     for (const feed of this.list) feed.lookForLeader();
@@ -139,7 +139,7 @@ export class EtcdFeeds {
     this.#withFeed(slot, generation, (feed, chunk) => feed.decode(chunk));
   }
 
-  /** The feed whose stream still is the chunk's; else the chunk is given back. */
+  /** Calls `then` with the chunk's feed, or releases the chunk if its stream has closed. */
   #withFeed(
     slot: number,
     generation: number,
@@ -163,22 +163,22 @@ export class EtcdFeed implements WatchSubscriber {
   readonly #history: WatchHistory;
   readonly #reader: FeedReader;
   readonly #serial: SerialWork;
-  /** Grows whenever the stream breaks or is given up. */
+  /** Incremented when the stream starts, breaks or stops, to invalidate pending events. */
   life = 0;
   server: WatchStream | null = null;
   #member = -1;
   #running = false;
   #creating = false;
-  /** First row that has not come yet; Infinity = nothing is needed. */
+  /** The next history row to receive; Infinity if the feed is stopped. */
   #row = Infinity;
   #minRevision = 0;
   #backoffNs = BACKOFF_FIRST_NS;
   #leaderless = 0;
-  /** Events of the chunk at hand; empty between chunks. */
+  /** Events of the current chunk; empty between chunks. */
   readonly #decoded: KeyEvent[] = [];
-  /** When the chunks so far are decrypted by an external KMS. */
+  /** When the external KMS will have decrypted all chunks received so far. */
   #decryptedNs = 0;
-  /** Since when every attempt has met a member without a leader; -1 not so. */
+  /** Start of the current series of no-leader errors; -1 if none. */
   #erringSinceNs = -1;
 
   constructor(feeds: EtcdFeeds, stored: StoredResource, reader: FeedReader) {
@@ -193,13 +193,13 @@ export class EtcdFeed implements WatchSubscriber {
     this.#serial = new SerialWork(feeds.ctx.sim, feeds.cpu, `${feeds.name}/${stored.name}/decode`);
   }
 
-  /** Rows from now on are kept for it, although it does not watch yet. */
+  /** Retains history from now on, so that the watch can start later. */
   pin(): void {
     this.stop();
     this.#row = this.#history.next;
   }
 
-  /** Watches from the revision after this one; nothing that was pinned before it is lost. */
+  /** Watches from the revision after this one, using the history retained by `pin`. */
   start(revision: number): void {
     this.life++;
     this.#running = true;
@@ -219,7 +219,7 @@ export class EtcdFeed implements WatchSubscriber {
     this.#serial.reset();
   }
 
-  /** Asks etcd how far it is; the answer comes as progress. */
+  /** Requests a progress notification from etcd. */
   requestProgress(): void {
     if (this.server === null || this.#creating) return;
     const { port } = this.#feeds.client;
@@ -247,7 +247,7 @@ export class EtcdFeed implements WatchSubscriber {
     this.#backoffNs = Math.min(BACKOFF_MAX_NS, this.#backoffNs * BACKOFF_FACTOR);
   }
 
-  /** At the member: the request is read. */
+  /** Charges the etcd member for reading the watch create request. */
   onCreate(): void {
     const { cluster } = this.#stored;
     const member = cluster.members[this.#member];
@@ -256,7 +256,7 @@ export class EtcdFeed implements WatchSubscriber {
     member.process.execute(workNs, this.#feeds.createdType, this.#id, this.life);
   }
 
-  /** At the member: it is told everything from its row on. */
+  /** Creates the watch on the etcd member, starting at the next needed history row. */
   onCreated(): void {
     const { watches } = this.#stored.cluster.members[this.#member];
     this.#creating = false;
@@ -275,7 +275,7 @@ export class EtcdFeed implements WatchSubscriber {
     return this.#running && this.#member === member && (this.server !== null || this.#creating);
   }
 
-  /** The stream is gone: it is opened again. */
+  /** Closes a broken stream and reopens it after a back-off. */
   break(): void {
     if (!this.#running) return;
     this.#closeServer();
@@ -301,7 +301,7 @@ export class EtcdFeed implements WatchSubscriber {
     if (this.#leaderless >= LEADERLESS_MAX) this.#failLeaderless();
   }
 
-  /** ErrNoLeader: tried again, but not for ever. */
+  /** Handles ErrNoLeader: retries for up to ERRORS_NS_MAX, then ends the feed. */
   #failLeaderless(): void {
     const { nowNs } = this.#feeds.ctx.sim;
     if (this.#erringSinceNs < 0) this.#erringSinceNs = nowNs;
@@ -331,7 +331,7 @@ export class EtcdFeed implements WatchSubscriber {
     ctx.sim.scheduleAt(this.#decryptedNs, decryptedType, chunk.slot, chunk.generation);
   }
 
-  /** Its contents are readable. */
+  /** Charges the CPU time to read and decode a chunk. */
   decode(chunk: WatchChunk): void {
     const { costs } = this.#feeds;
     const further = Math.max(0, chunk.events - chunk.responses);
@@ -342,16 +342,16 @@ export class EtcdFeed implements WatchSubscriber {
       this.#serial.run(readNs + decodeNs, this.#onDecoded, chunk.slot, chunk.generation);
       return;
     }
-    // The last part is in order with the chunks before and after; the others run beside it.
+    // One share of the work runs serially to keep chunks in order; the rest runs in parallel.
     this.#serial.run(readNs + decodeNs / parts, this.#onDecoded, chunk.slot, chunk.generation);
     const rest = decodeNs - decodeNs / parts;
     this.#feeds.cpu.execute(rest, this.#feeds.decodedType, this.#id, this.life);
   }
 
-  /** Decoded beside the chunk's own piece: charged, and nothing waits for it. */
+  /** Does nothing: the parallel share of decoding is background work. */
   onPartDecoded(): void {}
 
-  /** Value and previous value of every event (watcher.go `transform`). */
+  /** CPU time to decode each event's value and previous value (watcher.go `transform`). */
   #decodeNs(chunk: WatchChunk): number {
     let ns = 0;
     for (let run = 0; run < chunk.runs; run++) {

@@ -82,7 +82,7 @@ export class ListOperation implements EtcdCall {
     this.start();
   }
 
-  /** Takes what matches out of the page, no more than the limit. */
+  /** Collects the page's matching objects, up to the limit. */
   #take(limit: number): void {
     const read = this.#read;
     const values = read.values as readonly KubeObject[];

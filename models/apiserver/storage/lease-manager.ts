@@ -13,7 +13,7 @@ const REUSE_SHARE = 0.05;
 const REUSE_NS_MAX = 60e9;
 const OBJECTS_MAX = 1000;
 
-/** The lease, or (0) none with the outcome. */
+/** Receives the lease ID, or 0 if the grant failed. */
 type LeaseDone = (lease: number, outcome: OutcomeCode) => void;
 
 interface Waiting {
@@ -24,7 +24,7 @@ interface Waiting {
 }
 
 export class LeaseManager implements EtcdCall {
-  /** Of whoever asks for the lease that is being granted. */
+  /** Deadline of the caller whose grant is in flight. */
   deadlineNs = Infinity;
   readonly json = false;
   readonly decoders = 1;
@@ -40,7 +40,7 @@ export class LeaseManager implements EtcdCall {
     this.#client = client;
   }
 
-  /** Calls back at once where the lease at hand will do. */
+  /** Gets a lease. Calls back synchronously if the current lease can be reused. */
   get(ttlNs: number, objects: number, deadlineNs: number, done: LeaseDone): void {
     const { nowNs } = this.#client.cluster.shared.sim;
     const reuseNs = Math.min(REUSE_SHARE * ttlNs, REUSE_NS_MAX);
@@ -57,7 +57,7 @@ export class LeaseManager implements EtcdCall {
     this.#client.grantLease(this, this.#grantingNs / 1e6);
   }
 
-  /** The process died. */
+  /** Forgets the lease and all waiters when the process exits. */
   reset(): void {
     this.#lease = 0;
     this.#endsNs = 0;
@@ -70,7 +70,7 @@ export class LeaseManager implements EtcdCall {
     const [first, ...others] = this.#waiting;
     this.#waiting = [];
     if (outcome === Outcome.ok) {
-      // Whoever asked for it has it, however short its life turned out.
+      // The caller that requested the lease gets it without a check of its remaining TTL.
       this.#lease = requests.lease[slot];
       this.#endsNs = cluster.shared.sim.nowNs + this.#grantingNs;
       this.#objects = first.objects;

@@ -8,16 +8,16 @@ import type { GroupRead } from '../../etcd/index.ts';
 
 export interface ListSession {
   readonly revision: number;
-  /** Of the etcd that has the resource. */
+  /** Key space of the etcd cluster that stores the resource. */
   readonly keys: { readonly compactRevision: number };
-  /** Further pages are read from etcd; null where they are cut from `items`. */
+  /** The etcd read for further pages; null if they come from `items`. */
   readonly read: GroupRead | null;
-  /** From a cache's snapshot: what matches, and how many were given out. */
+  /** Matching objects of a cache snapshot, and how many have been returned. */
   readonly items: readonly KubeObject[] | null;
   readonly at: number;
 }
 
-/** What it was cut from is gone: 410. */
+/** Whether the list's revision has been compacted (410). */
 export function isCompacted({ revision, keys }: ListSession): boolean {
   return revision < keys.compactRevision;
 }

@@ -14,10 +14,10 @@ import { isCompacted, type ListSession } from './list-session.ts';
 const COMPACT_KEY = 'compact_rev_key';
 const COMPACT_VALUE_BYTES = 12;
 const REGISTRY_BYTES = '/registry/'.length;
-/** Continued lists that are remembered; the oldest are forgotten (410). */
+/** Maximum number of continue tokens kept. The oldest expire first (410). */
 const SESSIONS_MAX = 10_000;
 
-/** Where a resource is. */
+/** The location of a resource in etcd. */
 export interface StoredResource {
   readonly name: ResourceName;
   readonly cluster: EtcdCluster;
@@ -28,7 +28,7 @@ export interface StoredResource {
   readonly json: boolean;
 }
 
-/** What compactors agree on: stored under `compact_rev_key`. */
+/** The value stored under `compact_rev_key`. */
 export interface CompactValue {
   readonly bytes: number;
   resourceVersion: number;
@@ -37,7 +37,7 @@ export interface CompactValue {
 export class ObjectStore {
   readonly main: EtcdCluster;
   readonly events: EtcdCluster | null;
-  /** Lists that may be continued, by token; shared, for the next page may go to any replica. */
+  /** Paginated lists by continue token. Shared, because any replica may serve the next page. */
   readonly sessions = new Map<number, ListSession>();
   readonly #resources = new Map<ResourceName, StoredResource>();
   readonly #compactGroups = new Map<EtcdCluster, number>();
@@ -78,7 +78,7 @@ export class ObjectStore {
     cluster.preload(group, object.meta.path, prefixBytes + object.meta.path.length, object, copies);
   }
 
-  /** The key of a cluster's compactors. */
+  /** Returns the ID of `compact_rev_key` in a cluster. */
   compactKey(cluster: EtcdCluster): number {
     const group = this.#compactGroups.get(cluster);
     assert(group !== undefined, 'a cluster that is not of this store');
@@ -86,7 +86,7 @@ export class ObjectStore {
     return contents.acquire(group, COMPACT_KEY, sim.nowNs);
   }
 
-  /** Objects of a resource in etcd, as of the member that is furthest. */
+  /** Number of objects of a resource on the most up-to-date etcd member. */
   countOf(name: ResourceName): number {
     const { cluster, group } = this.resource(name);
     return cluster.shared.contents.groups[group].live;

@@ -25,8 +25,7 @@ import type {
 export interface OperationTarget {
   readonly stored: StoredResource;
   readonly client: EtcdClient;
-  /** An operation of this name took so long in etcd. */
-  /** `calls`: identical ones that it stands for. */
+  /** Records the etcd latency of `calls` identical calls. */
   recordEtcd(operation: EtcdOperation, durationNs: number, calls: number): void;
 }
 
@@ -82,7 +81,7 @@ abstract class Operation implements EtcdCall {
     this.target.client.read(this, this.key(), this.keyBytes, this.members);
   }
 
-  /** A call to etcd ended. */
+  /** Records the latency of the etcd call that just ended. */
   protected took(operation: EtcdOperation): void {
     const ns = this.nowNs - this.startNs;
     this.etcdNs += ns;
@@ -150,11 +149,11 @@ export class GetOperation extends Operation {
   }
 }
 
-/** A write that depends on what is there: `GuaranteedUpdate` and `conditionalDelete`. */
+/** A write conditional on the stored version: `GuaranteedUpdate` and `conditionalDelete`. */
 abstract class ConditionalOperation extends Operation {
   readonly #preconditions: Preconditions;
   protected current: KubeObject | null = null;
-  /** It was read from etcd, not from the cache. */
+  /** Whether `current` was read from etcd rather than the cache. */
   protected isFresh = false;
   #isReading = false;
   #lease = 0;
@@ -171,7 +170,7 @@ abstract class ConditionalOperation extends Operation {
     this.#preconditions = preconditions;
   }
 
-  /** From the cached version, where there is one; what is put is tied to the lease. */
+  /** Starts from the cached version, if any. The written key is attached to `lease`. */
   start(cached: KubeObject | undefined, lease: number): void {
     this.#lease = lease;
     if (cached === undefined) {
@@ -182,7 +181,7 @@ abstract class ConditionalOperation extends Operation {
     this.attempt();
   }
 
-  /** Tries once from the version at hand. */
+  /** Attempts the write based on `current`. */
   protected abstract attempt(): void;
   protected abstract readonly operation: EtcdOperation;
   protected abstract onWritten(slot: number): void;
@@ -193,7 +192,7 @@ abstract class ConditionalOperation extends Operation {
     return resourceVersion === 0 || resourceVersion === current.resourceVersion;
   }
 
-  /** The attempt would end like this; sure only of a version that was read. */
+  /** Calls `end` if `current` came from etcd. Otherwise reads from etcd and tries again. */
   protected endUnlessStale(end: () => void): void {
     if (this.isFresh) end();
     else this.#readFresh();
@@ -308,7 +307,7 @@ export class DeleteOperation extends ConditionalOperation {
   }
 }
 
-/** The contents of a resource's keys are objects of that resource. */
+/** The cast is safe: a resource's keys hold only its objects. */
 function objectAt(target: OperationTarget, slot: number): KubeObject | null {
   return target.client.requests.value[slot] as KubeObject | null;
 }

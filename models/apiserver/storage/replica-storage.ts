@@ -48,7 +48,7 @@ const CONCURRENT_DECODE_MINOR = 37;
 const DECODERS = 10;
 
 export interface EtcdReplicaStorageOptions {
-  /** 'kube-apiserver/0', and its number among the replicas. */
+  /** The replica's name, such as 'kube-apiserver/0', and its index. */
   readonly name: string;
   readonly replica: number;
   readonly networkHost: string;
@@ -56,10 +56,10 @@ export interface EtcdReplicaStorageOptions {
   readonly cores: number;
   readonly cpu: ReplicaCpu;
   readonly store: ObjectStore;
-  /** Members that it talks to: of the main etcd, and of that of events where there is one. */
+  /** The members that the replica uses in the main etcd and in the events etcd, if any. */
   readonly members: readonly string[];
   readonly eventMembers: readonly string[];
-  /** '1.34'. */
+  /** Kubernetes version, such as '1.34'. */
   readonly version: string;
   readonly scenario: Pick<
     ApiServerScenario,
@@ -68,7 +68,7 @@ export interface EtcdReplicaStorageOptions {
   readonly transformer: Transformer | null;
 }
 
-/** One etcd, as this replica uses it. */
+/** This replica's clients of one etcd cluster. */
 interface Backend {
   readonly cluster: EtcdCluster;
   readonly client: EtcdClient;
@@ -199,8 +199,9 @@ export class EtcdReplicaStorage implements ReplicaStorage {
       const info = resourceInfo(resource);
       const objects = decodedBytes(info, size, bytes, cacheRatio);
       const history = decodedBytes(info, historySize, historyBytes, versionRatio);
-      // There twice, for the tokens in them (kubernetes/pkg/kubeapiserver/options/authentication.go
-      // has an informer of them). Other kinds that the server itself watches were measured so.
+      // Secrets are held twice, because token authentication has an informer for them
+      // (kubernetes/pkg/kubeapiserver/options/authentication.go). The measured ratios already
+      // include the server's other informers.
       const copies = resource === 'secrets' ? bytes : 0;
       demand?.memory('objects', resource).set(objects + copies, size);
       demand?.memory('event history', resource).set(history, historySize);
@@ -219,7 +220,7 @@ export class EtcdReplicaStorage implements ReplicaStorage {
   }
 
   start(preloaded: boolean): void {
-    // What was begun while the last life let go of its requests.
+    // Drop tasks that were scheduled while the previous process was exiting.
     this.#tasks.reset();
     const { etcdCompactionIntervalNs: intervalNs } = this.#options.scenario;
     for (const { client, feeds, compactor, health } of this.#backends) {
@@ -227,11 +228,11 @@ export class EtcdReplicaStorage implements ReplicaStorage {
       feeds.start();
       health.start(preloaded);
       if (intervalNs <= 0) continue;
-      // Replicas were started at times of their own; one that starts now waits an interval.
+      // Already running replicas get a random phase. A new process waits a full interval.
       const phaseNs = preloaded ? Math.floor(this.#phase.uniform() * intervalNs) : intervalNs;
       compactor.start(phaseNs, preloaded);
     }
-    // Cached or not, all but events are watched from the start on.
+    // Every resource except events is watched from startup, even without a watch cache.
     for (const cache of this.#cachers.list) if (cache.resource !== 'events') cache.start(preloaded);
   }
 

@@ -46,7 +46,7 @@ import type {
   WatchResult,
 } from './types.ts';
 
-/** What a resource's storage shares with the others of its replica. */
+/** Dependencies that the replica provides to each resource's storage. */
 export interface ResourceLinks {
   readonly store: ObjectStore;
   readonly client: EtcdClient;
@@ -54,7 +54,7 @@ export interface ResourceLinks {
   readonly leases: LeaseManager;
   readonly costs: { readonly getNs: number; readonly listItemNs: number; readonly openNs: number };
   readonly minor: number;
-  /** --event-ttl, of events alone. */
+  /** --event-ttl for events; 0 for other resources. */
   readonly eventTtlNs: number;
   etcdTally(operation: EtcdOperation, resource: ResourceName): Tally;
 }
@@ -69,7 +69,7 @@ export class CachedResource implements ResourceStorage, OperationTarget {
   readonly stored: StoredResource;
   readonly client: EtcdClient;
   readonly cacher: WatchCache | null;
-  /** The cache, or what stands in for one where there is none: changes alone. */
+  /** The watch cache, or a change feed without objects if the resource is not cached. */
   readonly #changes: WatchCache;
   readonly #links: ResourceLinks;
   readonly #tallies = new Map<EtcdOperation, Tally>();
@@ -189,7 +189,7 @@ export class CachedResource implements ResourceStorage, OperationTarget {
       else {
         this.#links.tasks.run(this.#links.costs.getNs * o.members, () => {
           if (!cacher.isReady) {
-            // It began anew meanwhile.
+            // The cache started to relist meanwhile.
             new GetOperation(this, path, o.deadlineNs, o.members, done).start();
             return;
           }
@@ -243,7 +243,7 @@ export class CachedResource implements ResourceStorage, OperationTarget {
     return o.limit > 0 && o.consistency !== 'any' && minor < SNAPSHOT_MINOR;
   }
 
-  /** It fills, and is waited for (cacher.go `Get`, `GetList`, `Watch`: `ready.wait`). */
+  /** Whether requests wait for the cache to fill (cacher.go `Get`, `GetList`, `Watch`). */
   #isAwaited(cacher: WatchCache | null): boolean {
     return cacher !== null && !cacher.isReady && this.#links.minor < RESILIENT_MINOR;
   }
@@ -330,13 +330,13 @@ export class CachedResource implements ResourceStorage, OperationTarget {
     tasks.run(workNs, () => done(this.#page(session, { ...o, limit }, 0)));
   }
 
-  /** Runs once the cache has this revision (0: whatever it has). */
+  /** Waits for the cache to reach this revision; 0 does not wait. */
   #whenAt(cacher: WatchCache, revision: number, then: (fresh: boolean) => void): void {
     if (revision === 0) then(true);
     else cacher.reads.wait(revision, then);
   }
 
-  /** etcd's revision: a linearizable read of a key that nobody has. */
+  /** Gets etcd's current revision with a linearizable read of a nonexistent key. */
   #currentRevision(
     deadlineNs: number,
     then: (revision: number, outcome: OutcomeCode, etcdNs: number) => void,
@@ -416,7 +416,7 @@ export class CachedResource implements ResourceStorage, OperationTarget {
     }
   }
 
-  /** What a watch begins with; nodes ask for themselves, and there may be a million. */
+  /** A watch's initial objects. Lookup by name avoids a scan for each of up to a million nodes. */
   #initial(cacher: WatchCache, scope: Scope): readonly KubeObject[] {
     const { fieldSelector } = scope;
     const isByName = fieldSelector !== null && fieldSelector.field === 'metadata.name';
@@ -427,7 +427,7 @@ export class CachedResource implements ResourceStorage, OperationTarget {
     return object !== undefined && inScope(scope, object) ? [object] : [];
   }
 
-  /** The state, once the cache has reached this revision, then what changes. */
+  /** Opens a watch with initial objects, once the cache has reached this revision. */
   #watchFrom(
     cacher: WatchCache,
     start: WatchStart,
@@ -453,7 +453,7 @@ export class CachedResource implements ResourceStorage, OperationTarget {
     });
   }
 
-  /** Without a cache the state is a list of etcd (etcd3/watcher.go `sync`). */
+  /** Without a cache, the initial objects are listed from etcd (etcd3/watcher.go `sync`). */
   #watchFromEtcd(
     changes: WatchCache,
     start: WatchStart,

@@ -23,7 +23,7 @@ export function storeResult(code: StoreCode, fields: Partial<StoreResult> = {}):
   };
 }
 
-/** One object was written, read or deleted. */
+/** Builds the result of a successful single-object operation. */
 export function objectResult(
   object: KubeObject,
   resourceVersion: number,
@@ -50,7 +50,7 @@ export function objectResult(
   };
 }
 
-/** What the server makes of an answer of etcd that is not ok. */
+/** Maps an etcd error to a storage error. */
 export function codeOf(outcome: OutcomeCode): StoreCode {
   switch (outcome) {
     case Outcome.timeout:

@@ -5,9 +5,9 @@ import { fieldBytes, type ResourceInfo } from '../../../spec/objects/index.ts';
 import type { TlsCosts } from '../../etcd/index.ts';
 
 export interface PageCosts {
-  /** The list waits for it. */
+  /** Decoding CPU time, which delays the list. */
   readonly decodeNs: number;
-  /** The collector works beside it. */
+  /** Garbage collection CPU time, which runs in the background. */
   readonly garbageNs: number;
 }
 
@@ -56,8 +56,8 @@ export class StorageCosts {
   }
 
   /**
-   * Of a page of a list. Each field is a string or a map of its own, to be made and collected; what
-   * that takes of single objects is in the costs of their calls, which were fitted as a whole.
+   * CPU time of one list page, including allocating and collecting each field. For single objects,
+   * that cost is part of the fitted per-call costs.
    */
   page(info: ResourceInfo, objects: number, bytes: number): PageCosts {
     const json = info.encoding === 'json';
@@ -73,7 +73,7 @@ export class StorageCosts {
     };
   }
 
-  /** `bytes` of all of them. */
+  /** `bytes` is the total size of the objects. */
   #decodeMany(objects: number, bytes: number, json: boolean): number {
     const byteNs = (json ? this.#customDecodeByteNs : this.#decodeByteNs) + this.#receiveByteNs;
     return objects * this.#decodeNs + bytes * byteNs;

@@ -21,19 +21,19 @@ import type {
 import type { Account, ProcessDemand } from '../../machine/index.ts';
 import type { Cacher, CacheWatch } from '../cacher/types.ts';
 
-/** The replica's CPU: work ends with an event; work of a process that died never ends. */
+/** The replica's CPU. A job fires an event when it finishes, unless the process exits first. */
 export interface ReplicaCpu {
-  /** Work would begin at once. */
+  /** Whether a new job would start at once. */
   readonly hasFreeCore: boolean;
   readonly demand?: ProcessDemand;
   execute(workNs: number, doneType: number, a: number, b: number, account?: Account): void;
-  /** The current work stands for `count` more pieces that would each wake the process. */
+  /** Charges `count` process wake-ups that were merged into the current job. */
   omitWakeUps(count: number): void;
 }
 
 /**
- * How an operation ended, in the words of pkg/storage/errors.go and the registry above it;
- * `statusOf` says what a client is told.
+ * Outcome of a storage operation, named after pkg/storage/errors.go and the registry. `statusOf`
+ * maps it to an API status.
  */
 export type StoreCode =
   | 'ok'
@@ -58,33 +58,33 @@ export type StoreCode =
   /** etcd: out of quota, no leader, timed out, overloaded, not reachable; 500 InternalError. */
   | 'internal';
 
-/** What an operation cost and met, beside its outcome. */
+/** Outcome and statistics of a storage operation. */
 export interface StoreResult {
   readonly code: StoreCode;
-  /** 'refused': what the update function said. 'internal': the outcome's name (etcd). */
+  /** For 'refused', the update function's message. For 'internal', the etcd outcome's name. */
   readonly reason: string;
-  /** The version as stored; of a delete, as it was. `conflict`, `keyExists`: null. */
+  /** The stored version, or the last version after a delete. null on failure. */
   readonly object: KubeObject | null;
-  /** list: this page, where items were wanted. Never to be changed: it may be shared. */
+  /** The page of a list, if `wantItems` was set. May be shared, so do not modify it. */
   readonly items: readonly KubeObject[] | null;
   /** list: objects in this page. */
   readonly count: number;
-  /** list: objects that had to be looked at for it. */
+  /** Number of objects that a list scanned. */
   readonly examined: number;
-  /** list: bytes of the objects in this page. get and others: of the object. */
+  /** Size of the object, or of all objects in a list page. */
   readonly bytes: number;
-  /** list: pass it on as `continueAt`; 0 = complete. */
+  /** Continue token for the next page; 0 if the list is complete. */
   readonly continueAt: number;
-  /** Of the answer: of the object, of the list. */
+  /** The resourceVersion of the object or list. */
   readonly resourceVersion: number;
-  /** Where it was read: of cached lists seats and encoding cost less. */
+  /** Whether the watch cache served the read. */
   readonly fromCache: boolean;
-  /** update, delete: nothing was written, for nothing would have changed. */
+  /** True if the write was skipped because it would change nothing. */
   readonly unchanged: boolean;
   /** Transactions that lost a race to another writer. */
   readonly conflicts: number;
   readonly retryAfterS: number;
-  /** Of it, time spent in calls to etcd (ns): `etcd_request_duration_seconds` and stages. */
+  /** Time spent in etcd calls (ns). */
   readonly etcdNs: number;
 }
 
@@ -93,12 +93,12 @@ export type StoreDone = (result: StoreResult) => void;
 export interface StoreOptions {
   /** Absolute simulated time at which the request's context ends; Infinity never. */
   readonly deadlineNs: number;
-  /** Identical members that this one call stands for (`ApiCall.members`); each is charged. */
+  /** Number of identical calls that this one represents (`ApiCall.members`). Each uses CPU. */
   readonly members: number;
 }
 
 export interface UpdateOptions extends StoreOptions {
-  /** The version that webhooks have seen: it begins with that, not with the cached one. */
+  /** The version that webhooks reviewed. The update starts from it instead of the cached one. */
   readonly reviewed?: KubeObject | null;
 }
 
@@ -115,7 +115,7 @@ export interface Preconditions {
  */
 export type UpdateFunction = (current: KubeObject) => KubeObject | null | string;
 
-/** A last look before a delete (finalizers, grace); a string refuses it. */
+/** Checks an object just before deletion. Returns a reason to refuse, or null. */
 export type DeleteValidation = (current: KubeObject) => string | null;
 
 export interface ListOptions extends StoreOptions {
@@ -138,7 +138,7 @@ export interface GetOptions extends StoreOptions {
 }
 
 export interface WatchOptions {
-  /** 0 or absent = from now on (`any`): state as ADDED first, then changes. */
+  /** 0 sends the current objects as ADDED events first, then changes. */
   readonly resourceVersion: number;
   /** `consistent` (unset resourceVersion), `any` ("0") or `notOlderThan` (exact start). */
   readonly consistency: ReadConsistency;
@@ -147,18 +147,18 @@ export interface WatchOptions {
   readonly fieldSelector: FieldSelector | null;
   /** WatchList: initial events, then a bookmark that ends them. */
   readonly sendInitialEvents: boolean;
-  /** Objects are sent without what is no metadata. */
+  /** Whether only object metadata is sent. */
   readonly metadataOnly: boolean;
   readonly encoding: Encoding;
   readonly allowBookmarks: boolean;
-  /** When the server will end it (bookmarks come 2 s before). */
+  /** When the server will end the watch. A bookmark is sent 2 s earlier. */
   readonly deadlineNs: number;
   /** Identical watchers that this one stands for; each is charged. */
   readonly members: number;
   readonly sink: WatchSink;
 }
 
-/** `ok` with the watch, else why not. */
+/** The open watch if `code` is 'ok'; otherwise the error. */
 export interface WatchResult {
   readonly code: StoreCode;
   readonly watch: CacheWatch | null;
@@ -171,7 +171,7 @@ export interface ResourceStorage {
   readonly resource: ResourceName;
   /** The watch cache; null for resources without (events) and with --watch-cache=false. */
   readonly cacher: Cacher | null;
-  /** Objects in etcd by the last count (once a minute): `apiserver_resource_objects`. */
+  /** Number of objects in etcd (`apiserver_resource_objects`). */
   readonly objectCount: number;
   /** Average bytes of an object, as the size estimator knows it; 0 not yet known. */
   readonly averageBytes: number;
@@ -199,7 +199,7 @@ export interface ResourceStorage {
 }
 
 export interface CreateOptions extends StoreOptions {
-  /** Lives so long (events); 0 = for ever. */
+  /** Time to live, used for events; 0 = no expiry. */
   readonly ttlNs: number;
 }
 
@@ -211,31 +211,28 @@ export interface ReplicaStorage {
   onReady(listener: () => void): void;
   /** The watch cache of this resource has been filled, or there is none. */
   isCacheReady(resource: ResourceName): boolean;
-  /** There is a connection to each etcd, whatever it answers. */
+  /** Whether every etcd cluster is connected, healthy or not. */
   readonly isConnected: boolean;
   /** etcd's health as the replica's probe sees it (2 s timeout, at most one a second). */
   readonly etcdHealthy: boolean;
   /**
-   * Memory of its watch caches, where a stored byte of fields takes `cacheRatio` bytes in an object
-   * and `versionRatio` in an older version, which only the history of changes holds.
+   * Memory of the watch caches. Each stored byte of fields takes `cacheRatio` bytes in a current
+   * object, and `versionRatio` bytes in an old version in the event history.
    */
   memoryBytes(cacheRatio: number, versionRatio: number, demand?: ProcessDemand): number;
-  /** The process starts; `preloaded`: caches begin filled, nothing is charged. */
+  /** Called when the process starts. If `preloaded`, caches start full at no cost. */
   start(preloaded: boolean): void;
-  /** The process is gone: caches, watches and calls under way with it; nothing is answered. */
+  /** Drops caches, watches and in-flight calls without callbacks when the process exits. */
   stop(): void;
 }
 
-/**
- * CPU of encryption at rest (pkg/storage/value); the replica gives its own. A call to an external
- * KMS is time, not CPU: `waitNs`.
- */
+/** Costs of encryption at rest (pkg/storage/value). An external KMS adds latency, not CPU time. */
 export interface Transformer {
   /** CPU (ns) of encrypting `bytes` to be stored. */
   writeNs(bytes: number): number;
   /** CPU (ns) of decrypting `bytes` that were read. */
   readNs(bytes: number): number;
-  /** Time (ns) outside of this machine before a write, or a read, of one object goes on. */
+  /** Wait for the external KMS (ns) to write one object, or to read `objects`. */
   writeWaitNs(): number;
   readWaitNs(objects: number): number;
 }
