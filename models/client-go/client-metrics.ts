@@ -17,12 +17,12 @@ const METHODS: Readonly<Record<Verb, string>> = {
   deletecollection: 'DELETE',
 };
 
-/** Of one verb; what is asked for every time is found without a Map. */
+/** Metrics of one verb, cached in fields to avoid a Map lookup per request. */
 class VerbMetrics {
   readonly verb: Verb;
   duration: Tally | null = null;
   limit: Tally | null = null;
-  /** By code. */
+  /** Request counters by HTTP status. */
   readonly codes: (Counter | undefined)[] = [];
 
   constructor(verb: Verb) {
@@ -34,7 +34,7 @@ export class ClientMetrics {
   readonly #metrics: Metrics;
   readonly #component: string;
   readonly #verbs: VerbMetrics[] = [];
-  /** Of the last verb: most are followed by their like. */
+  /** The last verb's metrics. Consecutive calls usually have the same verb. */
   #last: VerbMetrics | null = null;
 
   constructor(metrics: Metrics, component: string) {
@@ -42,7 +42,7 @@ export class ClientMetrics {
     this.#component = component;
   }
 
-  /** An answer, or the failure (code 0) of one try. */
+  /** Records one attempt. Code 0 means that there was no response. */
   answered(verb: Verb, code: number, durationNs: number, members: number): void {
     const of = this.#of(verb);
     of.duration ??= this.#tally('rest_client_request_duration_seconds', verb);

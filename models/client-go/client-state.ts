@@ -11,18 +11,18 @@ import type { ClientMetrics } from './client-metrics.ts';
 import type { Dialer } from './dialer.ts';
 import type { ComponentProcess } from './process.ts';
 
-/** Shared by all members of a population. */
+/** Settings shared by a group of identical clients. */
 export interface ClientKind {
-  /** ns a token; 0 = no limit. */
+  /** Time to refill one token; 0 = no rate limit. */
   readonly tokenNs: number;
   /** `tokenNs` x (burst - 1): how long before it is full a bucket still has a token. */
   readonly slackNs: number;
   readonly timeoutNs: number;
-  /** Charged with decoding and held up while it is frozen; null = clients at no cost. */
+  /** The process charged for decoding; null if the client's CPU is not modelled. */
   readonly process: ComponentProcess | null;
   readonly metrics: ClientMetrics;
   nameOf(member: number): string;
-  /** Results of calls without a receiver of their own. */
+  /** Receives the results of calls that have no callback. */
   onResult(member: number, tag: number, result: ApiResult): void;
 }
 
@@ -31,7 +31,7 @@ export class ClientState {
   readonly member: number;
   readonly user: User;
   readonly dialer: Dialer;
-  /** Raised by stop: what was asked for before is void. */
+  /** Incremented by `stop`, which invalidates earlier requests. */
   life = 0;
   isStopped = false;
   /** When the bucket is full again. */
@@ -48,7 +48,7 @@ export class ClientState {
     return this.kind.nameOf(this.member);
   }
 
-  /** Takes a token, and answers when it is there. */
+  /** Reserves a token and returns the time at which it is available. */
   reserve(nowNs: number): number {
     const { tokenNs, slackNs } = this.kind;
     if (tokenNs === 0) return nowNs;
@@ -57,7 +57,7 @@ export class ClientState {
     return readyNs;
   }
 
-  /** `silently`: its machine is gone, and says nothing. */
+  /** Stops the client. `silently` models a host failure: the server is not notified. */
   stop(silently = false): void {
     if (this.isStopped) return;
     this.isStopped = true;
@@ -75,10 +75,7 @@ export class ClientState {
 
 const NODE_USER = 'system:node:';
 
-/**
- * The key of what it shows to servers: the certificate of its process (all replicas have one of
- * their own), or its token.
- */
+/** Returns the key of a client's credential: its token, or its replica's own certificate. */
 export function credentialOf({ user, name }: ClientState): string {
   if (user.authentication === 'serviceAccountToken') return `${name}/token`;
   if (user.name.startsWith(NODE_USER)) return `kubelet/${user.name.slice(NODE_USER.length)}/client`;

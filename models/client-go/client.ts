@@ -10,13 +10,13 @@ import type { ApiClient, ClientPopulation, PendingCall } from './types.ts';
 /** A watch that its client can end. */
 export interface OpenedWatch {
   stop(): void;
-  /** `onEvents` with the last bookmark, unless its client knows that already. */
+  /** Passes the latest bookmark to `onEvents` if it is newer than the last event. */
   hearBookmark(): void;
 }
 
-/** What reflectors need beside `ApiClient`. */
+/** The additional client methods that reflectors need. */
 export interface LibraryClient extends ApiClient {
-  /** `preloaded`: it has been there since before the start. */
+  /** Opens a watch. `preloaded` means that it was already open when the run began. */
   watch(call: ApiCall, handler: WatchHandler, preloaded: boolean): OpenedWatch;
 }
 
@@ -97,7 +97,7 @@ export class Client implements LibraryClient {
 
   stop(): void {
     this.#state.stop();
-    // What its process was to decode ended with the process.
+    // Drop the responses that the process was still decoding.
     if (this.#state.kind.process !== null) this.#transport.sweep(this.#state);
   }
 
@@ -110,7 +110,7 @@ export class Population implements ClientPopulation {
   readonly count: number;
   readonly #transport: Transport;
   readonly #make: (member: number) => ClientState;
-  /** Made with the first call of a member. */
+  /** Each client's state is created on first use. */
   readonly #members: (ClientState | undefined)[];
 
   constructor(transport: Transport, count: number, make: (member: number) => ClientState) {
@@ -136,12 +136,12 @@ export class Population implements ClientPopulation {
     this.#state(member).dialer.closeAll();
   }
 
-  /** @internal Who a member is. */
+  /** @internal Returns the user of one client. */
   user(member: number): User {
     return this.#state(member).user;
   }
 
-  /** @internal The way of a member to the servers, for another client of the same process. */
+  /** @internal Shares one client's connections with another client of the same process. */
   joinDialer(member: number): Dialer {
     const { dialer } = this.#state(member);
     dialer.join();

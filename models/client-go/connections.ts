@@ -79,12 +79,12 @@ export class Connections implements DialerHost, TransportEvents {
     return this.sim.nowNs;
   }
 
-  /** A draw of a client or dialer: uniform in (0, 1), the same whoever else draws. */
+  /** Returns a uniform random number in (0, 1) that does not depend on other draws. */
   draw(member: number, counter: number): number {
     return mixUniform(this.#draws, member, counter);
   }
 
-  /** `seed`: of its draws, so that these do not depend on who else dials. */
+  /** Creates a dialer. `seed` makes its random draws independent of other dialers. */
   dialer(networkHost: string, servers: readonly string[], seed: number, owner: string): Dialer {
     const hostId = this.#network.host(networkHost);
     const dialer = new Dialer(this, this.#dialers.length, { hostId, owner, servers, seed });

@@ -20,20 +20,20 @@ import type { LoadBalancer, NameState } from './load-balancer.ts';
 import type { ApiRequest } from './request.ts';
 import type { RequestPath } from './request-path.ts';
 
-/** Unresolved: the name of the load balancer. */
+/** 'Unresolved' means that the DNS lookup of the load balancer failed. */
 export type NotConnected = 'Refused' | 'Untrusted' | 'Unresolved';
 
 /** What a dialer needs of the transport. */
 export interface DialerHost {
   readonly nowNs: number;
-  /** null: whatever anybody shows is good for ever. */
+  /** If null, all credentials are always valid. */
   readonly credentials: Credentials | null;
   readonly streamsMax: number;
   readonly dialTimeoutNs: number;
   /** Round trips until a dialled connection carries requests: TCP, and TLS 1.3. */
   readonly dialRoundTrips: number;
   readonly balancer: LoadBalancer;
-  /** The replica for a new connection; null = none can be had. */
+  /** Picks the replica for a new connection; null if none is available. */
   choose(dialer: Dialer): EndpointPort | null;
   /** Calls `step(sequence)` of the dialer at that time. */
   later(dialer: Dialer, atNs: number, sequence: number): void;
@@ -43,10 +43,10 @@ export interface DialerHost {
 
 /** client-go transport/cache.go: tlsHandshakeTimeout. */
 const TLS_TIMEOUT_NS = 10e9;
-/** How exactly it is noticed that the server goes on. */
+/** How often a stalled TLS handshake checks whether the server has resumed. */
 const TLS_POLL_NS = 1e9;
 
-/** resolv.conf(5): a question to a resolver is repeated once, after 5 s. */
+/** A DNS query is retried once, after 5 s (resolv.conf(5)). */
 const LOOKUP_TRY_NS = 5e9;
 const LOOKUP_TRIES = 2;
 
@@ -55,27 +55,27 @@ type DialState = 'idle' | 'lookup' | 'syn' | 'answer';
 export class Dialer {
   readonly index: number;
   readonly hostId: HostId;
-  /** Whose clock it looks at: a machine, or `node/NAME`. */
+  /** The host, or `node/NAME`, whose clock is used to validate certificates. */
   readonly owner: string;
   /** Names of endpoints, or 'loadBalancer'. */
   readonly servers: readonly string[];
   readonly seed: number;
-  /** Of a part of a cohort: how far round the servers it is from the first part, 0 to below 1. */
+  /** Offset in [0, 1) of the server choice, which spreads a client group over the servers. */
   turn = 0;
-  /** Processes that it stands for, each with a connection of its own in a real cluster. */
+  /** Number of processes represented. In a real cluster, each has its own connection. */
   processes = 1;
   /** Connections so far. */
   connects = 0;
-  /** Dials so far: by it a client-side list goes on, and a load balancer draws. */
+  /** Dials so far, used as the counter of the load balancer's random draw. */
   dials = 0;
   /** Refusals in a row. */
   refusals = 0;
   #clients = 1;
   readonly #host: DialerHost;
   #connections: readonly HttpConnection[] = NONE;
-  /** The oldest of them: nearly always the only one. */
+  /** The oldest connection, which is usually the only one. */
   #first: HttpConnection | null = null;
-  /** Null while nobody waits. */
+  /** Requests waiting for a dial; null if none. */
   #waiting: ApiRequest[] | null = null;
   #state: DialState = 'idle';
   #sequence = 0;
@@ -103,7 +103,7 @@ export class Dialer {
     this.#clients++;
   }
 
-  /** A client of the process has stopped; with the last one the connections close. */
+  /** Drops a stopped client's requests. The connections close when the last client stops. */
   leave(client: ClientState, silently = false): void {
     this.#clients--;
     if (silently) for (const connection of this.#connections) connection.isMute = true;
@@ -128,12 +128,12 @@ export class Dialer {
         }
         r = next;
       }
-      // Whoever comes later is of the machine's next life.
+      // After a host failure, later requests must use a new connection.
       if (silently) this.leaving(connection);
     }
   }
 
-  /** Every connection is closed; a dial goes on. */
+  /** Closes all connections. A dial in progress continues. */
   closeAll(): void {
     for (const connection of [...this.#connections]) connection.close();
   }
@@ -149,7 +149,7 @@ export class Dialer {
     if (this.#state === 'idle') this.#dial();
   }
 
-  /** A connection that is there without a dial. */
+  /** Returns a connection without dial latency, for watches that predate the run. */
   preconnect(): HttpConnection | null {
     const known = this.#available();
     if (known !== null) return known;
@@ -158,7 +158,7 @@ export class Dialer {
     return port === null ? null : this.#add(port);
   }
 
-  /** GOAWAY: it takes no new streams, and ends with its last one. */
+  /** Handles GOAWAY: the connection takes no new streams and closes after its last one. */
   leaving(connection: HttpConnection): void {
     connection.isLeaving = true;
     if (connection.streams === 0) connection.close();
@@ -211,7 +211,7 @@ export class Dialer {
     else this.#lookUp();
   }
 
-  /** Addresses of replicas need no DNS. */
+  /** DNS state of the server's name. Only the load balancer needs a lookup. */
   get #name(): NameState {
     return this.servers[0] === 'loadBalancer' ? this.#host.balancer.name : 'known';
   }
@@ -254,7 +254,7 @@ export class Dialer {
     this.#host.later(this, this.#host.nowNs + Math.round(trips * to.rttNs), this.#sequence);
   }
 
-  /** The kernel has accepted; the process that would shake hands stands still. */
+  /** Waits for the TLS handshake of a paused server, whose kernel accepted the connection. */
   #awaitTls(): void {
     const { nowNs } = this.#host;
     if (nowNs >= this.#startNs + TLS_TIMEOUT_NS) this.#refused('Refused', true);

@@ -13,11 +13,11 @@ export interface Lanes {
 export class EndpointPort {
   readonly endpoint: ApiEndpoint;
   readonly index: number;
-  /** By the load balancer's health checks. */
+  /** Result of the load balancer's health checks. */
   isHealthy = true;
-  /** Its process stands still. */
+  /** Whether the server's process is paused. */
   isFrozen = false;
-  /** By their index. */
+  /** Client connections by `HttpConnection.index`. */
   readonly connections = new Map<number, HttpConnection>();
   readonly #network: Network;
   readonly #hostId: HostId;
@@ -35,7 +35,7 @@ export class EndpointPort {
     endpoint.onDisconnect((kind, connection) => this.#disconnect(kind, connection));
   }
 
-  /** Whether its certificate is valid by the clock of who dials. */
+  /** Whether the server's certificate is valid by the client's clock. */
   isTrusted(owner: string, credentials: Credentials | null): boolean {
     if (credentials === null || !credentials.isUsed) return true;
     return credentials.isGood(`${this.endpoint.name}/server`, credentials.wallNs(owner));
@@ -59,7 +59,7 @@ export class EndpointPort {
     return lanes;
   }
 
-  /** -1: all of them. */
+  /** Index -1 means all connections. */
   #disconnect(kind: 'reset' | 'goaway', index: number): void {
     const one = this.connections.get(index);
     if (index >= 0 && one === undefined) return;

@@ -12,7 +12,7 @@ const PATCH_BYTES = 100;
 
 export interface RecordedEvent {
   readonly regarding: KubeObject['meta'];
-  /** What its name ends with, after that of its object. */
+  /** Suffix of the event's name, after the object's name. */
   readonly id: number;
   readonly reason: string;
 }
@@ -43,7 +43,7 @@ export function patchOfEvent(event: RecordedEvent, count: number): ApiCall {
     path: `${namespace}/${name}`,
     bodyBytes: PATCH_BYTES,
     mutate: (current) => {
-      const stored = current as EventRecord; // A patch of events gets one.
+      const stored = current as EventRecord;
       return stored.count >= count ? current : { ...stored, resourceVersion: 0, count };
     },
   };

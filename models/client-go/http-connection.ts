@@ -26,9 +26,9 @@ import type { Loss } from './request-path.ts';
 import type { TransportEvents } from './transport-events.ts';
 
 export class HttpConnection {
-  /** Its number among all connections ever: what the server sees. */
+  /** Connection number, unique within a run. The server identifies the connection by it. */
   readonly index: number;
-  /** Its place in the table of connections, for events. */
+  /** Slot in the connection table, used in events. */
   slot = -1;
   readonly dialer: Dialer;
   readonly port: EndpointPort;
@@ -37,19 +37,19 @@ export class HttpConnection {
   isLeaving = false;
   streams = 0;
   /**
-   * Its streams, the newest first: calls apart from watches, so that a call that comes and goes
-   * does not touch what idles for minutes.
+   * Linked lists of streams, newest first. Calls and watches are separate, so that short calls do
+   * not touch long-lived watches.
    */
   calls: ApiRequest | null = null;
   watches: ApiRequest | null = null;
   /** The process at the other end is gone, and its reset could not get through yet. */
   isOrphan = false;
-  /** The client's machine is gone: what happens at its end does not reach the server. */
+  /** The client's host has failed, so the server is not notified when streams close. */
   isMute = false;
   readonly #to: Lane;
   readonly #from: Lane;
   readonly #events: TransportEvents;
-  /** Arrivals of the last frames: none yet. */
+  /** Arrival time of the last frame in each direction. */
   #toArrivalNs = -Infinity;
   #fromArrivalNs = -Infinity;
   /** When the last frame of the server arrived. */
@@ -60,7 +60,7 @@ export class HttpConnection {
   /** Messages that wait for the path, four numbers each: direction and bytes, type, a, b. */
   #held: number[] | null = null;
   #heldSinceNs = -1;
-  /** Of both directions, while the path is cut. */
+  /** Unacknowledged data in each direction during a partition. */
   #windows: readonly [AckWindow, AckWindow] | null = null;
   /** Watches whose server does not know yet that the client is gone. */
   #served: ServedWatch[] | null = null;
@@ -90,7 +90,7 @@ export class HttpConnection {
     return this.#to.rttNs;
   }
 
-  /** When the last frame that has left the server is there. */
+  /** Arrival time of the last frame that the server sent. */
   get lastArrivalNs(): number {
     return this.#fromArrivalNs;
   }
@@ -131,7 +131,7 @@ export class HttpConnection {
     if (this.isLeaving && this.streams === 0 && this.isUp) this.close();
   }
 
-  /** A frame leaves for the server; (type, a, b) comes when it is there. */
+  /** Sends a frame to the server. Event (type, a, b) fires when it arrives. */
   toServer(bytes: number, type: number, a: number, b: number): void {
     if (this.#isStopped(this.#to, bytes, 0)) {
       this.#hold(bytes, type, a, b);
@@ -160,14 +160,14 @@ export class HttpConnection {
     this.#receivedNs = nowNs;
   }
 
-  /** The path has just been cut: unless it heals, the ping will fail. */
+  /** Called when a partition begins. The next ping fails unless the partition heals. */
   pathCut(): void {
     if (!this.isUp || this.#cutNs >= 0) return;
     this.#cutNs = this.#events.sim.nowNs;
     this.awaitPing();
   }
 
-  /** From now on no ping is answered, be it for the path or for the server's process. */
+  /** Schedules the ping timeout after a partition or a server pause. */
   awaitPing(): void {
     const { sim, readIdleNs, deadType } = this.#events;
     if (!this.isUp) return;
@@ -188,14 +188,14 @@ export class HttpConnection {
     }
   }
 
-  /** The ping's answer is due, or the server's patience is over. */
+  /** Called at the client's ping timeout or the server's TCP timeout. */
   deadlinePassed(): void {
     if (this.#events.sim.nowNs < this.#deadNs) return;
     if (!this.isUp) this.#tellServer();
     else if (this.#cutNs >= 0 || this.port.isFrozen) this.lose('PingFailed');
   }
 
-  /** TCP sends again what waited. */
+  /** Retransmits the messages held during a partition. */
   retransmit(): void {
     if (!this.isUp || !this.#to.isOpen) return;
     if (this.isOrphan) {
@@ -223,12 +223,12 @@ export class HttpConnection {
     sim.scheduleAt(atNs, resetType, this.slot, this.index);
   }
 
-  /** The client's side is gone: whatever was on it fails. */
+  /** Fails all streams after a reset or a ping timeout. */
   lose(how: Loss = 'Reset'): void {
     this.#end((request) => this.#events.path.onLost(request, how));
   }
 
-  /** The client closes it; nothing is answered any more. */
+  /** Closes the connection from the client side and drops its requests. */
   close(): void {
     this.#end((request) => this.#events.path.onDropped(request));
   }
@@ -274,7 +274,7 @@ export class HttpConnection {
     }
   }
 
-  /** Its place is free, unless the server is still to be told. */
+  /** Frees the slot, or defers that while the server still has watches open on the connection. */
   #release(): void {
     const { sim, serverCloseNs, deadType } = this.#events;
     if (this.#served === null) this.#events.onReleased(this);

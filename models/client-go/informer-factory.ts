@@ -15,7 +15,7 @@ export class Factory implements InformerFactory {
   readonly #informers = new Map<string, CachedInformer<ResourceName>>();
   readonly #listeners: (() => void)[] = [];
   #isStarted = false;
-  /** The listeners have been told in this life. */
+  /** Whether the `onSynced` listeners have been called for the current sync. */
   #isTold = false;
 
   constructor(library: ClientLibrary, client: LibraryClient, process: ComponentProcess | null) {
@@ -28,7 +28,7 @@ export class Factory implements InformerFactory {
   informer<R extends ResourceName>(resource: R, options: InformerOptions = {}): Informer<R> {
     const key = `${resource} ${JSON.stringify(options)}`;
     const known = this.#informers.get(key);
-    // One key, one resource: the type follows from it.
+    // The cast is safe because the key includes the resource.
     if (known !== undefined) return known as unknown as Informer<R>;
     if (!resourceNames.includes(resource)) {
       assert(false, `there is no resource ${resource}; there are ${resourceNames.join(', ')}`);

@@ -35,10 +35,10 @@ interface Index<T> {
 
 export interface InformerCosts {
   readonly eventNs: number;
-  /** An event handed to one handler: a queue and a goroutine of its own. */
+  /** CPU time to pass an event to one handler, which has its own queue and goroutine. */
   readonly handlerNs: number;
   readonly byteNs: number;
-  /** Bytes in memory for one of fields on the wire. */
+  /** Bytes of memory per encoded byte of fields. */
   readonly memoryRatio: number;
 }
 
@@ -121,7 +121,7 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
     return index;
   }
 
-  /** The process is gone: a new one begins with nothing. */
+  /** Empties the cache when the process exits. */
   clear(): void {
     this.#life++;
     this.hasSynced = false;
@@ -134,8 +134,8 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
   // --- ReflectorSink -----------------------------------------------------------------------------
 
   /**
-   * A streamed list is read as fast as it is decoded. Changes go into a queue without bound, and
-   * `events` pays for them: only a process that stands still leaves them unread.
+   * A streamed list is read as fast as it is decoded. Changes are read at once into an unbounded
+   * queue, unless the process is paused; `events` charges their CPU time.
    */
   read(bytes: number, body: ResponseBody, isList: boolean): void {
     if (!isList && this.#process?.isFrozen !== true) body.read(bytes);
@@ -174,7 +174,7 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
   #apply(events: readonly WatchEvent[]): void {
     const life = this.#life;
     for (const event of events) {
-      const object = event.object as ObjectOf<R>; // The watch was of this resource.
+      const object = event.object as ObjectOf<R>;
       this.resourceVersion = event.resourceVersion;
       if (event.type === 'DELETED') this.#delete(object);
       else this.#set(object);
@@ -183,13 +183,13 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
     this.#remember();
   }
 
-  /** Objects that stayed as they were are told to nobody. */
+  /** Replaces the cache's contents. Handlers are not called for unchanged objects. */
   #replace(items: readonly KubeObject[], resourceVersion: number): void {
     const life = this.#life;
     const before = this.#cache.size === 0 ? null : new Map(this.#cache);
     this.resourceVersion = resourceVersion;
     for (const item of items) {
-      const object = item as ObjectOf<R>; // The list was of this resource.
+      const object = item as ObjectOf<R>;
       before?.delete(object.meta.path);
       if (before === null || this.#cache.get(object.meta.path) !== object) this.#set(object);
       if (life !== this.#life) return;
@@ -237,7 +237,7 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
     }
   }
 
-  /** Tells the machine how large the cache has become. */
+  /** Applies the change in cache size to the process's memory. */
   #remember(): void {
     if (this.#process === null || this.#memoryBytes === 0) return;
     this.#process.addMemory(this.#memoryBytes, this.#objects);
@@ -257,7 +257,7 @@ function insert<T extends KubeObject>(index: Index<T>, object: T): void {
   else objects.set(object.meta.path, object);
 }
 
-/** A new version of an object: it keeps its place where its key stays. */
+/** Updates an indexed object. It keeps its position if its key is unchanged. */
 function replace<T extends KubeObject>(index: Index<T>, old: T, object: T): void {
   const key = index.keyOf(object);
   if (index.keyOf(old) === key) index.byKey.get(key)?.set(object.meta.path, object);

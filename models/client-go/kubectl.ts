@@ -45,11 +45,11 @@ import type { ApiClient, ClientOptions, PendingCall } from './types.ts';
 
 const QPS = 5;
 const BURST = 10;
-/** kubectl pkg/drain: an eviction that a budget refuses is asked for again. */
+/** Retry interval for an eviction that a disruption budget rejects (kubectl pkg/drain). */
 const EVICTION_RETRY_NS = 5e9;
 /** pkg/drain waitForDelete polls. */
 const POLL_NS = 1e9;
-/** Polls for an object that was deleted, before it gives up. */
+/** Maximum number of polls while waiting for a deletion. */
 const POLLS_MAX = 3600;
 
 export const KUBECTL_USER: User = clusterAdmin('kubectl');
@@ -63,19 +63,19 @@ export function kubectlClient(
   return { name, user: KUBECTL_USER, networkHost, servers, ...limits };
 }
 
-/** What became of a command. */
+/** Totals of one kubectl command. */
 export interface KubectlOutcome {
   requests: number;
   failures: number;
-  /** What its last failed request ended with: a status, or what the client found; '' = none. */
+  /** HTTP status or client error of the last failed request; '' if none. */
   failed: string;
-  /** Bytes of all answers. */
+  /** Total size of all responses. */
   bytes: number;
 }
 
 type Step<T = void> = Generator<number | Waitable, T, void>;
 
-/** One run of a command; `done` with its outcome. The client is dialled anew each time. */
+/** Runs one command over a new connection, and passes the outcome to `done`. */
 export function* kubectl(
   sim: Simulation,
   client: ApiClient,
@@ -186,9 +186,9 @@ class Kubectl {
   }
 
   /**
-   * All pods are evicted side by side; those that a budget protects are asked for again. Pods of
-   * DaemonSets and pods without a controller end the command before it has evicted any, where no
-   * flag says what to do with them (pkg/drain/filters.go).
+   * Evicts a node's pods concurrently and retries those that a disruption budget protects.
+   * DaemonSet pods and unmanaged pods abort the drain first, unless --ignore-daemonsets or --force
+   * covers them (pkg/drain/filters.go).
    */
   *#drain(node: string): Step {
     const { force, ignoreDaemonSets } = this.#args;
@@ -202,7 +202,7 @@ class Kubectl {
       const isDaemon = owner?.resource === 'daemonsets';
       if (isDaemon) yield* this.#ask({ verb: 'get', resource: 'daemonsets', path: owner.path });
       else evicted.push(pod);
-      const done = isTerminal(pod as Pod); // A list of pods has pods.
+      const done = isTerminal(pod as Pod);
       if (isDaemon ? !ignoreDaemonSets : owner === null && !force && !done) refused++;
     }
     if (refused > 0) {
@@ -210,11 +210,11 @@ class Kubectl {
       return;
     }
     if (yield* this.#empty(evicted)) return;
-    // deleteOrEvictPodsSimple: it tells which pods are left.
+    // After a failure, `deleteOrEvictPodsSimple` lists the remaining pods.
     yield* this.#pages({ verb: 'list', resource: 'pods', fieldSelector });
   }
 
-  /** pkg/drain evictPods, whose goroutine for each pod goes in rounds here; whether all went. */
+  /** Models pkg/drain `evictPods` in rounds. Returns whether all pods were removed. */
   *#empty(pods: readonly KubeObject[]): Step<boolean> {
     const sim = this.#sim;
     const untilNs = sim.nowNs + this.#args.timeoutNs;
@@ -251,7 +251,7 @@ class Kubectl {
     );
   }
 
-  /** Those whose eviction was refused for now; the others are `going`, gone, or have `failed`. */
+  /** Evicts pods and returns those rejected with 429. Updates `going` and `failed`. */
   *#evict(
     pods: readonly KubeObject[],
     going: Set<KubeObject>,
@@ -288,13 +288,13 @@ class Kubectl {
     }
   }
 
-  /** Whether the node was found: to RunCordonOrUncordon a patch that fails is no error. */
+  /** Returns whether the node exists. `RunCordonOrUncordon` ignores a failed patch. */
   *#cordon(path: string, unschedulable: boolean): Step<boolean> {
     const found = yield* this.#ask({ verb: 'get', resource: 'nodes', path });
     if (found.object === null) return false;
-    if ((found.object as Node).spec.unschedulable === unschedulable) return true; // Of nodes.
+    if ((found.object as Node).spec.unschedulable === unschedulable) return true;
     yield* this.#patch('nodes', path, (current) => {
-      const node = current as Node; // A patch of nodes gets one.
+      const node = current as Node;
       if (node.spec.unschedulable === unschedulable) return node;
       const changed: Node = {
         ...node,
@@ -315,7 +315,7 @@ class Kubectl {
         resources[0],
         path,
         (current) => {
-          const scaled = current as Deployment; // What is scaled has spec.replicas.
+          const scaled = current as Deployment; // Has spec.replicas, like all scalable objects.
           if (scaled.spec.replicas === replicas) return scaled;
           const meta = { ...scaled.meta, generation: scaled.meta.generation + 1 };
           const changed: Deployment = {
@@ -463,7 +463,7 @@ class Kubectl {
     return result;
   }
 
-  /** 'pods a b', 'pod/a', 'deploy,svc'; from the word at `first` on. */
+  /** Parses targets such as 'pods a b', 'pod/a' or 'deploy,svc', starting at word `first`. */
   #targets(first = 0): { resources: readonly ResourceName[]; names: readonly string[] } {
     const [word = '', ...names] = this.#args.words.slice(first);
     const [type, name] = word.split('/');
@@ -483,9 +483,9 @@ class Kubectl {
   }
 }
 
-/** Another template: an annotation of `kubectl rollout restart`. */
+/** Changes the pod template's hash, as the annotation of `kubectl rollout restart` does. */
 function restarted(current: KubeObject): KubeObject {
-  const before = current as Deployment; // What is rolled out has a template.
+  const before = current as Deployment; // Every rollout target has a pod template.
   const generation = before.meta.generation + 1;
   const template = { ...before.spec.template, hash: `${before.spec.template.hash}r${generation}` };
   const changed: Deployment = {

@@ -130,14 +130,14 @@ export class LeaderElector {
   }
 
   /**
-   * leaderelection.go `release`, also of a lock that could not be renewed; until then its holder
-   * works on. Whose it is, is judged by what was seen before, not by what is read here.
+   * Releases the lock, also after a failed renewal (leaderelection.go `release`). The leader keeps
+   * working until then. Ownership is judged by the previously observed lease, not the one read
+   * here.
    */
   *#release(): Process {
     let lease = this.#observed;
     if (this.#library.readsBeforeRelease) {
       const found = yield* this.#ask(this.#get(), Infinity);
-      // A GET of leases gives one.
       lease = found !== null && isSuccess(found) ? (found.object as Lease) : null;
     }
     if (lease === null || this.#observed?.holder !== this.identity) return;
@@ -145,7 +145,7 @@ export class LeaderElector {
     yield* this.#ask(this.#put(released, lease), Infinity);
   }
 
-  /** Tries until the deadline; true where it was renewed. */
+  /** Retries until the renew deadline. Returns true if the lease was renewed. */
   *#renew(): Generator<Wait, boolean, void> {
     const { renewDeadlineNs, retryPeriodNs } = this.#options.election;
     const { clock } = this.#options.process.host;
@@ -161,7 +161,7 @@ export class LeaderElector {
 
   /** tryAcquireOrRenew; gives up at `deadlineNs` of the monotonic clock. */
   *#try(deadlineNs: number): Generator<Wait, boolean, void> {
-    // tryAcquireOrRenew judges the lease by the time at which it began, not that of the answer.
+    // tryAcquireOrRenew checks expiry against its start time, not the time of the response.
     const startNs = this.#options.process.host.clock.monotonicNs();
     const known = this.#observed;
     if (this.isLeader && known !== null && known.holder === this.identity) {
@@ -178,7 +178,7 @@ export class LeaderElector {
       return this.#written(yield* this.#ask(create, deadlineNs));
     }
     if (!isSuccess(found)) return false;
-    const lease = found.object as Lease; // A GET of leases gives one.
+    const lease = found.object as Lease;
     this.#observe(lease);
     const isHeld = lease.holder !== '' && lease.holder !== this.identity;
     const validNs = this.#observedNs + this.#options.election.leaseDurationNs;
@@ -198,7 +198,7 @@ export class LeaderElector {
 
   #written(result: ApiResult | null): boolean {
     if (result === null || !isSuccess(result)) return false;
-    this.#observe(result.object as Lease); // A write of leases gives one.
+    this.#observe(result.object as Lease);
     return true;
   }
 

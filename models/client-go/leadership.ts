@@ -23,7 +23,7 @@ export class Leadership {
     });
   }
 
-  /** Since when there was no leader before the present one; NaN: there always was. */
+  /** Start of the latest period without a leader; NaN if there was none. */
   get vacantSinceNs(): number {
     return this.#vacantSinceNs;
   }

@@ -5,21 +5,21 @@
 import type { ApiCall } from '../../spec/objects/index.ts';
 
 /**
- * answered: by a server. failed: refused, reset or timed out. retried: the server or the transport
- * said so, and the next try is a request of its own. ended: a watch that was open, or was given up.
- * dropped: with the process of its client.
+ * answered: a server responded. failed: refused, reset or timed out. retried: replaced by a new
+ * attempt, which counts separately. ended: a watch closed or was cancelled. dropped: the client's
+ * process exited.
  */
 export type Ending = 'answered' | 'failed' | 'retried' | 'ended' | 'dropped';
 
 export class Ledger {
-  /** Requests, each try of one; a cohort's counts once. */
+  /** Number of attempts. A request that represents many clients counts once. */
   sent = 0;
   answered = 0;
   failed = 0;
   retried = 0;
   ended = 0;
   dropped = 0;
-  /** Bindings of which the caller does not know whether they happened. */
+  /** Pod bindings whose outcome is unknown to the caller. */
   unsureBindings = 0;
 
   end(call: ApiCall, how: Ending, code: number): void {

@@ -50,26 +50,26 @@ import { ItemQueue, type ItemQueueOptions } from './work-queue.ts';
 
 export interface LibraryOptions {
   readonly network: Network;
-  /** By name. */
+  /** Hosts by name. */
   readonly hosts: ReadonlyMap<string, Host>;
   readonly endpoints: readonly ApiEndpoint[];
   readonly loadBalancer: LoadBalancerOptions;
-  /** '1.28' ... '1.37': which informers stream their lists, among other things. */
+  /** Kubernetes version, '1.28' to '1.37'. It selects behaviour such as streamed lists. */
   readonly version: string;
   /** Default true. */
   readonly tls?: boolean;
   readonly observer?: ClusterObserver;
-  /** Absent: whatever anybody shows is good for ever. */
+  /** If absent, all credentials are always valid. */
   readonly credentials?: Credentials;
-  /** For the events that recorders create. */
+  /** Source of UIDs for new events and leases. */
   readonly uids?: Uids;
-  /** What the API has of a resource at the start; for `start(true)`. */
+  /** Returns a resource's initial objects, for `start(true)`. */
   readonly preloaded?: (resource: ResourceName) => Preloaded;
-  /** Told of each result of a call (`TransportOptions`). */
+  /** Called with the result of each call (see `TransportOptions`). */
   readonly onResult?: ResultListener;
 }
 
-/** kube-controller-manager had WatchListClient on before, in these (app/options/options.go). */
+/** Versions in which kube-controller-manager enabled WatchListClient (app/options/options.go). */
 const WATCH_LIST_OF_CONTROLLERS: readonly number[] = [32, 34];
 /** apimachinery wait/backoff.go `DelayWithReset`, in place of `NewExponentialBackoffManager`. */
 const RESETS_BACKOFF_SINCE = 36;
@@ -101,7 +101,7 @@ export class ClientLibrary {
   readonly #dialers = new Map<string, Dialer>();
   readonly #leaderships = new Map<string, Leadership>();
   readonly #draws: number;
-  /** Null: ended; its events may still come. */
+  /** An ended reflector is null, because events for it may still fire. */
   readonly #reflectors: (ListWatcher | null)[] = [];
   readonly #recorders: Recorder[] = [];
   readonly #recorderType: number;
@@ -338,7 +338,7 @@ function networkHostOf({ networkHost }: PopulationOptions, member: number): stri
   return typeof networkHost === 'string' ? networkHost : networkHost(member);
 }
 
-/** The clock of a node is that of its user's node. */
+/** Maps a kubelet's user name to the name of its node's clock. */
 function ownerOf({ name }: User): string {
   return name.replace(/^system:node:/, 'node/');
 }
@@ -349,6 +349,6 @@ function bucketOf(o: { readonly qps: number; readonly burst: number }) {
 }
 
 function clientOf(client: ApiClient): LibraryClient {
-  // Every ApiClient of this library is one: there is no other implementation.
+  // The cast is safe: `Client` is the only implementation of ApiClient.
   return client as LibraryClient;
 }

@@ -15,11 +15,11 @@ import type { EndpointPort } from './endpoint-port.ts';
 export interface LoadBalancerOptions {
   readonly kind: 'none' | 'loadBalancer' | 'clientList';
   readonly healthIntervalNs: number;
-  /** Probes in a row that agree before a replica is taken out, or in. */
+  /** Consecutive probe results needed to change a replica's health. */
   readonly healthThreshold: number;
 }
 
-/** What DNS says of its name; silent: nothing. */
+/** DNS result for the load balancer's name. 'silent' means no response. */
 export type NameState = 'known' | 'silent' | 'unknown';
 
 const PROBER: User = {
@@ -34,7 +34,7 @@ export class LoadBalancer {
   readonly #ctx: ModelContext;
   readonly #options: LoadBalancerOptions;
   readonly #ports: readonly EndpointPort[];
-  /** Probes in a row against the present verdict, by replica. */
+  /** Consecutive probe results that contradict each replica's current health. */
   readonly #against: number[];
   readonly #answers: boolean[];
   /** By replica: how many times its health check was turned off. */
@@ -56,15 +56,15 @@ export class LoadBalancer {
     this.name = state;
   }
 
-  /** By a draw in (0, 1); null: none is healthy. */
+  /** Picks a healthy replica using a random number in (0, 1); null if there is none. */
   choose(draw: number): EndpointPort | null {
     const healthy = this.#ports.filter((p) => p.isHealthy || this.#forced[p.index] > 0);
     return healthy.length === 0 ? null : healthy[Math.floor(draw * healthy.length)];
   }
 
   /**
-   * Its health check is off: connections go to the replica, dead or not. To be ended as often as
-   * it was begun.
+   * Sets whether a replica gets connections regardless of its health. Calls nest: each `true` needs
+   * a matching `false`.
    */
   ignoreHealth(server: string, ignored: boolean): void {
     for (const { endpoint, index } of this.#ports) {
@@ -72,7 +72,7 @@ export class LoadBalancer {
     }
   }
 
-  /** Judges the probes sent before, and sends the next. */
+  /** Evaluates the previous round of probes and sends the next. */
   #probe(): void {
     const { healthIntervalNs } = this.#options;
     const { sim } = this.#ctx;

@@ -3,8 +3,8 @@ export class LruCache<K, V> {
   readonly #sizeMax: number;
   readonly #values = new Map<K, V>();
   /**
-   * Stands before the oldest key while the cache is full. A new iterator would first walk over all
-   * that was deleted, thousands of places each time.
+   * Iterator positioned before the oldest key while the cache is full. A new iterator would have to
+   * skip thousands of deleted entries on each eviction.
    */
   #oldest: Iterator<K> | null = null;
 
@@ -16,13 +16,13 @@ export class LruCache<K, V> {
     return this.#values.get(key);
   }
 
-  /** It is the newest from now on. */
+  /** Stores the entry as the most recent one. */
   put(key: K, value: V): void {
     const values = this.#values;
     values.delete(key);
     values.set(key, value);
     if (values.size <= this.#sizeMax) {
-      // An iterator that rests holds on to every table that the map has had since.
+      // An idle iterator would keep the map's old hash tables in memory.
       this.#oldest = null;
       return;
     }
@@ -34,7 +34,7 @@ export class LruCache<K, V> {
     return this.#values.delete(key);
   }
 
-  /** The oldest first. */
+  /** Returns the entries, oldest first. */
   entries(): Iterable<[K, V]> {
     return this.#values.entries();
   }

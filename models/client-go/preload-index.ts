@@ -19,7 +19,7 @@ export interface PreloadedList {
 interface Entry {
   readonly items: readonly KubeObject[];
   readonly resourceVersion: number;
-  /** Field of selectors to value to objects. */
+  /** Objects by selector field, then by value. */
   readonly byField: Map<string, Map<string, KubeObject[]>>;
 }
 

@@ -16,7 +16,7 @@ export class ProcessRunner {
   readonly #wakeType: number;
   readonly #processes: (Process | null)[] = [];
   readonly #done: (undefined | (() => void))[] = [];
-  /** Raised when an entry is left: wakes of an earlier generator are void. */
+  /** Incremented when a slot is freed, to ignore wake-ups of its previous generator. */
   readonly #generations: number[] = [];
   readonly #free: number[] = [];
 
@@ -45,7 +45,7 @@ export class ProcessRunner {
     if (process === null || this.#generations[slot] !== generation) return;
     if (this.#owner.defer(this.#wakeType, slot, generation)) return;
     const { done, value } = process.next();
-    // What it did may have ended the process, and with it this generator.
+    // The step may have exited the process, which also kills this generator.
     if (this.#generations[slot] !== generation) return;
     if (done === true) {
       const then = this.#done[slot];

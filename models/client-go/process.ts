@@ -46,11 +46,11 @@ export class ComponentProcess {
   readonly #gauges = new Set<Level>();
   #isUp = true;
   #isPaused = false;
-  /** Nobody starts it until it is asked for. */
+  /** Set by `stop`: the supervisor does not restart the process. */
   #isStopped = false;
   readonly #backoff: RestartBackoff;
   readonly #probes: ContainerProbes | null;
-  /** Answers to probes that wait for a core. */
+  /** Probe responses that wait for CPU. */
   readonly #healthz: (() => void)[] = [];
   readonly #healthzType: number;
   #next = NO_EVENT;

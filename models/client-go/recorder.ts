@@ -29,22 +29,22 @@ const QUEUE_MAX = 1000;
 const TRIES_MAX = 12;
 const SLEEP_NS = 10e9;
 
-/** The last of an event that was sent, or is to be. */
+/** The latest state of a recorded event. */
 interface Known {
-  /** What its name ends with, after that of its object. */
+  /** Suffix of the event's name, after the object's name. */
   readonly id: number;
   count: number;
 }
 
 interface Similar {
   readonly message: string;
-  /** Those that differ from it; null while there are none. */
+  /** Messages that differ from `message`; null if none. */
   others: Set<string> | null;
   lastNs: number;
 }
 
 interface Budget {
-  /** When its bucket is full again. */
+  /** When the spam filter's token bucket will be full again. */
   fullNs: number;
 }
 
@@ -53,7 +53,7 @@ interface Item {
   readonly reason: string;
   readonly message: string;
   readonly type: EventType;
-  /** Its object is to be forgotten after it. */
+  /** Whether to drop the object's state after this event. */
   isLast: boolean;
 }
 
@@ -66,15 +66,15 @@ export class Recorder implements EventRecorder {
   readonly #dropped: Counter;
   readonly #known = new LruCache<string, Known>(CACHE_ENTRIES);
   readonly #similar = new LruCache<string, Similar>(CACHE_ENTRIES);
-  /** Until then none of them is too old. */
+  /** No entry of `#similar` expires before this time. */
   #expiresNs = Number.NEGATIVE_INFINITY;
   readonly #budgetsByType: boolean;
-  /** By uid; that of warnings, where they have their own, by its negative. */
+  /** Spam budgets by object UID. A separate budget for warnings uses the negated UID. */
   readonly #budgets = new LruCache<number, Budget>(CACHE_ENTRIES);
   #queue: Item[] = [];
-  /** Of the first of the queue, which is being sent. */
+  /** State of the event being sent, which is first in the queue. */
   #event: Known = { id: 0, count: 0 };
-  /** Counted before: a PATCH. */
+  /** Whether that event is a repeat, which is sent as a PATCH. */
   #isRepeat = false;
   #tries = 0;
   #life = 0;
@@ -87,7 +87,7 @@ export class Recorder implements EventRecorder {
     process: ComponentProcess | null,
     o: {
       readonly draw: (seed: number, counter: number) => number;
-      /** Calls `wake` with the life after the delay. */
+      /** Calls `wake(life)` after the delay. */
       readonly sleep: (delayNs: number, life: number) => void;
       /** Warnings and normal events have a budget each. */
       readonly budgetsByType: boolean;
@@ -110,7 +110,7 @@ export class Recorder implements EventRecorder {
     return this.#queue.length;
   }
 
-  /** @internal A pause is over. */
+  /** @internal Retries the current event after its delay. */
   wake(life: number): void {
     if (life === this.#life) this.#send();
   }
@@ -137,7 +137,7 @@ export class Recorder implements EventRecorder {
     }
   }
 
-  /** event.go `recordToSink`: sends the first that is not skipped. */
+  /** Sends the first queued event that passes the spam filter (event.go `recordToSink`). */
   #next(): void {
     while (this.#queue.length > 0) {
       if (this.#correlate(this.#queue[0])) {
@@ -155,7 +155,7 @@ export class Recorder implements EventRecorder {
     if (item?.isLast) this.#forget(item.regarding.meta.uid);
   }
 
-  /** events_cache.go `EventCorrelate`: what is skipped (false) is counted all the same. */
+  /** Counts the event; returns false if it is spam (events_cache.go `EventCorrelate`). */
   #correlate({ regarding: { meta }, reason, message, type }: Item): boolean {
     const key = this.#aggregated(`${meta.uid}/${reason}`, message);
     this.#event = this.#known.get(key) ?? { id: this.#uids.next(), count: 0 };
@@ -164,7 +164,7 @@ export class Recorder implements EventRecorder {
     return this.#isWithinBudget(this.#budgetsByType && type === 'Warning' ? -meta.uid : meta.uid);
   }
 
-  /** What events are one: with the message, or for all where more than ten differ. */
+  /** Returns the deduplication key. From the tenth distinct message on, events share one key. */
   #aggregated(key: string, message: string): string {
     const { nowNs } = this.#ctx.sim;
     if (nowNs > this.#expiresNs) this.#expire(nowNs);
@@ -207,7 +207,7 @@ export class Recorder implements EventRecorder {
     });
   }
 
-  /** event.go recordEvent: any status is final; only where nobody answered it is tried again. */
+  /** Retries only if there was no response, or a patch got 404 (event.go `recordEvent`). */
   #sent(result: ApiResult): void {
     this.#tries++;
     const isFinal = result.code !== 0;
@@ -217,7 +217,7 @@ export class Recorder implements EventRecorder {
       return;
     }
     if (!isFinal && this.#tries < TRIES_MAX) {
-      // The first pause is random, so that restarts of a server are not met by all at once.
+      // The first delay is random, so that clients do not all retry together after a restart.
       const share = this.#tries === 1 ? this.#draw(this.#draws++) : 1;
       this.#sleep(Math.round(SLEEP_NS * share), this.#life);
       return;

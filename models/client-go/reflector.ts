@@ -27,7 +27,7 @@ import type { WatchHandler } from './request.ts';
 import { isSuccess } from './results.ts';
 import type { InformerOptions, Reflector, ReflectorSink, ResponseBody } from './types.ts';
 
-/** Of who watches for the load alone: nobody looks at what comes. */
+/** A sink that discards everything, for clients that only generate load. */
 export const NO_SINK: ReflectorSink = { replace: () => {}, events: () => {} };
 
 const BACKOFF_FIRST_NS = 800e6;
@@ -49,7 +49,7 @@ export interface ReflectorParts {
   readonly resource: ResourceName;
   readonly options: InformerOptions;
   readonly sink: ReflectorSink;
-  /** Holds up its timers while it is frozen. */
+  /** The reflector's timers are deferred while this process is paused. */
   readonly process: ComponentProcess | null;
 }
 
@@ -58,30 +58,30 @@ export class ListWatcher implements Reflector, WatchHandler {
   gap: Reflector['gap'] = null;
   hasSynced = false;
   resourceVersion = 0;
-  /** Lists that were begun, and watches: for tests and counts. */
+  /** Numbers of lists and watches started. */
   lists = 0;
   watches = 0;
   readonly #library: ClientLibrary;
   readonly #parts: ReflectorParts;
   readonly #index: number;
   readonly #seed: number;
-  /** It stands for several watches, or is one of those that are opened anew together. */
+  /** Whether the reflector represents several watches or reopens several at once. */
   readonly #isCohort: boolean;
   #state: State = 'stopped';
-  /** Raised whenever what is under way becomes void. */
+  /** Incremented on start and stop, to invalidate pending callbacks. */
   #life = 0;
   #draws = 0;
   #backoffNs = 0;
-  /** Of the last back-off; where it is reset by the clock, of the last reset. */
+  /** Time of the last back-off, or of the last reset if `resetsBackoff` is set. */
   #backoffAtNs = -BACKOFF_FORGET_NS - 1;
   #opened: OpenedWatch | null = null;
   #openedNs = -Infinity;
   #eventCount = 0;
-  /** The server has no such version as the last one, or not any more: list without it. */
+  /** The server rejected the last resourceVersion, so the next list omits it. */
   #isExpired = false;
   /** After the back-off only the watch is tried again. */
   #watchOnly = false;
-  /** Pages, or initial events, until they are complete. */
+  /** Objects collected from list pages or initial events until the list is complete. */
   #items: Map<string, KubeObject> | null = null;
 
   constructor(library: ClientLibrary, index: number, parts: ReflectorParts) {
@@ -104,7 +104,7 @@ export class ListWatcher implements Reflector, WatchHandler {
       this.#backoffNs = 0;
       this.#backoffAtNs = this.#library.ctx.sim.nowNs;
     }
-    // Of watches that are met at a random moment, as many end at each.
+    // A random phase keeps the rate of watch timeouts steady from the start.
     this.#standInLater(this.#draw());
     if (preloaded) this.#preload();
     else this.#list();
@@ -176,15 +176,15 @@ export class ListWatcher implements Reflector, WatchHandler {
   }
 
   /**
-   * A failed ping ("http2: client connection lost") is no end of file but an error of the watch:
-   * apimachinery pkg/watch/streamwatcher.go `receive`.
+   * Unlike EOF, a failed ping ("http2: client connection lost") is a watch error (apimachinery
+   * pkg/watch/streamwatcher.go `receive`).
    */
   onEnd(reason: string): void {
     this.#opened = null;
     const isError = reason === 'PingFailed';
     const { process } = this.#parts;
     if (process?.isFrozen === true) {
-      // It will see the end when it goes on.
+      // A paused process handles the end of the watch when it resumes.
       this.#watchOnly = this.#state === 'watching' && !isError;
       this.#state = 'sleeping';
       process.defer(this.#library.reflectorType, this.#index, this.#life);
@@ -220,7 +220,7 @@ export class ListWatcher implements Reflector, WatchHandler {
   #stream(): void {
     this.#state = 'streaming';
     const timeoutNs = this.#watchTimeoutNs();
-    // reflector.go `rewatchResourceVersion`: without one it is "", where a plain list says "0".
+    // The default version is "", not "0" as in a list (reflector.go `rewatchResourceVersion`).
     const resourceVersion = this.#isExpired ? 0 : this.resourceVersion;
     const call = this.#watchCall(resourceVersion, timeoutNs);
     call.sendInitialEvents = true;
@@ -265,7 +265,7 @@ export class ListWatcher implements Reflector, WatchHandler {
     });
   }
 
-  /** Nothing is older than what was seen before; after 410 the newest, in pages. */
+  /** List options: not older than the last seen version, or consistent and paginated after 410. */
   #freshness(): Partial<ApiCall> {
     if (this.#isExpired) return { consistency: 'consistent', limit: PAGE };
     const resourceVersion = this.resourceVersion;
@@ -302,8 +302,8 @@ export class ListWatcher implements Reflector, WatchHandler {
   // --- Cohorts: members or watches reopened together > 1 ---------------------------------------
 
   /**
-   * The watches of a cohort end at times of their own, so its one watch never does; in place of the
-   * members whose turn it is, a watch is opened and closed.
+   * A watch that represents many clients never times out, because their timeouts would be spread
+   * out. Instead, a temporary watch is opened and closed whenever some of them would reconnect.
    */
   #standInLater(part: number): void {
     if (!this.#isCohort) return;
@@ -313,7 +313,7 @@ export class ListWatcher implements Reflector, WatchHandler {
     this.#library.ctx.sim.schedule(delayNs, this.#library.standInType, this.#index, this.#life);
   }
 
-  /** @internal The turn of a member of a cohort. */
+  /** @internal Opens and closes a watch to model represented clients reconnecting. */
   standIn(life: number): void {
     if (life !== this.#life) return;
     this.#standInLater(0.5 + this.#draw());
@@ -352,7 +352,7 @@ export class ListWatcher implements Reflector, WatchHandler {
     this.#parts.sink.events(events);
   }
 
-  /** Of a watch. reflector.go `ListAndWatchWithContext`: a stream falls back to a plain list. */
+  /** Backs off, or falls back from a streamed list (reflector.go `ListAndWatchWithContext`). */
   #failed(): void {
     if (this.#state === 'streaming') {
       this.#items = null;
@@ -367,7 +367,7 @@ export class ListWatcher implements Reflector, WatchHandler {
     this.#items = null;
     if (!this.#isExpired || !isFirst) this.#sleep(false);
     else if (this.#state === 'streaming') this.#list();
-    // The pager of a list from a version has no page size, and is used again.
+    // A list at a resourceVersion is not paginated, and its retry reuses the same pager.
     else if (this.resourceVersion > 0) this.#request({ consistency: 'consistent' });
     else this.#page(0, 0);
   }
@@ -402,7 +402,7 @@ export class ListWatcher implements Reflector, WatchHandler {
     };
   }
 
-  /** All fields at once: a copy to which some are added is a slow object in V8, one by one. */
+  /** Sets all fields in one literal, because adding fields to a copy is slow in V8. */
   #watchCall(resourceVersion: number, timeoutNs: number): WatchCall {
     const { options } = this.#parts;
     const { namespace, labelSelector, fieldSelector, members, metadataOnly, encoding } = options;
@@ -434,7 +434,7 @@ export class ListWatcher implements Reflector, WatchHandler {
     return Math.round(this.#minTimeoutNs * (1 + this.#draw()));
   }
 
-  /** What is left of a watch that is met at a random moment: long ones are met more often. */
+  /** Remaining timeout of a watch observed at a random moment. Longer watches are more likely. */
   #residualTimeoutNs(): number {
     if (this.#isCohort) return HORIZON_NS_MAX;
     const factor = Math.sqrt(1 + 3 * this.#draw());
@@ -446,7 +446,7 @@ export class ListWatcher implements Reflector, WatchHandler {
   }
 }
 
-/** Too old for the server, or newer than it is: etcd went back to a snapshot. */
+/** Whether the resourceVersion is too old, or too new because etcd was restored from a snapshot. */
 function hasNoSuchVersion({ code, reason }: ApiResult): boolean {
   return code === 410 || (code === 504 && reason === 'ResourceVersionTooLarge');
 }

@@ -14,7 +14,7 @@ export class RequestTable {
     return this.#requests.length - this.#free.length;
   }
 
-  /** Leaves out watches, probes, and calls that wait for their client's rate limiter. */
+  /** Start of the oldest open call, excluding watches, probes and rate-limited calls. */
   waitingSinceNs(): number {
     let sinceNs = Infinity;
     for (const r of this.#requests) {

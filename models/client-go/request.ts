@@ -34,25 +34,25 @@ export type RequestState =
 
 const WINDOW_UPDATE_BYTES = 13;
 
-/** Who opened a watch. */
+/** Callbacks of the client that opened a watch. */
 export interface WatchHandler {
-  /** Accepted by the server, or refused (then nothing else comes). */
+  /** Called when the watch is accepted or rejected. No callback follows a rejection. */
   onOpen(result: ApiResult): void;
-  /** Before `onEvents`: it is to `read` so many bytes, now or later. Absent: they are read now. */
+  /** Called before `onEvents`; must eventually call `body.read`. By default, reads at once. */
   onBytes?(bytes: number, body: ResponseBody): void;
   onEvents(events: readonly WatchEvent[]): void;
-  /** The server ended it; 'Reset' or 'PingFailed': the connection is gone. */
+  /** Called when the watch ends. 'Reset' and 'PingFailed' mean that the connection was lost. */
   onEnd(reason: string): void;
 }
 
-/** Batches of a watch under way: events, or the end with its reason. */
+/** One watch message in transit: a batch of events, or the reason why the watch ended. */
 export type Batch = { readonly events: readonly WatchEvent[]; readonly bytes: number } | string;
 
 export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
   call: ApiCall;
   readonly user: User;
   readonly client: ClientState;
-  /** Life of the client that made it. */
+  /** The value of `client.life` when the request was created. */
   readonly life: number;
   readonly done: ((result: ApiResult) => void) | null;
   readonly tag: number;
@@ -64,7 +64,7 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
   state: RequestState = 'throttled';
   /** Tries so far. */
   attempts = 0;
-  /** When it was asked for, and when this try was sent. */
+  /** When the call was submitted, and when this attempt was sent. */
   readonly startNs: number;
   sentNs = Number.NaN;
   http: HttpConnection | null = null;
@@ -73,17 +73,17 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
   next: ApiRequest | null = null;
   served: ServedWatch | null = null;
   result: ApiResult | null = null;
-  /** Null until the first. */
+  /** Watch messages in transit; allocated on first use. */
   batches: Batch[] | null = null;
-  /** Of a watch, for each member: sent, and not read yet. */
+  /** Watch bytes sent but not yet read, per represented client. */
   #unreadBytes = 0;
-  /** Its machine is gone: the server sends on, and does not know that nobody hears. */
+  /** The client's host has failed, but the server has not noticed and keeps sending. */
   isDeaf = false;
-  /** Batches that came before the answer: they wait for it. */
+  /** Number of watch batches that arrived before the response and wait for it. */
   early = 0;
-  /** The try after this one. */
+  /** The retry of this request, if any. */
   successor: ApiRequest | null = null;
-  /** A watch: the last version that it was told of; NaN while it is told what there was. */
+  /** The last resourceVersion that a watch received; NaN during its initial events. */
   version: number;
   /** A watch of a cluster that has been running: see `ServerRequest.preloaded`. */
   preloaded = false;
@@ -113,7 +113,7 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
     this.version = sendInitialEvents || resourceVersion === 0 ? Number.NaN : resourceVersion;
   }
 
-  /** The first connection of a cohort was open before the run began. */
+  /** TLS handshakes to charge. A client group's first connections predate the run, so count one. */
   get handshakes(): number {
     const { connects, processes } = this.client.dialer;
     return connects > 1 ? processes : 1;
@@ -161,7 +161,7 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
     );
   }
 
-  /** A batch of its watch has arrived. */
+  /** Delivers a batch of events to the watch handler. */
   hand(watch: WatchHandler, events: readonly WatchEvent[], bytes: number): void {
     checkOrder(this, events);
     if (watch.onBytes === undefined) this.read(bytes);
@@ -173,7 +173,7 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
     this.#transport.stream(this, reason);
   }
 
-  /** Its client ends a watch, or the try that follows it. */
+  /** Cancels the watch, or its latest retry. */
   stop(): void {
     this.#transport.cancel(this.#last);
   }

@@ -24,13 +24,13 @@ const REFRESH_NS = 1800e9;
 const TRIES_MAX = 12;
 const SLEEP_NS = 10e9;
 const SLEEP_JITTER = 0.25;
-/** Upstream has neither bound. Beyond this one, half an hour at 50 a second, events are lost. */
+/** Events beyond this backlog (30 min at 50 per second) are dropped. client-go has no limit. */
 const UNSENT_MAX = 100_000;
-/** Beyond it events are sent, and begin no series. */
+/** Beyond this many tracked events, new ones start no series. client-go has no limit. */
 const KNOWN_MAX = 250_000;
 
 interface Known extends RecordedEvent {
-  /** From 2 it is a series. */
+  /** Number of occurrences. Two or more form a series. */
   count: number;
   lastNs: number;
 }
@@ -49,7 +49,7 @@ export class SeriesRecorder implements EventRecorder {
   #unsent = 0;
   #draws = 0;
 
-  /** `client` stops with `process`, and answers nothing from before. */
+  /** `client` must stop with `process`, so that no earlier call completes after a restart. */
   constructor(
     ctx: ModelContext,
     uids: Uids,
@@ -69,7 +69,7 @@ export class SeriesRecorder implements EventRecorder {
     process.spawn(this.#sweeps());
   }
 
-  /** recordToSink. */
+  /** Models client-go's `recordToSink`. */
   record(regarding: KubeObject, reason: string): void {
     if (this.#held !== null) {
       if (this.#admit()) this.#held.push([regarding, reason]);
@@ -87,7 +87,7 @@ export class SeriesRecorder implements EventRecorder {
     if (event.count <= 2 && this.#admit()) this.#attempt(event, event.count, 1);
   }
 
-  /** Sweeps see to that. */
+  /** Does nothing: the periodic sweep removes old events. */
   forget(): void {}
 
   #admit(): boolean {
@@ -97,7 +97,7 @@ export class SeriesRecorder implements EventRecorder {
     return hasRoom;
   }
 
-  /** attemptRecording. */
+  /** Sends an event with retries (client-go `attemptRecording`). */
   #attempt(event: Known, count: number, tries: number): void {
     this.#write(event, count, (result) => {
       if (isRetried(result, count) && tries < TRIES_MAX) {
@@ -114,7 +114,7 @@ export class SeriesRecorder implements EventRecorder {
     this.#attempt(event, count, tries);
   }
 
-  /** recordEvent: a series whose event is not there is created. */
+  /** Creates or patches an event. A patch that gets 404 creates it (`recordEvent`). */
   #write(event: Known, count: number, done: (result: ApiResult) => void): void {
     if (count === 1) {
       this.#create(event, count, done);
@@ -152,7 +152,7 @@ export class SeriesRecorder implements EventRecorder {
     }
   }
 
-  /** finishSeries. */
+  /** Writes and forgets idle series (client-go `finishSeries`). */
   *#finish(): Process {
     for (const [key, event] of this.#known) {
       if (this.#ctx.sim.nowNs - event.lastNs <= FINISH_NS) continue;
@@ -161,14 +161,14 @@ export class SeriesRecorder implements EventRecorder {
     }
   }
 
-  /** refreshExistingEventSeries. */
+  /** Writes the counts of active series (client-go `refreshExistingEventSeries`). */
   *#refresh(): Process {
     for (const event of this.#known.values()) {
       if (event.count > 1) yield this.#written(event, () => {});
     }
   }
 
-  /** A sweep tries once. */
+  /** Writes an event during a sweep, without retries. */
   #written(event: Known, onFinal: () => void): WaitGroup {
     const group = new WaitGroup();
     group.add();
@@ -186,7 +186,7 @@ export class SeriesRecorder implements EventRecorder {
   }
 }
 
-/** recordEvent: a status is final, unless the creation of a series met that of its first event. */
+/** Retries if there was no response, or a series raced with its first event (`recordEvent`). */
 function isRetried({ code, reason }: ApiResult, count: number): boolean {
   return code === 0 || (count > 1 && reason === 'AlreadyExists');
 }

@@ -16,7 +16,7 @@ export class Timeouts {
   #count = 0;
   #isArmed = false;
 
-  /** Fires the event (type, index): `expire` is to be called then. */
+  /** The handler of event (type, index) must call `expire`. */
   constructor(sim: Simulation, timeoutNs: number, type: number, index: number) {
     this.#sim = sim;
     this.#timeoutNs = timeoutNs;
@@ -24,7 +24,7 @@ export class Timeouts {
     this.#index = index;
   }
 
-  /** Sets one; answers its deadline. */
+  /** Starts a timeout and returns its deadline. */
   set(slot: number, generation: number): number {
     if (this.#count === this.#slots.length) this.#grow();
     const deadlineNs = this.#sim.nowNs + this.#timeoutNs;
@@ -36,7 +36,7 @@ export class Timeouts {
     return deadlineNs;
   }
 
-  /** Calls `onExpired` for those whose time has come; `isOpen` tells who has ended already. */
+  /** Calls `onExpired` for each expired request that `isOpen`. */
   expire(
     isOpen: (slot: number, generation: number) => boolean,
     onExpired: (slot: number, generation: number) => void,

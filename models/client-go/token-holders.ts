@@ -18,7 +18,7 @@ import { type ClientState, credentialOf } from './client-state.ts';
 import type { EndpointPort } from './endpoint-port.ts';
 import { keyOf } from './keys.ts';
 
-/** A renewal comes up to so much early (pkg/kubelet/token `maxJitter`). */
+/** Maximum time by which a renewal comes early (pkg/kubelet/token `maxJitter`). */
 const JITTER_NS = 10e9;
 
 export class TokenHolders {
@@ -52,7 +52,7 @@ export class TokenHolders {
     if (this.#type >= 0) this.#planFirst(this.#holders.length - 1);
   }
 
-  /** From now on clocks may differ. */
+  /** Starts tracking token renewals. Called when clock skew first appears. */
   watchClocks(): void {
     if (this.#type >= 0 || this.#credentials === null) return;
     const { sim, constants } = this.#ctx;
@@ -62,7 +62,7 @@ export class TokenHolders {
     for (let i = 0; i < this.#holders.length; i++) this.#planFirst(i);
   }
 
-  /** Tokens are of any age. */
+  /** Schedules the first renewal, assuming that the token has a random age. */
   #planFirst(index: number): void {
     const leftNs = this.#next(index) * this.#renewedNs;
     this.#ctx.sim.schedule(Math.floor(leftNs), this.#type, index);

@@ -43,7 +43,7 @@ export interface TransportOptions extends Omit<ConnectionOptions, 'ports' | 'bal
   readonly endpoints: readonly ApiEndpoint[];
   readonly loadBalancer: LoadBalancerOptions;
   readonly observer: ClusterObserver;
-  /** Told of each result, before its client; `sentNs`: when the last try was sent. */
+  /** Called with each result before the client gets it. `sentNs` is that of the last attempt. */
   readonly onResult?: ResultListener;
 }
 
@@ -54,7 +54,7 @@ export type ResultListener = (
   startNs: number,
 ) => void;
 
-/** Who gets the result of a call. */
+/** The callbacks that receive a call's result. */
 export interface Receiver {
   readonly done: ((result: ApiResult) => void) | null;
   readonly tag: number;
@@ -69,7 +69,7 @@ export class Transport extends DeprecatedTransport implements RequestPath {
   readonly connections: Connections;
   readonly #onResult: ResultListener | null;
   readonly #observer: ClusterObserver;
-  /** Somebody may want messages. */
+  /** Whether an observer may trace messages. */
   readonly #isObserved: boolean;
   readonly #requestBytes: number;
   readonly #responseBytes: number;
@@ -140,7 +140,7 @@ export class Transport extends DeprecatedTransport implements RequestPath {
     return r;
   }
 
-  /** A watch that runs since before the start: nobody is charged for opening it. */
+  /** Registers a watch that was open before the run began, without dial or network delay. */
   preload(client: ClientState, call: ApiCall, to: Receiver): ApiRequest {
     const connection = client.dialer.preconnect();
     if (connection === null || !connection.port.endpoint.isListening) {
@@ -317,8 +317,8 @@ export class Transport extends DeprecatedTransport implements RequestPath {
   }
 
   /**
-   * A retry is a request of its own: what the server may still say to the last one is void. The
-   * deadline is that of the first try (rest/request.go `request`: one context for all).
+   * Retries as a new request, so that late responses to the previous attempt are ignored. All
+   * attempts share the first one's deadline (rest/request.go `request`).
    */
   #again(r: ApiRequest): void {
     this.#requests.leave(r, 'retried', r.result?.code);

@@ -37,7 +37,7 @@ export interface ClientOptions {
   readonly transport?: string;
 }
 
-/** Those of a cohort that are connected to the same API server. */
+/** The clients of a group of identical processes that connect to the same API server. */
 export interface CohortPart {
   readonly client: ApiClient;
   readonly members: number;
@@ -160,62 +160,60 @@ export interface EventRecorder {
   forget(regarding: KubeObject): void;
 }
 
-/** What an informer's members start with where the cluster has been running. */
+/** The objects that a preloaded informer starts with. */
 export interface Preloaded {
   readonly items: Iterable<KubeObject>;
   readonly resourceVersion: number;
 }
 
 /**
- * Identical clients with state of their own (a rate limit, a connection) but no object each:
- * kubelets, kube-proxies, agents. Results come to one handler, with the caller's tag.
+ * A large group of identical clients, such as kubelets, each with its own rate limit and
+ * connection. All results go to one handler, with the caller's tag.
  */
 export interface ClientPopulation {
   readonly count: number;
   call(member: number, call: ApiCall, tag: number): void;
   /**
-   * As `ApiClient.stop` and `restart`. `silently`: the machine is gone, or stands still; servers
-   * are told nothing, and keep its watches until they give its connections up.
+   * Like `ApiClient.stop`. `silently` models a failed or paused host: servers are not notified, and
+   * keep its watches until the connections time out.
    */
   stop(member: number, silently?: boolean): void;
   restart(member: number): void;
   closeConnections(member: number): void;
-  /** The member as a client; make one only where it is needed. */
+  /** Wraps one member as an `ApiClient`. This allocates, so use it only when needed. */
   client(member: number): ApiClient;
 }
 
 export interface PopulationOptions
   extends Omit<ClientOptions, 'name' | 'user' | 'transport' | 'networkHost'> {
-  /** Host of the network that all of them call from, or each. */
+  /** The network host of all clients, or a function that returns each client's host. */
   readonly networkHost: string | ((member: number) => string);
-  /** 'kubelet': metrics carry it; its members are `kubelet/0`, `kubelet/1`, ... */
+  /** Metric label and name prefix: 'kubelet' gives `kubelet/0`, `kubelet/1`, ... */
   readonly component: string;
   readonly count: number;
   /** Number of the first member where one component has several populations; default 0. */
   readonly first?: number;
   /**
-   * Each member uses the connections of that member of another population, and is the same user: a
-   * kubelet's clients of the API, of events and of leases are one process with one transport.
+   * Each client shares the connections and user of the same member of this other group. For
+   * example, a kubelet's API, event and lease clients share one transport.
    */
   readonly sharing?: ClientPopulation;
   userOf(member: number): User;
   onResult(member: number, tag: number, result: ApiResult): void;
 }
 
-/** What has arrived of a watch; the server sends no more than a window beyond what is read. */
+/** The body of a watch response. The server sends at most one HTTP/2 window of unread data. */
 export interface ResponseBody {
   read(bytes: number): void;
 }
 
-/**
- * A list and a watch without a cache: what kubelets in great numbers have in place of an Informer.
- */
+/** Receives a reflector's lists and events. Kubelets use it directly, without an informer cache. */
 export interface ReflectorSink {
-  /** So many bytes of a streamed list, or of changes, are to be read. Absent: they are at once. */
+  /** Must eventually call `body.read(bytes)`. If absent, bytes are read at once. */
   read?(bytes: number, body: ResponseBody, isList: boolean): void;
-  /** A complete list: what the cache would be replaced by. `preloaded`: it had it at the start. */
+  /** Receives a complete list. `preloaded` marks the state at the start of the run. */
   replace(items: readonly KubeObject[], resourceVersion: number, preloaded: boolean): void;
-  /** In order; bookmarks are not among them. */
+  /** Receives changes in order, without bookmarks. */
   events(events: readonly WatchEvent[]): void;
 }
 
@@ -226,20 +224,20 @@ export interface Reflector {
   readonly resourceVersion: number;
   start(preloaded: boolean): void;
   stop(): void;
-  /** Stops it for good: nothing of it is kept. */
+  /** Stops the reflector permanently and releases it. */
   end(): void;
 }
 
 export interface ComponentProcessOptions {
-  /** 'kube-scheduler/0'. */
+  /** Process name, such as 'kube-scheduler/0'. */
   readonly name: string;
   readonly cpuWeight: number;
   readonly cpuQuotaCores: number;
   readonly memoryLimitBytes: number;
   readonly supervisor: 'kubelet' | 'systemd';
-  /** Absent: it has none. */
+  /** If absent, the process is not probed. */
   readonly probes?: ProbesScenario;
-  /** What its first work after 1 ms of idleness costs more; absent: component.coldNs. */
+  /** Extra CPU time of the first job after 1 ms idle. Default `component.coldNs`. */
   readonly coldNs?: number;
   /** Memory with empty caches; absent: component.memoryBytes. */
   readonly idleBytes?: number;

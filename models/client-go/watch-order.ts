@@ -10,17 +10,17 @@ export function checkOrder(request: ApiRequest, events: readonly WatchEvent[]): 
   for (let i = 0; i < events.length; i++) {
     const { type, resourceVersion, initialEventsEnd } = events[i];
     if (type === 'ERROR') continue;
-    // NaN: nothing is known yet, and every comparison fails.
+    // The negated comparison also passes while the version is NaN (unknown).
     assert(!(resourceVersion < request.version), 'a watch went back in its versions');
     if (initialEventsEnd || request.version <= resourceVersion) request.version = resourceVersion;
   }
 }
 
-/** Bookmarks are no events: a watch hears the last one when it matters, before it ends. */
+/** Delivers a watch's latest bookmark on demand, because bookmarks are not simulation events. */
 export function hearBookmark(request: ApiRequest): void {
   const { served, watch, batches, state } = request;
   if (served === null || watch === null || state !== 'open') return;
-  // It would overtake what is under way.
+  // A bookmark must not overtake events in transit.
   if (batches !== null && batches.length > 0) return;
   const bookmark = served.lastBookmark();
   if (bookmark === null || !(bookmark.resourceVersion > request.version)) return;

@@ -32,15 +32,15 @@ export class ItemQueue implements WorkQueue {
   readonly name: string;
   readonly #sim: ModelContext['sim'];
   readonly #options: ItemQueueOptions;
-  /** Keys to be processed, by when they were first added. */
+  /** Keys to be processed, and when each was first added. */
   readonly #dirty = new Map<string, number>();
-  /** Keys that workers have, by when they took them. */
+  /** Keys being processed, and when each was taken. */
   readonly #processing = new Map<string, number>();
   /** Keys in order; the first `#head` have been taken. */
   #queue: string[] = [];
   #head = 0;
   readonly #failures = new Map<string, number>();
-  /** Keys that wait for their time: slot of each, and when. */
+  /** Delayed keys, with their timer slot and due time. */
   readonly #waiting = new Map<string, { readonly slot: number; readonly readyNs: number }>();
   readonly #slots: string[] = [];
   readonly #slotLives: number[] = [];
@@ -54,7 +54,7 @@ export class ItemQueue implements WorkQueue {
   readonly #retries: Counter;
   readonly #queued: Tally;
   readonly #worked: Tally;
-  /** Of its metrics; made when a worker first takes a key: standbys have none. */
+  /** Labels of the unfinished-work gauges, created on the first `take`, so standbys have none. */
   readonly #labels: Labels;
   #isRead = false;
 
@@ -152,7 +152,9 @@ export class ItemQueue implements WorkQueue {
     return key;
   }
 
-  /** util/workqueue/metrics.go updateUnfinishedWork, which does so every 500 ms. */
+  /**
+   * Registers the gauges that util/workqueue/metrics.go `updateUnfinishedWork` sets every 500 ms.
+   */
   #readWork(): void {
     this.#isRead = true;
     const processing = this.#processing;
@@ -165,7 +167,7 @@ export class ItemQueue implements WorkQueue {
     });
     this.#metrics.level('workqueue_longest_running_processor_seconds', this.#labels, {
       read: (nowNs) => {
-        // In the order in which they were taken.
+        // The first entry is the oldest.
         for (const startNs of processing.values()) return (nowNs - startNs) / 1e9;
         return 0;
       },
@@ -214,7 +216,7 @@ export class ItemQueue implements WorkQueue {
     this.#free.push(slot);
   }
 
-  /** Wait for a token of the bucket, taken now. */
+  /** Reserves a rate limiter token and returns the wait for it. */
   #reserve(): number {
     const { nowNs } = this.#sim;
     const tokenNs = 1e9 / (this.#options.ratePerSecond ?? 10);
