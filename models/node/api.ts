@@ -7,7 +7,7 @@ export interface NodesOptions {
   readonly library: ClientLibrary;
   readonly uids: Uids;
   readonly observer: ClusterObserver;
-  /** Absent: nobody is told. */
+  /** Optional receiver of the true state of nodes, pods and endpoints. */
   readonly witness?: ClusterWitness;
   /** Minor version of Kubernetes: '1.28' ... '1.37'. */
   readonly version: string;
@@ -15,15 +15,15 @@ export interface NodesOptions {
   readonly servers: readonly string[];
   /** A cloud controller initialises new nodes: they carry its taint until then. */
   readonly cloud: boolean;
-  /** Equal nodes whose heartbeats may be one call that stands for each; default 1. */
+  /** Number of identical nodes that one heartbeat request may represent; default 1. */
   readonly heartbeatCohort?: number;
-  /** Pools that they select are measured apart, however many there are. */
+  /** A pool that a threshold selects keeps its own metrics, even above the cardinality limit. */
   readonly thresholds?: readonly Judged[];
-  /** Signs the certificate of a new node; absent: it is good for ever. */
+  /** Signs the certificate of a new node. If omitted, certificates never expire. */
   readonly sign?: (node: string) => void;
   /**
-   * Host of the network that a node calls from, or what nodes of the zone share (node ''):
-   * `nodes@ZONE` for all where absent.
+   * Returns the network host of a node, or the zone's shared host if `node` is ''. Default:
+   * `nodes@ZONE`.
    */
   readonly networkHostOf?: (zone: string, node: string) => string;
 }

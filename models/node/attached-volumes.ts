@@ -23,10 +23,10 @@ import {
 import type { Op, OpTable } from './op-table.ts';
 import type { PodWorker } from './pod-worker.ts';
 
-/** Operations of volumes that fail are tried again after this, doubling (exponentialbackoff). */
+/** First retry delay of a failed volume operation; it then doubles (exponentialbackoff). */
 const RETRY_FIRST_NS = 500e6;
 const RETRY_MAX_NS = 122e9;
-/** What is read, in this order. An operation that fails begins anew: the check, or the mount. */
+/** API reads, in order. A failure restarts the current operation: attach check or mount. */
 const READ_CLAIM = 0;
 const READ_NODE = 1;
 const READ_MOUNT = 2;
@@ -36,9 +36,9 @@ export interface AttachedVolumesOptions {
   readonly name: string;
   readonly ops: OpTable;
   readonly send: (member: number, call: ApiCall, op: number) => void;
-  /** The worker of a pod that waits for volumes; null: it does not any more. */
+  /** Returns the pod's worker, or null if the pod no longer waits for volumes. */
   readonly waiting: (slot: number, serial: number) => PodWorker | null;
-  /** The status of the node has something new to tell. */
+  /** Called when the node's set of volumes in use changes. */
   readonly inUseChanged: (member: number) => void;
   readonly mountFailed: (worker: PodWorker, volume: string) => void;
   readonly attached: (worker: PodWorker) => void;
@@ -51,9 +51,9 @@ interface Wanted {
   readonly volume: string;
   /** Path of its claim. */
   readonly claim: string;
-  /** The read that is under way, or next. */
+  /** The current or next API read; see the READ_ constants. */
   read: number;
-  /** It is in the status that is being sent. */
+  /** Whether the node status in flight lists the volume as in use. */
   isListed: boolean;
   failures: number;
 }
@@ -62,13 +62,13 @@ export class AttachedVolumes {
   readonly #o: AttachedVolumesOptions;
   readonly #sim: ModelContext['sim'];
   readonly #lookType: number;
-  /** By member: what its status has not told yet. */
+  /** Volumes not yet reported as in use, by node. */
   readonly #untold = new Map<number, Wanted[]>();
-  /** What is looked for, by id. */
+  /** Volumes whose attachment is being checked, by id. */
   readonly #sought = new Map<number, Wanted>();
-  /** By member: the volumes that its watch shows attached, where there are any. */
+  /** Attached volumes according to the kubelet's Node watch, by node. */
   readonly #shown = new Map<number, readonly string[]>();
-  /** By member: ids of what waits for the watch. */
+  /** Ids of the volumes that the Node watch does not yet show as attached, by node. */
   readonly #unshown = new Map<number, number[]>();
   #ids = 0;
 
@@ -78,7 +78,7 @@ export class AttachedVolumes {
     this.#lookType = ctx.sim.eventType(`${options.name}/attached`, (id) => this.#look(id));
   }
 
-  /** The pod needs this persistent volume. */
+  /** Registers a persistent volume that the pod needs. */
   want({ member, slot, serial }: PodWorker, { meta, spec }: PersistentVolume): void {
     this.#ids = (this.#ids + 1) % 2 ** 31;
     const wanted = {
@@ -97,12 +97,12 @@ export class AttachedVolumes {
     this.#o.inUseChanged(member);
   }
 
-  /** The node's status is computed: it lists what is wanted by now. */
+  /** Marks the volumes requested so far as included in the node status being computed. */
   list(member: number): void {
     for (const wanted of this.#untold.get(member) ?? []) wanted.isListed = true;
   }
 
-  /** The API has the status that was computed last. */
+  /** Starts the attach checks after the API server has stored the node status. */
   reported(member: number): void {
     const untold = this.#untold.get(member);
     if (untold === undefined) return;
@@ -116,7 +116,7 @@ export class AttachedVolumes {
     }
   }
 
-  /** The kubelet's own watch shows its node. */
+  /** Handles a Node update from the kubelet's watch. */
   onNode(member: number, { status: { volumesAttached } }: Node): void {
     if (volumesAttached.length > 0) this.#shown.set(member, volumesAttached);
     else this.#shown.delete(member);
@@ -133,9 +133,9 @@ export class AttachedVolumes {
       this.#sought.delete(op.detail);
       return;
     }
-    // A GET of a node answers one.
+    // A GET of a node returns a Node.
     const node = code === 200 && wanted.read === READ_NODE ? (object as Node) : null;
-    // A real claim is kept by a finalizer while its pod is there.
+    // Ignore a missing claim: in a real cluster, a finalizer keeps it while its pod exists.
     const isRead = code === 200 || (code === 404 && wanted.read === READ_CLAIM);
     if (!isRead || node?.status.volumesAttached.includes(wanted.volume) === false) {
       if (wanted.read >= READ_MOUNT) this.#o.mountFailed(worker, wanted.volume);
@@ -150,7 +150,7 @@ export class AttachedVolumes {
     }
   }
 
-  /** The kubelet of a member ended, and its pods wait no more. */
+  /** Drops a node's state when its kubelet exits. */
   clear(member: number): void {
     this.#untold.delete(member);
     this.#shown.delete(member);
@@ -186,7 +186,7 @@ function readOf({ read, claim, volume }: Wanted, nodeName: string): ApiCall {
   return { verb: 'get', resource: 'volumeattachments', path: attachmentName({ volume, nodeName }) };
 }
 
-/** Of pods that have not been torn down (volume_manager.go `GetVolumesInUse`). */
+/** Returns the claims of pods not yet torn down (volume_manager.go `GetVolumesInUse`). */
 export function claimsInUse(workers: Iterable<PodWorker>): string[] {
   const paths: string[] = [];
   for (const { pod, torn } of workers) {

@@ -18,7 +18,7 @@ import {
 import type { Op, OpTable } from './op-table.ts';
 import type { PodWorker } from './pod-worker.ts';
 
-/** `detail` of these reads; those of a pod that starts have the index of their volume. */
+/** `Op.detail` of a periodic read. Reads during pod startup use the volume index. */
 export const REREAD = -1;
 /** pod_workers.go: workerResyncIntervalJitterFactor. */
 const JITTER = 0.5;
@@ -48,7 +48,10 @@ export class ClaimRereads {
     });
   }
 
-  /** The pod's last sync was now; or at any time of a period; or a new kubelet makes the first. */
+  /**
+   * Schedules the pod's next sync. `synced` is the time of its last sync: now, a random time in the
+   * period, or never (after a kubelet restart).
+   */
   follow(worker: PodWorker, synced: 'now' | 'earlier' | 'never'): void {
     if (!mountsClaims(worker.pod.spec)) return;
     let delayNs = synced === 'never' ? 0 : this.periodNs();
@@ -56,14 +59,14 @@ export class ClaimRereads {
     this.#sim.schedule(Math.round(delayNs), this.#syncType, worker.slot, worker.serial);
   }
 
-  /** From one sync of a pod to its next; not rounded. */
+  /** Samples the interval between two syncs of a pod; not rounded. */
   periodNs(): number {
     return this.#o.syncFrequencyNs * (1 + JITTER * this.#draw());
   }
 
   onResult(op: Op, { code, object }: ApiResult): void {
     if (code !== 200 || object?.resource !== 'persistentvolumeclaims') return;
-    const { volumeName } = (object as PersistentVolumeClaim).spec; // By its resource.
+    const { volumeName } = (object as PersistentVolumeClaim).spec; // Type checked above.
     if (volumeName !== '') this.#read(op, 'persistentvolumes', volumeName);
   }
 

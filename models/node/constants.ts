@@ -239,7 +239,7 @@ export const nodeConstants: readonly ConstantEntry[] = [
   entry('proxypath.lookupNs', 1_500, 300, 5_000, 'estimate', 'hash or map look-up and DNAT'),
 ];
 
-/** To syncs on a fast core and a new kernel; published ones take up to four times as long. */
+/** A constant fitted on a fast core and a new kernel. Published sync times are up to 4x longer. */
 function fitted(name: string, ns: number, what: string): ConstantEntry {
   return entry(name, ns, ns / 2, 4 * ns, 'fitted', `${REAL}: ${what}`);
 }

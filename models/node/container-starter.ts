@@ -23,7 +23,7 @@ const AGAIN = 4;
 const KINDS = 8;
 
 export class ContainerStarter {
-  /** Null where the scenario describes none. */
+  /** Null if the scenario configures no network plugin. */
   readonly plugin: NetworkPlugin | null;
   readonly #pods: PodWorkers;
   readonly #sim: ModelContext['sim'];
@@ -62,7 +62,7 @@ export class ContainerStarter {
     this.#doneType = sim.eventType(`${name}/runtimeDone`, (slot, code) => this.#done(slot, code));
   }
 
-  /** Volumes are mounted: the sandbox is next. */
+  /** Creates the sandbox. Called once the volumes are mounted. */
   sandbox(worker: PodWorker): void {
     const { links } = this.#pods;
     if (!worker.pod.spec.hostNetwork && !links.hasNetwork(worker.member)) {
@@ -74,7 +74,7 @@ export class ContainerStarter {
     this.#run(worker, SANDBOX, this.#sandbox);
   }
 
-  /** kubelet.go SyncPod: an error, but one that passes by itself (pod_workers.go completeWork). */
+  /** NetworkNotReady is a transient error (kubelet.go SyncPod, pod_workers.go completeWork). */
   #awaitNetwork(worker: PodWorker): void {
     this.#pods.links.record(worker, 'NetworkNotReady', '', 'Warning');
     this.#sandboxLater(worker, this.#transientRetryNs);
@@ -97,7 +97,7 @@ export class ContainerStarter {
     this.#sim.schedule(delayNs, this.#doneType, worker.slot, worker.step * KINDS + AGAIN);
   }
 
-  /** Whether its back-offs allow a start; says why it waits where they do not. */
+  /** Whether the back-offs allow the container to start. If not, sets its waiting reason. */
   mayStart({ member }: PodWorker, run: ContainerRun): boolean {
     const { nowNs } = this.#sim;
     if (run.pullBackoff?.isWaiting(nowNs, run.pullFailedNs) && this.#needsPull(member, run)) {
@@ -115,7 +115,7 @@ export class ContainerStarter {
     this.#pods.links.record(worker, 'FailedMount', volume, 'Warning');
   }
 
-  /** The events of a back-off; that of a pull is an error of `startContainer` too. */
+  /** Records back-off events. An image pull back-off is also a `startContainer` error. */
   recordBackoff(worker: PodWorker, { container, waiting }: ContainerRun): void {
     const { links } = this.#pods;
     const isOfPull = waiting === 'ImagePullBackOff';
@@ -123,13 +123,13 @@ export class ContainerStarter {
     if (isOfPull) links.record(worker, 'Failed', `${container.name}/${waiting}`, 'Warning');
   }
 
-  /** From a sync that has failed to the next. */
+  /** Returns the retry delay after a failed sync. */
   syncAgainNs(worker: PodWorker): number {
     const periodNs = this.#retries.periodNs(this.#backoffLeftNs(worker));
     return this.#retries.delayNs(periodNs, this.#pods.links.draw());
   }
 
-  /** Until the first back-off of a crashed container ends; those of pulls do not tell theirs. */
+  /** Time until the earliest crash back-off ends. Pull back-offs do not report their end. */
   #backoffLeftNs(worker: PodWorker): number {
     let firstNs = Number.POSITIVE_INFINITY;
     for (const { waiting, backoff, exitedNs } of this.#pods.runsOf(worker)) {
@@ -140,7 +140,7 @@ export class ContainerStarter {
     return firstNs;
   }
 
-  /** Asked before the back-off is: another pod may have got the image (`EnsureImageExists`). */
+  /** Overrides the back-off: another pod may have pulled the image (`EnsureImageExists`). */
   #needsPull(member: number, { container }: ContainerRun): boolean {
     const { image, imagePullPolicy } = container;
     return imagePullPolicy === 'Always' || !this.#pods.links.images.isPresent(member, image);
@@ -170,7 +170,7 @@ export class ContainerStarter {
     }
   }
 
-  /** A pull ended. */
+  /** Handles the outcome of an image pull. */
   pulled(slot: number, step: number, outcome: PullOutcome): void {
     const worker = this.#pods.workerOf(slot);
     if (worker === null || worker.step !== step || worker.starting < 0) return;
@@ -180,7 +180,7 @@ export class ContainerStarter {
       run.pullBackoff ??= new Backoff(this.#image);
       run.pullBackoff.next(nowNs);
       run.pullFailedNs = nowNs;
-      // image_manager.go `pullImage` says why, and `startContainer` that it has failed.
+      // Both `pullImage` (image_manager.go) and `startContainer` record a Failed event.
       this.#pods.links.record(worker, 'Failed', `${run.container.name}/pull`, 'Warning');
       this.#failed(worker, run, 'ErrImagePull');
       return;
@@ -197,7 +197,7 @@ export class ContainerStarter {
     worker.starting = -1;
     worker.retry = true;
     this.#pods.setStatus(worker);
-    // One that fails does not keep the others from starting, unless they come after it.
+    // A failed container blocks only the containers that must wait for it.
     if (holdsUpNext(this.#pods.runsOf(worker), index)) this.#pods.endSync(worker);
     else this.#pods.next(worker, index + 1);
   }
@@ -214,8 +214,9 @@ export class ContainerStarter {
   }
 
   /**
-   * A pull counts from its first try until the image is there, whoever has got it; the tries for
-   * another container go on (pod_startup_latency_tracker.go `RecordImageFinishedPulling`).
+   * Records pull time, from the first attempt until any pod has pulled the image. Timing continues
+   * if another container is still retrying its pull (pod_startup_latency_tracker.go
+   * `RecordImageFinishedPulling`).
    */
   #hasImage(worker: PodWorker, runs: readonly ContainerRun[]): void {
     const { nowNs } = this.#sim;
@@ -229,7 +230,7 @@ export class ContainerStarter {
     worker.pullingSinceNs = goesOn ? nowNs : Number.NaN;
   }
 
-  /** An init container is followed by the next container, or by itself where it has failed. */
+  /** Excludes the init container run that preceded this start from the pod's startup latency. */
   #excuseInit(worker: PodWorker, runs: readonly ContainerRun[], index: number): void {
     const before = runs[index].state === 'exited' ? index : index - 1;
     if (before < 0 || !isFinalInit(runs[before])) return;
@@ -332,7 +333,7 @@ export class ContainerStarter {
       const { observer } = this.#pods.links;
       observer.podStage(worker.pod.meta.uid, 'containersStarted', worker.startedNs);
     }
-    // The same sync goes on with the next one, unless that has to wait for this one.
+    // The same sync starts the next container, unless it must wait for this one.
     if (holdsUpNext(runs, index)) this.#pods.endSync(worker);
     else this.#pods.next(worker, index + 1);
   }

@@ -19,16 +19,16 @@ import type { ResourceProbe } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 
 export interface DownloadLimits {
-  /** Bytes a second; Infinity = no limit. */
+  /** Bytes per second; Infinity = no limit. */
   readonly streamBytesPerSecond: number;
   readonly nodeBytesPerSecond: number;
 }
 
 interface Stream {
-  /** Virtual bytes of its class at which it is complete. */
+  /** The class's `virtualBytes` at which this stream completes. */
   tag: number;
   readonly sinceNs: number;
-  /** Time lost to other streams of the registry; less `waitedNs` of its class while it has one. */
+  /** Delay from registry contention. Relative to the class's `waitedNs` while in a class. */
   waitedNs: number;
   readonly doneType: number;
   readonly a: number;
@@ -41,7 +41,7 @@ interface ActiveNode {
   readonly streams: Stream[];
   /** Smallest tag of its streams. */
   firstTag: number;
-  /** Place in the heap of its class. */
+  /** Index in the heap of the node's class. */
   place: number;
 }
 
@@ -51,30 +51,30 @@ interface NodeClass {
   readonly streams: number;
   /** Bytes that each stream got since the class was last empty. */
   virtualBytes: number;
-  /** Time that a stream would have lost to others of the registry, had it always been here. */
+  /** Cumulative delay from registry contention for a stream that was always in this class. */
   waitedNs: number;
-  /** Bytes a ns for each stream. */
+  /** Bytes per ns for each stream. */
   rate: number;
   /** Binary heap by firstTag. */
   readonly heap: ActiveNode[];
 }
 
-/** Less than this is left of a stream by rounding alone. */
+/** Rounding tolerance: a stream with at most this many bytes left is complete. */
 const SLACK_BYTES = 1e-3;
 
 export class DownloadShares {
   readonly #sim: Simulation;
   readonly #limits: readonly DownloadLimits[];
   #registryRate: number;
-  /** Of the registry, where its bandwidth has a limit: a server, and the streams that share it. */
+  /** Measures the registry as one shared server; null if its bandwidth is unlimited. */
   readonly #probe: ResourceProbe | null;
   readonly #active = new Map<number, ActiveNode>();
-  /** By `limits` and number of streams; few. Emptied ones stay. */
+  /** One class per `limits` and stream count. There are few, so empty classes are kept. */
   readonly #classes: NodeClass[] = [];
   readonly #type: number;
   #settledNs = 0;
   #event: EventId = NO_EVENT;
-  /** Streams under way. */
+  /** Number of active downloads. */
   streams = 0;
 
   constructor(
@@ -109,14 +109,14 @@ export class DownloadShares {
     this.#plan();
   }
 
-  /** What the registry gives to all streams together changes. */
+  /** Sets the registry's total bandwidth. */
   setBandwidth(registryBytesPerSecond: number): void {
     this.#settle();
     this.#registryRate = registryBytesPerSecond / NS_PER_S;
     this.#plan();
   }
 
-  /** The node died: its downloads end and nobody is told. */
+  /** Cancels the downloads of a crashed node, without completion events. */
   clear(node: number): void {
     const active = this.#active.get(node);
     if (active === undefined) return;
@@ -139,7 +139,7 @@ export class DownloadShares {
     }
   }
 
-  /** Out of its class; tags become bytes that are left. */
+  /** Removes a node from its class and converts its streams' tags to remaining bytes. */
   #leave(active: ActiveNode): void {
     const c = this.#classOf(active.limits, active.streams.length);
     removeAt(c.heap, active.place);
@@ -150,7 +150,7 @@ export class DownloadShares {
     if (c.heap.length === 0) c.virtualBytes = 0;
   }
 
-  /** Into the class of as many streams as it has; bytes that are left become tags. */
+  /** Adds a node to the class for its stream count and converts remaining bytes to tags. */
   #join(active: ActiveNode): void {
     const c = this.#classOf(active.limits, active.streams.length);
     let first = Number.POSITIVE_INFINITY;
@@ -169,18 +169,18 @@ export class DownloadShares {
     }
     const made: NodeClass = { limits, streams, virtualBytes: 0, waitedNs: 0, rate: 0, heap: [] };
     this.#classes.push(made);
-    // Ascending by what one stream may have at most: the order of water filling.
+    // Water filling needs the classes in ascending order of their per-stream limit.
     this.#classes.sort((x, y) => this.#cap(x) - this.#cap(y));
     return made;
   }
 
-  /** Bytes a ns that a stream of the class may have at most. */
+  /** Rate limit of one stream in the class, in bytes per ns. */
   #cap(c: NodeClass): number {
     const { streamBytesPerSecond, nodeBytesPerSecond } = this.#limits[c.limits];
     return Math.min(streamBytesPerSecond, nodeBytesPerSecond / c.streams) / NS_PER_S;
   }
 
-  /** Rates by water filling, and the event of the next completion. */
+  /** Assigns max-min fair rates by water filling and schedules the next completion. */
   #plan(): void {
     let rest = this.#registryRate;
     let restStreams = this.streams;
@@ -209,7 +209,7 @@ export class DownloadShares {
   #complete(): void {
     this.#event = NO_EVENT;
     this.#settle();
-    // Found first, changed afterwards: a node that loses a stream changes its class.
+    // Collect the nodes before reinserting them: a node that loses a stream changes class.
     const done: ActiveNode[] = [];
     for (const c of this.#classes) {
       while (c.heap.length > 0 && this.#isDone(c, c.heap[0].firstTag)) {
@@ -228,7 +228,7 @@ export class DownloadShares {
     this.#plan();
   }
 
-  /** Ends the streams of a node that are complete; of the others, what is left. */
+  /** Ends a node's completed streams and converts the other tags to remaining bytes. */
   #finish(c: NodeClass, active: ActiveNode): void {
     let kept = 0;
     for (const stream of active.streams) {

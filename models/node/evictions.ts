@@ -42,22 +42,22 @@ const SIGNALS = {
   disk: 'imagefs.available',
   pid: 'pid.available',
 } as const;
-/** Pressure where less than this part is left. */
+/** A node is under pressure when less than this fraction is free. */
 const LEFT_MIN = { disk: 0.15, pid: 0.1 } as const;
 /** Pods from this priority on are critical: never evicted, always admitted (kubelet types). */
 const CRITICAL_PRIORITY = 2_000_000_000;
-/** Pods of DaemonSets tolerate it. */
+/** DaemonSet pods tolerate this taint. */
 const MEMORY_TAINT: Taint = {
   key: 'node.kubernetes.io/memory-pressure',
   value: '',
   effect: 'NoSchedule',
   addedNs: 0,
 };
-/** podCleanupPollFreq, and how often that goes into podCleanupTimeout (30 s). */
+/** podCleanupPollFreq, and the number of polls in podCleanupTimeout (30 s). */
 const CLEANUP_POLL_NS = 1e9;
 const CLEANUP_POLLS_MAX = 30;
 
-/** When a signal was last short; it is under pressure while it has an entry. */
+/** One number per eviction signal: a time in `#short`, a fraction in `#taken`. */
 type Short = { [S in PressureSignal]: number };
 
 export class Evictions {
@@ -75,11 +75,11 @@ export class Evictions {
   readonly #type: number;
   readonly #cleanupType: number;
   readonly #stream: number;
-  /** By node: -Infinity where it was never short; looked at until all pressure is over. */
+  /** When each signal was last below its threshold, by monitored node; -Infinity: no pressure. */
   readonly #short = new Map<number, Short>();
-  /** By node: who was evicted and is not cleaned up yet. */
+  /** The evicted pod that awaits cleanup, by node. */
   readonly #leaving = new Map<number, PodWorker>();
-  /** What others than pods take, as parts of the node. */
+  /** Usage outside pods as a fraction of capacity, by node. */
   readonly #taken = new Map<number, Short>();
 
   constructor(
@@ -92,7 +92,7 @@ export class Evictions {
       readonly usage: NodeUsage;
       readonly status: NodeStatusKeeper;
       readonly images: ImageStore;
-      /** Its kubelet is there, and can look. */
+      /** Whether the node's kubelet is running and not paused. */
       readonly works: (member: number) => boolean;
     },
   ) {
@@ -115,13 +115,13 @@ export class Evictions {
     );
   }
 
-  /** What is in use on a node has changed. */
+  /** Called when a node's memory or disk usage changes. */
   changed(member: number, signal: 'memory' | 'disk'): void {
     if (!this.#isShort(member, signal) || this.#short.has(member)) return;
     this.#watch(member);
   }
 
-  /** Somebody else takes this much more of a node, or gives it back; a part of the whole. */
+  /** Adds usage outside pods, as a fraction of node capacity. A negative `part` frees it. */
   take(member: number, signal: PressureSignal, part: number): void {
     let taken = this.#taken.get(member);
     if (taken === undefined) {
@@ -132,7 +132,7 @@ export class Evictions {
     if (this.#isShort(member, signal) && !this.#short.has(member)) this.#watch(member);
   }
 
-  /** Admit: what the kubelet says to a new pod; '' or 'Evicted'. */
+  /** Admission check for a new pod (`Admit`): '' admits it, 'Evicted' rejects it. */
   verdict(member: number, pod: Pod): '' | 'Evicted' {
     const short = this.#short.get(member);
     if (short === undefined || pod.spec.priority >= CRITICAL_PRIORITY) return '';
@@ -144,7 +144,7 @@ export class Evictions {
     return isBestEffort(pod) && !isTolerant ? 'Evicted' : '';
   }
 
-  /** A kubelet begins: it knows of no pressure but that which it finds (`Start`). */
+  /** Resets pressure to current usage, because a new kubelet has no history (`Start`). */
   begin(member: number): void {
     const short = this.#short.get(member);
     if (short === undefined) return;
@@ -158,7 +158,7 @@ export class Evictions {
   #watch(member: number): void {
     const never = Number.NEGATIVE_INFINITY;
     this.#short.set(member, { memory: never, disk: never, pid: never });
-    // While nobody is evicted, the phase of a node's round is its own.
+    // Until a pod is evicted, each node runs its checks at its own fixed phase.
     const phaseNs = Math.floor(mixUniform(this.#stream, member, 0) * this.#periodNs);
     const rounds = Math.ceil((this.#sim.nowNs - phaseNs) / this.#periodNs);
     this.#sim.scheduleAt(rounds * this.#periodNs + phaseNs, this.#type, member);
@@ -171,7 +171,7 @@ export class Evictions {
     return this.#usage.usedBytes[member] + taken * this.#capacityBytes > this.#limitBytes;
   }
 
-  /** One pod at a time, for the first signal that is short (memory is before all others). */
+  /** Runs one eviction check. Evicts at most one pod; memory is checked first. */
   #look(member: number): void {
     const short = this.#short.get(member);
     if (short === undefined) return;
@@ -251,7 +251,7 @@ export class Evictions {
   }
 }
 
-/** QoS class BestEffort: nothing is asked for. */
+/** QoS class BestEffort: no CPU or memory requests. */
 function isBestEffort({ spec }: Pod): boolean {
   return spec.requests.cpuMilli === 0 && spec.requests.memoryBytes === 0;
 }

@@ -27,7 +27,7 @@ export class FirstProbes {
     this.#type = sim.eventType(`${name}/firstProbe`, (slot, serial) => this.#probe(slot, serial));
   }
 
-  /** Of a pod that was ready when the last kubelet ended. */
+  /** Schedules the first probes of a pod that was ready when the previous kubelet exited. */
   begin(worker: PodWorker): void {
     if (this.#keepsReady || !worker.pod.spec.containers.some(probeOf)) return;
     for (const { container, serial } of this.#pods.runsOf(worker)) {
@@ -38,13 +38,13 @@ export class FirstProbes {
     }
   }
 
-  /** Comes twice: with the initial result, and with the probe's. */
+  /** Called twice: first to set the initial result (unready), then the probe's result (ready). */
   #probe(slot: number, serial: number): void {
     const worker = this.#pods.workerOf(slot);
     if (worker?.state !== 'running') return;
     const run = worker.runs?.find((one) => one.serial === serial && one.state === 'running');
     if (run === undefined) return;
-    // What is probed has been seen.
+    // The kubelet probes only containers that it has seen running.
     if (Number.isNaN(run.seenNs)) this.#pods.seen(slot);
     run.ready = !run.ready;
     this.#pods.setStatus(worker);

@@ -24,7 +24,7 @@ import { bytesOf, type ImageStore } from './image-store.ts';
 
 /** containerd: max_concurrent_downloads. */
 const LAYERS_AT_ONCE = 3;
-/** Pulls at once by which utilization is reckoned where there is no limit. */
+/** Parallel pulls per node that count as 100 % utilization if there is no lower limit. */
 const UNLIMITED_PULLS = 10;
 
 export type PullOutcome = 'pulled' | 'failed';
@@ -33,7 +33,7 @@ export type PullDone = (a: number, b: number, outcome: PullOutcome) => void;
 
 export interface ImagePullerOptions {
   readonly name: string;
-  /** Under which it is measured, where that is not its name. */
+  /** Resource name in metrics; defaults to `name`. */
   readonly resource?: string;
   readonly nodes: number;
   /** Index of the group's limits in `downloads`. */
@@ -50,31 +50,31 @@ interface Pull {
   readonly a: number;
   readonly b: number;
   readonly sinceNs: number;
-  /** It left the queue. */
+  /** When the pull left the queue. */
   beganNs: number;
   /** Layers that were missing when it began, in order. */
   layers: ContainerImage['layers'];
   /** Next layer to fetch, and to unpack. */
   fetch: number;
   unpack: number;
-  /** By layer: fetched. */
+  /** Whether each layer has been downloaded. */
   fetched: boolean[];
   unpacking: boolean;
 }
 
-/** Pulls of a node; made when it first pulls. */
+/** Pull state of a node, created on its first pull. */
 interface NodePulls {
-  /** Layers being fetched, and who waits: pulls and the index of the layer in each. */
+  /** Layers being downloaded, each with the other pulls that wait for it. */
   readonly fetching: Map<string, { readonly pull: Pull; readonly layer: number }[]>;
   readonly queue: Pull[];
   pulling: number;
-  /** Registry bucket: tokens at an instant. */
+  /** Tokens in the registryPullQPS bucket at `tokensNs`. */
   tokens: number;
   tokensNs: number;
 }
 
 export class ImagePuller {
-  /** Off: every pull fails as if the registry answered with an error. */
+  /** If false, every pull fails with a registry error. */
   registryAvailable = true;
   readonly #o: ImagePullerOptions;
   readonly #sim: ModelContext['sim'];
@@ -148,11 +148,11 @@ export class ImagePuller {
     this.#dispatch(images);
   }
 
-  /** The node died: pulls end and nobody is told; its layers stay. */
+  /** Cancels the pulls of a crashed node without calling `done`. Stored layers are kept. */
   clear(node: number): void {
     const images = this.#nodes.get(node);
     if (images === undefined) return;
-    // Their slots are not used again: events of theirs may be on the way.
+    // Do not reuse these slots: events for them may still be scheduled.
     for (let slot = 0; slot < this.#pulls.length; slot++) {
       if (this.#pulls[slot]?.node === node) this.#pulls[slot] = null;
     }
@@ -188,7 +188,7 @@ export class ImagePuller {
       this.#probe.wait(pull.beganNs - pull.sinceNs);
       const slot = this.#free.pop() ?? this.#pulls.length;
       this.#pulls[slot] = pull;
-      // Manifest and configuration; refused at once by the kubelet's own bucket.
+      // Fetch the manifest and config, or fail at once if the kubelet's rate limit is exceeded.
       const refused = !this.#takeToken(images);
       const delayNs = refused ? 0 : this.#latency.next(this.#sim.nowNs);
       this.#sim.schedule(delayNs, this.#stepType, slot, refused ? -2 : -1);
@@ -219,7 +219,10 @@ export class ImagePuller {
     return true;
   }
 
-  /** -2: refused; -1: the manifest is there; else: begin of fetching, or end of unpacking. */
+  /**
+   * Advances a pull. `layer` is -2 if rate-limited, -1 if the manifest arrived, or the index of a
+   * layer to download. A larger value means that a layer was unpacked.
+   */
   #step(slot: number, layer: number): void {
     const pull = this.#pulls[slot];
     if (pull === null) return;

@@ -9,7 +9,7 @@
  */
 import type { ContainerImage } from '../../spec/objects/index.ts';
 
-/** Compressed. */
+/** Compressed size of an image. */
 export function bytesOf({ layers }: Pick<ContainerImage, 'layers'>): number {
   return layers.reduce((sum, { bytes }) => sum + bytes, 0);
 }
@@ -24,14 +24,14 @@ const AGE_NS_MIN = 120e9;
 interface Stored {
   /** Layers and their compressed bytes. */
   readonly layers: Map<string, number>;
-  /** Whole images, and since when. */
+  /** Complete images and their pull times, by name. */
   readonly images: Map<string, { readonly image: ContainerImage; readonly sinceNs: number }>;
   bytes: number;
 }
 
-/** What the nodes of some groups have from the start. */
+/** Images preloaded on all nodes of one or more groups. */
 export class PresentImages {
-  /** As a node lists them: bytes by name. */
+  /** Image sizes in bytes by name, as listed in the node status. */
   readonly listed: Record<string, number> = {};
   readonly layers: ReadonlySet<string>;
 
@@ -44,12 +44,12 @@ export class PresentImages {
 export class ImageStore {
   readonly #present: PresentImages;
   readonly #roomBytes: number;
-  /** Of nodes that have pulled. */
+  /** Has entries only for nodes that have pulled a layer. */
   readonly #nodes = new Map<number, Stored>();
 
   /**
-   * `present`: images that every node has; `roomBytes`: what fits on a disk, counted as all sizes
-   * here in bytes of compressed layers.
+   * `present`: preloaded images. `roomBytes`: disk capacity, in bytes of compressed layers like all
+   * sizes here.
    */
   constructor(present: PresentImages, roomBytes: number) {
     this.#present = present;
@@ -60,7 +60,7 @@ export class ImageStore {
     return this.#present.layers.has(layer) || this.#nodes.get(node)?.layers.has(layer) === true;
   }
 
-  /** Part of the disk that pulled images take, and `moreBytes` that are still to come. */
+  /** Fraction of the disk used by pulled images plus `moreBytes`. */
   usedPart(node: number, moreBytes = 0): number {
     return ((this.#nodes.get(node)?.bytes ?? 0) + moreBytes) / this.#roomBytes;
   }
@@ -75,12 +75,12 @@ export class ImageStore {
     stored.layers.set(id, bytes);
   }
 
-  /** All layers of an image are there. */
+  /** Records an image once all its layers are stored. */
   addImage(node: number, image: ContainerImage, nowNs: number): void {
     this.#nodes.get(node)?.images.set(image.name, { image, sinceNs: nowNs });
   }
 
-  /** Removes what is in no use, and says which images went. */
+  /** Deletes unused images that have reached the minimum age, and returns their names. */
   removeUnused(node: number, used: readonly ContainerImage[], nowNs: number): string[] {
     const stored = this.#nodes.get(node);
     if (stored === undefined) return [];

@@ -11,7 +11,7 @@ export class KnownEndpoints {
   readonly #lone: LoneProxies;
   /** Pods that are ready endpoints, by slice. */
   readonly #told = new Map<string, ReadonlySet<number>>();
-  /** Killed or not. */
+  /** Number of proxies, including killed ones. */
   #proxies = 0;
 
   constructor(witness: ClusterWitness | undefined, lone: LoneProxies) {
@@ -19,7 +19,7 @@ export class KnownEndpoints {
     this.#lone = lone;
   }
 
-  /** So many more know all that there is. */
+  /** Adds proxies that know all current endpoints. */
   add(proxies: number): void {
     this.#proxies += proxies;
     for (const uids of this.#told.values()) {

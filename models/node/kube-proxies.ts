@@ -42,34 +42,34 @@ const STRATA_MAX = 32;
 const BURST = 2;
 /** pkg/proxy/util FullSyncPeriod. */
 const FULL_SYNC_NS = 3600e9;
-/** Nodes that join within this share a list and a watch of their proxies. */
+/** The proxies of nodes that join within this interval share one list and watch. */
 const JOIN_BATCH_NS = 5e9;
 
 interface Stratum {
-  /** Nodes that it stands for, of `size` from `first` on; -1 where it is not known which. */
+  /** Running proxies among the `size` nodes from index `first` (-1 if the nodes are unknown). */
   nodes: number;
   readonly size: number;
   readonly first: number;
-  /** Logarithm of how much slower than usual they are. */
+  /** Log of the stratum's sync time relative to the median. */
   readonly slowness: number;
-  /** When its proxies started: changes of before are not measured (`trackerStartTime`). */
+  /** Start time of the proxies. Earlier changes are not measured (`trackerStartTime`). */
   startedNs: number;
-  /** First change that it has not written. */
+  /** Sequence number of the first change not yet written to the kernel. */
   cursor: number;
-  /** Runner's bucket: tokens at an instant. */
+  /** Tokens in the sync runner's bucket at `tokensNs`. */
   tokens: number;
   tokensNs: number;
-  /** For when its timer was set last. */
+  /** Due time of the most recently set timer. */
   timerNs: number;
-  /** From when the runner counts its periods. */
+  /** Time of the last sync, from which the sync periods count. */
   lastRunNs: number;
-  /** -Infinity: its kernel has no rules yet. */
+  /** Time of the last full sync; -Infinity if the kernel has no rules yet. */
   lastFullNs: number;
   busy: boolean;
   /** A sync is planned, or its proxies wait for their first lists. */
   planned: boolean;
   syncs: number;
-  /** Of the sync under way. */
+  /** Start time of the current sync. */
   sinceNs: number;
   until: number;
 }
@@ -79,9 +79,9 @@ export interface KubeProxiesOptions extends NodesOptions {
   readonly zone: string;
   /** Nodes whose proxies run at the start. */
   readonly nodes: number;
-  /** Name of one of them: whose Node they watch. */
+  /** The Node that the proxies watch, as a representative of all their nodes. */
   readonly nodeName: string;
-  /** Who shares the cores of their nodes. */
+  /** Notified when a sync takes or frees a core on the nodes. */
   readonly neighbours: Pick<Neighbours, 'sync'>;
 }
 
@@ -90,7 +90,7 @@ export class KubeProxies {
   readonly #ctx: ModelContext;
   readonly #o: KubeProxiesOptions;
   readonly #costs: ProxyCosts;
-  /** By API server; the first part's view stands for all. */
+  /** One client per API server. Only the first client's watches update the table. */
   readonly #parts: readonly CohortPart[];
   readonly #stream: number;
   readonly #strata: Stratum[];
@@ -103,11 +103,11 @@ export class KubeProxies {
   readonly #resyncType: number;
   readonly #sync: Tally;
   readonly #programming: Tally;
-  /** What a new connection pays on each node for its first packet, as of each sync. */
+  /** First-packet latency of a new connection, recorded per node at each sync. */
   readonly #firstPacket: Tally;
   readonly #known: KnownEndpoints;
   readonly #lone: LoneProxies;
-  /** Strata of proxies that were killed and are back. */
+  /** Stratum index of each restarted proxy, by node. */
   readonly #own = new Map<number, number>();
   #joining = 0;
   #rebooted = 0;
@@ -120,7 +120,7 @@ export class KubeProxies {
     this.#o = o;
     this.#costs = new ProxyCosts(constants, scenario);
     this.#stream = stream.u32();
-    // Half of the variance is the node's, half that of the single sync.
+    // Half of the variance is between nodes, and half between syncs.
     this.#spread = constants.get('kubeproxy.spread') * Math.sqrt(0.5);
     this.#strata = this.#makeStrata(nodes);
     const clientOptions = {
@@ -132,7 +132,7 @@ export class KubeProxies {
       burst: scenario.burst,
       timeoutNs: Number.POSITIVE_INFINITY,
     };
-    // A pool that begins empty has parts for those that join.
+    // An initially empty pool still needs clients for nodes that join later.
     this.#parts = o.library.cohort(clientOptions, nodes === 0 ? STRATA_MAX : nodes);
     this.#sync = metrics.tally(
       'kubeproxy_sync_proxy_rules_duration_seconds',
@@ -158,7 +158,7 @@ export class KubeProxies {
     this.#known.add(nodes);
     this.#runType = sim.eventType(`${name}/proxyRun`, (stratum) => this.#run(stratum));
     this.#timerType = sim.eventType(`${name}/proxyTimer`, (index) => {
-      // Each run sets it anew.
+      // Ignore a stale timer: each sync resets it.
       if (sim.nowNs === this.#strata[index].lastRunNs + scenario.minSyncPeriodNs) this.#plan(index);
     });
     this.#endType = sim.eventType(`${name}/proxySynced`, (stratum) => this.#end(stratum));
@@ -180,7 +180,7 @@ export class KubeProxies {
     }
   }
 
-  /** The watches that keep the table. */
+  /** Starts the informers that update the service table. */
   #inform({ client, members }: CohortPart, preloaded: boolean, onSynced: () => void): void {
     const { library, nodeName, version, heartbeatCohort: reopened } = this.#o;
     const informers = library.informers(client, null);
@@ -201,17 +201,17 @@ export class KubeProxies {
     informers.start(preloaded);
   }
 
-  /** The proxy of a node that has joined starts. */
+  /** Starts the proxy of a new node with the next batch. */
   joined(): void {
     if (this.#joining++ === 0) this.#ctx.sim.schedule(JOIN_BATCH_NS, this.#joinType);
   }
 
-  /** The proxy of a node that has booted again starts. */
+  /** Relists for the proxy of a rebooted node with the next batch. */
   rebooted(): void {
     if (this.#rebooted++ === 0) this.#ctx.sim.schedule(JOIN_BATCH_NS, this.#rebootType);
   }
 
-  /** The proxy of a node ends; the kernel keeps its rules. */
+  /** Kills a node's proxy. The kernel keeps its rules. */
   kill(member: number): void {
     const index = this.#stratumOf(member);
     if (index < 0) return;
@@ -223,7 +223,7 @@ export class KubeProxies {
     this.#lone.start(member);
   }
 
-  /** Members are in strata in the order in which they came; -1: it has not come yet. */
+  /** Returns a node's stratum, or -1 if it has not joined. Nodes fill strata in join order. */
   #stratumOf(member: number): number {
     let before = 0;
     const own = this.#own.get(member);
@@ -234,7 +234,7 @@ export class KubeProxies {
     });
   }
 
-  /** Lists and watches for their load alone; answers how to stop that. */
+  /** Lists and watches only to generate API load. Returns a function that stops the watches. */
   #watch(client: ApiClient, o: InformerOptions, preloaded: boolean, onListed: () => void) {
     const missing = new Set(['services', 'endpointslices'] as const);
     const watches = [...missing].map((resource) => {
@@ -250,7 +250,7 @@ export class KubeProxies {
     };
   }
 
-  /** Nothing is written before both lists are there (proxier.go `OnEndpointSlicesSynced`). */
+  /** New proxies write no rules until both lists arrive (proxier.go `OnEndpointSlicesSynced`). */
   #joinBatch(): void {
     const client = this.#nextClient;
     const members = this.#joining;
@@ -260,12 +260,12 @@ export class KubeProxies {
       this.#known.add(members);
       this.#begin(index);
     };
-    // The first proxies keep the table, whenever they come.
+    // In an initially empty pool, the first batch maintains the service table.
     if (index === 0) this.#inform({ client, members }, false, begin);
     else this.#watch(client, { members, reopened: this.#o.heartbeatCohort }, false, begin);
   }
 
-  /** They list; the watches that have stood for them all along do so from then on. */
+  /** Rebooted proxies only relist, because the shared watches still count them. */
   #rebootBatch(): void {
     const members = this.#rebooted;
     this.#rebooted = 0;
@@ -278,12 +278,12 @@ export class KubeProxies {
     }
   }
 
-  /** Proxies that start take the API servers in turn. */
+  /** Assigns starting proxies to API servers round-robin. */
   get #nextClient(): ApiClient {
     return this.#parts[this.#strata.length % this.#parts.length].client;
   }
 
-  /** Proxies that start: their first sync writes everything, whatever has changed of late. */
+  /** Adds a stratum of starting proxies. Their first sync is always a full sync. */
   #addStratum(members: number, first = -1): number {
     const stratum = this.#makeStratum(first, members, 0);
     stratum.cursor = this.table.first;
@@ -303,7 +303,7 @@ export class KubeProxies {
     return Array.from({ length: count }, (_, i) => {
       const first = Math.floor((nodes * i) / count);
       const share = Math.floor((nodes * (i + 1)) / count) - first;
-      // Speeds are spread evenly: the same for every seed.
+      // Speeds are evenly spaced quantiles, so they do not depend on the seed.
       return this.#makeStratum(first, share, normalQuantile((i + 0.5) / count));
     });
   }
@@ -314,7 +314,7 @@ export class KubeProxies {
       size: nodes,
       first,
       slowness: this.#spread * normal,
-      // Services of the start are older: a new leader of controllers dates slices by their age.
+      // Excludes initial Services: a new controller leader uses their creation as trigger time.
       startedNs: 0,
       cursor: 0,
       tokens: BURST,
@@ -341,7 +341,7 @@ export class KubeProxies {
     this.#changed();
   }
 
-  /** Those of the start have listed; what has been running has written them long ago. */
+  /** Called when the initial proxies have listed. `isWritten`: their rules are already in place. */
   #onSynced(isWritten: boolean): void {
     const { nowNs } = this.#ctx.sim;
     const first = this.#strata.slice(0, Math.min(this.#o.nodes, STRATA_MAX));
@@ -361,7 +361,10 @@ export class KubeProxies {
     for (let i = 0; i < this.#strata.length; i++) this.#plan(i);
   }
 
-  /** A period after the last run; before 1.34 now, where there is a token (async `tryRun`). */
+  /**
+   * Schedules a sync minSyncPeriod after the last. Before 1.34, it runs at once if a token is
+   * available (async `tryRun`).
+   */
   #plan(index: number): void {
     const stratum = this.#strata[index];
     if (stratum.busy || stratum.planned || stratum.cursor >= this.table.next) return;
@@ -391,7 +394,7 @@ export class KubeProxies {
     sim.scheduleAt(Math.max(dueNs, sim.nowNs + 1), this.#resyncType, index);
   }
 
-  /** Nothing has been written for a period: everything is looked at. */
+  /** Forces a sync if none has run for syncPeriod (ipvs only). */
   #resync(index: number): void {
     const stratum = this.#strata[index];
     if (stratum.nodes === 0) return;
@@ -443,7 +446,7 @@ export class KubeProxies {
     const { nodes } = stratum;
     stratum.busy = false;
     this.#takeCores(stratum);
-    // Its last proxy was killed meanwhile.
+    // The stratum's last proxy was killed during the sync.
     if (nodes === 0) return;
     const { nowNs } = this.#ctx.sim;
     stratum.lastRunNs = nowNs;
@@ -468,7 +471,7 @@ export class KubeProxies {
   }
 }
 
-/** As kubeadm installs it: a DaemonSet with a service account of its own. */
+/** kube-proxy's identity under kubeadm: a DaemonSet with its own service account. */
 const PROXY: User = {
   name: 'system:serviceaccount:kube-system:kube-proxy',
   groups: ['system:serviceaccounts', 'system:serviceaccounts:kube-system'],

@@ -14,7 +14,7 @@ export interface LeaseCohortsOptions {
   readonly size: number;
   readonly nameOf: (member: number) => string;
   readonly pathOf: (member: number) => string;
-  /** Where a member calls from: only those of one place renew together. */
+  /** Returns a node's network host. Only nodes on the same host renew together. */
   readonly placeOf: (member: number) => string;
 }
 
@@ -23,9 +23,9 @@ const [ALONE, LEADS, IS_LED, APART] = [0, 1, 2, 3];
 export class LeaseCohorts {
   readonly #o: LeaseCohortsOptions;
   readonly #state: Uint8Array;
-  /** By cohort: what leases carry that renew nobody else. */
+  /** Cached `Lease.cohort` for a PUT that renews no other lease, by cohort. */
   readonly #alone: (LeaseCohort | undefined)[];
-  /** By cohort: what its leader's next PUT carries; undefined where somebody came or went. */
+  /** Cached `Lease.cohort` for the leader's PUT, by cohort. Cleared when membership changes. */
   readonly #together: (LeaseCohort | undefined)[];
 
   constructor(options: LeaseCohortsOptions) {
@@ -36,7 +36,7 @@ export class LeaseCohorts {
     this.#together = new Array(cohorts);
   }
 
-  /** A member's own lease has just been renewed; true: its leader does it from now on. */
+  /** Called after a node renews its own lease. Returns true if its leader takes over renewal. */
   follow(member: number): boolean {
     const leader = this.#leaderOf(member);
     if (this.#state[member] === APART) return false;
@@ -51,8 +51,8 @@ export class LeaseCohorts {
   }
 
   /**
-   * A member is to renew for itself, until it follows again; `forEver`: a fault tells it apart.
-   * Returns who has nobody now that renews for them.
+   * Removes a node from its cohort until the next `follow`, or permanently (`forEver`) if a fault
+   * targets it. Returns the nodes that must resume their own renewals.
    */
   leave(member: number, forEver = false): readonly number[] {
     const before = this.#state[member];
@@ -62,7 +62,7 @@ export class LeaseCohorts {
     return before === LEADS ? this.#disband(member) : [];
   }
 
-  /** What a member's next PUT says of its cohort. */
+  /** Returns the `Lease.cohort` value for the node's next PUT. */
   of(member: number): LeaseCohort {
     const leader = this.#leaderOf(member);
     const leads = this.#state[member] === LEADS;

@@ -19,7 +19,7 @@ import type { ApiCall, ApiResult, KubeObject, Lease } from '../../spec/objects/i
 import { isSuccess } from '../client-go/index.ts';
 import { LeaseCohorts } from './lease-cohorts.ts';
 
-/** Calls of a lease, by the tag they carry. */
+/** Tags that identify the lease requests. */
 export const LEASE_PUT = 0;
 export const LEASE_GET = 1;
 export const LEASE_OWNER = 2;
@@ -38,13 +38,13 @@ export interface LeaseKeeperOptions {
   readonly leaseDurationNs: number;
   /** Sends a call of a member's heartbeat client. */
   readonly send: (member: number, call: ApiCall, tag: number) => void;
-  /** A lease that does not exist yet. */
+  /** Builds a new Lease object. */
   readonly make: (member: number) => Lease;
   readonly nameOf: (member: number) => string;
   readonly pathOf: (member: number) => string;
-  /** Where a member calls from. */
+  /** Returns a node's network host. */
   readonly placeOf: (member: number) => string;
-  /** Nodes that may renew together; 1: each by itself. */
+  /** Number of nodes that one PUT may renew; 1 disables grouping. */
   readonly cohort: number;
 }
 
@@ -55,17 +55,17 @@ export class LeaseKeeper {
   readonly #jitter: number;
   readonly #stream: number;
   readonly #renewType: number;
-  /** Last version that the kubelet knows. */
+  /** The latest Lease version that each kubelet knows. */
   readonly #leases: (Lease | null)[];
   /** Failed PUTs of this round. */
   readonly #tries: Uint8Array;
-  /** Rounds of PUTs that have failed, and the only one of a kubelet that had no lease in hand. */
+  /** Failed rounds of PUTs. Starts at 1 for a new kubelet, which gets only one round. */
   readonly #rounds: Uint8Array;
   /** Failed reads in a row. */
   readonly #ensures: Uint8Array;
-  /** Draws so far. */
+  /** Count of random numbers drawn, by node. */
   readonly #draws: Int32Array;
-  /** Raised when a kubelet ends: timers of before are void. */
+  /** Incremented when a kubelet exits, to invalidate its timers. */
   readonly #life: Int32Array;
   readonly #failures: Counter;
   readonly #cohorts: LeaseCohorts | null;
@@ -91,7 +91,7 @@ export class LeaseKeeper {
     });
   }
 
-  /** A member that has been running: `lease` is stored, and renewed some time ago. */
+  /** Starts renewals, at a random phase, for a node that is already running at time 0. */
   resume(member: number, lease: Lease): void {
     this.#leases[member] = lease;
     if (this.#cohorts?.follow(member) === true) return;
@@ -103,7 +103,7 @@ export class LeaseKeeper {
     );
   }
 
-  /** A kubelet starts and has no lease in hand. */
+  /** Starts renewals for a new kubelet, which must first read or create its lease. */
   begin(member: number): void {
     this.#leases[member] = null;
     this.#tries[member] = 0;
@@ -117,18 +117,18 @@ export class LeaseKeeper {
     this.#leaveCohort(member);
   }
 
-  /** A lease that does not exist yet. */
+  /** Builds a new Lease object. */
   make(member: number): Lease {
     const lease = this.#o.make(member);
     return this.#cohorts === null ? lease : { ...lease, cohort: this.#cohorts.of(member) };
   }
 
-  /** A fault tells this member from its like: it renews for itself from now on. */
+  /** Makes a node renew its own lease from now on, because a fault targets it. */
   tellApart(member: number): void {
     for (const left of this.#cohorts?.leave(member, true) ?? []) this.#renewNow(left);
   }
 
-  /** Whoever was renewed by this member's calls does it itself. */
+  /** Removes a node from its cohort. If it was the leader, its followers renew at once. */
   #leaveCohort(member: number): void {
     for (const left of this.#cohorts?.leave(member) ?? []) {
       if (left !== member) this.#renewNow(left);
@@ -153,8 +153,8 @@ export class LeaseKeeper {
   }
 
   /**
-   * JitterUntil with `sliding`: the next one counts from the end of this one. Where this one worked
-   * (`isRenewed`), the member's cohort may do the next ones for it.
+   * Schedules the next renewal from the end of this one (JitterUntil with `sliding`). After a
+   * success (`isRenewed`), the cohort leader may take over.
    */
   #renewLater(member: number, isRenewed: boolean): void {
     this.#tries[member] = 0;
@@ -197,7 +197,7 @@ export class LeaseKeeper {
 
   #onPut(member: number, ok: boolean, result: ApiResult): void {
     if (ok) {
-      // An update answers the object as stored.
+      // An update returns the stored object.
       this.#leases[member] = result.object as Lease;
       this.#renewLater(member, true);
       return;
@@ -207,7 +207,7 @@ export class LeaseKeeper {
     this.#tries[member]++;
     const last = this.#leases[member];
     if (this.#tries[member] >= UPDATE_RETRIES_MAX) {
-      // What follows is a read, and one more round of PUTs when it works; then it waits.
+      // Reread the lease and try one more round of PUTs, then wait for the next renewal.
       this.#tries[member] = 0;
       if (this.#rounds[member]++ === 0) this.#ensure(member);
       else this.#renewLater(member, false);
@@ -227,7 +227,7 @@ export class LeaseKeeper {
     this.#o.send(member, { verb: 'get', resource: 'nodes', path }, LEASE_OWNER);
   }
 
-  /** `ensureLease` leaves a lease that would have no owner to the next renewal. */
+  /** If the Node cannot be read, `ensureLease` defers creating the lease to the next renewal. */
   #onOwner(member: number, ok: boolean): void {
     if (ok) this.#create(member);
     else this.#renewLater(member, false);
@@ -240,7 +240,7 @@ export class LeaseKeeper {
   }
 
   #ensured(member: number, object: KubeObject | null, created: boolean): void {
-    // A read or a create of a lease answers a lease.
+    // Both GET and POST return a Lease.
     const lease = object as Lease;
     this.#leases[member] = lease;
     this.#ensures[member] = 0;

@@ -13,10 +13,10 @@ import { changedStatus, isBeingDeleted } from '../../spec/objects/index.ts';
 import { type ContainerRun, endsByItself, type PodWorker } from './pod-worker.ts';
 import type { PodWorkers } from './pod-workers.ts';
 
-/** Grace of pods that nobody knows. */
+/** Grace period for orphaned pods, which no longer exist in the API. */
 export const ORPHAN_GRACE_NS = 1e9;
 
-/** What the runtime has of a pod. */
+/** Pod state that survives a kubelet restart in the container runtime. */
 export type Left = Readonly<Pick<PodWorker, 'pod' | 'serves' | 'runs' | 'restartsBefore'>>;
 
 export class LeftBehind {
@@ -30,7 +30,7 @@ export class LeftBehind {
     this.#pods.set(member, known);
   }
 
-  /** By uid; from now on they are known, or gone with their machine. */
+  /** Removes and returns a node's pods by uid, after a kubelet restart or a machine crash. */
   take(member: number): ReadonlyMap<number, Left> {
     const pods = this.#pods.get(member) ?? new Map<number, Left>();
     this.#pods.delete(member);
@@ -38,7 +38,7 @@ export class LeftBehind {
   }
 }
 
-/** Takes up a pod whose containers are there. They are probed again, but for those of the start. */
+/** Adopts a pod whose containers exist. After a kubelet restart, they are probed again. */
 export function resume(
   pods: PodWorkers,
   worker: PodWorker,
@@ -60,7 +60,7 @@ export function resume(
   links.pleg.containers(member, running.length);
   if (nowNs === 0) links.volumes.resume(worker);
   else {
-    // It knows nothing yet: volumes are set up again, and the status is compared with the API's.
+    // A restarted kubelet sets up volumes again and compares the pod status with the API's.
     links.volumes.remount(worker);
     links.status.update(worker);
   }
@@ -72,7 +72,7 @@ export function resume(
     links.pleg.changed(member, worker.slot);
   }
   if (!hasServed) return;
-  // While its kubelet was away the node controller may have called it not ready.
+  // The node controller may have marked the pod not ready while the kubelet was down.
   if (!pod.status.ready) {
     worker.status = changedStatus(pod.status, { ready: true, readySinceNs: nowNs });
     links.status.disagrees(worker);
@@ -83,15 +83,15 @@ export function resume(
 }
 
 /**
- * kubelet.go `HandlePodAdditions`: to a new kubelet a pod that runs is new, and its eviction
- * manager has looked by then. One that is refused is killed as an orphan is.
+ * A restarted kubelet readmits running pods after its first eviction check (kubelet.go
+ * `HandlePodAdditions`). It kills a rejected pod like an orphan.
  */
 export function admitAnew(pods: PodWorkers, worker: PodWorker): void {
   const { member, pod } = worker;
   if (!isBeingDeleted(pod) && pods.links.evictionVerdict(member, pod) !== '') pods.evict(worker);
 }
 
-/** Answers the containers that run. */
+/** Adopts the containers in `runs` and returns those that are running. */
 function takeOver(pods: PodWorkers, worker: PodWorker, runs: ContainerRun[]): Container[] {
   worker.runs = runs;
   const running = runs.filter(({ state }) => state === 'running');

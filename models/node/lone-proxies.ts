@@ -6,14 +6,14 @@ import type { ClusterWitness } from '../../spec/objects/index.ts';
 
 export interface LoneProxyLinks {
   readonly witness: ClusterWitness;
-  /** Lists and watches as a proxy that starts; answers how to stop that. */
+  /** Starts a new proxy's lists and watches. Returns a function that stops them. */
   list(onListed: () => void): () => void;
-  /** It knows all there is, and writes from now on. */
+  /** Called when a restarted proxy has listed and can sync. */
   began(member: number): void;
 }
 
 interface Lone {
-  /** Endpoints that came (+1) or went (-1) since its last sync, by uid of their pods. */
+  /** Endpoints added (+1) or removed (-1) while the proxy was down, by pod uid. */
   readonly missed: Map<number, number>;
   stop: () => void;
 }
@@ -21,7 +21,7 @@ interface Lone {
 export class LoneProxies {
   readonly #links: LoneProxyLinks;
   readonly #away = new Map<number, Lone>();
-  /** Watches of those that are back. */
+  /** Functions that stop the watches of restarted proxies, by node. */
   readonly #back = new Map<number, () => void>();
 
   constructor(links: LoneProxyLinks) {
@@ -55,7 +55,7 @@ export class LoneProxies {
     });
   }
 
-  /** An endpoint came or went, which these do not hear. */
+  /** Records an endpoint change that the killed proxies do not receive. */
   miss(uid: number, by: 1 | -1): void {
     for (const { missed } of this.#away.values()) missed.set(uid, (missed.get(uid) ?? 0) + by);
   }

@@ -11,7 +11,7 @@ export class MachineOrders {
   readonly #sim: Simulation;
   readonly #o: NodePoolOptions;
   readonly #begin: Begin;
-  /** Members that are there, or will come. */
+  /** Number of machines that exist or are scheduled to join. */
   #ordered = 0;
   readonly #released: number[] = [];
 
@@ -21,11 +21,11 @@ export class MachineOrders {
     this.#begin = begin;
   }
 
-  /** At the start: who joins by the clock. */
+  /** Schedules the nodes that join at a configured time. */
   plan(): void {
     const { count, first, group, present, step } = this.#o;
     this.#ordered = present;
-    // Never: they join when they are ordered.
+    // Without a join time, nodes join only on request.
     if (group.joinAtNs === Infinity) return;
     this.#ordered = count;
     for (let member = present; member < count; member++) {
@@ -39,7 +39,7 @@ export class MachineOrders {
     return this.#o.count - this.#ordered + this.#released.length;
   }
 
-  /** The member whose kubelet starts after `delayNs`; -1 where all are there or on their way. */
+  /** Requests a machine that boots after `delayNs`. Returns its index, or -1 if none is left. */
   order(delayNs: number): number {
     const member = this.#ordered < this.#o.count ? this.#ordered++ : this.#released.shift();
     if (member === undefined) return -1;
@@ -52,7 +52,7 @@ export class MachineOrders {
     this.#released.push(member);
   }
 
-  /** It comes back by itself. */
+  /** Removes a machine from the reusable list, for example because it reboots. */
   withdraw(member: number): void {
     const at = this.#released.indexOf(member);
     if (at >= 0) this.#released.splice(at, 1);

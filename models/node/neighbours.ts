@@ -14,7 +14,7 @@ export class Neighbours {
     this.#syncing = new Uint8Array(nodes);
   }
 
-  /** Told of the nodes from `first` to before `end` whose cores are taken, or free again. */
+  /** Sets the callback for a sync that starts or ends on nodes [first, end). */
   onChange(changed: (first: number, end: number) => void): void {
     this.#changed = changed;
   }
@@ -24,7 +24,7 @@ export class Neighbours {
     this.#changed(first, end);
   }
 
-  /** Cores of the node that they use now. */
+  /** Cores that kube-proxy is using on the node: 0 or 1. */
   coresOn(node: number): number {
     return this.#syncing[node];
   }

@@ -105,7 +105,7 @@ export class NetworkPlugin {
     if (this.#isDaemon(worker)) this.#advance(this.#nodeOf(worker.member));
   }
 
-  /** The kubelet is gone, and its requests with it. A node that boots keeps its addresses. */
+  /** Drops a node's requests when its kubelet exits. A rebooted node keeps its addresses. */
   clear(member: number, keepsPods: boolean): void {
     const node = this.#nodeOf(member);
     for (const request of node.requests) this.#drop(request, false);

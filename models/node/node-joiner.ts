@@ -27,14 +27,14 @@ const HEALTHY = 5;
 const READ = 6;
 const AWAKE = 7;
 
-/** Tried again after 200 ms, doubling to 7 s (kubelet_node_status.go `registerWithAPIServer`). */
+/** Retry back-off: 200 ms, doubling to 7 s (kubelet_node_status.go `registerWithAPIServer`). */
 const RETRY_FIRST_NS = 200e6;
 const RETRY_MAX_NS = 7e9;
 /** How often the kubelet asks the runtime for its status (kubelet.go updateRuntimeUp). */
 const STATUS_PERIOD_NS = 5e9;
 /** kubelet.go `eventedPlegRelistThreshold`; from the last relist (pleg/generic.go `Healthy`). */
 const EVENTED_HEALTH_NS = 600e9;
-/** While its runtime is unhealthy the main loop only sleeps, so long at a time (`syncLoop`). */
+/** Sleep interval of the kubelet's `syncLoop` while the runtime is unhealthy. */
 const LOOP_SLEEP_NS = 5e9;
 
 export interface JoinLinks {
@@ -57,31 +57,31 @@ export class NodeJoiner {
   readonly #pollNs: number;
   readonly #networkNs: number;
   readonly #plegHealthNs: number;
-  /** From one relist to the next, where that is long: with evented PLEG; else 0. */
+  /** Relist period with evented PLEG; otherwise 0, because the period is negligible. */
   readonly #relistPeriodNs: number;
   readonly #runtimeHealthNs: number;
   readonly #tries = new Map<number, number>();
-  /** The next step of those that are not registered yet, or wait for their network. */
+  /** Next scheduled step of each node that is unregistered or waits for its network. */
   readonly #next = new Map<number, EventId>();
   readonly #beganNs = new Map<number, number>();
   readonly #startup: Tally;
-  /** Until when the runtime of a node answers nothing, where it is known by now. */
+  /** End time of each runtime hang that is long enough to make its node NotReady. */
   readonly #hungUntilNs = new Map<number, number>();
-  /** Kubelets whose main loop sleeps: they take nothing from their watch of pods. */
+  /** Kubelets whose sync loop is sleeping and processes no pod updates. */
   readonly #asleep = new Set<number>();
   /** Nodes whose network plugin is down, or was never up: NetworkReady=false. */
   readonly #withoutNetwork = new Set<number>();
-  /** Kubelets that have said that they are starting. */
+  /** Kubelets that have recorded their Starting event. */
   readonly #announced = new Set<number>();
-  /** Booted, and their network is not set up yet. */
+  /** Booted nodes whose network is not set up yet. */
   readonly #joining = new Set<number>();
   /** New machines that have not got their certificate yet. */
   readonly #unsigned = new Set<number>();
-  /** Not there at the start, and ready once since. */
+  /** Nodes added during the run that have been Ready at least once. */
   readonly #joined = new Set<number>();
-  /** They have been down, and not ready since. */
+  /** Rebooted nodes that are not Ready yet. */
   readonly #rebooted = new Set<number>();
-  /** Machines that should have booted while the zone is lost; null while it is not. */
+  /** Machines whose boot is deferred by a zone outage; null if there is no outage. */
   #due: number[] | null = null;
 
   constructor(ctx: ModelContext, name: string, stream: Stream, links: JoinLinks) {
@@ -102,18 +102,18 @@ export class NodeJoiner {
     this.#type = ctx.sim.eventType(`${name}/join`, (member, step) => this.#step(member, step));
   }
 
-  /** A new machine boots. */
+  /** Boots a new machine, which must request a certificate. */
   begin(member: number, delayNs: number): void {
     this.#unsigned.add(member);
     this.boot(member, delayNs);
   }
 
-  /** What a machine has on its disk stays: its certificate, once it has one. */
+  /** Boots a machine. It keeps any certificate that it has on disk. */
   boot(member: number, delayNs: number): void {
     this.#sim.schedule(delayNs, this.#type, member, BEGIN);
   }
 
-  /** No machine boots in a zone that is lost; those that were due do when it is back. */
+  /** Starts or ends a zone outage, which defers all boots until it ends. */
   setZone(isLost: boolean): void {
     for (const member of this.#due ?? []) this.boot(member, 0);
     this.#due = isLost ? [] : null;
@@ -123,7 +123,7 @@ export class NodeJoiner {
     return this.#due !== null;
   }
 
-  /** A new kubelet on a machine that has been running. */
+  /** Restarts the kubelet on a running machine. */
   restart(member: number): void {
     this.#startKubelet(member, this.#restartNs);
   }
@@ -136,8 +136,8 @@ export class NodeJoiner {
   }
 
   /**
-   * NotReady until the runtime answers again, once PLEG has had no relist for its threshold, or the
-   * runtime no status (runtimeState.runtimeErrors); that was last asked for up to a period ago.
+   * Makes the node NotReady during a runtime hang, once the last PLEG relist or runtime status is
+   * too old (runtimeState.runtimeErrors). That last check was up to one period before the hang.
    */
   hang(member: number, isGone: boolean, untilNs: number): void {
     const periodNs = isGone ? STATUS_PERIOD_NS : this.#relistPeriodNs;
@@ -151,7 +151,7 @@ export class NodeJoiner {
     }
   }
 
-  /** The network plugin goes, or comes back: the runtime says so, and the kubelet NotReady. */
+  /** Sets whether the network plugin is up. While it is down, the node is NotReady. */
   setNetwork(member: number, isUp: boolean): void {
     if (isUp) this.#withoutNetwork.delete(member);
     else this.#withoutNetwork.add(member);
@@ -162,7 +162,7 @@ export class NodeJoiner {
     return !this.#withoutNetwork.has(member);
   }
 
-  /** The kubelet ended, and goes no further. */
+  /** Cancels the join when the kubelet exits. */
   end(member: number): void {
     const next = this.#next.get(member);
     if (next !== undefined) this.#sim.cancel(next);
@@ -170,14 +170,14 @@ export class NodeJoiner {
     this.#tries.delete(member);
   }
 
-  /** The machine died, and with it what hung. */
+  /** Clears a runtime hang when the machine crashes. */
   clear(member: number): void {
     this.#hungUntilNs.delete(member);
     this.#wake(member);
   }
 
   onResult({ member, detail }: Op, result: ApiResult): void {
-    // What exists already is this node's own; a Node is read then (`tryRegisterWithAPIServer`).
+    // A 409 means that the object exists. The kubelet GETs its Node (`tryRegisterWithAPIServer`).
     if (detail === REGISTER && result.code === 409) {
       const { ops, pool, send } = this.#links;
       const op = ops.begin('register', member, -1, -1, READ);
@@ -195,7 +195,7 @@ export class NodeJoiner {
     this.#tries.delete(member);
     if (detail === REQUEST) {
       const { pool, options } = this.#links;
-      // Those that are there at the start have had a certificate since before it.
+      // The certificates of initial nodes were issued before the run.
       if (member >= options.present) options.sign?.(pool.nameOf(member));
       this.#unsigned.delete(member);
       const delayNs = Math.floor(this.#stream.uniform() * this.#pollNs);
@@ -236,7 +236,7 @@ export class NodeJoiner {
         this.#asleep.add(member);
         return;
       case HEALTHY:
-        // Another hang may have begun, which lasts longer.
+        // A longer hang may have started in the meantime.
         if ((this.#hungUntilNs.get(member) ?? 0) > this.#sim.nowNs) return;
         this.#hungUntilNs.delete(member);
         if (isUp) this.#update(member);
@@ -263,7 +263,7 @@ export class NodeJoiner {
 
   #boots(member: number): void {
     const state = this.#links.pool.stateOf(member);
-    // The end of a fault may have booted one that was on order.
+    // A requested machine may already have booted at the end of a fault.
     if (state !== 'absent' && state !== 'down') return;
     if (this.#due !== null) {
       this.#due.push(member);
@@ -275,7 +275,7 @@ export class NodeJoiner {
     this.#startKubelet(member, this.#bootstrapNs);
   }
 
-  /** Ready where nothing speaks against it. */
+  /** Updates the Ready condition from the network, join and runtime state. */
   #update(member: number): void {
     if (!this.hasNetwork(member)) this.#ready(member, 'False');
     if (!this.hasNetwork(member) || this.#joining.has(member)) return;

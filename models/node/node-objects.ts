@@ -19,7 +19,7 @@ import type { NodeGroupScenario } from '../../spec/scenario/index.ts';
 
 const TAINT_UNINITIALIZED = 'node.cloudprovider.kubernetes.io/uninitialized';
 const TAINT_NOT_READY = 'node.kubernetes.io/not-ready';
-/** The life-cycle controller keeps it on nodes that are cordoned, and takes it off all others. */
+/** The node lifecycle controller keeps this taint on cordoned nodes only. */
 const TAINT_UNSCHEDULABLE = 'node.kubernetes.io/unschedulable';
 
 export interface NodeIdentity {
@@ -29,10 +29,10 @@ export interface NodeIdentity {
   readonly images: Readonly<Record<string, number>>;
 }
 
-/** Not ready yet. */
+/** Conditions of a newly registered node. */
 const REGISTERED: NodeConditions = Object.freeze({ ...HEALTHY, ready: 'False' });
 
-/** A node as it is registered (`joining`), or as it is when it has been running. */
+/** Builds a newly registered Node, or a Ready Node if `joining` is null. */
 export function makeNode(
   uids: Uids,
   nowNs: number,
@@ -65,7 +65,7 @@ export function makeNode(
   };
 }
 
-/** not-ready comes with every new node (admission TaintNodesByCondition). */
+/** The TaintNodesByCondition admission plugin adds the not-ready taint to every new node. */
 function startTaints(nowNs: number, { cloud }: { readonly cloud: boolean }): Taint[] {
   const notReady: Taint = {
     key: TAINT_NOT_READY,

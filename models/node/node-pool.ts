@@ -51,15 +51,15 @@ const [JOINING, UP, DOWN, NO_KUBELET] = [1, 2, 3, 4];
 export interface NodePoolOptions extends NodesOptions {
   readonly group: NodeGroupScenario;
   readonly zone: string;
-  /** What the names of its resources begin with. */
+  /** Prefix of the pool's resource names in metrics. */
   readonly measuredAs: string;
   /** Members are nodes `first`, `first + step`, ... of the group. */
   readonly first: number;
   readonly step: number;
   readonly count: number;
-  /** Nodes of the pools before this one. */
+  /** Total number of nodes in the preceding pools. */
   readonly firstMember: number;
-  /** The first so many members are there at the start; the others join. */
+  /** Number of nodes that exist at the start. The others join later. */
   readonly present: number;
   readonly downloads: DownloadShares;
   /** Index of the group's limits in `downloads`. */
@@ -67,9 +67,9 @@ export interface NodePoolOptions extends NodesOptions {
   readonly metrics: PodMetrics;
   readonly images: PresentImages;
   readonly neighbours: Neighbours;
-  /** A node that was not there at the start is ready, for the first time. */
+  /** Called when a node added during the run first becomes Ready. */
   readonly onJoined: () => void;
-  /** A node that has been ready before is so again, after a boot. */
+  /** Called when a node becomes Ready again after a reboot. */
   readonly onRebooted: () => void;
   readonly onWatching: (isFirst: boolean, preloaded: boolean) => void;
 }
@@ -105,7 +105,7 @@ export class NodePool {
   readonly #podSinks: (PodSink | undefined)[] = [];
   readonly #podWatches: (Reflector | undefined)[] = [];
   readonly #nodeWatches: (Reflector | undefined)[] = [];
-  /** Leases of the members that are there at the start, until they have been handed over. */
+  /** Leases of the initial nodes, kept until `start` passes them to the lease keeper. */
   readonly #initialLeases: Lease[] = [];
   readonly #stream: number;
   #draws = 0;
@@ -185,7 +185,7 @@ export class NodePool {
     return group.names[index] ?? `${group.name}-${index}`;
   }
 
-  /** Host of the network that a member calls from. */
+  /** Returns the network host that sends the node's requests. */
   networkHostOf(member: number): string {
     const { networkHostOf, zone } = this.#o;
     return networkHostOf?.(zone, this.nameOf(member)) ?? `nodes@${zone}`;
@@ -195,7 +195,7 @@ export class NodePool {
     return STATES[this.#state[member]];
   }
 
-  /** Node and Lease of each member that is there at the start. */
+  /** Builds the Node and Lease of each initial node. */
   initialObjects(): KubeObject[] {
     const { uids, group, zone, present } = this.#o;
     const { nowNs } = this.#ctx.sim;
@@ -210,7 +210,7 @@ export class NodePool {
     return objects;
   }
 
-  /** `preloaded`: the nodes have been running; else they register, all at once. */
+  /** If `preloaded`, the nodes are already running. Otherwise all boot within one second. */
   start(preloaded: boolean): void {
     this.#pleg.start();
     this.tokens.start();
@@ -225,9 +225,9 @@ export class NodePool {
     this.orders.plan();
   }
 
-  // --- what happens to nodes --------------------------------------------------------------------
+  // --- Node faults ---
 
-  /** The machine dies: kubelet, runtime and containers; the API is not told. */
+  /** Crashes the machine with its kubelet, runtime and containers. The API is not notified. */
   crash(member: number): void {
     const state = this.#state[member];
     if (state !== UP && state !== NO_KUBELET && state !== JOINING) return;
@@ -239,7 +239,7 @@ export class NodePool {
     this.joiner.clear(member);
   }
 
-  /** `silently`: with its machine, whose kernel closes nothing. */
+  /** Stops the kubelet. `silently`: the machine crashed, so connections are not closed. */
   #end(member: number, silently: boolean): void {
     this.joiner.end(member);
     this.leases.end(member);
@@ -255,7 +255,7 @@ export class NodePool {
     this.#ops.drop(member);
   }
 
-  /** A machine that died boots again; its kubelet registers as it did before. */
+  /** Reboots a crashed machine. Its kubelet registers again. */
   boot(member: number): void {
     if (this.#state[member] !== DOWN) return;
     this.#restartClients(member);
@@ -263,8 +263,8 @@ export class NodePool {
   }
 
   /**
-   * The kubelet's process ends. What it knew goes with it; the containers of pods that it has
-   * reported as Running go on, and the next one finds them (`startKubelet`).
+   * Kills the kubelet, which loses its in-memory state. Containers of Running pods keep running,
+   * and the next kubelet adopts them (`startKubelet`).
    */
   killKubelet(member: number): void {
     const state = this.#state[member];
@@ -286,7 +286,7 @@ export class NodePool {
     this.#events.restart(member);
   }
 
-  /** The runtime answers nothing for so long; `isGone`: not even for its status. */
+  /** Hangs the container runtime. If `isGone`, its status call fails too. */
   hangRuntime(member: number, durationNs: number, isGone: boolean): void {
     const untilNs = this.#ctx.sim.nowNs + durationNs;
     this.#runtime.hang(member, untilNs);
@@ -429,7 +429,7 @@ export class NodePool {
       ...limits,
       userOf: (member) => nodeUser(this.nameOf(member)),
       onResult: (member, tag, result) => {
-        // The heartbeat client alone has the deadline of a heartbeat.
+        // Only the heartbeat client has unlimited QPS.
         if (limits.qps === Infinity) this.#onBeat(member, tag, result);
         else this.#onResult(tag, result);
       },

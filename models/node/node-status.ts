@@ -29,7 +29,7 @@ export const STATUS_GET = 5;
 const TRIES_MAX = 5;
 /** Bytes of a patch of conditions' heartbeat times. */
 const PATCH_BYTES = 1500;
-/** Images that a node lists at most (nodeStatusMaxImages). */
+/** Maximum number of images in a node status (nodeStatusMaxImages). */
 const IMAGES_MAX = 50;
 
 export interface NodeStatusOptions {
@@ -39,24 +39,24 @@ export interface NodeStatusOptions {
   readonly reportNs: number;
   readonly send: (member: number, call: ApiCall, tag: number) => void;
   readonly nameOf: (member: number) => string;
-  /** A status is computed and sent; later the API has it. */
+  /** `computed` is called when a status is sent, `reported` when the API server has stored it. */
   readonly computed: (member: number) => void;
   readonly reported: (member: number) => void;
-  /** An event about the node. */
+  /** Records an Event about the node. */
   readonly record: (member: number, reason: string, type?: EventType) => void;
   /** Paths of the claims whose volumes its pods use. */
   readonly claimsInUse: (member: number) => readonly string[];
-  /** Nodes that report in turns while they have nothing to say; 1: each by itself. */
+  /** Number of unchanged nodes that one report represents; 1 disables grouping. */
   readonly cohort: number;
 }
 
-/** What a kubelet says of its node where it differs from a healthy one. */
+/** The node conditions and images that a kubelet observes locally. */
 export interface NodeFindings {
   ready: ConditionStatus;
   memoryPressure: ConditionStatus;
   diskPressure: ConditionStatus;
   pidPressure: ConditionStatus;
-  /** Images pulled since the start: name and bytes; none of those that were removed again. */
+  /** Size in bytes of each image pulled during the run, by name; 0 if it was deleted. */
   readonly images: Map<string, number>;
 }
 
@@ -73,7 +73,7 @@ export function heartbeatTimeoutNs({ kubelet }: NodeGroupScenario): number {
   return Math.min(kubelet.nodeStatusUpdateNs, kubelet.leaseDurationNs);
 }
 
-/** Events of conditions that become True, and False (nodestatus/setters.go). */
+/** Event reasons for a condition that becomes True or False (nodestatus/setters.go). */
 const REASONS = [
   ['memoryPressure', 'NodeHasInsufficientMemory', 'NodeHasSufficientMemory'],
   ['diskPressure', 'NodeHasDiskPressure', 'NodeHasNoDiskPressure'],
@@ -81,7 +81,7 @@ const REASONS = [
   ['ready', 'NodeReady', 'NodeNotReady'],
 ] as const;
 
-/** Nothing to say but that it lives. */
+/** A status update that changes no modelled field. */
 function heartbeat(node: KubeObject): KubeObject {
   return { ...node, resourceVersion: 0 };
 }
@@ -91,15 +91,15 @@ export class NodeStatusKeeper {
   readonly #sim: ModelContext['sim'];
   readonly #stream: number;
   readonly #tickType: number;
-  /** What differs from Ready without pressure; members that never had anything have no entry. */
+  /** Locally observed state, by node. No entry means Ready without pressure. */
   readonly #findings = new Map<number, NodeFindings>();
-  /** What its watch last showed of a node, where that was not Ready without pressure. */
+  /** Conditions from the kubelet's Node watch, by node. No entry means Ready without pressure. */
   readonly #shown = new Map<number, Conditions>();
   readonly #draws: Int32Array;
   readonly #tries: Uint8Array;
-  /** Raised by each new plan: timers of before are void. */
+  /** Incremented whenever a report is scheduled, to invalidate earlier timers. */
   readonly #plan: Int32Array;
-  /** 1 where a change has not been reported. */
+  /** By node: 0 = no change, 1 = unreported change, 2 = the change is being sent. */
   readonly #changed: Uint8Array;
   readonly #busy: Uint8Array;
 
@@ -118,7 +118,7 @@ export class NodeStatusKeeper {
     });
   }
 
-  /** A member that has been running: its last report was some time ago. */
+  /** Starts reports, at a random phase, for a node that is already running at time 0. */
   resume(member: number): void {
     this.#schedule(member, this.#uniform(member) * this.#o.reportNs * this.#turnsOf(member));
   }
@@ -148,7 +148,7 @@ export class NodeStatusKeeper {
     return (this.#findings.get(member)?.ready ?? 'True') === 'True';
   }
 
-  /** The findings of a member differ from what was reported; `soon`: without waiting for a tick. */
+  /** Schedules a report of a changed status: at the next tick, or at once if `soon`. */
   changed(member: number, soon = false): void {
     if (this.#changed[member] === 1 && !soon) return;
     this.#changed[member] = 1;
@@ -157,7 +157,7 @@ export class NodeStatusKeeper {
     this.#schedule(member, soon ? 0 : this.#uniform(member) * this.#o.updateNs);
   }
 
-  /** The kubelet's own watch shows its node. */
+  /** Handles a Node update from the kubelet's watch. */
   onNode(member: number, node: Node): void {
     const { conditions } = node.status;
     if (sameConditions(conditions, WELL)) this.#shown.delete(member);
@@ -165,12 +165,12 @@ export class NodeStatusKeeper {
     if (!sameConditions(conditions, this.#findings.get(member) ?? WELL)) this.changed(member);
   }
 
-  /** An event about the node. */
+  /** Records an Event about the node. */
   record(member: number, reason: string, type?: EventType): void {
     this.#o.record(member, reason, type);
   }
 
-  /** Each try to register makes the conditions anew (`initialNode`); Ready is no event then. */
+  /** Each registration attempt records an Event per condition except Ready (`initialNode`). */
   registers(member: number): void {
     for (const [key, , reason] of REASONS) if (key !== 'ready') this.record(member, reason);
   }
@@ -187,7 +187,7 @@ export class NodeStatusKeeper {
     return mixUniform(this.#stream, member, this.#draws[member]++);
   }
 
-  /** Nodes for which it reports now, and periods until it does so again. */
+  /** Number of nodes that this node's report represents, and of periods until its next report. */
   #turnsOf(member: number): number {
     const isEqual = this.#changed[member] === 0 && !this.#findings.has(member);
     return isEqual ? this.#o.cohort : 1;
@@ -218,7 +218,7 @@ export class NodeStatusKeeper {
       resource: 'nodes',
       subresource: 'status',
       path: this.#o.nameOf(member),
-      mutate: (node) => withClaims(change(node) as Node, claims), // Both make a node of a node.
+      mutate: (node) => withClaims(change(node) as Node, claims), // `change` returns a Node.
       bodyBytes: PATCH_BYTES,
       members: this.#turnsOf(member),
     };
@@ -227,7 +227,7 @@ export class NodeStatusKeeper {
     this.#o.send(member, call, STATUS_PATCH);
   }
 
-  /** At each try, for what differs from the node that it begins with. */
+  /** On each attempt, records an Event per condition that differs from the watched Node. */
   #recordChanges(member: number, found: Conditions): void {
     const shown = this.#shown.get(member) ?? WELL;
     if (sameConditions(shown, found)) return;
@@ -260,7 +260,7 @@ export class NodeStatusKeeper {
 }
 
 function healthy(object: KubeObject): KubeObject {
-  // Patches of nodes meet nodes.
+  // A node patch is always applied to a Node.
   const node = object as Node;
   if (sameConditions(node.status.conditions, WELL)) return heartbeat(node);
   return withConditions(node, WELL);

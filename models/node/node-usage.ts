@@ -44,7 +44,7 @@ export class NodeUsage {
   }
 }
 
-/** '' or why the kubelet fails the pod (pkg/kubelet/lifecycle/predicate.go). */
+/** Returns the kubelet's reason to reject the pod, or '' (pkg/kubelet/lifecycle/predicate.go). */
 export function admissionVerdict(
   usage: NodeUsage,
   group: NodeGroupScenario,

@@ -15,7 +15,7 @@ import type { PodWorkers } from './pod-workers.ts';
 
 const LONG_WATCHES_SINCE = 31;
 
-/** Of a ConfigMap or Secret: util/manager/watch_based_manager.go `newReflectorLocked`. */
+/** Options to watch a ConfigMap or Secret (watch_based_manager.go `newReflectorLocked`). */
 export function objectWatch(version: string, name: string): InformerOptions {
   const minWatchTimeoutNs = minorVersion(version) >= LONG_WATCHES_SINCE ? 1800e9 : 300e9;
   return { fieldSelector: { field: 'metadata.name', value: name }, minWatchTimeoutNs };
@@ -25,7 +25,7 @@ export class PodSink implements ReflectorSink {
   readonly #pods: PodWorkers;
   readonly #pauses: Pauses;
   readonly #member: number;
-  /** The next list is what has been running here. */
+  /** Whether the Running pods in the next list already have containers on the node. */
   #resumed: boolean;
 
   constructor(pods: PodWorkers, pauses: Pauses, member: number, resumed: boolean) {
@@ -35,7 +35,7 @@ export class PodSink implements ReflectorSink {
     this.#resumed = resumed;
   }
 
-  /** Whether the next kubelet starts beside containers that run: its first list shows which. */
+  /** Sets whether the next kubelet adopts running containers on its first list. */
   findRunning(finds: boolean): void {
     this.#resumed = finds;
   }
@@ -45,7 +45,7 @@ export class PodSink implements ReflectorSink {
       this.#pauses.defer(this.#member, this.replace.bind(this), items);
       return;
     }
-    // A watch of pods brings pods.
+    // A pod list contains only Pods.
     this.#pods.replace(this.#member, items as readonly Pod[], this.#resumed);
     this.#resumed = false;
   }
@@ -72,7 +72,7 @@ export class NodeSink implements ReflectorSink {
   }
 
   replace(items: readonly KubeObject[]): void {
-    // A watch of one node by its name brings that node.
+    // The list selects one Node by name.
     for (const item of items) this.#onNode(item as Node);
   }
 

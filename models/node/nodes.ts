@@ -32,16 +32,16 @@ export class Nodes {
   readonly #ctx: ModelContext;
   readonly #witness: ClusterWitness;
   readonly #proxies = new Map<ProxyCohort, KubeProxies>();
-  /** With the number that the pool's first node has among them. */
+  /** Each pool's proxies, and the index of the pool's first node among them. */
   readonly #proxiesOf = new Map<NodePool, { proxies: KubeProxies; first: number }>();
   /** By zone. */
   readonly #services = new Map<string, ServiceWatches>();
-  /** Machines that are no more, until they are ordered again: nothing boots them. */
+  /** Released machines. They cannot boot until they are requested again. */
   readonly #givenBack = new Set<string>();
   readonly #downloads: DownloadShares;
   readonly #registryBytesPerSecond: number;
   readonly #rebooting = new Set<string>();
-  /** Pool and member by node name; made when first asked for. */
+  /** Pool and index by node name; built on first use. */
   #places: Map<string, { readonly pool: NodePool; readonly member: number }> | null = null;
 
   constructor(ctx: ModelContext, groups: readonly NodeGroupScenario[], options: NodesOptions) {
@@ -93,7 +93,7 @@ export class Nodes {
     });
   }
 
-  /** What exists of nodes at the start; to be stored before `start(true)`. */
+  /** Returns the initial Nodes and Leases. Store them before calling `start(true)`. */
   initialObjects(): KubeObject[] {
     return this.pools.flatMap((pool) => pool.initialObjects());
   }
@@ -113,7 +113,7 @@ export class Nodes {
     return pool.stateOf(member);
   }
 
-  /** Whether a cloud knows the machine: one that is down only while it reboots. */
+  /** Whether the cloud provider lists the machine. If down, it is listed only during a reboot. */
   exists(node: string): boolean {
     if (this.stateOf(node) !== 'down') return true;
     return this.#rebooting.has(node) && !this.#givenBack.has(node);
@@ -124,13 +124,13 @@ export class Nodes {
     else this.#rebooting.delete(node);
   }
 
-  /** Host of the network that a node calls from. */
+  /** Returns the network host that sends the node's requests. */
   networkHostOf(node: string): string {
     const { pool, member } = this.#place(node);
     return pool.networkHostOf(member);
   }
 
-  /** The machine dies with its pods; nobody is told. */
+  /** Crashes the machine and its pods. The control plane is not notified. */
   crash(node: string): void {
     const { pool, member } = this.#place(node);
     this.#witness.nodeLives(node, false);
@@ -147,14 +147,14 @@ export class Nodes {
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'nodeBoot', node, '');
   }
 
-  /** The kubelet dies alone: containers go on, and nobody reports of them. */
+  /** Kills only the kubelet. Containers keep running, but their status is not reported. */
   killKubelet(node: string): void {
     const { pool, member } = this.#place(node);
     pool.killKubelet(member);
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'exit', `kubelet/${node}`, 'killed');
   }
 
-  /** The machine stands still, or its kubelet alone (`subject` says so); nobody is told. */
+  /** Pauses the machine or only its kubelet. `subject` names which in the recorded event. */
   pause(node: string, subject = node): void {
     const { pool, member } = this.#place(node);
     pool.pauses.begin(member);
@@ -174,7 +174,7 @@ export class Nodes {
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'start', `kubelet/${node}`, '');
   }
 
-  /** The kube-proxy of a node dies: its kernel keeps the rules that it has. */
+  /** Kills a node's kube-proxy. The kernel keeps its current rules. */
   killProxy(node: string): void {
     const { pool, member } = this.#place(node);
     const own = this.#proxiesOf.get(pool);
@@ -189,30 +189,30 @@ export class Nodes {
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'start', `kube-proxy/${node}`, '');
   }
 
-  /** A clock of a node's own, which a fault has made. */
+  /** Gives a node its own clock, for a clock skew fault. */
   followClock(node: string, clock: Clock): void {
     const { pool, member } = this.#place(node);
     pool.tokens.follow(member, clock);
     pool.leases.tellApart(member);
   }
 
-  /** Something is true of this node alone: its heartbeats are its own from now on. */
+  /** Makes a node send its own lease renewals from now on, because a fault targets it. */
   tellApart(node: string): void {
     const { pool, member } = this.#place(node);
     pool.leases.tellApart(member);
   }
 
-  /** How many machines of a group may still be ordered, in each zone that is not lost. */
+  /** Number of machines that a group can still add, in each available zone. */
   spare(group: string): { readonly zone: string; readonly count: number }[] {
     return this.#poolsOf(group).map(({ zone, orders }) => ({ zone, count: orders.spare }));
   }
 
-  /** A node of the group as it would be when it is ready; it is nowhere. */
+  /** Builds a template of a Ready node of the group. It is not stored in the API. */
   template(group: NodeGroupScenario, zone: string, name: string): Node {
     return makeNode(new Uids(), 0, group, { name, zone, images: {} }, null);
   }
 
-  /** Orders a machine; its name, or '' where there is no more to have. */
+  /** Requests a machine. Returns its name, or '' if none is available. */
   order(group: string, zone: string, delayNs: number): string {
     for (const pool of this.#poolsOf(group)) {
       const member = pool.zone === zone ? pool.orders.order(delayNs) : -1;
@@ -224,7 +224,7 @@ export class Nodes {
     return '';
   }
 
-  /** While a zone is lost no machine is to be had there. */
+  /** Starts or ends a zone outage, during which the zone provides no machines. */
   setZone(zone: string, isLost: boolean): void {
     for (const pool of this.pools) if (pool.zone === zone) pool.joiner.setZone(isLost);
   }
@@ -233,7 +233,7 @@ export class Nodes {
     return this.pools.filter((pool) => pool.group.name === group && !pool.joiner.isZoneLost);
   }
 
-  /** The machine of a node is given back, with all that runs on it; the API is not told. */
+  /** Terminates a node's machine and its pods. The API is not notified. */
   release(node: string): void {
     const { pool, member } = this.#place(node);
     this.#witness.nodeLives(node, false);
@@ -242,31 +242,31 @@ export class Nodes {
     this.#ctx.metrics.event(this.#ctx.sim.nowNs, 'nodeReleased', node, '');
   }
 
-  /** A machine that was given back, or has died, may be ordered again, under its old name. */
+  /** Lets a released or crashed machine be requested again under its old name. */
   reuse(node: string): void {
     const { pool, member } = this.#place(node);
     if (pool.stateOf(member) === 'down') pool.orders.release(member);
   }
 
-  /** `isGone`: its status call hangs or fails as well, not only what takes locks. */
+  /** Hangs runtime calls that take locks. If `isGone`, the status call hangs or fails too. */
   hangRuntime(node: string, durationNs: number, isGone = false): void {
     const { pool, member } = this.#place(node);
     pool.hangRuntime(member, durationNs, isGone);
   }
 
-  /** Others than pods take this part more of a node, or give it back where it is negative. */
+  /** Adds usage outside pods, as a fraction of node capacity. A negative `part` frees it. */
   take(node: string, signal: PressureSignal, part: number): void {
     const { pool, member } = this.#place(node);
     pool.evictions.take(member, signal, part);
   }
 
-  /** The network plugin of a node goes, or comes back. */
+  /** Sets whether a node's network plugin is up. */
   setNetwork(node: string, isUp: boolean): void {
     const { pool, member } = this.#place(node);
     pool.joiner.setNetwork(member, isUp);
   }
 
-  /** Containers of these pods crash, soon after each start, until they are removed. */
+  /** Makes the selected pods crash-loop until `removeCrashes` is called. */
   addCrashes(crashes: CrashLoops): void {
     for (const pool of this.pools) pool.pods.addCrashes(crashes);
   }
@@ -275,19 +275,19 @@ export class Nodes {
     for (const pool of this.pools) pool.pods.removeCrashes(crashes);
   }
 
-  /** Off: pulls of a node group ('': of all) fail; what is being fetched goes on. */
+  /** If not `available`, new pulls of the group ('': all groups) fail. Downloads continue. */
   setRegistry(available: boolean, group: string): void {
     for (const pool of this.pools) {
       if (group === '' || pool.group.name === group) pool.images.registryAvailable = available;
     }
   }
 
-  /** What the registry gives to all nodes together, bytes a second; null: as in the scenario. */
+  /** Sets the registry's total bandwidth; null restores the scenario's value. */
   setRegistryBandwidth(bytesPerSecond: number | null): void {
     this.#downloads.setBandwidth(bytesPerSecond ?? this.#registryBytesPerSecond);
   }
 
-  /** Those of a cohort are called after its first pool. */
+  /** Gets or creates the cohort's proxies, which are named after its first pool. */
   #addProxies(pool: ProxyPool, cohort: ProxyCohort, o: NodesOptions): KubeProxies | null {
     const { name, group, zone } = pool;
     if (group.kubeProxy.mode === 'none') return null;
@@ -324,7 +324,7 @@ export class Nodes {
   }
 }
 
-/** A pool for each zone of a group, which takes its nodes in turn; `limits`: index of the group. */
+/** Splits a group's nodes round-robin into one pool per zone. `limits`: index of the group. */
 function layoutsOf(group: NodeGroupScenario, limits: number) {
   const zones = group.zones.length === 0 ? [''] : group.zones;
   const step = zones.length;

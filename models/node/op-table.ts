@@ -20,9 +20,9 @@ export interface Op {
   kind: OpKind;
   member: number;
   slot: number;
-  /** Serial of the pod's worker; one that differs is another pod. */
+  /** Serial of the pod's worker, to detect that another pod has reused the slot. */
   serial: number;
-  /** Of the kind: version of the status that is sent. */
+  /** Depends on `kind`; for example, the version of the status being sent. */
   detail: number;
   open: boolean;
 }
@@ -31,7 +31,7 @@ export class OpTable {
   readonly #ops: Op[] = [];
   readonly #free: number[] = [];
 
-  /** Number of a new operation. */
+  /** Registers an operation and returns its id. */
   begin(kind: OpKind, member: number, slot: number, serial: number, detail: number): number {
     const id = this.#free.pop();
     if (id === undefined)
@@ -46,7 +46,7 @@ export class OpTable {
     return id;
   }
 
-  /** The operation is over; its record is good until the next `begin`. */
+  /** Ends an operation. The returned record is valid until the next `begin`. */
   end(id: number): Op {
     const op = this.#ops[id];
     assert(op?.open === true, 'an answer to no call');
@@ -55,7 +55,7 @@ export class OpTable {
     return op;
   }
 
-  /** The kubelet of a member ended: its calls are never answered. */
+  /** Drops the calls of a kubelet that exited. They get no response. */
   drop(member: number): void {
     for (let id = 0; id < this.#ops.length; id++) {
       const op = this.#ops[id];

@@ -10,7 +10,7 @@ import type { ApiCall } from '../../spec/objects/index.ts';
 import type { ClientPopulation } from '../client-go/index.ts';
 
 interface Pause {
-  /** Faults that hold it: one of its machine, one of its process. */
+  /** Number of active pauses. A machine fault and a process fault can overlap. */
   holds: number;
   waiting: (() => void)[];
 }
@@ -19,7 +19,7 @@ export class Pauses {
   readonly #of = new Map<number, Pause>();
   readonly #part: Pauses | null;
 
-  /** `part`: of a part of the kubelets, which stands still with them and also by itself. */
+  /** `part`: a kubelet subsystem that pauses with the kubelet and can also pause alone. */
   constructor(part: Pauses | null = null) {
     this.#part = part;
   }
@@ -41,7 +41,7 @@ export class Pauses {
     this.#part?.end(member);
   }
 
-  /** The kubelet ended, and with it what waited. */
+  /** Drops the deferred work of a kubelet that exited. */
   clear(member: number): void {
     this.#part?.clear(member);
     const pause = this.#of.get(member);
@@ -52,12 +52,12 @@ export class Pauses {
     return this.#of.size > 0 && this.#of.has(member);
   }
 
-  /** Of a member that stands still; arguments apart, so that callers make no closure. */
+  /** Defers `step` until the kubelet resumes. Takes `args` so that callers need no closure. */
   defer<A extends unknown[]>(member: number, step: (...args: A) => void, ...args: A): void {
     this.#of.get(member)?.waiting.push(() => step(...args));
   }
 
-  /** How members make calls with these clients. */
+  /** Returns a send function that defers calls while the kubelet is paused. */
   sender(clients: ClientPopulation): (member: number, call: ApiCall, tag: number) => void {
     const send = (member: number, call: ApiCall, tag: number): void => {
       if (this.has(member)) this.defer(member, send, member, call, tag);

@@ -16,17 +16,17 @@ export interface PlegOptions {
   readonly evented: boolean;
   /** See `KubeletScenario`. */
   readonly onDemand: boolean;
-  /** Until then the runtime of a node answers nothing: relists that are due before end then. */
+  /** End time of a node's runtime hang. Relists cannot finish before it. */
   readonly hungUntilNs: (node: number) => number;
-  /** The kubelet of `node` sees what happened to the pod of `slot`. */
+  /** Called when the kubelet of `node` detects a change of the pod in `slot`. */
   readonly seen: (node: number, slot: number) => void;
 }
 
-/** A relist that has something to tell. */
+/** A relist with changes to report. */
 interface Relist {
   readonly startNs: number;
   event: EventId;
-  /** Pods that changed before it began, and after. */
+  /** Pods that changed before the relist began. `late` has those that changed during it. */
   slots: number[];
   late: number[];
 }
@@ -36,7 +36,7 @@ const CONTAINERS_MAX = 4096;
 export class Pleg {
   readonly #o: PlegOptions;
   readonly #sim: ModelContext['sim'];
-  /** Start of some relist, by node; may lie ahead. */
+  /** Start time of one relist per node, which fixes the phase. May be in the future. */
   readonly #referenceNs: Float64Array;
   readonly #containers: Uint16Array;
   /** Nodes whose kubelet runs, by number of containers. */
@@ -99,7 +99,7 @@ export class Pleg {
     this.#relists.delete(node);
   }
 
-  /** `by` containers more (or fewer) on a node. */
+  /** Adds `by`, which may be negative, to a node's container count. */
   containers(node: number, by: number): void {
     const count = Math.min(CONTAINERS_MAX - 1, Math.max(0, this.#containers[node] + by));
     if (this.#running[node] === 1) {
@@ -119,7 +119,7 @@ export class Pleg {
     return this.#relistNs + this.#containers[node] * this.#containerNs;
   }
 
-  /** Something happened to the pod of `slot` now; its kubelet will see it. */
+  /** Records a container change of the pod in `slot`, for the PLEG to report. */
   changed(node: number, slot: number): void {
     if (this.#running[node] === 0) return;
     if (this.#o.evented && this.#o.hungUntilNs(node) <= this.#sim.nowNs) {
@@ -136,14 +136,14 @@ export class Pleg {
     }
   }
 
-  /** A sync has changed the pod of `slot`: it is listed by itself, without waiting for a relist. */
+  /** Relists one pod on demand after a sync, without waiting for the periodic relist. */
   requestRelist(node: number, slot: number): void {
     const { evented, onDemand, hungUntilNs } = this.#o;
     if (!onDemand || evented || hungUntilNs(node) > this.#sim.nowNs) return;
     this.#sim.schedule(this.#relistNs + this.#inspectNs, this.#eventType, node, slot);
   }
 
-  /** One pod, between relists; the next of them finds nothing new about it. */
+  /** Reports one pod between relists and removes it from the pending relist. */
   #tell(node: number, slot: number): void {
     if (this.#running[node] === 0) return;
     const relist = this.#relists.get(node);
@@ -187,7 +187,7 @@ export class Pleg {
     for (const slot of relist.slots) this.#o.seen(node, slot);
   }
 
-  /** Durations of a second's relists, by number of containers: all nodes with as many are alike. */
+  /** Records one period's relist durations, in bulk for nodes with equal container counts. */
   #tick(): void {
     this.#sim.schedule(this.#periodNs + this.#relistNs, this.#tickType);
     for (let count = 0; count < CONTAINERS_MAX; count++) {

@@ -16,7 +16,7 @@ export class PodEvents {
   readonly #pauses: Pauses;
   readonly #recorders = new Map<number, EventRecorder>();
   readonly #nodes = new Map<number, KubeObject>();
-  /** Members without a kubelet. */
+  /** Nodes whose kubelet is down. */
   readonly #stopped = new Set<number>();
 
   constructor(library: ClientLibrary, uids: Uids, clients: ClientPopulation, pauses: Pauses) {
@@ -26,7 +26,7 @@ export class PodEvents {
     this.#pauses = pauses;
   }
 
-  /** A kubelet that stands still records nothing. */
+  /** Records an Event, unless the kubelet is paused. */
   record(
     member: number,
     regarding: KubeObject,
@@ -43,7 +43,7 @@ export class PodEvents {
     recorder.record(regarding, reason, container, type);
   }
 
-  /** kubelet.go `nodeRef`: it knows its node by name alone, whether that exists or not. */
+  /** Records a node Event by name, even if the Node does not exist (kubelet.go `nodeRef`). */
   recordOfNode(member: number, name: string, reason: string, type?: EventType): void {
     if (this.#stopped.has(member)) return;
     let node = this.#nodes.get(member);

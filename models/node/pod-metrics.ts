@@ -82,7 +82,7 @@ export class PodMetrics {
     this.#operations[type].record(durationNs);
   }
 
-  /** Its containers run, as the kubelet knows it. */
+  /** Called when the kubelet sees that the pod's containers are running. */
   started(worker: PodWorker): void {
     this.#start.record(this.#sim.nowNs - worker.receivedNs);
     worker.counted = true;
@@ -95,14 +95,14 @@ export class PodMetrics {
     this.running(-1);
   }
 
-  /** Whether its containers run and are ready, as they are. */
+  /** Records whether the pod can really serve traffic, regardless of its API status. */
   serves(worker: PodWorker, serves: boolean): void {
     if (worker.serves === serves) return;
     worker.serves = serves;
     this.#witness.podServes(worker.pod, serves);
   }
 
-  /** The kubelet finds a pod of which nothing runs here. */
+  /** Records that a pod assigned to the node has no containers there. */
   neverServes(worker: PodWorker): void {
     this.#witness.podServes(worker.pod, false);
   }
@@ -112,7 +112,7 @@ export class PodMetrics {
     this.#runningPods.set(this.#sim.nowNs, this.#running);
   }
 
-  /** The kubelet's watch shows a version of the pod: its first Running one ends its start-up. */
+  /** Records startup latency when the kubelet's watch first shows the pod as Running. */
   observed(worker: PodWorker, nowNs: number): void {
     const { pod, pullSinceNs, pulledUntilNs } = worker;
     if (worker.measured || pod.status.phase !== 'Running') return;
@@ -132,9 +132,9 @@ export class PodMetrics {
 }
 
 /**
- * The tracker keeps one start, and kuberuntime_manager.go `SyncPod` tells it of the next init
- * container before the end of the last, which wipes that start (`RecordInitContainerFinished`). So
- * it has the time of a single one that ran once, and of no others.
+ * Init container time excluded from the SLI: nonzero only for a single init container that ran
+ * once. The tracker stores one start time. kuberuntime_manager.go `SyncPod` reports the next start
+ * before the previous finish, which clears it (`RecordInitContainerFinished`).
  */
 function initNs({ runs }: PodWorker): number {
   const inits = runs?.filter(isFinalInit) ?? [];

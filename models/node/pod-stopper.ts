@@ -31,7 +31,7 @@ export class PodStopper {
     this.#type = ctx.sim.eventType(`${name}/stop`, (slot, code) => this.#step(slot, code));
   }
 
-  /** The pod is to end, within `graceNs`. */
+  /** Terminates the pod with a grace period of `graceNs`. */
   terminate(worker: PodWorker, graceNs: number): void {
     if (worker.state === 'terminating') {
       // A shorter grace (a forced deletion) ends the wait; SIGKILL comes with it.
@@ -53,7 +53,7 @@ export class PodStopper {
     this.#wait(worker, graceNs);
   }
 
-  /** A deletion is a new generation of the pod (KEP-5067): its status says that it was seen. */
+  /** Deletion increments the pod's generation, so report observedGeneration (KEP-5067). */
   #acknowledge(worker: PodWorker): void {
     const { group, status } = this.#pods.links;
     const isAsked = isBeingDeleted(worker.pod) && !worker.removed && worker.state === 'running';
@@ -62,7 +62,7 @@ export class PodStopper {
     status.update(worker);
   }
 
-  /** Nothing of it will run again: Succeeded or Failed, once its sidecars have been stopped. */
+  /** Marks a completed pod Succeeded or Failed, after stopping its sidecars. */
   finish(worker: PodWorker): void {
     if (this.#pods.runsOf(worker).some(({ state }) => state === 'running')) {
       this.#pods.setStatus(worker);
@@ -78,7 +78,7 @@ export class PodStopper {
     this.#stopSandbox(worker);
   }
 
-  /** A relist shows that its containers have ended: the worker may clean up. */
+  /** Starts cleanup once a relist shows that the pod's containers have stopped. */
   seen(worker: PodWorker): void {
     if (!worker.stopped) return;
     worker.state = 'finished';
@@ -98,7 +98,7 @@ export class PodStopper {
     this.#pods.metrics.ended(worker);
     if (!worker.removed) this.#pods.setStatus(worker);
     this.#pods.leaveNode(worker);
-    // Of one that never had a sandbox there is nothing to see.
+    // A pod that never had a sandbox does not wait for a relist.
     if (hasSandbox) this.#pods.links.pleg.changed(worker.member, worker.slot);
     else this.seen(worker);
   }
@@ -138,13 +138,13 @@ export class PodStopper {
     }
   }
 
-  /** All at once (`killContainersWithSyncResult`). */
+  /** Stops all containers in parallel (`killContainersWithSyncResult`). */
   #stopContainers(worker: PodWorker): void {
     const running = this.#pods.runsOf(worker).filter(({ state }) => state === 'running');
     for (const run of running) {
       const { container } = run;
       const killed = container.behaviour.stopsAfterNs > stopNs(container, worker.graceNs);
-      // A server that stops has done nothing wrong; work that is broken off is not done.
+      // On SIGTERM, a server exits with 0 and an interrupted batch container with 143.
       const signalled = endsByItself(container) ? 143 : 0;
       this.#pods.exited(worker, run, killed ? 137 : signalled);
     }

@@ -39,7 +39,7 @@ import type { PodWorker } from './pod-worker.ts';
 const ROOT_CA = 'kube-root-ca.crt';
 /** Bytes of a TokenRequest. */
 const TOKEN_BYTES = 400;
-/** A mount waits so long for the list of its object (watch_based_manager.go `Get`). */
+/** How long a mount waits for its object's first list (watch_based_manager.go `Get`). */
 const LIST_WAIT_NS = 1e9;
 
 export interface VolumesOptions {
@@ -58,15 +58,15 @@ export interface VolumesOptions {
     members: number,
     sink: ReflectorSink,
   ) => Reflector;
-  /** Other volumes are in use on the node than its status says. */
+  /** Called when the node's set of volumes in use changes. */
   readonly inUseChanged: (member: number) => void;
-  /** operation_generator.go `GenerateMountVolumeFunc`: each try that fails is an event. */
+  /** Records an Event per failed mount (operation_generator.go `GenerateMountVolumeFunc`). */
   readonly mountFailed: (worker: PodWorker, volume: string) => void;
   /** All volumes are mounted. */
   readonly mounted: (worker: PodWorker) => void;
 }
 
-/** An object in use on a node. */
+/** A ConfigMap or Secret in use on a node. */
 interface Watched {
   /** Pods of the node that use it. */
   users: number;
@@ -90,9 +90,9 @@ export class PodVolumes {
   /** By member, then `resource/path`. */
   readonly #watched = new Map<number, Map<string, Watched>>();
   readonly #cohorts = new Map<string, { member: number; members: number }>();
-  /** Watches of cohorts, by the member whose client has them. */
+  /** Watches shared by several nodes, keyed by the node whose client runs them. */
   readonly #shared = new Map<number, Reflector[]>();
-  /** Reads that failed, by id, until they are made again. */
+  /** Failed reads that await a retry, by id. */
   readonly #unread = new Map<number, Op>();
   readonly #rereadType: number;
   readonly #mountedType: number;
@@ -162,7 +162,7 @@ export class PodVolumes {
     this.#here(worker);
   }
 
-  /** The pod needs its objects no more; nobody watches what nobody uses. */
+  /** Releases the pod's ConfigMaps and Secrets, and stops watches that no other pod uses. */
   end(worker: PodWorker): void {
     if (!worker.watches) return;
     worker.watches = false;
@@ -176,13 +176,13 @@ export class PodVolumes {
     }
   }
 
-  /** They are gone from the node. */
+  /** Called when the pod's volumes have been unmounted. */
   unmounted({ member, pod }: PodWorker): void {
     const isAttached = mountsClaims(pod.spec);
     if (isAttached) this.#o.inUseChanged(member);
   }
 
-  /** A pod that has been running: its node watches its objects. `flush` makes the watches. */
+  /** Registers the objects of a pod that is running at time 0. `flush` starts the watches. */
   resume(worker: PodWorker): void {
     this.#rereads.follow(worker, 'earlier');
     if (this.#o.strategy !== 'Watch') return;
@@ -215,11 +215,11 @@ export class PodVolumes {
     for (const [index, object] of objectsOf(pod).entries()) this.#object(worker, object, index);
   }
 
-  /** One watch for all nodes that have been using an object. */
+  /** Starts one shared watch per object for all nodes that use it at time 0. */
   flush(): void {
     for (const [key, { member, members }] of this.#cohorts) {
       const [resource, namespace, name] = key.split('/');
-      // The key was made of the name of a resource.
+      // The key starts with a resource name.
       const reflector = this.#o.watch(
         member,
         resource as ResourceName,
@@ -236,7 +236,7 @@ export class PodVolumes {
     this.#cohorts.clear();
   }
 
-  /** The kubelet of a member ended. */
+  /** Stops a node's watches when its kubelet exits. */
   clear(member: number): void {
     for (const { reflector } of this.#watched.get(member)?.values() ?? []) reflector?.end();
     this.#watched.delete(member);
@@ -260,7 +260,7 @@ export class PodVolumes {
     } else if (op.kind === 'claim' && ok && result.object !== null) {
       this.#claimed(worker, op.detail, result);
     } else if (op.kind === 'claim' && !ok && result.code !== 404) {
-      // desired_state_of_world_populator.go `processPodVolumes`: again in its next round.
+      // Retry in the next loop (desired_state_of_world_populator.go `processPodVolumes`).
       this.#rereadAfter(this.#reconcileNs, { ...op });
     } else if (op.kind === 'config' && !ok && result.code !== 404) {
       this.#notGot(worker, op);
@@ -274,7 +274,7 @@ export class PodVolumes {
     return worker !== null && worker.serial === serial && worker.volumesMissing > 0 ? worker : null;
   }
 
-  /** One more thing is here; with the last one the reconciler mounts, and the worker looks. */
+  /** Counts one dependency as ready. After the last, waits for the mount and the worker's poll. */
   #here(worker: PodWorker): void {
     worker.volumesMissing--;
     if (worker.volumesMissing > 0) return;
@@ -298,7 +298,7 @@ export class PodVolumes {
     this.#o.send(member, tokenCall(path, pod.meta.uid), op);
   }
 
-  /** True: the kubelet has it already. */
+  /** Requests a ConfigMap or Secret. Returns true if it is already cached. */
   #object(worker: PodWorker, { resource, name }: ObjectName, index: number): boolean {
     const { member, slot, serial, pod } = worker;
     const { namespace } = pod.meta;
@@ -334,7 +334,7 @@ export class PodVolumes {
     }
   }
 
-  /** What is left of the back-off of a mount that has found no list until now; 0 during a try. */
+  /** Remaining back-off of a mount that timed out waiting for the list; 0 during an attempt. */
   #untilMountNs(worker: PodWorker, path: string): number {
     let tryNs = worker.beganNs;
     for (let failures = 0; tryNs + LIST_WAIT_NS < this.#sim.nowNs; failures++) {
@@ -344,7 +344,7 @@ export class PodVolumes {
     return Math.max(0, tryNs - this.#sim.nowNs);
   }
 
-  /** `index`: among the volumes of the pod. */
+  /** `index` is a position in the pod's `spec.volumes`. */
   #readClaim(worker: PodWorker, index: number): void {
     const { meta, spec } = worker.pod;
     const volume = spec.volumes[index];
@@ -352,7 +352,7 @@ export class PodVolumes {
     this.#read(worker, index, 'persistentvolumeclaims', pathOf(meta.namespace, volume.claimName));
   }
 
-  /** `detail`: index among `getsOf` the pod, and their number more for each failure. */
+  /** `detail` = index in `getsOf(pod)` + failures x length of that list. */
   #get({ member, slot, serial, pod }: PodWorker, detail: number): void {
     const gets = getsOf(pod);
     const op = this.#o.ops.begin('config', member, slot, serial, detail);
@@ -360,8 +360,8 @@ export class PodVolumes {
   }
 
   /**
-   * A mount backs off. A resource claim waits for the pod's next sync, as the one that could not
-   * prepare it ends without an error (kuberuntime_manager.go `SyncPod`).
+   * Retries a failed GET. A mount backs off. A ResourceClaim waits for the next periodic sync,
+   * because the failed sync returns no error (kuberuntime_manager.go `SyncPod`).
    */
   #notGot(worker: PodWorker, op: Op): void {
     const gets = getsOf(worker.pod);
@@ -394,9 +394,9 @@ export class PodVolumes {
     this.#o.send(member, { verb: 'get', resource, path }, op);
   }
 
-  /** A claim names its volume, and that says whether it has to be attached (`createVolumeSpec`). */
+  /** Reads a claim's volume, then waits for attachment if it needs one (`createVolumeSpec`). */
   #claimed(worker: PodWorker, index: number, result: ApiResult): void {
-    const object = result.object as PersistentVolumeClaim | PersistentVolume; // What was read.
+    const object = result.object as PersistentVolumeClaim | PersistentVolume;
     if (object.resource === 'persistentvolumeclaims' && object.spec.volumeName !== '') {
       this.#read(worker, index, 'persistentvolumes', object.spec.volumeName);
     } else if (object.resource === 'persistentvolumes' && object.spec.driver !== '') {
@@ -450,7 +450,7 @@ export function usesToken(spec: PodSpec): boolean {
   return spec.serviceAccount !== '';
 }
 
-/** ConfigMaps and Secrets of a pod; that of the cluster's CA comes with the token. */
+/** Returns a pod's ConfigMaps and Secrets, including the cluster CA if it mounts a token. */
 function objectsOf({ spec, meta }: Pod): ObjectName[] {
   const found: ObjectName[] = [];
   if (usesToken(spec)) found.push({ resource: 'configmaps', name: ROOT_CA });
@@ -463,7 +463,7 @@ function objectsOf({ spec, meta }: Pod): ObjectName[] {
   return found;
 }
 
-/** Of its ConfigMaps and Secrets, then of its resource claims. */
+/** Builds the GETs for a pod's ConfigMaps and Secrets, then for its ResourceClaims. */
 function getsOf(pod: Pod): ApiCall[] {
   const gets: ApiCall[] = [];
   for (const { resource, name } of objectsOf(pod)) {

@@ -12,8 +12,8 @@ import {
 import type { Backoff } from '../machine/index.ts';
 
 /**
- * starting: volumes, sandbox. syncing: containers are being started. running: nothing is under way.
- * terminating: containers are being stopped. finished: none will run again; its sandbox may.
+ * starting: volumes and sandbox are being set up. running: the sandbox exists. terminating:
+ * containers are being stopped. finished: no container will run again; the sandbox may remain.
  */
 export type WorkerState = 'starting' | 'running' | 'terminating' | 'finished';
 
@@ -21,23 +21,23 @@ export interface ContainerRun {
   readonly container: Container;
   readonly isInit: boolean;
   state: 'waiting' | 'running' | 'exited';
-  /** Unique number of this life of the container; events of others are void. */
+  /** Unique id of this run of the container. Events of earlier runs are ignored. */
   serial: number;
   startNs: number;
-  /** The kubelet's PLEG has shown it to run; NaN before. */
+  /** When the PLEG first reported the container as running; NaN until then. */
   seenNs: number;
   exitedNs: number;
   exitCode: number;
   restarts: number;
   ready: boolean;
-  /** It was seen to run and its startup probe has passed; looked at where it is a sidecar. */
+  /** Whether a sidecar was seen running and has passed its startup probe. */
   started: boolean;
-  /** Null until it failed once. */
+  /** Crash back-off; null until the first restart. */
   backoff: Backoff | null;
-  /** Null until a pull for it failed. */
+  /** Image pull back-off; null until a pull fails. */
   pullBackoff: Backoff | null;
   pullFailedNs: number;
-  /** Why it waits, where it is not the first start. */
+  /** The container's waiting reason after a failure; otherwise ''. */
   waiting:
     | ''
     | 'CrashLoopBackOff'
@@ -48,7 +48,7 @@ export interface ContainerRun {
     | 'RunContainerError';
 }
 
-/** Which containers crash, and how soon after they started, ns. */
+/** Selects crash-looping pods: `runsNs` is the time from start to crash, or null for no crash. */
 export interface CrashLoops {
   runsNs(pod: Pod): number | null;
 }
@@ -63,18 +63,18 @@ export class PodWorker {
   /** Last version that the kubelet's watch showed. */
   pod: Pod;
   state: WorkerState = 'starting';
-  /** Null for a pod that has been running since before the start, until something happens. */
+  /** Container states. Created lazily for pods that are already running at time 0. */
   runs: ContainerRun[] | null = null;
-  /** A sync is under way; what it is doing belongs to this number. */
+  /** Id of the current sync step. Events with another id are stale. */
   step = 0;
   busy = false;
-  /** Something was seen while the worker was busy. */
+  /** Whether another sync was requested during the current one. */
   resync = false;
-  /** Something failed in the sync under way, or may not start yet. */
+  /** Whether the current sync needs a retry because of a failure or back-off. */
   retry = false;
   /** Index of the run that is being pulled or started. */
   starting = -1;
-  /** Volumes that are not there yet. */
+  /** Number of volume dependencies that are not ready yet. */
   volumesMissing = 0;
   /** Its ConfigMaps and Secrets are being watched. */
   watches = false;
@@ -85,41 +85,41 @@ export class PodWorker {
   admitted = false;
   readonly receivedNs: number;
   beganNs: number;
-  /** Time spent in pulls, of one pod's start-up. */
+  /** When the pod's first image pull began. `pulledUntilNs` is when its last pull ended. */
   pullSinceNs: number;
   pulledUntilNs: number;
-  /** Since when it waits for an image, failed pulls and their back-offs included; else NaN. */
+  /** Start of the current wait for an image, including failed pulls and back-offs; else NaN. */
   pullingSinceNs: number;
-  /** Those waits together, as far as they have ended. */
+  /** Total duration of the completed waits for images. */
   pullsNs: number;
   startedNs: number;
-  /** Restarts of its containers that `runs` do not count: those before this kubelet's time. */
+  /** Container restarts from before this kubelet started, which `runs` does not count. */
   restartsBefore: number;
-  /** Its containers run and are ready. */
+  /** Whether the pod's containers are running and ready. */
   serves = false;
-  /** It is one of the running pods. */
+  /** Whether the pod is counted in `kubelet_running_pods`. */
   counted = false;
-  /** Its start-up was measured. */
+  /** Whether the pod's startup latency has been recorded. */
   measured = false;
-  /** Why it ends by the kubelet's own decision: 'Evicted', 'OutOfcpu', ...; '' otherwise. */
+  /** Why the kubelet failed the pod: 'Evicted', 'OutOfcpu', ...; '' otherwise. */
   verdict = '';
-  /** Gone from the API: nothing is reported any more. */
+  /** Whether the pod was deleted from the API, which ends status updates. */
   removed = false;
-  /** Its volumes and cgroups are gone as well. */
+  /** Whether the pod's volumes and cgroups have been torn down. */
   torn = false;
   /** The runtime has stopped its containers and sandbox. */
   stopped = false;
-  /** Grace of the termination under way. */
+  /** Grace period of the current termination. */
   graceNs: number;
-  /** When the operation of the runtime that is under way was asked for. */
+  /** When the current runtime operation was requested. */
   operationNs: number;
   /** Containers that the runtime is stopping. */
   stopping = 0;
 
-  /** What the kubelet wants the status to be; `version` counts its changes. */
+  /** The kubelet's local pod status; `version` counts its changes. */
   status: PodStatus;
   version = 0;
-  /** Version that the API has, and when the first one that it has not was made. */
+  /** Status version that the API has. `dirtySinceNs` is the time of the oldest unsent change. */
   sentVersion = 0;
   dirtySinceNs: number;
   queued = false;
@@ -132,7 +132,7 @@ export class PodWorker {
     this.status = pod.status;
     this.receivedNs = nowNs;
     this.restartsBefore = pod.status.restarts;
-    // Set here, all workers share these numbers; as first values of fields each would have its own.
+    // Assigned here so that workers share these values; field initializers would allocate each.
     this.beganNs = NOT_YET;
     this.pullSinceNs = NOT_YET;
     this.pulledUntilNs = NOT_YET;
@@ -145,7 +145,7 @@ export class PodWorker {
   }
 }
 
-/** In the order in which they start: sidecars have their places among the init containers. */
+/** Builds container states in start order, with sidecars placed among the init containers. */
 export function makeRuns(pod: Pod): ContainerRun[] {
   const { initContainers, containers } = pod.spec;
   const runs = initContainers.map((container) => makeRun(container, true));
@@ -178,7 +178,7 @@ function makeRun(container: Container, isInit: boolean): ContainerRun {
   };
 }
 
-/** Its process runs from now on; the kubelet has not seen it yet. */
+/** Marks a container as running but not yet seen by the kubelet. */
 export function beginRun(run: ContainerRun, nowNs: number): void {
   run.state = 'running';
   run.waiting = '';
@@ -188,7 +188,7 @@ export function beginRun(run: ContainerRun, nowNs: number): void {
   run.started = false;
 }
 
-/** It has been running since its pod started, or ended well then. */
+/** Marks a container as running since its pod started, or an init container as completed. */
 export function resumeRun(run: ContainerRun, { startNs, ready }: PodStatus): void {
   run.startNs = Number.isNaN(startNs) ? 0 : startNs;
   run.seenNs = run.startNs;
@@ -200,7 +200,7 @@ export function resumeRun(run: ContainerRun, { startNs, ready }: PodStatus): voi
 /** kuberuntime_container.go `killContainer`: minimumGracePeriodInSeconds. */
 const GRACE_NS_MIN = 2e9;
 
-/** From SIGTERM until it has ended, by itself or by SIGKILL. */
+/** Time from SIGTERM until the container exits or gets SIGKILL. */
 export function stopNs({ behaviour }: Container, graceNs: number): number {
   return Math.min(behaviour.stopsAfterNs, Math.max(graceNs, GRACE_NS_MIN));
 }
@@ -209,7 +209,7 @@ export function endsByItself({ behaviour }: Container): boolean {
   return behaviour.runsForNs < Number.POSITIVE_INFINITY;
 }
 
-/** Ends by itself and must have done so before the next may start. */
+/** Whether this is an init container that must complete before the next container starts. */
 export function isFinalInit(run: ContainerRun): boolean {
   return run.isInit && run.container.behaviour.runsForNs < Number.POSITIVE_INFINITY;
 }
@@ -219,8 +219,8 @@ export function isSidecar({ container }: ContainerRun): boolean {
 }
 
 /**
- * What comes after this one waits: for an init container to end well, for a sidecar to be started
- * when a sync begins (kuberuntime_container.go `computeInitContainerActions`).
+ * Whether this container blocks later ones. An init container must have succeeded, and a sidecar
+ * must have started before the sync (kuberuntime_container.go `computeInitContainerActions`).
  */
 export function holdsUpNext(runs: readonly ContainerRun[], index: number): boolean {
   const run = runs[index];
@@ -238,12 +238,12 @@ export function restarts(run: ContainerRun, pod: Pod): boolean {
   return restartPolicy === 'Always' || (restartPolicy === 'OnFailure' && run.exitCode !== 0);
 }
 
-/** Of a pod that is new to its kubelet: what ran before the boot may not (`computePodActions`). */
+/** After a reboot, a Running pod with restartPolicy Never fails (`computePodActions`). */
 export function rebootVerdict({ spec, status }: Pod): string {
   return status.phase === 'Running' && spec.restartPolicy === 'Never' ? 'Unknown' : '';
 }
 
-/** pkg/kubelet getPhase, and what else a status says of the containers. */
+/** Computes the pod status from its containers (pkg/kubelet getPhase). */
 export function statusOf(
   worker: PodWorker,
   runs: readonly ContainerRun[],
@@ -286,7 +286,7 @@ export function statusOf(
   return changedStatus(status, {
     phase,
     ready,
-    // status_manager.go `updateLastTransitionTime`: of either change.
+    // Updated on a change in either direction (status_manager.go `updateLastTransitionTime`).
     readySinceNs: ready === status.ready ? status.readySinceNs : nowNs,
     hasIP: worker.hasSandbox || status.hasIP,
     restarts: restartCount,
@@ -294,7 +294,7 @@ export function statusOf(
   });
 }
 
-/** Whether the API must hear of it. */
+/** Whether two statuses are equal in all fields that trigger an API update. */
 export function sameStatus(a: PodStatus, b: PodStatus): boolean {
   return (
     a.phase === b.phase &&
@@ -306,7 +306,7 @@ export function sameStatus(a: PodStatus, b: PodStatus): boolean {
   );
 }
 
-/** An init container failed for good, or all others but sidecars have ended and stay so. */
+/** Whether an init container failed permanently, or all main containers exited permanently. */
 export function hasEnded(worker: PodWorker, runs: readonly ContainerRun[]): boolean {
   let left = 0;
   for (const run of runs) {

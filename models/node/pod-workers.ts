@@ -38,7 +38,7 @@ import { isOverwritten } from './status-manager.ts';
 
 const [BEGIN, RETRY] = [0, 1];
 const [EXIT, READY, KILL, OOM, KILLED, CRASH, STARTED, UNHEALTHY] = [0, 1, 2, 3, 4, 5, 6, 7];
-/** Room for the kind of an event beside a serial. */
+/** An event argument is encoded as serial * KINDS + kind. */
 const KINDS = 8;
 /** A container that uses more memory than its limit is killed this soon after its start. */
 const OOM_AFTER_NS = 1e9;
@@ -60,7 +60,7 @@ export class PodWorkers {
   readonly #containerType: number;
   readonly #syncPodNs: number;
   #serial = 0;
-  /** Who says of pods that their containers end soon after each start. */
+  /** Active crash-loop faults. */
   #crashes: readonly CrashLoops[] = [];
 
   constructor(ctx: ModelContext, name: string, links: PoolLinks, metrics: PodMetrics) {
@@ -77,7 +77,7 @@ export class PodWorkers {
     );
   }
 
-  /** Slots, taken or free. */
+  /** Number of worker slots, including free ones. */
   get slots(): number {
     return this.#workers.length;
   }
@@ -86,7 +86,7 @@ export class PodWorkers {
     return this.#workers[slot] ?? null;
   }
 
-  /** One of the pods, by a draw in (0, 1); null where it hits a slot that is free. */
+  /** Picks a worker with a random number in (0, 1). Returns null if that slot is free. */
   atRandom(draw: number): PodWorker | null {
     return this.#workers[Math.floor(draw * this.slots)] ?? null;
   }
@@ -100,9 +100,9 @@ export class PodWorkers {
     return this.#serial;
   }
 
-  // --- what the kubelet's watch shows -----------------------------------------------------------
+  // --- Pod watch events ---
 
-  /** A new version of a pod of the member. */
+  /** Handles an added or updated pod on the node. */
   onPod(member: number, pod: Pod): void {
     const worker = this.#byUid.get(pod.meta.uid);
     if (worker === undefined) {
@@ -116,7 +116,7 @@ export class PodWorkers {
       this.stopper.terminate(worker, pod.meta.deletionGraceNs);
   }
 
-  /** It is not in the API any more: admission counts it no longer (kubernetes#104824). */
+  /** Handles a pod deleted from the API. Admission stops counting it (kubernetes#104824). */
   onGone(uid: number, graceNs?: number): void {
     const worker = this.#byUid.get(uid);
     if (worker === undefined) return;
@@ -127,7 +127,7 @@ export class PodWorkers {
     else this.stopper.terminate(worker, graceNs ?? terminationGraceNs);
   }
 
-  /** A complete list, removals first (config.go `Merge`); `resumed`: its pods have been running. */
+  /** Applies a full list, removals first (config.go `Merge`). `resumed`: adopt running pods. */
   replace(member: number, pods: readonly Pod[], resumed: boolean): void {
     const seen = new Set(pods.map(({ meta }) => meta.uid));
     for (const worker of [...this.ofMember(member)]) {
@@ -147,7 +147,7 @@ export class PodWorkers {
     }
   }
 
-  /** The node died with all its pods, or its kubelet alone (`keeps`: containers go on). */
+  /** Handles a node crash or, if `keeps`, a kubelet crash that leaves containers running. */
   crash(member: number, keeps = false): void {
     if (!keeps) this.#left.take(member);
     this.starter.plugin?.clear(member, keeps);
@@ -159,7 +159,7 @@ export class PodWorkers {
     for (const part of [status, volumes, images, runtime, usage]) part.clear(member);
   }
 
-  /** Evicted by the kubelet itself, at once. */
+  /** Evicts a pod for node pressure, with a grace period of 0. */
   evict(worker: PodWorker): void {
     if (worker.verdict !== '' || worker.state === 'finished') return;
     worker.verdict = 'Evicted';
@@ -167,7 +167,7 @@ export class PodWorkers {
     this.stopper.terminate(worker, 0);
   }
 
-  /** From now on containers of these pods crash; those that run now as well. */
+  /** Makes the selected pods crash-loop, including those already running. */
   addCrashes(crashes: CrashLoops): void {
     this.#crashes = [...this.#crashes, crashes];
     for (const worker of this.#workers) {
@@ -183,7 +183,7 @@ export class PodWorkers {
     }
   }
 
-  /** Containers that start from now on stay. */
+  /** Ends a crash-loop fault for containers that start from now on. */
   removeCrashes(crashes: CrashLoops): void {
     this.#crashes = this.#crashes.filter((other) => other !== crashes);
   }
@@ -193,7 +193,7 @@ export class PodWorkers {
     const worker = this.#make(member, pod);
     this.links.observer.podStage(pod.meta.uid, 'received', nowNs);
     if (isTerminal(pod) || isBeingDeleted(pod)) {
-      // Nothing of it runs here; if it is to go, the API waits for this kubelet's word.
+      // The pod has no containers here, but its deletion still needs the kubelet's final DELETE.
       worker.state = 'finished';
       worker.torn = true;
       this.metrics.neverServes(worker);
@@ -215,7 +215,7 @@ export class PodWorkers {
     this.links.usage.admit(member, pod.spec.requests);
     worker.admitted = true;
     worker.runs = makeRuns(pod);
-    // It ran before the boot: each of its containers is started once more.
+    // The pod ran before a reboot, so each container counts one restart.
     if (pod.status.phase === 'Running') worker.restartsBefore += worker.runs.length;
     worker.step = this.nextSerial();
     this.#sim.schedule(this.#syncPodNs, this.#stepType, worker.slot, worker.step * KINDS + BEGIN);
@@ -228,7 +228,7 @@ export class PodWorkers {
     return worker;
   }
 
-  /** The containers of a pod; those of one that was there before the start run since its start. */
+  /** Returns a pod's container states, creating them on first use for an adopted pod. */
   runsOf(worker: PodWorker): ContainerRun[] {
     if (worker.runs !== null) return worker.runs;
     worker.runs = makeRuns(worker.pod);
@@ -239,7 +239,7 @@ export class PodWorkers {
     return worker.runs;
   }
 
-  /** A container that this kubelet has not started ends when its time is over. */
+  /** Schedules the exit of an adopted container that has a finite run time. */
   goesOn(worker: PodWorker, run: ContainerRun): void {
     run.serial = this.nextSerial();
     const endNs = run.startNs + run.container.behaviour.runsForNs;
@@ -258,7 +258,7 @@ export class PodWorkers {
     return worker;
   }
 
-  /** The kubelet forgets the pod; `keeps`: its containers go on. */
+  /** Frees the pod's worker. If `keeps`, its containers keep running. */
   release(worker: PodWorker, keeps = false): void {
     if (this.#workers[worker.slot] !== worker) return;
     if (keeps) worker.serves = false;
@@ -274,7 +274,7 @@ export class PodWorkers {
     if (mine?.size === 0) this.#ofMember.delete(worker.member);
   }
 
-  /** It does not count against the resources of its node any more. */
+  /** Frees the node resources that the pod holds. */
   leaveNode(worker: PodWorker): void {
     if (!worker.admitted) return;
     worker.admitted = false;
@@ -282,7 +282,7 @@ export class PodWorkers {
     this.links.volumes.end(worker);
     const runs = worker.runs;
     if (runs === null) {
-      // Running since before the start.
+      // An adopted pod may have no container states yet.
       for (const container of worker.pod.spec.containers) {
         this.links.usage.use(worker.member, -container.behaviour.memoryUseBytes);
         this.links.pleg.containers(worker.member, -1);
@@ -311,7 +311,7 @@ export class PodWorkers {
     this.links.volumes.begin(worker);
   }
 
-  /** PLEG shows what happened to the pod. */
+  /** Handles a PLEG event: schedules probe results for new containers and syncs the pod. */
   seen(slot: number): void {
     const worker = this.workerOf(slot);
     if (worker === null || worker.runs === null) return;
@@ -340,7 +340,7 @@ export class PodWorkers {
     this.sync(worker);
   }
 
-  /** Looks what is to be done, and does the first of it. */
+  /** Syncs the pod, or queues another sync if one is in progress. */
   sync(worker: PodWorker): void {
     if (worker.busy) {
       worker.resync = true;
@@ -356,7 +356,7 @@ export class PodWorkers {
     this.next(worker, 0);
   }
 
-  /** Starts the first container from `from` on that should run and may; else the sync is over. */
+  /** Starts the first startable container at index `from` or later, or ends the sync. */
   next(worker: PodWorker, from: number): void {
     const runs = this.runsOf(worker);
     for (let i = from; i < runs.length; i++) {
@@ -376,7 +376,7 @@ export class PodWorkers {
     this.endSync(worker);
   }
 
-  /** A sync in which something failed, or may not start yet, is repeated. */
+  /** Ends the sync. Schedules a retry if a container failed or is in back-off. */
   endSync(worker: PodWorker): void {
     if (worker.busy && !worker.retry) this.links.pleg.requestRelist(worker.member, worker.slot);
     worker.busy = false;
@@ -398,17 +398,17 @@ export class PodWorkers {
     this.#sim.schedule(delayNs, this.#stepType, worker.slot, worker.step * KINDS + RETRY);
   }
 
-  /** What the kubelet believes now; the API hears of it where it differs. */
+  /** Recomputes the pod status and queues an API update if it changed. */
   setStatus(worker: PodWorker): void {
     const { nowNs } = this.#sim;
     const before = worker.status;
     const status = statusOf(worker, worker.runs ?? [], nowNs);
-    // The API may have said so all along, of a pod that came back with a restored etcd.
+    // Record this even if the status is unchanged, as for a pod revived by an etcd restore.
     this.metrics.serves(worker, status.ready && worker.state !== 'terminating');
     if (sameStatus(before, status)) return;
     worker.status = status;
     worker.version++;
-    // After a boot the API has said Running all along.
+    // After a reboot, the phase in the API is still Running.
     const isNew = before.phase !== 'Running' || (!worker.counted && worker.state === 'running');
     if (status.phase === 'Running' && isNew) this.metrics.started(worker);
     if (status.ready) this.links.observer.podStage(worker.pod.meta.uid, 'ready', nowNs);
@@ -417,7 +417,7 @@ export class PodWorkers {
 
   // --- containers -------------------------------------------------------------------------------
 
-  /** The process of a container runs from now on. */
+  /** Marks a container as running and schedules any exit, OOM kill or crash. */
   running(worker: PodWorker, run: ContainerRun): void {
     const { nowNs } = this.#sim;
     const { behaviour, limits } = run.container;

@@ -21,7 +21,7 @@ export interface PoolLinks {
   readonly status: StatusManager;
   readonly volumes: PodVolumes;
   readonly usage: NodeUsage;
-  /** An event about the pod, by its kubelet; those of different containers differ. */
+  /** Records an Event about the pod. Events of different containers are distinct. */
   readonly record: (
     worker: PodWorker,
     reason: string,
@@ -29,13 +29,13 @@ export interface PoolLinks {
     type?: EventType,
   ) => void;
   readonly forgetEvents: (worker: PodWorker) => void;
-  /** Its network plugin works. */
+  /** Whether the node's network plugin is up. */
   readonly hasNetwork: (member: number) => boolean;
   /** '', or why the eviction manager refuses a pod. */
   readonly evictionVerdict: (member: number, pod: Pod) => '' | 'Evicted';
   /** Memory in use has changed. */
   readonly memoryChanged: (member: number) => void;
-  /** An image is on the node that was not there. */
+  /** Called after a successful image pull. */
   readonly pulledImage: (member: number, image: ContainerImage) => void;
   /** Uniform in (0, 1). */
   readonly draw: () => number;

@@ -16,17 +16,17 @@ import type { Container, Probe } from '../../spec/objects/index.ts';
 const FAILURES_MAX = 25;
 
 export interface ContainerTimes {
-  /** The pod's probe workers were made: their period counts from here. */
+  /** When the pod's probe workers were created. Probe periods count from this time. */
   readonly workersNs: number;
-  /** The container's process started. */
+  /** When the container's process started. */
   readonly startNs: number;
-  /** The kubelet saw it run. */
+  /** When the kubelet first saw the container running. */
   readonly seenNs: number;
 }
 
 /**
- * When its readiness is known to the kubelet, if it lives: `Infinity` = never. `shifts`: see
- * `shiftsReadiness` of a kubelet.
+ * When the kubelet sees the container as ready, unless it is killed first; `Infinity` = never.
+ * `shifts` is the kubelet's `shiftsReadiness` setting.
  */
 export function readyAtNs(container: Container, times: ContainerTimes, shifts = false): number {
   const startedNs = startedAtNs(container, times);
@@ -39,7 +39,7 @@ export function readyAtNs(container: Container, times: ContainerTimes, shifts = 
   return nthTickNs(probe, originNs, firstNs, probe.successThreshold);
 }
 
-/** When its startup probe has passed, or it is seen to run where it has none. */
+/** When the startup probe passes or, without one, when the container is seen running. */
 export function startedAtNs({ startupProbe, behaviour }: Container, times: ContainerTimes): number {
   if (startupProbe === null) return times.seenNs;
   return tickAtNs(startupProbe, times, times.workersNs, times.startNs + behaviour.readyAfterNs);
@@ -55,7 +55,7 @@ export function killedAtNs(container: Container, times: ContainerTimes): number 
     : failureNs(livenessProbe, times, answersNs);
 }
 
-/** When its probes fail, if it lives: each time is an event (prober.go `probe`). */
+/** Times of failed probes, ignoring kills. Each failure records an Event (prober.go `probe`). */
 export function failuresAtNs(
   container: Container,
   times: ContainerTimes,
@@ -79,7 +79,7 @@ export function failuresAtNs(
   return failuresNs;
 }
 
-/** First tick at or after `fromNs`, and after its delay; one of the ticks is at `originNs`. */
+/** First probe time at or after `fromNs` and the initial delay. `originNs` sets the phase. */
 function tickAtNs(probe: Probe, times: ContainerTimes, originNs: number, fromNs: number): number {
   const earliestNs = Math.max(fromNs, times.seenNs, times.startNs + probe.initialDelayNs);
   return originNs + Math.ceil((earliestNs - originNs) / probe.periodNs) * probe.periodNs;
@@ -88,11 +88,11 @@ function tickAtNs(probe: Probe, times: ContainerTimes, originNs: number, fromNs:
 function failureNs(probe: Probe, times: ContainerTimes, answersNs: number): number {
   const firstNs = tickAtNs(probe, times, times.workersNs, times.seenNs);
   const lastNs = nthTickNs(probe, times.workersNs, firstNs, probe.failureThreshold);
-  // A probe that hangs fails at its timeout, but the app answers or refuses at once here.
+  // Probe timeouts are ignored: the modelled application responds or refuses at once.
   return lastNs < answersNs ? lastNs : Number.POSITIVE_INFINITY;
 }
 
-/** The n-th tick, `firstNs` being the first; the first may be off the grid. */
+/** Time of the n-th probe. The first is at `firstNs`, which may be off the periodic schedule. */
 function nthTickNs(probe: Probe, originNs: number, firstNs: number, n: number): number {
   if (n <= 1) return firstNs;
   const second = Math.floor((firstNs - originNs) / probe.periodNs) + 1;

@@ -6,7 +6,7 @@
 import type { NodeGroupScenario } from '../../spec/scenario/index.ts';
 import type { Neighbours } from './neighbours.ts';
 
-/** Up to here a small pool beside a large one has speeds and rhythms of its own. */
+/** With up to this many pools, each pool has its own proxy speeds and sync timing. */
 const POOLS_APART_MAX = 32;
 
 export interface ProxyPool {
@@ -19,11 +19,11 @@ export interface ProxyPool {
 }
 
 export class ProxyCohort {
-  /** Of each pool, the number that its first node has in the cohort. */
+  /** Index of each pool's first node in the cohort. */
   readonly firstOf = new Map<ProxyPool, number>();
   nodes = 0;
 
-  /** The proxies from `first` to before `end` take a core of their nodes, or free it. */
+  /** Marks proxies [first, end) as syncing or idle. A sync uses one core of its node. */
   sync(first: number, end: number, isSyncing: boolean): void {
     for (const [{ neighbours }, offset] of this.firstOf) {
       const from = Math.max(0, first - offset);
@@ -38,7 +38,7 @@ export function proxyCohorts(pools: readonly ProxyPool[]): ProxyCohort[] {
   const cohorts = new Map<string, ProxyCohort>();
   return pools.map((pool) => {
     const { name, group, zone, present } = pool;
-    // Nodes that join are numbered behind those of the start: of one pool.
+    // Joining nodes are numbered after the initial ones, so a growing pool needs its own cohort.
     const isApart = pools.length <= POOLS_APART_MAX || group.joining > 0 || present === 0;
     const key = isApart ? name : JSON.stringify([zone, group.kubeProxy]);
     const cohort = cohorts.get(key) ?? new ProxyCohort();

@@ -20,7 +20,7 @@ export interface ProxyTables {
   readonly endpoints: number;
 }
 
-/** What a sync writes: what has changed; everything anew; everything, into an empty kernel. */
+/** Scope of a sync: the changed objects, a full rewrite, or the first write to an empty kernel. */
 export type SyncScope = ProxyTables | 'full' | 'first';
 
 /** iptables/proxier.go: largeClusterEndpointsThreshold. */
@@ -38,7 +38,7 @@ export class ProxyCosts {
     this.#proxy = proxy;
   }
 
-  /** Whether a sync writes everything anew where none has for an hour. */
+  /** Whether kube-proxy does a full sync after an hour without one. */
   rewritesHourly({ endpoints }: ProxyTables): boolean {
     const { hourlyFullSync } = this.#proxy;
     if (hourlyFullSync === 'whileSmall') return endpoints <= SMALL_ENDPOINTS_MAX;
@@ -67,9 +67,9 @@ export class ProxyCosts {
   }
 
   /**
-   * What the first packet of a connection pays to find its endpoint, in ns: a formula, not a
-   * simulation. iptables: half of the chain of services on average, rule by rule; the others: one
-   * look-up whatever the number of services. Other packets pay conntrack alone, in every mode.
+   * Time for a connection's first packet to find its endpoint, in ns, by formula. iptables scans
+   * half of the service rules on average; other modes do one lookup. Later packets use only
+   * conntrack in every mode.
    */
   firstPacketNs(services: number): number {
     const { mode, iptablesBackend } = this.#proxy;
@@ -98,7 +98,7 @@ export class ProxyCosts {
     const chainsOf = (tables: ProxyTables) =>
       hasEndpointChains ? objectsOf(tables) : tables.services;
     const { services, endpoints } = written;
-    // Since 1.37 one endpoint needs no map; each map is taken to have as few as it can.
+    // Since 1.37, a single-endpoint service needs no map. Assume as many maps as possible.
     const maps = usesNetlink ? Math.max(0, Math.min(services, endpoints - services)) : services;
     const chains = chainsOf(written);
     const writeNs =

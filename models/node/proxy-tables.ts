@@ -23,7 +23,7 @@ const NOT_HEADLESS: LabelSelector = {
   requirements: [{ key: LABEL_HEADLESS, operator: 'DoesNotExist', values: [] }],
 };
 
-/** How a proxy asks for services and slices (cmd/kube-proxy/app/server.go `Run`). */
+/** Adds kube-proxy's selectors to the watch options (cmd/kube-proxy/app/server.go `Run`). */
 export function proxied(
   resource: 'services' | 'endpointslices',
   version: string,
@@ -37,7 +37,7 @@ export function proxied(
 /** A change of one service's endpoints, or of the service. */
 interface Change {
   readonly service: string;
-  /** When what it reflects happened; NaN where that is not measured. */
+  /** Time of the event that triggered the change; NaN if its latency is not measured. */
   readonly triggerNs: number;
 }
 
@@ -54,7 +54,7 @@ export class ServiceTable {
   #endpoints = 0;
   /** Changes that some stratum has not written, oldest first. */
   #changes: Change[] = [];
-  /** Number of the first of them. */
+  /** Sequence number of `#changes[0]`. */
   #first = 0;
 
   get size(): ProxyTables {
@@ -92,12 +92,12 @@ export class ServiceTable {
     if (sum > 0) this.#endpointsOfService.set(slice.service, sum);
     else this.#endpointsOfService.delete(slice.service);
     this.#endpoints += after - before;
-    // What a deleted slice says is of its last change (pkg/proxy/endpointschangetracker.go).
+    // A deleted slice has a stale trigger time (pkg/proxy/endpointschangetracker.go).
     const triggerNs = isGone ? Number.NaN : (slice.triggerNs ?? nowNs);
     this.#changes.push({ service: slice.service, triggerNs });
   }
 
-  /** Changes number `from` up to `to` (not included): each service once, each trigger. */
+  /** Summarizes changes [from, to). Counts each service once and returns all trigger times. */
   between(from: number, to: number): PendingChanges {
     const services = new Set<string>();
     const triggersNs: number[] = [];
@@ -112,10 +112,10 @@ export class ServiceTable {
     return { changed: { services: services.size, endpoints }, triggersNs };
   }
 
-  /** All strata have written what is before number `before`. */
+  /** Discards changes numbered below `before`, which all proxies have written. */
   forget(before: number): void {
     const count = before - this.#first;
-    // Seldom, so that it costs little a change.
+    // Trim in batches to amortize the copy.
     if (count < 1024 && count < this.#changes.length) return;
     this.#changes = this.#changes.slice(count);
     this.#first = before;

@@ -28,14 +28,14 @@ import type { ResourceShare } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
 import type { Neighbours } from './neighbours.ts';
 
-/** Operations of one node that wait: more than any node can have pods and containers. */
+/** Sanity limit on a node's queue, above any possible number of pods and containers. */
 const QUEUE_MAX = 100_000;
 /** Work below this many ns is done: absorbs rounding. */
 const EPSILON_NS = 1e-3;
 
 export interface RuntimeOptions {
   readonly name: string;
-  /** Under which it is measured, where that is not its name. */
+  /** Resource name in metrics; defaults to `name`. */
   readonly resource?: string;
   readonly nodes: number;
   /** Cores of one node; may be a fraction. */
@@ -47,29 +47,29 @@ export interface RuntimeOptions {
   readonly neighbours: Neighbours;
 }
 
-/** An operation under way, or one that waits for its place. */
+/** A running or queued runtime operation. */
 interface Operation {
-  /** What is left of it, in ns at full speed. */
+  /** Remaining work, in ns at full speed. */
   leftNs: number;
   readonly sinceNs: number;
-  /** What all of it takes at full speed. */
+  /** Total duration at full speed. */
   readonly serviceNs: number;
-  /** It does not end before this: the runtime hung when it began. */
+  /** Earliest end time, set if the runtime was hung when the operation began. */
   notBeforeNs: number;
   readonly doneType: number;
   readonly a: number;
   readonly b: number;
 }
 
-/** A node on which something is under way. */
+/** State of a node with operations in progress. */
 interface Busy {
   readonly running: Operation[];
   readonly waiting: Operation[];
   speed: number;
-  /** The node's part of the measured servers in use, and of the queue. */
+  /** The node's contribution to the pool's utilization and queue length metrics. */
   used: number;
   queued: number;
-  /** What is left of the running ones is as of this instant. */
+  /** When `leftNs` of the running operations was last updated. */
   atNs: number;
   event: EventId;
 }
@@ -102,7 +102,7 @@ export class RuntimeServers {
     this.#slowerPerPod = ctx.constants.get('runtime.slowerPerPod');
     this.#upkeepCores = ctx.constants.get('kubelet.upkeepCores');
     this.#upkeepCoresPerPod = ctx.constants.get('kubelet.upkeepCoresPerPod');
-    // As many operations as go at full speed count as its servers.
+    // For utilization, capacity is the number of operations that can run at full speed.
     const atOnce = Math.max(1, Math.min(parallelism, Math.floor(this.#fullSpeed(cores))));
     this.#atOnce = atOnce;
     this.#probe = ctx.metrics.resourceShare(options.resource ?? name, Math.max(1, nodes * atOnce));
@@ -149,7 +149,7 @@ export class RuntimeServers {
     this.#measure(busy);
   }
 
-  /** Whoever asked is gone: nothing of it runs or waits any more; nobody is told. */
+  /** Cancels all operations of a node, without completion events. */
   clear(node: number): void {
     const busy = this.#busy.get(node);
     if (busy === undefined) return;
@@ -173,17 +173,17 @@ export class RuntimeServers {
     this.#probe.busy(nowNs, this.#serving);
   }
 
-  /** What starts before `untilNs` does not end before it. */
+  /** Hangs a node's runtime: new operations make no progress until `untilNs`. */
   hang(node: number, untilNs: number): void {
     this.#hungUntilNs.set(node, untilNs);
   }
 
-  /** Until when it answers nothing; in the past where it answers. */
+  /** End time of the runtime's hang; not in the future if the runtime is responsive. */
   hungUntilNs(node: number): number {
     return this.#hungUntilNs.get(node) ?? 0;
   }
 
-  /** Operations that go at full speed where so many cores are free. */
+  /** Number of operations that can run at full speed on `cores` free cores. */
   #fullSpeed(cores: number): number {
     return Math.min(cores / this.#cpuShare, 1 / this.#lockShare);
   }
@@ -191,13 +191,13 @@ export class RuntimeServers {
   #begin(node: number, busy: Busy, operation: Operation): void {
     const { nowNs } = this.#sim;
     const hungUntilNs = this.hungUntilNs(node);
-    // A hung runtime begins when it is itself again.
+    // A hung runtime starts the work only after it recovers.
     if (hungUntilNs > nowNs) operation.notBeforeNs = hungUntilNs + operation.leftNs;
     busy.running.push(operation);
     this.#measure(busy);
   }
 
-  /** Brings what is left of the running operations up to now. */
+  /** Updates the remaining work of the running operations. */
   #advance(busy: Busy): void {
     const { nowNs } = this.#sim;
     const doneNs = (nowNs - busy.atNs) * busy.speed;
@@ -205,7 +205,7 @@ export class RuntimeServers {
     if (doneNs > 0) for (const operation of busy.running) operation.leftNs -= doneNs;
   }
 
-  /** Others take, or give back, cores of the nodes from `first` to before `last`. */
+  /** Reschedules operations on nodes [first, last) after their free cores change. */
   #replan(first: number, last: number): void {
     for (const [node, busy] of this.#busy) {
       if (node < first || node >= last) continue;
@@ -214,11 +214,11 @@ export class RuntimeServers {
     }
   }
 
-  /** Plans the next end, at the speed that those who run now have. */
+  /** Recomputes the node's speed and schedules its next completion. */
   #plan(node: number, busy: Busy): void {
     const { cores, podsOn, neighbours } = this.#o;
     const upkeep = this.#upkeepCores + podsOn(node) * this.#upkeepCoresPerPod;
-    // However busy others are, the kernel gives the operations their part.
+    // The kernel shares CPU fairly, so assume that operations get at least half of the cores.
     const free = Math.max(cores - upkeep - neighbours.coresOn(node), cores / 2);
     busy.speed = Math.min(1, this.#fullSpeed(free) / busy.running.length);
     let endNs = Number.POSITIVE_INFINITY;
@@ -243,7 +243,7 @@ export class RuntimeServers {
         running[kept++] = operation;
         continue;
       }
-      // What others cost it, waiting or running.
+      // Wait time includes both queueing and slowdown from contention.
       this.#probe.wait(Math.max(0, nowNs - operation.sinceNs - operation.serviceNs));
       this.#sim.schedule(0, operation.doneType, operation.a, operation.b);
     }

@@ -12,9 +12,9 @@ import { type ApiClient, NO_SINK } from '../client-go/index.ts';
 import type { NodesOptions } from './api.ts';
 import { nodeUser } from './node-objects.ts';
 
-/** Kubelets that start within this share a list and a watch. */
+/** Kubelets that start within this interval share one list and watch. */
 const BATCH_NS = 5e9;
-/** A batch goes to one more API server for each so many kubelets. */
+/** A batch uses one API server per this many kubelets. */
 const SPREAD_FROM = 32;
 const KUBELET_SKIPS_HEADLESS_SINCE = 31;
 
@@ -25,7 +25,7 @@ export class ServiceWatches {
   readonly #clients: readonly ApiClient[];
   readonly #batchType: number;
   readonly #fieldSelector: FieldSelector | undefined;
-  /** Kubelets that have been running, that start for the first time, and that start again. */
+  /** Counts of kubelets that are running at time 0, newly started, and restarted. */
   #resumed = 0;
   #new = 0;
   #again = 0;
@@ -38,7 +38,7 @@ export class ServiceWatches {
     this.#fieldSelector = skipsHeadless ? WITH_CLUSTER_IP : undefined;
     const options = {
       name: `kubelet/services@${zone}`,
-      // Of no single node, whose flow and certificate would be those of all.
+      // A synthetic user: otherwise one node's APF flow and certificate would apply to all.
       user: nodeUser(`services@${zone}`),
       networkHost: o.networkHostOf?.(zone, '') ?? `nodes@${zone}`,
       servers: o.servers,
@@ -50,7 +50,7 @@ export class ServiceWatches {
     this.#batchType = sim.eventType(`nodes@${zone}/services`, () => this.#batch());
   }
 
-  /** A kubelet starts, the first of its node or not; `preloaded`: it has been running. */
+  /** Adds a kubelet. `isFirst`: not a restart. `preloaded`: already running at time 0. */
   add(isFirst: boolean, preloaded: boolean): void {
     if (preloaded) {
       this.#resumed++;
@@ -61,7 +61,7 @@ export class ServiceWatches {
     else this.#again++;
   }
 
-  /** Once all that have been running were added. */
+  /** Starts the watches. Call it after adding all preloaded kubelets. */
   start(): void {
     this.#spread(this.#resumed, 1, (client, members) => this.#watch(client, members, true));
   }
@@ -73,7 +73,7 @@ export class ServiceWatches {
     this.#again = 0;
   }
 
-  /** Over the API servers in turn, one more for each `step` kubelets. */
+  /** Distributes kubelets round-robin, using one API server per `step` kubelets. */
   #spread(kubelets: number, step: number, use: (client: ApiClient, members: number) => void): void {
     const parts = Math.min(this.#clients.length, Math.ceil(kubelets / step));
     for (let i = 0; i < parts; i++) {
@@ -88,7 +88,7 @@ export class ServiceWatches {
     library.reflector(client, 'services', options, NO_SINK).start(preloaded);
   }
 
-  /** The watches that have stood for them all along do so from then on. */
+  /** Restarted kubelets only relist, because the shared watches still count them. */
   #list(client: ApiClient, members: number): void {
     const sink = { ...NO_SINK, replace: (): void => lister.end() };
     const options = { members, fieldSelector: this.#fieldSelector };

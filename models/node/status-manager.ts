@@ -24,10 +24,10 @@ import type { PodWorker } from './pod-worker.ts';
 
 /** Bytes of a patch of a pod's status. */
 const PATCH_BYTES = 1200;
-/** Between the batches of one kubelet and the next. */
+/** Offset between the periodic sync ticks of consecutive kubelets. */
 const PHASE_NS = 1_377_000_000;
 
-/** Of a running pod everything was sent, and the API says otherwise of its readiness. */
+/** Whether a running pod's readiness differs in the API although all updates were sent. */
 export function isOverwritten({ pod, state, status, version, sentVersion }: PodWorker): boolean {
   if (state !== 'running' || sentVersion !== version || isBeingDeleted(pod)) return false;
   return pod.status.phase === 'Running' && pod.status.ready !== status.ready;
@@ -38,19 +38,19 @@ export interface StatusManagerOptions {
   readonly ops: OpTable;
   readonly send: (member: number, call: ApiCall, op: number) => void;
   readonly workerOf: (slot: number) => PodWorker | null;
-  /** This status was stored. */
+  /** Called when the API server has stored this status. */
   readonly reported: (worker: PodWorker, status: PodStatus) => void;
-  /** The API has forgotten the pod, or another bears its name. */
+  /** Called when the pod was deleted from the API or replaced by one with the same name. */
   readonly gone: (worker: PodWorker) => void;
 }
 
 interface Sender {
   readonly queue: number[];
-  /** What the calls under way are to write; null: there are none. */
+  /** The status being written; null if no call is in flight. */
   status: PodStatus | null;
-  /** When the first of these calls was made. */
+  /** When the current status update began. */
   sinceNs: number;
-  /** A batch is planned for what failed. */
+  /** Whether a retry of failed updates is scheduled. */
   batch: boolean;
 }
 
@@ -61,7 +61,7 @@ export class StatusManager {
   readonly #batchType: number;
   readonly #batchNs: number;
   readonly #failed = new Map<number, number[]>();
-  /** Slots of pods that somebody else has written over, by member. */
+  /** Slots of pods whose status another client overwrote, by node. */
   readonly #disputed = new Map<number, Set<number>>();
   readonly #disputeType: number;
   readonly #syncDuration: Tally;
@@ -83,7 +83,7 @@ export class StatusManager {
     );
   }
 
-  /** The status of a pod differs from what was sent, or the pod may be deleted. */
+  /** Queues a pod whose status has changed or that is ready for deletion. */
   update(worker: PodWorker): void {
     if (worker.queued || worker.removed) return;
     this.#enqueue(worker);
@@ -101,7 +101,7 @@ export class StatusManager {
     sender.queue.push(worker.slot);
   }
 
-  /** The API says otherwise of a running pod's readiness: the next batch looks again. */
+  /** Rechecks, at the next tick, a running pod whose readiness differs in the API. */
   disagrees(worker: PodWorker): void {
     const { member, slot } = worker;
     const disputed = this.#disputed.get(member);
@@ -113,7 +113,7 @@ export class StatusManager {
     this.#sim.scheduleAt(this.#tickNs(member, this.#sim.nowNs), this.#disputeType, member);
   }
 
-  /** The first tick after `afterNs`; those of kubelets come at times of their own. */
+  /** Returns the first tick after `afterNs`. Each kubelet has its own phase. */
   #tickNs(member: number, afterNs: number): number {
     return afterNs + this.#batchNs - ((afterNs + member * PHASE_NS) % this.#batchNs);
   }
@@ -130,7 +130,7 @@ export class StatusManager {
     }
   }
 
-  /** The kubelet of a member ended. */
+  /** Drops a node's state when its kubelet exits. */
   clear(member: number): void {
     this.#senders.delete(member);
     this.#failed.delete(member);
@@ -150,7 +150,7 @@ export class StatusManager {
       this.#o.send(member, { verb: 'get', resource: 'pods', path: worker.pod.meta.path }, op);
       return;
     }
-    // Nothing of an idle node is kept.
+    // Free the state of an idle node.
     if (!sender.batch) this.#senders.delete(member);
   }
 
@@ -184,9 +184,9 @@ export class StatusManager {
     if (sender !== undefined) this.#next(member, sender);
   }
 
-  /** True: another call of this pod is on its way. */
+  /** Handles the GET response. Returns true if it sent a PATCH or DELETE. */
   #got(worker: PodWorker, result: ApiResult, status: PodStatus, version: number): boolean {
-    // A GET of a pod answers a pod.
+    // A GET of a pod returns a Pod.
     const pod = result.object as Pod;
     if (pod.meta.uid !== worker.pod.meta.uid) {
       this.#o.gone(worker);
@@ -217,8 +217,8 @@ export class StatusManager {
         bodyBytes: PATCH_BYTES,
         aboutUid: pod.meta.uid,
         mutate: (current) => {
-          // What others write (conditions of the scheduler) stays.
-          const stored = current as Pod; // The patch is of a pod.
+          // Keep the status fields that the scheduler owns.
+          const stored = current as Pod;
           const { scheduled, nominatedNodeName, isPreempted } = stored.status;
           const merged = changedStatus(status, { scheduled, nominatedNodeName, isPreempted });
           return podVersion(stored, { status: merged });
@@ -236,7 +236,7 @@ export class StatusManager {
     worker.dirtySinceNs = Number.NaN;
   }
 
-  /** canBeDeleted: asked for, its end reported, volumes and cgroups gone. */
+  /** canBeDeleted: deletion was requested, the final status was sent, and teardown is done. */
   #mayDelete(worker: PodWorker): boolean {
     return worker.torn && worker.sentVersion === worker.version && isBeingDeleted(worker.pod);
   }
@@ -258,7 +258,7 @@ export class StatusManager {
     else failed.push(worker.slot);
     if (sender === undefined || sender.batch) return;
     sender.batch = true;
-    // A tick that came during the calls has waited for their end.
+    // A tick that fired during the calls is handled as soon as they end.
     const atNs = Math.max(this.#sim.nowNs, this.#tickNs(worker.member, sender.sinceNs));
     this.#sim.scheduleAt(atNs, this.#batchType, worker.member);
   }
@@ -269,7 +269,7 @@ export class StatusManager {
     this.#sync(member);
   }
 
-  /** Sends what is queued, and what has failed with it. */
+  /** Requeues failed updates and starts sending if the manager is idle. */
   #sync(member: number): void {
     const failed = this.#failed.get(member);
     if (failed !== undefined) {

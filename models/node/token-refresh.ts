@@ -24,23 +24,23 @@ import type { PodWorkers } from './pod-workers.ts';
 export interface TokenRefreshOptions {
   readonly pods: PodWorkers;
   readonly ops: OpTable;
-  /** Renewals that one call stands for, where nodes have cohorts. */
+  /** Number of token refreshes that one request represents. */
   readonly cohort: number;
   readonly send: (member: number, call: ApiCall, op: number) => void;
 }
 
-/** How long the next renewal is waited for where there are no pods. */
+/** Longest wait before the time of the next refresh is sampled again. */
 const IDLE_NS = 10e9;
 /** Mean time between two syncs of a pod: --sync-frequency 1 min and half of it as jitter. */
 const SYNC_NS = 75e9;
 
-/** A node whose clock is its own. */
+/** State of a node with clock skew. */
 interface Followed {
   readonly clock: Clock;
   aheadNs: number;
-  /** Until then the tokens that a jump has made old are asked for. */
+  /** End of the burst of refreshes after a forward clock step. */
   burstEndNs: number;
-  /** The part of its tokens that this is. */
+  /** Fraction of the node's tokens that the burst refreshes. */
   burst: number;
 }
 
@@ -50,10 +50,10 @@ export class TokenRefresh {
   readonly #stream: Stream;
   readonly #type: number;
   readonly #name: string;
-  /** Between two renewals of one pod. */
+  /** Interval between two refreshes of one pod's token. */
   readonly #everyNs: number;
   readonly #followed = new Map<number, Followed>();
-  /** By serial of the worker: the renewals that its next sync makes up for. */
+  /** Number of failed refreshes to retry at the pod's next sync, by worker serial. */
   readonly #overdue = new Map<number, number>();
   readonly #againType: number;
   #followedType = -1;
@@ -75,7 +75,7 @@ export class TokenRefresh {
     this.#plan();
   }
 
-  /** The clock of a node may err from now on. */
+  /** Starts tracking a node's clock skew. */
   follow(member: number, clock: Clock): void {
     if (this.#followed.has(member)) return;
     if (this.#followedType < 0) {
@@ -86,7 +86,7 @@ export class TokenRefresh {
     this.#planByClock(member);
   }
 
-  /** An account that does not exist is taken as there, as at the start of a pod. */
+  /** Retries a failed refresh. A missing service account counts as success, as at pod startup. */
   onResult({ slot, serial, detail: members }: Op, result: ApiResult): void {
     if (isSuccess(result) || result.code === 404 || this.#overdue.has(serial)) return;
     this.#overdue.set(serial, members);
@@ -105,7 +105,7 @@ export class TokenRefresh {
     const count = this.#o.pods.slots / this.#o.cohort;
     const gapNs =
       count === 0 ? Infinity : this.#stream.exponentialInverse() * (this.#everyNs / count);
-    // The number of pods changes: a long gap is drawn anew on the way, which has no memory.
+    // Resample long gaps, because the pod count changes. The exponential is memoryless.
     if (gapNs > IDLE_NS) this.#sim.schedule(IDLE_NS, this.#type, 0);
     else this.#sim.schedule(Math.round(gapNs), this.#type, 1);
   }
@@ -129,14 +129,14 @@ export class TokenRefresh {
     this.#o.send(member, tokenCall(path, pod.meta.uid, members), op);
   }
 
-  // --- Nodes whose clocks err -------------------------------------------------------------------
+  // --- Nodes with clock skew ---
 
   #behindNs(member: number): number {
     const followed = this.#followed.get(member);
     return followed === undefined ? 0 : Math.max(0, this.#sim.nowNs - followed.clock.wallNs());
   }
 
-  /** Renewals beyond those of clocks that are right. */
+  /** Schedules the extra refreshes caused by a clock that is ahead. */
   #planByClock(member: number): void {
     const followed = this.#followed.get(member)!;
     const { nowNs } = this.#sim;
@@ -153,7 +153,7 @@ export class TokenRefresh {
     else this.#sim.schedule(Math.round(gapNs), this.#followedType, member, 1);
   }
 
-  /** Requests of one pod, per ns. */
+  /** Rate of extra token requests per pod, per ns. */
   #perPod({ aheadNs, burst, burstEndNs }: Followed): number {
     const every = Math.max(SYNC_NS, this.#everyNs - aheadNs);
     const steady = aheadNs === 0 ? 0 : 1 / every - 1 / this.#everyNs;
