@@ -24,21 +24,21 @@ import type { EtcdCluster, ProcessChange } from './cluster.ts';
 import type { EtcdMember } from './member.ts';
 import { Op, Outcome } from './requests.ts';
 
-/** Since 1.31 kubeadm asks /readyz of a member that starts; /health fails without space. */
+/** Since 1.31, kubeadm's startup probe uses /readyz. The older /health fails on NOSPACE. */
 const READYZ_SINCE = 31;
-/** A key that nobody has. */
+/** Probes read a key that does not exist. */
 const NO_KEY = -1;
 
 export interface StaticPodOptions {
   readonly probes: ProbesScenario;
-  /** Of the version of Kubernetes. */
+  /** Kubernetes minor version. */
   readonly minor: number;
 }
 
 export class StaticPod implements Probed {
   readonly name: string;
   readonly host: Host;
-  /** Its probes are plain HTTP. */
+  /** etcd's probes use plain HTTP, so there is no TLS handshake. */
   readonly hangsInHandshake = false;
   readonly #ctx: ModelContext;
   readonly #cluster: EtcdCluster;
@@ -47,11 +47,11 @@ export class StaticPod implements Probed {
   readonly #startsWithoutQuorum: boolean;
   readonly #probes: ContainerProbes;
   readonly #backoff: RestartBackoff;
-  /** Its number as a client of etcd. */
+  /** The prober's etcd client id. */
   readonly #client: number;
   readonly #endType: number;
   readonly #restartType: number;
-  /** The read that is under way; -1 none. */
+  /** Request slot of the probe in flight; -1 if none. */
   #slot = -1;
   #answer: (isHealthy: boolean) => void = () => {};
 
@@ -88,7 +88,7 @@ export class StaticPod implements Probed {
     });
   }
 
-  /** It has been running. */
+  /** Starts probing a member that is already running at time 0. */
   start(): void {
     if (this.#member.isUp) this.#probes.start(true);
   }
@@ -118,7 +118,7 @@ export class StaticPod implements Probed {
     this.#member.admission.arrive(slot, requests.generation[slot]);
   }
 
-  /** The member's answer, over loopback. */
+  /** Handles the member's probe response, which arrives over loopback. */
   answer(_member: number, slot: number): void {
     if (slot !== this.#slot) return;
     const outcome = this.#cluster.shared.requests.outcome[slot];
@@ -127,14 +127,14 @@ export class StaticPod implements Probed {
     answer(outcome === Outcome.ok || outcome === Outcome.notFound);
   }
 
-  /** SIGTERM: nothing that stands still, or hangs in a sync, gets to it. */
+  /** Sends SIGTERM. A process that is paused or blocked in fsync does not handle it. */
   terminate(): void {
     if (this.#member.process.state === 'up' && this.#hangsUntilNs() <= this.#ctx.sim.nowNs) {
       this.#cluster.terminate(this.#member.index, () => this.kill());
     }
   }
 
-  /** SIGKILL: a process that hangs in a sync ends with it. */
+  /** Sends SIGKILL. A process that is blocked in fsync exits only when the fsync returns. */
   kill(): void {
     const atNs = Math.max(this.#ctx.sim.nowNs, this.#hangsUntilNs());
     if (atNs === Infinity) return;

@@ -31,7 +31,7 @@ import {
 import { Host } from '../machine/index.ts';
 
 export interface AgentProcessOptions {
-  /** How the agent reaches the API; its name is that of the process. */
+  /** The agent's API client options. The client name is also the process name. */
   readonly door: ClientOptions;
   readonly count: number;
   readonly clock: ClockScenario;

@@ -29,7 +29,7 @@ export class AgentWriter {
   readonly #writes: readonly AgentWriteScenario[];
   readonly #options: AgentWriterOptions;
   readonly #dueType: number;
-  /** Names of the objects that it has tried to create, and has not missed since. */
+  /** Objects that the agent has tried to create. A 404 removes the name. */
   readonly #created = new Set<string>();
 
   constructor(

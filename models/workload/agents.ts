@@ -39,7 +39,7 @@ import { NO_OBJECT } from './watch-load.ts';
 const SCRAPE_TIMEOUT_NS = 10e9;
 const SCRAPE: ApiCall = { verb: 'get', resource: 'namespaces', subresource: 'metrics' };
 
-/** Where an agent finds the API: as a client of the cluster does, and each server by itself. */
+/** API server addresses: the cluster endpoint (`frontDoor`) and each server (`all`). */
 export interface AgentServers {
   readonly frontDoor: readonly string[];
   readonly all: readonly string[];
@@ -52,7 +52,7 @@ export class Agent {
   readonly #scenario: AgentScenario;
   readonly #library: ClientLibrary;
   readonly #parts: readonly CohortPart[];
-  /** Of a daemon: the node of each member. */
+  /** The node of each replica of a per-node agent. */
   readonly #nodes: readonly string[];
   readonly #members: number;
   /** One for each API server; Prometheus finds them by their endpoints. */
@@ -117,7 +117,7 @@ export class Agent {
     return this.#process?.initialLease() ?? null;
   }
 
-  /** They have been running: their watches are there, their next lists are due in turn. */
+  /** Starts the agent as already running: watches are open, and relists are staggered. */
   start(): void {
     if (this.#members === 0 && this.#process !== null) return;
     const { relistNs, scrapeNs } = this.#scenario;
@@ -229,7 +229,7 @@ export class Agent {
     };
   }
 
-  /** What fails comes again with the next list. */
+  /** Assigns a load balancer address. A failed patch is retried on the next list or event. */
   #assign(service: Service | null): void {
     if (service?.spec.type !== 'LoadBalancer' || service.status.loadBalancerReady) return;
     const { sim, metrics } = this.#ctx;
@@ -250,10 +250,7 @@ export class Agent {
     );
   }
 
-  /**
-   * Of pods that become Ready: since when, up to the policies that select them being in force
-   * wherever this agent runs.
-   */
+  /** Measures the time from a pod becoming Ready until the agent enforces its NetworkPolicies. */
   #policies(): ReflectorSink {
     const { enforceNs, name } = this.#scenario;
     const { sim, metrics } = this.#ctx;
@@ -267,7 +264,7 @@ export class Agent {
       },
       events: (events) => {
         for (const { type, object } of events) {
-          // A watch of pods tells of pods.
+          // A pod watch delivers only Pods.
           const pod = object as Pod | null;
           if (pod === null) continue;
           const { uid } = pod.meta;

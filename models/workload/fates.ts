@@ -21,7 +21,7 @@ import {
   type Pod,
 } from '../../spec/objects/index.ts';
 
-/** Upper bounds, s: around the grace periods of nodes, the toleration of 300 s and what follows. */
+/** Bucket bounds in seconds, dense around the node grace period and the 300 s toleration. */
 const OUTAGE_BUCKETS = [
   1, 2, 5, 10, 20, 30, 35, 40, 45, 50, 55, 60, 90, 120, 300, 330, 340, 350, 360, 370, 400, 450, 600,
   720, 900, 1200, 1800, 3600,
@@ -29,12 +29,12 @@ const OUTAGE_BUCKETS = [
 
 const SERVING = 'wavetank_pods_serving';
 
-/** A pod that has stopped to serve. */
+/** A pod that has stopped serving. */
 interface Lost {
   readonly kind: string;
   readonly owner: number;
   readonly sinceNs: number;
-  /** Its machine died. */
+  /** Whether the cause was a node crash. */
   readonly byNode: boolean;
 }
 
@@ -46,14 +46,14 @@ interface Replacement {
 export class Fates implements ClusterWitness {
   readonly #ctx: ModelContext;
   readonly #serving = new Map<number, Pod>();
-  /** Lists, as maps of so few take five times the memory. */
+  /** Serving pods by node. Arrays, because maps this small take five times the memory. */
   readonly #servingOn = new Map<string, Pod[]>();
   readonly #deadSinceNs = new Map<string, number>();
   readonly #lost = new Map<number, Lost>();
-  /** Since when pods of an owner are missed that were lost and then deleted, oldest first. */
+  /** Lost pods that were deleted and await a replacement, by owner uid, oldest first. */
   readonly #missing = new Map<number, Replacement[]>();
   readonly #replacing = new Map<number, Replacement>();
-  /** Entries of kernels, by the pod that they point to. */
+  /** Number of endpoint entries across all nodes, by pod uid. */
   readonly #entries = new Map<number, number>();
   readonly #apps = new Map<string, Level>();
   readonly #apart: Apart;
@@ -76,7 +76,7 @@ export class Fates implements ClusterWitness {
     this.#endpoints = { serving: endpoints('serving'), gone: endpoints('gone') };
   }
 
-  // --- what truly happens -----------------------------------------------------------------------
+  // --- Actual state ---
 
   nodeLives(node: string, lives: boolean): void {
     const { nowNs } = this.#ctx.sim;
@@ -129,7 +129,7 @@ export class Fates implements ClusterWitness {
     onNode?.splice(onNode.indexOf(serving), 1);
     this.#appOf(serving).add(nowNs, -1);
     this.#moveEntries(uid, -1);
-    // One that ends as it was told to is not lost.
+    // A pod that stops because it was deleted is not an outage.
     if (isBeingDeleted(pod)) return;
     const owner = controllerOf(pod);
     const kind = owner?.resource ?? 'none';
@@ -144,7 +144,7 @@ export class Fates implements ClusterWitness {
     this.#endpoints.gone.add(nowNs, -sign * count);
   }
 
-  // --- what the API says ------------------------------------------------------------------------
+  // --- State in the API ---
 
   /** A write was applied in etcd: the object before and after it. */
   changed(before: KubeObject | null, after: KubeObject | null): void {

@@ -16,16 +16,16 @@ import { activeNamespace, copyNamespace, copyPath, objectsOf } from './objects.t
 import type { PodMeta } from './own-rules.ts';
 import { Placement, type VolumeCounts } from './placement.ts';
 
-/** What controllers have made of objects by the time that they have settled. */
+/** Computes the steady state that controllers would reach from the given objects. */
 export type Settle = (
   given: readonly KubeObject[],
   nodes: {
-    /** Name of a node with room; '' none. `spec`: the one that all pods of its set share. */
+    /** Returns a node with capacity, or ''. `spec` is shared by all pods of an object set. */
     place(spec: PodSpec, pod: PodMeta): string;
     /** Names of nodes on which a DaemonSet's pod runs. */
     placeOnEach(spec: PodSpec): readonly string[];
   },
-  /** `unbound`: paths of claims that are to stay so. */
+  /** `unbound`: paths of claims that must stay unbound. */
   known: { readonly namespaces: readonly string[]; readonly unbound: ReadonlySet<string> },
 ) => readonly KubeObject[];
 
@@ -35,9 +35,9 @@ const NAMESPACE_BYTES = 600;
 export class InitialState {
   readonly objects: KubeObject[] = [];
   readonly sets: ReadonlyMap<string, ObjectSetScenario>;
-  /** Names of nodes without room for the pods whose sets name them. */
+  /** Nodes that lack capacity for the pods explicitly assigned to them. */
   readonly overfull: readonly string[];
-  /** So many pods have no node because their sets leave them to the scheduler. */
+  /** Number of pods that their object sets leave Pending for the scheduler. */
   readonly leftPending: number;
 
   constructor(
@@ -55,7 +55,7 @@ export class InitialState {
       this.objects.push(activeNamespace(metaOf(uids, 0, { name }), NAMESPACE_BYTES));
     }
     for (const object of ofNodes) this.objects.push(object);
-    // By its resource a node.
+    // The filter guarantees the type.
     const nodes = ofNodes.filter((object) => object.resource === 'nodes') as Node[];
     const isChurned = kubernetes.initialPlacement === 'afterChurn';
     const placement = new Placement(nodes, isChurned ? seed : null, volumesOf(kubernetes));
@@ -73,7 +73,7 @@ export class InitialState {
     for (const object of settled) this.objects.push(object);
   }
 
-  /** Of a component that leads from the start. */
+  /** Adds the Lease of a component that is leader at time 0. */
   addLease(lease: Lease): void {
     const taken = this.objects.some(
       (o) => o.resource === 'leases' && o.meta.path === lease.meta.path,
@@ -83,7 +83,7 @@ export class InitialState {
 
   /** Pods that begin without a node. */
   get unplaced(): readonly Pod[] {
-    // By its resource a pod.
+    // The filter guarantees the type.
     const pods = this.objects.filter((object) => object.resource === 'pods') as Pod[];
     return pods.filter(({ nodeName }) => nodeName === '');
   }
@@ -115,7 +115,7 @@ function pathsOf(copies: readonly Copy[]): Set<string> {
   return new Set(copies.map(({ set, copy }) => copyPath(set, copy)));
 }
 
-/** Volumes that templates of claims give each pod, by the spec that all pods of its set share. */
+/** Volume counts per pod from volumeClaimTemplates, keyed by the object set's pod spec. */
 function volumesOf({ objects }: KubernetesScenario): Map<PodSpec, VolumeCounts> {
   const classes = objects.filter(({ kind }) => kind === 'StorageClass');
   const volumes = new Map<PodSpec, VolumeCounts>();
@@ -131,26 +131,26 @@ function volumesOf({ objects }: KubernetesScenario): Map<PodSpec, VolumeCounts> 
   return volumes;
 }
 
-/** Kinds whose pods are there at the start, and each on one node. */
+/** Kinds whose pods exist at time 0 and are placed individually. */
 const PLACED_KINDS = ['Deployment', 'ReplicaSet', 'StatefulSet', 'Pod'];
 
 interface SetPlaces {
   /** Nodes of the first pods; '': left to the scheduler; null: there is no such node. */
   readonly names: readonly (string | null)[];
-  /** Pods beyond so many are left to the scheduler. */
+  /** Number of pods to place. The rest are left to the scheduler. */
   readonly running: number;
   next: number;
 }
 
 /**
- * Pods of imported sets run where they ran, in their order, and have taken their room before any
- * other is placed; others run where there is room.
+ * Places imported pods on their original nodes, and reserves that capacity first. Other pods go to
+ * any node with capacity.
  */
 class KnownPlaces {
   readonly #placement: Placement;
-  /** Paths of the claims that are bound, and of use on any node. */
+  /** Paths of the claims that are bound and have no node affinity. */
   readonly #claims: ReadonlySet<string>;
-  /** By the spec that all pods of a set share. */
+  /** Keyed by the spec that all pods of an object set share. */
   readonly #known = new Map<PodSpec, SetPlaces>();
   /** Pods that were left to the scheduler. */
   left = 0;
@@ -194,7 +194,7 @@ class KnownPlaces {
     return this.#placement.placeOnEach(spec);
   }
 
-  /** For somebody to open its gates, or for the scheduler to see to its claims. */
+  /** Whether the pod stays Pending: it is gated, or has an unbound or node-restricted claim. */
   #waits({ schedulingGates, volumes }: PodSpec, { namespace }: PodMeta): boolean {
     if (schedulingGates.length > 0) return true;
     return volumes.some(

@@ -79,7 +79,7 @@ export class KubectlLoad {
     );
   }
 
-  /** What the user sees, and after how long: made as results come. */
+  /** Returns the duration histogram for a command result, creating it on first use. */
   #resultsOf(result: string): Tally {
     const labels = { load: this.#load.name, result };
     return this.#ctx.metrics.tally('wavetank_kubectl_result_seconds', labels, {

@@ -52,19 +52,19 @@ import { type RolloutTarget, rolloutOrder } from './rollout-order.ts';
 import type { Timeline } from './timeline.ts';
 import { WatchLoad } from './watch-load.ts';
 
-/** A Deployment of the churn, its pods apart. */
+/** Size of a Deployment or Job that a churn load creates, excluding its pods. */
 const CHURNED_BYTES = 3000;
 
 export interface LoadWorld {
   readonly uids: Uids;
   readonly timeline: Timeline;
   readonly work: ObjectWork;
-  /** Sets at the start and those of create loads, by name. */
+  /** Initial object sets and those of `create` loads, by name. */
   readonly sets: ReadonlyMap<string, ObjectSetScenario>;
   readonly initialSets: readonly ObjectSetScenario[];
-  /** Paths of what was there at the start. */
+  /** Returns the paths of a resource's initial objects. */
   pathsOf(resource: ResourceName): string[];
-  /** Of each resource that a load of requests creates: paths of what it has created. */
+  /** Paths of the objects created by `requests` loads, by resource. */
   readonly created: Map<ResourceName, string[]>;
   readonly library: Pick<ClientLibrary, 'client' | 'cohort' | 'reflector'>;
 }
@@ -167,10 +167,10 @@ function errorOf({ verb }: ApiCall, result: ApiResult): string {
 
 export class Load {
   readonly scenario: LoadScenario;
-  /** A write of objects was refused, or not answered; none is tried again. */
+  /** Whether any write failed. Failed writes are not retried. */
   hasFailed = false;
   readonly #ctx: ModelContext;
-  /** Null: its calls are those of `#other`. */
+  /** Null if `#other` sends the requests. */
   readonly #client: ApiClient | null = null;
   readonly #world: LoadWorld;
   readonly #meter: LoadMeter;
@@ -178,11 +178,11 @@ export class Load {
   readonly #nextType: number;
   readonly #endType: number;
   readonly #changeType: number;
-  /** Of the kinds that have a file of their own. */
+  /** The implementation of a kubectl, watch or request load. */
   readonly #other: { start(): void } | null = null;
   /** Index of the next copy, deployment or pod of a trace. */
   #next = 0;
-  /** Churn: paths that are to be deleted, in order. */
+  /** Workloads created by a churn load, in order, for later deletion. */
   readonly #alive: Pick<ApiCall, 'resource' | 'path'>[] = [];
   #rolloutOrder: readonly RolloutTarget[] | undefined;
 
@@ -367,7 +367,7 @@ export class Load {
 
 type Spec = Deployment['spec'] & Job['spec'];
 
-/** A new version of a workload; their specs are alike in what changes here. */
+/** Builds a spec mutation. The changed fields have the same shape in all workload kinds. */
 function specChange(change: (spec: Spec) => Partial<Spec>) {
   return (current: KubeObject): KubeObject => {
     const object = current as Deployment;
@@ -379,12 +379,12 @@ function scaledTo(replicas: number, kind: ObjectSetScenario['kind']) {
   return specChange(() => (kind === 'Job' ? { parallelism: replicas } : { replicas }));
 }
 
-/** Ten characters, as pod-template-hash has; names of pods are made of it. */
+/** Returns a ten-character hash like pod-template-hash, used in pod names. */
 function templateHash(load: string, nowNs: number): string {
   return hashText(`${load} ${nowNs}`).slice(0, 10);
 }
 
-/** Another revision of its template: a new one, with the labels of before, or the same again. */
+/** Builds a rollout mutation that keeps existing labels. A null `template` is a restart. */
 function rolledOut(hash: string, template: PodTemplateScenario | null) {
   return specChange(({ template: before }) => ({
     template:

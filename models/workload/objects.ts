@@ -51,7 +51,7 @@ export function copyNamespace(set: ObjectSetScenario, copy: number): string {
   return set.namespaces === 1 ? set.namespace : `${set.namespace}-${copy % set.namespaces}`;
 }
 
-/** What the API calls objects of a set. */
+/** Returns the API resource for an object set's kind. */
 export function resourceOf(set: Pick<ObjectSetScenario, 'kind'>): ResourceInfo {
   const info = resourceInfos.find(({ kind }) => kind === set.kind);
   assert(info !== undefined, `there is a resource of kind ${set.kind}`);
@@ -83,7 +83,7 @@ export function podTemplate(
 type DeploymentParts = Pick<Deployment['spec'], 'replicas' | 'selector' | 'template'> &
   Partial<Deployment['spec']>;
 
-/** As it is applied; what its spec does not say is as the API defaults it. */
+/** Builds a Deployment, with the API defaults for omitted spec fields. */
 export function newDeployment(
   meta: Deployment['meta'],
   bytes: number,
@@ -139,7 +139,7 @@ export function activeNamespace(meta: Namespace['meta'], bytes: number): Namespa
   };
 }
 
-/** A workload with a service of its name in front of each copy. */
+/** Whether each copy of the workload has a Service of the same name. */
 export function hasOwnService(set: ObjectSetScenario): boolean {
   return set.service !== null && set.template !== null;
 }
@@ -228,7 +228,7 @@ class CopyMaker {
     };
   }
 
-  /** A free one, or one that is kept for a claim. */
+  /** Builds a PersistentVolume, reserved for `claim` unless that is null. */
   volume(claim: KubeObject | null): PersistentVolume {
     const { storage, volume } = this.#set;
     const base = this.#base('persistentvolumes');

@@ -26,7 +26,7 @@ interface Rule {
 }
 
 export class OwnRules {
-  /** What a node is refused for once, it is refused for ever. */
+  /** Whether a rejected node stays rejected. Topology spread can allow it again later. */
   readonly isLasting: boolean;
   readonly #rules: readonly Rule[];
 
@@ -56,7 +56,7 @@ export function hasOwnRules(spec: PodSpec): boolean {
   return antiRequired.length + podRequired.length + hardSpread(spec).length > 0;
 }
 
-/** Whether a hard rule of the pod is about pods that are not of its kind. */
+/** Whether a hard constraint of the pod refers to pods of other workloads. */
 export function asksForOthers(spec: PodSpec, { labels }: PodMeta): boolean {
   const { antiRequired, podRequired } = spec.affinity ?? NO_AFFINITY;
   const isOwn = ({ labelSelector, namespaces, namespaceSelector }: PodAffinityTerm) =>
@@ -72,7 +72,7 @@ function hardSpread({ topologySpread }: PodSpec): readonly TopologySpreadConstra
   return topologySpread.filter((c) => c.whenUnsatisfiable === 'DoNotSchedule');
 }
 
-/** Values of the label among the nodes that count (podtopologyspread/filtering.go). */
+/** Returns the topology domains of the eligible nodes (podtopologyspread/filtering.go). */
 function domainsOf(
   { topologyKey, nodeAffinityPolicy, nodeTaintsPolicy }: TopologySpreadConstraint,
   spec: PodSpec,
@@ -131,7 +131,7 @@ class Spread implements Rule {
   readonly #maxSkew: number;
   readonly #pods = new Map<string, number>();
   readonly #lacksDomains: boolean;
-  /** Pods of the domain that has fewest, and how many domains have so few. */
+  /** Minimum pod count over all domains. `#withFewest` counts the domains at that minimum. */
   #fewest = 0;
   #withFewest: number;
 

@@ -13,26 +13,26 @@ import { LABEL_ZONE, type Node, type PodSpec, selectsNode } from '../../spec/obj
 import { toleratesNode } from './node-rules.ts';
 import { asksForOthers, hasOwnRules, OwnRules, type PodMeta } from './own-rules.ts';
 
-/** Turns after which a pod is taken to have no room: passed over so often by chance is 1e-6. */
+/** Passes over a zone before giving up. A node is skipped in all with probability 1e-6. */
 const PASSED_OVER_MAX = 20;
 
 interface Zone {
   readonly nodes: readonly number[];
-  /** Index among `nodes` of the one whose turn it is. */
+  /** Round-robin position in `nodes`. */
   next: number;
 }
 
-/** Pods that are the same to every node. */
+/** Placement state shared by pods with identical constraints. */
 interface Alike {
   readonly may: Uint8Array;
-  /** By zone: 0 = no node there will take one any more. Nothing that is placed ever goes. */
+  /** By zone: 0 if no node can take another such pod. Placed pods are never removed. */
   readonly isOpen: Uint8Array;
   /** For each of their host ports, the nodes where it is taken. */
   readonly ports: readonly Uint8Array[];
   readonly rules: OwnRules | null;
 }
 
-/** By CSI driver. */
+/** Number of volumes by CSI driver. */
 export type VolumeCounts = ReadonlyMap<string, number>;
 
 export class Placement {
@@ -45,18 +45,18 @@ export class Placement {
   /** Volumes that each node can still attach, by driver; no entry: any number. */
   readonly #attachable: Map<string, number>[];
   readonly #volumes: ReadonlyMap<PodSpec, VolumeCounts>;
-  /** Nodes where it is taken, by protocol and host port. */
+  /** Nodes on which a host port is in use, keyed by protocol and port. */
   readonly #ports = new Map<string, Uint8Array>();
   readonly #alike = new Map<PodSpec, Alike>();
-  /** Rules are about pods of one namespace. */
+  /** Keyed by spec and namespace, because affinity and spread apply within a namespace. */
   readonly #ruled = new Map<PodSpec, Map<string, Alike>>();
   readonly #churn: number | null;
   #draws = 0;
   #nextZone = 0;
 
   /**
-   * `churn`: state of the draws that pass nodes over; null = none is. `volumes`: those that each
-   * pod of a set has for itself.
+   * `churn`: seed for skipping nodes at random; null skips none. `volumes`: volume counts per pod,
+   * by pod spec.
    */
   constructor(
     nodes: readonly Node[],
@@ -84,7 +84,7 @@ export class Placement {
     this.#extended = allocatable.map((a) => new Map(Object.entries(a.extended)));
   }
 
-  /** Name of a node for the pod, which then takes its room; '' where none has any. */
+  /** Picks a node for the pod and reserves capacity. Returns its name, or '' if none fits. */
   place(spec: PodSpec, pod: PodMeta): string {
     const alike = this.#alikeOf(spec, pod);
     const count = this.#zones.length;
@@ -103,13 +103,13 @@ export class Placement {
     return '';
   }
 
-  /** The pod runs on this node, whatever the rules say. */
+  /** Places the pod on node `at`, ignoring all constraints. */
   take(at: number, spec: PodSpec, pod: PodMeta): void {
     assert(at >= 0 && at < this.#nodes.length, 'a pod runs on a node that exists');
     this.#take(at, spec, this.#alikeOf(spec, pod));
   }
 
-  /** Names of the nodes of which more has been taken than they have. */
+  /** Names of the nodes whose pods request more than is allocatable. */
   overfull(): string[] {
     const isOverfull = (_: Node, at: number) =>
       Math.min(this.#cpuMilli[at], this.#memoryBytes[at], this.#pods[at]) < 0 ||
@@ -117,7 +117,7 @@ export class Placement {
     return this.#nodes.filter(isOverfull).map(({ meta }) => meta.name);
   }
 
-  /** Names of the nodes on which a DaemonSet's pod runs, each of which then takes its room. */
+  /** Places a DaemonSet's pod on every eligible node and returns the node names. */
   placeOnEach(spec: PodSpec): string[] {
     const alike = this.#newAlike(spec, null);
     const names: string[] = [];
@@ -129,10 +129,10 @@ export class Placement {
     return names;
   }
 
-  /** Index of a node; -1 none. */
+  /** Returns the index of a suitable node in the zone, or -1. */
   #findIn(zone: Zone, spec: PodSpec, { may, ports, rules }: Alike): number {
     const count = zone.nodes.length;
-    // Whoever has been passed over may be the last one that has room.
+    // Make several passes, because a skipped node may be the only one with capacity.
     const turns = this.#churn === null ? 1 : PASSED_OVER_MAX;
     for (let i = 0; i < count * turns; i++) {
       const index = (zone.next + i) % count;

@@ -8,7 +8,7 @@ import { isBeingDeleted, isTerminal, type Pod } from '../../spec/objects/index.t
 import type { ClientLibrary, InformerFactory } from '../client-go/index.ts';
 import type { Timeline } from './timeline.ts';
 
-/** Host of the network of those who use the cluster from outside. */
+/** Network host of the clients outside the cluster. */
 export const loadHost = 'operators';
 
 export class PodWatcher {
@@ -55,18 +55,18 @@ export class PodWatcher {
   }
 }
 
-/** It has another reason, or one more restart, and had not ended before. */
+/** Whether the status reason or restart count changed for a pod that was not yet terminal. */
 function isNews(pod: Pod, old: Pod | undefined): boolean {
   if (old === undefined) return pod.status.restarts > 0 || reasonOf(pod) !== '';
   if (isTerminal(old)) return false;
   return pod.status.restarts !== old.status.restarts || reasonOf(pod) !== reasonOf(old);
 }
 
-/** In the words of its status and conditions; '' where it waits or runs as any other. */
+/** Returns the pod's status reason; '' if it is pending or running normally. */
 function reasonOf(pod: Pod): string {
   const { isPreempted, phase, reason, scheduled } = pod.status;
   if (isPreempted) return 'PreemptionByScheduler';
   if (scheduled === 'SchedulingGated' && pod.spec.schedulingGates.length > 0) return scheduled;
-  // One that is deleted ends in that phase too, with its work undone.
+  // A deleted pod can reach phase Succeeded without completing its work.
   return phase === 'Succeeded' && !isBeingDeleted(pod) ? 'Completed' : reason;
 }

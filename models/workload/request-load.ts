@@ -45,7 +45,7 @@ const ACTED_ON: ReadonlySet<ResourceName> = new Set<ResourceName>([
   'resourceclaims',
   'resourcequotas',
 ]);
-/** A closed loop does not spin on errors. */
+/** Delay after an error, so that a closed-loop client does not spin. */
 const PAUSE_AFTER_ERROR_NS = 10e6;
 
 export class RequestLoad {
@@ -60,7 +60,7 @@ export class RequestLoad {
   readonly #issueType: number;
   readonly #paths: string[];
   #made = 0;
-  /** Of a trace: index of the stretch, and of the next call in it. */
+  /** Trace replay position: the current interval and the next call within it. */
   #stretch = 0;
   #inStretch = 0;
 
@@ -140,7 +140,7 @@ export class RequestLoad {
     });
   }
 
-  /** What was made to be updated is not there to be deleted. */
+  /** Records created objects as targets for deletes, except those created by update loads. */
   readonly #onAnswer = ({ code, object }: ApiResult): void => {
     const { verb, resource } = this.#load;
     if (code !== 201 || object === null || (verb !== 'create' && verb !== 'delete')) return;
@@ -178,13 +178,16 @@ export class RequestLoad {
     }
   }
 
-  /** One of the objects; '' where there is none. */
+  /** Picks a random object path, or '' if there is none. */
   #target(): string {
     const { length } = this.#paths;
     return length === 0 ? '' : this.#paths[this.#targets.below(length)];
   }
 
-  /** The newest that a load has created; where there is none yet, a write all the same. */
+  /**
+   * Deletes the newest object of a create load, or creates one if none exists. Without a create
+   * load, deletes a random initial object.
+   */
   #delete(): ApiCall {
     const { resource } = this.#load;
     const created = this.#world.created.get(resource);
@@ -212,7 +215,7 @@ export class RequestLoad {
   }
 }
 
-/** Everything, the namespace of the object at this path, or that object; '': there is none. */
+/** Selects the cluster, the namespace of `path`, or that object. An empty path selects all. */
 export function scopeAround(
   path: string,
   scope: Requests['scope'],
@@ -226,10 +229,10 @@ export function scopeAround(
 
 const storedAs = (resource: ResourceName) => (ACTED_ON.has(resource) ? 'configmaps' : resource);
 
-/** What is applied is there already, as a GitOps controller finds it nearly always. */
+/** A no-op apply, which is the usual case for a GitOps controller. */
 const keep = (current: KubeObject): KubeObject => current;
 
-/** Another version that differs in an annotation. */
+/** Writes a new version, as an annotation change would. */
 function touch(current: KubeObject): KubeObject {
   return { ...current, resourceVersion: 0 };
 }

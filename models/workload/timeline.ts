@@ -33,7 +33,7 @@ import {
   type SchedulingAttempt,
 } from '../../spec/objects/index.ts';
 
-/** Rows that are kept for the report; while more pods are on their way there are more rows. */
+/** Number of pods kept for the report. The table grows if more are still starting. */
 const PODS_MAX = 20_000;
 const MESSAGES_MAX = 400;
 const STAGES = podStages.length;
@@ -96,7 +96,7 @@ export interface TimelineReport {
 
 /** How far a starting pod has come. */
 export interface PodProgress {
-  /** When it fitted after failed attempts; Infinity if it still does not, 0 if none failed. */
+  /** When an unschedulable pod found a node; Infinity if it has not, 0 if no attempt failed. */
   readonly unfitUntilNs: number;
   /** The scheduler has chosen a node. */
   readonly hasNode: boolean;
@@ -104,13 +104,13 @@ export interface PodProgress {
   readonly boundNs: number;
   readonly isReceived: boolean;
   readonly isPulling: boolean;
-  /** Time of its finished pulls and init containers. */
+  /** Total time of the pod's finished image pulls and init containers. */
   readonly excusedNs: number;
 }
 
 interface Request {
   readonly atNs: number;
-  /** Objects that are still to come of it. */
+  /** Number of objects still expected from this request. */
   left: number;
 }
 
@@ -118,18 +118,18 @@ interface Row {
   readonly uid: number;
   readonly path: string;
   readonly stateless: boolean;
-  /** It found a node whenever it was tried. */
+  /** Whether every scheduling attempt found a node. */
   isSchedulable: boolean;
   /** A watcher has seen its containers started. */
   hasRun: boolean;
-  /** Time of its pulls and init containers so far. */
+  /** Time spent so far in image pulls and init containers. */
   excusedNs: number;
   attempts: number;
   nodeName: string;
-  /** The API has said which node; until then it is that of the last attempt. */
+  /** Whether the pod is bound. Until then, `nodeName` is from the last scheduling attempt. */
   isBound: boolean;
   last: SchedulingAttempt | null;
-  /** What its latest preemption chose; '' = it has made none. */
+  /** Result of the pod's latest successful preemption; '' if none. */
   nomination: string;
   deletedNs: number | null;
   failed: boolean;
@@ -146,9 +146,9 @@ export class Timeline implements ClusterObserver {
   #created = 0;
   #started = 0;
   #failed = 0;
-  /** By uid of what was asked for, or comes from it, until all that it brings has been made. */
+  /** Requests that still expect pods or ReplicaSets, by uid of the object or its ReplicaSet. */
   readonly #requests = new Map<number, Request>();
-  /** Objects whose messages are wanted: the first one that was asked for, and its dependents. */
+  /** Objects whose messages are traced: the first requested non-pod and its dependents. */
   readonly #followed = new Set<number>();
   #followsOne = false;
   readonly #messages: MessageReport[] = [];
@@ -209,7 +209,7 @@ export class Timeline implements ClusterObserver {
     );
   }
 
-  /** Somebody outside of the cluster asks for this object now. */
+  /** Records that an external client is creating this object. */
   requested(object: KubeObject, atNs: number): void {
     const { uid } = object.meta;
     this.#expect(object, atNs);
@@ -222,7 +222,7 @@ export class Timeline implements ClusterObserver {
   created(object: KubeObject, atNs: number): void {
     const { uid } = object.meta;
     const owner = controllerOf(object);
-    // Revisions and claims of a workload are none of what it brings.
+    // Only pods and ReplicaSets count towards a request; revisions and claims do not.
     const isBrought =
       object.resource === 'pods'
         ? !this.#rows.has(uid)
@@ -231,7 +231,7 @@ export class Timeline implements ClusterObserver {
     const requestedNs = isBrought ? this.#take(causeUid) : Number.NaN;
     if (owner !== null && this.#followed.has(owner.uid)) this.#followed.add(uid);
     if (object.resource === 'pods') {
-      // Made by storage as a pod: see ObjectTypes.
+      // The resource determines the type: see ObjectTypes.
       this.#begin(object as Pod, requestedNs);
       this.podStage(uid, 'created', atNs);
     } else if (!Number.isNaN(requestedNs)) this.#expect(object, requestedNs);
@@ -246,7 +246,7 @@ export class Timeline implements ClusterObserver {
     if (left > 0) this.#requests.set(object.meta.uid, { atNs, left });
   }
 
-  /** When one more of the objects that it brings was asked for; NaN where all have come. */
+  /** Counts one expected object and returns the request's time; NaN if none is expected. */
   #take(uid: number): number {
     const request = this.#requests.get(uid);
     if (request === undefined) return Number.NaN;
@@ -254,7 +254,7 @@ export class Timeline implements ClusterObserver {
     return request.atNs;
   }
 
-  /** Of the cluster's start, without a node. */
+  /** Tracks a pod that has no node at time 0. */
   pendingAtStart(pod: Pod): void {
     this.#begin(pod, Number.NaN);
   }
@@ -288,7 +288,7 @@ export class Timeline implements ClusterObserver {
     this.#times[at * STAGES + stageIndex.requested] = requestedNs;
   }
 
-  /** The oldest row, where its pod has started; else a new one. */
+  /** Reuses the oldest row if its pod has started; otherwise adds a row. */
   #freeRow(): number {
     const { length } = this.#table;
     const at = this.#next;
@@ -316,7 +316,7 @@ export class Timeline implements ClusterObserver {
     if (row !== undefined) row.excusedNs += durationNs;
   }
 
-  /** A watcher sees that its containers have been started, ready or not. */
+  /** Called when the watcher sees that a pod's containers have started, ready or not. */
   podRunning({ meta, spec }: Pod): void {
     const at = this.#rows.get(meta.uid);
     const row = at === undefined ? undefined : this.#table[at];
@@ -325,14 +325,14 @@ export class Timeline implements ClusterObserver {
     if (hasState(spec)) return;
     const createdNs = this.#times[at * STAGES + stageIndex.created];
     const tookNs = this.#ctx.sim.nowNs - creationTimestampNs(createdNs);
-    // How long a pod of the start has been waiting nobody knows.
+    // The creation time of an initially Pending pod is unknown.
     if (Number.isNaN(tookNs)) return;
     // pod_startup_latency.go `processEvent`, `isPodStateless`.
     this.#sli.record(tookNs);
     if (row.isSchedulable) this.#schedulable.record(Math.max(0, tookNs - row.excusedNs));
   }
 
-  /** A watcher has seen it get its node, by whichever scheduler. */
+  /** Called when the watcher sees that a pod is bound, by any scheduler. */
   podBound({ meta, nodeName }: Pod): void {
     const row = this.#rowOf(meta.uid);
     if (row === undefined) return;
@@ -340,7 +340,7 @@ export class Timeline implements ClusterObserver {
     row.isBound = true;
   }
 
-  /** A watcher has seen another reason in its status, or more restarts. */
+  /** Called when the watcher sees a new status reason or restart count. */
   podTroubled({ meta, status }: Pod, reason: string): void {
     const row = this.#rowOf(meta.uid);
     if (row === undefined) return;
@@ -348,13 +348,13 @@ export class Timeline implements ClusterObserver {
     row.restarts = status.restarts;
   }
 
-  /** A watcher has seen its deletion. */
+  /** Called when the watcher sees a pod's deletion. */
   podDeleted(uid: number): void {
     const row = this.#rowOf(uid);
     if (row !== undefined) row.deletedNs = this.#ctx.sim.nowNs;
   }
 
-  /** A watcher has seen it enter phase Failed; one that ran at the start has no row. */
+  /** Counts a pod that entered phase Failed. Pods that were running at time 0 have no row. */
   podFailed(uid: number): void {
     const row = this.#rowOf(uid);
     if (row?.failed === true) return;
@@ -369,7 +369,7 @@ export class Timeline implements ClusterObserver {
     if (attempt.nodeName === '') row.isSchedulable = false;
     if (!row.isBound) row.nodeName = attempt.nodeName;
     if (attempt.preemption.startsWith(NOMINATED)) row.nomination = attempt.preemption;
-    // The attempt that finds the room says nothing of how it was made.
+    // The successful attempt does not mention the earlier preemption, so carry that over.
     const hasPreempted = attempt.nodeName !== '' && row.nomination !== '';
     row.last = hasPreempted ? { ...attempt, preemption: row.nomination } : attempt;
   }
@@ -455,7 +455,7 @@ export class Timeline implements ClusterObserver {
     assert(row !== undefined, 'a pod of the timeline has no row');
     this.#observed.add();
     this.#started++;
-    // How long a pod of the start has been waiting nobody knows.
+    // The creation time of an initially Pending pod is unknown.
     if (Number.isNaN(createdNs)) return;
     const { nowNs } = this.#ctx.sim;
     const tally = row.stateless ? this.#startup : this.#startupOther;
@@ -484,11 +484,11 @@ function waitsForNode({ nodeName, deletedNs }: PodReport): boolean {
 }
 
 /**
- * How many objects come at once of one that is asked for. Later ones have other causes: a pod that
- * ended, a change, the clock. Of a DaemonSet only its controller knows: see `fulfilled`.
+ * Number of pods or ReplicaSets that directly result from creating an object; later ones have other
+ * causes. Only its controller knows a DaemonSet's count: see `fulfilled`.
  */
 function broughtBy(object: KubeObject): number {
-  // Each is of the type that its resource says.
+  // The resource determines the type.
   switch (object.resource) {
     case 'pods':
     case 'deployments':

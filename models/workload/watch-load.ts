@@ -95,8 +95,8 @@ export class WatchLoad {
 }
 
 /**
- * An informer on a machine that is not simulated: it has a core to itself, on which it decodes
- * what it is sent, and does nothing with what it learns.
+ * An informer on a host that is not simulated. It decodes responses on a dedicated core and
+ * discards them.
  */
 class DecodingSink implements ReflectorSink {
   readonly #sim: Simulation;

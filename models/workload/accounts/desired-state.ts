@@ -38,7 +38,7 @@ export function wantedPods(object: Workload, completed: number): number {
     return Math.max(0, Math.min(spec.parallelism, spec.completions - completed));
   }
   if (object.resource !== 'daemonsets') return object.spec.replicas;
-  // Only its controller knows the number of nodes.
+  // Only the DaemonSet controller knows the number of eligible nodes.
   return object.status.observedGeneration === 0 ? 1 : object.status.desired;
 }
 
@@ -49,7 +49,7 @@ export function isPaced(object: Workload, isRolling: boolean): boolean {
   return isRolling || object.spec.podManagementPolicy === 'OrderedReady';
 }
 
-/** The pause that its controller makes by design between two steps. */
+/** The controller's intended delay between steps: minReadySeconds or the Job back-off. */
 export function pauseNs(object: Workload): number {
   if (object.resource !== 'jobs') return object.spec.minReadyNs;
   const { failed } = object.status;

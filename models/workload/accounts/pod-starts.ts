@@ -25,7 +25,7 @@ interface Start {
   pod: Pod;
   readonly sinceNs: number;
   readonly isInitial: boolean;
-  /** It was found unschedulable while no node that could run it was lost. */
+  /** Whether the pod was unschedulable for a reason other than a failed node. */
   neverFitted: boolean;
 }
 

@@ -11,7 +11,7 @@ export const NEVER_CREATED = 'never created';
 const PROGRESS_DEADLINE_NS = 600e9;
 
 export class WorkloadProgress {
-  /** Uids by which pods name it as their owner: its own and those of its ReplicaSets. */
+  /** Owner uids of the workload's pods: its own uid and those of its ReplicaSets. */
   readonly uids = new Set<number>();
   readonly #accounts: ObjectAccounts;
   #object: Workload;
@@ -27,7 +27,7 @@ export class WorkloadProgress {
   #owedCount = 0;
   /** Template changes that are not rolled out yet. */
   #rollouts = 0;
-  /** When one of its pods last changed state, or it last got work while it had none. */
+  /** When a pod of the workload last changed state, or the idle workload was last updated. */
   #progressNs: number;
 
   constructor(accounts: ObjectAccounts, object: Workload, nowNs: number) {
@@ -94,7 +94,7 @@ export class WorkloadProgress {
     if (object === null) this.#progressNs = nowNs;
   }
 
-  /** `isWithdrawn`: fewer pods are owed because fewer are wanted, not because one was created. */
+  /** Updates the pods to create. `isWithdrawn`: a decrease is a scale-down, not a new pod. */
   #reconcile(nowNs: number, isWithdrawn: boolean): void {
     const missing = Math.max(0, this.missing);
     this.#missingAtStart = Math.min(this.#missingAtStart, missing);
