@@ -58,25 +58,25 @@ interface Attachment {
   readonly nodeName: string;
   /** An operation is under way. */
   isBusy: boolean;
-  /** That operation waits for the driver; its node is looked at when it ends. */
+  /** The operation waits for the driver. The node is reconciled when it ends. */
   isPolling: boolean;
-  /** Its pods have been told that it is attached elsewhere (`MultiAttachErrorReported`). */
+  /** A multi-attach error has been reported to the pods (`MultiAttachErrorReported`). */
   isRefused: boolean;
-  /** It is attached, or has been asked for; else the node only waits for it. */
+  /** The volume is attached, or its attachment has been requested. */
   isAsked: boolean;
-  /** An attach has failed: only another one finds it attached (`MarkVolumeAsUncertain`). */
+  /** An attach failed, so another must succeed before it counts (`MarkVolumeAsUncertain`). */
   isUncertain: boolean;
-  /** It was attached before the run began, and its node was told then. */
+  /** The volume was attached, and reported in the node's status, before the run began. */
   isOfStart: boolean;
-  /** It was taken off the status of its node, whatever the cache says. */
+  /** The volume was removed from the node's status, even if the cache still lists it. */
   isWithdrawn: boolean;
-  /** Since when nobody needs it; NaN = needed. */
+  /** When the last pod stopped needing the volume; NaN while it is needed. */
   unneededNs: number;
-  /** Its kubelet has said since then that it is not in use. */
+  /** The kubelet has reported that the unneeded volume is not in use. */
   isUnmounted: boolean;
-  /** Its node as it was when it was deleted. */
+  /** The last version of the node, if it was deleted. */
   deletedNode: Node | undefined;
-  /** `failures` are those of attaching it, not of detaching it. */
+  /** Whether the volume should be attached. `failures` counts only the matching operation. */
   isWanted: boolean;
   failures: number;
   retryNs: number;
@@ -95,7 +95,7 @@ export class AttachDetachController implements Controller {
   readonly #attachments: Informer<'volumeattachments'>;
   /** Nodes on which something may have changed since the last pass. */
   readonly #dirty = new Set<string>();
-  /** The same entries: by node, then volume; by volume, then node. */
+  /** Two indexes of the same attachments: by node then volume, and by volume then node. */
   readonly #onNode: Entries = new Map();
   readonly #ofVolume: Entries = new Map();
 
@@ -111,7 +111,7 @@ export class AttachDetachController implements Controller {
       if (pod.nodeName !== '' && mountsClaims(pod.spec)) this.#dirty.add(pod.nodeName);
     };
     env.pods.addHandlers({ onAdd: look, onUpdate: look, onDelete: look });
-    // A node that registers anew is told again what it has (`nodeAdd`).
+    // A node that registers again needs its attached volumes reported again (`nodeAdd`).
     this.#nodes.addHandlers({
       onAdd: ({ meta }) => {
         if (this.#onNode.has(meta.name)) this.#dirty.add(meta.name);
@@ -215,7 +215,7 @@ export class AttachDetachController implements Controller {
     entry.unneededNs = Number.NaN;
     entry.isUnmounted = false;
     const attachment = this.#attachments.get(attachmentName(entry));
-    // One that is being detached is attached anew when it is gone.
+    // Wait for a detach in progress to finish before attaching again.
     if (attachment !== undefined && isBeingDeleted(attachment)) return;
     if (attachment?.attached && !entry.isUncertain) this.#report(entry);
     else if (attachment !== undefined || !this.#isElsewhere(entry)) {
@@ -225,7 +225,7 @@ export class AttachDetachController implements Controller {
   }
 
   /**
-   * One that is still attached somewhere else has to wait, without a back-off: nothing has failed
+   * Whether an exclusive volume is still attached to another node. It then waits without back-off
    * (reconciler.go attachDesiredVolumes, reportMultiAttachError).
    */
   #isElsewhere(entry: Attachment): boolean {
@@ -241,7 +241,7 @@ export class AttachDetachController implements Controller {
     return false;
   }
 
-  /** An event of each pod of the node that needs the volume. */
+  /** Records an attach event on each pod of the node that needs the volume. */
   #tell({ volume, nodeName }: Attachment, isAttached: boolean): void {
     const claim = this.#volumes.get(volume)?.spec.claim ?? '';
     for (const pod of this.#env.pods.byIndex(INDEX_NODE, nodeName)) {
@@ -266,8 +266,8 @@ export class AttachDetachController implements Controller {
   }
 
   /**
-   * What the driver has done is seen at the next look into the cache, and so is its error
-   * (csi_attacher.go `verifyAttachmentStatus`, `verifyDetachmentStatus`).
+   * Polls the cached VolumeAttachment for the driver's result (csi_attacher.go
+   * `verifyAttachmentStatus`, `verifyDetachmentStatus`).
    */
   *#poll(entry: Attachment, operation: 'attach' | 'detach'): Steps<string> {
     const name = attachmentName(entry);
@@ -312,21 +312,21 @@ export class AttachDetachController implements Controller {
     }
     const attachment = this.#attachments.get(attachmentName(entry));
     if (!entry.isWithdrawn && node?.status.volumesAttached.includes(entry.volume)) {
-      // First the kubelet is told, so that it mounts nothing that is being taken away.
+      // Update the node's status first, so that the kubelet does not mount a detaching volume.
       this.#run(entry, this.#patchNode(node, entry, false));
       this.#dirty.add(entry.nodeName);
     } else if (attachment === undefined) this.#forget(entry);
     else this.#run(entry, this.#detachVolume(entry, attachment));
   }
 
-  /** Who waits for the volume elsewhere may have it now. */
+  /** Forgets an attachment and reconciles the other nodes that wait for the volume. */
   #forget({ nodeName, volume }: Attachment): void {
     drop(this.#onNode, nodeName, volume);
     drop(this.#ofVolume, volume, nodeName);
     for (const waiting of this.#ofVolume.get(volume)?.keys() ?? []) this.#dirty.add(waiting);
   }
 
-  /** UpdateNodeStatusForNode: node.status.volumesAttached. */
+  /** Adds the volume to node.status.volumesAttached (`UpdateNodeStatusForNode`). */
   #report(entry: Attachment): void {
     const node = this.#nodes.get(entry.nodeName);
     if (node === undefined) return;
@@ -365,7 +365,9 @@ export class AttachDetachController implements Controller {
   }
 }
 
-/** The other operation has a back-off of its own (nestedpendingoperations.go `Run`). */
+/**
+ * Switches between attach and detach, resetting the back-off (nestedpendingoperations.go `Run`).
+ */
 function turn(entry: Attachment): void {
   entry.isWanted = !entry.isWanted;
   entry.failures = 0;

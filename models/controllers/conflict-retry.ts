@@ -6,11 +6,11 @@ import type { Sync } from './environment.ts';
 export interface ConflictBackoff {
   readonly tries: number;
   readonly sleepNs: number;
-  /** A sleep is longer by up to this part of it. */
+  /** Maximum random extension of a sleep, as a fraction of `sleepNs`. */
   readonly jitter: number;
 }
 
-/** Returns what the last attempt did; no error but a conflict is tried again. */
+/** Retries only on Conflict. Returns the last attempt's error, or ''. */
 export function* retryOnConflict(
   { tries, sleepNs, jitter }: ConflictBackoff,
   stream: Stream,

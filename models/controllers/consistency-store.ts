@@ -20,11 +20,11 @@ interface Written {
 }
 
 export class ConsistencyStore {
-  /** The controller's client; what it starts is noted. */
+  /** The controller's client, wrapped to record its writes. */
   readonly client: ApiClient;
   readonly #env: ControllerEnvironment;
   readonly #resource: ResourceName;
-  /** By path of the owner, until the caches have it all. */
+  /** Writes that the caches may not have yet, by owner path. */
   readonly #written = new Map<string, Written>();
   readonly #calls = new Set<PendingCall>();
 
@@ -36,7 +36,7 @@ export class ConsistencyStore {
     this.client = isOn ? this.#noting(client) : client;
   }
 
-  /** EnsureReady: the sync, or an error, which brings the key back after its back-off. */
+  /** Returns `sync`, or a failing sync if the caches lack the owner's writes (`EnsureReady`). */
   ifSeen(key: string, sync: Sync): Sync {
     for (const call of this.#calls) {
       if (call.result === null) continue;

@@ -27,7 +27,7 @@ export interface ControllerManagerOptions {
   readonly host: Host;
   readonly uids: Uids;
   readonly observer: ClusterObserver;
-  /** '1.35'. */
+  /** Kubernetes version, such as '1.35'. */
   readonly version: string;
   /** Addresses of the API servers (`ClientOptions.servers`). */
   readonly servers: readonly string[];
@@ -88,17 +88,17 @@ export class ControllerManager {
     return this.#elector.isLeader;
   }
 
-  /** Gives the lease back where it was told to, as who ends in order does. */
+  /** Releases the lease on a graceful shutdown, if `releaseOnExit` is set. */
   release(done: () => void): void {
     this.#elector.release(done);
   }
 
-  /** The lease of the start, where this replica holds it. */
+  /** Returns the initial lease, for the replica that leads when the run starts. */
   initialLease(): Lease {
     return this.#elector.initialLease();
   }
 
-  /** `preloaded`: the cluster has been running, and who leads has its caches full. */
+  /** Joins the election. If `preloaded`, the initial leader starts with full caches. */
   start(preloaded: boolean): void {
     this.#elector.start(preloaded);
   }

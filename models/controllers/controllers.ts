@@ -25,17 +25,17 @@ import { StatefulSetController } from './statefulset.ts';
 import { TaintEvictionController } from './taint-eviction.ts';
 import { TtlAfterFinishedController } from './ttl-after-finished.ts';
 
-/** What stands in for things outside of the control plane. */
+/** Substitutes for systems outside the control plane. */
 export interface ControllerHooks {
-  /** Absent: volumes are made by somebody who watches claims (a CSI provisioner). */
+  /** In-tree provisioner. If absent, an external CSI provisioner creates the volumes. */
   readonly provisioner?: VolumeProvisioner;
-  /** What metrics-server says; what containers declare where absent. */
+  /** Pod CPU usage as metrics-server reports it. Defaults to the containers' configured usage. */
   readonly cpuUsage?: CpuUsage;
 }
 
 interface Parts {
   readonly hooks: ControllerHooks;
-  /** Pods of services, for two controllers. */
+  /** Pods by service, shared by the Endpoints and EndpointSlice controllers. */
   services(): SelectedPods;
 }
 
@@ -79,7 +79,7 @@ const STARTS: readonly (readonly [string, Start])[] = [
   ['root-ca-certificate-publisher-controller', (env) => new NamespacePublisher(env, 'configmaps')],
 ];
 
-/** 'endpoints' and 'endpoints-controller' mean the same. */
+/** Returns the full controller names. Scenarios may omit the '-controller' suffix. */
 export function controllerNames(): string[] {
   return STARTS.map(([name]) => name);
 }

@@ -31,7 +31,7 @@ import {
   withStatus,
 } from './environment.ts';
 
-/** nextScheduleDelta. */
+/** Delay after the scheduled time before the sync runs (`nextScheduleDelta`). */
 const DELTA_NS = 100e6;
 const MINUTE_NS = 60e9;
 
@@ -99,7 +99,7 @@ export class CronJobController implements Controller {
     dueNs: number,
   ): Steps<{ readonly error: string; readonly made: boolean; readonly active: number }> {
     const { concurrencyPolicy } = cron.spec;
-    // The Job of this time is not in `status.active` as long as the time is not in the status.
+    // This run's own Job does not count as active until the status records its schedule time.
     const name = jobName(cron, dueNs);
     const active = running.filter(({ meta }) => meta.name !== name);
     if (concurrencyPolicy === 'Forbid' && active.length > 0) {
@@ -119,13 +119,13 @@ export class CronJobController implements Controller {
     const job = this.#jobOf(cron, name);
     const error = yield* perform(this.#client, createCall(job));
     if (error === 'NamespaceTerminating') return { error: '', made: false, active: left };
-    // AlreadyExists: made in an earlier try, whose status did not get through.
+    // AlreadyExists means that an earlier sync created the Job but failed to write the status.
     if (error !== '' && error !== 'AlreadyExists') return { error, made: false, active: left };
     if (error === '') this.#recorder.record(cron, 'SuccessfulCreate', job.meta.name);
     return { error: '', made: true, active: left + 1 };
   }
 
-  /** getJobFromTemplate2. */
+  /** Builds a Job from the CronJob's template (`getJobFromTemplate2`). */
   #jobOf(cron: CronJob, name: string): Job {
     const { namespace } = cron.meta;
     const { labels } = cron.spec.job.template;
@@ -144,7 +144,7 @@ export class CronJobController implements Controller {
     };
   }
 
-  /** cleanupFinishedJobs. */
+  /** Deletes finished Jobs beyond the history limits (`cleanupFinishedJobs`). */
   *#cleanUp(cron: CronJob, jobs: readonly Job[]): Sync {
     const { successfulJobsHistoryLimit, failedJobsHistoryLimit } = cron.spec;
     const rows = [
@@ -174,9 +174,9 @@ export class CronJobController implements Controller {
   }
 }
 
-/** By the minute of its time, so that it is made once. */
+/** Names a Job after its scheduled minute, so that it cannot be created twice. */
 function jobName({ meta, spec }: CronJob, dueNs: number): string {
-  // Ours may come more often than once a minute, and must differ then.
+  // Simulated schedules may be shorter than a minute, and still need distinct names.
   return `${meta.name}-${Math.floor(dueNs / Math.min(MINUTE_NS, spec.everyNs))}`;
 }
 
@@ -187,7 +187,7 @@ function lastDue(cron: CronJob, nowNs: number): number {
   return due < phaseNs || due <= cron.meta.createdNs ? Number.NaN : due;
 }
 
-/** nextScheduleTimeDuration: after the last run, also where the clock shows an earlier time. */
+/** The next run time, after the last run even if the clock went back (nextScheduleTimeDuration). */
 function nextDue(cron: CronJob, nowNs: number): number {
   const { everyNs, phaseNs } = cron.spec;
   const fromNs = Math.max(nowNs, cron.status.lastScheduleNs || cron.meta.createdNs);

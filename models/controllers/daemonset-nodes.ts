@@ -16,7 +16,7 @@ import {
   tolerates,
 } from '../../spec/objects/index.ts';
 
-/** AddOrUpdateDaemonPodTolerations. */
+/** Taints that every DaemonSet pod tolerates (`AddOrUpdateDaemonPodTolerations`). */
 const DAEMON_TAINTS: readonly (readonly [string, TaintEffect])[] = [
   ['node.kubernetes.io/not-ready', 'NoExecute'],
   ['node.kubernetes.io/unreachable', 'NoExecute'],
@@ -47,11 +47,11 @@ export function daemonSpec(spec: PodSpec): PodSpec {
 
 export interface NodeFit {
   readonly shouldRun: boolean;
-  /** A pod that is there may stay. */
+  /** Whether an existing pod may stay on the node. */
   readonly shouldContinue: boolean;
 }
 
-/** `spec` is that of daemonSpec. */
+/** `spec` must come from `daemonSpec`. */
 export function nodeFit(spec: PodSpec, node: Node): NodeFit {
   if (!selectsNode(spec, node.meta)) return { shouldRun: false, shouldContinue: false };
   let shouldRun = true;
@@ -65,7 +65,7 @@ export function nodeFit(spec: PodSpec, node: Node): NodeFit {
   return { shouldRun, shouldContinue };
 }
 
-/** ReplaceDaemonSetPodNodeNameNodeAffinity: the scheduler may put it on this node alone. */
+/** Pins the pod to one node by affinity (`ReplaceDaemonSetPodNodeNameNodeAffinity`). */
 export function boundSpec(spec: PodSpec, nodeName: string): PodSpec {
   const matchFields = [
     { key: 'metadata.name', operator: 'In', values: [nodeName] },
@@ -76,7 +76,7 @@ export function boundSpec(spec: PodSpec, nodeName: string): PodSpec {
   return { ...spec, affinity: { ...affinity, nodeRequired } };
 }
 
-/** GetTargetNodeName: where it is, or where it is to be. */
+/** The node that a pod is bound or pinned to (`GetTargetNodeName`). */
 export function targetNode(pod: Pod): string {
   if (pod.nodeName !== '') return pod.nodeName;
   for (const term of pod.spec.affinity?.nodeRequired ?? []) {

@@ -16,7 +16,7 @@ import { scaled } from './rolling-update.ts';
 /** Old pods that are not available count against maxUnavailable (kubernetes#123233). */
 const COUNTS_BROKEN_SINCE = 31;
 
-/** Names of nodes that get a pod, and pods that go. */
+/** Nodes that need a new pod, and pods to delete. */
 export interface DaemonChanges {
   readonly create: string[];
   readonly remove: Pod[];
@@ -33,8 +33,8 @@ export function isUpdated(set: DaemonSet, pod: Pod): boolean {
 }
 
 /**
- * Of the running pods of one node, those that are too many: all but the oldest. With a surge an old
- * one stays beside a new one, while it is ready and the new one is not available.
+ * Returns a node's excess pods: all but the oldest. With maxSurge, a ready old pod also stays until
+ * the new one is available.
  */
 export function excessPods(set: DaemonSet, running: readonly Pod[], nowNs: number): Pod[] {
   if (running.length <= 1) return [];
@@ -65,8 +65,8 @@ export function rollingUpdate(
 }
 
 /**
- * All old pods that serve nobody, and of the others as many as may be missing. A node whose pod is
- * on its way out counts as missing, so a dead node can hold the rest up.
+ * Returns the old pods to delete: all unavailable ones, and others up to maxUnavailable. A node
+ * with a terminating pod counts as unavailable, so a failed node can block the rollout.
  */
 function outdated(
   set: DaemonSet,
@@ -91,7 +91,7 @@ function outdated(
   return [...broken, ...serving.slice(0, Math.max(0, max - missing))];
 }
 
-/** All nodes whose old pod serves nobody, and of the others as many as may have two. */
+/** Nodes that get a surge pod: all whose old pod is unavailable, and others up to maxSurge. */
 function surging(set: DaemonSet, onNode: PodsByNode, desired: number, nowNs: number): string[] {
   const { maxSurge, minReadyNs } = set.spec;
   const broken: string[] = [];

@@ -49,7 +49,7 @@ import { ownerWalkNs } from './walks.ts';
 /** BurstReplicas of one sync; StatusUpdateRetries. */
 const BURST = 250;
 const STATUS_RETRIES = 1;
-/** failedPodsBackoff. */
+/** Back-off before replacing a failed pod (`failedPodsBackoff`). */
 const FAILED_FIRST_NS = 1e9;
 const FAILED_MAX_NS = 900e9;
 
@@ -97,7 +97,7 @@ export class DaemonSetController implements Controller {
     this.#nodes.addHandlers({
       onAdd: (node) => this.#onNode(node, null),
       onUpdate: (node, old) => {
-        // shouldIgnoreNodeUpdate: heartbeats move nothing.
+        // Status updates cannot change which pods a node needs (`shouldIgnoreNodeUpdate`).
         const same = node.meta.labels === old.meta.labels && node.spec === old.spec;
         if (!same) this.#onNode(node, old);
       },
@@ -152,12 +152,12 @@ export class DaemonSetController implements Controller {
       error = yield* this.#act(key, set, plan);
       onNode = this.#podsByNode(set);
     }
-    // syncDaemonSet: the status is written whatever became of the pods, from the cache of now.
+    // The status is written from the current cache even if pod calls failed (`syncDaemonSet`).
     const written = yield* this.#writeStatus(set, statusOf(set, plan, onNode, this.#env.sim.nowNs));
     return error || written;
   }
 
-  /** manage and rollingUpdate: what each node lacks or has too much. */
+  /** Plans which pods to create and delete (`manage`, `rollingUpdate`). */
   #plan(set: DaemonSet, onNode: PodsByNode): Plan {
     const spec = daemonSpec(set.spec.template.spec);
     const left = new Map(onNode);
@@ -172,19 +172,19 @@ export class DaemonSetController implements Controller {
       this.#nodePlan(set, name, fit, pods, plan);
       (fit.shouldRun ? wanted : unwanted).push(name);
     }
-    // getUnscheduledPodsWithoutNode: those that were bound are left to the pod garbage collector.
+    // Delete unbound pods of missing nodes (`getUnscheduledPodsWithoutNode`). PodGC does the rest.
     for (const pods of left.values()) {
       for (const pod of pods)
         if (pod.nodeName === '' && !isBeingDeleted(pod)) plan.remove.push(pod);
     }
-    // What is made or removed is waited for first.
+    // The rolling update advances only when no other creates or deletes are needed.
     const isSettled = plan.create.length + plan.remove.length === 0;
     const { sim, minor } = this.#env;
     const changes = isSettled ? rollingUpdate(set, onNode, wanted.length, sim.nowNs, minor) : plan;
     return { ...changes, wanted, unwanted };
   }
 
-  /** podsShouldBeOnNode. */
+  /** Plans the creates and deletes of one node (`podsShouldBeOnNode`). */
   #nodePlan(
     set: DaemonSet,
     name: string,
@@ -209,7 +209,7 @@ export class DaemonSetController implements Controller {
       } else if (pod.status.phase === 'Succeeded') plan.remove.push(pod);
       else running.push(pod);
     }
-    // Who may surge does not wait until the last one is gone.
+    // With maxSurge, the new pod does not wait for the old one to terminate.
     if (running.length === 0 && fit.shouldRun && allowsSurge(set)) plan.create.push(name);
     plan.remove.push(...excessPods(set, running, this.#env.sim.nowNs));
   }
@@ -231,7 +231,7 @@ export class DaemonSetController implements Controller {
   #podsByNode(set: DaemonSet): Map<string, Pod[]> {
     const onNode = new Map<string, Pod[]>();
     for (const pod of this.#env.pods.byIndex(INDEX_OWNER, String(set.meta.uid))) {
-      // getNodesToDaemonPods: it has ended, and the next need not wait until it is cleaned up.
+      // A finished, deleted pod does not delay its replacement (`getNodesToDaemonPods`).
       if (isBeingDeleted(pod) && isTerminal(pod)) continue;
       const name = targetNode(pod);
       const known = onNode.get(name);
@@ -241,7 +241,7 @@ export class DaemonSetController implements Controller {
     return onNode;
   }
 
-  /** syncNodes. */
+  /** Creates and deletes the planned pods (`syncNodes`). */
   *#act(key: string, set: DaemonSet, plan: Plan): Sync {
     const { sim } = this.#env;
     const create = plan.create.slice(0, BURST);
@@ -257,7 +257,7 @@ export class DaemonSetController implements Controller {
     return outcome.error || error;
   }
 
-  /** storeDaemonSetStatus. */
+  /** Writes the status if it changed, with one retry (`storeDaemonSetStatus`). */
   *#writeStatus(set: DaemonSet, status: DaemonSet['status']): Sync {
     const old = set.status;
     const same =
@@ -274,12 +274,12 @@ export class DaemonSetController implements Controller {
       if (error === '' || i >= STATUS_RETRIES) return error;
       const latest = yield* send(this.#client, getCall('daemonsets', set.meta.path));
       if (errorOf(latest) !== '') return errorOf(latest);
-      current = latest.object as DaemonSet; // What was asked for.
+      current = latest.object as DaemonSet;
     }
   }
 }
 
-/** updateDaemonSetStatus; `current` has the pods on nodes that should have none, too. */
+/** Computes the status (`updateDaemonSetStatus`). `current` includes misscheduled pods. */
 function statusOf(
   set: DaemonSet,
   plan: Plan,
@@ -304,13 +304,13 @@ function statusOf(
   return { observedGeneration, desired: plan.wanted.length, current, ready, available, updated };
 }
 
-/** podByCreationTimestampAndPhase: of a node's pods the oldest that is bound speaks for it. */
+/** Prefers a bound pod, then the older one (`podByCreationTimestampAndPhase`). */
 function elder(a: Pod, b: Pod): Pod {
   if ((a.nodeName === '') !== (b.nodeName === '')) return a.nodeName === '' ? b : a;
   return b.meta.createdNs < a.meta.createdNs ? b : a;
 }
 
-/** A daemon pod of that node. */
+/** Builds the DaemonSet's pod for one node. */
 export function daemonPod(
   env: Pick<ControllerEnvironment, 'uids' | 'sim'>,
   set: DaemonSet,

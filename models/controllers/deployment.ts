@@ -70,7 +70,7 @@ export class DeploymentController implements Controller {
     if (owner !== null && owner.resource === 'deployments') this.#queue.add(owner.path);
   }
 
-  /** Recreate goes on once the last old pod is gone. */
+  /** Requeues a Deployment with the Recreate strategy when its last pod is deleted. */
   #onPodDelete(pod: Pod): void {
     const owner = controllerOf(pod);
     if (owner === null || owner.resource !== 'replicasets') return;
@@ -109,7 +109,7 @@ export class DeploymentController implements Controller {
     return yield* this.#roll(rollout);
   }
 
-  /** rolloutRolling: up, or down, or tidy; one of them a sync. */
+  /** Each sync either scales up, scales down or cleans up (`rolloutRolling`). */
   *#roll(rollout: Rollout): Sync {
     const found = yield* rollout.findNewSet(true);
     if (found !== '') return found;
@@ -120,7 +120,7 @@ export class DeploymentController implements Controller {
     return rollout.isComplete() ? yield* this.#cleanUp(rollout) : '';
   }
 
-  /** rolloutRecreate: all old ones down, wait until their pods are gone, then the new one. */
+  /** Scales old ReplicaSets to 0, waits for their pods, then scales up (`rolloutRecreate`). */
   *#recreate(rollout: Rollout): Sync {
     const revised = yield* rollout.findNewSet(false);
     if (revised !== '') return revised;
@@ -137,14 +137,14 @@ export class DeploymentController implements Controller {
     return rollout.isComplete() ? yield* this.#cleanUp(rollout) : '';
   }
 
-  /** requeueStuckDeployment: beside a pod that has failed nothing else brings the key back. */
+  /** Requeues at the progress deadline, as no pod event may come (`requeueStuckDeployment`). */
   #requeueStuck({ meta, spec, status }: Deployment): void {
     const { nowNs } = this.#env.sim;
     const leftNs = (status.progressedNs ?? nowNs) + spec.progressDeadlineNs - nowNs;
     if (leftNs >= 0 && leftNs < Infinity) this.#queue.addAfter(meta.path, leftNs + 1e9);
   }
 
-  /** oldPodsRunning: a pod that has not ended, though it may be going. */
+  /** Whether any old pod is active or terminating (`oldPodsRunning`). */
   #oldPodsRun(rollout: Rollout): boolean {
     for (const set of rollout.old) {
       if (set.status.replicas > 0) return true;
@@ -155,7 +155,7 @@ export class DeploymentController implements Controller {
     return false;
   }
 
-  /** cleanupDeployment: history beyond revisionHistoryLimit, oldest first. */
+  /** Deletes the oldest ReplicaSets beyond revisionHistoryLimit (`cleanupDeployment`). */
   *#cleanUp(rollout: Rollout): Sync {
     const { deployment } = rollout;
     const kept = rollout.old.filter((set) => !isBeingDeleted(set));
@@ -172,7 +172,7 @@ export class DeploymentController implements Controller {
     return '';
   }
 
-  /** syncRolloutStatus; a conflict puts the key back. */
+  /** Writes the status if it changed (`syncRolloutStatus`). A conflict requeues the key. */
   *#writeStatus(rollout: Rollout): Sync {
     const { deployment } = rollout;
     const status = rollout.status();

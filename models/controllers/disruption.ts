@@ -29,7 +29,7 @@ import { scaled } from './rolling-update.ts';
 import { SelectedPods } from './selected-pods.ts';
 import { selectorWalkNs } from './walks.ts';
 
-/** DeletionTimeout: a pod that was to go and is still there after so long counts again. */
+/** An evicted pod that is not deleted within this time counts as healthy (`DeletionTimeout`). */
 const DELETION_TIMEOUT_NS = 120e9;
 
 export class DisruptionController implements Controller {
@@ -75,12 +75,12 @@ export class DisruptionController implements Controller {
     if (sameStatus(budget.status, status)) return '';
     const error = yield* perform(this.#client, statusCall(withStatus(budget, status), budget));
     if (error === '' || error === 'Conflict') return error;
-    // failSafe: no evictions until the sync that this write brings about.
+    // Block evictions until the next sync, which this write triggers (`failSafe`).
     const closed = withStatus(budget, { disruptionsAllowed: 0 });
     return yield* perform(this.#client, statusCall(closed, budget));
   }
 
-  /** getExpectedScale: uid and replicas of whoever is in charge of the pod, by its lister. */
+  /** UID and replica count of the pod's top-level controller (`getExpectedScale`). */
   #scaleOf(pod: Pod): Scale | null {
     const owner = controllerOf(pod);
     if (owner === null) return null;
@@ -105,7 +105,7 @@ interface Scale {
   readonly replicas: number;
 }
 
-/** getExpectedPodCount, countHealthyPods, updatePdbStatus. */
+/** Computes a budget's status (getExpectedPodCount, countHealthyPods, updatePdbStatus). */
 export function budgetStatus(
   budget: PodDisruptionBudget,
   all: readonly Pod[],
@@ -140,7 +140,7 @@ export function budgetStatus(
   };
 }
 
-/** buildDisruptedPodMap: who was let go lately, and whose deletion has not been seen. */
+/** Recently evicted pods whose deletion has not been observed (`buildDisruptedPodMap`). */
 function disruptedOf(
   { status }: PodDisruptionBudget,
   pods: readonly Pod[],

@@ -90,7 +90,7 @@ export class EndpointsController implements Controller {
       const object = endpointsOf(this.#env.uids, this.#env.sim.nowNs, service, bytes, data);
       const error = yield* perform(this.#client, createCall(object));
       if (error === '' || error === 'NamespaceTerminating') return '';
-      // The object has no uid yet: repeats are told by the name, which is the service's.
+      // The Endpoints has no UID yet, so record the event on the Service, which has the same name.
       this.#recorder.record(service, 'FailedToCreateEndpoint', error, 'Warning');
       return error;
     }
@@ -115,7 +115,7 @@ export interface EndpointsContents {
   readonly data: Readonly<Record<string, string>>;
 }
 
-/** What a service's Endpoints hold: ready addresses first, terminating pods not at all. */
+/** Summarises a service's addresses as a count and a digest, excluding terminating pods. */
 export function contentsOf(pods: Iterable<Pod>): EndpointsContents {
   let size = 0;
   let ready = 0;

@@ -94,7 +94,7 @@ export class EndpointSliceController implements Controller {
     });
   }
 
-  /** ShouldSync of the tracker: somebody else wrote it, or we did before this life. */
+  /** Requeues the service unless this process wrote the slice (the tracker's `ShouldSync`). */
   #onSlice(slice: EndpointSlice): void {
     if (this.#env.isPreloading) return;
     const written = this.#written.get(slice.service)?.get(slice.meta.uid);
@@ -124,7 +124,7 @@ export class EndpointSliceController implements Controller {
     for (const pod of this.#members.of(key).values()) {
       const endpoint = endpointOf(pod);
       if (endpoint === null) continue;
-      // reconcileByAddressType: the others are written, and the sync fails.
+      // A pod on an unknown node is skipped and fails the sync (`reconcileByAddressType`).
       if (this.#nodes.get(pod.nodeName) === undefined) skipped = 'NodeNotFound';
       else desired.set(pod.meta.uid, endpoint);
     }
@@ -222,7 +222,7 @@ export function sliceOf(
   };
 }
 
-/** ShouldPodBeInEndpoints and podToEndpoint; null = not in. */
+/** Returns a pod's endpoint, or null if it has none (ShouldPodBeInEndpoints, podToEndpoint). */
 export function endpointOf(pod: Pod): Endpoint | null {
   if (isTerminal(pod) || !pod.status.hasIP) return null;
   const terminating = isBeingDeleted(pod);

@@ -29,20 +29,20 @@ import {
 } from '../client-go/index.ts';
 import type { Clock } from '../machine/index.ts';
 
-/** A reconcile: yields delays (ns) and calls; returns '' or the error that puts its key back. */
+/** One reconcile. Yields delays (ns) and calls. Returns '', or an error that requeues the key. */
 export type Sync = Generator<number | Waitable, string, void>;
-/** The same without a result. */
+/** Like `Sync`, with any result type. */
 export type Steps<T = void> = Generator<number | Waitable, T, void>;
 
 export interface QueueOptions {
   /** Work queue's name, as in workqueue_* metrics. */
   readonly name: string;
   readonly workers: number;
-  /** CPU time of one sync, calls and cache reads apart, ns. */
+  /** CPU time of one sync, excluding API calls and cache scans. */
   readonly syncNs: number;
-  /** CPU time of those reads, ns (walks.ts). */
+  /** CPU time of a sync's cache scans (walks.ts). */
   readonly walkNs?: (key: string) => number;
-  /** A key is dropped after so many retries; Infinity = never. */
+  /** Maximum retries before a key is dropped; Infinity = no limit. */
   readonly retriesMax?: number;
   /** Per-item back-off of the queue; client-go's 5 ms to 1000 s where absent. */
   readonly backoffNs?: { readonly first: number; readonly max: number };
@@ -51,39 +51,41 @@ export interface QueueOptions {
 
 export interface ControllerEnvironment {
   readonly sim: Simulation;
-  /** Of the host that the process runs on. */
+  /** The clock of the process's host. */
   readonly clock: Clock;
   readonly constants: Constants;
   readonly metrics: Metrics;
   readonly uids: Uids;
-  /** For the sleeps between tries. */
+  /** Random stream for retry delays. */
   readonly jitter: Stream;
   readonly observer: ClusterObserver;
   readonly scenario: ControllerManagerScenario;
-  /** Of the version of Kubernetes: 35 of 1.35. */
+  /** Kubernetes minor version: 35 for 1.35. */
   readonly minor: number;
-  /** Handlers are being told what a leader that has been running knew before the run began. */
+  /** True while handlers receive the objects that existed before the run began. */
   readonly isPreloading: boolean;
   readonly pods: Informer<'pods'>;
   informer<R extends ResourceName>(resource: R): Informer<R>;
-  /** A client of its own, QPS and burst of the scenario times these factors. */
+  /** Returns the controller's own client. The factors scale the scenario's QPS and burst. */
   client(controller: string, qpsFactor?: number, burstFactor?: number): ApiClient;
-  /** Events of a controller: sent by its own client, and so under its own rate limit. */
+  /** Returns an event recorder that uses `client`, and so shares its rate limit. */
   recorder(client: ApiClient): EventRecorder;
   queue(options: QueueOptions): WorkQueue;
-  /** wait.Until: `pass`, then `periodNs` after its end, and so on, once caches are synced. */
+  /** Repeats `pass` with `periodNs` between runs, once caches are synced (wait.Until). */
   every(name: string, periodNs: number, pass: () => Steps): void;
-  /** A goroutine. */
+  /** Runs `steps` concurrently, like a goroutine. */
   go(name: string, steps: Steps): void;
-  /** A gauge of this process, which is its label `component`; 0 again when the process ends. */
+  /**
+   * Returns a gauge labelled with this process as `component`. It resets when the process exits.
+   */
   gauge(name: string, labels: Labels): Level;
-  /** CPU time on the process, as something to wait for. */
+  /** Yield the result to spend `ns` of CPU time. */
   work(ns: number): Waitable;
   /** Workers of a controller: the scenario's, or the default. */
   workers(controller: string, fallback: number): number;
 }
 
-/** A controller lives by its handlers and queues. */
+/** A controller needs no methods: its constructor registers its handlers and queues. */
 export interface Controller {
   readonly name: string;
 }
@@ -92,14 +94,14 @@ export const INDEX_OWNER = 'controllerUid';
 export const INDEX_NODE = 'nodeName';
 export const INDEX_NAMESPACE = 'namespace';
 
-/** Sends, waits, returns the answer. */
+/** Sends a call and waits for its result. */
 export function* send(client: ApiClient, call: ApiCall): Steps<ApiResult> {
   const pending = client.start(call);
   yield pending;
-  return pending.result as ApiResult; // Woken means answered.
+  return pending.result as ApiResult; // The result is set before the wake-up.
 }
 
-/** Sends and returns the error: '' where it went well. */
+/** Sends a call and returns its error, or '' on success. */
 export function* perform(client: ApiClient, call: ApiCall): Sync {
   return errorOf(yield* send(client, call));
 }
@@ -110,20 +112,20 @@ export function errorOf(result: ApiResult): string {
   return result.reason === '' ? `HTTP ${result.code}` : result.reason;
 }
 
-/** All at once, each in its own goroutine; returns the answers in order. */
+/** Sends the calls concurrently and returns their results in order. */
 export function* sendAll(client: ApiClient, calls: readonly ApiCall[]): Steps<ApiResult[]> {
   const pending = calls.map((call) => client.start(call));
   const results: ApiResult[] = [];
   for (const call of pending) {
     yield call;
-    results.push(call.result as ApiResult); // Woken means answered.
+    results.push(call.result as ApiResult); // The result is set before the wake-up.
   }
   return results;
 }
 
 export function createCall(object: KubeObject): ApiCall {
   const { resource, meta } = object;
-  // Who follows an owner sees what is made for it.
+  // A trace of the owner includes the creation of its dependents.
   const aboutUid = controllerOf(object)?.uid ?? meta.uid;
   return { verb: 'create', resource, namespace: meta.namespace, object, aboutUid };
 }

@@ -17,7 +17,7 @@ interface Expected {
 export class Expectations {
   readonly #byKey = new Map<string, Expected>();
 
-  /** SatisfiedExpectations: nothing is outstanding, it is long ago, or nothing was ever asked. */
+  /** True if the expectations are met, expired or absent (`SatisfiedExpectations`). */
   satisfied(key: string, nowNs: number): boolean {
     const expected = this.#byKey.get(key);
     if (expected === undefined) return true;
@@ -33,7 +33,7 @@ export class Expectations {
     this.#byKey.set(key, { adds: 0, deletions: new Set(uids), sinceNs: nowNs });
   }
 
-  /** Both at once (daemon set, job). */
+  /** Expects both creations and deletions. */
   expect(key: string, creations: number, uids: Iterable<number>, nowNs: number): void {
     this.#byKey.set(key, { adds: creations, deletions: new Set(uids), sinceNs: nowNs });
   }

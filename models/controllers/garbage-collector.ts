@@ -45,7 +45,7 @@ interface Owners {
 
 interface NodeQueue {
   readonly keys: WorkQueue;
-  /** What waits in it, by its uid: a node may have left the graph meanwhile. */
+  /** Queued graph nodes by UID, kept here because they may leave the graph meanwhile. */
   readonly nodes: Map<string, GcNode>;
 }
 
@@ -77,7 +77,7 @@ export class GarbageCollector implements Controller {
     function* sync(key: string): Sync {
       const node = nodes.get(key);
       if (node === undefined) return '';
-      // Before the attempt: it may be added again meanwhile.
+      // Delete the entry first, because it may be added again during the attempt.
       nodes.delete(key);
       const error = yield* attempt(node);
       if (error !== '' && !nodes.has(key)) nodes.set(key, node);
@@ -101,23 +101,23 @@ export class GarbageCollector implements Controller {
   }
 
   #enqueue(queue: NodeQueue, node: GcNode): void {
-    // A cluster that has been running knows its owners: all caches fill within the first instant.
+    // At time 0 the caches are still being preloaded, so an unseen owner needs no lookup.
     if (node.virtual && this.#env.sim.nowNs === 0) return;
     const key = String(node.uid);
     queue.nodes.set(key, node);
     queue.keys.add(key);
   }
 
-  /** attemptToDeleteWorker. */
+  /** Processes one item of the delete queue (`attemptToDeleteWorker`). */
   *#delete(node: GcNode): Sync {
     if (node.virtual && this.graph.get(node.uid) !== node) return '';
     const error = yield* this.#attempt(node);
     if (error !== '') return error;
-    // Not yet seen by its informer: look again later.
+    // Retry later if no informer has seen the object yet.
     return node.virtual && this.graph.get(node.uid) === node ? 'NotObserved' : '';
   }
 
-  /** attemptToDeleteItem. */
+  /** Reads an object and deletes it if its owners are gone (`attemptToDeleteItem`). */
   *#attempt(node: GcNode): Sync {
     if (node.beingDeleted && !node.deletingDependents) return '';
     const result = yield* send(this.#client, getCall(node.resource, node.path));
@@ -125,7 +125,7 @@ export class GarbageCollector implements Controller {
     const latest = result.object;
     if (error !== '' && error !== 'NotFound') return error;
     if (latest === null || error === 'NotFound' || latest.meta.uid !== node.uid) {
-      // enqueueVirtualDeleteEvent.
+      // The object no longer exists (`enqueueVirtualDeleteEvent`).
       this.graph.remove(node.uid);
       return '';
     }
@@ -168,7 +168,7 @@ export class GarbageCollector implements Controller {
     if (waiting.length > 0 && dependents > 0) {
       for (const dependent of node.dependents!.values()) {
         if (!dependent.deletingDependents) continue;
-        // A circle of owners that all wait for each other: let go of it here.
+        // Break a possible cycle of owners that wait for each other.
         const unblocked = yield* this.#patchOwners(latest, (o) => ({
           ...o,
           blockOwnerDeletion: false,
@@ -190,7 +190,7 @@ export class GarbageCollector implements Controller {
     return error === 'NotFound' ? '' : error;
   }
 
-  /** processDeletingDependentsItem: its dependents go first. */
+  /** Deletes blocking dependents, then removes the finalizer (`processDeletingDependentsItem`). */
   *#finishForeground(node: GcNode, latest: KubeObject): Sync {
     const blocking = this.graph.blockingDependents(node);
     if (blocking.length === 0) return yield* this.#dropFinalizer(latest, FINALIZER_FOREGROUND);
@@ -200,7 +200,7 @@ export class GarbageCollector implements Controller {
     return '';
   }
 
-  /** attemptToOrphanWorker: dependents lose their owner, then it may go. */
+  /** Removes the dependents' owner references, then the finalizer (`attemptToOrphanWorker`). */
   *#orphan(node: GcNode): Sync {
     const calls: ApiCall[] = [];
     for (const dependent of node.dependents?.values() ?? []) {
@@ -247,7 +247,7 @@ export class GarbageCollector implements Controller {
   }
 }
 
-/** It is in foreground deletion: its dependents are to go before it. */
+/** Whether the owner is in foreground deletion, waiting for its dependents. */
 function isWaiting(owner: KubeObject): boolean {
   const { meta } = owner;
   return !Number.isNaN(meta.deletedNs) && meta.finalizers.includes(FINALIZER_FOREGROUND);

@@ -22,7 +22,7 @@ export interface GcNode {
   owners: readonly OwnerReference[];
   /** By uid; null while there are none. */
   dependents: Map<number, GcNode> | null;
-  /** It waits in foreground deletion until its dependents are gone. */
+  /** The object is in foreground deletion, waiting for its dependents. */
   deletingDependents: boolean;
   beingDeleted: boolean;
   /** Never seen by an informer. */
@@ -152,7 +152,7 @@ export class GcGraph {
     node.owners = owners;
     this.#addToOwners(node, added);
     this.#removeFromOwners(node, removed);
-    // addUnblockedOwnersToDeleteQueue: an owner that no longer waits for this one may go.
+    // Requeue owners that this object no longer blocks (`addUnblockedOwnersToDeleteQueue`).
     for (const old of before) {
       if (!old.blockOwnerDeletion) continue;
       const now = owners.find((n) => n.uid === old.uid);

@@ -40,9 +40,9 @@ import { listerNs } from './walks.ts';
 const CPU_INITIALIZATION_NS = 300e9;
 /** --horizontal-pod-autoscaler-initial-readiness-delay. */
 const INITIAL_READINESS_NS = 30e9;
-/** metrics-server's --metric-resolution as it is deployed: a sample is over so long. */
+/** Duration of one sample: --metric-resolution in metrics-server's standard manifest. */
 const METRICS_WINDOW_NS = 15e9;
-/** calculateScaleUpLimit, where nothing is said of behaviour. */
+/** Scale-up limits of an HPA without `behavior` (`calculateScaleUpLimit`). */
 const SCALE_UP_MINIMUM = 4;
 const SCALE_UP_FACTOR = 2;
 const SCALE_PATCH_BYTES = 300;
@@ -91,7 +91,7 @@ export class HorizontalController implements Controller {
     });
     const { hpaSyncPeriodNs } = env.scenario;
     this.#scalers.addHandlers({
-      // A queue of fixed interval: a new one waits a period too.
+      // The real queue has a fixed delay, so a new HPA also waits one period.
       onAdd: (scaler) => this.#queue.addAfter(scaler.meta.path, hpaSyncPeriodNs),
       onDelete: (scaler) => this.#recommended.delete(scaler.meta.path),
     });
@@ -101,7 +101,7 @@ export class HorizontalController implements Controller {
     const scaler = this.#scalers.get(key);
     if (scaler === undefined || isBeingDeleted(scaler)) return '';
     this.#queue.addAfter(key, this.#env.scenario.hpaSyncPeriodNs);
-    // Errors are events; the next try is the next period's.
+    // Errors are not retried before the next period.
     yield* this.#reconcile(key, scaler);
     return '';
   }
@@ -114,7 +114,7 @@ export class HorizontalController implements Controller {
       this.#recorder.record(scaler, 'FailedGetScale', '', 'Warning');
       return errorOf(scale);
     }
-    const object = scale.object as Scalable; // Whatever can be scaled has these.
+    const object = scale.object as Scalable;
     const current = object.spec.replicas;
     // recordInitialRecommendation: nothing shrinks in the first window.
     if (!this.#recommended.has(key)) {
@@ -123,7 +123,7 @@ export class HorizontalController implements Controller {
     let desired = current;
     let sampledNs: number | undefined;
     if (current > maxReplicas) desired = maxReplicas;
-    // What was scaled to nothing stays so: autoscaling is off (ScalingDisabled).
+    // A workload with 0 replicas is not autoscaled (ScalingDisabled).
     else if (current > 0 && current < minReplicas) desired = minReplicas;
     else if (current > 0) {
       if ((yield* this.#askMetrics(scaler, object.spec.selector)) !== '') {
@@ -156,7 +156,7 @@ export class HorizontalController implements Controller {
     return yield* this.#writeStatus(scaler, status);
   }
 
-  /** updateStatusIfNeeded. */
+  /** Writes the status if it changed (`updateStatusIfNeeded`). */
   *#writeStatus(
     scaler: HorizontalPodAutoscaler,
     change: Partial<HorizontalPodAutoscaler['status']>,
@@ -169,7 +169,7 @@ export class HorizontalController implements Controller {
     return same ? '' : yield* perform(this.#client, statusCall(next, scaler));
   }
 
-  /** metrics-server says what pods use, where it answers; without it nothing is scaled. */
+  /** Queries metrics-server. If the query fails, the workload is not scaled. */
   *#askMetrics(scaler: HorizontalPodAutoscaler, labelSelector: LabelSelector): Sync {
     const usage = yield* send(this.#metricsClient, {
       verb: 'list',
@@ -183,7 +183,7 @@ export class HorizontalController implements Controller {
     return errorOf(usage);
   }
 
-  /** metrics-server has what it scrapes from kubelets: nothing of a node that is lost. */
+  /** Returns the pods' CPU usage. Pods on unreachable nodes have no metrics. */
   #usageOf({ spec: { cpuDemandMilli } }: HorizontalPodAutoscaler, pods: readonly Pod[]): CpuUsage {
     const usage = cpuDemandMilli === undefined ? this.#usage : sharedUsage(cpuDemandMilli, pods);
     return (pod, nowNs) => {
@@ -218,7 +218,7 @@ export class HorizontalController implements Controller {
     const kept = window.filter((entry) => entry.atNs > fromNs);
     kept.push({ atNs: sim.nowNs, replicas });
     this.#recommended.set(key, kept);
-    // stabilizeRecommendation: the highest of the window, also where it is above the present size.
+    // Use the window's highest recommendation, even above `current` (`stabilizeRecommendation`).
     let stable = replicas;
     for (const entry of kept) stable = Math.max(stable, entry.replicas);
     const limit = Math.max(SCALE_UP_FACTOR * current, SCALE_UP_MINIMUM);
@@ -227,12 +227,14 @@ export class HorizontalController implements Controller {
 }
 
 export interface UtilizationTarget {
-  /** Of the requested CPU: a fraction. */
+  /** Target usage as a fraction of the requested CPU. */
   readonly utilization: number;
   readonly tolerance: number;
 }
 
-/** GetResourceReplicas: pods without metrics count for the cautious side. */
+/**
+ * Computes the desired replicas. Pods without metrics dampen the change (`GetResourceReplicas`).
+ */
 export function calculateReplicas(
   current: number,
   pods: readonly Pod[],
@@ -263,8 +265,8 @@ export function calculateReplicas(
     if (Math.abs(1 - ratio) <= target.tolerance) return { replicas: current, ratio };
     return { replicas: Math.ceil(ratio * measured.length), ratio };
   }
-  // Missing ones use all they request when shrinking (`fallbackUtilization`), nothing when growing,
-  // as unready ones do.
+  // On scale-down, pods without metrics count as using their full request (`fallbackUtilization`).
+  // On scale-up, they and unready pods count as idle.
   for (const pod of missing) {
     const { cpuMilli } = pod.spec.requests;
     sum.request += cpuMilli;
@@ -279,21 +281,21 @@ export function calculateReplicas(
   return { replicas: wrong ? current : replicas, ratio: adjusted };
 }
 
-/** metrics/utilization.go `GetResourceUtilizationRatio`: of whole milli-cores, whole percent. */
+/** Usage over target, in whole percent (metrics/utilization.go `GetResourceUtilizationRatio`). */
 function usageRatio(sum: { usage: number; request: number }, target: UtilizationTarget): number {
   const percent = Math.floor((Math.round(sum.usage) * 100) / sum.request);
   return percent / Math.round(target.utilization * 100);
 }
 
-/** groupPods: not yet to be believed, as it has just started. */
+/** Whether a pod's CPU sample is ignored because the pod is still starting (`groupPods`). */
 function isUnready(pod: Pod, nowNs: number): boolean {
   if (Number.isNaN(pod.status.startNs)) return true;
   const ageNs = nowNs - pod.status.startNs;
   if (ageNs < CPU_INITIALIZATION_NS) {
-    // Its sample must be all of the time since it became ready.
+    // The whole sample window must be after the pod became ready.
     return !pod.status.ready || lastSampleNs(nowNs) < pod.status.readySinceNs + METRICS_WINDOW_NS;
   }
-  // Later only one that has never been ready, or not for long (replica_calculator.go `groupPods`).
+  // After that, ignore only pods that never became ready (replica_calculator.go `groupPods`).
   const { ready, readySinceNs, startNs } = pod.status;
   return !ready && !(readySinceNs >= startNs + INITIAL_READINESS_NS);
 }
@@ -302,12 +304,12 @@ function lastSampleNs(nowNs: number): number {
   return nowNs - (nowNs % METRICS_WINDOW_NS);
 }
 
-/** Not of containers that are down. */
+/** Only pods with running containers have metrics. */
 function hasMetrics({ status }: Pod): boolean {
   return status.phase === 'Running' && status.reason !== 'CrashLoopBackOff';
 }
 
-/** Requests go to the pods that are ready, to each as many. */
+/** Divides the CPU demand equally among the ready pods. */
 function sharedUsage(demandMilli: number, pods: readonly Pod[]): CpuUsage {
   const ready = pods.filter((pod) => pod.status.ready && !isBeingDeleted(pod)).length;
   return (pod) => {
@@ -316,7 +318,7 @@ function sharedUsage(demandMilli: number, pods: readonly Pod[]): CpuUsage {
   };
 }
 
-/** The stand-in of metrics-server: what running containers are said to use. */
+/** The default pod CPU usage: the sum of its containers' configured usage. */
 export function declaredUsage(pod: Pod): number {
   if (!hasMetrics(pod)) return Number.NaN;
   let milli = 0;

@@ -16,7 +16,7 @@ const BACKOFF_MAX_NS = 600e9;
 export interface JobPods {
   readonly active: Pod[];
   readonly ready: number;
-  /** Ended, with their finalizer still on, and not among the uncounted. */
+  /** Finished pods that still have the finalizer and are not in `status.uncounted`. */
   readonly ended: Pod[];
 }
 
@@ -39,7 +39,7 @@ export function sortPods(job: Job, pods: Iterable<Pod>): JobPods {
   return { active, ready, ended };
 }
 
-/** One that is deleted before it ended counts as failed. */
+/** A pod that is deleted before it finishes counts as ended and failed. */
 export function hasEnded(pod: Pod): boolean {
   return !isActive(pod);
 }
@@ -48,13 +48,13 @@ export function hasSucceeded(pod: Pod): boolean {
   return pod.status.phase === 'Succeeded';
 }
 
-/** -1 where it has none. */
+/** The pod's completion index; -1 if none. */
 export function indexOf(pod: Pod): number {
   const label = pod.meta.labels[INDEX_LABEL];
   return label === undefined ? -1 : Number(label);
 }
 
-/** firstPendingIndexes: the lowest ones that nobody has done or is doing. */
+/** The lowest indexes that are neither completed nor active (`firstPendingIndexes`). */
 export function pendingIndexes(job: Job, active: readonly Pod[], count: number): number[] {
   const taken = new Set(job.status.completedIndexes ?? []);
   for (const pod of active) taken.add(indexOf(pod));
@@ -65,7 +65,7 @@ export function pendingIndexes(job: Job, active: readonly Pod[], count: number):
   return indexes;
 }
 
-/** The status as it will be when these pods and its uncounted ones have been counted. */
+/** Returns the Job's status with `ended` and its uncounted pods added to the counts. */
 export function withEnded({ spec, status }: Job, ended: readonly Pod[]): Job['status'] {
   const successes = ended.filter(hasSucceeded);
   const { uncounted } = status;
@@ -79,7 +79,7 @@ export function withEnded({ spec, status }: Job, ended: readonly Pod[]): Job['st
   return { ...status, succeeded: completedIndexes.length, failed, completedIndexes };
 }
 
-/** Since the last success. */
+/** Pod failures since the last success. */
 export interface Failures {
   readonly count: number;
   readonly lastNs: number;
@@ -108,7 +108,7 @@ export function backoffLeft(failures: number, lastFailureNs: number, nowNs: numb
   return Math.max(0, Math.min(waitNs, BACKOFF_MAX_NS) - (nowNs - lastFailureNs));
 }
 
-/** A deleted pod that never ended holds its node until its kubelet is through. */
+/** Whether a pod is being deleted and has not yet reached a terminal phase. */
 export function isTerminating(pod: Pod): boolean {
   return isBeingDeleted(pod) && pod.status.phase !== 'Succeeded' && pod.status.phase !== 'Failed';
 }

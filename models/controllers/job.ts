@@ -60,7 +60,7 @@ const UNCOUNTED_MAX = 500;
 const BATCH_NS = 1e9;
 const API_BACKOFF = { first: 1e9, max: 60e9 };
 const FINALIZER_PATCH_BYTES = 150;
-/** A uid in a status. */
+/** Size of one UID in a Job's status. */
 const UID_BYTES = 38;
 /** Complete and Failed wait until no pod is terminating (enactJobFinished, kubernetes#125510). */
 const AWAITS_PODS_SINCE = 31;
@@ -143,7 +143,7 @@ export class JobController implements Controller {
     this.#queue.addAfter(owner.path, BATCH_NS);
   }
 
-  /** syncOrphanPod: its job is gone, so nobody else takes the finalizer off. */
+  /** Removes the finalizer from a pod whose Job is gone (`syncOrphanPod`). */
   *#releaseOrphan(path: string): Sync {
     const pod = this.#env.pods.get(path);
     if (pod === undefined || !pod.meta.finalizers.includes(JOB_FINALIZER)) return '';
@@ -197,14 +197,14 @@ export class JobController implements Controller {
     return error;
   }
 
-  /** newBackoffRecord; it is kept when a status write has counted these pods. */
+  /** Back-off state including `ended`. It is stored after the status write (`newBackoffRecord`). */
   #failuresWith(key: string, ended: readonly Pod[]): Failures {
     return afterFailures(this.#failures.get(key) ?? NO_FAILURES, ended, this.#env.sim.nowNs);
   }
 
   /**
-   * trackJobStatusAndRemoveFinalizers: the uids are written down, then the finalizers go, then the
-   * pods are counted, in the status write of the sync's end.
+   * Records finished pods' UIDs in the status, removes their finalizers, then returns the new
+   * counts for the sync's final status write (`trackJobStatusAndRemoveFinalizers`).
    */
   *#count(
     job: Job,
@@ -233,7 +233,7 @@ export class JobController implements Controller {
       const written = { ...withStatus(job, { uncounted, completedIndexes }) };
       const result = yield* send(this.#client, statusCall(withUids(written, batch.length), job));
       if (errorOf(result) !== '') return { error: errorOf(result), status: job.status, latest };
-      latest = result.object as Job; // What was sent, as stored.
+      latest = result.object as Job;
       this.#failures.set(job.meta.path, this.#failuresWith(job.meta.path, batch));
     }
     const all = new Set([...uncounted.succeeded, ...uncounted.failed]);
@@ -275,7 +275,7 @@ export class JobController implements Controller {
     if (status.failing !== undefined) return status.failing;
     if (status.failed > backoffLimit) return 'BackoffLimitExceeded';
     if (template.spec.restartPolicy === 'OnFailure') {
-      // pastBackoffLimitOnFailure
+      // Container restarts count against the limit (`pastBackoffLimitOnFailure`).
       const restarts = active.reduce((sum, pod) => sum + pod.status.restarts, 0);
       if (restarts > 0 && restarts >= backoffLimit) return 'BackoffLimitExceeded';
     }
@@ -291,7 +291,7 @@ export class JobController implements Controller {
     return status.succeeded >= job.spec.completions ? 'Complete' : '';
   }
 
-  /** manageJob. */
+  /** Creates or deletes pods to reach the desired number of active pods (`manageJob`). */
   *#manage(
     key: string,
     job: Job,
@@ -333,14 +333,16 @@ export class JobController implements Controller {
     return pods;
   }
 
-  /** deleteJobPods: without their finalizer, so that they are not counted as failed. */
+  /**
+   * Removes finalizers, then deletes the pods, so they do not count as failed (`deleteJobPods`).
+   */
   *#remove(key: string, job: Job, pods: readonly Pod[]): Sync {
     if (pods.length === 0) return '';
     yield* sendAll(this.#client, pods.map(releaseCall));
     return yield* this.#delete(key, job, pods);
   }
 
-  /** deleteActivePods: those that have their finalizer are counted as failed when they are seen. */
+  /** Deletes pods. Those that keep their finalizer later count as failed (`deleteActivePods`). */
   *#delete(key: string, job: Job, pods: readonly Pod[]): Sync {
     if (pods.length === 0) return '';
     const removed = pods.map((pod) => pod.meta.uid);

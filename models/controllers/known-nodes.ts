@@ -15,14 +15,14 @@ import { type Health, newHealth } from './node-health.ts';
 export interface KnownNode {
   readonly name: string;
   readonly health: Health;
-  /** Its newest version. */
+  /** The latest cached version of the node. */
   node: Node;
   zone: string;
-  /** renewTime of its lease, or of one that renews it as well; -Infinity: it has none. */
+  /** renewTime of the node's lease, or of a group lease that covers it; -Infinity if none. */
   renewNs: number;
-  /** The version that was healthy and without taints at the last look; null: it was not. */
+  /** The node version that the last check found healthy and untainted; otherwise null. */
   quiet: Node | null;
-  /** Whom its lease renewed last besides itself. */
+  /** Cached list of the other nodes that this node's lease renews. */
   led: Led | null;
 }
 
@@ -34,7 +34,7 @@ interface Led {
 export interface KnownNodesLinks {
   readonly nodes: Informer<'nodes'>;
   readonly leases: Informer<'leases'>;
-  /** The zone of a node, which may be new; always the same string for one zone. */
+  /** Returns a node's zone, registering it if new. Each zone has one interned string. */
   readonly zoneOf: (node: Node) => string;
   readonly came: (node: Node) => void;
   readonly gone: (known: KnownNode) => void;
@@ -44,7 +44,7 @@ export class KnownNodes {
   readonly #links: KnownNodesLinks;
   readonly #byName = new Map<string, KnownNode>();
   #inOrder: readonly KnownNode[] = [];
-  /** Nodes came, went or changed their labels since `classify`. */
+  /** Whether nodes were added, deleted or relabelled since `classify`. */
   #isDirty = true;
 
   constructor(links: KnownNodesLinks) {
@@ -70,7 +70,7 @@ export class KnownNodes {
     return this.#byName.get(name);
   }
 
-  /** As of the last `classify`, in the order of the cache. */
+  /** The nodes as of the last `classify`, in cache order. */
   values(): readonly KnownNode[] {
     return this.#inOrder;
   }
@@ -80,7 +80,7 @@ export class KnownNodes {
     return this.#links.leases.resourceVersion;
   }
 
-  /** The lease that renews a node: its own, or that of the first of its cohort. */
+  /** The lease that renews a node: its own, or that of the node that represents its group. */
   leasePathOf(name: string): string {
     const { leases } = this.#links;
     const own = `${LEASE_NAMESPACE}/${name}`;
@@ -88,7 +88,7 @@ export class KnownNodes {
     return leader?.cohort?.renews.has(name) === true ? leader.meta.path : own;
   }
 
-  /** classifyNodes: new ones get a zone, gone ones are forgotten. */
+  /** Registers new nodes, assigns zones and forgets deleted nodes (`classifyNodes`). */
   classify(): void {
     if (!this.#isDirty) return;
     this.#isDirty = false;

@@ -27,12 +27,12 @@ export class LeaseBreaker {
     return this.#known.leasesVersion < this.#awaitedVersion;
   }
 
-  /** Whether the API, too, knows of no later renewal; false where it does not answer. */
+  /** Whether a live read confirms that the lease was not renewed. False if the read fails. */
   *confirms({ name, health }: KnownNode): Steps<boolean> {
     if (this.isOpen) return false;
     const result = yield* send(this.#client, getCall('leases', this.#known.leasePathOf(name)));
     if (errorOf(result) !== '') return errorOf(result) === 'NotFound';
-    const live = result.object as Lease; // What was asked for.
+    const live = result.object as Lease;
     if (live.renewNs <= health.renewNs) return true;
     this.#awaitedVersion = Math.max(this.#awaitedVersion, live.resourceVersion);
     return false;

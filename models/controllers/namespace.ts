@@ -46,7 +46,7 @@ const BURST_FACTOR = 100;
 /** namespaceDeletionGracePeriod; nsControllerRateLimiter. */
 const GRACE_NS = 5e9;
 const BACKOFF = { first: 5e6, max: 60e9 };
-/** finalizerEstimateSeconds. */
+/** Estimated time for finalizers to finish (`finalizerEstimateSeconds`). */
 const FINALIZERS_NS = 15e9;
 /** OrderedNamespaceDeletion (KEP-5080): the rest is deleted when the pods are gone. */
 const PODS_FIRST_SINCE = 33;
@@ -57,12 +57,12 @@ const DISCOVERY: ApiCall = {
   subresource: 'metrics.k8s.io',
 };
 
-/** What a pass has left, of one type or of all. */
+/** The objects that remain after a deletion pass, for one resource or for all. */
 interface Left {
   readonly error: string;
-  /** The estimate of how long it will take. */
+  /** Estimated time until they are gone. */
   readonly waitNs: number;
-  /** Types and their numbers, in words; '' = nothing. */
+  /** Remaining resources and their counts, as text; '' if none. */
   readonly remaining: string;
 }
 
@@ -84,7 +84,7 @@ export class NamespaceController implements Controller {
       backoffNs: BACKOFF,
       sync: (key) => this.#sync(key),
     });
-    // Only what is going; a little later, so that HA API servers have all seen it.
+    // Queue terminating namespaces after a delay, so that all API servers have seen the deletion.
     const look = (namespace: Namespace) => {
       if (isBeingDeleted(namespace)) this.#queue.addAfter(namespace.meta.path, GRACE_NS);
     };
@@ -96,13 +96,13 @@ export class NamespaceController implements Controller {
     if (cached === undefined || !isBeingDeleted(cached)) return '';
     const read = yield* send(this.#client, getCall('namespaces', key));
     if (errorOf(read) !== '') return errorOf(read) === 'NotFound' ? '' : errorOf(read);
-    const latest = read.object as Namespace; // What was asked for.
+    const latest = read.object as Namespace;
     if (!isBeingDeleted(latest) || !latest.meta.finalizers.includes(FINALIZER)) return '';
     const left = yield* this.#deleteAllContent(latest);
     const namespace = yield* this.#writeConditions(latest, `${left.error} ${left.remaining}`);
     if (left.error !== '') return left.error;
     if (left.waitNs > 0) {
-      // ResourcesRemainingError: half of the estimate and a second.
+      // Retry after half of the estimate plus 1 s (`ResourcesRemainingError`).
       this.#queue.addAfter(key, Math.floor(left.waitNs / 2) + 1e9);
       return '';
     }
@@ -114,22 +114,22 @@ export class NamespaceController implements Controller {
     return error === 'NotFound' ? '' : error;
   }
 
-  /** Its latest version; a write that fails is not tried again. */
+  /** Writes changed conditions, without retries. Returns the latest known namespace. */
   *#writeConditions(namespace: Namespace, conditions: string): Steps<Namespace> {
     if (conditions === namespace.conditions) return namespace;
     const next: Namespace = { ...namespace, resourceVersion: 0, conditions };
     const result = yield* send(this.#client, statusCall(next, namespace));
-    return errorOf(result) === '' ? (result.object as Namespace) : namespace; // As stored.
+    return errorOf(result) === '' ? (result.object as Namespace) : namespace;
   }
 
-  /** deleteAllContent: type after type, pods first. An error is kept, and the rest goes on. */
+  /** Deletes each resource in turn, pods first, continuing after errors (`deleteAllContent`). */
   *#deleteAllContent(namespace: Namespace): Steps<Left> {
     const discovery = errorOf(yield* send(this.#client, DISCOVERY));
     const pods = yield* this.#deleteAll(namespace, 'pods');
     let { waitNs, remaining } = pods;
     let error = pods.error || discovery;
     if (remaining !== '' && this.#env.minor >= PODS_FIRST_SINCE) {
-      // Here the conditions do not say how many.
+      // In this case the conditions omit the number of pods.
       return { error, waitNs, remaining: 'pods' };
     }
     for (const { name, namespaced } of resourceInfos) {

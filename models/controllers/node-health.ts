@@ -8,28 +8,28 @@
  */
 import type { ConditionStatus, Node, NodeConditions } from '../../spec/objects/index.ts';
 
-/** What is known of one node. */
+/** Heartbeat state of one node. */
 export interface Health {
-  /** Last sign of life, by our clock. */
+  /** When the last heartbeat was observed, by the controller's clock. */
   probeNs: number;
-  /** renewTime of the lease, as it was at the last look. */
+  /** The lease's renewTime at the last check. */
   renewNs: number;
-  /** As they were at the last look; null before the first. */
+  /** The node's conditions at the last check; null before the first. */
   conditions: NodeConditions | null;
 }
 
 export interface HealthVerdict {
-  /** Ready as it is in the object. */
+  /** The Ready condition in the Node object. */
   readonly observed: ConditionStatus;
-  /** Ready as we see it now. */
+  /** The Ready condition that the controller has determined. */
   readonly current: ConditionStatus;
-  /** No sign of life for longer than its grace. */
+  /** No heartbeat was observed within the grace period. */
   readonly isOverdue: boolean;
-  /** To be written; null where nothing changes. */
+  /** Conditions to write; null if unchanged. */
   readonly conditions: NodeConditions | null;
 }
 
-/** What most looks find. */
+/** The usual result, shared to avoid allocations. */
 const HEALTHY: HealthVerdict = Object.freeze({
   observed: 'True',
   current: 'True',
@@ -42,8 +42,8 @@ export function newHealth(): Health {
 }
 
 /**
- * One look at a node, whose lease was last renewed at `renewNs` (-Infinity: it has none); the
- * start-up grace holds while it has never posted a status.
+ * Checks the health of a node whose lease was renewed at `renewNs` (-Infinity if it has no lease).
+ * The startup grace period applies until the node first posts a status.
  */
 export function lookAt(
   health: Health,
@@ -55,7 +55,7 @@ export function lookAt(
   const { conditions } = node.status;
   const observed = conditions.ready;
   const neverReported = observed === 'Unknown' && !isReported(node);
-  // lastHeartbeatTime or lastTransitionTime moved: a kubelet's write carries other conditions.
+  // Changed conditions count as a heartbeat, like lastHeartbeatTime or lastTransitionTime.
   if (health.conditions === null) health.probeNs = neverReported ? node.meta.createdNs : nowNs;
   else if (!sameConditions(conditions, health.conditions)) health.probeNs = nowNs;
   seeRenewal(health, renewNs, nowNs);
@@ -76,7 +76,7 @@ export function lookAt(
   return { observed, current: 'Unknown', isOverdue: true, conditions: isNews ? changed : null };
 }
 
-/** A renewal since the last look is a sign of life. */
+/** Counts a lease renewal since the last check as a heartbeat. */
 export function seeRenewal(health: Health, renewNs: number, nowNs: number): void {
   if (renewNs <= health.renewNs) return;
   health.probeNs = nowNs;
@@ -88,7 +88,7 @@ export interface Grace {
   readonly startupNs: number;
 }
 
-/** A kubelet has written a status: it knows what it has. */
+/** Whether the kubelet has posted a status, which sets the node's capacity. */
 function isReported(node: Node): boolean {
   return node.status.capacity.cpuMilli > 0;
 }

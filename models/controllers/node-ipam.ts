@@ -68,14 +68,14 @@ export class NodeIpamController implements Controller {
       const result = yield* send(this.#client, { ...call, uid: node.meta.uid });
       error = errorOf(result);
       if (error === '') {
-        // It had one already, which our cache did not show yet.
-        const stored = result.object as Node; // The node as stored.
+        // Free the range if the node already had a CIDR that the cache did not show.
+        const stored = result.object as Node;
         if (stored.spec.podCIDR !== podCIDR) this.#taken.delete(number);
         return '';
       }
     }
     this.#recorder.record(node, 'CIDRAssignmentFailed');
-    // A timeout may have gone through: then the range stays taken.
+    // A patch that timed out may have succeeded, so its range stays allocated.
     if (error !== 'Timeout' && error !== 'ClientTimeout') this.#taken.delete(number);
     return error === 'NotFound' ? '' : error;
   }
@@ -96,7 +96,7 @@ export function rangeName(number: number): string {
   return `10.${(number >> 8) & 255}.${number & 255}.0/24`;
 }
 
-/** -1 where it is none of ours. */
+/** The inverse of `rangeName`; -1 for any other CIDR. */
 export function rangeNumber(podCIDR: string): number {
   const match = /^10\.(\d+)\.(\d+)\.0\/24$/.exec(podCIDR);
   return match === null ? -1 : Number(match[1]) * 256 + Number(match[2]);

@@ -58,7 +58,7 @@ const LEASE_BREAKER_SINCE = 37;
 
 interface Finding {
   readonly known: KnownNode;
-  /** Its version that was looked at. */
+  /** The version of the node that was checked. */
   readonly node: Node;
   readonly verdict: HealthVerdict;
 }
@@ -75,7 +75,7 @@ export class NodeLifecycleController implements Controller {
   readonly #queue: WorkQueue;
   /** Nodes whose pods could not all be marked not ready. */
   readonly #podsToRetry = new Set<string>();
-  /** Uids of nodes that a leader which has been running registered long ago; until a pass. */
+  /** UIDs of nodes that predate the run, which get no RegisteredNode event. */
   readonly #registered = new Set<number>();
   readonly #nodeNs: number;
 
@@ -107,7 +107,7 @@ export class NodeLifecycleController implements Controller {
       syncNs: this.#nodeNs,
       sync: (key) => this.#taintNoSchedule(key),
     });
-    // Most updates change no taint: they are not even queued.
+    // Queue only nodes whose taints need to change.
     const look = (node: Node) => {
       if (scheduleTaintChange(node) !== null) this.#queue.add(node.meta.name);
     };
@@ -120,7 +120,7 @@ export class NodeLifecycleController implements Controller {
     env.every('node-lifecycle/taint', TAINT_PERIOD_NS, () => this.#taintNoExecute());
   }
 
-  /** monitorNodeHealth. */
+  /** Checks the health of all nodes (`monitorNodeHealth`). */
   *#monitor(): Steps {
     const env = this.#env;
     this.#known.classify();
@@ -140,7 +140,7 @@ export class NodeLifecycleController implements Controller {
     yield* this.#handleDisruption();
   }
 
-  /** Nothing but the renewal of its lease has happened since a look that found nothing to do. */
+  /** Fast path: the node was healthy, is unchanged, and its lease is current. */
   #isQuiet({ quiet, node, health, renewNs }: KnownNode, { monitorNs }: Grace): boolean {
     if (quiet !== node || this.#podsToRetry.size > 0) return false;
     const { nowNs } = this.#env.sim;
@@ -179,7 +179,7 @@ export class NodeLifecycleController implements Controller {
     if (verdict.isOverdue) {
       if (this.#breaker !== null && !(yield* this.#breaker.confirms(known))) return;
       const { conditions } = verdict;
-      // monitorNodeHealth skips a node whose update has failed: its zone is without it.
+      // As in monitorNodeHealth, a node whose update failed is not counted in its zone.
       if (conditions !== null && !(yield* this.#writeConditions(node, conditions))) return;
       this.#zones.count(known.zone, false);
     }
@@ -213,9 +213,9 @@ export class NodeLifecycleController implements Controller {
       yield RETRY_SLEEP_NS;
       const latest = yield* send(this.#client, getCall('nodes', node.meta.path));
       if (errorOf(latest) !== '') return false;
-      current = latest.object as Node; // What was asked for.
+      current = latest.object as Node;
       if (current.status.conditions !== node.status.conditions) {
-        // It came back while we tried.
+        // The node's conditions changed during the retry.
         this.#zones.count(zoneOf(node), current.status.conditions.ready === 'True');
         return false;
       }
@@ -223,7 +223,7 @@ export class NodeLifecycleController implements Controller {
     return false;
   }
 
-  /** MarkPodsNotReady, one after the other. */
+  /** Marks a node's pods as not ready, sequentially (`MarkPodsNotReady`). */
   *#markPodsNotReady(nodeName: string): Steps<boolean> {
     const pods: Pod[] = [...this.#env.pods.byIndex(INDEX_NODE, nodeName)];
     let allWell = true;
@@ -237,7 +237,7 @@ export class NodeLifecycleController implements Controller {
     return allWell;
   }
 
-  /** processTaintBaseEviction. */
+  /** Removes, swaps or queues a node's NoExecute taint (`processTaintBaseEviction`). */
   *#evictByTaint(node: Node, ready: NodeConditions['ready']): Steps {
     const zone = zoneOf(node);
     if (ready === 'True') {
@@ -256,7 +256,7 @@ export class NodeLifecycleController implements Controller {
         ? [TAINT_NOT_READY, TAINT_UNREACHABLE]
         : [TAINT_UNREACHABLE, TAINT_NOT_READY];
     if (hasTaint(node, other, 'NoExecute')) {
-      // It is tainted already: the reason changes at once, not at the zone's rate.
+      // An existing taint is swapped at once, without the zone's rate limit.
       const change = { add: [wanted], remove: [other] };
       yield* swapTaints(this.#env, this.#client, node, change, 'NoExecute');
     } else if (!hasTaint(node, wanted, 'NoExecute')) {
@@ -269,7 +269,7 @@ export class NodeLifecycleController implements Controller {
     metrics.event(sim.nowNs, kind, node, detail);
   }
 
-  /** doNoExecuteTaintingPass. */
+  /** Taints queued nodes as fast as their zones' rates allow (`doNoExecuteTaintingPass`). */
   *#taintNoExecute(): Steps {
     for (let due = this.#zones.next(); due !== null; due = this.#zones.next()) {
       const node = this.#nodes.get(due.name);
@@ -290,7 +290,7 @@ export class NodeLifecycleController implements Controller {
     const node = this.#nodes.get(name);
     const change = node === undefined ? null : scheduleTaintChange(node);
     if (node === undefined || change === null) return '';
-    // doNodeProcessingPassWorker only logs an error: the node's next update brings it back.
+    // doNodeProcessingPassWorker only logs errors. The node's next update causes a retry.
     yield* swapTaints(this.#env, this.#client, node, change, 'NoSchedule');
     return '';
   }
@@ -298,16 +298,16 @@ export class NodeLifecycleController implements Controller {
   *#handleDisruption(): Steps {
     const kind = this.#zones.countEnd();
     if (kind === 'exitFull') {
-      // Everybody gets a new grace period.
+      // Every node gets a new grace period.
       for (const { health } of this.#known.values()) health.probeNs = this.#env.sim.nowNs;
     }
     if (kind !== 'enterFull') return;
-    // Everything is down, so it is probably we who are: take the taints back.
+    // If all nodes look down, the control plane is the likely cause, so remove the taints.
     for (const node of [...this.#nodes.values()]) yield* this.#evictByTaint(node, 'True');
   }
 }
 
-/** Nothing to write, nothing to taint: most nodes of most passes. */
+/** False for a healthy, untainted node, which is the usual case. */
 function needsAction(node: Node, verdict: HealthVerdict, retriesPods: boolean): boolean {
   if (verdict.current !== 'True' || retriesPods) return true;
   return (

@@ -68,7 +68,7 @@ export interface TaintChange {
   readonly remove: readonly string[];
 }
 
-/** Null where the node's NoSchedule taints are right. */
+/** Returns the needed changes to a node's NoSchedule taints, or null if none. */
 export function scheduleTaintChange(node: Node): TaintChange | null {
   const wanted = scheduleTaints(node);
   if (wanted.length === 0 && node.spec.taints.length === 0) return null;
@@ -108,15 +108,15 @@ export function* swapTaints(
   });
 }
 
-/** Null: there is nothing to change. */
+/** Returns the new taints, or null if nothing changes. */
 type TaintEdit = (taints: readonly Taint[]) => readonly Taint[] | null;
 
-/** One try. PatchNodeTaints sends the version that was read, the first time from the cache. */
+/** One GET and conditional PATCH (`PatchNodeTaints`). The first GET uses the watch cache. */
 function* patchTaints(client: ApiClient, node: Node, edit: TaintEdit, isFirst: boolean): Sync {
   const get = getCall('nodes', node.meta.path);
   const result = yield* send(client, isFirst ? { ...get, consistency: 'any' } : get);
   if (errorOf(result) !== '') return errorOf(result);
-  const read = result.object as Node; // What was asked for.
+  const read = result.object as Node;
   const taints = edit(read.spec.taints);
   if (taints === null) return '';
   const call = patchCall(read, TAINT_PATCH_BYTES, (current) => ({

@@ -16,7 +16,7 @@ import {
   type Sync,
 } from './environment.ts';
 
-/** ttlBoundaries: the step holds from `min` to `max` nodes, with overlap. */
+/** TTL by node count. The ranges overlap for hysteresis (`ttlBoundaries`). */
 const STEPS = [
   { min: 0, max: 100, ttlS: 0 },
   { min: 90, max: 500, ttlS: 15 },
@@ -62,7 +62,7 @@ export class NodeTtlController implements Controller {
     if (!this.#isRight(node)) this.#queue.add(node.meta.name);
   }
 
-  /** What exists since before the run was annotated then. */
+  /** Whether the TTL annotation is current. Nodes that predate the run count as annotated. */
   #isRight(node: Node): boolean {
     if (node.ttlS === undefined) return node.meta.createdNs === 0;
     return node.ttlS === STEPS[this.#step].ttlS;

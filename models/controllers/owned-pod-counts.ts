@@ -18,7 +18,7 @@ export interface PodCounts {
 
 export class OwnedPodCounts {
   readonly #pods: ControllerEnvironment['pods'];
-  /** By the owner's UID, from the first time that it is asked for. */
+  /** Counts by owner UID, tracked from the first call of `of`. */
   readonly #counts = new Map<number, PodCounts>();
 
   constructor(pods: ControllerEnvironment['pods']) {

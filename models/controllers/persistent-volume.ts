@@ -40,7 +40,7 @@ const RESYNC_NS = 15e9;
 const VOLUME_BYTES = 2000;
 const INDEX_CLAIM = 'claim';
 
-/** An in-tree provisioner: how long a volume takes to be made. Null: an external one does it. */
+/** An in-tree provisioner, modelled as the time needed to create a volume. */
 export interface VolumeProvisioner {
   latencyNs(claim: PersistentVolumeClaim): number;
 }
@@ -91,7 +91,7 @@ export class PersistentVolumeController implements Controller {
     env.every('persistentvolume/resync', RESYNC_NS, () => this.#resync());
   }
 
-  /** Claims that wait are looked at again. */
+  /** Requeues all pending claims. */
   *#resync(): Steps {
     yield this.#env.work(0);
     for (const claim of this.#claims.values()) {
@@ -118,7 +118,7 @@ export class PersistentVolumeController implements Controller {
     return '';
   }
 
-  /** One that names the claim, or the smallest free one that will do. */
+  /** Returns the volume pre-bound to the claim, or the smallest available one that fits. */
   #volumeFor(claim: PersistentVolumeClaim): PersistentVolume | null {
     for (const volume of this.#volumes.byIndex(INDEX_CLAIM, claim.meta.path)) return volume;
     // With delayed binding the scheduler chooses among free volumes, and writes its choice there.
@@ -144,7 +144,7 @@ export class PersistentVolumeController implements Controller {
         updateCall({ ...current, resourceVersion: 0, spec } as PersistentVolume, current),
       );
       if (errorOf(result) !== '') return errorOf(result);
-      current = result.object as PersistentVolume; // What was sent, as stored.
+      current = result.object as PersistentVolume;
     }
     if (current.phase !== 'Bound') {
       const bound: PersistentVolume = { ...current, resourceVersion: 0, phase: 'Bound' };
@@ -155,13 +155,13 @@ export class PersistentVolumeController implements Controller {
     const named: PersistentVolumeClaim = { ...claim, resourceVersion: 0, spec };
     const result = yield* send(this.#client, updateCall(named, claim));
     if (errorOf(result) !== '') return errorOf(result);
-    const latest = result.object as PersistentVolumeClaim; // What was sent, as stored.
+    const latest = result.object as PersistentVolumeClaim;
     const bound: PersistentVolumeClaim = { ...latest, resourceVersion: 0, phase: 'Bound' };
     this.#provisioning.delete(claim.meta.path);
     return yield* perform(this.#client, statusCall(bound, latest));
   }
 
-  /** provisionClaim: an event says that somebody else does it, or we do it in a goroutine. */
+  /** Starts in-tree provisioning, or records an ExternalProvisioning event (`provisionClaim`). */
   #provision(claim: PersistentVolumeClaim, storage: StorageClass): void {
     const { path } = claim.meta;
     if (this.#provisioning.has(path)) return;
@@ -183,7 +183,7 @@ export class PersistentVolumeController implements Controller {
     if (error !== '') this.#provisioning.delete(claim.meta.path);
   }
 
-  /** syncVolume: one whose claim is gone is released, and deleted where it was made for it. */
+  /** Updates a volume's phase, and reclaims it once its claim is deleted (`syncVolume`). */
   *#syncVolume(name: string): Sync {
     const volume = this.#volumes.get(name);
     if (volume === undefined || isBeingDeleted(volume)) return '';

@@ -42,9 +42,9 @@ export interface BatchOutcome {
 }
 
 /**
- * Calls in batches that double while all goes well; a batch with an error is the last one.
- * `onResult` is told of each call, with its error or ''. The refusal of a terminating namespace is
- * no error to ReplicaSets, DaemonSets and Jobs: they ask for all pods, and go on expecting them.
+ * Sends calls in batches that double, and stops after a batch with an error. `onResult` gets each
+ * call's error or ''. NamespaceTerminating counts as success, as it does for ReplicaSets,
+ * DaemonSets and Jobs, which keep expecting those pods.
  */
 export function* slowStart(
   client: ApiClient,
@@ -72,16 +72,16 @@ export function* slowStart(
 }
 
 export interface PodOptions {
-  /** Absent: generated from the owner's. */
+  /** If absent, the name is generated from the owner's name. */
   readonly name?: string;
   readonly labels?: Labels;
   readonly spec?: PodSpec;
-  /** The reference to the owner, where many pods are to share it. */
+  /** Owner references, passed in so that many pods can share one array. */
   readonly owners?: readonly OwnerReference[];
   readonly finalizers?: readonly string[];
 }
 
-/** GetPodFromTemplate. */
+/** Builds a pod from its owner's template (`GetPodFromTemplate`). */
 export function podOf(
   uids: Uids,
   nowNs: number,
@@ -101,7 +101,7 @@ export function podOf(
   return pendingPod(meta, { spec, bytes: template.bytes });
 }
 
-/** Each create is an event of its owner, good or bad. */
+/** Creates pods in slow-start batches, recording successes and failures as events on the owner. */
 export function* createPods(
   client: ApiClient,
   recorder: EventRecorder,
@@ -120,7 +120,7 @@ export function* createPods(
   );
 }
 
-/** All at once; `onError` gets what was not deleted (gone already included). Returns an error. */
+/** Deletes pods concurrently. `onError` also gets NotFound. Returns the first other error. */
 export function* deletePods(
   client: ApiClient,
   recorder: EventRecorder,

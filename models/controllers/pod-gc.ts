@@ -41,7 +41,7 @@ export class PodGarbageCollector implements Controller {
   readonly #env: ControllerEnvironment;
   readonly #client: ApiClient;
   readonly #nodes: Informer<'nodes'>;
-  /** Nodes that pods name and nobody knows, after their quarantine. */
+  /** Delays the check of missing nodes that pods still refer to. */
   readonly #quarantine: WorkQueue;
   readonly #missing = new Set<string>();
   readonly #ripe = new Set<string>();
@@ -86,7 +86,7 @@ export class PodGarbageCollector implements Controller {
     for (const pod of unscheduled) yield* this.#failAndDelete(pod);
   }
 
-  /** gcTerminated: the oldest ones above the threshold, all at once. */
+  /** Deletes terminated pods above the threshold: evicted first, then oldest (`gcTerminated`). */
   *#collectTerminated(terminated: Pod[]): Steps {
     const excess = terminated.length - this.#env.scenario.terminatedPodGcThreshold;
     if (excess <= 0 || this.#env.scenario.terminatedPodGcThreshold <= 0) return;
@@ -98,7 +98,7 @@ export class PodGarbageCollector implements Controller {
     yield* sendAll(this.#client, terminated.slice(0, excess).map(goneCall));
   }
 
-  /** gcOrphaned: a node must be missing for 40 s, and a GET must say so too. */
+  /** Deletes the pods of nodes missing for 40 s, once a GET confirms it (`gcOrphaned`). */
   *#collectOrphans(orphans: readonly Pod[]): Steps {
     const named = new Set(orphans.map((pod) => pod.nodeName));
     for (const name of named) {
@@ -117,7 +117,7 @@ export class PodGarbageCollector implements Controller {
     }
   }
 
-  /** markFailedAndDeletePod: one after the other. */
+  /** Marks a pod as Failed, then force-deletes it (`markFailedAndDeletePod`). */
   *#failAndDelete(pod: Pod): Steps {
     if (!isTerminal(pod)) {
       const fail = (current: Pod) =>

@@ -17,14 +17,14 @@ export function isActive(pod: Pod): boolean {
   return !isTerminal(pod) && !isBeingDeleted(pod);
 }
 
-/** IsPodAvailable: ready for `minReadyNs`; who is ready at the start has been for long. */
+/** Whether a pod has been ready for `minReadyNs`, or since before the run (`IsPodAvailable`). */
 export function isAvailable(pod: Pod, minReadyNs: number, nowNs: number): boolean {
   if (!pod.status.ready) return false;
   const { readySinceNs } = pod.status;
   return minReadyNs === 0 || readySinceNs === 0 || readySinceNs + minReadyNs <= nowNs;
 }
 
-/** Some pod is ready and not available yet: no event will tell when it is. */
+/** Whether any pod is ready but not yet available. No watch event marks that transition. */
 export function awaitsAvailable(pods: Iterable<Pod>, minReadyNs: number, nowNs: number): boolean {
   if (minReadyNs === 0) return false;
   for (const pod of pods) if (pod.status.ready && !isAvailable(pod, minReadyNs, nowNs)) return true;
@@ -70,7 +70,7 @@ export function comparePods(a: Pod, b: Pod, rankA: number, rankB: number, nowNs:
   return a.meta.uid - b.meta.uid;
 }
 
-/** logarithmicRankDiff: floor(log2(age in ns)); what is not past yet is youngest. */
+/** floor(log2(age in ns)), or -1 if the age is not positive (`logarithmicRankDiff`). */
 function ageBucket(ageNs: number): number {
   if (!(ageNs > 0)) return -1;
   let bucket = 0;

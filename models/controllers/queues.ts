@@ -15,7 +15,7 @@ interface Lane {
   readonly workers: Workers;
   sync: (key: string) => Sync;
   walkNs: QueueOptions['walkNs'];
-  /** Keys at the head of its queue that a cluster which has been running synced long ago. */
+  /** Number of queued keys that predate the run. Their syncs are not charged for cache scans. */
   settled: number;
   retriesMax: number;
 }
@@ -73,7 +73,7 @@ export class ControllerQueues {
   }
 }
 
-/** handleErr of most controllers: an error puts the key back, until there were too many. */
+/** An error requeues the key, up to `retriesMax` times (`handleErr` of most controllers). */
 function* run(lane: Lane, key: string): Generator<number | Waitable, boolean, void> {
   const error = yield* lane.sync(key);
   return error === '' || lane.queue.retries(key) >= lane.retriesMax;

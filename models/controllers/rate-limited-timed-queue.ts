@@ -9,7 +9,7 @@ export class RateLimitedTimedQueue {
   readonly #waiting: { readonly value: string; atNs: number }[] = [];
   readonly #known = new Set<string>();
   #ratePerSecond: number;
-  /** Billionths of a token: integers, so that ten tenths of one are one. */
+  /** In billionths of a token. Integers avoid rounding errors. */
   #tokens = TOKEN;
   #refilledNs: number;
 
@@ -26,7 +26,7 @@ export class RateLimitedTimedQueue {
     return this.#ratePerSecond;
   }
 
-  /** False where it waits already, or was handled and not removed since. */
+  /** Returns false if the value is already queued, or was handled and not yet removed. */
   add(value: string, nowNs: number): boolean {
     if (this.#known.has(value)) return false;
     this.#known.add(value);
@@ -34,7 +34,7 @@ export class RateLimitedTimedQueue {
     return true;
   }
 
-  /** The node is reachable again, or gone. */
+  /** Removes a node that is reachable again or was deleted. */
   remove(value: string): boolean {
     if (!this.#known.delete(value)) return false;
     const index = this.#waiting.findIndex((entry) => entry.value === value);
@@ -65,7 +65,7 @@ export class RateLimitedTimedQueue {
     return head.value;
   }
 
-  /** Handling failed: it comes again, at the end of the queue. */
+  /** Requeues a value whose handling failed. */
   retry(value: string, atNs: number): void {
     if (this.#known.has(value)) this.#waiting.push({ value, atNs });
   }

@@ -109,7 +109,7 @@ export class ReplicaSetController implements Controller {
     this.#queue.add(key);
     const minReadyNs = this.#sets.get(key)?.spec.minReadyNs ?? 0;
     if (!old.status.ready && pod.status.ready && minReadyNs > 0) {
-      // A second later than it seems: readiness is stamped in whole seconds.
+      // Add 1 s because real readiness timestamps have whole seconds.
       this.#queue.addAfter(key, minReadyNs + 1e9);
     }
   }
@@ -121,7 +121,7 @@ export class ReplicaSetController implements Controller {
     this.#queue.add(key);
   }
 
-  /** resolveControllerRef: '' where another controller or nobody owns it. */
+  /** Key of the pod's owner; '' if it is not of this controller (`resolveControllerRef`). */
   #ownerKey(pod: Pod): string {
     const owner = controllerOf(pod);
     if (owner === null || owner.resource !== this.#resource) return '';
@@ -155,7 +155,7 @@ export class ReplicaSetController implements Controller {
     return [...this.#env.pods.byIndex(INDEX_OWNER, String(set.meta.uid))].filter(isActive);
   }
 
-  /** manageReplicas. */
+  /** Creates or deletes pods to match spec.replicas (`manageReplicas`). */
   *#manage(key: string, set: ReplicaSet, active: number): Sync {
     const { sim } = this.#env;
     const missing = Math.min(set.spec.replicas - active, BURST_REPLICAS);
@@ -185,7 +185,7 @@ export class ReplicaSetController implements Controller {
     return podOf(uids, sim.nowNs, set, set.spec.template);
   }
 
-  /** getIndirectlyRelatedPods: those of all sets of the same owner. */
+  /** The pods of all ReplicaSets with the same owner (`getIndirectlyRelatedPods`). */
   *#related(set: ReplicaSet): Iterable<Pod> {
     const owner = controllerOf(set);
     if (owner === null) {
@@ -229,7 +229,7 @@ export class ReplicaSetController implements Controller {
     if (error === '') return '';
     const latest = yield* send(this.#client, getCall(this.#resource, set.meta.path));
     if (latest.object === null || errorOf(latest) !== '') return errorOf(latest);
-    const current = latest.object as ReplicaSet; // What was asked for.
+    const current = latest.object as ReplicaSet;
     const again = yield* send(this.#client, statusCall(withStatus(current, status), current));
     return errorOf(again);
   }

@@ -91,7 +91,7 @@ export class ResourceClaimController implements Controller {
     return error === 'NotFound' ? '' : error;
   }
 
-  /** Deallocation, then the finalizer: with it the claim is gone. */
+  /** Deallocates a deleted claim, then removes its finalizer. */
   *#release(key: string): Sync {
     const claim = this.#claims.get(key);
     if (claim === undefined || claim.meta.finalizers.length === 0) return '';

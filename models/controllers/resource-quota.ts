@@ -97,9 +97,9 @@ export class ResourceQuotaController implements Controller {
 }
 
 /**
- * Not one that has ended, nor one that hangs, as on a dead node: its grace has passed once more
- * since its deletionTimestamp, which is the end of its grace (pkg/quota/v1/evaluator/core/pods.go
- * `QuotaV1Pod`).
+ * Whether a pod counts against quota. Finished pods do not. Nor do pods stuck terminating one grace
+ * period after their deletionTimestamp, which is itself one grace period after the delete
+ * (pkg/quota/v1/evaluator/core/pods.go `QuotaV1Pod`).
  */
 function isCharged(pod: Pod, nowNs: number): boolean {
   if (isTerminal(pod)) return false;

@@ -19,11 +19,11 @@ export interface Fenceposts {
   readonly maxUnavailable: number;
 }
 
-/** ResolveFenceposts, and MaxUnavailable's cap by the replicas. */
+/** Resolves maxSurge and maxUnavailable to pod counts (`ResolveFenceposts`, `MaxUnavailable`). */
 export function fenceposts(spec: Deployment['spec']): Fenceposts {
   const maxSurge = scaled(spec.maxSurge, spec.replicas, true);
   let maxUnavailable = scaled(spec.maxUnavailable, spec.replicas, false);
-  // Both zero would never get on; validation refuses it, rounding can still bring it about.
+  // Rounding can make both 0, which would stall the rollout.
   if (maxSurge === 0 && maxUnavailable === 0) maxUnavailable = 1;
   return { maxSurge, maxUnavailable: Math.min(maxUnavailable, spec.replicas) };
 }
@@ -40,7 +40,7 @@ export function sumAvailable(sets: readonly ReplicaSet[]): number {
   return sum;
 }
 
-/** NewRSNewReplicas: what the new ReplicaSet may have now. */
+/** The replica count that the new ReplicaSet may have now (`NewRSNewReplicas`). */
 export function newSetReplicas(
   spec: Deployment['spec'],
   all: readonly ReplicaSet[],
@@ -53,7 +53,7 @@ export function newSetReplicas(
   return current + Math.min(maxTotal - total, spec.replicas - current);
 }
 
-/** What old ReplicaSets, by index into `old`, are scaled to; only those that change. */
+/** The new size of one old ReplicaSet, identified by its index. */
 export interface ScaleStep {
   readonly index: number;
   readonly replicas: number;
@@ -98,9 +98,9 @@ export function scaleDownOld(
 }
 
 /**
- * scale() in the middle of a rollout: the change of size is spread over the active sets in
- * proportion to theirs (GetReplicaSetProportion). `active` is sorted as the caller wants leftovers
- * given: by size, biggest first; `annotatedMax` is each one's max-replicas annotation.
+ * Spreads a scaling change during a rollout over the active ReplicaSets, in proportion to their
+ * sizes (`GetReplicaSetProportion`). The first of `active`, the largest, gets the remainder.
+ * `annotatedMax` holds their max-replicas annotations.
  */
 export function proportionalSizes(
   spec: Deployment['spec'],

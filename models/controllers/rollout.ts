@@ -44,7 +44,7 @@ export interface StepOutcome {
 
 export const HASH_LABEL = 'pod-template-hash';
 
-/** The deployment's selector and the hash: what its ReplicaSet of this template selects by. */
+/** The new ReplicaSet's selector: the Deployment's selector plus the template hash. */
 export function hashedSelector(deployment: Deployment): LabelSelector {
   const { selector, template } = deployment.spec;
   const hashed = selectorOf({ [HASH_LABEL]: template.hash });
@@ -52,13 +52,13 @@ export function hashedSelector(deployment: Deployment): LabelSelector {
 }
 
 export class Rollout {
-  /** Latest version that this sync knows: its own status writes return one. */
+  /** The latest known version, updated by this sync's status writes. */
   deployment: Deployment;
-  /** Null until it is found or made. */
+  /** The new ReplicaSet; null until it is found or created. */
   fresh: ReplicaSet | null = null;
-  /** All but the new one, oldest first. */
+  /** The old ReplicaSets, oldest first. */
   readonly old: ReplicaSet[] = [];
-  /** The Progressing condition changes, whatever the counts say. */
+  /** Forces a status write because the Progressing condition changed. */
   reportsProgress = false;
   readonly #env: ControllerEnvironment;
   readonly #client: ApiClient;
@@ -99,7 +99,7 @@ export class Rollout {
     return false;
   }
 
-  /** getNewReplicaSet: brings its annotations up to date, or makes it. */
+  /** Updates the new ReplicaSet's revision, or creates it (`getNewReplicaSet`). */
   *findNewSet(create: boolean): Sync {
     let revision = 1;
     for (const set of this.old) revision = Math.max(revision, (set.rollout?.revision ?? 0) + 1);
@@ -108,7 +108,7 @@ export class Rollout {
       const rollout = { ...this.#annotations(), revision };
       const updated: ReplicaSet = { ...this.fresh, resourceVersion: 0, rollout };
       const result = yield* send(this.#client, updateCall(updated, this.fresh));
-      // The version that this template has again: found, as the condition will say.
+      // An existing ReplicaSet is reused, which the Progressing condition reports.
       if (errorOf(result) === '') this.fresh = result.object as ReplicaSet;
       this.reportsProgress = true;
       return errorOf(result);
@@ -139,24 +139,24 @@ export class Rollout {
     };
     const result = yield* send(this.#client, createCall(set));
     const error = errorOf(result);
-    // AlreadyExists: our cache is behind; the key comes back when it is not.
+    // AlreadyExists means that the cache is stale, so retry later.
     if (error === 'AlreadyExists') return error;
     if (error === 'NamespaceTerminating') return '';
     if (error !== '') {
       this.#recorder.record(deployment, 'ReplicaSetCreateError', error, 'Warning');
       return error;
     }
-    this.fresh = result.object as ReplicaSet; // What was sent, as stored.
+    this.fresh = result.object as ReplicaSet;
     if (replicas > 0)
       this.#recorder.record(deployment, 'ScalingReplicaSet', `${set.meta.name} ${replicas}`);
-    // Condition Progressing: NewReplicaSetCreated, a status write before that of the sync's end.
+    // The NewReplicaSetCreated condition takes an extra status write.
     const reported = withStatus(deployment, { progressedNs: sim.nowNs });
     const status = yield* send(this.#client, statusCall(reported, deployment));
     if (errorOf(status) === '') this.deployment = status.object as Deployment;
     return errorOf(status);
   }
 
-  /** reconcileNewReplicaSet. */
+  /** Scales the new ReplicaSet towards the desired size (`reconcileNewReplicaSet`). */
   *growNewSet(): Steps<StepOutcome> {
     const { fresh, deployment } = this;
     if (fresh === null) return { changed: false, error: '' };
@@ -171,7 +171,7 @@ export class Rollout {
     return newSetReplicas(this.deployment.spec, this.all(), current);
   }
 
-  /** reconcileOldReplicaSets. */
+  /** Scales down old ReplicaSets within maxUnavailable (`reconcileOldReplicaSets`). */
   *shrinkOldSets(): Steps<StepOutcome> {
     let changed = false;
     for (const step of scaleDownOld(this.deployment.spec, this.old, this.fresh)) {
@@ -182,7 +182,7 @@ export class Rollout {
     return { changed, error: '' };
   }
 
-  /** scaleDownOldReplicaSetsForRecreate. */
+  /** Scales all old ReplicaSets to 0 (`scaleDownOldReplicaSetsForRecreate`). */
   *removeOldReplicas(): Steps<StepOutcome> {
     let changed = false;
     for (const set of [...this.old]) {
@@ -224,7 +224,7 @@ export class Rollout {
     return '';
   }
 
-  /** IsSaturated: the new set is complete by itself. */
+  /** Whether the new ReplicaSet has all desired replicas available (`IsSaturated`). */
   #isSaturated(): boolean {
     const { fresh } = this;
     const { replicas } = this.deployment.spec;
@@ -238,7 +238,7 @@ export class Rollout {
     return isComplete(this.deployment, this.status());
   }
 
-  /** calculateStatus. */
+  /** Computes the Deployment's status from its ReplicaSets (`calculateStatus`). */
   status(): Deployment['status'] {
     const all = this.all();
     let replicas = 0;
@@ -260,7 +260,7 @@ export class Rollout {
     return { ...status, progressedNs: this.#progressedNs(status) };
   }
 
-  /** syncRolloutStatus, DeploymentProgressing. Pods that go after a rollout begin no other. */
+  /** Time of the last progress; undefined outside a rollout (`DeploymentProgressing`). */
   #progressedNs(status: Deployment['status']): number | undefined {
     const { spec, status: old } = this.deployment;
     const outdated = status.replicas - status.updatedReplicas;
@@ -302,7 +302,7 @@ export class Rollout {
     const result = yield* send(this.#client, updateCall(updated, set));
     const error = errorOf(result);
     if (error !== '') return { changed: false, error };
-    this.#replace(set, result.object as ReplicaSet); // What was sent, as stored.
+    this.#replace(set, result.object as ReplicaSet);
     if (sizeDiffers) {
       this.#recorder.record(deployment, 'ScalingReplicaSet', `${set.meta.name} ${replicas}`);
     }

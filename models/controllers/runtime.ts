@@ -21,7 +21,7 @@ export interface RuntimeOptions {
   readonly library: ClientLibrary;
   readonly uids: Uids;
   readonly observer: ClusterObserver;
-  /** '1.35'. */
+  /** Kubernetes version, such as '1.35'. */
   readonly version: string;
   readonly servers: readonly string[];
 }
@@ -39,7 +39,7 @@ export class Runtime {
   readonly process: ComponentProcess;
   readonly scenario: ControllerManagerScenario;
   readonly options: RuntimeOptions;
-  /** For what the process does that no controller does. */
+  /** The user for calls outside any controller, such as leader election. */
   readonly user = USER;
   readonly factory: InformerFactory;
   readonly jitter: Stream;
@@ -65,12 +65,12 @@ export class Runtime {
     this.factory = options.library.informers(this.client('shared-informers', 1, 1), process);
   }
 
-  /** A new life: nobody of the last one hears anything any more. */
+  /** Removes the handlers of the previous leadership term. */
   forgetHandlers(): void {
     for (const informer of this.#informers.values()) informer.forgetHandlers();
   }
 
-  /** `preloaded`: it has been leading, and its caches are full; who takes over lists everything. */
+  /** If `preloaded`, the caches start full. Otherwise every resource is listed. */
   startInformers(preloaded: boolean): void {
     this.isPreloading = preloaded;
     this.factory.start(preloaded);
@@ -108,14 +108,14 @@ export class Runtime {
   informer<R extends ResourceName>(resource: R): SharedInformer<R> {
     let informer = this.#informers.get(resource);
     if (informer === undefined) {
-      // Of what client-go has no types for, it knows the metadata; of all others whole objects,
-      // even where only the garbage collector wants them (kubernetes#115699;
+      // Custom resources are cached as metadata only. Built-in resources are cached in full, even
+      // if only the garbage collector needs them (kubernetes#115699;
       // controller-manager/pkg/informerfactory/informer_factory.go).
       const options = resource === 'customresources' ? { metadataOnly: true } : {};
       informer = new SharedInformer(this.factory.informer<ResourceName>(resource, options));
       this.#informers.set(resource, informer);
     }
-    return informer as unknown as SharedInformer<R>; // By its name.
+    return informer as unknown as SharedInformer<R>;
   }
 
   recorder(client: ApiClient): EventRecorder {
@@ -128,7 +128,7 @@ export class Runtime {
   }
 }
 
-/** Of `CONTROLLER` and of its further clients, `CONTROLLER/PURPOSE`. */
+/** The service account of a client named `CONTROLLER` or `CONTROLLER/PURPOSE`. */
 function serviceAccount(client: string): User {
   const [controller] = client.split('/');
   return {

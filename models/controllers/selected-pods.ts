@@ -33,7 +33,7 @@ export class SelectedPods {
   readonly #owners: SelectingInformer;
   /** Owners by namespace and one `key=value` that their pods must have. */
   readonly #byLabel = new Map<string, Set<string>>();
-  /** Paths of pods by namespace and each `key=value` of theirs; null until an owner asks. */
+  /** Pod paths by namespace and `key=value` label; built on first use. */
   #podsByLabel: Map<string, Set<string>> | null = null;
   readonly #none = new Map<string, Pod>();
   readonly #members = new Map<string, Map<string, Pod>>();
@@ -63,7 +63,7 @@ export class SelectedPods {
     return this.#members.get(service) ?? this.#none;
   }
 
-  /** Something that endpoints show has changed on a pod of the service (podEndpointsChanged). */
+  /** Listens for pod changes that affect a service's endpoints (`podEndpointsChanged`). */
   onChange(listener: (service: string) => void): void {
     this.#listeners.push(listener);
   }
@@ -83,7 +83,7 @@ export class SelectedPods {
     this.#members.set(path, members);
   }
 
-  /** Pods among which are all that the owner selects, and that have been told of. */
+  /** Returns a superset of the cached pods that the owner selects. */
   #candidates(owner: Selecting): Iterable<Pod> {
     const { pods } = this.#env;
     if (!isOneLabel(owner.spec.selector)) {
@@ -162,19 +162,19 @@ export class SelectedPods {
   }
 }
 
-/** As a rule they select by equality: filed under the first requirement. '' selects nothing. */
+/** Index key of a selector, from its first requirement (usually an equality); '' if none. */
 export function bucketOf({ spec, meta }: Selecting): string {
   const first = spec.selector?.requirements[0];
   return first === undefined ? '' : bucketName(meta.namespace, first.key, first.values[0]);
 }
 
-/** Whether all that it selects is among the pods of its owner's bucket. */
+/** Whether the first requirement is an equality, so that one index key covers all matches. */
 export function isOneLabel(selector: LabelSelector | null): boolean {
   const first = selector?.requirements[0];
   return first?.operator === 'In' && first.values.length === 1;
 }
 
-/** The buckets in which owners of a pod may look for it: one for each of its labels. */
+/** The index keys of a pod, one per label. */
 export function bucketsOf({ meta }: Pod): string[] {
   const buckets: string[] = [];
   for (const key in meta.labels) buckets.push(bucketName(meta.namespace, key, meta.labels[key]));
@@ -185,7 +185,7 @@ function bucketName(namespace: string, key: string, value: string): string {
   return `${namespace}/${key}=${value}`;
 }
 
-/** podEndpointsChanged. */
+/** Whether a pod update affects its endpoints (`podEndpointsChanged`). */
 export function podEndpointChanged(pod: Pod, old: Pod): boolean {
   return (
     pod.status.ready !== old.status.ready ||

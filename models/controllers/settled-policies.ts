@@ -25,7 +25,7 @@ import type { SettleOptions } from './settled.ts';
 const SYSTEM_NAMESPACES = ['default', 'kube-system', 'kube-public', 'kube-node-lease'];
 
 interface SettledPods {
-  /** Those that run, by namespace. */
+  /** Running pods by namespace. */
   readonly podsIn: ReadonlyMap<string, readonly Pod[]>;
   readonly pending: readonly Pod[];
 }
@@ -74,7 +74,7 @@ export function settledPolicies(
   return objects;
 }
 
-/** Pods by namespace and each `key=value` of theirs: thousands of services select by one. */
+/** Indexes pods by namespace and label, to avoid a scan for each of thousands of services. */
 function podsByLabel(podsIn: ReadonlyMap<string, readonly Pod[]>): Map<string, Pod[]> {
   const byLabel = new Map<string, Pod[]>();
   for (const pods of podsIn.values()) {
@@ -89,7 +89,7 @@ function podsByLabel(podsIn: ReadonlyMap<string, readonly Pod[]>): Map<string, P
   return byLabel;
 }
 
-/** The service, its slices, full ones first, and its Endpoints. `pods` null: it selects nothing. */
+/** Returns the service, its slices and its Endpoints. `pods` is null if it has no selector. */
 function settledService(
   given: Service,
   pods: readonly Pod[] | null,
@@ -112,7 +112,7 @@ function settledService(
   return objects;
 }
 
-/** All its pods run, so as many are expected as are there. */
+/** Computes a budget's status, taking the running pods as the expected pods. */
 function settledBudget(budget: PodDisruptionBudget, pods: readonly Pod[]): PodDisruptionBudget {
   const byOwner = new Map<number, number>();
   const ownerOf = (pod: Pod) => pod.meta.owners[0]?.uid ?? -1;

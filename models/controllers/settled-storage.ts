@@ -19,12 +19,12 @@ import type { SettleOptions } from './settled.ts';
 export class SettledStorage {
   /** CSI driver by storage class. */
   readonly #drivers = new Map<string, string>();
-  // All by path of the claim.
+  // These maps are keyed by claim path.
   readonly #claims = new Map<string, PersistentVolumeClaim>();
   readonly #volumes = new Map<string, PersistentVolume>();
   readonly #nodes = new Map<string, Set<string>>();
 
-  /** True where the object is kept, to be given back by `objects`. */
+  /** Keeps claims and claimed volumes for `objects`. Returns true if the object was kept. */
   take(object: KubeObject): boolean {
     // Each object is of the type that its resource names: see ObjectTypes.
     if (object.resource === 'storageclasses') {
@@ -32,7 +32,7 @@ export class SettledStorage {
       if (provisioner !== NO_PROVISIONER) this.#drivers.set(meta.name, provisioner);
     }
     if (object.resource === 'persistentvolumeclaims') {
-      // A StatefulSet makes none that is there already.
+      // An existing claim takes precedence over one generated for a StatefulSet.
       const { path } = object.meta;
       if (!this.#claims.has(path)) this.#claims.set(path, object as PersistentVolumeClaim);
       return true;
@@ -43,7 +43,7 @@ export class SettledStorage {
     return volume.spec.claim !== '';
   }
 
-  /** The pod runs. */
+  /** Records that a running pod's claims are used on its node. */
   mount(pod: Pod): void {
     for (const path of claimPaths(pod)) {
       this.#nodes.set(path, (this.#nodes.get(path) ?? new Set<string>()).add(pod.nodeName));

@@ -34,7 +34,7 @@ import { settledPolicies } from './settled-policies.ts';
 import { SettledStorage } from './settled-storage.ts';
 import { claimsOf, statefulPod } from './statefulset.ts';
 
-/** Of a pod that has been ready since the start. */
+/** Status of a pod that has been ready since time 0. */
 export const RUNNING: PodStatus = changedStatus(PENDING, {
   phase: 'Running',
   scheduled: 'True',
@@ -45,7 +45,7 @@ export const RUNNING: PodStatus = changedStatus(PENDING, {
 });
 
 export interface SettleOptions {
-  /** At its start. */
+  /** The simulation, at time 0. */
   readonly sim: Simulation;
   readonly uids: Uids;
   /**
@@ -53,22 +53,22 @@ export interface SettleOptions {
    * the template, which all pods of a workload share.
    */
   place(spec: PodSpec, pod: ObjectMeta): string;
-  /** Names of the nodes on which a DaemonSet's pod runs, which take its room. */
+  /** Places a DaemonSet's pod on every eligible node and returns their names. */
   placeOnEach(spec: PodSpec): readonly string[];
   readonly maxEndpointsPerSlice: number;
   /** Legacy Endpoints beside the slices. Default true, as their controller is on. */
   readonly endpoints?: boolean;
-  /** All namespaces; those of the system and of the objects where absent. */
+  /** All namespaces. Defaults to the system namespaces and those of the given objects. */
   readonly namespaces?: readonly string[];
   /** Paths of claims that have no volume yet. */
   readonly unbound?: ReadonlySet<string>;
 }
 
-/** The objects, settled, with everything that follows from them; in an order fit for storing. */
+/** Returns the given objects in steady state, with all derived objects, in storage order. */
 export function settledObjects(given: readonly KubeObject[], o: SettleOptions): KubeObject[] {
   const settler = new Settler(o);
   const rest = given.filter((object) => !settler.storage.take(object));
-  // Their pods are on every node, whatever else runs there.
+  // DaemonSets go first, so that other pods cannot take their room on the nodes.
   for (const object of rest) if (object.resource === 'daemonsets') settler.add(object);
   for (const object of rest) if (object.resource !== 'daemonsets') settler.add(object);
   for (const object of settler.storage.objects(o)) settler.objects.push(object);
@@ -80,7 +80,7 @@ class Settler {
   readonly objects: KubeObject[] = [];
   /** Running pods by namespace. */
   readonly podsIn = new Map<string, Pod[]>();
-  /** Those without a node. */
+  /** Pods that fit on no node. */
   readonly pending: Pod[] = [];
   readonly #o: SettleOptions;
   readonly storage = new SettledStorage();
@@ -154,7 +154,7 @@ class Settler {
     this.objects.push(settled);
   }
 
-  /** How many of its pods run. */
+  /** Adds a ReplicaSet and its pods. Returns the number of running pods. */
   #replicaSet(given: ReplicaSet): number {
     const { replicas, template } = given.spec;
     let ready = 0;
@@ -219,7 +219,7 @@ class Settler {
     this.objects.push(settled);
   }
 
-  /** True where it runs. */
+  /** Adds a pod as running, or as pending if it has no node. Returns true if it runs. */
   #run(pod: Pod, nodeName: string): boolean {
     if (nodeName === '') {
       this.objects.push(pod);

@@ -70,7 +70,7 @@ export class SharedInformer<R extends ResourceName> implements Informer<R> {
     this.#handlers = [];
   }
 
-  /** Another object of the same name is, to every controller, the end of one and a new one. */
+  /** An update that changes the UID is delivered as a delete followed by an add. */
   #onUpdate(object: ObjectOf<R>, old: ObjectOf<R>): void {
     const replaced = object.meta.uid !== old.meta.uid;
     for (const handlers of this.#handlers) {

@@ -23,7 +23,7 @@ interface Draft {
   readonly endpoints: Endpoint[];
 }
 
-/** `desired` by uid of the pod; it is emptied. */
+/** `desired` is keyed by pod UID, and is emptied by this call. */
 export function packSlices(
   existing: readonly EndpointSlice[],
   desired: Map<number, Endpoint>,
@@ -61,7 +61,7 @@ export function packSlices(
   return settle(created, changed, emptied, unchanged.length, wantsAny);
 }
 
-/** Deletes become updates where something is created; one empty slice stays as placeholder. */
+/** Merges pairs of deletes and creates into updates. An empty service keeps a placeholder slice. */
 function settle(
   created: Endpoint[][],
   changed: Draft[],
@@ -85,7 +85,7 @@ function settle(
   return { create: created, update: changed, remove: emptied };
 }
 
-/** Null: nothing to change. Takes what it keeps from `desired`. */
+/** Returns the slice's new endpoints, or null if unchanged. Removes them from `desired`. */
 function keepDesired(slice: EndpointSlice, desired: Map<number, Endpoint>): Endpoint[] | null {
   let differs = slice.endpoints.length === 0;
   const kept: Endpoint[] = [];

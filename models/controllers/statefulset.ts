@@ -101,12 +101,12 @@ export class StatefulSetController implements Controller {
     condemned.sort((a, b) => ordinalOf(b) - ordinalOf(a));
     const status = statusOf(set, pods, own, this.#env.sim.nowNs);
     const error = yield* this.#act(set, pods, condemned);
-    // performUpdate: the status is written whatever became of the pods.
+    // The status is written even if pod calls failed (`performUpdate`).
     const written = yield* this.#writeStatus(set, status);
     return error || written;
   }
 
-  /** updateStatefulSet: what is done in one sync ends at the first pod to be waited for. */
+  /** Creates, deletes and updates pods until it has to wait for one (`updateStatefulSet`). */
   *#act(set: StatefulSet, pods: readonly (Pod | undefined)[], condemned: readonly Pod[]): Sync {
     const monotonic = set.spec.podManagementPolicy === 'OrderedReady';
     if (monotonic) {
@@ -123,15 +123,15 @@ export class StatefulSetController implements Controller {
     return set.spec.strategy === 'OnDelete' ? '' : yield* this.#rollOver(set, pods);
   }
 
-  /** processReplica: one that is not there is made, one that has ended is deleted. */
+  /** Creates a missing pod or deletes a finished one (`processReplica`). */
   *#replica(set: StatefulSet, ordinal: number, pod: Pod | undefined): Sync {
     if (pod === undefined) return yield* this.#create(set, ordinal);
     return isTerminal(pod) && !isBeingDeleted(pod) ? yield* this.#remove(set, pod) : '';
   }
 
   /**
-   * slowStartBatch: 1, 2, 4, ... at once, those with nothing to do (null) among them; a batch with
-   * an error is the last one.
+   * Processes items in batches of 1, 2, 4, ... and stops after a batch with an error
+   * (`slowStartBatch`). Items with no work (null) count towards the batch size.
    */
   *#inBatches<T>(items: readonly T[], stepsOf: (item: T, index: number) => Sync | null): Sync {
     let error = '';
@@ -156,7 +156,7 @@ export class StatefulSetController implements Controller {
     return error;
   }
 
-  /** processCondemned: highest first, each when the one above it is gone. 'done': none is left. */
+  /** Deletes excess pods, highest ordinal first. Returns 'done' if none (`processCondemned`). */
   *#scaleDown(set: StatefulSet, condemned: readonly Pod[], monotonic: boolean): Sync {
     if (condemned.length === 0) return 'done';
     const remove = (pod: Pod) => (isBeingDeleted(pod) ? null : this.#remove(set, pod));
@@ -182,7 +182,7 @@ export class StatefulSetController implements Controller {
     return isAvailable(pod, set.spec.minReadyNs, this.#env.sim.nowNs);
   }
 
-  /** CreateStatefulPod: its claims first, where they are not there. */
+  /** Creates a pod's missing claims, then the pod (`CreateStatefulPod`). */
   *#create(set: StatefulSet, ordinal: number): Sync {
     for (const claim of claimsOf(this.#env, set, ordinal)) {
       if (this.#claims.get(claim.meta.path) !== undefined) continue;
@@ -214,7 +214,7 @@ export class StatefulSetController implements Controller {
     else this.#recorder.record(set, `Failed${verb}`, name, 'Warning');
   }
 
-  /** UpdateStatefulSetStatus: after a conflict, onto what the cache had when it was told. */
+  /** Writes the status, retrying conflicts on the cached version (`UpdateStatefulSetStatus`). */
   *#writeStatus(set: StatefulSet, status: StatefulSet['status']): Sync {
     const old = set.status;
     const same =
@@ -238,7 +238,7 @@ export class StatefulSetController implements Controller {
   }
 }
 
-/** computeReplicaStatus; `pods` are those of `own` that are wanted, by ordinal. */
+/** Computes the status (`computeReplicaStatus`). `pods` holds the desired pods by ordinal. */
 function statusOf(
   set: StatefulSet,
   pods: readonly (Pod | undefined)[],
@@ -276,7 +276,7 @@ export function ordinalOf(pod: Pod): number {
   return Number(pod.meta.labels[POD_INDEX_LABEL] ?? -1);
 }
 
-/** newVersionedStatefulSetPod. */
+/** Builds the pod for an ordinal, honouring the partition (`newVersionedStatefulSetPod`). */
 export function statefulPod(
   env: Pick<ControllerEnvironment, 'uids' | 'sim'>,
   set: StatefulSet,

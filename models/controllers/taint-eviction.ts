@@ -49,7 +49,7 @@ export class TaintEvictionController implements Controller {
   readonly #client: ApiClient;
   readonly #recorder: EventRecorder;
   readonly #nodes: Informer<'nodes'>;
-  /** Pods by path: fires when the tolerated time is over. */
+  /** Delayed queue of pod paths. Each is due when the pod's toleration expires. */
   readonly #timers: WorkQueue;
   readonly #doomed = new Map<string, Doom>();
   /** Nodes with NoExecute taints. */
@@ -85,7 +85,7 @@ export class TaintEvictionController implements Controller {
     });
   }
 
-  /** handleNodeUpdate. */
+  /** Starts or cancels eviction timers when a node's taints change (`handleNodeUpdate`). */
   #onNode(node: Node): void {
     const { name } = node.meta;
     const taints = node.spec.taints.filter((taint) => taint.effect === 'NoExecute');
@@ -107,7 +107,7 @@ export class TaintEvictionController implements Controller {
     for (const pod of this.#env.pods.byIndex(INDEX_NODE, name)) this.#doomed.delete(pod.meta.path);
   }
 
-  /** processPodOnNode. */
+  /** Sets the eviction timer of a pod on a tainted node (`processPodOnNode`). */
   #process(pod: Pod, taints: readonly Taint[]): void {
     const { path } = pod.meta;
     const { nowNs } = this.#env.sim;
@@ -116,7 +116,7 @@ export class TaintEvictionController implements Controller {
     const old = this.#doomed.get(path);
     let createdNs = nowNs;
     if (toleratedNs > 0 && old !== undefined) {
-      // A taint that was there already keeps its clock.
+      // An existing timer keeps its start time.
       createdNs = old.createdNs;
       if (createdNs + toleratedNs < old.fireNs) return;
     }
@@ -131,7 +131,7 @@ export class TaintEvictionController implements Controller {
     if (doom === undefined) return '';
     const restNs = doom.fireNs - this.#env.sim.nowNs;
     if (restNs > 0) {
-      // An earlier timer of this pod, which was cancelled: the later one still stands.
+      // A superseded timer fired. Wait for the current one.
       this.#timers.addAfter(path, restNs);
       return '';
     }
@@ -156,7 +156,7 @@ export class TaintEvictionController implements Controller {
   *#markAndDelete(path: string): Sync {
     const found = yield* send(this.#client, getCall('pods', path));
     if (errorOf(found) !== '') return errorOf(found);
-    const pod = found.object as Pod; // What was asked for.
+    const pod = found.object as Pod;
     if (!isTerminal(pod) && pod.status.reason !== REASON) {
       const mark = (current: Pod) => withPodStatus(current, { reason: REASON });
       const call = { ...patchCall(pod, CONDITION_BYTES, mark, 'status'), uid: pod.meta.uid };

@@ -11,7 +11,7 @@ export class TriggerTimes {
   /** Last known transition of each pod, by service. */
   readonly #known = new Map<string, Map<number, number>>();
 
-  /** Of the change since the last call for this service; undefined where nobody knows. */
+  /** Time of the earliest change since the last call for this service; undefined if unknown. */
   next(service: string, pods: Iterable<Pod>, serviceCreatedNs: number): number | undefined {
     const before = this.#known.get(service);
     const now = new Map<number, number>();

@@ -44,7 +44,7 @@ export class TtlAfterFinishedController implements Controller {
     this.#jobs.addHandlers({ onAdd: look, onUpdate: look });
   }
 
-  /** Infinity: not finished, or to be kept. */
+  /** Time until the Job expires; Infinity if it is unfinished or has no TTL. */
   #leftNs(job: Job): number {
     if (job.status.finished === '') return Number.POSITIVE_INFINITY;
     return job.status.finishedNs + job.spec.ttlAfterFinishedNs - this.#env.sim.nowNs;

@@ -22,18 +22,18 @@ const INDEXED_SINCE = { daemonset: 33, job: 34, replicaset: 34, statefulset: 34 
 export type Walker = keyof typeof INDEXED_SINCE | 'endpoint';
 
 export interface WalkSizes {
-  /** Pods that it owns, or selects. */
+  /** Number of pods that the object owns or selects. */
   readonly own: number;
   readonly inNamespace: number;
   readonly nodes: number;
 }
 
-/** Looking at so many objects of a lister, in ns. */
+/** CPU time (ns) to scan this many cached objects. */
 export function listerNs(env: Pick<ControllerEnvironment, 'constants'>, objects: number): number {
   return objects * env.constants.get('controllers.podNs');
 }
 
-/** What a sync takes beyond `controllers.syncNs`, in ns. */
+/** CPU time (ns) of a sync in addition to `controllers.syncNs`. */
 export function walkNs(
   env: Pick<ControllerEnvironment, 'constants' | 'minor'>,
   walker: Walker,
@@ -49,7 +49,7 @@ export function walkNs(
   return ns;
 }
 
-/** Of an owner as the cache has it; nothing where it is gone. */
+/** Scan CPU time for a pod owner's sync; 0 if the owner was deleted. */
 export function ownerWalkNs(
   env: ControllerEnvironment,
   walker: keyof typeof INDEXED_SINCE,
@@ -62,7 +62,7 @@ export function ownerWalkNs(
   return walkNs(env, walker, { own, inNamespace, nodes });
 }
 
-/** Of the service or budget with this path, which makes `endpoints` of the pods that it selects. */
+/** Scan CPU time for the sync of a service or disruption budget that builds `endpoints`. */
 export function selectorWalkNs(
   env: ControllerEnvironment,
   path: string,

@@ -37,13 +37,13 @@ export function taintRate(state: ZoneState, zoneSize: number, rates: ZoneRates):
 }
 
 export type Disruption =
-  /** All zones have just gone down: taints come off, queues stop. */
+  /** All zones have just become fully disrupted: taints are removed and tainting stops. */
   | 'enterFull'
-  /** The first zone is back: probe times and rates begin anew. */
+  /** A zone has recovered: grace periods and taint rates are reset. */
   | 'exitFull'
   /** All zones are and were down: nothing to do. */
   | 'stayFull'
-  /** Zone by zone. */
+  /** Each zone's taint rate depends on its own state. */
   | 'perZone';
 
 export function disruptionOf(
@@ -56,7 +56,7 @@ export function disruptionOf(
   return allWere ? 'exitFull' : 'perZone';
 }
 
-/** As in Go, where the loops end with true for no zones at all. */
+/** True if there are no zones, as in Kubernetes. */
 function everyFull(states: ReadonlyMap<string, ZoneState>): boolean {
   for (const state of states.values()) if (state !== 'FullDisruption') return false;
   return true;

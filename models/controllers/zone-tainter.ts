@@ -34,7 +34,7 @@ export class ZoneTainter {
   readonly #env: ControllerEnvironment;
   readonly #rates: ZoneRates;
   readonly #zones = new Map<string, Zone>();
-  /** The one that was asked for last: most nodes are of the zone of the node before. */
+  /** The last zone looked up. Consecutive nodes are usually in the same zone. */
   #last: Zone | null = null;
   #states = new Map<string, ZoneState>();
 
@@ -85,7 +85,7 @@ export class ZoneTainter {
     else zone.notReady++;
   }
 
-  /** All nodes are counted: new states, new rates. */
+  /** Updates zone states and taint rates after all nodes have been counted. */
   countEnd(): Disruption {
     const { nowNs } = this.#env.sim;
     const states = new Map<string, ZoneState>();
@@ -133,7 +133,7 @@ export class ZoneTainter {
     this.#zones.get(zone)?.evictions.add();
   }
 
-  /** The next node whose turn it is, in any zone. */
+  /** Returns the next node that its zone's rate limit allows to be tainted. */
   next(): { readonly zone: string; readonly name: string } | null {
     for (const [zone, { queue }] of this.#zones) {
       const name = queue.next(this.#env.sim.nowNs);
