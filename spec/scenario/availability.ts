@@ -2,25 +2,25 @@
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 import type { FaultAction } from './index.ts';
 
-/** Faults by chance: each unit alternates between up and down for itself. */
+/** Random faults: each unit alternates independently between up and down. */
 export interface RandomFaultScenario {
   readonly name: string;
-  /** As written: with a target that may stand for several units. */
+  /** The action as configured. Its target may cover several units. */
   readonly action: FaultAction;
-  /** What fails by itself, and what is done to it then. */
+  /** The units that fail independently, each with its own action. */
   readonly units: readonly { readonly unit: string; readonly action: FaultAction }[];
   /** Time up before a failure, ns. */
   readonly mtbf: DistributionSpec;
-  /** Time down, ns; null for what happens at one moment. */
+  /** Time to repair, ns; null for an instantaneous fault. */
   readonly mttr: DistributionSpec | null;
   /** Share of the failures that hit all units at once, 0 to 1. */
   readonly commonCause: number;
 }
 
-/** Something that clients want, by a counter of what they got. */
+/** A service whose availability is measured by a counter of completed work. */
 export interface ServiceScenario {
   readonly name: string;
-  /** Selector of counters; where they tell the outcome, only successes count. */
+  /** Counter selector. If the counters have an outcome label, only successes count. */
   readonly metric: string;
 }
 
@@ -29,9 +29,9 @@ export interface AvailabilityScenario {
   readonly periodNs: number;
   /** Simulated before the first fault of a window. */
   readonly leadNs: number;
-  /** Every service has to be up for so long after the last fault, or the window goes on. */
+  /** Time that all services must be up after the last fault; otherwise the window is extended. */
   readonly settleNs: number;
   readonly services: readonly ServiceScenario[];
-  /** Whether every MTBF, MTTR and common cause is drawn again 10 % larger and smaller. */
+  /** Whether to repeat the study with MTBF, MTTR and common cause 10 % larger and smaller. */
   readonly elasticities: boolean;
 }

@@ -1,7 +1,7 @@
 /** The action of each kind of fault, with every default filled in. */
 import type { DistributionSpec } from '../../engine/dist/index.ts';
 
-/** Of a target that means many: this part of them, where it is not all. */
+/** The fraction of a group target that a fault affects; absent means all. */
 export interface OfPart {
   readonly part?: number;
 }
@@ -24,7 +24,7 @@ export type DisasterAction =
   | {
       readonly kind: 'restoreSnapshot';
       readonly target: string;
-      /** NaN: the last one that was saved. */
+      /** Age of the snapshot; NaN selects the last one saved. */
       readonly ageNs: number;
       readonly bytesPerSecond: number;
       readonly bumpRevision: number;
@@ -38,7 +38,7 @@ export type DisasterAction =
       readonly cores: number;
       readonly weight: number;
       readonly memoryBytes: number;
-      /** '': the first one. */
+      /** Disk name; '' selects the host's first disk. */
       readonly disk: string;
       readonly syncsPerSecond: number;
       readonly bytesPerSecond: number;
@@ -60,7 +60,7 @@ export type EtcdAction =
   | {
       readonly kind: 'fillQuota';
       readonly toFraction: number;
-      /** A compaction frees it; absent = keys that stay. */
+      /** Fill with old revisions, which compaction frees. If absent, fill with live keys. */
       readonly superseded?: true;
     }
   | { readonly kind: 'compact'; readonly keepRevisions: number }
@@ -98,7 +98,7 @@ export type ProcessAction =
   | ({
       readonly kind: 'kill';
       readonly target: string;
-      /** NaN = by `forNs`, or by its supervisor where that is Infinity. */
+      /** If NaN, restarts after `forNs`, or under its supervisor if `forNs` is Infinity. */
       readonly restartAfterNs: number;
       readonly loseData: boolean;
     } & OfPart)
@@ -106,7 +106,7 @@ export type ProcessAction =
       readonly kind: 'restart';
       readonly target: string;
       readonly graceful: boolean;
-      /** One after the other; absent = all at once. */
+      /** Restart the targets one at a time. If absent, all restart at once. */
       readonly rolling?: true;
     } & OfPart)
   | ({ readonly kind: 'pause'; readonly target: string } & OfPart);
@@ -118,15 +118,15 @@ export type ServiceAction =
       readonly kind: 'webhook';
       readonly webhook: string;
       readonly outage: 'none' | 'refused' | 'timeout' | 'error';
-      /** null: as fast as ever. */
+      /** Webhook latency during the fault; null leaves it unchanged. */
       readonly latency: DistributionSpec | null;
     }
   | {
       readonly kind: 'registry';
       readonly state: 'down' | 'slow';
-      /** '': all of them. */
+      /** The affected node group; '' means all groups. */
       readonly group: string;
-      /** slow: of all nodes together. */
+      /** Total registry bandwidth in state 'slow'. */
       readonly bytesPerSecond: number;
     }
   | { readonly kind: 'cloudApi'; readonly state: 'down' | 'throttled'; readonly qps: number }
@@ -162,7 +162,7 @@ export type OperatorAction =
       readonly kind: 'drain';
       readonly target: string;
       readonly parallel: number;
-      /** NaN: what each pod says. */
+      /** Grace period; NaN uses each pod's terminationGracePeriodSeconds. */
       readonly graceNs: number;
       readonly force: boolean;
       readonly ignoreDaemonSets: boolean;

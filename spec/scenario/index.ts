@@ -105,7 +105,7 @@ export interface EtcdScenario {
   /** '3.4' | '3.5' | '3.6' | '3.7', with or without a patch number. */
   readonly version: string;
   readonly members: readonly EtcdMemberScenario[];
-  /** Not there at the start: an `addMember` fault with this name starts them. */
+  /** Members that start only when an `addMember` fault names them. */
   readonly joining: readonly EtcdMemberScenario[];
   readonly heartbeatIntervalNs: number;
   readonly electionTimeoutNs: number;
@@ -120,17 +120,14 @@ export interface EtcdScenario {
   readonly autoCompactionMode: 'periodic' | 'revision' | 'off';
   /** ns for periodic, revisions for revision. */
   readonly autoCompactionRetention: number;
-  /** Elections timed by the wall clock: software that etcd is not; see the clock experiment. */
+  /** Clock for election timers. Real etcd uses 'monotonic'; 'wall' is for the clock experiment. */
   readonly timers: 'monotonic' | 'wall';
   readonly strictReconfigCheck: boolean;
   /** TLS on client and peer connections; absent = off. */
   readonly tls?: boolean;
   /** Index of the member that leads at the start; absent = the first voter. */
   readonly firstLeader?: number;
-  /**
-   * Flags that were given ('name=value'), are known and have no effect here; listed in the
-   * summary.
-   */
+  /** Recognized flags ('name=value') that the model ignores. The summary lists them. */
   readonly flagsWithoutEffect: readonly string[];
   /** Keys already in the store at start, and the size of each (key + value). */
   readonly preloadKeys: number;
@@ -193,11 +190,11 @@ export interface WorkloadScenario {
   readonly arrivals: 'poisson' | 'constant';
   /** Closed loop: number of clients, one request outstanding each (0 = open loop). */
   readonly clients: number;
-  /** The clients of the named closed loop ask this as well: it is `share` of what they ask. */
+  /** Uses the clients of the named closed-loop workload, for `share` of their requests. */
   readonly clientsOf?: string;
   readonly share?: number;
   readonly thinkTime: DistributionSpec;
-  /** gRPC connections that the clients share; 0 = one a client. */
+  /** gRPC connections that the clients share; 0 = one per client. */
   readonly connections: number;
   /** 'leader', 'all' (round robin over the members), 'follower', 'random', or a member name. */
   readonly target: string;
@@ -213,7 +210,7 @@ export interface WorkloadScenario {
   readonly keysPerRequest: number;
   /** txn: probability that the compare fails. */
   readonly compareFailure: number;
-  /** watch: streams the watchers share; 0 = one stream a watcher. */
+  /** watch: number of streams that the watchers share; 0 = one per watcher. */
   readonly streams: number;
   readonly leaseTtlNs: number;
   /** put, txn: keys attach to a lease of the named workload ('' or absent = none). */
@@ -229,7 +226,7 @@ export interface WorkloadScenario {
   readonly maxInFlight: number;
 }
 
-/** `at` is simulated time from the start; `forNs` = Infinity where the fault stays. */
+/** A timed fault. `atNs` counts from the start; `forNs` is Infinity for a permanent fault. */
 export interface FaultScenario {
   readonly name: string;
   readonly atNs: number;
@@ -240,7 +237,7 @@ export interface FaultScenario {
   readonly action: FaultAction;
 }
 
-/** By topic, beside how each is read; targets are in the grammar of docs/models/faults.md. */
+/** All fault actions, by topic. docs/models/faults.md defines the target syntax. */
 export type FaultAction =
   | ProcessAction
   | DiskAction
@@ -256,12 +253,12 @@ export interface ThresholdScenario {
   readonly metric: string;
   /** As written, e.g. 'p99 < 50ms'. */
   readonly expect: string;
-  /** Labels: each of their values is judged for itself, the worst decides. Absent: all together. */
+  /** Labels to group by. The worst group decides the verdict. If absent, all series are merged. */
   readonly each?: readonly string[];
   readonly window: WindowScenario;
 }
 
-/** Both resolved to simulated time; the whole run after warm-up where none is given. */
+/** A window in simulated time. The default is the whole run after warm-up. */
 export interface WindowScenario {
   readonly text: string;
   readonly fromNs: number;

@@ -37,34 +37,34 @@ export interface KubernetesScenario {
   readonly distribution?: 'k3s' | 'rke2';
   /** The factor by which nodes, objects and load were multiplied; absent: 1. */
   readonly grow?: number;
-  /** It has more nodes than were written or observed, but no more pods or load. */
+  /** Whether nodes were added to the configured or observed cluster without more pods or load. */
   readonly hasNodesWithoutLoad?: boolean;
   readonly calibration?: CalibrationScenario;
   /** Minor version, '1.28' to '1.37'; selects defaults and mechanisms. */
   readonly version: string;
-  /** Of members on hosts of the control plane. */
+  /** Probes of the etcd members on control-plane hosts. */
   readonly etcdProbes: ProbesScenario;
   readonly apiServer: ApiServerScenario;
   readonly scheduler: SchedulerScenario;
   readonly controllerManager: ControllerManagerScenario;
   /** null on bare metal. */
   readonly cloud: CloudScenario | null;
-  /** What makes and attaches volumes on bare metal: as fast as a cloud does by default. */
+  /** Provisions and attaches volumes on bare metal, with the cloud's default latencies. */
   readonly storageArray: CloudApiScenario;
   readonly autoscaler: AutoscalerScenario | null;
   readonly nodeGroups: readonly NodeGroupScenario[];
-  /** Equal nodes whose heartbeats are one call that stands for each; absent: 1. */
+  /** Number of identical nodes that one heartbeat request represents; default 1. */
   readonly heartbeatCohort?: number;
-  /** What exists at the start, and runs where the cluster's own rules put it. */
+  /** Objects that exist at the start. Their pods are placed within their constraints. */
   readonly objects: readonly ObjectSetScenario[];
-  /** In turn, or as if half of all pods ever placed in turn had been deleted at random. */
+  /** 'even': round-robin. 'afterChurn': as if a random half of the placed pods had been deleted. */
   readonly initialPlacement: 'even' | 'afterChurn';
   readonly load: readonly LoadScenario[];
-  /** Agents that list and watch, scrapes, TLS, DNS: see each. */
+  /** Add-ons that list, watch and scrape the API servers. */
   readonly agents: readonly AgentScenario[];
-  /** Flags that were given, are known and have no effect here. */
+  /** Recognized flags that the model ignores. */
   readonly flagsWithoutEffect: readonly string[];
-  /** The section of the file that all of this follows from: no model reads it. */
+  /** The scenario file's `kubernetes` section, from which the rest derives. No model reads it. */
   readonly written: Readonly<Record<string, WrittenValue>>;
 }
 
@@ -78,7 +78,7 @@ export interface ComponentScenario {
   /** cgroup memory.max; Infinity = that of the host. */
   readonly memoryLimitBytes: number;
   readonly supervisor: 'kubelet' | 'systemd';
-  /** Of its static pod; systemd has none. */
+  /** Probes of the static pod. A systemd service has none. */
   readonly probes: ProbesScenario;
 }
 
@@ -108,7 +108,7 @@ export interface ApiServerScenario {
     /** Members of etcd that it talks to, in the order of --etcd-servers. */
     readonly etcdMembers: readonly string[];
   })[];
-  /** How clients reach it. 'none': one replica, or each component its own host's. */
+  /** How clients reach the API. With 'none', they use the only replica or the one on their host. */
   readonly loadBalancer: 'none' | 'loadBalancer' | 'clientList';
   readonly loadBalancerHealthIntervalNs: number;
   readonly loadBalancerHealthThreshold: number;
@@ -120,14 +120,14 @@ export interface ApiServerScenario {
   readonly requestTimeoutNs: number;
   readonly minRequestTimeoutNs: number;
   readonly shutdownDelayNs: number;
-  /** At shutdown it listens, and answers 429, until nothing is under way. */
+  /** During shutdown, keep listening and return 429 until in-flight requests have drained. */
   readonly shutdownSendsRetryAfter: boolean;
-  /** At shutdown watches are ended within this time; 0 = they are not. */
+  /** Time over which watches are drained at shutdown; 0 disables draining. */
   readonly shutdownWatchGraceNs: number;
   readonly goawayChance: number;
-  /** /livez passes for so long whatever is unfinished of the start. */
+  /** Time after startup during which /livez ignores unfinished initialization. */
   readonly livezGraceNs: number;
-  /** Longest that the start waits for watch caches. */
+  /** Maximum time that startup waits for the watch caches. */
   readonly storageInitializationTimeoutNs: number;
   readonly watchCache: boolean;
   readonly eventTtlNs: number;
@@ -140,7 +140,7 @@ export interface ApiServerScenario {
   readonly priorityLevels: readonly PriorityLevelScenario[];
   readonly flowSchemas: readonly FlowSchemaScenario[];
   readonly admissionPlugins: readonly string[];
-  /** --feature-gates, where they are given; else the version decides. */
+  /** Explicit --feature-gates. Other gates have the version's default. */
   readonly featureGates: Readonly<Partial<Record<ApiServerGate, boolean>>>;
   /** GOGC and GOMEMLIMIT; absent at Go's defaults. */
   readonly gc?: { readonly percent: number; readonly limitBytes: number };
@@ -159,7 +159,7 @@ export interface WebhookScenario {
   readonly reinvocation: boolean;
 }
 
-/** Over or beside those of the bootstrap configuration. */
+/** An APF priority level that overrides or adds to the bootstrap configuration. */
 export interface PriorityLevelScenario {
   readonly name: string;
   readonly shares: number;
@@ -217,7 +217,7 @@ export interface ControllerManagerScenario {
   readonly leaderElection: LeaderElectionScenario;
   readonly qps: number;
   readonly burst: number;
-  /** Workers by controller ('deployment', 'replicaset', ...); those of the version where absent. */
+  /** Workers by controller ('deployment', ...). Missing entries use the version's default. */
   readonly concurrentSyncs: Readonly<Record<string, number>>;
   readonly disabledControllers: readonly string[];
   readonly nodeMonitorPeriodNs: number;
@@ -273,15 +273,15 @@ export interface AutoscalerScenario {
   readonly scaleDownUtilization: number;
   readonly scaleDownDelayAfterAddNs: number;
   readonly maxGracefulTerminationNs: number;
-  /** Nodes that are removed side by side, and of these how many that have to be drained. */
+  /** Maximum nodes removed in parallel. `maxDrainParallelism` limits those that need a drain. */
   readonly maxScaleDownParallelism: number;
   readonly maxDrainParallelism: number;
-  /** Nodes with such pods stay. */
+  /** Do not remove nodes with kube-system pods or (next field) pods with local storage. */
   readonly skipSystemPods: boolean;
   readonly skipLocalStorage: boolean;
 }
 
-/** Objects of the cluster: `copies` of one that differ in name. */
+/** A set of `copies` API objects built from one definition, with different names. */
 export interface ObjectSetScenario {
   readonly kind:
     | 'Deployment'
@@ -312,7 +312,7 @@ export interface ObjectSetScenario {
     | 'ClusterRoleBinding';
   readonly name: string;
   readonly copies: number;
-  /** `namespaces` of them, in turn: 'load-0', ...; a single one keeps its name. */
+  /** With several `namespaces`, a prefix: copies go round-robin to 'load-0', 'load-1', ... */
   readonly namespace: string;
   readonly namespaces: number;
   readonly replicas: number;
@@ -321,7 +321,7 @@ export interface ObjectSetScenario {
   readonly bytes: number;
   /** Labels that a Service, PodDisruptionBudget or ReplicaSet selects by. */
   readonly selector: Labels;
-  /** A service in front of each copy of a workload; a Service's own type. */
+  /** The Service for each copy of a workload, or the settings of a Service set. */
   readonly service: {
     readonly type: 'ClusterIP' | 'NodePort' | 'LoadBalancer';
     readonly headless: boolean;
@@ -332,12 +332,12 @@ export interface ObjectSetScenario {
   readonly minAvailable: IntOrFraction | null;
   readonly podManagementPolicy: 'OrderedReady' | 'Parallel';
   readonly claims: readonly ClaimTemplate[];
-  /** Of a claim, a volume or a class. */
+  /** Settings of a PersistentVolumeClaim, PersistentVolume or StorageClass. */
   readonly storage: Omit<PersistentVolumeClaim['spec'], 'volumeName'> &
     Pick<StorageClass, 'provisioner' | 'bindingMode'>;
-  /** Where a volume is, or the one that a claim comes with; null: nothing is said. */
+  /** Node affinity of a volume, or of a claim's existing volume; null if unspecified. */
   readonly volume: Pick<PersistentVolume['spec'], 'nodeAffinity'> | null;
-  /** Of a quota; Infinity: no limit. */
+  /** ResourceQuota limits; Infinity means no limit. */
   readonly hard: { readonly pods: number; readonly cpuMilli: number; readonly memoryBytes: number };
   readonly completions: number;
   readonly parallelism: number;
@@ -349,22 +349,22 @@ export interface ObjectSetScenario {
   readonly partition: number;
   readonly indexed: boolean;
   readonly backoffLimit: number;
-  /** Of a Job, both; Infinity: never. */
+  /** A Job's deadline and (next field) TTL; Infinity disables either. */
   readonly activeDeadlineNs: number;
   readonly ttlAfterFinishedNs: number;
   readonly suspend: boolean;
   readonly hpa: {
-    /** Copy by copy of the autoscaler, those of this set are scaled. */
+    /** The object set to scale. Copy n of the HPA scales copy n of this set. */
     readonly target: Pick<ObjectSetScenario, 'kind' | 'name' | 'copies'>;
     readonly minReplicas: number;
     readonly maxReplicas: number;
     readonly targetCpuUtilization: number;
-    /** Null: pods use what their containers say. */
+    /** CPU demand of the workload; null uses the containers' configured usage. */
     readonly cpuDemandMilli: number | null;
   } | null;
-  /** Pods run on these nodes (imported); in the order of the pods. Empty = placed at the start. */
+  /** The node of each imported pod, in pod order. If empty, pods are placed automatically. */
   readonly nodes: readonly string[];
-  /** So many pods have no node at the start, so many claims no volume: the last ones. */
+  /** Number of pods that start unscheduled, or claims that start unbound: the set's last ones. */
   readonly pending: number;
 }
 
@@ -376,14 +376,14 @@ export interface PodTemplateScenario {
   readonly imagePresent: boolean;
 }
 
-/** What happens to the cluster from outside, as it runs. */
+/** A load that external clients put on the cluster during the run. */
 export type LoadScenario = {
   readonly name: string;
-  /** The label `load` of its metrics, where it shares them with others. */
+  /** Overrides the `load` metric label, so that several loads can share series. */
   readonly measuredAs?: string;
   readonly startNs: number;
   readonly stopNs: number;
-  /** Who does it. */
+  /** The user that sends the requests. */
   readonly user: User;
   readonly qps: number;
   readonly burst: number;
@@ -392,11 +392,11 @@ export type LoadScenario = {
       /** Creates object sets: `kubectl apply`, a load test. */
       readonly kind: 'create';
       readonly set: ObjectSetScenario;
-      /** Objects (not pods) a second; Infinity = as fast as the client may. */
+      /** Objects (not pods) per second; Infinity = limited only by the client's QPS. */
       readonly ratePerSecond: number;
     }
   | {
-      /** Pods come and go: deployments of `replicas` pods are created, and deleted later. */
+      /** Pod churn: creates Deployments of `replicas` pods and deletes them later. */
       readonly kind: 'churn';
       /** Jobs instead of Deployments. */
       readonly asJobs?: boolean;
@@ -419,7 +419,7 @@ export type LoadScenario = {
       readonly resource: ResourceName;
       readonly count: number;
       readonly perNode: number;
-      /** They receive no events. */
+      /** Whether the watches receive no events. */
       readonly idle: boolean;
     }
   | {
@@ -427,15 +427,15 @@ export type LoadScenario = {
       /** Name of an object set or of a create load. */
       readonly target: string;
       readonly replicas: number;
-      /** Each workload draws its own number from replicas to this. */
+      /** Each workload gets a random replica count from `replicas` to this value. */
       readonly replicasMax: number;
-      /** rollout: what its pods are from then on; null = as before, in a new revision. */
+      /** The new pod template of a rollout; null restarts the pods with the same template. */
       readonly template: PodTemplateScenario | null;
-      /** Each workload somewhere in this time, drawn; 0 = all at once. */
+      /** Each workload changes at a random time within this duration; 0 = all at once. */
       readonly overNs: number;
     }
   | {
-      /** Calls of the API as such: open loop by rate, or closed loop by clients. */
+      /** Plain API requests: an open loop at a rate, or a closed loop of clients. */
       readonly kind: 'requests';
       readonly verb: Verb;
       readonly resource: ResourceName;
@@ -449,11 +449,11 @@ export type LoadScenario = {
       readonly clients: number;
       readonly arrivals: 'poisson' | 'constant';
       readonly bytes: number;
-      /** Of a trace: its calls come in these, one behind the other; the rate is their mean. */
+      /** Consecutive intervals of a replayed trace. `ratePerSecond` is then their mean rate. */
       readonly stretches?: readonly Stretch[];
     }
   | {
-      /** A command of an operator, as a macro of its requests: 'get pods -A', 'drain node-3'. */
+      /** A kubectl command, simulated as its API requests: 'get pods -A', 'drain node-3'. */
       readonly kind: 'kubectl';
       readonly command: readonly string[];
       readonly everyNs: number;
@@ -465,13 +465,13 @@ export type LoadScenario = {
     }
 );
 
-/** So many calls between two times, which count from the start of their load. */
+/** An interval of a trace and its request count. Times are relative to the load's start. */
 export interface Stretch {
   readonly firstNs: number;
   readonly lastNs: number;
-  /** One at least. */
+  /** At least 1. */
   readonly calls: number;
-  /** They share so many moments, evenly spaced from first to last; 0: they come at random. */
+  /** Number of evenly spaced bursts in which the calls arrive; 0 means random arrivals. */
   readonly beats: number;
 }
 
@@ -480,30 +480,30 @@ export interface TracePod {
   readonly name: string;
   readonly namespace: string;
   readonly template: PodTemplateScenario;
-  /** Runs so long once started; Infinity = to the end. */
+  /** Run time of the pod; Infinity = until the simulation ends. */
   readonly runsForNs: number;
 }
 
-/** What lists, watches and scrapes beside the control plane. */
+/** An add-on that lists, watches or scrapes the API servers. */
 export interface AgentScenario {
   readonly name: string;
   readonly kind: 'daemon' | 'deployment';
-  /** daemon: one on every node; deployment: so many. */
+  /** Replicas of a 'deployment' agent. A 'daemon' runs one per node. */
   readonly count: number;
   readonly lists: readonly ResourceName[];
   readonly watches: boolean;
-  /** Lists again every so often; 0 = once. */
+  /** Interval between relists; 0 = list only once. */
   readonly relistNs: number;
   readonly consistency: 'any' | 'consistent';
   readonly ownNodeOnly: boolean;
-  /** Reads /metrics of every API server so often; 0 = never. */
+  /** Interval between scrapes of each API server's /metrics; 0 = never. */
   readonly scrapeNs: number;
-  /** From hearing of a Ready pod to its NetworkPolicies in force; Infinity = it enforces none. */
+  /** Time from seeing a Ready pod to enforcing its NetworkPolicies; Infinity = no enforcement. */
   readonly enforceNs: number;
-  /** Services of type LoadBalancer get their address from it. */
+  /** Whether the agent assigns addresses to Services of type LoadBalancer. */
   readonly assignsAddresses: boolean;
   readonly user: User;
-  /** It also watches the pods of its own node. */
+  /** Whether the agent also watches the pods of its own node. */
   readonly ownPods?: boolean;
   /** Absent: protobuf. */
   readonly encoding?: 'json';
@@ -520,7 +520,7 @@ export interface AgentScenario {
 export interface AgentWriteScenario {
   readonly resource: ResourceName;
   readonly bytes: number;
-  /** Of each active replica. */
+  /** Write rate of each active replica. */
   readonly ratePerSecond: number;
   /** Writes for each pod that is created or deleted. */
   readonly perPod: number;

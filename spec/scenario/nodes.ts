@@ -14,13 +14,13 @@ export interface NodeGroupScenario {
   readonly zones: readonly string[];
   readonly capacity: ResourceList;
   readonly allocatable: ResourceList;
-  /** The most volumes of a node, by CSI driver; absent: no driver has a limit. */
+  /** Maximum attached volumes per node, by CSI driver; absent means no limits. */
   readonly volumeLimits?: Readonly<Record<string, number>>;
   readonly labels: Labels;
   readonly taints: readonly Taint[];
   /** Exact names where nodes were imported; else `NAME-0`, `NAME-1`, ... */
   readonly names: readonly string[];
-  /** Bytes of the Node object, images apart. */
+  /** Size of the Node object, excluding its image list. */
   readonly objectBytes: number;
   readonly images: readonly ContainerImage[];
   readonly kubelet: KubeletScenario;
@@ -72,19 +72,19 @@ export interface KubeletScenario {
   readonly runtimeTimeoutNs: number;
   readonly evictionHardMemoryBytes: number;
   readonly configMapStrategy: 'Watch' | 'Cache' | 'Get';
-  /** Status says which generation of the pod it is of (KEP-5067). */
+  /** Whether the pod status reports observedGeneration (KEP-5067). */
   readonly observedGeneration: boolean;
-  /** The period of a readiness probe begins anew when asked out of turn (kubernetes#119089). */
+  /** Whether a manually triggered readiness probe resets the probe period (kubernetes#119089). */
   readonly shiftsReadiness: boolean;
   /** A pod is relisted as soon as a sync has started its containers (PLEGOnDemandRelist, 1.36). */
   readonly onDemandRelist: boolean;
-  /** PodReadyToStartContainers is a status of its own (kubelet.go `OnPodSandboxReady`, 1.36). */
+  /** PodReadyToStartContainers gets its own update (kubelet.go `OnPodSandboxReady`, 1.36). */
   readonly reportsSandbox: boolean;
 }
 
 export interface RuntimeScenario {
   readonly kind: 'containerd' | 'cri-o';
-  /** Sandbox operations, and so on, at once; 0 = no limit. */
+  /** Maximum concurrent runtime operations per node; 0 = no limit. */
   readonly parallelism: number;
   readonly sandbox: DistributionSpec;
   readonly cni: DistributionSpec;
@@ -94,7 +94,7 @@ export interface RuntimeScenario {
   readonly registryLatency: DistributionSpec;
   readonly layerBytesPerSecond: number;
   readonly nodeBytesPerSecond: number;
-  /** Shared by all nodes; Infinity = none. */
+  /** Registry bandwidth shared by all nodes; Infinity = no limit. */
   readonly registryBytesPerSecond: number;
   readonly unpackBytesPerSecond: number;
 }
@@ -108,7 +108,7 @@ export interface KubeProxyScenario {
   readonly burst: number;
   /** minSyncPeriod counts from the end of a sync, without a burst (pkg/proxy/runner, 1.34). */
   readonly coolsDown: boolean;
-  /** pkg/proxy/util FullSyncPeriod, 1.33; since 1.37 iptables has it with few endpoints only. */
+  /** pkg/proxy/util FullSyncPeriod (1.33). Since 1.37, iptables mode skips it in large clusters. */
   readonly hourlyFullSync: 'never' | 'always' | 'whileSmall';
   /** nftables has a chain for each endpoint (until 1.35). */
   readonly hasEndpointChains: boolean;
