@@ -28,7 +28,7 @@ export interface AvailabilityWindow {
   readonly faultsOverNs: number;
 }
 
-/** How much longer a window gets each time it ends before all is well, and how often. */
+/** Growth factor and maximum number of extensions for a window that ends before recovery. */
 const LONGER = 4;
 export const LONGER_MAX = 3;
 
@@ -89,7 +89,7 @@ export function faultsOfPeriod(
   return faults.sort((a, b) => a.atNs - b.atNs);
 }
 
-/** Each occurrence of a fault that repeats is one. */
+/** Expands repeating faults into one fault per occurrence. */
 function timedFaults({ faults }: Scenario, periodNs: number): FaultScenario[] {
   const once: FaultScenario[] = [];
   for (const fault of faults) {

@@ -18,7 +18,7 @@ import {
 
 interface Watched {
   budget: PodDisruptionBudget;
-  /** Pods that went otherwise since the controller knew of all. */
+  /** Pods that became unhealthy without an eviction since the controller was last up to date. */
   lost: number;
 }
 
@@ -75,7 +75,7 @@ export class BudgetCheck {
   }
 }
 
-/** The eviction subresource has noted one more pod (eviction.go `checkAndDecrement`). */
+/** Whether the update adds a pod to disruptedPods (eviction.go `checkAndDecrement`). */
 function isGrant({ status: before }: PodDisruptionBudget, { status }: PodDisruptionBudget) {
   return Object.keys(status.disruptedPods).some((name) => !(name in before.disruptedPods));
 }
@@ -84,7 +84,7 @@ function isHealthy(pod: Pod): boolean {
   return pod.status.ready && !isBeingDeleted(pod) && !isTerminal(pod);
 }
 
-/** Pods that it has let go are not its any more. */
+/** Whether the budget covers the pod. Pods in disruptedPods are excluded. */
 export function covers({ meta, spec, status }: PodDisruptionBudget, { meta: pod }: Pod): boolean {
   if (pod.namespace !== meta.namespace || pod.name in status.disruptedPods) return false;
   return matches(spec.selector, pod.labels);

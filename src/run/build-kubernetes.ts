@@ -68,7 +68,7 @@ import { podsNotCreated, unfinishedWarnings } from './unfinished.ts';
 
 /** kubeadm sets --watch-progress-notify-interval=5s (kubernetes cmd/kubeadm/app/phases/etcd). */
 const PROGRESS_NOTIFY_NS = 5e9;
-/** Of certificates that the controller manager signs (--cluster-signing-duration: a year). */
+/** The controller manager backdates certificates by 5 min; --cluster-signing-duration is 1 year. */
 const BACKDATED_NS = 300e9;
 const YEAR_NS = 365 * 86_400e9;
 
@@ -204,7 +204,7 @@ function createAgents(ctx: ModelContext, base: Base, nodes: Nodes, initial: Init
   });
 }
 
-/** Components of the library's user, after all others: these draw and act as without them. */
+/** Creates custom components last, so that they do not change the others' random draws. */
 function createOwn(
   ctx: ModelContext,
   scenario: Scenario,
@@ -224,7 +224,7 @@ function createOwn(
   return own.map((component) => created(component, access));
 }
 
-/** What stands in the cloud, and orders from it. */
+/** Creates the cloud API and its clients: controller managers, CSI drivers and the autoscaler. */
 function createCloud(ctx: ModelContext, base: Base, nodes: Nodes) {
   const { cloud: scenario, autoscaler, nodeGroups } = base.kubernetes;
   if (scenario === null) {
@@ -257,7 +257,7 @@ function createCloud(ctx: ModelContext, base: Base, nodes: Nodes) {
   };
 }
 
-/** A driver is installed where there are, or will be, classes of volumes: on two hosts. */
+/** Creates up to two CSI driver replicas if the scenario has or creates a StorageClass. */
 function createDrivers(ctx: ModelContext, base: Base, given: Cloud | null): VolumeDriver[] {
   const { objects, load, controllerManager, storageArray } = base.kubernetes;
   const created = load.flatMap((entry) => (entry.kind === 'create' ? [entry.set] : []));
@@ -270,7 +270,7 @@ function createDrivers(ctx: ModelContext, base: Base, given: Cloud | null): Volu
 
 /** Machines, network, etcd, API servers, and the client library over them. */
 class Base {
-  /** Those of the scenario, and those that are drawn. */
+  /** The scenario's timed faults and the sampled random faults. */
   readonly faults: readonly FaultScenario[];
   readonly interfaces: NodeInterfaces;
   readonly network: Network;
@@ -284,9 +284,9 @@ class Base {
   readonly timeline: Timeline;
   readonly outages: OutageTracker;
   readonly invariants: Invariants;
-  /** What became of nodes and pods. */
+  /** Tracks node and pod outages. */
   readonly fates: Fates;
-  /** How nodes and people reach the API. */
+  /** API addresses that nodes and users connect to. */
   readonly frontDoor: readonly string[];
   readonly #ctx: ModelContext;
   readonly #thresholds: Scenario['thresholds'];
@@ -367,7 +367,7 @@ class Base {
     this.invariants = this.#watchInvariants();
   }
 
-  /** Of all replicas of etcd together: what is applied first is what holds. */
+  /** Checks invariants on each write when the first etcd member applies it. */
   #watchInvariants(): Invariants {
     const { scheduler, objects, load } = this.kubernetes;
     const sets = [...objects, ...load.flatMap((l) => (l.kind === 'create' ? [l.set] : []))];
@@ -424,9 +424,8 @@ class Base {
   }
 
   /**
-   * A node's first certificate is valid from 5 min before the signer's now, by the clock of the
-   * leader of the controller managers (pkg/controller/certificates/signer); it matters only where
-   * clocks differ.
+   * Signs a node's first certificate, backdated 5 min by the leading controller manager's clock
+   * (pkg/controller/certificates/signer). This matters only with clock skew.
    */
   sign(node: string, components: readonly FaultComponent[]): void {
     if (!this.credentials.isSkewed) return;
@@ -523,7 +522,7 @@ function createEtcdPods(
     .map((member) => new StaticPod(ctx, etcd, member, { probes, minor }));
 }
 
-/** The etcd of events: as many members, on the same hosts and disks. */
+/** Configures the separate etcd for Events with the same member count, hosts and disks. */
 function eventsScenario(scenario: Scenario): Scenario {
   const { etcd } = scenario;
   const members = etcd.members.map((m) => ({

@@ -135,7 +135,7 @@ class ClusterRun implements Run {
       cutsNs,
       seriesIntervalNs: scenario.seriesIntervalNs,
     });
-    // Scheduled before anything else: at its time a cut comes before whatever the models do then.
+    // Scheduled first, so that a metric segment closes before model events at the same time.
     const cut = this.sim.eventType('metrics/cut', () => this.#metrics.cut(this.sim.nowNs));
     for (const atNs of metricTimes(scenario, cutsNs)) this.sim.scheduleAt(atNs, cut);
     this.#cluster = (options.build ?? builderOf(scenario, options))(
@@ -167,7 +167,7 @@ class ClusterRun implements Run {
     const { seed } = sim;
     const { components, schedulerPlugins } = this.#options;
     const interrupted = !sim.finished;
-    // With nothing left to do the rest of the time passes in silence.
+    // A run that has no events left still lasts until the horizon.
     const endNs = interrupted ? sim.nowNs : sim.horizonNs;
     const end = this.#cluster.finish();
     this.#result = {
@@ -199,7 +199,7 @@ export function createRun(scenario: Scenario, options: RunOptions): Run {
   return new ClusterRun(scenario, options);
 }
 
-/** The simulation of a run by itself: for a search through its events. */
+/** Creates only the simulation of a run, for searching its events. */
 export function createSimulation(scenario: Scenario, options: RunOptions): Simulation {
   return new ClusterRun(scenario, options).sim;
 }

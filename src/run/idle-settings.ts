@@ -58,7 +58,7 @@ export function idleSettings(kubernetes: KubernetesScenario, horizonNs: number):
   ];
 }
 
-/** Its containers take time to answer, and no probe asks them. */
+/** Whether the template sets readyAfter but has no probes. */
 function isNeverAsked(template: PodTemplateScenario | null): boolean {
   const containers = template?.spec.containers ?? [];
   return (
@@ -69,7 +69,7 @@ function isNeverAsked(template: PodTemplateScenario | null): boolean {
   );
 }
 
-/** It is said to be absent, and all that it runs is there. */
+/** Whether the template sets imagePresent: false although all nodes have its images. */
 function isNeverPulled(template: PodTemplateScenario | null, { nodeGroups }: KubernetesScenario) {
   if (template === null || template.imagePresent) return false;
   const { initContainers, containers } = template.spec;

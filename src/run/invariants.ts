@@ -26,7 +26,7 @@ import {
 import { BudgetCheck } from './budget-check.ts';
 import type { RunWarning } from './result.ts';
 
-/** Sums of the pods on a node, as etcd has them. */
+/** Total requests of a node's pods, according to etcd. */
 interface NodeUse {
   node: Node | null;
   cpuMilli: number;
@@ -34,7 +34,7 @@ interface NodeUse {
   ephemeralBytes: number;
   pods: number;
   readonly extended: Map<string, number>;
-  /** Pods came here otherwise than by one scheduler that knows all, or its room shrank. */
+  /** Skips the overcommit check: pods bypassed the scheduler, or allocatable shrank. */
   isExempt: boolean;
 }
 
@@ -50,16 +50,16 @@ export class Invariants {
   readonly #schedulers: ReadonlySet<string>;
   readonly #ledger: Ledger;
   readonly #nodes = new Map<string, NodeUse>();
-  /** Bindings that made a node too full after one whose outcome nobody knows. */
+  /** Bindings that overcommitted a node after a binding with an unknown outcome. */
   #overcommitted = 0;
   #isRunning = false;
-  /** etcd went back to a snapshot: schedulers know of other pods than there are. */
+  /** Whether etcd was restored from a snapshot, which leaves scheduler caches stale. */
   #wasRestored = false;
-  /** By uid: where pods were bound before a restore that forgot it. */
+  /** Previous node of each pod whose binding a restore undid, by uid. */
   readonly #boundBefore = new Map<number, string>();
   #boundTwice = 0;
   #overcommittedAfterRestore = 0;
-  /** null: there are none, or their controller knows of another epoch. */
+  /** Null if there are no budgets, or after a restore has made the controller's cache stale. */
   #budgets: BudgetCheck | null;
 
   constructor(o: InvariantOptions) {
@@ -68,7 +68,7 @@ export class Invariants {
     this.#ledger = o.ledger;
   }
 
-  /** Of the contents of an etcd that holds objects. */
+  /** Receives each change to the objects in etcd. */
   readonly listener: ContentsListener = (previous, value) => {
     const object = asObject(value ?? previous);
     if (object === null) return;
@@ -83,8 +83,8 @@ export class Invariants {
   };
 
   /**
-   * The store went back to a snapshot, and a new epoch of its data begins. What was bound twice
-   * across epochs, or on what schedulers remember of the one before, is counted, not checked.
+   * Handles an etcd snapshot restore. From then on, rebound pods and overcommits from stale
+   * scheduler caches are counted instead of failing the run.
    */
   restored(changes: readonly KeyChange[]): void {
     this.#wasRestored = true;
@@ -104,12 +104,12 @@ export class Invariants {
     }
   }
 
-  /** From now on changes are checked: what stood at the start is as it was given. */
+  /** Starts checking changes. The initial state is accepted as given. */
   start(): void {
     this.#isRunning = true;
   }
 
-  /** `openRequests`: in the table of requests, which knows nothing of the ledger. */
+  /** Checks the in-flight count against `openRequests`, the request table's independent count. */
   finish(openRequests: number): readonly RunWarning[] {
     const { sent, inFlight } = this.#ledger;
     if (inFlight !== openRequests) {
@@ -227,7 +227,7 @@ export class Invariants {
   }
 }
 
-/** Compactors and other users of etcd store values that are no objects. */
+/** Returns null for etcd values that are not API objects, such as the compactor's key. */
 export function asObject(value: StoredValue | null): KubeObject | null {
   return value !== null && 'resource' in value ? (value as KubeObject) : null;
 }
@@ -236,7 +236,7 @@ function occupies(pod: Pod): boolean {
   return pod.nodeName !== '' && !isTerminal(pod);
 }
 
-/** What the pod asks for and its node has not; '' nothing. A pod that asks for none may come. */
+/** Returns an overcommitted resource, or ''. Ignores resources that the pod does not request. */
 function tooMuch(use: NodeUse, node: Node, requests: ResourceList): string {
   const { allocatable, maxPods } = node.status;
   if (use.pods > maxPods) return 'room for pods';

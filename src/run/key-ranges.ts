@@ -4,7 +4,7 @@ import type { WorkloadScenario } from '../../spec/scenario/index.ts';
 
 const NO_KEYS: KeyRange = { first: 0, count: 0 };
 
-/** One range a workload, in their order; `reserve` takes keys out of the store's numbers. */
+/** Returns one key range per workload, in order. `reserve` allocates key ids in the store. */
 export function keyRanges(
   workloads: readonly WorkloadScenario[],
   reserve: (count: number) => number,

@@ -5,7 +5,7 @@ import type { Scenario } from '../../spec/scenario/index.ts';
 import { networkHosts } from './network-hosts.ts';
 import type { RunWarning } from './result.ts';
 
-/** Returns a text per voter. Voters with equal texts are interchangeable as the leader. */
+/** Returns a signature per voter. Voters with equal signatures are interchangeable as leader. */
 function voterTraits(scenario: Scenario): string[] {
   const { etcd, hosts, network } = scenario;
   const voters = etcd.members.filter(({ learner }) => !learner);

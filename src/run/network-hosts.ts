@@ -6,9 +6,9 @@ import type { Scenario } from '../../spec/scenario/index.ts';
 import type { NodeInterface } from './node-interfaces.ts';
 
 /**
- * One host of the network a member, so that members of one machine still have the network between
- * them that was asked for; the first member of a machine has its name as well, and so have the
- * clients that run there where the machine is one of the control plane.
+ * Creates one network host per etcd member, so that members on one machine still get the configured
+ * latency. A machine's name is an alias of its first member's host. On a control-plane machine,
+ * clients use that host too.
  */
 export function networkHosts(
   scenario: Scenario,
@@ -65,7 +65,7 @@ function memberHosts(scenario: Scenario): NetworkHost[] {
     if (scenario.kubernetes?.apiServer.eventsEtcd === true) {
       aliases.push(m.name.replace('etcd/', 'etcd-events/'));
     }
-    // The interface carries what the API server of the machine sends as well.
+    // The member shares this network interface with the machine's API server.
     const machine =
       first && onPlane.includes(m.host) && scenario.kubernetes !== null ? m.host : m.name;
     return { name: m.name, machine, zone: zoneOf.get(m.host) ?? '', aliases };

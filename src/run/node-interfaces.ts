@@ -12,7 +12,7 @@ export interface NodeInterface {
   readonly zone: string;
 }
 
-/** Whether a node of a group, by its number, is one of those that a target means. */
+/** Whether a fault target selects the node at `index` in a group. */
 type Takes = (group: NodeGroupScenario, index: number, name: string) => boolean;
 
 export class NodeInterfaces {
@@ -41,7 +41,7 @@ export class NodeInterfaces {
     this.all = [...found.values()];
   }
 
-  /** One of its own where a fault tells the node apart, else what the nodes of the zone share. */
+  /** Returns the zone's shared network host, or a separate one if a fault targets the node. */
   hostOf(zone: string, node: string): string {
     return this.#own.get(node) ?? sharedName(zone);
   }
@@ -55,7 +55,7 @@ function zoneOf({ zones }: NodeGroupScenario, index: number): string {
   return zones.length === 0 ? '' : zones[index % zones.length];
 }
 
-/** One for each target of a fault of the network that means some of the nodes of a zone. */
+/** Builds a predicate for each network fault target that selects only part of a zone. */
 function takersOf(
   groups: readonly NodeGroupScenario[],
   faults: readonly FaultScenario[],
@@ -73,7 +73,7 @@ function takersOf(
   return [...takers.values()];
 }
 
-/** null: no nodes, or all of their zones. */
+/** Returns null if the target selects no nodes or only whole zones. */
 function takerOf(end: string, part: number, groups: readonly NodeGroupScenario[]): Takes | null {
   const [prefix, ...rest] = end.split('/');
   const name = rest.join('/');
@@ -103,7 +103,7 @@ function takerOfGroup(
   return (g, index) => g === group && (part === 1 || index < count);
 }
 
-/** The first ones in the order of groups and numbers, as the fault takes them. */
+/** Selects the first `part` of a zone's nodes by group and index, as the fault does. */
 function takerOfZone(zone: string, part: number, groups: readonly NodeGroupScenario[]): Takes {
   const first = new Map<NodeGroupScenario, number>();
   let total = 0;

@@ -59,7 +59,7 @@ export interface ClusterAccess extends ModelContext {
   parts(name: string, options?: PartsOptions): ComponentParts;
 }
 
-/** rest.DefaultQPS and DefaultBurst (client-go rest/config.go), which 0 stands for as well. */
+/** rest.DefaultQPS and DefaultBurst (client-go rest/config.go). A value of 0 selects them too. */
 const QPS = 5;
 const BURST = 10;
 

@@ -29,13 +29,13 @@ const MARK = '$';
 const NAN_TEXT = `{"${MARK}":"NaN"}`;
 
 function numberText(value: number): string {
-  // Most of a time series, where little happens.
+  // Fast path: most values of a sparse time series are NaN.
   if (Number.isNaN(value)) return NAN_TEXT;
   if (Object.is(value, -0)) return `{"${MARK}":"-0"}`;
   return Number.isFinite(value) ? String(value) : `{"${MARK}":"${value}"}`;
 }
 
-/** Straight to text: a run has millions of numbers, and an object for each was most of the work. */
+/** Writes JSON text directly, because allocating objects for millions of numbers is slow. */
 function encode(value: unknown): string {
   if (typeof value === 'number') return numberText(value);
   if (value === null || typeof value !== 'object') return JSON.stringify(value);
@@ -82,7 +82,7 @@ export function decodeRun(text: string): ReadRun {
   }
   if (file?.kind !== RUN_FILE_KIND || typeof file.result !== 'object')
     return { error: 'other-kind' };
-  // The kind vouches for the shape: only encodeRun writes it.
+  // Only encodeRun writes this `kind`, so the shape is trusted.
   const result = decode(file.result) as RunResult;
   return { result, modelRevision: file.modelRevision, version: file.version };
 }

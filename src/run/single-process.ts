@@ -78,7 +78,7 @@ export function joinProcesses(
     const processes = components.map(({ process }) => process).filter((one) => one.host === host);
     const members = etcd.members.filter((member) => member.host === host);
     let isEnding = false;
-    // An event of its own: a component can end in the middle of another one's work.
+    // Exit in a separate event, because one component can stop while another is mid-operation.
     const exitType = sim.eventType(`${host.name}/k3s/exit`, () => {
       if (host.state !== 'down') {
         for (const process of processes) process.exit('k3s exited');

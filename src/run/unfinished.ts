@@ -21,13 +21,13 @@ import type { RunWarning } from './result.ts';
 
 const KUBELET_VERDICT = /^(Evicted|OutOf|Unknown)/;
 
-/** A volume that goes from one node to the next in good order has left the first by then. */
+/** Time within which a normally moving volume detaches from its old node. */
 const VOLUME_MOVE_NS = 60e9;
 
 export function stored<R extends ResourceName>(etcd: EtcdCluster, resource: R): ObjectOf<R>[] {
   const { contents } = etcd.shared;
   const group = contents.groups.findIndex(({ name }) => name === resource);
-  // What is stored in its group are objects of this resource.
+  // A key group holds only objects of its resource.
   return group < 0 ? [] : (contents.valuesOf(group) as ObjectOf<R>[]);
 }
 
@@ -140,7 +140,7 @@ function volumeWarnings(etcd: EtcdCluster, nowNs: number): RunWarning[] {
   ];
 }
 
-/** As `OWNER (REASON)`; between its back-offs a container that keeps ending has no reason. */
+/** Lists an unhealthy pod as `OWNER (REASON)`. Infers CrashLoopBackOff between back-offs. */
 function ailmentOf(pod: Pod): string[] {
   const { meta, status } = pod;
   const isLooping = status.phase === 'Running' && !status.ready && status.restarts > 1;
@@ -164,7 +164,7 @@ function stuckJobs(etcd: EtcdCluster, nowNs: number): string[] {
     .map(({ meta }) => meta.path);
 }
 
-/** As `NAMESPACE (N pods)`. */
+/** Lists Terminating namespaces as `NAMESPACE (N pods)`. */
 function terminatingNamespaces(etcd: EtcdCluster): string[] {
   const going = stored(etcd, 'namespaces').filter(isBeingDeleted);
   if (going.length === 0) return [];
@@ -178,7 +178,7 @@ function terminatingNamespaces(etcd: EtcdCluster): string[] {
   });
 }
 
-/** As `POD (NODE THAT HAS IT)`. */
+/** Lists pods whose volume is attached to another node, as `POD (THAT NODE)`. */
 function podsWithoutVolume(etcd: EtcdCluster, nowNs: number): string[] {
   const holders = new Map(
     stored(etcd, 'volumeattachments').map(({ spec }) => [spec.volumeName, spec.nodeName]),
@@ -200,7 +200,7 @@ function podsWithoutVolume(etcd: EtcdCluster, nowNs: number): string[] {
     );
 }
 
-/** As `NODE (VOLUMES of LIMIT)`. */
+/** Lists nodes above their volume limit as `NODE (VOLUMES of LIMIT)`. */
 function nodesBeyondLimits(etcd: EtcdCluster): string[] {
   const drivers = new Map(
     stored(etcd, 'persistentvolumes').map(({ meta, spec }) => [meta.name, spec.driver]),
@@ -213,7 +213,7 @@ function nodesBeyondLimits(etcd: EtcdCluster): string[] {
   );
 }
 
-/** As `NODE (BUDGET)`. */
+/** Lists cordoned nodes whose drain a disruption budget blocks, as `NODE (BUDGET)`. */
 function blockedNodes(etcd: EtcdCluster): string[] {
   const cordoned = new Set(
     stored(etcd, 'nodes').flatMap(({ meta, spec }) => (spec.unschedulable ? [meta.name] : [])),
@@ -230,10 +230,9 @@ function blockedNodes(etcd: EtcdCluster): string[] {
 }
 
 /**
- * Pods that Deployments, ReplicaSets and StatefulSets ask for and that are not there: no controller
- * has come to create them, or the API refused them.
- *
- * *Left out:* Jobs, which may have fewer pods than they allow, and DaemonSets.
+ * Counts the desired pods of Deployments, ReplicaSets and StatefulSets that do not exist, because
+ * the controller is behind or the API rejected them. Excludes DaemonSets, and Jobs, which may run
+ * fewer pods than their parallelism.
  */
 export function podsNotCreated(etcd: EtcdCluster): number {
   const all = <R extends ResourceName>(resource: R) => stored(etcd, resource);
@@ -249,7 +248,7 @@ export function podsNotCreated(etcd: EtcdCluster): number {
   let missing = 0;
   const miss = (object: KubeObject) => {
     if (isBeingDeleted(object)) return;
-    // The three have their number in the same place.
+    // All three kinds have `spec.replicas`.
     const { replicas } = (object as Deployment).spec;
     missing += Math.max(0, replicas - (active.get(object.meta.uid) ?? 0));
   };

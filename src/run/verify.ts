@@ -51,7 +51,7 @@ class VerifiedRun implements Run {
     return this.#verified;
   }
 
-  /** Both passes are one job: half of the time each. */
+  /** Each of the two passes counts as half of the progress. */
   progress(): RunProgress {
     const first = this.#first.progress();
     const second = this.#second?.progress() ?? { nowNs: 0, eventCount: 0 };
@@ -66,7 +66,7 @@ class VerifiedRun implements Run {
     return this.#first.soFar(metrics);
   }
 
-  /** An interrupted verification says nothing: the first run's result, marked interrupted. */
+  /** Returns the first run's result, marked interrupted if verification did not complete. */
   finish(): RunResult {
     const result = this.#first.finish();
     return this.#verified ? result : { ...result, interrupted: true };
