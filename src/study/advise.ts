@@ -66,7 +66,7 @@ async function sampleRuns(
   return { samples, before: ofScenario(0), after: new Map(after) };
 }
 
-/** How each change moves what the thresholds look at; `uncertainty`: samples of the constants. */
+/** Measures each change's effect on the thresholds. `uncertainty`: samples of model constants. */
 export async function adviseOn(
   scenario: Scenario,
   candidates: readonly Candidate[],
@@ -91,7 +91,7 @@ export async function adviseOn(
       goal,
       effects.map((effect) => underConstants(goal, effect, sampled)),
     );
-    // A search takes some fifteen runs: for the change that would buy the most.
+    // Finding the deciding constant takes about 15 runs, so do it only for the best change.
     const first = bestOf(seen);
     const decidedBy =
       first?.verdict === 'undecided'
@@ -102,7 +102,7 @@ export async function adviseOn(
   return judged;
 }
 
-/** The effect with its range over the samples; undecided where one of them says otherwise. */
+/** Adds the effect's range over the sampled constants; undecided if any sample disagrees. */
 function underConstants(goal: Goal, effect: Effect, { before, after }: Sampled): Effect {
   const runs = after.get(effect.change);
   if (runs === undefined || runs.length === 0 || effect.verdict !== 'better') return effect;

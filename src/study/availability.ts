@@ -35,7 +35,7 @@ class Period {
   readonly faults: readonly FaultScenario[];
   readonly #runSeed: string;
   readonly #tails = new Map<FaultScenario, number>();
-  /** By seed and horizon: what has been simulated. */
+  /** Simulated windows, keyed by start and end time. */
   readonly #done = new Map<string, StudiedWindow>();
 
   constructor(
@@ -61,7 +61,7 @@ class Period {
     return windowRun(this.scenario, this.#runSeed, window, this);
   }
 
-  /** Windows that have not been simulated as they are now. */
+  /** Returns the windows not yet simulated with their current bounds. */
   open(): AvailabilityWindow[] {
     return this.windows().filter((window) => !this.#done.has(keyOf(window)));
   }
@@ -105,7 +105,7 @@ function keyOf({ fromNs, toNs }: AvailabilityWindow): string {
   return `${fromNs} ${toNs}`;
 }
 
-/** The fault that keeps a window going: the one that is over last. */
+/** Returns the window's fault that ends last. */
 function lastFault(window: AvailabilityWindow): FaultScenario {
   const { faults } = window;
   return faults.reduce((a, b) => (overNs(b) >= overNs(a) ? b : a));
@@ -126,7 +126,7 @@ export class AvailabilityStudy {
     });
   }
 
-  /** What has to be run next, with whom to tell; empty when all is known. */
+  /** Returns the next runs, each with a result callback; empty when the study is complete. */
   next(): { readonly plan: RunPlan; take(result: RunResult): void }[] {
     return this.#periods.flatMap((period) =>
       period.open().map((window) => ({

@@ -37,7 +37,7 @@ export function checkedThresholds(
   });
 }
 
-/** Runs keep the figures of those windows apart that a threshold of their scenario names. */
+/** Finds the matching window. Runs store separate metrics only for their thresholds' windows. */
 function windowIn(scenario: Scenario, window: WindowScenario): WindowScenario | undefined {
   if (window.text === WHOLE_RUN) return window;
   return scenario.thresholds.find((t) => t.window.text === window.text)?.window;

@@ -34,7 +34,7 @@ export interface Searched {
   readonly range: CapacityRange;
   readonly scenarioAt: (value: number) => Scenario;
   readonly capacity: Capacity;
-  /** By value, smallest first. */
+  /** Result for each simulated value, in ascending order. */
   readonly judged: ReadonlyMap<number, Judged>;
 }
 
@@ -50,7 +50,7 @@ function usageOf(value: number, { summary, scenario }: Judged): Usage {
   return { value, headroom: headroomOf(summary, scenario) };
 }
 
-/** From the demands if a saturated resource is the limit; else by searches, if runs are cheap. */
+/** Predicts the interval from resource demand at saturation; else searches, if runs are cheap. */
 export async function predictedInterval(
   searched: Searched,
   count: number,

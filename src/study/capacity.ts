@@ -37,15 +37,15 @@ export interface Question {
   /** `path=value` of the second parameter; '' without one. */
   readonly also: string;
   readonly scenarioAt: (value: number) => Scenario;
-  /** Share of the value. */
+  /** Search tolerance, as a fraction of the value. */
   readonly tolerance: number;
-  /** Samples of the constants. */
+  /** Number of samples of the model constants. */
   readonly uncertainty: number;
   readonly method: 'predict' | 'bisect';
   readonly scaleWorkload: boolean;
 }
 
-/** A value that was simulated, by the axes of the question. */
+/** A simulated scenario and its values of the varied parameters. */
 export interface Tried {
   readonly axes: Axes;
   readonly scenario: Scenario;
@@ -53,7 +53,7 @@ export interface Tried {
 
 export interface Answered {
   readonly answer: CapacityAnswer;
-  /** With the constants as registered, smallest first. */
+  /** The values simulated with the default model constants, in ascending order. */
   readonly tried: readonly Tried[];
 }
 
@@ -115,7 +115,7 @@ function undecidedOf({ judged }: Searched): Judged[] {
   return [...judged.values()].filter(({ verdict, final }) => final && verdict === 'undecided');
 }
 
-/** The fullest resource of each kind on either side of the limit, fullest first. */
+/** The most utilized resource of each kind just below or above the limit, highest first. */
 function bottlenecksAt(good: Judged | undefined, bad: Judged | undefined): Headroom[] {
   const of = (side: Judged | undefined): Headroom[] =>
     side === undefined ? [] : bottlenecksOf(side.summary, side.scenario);
@@ -127,10 +127,10 @@ function bottlenecksAt(good: Judged | undefined, bad: Judged | undefined): Headr
   return all.filter(({ kind }, i) => all.findIndex((other) => other.kind === kind) === i);
 }
 
-/** A resource that gains a smaller share from the easiest value to the limit is constant. */
+/** Utilization counts as constant if it grows by less than this up to the limit. */
 const GROWTH_MIN = 0.02;
 
-/** A slow disk, for example, is always busy, but explains no limit on the round-trip time. */
+/** Whether utilization ignores the parameter, like a slow disk when round-trip time is varied. */
 function isConstant(fullest: Headroom | undefined, { capacity, judged }: Searched): boolean {
   const values = [...judged.keys()];
   const easiest = capacity.descending ? values.at(-1) : values[0];
@@ -173,7 +173,7 @@ function cautionsAt(question: Question, searched: Searched, sampled: boolean): s
 
 const GIB = 1024 * 1024 * 1024;
 
-/** etcd's database is resident too, although the kernel kills no process to keep it. */
+/** Size of etcd's memory-mapped database. It uses RAM but cannot cause an OOM kill. */
 function mappedBytes({ scenario, summary }: Judged, host: string): number {
   if (!scenario.etcd.members.some((member) => member.host === host)) return 0;
   const file = headroomOf(summary, scenario).find(({ kind }) => kind === 'etcd size');

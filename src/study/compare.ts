@@ -155,7 +155,7 @@ async function underConstants(
   return { constants, pairs: runs.map(asPair) };
 }
 
-/** Undecided where a sample of the constants says the opposite, with the one that decides. */
+/** Makes a gate inconclusive if sampled constants reverse it, and names the deciding constant. */
 async function gateUnderConstants(
   result: GateResult,
   { sides }: CommonPoint,

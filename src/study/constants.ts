@@ -11,7 +11,7 @@ import { constantsOf, type RunResult } from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import type { Study } from './study.ts';
 
-/** What the scenario sets stays, and what no model of it knows is left out. */
+/** Applies sampled constants, except those that the scenario overrides or does not use. */
 export function withConstants(scenario: Scenario, values: ConstantValues): Scenario {
   const known = constantsOf(scenario).filter(({ name }) => values[name] !== undefined);
   const sampled = Object.fromEntries(known.map(({ name }) => [name, values[name]]));
@@ -40,9 +40,9 @@ export async function runUnderConstants(
 }
 
 /**
- * The constant to measure: one that turns the verdict on the way from the registered values to a
- * sample that disagrees with them. `holds` tells whether runs say what the registered values say.
- * Null where the seed of these runs does not say so either: then seeds decide, not constants.
+ * Finds a constant that flips the verdict between the default values and a disagreeing sample.
+ * `holds` checks whether runs give the original verdict. Returns null if this seed disagrees even
+ * with the defaults, because the seed then decides the verdict.
  */
 export async function decidingConstant(
   scenarios: readonly Scenario[],

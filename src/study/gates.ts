@@ -3,7 +3,7 @@ import { type Gate, parseGate, parseSelectorOrNull } from '../analyze/index.ts';
 import { UserError } from '../host/user-error.ts';
 import { parseExpectation } from '../scenario/index.ts';
 
-/** `p99`, `mean`, `rate`: what a threshold can name. */
+/** Whether `word` is a statistic that thresholds accept, such as `p99`, `mean` or `rate`. */
 function isFigure(word: string): boolean {
   return 'value' in parseExpectation(`${word} < 0`);
 }

@@ -22,14 +22,14 @@ import type { Study } from './study.ts';
 import { judgeRuns } from './trials.ts';
 
 /**
- * By then a cluster has done what it does by itself: a client finds a dead connection after 45 s
- * (golang.org/x/net/http2 ping), a liveness probe restarts an API server whose etcd is away after
+ * Long enough for automatic recovery: a client detects a dead connection after 45 s
+ * (golang.org/x/net/http2 ping), and the liveness probe restarts an API server without etcd after
  * 80 s (kubeadm).
  */
 const CLUSTER_FAULT_S = 120;
 const AFTER_S = 15;
 const WARMUP_MAX_S = 10;
-/** By then a member leads again, and what waited for it is answered. */
+/** Time for etcd to elect a leader and serve the waiting requests. */
 const ELECTED_S = 5;
 const LOAD_FACTORS = [1, 2, 4];
 
@@ -41,13 +41,13 @@ const ETCD_SERVICES: readonly ReviewedService[] = [
   { name: 'requests', metric: 'wavetank_client_requests', countsFailures: true },
 ];
 
-/** Reads the file with more settings; null where it cannot take them. */
+/** Parses the scenario with extra settings; returns null if they are invalid. */
 export type ReadWith = (set: readonly string[]) => Scenario | null;
 
 export interface CostedFault {
   readonly fault: ReviewFault;
   readonly set: readonly string[];
-  /** Of the service that loses most. */
+  /** Cost to the worst affected service. */
   readonly cost: FaultCost;
   readonly lostSeconds: number;
 }
@@ -60,7 +60,7 @@ export interface FewerMachines {
     readonly holds: boolean;
     readonly crossed: readonly ThresholdResult[];
   }>;
-  /** At the load of the scenario. */
+  /** Resource headroom at the scenario's unscaled load. */
   readonly headroom: readonly Headroom[];
 }
 
@@ -72,7 +72,7 @@ export interface Reviewed {
 }
 
 export interface ReviewOptions {
-  /** How long it takes to mend something, ns. */
+  /** Time to repair a failure, ns. */
   readonly recoveryTimeNs: number;
   readonly read: ReadWith;
 }
@@ -99,7 +99,7 @@ function etcdFaultSeconds({ etcd }: Scenario): number {
   return 10 * Math.ceil((2 * settledS) / 10);
 }
 
-/** Settings of a run that shows one fault; without one, what the others are held against. */
+/** Settings for a run with one fault, or for the baseline run if `fault` is null. */
 function settings(scenario: Scenario, fault: ReviewFault | null) {
   const lasts = scenario.kubernetes === null ? etcdFaultSeconds(scenario) : CLUSTER_FAULT_S;
   const warmup = Math.ceil(Math.min(WARMUP_MAX_S, scenario.warmupNs / NS_PER_S));
@@ -148,9 +148,9 @@ async function faultsOf(scenario: Scenario, { read, recoveryTimeNs }: ReviewOpti
 }
 
 /**
- * Settings without one machine. Of three stacked members of etcd of which one is dead, both others
- * are needed for every write, as in a cluster of two: so a cluster is built smaller, and nothing
- * has to fail over first. etcd alone loses its first leader for good, before anything is measured.
+ * Settings for one host down. Three etcd members with one down need both others for every write,
+ * like a two-member cluster, so Kubernetes is built smaller and needs no failover. An etcd-only
+ * scenario permanently loses its first leader during warm-up.
  */
 function fewerSettings(scenario: Scenario): { what: string; set: string[] } | null {
   const { kubernetes, etcd, warmupNs, horizonNs } = scenario;

@@ -12,13 +12,13 @@ import type { SensitivityRow } from '../output/index.ts';
 import type { RunResult } from '../run/index.ts';
 import { parseExpectation, parseUnitValue, type Scenario } from '../scenario/index.ts';
 
-/** A figure of a metric: `SELECTOR p99`. */
+/** A statistic of a metric: `SELECTOR p99`. */
 export interface Figure {
   readonly metric: string;
   readonly word: string;
 }
 
-/** What the thresholds look at, and starts of pods; without any, the p99 of clients' requests. */
+/** Returns the thresholds' statistics and pod startup p50; if there are none, request p99. */
 export function figuresOf(scenarios: readonly Scenario[]): Figure[] {
   const figures = new Map<string, Figure>();
   for (const { thresholds } of scenarios) {
@@ -34,7 +34,7 @@ export function figuresOf(scenarios: readonly Scenario[]): Figure[] {
   return [...figures.values()];
 }
 
-/** Mean over the runs of a point, or of their samples together; null where neither is known. */
+/** Mean of the statistic over runs. Falls back to pooled samples, then to null. */
 export function meanFigure({ metric, word }: Figure, runs: readonly RunResult[]): number | null {
   let sum = 0;
   let n = 0;
@@ -56,7 +56,7 @@ export function sparseFigure({ metric, word }: Figure, runs: readonly RunResult[
   return evaluateThreshold(threshold, runs, NO_OVERLOAD).sparse?.estimate ?? null;
 }
 
-/** Labels of an axis as numbers: their values where all of them have one, else their place. */
+/** Parses axis labels as numbers, or uses their indexes if any label is not numeric. */
 export function axisNumbers(labels: readonly (string | number)[]): number[] {
   const numbers = parseUnitValue(labels.map(String));
   if (numbers !== null) return numbers;
@@ -66,7 +66,7 @@ export function axisNumbers(labels: readonly (string | number)[]): number[] {
 
 export interface PointFigures {
   readonly axes: Axes;
-  /** In the order of the figures. */
+  /** One value per statistic, in the order of `figures`. */
   readonly values: readonly (number | null)[];
 }
 

@@ -33,7 +33,7 @@ const START_NS = 5e9;
 export interface Judged {
   readonly verdict: CapacityVerdict;
   readonly summary: PointSummary;
-  /** With the horizon and the seeds that it took. */
+  /** The scenario with the horizon and replications that were actually run. */
   readonly scenario: Scenario;
   /** The first process that ran out of memory, or ''. */
   readonly oomKilled: string;
@@ -43,9 +43,9 @@ export interface Judged {
 
 export interface SearchOptions {
   readonly study: Study;
-  /** Replications of a full run at first; by default as the cost of a run allows. */
+  /** Initial replications of a full run. The default depends on the cost of a run. */
   readonly seeds?: number;
-  /** Replications up to which an undecided value is looked at again. */
+  /** Maximum replications for an inconclusive value. */
   readonly seedsMax: number;
 }
 
@@ -76,7 +76,7 @@ function isOverBudget({ scenario: { kubernetes }, summary }: Judged): boolean {
   return isForecast && eventsOf(summary) > FORECAST_EVENTS_MAX;
 }
 
-/** A scenario without faults over another time; its thresholds cover all that is measured. */
+/** Changes the warm-up and horizon of a fault-free scenario, and its threshold windows to match. */
 export function withTimes(scenario: Scenario, warmupNs: number, horizonNs: number): Scenario {
   const window = { text: 'all', fromNs: warmupNs, toNs: horizonNs };
   const thresholds = scenario.thresholds.map((threshold) => ({ ...threshold, window }));
@@ -95,7 +95,7 @@ export function usualSeeds(scenario: Scenario, { seeds, seedsMax }: SearchOption
   return seeds ?? Math.min(seedsMax, Math.max(SEEDS_MIN, scenario.replications));
 }
 
-/** Full length. While undecided, the run grows if it lacks samples, and otherwise gets seeds. */
+/** Runs at full length. While inconclusive, extends a run that lacks samples, or adds seeds. */
 async function judgeFully(
   scenario: Scenario,
   label: string,

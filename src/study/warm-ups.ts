@@ -7,7 +7,7 @@ import type { Scenario } from '../scenario/index.ts';
 export class WarmUps {
   #points = 0;
   #unsettled = 0;
-  /** After the beginning of the run; Infinity where something never settles. */
+  /** Latest time at which a series reached steady state; Infinity if one never did. */
   #latestNs = 0;
 
   add(scenario: Scenario, runs: readonly RunResult[]): void {
@@ -21,7 +21,7 @@ export class WarmUps {
     }
   }
 
-  /** '' where all had settled. */
+  /** Returns the warning, or '' if all points reached steady state. */
   text(): string {
     if (this.#unsettled === 0) return '';
     const of = this.#points === 1 ? 'latencies' : `${this.#unsettled} of ${this.#points} points`;
