@@ -18,7 +18,7 @@ import { countApiServers, liveScrapes } from '../live/scrapes.ts';
 import { printNotes } from '../notes.ts';
 import { withoutMetrics } from '../observed/capture-files.ts';
 import { type FittedCluster, fitCluster } from '../observed/fit.ts';
-import { loadObservation, type SourceOptions } from '../observed/load.ts';
+import { loadObservation, type SourceOptions, sourceWords } from '../observed/load.ts';
 import { fitText } from '../observed/screens.ts';
 import { refuseOtherFiles, writeWithBackup } from '../replaceable.ts';
 
@@ -144,6 +144,9 @@ export async function importCommand(
   writeWithBackup(out, fitted.text, io);
   io.out(report);
   const next = fitted.draft.nodes > 0 ? ['size', out, '--grow', '3'] : ['run', out];
-  if (options.output === 'text') io.out(`\nWrote ${out}. Next: ${quoteCommand(next)}\n`);
+  if (options.output === 'json') return EXIT.good;
+  io.out(`\nWrote ${out}. Next: ${quoteCommand(next)}\n`);
+  const compare = quoteCommand(['compare-cluster', out, ...sourceWords(fromPrometheus, options)]);
+  if (fromPrometheus.length > 0) io.out(`To check its accuracy: ${compare}\n`);
   return EXIT.good;
 }

@@ -63,6 +63,27 @@ function isAddress(source: string): boolean {
   return /^https?:\/\//i.test(source);
 }
 
+/** Command-line arguments that select the same metrics, without passwords. */
+export function sourceWords(sources: readonly string[], options: SourceOptions): string[] {
+  const { last, from, to, step, elapsed, tokenFile, label } = options;
+  const live = sources.some(isAddress);
+  const seconds = (ns: number | undefined) => (ns === undefined ? undefined : `${ns / NS_PER_S}s`);
+  const given: readonly (readonly [string, string | number | undefined])[] = [
+    ['--last', live && from === undefined ? seconds(last) : undefined],
+    ['--from', from],
+    ['--to', to],
+    ['--step', seconds(step)],
+    ['--elapsed', seconds(elapsed)],
+    ['--token-file', tokenFile],
+    ['--tenant', options.tenant],
+    ...label.map((one) => ['--label', one] as const),
+  ];
+  return [
+    ...sources.map((source) => (isAddress(source) ? shownAddress(source) : source)),
+    ...given.flatMap(([name, value]) => (value === undefined ? [] : [name, `${value}`])),
+  ];
+}
+
 function rangeOf(
   options: SourceOptions,
   labels: Readonly<Record<string, readonly string[]>>,

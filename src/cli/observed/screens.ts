@@ -47,7 +47,9 @@ export function fitText({ draft, figures, cautions }: FittedCluster, colors: Col
   ]);
   const table = rows.length === 0 ? '' : `${textTable(columns, rows, colors.dim).join('\n')}\n\n`;
   const title =
-    draft.nodes === 0 ? 'The scenario has no nodes.' : `The scenario has ${draft.nodes} nodes.`;
+    draft.nodes === 0
+      ? 'The scenario has no Kubernetes nodes.'
+      : `The scenario has ${draft.nodes} nodes.`;
   return (
     table +
     labelled(title, { Assumed: draft.assumptions.map(printable), Caution: cautions }, colors)

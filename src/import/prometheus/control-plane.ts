@@ -99,7 +99,7 @@ function addVersion(draft: Draft, ask: Questions): void {
     draft.putIfAbsent(
       'kubernetes.version',
       '1.35',
-      'Assumed: no API server has kubernetes_build_info.',
+      'Assumed: 1.35, because no input gives a version.',
     );
     return;
   }

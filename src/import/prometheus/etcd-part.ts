@@ -45,7 +45,11 @@ function addVersion(draft: Draft, ask: Questions): void {
   const minor = VERSIONS.find((version) => full.startsWith(`${version}.`));
   if (minor !== undefined) draft.put('etcd.version', minor, `etcd_server_version: ${full}.`);
   else if (full === '')
-    draft.putIfAbsent('etcd.version', '3.6', 'Assumed: etcd_server_version is missing.');
+    draft.putIfAbsent(
+      'etcd.version',
+      '3.6',
+      'Assumed: 3.6, because etcd_server_version is missing.',
+    );
   else {
     const nearest = /^3\.[0-3]\./.test(full) || full.startsWith('2.') ? VERSIONS[0] : VERSIONS[3];
     const text = `Assumed: the cluster runs ${full}, and this is the nearest supported version.`;
@@ -89,7 +93,7 @@ function addDisks(draft: Draft, ask: Questions, notes: Notes): void {
     draft.put(
       'etcd.disk',
       { fsync: { lognormal: { p50: '0.5ms', p99: '2ms' } } },
-      `Assumed: ${why}.`,
+      `Assumed: a fast SSD, because ${why}.`,
     );
     return;
   }
@@ -161,7 +165,7 @@ function addPeerRtt(draft: Draft, ask: Questions): void {
   if (members === 1) return;
   const rtt = ask.histogram(PEER_RTT);
   if (rtt === null) {
-    draft.put('network.peerRtt', '0.3ms', `Assumed: ${PEER_RTT} is missing.`);
+    draft.put('network.peerRtt', '0.3ms', `Assumed: 0.3ms, because ${PEER_RTT} is missing.`);
     return;
   }
   const median = interpolatedQuantileNs(rtt, 0.5);
