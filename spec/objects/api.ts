@@ -29,7 +29,7 @@ export type Subresource =
   | 'healthz'
   | 'metrics'
   | 'discovery'
-  /** What pods or nodes use, of metrics-server; a get: discovery of that API. */
+  /** Pod or node usage from metrics-server. With verb get, the discovery of that API. */
   | 'metrics.k8s.io';
 
 /** The caller's identity. It determines the flow schema and the flow within it. */

@@ -48,7 +48,7 @@ const BLANK: ObjectMeta = {
   deletionGraceNs: Number.NaN,
   generation: 1,
 };
-/** As a `Meta`: each reading of the literal's NaN makes a copy, which the new object would keep. */
+/** A `Meta`, because V8 copies a literal's NaN on each read and every new object would keep one. */
 const NEW = new Meta(BLANK, {});
 
 export function metaOf(uids: Uids, nowNs: number, o: MetaOptions): ObjectMeta {
@@ -58,7 +58,7 @@ export function metaOf(uids: Uids, nowNs: number, o: MetaOptions): ObjectMeta {
   const path = pathOf(namespace, name);
   return new Meta(NEW, {
     uid,
-    // A part of the path, so that the pieces of the name are not kept either.
+    // Slicing the path avoids retaining the strings that the name was concatenated from.
     name: path.slice(path.length - name.length),
     namespace,
     path,
@@ -76,7 +76,7 @@ const SUFFIX_LETTERS = 'bcdfghjklmnpqrstvwxz2456789';
  * from the uid, so no two objects ever collide.
  */
 function generatedName(base: string, uid: number): string {
-  // Odd and coprime to 27^5, so that neighbours look unlike each other and none repeat.
+  // The multiplier is coprime to 27^5, so consecutive UIDs get distinct, dissimilar suffixes.
   let rest = (uid * 7_654_321) % 14_348_907;
   let suffix = '';
   for (let i = 0; i < 5; i++) {
@@ -87,7 +87,7 @@ function generatedName(base: string, uid: number): string {
 }
 
 export function pathOf(namespace: string, name: string): string {
-  // Strings that are added up keep all their pieces, for each pod and event (bench/cluster.ts).
+  // `join` makes a flat string. Concatenation would retain its parts (bench/cluster.ts).
   return namespace === '' ? name : [namespace, name].join('/');
 }
 

@@ -88,7 +88,7 @@ export const KUBECTL_VERBS: readonly string[] = [
   'api-resources',
 ];
 
-/** They take files, which a scenario does not have. */
+/** Unsupported verbs: they read manifest files, which a scenario does not have. */
 const MAKERS = ['apply', 'create', 'replace'];
 
 /** Resolves 'po', 'pod', 'pods', 'Pod' or 'pods.v1.'; null if the resource is not modelled. */
@@ -109,7 +109,7 @@ export function resourcesOf(word: string): readonly ResourceName[] | null {
   return found.every((resource) => resource !== null) ? found : null;
 }
 
-/** Flags that take a value of their own word. */
+/** Flags whose value is the next argument. */
 const VALUED: readonly string[] = [
   '-n',
   '--namespace',
@@ -197,7 +197,7 @@ function labelsOf(text: string): Record<string, string> {
   return labels;
 }
 
-/** '90s', '5m', '1h', '0' = for ever. */
+/** Parses '90s', '5m' or '1h'. Returns Infinity for '0' or any other format. */
 function secondsOf(text: string): number {
   const match = /^(\d+)(s|m|h|)$/.exec(text);
   const count = Number(match?.[1] ?? 0);

@@ -4,11 +4,11 @@ import type { KubeObject, Pod } from './types.ts';
 
 /** Stages of pod start-up, in causal order. Each has one timestamp per pod. */
 export const podStages = [
-  /** The object that asks for it was created (Deployment, Job, ...), where one is known. */
+  /** The pod's workload (Deployment, Job, ...) was created, if known. */
   'requested',
-  /** Its create was committed in etcd. */
+  /** The pod's creation was committed in etcd. */
   'created',
-  /** The scheduler's informer has it. */
+  /** The scheduler's informer received the pod. */
   'queued',
   /** Its (last) scheduling cycle began. */
   'popped',
@@ -16,20 +16,20 @@ export const podStages = [
   'scheduled',
   /** The binding was committed. */
   'bound',
-  /** Its kubelet's watch has it. */
+  /** The kubelet's watch received the pod. */
   'received',
   /** Its pod worker began. */
   'started',
   'volumesMounted',
   'sandboxReady',
-  /** The last image is there: the kubelet pulls when the sandbox runs (kuberuntime SyncPod). */
+  /** The last image was pulled. Pulls start after the sandbox (kuberuntime SyncPod). */
   'imagesPulled',
   'containersStarted',
   /** The kubelet knows that all containers are ready. */
   'ready',
   /** Status Running and ready was committed. */
   'reported',
-  /** A watcher (of the SLI) has seen that. */
+  /** The watch that measures the SLI received that status. */
   'observed',
 ] as const;
 export type PodStage = (typeof podStages)[number];

@@ -23,7 +23,7 @@ export const WITH_CLUSTER_IP: FieldSelector = { field: 'spec.clusterIP', value: 
 export function fieldOf(object: KubeObject, field: FieldSelector['field']): string {
   if (field === 'metadata.name') return object.meta.name;
   if (field === 'spec.nodeName') return nodeNameOf(object);
-  // Only services are selected by it.
+  // The remaining field, spec.clusterIP, exists only on services.
   return (object as Service).spec.headless ? 'None' : WITH_CLUSTER_IP.value;
 }
 

@@ -3,7 +3,7 @@
 interface NamedSet {
   readonly name: string;
   readonly namespace: string;
-  /** null: it has no pods. */
+  /** The pod template; null for objects without pods. */
   readonly template: object | null;
 }
 

@@ -5,7 +5,7 @@
  */
 
 const SECOND_NS = 1e9;
-/** A run begins half-way through a second: loads that begin on whole ones are neither end of it. */
+/** Runs start mid-second, so objects created at whole simulated seconds get the average error. */
 const PHASE_NS = SECOND_NS / 2;
 
 /**

@@ -285,7 +285,7 @@ export interface Node extends KubeObject {
     readonly allocatable: ResourceList;
     readonly maxPods: number;
     readonly conditions: NodeConditions;
-    /** Image name to bytes on disk; at most 50 are listed. */
+    /** Maximum attached volumes by driver, as in the node's CSINode. */
     readonly images: Readonly<Record<string, number>>;
     readonly volumesAttached: readonly string[];
     /** `volumesInUse`, by the paths of their claims: what its kubelet has not unmounted. */

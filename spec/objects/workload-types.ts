@@ -45,9 +45,9 @@ export interface Deployment extends KubeObject {
     readonly updatedReplicas: number;
     readonly readyReplicas: number;
     readonly availableReplicas: number;
-    /** Pods that are deleted and have not ended; absent: none. */
+    /** Number of terminating pods. Default 0. */
     readonly terminatingReplicas?: number;
-    /** Condition Progressing: when a rollout last got further; absent where none is under way. */
+    /** When the rollout last made progress (condition Progressing); absent outside a rollout. */
     readonly progressedNs?: number;
   };
 }
@@ -65,7 +65,7 @@ export interface ReplicaSet extends KubeObject {
     readonly replicas: number;
     readonly readyReplicas: number;
     readonly availableReplicas: number;
-    /** Pods that are deleted and have not ended; absent: none. */
+    /** Number of terminating pods. Default 0. */
     readonly terminatingReplicas?: number;
   };
   /** The deployment controller's annotations; absent if no Deployment owns the ReplicaSet. */
@@ -95,7 +95,7 @@ export interface StatefulSet extends KubeObject {
     readonly observedGeneration: number;
     readonly replicas: number;
     readonly readyReplicas: number;
-    /** Absent, as the next two: none. */
+    /** This count and the next two default to 0. */
     readonly availableReplicas?: number;
     /** Pods of `current`, and of `updateHash`, that are not terminating. */
     readonly currentReplicas?: number;
@@ -118,7 +118,7 @@ export interface DaemonSet extends KubeObject {
     readonly selector: LabelSelector;
     readonly template: PodTemplate;
     readonly strategy: 'RollingUpdate' | 'OnDelete';
-    /** Above 0 it decides alone. */
+    /** If above 0, `maxUnavailable` is ignored. */
     readonly maxSurge: IntOrFraction;
     readonly maxUnavailable: IntOrFraction;
     readonly minReadyNs: number;
@@ -128,7 +128,7 @@ export interface DaemonSet extends KubeObject {
     readonly desired: number;
     readonly current: number;
     readonly ready: number;
-    /** Absent, as the next: none. */
+    /** This count and the next default to 0. */
     readonly available?: number;
     readonly updated?: number;
   };
@@ -150,15 +150,15 @@ export interface Job extends KubeObject {
     readonly succeeded: number;
     readonly failed: number;
     readonly ready: number;
-    /** Pods that are deleted and have not ended; absent: none. */
+    /** Number of terminating pods. Default 0. */
     readonly terminating?: number;
     readonly finished: '' | 'Complete' | 'Failed';
     readonly finishedNs: number;
-    /** startTime: of its first sync; the deadline counts from here. */
+    /** startTime, set by the Job's first sync. The active deadline counts from it. */
     readonly startNs?: number;
-    /** Condition FailureTarget, by its reason: it has failed, and its last pods go. */
+    /** Reason of the FailureTarget condition: the Job has failed and its pods are terminating. */
     readonly failing?: 'BackoffLimitExceeded' | 'DeadlineExceeded';
-    /** Uids of ended pods that lose their finalizer and are not counted yet. */
+    /** UIDs of finished pods that are not counted yet (`uncountedTerminatedPods`). */
     readonly uncounted?: {
       readonly succeeded: readonly number[];
       readonly failed: readonly number[];
@@ -171,7 +171,7 @@ export interface Job extends KubeObject {
 export interface CronJob extends KubeObject {
   readonly resource: 'cronjobs';
   readonly spec: {
-    /** Period and phase stand for the schedule: what cron expressions of such jobs are. */
+    /** The schedule, as a period and a phase instead of a cron expression. */
     readonly everyNs: number;
     readonly phaseNs: number;
     readonly concurrencyPolicy: 'Allow' | 'Forbid' | 'Replace';
@@ -189,15 +189,15 @@ export interface HorizontalPodAutoscaler extends KubeObject {
     readonly target: { readonly resource: ResourceName; readonly path: string };
     readonly minReplicas: number;
     readonly maxReplicas: number;
-    /** Of the requested CPU. */
+    /** Target usage as a fraction of the requested CPU. */
     readonly targetCpuUtilization: number;
-    /** wavetank's own: CPU that the ready pods share; absent: each uses what it is said to. */
+    /** Simulation only: total CPU demand shared by ready pods. Overrides their configured usage. */
     readonly cpuDemandMilli?: number;
   };
   readonly status: {
     readonly currentReplicas: number;
     readonly desiredReplicas: number;
-    /** Stands for `currentMetrics`: when they were sampled; absent: there are none, or no use. */
+    /** Sample time of `currentMetrics`; absent if there are no metrics or usage is 0. */
     readonly sampledNs?: number;
   };
 }
@@ -224,7 +224,7 @@ export interface Service extends KubeObject {
   readonly resource: 'services';
   readonly spec: {
     readonly type: 'ClusterIP' | 'NodePort' | 'LoadBalancer' | 'ExternalName';
-    /** null = no selector: endpoints are somebody else's. */
+    /** null if the service has no selector, so its endpoints are managed externally. */
     readonly selector: LabelSelector | null;
     readonly ports: number;
     readonly headless: boolean;
