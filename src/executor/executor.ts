@@ -12,15 +12,15 @@ import {
 } from '../run/index.ts';
 import type { HeapGuard } from './heap-guard.ts';
 
-/** Told of runs as they end, whatever their order; `index` is the place of the plan. */
+/** Receives run results in any order. `index` is the position in the list of plans. */
 export interface RunListener {
   done(index: number, result: RunResult): void;
   progress(index: number, progress: RunProgress): void;
-  /** The run died. It costs only itself: the others go on. */
+  /** Reports a failed run. The other runs continue. */
   failed(index: number, failure: RunFailure): void;
-  /** Something that people should know while they wait. */
+  /** Shows a message to the waiting user. */
   note(text: string): void;
-  /** Who works, in a word or two each: for the progress line. */
+  /** Reports a short status of each worker, for the progress line. */
   workers(texts: readonly string[]): void;
 }
 
@@ -31,13 +31,13 @@ export interface SweepExecutor {
    * results are marked interrupted, or are missing) and starts no other.
    */
   run(plans: readonly RunPlan[], listener: RunListener, signal: AbortSignal): Promise<void>;
-  /** Of one that keeps something from call to call. */
+  /** Releases resources that are kept between calls of `run`. */
   close?(): Promise<void>;
 }
 
-/** Events between two looks at the clock. */
+/** Simulation events between two checks of the wall clock. */
 export const SLICE_EVENTS = 4096;
-/** Wall time after which a run lets others (signals, the progress line) have their turn. */
+/** Wall time after which a run yields to signal handlers and the progress line. */
 export const SLICE_MS = 25;
 
 /** Advances by about SLICE_MS of wall time; true when the run is over. */
@@ -50,7 +50,7 @@ export function advanceSlice(run: Run, heap?: HeapGuard): boolean {
   return false;
 }
 
-/** Bounds with a name: the scenario asks for more than a run may have. */
+/** Returns the code and hint of an exceeded resource limit; null for other errors. */
 function limitOf(error: unknown): RunFailureData['limit'] {
   if (error instanceof LimitError) return { code: error.code, hint: '' };
   if (error instanceof MetricsLimitError) return { code: error.code, hint: error.hint };

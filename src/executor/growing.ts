@@ -6,13 +6,13 @@ import type { RunPlan } from '../run/index.ts';
 import type { RunListener, SweepExecutor } from './executor.ts';
 import { buildsSlowly, InProcessExecutor } from './in-process.ts';
 
-/** Of CPU time, which a busy machine does not stretch; then other runs wait no longer. */
+/** Switch to threads after this much CPU time, which unlike wall time ignores machine load. */
 const ALONE_MS = 2000;
 
 export class GrowingExecutor implements SweepExecutor {
   readonly #threads: SweepExecutor;
   readonly #aloneMs: number;
-  /** CPU time that others might have shared, of all calls. */
+  /** CPU time spent in-process while other runs were waiting, over all calls. */
   #spentMs = 0;
   #grown = false;
 
@@ -49,8 +49,9 @@ export class GrowingExecutor implements SweepExecutor {
   }
 
   /**
-   * Gives the runs that are left, two or none. The one that was under way is among them and begins
-   * anew, so nothing is told of a run before it is sure to end here.
+   * Runs plans in-process until the CPU budget is spent, and returns the unfinished ones. The
+   * interrupted run restarts in a thread, so progress is reported only for runs that will finish
+   * here.
    */
   async #runAlone(
     plans: readonly RunPlan[],

@@ -8,7 +8,7 @@ import type { RunProgress } from '../run/index.ts';
 
 /** Share of the heap's limit beyond which a run is stopped; uncollected garbage counts. */
 export const HEAP_SHARE_MAX = 0.94;
-/** So many looks in a row, so that the collector has had its turn. */
+/** Consecutive checks above the limit before a run is stopped, to allow for garbage collection. */
 export const HEAP_LOOKS = 4;
 
 export interface HeapUse {

@@ -11,11 +11,11 @@ export { InProcessExecutor } from './in-process.ts';
 export { NO_STORE, type RunStore, type Stored, StoredExecutor } from './stored.ts';
 export { coreCount, ThreadExecutor, type ThreadOptions } from './threads.ts';
 
-/** What needs packages for Redis is loaded when it is used. */
+/** Loads the Redis executor on demand, because its packages are optional. */
 export const redis = () => loadOptional('the Redis executor', () => import('./redis/index.ts'));
 
 export interface ExecutorOptions {
-  /** Runs at once; by default one for each core. */
+  /** Number of parallel runs. Defaults to the number of cores. */
   readonly jobs?: number;
   /**
    * 'in-process', 'threads', or the address of a Redis with workers. By default this process
@@ -23,7 +23,7 @@ export interface ExecutorOptions {
    * A large cluster always runs in a thread.
    */
   readonly executor?: string;
-  /** Absent: nobody knows yet. It is used for one list of runs after the other, and closed. */
+  /** Total number of runs. If absent, threads are kept between calls until `close`. */
   readonly runs?: number;
 }
 

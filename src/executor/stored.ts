@@ -7,23 +7,23 @@ import { contentKey } from '../run/index.ts';
 import { breathe, type RunListener, type SweepExecutor } from './executor.ts';
 
 export interface RunStore {
-  /** Null where there is none, or none that is whole. */
+  /** Returns null if the result is missing or incomplete. */
   load(key: string): RunResult | null;
   /** Never called for a run that was interrupted. */
   save(result: RunResult): void;
 }
 
-/** For results that nobody keeps: runs that are the same are still simulated once. */
+/** A store that keeps nothing. Identical runs within one call are still simulated only once. */
 export const NO_STORE: RunStore = { load: () => null, save: () => undefined };
 
 export interface Stored {
-  /** Runs that were there. */
+  /** Number of runs loaded from the store. */
   readonly reused: number;
   /** Runs that were simulated and kept. */
   readonly simulated: number;
 }
 
-/** Signals are handled after so many plans were looked up. */
+/** Number of store lookups between yields to signal handlers. */
 const PLANS_PER_TURN = 50;
 
 export class StoredExecutor implements SweepExecutor {

@@ -13,13 +13,13 @@ export interface ThreadOptions {
   readonly jobs: number;
   /** The bundled worker; by default build/worker.mjs. */
   readonly worker?: URL;
-  /** Threads stay from call to call, until `close`. */
+  /** Whether to reuse threads between calls, until `close`. */
   readonly keep?: boolean;
 }
 
 const IDLE_MS = 600_000;
 
-/** Beside this file in the bundle (also from a chunk), under build/ from the sources. */
+/** Finds worker.mjs, whether this code runs from the bundle, a chunk or the sources. */
 function bundledWorker(): URL {
   const candidates = ['./worker.mjs', '../worker.mjs', '../../build/worker.mjs'];
   for (const candidate of candidates) {
@@ -33,7 +33,7 @@ export function coreCount(): number {
   return availableParallelism();
 }
 
-/** Why a thread died. Without memory it is the scenario that asks for too much. */
+/** Converts a thread's out-of-memory crash into a limit error for the user. */
 function lost(error: unknown): unknown {
   if (!String(Object(error).code).includes('OUT_OF_MEMORY')) return error;
   return new LimitError(
@@ -43,7 +43,7 @@ function lost(error: unknown): unknown {
   );
 }
 
-/** Threads that stay warm from run to run. One that dies takes its run along and is replaced. */
+/** A pool of reusable threads. A crashed thread fails its run and is replaced. */
 export class Threads {
   readonly #pool: Tinypool;
 
@@ -53,14 +53,14 @@ export class Threads {
       minThreads: keep ? 0 : jobs,
       idleTimeout: IDLE_MS,
       maxThreads: jobs,
-      // Stacks of our bugs name lines of the sources.
+      // Makes stack traces refer to source lines.
       execArgv: ['--enable-source-maps'],
     });
   }
 
   /**
-   * Rejects with a RunFailure where the run died, with another error where its thread did. Null
-   * where `stop` was set before it began, or `signal` was aborted while it was being built.
+   * Rejects with a RunFailure if the run failed, or another error if its thread crashed. Returns
+   * null if `stop` was set before the start, or `signal` was aborted while the run was being built.
    */
   async run(
     plan: RunPlan,
@@ -81,7 +81,7 @@ export class Threads {
           else resolve(message);
         });
         port1.on('messageerror', reject);
-        // Ends before or after the last message; only a thread that died ends without one.
+        // The result arrives through the port. This promise is used only to detect a crash.
         this.#pool.run(task, { transferList: [port2] }).catch((error) => reject(lost(error)));
       });
       if (message.kind === 'failed') throw new RunFailure(message.failure);
@@ -131,11 +131,11 @@ export class ThreadExecutor implements SweepExecutor {
     if (jobs === 0) return;
     const threads = this.#threads(jobs);
     const stop = stopFlag(signal);
-    // Each lane listens while its run is being built.
+    // Each parallel loop adds an abort listener while its run is being built.
     setMaxListeners(0, signal);
     let next = 0;
     let over = false;
-    // A lane takes the next plan when it is free, so that what waits costs no memory.
+    // Each loop takes a plan only when it is free, so waiting plans use no extra memory.
     const lane = async (): Promise<void> => {
       while (next < plans.length && !signal.aborted) {
         const index = next++;
@@ -157,7 +157,7 @@ export class ThreadExecutor implements SweepExecutor {
     try {
       await Promise.all(Array.from({ length: jobs }, lane));
     } finally {
-      // What the end of the pool does to runs under way is no failure of theirs.
+      // Do not report runs that are aborted by closing the pool as failures.
       over = true;
       next = plans.length;
       if (threads !== this.#kept) await threads.close();

@@ -9,17 +9,17 @@ import { isIP } from 'node:net';
 import { type ChainableCommander, Redis, type RedisOptions } from 'ioredis';
 import { UserError } from '../../host/index.ts';
 
-/** Everything that wavetank keeps in a Redis begins with this. */
+/** Prefix of all Redis keys. */
 export const PREFIX = 'wavetank';
 
 const RECONNECT_MS_MAX = 2_000;
 const DEFAULT_PORT = 6379;
 
 export interface Address {
-  /** Without any secret. */
+  /** The address without credentials, for messages. */
   readonly name: string;
   readonly options: RedisOptions;
-  /** How long Redis may be away before it is given up. */
+  /** How long Redis may be unreachable before commands fail. */
   readonly patienceMs: number;
   /** How long a worker may be silent before its runs go to another. */
   readonly workerSilenceMs: number;
@@ -138,14 +138,14 @@ export class Link {
     });
   }
 
-  /** Refused at once where there is none, or where it does not let us in. */
+  /** Connects. Fails without retries if Redis is unreachable or rejects the credentials. */
   static async open(address: Address): Promise<Link> {
     const life = { open: false };
     let reason = 'no answer';
     const redis = new Redis({
       ...address.options,
       lazyConnect: true,
-      // What is sent while Redis restarts waits for it.
+      // Commands sent during a Redis restart wait for the reconnection.
       maxRetriesPerRequest: null,
       // BullMQ's own connections are copies of this one, and end with it.
       retryStrategy: (times) => (life.open ? Math.min(100 * times, RECONNECT_MS_MAX) : null),
@@ -164,7 +164,7 @@ export class Link {
     return new Link(address, redis, life);
   }
 
-  /** Waits for Redis, but not for ever. */
+  /** Awaits a reply. Rejects once Redis has been unreachable for `patienceMs`. */
   wait<T>(answer: Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       if (this.#isLost) reject(this.#gone());

@@ -16,9 +16,9 @@ import {
 } from '../../run/index.ts';
 import { parseScenario, printConfig, renderProblem, type Scenario } from '../../scenario/index.ts';
 
-/** Some runs that go to a worker together. */
+/** A batch of runs sent to one worker. */
 export interface Parcel {
-  /** Who asked, and gets the results. */
+  /** ID of the sweep that receives the results. */
   readonly sweep: string;
   readonly scenarios: readonly string[];
   readonly runs: readonly ParcelRun[];
@@ -41,7 +41,7 @@ const RESULT_BYTES_MAX = 512 * 1024 * 1024 - 1;
 
 export type Printer = (scenario: Scenario) => string;
 
-/** Seeds of a point share its text. */
+/** Returns a scenario printer that caches its text, which all seeds of a sweep point share. */
 export function printer(): Printer {
   const texts = new WeakMap<Scenario, string>();
   const constants = knownConstants();
@@ -74,7 +74,7 @@ function readText(text: unknown): Scenario {
   const { scenario, problems } = parseScenario(text, {
     file: 'the scenario from the queue',
     constants: knownConstants(),
-    // The name of a point holds its axes, which no file may; no run depends on it.
+    // A sweep point's name includes its axes and would fail validation. Results ignore the name.
     overrides: ['metadata.name=point'],
     printed: true,
   });
@@ -82,7 +82,7 @@ function readText(text: unknown): Scenario {
   throw refuse(problems[0] === undefined ? 'no scenario' : renderProblem(problems[0]));
 }
 
-/** Checks every part of what came; anybody who may write to the queue could have sent it. */
+/** Parses and validates a batch. It is untrusted: anyone with queue access could have sent it. */
 export function unpackParcel(data: unknown): { sweep: string; runs: KeyedPlan[] } {
   const { sweep, scenarios, runs } = Object(data) as Partial<Parcel>;
   if (typeof sweep !== 'string' || !/^[\w-]{1,64}$/.test(sweep)) throw refuse('nobody asked');
@@ -111,13 +111,13 @@ export function unpackParcel(data: unknown): { sweep: string; runs: KeyedPlan[] 
   };
 }
 
-/** What a run came to: its result, or why it died. */
+/** The result or failure of one run. */
 export interface Answer {
   readonly key: string;
-  /** Who simulated it. */
+  /** ID of the worker that simulated the run. */
   readonly worker: string;
   readonly outcome: RunResult | RunFailure;
-  /** The same for the same outcome, whoever sends it. */
+  /** The serialized outcome, used to compare duplicate results from different workers. */
   readonly body: string;
 }
 
@@ -127,7 +127,7 @@ export function packAnswer(key: string, worker: string, outcome: RunResult | Run
   return gzipSync(`${JSON.stringify({ key, worker, failed })}\n${body}`, { level: 3 });
 }
 
-/** Null where it cannot be read, and so is as if it had not come. */
+/** Decodes a worker's message. Returns null if it is invalid. */
 export function unpackAnswer(bytes: Buffer): Answer | null {
   try {
     const text = gunzipSync(bytes, { maxOutputLength: RESULT_BYTES_MAX }).toString('utf8');

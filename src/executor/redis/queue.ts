@@ -5,7 +5,7 @@ import { PREFIX } from './link.ts';
 export const QUEUE = `runs-${VERSION}-${MODEL_REVISION}`;
 export const QUEUE_OPTIONS = { prefix: PREFIX, skipMetasUpdate: true } as const;
 
-/** Where the answers to a sweep are left; it is the only one who reads them. */
+/** Key of the list in which workers leave a sweep's results. Only that sweep reads it. */
 export const inboxOf = (sweep: string): string => `${PREFIX}:inbox:${sweep}`;
-/** Answers that nobody fetches any more end by themselves. */
+/** Expiry time of unread results. */
 export const INBOX_SECONDS = 3600;

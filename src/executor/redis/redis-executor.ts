@@ -32,14 +32,14 @@ import {
 } from './registry.ts';
 
 const POLL_MS = 50;
-/** Answers read at once; large ones are some megabytes each. */
+/** Results read per request. Each can be several megabytes. */
 const ANSWERS_AT_ONCE = 4;
-/** Beats between two looks for jobs that got lost. */
+/** Heartbeats between two searches for lost jobs. */
 const SEARCH_BEATS = 3;
-/** About a second of one core: what a parcel should at least be, to be worth its way. */
+/** Target batch size in simulation events: about 1 s of CPU, to amortize the queue overhead. */
 const PARCEL_EVENTS = 500_000;
 const ATTEMPTS = 3;
-/** For a Redis that is away when a sweep ends. */
+/** Cleanup timeout, in case Redis is unreachable when a sweep ends. */
 const GOODBYE_MS = 2_000;
 
 interface Settled {
@@ -55,15 +55,15 @@ class Sweep {
   readonly #sweeps: Registry<Member>;
   readonly #workers: Registry<WorkerMember>;
   readonly #print = printer();
-  /** Place of each run in the plans, by its key. */
+  /** Plan index by run key. */
   readonly #places = new Map<string, number>();
   readonly #plans: readonly RunPlan[];
-  /** To be sent, the next one last. */
+  /** Stack of runs that are not yet submitted. */
   readonly #todo: KeyedPlan[] = [];
-  /** Runs of each job that are open. */
+  /** Keys of the unfinished runs, by job ID. */
   readonly #parcels = new Map<string, Set<string>>();
   readonly #settled = new Map<string, Settled>();
-  /** Runs that each worker did. */
+  /** Number of completed runs, by worker. */
   readonly #done = new Map<string, number>();
   readonly #told = new Set<string>();
   #slots = 1;
@@ -101,23 +101,23 @@ class Sweep {
       await this.#send();
       if (!busy) await sleep(POLL_MS);
     }
-    // What has arrived is kept, also after Ctrl-C.
+    // Collect the results that have already arrived, even after Ctrl-C.
     while (await this.#receive());
   }
 
-  /** Takes back what nobody has begun; workers see that nobody waits, and stop. */
+  /** Removes unstarted jobs and deregisters the sweep, which makes workers stop its runs. */
   async leave(): Promise<void> {
     const ids = [...this.#parcels.keys()];
     const work = async (): Promise<void> => {
       await this.#sweeps.leave(this.#id);
-      // One that is under way is locked, and stays until its worker lets go.
+      // A running job is locked, so removing it fails.
       await Promise.allSettled(ids.map((id) => this.#queue.remove(id)));
       await this.#link.redis.del(inboxOf(this.#id));
     };
     await Promise.race([work().catch(() => undefined), sleep(GOODBYE_MS)]);
   }
 
-  /** True where there was something. */
+  /** Reads pending results. Returns true if there were any. */
   async #receive(): Promise<boolean> {
     const { redis } = this.#link;
     const inbox = inboxOf(this.#id);
@@ -126,7 +126,7 @@ class Sweep {
       const answer = unpackAnswer(entry);
       if (answer !== null) this.#take(answer);
     }
-    // Only now: an answer that is lost on its way is still there.
+    // Trim only after processing, so that a lost reply loses no result.
     if (entries.length > 0) await this.#link.wait(redis.ltrim(inbox, entries.length, -1));
     return entries.length > 0;
   }
@@ -164,7 +164,7 @@ class Sweep {
     }
   }
 
-  /** Says that somebody waits, and looks who is there. */
+  /** Sends the sweep's heartbeat and reads the workers' status. */
   async #beat(): Promise<void> {
     await this.#sweeps.beat(self(this.#id));
     const workers = await this.#workers.list();
@@ -216,7 +216,7 @@ class Sweep {
     this.#listener.note(text);
   }
 
-  /** Two parcels for each core that is there: other sweeps want their turn as well. */
+  /** Submits at most two batches per worker thread, so that other sweeps are not starved. */
   async #send(): Promise<void> {
     const jobs: Parameters<Queue['addBulk']>[0] = [];
     while (this.#todo.length > 0 && this.#parcels.size < 2 * this.#slots) {
@@ -232,7 +232,7 @@ class Sweep {
     if (jobs.length > 0) await this.#link.wait(this.#queue.addBulk(jobs));
   }
 
-  /** Short runs go together; towards the end in ever smaller parcels, so that all end together. */
+  /** Batches short runs. Batches shrink near the end, so that all workers finish together. */
   #parcelSize(): number {
     const did = [...this.#done.values()].reduce((sum, count) => sum + count, 0);
     const worth = did === 0 ? 1 : Math.floor((PARCEL_EVENTS * did) / Math.max(1, this.#events));
@@ -240,13 +240,13 @@ class Sweep {
     return Math.max(1, Math.min(worth, fair, PARCEL_RUNS_MAX));
   }
 
-  /** Jobs that Redis forgot are sent again; those that it gave up count as dead. */
+  /** Resubmits jobs that Redis lost, and reports the runs of failed jobs as failures. */
   async #searchLost(running: ReadonlySet<string>): Promise<void> {
     const ids = [...this.#parcels.keys()];
     const states = await this.#link.wait(Promise.all(ids.map((id) => this.#queue.getJobState(id))));
     const gone = ids.filter((_, i) => states[i] === 'unknown' || states[i] === 'failed');
     if (gone.length === 0) return;
-    // A job ends after its answers were left here.
+    // A missing job may have just completed, so read its results first.
     while (await this.#receive());
     for (const id of gone) {
       const open = [...(this.#parcels.get(id) ?? [])].filter((key) => !running.has(key));

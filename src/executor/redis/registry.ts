@@ -6,7 +6,7 @@ import { hostname } from 'node:os';
 import { MODEL_REVISION, VERSION } from '../../run/index.ts';
 import { type Link, PREFIX } from './link.ts';
 
-/** How often everybody says that they are there. */
+/** Heartbeat interval of sweeps and workers. */
 export const BEAT_MS = 1_000;
 const SILENCE_S = 30;
 
@@ -18,9 +18,9 @@ export interface Member {
 }
 
 export interface WorkerMember extends Member {
-  /** Runs at once. */
+  /** Number of parallel runs. */
   readonly jobs: number;
-  /** Position of each run under way, by its key. */
+  /** Progress of each active run, by run key. */
   readonly runs: Readonly<Record<string, readonly [nowNs: number, eventCount: number]>>;
 }
 
@@ -36,7 +36,7 @@ export function versionText({ version, modelRevision }: Omit<Member, 'id' | 'hos
   return `version ${version}, model revision ${modelRevision}`;
 }
 
-/** Of all sweeps, or of all workers. */
+/** The set of live sweeps or live workers. */
 export class Registry<T extends Member> {
   readonly #link: Link;
   readonly #set: string;
@@ -64,7 +64,7 @@ export class Registry<T extends Member> {
     return (await this.#link.wait(this.#link.redis.exists(this.#keyOf(id)))) === 1;
   }
 
-  /** By their names; those who fell silent are forgotten. */
+  /** Returns the live members, sorted by ID, and removes expired ones. */
   async list(): Promise<T[]> {
     const { redis } = this.#link;
     const ids = (await this.#link.wait(redis.smembers(this.#set))).sort();

@@ -26,20 +26,20 @@ import {
 
 export interface ServeOptions {
   readonly address: Address;
-  /** Runs at once. */
+  /** Number of parallel runs. */
   readonly jobs: number;
   /** The bundled worker of the threads, as for ThreadExecutor. */
   readonly worker?: URL;
   readonly note: (text: string) => void;
 }
 
-/** A job whose worker was lost so often takes workers down: it is given up. */
+/** A job that loses its worker more often than this probably crashes workers, so it fails. */
 const STALLED_MAX = 5;
-/** A sweep that is silent for so many beats is gone; a restart of Redis takes fewer. */
+/** Missed heartbeats after which a sweep's runs are stopped. A Redis restart takes fewer. */
 const SILENT_BEATS = 20;
 const GOODBYE_MS = 5_000;
 
-/** A parcel under way. */
+/** A batch in progress. */
 interface Active {
   readonly sweep: string;
   readonly stop: AbortController;
@@ -76,7 +76,7 @@ class Server {
       connection: this.#link.redis,
       concurrency: jobs,
       lockDuration: Math.ceil(workerSilenceMs),
-      // Whole milliseconds: the scripts of BullMQ fail with others.
+      // BullMQ's scripts fail on fractional milliseconds.
       stalledInterval: Math.ceil(workerSilenceMs / 3),
       maxStalledCount: STALLED_MAX,
     });
@@ -98,7 +98,7 @@ class Server {
         await worker.pause();
         await this.#workers.leave(this.#id);
       };
-      // Without a Redis there is nobody to hand back to, and no end of waiting for it.
+      // Hand jobs back only on a requested stop, with a timeout in case Redis is unreachable.
       if (this.#signal.aborted) {
         await Promise.race([goodbye().catch(() => undefined), sleep(GOODBYE_MS)]);
       }
@@ -129,13 +129,13 @@ class Server {
     try {
       parcel = unpackParcel(job.data);
     } catch (error) {
-      // Another worker would read the same.
+      // An invalid job would fail on every worker, so do not retry it.
       throw new UnrecoverableError(error instanceof Error ? error.message : String(error));
     }
     const active: Active = { sweep: parcel.sweep, stop: new AbortController(), silentBeats: 0 };
     if (this.#signal.aborted) active.stop.abort();
     this.#active.add(active);
-    // A worker before us may have been lost in the middle.
+    // Skip the runs that a previous worker of this job already finished.
     const answered = new Set(Array.isArray(job.progress) ? (job.progress as string[]) : []);
     const stop = stopFlag(active.stop.signal);
     try {
@@ -144,7 +144,7 @@ class Server {
         const outcome = await this.#simulate(run, stop);
         if (outcome === null) {
           if (!this.#signal.aborted) return;
-          // Others go on with it at once.
+          // Requeue the job so that another worker continues at once.
           await job.moveToWait(token);
           throw new WaitingError();
         }
@@ -157,7 +157,7 @@ class Server {
     }
   }
 
-  /** Null where it was stopped. Throws where its thread died: others may have more memory. */
+  /** Returns null if stopped. Throws if the thread crashed, so that another worker can retry. */
   async #simulate(
     { key, plan }: KeyedPlan,
     stop: Int32Array,
@@ -185,7 +185,7 @@ class Server {
   }
 }
 
-/** A worker that could do nothing for anybody is refused. */
+/** Throws if sweeps are waiting and all of them use a different version. */
 async function checkVersion(link: Link): Promise<void> {
   const sweeps = await new Registry(link, 'sweeps').list();
   const [other] = sweeps;
@@ -202,7 +202,7 @@ async function checkVersion(link: Link): Promise<void> {
   });
 }
 
-/** Works until the signal is aborted; gives the number of runs that it did. */
+/** Runs a worker until the signal is aborted. Returns the number of finished runs. */
 export async function serve(options: ServeOptions, signal: AbortSignal): Promise<number> {
   const link = await Link.open(options.address);
   try {
