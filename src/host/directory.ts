@@ -3,7 +3,7 @@ import { type Dirent, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { UserError } from './user-error.ts';
 
-/** Entries that are visited below one directory. */
+/** Maximum number of entries visited below one directory. */
 const DIRECTORY_ENTRIES_MAX = 100_000;
 
 export function isDirectory(path: string): boolean {

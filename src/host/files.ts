@@ -25,9 +25,9 @@ import { decodeText, encodingOf } from './encoding.ts';
 import { decompressed, isGzip } from './gzip.ts';
 import { UserError } from './user-error.ts';
 
-/** One that is imported from a cluster of 15,000 different workloads stays below this. */
+/** Large enough for a scenario imported from a cluster with 15,000 different workloads. */
 export const SCENARIO_BYTES_MAX = 16 * 1024 * 1024;
-/** Latency logs of fio reach hundreds of megabytes; a string of Node ends at 512 MiB. */
+/** fio latency logs reach hundreds of megabytes. Node's strings are limited to 512 MiB. */
 export const DATA_BYTES_MAX = 256 * 1024 * 1024;
 
 export interface ReadOptions {
@@ -109,7 +109,7 @@ function tooLarge(path: string, sizeBytes: number, options: ReadOptions): UserEr
   });
 }
 
-/** The whole of a text file; '-' is standard input. Refuses folders, binary files and giants. */
+/** Reads a text file; '-' is standard input. Rejects directories, binary and oversized files. */
 export function readTextFile(path: string, options: ReadOptions): string {
   let bytes: Buffer;
   let file = -1;
@@ -129,7 +129,7 @@ export function readTextFile(path: string, options: ReadOptions): string {
   return decode(path, bytes, options.what);
 }
 
-/** Each piece is overwritten by the next. */
+/** Reads a file in chunks. Each chunk overwrites the previous one's buffer. */
 function* piecesOf(file: number): Generator<Buffer> {
   const buffer = Buffer.allocUnsafe(CHUNK_BYTES);
   for (let read = readSync(file, buffer); read > 0; read = readSync(file, buffer)) {
@@ -175,8 +175,8 @@ function writeError(path: string, error: unknown): UserError {
 }
 
 /**
- * The folder and those above it. Node's own recursive form tries for ever where a folder that is
- * there says ENOENT of what would be made in it, as /proc does.
+ * Creates a directory and its parents. Node's recursive mkdir loops forever if an existing parent
+ * returns ENOENT, as /proc does.
  */
 function makeFolder(folder: string): void {
   if (isFolder(folder)) return;
@@ -184,19 +184,19 @@ function makeFolder(folder: string): void {
   try {
     mkdirSync(folder);
   } catch (error) {
-    // Somebody else may have made it meanwhile.
+    // Another process may have created the directory meanwhile.
     if (systemCode(error) !== 'EEXIST' || !isFolder(folder)) throw error;
   }
 }
 
-/** Throws where the name is taken by something else. */
+/** Whether the directory exists. Throws if the path exists but is not a directory. */
 function isFolder(path: string): boolean {
   if (!existsSync(path)) return false;
   if (statSync(path).isDirectory()) return true;
   throw Object.assign(new Error(`'${path}' is a file`), { code: 'ENOTDIR' });
 }
 
-/** Refuses at the start of a long run what would fail at its end. */
+/** Checks that the output directory is writable, so that a long run does not fail at its end. */
 export function checkWritable(folder: string): void {
   const probe = join(folder, `.wavetank.${process.pid}.part`);
   try {
@@ -208,7 +208,7 @@ export function checkWritable(folder: string): void {
   }
 }
 
-/** A file that is not in its place yet: whole and on the disk before it is renamed. */
+/** Writes and fsyncs a temporary file, which the caller then renames. */
 export function writePart(path: string, content: OutputFile['text']): void {
   const whole = typeof content === 'string' || content instanceof Uint8Array;
   const file = openSync(path, 'w');
@@ -231,9 +231,9 @@ export function writePart(path: string, content: OutputFile['text']): void {
 const partOf = (path: string): string => `${path}.${process.pid}.part`;
 
 /**
- * Writes all files or none: each as NAME.PID.part, then renames in the given order. The last file
- * vouches for the others (manifest.json): an old one is removed before the first rename, so that a
- * folder that has it is whole. `outdated` files of the folder go with it.
+ * Writes each file as NAME.PID.part, then renames them in order. The last file (manifest.json)
+ * marks the directory as complete, so its old version is removed before the first rename, together
+ * with the `outdated` files.
  */
 export function writeFilesAtomically(
   folder: string,
@@ -262,12 +262,12 @@ export function writeFilesAtomically(
     }
   } catch (error) {
     for (const part of parts) rmSync(part, { force: true });
-    // Texts are made while they are written: a mistake in that is not the folder's.
+    // Contents are generated lazily. Do not report a generator's error as a write error.
     throw systemCode(error) === '' ? error : writeError(current, error);
   }
 }
 
-/** One file, the same way. */
+/** Writes one file through a temporary name. */
 export function writeFileAtomically(path: string, text: OutputFile['text']): void {
   const name = basename(path);
   writeFilesAtomically(dirname(path), [{ name, text }]);
@@ -298,7 +298,7 @@ export function createTextFile(path: string, text: string): void {
   }
 }
 
-/** Bytes of one piece of a file that is read piece by piece. */
+/** Chunk size for streamed reads. */
 const CHUNK_BYTES = 1024 * 1024;
 
 /** A text file of any size, piece by piece; '-' is standard input. Bad bytes become U+FFFD. */
@@ -321,7 +321,7 @@ export function* readTextChunks(path: string, what: string): Generator<string, v
   }
 }
 
-/** In bytes; 0 where it is not known: of standard input, or of what reading will complain of. */
+/** File size in bytes; 0 for standard input or an inaccessible file. */
 export function sizeOfFile(path: string): number {
   try {
     return path === '-' ? 0 : statSync(path).size;

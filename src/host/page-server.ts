@@ -11,7 +11,7 @@ export interface PageServer {
   close(): Promise<void>;
 }
 
-/** On a port that is free where it is 0. */
+/** Serves the page on loopback. Port 0 picks a free port. */
 export function servePage(html: string, port: number): Promise<PageServer> {
   const server = createServer(({ method, url }, response) => {
     const known = url === '/' && (method === 'GET' || method === 'HEAD');
@@ -30,7 +30,7 @@ export function servePage(html: string, port: number): Promise<PageServer> {
       reject(new UserError({ code: 'WT8070', message, path: '', hint }));
     });
     server.listen(port, LOOPBACK, () => {
-      // A server that listens on TCP has an address of this kind.
+      // A TCP server's address is always an AddressInfo.
       const { port: taken } = server.address() as AddressInfo;
       resolve({
         url: `http://${LOOPBACK}:${taken}/`,
@@ -44,7 +44,7 @@ export function servePage(html: string, port: number): Promise<PageServer> {
   });
 }
 
-/** The address is printed as well: where there is no browser, nothing happens. */
+/** Opens the URL in the default browser. Errors are ignored, as the URL is also printed. */
 export function openInBrowser(url: string): void {
   const commands: Readonly<Record<string, readonly string[]>> = {
     darwin: ['open'],

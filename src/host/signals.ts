@@ -1,7 +1,7 @@
 /** Ctrl-C: the first asks the run to stop after the current slice, the second ends the process. */
 export interface Interrupts {
   readonly signal: AbortSignal;
-  /** Takes the handlers off again. */
+  /** Removes the signal handlers. */
   dispose(): void;
 }
 
@@ -9,7 +9,7 @@ export interface InterruptOptions {
   readonly onFirst: () => void;
   /** Exit code of the second Ctrl-C. */
   readonly exitCode: number;
-  /** Wall clock, ms; that of the machine where it is not given. */
+  /** Wall clock in ms. Defaults to `Date.now`. */
   readonly nowMs?: () => number;
 }
 

@@ -1,9 +1,9 @@
 /** An error caused by the user or the environment. It has a code and a hint, and no stack trace. */
 export interface UserErrorDetails {
-  /** 'WT8001': the closed set is documented beside each use. */
+  /** Error code, such as 'WT8001'. */
   readonly code: string;
   readonly message: string;
-  /** File or folder that it is about; '' where there is none. */
+  /** The affected file or directory; '' if none. */
   readonly path: string;
   readonly hint: string;
 }
