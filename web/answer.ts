@@ -3,19 +3,19 @@ import type { HeadFigure } from '../src/index.ts';
 import { make } from './dom.ts';
 import type { Change } from './state.ts';
 
-/** Smaller changes are not spoken of: one seed says no more. */
+/** Smallest relative change to report. One seed cannot resolve smaller changes. */
 const NOTICED = 0.03;
 
 interface Difference {
   readonly words: string;
   readonly tone: 'better' | 'worse' | 'same';
-  /** Larger for what stands out; 0 for what does not. */
+  /** Size of the change, for ranking; 0 if it is negligible. */
   readonly weight: number;
 }
 
 const SAME: Difference = { words: 'as before', tone: 'same', weight: 0 };
 
-/** Shares differ by points, times and rates by a factor. */
+/** Compares percentages in percentage points, and times and rates as a ratio. */
 export function differenceOf(now: HeadFigure, before: HeadFigure | undefined): Difference | null {
   if (before === undefined || now.value === null || before.value === null) return null;
   const rises = now.value > before.value;
@@ -64,7 +64,7 @@ const INVITATION =
   'Change a setting or inject a fault. Blue curves show the new result; grey dashed curves ' +
   'show the baseline.';
 
-/** 'fsync, median: 1 ms → 10 ms', and what stands out most of what it does. */
+/** Renders the changed settings ('fsync, median: 1 ms → 10 ms') and their largest effect. */
 export function headline(
   changes: readonly Change[],
   figures: readonly HeadFigure[],

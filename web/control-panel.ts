@@ -10,7 +10,7 @@ export interface PanelEvents {
 
 interface Part {
   readonly element: HTMLElement;
-  /** Shows the state, however it came about. */
+  /** Updates the element to match the state. */
   readonly show: (state: State) => void;
 }
 
@@ -106,7 +106,7 @@ function list({ id, options }: Control, { onTurn }: PanelEvents): Part {
   };
 }
 
-/** Radio buttons: arrows move between them. */
+/** Uses radio buttons, so that the arrow keys move between options. */
 function buttons({ id, options }: Control, { onTurn }: PanelEvents): Part {
   const inputs = options.map(({ value }) =>
     make('input', { type: 'radio', name: id, id: `${id}-${value}`, value }),

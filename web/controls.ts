@@ -1,7 +1,7 @@
 /** Defines the what-if page's controls: names, values and their real-world meaning. */
 
 export interface Option {
-  /** As the address and the scenario write it, without the unit. */
+  /** The value in the URL and the scenario, without its unit. */
   readonly value: string;
   readonly text: string;
 }
@@ -15,7 +15,7 @@ export interface Control {
   readonly shape: 'slider' | 'buttons' | 'list';
   readonly options: readonly Option[];
   readonly initial: string;
-  /** Where it turns something; everywhere if absent. */
+  /** The mode in which the control applies; all modes if absent. */
   readonly only?: 'cluster' | 'etcd' | 'own disk';
 }
 
@@ -23,7 +23,7 @@ export interface Fault {
   readonly id: string;
   readonly label: string;
   readonly yaml: string;
-  /** 'majority': only where the other members can go on. */
+  /** 'majority': offered only if the other etcd members keep a quorum. */
   readonly only?: 'cluster' | 'majority';
 }
 
@@ -241,7 +241,7 @@ function fault(id: string, label: string, rest: string, name = id): Fault {
   return { id, label, yaml: `{ name: ${name}, ${rest} }` };
 }
 
-/** How a value reads: '5 ms'. */
+/** Returns a value's display text, such as '5 ms'. */
 export function textOf({ options }: Control, value: string): string {
   return options.find((option) => option.value === value)?.text ?? value;
 }

@@ -3,13 +3,13 @@
 export function byId<T extends HTMLElement>(id: string): T {
   const found = document.getElementById(id);
   if (found === null) throw new Error(`the page has no #${id}`);
-  // The page is ours: whoever asks knows what it is.
+  // The markup is fixed, so the caller knows the element's type.
   return found as T;
 }
 
 type Attributes = Readonly<Record<string, string | boolean>>;
 
-/** An attribute that is true stands alone, one that is false is left out. */
+/** Creates an element. A `true` attribute is set without a value; a `false` one is omitted. */
 export function make<K extends keyof HTMLElementTagNameMap>(
   tag: K,
   attributes: Attributes,

@@ -15,7 +15,7 @@ import {
   writeAddress,
 } from './state.ts';
 
-/** A slider that is dragged asks as it goes, so often; a text when the typing pauses. */
+/** Throttle interval for sliders, and debounce delay for typing. */
 const DRAG_MS = 60;
 const TYPING_MS = 700;
 
@@ -24,7 +24,7 @@ class WhatIf {
   #baseline: State;
   #worker: Worker | null = null;
   #timer = 0;
-  /** What the worker works at. */
+  /** The latest request sent to the worker. */
   #asked = { id: 0, now: INITIAL, baseline: INITIAL };
   readonly #workerUrl: string;
   readonly #panel = new ControlPanel({
@@ -41,7 +41,7 @@ class WhatIf {
     this.#baseline = comparable(now, baseline);
     const code = byId('worker').textContent ?? '';
     this.#workerUrl = URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
-    // The simulation begins while the page is put together.
+    // Start the simulation before building the rest of the page.
     this.#ask();
     byId('groups').append(...this.#panel.groups);
     this.#listen();
@@ -49,7 +49,7 @@ class WhatIf {
     this.#placeSource();
   }
 
-  /** A message would wait until this page has time; what the worker is born with does not. */
+  /** Passes the first request as the worker's name: a message would wait for the main thread. */
   #startWorker(question: Question): Worker {
     const worker = new Worker(this.#workerUrl, { name: JSON.stringify(question) });
     worker.onmessage = ({ data }: MessageEvent<Message>) => {
@@ -98,7 +98,7 @@ class WhatIf {
     this.#placeSource();
   }
 
-  /** A scenario to begin with is edited where the sliders would be; what is typed in stays put. */
+  /** Puts a custom scenario's editor in place of the sliders. Not called while typing. */
   #placeSource(): void {
     const own = this.#now.own !== null;
     const source = byId<HTMLDetailsElement>('source');
@@ -121,7 +121,7 @@ class WhatIf {
     byId<HTMLInputElement>(`mode-${state.mode}`).checked = true;
     byId('settings').classList.toggle('own', state.own !== null);
     const yaml = byId<HTMLTextAreaElement>('yaml');
-    // Where it is typed, the cursor stays.
+    // Assign only on a change, so that the cursor does not move while typing.
     if (yaml.value !== scenarioText(state)) yaml.value = scenarioText(state);
     document.body.dataset.state = 'running';
   }
@@ -129,7 +129,7 @@ class WhatIf {
   #ask(): void {
     this.#timer = 0;
     const { seed } = this.#now.values;
-    // The same dice for both: what differs is what was changed.
+    // Use the same seed for both runs, so that only the changed settings differ.
     const baseline = { ...this.#baseline, values: { ...this.#baseline.values, seed } };
     const id = this.#asked.id + 1;
     this.#asked = { id, now: this.#now, baseline };
@@ -160,7 +160,7 @@ class WhatIf {
     }
   }
 
-  /** Beside the text that it is about; of the sliders' scenario, where the answer would be. */
+  /** Shows an error below the editor for a custom scenario, else below the progress bar. */
   #showProblem(text: string): void {
     const problem = byId('problem');
     byId(this.#asked.now.own === null ? 'progress' : 'yaml').after(problem);
@@ -181,7 +181,7 @@ class WhatIf {
       byId('copied').textContent = word;
       window.setTimeout(() => byId('copied').replaceChildren(), 3000);
     };
-    // A page from a file may be refused the clipboard: then the text stands there to be selected.
+    // A file:// page may be denied clipboard access. Select the YAML for manual copying instead.
     navigator.clipboard.writeText(text).then(said('copied'), () => {
       byId<HTMLDetailsElement>('source').open = true;
       const yaml = byId<HTMLTextAreaElement>('yaml');
@@ -192,7 +192,7 @@ class WhatIf {
   }
 }
 
-/** Figures stay where they are while their drawings change. */
+/** Replaces the SVGs but reuses the figure elements, so that the layout does not shift. */
 function draw(place: HTMLElement, drawings: readonly Drawing[]): void {
   const known = new Map([...place.children].map((child) => [child.id, child]));
   const figures = drawings.map(({ id, title, svg, wide }) => {

@@ -7,7 +7,7 @@ export interface State {
   /** By the id of the control. */
   readonly values: Readonly<Record<string, string>>;
   readonly faults: readonly string[];
-  /** A scenario of the reader's own, in place of what the controls make, or null. */
+  /** Custom scenario YAML that replaces the controls, or null. */
   readonly own: string | null;
 }
 
@@ -18,7 +18,7 @@ export const INITIAL: State = {
   own: null,
 };
 
-/** `#mode=etcd&p99=50&faults=leader`: what is not as it was at first. */
+/** Encodes the non-default settings as a query string, such as `mode=etcd&p99=50`. */
 export function writeState(state: State): string {
   const { mode, values, faults, own } = state;
   const query = new URLSearchParams();
@@ -29,7 +29,7 @@ export function writeState(state: State): string {
   return query.toString();
 }
 
-/** What is no value of a control is its first one. */
+/** Decodes a query string. A missing or invalid value gets the control's default. */
 export function readState(text: string): State {
   const query = new URLSearchParams(text.replace(/^#/, ''));
   const given = ({ id, options, initial }: Control): string =>
@@ -43,7 +43,7 @@ export function readState(text: string): State {
   };
 }
 
-/** The address: the state, and the one that it is compared with where that is another. */
+/** Builds the URL fragment from the state and, if it is not the default, the baseline. */
 export function writeAddress(now: State, baseline: State): string {
   const query = new URLSearchParams(writeState(now));
   const before = writeState(baseline);
@@ -57,14 +57,14 @@ export function readAddress(hash: string): { readonly now: State; readonly basel
   return { now, baseline: comparable(now, before === null ? INITIAL : readState(before)) };
 }
 
-/** A cluster is not compared with etcd alone, nor a scenario of one's own with ours. */
+/** Returns a baseline of the same kind as `now`: cluster, etcd only, or custom scenario. */
 export function comparable(now: State, baseline: State): State {
   if (now.own !== null) return baseline.own === null ? now : baseline;
   if (baseline.own === null && baseline.mode === now.mode) return baseline;
   return { ...INITIAL, mode: now.mode };
 }
 
-/** A control is turned. The slowest 1 % cannot beat the median: the other one gives way. */
+/** Sets a control. If fsync p99 would not exceed p50, adjusts the other of the two. */
 export function turn(state: State, id: string, value: string): State {
   const values: Record<string, string> = { ...state.values, [id]: value };
   if (Number(values.p99) <= Number(values.p50)) {
@@ -78,7 +78,7 @@ export function turn(state: State, id: string, value: string): State {
   return { ...state, values };
 }
 
-/** Whether it turns anything now; one that does not is hidden. */
+/** Whether a control or fault applies in this state. Others are hidden. */
 export function isShown({ only }: Control | Fault, { mode, values }: State): boolean {
   if (only === undefined) return true;
   if (only === 'majority') return values.members !== '1';
@@ -91,7 +91,7 @@ export interface Change {
   readonly now: string;
 }
 
-/** What is another than in the baseline, in words. */
+/** Describes the settings that differ from the baseline. */
 export function changes(now: State, baseline: State): Change[] {
   if (now.own !== null) {
     return now.own === baseline.own ? [] : [{ what: 'your scenario', before: '', now: 'edited' }];

@@ -24,7 +24,7 @@ import {
 } from '../src/index.ts';
 import type { Content, Drawing, Message, Question } from './messages.ts';
 
-/** Between two looks at what the page wants, and between two drawings. */
+/** Interval between checks for a new request, and between chart updates. */
 const SLICE_MS = 20;
 const DRAWING_MS = 60;
 const SLICE_EVENTS = 1000;
@@ -38,9 +38,9 @@ interface Answer {
 
 const soFar = ({ result: { metrics } }: Answer): RunSoFar => metrics;
 
-/** The last scenarios by their text: a baseline is simulated once. */
+/** Recent results by scenario text, so that a baseline is not simulated again. */
 const kept = new Map<string, Answer>();
-/** The last question; a run of an earlier one stops. */
+/** Id of the latest request. A run for an earlier request stops. */
 let asked = 0;
 
 function send(content: Content): void {
@@ -48,7 +48,7 @@ function send(content: Content): void {
   self.postMessage(message);
 }
 
-/** Lets messages in. Unlike timers, a channel does not wait. */
+/** Yields to the event loop to receive messages. Unlike a timer, it has no minimum delay. */
 const channel = new MessageChannel();
 let resume: () => void = () => undefined;
 channel.port1.onmessage = () => resume();
@@ -66,7 +66,7 @@ function scenarioOf(text: string): Scenario {
   throw new Error(problems.map((problem) => renderProblem(problem)).join('\n'));
 }
 
-/** Null where another question came in between. */
+/** Runs a scenario. Returns null if a newer request cancels it. */
 async function simulate(text: string, baseline: Answer | null): Promise<Answer | null> {
   const known = kept.get(text);
   if (known !== undefined) return known;
@@ -137,5 +137,5 @@ function take(question: Question): void {
 }
 
 self.onmessage = ({ data }: MessageEvent<Question>) => take(data);
-// The first question is the worker's name.
+// The page passes the first request as the worker's name.
 take(JSON.parse(self.name) as Question);
