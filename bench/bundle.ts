@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 import { nodeOptions } from '../scripts/build.mjs';
 
-/** Bundles `entry` into a folder of its own, which is gone when `run` returns. */
+/** Bundles `entry` into a temporary directory, which is deleted when `run` returns. */
 export function withBundle<T>(entry: URL, run: (file: string) => T): T {
   const directory = mkdtempSync(join(tmpdir(), 'wavetank-bench-'));
   try {

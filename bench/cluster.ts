@@ -17,7 +17,7 @@ export interface ClusterBenchRow {
   readonly bench: string;
   readonly nodes: number;
   readonly pods: number;
-  /** Null where the case was not run: its files are not there, or too little memory. */
+  /** Null if the case was skipped for lack of input files or memory. */
   readonly sample: ClusterSample | null;
 }
 
@@ -31,24 +31,24 @@ interface Entry extends ClusterCase {
   readonly bench: string;
   readonly nodes: number;
   readonly pods: number;
-  /** Another limit of the heap than the usual, MiB: not run on a machine that has less memory. */
+  /** Heap limit, MiB. Above the default, the case is skipped on a machine with less memory. */
   readonly heapMb?: number;
 }
 
 const HEAP_MB = 8192;
 /**
- * Where there is more room V8 collects garbage later, and takes a third more memory. Some 640 MB
- * are alive after the hour: with a limit close to that it does little else but collect.
+ * With a larger heap, V8 collects later and uses a third more memory. About 640 MB are live after
+ * the simulated hour; with a limit close to that, garbage collection dominates.
  */
 const BOUNDED_HEAP_MB = 740;
-/** Limits within which a simulated cluster has room. */
+/** An etcd quota and host memory large enough not to limit the simulated cluster. */
 const ROOM = { etcdBytes: 8 * 2 ** 30, memory: '256GiB' };
 const OPENB_NODES = 'openb_node_list_all_node.csv';
 const OPENB_PODS = 'openb_pod_list_default.csv';
-/** The trace's arrivals are squeezed into so much simulated time. */
+/** The trace's arrivals are compressed into this simulated duration. */
 const OPENB_SECONDS = 60;
 
-/** Of seconds of warm-up and after it, and lines of `kubernetes:`. */
+/** Builds a scenario from [warm-up, measured] seconds and the lines of `kubernetes:`. */
 function scenario(
   seconds: readonly [number, number],
   lines: readonly string[],
@@ -72,8 +72,8 @@ ${lines.map((line) => `  ${line}\n`).join('')}`;
 }
 
 /**
- * A million idle nodes: a lease every 100 s, room for all of them in etcd and in the API server.
- * It takes minutes to begin, and 11 GB.
+ * A million idle nodes that renew their leases every 100 s, with etcd and the API server sized to
+ * fit. Startup takes minutes and 11 GB.
  */
 function million(): Entry {
   const text = scenario(
@@ -85,13 +85,13 @@ function million(): Entry {
   return { bench, nodes: 1e6, pods: 0, scenario: text, trace: null, heapMb: 20_000 };
 }
 
-/** Heartbeats alone. The more nodes, the shorter: as many requests a run. */
+/** A cluster with only heartbeats. Larger clusters run for less time to limit the requests. */
 function idle(nodes: number, seconds: number): Entry {
   const text = scenario([10, seconds], [`nodeGroups: [{ name: node, count: ${nodes} }]`]);
   return { bench: 'idle', nodes, pods: 0, scenario: text, trace: null };
 }
 
-/** 30 pods a node, in Deployments of 30; 20 pods a second come, as many go. */
+/** 30 pods per node, in Deployments of 30, with 20 pods created and deleted per second. */
 export function churn(nodes: number, seconds: number): Entry {
   const text = scenario(
     [30, seconds],
@@ -107,7 +107,7 @@ export function churn(nodes: number, seconds: number): Entry {
   return { bench: 'churn 20 pods/s', nodes, pods: 30 * nodes, scenario: text, trace: null };
 }
 
-/** The same without the cohorts of heartbeats that it would have (docs/models/fidelity.md). */
+/** Disables heartbeat cohorts for a case (docs/models/fidelity.md). */
 function eachNodeAlone(entry: Entry): Entry {
   return {
     ...entry,
@@ -189,7 +189,7 @@ export function measure(file: string, entry: Entry): ClusterBenchRow {
   return { bench, nodes, pods, sample: JSON.parse(text) as ClusterSample };
 }
 
-/** The files of openb, as given or in the folder that the variable names; or what is wrong. */
+/** Finds the openb trace files, given explicitly or in `folder`. A string result is an error. */
 export function openbFiles(
   given: { readonly nodes?: string; readonly pods?: string },
   folder: string | undefined,
@@ -228,7 +228,7 @@ export function renderClusterTable(rows: readonly ClusterBenchRow[]): string {
   return [...markdownTable([...heads, ...more], cells), '', ...bindTable(rows)].join('\n');
 }
 
-/** From the first create of a pod to the last bind. */
+/** Tabulates the time from the first pod creation to the last binding. */
 function bindTable(rows: readonly ClusterBenchRow[]): string[] {
   const heads = [
     'first create to last bind',

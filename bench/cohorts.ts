@@ -19,11 +19,11 @@ export interface CohortCase {
   readonly nodes: number;
   /** One of `ETCDS`. */
   readonly etcd: keyof typeof ETCDS;
-  /** Nodes of a call. */
+  /** Number of nodes that one heartbeat request represents. */
   readonly cohort: number;
 }
 
-/** Times are in ms; what is of a member is of the first, which leads. */
+/** Times are in ms. Per-member values are for etcd/0, the leader. */
 export interface CohortFigures {
   readonly leaseMean: number;
   readonly leaseP99: number;
@@ -46,7 +46,7 @@ const ETCDS = {
 };
 const WARMUP_S = 20;
 const MEASURED_S = 20;
-/** Heading and digits. */
+/** Heading and decimal places of each column. */
 const COLUMNS: Readonly<Record<keyof CohortFigures, readonly [string, number]>> = {
   leaseMean: ['PUT of a lease, mean ms', 2],
   leaseP99: ['p99', 1],

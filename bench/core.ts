@@ -19,7 +19,7 @@ export interface BenchRow {
   /** CPU nanoseconds of the best round, per event or per unit of the bench. */
   readonly nsBest: number;
   readonly nsMedian: number;
-  /** Of the best round. */
+  /** Throughput of the best round. */
   readonly millionPerSecond: number;
   /**
    * How many times as fast as fastpriorityqueue in the same run; null where that was not measured.
@@ -76,10 +76,10 @@ function entriesOf(quick: boolean): readonly Entry[] {
   return entries;
 }
 
-/** Where the event loop keeps the digest; without that the compiler drops the rest of it. */
+/** Matches the event loop's digest stores. Without them, the compiler drops the hashing. */
 const DIGEST = /digest\.(first|second) = \w+ \^ \w+ >>> \d+, /g;
 
-/** The same program without the digest, beside it. */
+/** Writes a copy of the bundle without the digest and returns its path. */
 function withoutDigest(shipped: string): string {
   const text = readFileSync(shipped, 'utf8');
   if (text.match(DIGEST)?.length !== 2) throw new Error('the digest was not found');

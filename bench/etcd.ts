@@ -16,7 +16,7 @@ export interface EtcdBenchRow {
   readonly simulatedSeconds: number;
   readonly requests: number;
   readonly eventsPerRequest: number;
-  /** Of the best round, per CPU second. */
+  /** Requests per CPU second in the best round. */
   readonly requestsPerSecond: number;
   readonly eventsPerSecond: number;
   /** Simulated seconds per CPU second of the best round. */

@@ -11,9 +11,9 @@ import { tellCase } from './progress.ts';
 
 export interface ModuleRow {
   readonly module: string;
-  /** Of the main thread's time, 0..1. */
+  /** Share of the main thread's time, 0..1. */
   readonly share: number;
-  /** That share of the CPU time of the process, for each simulated second. */
+  /** The module's share of the process CPU time, per simulated second. */
   readonly cpuMs: number;
 }
 
@@ -34,7 +34,7 @@ export function runModulesBench({ quick }: { readonly quick: boolean }): ModuleR
   });
 }
 
-/** Largest first. `bundle`: the text that ran, in which esbuild names each file in a comment. */
+/** Returns CPU shares, largest first. Maps lines to modules by esbuild's comments in `bundle`. */
 function sharesByModule(
   profile: Profiler.Profile,
   bundle: string,

@@ -20,7 +20,7 @@ export interface PeerRow {
   readonly simulator: string;
   readonly nodes: number;
   readonly pods: number;
-  /** Or why it was not run. */
+  /** The measured usage, or the reason why the simulator was not run. */
   readonly usage: Usage | string;
 }
 
@@ -77,7 +77,7 @@ function measurePeer(directory: string, binary: string, nodes: number, pods: num
   writeFileSync(join(directory, 'nodes.yaml'), trace(nodes, 0, node));
   writeFileSync(join(directory, 'pods.yaml'), trace(pods, 10, pod));
   writeFileSync(join(directory, 'config.yaml'), PEER_CONFIG);
-  // It writes its gauges there, and does not create the directory.
+  // kubernetriks writes its gauges to this directory but does not create it.
   mkdirSync(join(directory, 'experiments'));
   const usage = measureCommand(directory, [binary, '--config-file', 'config.yaml']);
   const { counters } = JSON.parse(readFileSync(join(directory, 'metrics.json'), 'utf8'));

@@ -20,7 +20,7 @@ export interface ClusterCase {
 }
 
 export interface ClusterSample {
-  /** Building, and the events before the end of the warm-up. */
+  /** CPU time to build the cluster and run the warm-up. */
   readonly startCpuNs: number;
   /** From the end of the warm-up to the horizon: simulated, CPU and wall. */
   readonly simulatedNs: number;
@@ -29,7 +29,7 @@ export interface ClusterSample {
   readonly requests: number;
   readonly events: number;
   readonly podsBound: number;
-  /** From the first create of a pod to the last bind; 0 where there was none. */
+  /** Time from the first pod creation to the last binding; 0 if no pod was bound. */
   readonly bindSimulatedNs: number;
   readonly bindCpuNs: number;
   readonly bindWallNs: number;
@@ -37,7 +37,7 @@ export interface ClusterSample {
   readonly rssBytes: number;
 }
 
-/** Where the process stood: simulated time, CPU, wall, events. */
+/** A progress sample: simulated time, CPU time, wall time and event count. */
 interface Mark {
   readonly nowNs: number;
   readonly cpuNs: number;
@@ -45,9 +45,9 @@ interface Mark {
   readonly events: number;
 }
 
-/** Asked after every 2,000, the CPU time of the process took 3 % of a run. */
+/** Events between samples. Reading the CPU time every 2,000 events cost 3 % of a run. */
 const SLICE_EVENTS = 20_000;
-/** The slice in which the warm-up ends reaches into what is to be measured. */
+/** Small, because the last warm-up slice overshoots into the measured time. */
 const WARMUP_SLICE_EVENTS = 1000;
 /** Stages of a pod (spec/objects, podStages). */
 const CREATED = 1;
@@ -97,7 +97,7 @@ function sample(): ClusterSample {
   };
 }
 
-/** Within its own thread the inspector answers before `post` returns. */
+/** Profiles `work` if `file` is set. A same-thread inspector session responds synchronously. */
 function profiled(file: string | undefined, work: () => void): void {
   const inspector = file === undefined ? null : new Session();
   inspector?.connect();
@@ -118,7 +118,7 @@ function markBefore(marks: readonly Mark[], atNs: number): Mark {
   return marks.filter((mark) => mark.nowNs < atNs).at(-1) ?? marks[0];
 }
 
-/** Of the pods of the report: the newest, so all of the bench that creates some. */
+/** Summarizes bindings of the report's pods: the newest, which covers the scheduling benches. */
 function bindsOf(result: RunResult) {
   let firstNs = Number.POSITIVE_INFINITY;
   let lastNs = 0;
@@ -134,7 +134,7 @@ function bindsOf(result: RunResult) {
   return { firstNs, lastNs, count };
 }
 
-/** Requests that were answered after the warm-up. */
+/** Counts the API requests completed after the warm-up. */
 function requestsOf({ metrics }: RunResult): number {
   return countOf(metrics.counters, 'apiserver_request_total');
 }

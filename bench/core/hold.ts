@@ -10,7 +10,7 @@ import { Sfc32 } from '../../engine/core/stream.ts';
 export type Increments = 'exponential' | 'ties' | 'constant';
 export type HoldQueue = 'two-tier' | 'fastpriorityqueue';
 
-/** Does so many holds. */
+/** Runs `count` benchmark operations. */
 export type Work = (count: number) => void;
 
 const TABLE = 2 ** 16;

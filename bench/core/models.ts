@@ -30,7 +30,7 @@ export function makePhold(messages: number, queue: QueueKind): Work {
   return driver(sim);
 }
 
-/** The same with one generator per message. */
+/** PHOLD with one generator per message. */
 export function makePholdGenerators(messages: number, queue: QueueKind): Work {
   const sim = new Simulation({ seed: 'phold', horizonNs: HORIZON_NS, queue });
   const stream = sim.stream('phold');
