@@ -32,7 +32,7 @@ interface Figure {
   readonly p: number | 'mean' | 'throughput';
 }
 
-/** What a load costs, for which there is no goal: column, and what the run says of it. */
+/** A resource-use figure that is compared but has no accuracy goal. */
 interface CostFigure {
   readonly column: string;
   readonly measured: (row: Row) => number;
@@ -87,13 +87,13 @@ const COST_FIGURES: readonly CostFigure[] = [
   },
 ];
 
-/** NaN of reads, for which hardly anything is synced: no ratio would tell anything. */
+/** NaN below one fsync per second, as in read loads, where a ratio would be meaningless. */
 function syncsPerSecond(row: Row): number {
   const rate = numberOf(row, 'wal_fsync_count') / numberOf(row, 'window_s');
   return rate >= 1 ? rate : Number.NaN;
 }
 
-/** Hundredths of a second of CPU time that processes of this kind took. */
+/** CPU time, in hundredths of a second, of the processes with this name prefix. */
 function cpuOf({ counters }: MetricsResult, prefix: string): number {
   const ns = countOf(
     counters,
@@ -112,9 +112,9 @@ export interface ComparedRow {
   readonly measured: number;
   readonly simulated: number;
   readonly ratio: number;
-  /** Counts for the goals. */
+  /** Whether the row counts towards the accuracy goals. */
   readonly counted: boolean;
-  /** Why not. */
+  /** Why the row is excluded; '' if it counts. */
   readonly reason: string;
 }
 
@@ -199,9 +199,7 @@ function compareFigure(
   };
 }
 
-/**
- * Whether a row counts: etcd and client within one core, for the tail also the machine not full.
- */
+/** Whether etcd and its client used at most one core and, for `tail`, the machine at most 1.5. */
 export function isQuiet(row: Row, tail: boolean): boolean {
   const cpu = numberOf(row, 'etcd_cpu_pct', 0) + numberOf(row, 'client_cpu_pct', 0);
   return (
@@ -233,7 +231,7 @@ function simulatedFigure(figure: Figure, metrics: MetricsResult, scenario: Scena
   return sampleOfRank(histogram, quantileRank(histogram.total, figure.p)) / 1e6;
 }
 
-/** Of the finite values; NaN where there is none. */
+/** Median of the finite values; NaN if there are none. */
 export function median(values: readonly number[]): number {
   return medianOf(values.filter((v) => Number.isFinite(v))) ?? Number.NaN;
 }

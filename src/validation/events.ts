@@ -33,11 +33,11 @@ import { type EventKind, type Figures, type Trial, trialScenario } from './trial
 const TRIALS = 100;
 const LONG_TRIALS = 24;
 const PUT_RATE_PER_MEMBER = 50;
-/** The action comes here, spread over a second by the golden section so that phases differ. */
+/** Time of the fault. Each trial adds up to 1 s, spread by the golden ratio, to vary the phase. */
 const ACTION_NS = 3e9;
 const GOLDEN = 0.6180339887498949;
 const LENGTH_MS_MAX = 600_000;
-/** Shorter gaps between acknowledged puts were written down as none. */
+/** The measurements recorded shorter gaps between acknowledged puts as 0. */
 const GAP_MIN_MS = 40;
 
 /**
@@ -101,7 +101,7 @@ export function compareEvents(
   const setup = releaseOf(group.rows[0], given);
   const trials: Figures[] = [];
   for (let index = 0; index < kind.trials; index++) {
-    // The repetitions differ in the measured length of a pause: all of them take their turn.
+    // Cycle through the repetitions, because their measured pause lengths differ.
     const row = group.rows[index % group.rows.length];
     const seed = `${group.file}/${group.setting}/${index}`;
     const slowness = slownessOf(index);
@@ -115,10 +115,7 @@ export function compareEvents(
   }));
 }
 
-/**
- * Pauses and partitions are measured to a tenth of a millisecond; their setting is the round
- * number.
- */
+/** Returns `param`. Measured pause and partition lengths are rounded to their nominal 100 ms. */
 function paramOf(row: Row): number {
   const param = numberOf(row, 'param', 0);
   return row.experiment === 'e_pause' || row.experiment === 'e_partition'
@@ -192,7 +189,7 @@ function kindOf(row: Row): EventKind | null {
   return maintenanceKind(row);
 }
 
-/** Pauses and partitions last as long as `param` says. */
+/** Checks `param`, the duration of a pause or partition. */
 function wrongLength(row: Row): string | null {
   const lasts = /^e_(pause|part)/.test(row.experiment ?? '') || /sigstop/i.test(row.action ?? '');
   const param = numberOf(row, 'param');
@@ -235,7 +232,7 @@ function partitionOf(row: Row): FaultAction {
   const names = Array.from({ length: members }, (_, i) => `etcd/${i}`);
   const oneWay = /one.?way/i.test(row.action ?? '');
   const groups = [[names[cut]], names.filter((_, i) => i !== cut)];
-  // One way is what the member sends, unless the words say that it hears nothing.
+  // A one-way partition drops outbound traffic, unless the action's text says inbound.
   const deaf = oneWay && /\b(to|into|towards|inbound|incoming|receiv)/i.test(row.action ?? '');
   return {
     kind: 'partition',
@@ -282,7 +279,7 @@ function faultAt(i: number, action: FaultAction, forNs: number): FaultScenario {
   };
 }
 
-/** Sync of the whole cluster, or of the leader alone, becomes slow for a minute. */
+/** Simulates slow fsyncs on some or all members, for one minute by default. */
 function storm(trial: Trial): Figures {
   const { row, index } = trial;
   const ms = paramOf(row);
@@ -312,7 +309,7 @@ function storm(trial: Trial): Figures {
   return electionFigures({ ...scenario, workload }, trial.setup.injected);
 }
 
-/** A step or a drift of wall clocks, and how long a lease of 8 s lives. */
+/** Simulates a wall clock step or drift, and measures the lifetime of an 8 s lease. */
 function clock(trial: Trial): Figures {
   const { row, index } = trial;
   const action = row.action ?? '';
@@ -345,7 +342,7 @@ function clock(trial: Trial): Figures {
     thinkTime: { kind: 'constant', value: 60e9 },
     startNs: grantNs,
   });
-  // Every member had a clock of its own.
+  // In the measurements, every member had its own clock.
   const scenario = onOwnHosts(eventScenario(trial, faults, 30e9));
   const { result, etcd } = simulateRun({ ...scenario, workload: [...scenario.workload, lease] });
   const gone = result.metrics.events.find((e) => e.kind === 'lease expired');

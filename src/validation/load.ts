@@ -35,7 +35,7 @@ const OPS: readonly string[] = ['put', 'getl', 'gets', 'mix50', 'watch', 'lease'
 const WARMUP_S = 2;
 /** Simulated window; measured ones are 4 to 12 s. */
 const WINDOW_S = 12;
-/** Shape of a disk that is only said to be heavy-tailed. */
+/** Pareto shape for a row that says "heavy-tailed" without giving a shape. */
 const PARETO_SHAPE = 1.5;
 
 /** Rows with the same key are repetitions. */
@@ -64,19 +64,19 @@ export function settingText(row: Row): string {
   return parts.join(' ');
 }
 
-/** The words that say what is special about a row. */
+/** The row's free-text columns, which are searched for keywords. */
 function wordsOf(row: Row): string {
   return `${row.experiment ?? ''} ${row.group ?? ''} ${row.notes ?? ''}`.toLowerCase();
 }
 
-/** 'getl_follower' is 'getl', at a follower; a file without the column measured puts. */
+/** The operation without its target: 'getl_follower' gives 'getl'. Defaults to 'put'. */
 function opOf(row: Row): string {
   return (row.op ?? 'put').toLowerCase().replace(/[_ -]?(at|via|through|to)?[_ -]?follower$/, '');
 }
 
 /**
- * The member that the client talks to. A follower that is slow or far away is no target by that,
- * but may be one: 'via_slow_follower'.
+ * The member that the client connects to. A slow or distant follower is the target only if the row
+ * says so, as in 'via_slow_follower'.
  */
 function targetOf(row: Row): string {
   const members = numberOf(row, 'members');
@@ -131,8 +131,7 @@ export function loadScenario(
 }
 
 /**
- * Sync times of the members: the leader's, then one a follower (the last one given stands for the
- * rest).
+ * Each member's fsync times, leader first. The last follower value applies to the remaining ones.
  */
 function disksOf(row: Row, setup: ValidationSetup): MemberDisk[] {
   const words = wordsOf(row);
@@ -153,7 +152,7 @@ function disksOf(row: Row, setup: ValidationSetup): MemberDisk[] {
   });
 }
 
-/** The injected distribution with this mean: constant unless the words say otherwise. */
+/** The injected fsync distribution: constant, unless a keyword names another. */
 function shapeOf(words: string, meanMs: number): DistributionSpec {
   const mean = Math.round(meanMs * 1e6);
   if (mean === 0) return { kind: 'constant', value: 0 };
@@ -173,8 +172,9 @@ function shapeOf(words: string, meanMs: number): DistributionSpec {
 }
 
 /**
- * 'far' members: `rtt_ms` holds the far and the near round trip in any order ('20/1'), the near one
- * where the notes say how far ('a follower 20 ms away'), or the far one alone (near: 0.1 ms).
+ * Round-trip times for rows with a distant member. `rtt_ms` holds both the far and near RTT
+ * ('20/1'), only the near one if the notes give the far one ('a follower 20 ms away'), or only the
+ * far one (near is then 0.1 ms).
  */
 function pairsOf(row: Row, setup: ValidationSetup): NetworkPairScenario[] {
   const words = wordsOf(row);
@@ -234,7 +234,7 @@ function workloadOfRow(row: Row): WorkloadScenario[] {
           op: 'range',
           ratePerSecond: rate / 2,
           clients: 0,
-          // Each client drew, request by request, what to ask.
+          // The measured clients chose randomly between put and get for each request.
           ...(rate > 0 ? {} : { clientsOf: 'puts', share: 0.5 }),
         }),
       ];

@@ -7,17 +7,17 @@
 import { normalQuantile } from '../../engine/core/index.ts';
 import { etcdConstants } from '../../models/etcd/index.ts';
 
-/** Standard deviation of p50 where the CPU decides it: two repetitions each of base.csv. */
+/** Relative standard deviation of CPU-bound p50 latencies, from pairs of runs in base.csv. */
 const SPREAD = 0.035;
-/** Spreads trials evenly, and not as their phases are spread. */
+/** The silver ratio spreads trials evenly, uncorrelated with their golden-ratio phases. */
 const SILVER = 0.4142135623730951;
 
-/** How long a trial's CPU takes for its work, 1 on average. */
+/** The factor on a trial's CPU times; 1 on average. */
 export function slownessOf(index: number): number {
   return 1 + SPREAD * normalQuantile(((index + 0.5) * SILVER) % 1);
 }
 
-/** The constants of a member whose CPU is so slow. */
+/** Returns the etcd constants with times multiplied, and throughputs divided, by `slowness`. */
 export function atSlowness(
   constants: Readonly<Record<string, number>>,
   slowness: number,

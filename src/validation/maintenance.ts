@@ -7,7 +7,7 @@ import { type EventKind, type Figures, type Trial, trialScenario } from './trial
 
 const TRIALS = 8;
 const FILL_VALUE_BYTES = 8192;
-/** The load that puts a follower behind. */
+/** Puts per second while the follower is down. */
 const CATCHUP_RATE = 5000;
 /**
  * Start of the etcdctl program, which the measured figure contains (rows `endpoint status (client
@@ -15,7 +15,7 @@ const CATCHUP_RATE = 5000;
  */
 const ETCDCTL_MS = 28;
 
-/** What of such a row can be simulated; null where nothing can. */
+/** Returns the simulation for a maintenance row; null if its action is unknown. */
 export function maintenanceKind(row: Row): EventKind | null {
   const action = row.action ?? '';
   if (/restart a follower \d+ entries behind/.test(action))
@@ -60,7 +60,7 @@ function scenarioOf(
   return { ...scenario, etcd };
 }
 
-/** ms from the start of the process to applied = leader. */
+/** Measures the ms from a follower's restart until it reaches the leader's applied index. */
 function catchUp(trial: Trial): Figures {
   const { row } = trial;
   const entries = numberOf(row, 'param');
@@ -113,10 +113,7 @@ function snapshotSave(trial: Trial): Figures {
   };
 }
 
-/**
- * ms from the start of the process to the first answer of a member that is alone: after its
- * election.
- */
+/** Measures the ms from a single member's restart until it listens and has elected itself. */
 function restart(trial: Trial): Figures {
   const scenario = scenarioOf(trial, [], null, 60e9);
   const { run, cluster } = openRun(scenario, trial.setup.injected);

@@ -13,14 +13,14 @@ export interface ElectionTable {
   readonly heartbeatMs: number;
   readonly electionMs: number;
   readonly rttMs: number;
-  /** ms, of 40,000 draws of the tick rules. */
+  /** Election times (ms), estimated from 40,000 samples of Raft's timeout rules. */
   readonly expected: Readonly<Record<string, number>>;
 }
 
 /**
- * An estimate, not a measurement: 10 to 19 ticks since the last heartbeat, drawn once a term, tick
- * phases at random, pre-vote and vote with 2 ms of sync. It knows no split votes, which at an RTT
- * of 30 ms are the last percentile.
+ * Estimates, not measurements. They assume a timeout of 10 to 19 ticks after the last heartbeat,
+ * drawn once per term, random tick phases, and pre-vote and vote with a 2 ms fsync. They ignore
+ * split votes, which make up the top 1 % at an RTT of 30 ms.
  */
 export const electionTables: readonly ElectionTable[] = [
   elections(3, 100, 1000, 0.5, [870, 953, 1194, 1234, 1587, 1802]),
@@ -72,7 +72,7 @@ export function compareElections(table: ElectionTable): ComparedRow[] {
   });
 }
 
-/** One long run: the leader is killed again and again, and comes back in between. */
+/** Measures election times (ms) in one run that repeatedly kills and restarts the leader. */
 function timesToElect(table: ElectionTable): number[] {
   const { heartbeatMs, electionMs } = table;
   const periodNs = 8 * electionMs * MS;
@@ -84,7 +84,7 @@ function timesToElect(table: ElectionTable): number[] {
     etcd.kill(victim, false);
   });
   const boot = sim.eventType('published/boot', () => etcd.boot(victim));
-  // Against heartbeats, and against the tickers of who comes back.
+  // Randomizes the phase of each kill relative to heartbeats, and of each restarted ticker.
   const phases = sim.stream('published/phase');
   for (let i = 0; i < TRIALS; i++) {
     const killNs = START_NS + i * periodNs + phases.uniform() * heartbeatMs * MS;
@@ -102,9 +102,9 @@ function timesToElect(table: ElectionTable): number[] {
 // --- Stalls of a leader ------------------------------------------------------------------------
 
 /**
- * Probability that a stall of this many ms costs the leader its office, by the same draws: 1 - q^2
- * of three members, 1 - q^4 of five, q = 1.9 - S / 1 s. They leave out that a follower grants no
- * vote within ten ticks of its leader's last message.
+ * Estimated probability that a stall of S ms causes a leader change: 1 - q^2 for three members and
+ * 1 - q^4 for five, with q = 1.9 - S / 1000. It ignores that a follower grants no vote within ten
+ * ticks of its leader's last message.
  */
 const STALL_MS = [800, 900, 1000, 1100, 1200, 1300, 1500, 1700, 2000];
 const stallTables = [
@@ -134,7 +134,7 @@ export function compareStalls(): ComparedRow[] {
   );
 }
 
-/** The leader's disk stalls with an entry under way; before each trial timeouts are drawn anew. */
+/** Share of leader disk stalls that cause an election. A leader transfer first redraws timeouts. */
 function shareLost(members: number, stallMs: number): number {
   const horizonNs = START_NS + STALL_TRIALS * STALL_PERIOD_NS;
   const table = { members, heartbeatMs: 100, electionMs: 1000, rttMs: 0.5 };
@@ -165,7 +165,7 @@ function shareLost(members: number, stallMs: number): number {
   return lost / STALL_TRIALS;
 }
 
-/** Members without load, 2 ms a sync. */
+/** Creates an idle cluster with a 2 ms fsync. */
 function idleCluster(
   table: Omit<ElectionTable, 'expected'>,
   horizonNs: number,

@@ -52,7 +52,7 @@ export const publishedEvents: readonly PublishedEvent[] = [
     column: 'gigabytes',
     measured: 2.6,
     comparable: true,
-    // The WAL keeps the segments since the last snapshot but a few: 100,000 entries each, 3.2.
+    // etcd 3.2 keeps the WAL of the last few snapshots, which are 100,000 entries apart.
     simulate: () => (1e6 * revisionFileBytes(256, 1024) + 4e5 * walEntryBytes(256, 1024)) / 1e9,
   },
   {
@@ -111,7 +111,7 @@ function defrag(
   };
 }
 
-/** Members with this much in use. */
+/** A scenario whose database is preloaded with `bytes` of data. */
 function stored(
   bytes: number,
   workload: readonly WorkloadScenario[],

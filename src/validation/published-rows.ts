@@ -1,7 +1,7 @@
 /** Reads validation/etcd/published.yaml: published benchmarks of real etcd clusters. */
 import { parse } from 'yaml';
 
-/** Throughput in operations a second, latencies in ms. */
+/** Throughput in operations per second, latencies in ms. */
 export type PublishedColumn =
   | 'throughput_ops'
   | 'mean_ms'
@@ -17,15 +17,15 @@ export interface PublishedHardware {
   /** Cores of a member and of the machine of the load generator. */
   readonly cores: number;
   readonly clientCores: number;
-  /** Mean time of a sync; 0 where nobody says. */
+  /** Mean fsync time; 0 if not published. */
   readonly fsyncMs: number;
-  /** ping between members, and the round trip of a client without its own and the server's CPU. */
+  /** Network round-trip times between members and from the client, excluding CPU time. */
   readonly peerRttMs: number;
   readonly clientRttMs: number;
 }
 
 export interface PublishedRow {
-  /** Where it belongs: rows of one group are summed up together. */
+  /** Rows of the same group are summarized together. */
   readonly group: string;
   readonly name: string;
   readonly source: string;
@@ -42,13 +42,13 @@ export interface PublishedRow {
   /** Distinct keys; etcd's benchmark tool writes one unless told otherwise. */
   readonly keySpace: number;
   readonly measured: Measured;
-  /** The row set one of the constants of its group: it fits by construction. */
+  /** The constant fitted to this row, which therefore does not validate it; '' if none. */
   readonly sets: string;
   /** Likely reason why a figure is not close. */
   readonly missed: Readonly<Partial<Record<PublishedColumn, string>>>;
-  /** Why it cannot be compared; '' where it can. */
+  /** Why the row cannot be compared; '' if it can. */
   readonly unknown: string;
-  /** Nothing of it can be simulated. */
+  /** True if the row cannot be simulated at all. */
   readonly beyondModel: boolean;
 }
 

@@ -38,8 +38,8 @@ const MS = 1e6;
 const S = 1e9;
 
 /**
- * In our terms: a put passes three and a third turns of a loop, so that 80 us a turn are what the
- * single-client rows leave for them; the client's CPU is what the read row shows per request.
+ * A put takes 3.33 loop iterations in the model, so the single-client rows imply 80 us per
+ * iteration. The client's CPU time per request comes from the read row.
  */
 export const gce2017: CostSet = {
   name: 'GCE 2017',
@@ -71,16 +71,16 @@ export const gce2017: CostSet = {
   },
 };
 
-/** A figure of a published result, and what explains it where it is missed. */
+/** A published figure compared with its simulation. */
 export interface PublishedFigure extends ComparedRow {
   readonly source: string;
-  /** Likely reason of a figure that is not close; '' where nobody knows one, or none is needed. */
+  /** Likely cause of a figure outside the tolerance; '' if unknown or within it. */
   readonly likely: string;
 }
 
 export interface PublishedStep {
   readonly name: string;
-  /** It counts, or takes a second at most. */
+  /** Whether quick mode runs the step: it counts towards a goal, or takes at most 1 s. */
   readonly quick: boolean;
   compare(): PublishedFigure[];
 }
@@ -90,7 +90,7 @@ export interface PublishedSetting {
   readonly name: string;
   readonly source: string;
   readonly hardware: string;
-  /** Null where nothing of it can be simulated. */
+  /** Null if the setting cannot be simulated. */
   readonly scenario: Scenario | null;
   readonly measured: PublishedRow['measured'];
   /** True, or why its errors do not count. */
@@ -111,7 +111,7 @@ export function publishedSettings(rows: readonly PublishedRow[]): PublishedSetti
   }));
 }
 
-/** One line a figure; a row that cannot be simulated has NaN there. */
+/** Returns one row per figure. `simulated` is NaN if the setting cannot be simulated. */
 export function comparePublished(setting: PublishedSetting): PublishedFigure[] {
   const columns = Object.keys(setting.measured) as PublishedColumn[];
   const simulated =
@@ -139,7 +139,7 @@ export function comparePublished(setting: PublishedSetting): PublishedFigure[] {
   });
 }
 
-/** Everything that is published, in steps. */
+/** Returns all comparisons with published results, as separately runnable steps. */
 export function publishedSteps(benchmarks: readonly PublishedRow[]): PublishedStep[] {
   const estimate = (rows: readonly ComparedRow[]): PublishedFigure[] =>
     rows.map((row) => ({ ...row, source: ESTIMATE, likely: '' }));

@@ -35,7 +35,7 @@ export const MEDIAN_ERROR_MAX: Readonly<Record<string, number>> = {
 };
 /** Figures of published rows that are means. */
 const MEANS: ReadonlySet<string> = new Set(['throughput_ops', 'mean_ms']);
-/** Settings of a file in the quick form. */
+/** Settings per file in quick mode. */
 const QUICK_SETTINGS = 4;
 const KS_MIN_SAMPLES = 20;
 const KS_FLOOR = 0.2;
@@ -71,26 +71,23 @@ export interface ValidationReport {
   readonly rows: readonly ComparedRow[];
   readonly events: readonly EventComparison[];
   readonly problems: readonly ProblemRow[];
-  /** Empty unless asked for. */
+  /** Empty unless `ValidationOptions.published` is set. */
   readonly published: readonly PublishedFigure[];
   readonly goals: readonly Goal[];
-  /** Steps that were done when it was stopped; null where it came to its end. */
+  /** Progress at the interruption; null if the validation finished. */
   readonly interrupted: { readonly done: number; readonly total: number } | null;
 }
 
 export interface ValidationOptions {
   readonly setup: ValidationSetup;
   readonly constants: Readonly<Record<string, number>>;
-  /** A few settings of each file, no events, and of what is published what counts or is light. */
+  /** Runs only a few settings per file, no event rows, and the quick published comparisons. */
   readonly quick: boolean;
   /** With these benchmarks, all published results are compared too. */
   readonly published: readonly PublishedRow[] | null;
 }
 
-/**
- * One step of the work: yielded before it is done, so that a caller can show progress. Answered
- * with true (`next(true)`), the comparison stops there and gives the report of what it has.
- */
+/** Progress, yielded before each step. Call `next(true)` to stop and get a partial report. */
 export interface ValidationStep {
   readonly done: number;
   readonly total: number;
@@ -172,7 +169,7 @@ function sampleOf(settings: readonly LoadSetting[]): LoadSetting[] {
   return counted.filter((_, i) => i % step === 0);
 }
 
-/** bare.csv and its like: name, value, unit. They describe the rig and are no runs. */
+/** Whether a row describes the measurement setup (name, value, unit), as in bare.csv. */
 function isDescription(row: Row): boolean {
   return 'name' in row && 'value' in row && !('experiment' in row);
 }
@@ -212,7 +209,7 @@ function spread(values: readonly number[]): [number, number, number] {
   return [at(0.05), median(sorted), at(0.95)];
 }
 
-/** What decides: met or missed, over the rows that count. */
+/** Evaluates the accuracy goals over the rows that are not excluded. */
 export function goalsOf(
   rows: readonly ComparedRow[],
   events: readonly EventComparison[],

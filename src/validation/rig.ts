@@ -14,23 +14,23 @@ import type { Host } from '../../models/machine/index.ts';
 import type { EtcdRunCluster } from '../run/index.ts';
 
 /**
- * CPU of one held sync: `inject_cpu_pct` over the syncs a second of single.csv, 80 us without
- * delay, 110 to 170 us where the tool slept 5 to 20 ms before.
+ * CPU time to delay one fsync: `inject_cpu_pct` divided by fsyncs per second in single.csv. It is
+ * 80 us without a delay, and 110 to 170 us after the tool has slept for 5 to 20 ms.
  */
 const SYNC_NS = 75_000;
 const SYNC_COLD_NS = 12_000;
 /**
- * CPU of one frame: a ping through the switch takes 0.088 ms, one past it 0.029 ms (bare.csv), so
- * each way 30 us. Two thirds of it wake the switch, which a frame behind another does not need.
+ * CPU time per frame. A ping takes 0.088 ms through the switch and 0.029 ms without it (bare.csv),
+ * so 30 us each way. Two thirds of that is the wake-up, which back-to-back frames skip.
  */
 const FRAME_NS = 10_000;
 const FRAME_WAKE_NS = 20_000;
 /** TCP acknowledges every second segment. */
 const SEGMENTS_PER_ACK = 2;
-/** Above that of any member: real-time threads go first. */
+/** CPU weight above any member's, because real-time threads run first. */
 const REAL_TIME_WEIGHT = 10_000;
 
-/** Puts the tools on the machine of the members. */
+/** Adds the measurement tools' CPU load to the members' host. */
 export function installRig(ctx: ModelContext, { etcd, network }: EtcdRunCluster): void {
   const [{ host }] = etcd.members;
   const syncs = new Tool(ctx, host, 'sync', (idleNs) => SYNC_NS + coldNs(idleNs));
@@ -45,7 +45,7 @@ export function installRig(ctx: ModelContext, { etcd, network }: EtcdRunCluster)
       let sentNs = -1;
       let segments = 0;
       network.onMessage(network.host(a.name), network.host(b.name), () => {
-        // What is written at once leaves as one frame.
+        // Messages sent at the same instant share one frame.
         if (sentNs === ctx.sim.nowNs) return;
         sentNs = ctx.sim.nowNs;
         const halfNs = Math.round(network.rttNs(network.host(a.name), network.host(b.name)) / 2);
@@ -57,7 +57,7 @@ export function installRig(ctx: ModelContext, { etcd, network }: EtcdRunCluster)
   }
 }
 
-/** As an etcd process: what has slept long works with cold caches. */
+/** Extra CPU time from cold caches after an idle period, as for an etcd process. */
 function coldNs(idleNs: number): number {
   const root = Math.sqrt(Math.min(idleNs, 50e6) / 1e6);
   return SYNC_COLD_NS * root * Math.sqrt(root);

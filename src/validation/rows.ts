@@ -4,7 +4,7 @@ import { parse } from 'csv-parse/browser/esm/sync';
 export type Row = Readonly<Record<string, string>>;
 
 export interface DataFile {
-  /** Without folder and ending: 'cluster'. */
+  /** File name without directory and extension, such as 'cluster'. */
   readonly name: string;
   readonly text: string;
 }
@@ -41,7 +41,7 @@ export function listOf(row: Row, column: string, fallback: readonly number[]): r
   return cell === undefined || cell === '' ? fallback : cell.split('/').map(Number);
 }
 
-/** What a cell of a setting may hold: least, largest, and whether it counts something. */
+/** Minimum, maximum and number type of each setting column. */
 const SETTING_LIMITS: Readonly<Record<string, readonly [number, number, 'whole' | 'any']>> = {
   members: [1, 7, 'whole'],
   fsync_ms: [0, 60_000, 'any'],
@@ -55,7 +55,7 @@ const SETTING_LIMITS: Readonly<Record<string, readonly [number, number, 'whole' 
   election_ms: [5, 600_000, 'whole'],
 };
 
-/** What is wrong with the first wrong cell that describes a setting; null where nothing is. */
+/** Returns the error in the row's first invalid setting, or null. */
 export function wrongSetting(row: Row): string | null {
   for (const [column, [least, largest, kind]] of Object.entries(SETTING_LIMITS)) {
     const wrong = listOf(row, column, []).some(

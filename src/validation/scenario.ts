@@ -23,7 +23,7 @@ export interface ValidationSetup {
   readonly version: string;
   readonly cores: number;
   readonly clientRttNs: number;
-  /** Syncs and frames were held by tools on the same machine; else delays are the machine's own. */
+  /** Whether tools on the measured machine injected the fsync and network delays. */
   readonly injected: boolean;
 }
 
@@ -42,14 +42,12 @@ export function releaseOf({ version }: Row, given: ValidationSetup): ValidationS
 const NS_PER_MS = 1e6;
 
 /**
- * Injected sync to sync as etcd sees it: the tool's wake-ups, from bare.csv
- * (`wal_fsync_mean_at_*`).
+ * Extra fsync time that etcd observes, by injected delay. It comes from the injector's wake-ups
+ * (bare.csv, `wal_fsync_mean_at_*`).
  */
 const INJECTED_MS = [0, 1, 2, 5, 10, 20, 50];
 const OBSERVED_EXCESS_MS = [0.0894, 0.1503, 0.148, 0.1972, 0.2826, 0.2452, 0.2535];
-/**
- * Asked round trip to real one, from bare.csv (`ping_member_to_member_rtt_*_avg`).
- */
+/** Measured round-trip time by configured one (bare.csv, `ping_member_to_member_rtt_*_avg`). */
 const ASKED_RTT_MS = [0.1, 1, 5, 20];
 const REAL_RTT_MS = [0.088, 1.146, 5.162, 20.245];
 
@@ -59,7 +57,7 @@ const REAL_RTT_MS = [0.088, 1.146, 5.162, 20.245];
  */
 const EXCESS_MIN_MS = 0.06;
 
-/** A sync of the asked length as etcd sees it. */
+/** The fsync time that etcd observes for a configured delay, including the injector's overhead. */
 export function fsyncOf(
   asked: DistributionSpec,
   meanMs: number,
@@ -77,7 +75,7 @@ export function fsyncOf(
   return { kind: 'shifted', by: asked.value, of: wakeUp };
 }
 
-/** A round trip between members of which this much was asked for. */
+/** The actual round-trip time between members for a configured one. */
 export function realRttMs(askedMs: number, { injected }: ValidationSetup): number {
   if (!injected) return askedMs;
   if (askedMs > 20) return askedMs + 0.245;
@@ -142,7 +140,7 @@ export function settingScenario(o: SettingOptions): Scenario {
     host: 'machine',
     learner: false,
     walDisk: `wal${i}`,
-    // A device that serialises holds both files; syncs that overlap need none in common.
+    // A disk with limited queue depth holds both WAL and backend, so that their fsyncs contend.
     backendDisk: Number.isFinite(d.queueDepth) ? `wal${i}` : `backend${i}`,
     cpuWeight: 100,
     cpuQuotaCores: Infinity,
@@ -205,7 +203,7 @@ export function settingScenario(o: SettingOptions): Scenario {
   };
 }
 
-/** The same members, each on a machine of its own: with its cores and its clock. */
+/** Moves each member to its own host, with separate cores and clock. */
 export function onOwnHosts(scenario: Scenario): Scenario {
   const [machine] = scenario.hosts;
   const members = scenario.etcd.members.map((member) => ({ ...member, host: member.name }));

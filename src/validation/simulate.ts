@@ -15,7 +15,7 @@ export interface Simulated extends EtcdRunCluster {
   readonly result: RunResult;
 }
 
-/** A run under way, with its cluster; `rigged`: with the tools of the measurements beside it. */
+/** Starts a run and returns its cluster. `rigged` adds the measurement tools' CPU load. */
 export function openRun(scenario: Scenario, rigged = false): { run: Run; cluster: EtcdRunCluster } {
   let cluster: EtcdRunCluster | null = null;
   const run = createRun(scenario, {
@@ -30,10 +30,10 @@ export function openRun(scenario: Scenario, rigged = false): { run: Run; cluster
   return { run, cluster };
 }
 
-/** One event at a time, until `done` or the horizon; the moment is the clock of the run. */
+/** Advances one event at a time until `done` returns true or the run ends. */
 export function advanceUntil(run: Run, done: () => boolean): void {
   while (!done() && !run.advance(1)) {
-    // Nothing else: what is waited for is the models' work.
+    // The loop condition does all the work.
   }
 }
 

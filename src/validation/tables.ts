@@ -21,7 +21,7 @@ export interface ErrorLine {
   readonly excludedMedianRatio: number;
 }
 
-/** One line an experiment and figure, and one for all experiments together. */
+/** Returns one line per experiment and figure, plus totals over all experiments. */
 export function errorLines(report: ValidationReport): ErrorLine[] {
   const all = report.rows.filter((row) => Number.isFinite(row.ratio));
   const columns = [
@@ -74,7 +74,7 @@ function push(
   });
 }
 
-/** One line a group of published results and one for all: the figures that count. */
+/** Returns the errors of the counted figures: one line per group, plus a total. */
 export function publishedErrors(published: readonly PublishedFigure[]): ErrorRow[] {
   const counted = published.filter((f) => f.counted);
   const rows = counted.map(({ experiment, setting, column, measured, simulated }) => ({
@@ -200,7 +200,7 @@ function yesNo(value: boolean): string {
   return value ? 'yes' : 'no';
 }
 
-/** Six significant digits: what a comparison is good for; '' for what is not there. */
+/** Rounds to six significant digits; '' if the value is not finite. */
 function short(value: number): number | string {
   return Number.isFinite(value) ? Number(value.toPrecision(6)) : '';
 }

@@ -7,10 +7,10 @@ export interface Trial {
   readonly row: Row;
   readonly setup: ValidationSetup;
   readonly constants: Readonly<Record<string, number>>;
-  /** How long the machine takes for its work; in `constants` already. */
+  /** The factor on CPU times, already applied to `constants`. */
   readonly slowness: number;
   readonly seed: string;
-  /** Number of the trial, by which phases are spread. */
+  /** Index of the trial, which determines the phase of its fault. */
   readonly index: number;
 }
 
