@@ -1,6 +1,6 @@
 /**
  * Models the watch cache's event history. The ring buffer doubles when it fills within 75 s, and
- * halves when its newest three quarters span more than that (pkg/storage/cacher/watch_cache.go
+ * halves when its newest quarter spans more than that (pkg/storage/cacher/watch_cache.go
  * `resizeCacheLocked`).
  */
 

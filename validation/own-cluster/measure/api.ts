@@ -35,7 +35,7 @@ export class Api {
           response.text += chunk;
         })
         .on('error', () => {})
-        .on('close', () => resolve(response))
+        .on('close', () => resolve(this.#session.destroyed ? { code: 0, text: '' } : response))
         .end(JSON.stringify(body));
     });
   }

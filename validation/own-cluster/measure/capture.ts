@@ -59,8 +59,8 @@ try {
   // The dump comes last, because its lists use CPU and memory.
   files.set('dump.json', await dump());
   stopLoad();
+  mkdirSync(directory, { recursive: true });
+  for (const [name, text] of files) writeFileSync(join(directory, `${name}.gz`), gzipSync(text));
 } finally {
   await plane.stop();
 }
-mkdirSync(directory, { recursive: true });
-for (const [name, text] of files) writeFileSync(join(directory, `${name}.gz`), gzipSync(text));
