@@ -119,11 +119,11 @@ function forecastHeadline(forecasts: readonly Row[]): string[] {
   const range = (figure: RegExp): string => {
     const ratios = forecasts
       .filter((row) => figure.test(row.figure))
-      .map((row) => Number(row['dump and metrics']));
+      .map((row) => Number(row['first run']));
     return `${min(ratios).toFixed(2)} to ${max(ratios).toFixed(2)}`;
   };
   return [
-    '- **Forecasts.** For two real clusters, imported and grown 3 and 4 times, API server memory is',
+    '- **Forecasts.** In blind forecasts of two real clusters at 3x and 4x, API server memory was',
     `  ${range(/apiserver memory/)} times the real value, its CPU ${range(/apiserver CPU/)}, and the other components ${range(/^(?!kube-apiserver)/)}.`,
   ];
 }

@@ -13,7 +13,7 @@ export interface ForecastRange {
   readonly low: number;
   /** The value to plan for. */
   readonly high: number;
-  /** The value in the run. It is `high`, except for CPU with a `cpuFactor` below 1. */
+  /** The value in the run. For memory it is `high`. */
   readonly simulated: number;
 }
 
@@ -34,8 +34,8 @@ export function timesObservedSize(scenario: Scenario): number {
   return calibration.nodes === 0 ? grow : nodeCount(scenario) / calibration.nodes;
 }
 
-function rangeOf(simulated: number, other: number): ForecastRange {
-  return { low: Math.min(simulated, other), high: Math.max(simulated, other), simulated };
+function rangeOf(simulated: number, ...others: number[]): ForecastRange {
+  return { low: Math.min(simulated, ...others), high: Math.max(simulated, ...others), simulated };
 }
 
 function coresOf(
@@ -45,6 +45,8 @@ function coresOf(
 ): ForecastRange {
   const today = Math.min(cores, fit.observedCores ?? cores / growth);
   const ifFixed = today + (cores - today) / fit.cpuFactor;
+  const ifGrowing = cores / fit.cpuFactor + (today - today / fit.cpuFactor) * growth;
+  if (fit.cpuFactor > 1) return rangeOf(cores, ifFixed, ifGrowing);
   // A small factor would otherwise turn fast cores into more than proportional growth.
   return rangeOf(cores, Math.min(ifFixed, Math.max(cores, today * growth)));
 }
@@ -55,7 +57,8 @@ function bytesOf(
   growth: number,
 ): ForecastRange {
   const least = Math.min(residentBytes, fit.observedBytes ?? residentBytes / growth);
-  const lower = residentBytes - Math.abs(fit.extraBytes) * (growth - 1);
+  const { extraBytes, simulatedExtraBytes } = fit;
+  const lower = residentBytes - simulatedExtraBytes + Math.min(extraBytes, extraBytes * growth);
   return rangeOf(residentBytes, Math.max(least, lower));
 }
 

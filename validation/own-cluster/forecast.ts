@@ -5,7 +5,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'csv-stringify/sync';
+import { readTable } from '../../scripts/golden/tables.ts';
 import { withPart } from '../../scripts/page-part.ts';
+import { forecastOf, summarize } from '../../src/analyze/index.ts';
 import { MODEL_ERROR } from '../../src/analyze/margin.ts';
 import { nodeIo } from '../../src/cli/io.ts';
 import { main } from '../../src/cli/main.ts';
@@ -14,6 +16,7 @@ import { loadObservation } from '../../src/cli/observed/load.ts';
 import { Questions } from '../../src/import/index.ts';
 import { type KeyFigure, keyFigures } from '../../src/observed/index.ts';
 import { formatValue, markdownTable } from '../../src/output/index.ts';
+import { MODEL_REVISION, VERSION } from '../../src/run/index.ts';
 import { parseScenario } from '../../src/scenario/index.ts';
 import { localStudy } from '../../src/study/index.ts';
 
@@ -34,7 +37,7 @@ async function forecast(
   inputs: readonly string[],
   factor: number,
   larger: string,
-): Promise<KeyFigure[]> {
+): Promise<(KeyFigure & { top: number })[]> {
   const printed: string[] = [];
   await main(['import', ...inputs, '--elapsed', `${ELAPSED_S}s`, '--out', '-'], {
     ...io,
@@ -51,28 +54,49 @@ async function forecast(
   );
   if (scenario === null || real === null) throw new Error(`cannot forecast ${larger}`);
   const [runs] = await localStudy().simulate([scenario], 'forecast');
-  return keyFigures(runs, new Questions(real)).filter(
-    ({ figure }) => figure in MARGINS || figure === 'watches',
-  );
+  const { points } = summarize(runs, [{ scenario }], {
+    version: VERSION,
+    modelRevision: MODEL_REVISION,
+  });
+  const ranges = forecastOf(points[0], scenario);
+  return keyFigures(runs, new Questions(real))
+    .filter(({ figure }) => figure in MARGINS || figure === 'watches')
+    .map((one) => {
+      const range = ranges.find(({ component }) => component === one.component);
+      return {
+        ...one,
+        top: one.figure === 'CPU' && range ? range.cores.high / one.observed : one.ratio,
+      };
+    });
 }
 
+const firstRun = readTable(directory, 'first-run');
 const rows: string[][] = [];
 for (const [name, from, to] of CLUSTERS) {
   const [smaller, larger] = [from, to].map((nodes) => join(directory, 'data', `${name}-${nodes}`));
   const whole = await forecast([smaller], to / from, larger);
   const fromMetrics = await forecast(metricsFilesBelow(smaller), to / from, larger);
-  for (const [i, { component, figure, unit, observed, ratio }] of whole.entries()) {
+  for (const [i, { component, figure, unit, observed, ratio, top }] of whole.entries()) {
     rows.push([
       `${name}, ${from} to ${to} nodes`,
       `${component} ${figure}`,
       unit === 'cores' ? `${observed.toFixed(3)} cores` : formatValue(observed, unit),
+      firstRun[rows.length]['dump and metrics'],
       ratio.toFixed(2),
-      fromMetrics[i].ratio.toFixed(2),
-      figure in MARGINS ? (fromMetrics[i].ratio * MARGINS[figure]).toFixed(2) : '',
+      top.toFixed(2),
+      figure in MARGINS ? (fromMetrics[i].top * MARGINS[figure]).toFixed(2) : '',
     ]);
   }
 }
-const columns = ['cluster', 'figure', 'real', 'dump and metrics', 'metrics alone', 'with margin'];
+const columns = [
+  'cluster',
+  'figure',
+  'real',
+  'first run',
+  'run now',
+  'top of range',
+  'plan from metrics alone',
+];
 writeFileSync(join(directory, 'forecasts.csv'), stringify([columns, ...rows]));
 const page = join(io.packageRoot, 'docs/accuracy.md');
 const table = `\n${markdownTable(columns, rows).join('\n')}\n\n`;

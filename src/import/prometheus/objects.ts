@@ -57,6 +57,12 @@ export function objectCounts(ask: Questions): Map<string, number> {
   return counts;
 }
 
+/** The largest count of one real resource. A count can be a minute old, or -1. */
+export function peakCount(ask: Questions, key: string): number {
+  const series = ask.series(OBJECTS, (labels) => resourceKey(labels) === key);
+  return series.flatMap(({ values }) => values).reduce((a, b) => Math.max(a, b), 0);
+}
+
 function noteUncounted(ask: Questions, notes: Notes): void {
   const uncounted = ['nodes', 'pods'].filter((resource) => {
     const series = ask.series(OBJECTS, (labels) => resourceKey(labels) === resource);
@@ -207,8 +213,7 @@ export function addRolloutHistory(
 }
 
 export function addCrds(draft: Draft, ask: Questions): void {
-  const isCrd = (labels: Labels): boolean => resourceKey(labels) === 'customresourcedefinitions';
-  const count = Math.round(ask.level(OBJECTS, isCrd) ?? 0);
+  const count = peakCount(ask, 'customresourcedefinitions');
   if (count < 1 || draft.get('kubernetes.crds') !== undefined) return;
   draft.put(
     'kubernetes.crds',

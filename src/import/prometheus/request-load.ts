@@ -6,7 +6,7 @@ import { significant } from '../units.ts';
 import { callKey, callRate, type OwnWork, REQUESTS, type Servers } from './calls.ts';
 import type { Draft } from './draft.ts';
 import type { Notes } from './notes.ts';
-import { objectCounts, observedBytes } from './objects.ts';
+import { objectCounts, observedBytes, peakCount } from './objects.ts';
 import { resourceKey, resourceOf } from './resources.ts';
 import type { Labels } from './series.ts';
 import { amountOf, copiesOf, setsOf, sumOf } from './sets.ts';
@@ -141,14 +141,7 @@ function objectBytes(draft: Draft, { ask }: Servers, resource: string): number {
 /** Objects of the listed kind, as a mean over the lists. A list covers one CRD, not all. */
 function listedKindSize({ ask }: Servers, key: string): number {
   const lists = ask.series(REQUESTS, (labels) => callKey(labels) === key);
-  const objects = (listed: Labels): number =>
-    Math.max(
-      1,
-      ask.level(
-        'apiserver_storage_objects',
-        (labels) => resourceKey(labels) === resourceKey(listed),
-      ) ?? 1,
-    );
+  const objects = (listed: Labels): number => Math.max(1, peakCount(ask, resourceKey(listed)));
   return (
     sumOf(lists, (one) => ask.increase(one) * objects(one.labels)) /
     sumOf(lists, (one) => ask.increase(one))

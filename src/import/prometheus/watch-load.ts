@@ -7,7 +7,7 @@ import type { YamlValue } from '../../scenario/index.ts';
 import type { OwnWork, Servers } from './calls.ts';
 import type { Draft } from './draft.ts';
 import type { Match, Questions } from './questions.ts';
-import { resourceKey, resourceOf } from './resources.ts';
+import { resourceKey, resourceOf, UNMODELLED } from './resources.ts';
 import { type Labels, levelOf } from './series.ts';
 import { nodesOf, sumOf } from './sets.ts';
 
@@ -18,6 +18,8 @@ const BOOKMARK_S = 60;
 const UNCOVERED_SHARE_MAX = 0.2;
 /** Fewer events per second are not worth a load. */
 const EVENTS_MIN = 1;
+/** Per built-in resource: those of the API server, the controller manager and the scheduler. */
+const OWN_INFORMERS = 3;
 
 /** Open watches of the scraped API servers. A replica that was replaced counts once. */
 export function observedWatches(ask: Questions, match: Match = () => true): number {
@@ -28,7 +30,7 @@ export function observedWatches(ask: Questions, match: Match = () => true): numb
 interface Watched {
   readonly resource: string;
   readonly watches: number;
-  /** Cluster-wide watches that are too few to be one per node. */
+  /** Cluster-wide watches that are too few to be one per node, and that are not simulated. */
   readonly fixed: number;
   readonly writesPerSecond: number;
   /** Watchers that get each write, and how many of them run on every node. */
@@ -47,6 +49,7 @@ function watchedResources({ ask, scale, replicas }: Servers, nodes: number): Wat
     const isOwn = (labels: Labels): boolean => resourceKey(labels) === key;
     const open = (scope: RegExp): number =>
       scale * observedWatches(ask, (labels) => isOwn(labels) && scope.test(labels.scope ?? ''));
+    const isSimulated = ![UNMODELLED, 'customresources'].includes(resource);
     const [watches, wide] = [open(/^/), open(/cluster/)];
     const writesPerSecond =
       (scale * (ask.rate('apiserver_watch_cache_events_received_total', isOwn) ?? 0)) / replicas;
@@ -56,7 +59,7 @@ function watchedResources({ ask, scale, replicas }: Servers, nodes: number): Wat
     return {
       resource,
       watches,
-      fixed: wide - onNodes(wide),
+      fixed: Math.max(0, wide - onNodes(wide) - (isSimulated ? OWN_INFORMERS : 0)),
       writesPerSecond,
       receivers,
       nodeReceivers: Math.min(onNodes(wide), nodes * Math.round(receivers / nodes)),

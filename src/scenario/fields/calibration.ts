@@ -22,6 +22,12 @@ const componentGroup = {
       max: '1TiB',
       example: '300MB',
     }),
+    fixedMemory: field.bytes({
+      description: 'The part of extraMemory that does not grow.',
+      default: '0',
+      min: '0',
+      max: '1TiB',
+    }),
     cpu: field.number({
       description: 'Observed CPU use of the busiest replica, in cores.',
       min: '0',

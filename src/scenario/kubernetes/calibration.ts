@@ -8,7 +8,9 @@ export function calibrationOf(value: CalibrationValue, nodes: number): Calibrati
   const of = (given: CalibrationValue['etcd']): ComponentCalibration => ({
     cpuFactor: given.cpuFactor,
     extraBytes: given.extraMemory,
-    simulatedExtraBytes: Math.round(given.extraMemory * (given.extraMemory > 0 ? growth : 1)),
+    simulatedExtraBytes: Math.round(
+      given.extraMemory + Math.max(0, given.extraMemory - given.fixedMemory) * (growth - 1),
+    ),
     ...(given.cpu === undefined ? {} : { observedCores: given.cpu }),
     ...(given.memory === undefined ? {} : { observedBytes: given.memory }),
   });
