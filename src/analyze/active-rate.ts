@@ -51,7 +51,7 @@ export function activeRates(scenario: Scenario, run: RunResult): ActiveRate[] {
   ];
 }
 
-/** Of the etcd workloads that run for only a part of the measured time: the mean active rate. */
+/** Returns the mean rate while active of each etcd workload that starts late or stops early. */
 export function partTimeRates(
   scenario: Scenario,
   runs: readonly RunResult[],

@@ -19,13 +19,13 @@ import { newLosses } from './work-changes.ts';
 /** A statistic to improve. */
 export interface Goal {
   readonly threshold: ThresholdScenario;
-  /** 'p99', 'mean', ... */
+  /** Name of the statistic, such as 'p99' or 'mean'. */
   readonly word: string;
   readonly smallerIsBetter: boolean;
   readonly unit: ThresholdResult['unit'];
 }
 
-/** Its latency counts however many requests still wait: what is asked is how it changes. */
+/** Disables the overload check, so that overloaded runs still have a latency to compare. */
 const NO_OVERLOAD = { overloaded: false, sinceNs: Infinity, growing: [], kinds: [], dropped: 0 };
 
 export function goalValue({ threshold }: Pick<Goal, 'threshold'>, run: RunResult): number | null {

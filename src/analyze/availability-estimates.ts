@@ -72,7 +72,7 @@ export function estimateAvailability(
   return estimates;
 }
 
-/** Student's interval of a share may reach beyond what a share can be. */
+/** Clamps the confidence interval of a fraction to 0..1. */
 function withinOne(of: Estimate): Estimate {
   const clip = (bound: number | null) => (bound === null ? null : Math.min(1, Math.max(0, bound)));
   return { ...of, low: clip(of.low), high: clip(of.high) };

@@ -12,7 +12,7 @@ import { isWorseFigure, readExpectation } from './expectation.ts';
 import { unitOfName } from './metric-row.ts';
 import { expectedOf, judgeByValues, NO_DATA, type ThresholdResult } from './thresholds.ts';
 
-/** What one period says of a service. */
+/** Computes a metric of one service in one period. */
 type OfPeriod = (service: PeriodService, estimate: AvailabilityEstimate) => number | null;
 
 const OF_PERIODS: Readonly<Record<string, OfPeriod>> = {
@@ -20,14 +20,14 @@ const OF_PERIODS: Readonly<Record<string, OfPeriod>> = {
   wavetank_service_down_seconds: (service) => service.downNs / NS_PER_S,
   wavetank_service_outages_total: (service) => service.outages,
   wavetank_service_longest_outage_seconds: (service) => service.longestNs / NS_PER_S,
-  /** Time down against what members that only fail and are mended would be: 1 = the same. */
+  /** Simulated downtime divided by the downtime of the closed-form k-of-n model. */
   wavetank_service_down_to_closed_form_ratio: (service, { closedForm }) =>
     closedForm === null || closedForm.availability === 1
       ? null
       : (1 - service.availability) / (1 - closedForm.availability),
 };
 
-/** Of all periods of a point together, with the label `input`. */
+/** This metric has one value over all periods of a sweep point, for each `input` label. */
 const ELASTICITY = 'wavetank_service_down_elasticity';
 const INPUTS = ['mtbf', 'mttr', 'commonCause'] as const;
 
@@ -55,7 +55,7 @@ export function evaluateAvailabilityThreshold(
   };
 }
 
-/** A value a replication, for every service that the selector matches. */
+/** Returns one value per replication for each service that the selector matches. */
 function valuesOf(
   metric: string,
   estimates: readonly AvailabilityEstimate[],
@@ -76,7 +76,7 @@ function valuesOf(
   return found;
 }
 
-/** The largest and the smallest are of all periods; quantiles of so few values are not told. */
+/** Takes min and max over all periods. Quantiles get no value, because periods are too few. */
 function reduced(
   values: readonly (number | null)[],
   statistic: string,

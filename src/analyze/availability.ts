@@ -20,18 +20,18 @@ export interface WindowService {
   readonly succeeded: number;
   /** Number of failed requests; 0 if the counters do not record outcomes. */
   readonly failed: number;
-  /** Whether it was up for all of the last `settle`. */
+  /** Whether the service was up throughout the window's final `settle` duration. */
   readonly recovered: boolean;
   readonly downAtEnd: boolean;
 }
 
-/** By row of the time series after the warm-up: successes, and failures. */
+/** Successful and failed requests per time-series row, after the warm-up. */
 interface Rows {
   readonly succeeded: Float64Array;
   readonly failed: Float64Array;
 }
 
-/** Counts of a service in the rows from `fromNs` on. */
+/** Counts a service's successes and failures in each time-series row from `fromNs` on. */
 export function rowsOf(result: RunResult, service: ServiceScenario, fromNs: number): Rows {
   const stepNs = result.metrics.seriesIntervalNs;
   const first = Math.ceil(fromNs / stepNs);
@@ -43,7 +43,7 @@ export function rowsOf(result: RunResult, service: ServiceScenario, fromNs: numb
     const counted = series.field === 'rate' || series.field === 'count';
     if (!counted || !selector.matches(series)) continue;
     const good = !tellsOutcome(series.labels) || isGood(series.labels);
-    // A counter has events a second in its rows, a tally has events.
+    // A counter's rows hold events per second; a histogram's rows hold event counts.
     const scale = series.field === 'rate' ? stepNs / 1e9 : 1;
     const into = good ? succeeded : failed;
     for (let row = 0; row < count; row++) {
@@ -54,7 +54,7 @@ export function rowsOf(result: RunResult, service: ServiceScenario, fromNs: numb
   return { succeeded, failed };
 }
 
-/** An answer that a client can use: 429 says that the server does not serve. */
+/** Whether the request succeeded. Unlike in `isAvailable`, 4xx codes such as 429 are failures. */
 function isGood(labels: RunResult['metrics']['series'][number]['labels']): boolean {
   return isSuccess(labels) || /^[123]\d\d$/.test(labels.outcome ?? labels.code ?? '');
 }

@@ -18,7 +18,7 @@ import { REQUEST_METRIC } from './outcome.ts';
 
 type Fields = ReadonlyMap<SeriesResult['field'], Float64Array>;
 
-/** One kind of request. */
+/** The latency time series of one request kind. */
 interface Kind {
   readonly fields: Fields;
   readonly rare: boolean;

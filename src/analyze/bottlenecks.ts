@@ -34,7 +34,7 @@ export interface Bottlenecks {
   readonly nextMostWaiting: string;
 }
 
-/** Mean wait. Packets that queue for a fraction of a microsecond can be 95 % of all waiting. */
+/** Shorter mean waits are ignored: sub-microsecond packet queueing can be 95 % of all waiting. */
 const WAIT_MIN_SECONDS = 10e-6;
 
 /**
@@ -83,7 +83,7 @@ export function rankBottlenecks(
   };
 }
 
-/** One resource over the replications; means weigh every arrival alike. */
+/** Combines a resource's replications. Mean wait and service times are weighted by arrivals. */
 function combine(
   group: readonly ResourceResult[],
   waitTotal: number,

@@ -64,7 +64,7 @@ export function* searchCapacity(
   }
   if (tested.get(start) === 'bad' && !descending) return result(null, range.low);
   const [first, last] = descending ? [range.high, range.low] : [start, range.high];
-  // The edge of what is good: between a good value and one that is not.
+  // Bisect for the last passing value.
   let good: number | null = tested.get(first) === 'good' ? first : null;
   let notGood = good === null ? first : last;
   for (let step = 0; good !== null && step < STEPS_MAX; step++) {
@@ -73,7 +73,7 @@ export function* searchCapacity(
     if ((yield* test(middle)) === 'good') good = middle;
     else notGood = middle;
   }
-  // The edge of what is bad: between one that is not and a bad one.
+  // Bisect for the first failing value. Inconclusive values may lie before it.
   let bad: number | null = null;
   for (const [value, verdict] of tested) {
     const nearer = bad === null || (descending ? value > bad : value < bad);
@@ -89,7 +89,7 @@ export function* searchCapacity(
   return result(good, bad);
 }
 
-/** Null where the two are close enough. */
+/** Returns the midpoint of `a` and `b`; null if they are within tolerance or cannot be split. */
 export function between(range: CapacityRange, a: number, b: number): number | null {
   const [low, high] = a < b ? [a, b] : [b, a];
   assert(low > 0 || range.scale === 'lin', 'a logarithmic scale is above zero');

@@ -52,7 +52,7 @@ const FIGURES: Readonly<Record<MetricKind, readonly FigureName[]>> = {
   level: ['mean', 'max'],
   tally: ['rate', 'mean', 'p50', 'p99', 'max'],
 };
-/** They are too many, and ranked elsewhere. */
+/** Per-resource metrics are skipped: there are many, and the bottleneck ranking covers them. */
 const LEFT_OUT = 'wavetank_resource_';
 
 /**
@@ -105,7 +105,9 @@ export interface StageComparison {
   readonly shareOfChange: number | null;
 }
 
-/** Seconds a request by `op stage`; the stage that most requests pass counts the requests. */
+/**
+ * Returns seconds per request by operation and stage. The most used stage gives the request count.
+ */
 function stageTimes(run: RunResult): Map<string, number> {
   const times = new Map<string, number>();
   for (const { op, rows } of latencyByStage([run.metrics])) {
@@ -159,7 +161,7 @@ export function parseGate(text: string): Gate | null {
   const match = GATE.exec(text.trim());
   if (match === null) return null;
   const [, metric, word, operator, number, unit] = match;
-  // The pattern admits these four only.
+  // The cast is safe because GATE matches only the four operators.
   const head = { text, metric, word, operator: operator as Gate['operator'] };
   if (unit === '%') return { ...head, limit: Number(number) / 100, relative: true };
   const size = number.replace(/^[+-]/, '');
@@ -183,7 +185,7 @@ export interface GateResult {
 
 type Windows = Partial<Record<keyof RunPair, WindowScenario>>;
 
-/** The figure of a gate by seed. The sides are read together: a series may be on one only. */
+/** Returns a gate's statistic per seed. Reads both sides together, as one may lack the series. */
 function sidesOf({ metric, word, operator }: Gate, pairs: readonly RunPair[], windows: Windows) {
   const expectation = readExpectation(`${word} ${operator} 0`);
   const selector = parseSelector(metric);
@@ -278,7 +280,7 @@ export function parseSelectorOrNull(
   }
 }
 
-/** The labels of logfmt text. */
+/** Parses logfmt text into labels. */
 function readLogfmt(text: string): Labels {
   const labels: Record<string, string> = {};
   for (const [, name, quoted, plain] of text.matchAll(/(\w+)=(?:("(?:[^"\\]|\\.)*")|(\S*))/g)) {

@@ -18,7 +18,7 @@ export interface Condition {
 }
 
 const MS = 1e6;
-/** Largest settings of the measured rows, validation/etcd. */
+/** The settings that the measurements in validation/etcd cover. */
 const VALIDATED = {
   version: /^3\.[456](\.|$)/,
   members: [1, 3],

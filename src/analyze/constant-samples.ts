@@ -5,15 +5,15 @@
 import { assert, type ConstantEntry, exp, log } from '../../engine/core/index.ts';
 import { latinHypercube } from './sampling.ts';
 
-/** By name, in each constant's own unit. */
+/** Values of model constants by name, each in its own unit. */
 export type ConstantValues = Readonly<Record<string, number>>;
 
-/** From a to b in equal ratios, or in equal steps where one of them is zero. */
+/** Interpolates geometrically from `a` to `b`, or linearly if `a` is not positive. */
 function between(a: number, b: number, fraction: number): number {
   return a > 0 ? a * exp(log(b / a) * fraction) : a + (b - a) * fraction;
 }
 
-/** Half of the samples lie below the registered value, however far the ends are from it. */
+/** Maps `u` (0..1) to a constant's range, with the registered value as the median. */
 function valueAt({ low, value, high, unit }: ConstantEntry, u: number): number {
   const x = u < 0.5 ? between(low, value, 2 * u) : between(value, high, 2 * u - 1);
   const inside = Math.min(high, Math.max(low, x));

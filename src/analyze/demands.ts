@@ -23,14 +23,14 @@ export const SATURATED = 0.75;
 const CHANGE_MIN = 0.005;
 
 /**
- * The law does not hold for the busy time of a disk, because etcd puts more writes in each fsync
- * as the load grows, nor for an upper bound over several rate limiters.
+ * Whether utilization is linear in the load. Disk busy time is not, because etcd batches more
+ * writes per fsync as load grows. Nor is an upper bound over several rate limiters.
  */
 function isLinear({ kind, atMost }: Headroom): boolean {
   return kind !== 'disk' && !atMost;
 }
 
-/** Seats are reported for the fullest priority level, which may differ between two runs. */
+/** Finds the same resource in `list`. It may be missing: runs report only the fullest APF level. */
 function sameIn<T extends Headroom>(list: readonly T[], { kind, name }: Headroom): T | undefined {
   return list.find((other) => other.kind === kind && other.name === name);
 }

@@ -24,13 +24,13 @@ interface Series {
   readonly labels: Labels;
 }
 
-/** Includes the series that do not exist because none of their work has finished. */
+/** Lists a run's series, including those that have no samples because no work has finished. */
 function seriesOf({ tallies, counters, levels, work = [] }: MetricsResult): Series[] {
   const offered = work.flatMap(({ labels, series }) => [{ name: WORK_METRIC, labels }, ...series]);
   return [...tallies, ...counters, ...levels, ...offered];
 }
 
-/** Series of all runs that a selector matches, by the values of the labels, in order. */
+/** Groups the matching series of all runs by their values of the `each` labels, sorted. */
 export function seriesByLabels(
   runs: readonly { readonly metrics: MetricsResult }[],
   selector: Selector,
@@ -52,7 +52,7 @@ export function seriesByLabels(
   return [...groups].sort(([a], [b]) => compareText(a, b));
 }
 
-/** Names of the labels of a metric, in any of its series; null where the runs do not know it. */
+/** Returns the label names of a metric's series; null if no run has the metric. */
 export function labelsOf(
   runs: readonly { readonly metrics: MetricsResult }[],
   name: string,
@@ -64,16 +64,16 @@ export function labelsOf(
 }
 
 export interface JudgedSeries {
-  /** `resource=pods verb=LIST`. */
+  /** For example `resource=pods verb=LIST`. */
   readonly labels: string;
   readonly result: ThresholdResult;
-  /** Judged by the share of few samples, of which none is beyond the limit. */
+  /** True if the series has too few samples to decide and none violates the limit. */
   readonly thin: boolean;
 }
 
 const ORDER: readonly Verdict[] = ['fail', 'overloaded', 'inconclusive', 'pass', 'no-data'];
 
-/** The worst of those that have data; null where none has. */
+/** Returns the result of the worst series that has data; null if none has data. */
 export function worstSeries(judged: readonly JudgedSeries[]): ThresholdResult | null {
   const known = judged.filter(({ result }) => result.verdict !== 'no-data');
   if (known.length === 0) return null;

@@ -1,11 +1,11 @@
 /** Builds the table of simulated versus measured errors that validation prints and commits. */
 import { medianOf } from './samples.ts';
 
-/** SIG Scalability's rule for "close enough": the ratio of a metric lies within these bounds ... */
+/** SIG Scalability's tolerance for the ratio of simulated to measured values. */
 export const RATIO_LOW = 0.66;
 export const RATIO_HIGH = 1.5;
 /**
- * ... for at least this share of the metrics (kubernetes/perf-tests, docs of the benchmark
+ * The share of metrics that must be within tolerance (kubernetes/perf-tests, docs of the benchmark
  * comparison).
  */
 export const RATIO_SHARE = 0.9;
@@ -68,7 +68,7 @@ function errorRow(group: readonly Comparison[]): ErrorRow {
   for (const row of group) {
     const ratio = row.simulated / row.measured;
     if (!(row.measured > 0 && row.simulated > 0)) {
-      // Nothing to compare with is the worst that a model can do: it is named first.
+      // A row without a valid ratio is reported as the worst.
       worst = Infinity;
       worstRatio = ratio;
       worstSetting = row.setting;

@@ -28,14 +28,14 @@ export function estimate(
   return new Estimator(confidence).estimate(values);
 }
 
-/** How many of them are there. */
+/** Counts the values that are neither null nor NaN. */
 export function countKnown(values: readonly (number | null)[]): number {
   let n = 0;
   for (const value of values) if (value !== null && !Number.isNaN(value)) n++;
   return n;
 }
 
-/** Estimates many figures: Student's quantile is computed once for each number of replications. */
+/** Computes estimates, caching Student's t quantile for each number of replications. */
 export class Estimator {
   readonly confidence: number;
   readonly #quantiles = new Map<number, number>();

@@ -32,7 +32,7 @@ export function isUpper(operator: Operator): boolean {
   return operator === '<' || operator === '<=';
 }
 
-/** Whether `a` keeps a limit less well than `b` does; all three in one unit. */
+/** Whether `a` is worse than `b` with respect to the limit. All three use the same unit. */
 export function isWorseFigure(a: number, b: number, operator: Operator, limit: number): boolean {
   if (operator === '==') return Math.abs(a - limit) > Math.abs(b - limit);
   if (operator === '!=') return Math.abs(a - limit) < Math.abs(b - limit);
@@ -64,12 +64,12 @@ export function judge(
   }
 }
 
-/** In the units of the output: seconds where it is a duration. */
+/** Returns the limit in output units, which are seconds for a duration. */
 export function exportedLimit({ limit, duration }: Expectation): number {
   return duration ? limit / NS_PER_S : limit;
 }
 
-/** The scenario was validated: its expectations parse. */
+/** Parses an expectation that scenario validation has already accepted. */
 export function readExpectation(text: string): Expectation {
   const parsed = parseExpectation(text);
   assert('value' in parsed, `a validated scenario has an expectation that parses: ${text}`);

@@ -11,9 +11,9 @@ import type { RunResult } from '../run/index.ts';
 import type { ServiceScenario } from '../scenario/index.ts';
 import { rowsOf } from './availability.ts';
 
-/** Rows that are looked at together: a few seconds of a service that serves a few a second. */
+/** Time-series rows are summed in blocks of this length, so low-rate services have samples. */
 const BLOCK_NS = 5 * NS_PER_S;
-/** Part of the fault, at its end, that tells how it would have gone on. */
+/** The final fraction of a fault's duration, used to extrapolate to a longer fault. */
 const END_SHARE = 0.25;
 
 export interface ReviewedService extends ServiceScenario {

@@ -52,7 +52,7 @@ export function queueGrowth(
   const steady = Math.min(q[2] - q[1], q[3] - q[2]) >= SHARE_OF_A_QUARTER * gained;
   const beyondNoise = gained > STANDARD_DEVIATIONS * Math.sqrt(arrivals);
   if (!(beyondNoise && steady && q[3] >= QUEUE_MIN * runs.length)) return NO_GROWTH;
-  // Earlier quarters belong to the growth while they contribute their part of it, too.
+  // Date the start of the growth back to earlier quarters that also grew enough.
   const least = (SHARE_OF_A_QUARTER * gained) / 2;
   let since = 2;
   if (q[1] - q[0] >= least) since = q[0] >= least ? 0 : 1;

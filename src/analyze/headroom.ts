@@ -68,7 +68,7 @@ function hosts(summary: PointSummary, scenario: Scenario): Headroom[] {
   });
 }
 
-/** Of each API server the priority level that has fewest seats left; `exempt` has no limit. */
+/** Returns the fullest APF priority level of each API server. `exempt` has no limit. */
 function seats(summary: PointSummary): Headroom[] {
   const limits = new Map<string, number>();
   for (const { labels, estimates } of named(summary, 'apiserver_flowcontrol_current_limit_seats')) {
@@ -89,7 +89,7 @@ function seats(summary: PointSummary): Headroom[] {
   return [...fullest.values()];
 }
 
-/** Calls a second against --kube-api-qps; each controller has a bucket of its own. */
+/** Compares each client's request rate with --kube-api-qps. Each controller has its own limiter. */
 function rateLimits(summary: PointSummary, { kubernetes }: Scenario): Headroom[] {
   if (kubernetes === null) return [];
   let nodes = 0;

@@ -5,11 +5,13 @@ import type { Condition } from './conditions.ts';
 import { nodeCount } from './scale-load.ts';
 import { LIMITS } from './supported-limits.ts';
 
-/** From this size on, a cluster without add-ons is a plan, not a test of one mechanism. */
+/** From this node count on, a scenario is assumed to plan a real cluster, which has add-ons. */
 const PLANNED_NODES = 50;
 /** Above its default rate limit, or from this cluster size on, CPU can limit the scheduler. */
 const SCHEDULER_LIMITED = { qps: 50, nodes: 1000 } as const;
-/** validation/own-cluster/unit-costs.md. */
+/**
+ * From this many watchers on, watch cost is underestimated: validation/own-cluster/unit-costs.md.
+ */
 const MANY_WATCHERS = 1000;
 
 export const BARE_NODES =

@@ -20,14 +20,14 @@ import { lostWork, sumWork, workOf } from './work.ts';
 
 export type Belongs = (series: { readonly name: string; readonly labels: Labels }) => boolean;
 
-/** What a selector matches in one run, inside the window. */
+/** The combined data of the series that a selector matches in one run and window. */
 export type Matched =
   | { readonly kind: 'none'; readonly window: WindowSelection }
   | {
       readonly kind: 'tally';
       readonly data: HistogramData;
       readonly unit: 'ns' | 'bytes' | '1';
-      /** Labels of the kinds of requests that it is the latency of; empty for other metrics. */
+      /** Labels of the matched request latency series; empty for other metrics. */
       readonly requestKinds: readonly string[];
       readonly window: WindowSelection;
     }
@@ -82,15 +82,15 @@ export function match(metrics: MetricsResult, belongs: Belongs, span?: WindowSce
   return { kind: 'level', rows: levels.map((level) => levelRow(level, window)), window };
 }
 
-/** Whether nothing was counted or observed; a level always has a value. */
+/** Whether the match has no events or samples. A gauge always has a value. */
 export function isEmpty(m: Matched): boolean {
   if (m.kind === 'tally') return m.data.total === 0;
   return m.kind === 'counter' ? m.total === 0 : m.kind === 'none';
 }
 
 /**
- * A value a run, in exported units; null = the run cannot say. Many series begin with their first
- * count: a run without one that another run has counted nothing.
+ * Returns one value per run, in exported units; null if the run has none. Many series are created
+ * by their first event, so a series that only other runs have counts as zero.
  */
 export function valuesIn(matched: readonly Matched[], expectation: Expectation): (number | null)[] {
   const counted = matched.some(({ kind }) => kind === 'counter' || kind === 'tally');

@@ -129,7 +129,7 @@ export function scaleOf(unit: TallyResult['unit']): number {
   return unit === 'ns' ? NS_PER_S : 1;
 }
 
-/** Figures of a histogram, divided by `scale`. */
+/** Returns a histogram's statistics, with values divided by `scale`. */
 export function histogramFigures(data: HistogramData, scale: number): MetricFigures {
   if (data.total === 0) return { ...NO_FIGURES, count: 0, sum: 0 };
   const quantile = (p: number): number | null => {
@@ -151,7 +151,7 @@ export function histogramFigures(data: HistogramData, scale: number): MetricFigu
   };
 }
 
-/** Field by field: to spread objects into one took longer than to work the figures out. */
+/** Copies each field explicitly, because object spread was slower than computing the statistics. */
 function rowOf(
   { name, labels }: Pick<MetricRow, 'name' | 'labels'>,
   kind: MetricKind,

@@ -16,7 +16,7 @@ import { scaleOf, tallyData } from './metric-row.ts';
 import { BATCHES, batchMeans, quantileInterval } from './output-analysis.ts';
 import { selectSegments, type WindowSelection } from './window.ts';
 
-/** In exported units. */
+/** A confidence interval, in exported units. */
 export interface OneRunInterval {
   readonly low: number;
   readonly high: number;
@@ -24,7 +24,7 @@ export interface OneRunInterval {
 
 type Tallies = MetricsResult['tallies'];
 
-/** Null for other figures than means and percentiles, and where the run is too short to tell. */
+/** Returns the interval of a mean or percentile; null for other statistics or too short a run. */
 export function intervalOfOneRun(
   metrics: MetricsResult,
   belongs: (series: Tallies[number]) => boolean,
@@ -41,12 +41,12 @@ export function intervalOfOneRun(
     const mean = data.total === 0 ? Number.NaN : meanOf(data) / scale;
     return spread === null ? null : { low: mean * (1 - spread), high: mean * (1 + spread) };
   }
-  // A percentile that is not given has no interval either.
+  // A percentile with too few samples has no interval either.
   const found = quantileOf(data, quantile) === null ? null : quantileInterval(data, quantile);
   return found === null ? null : { low: found.low / scale, high: found.high / scale };
 }
 
-/** Whether every batch has observations: a few pods that fail at one moment are no long series. */
+/** Whether every batch has samples. Batch means do not apply to a single burst. */
 function isSteady(counts: readonly number[]): boolean {
   const size = Math.floor(counts.length / BATCHES);
   for (let end = counts.length; end > counts.length - size * BATCHES; end -= size) {
@@ -56,8 +56,8 @@ function isSteady(counts: readonly number[]): boolean {
 }
 
 /**
- * Half of the interval of the mean, relative to it. A row of the time series counts by its
- * observations: what a batch says of the mean is (sum - mean x count) / (mean count of a row).
+ * Returns the half-width of the mean's interval, relative to the mean. Rows are weighted by sample
+ * count: each deviates by (sum - mean x count) / (mean count per row).
  */
 function relativeSpread(
   { series, seriesIntervalNs }: MetricsResult,

@@ -5,10 +5,10 @@ import type { Labels } from '../../engine/metrics/index.ts';
 export const REQUESTS_METRIC = 'wavetank_client_requests';
 /** Histogram of the latency of successful requests, by op and workload. */
 export const REQUEST_METRIC = 'wavetank_client_request_duration_seconds';
-/** An open loop had maxInFlight requests pending and did not send. */
+/** Outcome of a request that an open-loop client did not send because it was at maxInFlight. */
 export const DROPPED = 'dropped';
 
-/** Whether a counter tells how requests ended: by outcome, or by the HTTP status of the answer. */
+/** Whether the labels include a request outcome or an HTTP status code. */
 export function tellsOutcome(labels: Labels): boolean {
   return labels.outcome !== undefined || labels.code !== undefined;
 }
@@ -22,8 +22,8 @@ export function isAvailable(labels: Labels): boolean {
 }
 
 /**
- * Answered, and so available: 'ok', and 'notFound', which is the right answer about a lease that is
- * gone. Dropped arrivals count as failed: a client wanted to send them.
+ * Whether a request succeeded. 'notFound' counts, because it is the correct response for an expired
+ * lease. Dropped requests count as failed, because the client intended to send them.
  */
 export function isSuccess(labels: Labels): boolean {
   return labels.outcome === 'ok' || labels.outcome === 'notFound';

@@ -6,9 +6,9 @@ import { assert, normalQuantile } from '../../engine/core/index.ts';
 import { type HistogramData, sampleOfRank } from '../../engine/metrics/index.ts';
 import { CONFIDENCE, type Estimate, estimate } from './estimate.ts';
 
-/** Values that MSER-5 takes together. */
+/** Number of values per MSER-5 batch. */
 export const MSER_BATCH = 5;
-/** Batches that must remain for a batch mean to be near normal, and for the rule to be steady. */
+/** The fewest batches for which the mean is near normal and MSER-5 is stable. */
 const MSER_BATCHES_MIN = 10;
 
 export interface WarmUp {
@@ -33,7 +33,7 @@ export function mser5(values: readonly number[]): WarmUp | null {
     for (let i = 0; i < MSER_BATCH; i++) sum += values[b * MSER_BATCH + i];
     means.push(sum / MSER_BATCH);
   }
-  // From the end: mean and squares of what remains, updated by one value at a time.
+  // Iterate backwards, updating the mean and sum of squares of the remaining batches.
   let best = 0;
   let smallest = Infinity;
   let mean = 0;
@@ -53,7 +53,7 @@ export function mser5(values: readonly number[]): WarmUp | null {
   return { truncate: best * MSER_BATCH, reached: best <= n / 2 };
 }
 
-/** Law (Simulation Modeling and Analysis, 9.5.3): little is won by more than 30 batches. */
+/** More than 30 batches gain little (A. Law, Simulation Modeling and Analysis, 9.5.3). */
 export const BATCHES = 20;
 
 /**
@@ -99,7 +99,7 @@ export function quantileInterval(
   assert(p > 0 && p < 1, `a quantile needs 0 < p < 1, not ${p}`);
   const n = data.total;
   const half = normalQuantile((1 + confidence) / 2) * Math.sqrt(n * p * (1 - p));
-  // Half a rank for the step from a binomial to a normal distribution.
+  // The 0.5 is the continuity correction for approximating a binomial by a normal distribution.
   const lowRank = Math.round(n * p - half + 0.5);
   const highRank = Math.round(n * p + half + 0.5);
   if (lowRank < 1 || highRank > n) return null;

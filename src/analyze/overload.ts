@@ -9,7 +9,7 @@ import { counterSum } from './metric-row.ts';
 import { DROPPED, REQUEST_METRIC, REQUESTS_METRIC } from './outcome.ts';
 import { selectSegments } from './window.ts';
 
-/** Level of the clients, where they keep one: requests sent and not yet answered. */
+/** Gauge of client requests that await a response. Not every client records it. */
 export const IN_FLIGHT_METRIC = 'wavetank_client_requests_in_flight';
 
 export interface GrowingQueue {
@@ -26,7 +26,7 @@ export interface Overload {
   /** Earliest time from which a queue grew until the horizon; Infinity if none did. */
   readonly sinceNs: number;
   readonly growing: readonly GrowingQueue[];
-  /** Kinds of requests (their labels) whose number in flight is known. */
+  /** Labels of the request kinds whose in-flight count is known. */
   readonly kinds: readonly string[];
   /** Arrivals that the clients dropped in the measured time, all replications. */
   readonly dropped: number;
@@ -50,7 +50,7 @@ interface Measured {
   readonly durationNs: number;
 }
 
-/** First to last measured moment; quarters are of this stretch. */
+/** Returns the measured time span, which the growth test divides into quarters. */
 function measuredTime(metrics: MetricsResult): Measured {
   const { segments } = metrics;
   if (segments.length === 0) return { fromNs: 0, durationNs: 0 };
@@ -76,7 +76,7 @@ function growingResources(runs: readonly RunResult[]): GrowingQueue[] {
   return found;
 }
 
-/** Requests in flight, by workload: of the clients' own level, else by Little's law. */
+/** Finds workloads whose in-flight count grows, from the client gauge or else by Little's law. */
 function growingInFlight(runs: readonly RunResult[]): {
   readonly growing: GrowingQueue[];
   readonly kinds: string[];
@@ -112,7 +112,7 @@ export function overloadedSince(overload: Overload, kind: string): number {
   return overload.kinds.includes(kind) ? Infinity : overload.sinceNs;
 }
 
-/** Length at the end of each quarter by the labels that tell workloads apart. */
+/** Returns the in-flight count at the end of each quarter, keyed by workload labels. */
 function inFlightAtQuarters(metrics: MetricsResult): Map<string, number[]> {
   const found = new Map<string, number[]>();
   const values = metrics.series.filter((s) => s.name === IN_FLIGHT_METRIC && s.field === 'value');
@@ -131,8 +131,7 @@ function inFlightAtQuarters(metrics: MetricsResult): Map<string, number[]> {
     const labels = labelText(mean.labels);
     const count = latencies.find((s) => s.field === 'count' && labelText(s.labels) === labels);
     if (count === undefined) continue;
-    // Little's law: L = (answers / interval) x mean latency, and latency is in ns as the interval
-    // is.
+    // Little's law: L = (responses / interval) x mean latency. Both times are in ns.
     const { seriesIntervalNs } = metrics;
     const length = (i: number): number => (count.values[i] * mean.values[i]) / seriesIntervalNs;
     found.set(labels, atQuarters(metrics, length));
@@ -153,7 +152,7 @@ function growingQueue(
   return { ...identity, sinceNs, jobsPerSecond: growth.jobsPerSecond };
 }
 
-/** A queue at its limit grows no more: what the clients drop until the horizon is its growth. */
+/** Detects overload of a full queue. It cannot grow, so dropped requests count as growth. */
 function cappedQueue(
   identity: Pick<GrowingQueue, 'name' | 'kind'>,
   quarters: readonly (readonly number[])[],
@@ -172,7 +171,7 @@ function cappedQueue(
   return { ...identity, sinceNs, jobsPerSecond: growth.jobsPerSecond };
 }
 
-/** Arrivals of these labels that were dropped in each quarter of the measured time. */
+/** Counts the dropped requests of one kind in each quarter of the measured time. */
 function droppedInQuarters(metrics: MetricsResult, kind: string): number[] {
   const { fromNs, durationNs } = measuredTime(metrics);
   const { seriesIntervalNs } = metrics;
@@ -190,7 +189,7 @@ function droppedInQuarters(metrics: MetricsResult, kind: string): number[] {
   return dropped;
 }
 
-/** `length(i)` of the interval that ends with each quarter; empty where one has no data. */
+/** Samples `length` in the last row of each quarter; empty if any of these rows has no data. */
 function atQuarters(metrics: MetricsResult, length: (index: number) => number): number[] {
   const { fromNs, durationNs } = measuredTime(metrics);
   const quarters: number[] = [];
@@ -203,7 +202,7 @@ function atQuarters(metrics: MetricsResult, length: (index: number) => number): 
   return quarters;
 }
 
-/** Requests that ended in the measured time and have these labels (and an outcome). */
+/** Counts the requests with these labels that ended in the measured time, with any outcome. */
 function requestCount(metrics: MetricsResult, labels: string): number {
   const whole = selectSegments(metrics.segments);
   let count = 0;

@@ -8,7 +8,7 @@ import { sampleCorrelation } from './simple-statistics.ts';
 export type PairedVerdict = 'higher' | 'lower' | 'same' | 'undecided';
 
 export interface PairedComparison {
-  /** Pairs in which both have a value. */
+  /** Number of pairs with a value on both sides. */
   readonly pairs: number;
   readonly before: Estimate;
   readonly after: Estimate;

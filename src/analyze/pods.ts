@@ -40,7 +40,7 @@ export interface PodSummary extends PodCounts {
   readonly isOfNewest: boolean;
 }
 
-/** null where there is no Kubernetes. */
+/** Summarizes the pods of all replications; null for an etcd-only scenario. */
 export function podsOf(runs: readonly RunResult[]): PodSummary | null {
   const reports = runs.flatMap(({ timeline }) => (timeline === null ? [] : [timeline]));
   if (reports.length === 0) return null;
@@ -112,7 +112,7 @@ function preemptionsOf(runs: readonly RunResult[]): Pick<PodSummary, 'preemption
   return { preemptions: preemptions / runs.length, victims: victims / runs.length };
 }
 
-/** The few that are told. */
+/** Returns the REASONS_MAX largest non-zero counts, largest first. */
 function mostFirst(counts: ReadonlyMap<string, number>): [string, number][] {
   return [...counts]
     .filter(([, count]) => count > 0)
@@ -130,7 +130,7 @@ function isRefusedPod({ name, labels }: CounterResult): boolean {
   );
 }
 
-/** The reason that removed the most nodes from each pod that has none, as the scheduler says it. */
+/** Counts unscheduled pods by the scheduler filter reason that rejected the most nodes. */
 function reasonsOf(pods: readonly PodReport[], replications: number) {
   const counts = new Map<string, number>();
   for (const { last, nodeName, deletedNs } of pods) {

@@ -28,7 +28,7 @@ export function missingPods(summary: PointSummary): number {
   return unschedulable + (backlog > BURST_PODS ? backlog : neverAttempted);
 }
 
-/** Missing pods put no load on the cluster, so the point has not shown that it bears that load. */
+/** Whether too many pods are missing. They cause no load, so such a run must not pass. */
 function lacksPods(summary: PointSummary): boolean {
   const pods = podWork(summary);
   return pods !== undefined && missingPods(summary) > MISSING_PODS_MAX * offeredWork(pods);
@@ -76,7 +76,7 @@ export function pointVerdict(summary: PointSummary): CapacityVerdict {
   return verdicts.every((verdict) => verdict === 'pass') ? 'good' : 'undecided';
 }
 
-/** A queue grows without bound, so a longer run could only be worse. */
+/** Whether a queue grows without bound, in which case a longer run could only be worse. */
 export function isOverloaded({ thresholds }: PointSummary): boolean {
   return thresholds.some(({ verdict, growing }) => verdict === 'overloaded' || growing);
 }

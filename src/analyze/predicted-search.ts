@@ -23,7 +23,7 @@ export interface TrialResult extends Pick<Usage, 'headroom'> {
   readonly verdict: CapacityVerdict;
   /** True if no longer run is needed: this one had full length or was clearly overloaded. */
   readonly final: boolean;
-  /** The search has used its budget: it confirms what it knows and tries no new value. */
+  /** True if the budget is spent. The search then only confirms values that it has tried. */
   readonly isOverBudget?: boolean;
 }
 
@@ -34,9 +34,9 @@ const STEPS_MAX = 80;
 const UNDECIDED_STEPS_MAX = 5;
 /** After each wrong prediction the next step is this many times as long. */
 const STEP_GROWTH = 3;
-/** A prediction that is this many times a failing value says nothing about the limit. */
+/** A prediction above this multiple of a failing value is ignored. */
 const MISS_RATIO = 1.5;
-/** Ends that are this many times apart are split at their geometric mean. */
+/** A range whose bounds differ by more than this factor is split at the geometric mean. */
 const WIDE_RATIO = 4;
 const SECOND_PROBE_SHARE = 1 / 16;
 /** A climbing search tries at most this many times the last passing value. */
@@ -51,9 +51,9 @@ class PredictedSearch {
   readonly #range: CapacityRange;
   readonly #known = new Map<number, Known>();
   #descending = false;
-  /** Values below it fail for another reason, such as too few nodes for the pods. */
+  /** Start of the search. Lower values fail for another reason, such as too few nodes. */
   #from: number;
-  /** `full` once a full run has contradicted a probe. */
+  /** The trial length. It becomes `full` once a full run has contradicted a probe. */
   #length: Trial['length'] = 'probe';
   #isOverBudget = false;
   #stepsUp = 0;
@@ -101,7 +101,10 @@ class PredictedSearch {
     return known;
   }
 
-  /** The first seconds show an OOM kill, and far from the limit they show the demands. */
+  /**
+   * Tries a value. The first seconds can suffice for an OOM kill, or to measure demand after a big
+   * step.
+   */
   *#explore(value: number, passing: readonly Known[]): Steps<Known> {
     const full = this.#demands(passing).some((d) => d.kind === 'memory' && usedAt(d, value) >= 1);
     const far = value > MISS_RATIO * (passing.at(-1)?.value ?? 0) && this.#length === 'probe';
@@ -113,7 +116,7 @@ class PredictedSearch {
     return yield* this.#try(value, this.#length);
   }
 
-  /** Finds a value that does not fail, and with it the direction. False if there is none. */
+  /** Finds a value that does not fail and sets the search direction. False if all fail. */
   *#findStart(): Steps<boolean> {
     const { low, high, climbs } = this.#range;
     for (const value of climbs ? [low] : [low, high, ...interiorValues(this.#range)]) {
@@ -130,7 +133,7 @@ class PredictedSearch {
     return false;
   }
 
-  /** Values that do not fail, in the direction of the search, and the first one that does. */
+  /** Returns the first failing value in search order, and the values before it. */
   #sides(): { passing: Known[]; bad: Known | null } {
     const ordered = [...this.#known.values()]
       .filter(({ value }) => value >= this.#from)
@@ -140,7 +143,7 @@ class PredictedSearch {
     return { passing: ordered.slice(0, index), bad: ordered[index] };
   }
 
-  /** From the last passing value and the nearest one that is far enough away to show a slope. */
+  /** Estimates demands from the last passing value and an earlier one far enough for a slope. */
   #demands(passing: readonly Known[]): Demand[] {
     if (this.#descending || passing.length < 2) return [];
     const last = passing[passing.length - 1];
@@ -148,7 +151,7 @@ class PredictedSearch {
     return demandsOf(apart.at(-1) ?? passing[0], last);
   }
 
-  /** Null once the limit is enclosed, or the whole range passes. */
+  /** Picks the next value to try; null once the limit is bracketed or the whole range passes. */
   #next(passing: readonly Known[], bad: Known | null): number | null {
     const { low, high, tolerance } = this.#range;
     const last = passing[passing.length - 1].value;

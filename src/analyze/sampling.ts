@@ -43,7 +43,7 @@ function uniforms(seed: string, name: string): (i: number) => number {
   return (i) => mixUniform(state, i, 0);
 }
 
-/** A permutation of 0..n-1 by Fisher and Yates. */
+/** Returns a Fisher-Yates shuffle of 0..n-1. */
 export function permutation(n: number, draw: (i: number) => number): number[] {
   const order = Array.from({ length: n }, (_, i) => i);
   for (let i = n - 1; i > 0; i--) {
@@ -70,7 +70,7 @@ export function latinHypercube(n: number, dimensions: number, seed: string): num
   return points;
 }
 
-/** n from 0 to 30. */
+/** Valid for n from 0 to 30. */
 function powerOf2(n: number): number {
   return 1 << n;
 }

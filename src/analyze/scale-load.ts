@@ -38,7 +38,7 @@ const WITH_PODS = [...WITH_REPLICAS, 'Job', 'CronJob', 'Pod'];
 export function workloadSettings({ kubernetes }: Scenario, factor: number): string[] {
   const count = (n: number): number => Math.max(1, Math.round(n * factor));
   const rate = (perSecond: number): string => `${Number((perSecond * factor).toPrecision(4))}/s`;
-  // The entries of `production` follow those of the file.
+  // Count only the file's own entries. Those that `production` adds come after them.
   const inFile = (list: 'objects' | 'load'): number => {
     const written = kubernetes?.written[list];
     return Array.isArray(written) ? written.length : 0;

@@ -16,7 +16,7 @@ import { mean, sampleCorrelation, sampleStandardDeviation } from './simple-stati
 
 export interface SensitivityInput {
   readonly names: readonly string[];
-  /** A row for each point: values of the parameters. */
+  /** The parameter values, one row per sweep point. */
   readonly x: readonly (readonly number[])[];
   readonly y: readonly number[];
 }
@@ -38,7 +38,7 @@ export interface Sensitivity {
 
 const RESAMPLES = 200;
 const CLASSES_MAX = 10;
-/** Fewer points than this say nothing. */
+/** The fewest sweep points for which a sensitivity is reported. */
 export const POINTS_MIN = 3;
 
 export function sensitivities(input: SensitivityInput): Sensitivity[] {
@@ -83,7 +83,7 @@ export function sensitivities(input: SensitivityInput): Sensitivity[] {
   });
 }
 
-/** Each value less the mean, over the standard deviation; null where all are equal. */
+/** Returns z-scores; null if all values are equal. */
 function standardised(values: readonly number[]): number[] | null {
   if (values.length < 2) return null;
   const m = mean(values as number[]);
@@ -91,7 +91,7 @@ function standardised(values: readonly number[]): number[] | null {
   return s > 0 ? values.map((v) => (v - m) / s) : null;
 }
 
-/** Standardised coefficients; null where the figure or too many parameters do not vary. */
+/** Returns standardised regression coefficients; null if the points cannot determine them. */
 export function regression(
   x: readonly (readonly number[])[],
   y: readonly number[],
@@ -116,7 +116,7 @@ export function regression(
 
 const PIVOT_MIN = 1e-9;
 
-/** Gauss with pivots; rows hold the right side last. Null where the matrix is singular. */
+/** Solves an augmented matrix by Gaussian elimination with partial pivoting; null if singular. */
 function solve(matrix: number[][]): number[] | null {
   const n = matrix.length;
   const scale = matrix.reduce((largest, row, i) => Math.max(largest, Math.abs(row[i])), 0);
@@ -141,7 +141,7 @@ function solve(matrix: number[][]): number[] | null {
   return result;
 }
 
-/** Ranks from 1; equal values share the mean of theirs. */
+/** Returns 1-based ranks. Ties get their mean rank. */
 export function ranks(values: readonly number[]): number[] {
   const order = values.map((_, i) => i).sort((a, b) => values[a] - values[b] || a - b);
   const result = new Array<number>(values.length).fill(0);
@@ -157,7 +157,7 @@ export function ranks(values: readonly number[]): number[] {
 export function rankCorrelation(x: readonly number[], y: readonly number[]): number | null {
   if (x.length < POINTS_MIN) return null;
   const value = sampleCorrelation(ranks(x), ranks(y));
-  // Rounding may take it a hair beyond.
+  // Rounding can push the correlation slightly outside -1..1.
   return Number.isFinite(value) ? Math.max(-1, Math.min(1, value)) : null;
 }
 
@@ -175,13 +175,13 @@ export function firstOrder(x: readonly number[], y: readonly number[]): number |
     const centre = mean(members.map((i) => y[i]));
     between += members.length * (centre - m) * (centre - m);
   }
-  // What as many classes explain of noise alone: as in adjusted R².
+  // Subtract the variance that the classes would explain by chance, as in adjusted R².
   const within = total - between;
   const adjusted = 1 - within / (n - classes.length) / (total / (n - 1));
   return Math.max(0, Math.min(1, adjusted));
 }
 
-/** Equal values together where there are few of them, else classes of equal size. */
+/** Groups indices by value if there are few distinct values, or else into classes of equal size. */
 function classesOf(x: readonly number[]): number[][] {
   const byValue = new Map<number, number[]>();
   const order = x.map((_, i) => i).sort((a, b) => x[a] - x[b] || a - b);

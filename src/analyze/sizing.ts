@@ -62,7 +62,7 @@ export function hostUse({ headroom, reservedGiB }: SizeResult, size: HostSize): 
   return { cpu: most('cpu'), memory, disk: most('disk', 'iops', 'bandwidth') };
 }
 
-/** The use that real hosts may have, given the validated error of the models. */
+/** Returns the worst-case utilization of real hosts, given the validated model error. */
 function worstUse(result: SizeResult, size: HostSize): HostUse {
   const { cpu, memory, disk } = hostUse(result, size);
   const reserved = result.reservedGiB / size.memoryGiB;

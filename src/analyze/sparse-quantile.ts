@@ -6,7 +6,7 @@ import type { WindowSelection } from './window.ts';
 
 /** 97.5 % quantile of the normal distribution. */
 export const Z = 1.959963984540054;
-/** The next run will not have exactly the same number of samples. */
+/** Safety factor for the advised run length, because the sample count varies between runs. */
 const MARGIN = 1.25;
 /** Beyond this factor the percentile is too close to the limit for a longer run to help. */
 const FACTOR_MAX = 1000;

@@ -46,7 +46,7 @@ export interface OperationStages {
   readonly op: string;
   /** Sorted by share of total time, largest first. */
   readonly rows: readonly StageRow[];
-  /** Stages that make slow requests slow, those with the largest excess first; '' where unknown. */
+  /** The stages that explain most of the extra time of slow requests, largest first. */
   readonly slowBecauseOf: readonly string[];
 }
 
@@ -94,12 +94,12 @@ function collect(
 }
 
 function stageRows(op: string, all: ByStage, slow: ByStage): StageRow[] {
-  // The stage that most requests pass counts the requests: rarer stages were skipped by the others.
+  // Requests can skip stages, so the most used stage gives the request count.
   const requests = largestTotal(all);
   const slowRequests = largestTotal(slow);
   const totalNs = totalSum(all);
   const slowTotalNs = totalSum(slow);
-  /** What a slow request spends in a stage beyond the mean request, ns. */
+  /** Extra time that a slow request spends in a stage compared with the mean request, in ns. */
   const excessNs = (stage: string): number => {
     const usual = all.get(stage);
     const data = slow.get(stage);
@@ -132,7 +132,7 @@ function stageRows(op: string, all: ByStage, slow: ByStage): StageRow[] {
   return rows.sort((a, b) => b.share - a.share || compareText(a.stage, b.stage));
 }
 
-/** The fewest stages that together make at least 80 % of the excess of slow requests. */
+/** Returns the fewest stages that explain at least 80 % of the extra time of slow requests. */
 function reasons(rows: readonly StageRow[]): string[] {
   const byExcess = rows
     .filter((row) => row.excessShare !== null && row.excessShare > 0)

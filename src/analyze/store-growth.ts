@@ -14,7 +14,7 @@ import type { Scenario } from '../scenario/index.ts';
 
 const SIZE = 'etcd_mvcc_db_total_size_in_use_in_bytes';
 const CALLS = 'apiserver_request_total';
-/** History of a compaction that keeps one interval: up to two when the next one comes. */
+/** Compaction keeps one interval of history, so two have accumulated before the next one. */
 const INTERVALS_KEPT = 2;
 
 export interface StoreGrowth {
@@ -30,7 +30,7 @@ export interface StoreGrowth {
   readonly secondsToQuota: number;
 }
 
-/** Mean over the rows of the second half of the run, of all series that match. */
+/** Returns the mean rate of matching API requests in the second half of the run. */
 function laterRate(run: RunResult, matches: (labels: Readonly<Record<string, string>>) => boolean) {
   let sum = 0;
   for (const { name, field, labels, values } of run.metrics.series) {
@@ -55,7 +55,7 @@ export function storeGrowth(scenario: Scenario, run: RunResult): StoreGrowth | n
   const { history, events, lasting } = partsOf(scenario, run, perSecond);
   const settledBytes = nowBytes + history + events;
   const free = quotaBytes - settledBytes;
-  // What is bounded fills it first; beyond that only what lasts.
+  // History and events fill the quota first. After they level off, only undeleted objects do.
   const secondsToQuota =
     free <= 0
       ? Math.max(0, quotaBytes - nowBytes) / perSecond

@@ -119,7 +119,7 @@ export interface PointSummary {
   readonly pods?: PodSummary;
   /** CPU and memory by cause; absent in results of earlier versions. */
   readonly causes?: readonly ComponentCauses[];
-  /** What became of the offered work, worst first; absent if there was none. */
+  /** Outcomes of the requested work, worst first; absent if there was none. */
   readonly work?: readonly WorkSummary[];
 }
 
@@ -247,7 +247,7 @@ function outagesOf(run: RunResult, scenario: Scenario): PointOutage[] {
   const outages = [...run.outages].sort((a, b) => a.atNs - b.atNs || compareText(a.fault, b.fault));
   return outages.map((outage) => {
     const next = outages.find((other) => other.atNs > outage.atNs)?.atNs ?? Infinity;
-    // A row may begin before the first success in it.
+    // Recovery cannot precede the first success, although its time-series row may start earlier.
     const successNs = outage.firstSuccessNs || 0;
     const backWithinNs = back === null ? null : Math.max(back.backNs(outage.atNs, next), successNs);
     return { ...outage, replication: run.replication, backWithinNs };

@@ -60,15 +60,15 @@ export function exceededLimits(scenario: Scenario): ExceededLimit[] {
 
 export const WITH_REPLICAS: readonly string[] = ['Deployment', 'ReplicaSet', 'StatefulSet'];
 
-/** Counts what a scenario asks for, at its fullest. */
+/** Counts the peak numbers of nodes, pods and objects that a scenario requests. */
 class Census {
   /** Largest value of each limited quantity. */
   readonly most = new Map<string, number>();
   readonly nodes: number;
   pods = 0;
-  /** min(110, 10 a core), the mean over the nodes. */
+  /** min(110, 10 per core), averaged over the nodes. */
   readonly podsPerNodeMax: number;
-  /** By kind, by namespace or by both. */
+  /** Running totals, keyed by object kind, namespace or both. */
   readonly #sums = new Map<string, number>();
   readonly #namespaces = new Map<string, number>();
 
@@ -129,7 +129,7 @@ class Census {
     this.#raise('pods in one namespace', this.#sum(`pods ${here}`, inOne));
   }
 
-  /** Pods that stand at a time, once the first ones have lived. */
+  /** Adds the pods of a churn load that exist at the same time: rate x lifetime. */
   #addChurned(load: Extract<LoadScenario, { kind: 'churn' }>, horizonNs: number): void {
     const livesNs = Math.min(Math.min(load.stopNs, horizonNs) - load.startNs, load.lifetimeNs);
     if (livesNs <= 0) return;
@@ -158,11 +158,11 @@ function flowsOf(load: LoadScenario, nodes: number): Flow[] {
   if (load.kind !== 'create' || load.ratePerSecond === Number.POSITIVE_INFINITY) return [];
   const { set, ratePerSecond } = load;
   const endNs = Math.min(toNs, fromNs + Math.round((set.copies * 1e9) / ratePerSecond));
-  // What brings no pod is one request.
+  // An object without pods counts as one request.
   return [{ fromNs, toNs: endNs, perSecond: ratePerSecond * Math.max(1, podsOfCopy(set, nodes)) }];
 }
 
-/** The sum rises only where a flow begins. */
+/** Returns the peak total rate. It checks only start times, where the total can rise. */
 function peakOf(flows: readonly Flow[], horizonNs: number): number {
   let peak = 0;
   for (const { fromNs: atNs } of flows) {
@@ -174,7 +174,7 @@ function peakOf(flows: readonly Flow[], horizonNs: number): number {
   return peak;
 }
 
-/** With the most replicas that loads scale them to; of a range its mean. */
+/** Returns the object sets at their largest scale. A range of replicas counts as its mean. */
 function atTheirLargest(
   sets: readonly ObjectSetScenario[],
   load: readonly LoadScenario[],

@@ -205,7 +205,7 @@ function evaluateMatched(
 
 type Expected = Omit<ThresholdResult, keyof Judgement>;
 
-/** What a threshold asks for, before anything is judged; `unit` is that of the figure. */
+/** Returns the result fields that describe the threshold itself. `unit` is the statistic's unit. */
 export function expectedOf(
   threshold: ThresholdScenario,
   expectation: Expectation,
@@ -261,7 +261,7 @@ function isLatency(matched: readonly Matched[], expectation: Expectation): boole
   return !counts && matched.some((m) => m.kind === 'tally' && m.unit === 'ns');
 }
 
-/** Earliest overload of the requests that are matched; of another metric, of anything. */
+/** Returns when the matched requests became overloaded. For other metrics, any overload counts. */
 function overloadSince(matched: readonly Matched[], overload: Overload): number {
   let since = Infinity;
   for (const m of matched) {
@@ -272,7 +272,7 @@ function overloadSince(matched: readonly Matched[], overload: Overload): number 
   return since;
 }
 
-/** One value a replication against the limit. */
+/** Judges the confidence interval of `values`, one per replication, against the limit. */
 export function judgeByValues(
   values: readonly (number | null)[],
   expectation: Expectation,
@@ -291,12 +291,12 @@ export function judgeByValues(
   return { verdict, value: mean, low, high, replications: n, note };
 }
 
-/** Two groups of replications: this many times as far apart as either is wide. */
+/** Results are bimodal if the gap between two groups exceeds this multiple of either's width. */
 const GROUP_GAP_MIN = 2;
 
 /**
- * More replications narrow an interval around one value. Where each replication goes one of two
- * ways (the leader is lost or not), its width is no lack of them.
+ * Explains an inconclusive verdict. If runs are bimodal (say, the leader is lost in only some),
+ * more runs estimate how often each outcome occurs but do not converge on one value.
  */
 function whyInconclusive(
   values: readonly (number | null)[],
@@ -363,7 +363,7 @@ function judgeByShare(matched: readonly Matched[], expectation: Expectation): Ju
   };
 }
 
-/** Whether few samples leave it open, and none of them is beyond the limit. */
+/** Whether a percentile is inconclusive although no sample violates the limit. */
 function isThin(
   matched: readonly Matched[],
   { limit, quantile, operator, duration }: Expectation,

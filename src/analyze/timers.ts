@@ -10,10 +10,9 @@ import type { KubernetesScenario, Scenario } from '../scenario/index.ts';
 export interface TimerRule {
   readonly name: string;
   readonly holds: boolean;
-  /** Both sides, in ns. */
+  /** The two compared durations, in ns. */
   readonly leftNs: number;
   readonly rightNs: number;
-  /** 'at least', 'below'. */
   readonly relation: 'at least' | 'below';
   /** Descriptions of the two sides, and the consequence if the rule is violated. */
   readonly left: string;
@@ -28,7 +27,7 @@ const ELECTION_TO_HEARTBEAT = 5;
 const JITTER = 1.2;
 /** pkg/kubelet: a lease is renewed after a quarter of its duration. */
 const RENEWALS_PER_LEASE = 4;
-/** Draws a timeout of one to two election timeouts, then votes. */
+/** An etcd follower waits a random one to two election timeouts before it campaigns. */
 const ELECTIONS = 2;
 
 function atLeast(

@@ -9,8 +9,8 @@ type Values = readonly (number | null)[];
 export type Independent = (values: Values) => Values;
 
 /**
- * From values in the order of `runs` to independent ones: the same where no run is a twin, else the
- * mean of each pair, null where one of the two has no value. A run without its twin is a pair.
+ * Returns a function that replaces the values of each antithetic pair, given in the order of
+ * `runs`, with their mean, or null if either is missing. An unpaired run keeps its value.
  */
 export function independentOf(runs: readonly { readonly seed: string }[]): Independent {
   if (!runs.some(({ seed }) => isTwin(seed))) return (values) => values;

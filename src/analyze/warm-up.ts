@@ -20,9 +20,9 @@ export interface Unsettled {
   readonly settlesAfterNs: number | null;
 }
 
-/** The beginning differs from the rest by this part of it, at least. */
+/** The initial rows must differ from the mean of the later rows by more than this fraction. */
 const DIFFERENCE_MIN = 0.1;
-/** Its median row lies outside of where this part of the rest's rows lies. */
+/** The median of the initial rows must lie outside this central fraction of the later rows. */
 const USUAL = 0.8;
 
 /** Returns the series that had not settled. Empty for runs with faults, which study transients. */
@@ -46,7 +46,7 @@ export function unsettledSeries(scenario: Scenario, runs: readonly RunResult[]):
   });
 }
 
-/** Row by row over the replications that have it; rows that none has are left out. */
+/** Averages each row over the replications, omitting rows for which none has a value. */
 function averaged(replications: readonly (readonly number[])[]): number[] {
   const length = Math.min(...replications.map((values) => values.length));
   return Array.from({ length }, (_, row) => {
@@ -54,7 +54,7 @@ function averaged(replications: readonly (readonly number[])[]): number[] {
   }).filter((value) => !Number.isNaN(value));
 }
 
-/** Null where the beginning is like the rest. */
+/** Finds the initial transient; null if the first values do not differ clearly from the rest. */
 function beginningOf(values: readonly number[]): ReturnType<typeof mser5> {
   const found = mser5(values);
   if (found === null || found.truncate === 0) return null;

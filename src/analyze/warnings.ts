@@ -20,7 +20,7 @@ export interface SummaryWarning {
    * supported-limit, and the codes of models.
    */
   readonly code: string;
-  /** What it is about (a resource, a workload); with `code` it identifies the warning. */
+  /** The affected resource or workload. Together with `code`, it identifies the warning. */
   readonly subject: string;
   readonly message: string;
   readonly hint: string;
@@ -34,10 +34,10 @@ export const UTILIZATION_HIGH = 0.9;
  * the next batch grows instead, so it is not saturated.
  */
 export const QUEUE_MEAN_MIN = 0.5;
-/** A fraction of the pods that the loads request. */
+/** The largest tolerated fraction of requested pods that are never created. */
 export const MISSING_PODS_MAX = 0.1;
 const FSYNC_METRIC = 'etcd_disk_wal_fsync_duration_seconds';
-/** Of the disk model: syncs of a 'response' disk that would have waited at this load. */
+/** Counts fsyncs that would have queued on a disk whose profile already includes queueing. */
 const CONTENDED_METRIC = 'wavetank_disk_beyond_observed_total';
 
 interface Finding {
@@ -46,11 +46,11 @@ interface Finding {
   readonly message: string;
   readonly hint: string;
   readonly point: number;
-  /** Larger = worse: decides whose message is shown. */
+  /** Severity. When findings are merged, the message with the largest weight is shown. */
   readonly weight: number;
 }
 
-/** In a fixed order: by code in the order of importance, then by subject. */
+/** Returns the warnings, sorted by the importance of their code and then by subject. */
 export function warningsOf(
   summaries: readonly PointSummary[],
   points: readonly ScenarioPoint[],
@@ -128,7 +128,7 @@ function rankOf(code: string): number {
   return rank < 0 ? IMPORTANCE.length : rank;
 }
 
-/** Rows of events.csv by their kind, and what they say of their subject. */
+/** The event kinds in events.csv that mean a component failed, with the text of each warning. */
 const BREAKDOWNS = [
   { kind: 'exit', detail: 'leader election lost', says: 'lost its lease and exited' },
   { kind: 'oomKill', says: 'was OOM-killed' },
@@ -136,7 +136,7 @@ const BREAKDOWNS = [
   { kind: 'nodeNotReady', says: 'became NotReady' },
 ];
 
-/** What load alone brought down; after a fault its own table tells. */
+/** Reports component failures caused by load alone. Runs with faults have a separate table. */
 function breakdowns(
   { point }: PointSummary,
   scenario: Scenario,
@@ -145,7 +145,7 @@ function breakdowns(
   return runs.flatMap(({ metrics: { events } }) => {
     if (scenario.faults.length > 0 || events.some(({ kind }) => kind === 'fault')) return [];
     return BREAKDOWNS.flatMap(({ kind, detail, says }) => {
-      // So does every node that an autoscaler gives back.
+      // Nodes also become NotReady when the autoscaler removes them.
       if (kind === 'nodeNotReady' && scenario.kubernetes?.autoscaler) return [];
       const rows = events.filter(
         (row) => row.kind === kind && (detail ?? row.detail) === row.detail,
@@ -160,7 +160,7 @@ function breakdowns(
   });
 }
 
-/** No latency tells of pods that were not made. */
+/** Warns about pods that were never created, because no latency metric includes them. */
 function missingPods({ point, pods }: PointSummary): Finding[] {
   if (pods === undefined) return [];
   const share = pods.notCreated / (pods.created + pods.notCreated);
@@ -246,7 +246,7 @@ function utilization(summary: PointSummary): Finding[] {
     }));
 }
 
-/** A closed loop sends nothing while it waits, so its percentiles do not see a gap. */
+/** Warns of coordinated omission: closed-loop clients send nothing during a stall. */
 function omission(summary: PointSummary, scenario: Scenario): Finding[] {
   const disturbed = scenario.faults.length > 0 || summary.overload.overloaded;
   if (!disturbed) return [];
@@ -273,7 +273,7 @@ function isClosedLoop(load: WorkloadScenario): boolean {
   return load.clients > 0 && load.ratePerSecond === 0 && load.op !== 'watch';
 }
 
-/** What the beginning has in it is no steady state. */
+/** Warns about latencies that had not reached steady state when measurement began. */
 function warmUp(summary: PointSummary, scenario: Scenario, runs: readonly RunResult[]): Finding[] {
   return unsettledSeries(scenario, runs).map(({ series, settlesAfterNs }) => {
     const seconds = settlesAfterNs === null ? null : settlesAfterNs / NS_PER_S;
@@ -293,7 +293,7 @@ function warmUp(summary: PointSummary, scenario: Scenario, runs: readonly RunRes
   });
 }
 
-/** Samples beyond which a p99 is printed: 30 of 100 x 30. Of several workloads, the rarest. */
+/** Warns if a workload has fewer than the 100 x 30 samples that a p99 needs. Names the rarest. */
 function fewSamples(summary: PointSummary, scenario: Scenario): Finding[] {
   const few = summary.metrics.filter(({ name, pooled: { count, p99 } }) => {
     return name === REQUEST_METRIC && p99 === null && count !== null && count > 0;
@@ -329,7 +329,7 @@ function disks(
   const fsyncs = fsyncsPerSecond(summary);
   const contended = countOf(summary, CONTENDED_METRIC);
   for (const disk of scenario.hosts.flatMap((host) => host.disks)) {
-    // A profile that was scaled, or whose stalls were left out, says so behind its name.
+    // A profile's name has a suffix if it was scaled or its stalls were removed.
     const profile = profiles.find(
       (candidate) =>
         disk.profile === candidate.name || disk.profile.startsWith(`${candidate.name}, `),
@@ -371,7 +371,7 @@ function disks(
   return found;
 }
 
-/** Of the busiest member, mean over replications. */
+/** Returns the fsync rate of the busiest etcd member, averaged over replications. */
 function fsyncsPerSecond(summary: PointSummary): number {
   let largest = 0;
   for (const metric of summary.metrics) {

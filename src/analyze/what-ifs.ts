@@ -11,7 +11,7 @@ import {
 } from '../scenario/index.ts';
 
 export interface WhatIf {
-  /** 'one disk class up: gp3'. */
+  /** For example 'faster disk class: gp3'. */
   readonly name: string;
   readonly set: readonly string[];
   /** The change's drawback; '' if it only costs money. */
@@ -20,9 +20,9 @@ export interface WhatIf {
   readonly lessSafe: boolean;
 }
 
-/** Named profiles a class apart, fastest first. */
+/** One disk profile per performance class, fastest first. */
 const DISK_CLASSES = ['nvme-plp', 'local-ssd', 'gp3', 'azure-premium', 'hdd'];
-/** The next class is at least this far away in its p99. */
+/** A disk class counts as faster or slower only if its p99 fsync differs by this factor. */
 const CLASS_RATIO = 1.5;
 const MEMBERS_MAX = 7;
 const NS_PER_MS = 1e6;
@@ -59,7 +59,7 @@ function disks(scenario: Scenario, profiles: Readonly<Record<string, DiskProfile
   });
   const faster = classes.filter(({ p99 }) => p99 * CLASS_RATIO <= now).at(-1);
   const slower = classes.find(({ p99 }) => p99 >= now * CLASS_RATIO);
-  // A disk that was written without stalls is compared with disks without them.
+  // If the scenario's disk has no assumed stalls, the alternatives have none either.
   const hasStalls = disk.profile !== '' && !disk.profile.endsWith(WITHOUT_STALLS);
   const stalls = hasStalls ? [] : ['etcd.disk.assumedStalls=false'];
   const change = (name: string, to: { readonly name: string } | undefined): WhatIf[] =>
@@ -69,7 +69,7 @@ function disks(scenario: Scenario, profiles: Readonly<Record<string, DiskProfile
   return [...change('faster disk class', faster), ...change('slower disk class', slower)];
 }
 
-/** A pair more or less; on hosts of the control plane where the members are there. */
+/** Adds or removes two etcd members. Stacked etcd also gets more control-plane hosts if needed. */
 function members({ etcd, kubernetes }: Scenario): WhatIf[] {
   const now = etcd.members.length;
   const hosts = new Set(kubernetes?.apiServer.replicas.map(({ host }) => host));

@@ -10,10 +10,10 @@ export interface WindowSelection {
   readonly toNs: number;
 }
 
-/** Text of the window that covers the whole measured time. */
+/** Name of the window that covers the whole measured time. */
 export const WHOLE_RUN = 'all';
 
-/** Whether segments make up the window: it has one at least, and none lies across an edge of it. */
+/** Whether the window contains at least one segment and no segment straddles its edges. */
 export function isMeasured(segments: readonly Segment[], fromNs: number, toNs: number): boolean {
   const touched = segments.filter((s) => s.toNs > fromNs && s.fromNs < toNs);
   return touched.length > 0 && touched.every((s) => s.fromNs >= fromNs && s.toNs <= toNs);
