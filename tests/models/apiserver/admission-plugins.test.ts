@@ -26,7 +26,7 @@ kubernetes:
   return calledWebhooks(scenario.kubernetes.apiServer).map(({ name }) => name);
 }
 
-test('webhooks are called by their plugins, which can be switched off', () => {
+test('disabling an admission plugin disables its webhooks', () => {
   assert.equal(namesWith('{}'), ['changes', 'checks', 'converts']);
   const off = '{ disable-admission-plugins: "MutatingAdmissionWebhook" }';
   assert.equal(namesWith(off), ['checks', 'converts']);

@@ -23,7 +23,7 @@ const test = suite('apiserver/cacher');
 const FOREVER = { ...ANY, ttlNs: 0 };
 const RED = selectorOf({ color: 'red' });
 
-/** What a sink was told, bookmarks apart. */
+/** Returns the events that a sink received, except bookmarks. */
 function told(sink: TestSink): { type: string; path: string; revision: number; text: string }[] {
   return sink.events
     .filter((e) => e.object !== null)
@@ -68,7 +68,7 @@ interface OpenWatch {
   readonly namespace: string;
   readonly red: boolean;
   readonly replica: number;
-  /** Its replica was killed: nothing more came. */
+  /** True if the watch's API server was killed, so later events are missing. */
   isCut: boolean;
 }
 
@@ -76,7 +76,7 @@ const inWatch = (watch: OpenWatch) => (object: KubeObject) =>
   (watch.namespace === '' || object.meta.namespace === watch.namespace) &&
   (!watch.red || matches(RED, object.meta.labels));
 
-/** Every change as etcd applies it, whoever hears of it. */
+/** Logs every ConfigMap change that etcd applies, acknowledged or not. */
 function recordInto(log: ObjectLog, bed: StorageBed): void {
   const history = bed.etcd.shared.histories.ofGroup(bed.store.resource('configmaps').group);
   assert.ok(history !== null);
@@ -89,7 +89,7 @@ function recordInto(log: ObjectLog, bed: StorageBed): void {
   };
 }
 
-/** Does one step; what it watches comes to the list. */
+/** Runs one step and adds any new watch to `watches`. */
 function act(bed: StorageBed, log: ObjectLog, watches: OpenWatch[], s: Step): void {
   const maps = bed.storages[s.replica].of('configmaps');
   const path = `${s.name % 2 === 0 ? 'a' : 'b'}/m${s.name}`;
@@ -143,7 +143,7 @@ function act(bed: StorageBed, log: ObjectLog, watches: OpenWatch[], s: Step): vo
 }
 act.ids = uids();
 
-test('every watch is told what a replay of the log tells, and every cache is its end', () => {
+test('watch events and final cache contents match the log of writes', () => {
   const property = fc.property(fc.array(step, { minLength: 5, maxLength: 40 }), (steps) => {
     const bed = openStorage({ replicas: 2, members: 3, clientRtt: 0.2 });
     const log = new ObjectLog();
@@ -178,7 +178,7 @@ test('every watch is told what a replay of the log tells, and every cache is its
   fc.assert(property, { numRuns: 30 });
 });
 
-test('a watch survives the death of the member that feeds the cache: nothing lost or twice', () => {
+test('a watch loses and repeats no event when etcd members restart', () => {
   const bed = openStorage({ members: 3, horizon: 120_000 });
   const ids = uids();
   const maps = bed.storages[0].of('configmaps');
@@ -206,7 +206,7 @@ test('a watch survives the death of the member that feeds the cache: nothing los
     revisions,
     [...new Set(revisions)].sort((a, b) => a - b),
   );
-  // Every write that was acknowledged was seen; of the others some may have happened.
+  // The watch saw every acknowledged write. Some failed writes may also have been applied.
   const expected = log.eventsAfter(1, Infinity, () => true).map((e) => e.revision);
   assert.deepEqual(
     expected.filter((r) => !revisions.includes(r)),
@@ -216,14 +216,14 @@ test('a watch survives the death of the member that feeds the cache: nothing los
   assert.equal(sink.ended, '');
 });
 
-test('a resourceVersion from before the ring is expired, one from it resumes', () => {
+test('a watch resumes only from a resourceVersion in the ring buffer', () => {
   const bed = openStorage({ horizon: 200_000, compaction: 0 });
   const ids = uids();
   const maps = bed.storages[0].of('configmaps');
   bed.to(1000);
   const before = bed.etcd.shared.keys.revision;
   maps.create(configMap(ids, 'a/one'), FOREVER, new Answer().done);
-  // 100 places; older than 75 s when the ring is full, so it does not grow.
+  // The ring buffer has 100 slots. It does not grow, as its oldest event is over 75 s old.
   for (let i = 0; i < 150; i++) {
     bed.at(2000 + i * 1000, () =>
       maps.update('a/one', NO_CONDITIONS, touch, ANY, new Answer().done),
@@ -242,7 +242,7 @@ test('a resourceVersion from before the ring is expired, one from it resumes', (
   assert.equal(sink.events.length, 50);
 });
 
-test('a server that starts anew refuses watches until it has listed, then is ready', () => {
+test('a starting server rejects watches until its watch cache is filled', () => {
   const ids = uids();
   const preload = Array.from({ length: 25_000 }, (_, i) => configMap(ids, `a/m${i}`));
   const bed = openStorage({ preload, preloaded: false });
@@ -259,11 +259,11 @@ test('a server that starts anew refuses watches until it has listed, then is rea
   assert.equal(maps.cacher?.size, 25_000);
   maps.watch(watchOptions(new TestSink(), { resourceVersion: 10 }), late.accepted);
   bed.to(2100);
-  // History begins with the list.
+  // The cache has no history from before its initial list.
   assert.equal(late.code, 'expired');
 });
 
-test('a WatchList sends the state, the bookmark that ends it, then changes', () => {
+test('a WatchList sends initial events, the end bookmark, then changes', () => {
   const ids = uids();
   const preload = Array.from({ length: 300 }, (_, i) => configMap(ids, `a/m${i}`));
   const bed = openStorage({ preload });
@@ -292,7 +292,7 @@ test('a WatchList sends the state, the bookmark that ends it, then changes', () 
   assert.equal(sink.events.length, 304);
 });
 
-test('a bookmark a minute says how far a watch is that nothing else comes to', () => {
+test('an idle watch gets a bookmark after one minute', () => {
   const ids = uids();
   const bed = openStorage({ preload: [configMap(ids, 'a/one')] });
   const maps = bed.storages[0].of('configmaps');
@@ -314,7 +314,7 @@ test('a bookmark a minute says how far a watch is that nothing else comes to', (
   assert.equal(sink.events.length, 1);
 });
 
-test('a consistent list waits for the cache, with progress of etcd where nothing changes', () => {
+test('a consistent list of an idle resource waits for an etcd progress notification', () => {
   const ids = uids();
   const bed = openStorage({ preload: [configMap(ids, 'a/one')] });
   const maps = bed.storages[0].of('configmaps');
@@ -334,7 +334,7 @@ test('a consistent list waits for the cache, with progress of etcd where nothing
   assert.equal(answer.code, 'ok');
   assert.equal(answer.result?.fromCache, true);
   assert.ok((answer.result?.resourceVersion ?? 0) >= (created.result?.resourceVersion ?? 0));
-  // etcd is asked at once, and the next time 100 ms later.
+  // The cache requests progress at once, and again 100 ms later.
   assert.ok(tookMs < 15, `${tookMs} ms`);
   secrets.create({ ...configMap(ids, 'a/t'), resource: 'secrets' }, FOREVER, () => {});
   bed.to(1100);
@@ -345,12 +345,12 @@ test('a consistent list waits for the cache, with progress of etcd where nothing
   assert.ok(tookMs > 100 && tookMs < 115, `${tookMs} ms`);
 });
 
-test('a list without the cache keeping up falls back to etcd after 3 s', () => {
+test('a list falls back to etcd after 3 s if the cache lags', () => {
   const ids = uids();
   const bed = openStorage({ members: 3, preload: [configMap(ids, 'a/one')], stacked: true });
   const maps = bed.storages[0].of('configmaps');
   bed.to(1000);
-  // The feed's stream hangs: requests of progress and events do not reach the cache.
+  // Simulate a stalled etcd watch: the cache gets no events or progress notifications.
   maps.cacher?.stop();
   const stuck = maps.cacher;
   if (stuck !== null) stuck.isReady = true;
@@ -367,7 +367,7 @@ test('a list without the cache keeping up falls back to etcd after 3 s', () => {
   assert.equal(answer.result?.count, 1);
 });
 
-test('a watcher whose goroutine gets no CPU is ended, the others are not', () => {
+test('terminates a slow watcher and keeps the others', () => {
   const ids = uids();
   const bed = openStorage({
     preload: [configMap(ids, 'a/one')],
@@ -378,7 +378,7 @@ test('a watcher whose goroutine gets no CPU is ended, the others are not', () =>
   const fast = new TestSink();
   bed.to(1000);
   const resourceVersion = bed.etcd.shared.keys.revision;
-  // A cohort so large that one event takes it seconds.
+  // This watch represents so many watchers that sending one event takes seconds.
   maps.watch(watchOptions(slow, { resourceVersion, members: 2_000_000 }), new Answer().accepted);
   maps.watch(watchOptions(fast, { resourceVersion }), new Answer().accepted);
   bed.to(1500);
@@ -391,7 +391,7 @@ test('a watcher whose goroutine gets no CPU is ended, the others are not', () =>
   assert.equal(fast.events.length, 400);
 });
 
-test('without a leader for long every cache begins anew, and is ready when there is one', () => {
+test('the cache reinitializes after a long loss of the etcd leader', () => {
   const ids = uids();
   const bed = openStorage({ members: 3, preload: [configMap(ids, 'a/one')], horizon: 200_000 });
   const maps = bed.storages[0].of('configmaps');
@@ -402,7 +402,7 @@ test('without a leader for long every cache begins anew, and is ready when there
   bed.to(2000);
   for (const index of [1, 2]) bed.etcd.kill(index, false);
   bed.to(20_000);
-  // The cache still answers what may be old.
+  // The cache still serves reads that allow stale data.
   const answer = new Answer();
   maps.list(listOptions({ consistency: 'any' }), answer.done);
   bed.to(20_100);
@@ -418,7 +418,7 @@ test('without a leader for long every cache begins anew, and is ready when there
   assert.equal(bed.storages[0].isReady, true);
 });
 
-test('a cache whose etcd watch has ended rests for a second, then ends its watches and lists', () => {
+test('the cache closes its watches and relists 1 s after its etcd watch ends', () => {
   const bed = openStorage({ preload: [configMap(uids(), 'a/one')] });
   const maps = bed.storages[0].of('configmaps');
   const sink = new TestSink();
@@ -431,7 +431,7 @@ test('a cache whose etcd watch has ended rests for a second, then ends its watch
   assert.deepEqual([maps.cacher?.isReady, sink.ended], [true, 'watch cache began anew']);
 });
 
-test('reads that meet a cache which begins anew are answered by etcd', () => {
+test('etcd serves reads while the cache reinitializes', () => {
   const ids = uids();
   const bed = openStorage({ preload: [configMap(ids, 'a/one')] });
   const maps = bed.storages[0].of('configmaps');
@@ -441,7 +441,7 @@ test('reads that meet a cache which begins anew are answered by etcd', () => {
   const [got, listed] = [new Answer(), new Answer()];
   maps.get('a/one', { ...ANY, consistency: 'any', resourceVersion: 0 }, got.done);
   maps.list(listOptions(), listed.done);
-  // As when its revision was compacted: between the call and its answer.
+  // End the etcd watch, as a compaction would, while the reads are in flight.
   cacher.onEnd();
   bed.to(1050);
   bed.to(5000);

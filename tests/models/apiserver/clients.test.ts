@@ -77,7 +77,7 @@ for (const version of ['1.30', '1.35']) {
   });
 }
 
-test('After one of three servers was killed, its clients are at the others, and stay there.', () => {
+test('clients of a killed server move to the other servers and stay there', () => {
   const t = open('1.34');
   const library = t.library();
   const clients = Array.from({ length: 30 }, (_, i) => client(library, i));
@@ -88,7 +88,7 @@ test('After one of three servers was killed, its clients are at the others, and 
   }
   t.until(10 * S);
   const watches = () => t.servers.replicas.map((r) => r.watchCount);
-  // Each client begins somewhere in its list.
+  // Clients start at different positions in their server list.
   assert.ok(
     watches().every((n) => n > 3),
     watches().join(' '),
@@ -100,7 +100,7 @@ test('After one of three servers was killed, its clients are at the others, and 
   assert.deepEqual([after[0], after[1] + after[2]], [0, 30]);
 });
 
-test('A client that is refused comes back after the Retry-After of the server.', () => {
+test('clients retry after a 429 until they succeed', () => {
   const scenario = {
     replicas: replicas.slice(0, 1),
     priorityAndFairness: false,

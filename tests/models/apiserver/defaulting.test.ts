@@ -5,7 +5,7 @@ import { objectsOf } from '../../../models/workload/objects.ts';
 import { metaOf, type Pod, Uids } from '../../../spec/objects/index.ts';
 import { parseScenario } from '../../../src/scenario/index.ts';
 
-const test = suite('API server: what it adds to new objects');
+const test = suite('API server: defaulting');
 
 const PLUGINS = ['DefaultTolerationSeconds'];
 
@@ -27,7 +27,7 @@ kubernetes: { objects: [{ kind: Pod, name: a }] }
   return { ...pod, meta, spec: { ...pod.spec, schedulingGates: gates } };
 }
 
-test('a pod with scheduling gates says so, whoever makes it', () => {
+test('marks a pod with scheduling gates as SchedulingGated', () => {
   const made = new Defaulting(PLUGINS).created(podOf(['example.com/wait'])) as Pod;
   assert.is(made.status.scheduled, 'SchedulingGated');
   assert.is((new Defaulting(PLUGINS).created(podOf([])) as Pod).status.scheduled, '');
@@ -42,7 +42,7 @@ test('a pod tolerates nodes that are not ready or not reachable for 300 s', () =
   ]);
 });
 
-test('without its admission plugin a pod tolerates what it says and no more', () => {
+test('adds no tolerations without the DefaultTolerationSeconds plugin', () => {
   assert.equal((new Defaulting([]).created(podOf([])) as Pod).spec.tolerations, []);
 });
 

@@ -9,13 +9,13 @@ const test = suite('apiserver/encoding');
 
 const perByte = serverCosts({ encodeByteNs: 2, gzipByteNs: 10, listGarbageRatio: 0.25 });
 
-test('A large list is encoded by its bytes, and compressed above 128 KiB.', () => {
+test('a list costs CPU per byte and is compressed above 128 KiB', () => {
   const t = new TestServers({ constants: perByte });
   for (let i = 0; i < 40; i++) t.store.put(t.object('pods', `default/p${i}`, { bytes: 5000 }));
   const answer = t.send({ verb: 'list', resource: 'pods' });
   t.until(S);
-  // 200,200 bytes: 15 % of it is sent. 200,000 x 2 ns to encode, of which nobody waits for a
-  // quarter; 200,200 x 10 ns to compress.
+  // 200,200 bytes compress to 15 %. Encoding takes 200,000 x 2 ns, a quarter of it in background
+  // garbage collection. Compression takes 200,200 x 10 ns.
   assert.equal(answer.result?.bytes, 30_030);
   assert.equal(answer.atNs, MS + 300_000 + 2_002_000);
 });
@@ -30,7 +30,7 @@ test('Without APIResponseCompression a large list is sent as it is.', () => {
   assert.equal(answer.atNs, MS + 300_000);
 });
 
-test('JSON is longer and dearer by its fields, not by its text; a Table has their metadata.', () => {
+test('response size and CPU time depend on the encoding and the resource', () => {
   const prices = {
     encodeByteNs: 2,
     jsonEncodeRatio: 3,

@@ -18,7 +18,7 @@ function open(count = 1): TestServers {
 
 const renew = (o: KubeObject): KubeObject => ({ ...o, resourceVersion: 0, bytes: o.bytes });
 
-test('A lease is written in about 8 ms, as kubernetes#123178 says of an idle cluster.', () => {
+test('a Lease write in an idle cluster takes 3 to 10 ms (kubernetes#123178: 8 ms)', () => {
   const t = open();
   const path = 'kube-node-lease/n1';
   t.ask({ verb: 'create', resource: 'leases', object: t.object('leases', path) });
@@ -34,7 +34,7 @@ test('A lease is written in about 8 ms, as kubernetes#123178 says of an idle clu
   assert.ok(mean > 3 && mean < 10, `${mean} ms`);
 });
 
-test('Without etcd a token ends after 34 s like any write, a read after 60 s.', () => {
+test('without etcd, a token request times out after 34 s and a read after 60 s', () => {
   const t = open();
   for (const { index } of t.etcd!.members) t.etcd!.kill(index, true);
   const path = 'default/default';
@@ -43,14 +43,14 @@ test('Without etcd a token ends after 34 s like any write, a read after 60 s.', 
   const read = t.send({ verb: 'get', resource, path });
   t.until(70 * S);
   const seen = [token, read].map(({ result, atNs }) => [result?.code, Math.round(atNs / S) - 1]);
-  // As a kube-apiserver 1.34 did: "Timeout: request did not complete within requested timeout".
+  // Seen in kube-apiserver 1.34: "Timeout: request did not complete within requested timeout".
   assert.deepEqual(seen, [
     [504, 34],
     [504, 60],
   ]);
 });
 
-test('A server that starts without etcd exits after 20 s, and starts again until there is one.', () => {
+test('a server that starts without etcd exits after 20 s and restarts', () => {
   const t = open();
   const [server] = t.servers.replicas;
   const starts: number[] = [];
@@ -58,7 +58,7 @@ test('A server that starts without etcd exits after 20 s, and starts again until
   for (const { index } of t.etcd!.members) t.etcd!.kill(index, true);
   server.kill();
   t.until(40 * S);
-  // systemd waits 5 s; 1.4 s of start and 20 s of dialing: a kube-apiserver 1.34 took 22.6 s.
+  // systemd waits 5 s. Startup takes 1.4 s and dialing 20 s (real kube-apiserver 1.34: 22.6 s).
   assert.deepEqual(starts, [6, 32]);
   for (const { index } of t.etcd!.members) t.etcd!.boot(index);
   t.until(45 * S);
@@ -79,7 +79,7 @@ test('KMS v1 asks its plugin for each object that is written, KMS v2 does not.',
   assert.ok(Math.abs(v2 - none) < 5 * MS, `${none} ${v2}`);
 });
 
-test('What one server writes, a watch at another one sees, in order.', () => {
+test('a watch receives writes made through other servers, in order', () => {
   const t = open(3);
   const watch = t.send(
     { verb: 'watch', resource: 'pods', resourceVersion: 1, consistency: 'notOlderThan' },
@@ -114,7 +114,7 @@ test('What one server writes, a watch at another one sees, in order.', () => {
   );
 });
 
-test('Of two servers that write the same version, one is told of the conflict.', () => {
+test('one of two concurrent updates of the same version gets a 409', () => {
   const t = open(2);
   const path = 'default/c';
   const created = t.ask({
@@ -135,7 +135,7 @@ test('Of two servers that write the same version, one is told of the conflict.',
   assert.deepEqual(answers.map((a) => a.result?.code).sort(), [200, 409]);
 });
 
-test('Two patches of one object at two servers are both there afterwards.', () => {
+test('concurrent patches through two servers are both applied', () => {
   const t = open(2);
   const path = 'default/c';
   t.ask({ verb: 'create', resource: 'configmaps', object: t.object('configmaps', path) });
@@ -151,7 +151,7 @@ test('Two patches of one object at two servers are both there afterwards.', () =
   assert.equal(t.ask({ verb: 'get', resource: 'configmaps', path }).object?.bytes, 302);
 });
 
-test('A server that was killed serves again what etcd has, and resumes watches.', () => {
+test('a killed server restarts and serves the objects in etcd', () => {
   const t = open();
   const object = t.object('configmaps', 'default/c');
   t.ask({ verb: 'create', resource: 'configmaps', object });
@@ -162,7 +162,7 @@ test('A server that was killed serves again what etcd has, and resumes watches.'
   assert.deepEqual([found.code, found.items?.[0]?.meta.name], [200, 'c']);
 });
 
-test('The same run gives the same events.', () => {
+test('identical runs have the same event digest', () => {
   const digest = () => {
     const t = open(2);
     for (let i = 0; i < 20; i++) {
@@ -175,8 +175,8 @@ test('The same run gives the same events.', () => {
   assert.equal(digest(), digest());
 });
 
-// The channel of a watcher has 10 places here: what fits into it keeps nobody waiting.
-test('A watch that has missed more than its channel takes holds its seat while that is sent.', () => {
+// The watcher's channel holds 10 events here, so up to 10 are sent without blocking.
+test('a watch holds its seat while it sends a backlog larger than its channel', () => {
   const seatsOf = (missed: number) => {
     const t = open();
     const create = (i: number) =>

@@ -16,7 +16,7 @@ import {
 
 const test = suite('apiserver/fan-out');
 
-test('a watch of a hundred members costs what a hundred watches cost, and encodes once', () => {
+test('a watch that represents 100 watchers costs as much CPU as 100 watches', () => {
   const costOf = (watches: number, members: number): number => {
     const ids = uids();
     const bed = openStorage({ preload: [configMap(ids, 'a/one')], compaction: 0 });
@@ -37,7 +37,8 @@ test('a watch of a hundred members costs what a hundred watches cost, and encode
   const single = costOf(1, 1) - none;
   const hundred = costOf(100, 1) - none;
   const cohort = costOf(1, 100) - none;
-  // Each: dispatch 350 ns, 22 us, 1040 B at 2.6 ns; once: 500 B of fields, 500 B of text.
+  // Per watcher: 350 ns dispatch, 22 us, 1040 B at 2.6 ns. Encoded once: 500 B of fields and 500 B
+  // of text.
   const eachNs = 350 + 22_000 + 1040 * 2.6;
   const onceNs = 19_000 * (500 / 1300) + 500 * 3 + 500 * 0.3;
   assert.ok(Math.abs(single - (eachNs + onceNs)) < 1, `${single}`);
@@ -45,7 +46,7 @@ test('a watch of a hundred members costs what a hundred watches cost, and encode
   assert.ok(Math.abs(cohort - hundred) < 1, `${cohort}`);
 });
 
-test('watches of JSON share their encoding with each other, and not with those of protobuf', () => {
+test('an event is encoded once for JSON watches and once for protobuf watches', () => {
   const costOf = (...encodings: Encoding[]): number => {
     const bed = openStorage({ preload: [configMap(uids(), 'a/one')], compaction: 0 });
     const maps = bed.storages[0].of('configmaps');
@@ -64,7 +65,7 @@ test('watches of JSON share their encoding with each other, and not with those o
   };
   const first = costOf('json') - costOf();
   assert.equal(costOf('protobuf', 'json') - costOf('protobuf'), first);
-  // Dispatch 350 ns, 22 us, and its bytes at 2.6 ns: 1040, and 0.4 more of the 500 of fields.
+  // 350 ns dispatch, 22 us, and 2.6 ns per byte. JSON adds 0.4 x 500 B of fields to the 1040 B.
   assert.equal(costOf('json', 'json') - costOf('json'), Math.round(22_350 + 1240 * 2.6));
 });
 

@@ -33,9 +33,9 @@ function ticket(owner: number, seats = 1): Ticket {
   return made;
 }
 
-// --- Seats of the levels -------------------------------------------------------------------------
+// Seat allocation between priority levels
 
-test('Seats without bounds are in proportion to the targets.', () => {
+test('allocates seats in proportion to the targets when no bound applies', () => {
   const free = { lowerBound: 0, upperBound: 1000 };
   assert.deepEqual(
     allocateSeats(60, [
@@ -63,7 +63,7 @@ const allocationClass = fc
     upperBound: lowerBound + room,
   }));
 
-test('Allocations are those of bisection, and add up to all seats.', () => {
+test('seat allocations match a bisection oracle and add up to the total', () => {
   fc.assert(
     fc.property(
       fc.array(allocationClass, { minLength: 1, maxLength: 9 }),
@@ -83,12 +83,12 @@ test('Allocations are those of bisection, and add up to all seats.', () => {
   );
 });
 
-test('Bounds that cannot add up to the seats are refused.', () => {
+test('seat allocation fails if the bounds exclude the total', () => {
   assert.equal(allocateSeats(10, [{ lowerBound: 11, target: 11, upperBound: 20 }]), null);
   assert.equal(allocateSeats(30, [{ lowerBound: 11, target: 11, upperBound: 20 }]), null);
 });
 
-test('Demand rises at once and falls slowly.', () => {
+test('smoothed seat demand rises at once and decays slowly', () => {
   const demand = new SeatDemand();
   demand.set(0, 10);
   demand.update(10 * S);
@@ -97,15 +97,15 @@ test('Demand rises at once and falls slowly.', () => {
   demand.set(10 * S, 0);
   demand.update(20 * S);
   assert.ok(Math.abs(demand.smoothed - 9.77) < 1e-9);
-  // Half of the time at 4 is a mean of 2 and a deviation of 2.
+  // A demand of 4 for half of the period has mean 2 and standard deviation 2.
   demand.set(25 * S, 4);
   demand.update(30 * S);
   assert.ok(Math.abs(demand.smoothed - (0.977 * 9.77 + 0.023 * 4)) < 1e-9);
   assert.equal(demand.highWatermark, 4);
 });
 
-// 602 seats; lower bounds of the limited levels are 258, and 283 while global-default uses its 49.
-test('Exempt requests take their seats first; the other levels share what is left when it is little.', () => {
+// 602 seats. The limited levels' lower bounds total 258, or 283 if global-default uses its 49.
+test('exempt requests reduce the limits of other levels when seats are scarce', () => {
   const { sim, ...ctx } = testBed(60 * S);
   const control = new FlowControl(
     { sim, ...ctx },
@@ -134,19 +134,19 @@ test('Exempt requests take their seats first; the other levels share what is lef
   control.start();
   admit(user('alice'), 60);
   const admins = admit(user('kubernetes-admin', 'system:masters'), 400);
-  // 202 are left, less than all lower bounds: everybody has the lowest, 49 - 25.
+  // 202 seats remain, below the sum of lower bounds, so each level gets its minimum: 49 - 25.
   assert.deepEqual(limits(11 * S), [400, 24]);
   for (const t of admins.splice(0, 70)) control.finish(t);
-  // 272 are left: (272 - 258) / (283 - 258) of the 25 that are lent.
+  // 272 seats remain: the level regains (272 - 258) / (283 - 258) of its 25 lendable seats.
   assert.deepEqual(limits(31 * S), [330, 38]);
   for (const t of admins.splice(0, 30)) control.finish(t);
-  // 302 are left, more than is needed: all 602 are shared, 60 / 294 of them here.
+  // 302 seats remain, which is enough. All 602 are shared, and this level gets 60 / 294 of them.
   assert.deepEqual(limits(51 * S), [300, 123]);
 });
 
 // --- Flows ---------------------------------------------------------------------------------------
 
-test('A hand has different queues, and the same flow always the same ones.', () => {
+test('shuffle sharding deals distinct queues and is stable per flow', () => {
   fc.assert(
     fc.property(fc.string(), fc.integer({ min: 8, max: 128 }), (flow, deck) => {
       const hand = [...dealHand(flow, deck, 6)];
@@ -157,7 +157,7 @@ test('A hand has different queues, and the same flow always the same ones.', () 
   );
 });
 
-test('Hands are spread evenly over the queues.', () => {
+test('shuffle sharding spreads flows evenly over the queues', () => {
   const counts = new Array<number>(64).fill(0);
   for (let i = 0; i < 3200; i++) for (const card of dealHand(`flow-${i}`, 64, 6)) counts[card]++;
   // 3200 x 6 / 64 = 300 each, deviation 17.
@@ -204,7 +204,7 @@ test('Requests fall under the flow schemas of the bootstrap configuration.', () 
   assert.equal(levelOf(user('a'), probe), 'probes exempt');
 });
 
-test('Until 1.33 ConfigMaps that accounts of kube-system write count as leader election.', () => {
+test('up to 1.33, ConfigMap writes by kube-system accounts count as leader election', () => {
   const schemaOf = (version: string, account: string, resource: ApiCall['resource']) => {
     const schemas = flowSchemas([], featuresOf(version));
     const who = user(`system:serviceaccount:kube-system:${account}`);
@@ -219,7 +219,7 @@ test('Until 1.33 ConfigMaps that accounts of kube-system write count as leader e
   assert.deepEqual(both('1.34'), new Array(2).fill('kube-system-service-accounts'));
 });
 
-test('The controller manager has a flow for each namespace, nodes one each.', () => {
+test('flows are per namespace for the controller manager and per user by default', () => {
   const classifier = new Classifier(flowSchemas([], FEATURES), priorityLevels([]));
   const kcm = user('system:kube-controller-manager');
   const of = (u: User, namespace: string) =>
@@ -229,7 +229,7 @@ test('The controller manager has a flow for each namespace, nodes one each.', ()
   assert.equal(of(user('x'), 'a'), of(user('x'), 'b'));
 });
 
-test('A scenario puts schemas and levels beside and over those of the bootstrap.', () => {
+test('a scenario can add to and override the bootstrap APF configuration', () => {
   const given = {
     name: 'mine',
     shares: 5,
@@ -265,9 +265,9 @@ test('A scenario puts schemas and levels beside and over those of the bootstrap.
   assert.equal(at({ verb: 'get', resource: 'pods', path: 'x' }), 'global-default');
 });
 
-// --- Widths --------------------------------------------------------------------------------------
+// Request width in seats
 
-test('The widest request of a level takes 15 % of it, or its part of the hands.', () => {
+test('caps request width at 15 % of the level or at seats / hand size', () => {
   // workload-low: min(ceil(36.75), floor(245 / 6) = 40) = 37; leader-election: min(4, 6).
   assert.deepEqual(
     [seatsMax(245, 6), seatsMax(25, 4), seatsMax(13, 0), seatsMax(5, 6)],
@@ -275,25 +275,25 @@ test('The widest request of a level takes 15 % of it, or its part of the hands.'
   );
 });
 
-test('Lists are as wide as what they read: by count before 1.34, by bytes since.', () => {
+test('estimates list seats by object count before 1.34 and by bytes from 1.34', () => {
   const list: ApiCall = { verb: 'list', resource: 'pods' };
   const stats = { objectCount: 900, averageBytes: 5000 };
-  // 900 objects from the cache: 9 seats of 100; from etcd twice as many, at most 10.
+  // One seat per 100 objects: 9 from the cache. Twice that from etcd, capped at 10.
   assert.equal(listSeats(list, stats, true, false, 37), 9);
   assert.equal(listSeats(list, stats, false, false, 37), 10);
-  // 4.5 MB: 10 seats of a cached megabyte, or 45 of what etcd gives, at most 37.
+  // 4.5 MB counts as 1 MB (10 seats) from the cache. From etcd it is 45 seats, capped at 37.
   assert.equal(listSeats(list, stats, true, true, 37), 10);
   assert.equal(listSeats(list, stats, false, true, 37), 37);
   assert.equal(listSeats({ ...list, limit: 20 }, stats, false, true, 37), 1);
   assert.equal(listSeats({ ...list, limit: 100 }, stats, false, true, 37), 5);
-  // With a selector etcd gives at least half of all.
+  // With a selector, the estimate assumes that at least half of the objects are read.
   const selected = { ...list, limit: 20, labelSelector: { requirements: [] } };
   assert.equal(listSeats(selected, stats, false, true, 37), 23);
-  // Stale counts: as wide as may be.
+  // A stale object count gives the maximum width.
   assert.equal(listSeats(list, { ...stats, objectCount: -1 }, true, true, 37), 37);
 });
 
-test('A write holds seats afterwards for those who watch: half a millisecond of a seat each.', () => {
+test('a write holds 0.5 ms of extra seat time per watcher', () => {
   const t = ticket(0);
   setMutatingSeats(t, 9, 37);
   assert.deepEqual([t.initialSeats, t.finalSeats, t.additionalNs], [1, 0, 0]);
@@ -320,7 +320,7 @@ test('Seats are taken until there are none, then requests wait in order.', () =>
   assert.deepEqual([set.seatsInUse, set.requestsWaiting, dispatched.length], [1, 0, 1]);
 });
 
-test('Of two flows, one with a long queue and one with a short one, both get every other seat.', () => {
+test('a flow with a long queue and a flow with a short queue take turns', () => {
   const dispatched: number[] = [];
   const set = new QueueSet({ queues: 2, queueLengthLimit: 50 }, 1, (t) => dispatched.push(t.owner));
   const greedy = [0, 1, 2, 3, 4, 5].map((i) => ticket(i));
@@ -336,7 +336,7 @@ test('Of two flows, one with a long queue and one with a short one, both get eve
   assert.deepEqual(dispatched, [10, 1, 11, 2, 3, 4, 5]);
 });
 
-test('A wide request that is next waits for its seats, and what is behind it waits with it.', () => {
+test('a wide request at the head of the queue blocks the requests behind it', () => {
   const dispatched: number[] = [];
   const set = new QueueSet({ queues: 1, queueLengthLimit: 9 }, 4, (t) => dispatched.push(t.owner));
   const [a, b, wide, c] = [ticket(0), ticket(1), ticket(2, 4), ticket(3)];
@@ -349,14 +349,14 @@ test('A wide request that is next waits for its seats, and what is behind it wai
   assert.deepEqual(dispatched, [2, 3]);
 });
 
-test('A request that is wider than its level goes when nobody else does.', () => {
+test('a request wider than its priority level runs alone', () => {
   const set = new QueueSet({ queues: 1, queueLengthLimit: 9 }, 2, () => {});
   const wide = ticket(0, 5);
   assert.equal(set.start(0, wide, HAND), 'executing');
   assert.equal(set.start(0, ticket(1), HAND), 'waiting');
 });
 
-test('Seats linger after the answer until they are released.', () => {
+test('a write keeps its seats after the response until they are released', () => {
   const set = new QueueSet({ queues: 1, queueLengthLimit: 9 }, 3, () => {});
   const write = ticket(0);
   write.finalSeats = 3;
@@ -370,7 +370,7 @@ test('Seats linger after the answer until they are released.', () => {
   assert.deepEqual([next.state, set.seatsInUse], ['executing', 1]);
 });
 
-test('A level that rejects has no queue; an exempt one no limit.', () => {
+test('a Reject level does not queue, and an exempt level has no limit', () => {
   const rejecting = new QueueSet({ queues: 0, queueLengthLimit: 0 }, 1, () => {});
   assert.equal(rejecting.start(0, ticket(0), null), 'executing');
   assert.equal(rejecting.start(0, ticket(1), null), 'concurrencyLimit');
@@ -386,7 +386,7 @@ const action = fc.record({
   flow: fc.nat(9),
 });
 
-test('Fair queues do what their definition says, request by request, and keep count of seats.', () => {
+test('fair queuing matches a reference implementation and counts seats correctly', () => {
   const hands = Array.from({ length: 10 }, (_, i) => dealHand(`f${i}`, 6, 3));
   fc.assert(
     fc.property(
@@ -421,7 +421,7 @@ test('Fair queues do what their definition says, request by request, and keep co
           assert.equal(set.seatsInUse, seats('executing'));
           assert.equal(set.seatsWaiting, seats('waiting'));
         }
-        // Nothing starves: when what runs ends, what waits runs.
+        // No starvation: every queued request runs once the running requests finish.
         for (let left = tickets.length; left > 0; left--) {
           const t = tickets.find((x) => x.state === 'executing');
           nowNs += MS;
@@ -434,7 +434,7 @@ test('Fair queues do what their definition says, request by request, and keep co
 });
 
 test('Busy queues get equal shares of seat-time, however wide their requests are.', () => {
-  // 4 flows of a queue each, 1, 1, 2 and 4 seats wide, always 8 waiting; 8 seats, 3 ms a request.
+  // 4 flows with one queue and 8 outstanding requests each. 8 seats, 3 ms per request.
   const widths = [1, 1, 2, 4];
   const seatNs = [0, 0, 0, 0];
   const running: { readonly ticket: Ticket; readonly endNs: number }[] = [];
@@ -468,20 +468,20 @@ test('Retry-After doubles while requests are dropped and falls by a second when 
     dropped.record(second * S, 20);
     seen.push(dropped.retryAfterS);
   }
-  // The first second counts nothing before it; then 1, 2, 4, ... s apart, with 20 drops a second.
+  // With 20 drops per second, Retry-After starts at 1 s and doubles after 1, 2, 4, ... s.
   assert.deepEqual(seen.slice(0, 16), [1, 2, 2, 4, 4, 4, 4, 8, 8, 8, 8, 8, 8, 8, 8, 16]);
   dropped.record(100 * S, 1);
   assert.equal(dropped.retryAfterS, 15);
 });
 
-test('Retry-After stays while one to three requests are dropped a second, and falls below that.', () => {
+test('Retry-After is stable at 2 drops per second and falls at a low drop rate', () => {
   const dropped = new DroppedRequests();
   for (let second = 0; second < 8; second++) dropped.record(second * S, 20);
   assert.equal(dropped.retryAfterS, 8);
-  // At 15 s the 20 drops of second 7 and 7 x 2 are more than 3 x 8; from then on 2 a second.
+  // At 15 s, 20 + 7 x 2 drops exceed 3 x 8, so Retry-After doubles one last time.
   for (let second = 8; second < 100; second++) dropped.record(second * S, 2);
   assert.equal(dropped.retryAfterS, 16);
-  // Each second with a drop takes one off, once fewer than 16 lie within the last 16 s.
+  // With under 16 drops in the last 16 s, each second with a drop lowers Retry-After by 1 s.
   for (const second of [120, 122, 124]) dropped.record(second * S, 1);
   assert.equal(dropped.retryAfterS, 13);
 });

@@ -13,7 +13,7 @@ import {
 } from '../../support/api-servers.ts';
 import { MS, S } from '../../support/scenario.ts';
 
-const test = suite('apiserver/life');
+const test = suite('apiserver/lifecycle');
 const WATCH: ApiCall = { verb: 'watch', resource: 'leases', resourceVersion: 1 };
 const GET: ApiCall = { verb: 'get', resource: 'leases', path: 'ns/l' };
 const [replica] = apiServerDefaults.replicas;
@@ -25,7 +25,7 @@ function seats(t: TestServers, level: string): number {
 
 // --- Watches -------------------------------------------------------------------------------------
 
-test('A watch is told of changes until its client stops it.', () => {
+test('a watch receives changes until its client stops it', () => {
   const t = new TestServers();
   const answer = t.send(WATCH);
   t.until(S);
@@ -42,7 +42,7 @@ test('A watch is told of changes until its client stops it.', () => {
   assert.equal(answer.ended, null);
 });
 
-test('A watch that is stopped before it is served never is.', () => {
+test('a watch that is stopped during setup never opens', () => {
   const t = new TestServers();
   const answer = t.send(WATCH);
   answer.watch!.stop();
@@ -59,7 +59,7 @@ test('A watch ends after the time that its client asked for.', () => {
   assert.equal(answer.ended, '');
 });
 
-test('Otherwise it ends after half an hour to an hour.', () => {
+test('a watch without a timeout ends after 30 to 60 minutes', () => {
   const t = new TestServers();
   const answers = Array.from({ length: 50 }, (_, i) => t.send(WATCH, { connection: i }));
   t.until(1800 * S);
@@ -71,7 +71,7 @@ test('Otherwise it ends after half an hour to an hour.', () => {
   assert.ok(answers.every((a) => a.ended === ''));
 });
 
-test('A watch that begins with all objects holds its seats until they have been sent.', () => {
+test('a watch holds its seats until its initial events are sent', () => {
   const t = new TestServers();
   t.store.put(t.object('leases', 'ns/l'));
   t.storages[0].delayNs = 5 * S;
@@ -82,7 +82,7 @@ test('A watch that begins with all objects holds its seats until they have been 
   assert.deepEqual([seats(t, 'node-high'), answer.events.length], [0, 2]);
 });
 
-test('A watch is as wide as a list where WatchList is on; one from version 0 since 1.35.', () => {
+test('a WatchList takes the seats of a list; from 1.35 so does a watch from version 0', () => {
   const width = (version: string, sendInitialEvents: boolean) => {
     const t = new TestServers({ version });
     // 400 objects, 400 kB: four seats by either estimate.
@@ -98,7 +98,7 @@ test('A watch is as wide as a list where WatchList is on; one from version 0 sin
   assert.deepEqual(widths(false), [1, 1, 1, 1, 4]);
 });
 
-test('A watch of before the start is there at once and costs nothing.', () => {
+test('a watch that predates the simulation costs no CPU and is not counted as a request', () => {
   const t = new TestServers({ constants: {} });
   const [server] = t.servers.replicas;
   let accepted = Number.NaN;
@@ -119,7 +119,7 @@ test('A watch of before the start is there at once and costs nothing.', () => {
   assert.ok(!t.results.counters.some((c) => c.name === 'apiserver_request_total'));
 });
 
-test('GOAWAY is said to as many requests as was asked for.', () => {
+test('sends GOAWAY with the configured probability', () => {
   const t = new TestServers({ scenario: { goawayChance: 0.02 } });
   t.store.put(t.object('leases', 'ns/l'));
   const told: string[] = [];
@@ -130,7 +130,7 @@ test('GOAWAY is said to as many requests as was asked for.', () => {
   assert.match(told[0], /^goaway \d+$/);
 });
 
-test('A GOAWAY that a probe draws is not said to the connections of others.', () => {
+test('a probe never triggers a GOAWAY on other connections', () => {
   const t = new TestServers({ scenario: { goawayChance: 1 } });
   const told: number[] = [];
   t.servers.replicas[0].onDisconnect((_, connection) => told.push(connection));
@@ -176,7 +176,7 @@ const probes = {
   readiness: null,
 };
 
-/** A static pod; when it ended, in s. */
+/** Runs the API server as a static pod. `stops` collects its exit times in seconds. */
 function staticPod(version = '1.35') {
   const supervised = { ...replica, supervisor: 'kubelet' as const, probes };
   const t = new TestServers({ version, scenario: { replicas: [supervised] } });
@@ -185,18 +185,18 @@ function staticPod(version = '1.35') {
   return { t, stops };
 }
 
-test('The kubelet ends a server whose /livez fails eight times in a row, and starts it again.', () => {
+test('the kubelet restarts a server after 8 consecutive /livez failures', () => {
   const { t, stops } = staticPod();
   t.until(5 * S);
   t.storages[0].etcdHealthy = false;
   t.until(60 * S);
   t.storages[0].etcdHealthy = true;
   t.until(100 * S);
-  // Six failures at most.
+  // At most 6 probes failed, below the threshold of 8.
   assert.deepEqual(stops, []);
   t.storages[0].etcdHealthy = false;
   t.until(211 * S);
-  // The first failure within 10 s, the eighth 70 s later; without etcd it takes all of its grace.
+  // Probe 1 fails within 10 s, probe 8 70 s later. Without etcd, exit takes the full 30 s grace.
   assert.equal(stops.length, 1);
   assert.ok(stops[0] >= 200 && stops[0] <= 210, String(stops[0]));
   t.storages[0].etcdHealthy = true;
@@ -204,7 +204,7 @@ test('The kubelet ends a server whose /livez fails eight times in a row, and sta
   assert.equal(t.servers.replicas[0].state, 'running');
 });
 
-test('A server that starts and gets no answer of its etcd ends a minute after it listens.', () => {
+test('a starting server exits 1 minute after it listens if etcd does not respond', () => {
   const t = new TestServers();
   const [server] = t.servers.replicas;
   server.kill();
@@ -219,17 +219,17 @@ test('A server that starts and gets no answer of its etcd ends a minute after it
   assert.ok(stoppedNs > 61 * S && stoppedNs < 68 * S, String(stoppedNs));
 });
 
-test('A server that hangs is probed every 10 s, and killed 30 s after the last of them.', () => {
+test('a hung server is killed 30 s after its eighth failed liveness probe', () => {
   const { t, stops } = staticPod();
   t.until(5 * S);
   t.servers.replicas[0].pause();
   t.until(200 * S);
-  // The first probe within 10 s; the handshake of each is given up after 10 s.
+  // The first probe starts within 10 s. Each probe's TLS handshake times out after 10 s.
   const since = stops[0] - 5 - 8 * 10 - 30;
   assert.ok(since >= 0 && since <= 10, String(stops));
 });
 
-test('Since 1.36 caches that fill too slowly for the startup probe fill for ever.', () => {
+test('from 1.36, caches that fill too slowly for the startup probe cause a crash loop', () => {
   const ended = (version: string) => {
     const { t, stops } = staticPod(version);
     t.storages[0].isReady = false;
@@ -238,8 +238,8 @@ test('Since 1.36 caches that fill too slowly for the startup probe fill for ever
     return stops;
   };
   assert.deepEqual(ended('1.35'), [0]);
-  // Probes 10 to 20 s after each start, and two more. It starts again at once, until its back-off
-  // is longer than a life: 80 s, after the fourth.
+  // The first of 3 probes runs 10 to 20 s after each start. Restarts are immediate until the
+  // backoff exceeds the container's run time: 80 s, after the fourth kill.
   const [, ...killed] = ended('1.36');
   const gaps = killed.map((atS, i) => atS - [0, ...killed][i]);
   assert.equal(gaps.length, 4, String(gaps));
@@ -248,7 +248,7 @@ test('Since 1.36 caches that fill too slowly for the startup probe fill for ever
 
 // --- Processes -----------------------------------------------------------------------------------
 
-test('A server writes its identity lease every 10 s, 4 % more at most.', () => {
+test('a server renews its identity Lease about every 10 s', () => {
   const t = new TestServers();
   t.until(100 * S);
   const path = 'kube-system/apiserver-kube-apiserver-0';
@@ -258,11 +258,11 @@ test('A server writes its identity lease every 10 s, 4 % more at most.', () => {
     `create leases ${path}`,
     `update leases ${path}`,
   ]);
-  // 9 renewals in 100 s: the first two calls are one.
+  // 9 renewals in 100 s. The first takes two calls, a get and a create.
   assert.equal(calls.length, 10);
 });
 
-test('A machine without power takes its server with it, and starts it when it is back.', () => {
+test('a server stops when its host loses power and starts when the host boots', () => {
   const t = new TestServers();
   const [server] = t.servers.replicas;
   t.until(S);
@@ -275,7 +275,7 @@ test('A machine without power takes its server with it, and starts it when it is
   assert.equal(server.state, 'running');
 });
 
-test('A server of a machine that stands still answers when that goes on.', () => {
+test('a server on a paused host responds when the host resumes', () => {
   const t = new TestServers();
   t.store.put(t.object('leases', 'ns/l'));
   const { host } = t.servers.replicas[0].process;
@@ -288,7 +288,7 @@ test('A server of a machine that stands still answers when that goes on.', () =>
   assert.equal(get.atNs, 3 * S + MS);
 });
 
-test('A killed server answers nothing, resets its connections and comes back cold.', () => {
+test('a killed server drops its requests, resets its connections and restarts', () => {
   const constants = { ...freeServer, 'apiserver.startNs': 3 * S, 'apiserver.startCpuNs': S };
   const t = new TestServers({ constants });
   t.store.put(t.object('leases', 'ns/l'));
@@ -310,7 +310,7 @@ test('A killed server answers nothing, resets its connections and comes back col
   assert.equal(t.ask(GET).code, 200);
 });
 
-test('Seats of requests that died with their process are free in the next one.', () => {
+test('a restart frees the seats of in-flight requests', () => {
   const t = new TestServers();
   t.store.put(t.object('leases', 'ns/l'));
   t.storages[0].delayNs = 100 * S;
@@ -326,7 +326,7 @@ test('Seats of requests that died with their process are free in the next one.',
   assert.ok(answers.every((a) => a.atNs === 10 * S + MS));
 });
 
-test('A stopped process looks at what came when it goes on.', () => {
+test('a paused server handles pending requests when it resumes', () => {
   const t = new TestServers();
   t.store.put(t.object('leases', 'ns/l'));
   const [server] = t.servers.replicas;
@@ -344,11 +344,11 @@ test('A stopped process looks at what came when it goes on.', () => {
   assert.equal(server.watchCount, 0);
 });
 
-test('A watch that had to wait has its bookmarks as any other.', () => {
+test('a watch sent to a paused server reports bookmarks once it opens', () => {
   const t = new TestServers();
   t.servers.replicas[0].pause();
   const { watch } = t.send(WATCH);
-  // This is how the server keeps it until it goes on.
+  // A paused server holds each request as an Arrival until it resumes.
   const arrival = watch as Arrival;
   assert.equal(arrival.lastBookmark(), null);
   const bookmark = makeEvent('BOOKMARK', null, 7);
@@ -356,7 +356,7 @@ test('A watch that had to wait has its bookmarks as any other.', () => {
   assert.equal(arrival.lastBookmark(), bookmark);
 });
 
-test('Lists that are encoded item by item from the cache need only room for garbage.', () => {
+test('from 1.33, streamed list encoding needs memory only for garbage', () => {
   const bytes = (version: string) => {
     const t = new TestServers({ version });
     for (let i = 0; i < 10; i++) t.store.put(t.object('pods', `a/p${i}`, { bytes: 1e7 }));
@@ -370,13 +370,13 @@ test('Lists that are encoded item by item from the cache need only room for garb
   assert.deepEqual([bytes('1.32'), bytes('1.33')], [2e8, 62.16e6]);
 });
 
-test('Large lists at once are killed by the memory limit of the server.', () => {
+test('concurrent large lists get the server OOM-killed', () => {
   const limited = { ...replica, memoryLimitBytes: 1.5e9 };
   const constants = { ...freeServer, 'apiserver.baseMemoryBytes': 3e8 };
   const scenario = { replicas: [limited] };
   const t = new TestServers({ scenario, constants, version: '1.32' });
   t.storages[0].cacheBytes = 28e6;
-  // 200 MB a list with headroom, 250 MB of cache, 300 MB anyway: five lists are too many.
+  // 200 MB per list with headroom, 250 MB of cache, 300 MB base: five lists exceed 1.5 GB.
   for (let i = 0; i < 10; i++) t.store.put(t.object('pods', `a/p${i}`, { bytes: 1e7 }));
   const [server] = t.servers.replicas;
   t.until(2 * S);
@@ -393,7 +393,7 @@ test('Large lists at once are killed by the memory limit of the server.', () => 
   assert.ok(t.results.events.some((e) => e.kind === 'oomKill'));
 });
 
-test('A watch that was refused has no hold on the request that comes after it.', () => {
+test('stopping a rejected watch does not affect the next request', () => {
   const t = new TestServers({
     scenario: {
       maxRequestsInFlight: 10,
@@ -403,7 +403,7 @@ test('A watch that was refused has no hold on the request that comes after it.',
   });
   t.storages[0].delayNs = 30 * S;
   const by = (connection: number) => ({ user: somebody, connection });
-  // All seats of its level, and all places in its queues.
+  // Occupy all seats of the priority level, so that later requests queue.
   for (let i = 0; i < 12; i++) t.send(GET, by(100 + i));
   t.until(0.5 * S);
   const all: ApiCall = { verb: 'watch', resource: 'leases', sendInitialEvents: true };
@@ -412,7 +412,7 @@ test('A watch that was refused has no hold on the request that comes after it.',
   assert.equal(watch.result?.code, 429);
   const other = t.send(GET, by(2));
   t.until(9.5 * S);
-  // Its answer was on its way when the client went.
+  // The client stops the watch as if the 429 had not reached it yet.
   watch.watch!.stop();
   t.until(100 * S);
   assert.equal(other.result?.code, 404);

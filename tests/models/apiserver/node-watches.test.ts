@@ -16,7 +16,7 @@ import {
 const test = suite('apiserver/watches of nodes');
 const FOREVER = { ...ANY, ttlNs: 0 };
 
-test('pods are fed to the watch of their node alone', () => {
+test('pod events go only to the watch of the node that the pod is bound to', () => {
   const ids = uids();
   const bed = openStorage();
   const pods = bed.storages[0].of('pods');
@@ -44,7 +44,7 @@ test('pods are fed to the watch of their node alone', () => {
   );
 });
 
-test('a watch of a node that begins in the past is told what it has missed, and no more', () => {
+test('a per-node watch from an old resourceVersion gets exactly the missed events', () => {
   const bed = openStorage();
   const pods = bed.storages[0].of('pods');
   bed.to(1000);

@@ -9,7 +9,7 @@ import { MS, S } from '../../support/scenario.ts';
 
 const test = suite('apiserver/own-informers');
 
-/** It listens again at time 0. Each of 1,000 pods takes 1 ms to encode and 2 ms to decode. */
+/** Restarts a server at time 0. Each of its 1,000 pods takes 1 ms to encode, 2 ms to decode. */
 function restarted(version: string): TestServers {
   const constants = {
     ...serverCosts({ encodeNs: MS }),
@@ -29,7 +29,7 @@ function readyNs(t: TestServers): number {
   return t.sim.nowNs;
 }
 
-/** Lists of pods are answered so, one after the other; returns how they were asked for. */
+/** Stubs pod lists to return `results` in order. Returns the options of each call. */
 function answerPods(t: TestServers, results: StoreResult[]): ListOptions[] {
   const asked: ListOptions[] = [];
   t.storages[0].of('pods').list = (o, done) => {
@@ -40,12 +40,12 @@ function answerPods(t: TestServers, results: StoreResult[]): ListOptions[] {
 }
 
 test('A server is ready when it has listed its pods; a stream is decoded while it is sent.', () => {
-  // 1 ms of storage, then 1 s and 2 s: one after the other, or side by side.
+  // 1 ms of storage, 1 s to encode, 2 s to decode. From 1.35, encoding and decoding overlap.
   assert.equal(readyNs(restarted('1.34')), 3001 * MS);
   assert.equal(readyNs(restarted('1.35')), 2001 * MS);
 });
 
-test('/livez does not wait for its informers, and the next process begins them anew.', () => {
+test('/livez does not wait for informers, and a restart syncs them again', () => {
   const t = restarted('1.35');
   const probe = (path: string) =>
     t.ask({ verb: 'get', resource: 'pods', subresource: 'healthz', path }).code;
@@ -56,18 +56,18 @@ test('/livez does not wait for its informers, and the next process begins them a
   assert.equal(readyNs(t), 3501 * MS);
 });
 
-test('A stream that a watch cache refuses is asked for again when it was told to.', () => {
+test('retries a rejected WatchList after its Retry-After', () => {
   const t = restarted('1.35');
   const asked = answerPods(t, [storeResult('notReady', { retryAfterS: 3 }), storeResult('ok')]);
   assert.equal(readyNs(t), 3002 * MS);
   assert.deepEqual([asked[1].consistency, asked[1].limit], ['consistent', 0]);
 });
 
-test('Before 1.35 it lists in pages of 500, and from the first one a second after a failure.', () => {
+test('before 1.35, informers list in pages of 500 and start over 1 s after a failure', () => {
   const t = restarted('1.34');
   const page = storeResult('ok', { count: 500, bytes: 500 * 5000, continueAt: 7 });
   const asked = answerPods(t, [page, storeResult('expired'), page, { ...page, continueAt: 0 }]);
-  // Four calls of 1 ms, three pages of 1.5 s, and the second.
+  // Four calls of 1 ms, three pages of 1.5 s, and a retry delay of 1 s.
   assert.equal(readyNs(t), 5504 * MS);
   assert.deepEqual(
     asked.map((o) => `${o.consistency} ${o.limit} ${o.continueAt}`),
@@ -75,7 +75,7 @@ test('Before 1.35 it lists in pages of 500, and from the first one a second afte
   );
 });
 
-test('Until it knows the pods, kubelets are refused what only their pods entitle them to.', () => {
+test('the Node authorizer denies pod-based access until the pod informer syncs', () => {
   const path = 'default/p0';
   const token = { verb: 'create', resource: 'serviceaccounts', subresource: 'token' } as const;
   const secret: ApiCall = { verb: 'get', resource: 'secrets', path };
@@ -98,7 +98,7 @@ test('Until it knows the pods, kubelets are refused what only their pods entitle
   assert.deepEqual(codesAt(restarted('1.31'), S), [403, 403, 403, 200, 200, 404]);
 });
 
-test('Until it knows the roles and their bindings, only system:masters and kubelets are heard.', () => {
+test('only system:masters and kubelets are authorized until RBAC informers sync', () => {
   const t = restarted('1.35');
   const bindings = t.storages[0].of('rolebindings');
   const list = bindings.list.bind(bindings);

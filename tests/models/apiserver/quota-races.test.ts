@@ -44,16 +44,16 @@ function verdictAfter(lostRaces: number): string {
   };
   const kind = { verb: 'create', info: { name: 'pods' }, subresource: '' };
   const request = { kind, call: { object: podOf('pod', 100) }, deadlineNs: Infinity };
-  // Both have what admission looks at.
+  // The casts are safe: both stubs have every field that quota admission reads.
   new QuotaAdmission(options as unknown as QuotaOptions).check(request as unknown as Request);
   return verdict;
 }
 
-test('a create that loses four races for its quota is a conflict', () => {
+test('a create fails with a conflict after four conflicting quota updates', () => {
   assert.deepEqual([3, 4].map(verdictAfter), ['ok', 'conflict']);
 });
 
-test('a create that waits 10 s for its quota fails with 500, and is counted all the same', () => {
+test('a create that waits 10 s for quota fails with 500 but still uses quota', () => {
   const t = new TestServers();
   t.store.put(quota);
   t.storages[0].delayNs = 7 * S;
@@ -61,7 +61,7 @@ test('a create that waits 10 s for its quota fails with 500, and is counted all 
     t.send({ verb: 'create', resource: 'pods', object: t.pod(`default/${name}`) }),
   );
   t.until(60 * S);
-  // The quota and the pod of the first take 7 s each; the second waits for two writes of the quota.
+  // Each write takes 7 s. Create 1 writes the quota and the pod. Create 2 needs two quota writes.
   assert.deepEqual(
     answers.map(({ result, atNs }) => `${result?.code} ${atNs / S}`),
     ['201 14', '500 10'],

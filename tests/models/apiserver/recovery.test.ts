@@ -26,7 +26,7 @@ interface World extends StorageBed {
   revision(): number;
 }
 
-/** One API server over three members; objects a, b and c; a snapshot at 5 s. */
+/** Starts an API server and etcd with objects a, b and c, and takes a snapshot at 5 s. */
 function open(): World & { restore(bumpRevision: number): void } {
   const ids = uids();
   const preload = ['a', 'b', 'c'].map((name) => configMap(ids, `x/${name}`));
@@ -63,7 +63,7 @@ function open(): World & { restore(bumpRevision: number): void } {
   };
 }
 
-/** d is created and a deleted after the snapshot, then ten objects come and go. */
+/** Creates d, deletes a, then creates and deletes ten more objects. */
 function change(world: World): void {
   world.create('d');
   world.remove('a');
@@ -73,7 +73,7 @@ function change(world: World): void {
   world.to(world.now() + 500);
 }
 
-// Preloaded: 3 revisions after the first; then 12 creates and deletes, 10 deletes.
+// `change` adds 22 revisions: 11 creates and 11 deletes.
 test('a restored store has the contents and the revision of its snapshot', () => {
   const world = open();
   const before = world.revision();
@@ -88,7 +88,7 @@ test('a restored store has the contents and the revision of its snapshot', () =>
   const names = contents.valuesOf(group).map((value) => (value as KubeObject).meta.name);
   assert.deepEqual(names.sort(), ['a', 'b', 'c']);
   assert.equal(world.store.countOf('configmaps'), 3);
-  // It takes writes again, in the order of revisions, on every member.
+  // etcd accepts writes again, and every member continues from the snapshot's revision.
   world.to(12_000);
   const answer = world.create('e');
   world.to(13_000);
@@ -97,7 +97,7 @@ test('a restored store has the contents and the revision of its snapshot', () =>
   assert.ok(world.etcd.members.every((member) => member.watches.revision === before + 1));
 });
 
-test('a server that goes on over a restored store shows what is lost, and misses what comes', () => {
+test('after a restore, a running server serves stale objects and misses new writes', () => {
   const world = open();
   change(world);
   const ahead = world.revision();
@@ -114,7 +114,7 @@ test('a server that goes on over a restored store shows what is lost, and misses
   world.to(16_000);
   assert.deepEqual(world.names(), ['b', 'c', 'd'], 'e has a revision that it has seen');
   assert.equal(sink.events.filter((event) => event.object !== null).length, 0);
-  // Twenty-two writes bring the store to where the cache is; the next one it hears of.
+  // After 22 writes, etcd reaches the cache's revision. The cache sees the next write.
   for (let i = 0; i < 21; i++) world.create(`f${i}`);
   world.to(18_000);
   assert.equal(world.revision(), ahead);
@@ -125,12 +125,12 @@ test('a server that goes on over a restored store shows what is lost, and misses
   assert.deepEqual(told, ['last']);
 });
 
-test('a write from a stale version is refused by the compare and tried from the restored one', () => {
+test('after a restore, writes are checked against etcd, not the stale cache', () => {
   const world = open();
   change(world);
   world.restore(0);
   world.to(15_000);
-  // The cache has no a, etcd has; the cache has d, etcd has not.
+  // Object a is only in etcd, and d is only in the cache.
   assert.equal(world.names().includes('a'), false);
   const there = world.create('a');
   const gone = world.remove('d');
@@ -139,7 +139,7 @@ test('a write from a stale version is refused by the compare and tried from the 
   assert.equal(gone.code, 'notFound');
 });
 
-test('a bumped revision makes every cache begin anew, without a restart', () => {
+test('a restore with a revision bump reinitializes the cache without a restart', () => {
   const world = open();
   change(world);
   const sink = new TestSink();
@@ -155,7 +155,7 @@ test('a bumped revision makes every cache begin anew, without a restart', () => 
   assert.deepEqual(world.names(), ['a', 'b', 'c']);
 });
 
-test('a server that starts anew has the restored state, and tells a late watch of nothing older', () => {
+test('a restarted server serves the restored state, but not to clients that are ahead', () => {
   const world = open();
   change(world);
   const ahead = world.revision();
@@ -178,7 +178,7 @@ test('a server that starts anew has the restored state, and tells a late watch o
   assert.equal(sink.events.length, 0);
 });
 
-test('a cluster whose members have all lost their data begins anew, and empty', () => {
+test('etcd restarts empty when all members have lost their data', () => {
   const world = open();
   change(world);
   for (const { index } of world.etcd.members) world.etcd.kill(index, true);
@@ -193,7 +193,7 @@ test('a cluster whose members have all lost their data begins anew, and empty', 
   assert.equal(world.store.countOf('configmaps'), 1);
 });
 
-test('leases and what hangs on them come back, with their whole life before them', () => {
+test('a restore brings back leases and their keys with a full TTL', () => {
   const { etcd, to } = openStorage({ horizon: 60_000 });
   const { leases, keys } = etcd.shared;
   const first = keys.reserve(2);
@@ -201,7 +201,7 @@ test('leases and what hangs on them come back, with their whole life before them
   const lease = leases.grant(10_000, 0, 0);
   leases.attach(first, lease, 8);
   const snapshot = etcd.recovery.capture();
-  // Its key goes with it; another lease gets its row.
+  // Revoke the lease and detach its key. The next lease reuses its table row.
   leases.takeKey(lease);
   leases.revoke(lease, 1);
   const other = leases.grant(10_000, 1, 0);
@@ -211,13 +211,13 @@ test('leases and what hangs on them come back, with their whole life before them
   assert.equal(leases.live, 1);
   to(8000);
   assert.equal(keys.isAlive(first), true);
-  // Restored at 1 s, led from about 3 s on: TTL and an election timeout later it is gone.
+  // Restored at 1 s, leader at about 3 s. The lease expires a TTL plus an election timeout later.
   to(18_000);
   assert.equal(keys.isAlive(first), false);
   assert.equal(leases.live, 0);
 });
 
-test('a list is answered after a watch cache has begun anew while others waited for it', () => {
+test('lists succeed after the cache reinitializes with readers still waiting', () => {
   const ids = uids();
   const bed = openStorage({ members: 3, preload: [configMap(ids, 'x/a')], horizon: 300_000 });
   const [storage] = bed.storages;
@@ -230,7 +230,7 @@ test('a list is answered after a watch cache has begun anew while others waited 
   bed.to(2000);
   const { revision } = bed.etcd.shared.keys;
   for (const index of [1, 2]) bed.etcd.kill(index, false);
-  // Somebody has seen a newer version elsewhere, and asks for it every second.
+  // Every second, a client requests a version that the cache has not reached.
   for (let at = 3000; at < 60_000; at += 1000) {
     bed.at(at, () => {
       const { isReady } = maps.cacher!;

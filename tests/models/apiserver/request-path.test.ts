@@ -62,7 +62,7 @@ const priced = serverCosts({
   responseNs: 45 * US,
 });
 
-test('A patch of a lease takes the CPU of its steps, and the time of its transaction.', () => {
+test('a Lease patch takes the CPU time of its stages plus the etcd transaction', () => {
   const t = withLease(new TestServers({ constants: priced }));
   const answer = t.send(PUT);
   t.until(S);
@@ -79,17 +79,17 @@ test('A patch of a lease takes the CPU of its steps, and the time of its transac
   ]);
 });
 
-test('Where the cores are busy, authentication is a step of its own and takes as long in all.', () => {
+test('on a busy CPU, authentication runs as a separate job with the same total cost', () => {
   const t = withLease(new TestServers({ constants: priced, cores: 1 }));
   const answers = [t.send(PUT), t.send(PUT)];
   t.until(S);
-  // The first needs 210 us before storage; then the second 150 us, and 60 us without waiting again.
-  // Then each 1 ms and 45 us.
+  // Request 1 uses 210 us before storage. Request 2 then uses 150 us and 60 us without queuing
+  // again. Each then takes 1 ms in storage and 45 us to respond.
   assert.equal(answers[0].atNs, 210 * US + MS + 45 * US);
   assert.equal(answers[1].atNs, 420 * US + MS + 45 * US);
 });
 
-test('A TLS handshake is paid once a connection.', () => {
+test('the TLS handshake costs CPU once per connection', () => {
   const t = withLease(new TestServers({ constants: serverCosts({ tlsHandshakeNs: 2 * MS }) }));
   const first = t.send(PUT, { connection: 5 });
   t.until(S);
@@ -112,7 +112,7 @@ test('A token is verified once in 10 s, a certificate with each request.', () =>
   assert.equal(took(), 2);
 });
 
-test('Members of a cohort are charged and counted one by one; writes run side by side.', () => {
+test('a call that represents 50 clients counts 50 times; writes run in parallel', () => {
   const get = { verb: 'get', resource: 'leases', path: PUT.path } as const;
   for (const [call, httpNs] of [
     [PUT, 10 * US],
@@ -132,12 +132,12 @@ test('Members of a cohort are charged and counted one by one; writes run side by
 
 // --- Seats ---------------------------------------------------------------------------------------
 
-/** 600 seats of which global-default may use few: it has 49, and lends half. */
+/** Sends concurrent requests at global-default, which has 49 of 600 seats and lends half. */
 function crowd(t: TestServers, count: number, call = PUT): Answer[] {
   return Array.from({ length: count }, (_, i) => t.send(call, { user: somebody, connection: i }));
 }
 
-test('What finds no seat waits in its queue, and is refused after a quarter of its time.', () => {
+test('a queued request gets a 429 after a quarter of its timeout', () => {
   const t = withLease(new TestServers());
   t.storages[0].delayNs = 20 * S;
   const answers = crowd(t, 100, { ...PUT, timeoutNs: 30 * S });
@@ -145,7 +145,7 @@ test('What finds no seat waits in its queue, and is refused after a quarter of i
   const codes = answers.map((a) => a.result?.code);
   const ran = codes.filter((code) => code === 200).length;
   const refused = answers.filter((a) => a.result?.code === 429);
-  // Seats at the start: the lower bounds in proportion, 602 / 258 of them: 24 x 2.33 = 56.
+  // The initial seat limit is the lower bound scaled by 602 / 258: 24 x 2.33 = 56.
   assert.deepEqual([ran, refused.length], [56, 44]);
   for (const answer of refused) {
     assert.equal(answer.atNs, 7.5 * S);
@@ -154,7 +154,7 @@ test('What finds no seat waits in its queue, and is refused after a quarter of i
   }
 });
 
-test('Who waits for a seat leaves with the connection; who has one and waits gives it back.', () => {
+test('closing a connection dequeues its request or frees its seat', () => {
   const t = withLease(new TestServers());
   t.storages[0].delayNs = 2 * S;
   const answers = crowd(t, 58);
@@ -167,12 +167,12 @@ test('Who waits for a seat leaves with the connection; who has one and waits giv
   });
   t.until(30 * S);
   assert.equal(answers[56].result, null);
-  // In the seat of the first since 1 s.
+  // Request 57 took the seat of request 0 at 1 s.
   assert.equal(answers[57].atNs, 3 * S);
   assert.equal(server.requestsInFlight, 0);
 });
 
-test('A request that is told to be quick waits for a quarter of that.', () => {
+test('a shorter request timeout shortens the queue wait limit', () => {
   const t = withLease(new TestServers());
   t.storages[0].delayNs = 20 * S;
   crowd(t, 56);
@@ -181,7 +181,7 @@ test('A request that is told to be quick waits for a quarter of that.', () => {
   assert.deepEqual([answer.result?.code, answer.atNs], [429, 2.5 * S]);
 });
 
-test('A watch waits for its seat for a quarter of the time that other requests may take.', () => {
+test('a watch queues for at most a quarter of the server request timeout', () => {
   const t = withLease(new TestServers({ scenario: { requestTimeoutNs: 20 * S } }));
   t.storages[0].delayNs = 18 * S;
   crowd(t, 56, { verb: 'get', resource: 'leases', path: 'ns/l' });
@@ -193,7 +193,7 @@ test('A watch waits for its seat for a quarter of the time that other requests m
   assert.deepEqual([answer.result?.code, answer.atNs], [429, 5 * S]);
 });
 
-test('Waiting is in the duration of a request, and not in its SLI.', () => {
+test('queue time counts in the request duration but not in the SLI', () => {
   const t = withLease(new TestServers());
   t.storages[0].delayNs = 2 * S;
   const answers = crowd(t, 57);
@@ -204,7 +204,7 @@ test('Waiting is in the duration of a request, and not in its SLI.', () => {
   assert.equal(maxOf(t, 'apiserver_request_sli_duration_seconds', labels), 2 * S);
 });
 
-test('A request that is refused for want of a seat is no sample of a duration.', () => {
+test('duration metrics exclude requests that APF rejects', () => {
   const t = withLease(new TestServers());
   t.storages[0].delayNs = 20 * S;
   // 56 get a seat, 44 are refused after 7.5 s.
@@ -230,7 +230,7 @@ test('system:masters and probes are exempt.', () => {
   assert.deepEqual([mine.atNs, probe.atNs, probe.result?.code], [5 * S, 0, 200]);
 });
 
-test('A list of an exempt user counts with its width, which no level without queues cuts.', () => {
+test('an exempt list counts with its full width, up to 100 seats', () => {
   const t = new TestServers();
   for (let i = 0; i < 150; i++) t.store.put(t.object('configmaps', `ns/c${i}`, { bytes: 100_000 }));
   t.storages[0].delayNs = 2 * S;
@@ -241,7 +241,7 @@ test('A list of an exempt user counts with its width, which no level without que
   assert.equal(t.metrics.level('apiserver_flowcontrol_current_executing_seats', labels).value, 100);
 });
 
-test('A level that uses more than its seats borrows what others do not use.', () => {
+test('a busy priority level borrows unused seats', () => {
   const t = withLease(new TestServers());
   t.storages[0].delayNs = 4 * S;
   for (let i = 0; i < 40; i++) t.at(i * S, () => crowd(t, 40));
@@ -252,11 +252,11 @@ test('A level that uses more than its seats borrows what others do not use.', ()
       l.name === 'apiserver_flowcontrol_current_limit_seats' &&
       l.labels.priority_level === 'global-default',
   );
-  // 160 requests are under way at once: more than 56 + what waits.
+  // 160 concurrent requests far exceed the initial limit of 56 seats.
   assert.ok(limit!.perSegment[0].last > 100, String(limit!.perSegment[0].last));
 });
 
-test('Without priority and fairness, 200 changing requests run at once and the next is refused.', () => {
+test('without APF, the server rejects mutating requests beyond 200 in flight', () => {
   const t = withLease(new TestServers({ scenario: { priorityAndFairness: false } }));
   const answers = crowd(t, 201);
   const read = t.send({ verb: 'get', resource: 'leases', path: 'ns/l' }, { connection: 500 });
@@ -269,7 +269,7 @@ test('Without priority and fairness, 200 changing requests run at once and the n
   assert.equal(t.results.counters.find((c) => c.name === name)?.perSegment[0], 1);
 });
 
-test('A write that many watch holds seats after its answer.', () => {
+test('a write with many watchers holds seats after its response', () => {
   const t = withLease(new TestServers());
   for (let i = 0; i < 100; i++) t.send({ verb: 'watch', resource: 'leases' }, { connection: i });
   t.until(S);
@@ -314,7 +314,7 @@ function create(t: TestServers, name: string): Answer {
   return t.send({ verb: 'create', resource: 'configmaps', object });
 }
 
-test('Changing webhooks run one after the other, some again, checking ones all at once.', () => {
+test('mutating webhooks run serially with reinvocation, validating ones in parallel', () => {
   const webhooks = [
     webhook('a', 10, { reinvocation: true }),
     webhook('b', 20),
@@ -325,15 +325,15 @@ test('Changing webhooks run one after the other, some again, checking ones all a
   const answer = create(t, 'x');
   const lease = t.send(PUT);
   t.until(S);
-  // 10 + 20 + 10 again, then max(40, 30), then the transaction.
+  // In ms: 10 + 20 + 10 to reinvoke, then max(40, 30), then 1 for the transaction.
   assert.equal(answer.atNs, 81 * MS);
-  // Rules for '*' are for leases too.
+  // A '*' rule also matches Leases.
   assert.equal(lease.atNs, 81 * MS);
   const labels = { verb: 'POST', resource: 'configmaps' };
   assert.equal(maxOf(t, 'apiserver_request_sli_duration_seconds', labels), MS);
 });
 
-test('A webhook that is gone fails the call after its timeout, or lets it pass.', () => {
+test('applies the failurePolicy when a webhook times out', () => {
   const outcomes = (['Fail', 'Ignore'] as const).map((failurePolicy) => {
     const webhooks = [webhook('a', 1, { failurePolicy })];
     const t = new TestServers({ scenario: { webhooks } });
@@ -348,7 +348,7 @@ test('A webhook that is gone fails the call after its timeout, or lets it pass.'
   ]);
 });
 
-test('A webhook that answers with errors fails calls after its own time, not its timeout.', () => {
+test('a webhook error fails the request without waiting for the timeout', () => {
   const t = new TestServers({ scenario: { webhooks: [webhook('a', 30)] } });
   t.servers.setWebhookOutage('a', 'error');
   const failed = create(t, 'x');
@@ -360,7 +360,7 @@ test('A webhook that answers with errors fails calls after its own time, not its
   assert.deepEqual([admitted.result?.code, admitted.atNs], [201, S + 31 * MS]);
 });
 
-test('A webhook that is slow for a while is as fast as before afterwards.', () => {
+test('webhook latency returns to normal when the override is removed', () => {
   const t = new TestServers({ scenario: { webhooks: [webhook('a', 10)] } });
   t.servers.setWebhookLatency('a', { kind: 'constant', value: 700 * MS });
   const slow = create(t, 'x');
@@ -371,7 +371,7 @@ test('A webhook that is slow for a while is as fast as before afterwards.', () =
   assert.deepEqual([slow.atNs, fast.atNs], [701 * MS, S + 11 * MS]);
 });
 
-test('A webhook that is slower than the request may take ends it with 504.', () => {
+test('a webhook slower than the request timeout causes a 504', () => {
   const webhooks = [webhook('a', 5000)];
   const t = new TestServers({ scenario: { webhooks, requestTimeoutNs: 2 * S } });
   const answer = create(t, 'x');
@@ -404,7 +404,7 @@ test('A conversion webhook is called for each object that goes to etcd or comes 
   assert.equal(t.ask({ verb: 'list', resource, consistency: 'any' }).count, 3);
 });
 
-test('Quotas are written for the pods that came together, and refuse what exceeds them.', () => {
+test('quota admission batches concurrent pods and rejects those over quota', () => {
   const t = new TestServers();
   const quota: ResourceQuota = {
     ...t.object('resourcequotas', 'default/q'),
@@ -423,12 +423,12 @@ test('Quotas are written for the pods that came together, and refuse what exceed
     [201, 201, 403],
   );
   const writes = t.storages[0].calls.filter((c) => c.startsWith('update resourcequotas'));
-  // One for the first, one for the two that came meanwhile.
+  // One quota write for the first pod, and one for the two pods that arrived during it.
   assert.equal(writes.length, 2);
   assert.equal((t.store.of('resourcequotas').get('default/q') as ResourceQuota).used.pods, 2);
 });
 
-test('Blocking audit writes one line after the other; batches hold nobody up.', () => {
+test('blocking audit serializes requests, and batch audit adds no latency', () => {
   const took = (audit: 'log-blocking' | 'log-batch') => {
     const constants = serverCosts({ auditWriteNs: 10 * MS });
     const t = withLease(new TestServers({ scenario: { audit }, constants }));
@@ -440,12 +440,12 @@ test('Blocking audit writes one line after the other; batches hold nobody up.', 
   assert.deepEqual(took('log-batch'), [1, 1, 1]);
 });
 
-test('A log that is slower than its events drops what its buffer does not hold.', () => {
+test('a slow audit log drops events that overflow its buffer', () => {
   const constants = serverCosts({ auditWriteNs: MS });
   const t = withLease(new TestServers({ scenario: { audit: 'log-batch' }, constants }));
   t.send({ ...PUT, members: 9_000 });
   t.until(2 * S);
-  // 2000 of 9000 lines are written, so 3000 find room.
+  // 2000 of 9000 lines are written, so the buffer has space for 3000.
   t.send({ ...PUT, members: 4_000 });
   t.until(4 * S);
   const dropped = t.results.counters.find((c) => c.name === 'apiserver_audit_error_total');
@@ -462,7 +462,7 @@ test('A full audit buffer drops events.', () => {
   assert.equal(dropped?.perSegment[0], 5000);
 });
 
-test('a quota that etcd cannot write is no reason to forbid', () => {
+test('a quota update without etcd returns 504, not 403', () => {
   const t = new TestServers({ etcd: true, horizonNs: 100 * S });
   t.until(2 * S);
   const quota: ResourceQuota = {

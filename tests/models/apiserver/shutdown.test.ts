@@ -10,7 +10,7 @@ const test = suite('apiserver/shutdown');
 const WATCH: ApiCall = { verb: 'watch', resource: 'leases', resourceVersion: 1 };
 const GET: ApiCall = { verb: 'get', resource: 'leases', path: 'ns/l' };
 
-/** A server that is not started again; `story` is what its clients are told, and its end. */
+/** Starts a server that never restarts. `story` logs its GOAWAY frames and its exit. */
 function open(changes: Partial<ApiServerScenario>, supervisor: 'kubelet' | 'systemd' = 'systemd') {
   const replicas = [{ ...apiServerDefaults.replicas[0], supervisor }];
   const t = new TestServers({ scenario: { ...changes, replicas } });
@@ -23,7 +23,7 @@ function open(changes: Partial<ApiServerScenario>, supervisor: 'kubelet' | 'syst
   return { t, server, story };
 }
 
-test('A server that shuts down stops listening after its delay, and finishes what it has.', () => {
+test('stops listening after the shutdown delay and finishes in-flight requests', () => {
   const { t, server, story } = open({ shutdownDelayNs: 10 * S });
   t.storages[0].delayNs = 5 * S;
   t.until(6 * S);
@@ -40,11 +40,11 @@ test('A server that shuts down stops listening after its delay, and finishes wha
   assert.deepEqual(story, ['16 goaway -1', '19 exit']);
 });
 
-test('An open watch goes on, and keeps the process for the time that a request may take.', () => {
+test('an open watch delays the exit by up to the request timeout', () => {
   for (const [requestTimeoutNs, supervisor, end] of [
     [60 * S, 'systemd', '61 exit'],
     [20 * S, 'kubelet', '21 exit'],
-    // SIGKILL comes after the 30 s of a pod, or the 90 s of a unit.
+    // The kubelet sends SIGKILL after 30 s, systemd after 90 s.
     [60 * S, 'kubelet', '31 killed'],
     [300 * S, 'systemd', '91 killed'],
   ] as const) {
@@ -58,7 +58,7 @@ test('An open watch goes on, and keeps the process for the time that a request m
   }
 });
 
-test('The process ends with its last watch.', () => {
+test('the process exits when its last watch ends', () => {
   const { t, server, story } = open({});
   t.send({ ...WATCH, timeoutNs: 7 * S });
   t.at(S, () => server.shutdown());
@@ -66,8 +66,8 @@ test('The process ends with its last watch.', () => {
   assert.deepEqual(story, ['1 goaway -1', '7 exit']);
 });
 
-test('With a grace period watches are ended evenly within it, at least 200 a second.', () => {
-  // 100 watches at 200 a second; 100 of 40 members at 4000 / 10 s. Half are gone at half the time.
+test('closes watches evenly over the grace period, at least 200 per second', () => {
+  // 100 watches close at 200 per second, and 100 x 40 over 10 s. Half are closed at half time.
   for (const [members, tookNs] of [
     [1, 500 * MS],
     [40, 10 * S],
@@ -82,7 +82,7 @@ test('With a grace period watches are ended evenly within it, at least 200 a sec
   }
 });
 
-test('With Retry-After it listens and refuses until it is idle, and watches have 2 s more.', () => {
+test('shutdown-send-retry-after returns 429 until idle, then gives watches 2 s', () => {
   const { t, server, story } = open({ shutdownSendsRetryAfter: true });
   t.send(WATCH);
   t.until(S);

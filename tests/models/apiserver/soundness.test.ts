@@ -55,7 +55,7 @@ const step = fc.record({
   user: fc.nat(2),
   connection: fc.nat(2),
   burst: fc.integer({ min: 1, max: 120 }),
-  /** Mostly nothing happens to the server. */
+  /** The fault to inject in this step, usually none. */
   fate: fc.oneof(
     { weight: 30, arbitrary: fc.constant('none' as const) },
     { weight: 3, arbitrary: fc.constantFrom('pause' as const, 'resume', 'stopWatches', 'close') },
@@ -113,7 +113,7 @@ function play(steps: readonly (typeof step extends fc.Arbitrary<infer T> ? T : n
   }
 }
 
-test('Requests are answered once, and nothing is held when all is quiet.', () => {
+test('every request gets one response, and an idle server holds no resources', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 25 }), (steps) => play(steps)),
     { numRuns: 25 },

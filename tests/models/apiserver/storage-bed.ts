@@ -34,7 +34,7 @@ export interface StorageBedOptions extends ClusterOptions {
   readonly preload?: readonly KubeObject[];
   /** false: replicas start with empty caches. */
   readonly preloaded?: boolean;
-  /** Each replica talks to the member of its own number alone. */
+  /** If true, API server i connects only to etcd member i. */
   readonly stacked?: boolean;
   readonly progressNotify?: number;
   readonly serverCores?: number;
@@ -55,7 +55,7 @@ class TestCpu implements ReplicaCpu {
     this.#id = host.cpu.process(name);
   }
 
-  /** All that it was asked to do. */
+  /** Total CPU time requested. */
   workNs = 0;
 
   execute(workNs: number, doneType: number, a: number, b: number): void {
@@ -80,7 +80,7 @@ export interface StorageBed {
   at(ms: number, action: () => void): void;
   kill(replica: number): void;
   restart(replica: number): void;
-  /** CPU that a replica was asked for since the start, ns. */
+  /** Total CPU time that a replica has requested, in ns. */
   cpuNs(replica: number): number;
 }
 
@@ -225,7 +225,7 @@ export function listOptions(changes: Partial<ListOptions> = {}): ListOptions {
   };
 }
 
-/** Writes down what it is sent. */
+/** A watch sink that records its events. */
 export class TestSink implements WatchSink {
   readonly events: WatchEvent[] = [];
   ended = '';
@@ -259,7 +259,7 @@ export function watchOptions(sink: WatchSink, changes: Partial<WatchOptions> = {
   };
 }
 
-/** The result of a call, once it is there. */
+/** Captures the result of an asynchronous storage call. */
 export class Answer {
   result: StoreResult | null = null;
   watched: WatchResult | null = null;

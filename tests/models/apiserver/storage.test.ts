@@ -39,8 +39,8 @@ test('a created object has the revision of its write, and can be read', () => {
   assert.equal(read.result?.object, object);
 });
 
-test('an update of a stale version loses once, and wins with what the txn handed back', () => {
-  // So short that all are on their way before the first is applied, and no thread has to wake.
+test('conflicting updates retry with the object that the failed txn returned', () => {
+  // Low costs and no wake-up delays, so that all updates are sent before the first is applied.
   const constants = {
     'storage.sendNs': 12_000,
     'storage.receiveNs': 13_000,
@@ -65,13 +65,13 @@ test('an update of a stale version loses once, and wins with what the txn handed
   bed.to(2000);
   assert.deepEqual([...new Set(answers.map((a) => a.code))], ['ok']);
   const conflicts = answers.reduce((sum, a) => sum + (a.result?.conflicts ?? 0), 0);
-  // Ten at once: the k-th that is applied has lost k - 1 times.
+  // Of ten concurrent updates, the k-th to succeed has had k - 1 conflicts.
   assert.equal(conflicts, 45);
   const stored = first.cacher?.get('a/one') as Data;
   assert.equal(stored.data.n, '10');
 });
 
-test('a precondition that does not hold is a conflict, and of a stale cache is looked at again', () => {
+test('a failed resourceVersion or UID precondition is a conflict', () => {
   const bed = openStorage();
   const ids = uids();
   const maps = bed.storages[0].of('configmaps');
@@ -97,7 +97,7 @@ test('a precondition that does not hold is a conflict, and of a stale cache is l
   assert.equal(gone.code, 'notFound');
 });
 
-test('a deleted object is gone, its key is reused after the compaction', () => {
+test('compaction frees the key of a deleted object', () => {
   const bed = openStorage({ compaction: 100_000, horizon: 2_000_000 });
   const ids = uids();
   const maps = bed.storages[0].of('configmaps');
@@ -142,11 +142,11 @@ test('replicas compact once an interval, and keep one to two intervals of histor
     assert.ok(keys.compactRevision <= revisions[s - 99], `too much is gone at ${s} s`);
     assert.ok(keys.compactRevision >= revisions[s - 202], `too little is gone at ${s} s`);
   }
-  // The first, at the start, and one every 100 s.
+  // The initial compact revision, plus one every 100 s.
   assert.ok(compacted.size >= 8 && compacted.size <= 11, `${compacted.size} compactions`);
 });
 
-test('lists: of the cache, of a namespace, by label, in pages, consistent', () => {
+test('lists support namespaces, label selectors and pagination', () => {
   const ids = uids();
   const preload = Array.from({ length: 25 }, (_, i) =>
     configMap(ids, `${i % 5 === 0 ? 'b' : 'a'}/m${i}`, {}, { odd: String(i % 2) }),
@@ -200,7 +200,7 @@ test('from 1.31 to 1.33 the first page of a list comes from the cache, the next 
   assert.deepEqual([all.names, all.fromCache, all.next], ['m9,m19,m29,m39', true, 0]);
   const first = page(2, 0);
   assert.deepEqual([first.names, first.fromCache], ['m9,m19', true]);
-  // etcd reads all that comes after the last of the first page.
+  // etcd reads every object after the end of the first page.
   assert.deepEqual(page(500, first.next), {
     names: 'm29,m39',
     fromCache: false,
@@ -235,9 +235,9 @@ test('a list from etcd pages with a selector until its limit is full', () => {
   assert.equal(rest.result?.continueAt, 0);
 });
 
-test('encryption costs CPU of every write and read, and a KMS time before each', () => {
+test('encryption adds CPU time and KMS latency to reads and writes', () => {
   const took = (transformer?: Transformer): readonly number[] => {
-    // Fast disks: a sync that meets a backend commit does not show.
+    // Fast disks hide the delay of an fsync that overlaps a backend commit.
     const bed = openStorage({ transformer, fsync: 0.001 });
     const ids = uids();
     const maps = bed.storages[0].of('configmaps');
@@ -271,7 +271,7 @@ test('encryption costs CPU of every write and read, and a KMS time before each',
   assert.ok(Math.abs(more[2] - 5000) < 1, `CPU ${more[2]} ns`);
 });
 
-test('events live in an etcd of their own and share leases', () => {
+test('Events use a separate etcd cluster and share leases', () => {
   const bed = openStorage({ eventsEtcd: true, horizon: 8_000_000 });
   const ids = uids();
   const events = bed.storages[0].of('events');
@@ -290,12 +290,12 @@ test('events live in an etcd of their own and share leases', () => {
   assert.equal(bed.events?.shared.leases.live, 1);
   assert.equal(bed.etcd.shared.leases.live, 0);
   assert.equal(bed.store.countOf('events'), 30);
-  // 1 h and a minute on.
+  // The lease expires after 1 hour and 1 minute.
   bed.to(3_680_000);
   assert.equal(bed.store.countOf('events'), 0);
 });
 
-test('copies are charged and counted each', () => {
+test('a create that represents 50 objects adds 50 revisions and 50 objects', () => {
   const bed = openStorage();
   const ids = uids();
   const maps = bed.storages[0].of('configmaps');
@@ -309,13 +309,13 @@ test('copies are charged and counted each', () => {
   assert.equal(bed.store.countOf('configmaps'), 50);
 });
 
-test('a call whose deadline passes says so', () => {
+test('a call times out at its deadline', () => {
   const bed = openStorage({ members: 3 });
   const ids = uids();
   const maps = bed.storages[0].of('configmaps');
   bed.to(1000);
   for (const index of [1, 2]) bed.etcd.kill(index, false);
-  // Their connections have been reset: the call goes to the member that is left.
+  // Wait for the connection resets, so that the call goes to the remaining member.
   bed.to(1010);
   const answer = new Answer();
   const deadlineNs = 3_000e6;
@@ -326,7 +326,7 @@ test('a call whose deadline passes says so', () => {
   assert.equal(answer.code, 'timeout');
 });
 
-test('events whose lease cannot be granted fail in their own time', () => {
+test('each Event that waits for a lease times out at its own deadline', () => {
   const bed = openStorage({ members: 3 });
   const ids = uids();
   const events = bed.storages[0].of('events');
@@ -347,7 +347,7 @@ test('events whose lease cannot be granted fail in their own time', () => {
   assert.equal(second.code, 'timeout');
 });
 
-test('a page of a list is there as often as it is asked for', () => {
+test('a continue token can be used more than once', () => {
   for (const kubernetes of ['1.30', '1.35']) {
     const ids = uids();
     const preload = Array.from({ length: 9 }, (_, i) => configMap(ids, `x/m${i}`));
@@ -368,7 +368,7 @@ test('a page of a list is there as often as it is asked for', () => {
   }
 });
 
-test('before 1.31 watches and reads of a version wait for a cache that fills', () => {
+test('before 1.31, watches and versioned reads wait for the cache to fill', () => {
   const ids = uids();
   const preload = Array.from({ length: 25_000 }, (_, i) => configMap(ids, `a/m${i}`));
   const bed = openStorage({ preload, preloaded: false, kubernetes: '1.30' });
@@ -394,7 +394,7 @@ test('before 1.31 watches and reads of a version wait for a cache that fills', (
   );
 });
 
-test('watches of the pods of one node do not make a write wider', () => {
+test('per-node pod watches do not add to the APF seats of a write', () => {
   const bed = openStorage();
   const pods = bed.storages[0].of('pods');
   const fieldSelector = { field: 'spec.nodeName', value: 'n1' } as const;

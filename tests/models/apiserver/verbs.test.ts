@@ -15,7 +15,7 @@ import { MS, S } from '../../support/scenario.ts';
 
 const test = suite('apiserver/verbs');
 
-test('An object is created once, read, replaced, and read as not found when it is gone.', () => {
+test('creates, gets, updates and deletes an object', () => {
   const t = new TestServers();
   const lease = t.object('leases', 'kube-node-lease/n1');
   const created = t.ask({ verb: 'create', resource: 'leases', object: lease });
@@ -40,7 +40,7 @@ test('An object is created once, read, replaced, and read as not found when it i
   assert.equal(t.ask({ verb: 'get', resource: 'leases', path }).code, 404);
 });
 
-test('A replacement made from an old version is a conflict, a patch is computed anew.', () => {
+test('a stale update conflicts, and a patch applies to the current object', () => {
   const t = new TestServers();
   const path = 'default/c';
   t.store.put(t.object('configmaps', path));
@@ -55,14 +55,14 @@ test('A replacement made from an old version is a conflict, a patch is computed 
   assert.deepEqual([refused.code, refused.reason], [422, 'no']);
 });
 
-test('The version that a client sends again is stored as a version of its own.', () => {
+test('resending an old object stores a copy with a new resourceVersion', () => {
   const t = new TestServers();
   const path = 'ns/l';
   t.store.put(t.object('leases', path));
   const object = { ...t.store.of('leases').get(path)!, resourceVersion: 0, bytes: 5 };
   const first = t.ask({ verb: 'update', resource: 'leases', path, object }).object!;
   assert.equal(first, object);
-  // The same again is no write, and no new version.
+  // An identical update writes nothing and keeps the resourceVersion.
   assert.equal(t.ask({ verb: 'update', resource: 'leases', path, object }).resourceVersion, 3);
   t.store.put({ ...first, resourceVersion: 0, bytes: 6 });
   const second = t.ask({ verb: 'update', resource: 'leases', path, object }).object!;
@@ -70,7 +70,7 @@ test('The version that a client sends again is stored as a version of its own.',
   assert.deepEqual([first.resourceVersion, second.resourceVersion], [3, 5]);
 });
 
-test('Apply creates what is not there.', () => {
+test('apply creates a missing object', () => {
   const t = new TestServers();
   const object = t.object('configmaps', 'default/a');
   const mutate = (o: KubeObject) => ({ ...o, resourceVersion: 0, bytes: 9 });
@@ -125,29 +125,29 @@ test('A pod is bound once.', () => {
   assert.equal(t.ask(call).code, 409);
 });
 
-test('A bound pod is marked first and goes when its kubelet deletes it without grace.', () => {
+test('a bound pod stays terminating until it is deleted with a grace period of 0', () => {
   const t = new TestServers();
   const path = 'default/p';
   t.store.put(t.pod(path, { nodeName: 'n1' }));
   const marked = t.ask({ verb: 'delete', resource: 'pods', path }).object!;
-  // Read (1 ms), marked (1 ms): deletedNs is when the update ran.
+  // The get and the update take 1 ms each. deletedNs is the time of the update.
   assert.deepEqual([marked.meta.deletedNs, marked.meta.deletionGraceNs], [2 * MS, 30 * S]);
   assert.deepEqual(t.storages[0].calls, [`get pods ${path}`, `update pods ${path}`]);
-  // Once more changes nothing.
+  // A second delete changes nothing.
   t.ask({ verb: 'delete', resource: 'pods', path });
   assert.equal(t.store.of('pods').get(path), marked);
   assert.equal(t.ask({ verb: 'delete', resource: 'pods', path, graceNs: 0 }).code, 200);
   assert.equal(t.store.of('pods').size, 0);
 });
 
-test('An unbound pod goes at once.', () => {
+test('an unbound pod is deleted at once', () => {
   const t = new TestServers();
   t.store.put(t.pod('default/p'));
   t.ask({ verb: 'delete', resource: 'pods', path: 'default/p' });
   assert.equal(t.store.of('pods').size, 0);
 });
 
-test('A pod is written with a grace of 0 before it is removed; a longer grace is only read.', () => {
+test('pod deletion updates before it removes, and a repeated delete only reads', () => {
   const t = new TestServers();
   t.store.put(t.pod('default/unbound'));
   t.store.put(t.pod('default/bound', { nodeName: 'n1' }));
@@ -164,7 +164,7 @@ test('A pod is written with a grace of 0 before it is removed; a longer grace is
   assert.equal(t.store.of('pods').size, 0);
 });
 
-test('Finalizers hold what is deleted until the last one is taken away.', () => {
+test('a deleted object remains until its last finalizer is removed', () => {
   const t = new TestServers();
   const path = 'default/j';
   const job = t.object('jobs', path);
@@ -192,7 +192,7 @@ test('A delete with the uid of another object of that name is a conflict.', () =
   assert.equal(result.code, 409);
 });
 
-test('Namespaces are held by their finalizer, and nothing is created in one that goes.', () => {
+test('a deleted namespace becomes Terminating and rejects creates', () => {
   const t = new TestServers();
   t.ask({ verb: 'create', resource: 'namespaces', object: t.object('namespaces', 'a') });
   t.ask({ verb: 'delete', resource: 'namespaces', path: 'a' });
@@ -235,13 +235,13 @@ test('Evictions take from the disruption budget of their namespace until it is s
   const spent = t.store.of('poddisruptionbudgets').get('default/b') as PodDisruptionBudget;
   assert.deepEqual(spent.status.disruptedPods, { p: 3 * MS });
   assert.equal(evict('default/q'), 429);
-  // What does not run yet is nobody's disruption.
+  // A Pending pod does not count against the budget.
   assert.equal(evict('default/r'), 201);
-  // Nor what is not ready, as long as enough others are.
+  // An unready pod can be evicted while enough other pods are healthy.
   assert.equal(evict('default/s'), 201);
 });
 
-test('Evictions that lose the race for a budget sleep for 500 to 550 ms, and try 20 times.', () => {
+test('an eviction tries a conflicting PDB update 20 times, 500 to 550 ms apart', () => {
   const t = new TestServers();
   t.store.put(budget(t, 'default/b', 100));
   const ready = { nodeName: 'n1', status: { ...PENDING, phase: 'Running', ready: true } } as const;
@@ -251,7 +251,7 @@ test('Evictions that lose the race for a budget sleep for 500 to 550 ms, and try
   };
   const answers = [evict('default/p'), evict('default/q')];
   t.until(S);
-  // Two reads and the budget, then the condition, a read and the mark; the loser has two more.
+  // 6 calls: two reads, PDB update, condition, read, deletionTimestamp. A retry adds two.
   assert.deepEqual([answers[0].atNs, answers[1].result?.code], [6 * MS, 201]);
   assert.ok(answers[1].atNs >= 508 * MS && answers[1].atNs <= 558 * MS, `${answers[1].atNs}`);
   let writes = 0;
@@ -264,7 +264,7 @@ test('Evictions that lose the race for a budget sleep for 500 to 550 ms, and try
   assert.deepEqual([writes, unlucky.result?.code], [20, 409]);
 });
 
-test('The eviction of a running pod lists the budgets of its namespace, and fails with that.', () => {
+test('evicting a running pod fails if the PDB list fails', () => {
   const t = new TestServers();
   const running = { nodeName: 'n1', status: { ...PENDING, phase: 'Running' } } as const;
   for (const name of ['p', 'q']) t.store.put(t.pod(`default/${name}`, running));
@@ -278,11 +278,11 @@ test('The eviction of a running pod lists the budgets of its namespace, and fail
     asked = `${o.consistency} ${o.namespace}`;
     t.storages[0].after(() => done(storeResult('notReady')));
   };
-  // A cache that still fills does not pass for one without budgets.
+  // An unready cache must not be treated as having no PDBs.
   assert.deepEqual([evict('default/q'), asked], [429, 'consistent default']);
 });
 
-test('An eviction writes the condition DisruptionTarget, and then deletes like anybody else.', () => {
+test('an eviction sets DisruptionTarget and then deletes the pod normally', () => {
   const t = new TestServers();
   const path = 'default/p';
   t.store.put(t.pod(path, { nodeName: 'n1' }));
@@ -290,7 +290,7 @@ test('An eviction writes the condition DisruptionTarget, and then deletes like a
   assert.equal(t.ask(call).code, 201);
   const steps = t.storages[0].calls.map((c) => c.split(' ')[0]);
   assert.deepEqual(steps, ['get', 'update', 'get', 'update']);
-  // Created as 2, with the condition 3, marked 4; a second eviction changes nothing.
+  // Versions: 2 create, 3 condition, 4 deletionTimestamp. A second eviction changes nothing.
   assert.equal(t.ask(call).code, 201);
   assert.equal(t.store.of('pods').get(path)?.resourceVersion, 4);
 });
@@ -318,7 +318,7 @@ test('The deletion of a collection ends with the first object that etcd fails to
   assert.deepEqual([answer.result?.code, answer.atNs], [500, 3 * MS]);
 });
 
-test('A token costs two linearizable reads, and one of its node from the cache.', () => {
+test('a token request reads the ServiceAccount, the Pod and the Node', () => {
   const t = new TestServers();
   const path = 'default/default';
   const call = { verb: 'create', resource: 'serviceaccounts', subresource: 'token', path } as const;
@@ -341,7 +341,7 @@ test('Lists select by namespace and labels and count bytes.', () => {
   assert.equal(t.ask({ verb: 'list', resource: 'configmaps', namespace: 'default' }).count, 2);
 });
 
-test('Requests are counted by their method and route, whatever name they select.', () => {
+test('a metadata.name selector does not change the labels of the request counter', () => {
   const t = new TestServers();
   const fieldSelector = { field: 'metadata.name', value: 'a' } as const;
   const secrets = { resource: 'secrets', namespace: 'default' } as const;
@@ -359,12 +359,12 @@ test('Requests are counted by their method and route, whatever name they select.
     'LIST secrets namespace',
     'WATCH secrets namespace',
   ]);
-  // This one alone looks at the selector.
+  // Only this metric takes its scope from the selector.
   const streamed = tallies.find(({ name }) => name === 'apiserver_watch_list_duration_seconds');
   assert.equal(streamed?.labels.scope, 'resource');
 });
 
-test('A lease that is gone cannot be renewed for a conflict, other objects are not found.', () => {
+test('updating a missing Lease returns 409, and a missing ConfigMap 404', () => {
   const t = new TestServers();
   const codes = (['leases', 'configmaps'] as const).map((resource) => {
     const object = t.object(resource, 'ns/gone');
