@@ -4,9 +4,9 @@ import { suite } from 'uvu';
 import { clusterScenario, freeCpu, workload } from '../../support/scenario.ts';
 import { open } from '../etcd/bed.ts';
 
-const test = suite('client: borrowed clients');
+const test = suite('client: mixed request types');
 
-/** Puts take 10 ms, reads nothing but the 2 ms to the only member and back. */
+/** Runs one client on one member. A read takes the 2 ms round trip, and a put 10 ms more. */
 function oneClient(share: number) {
   const scenario = clusterScenario({
     members: 1,
@@ -26,7 +26,7 @@ function oneClient(share: number) {
   return bed.end();
 }
 
-test('a client asks one thing at a time, and draws each time what', () => {
+test('a client sends one request at a time and picks its type at random', () => {
   // A quarter of the requests takes 2 ms, the others 12 ms: 9.5 ms on average.
   const o = oneClient(0.25);
   const [puts, gets] = [o.throughput('puts'), o.throughput('gets')];
@@ -34,7 +34,7 @@ test('a client asks one thing at a time, and draws each time what', () => {
   assert.ok(Math.abs(gets / (puts + gets) - 0.25) < 0.02, `${gets} of ${puts + gets}`);
 });
 
-test('a client that asks only for what was borrowed never asks for its own', () => {
+test('a client lent to another workload with share 1 sends none of its own requests', () => {
   const o = oneClient(1);
   assert.deepEqual(o.outcomes('puts'), {});
   assert.ok(o.outcomes('gets').ok > 0);

@@ -14,7 +14,7 @@ const CUT: Omit<FaultScenario, 'atNs' | 'forNs'> = {
   action: { kind: 'partition', groups: [['etcd/0'], ['client']], oneWay: false, mode: 'reset' },
 };
 
-/** One put at 3 s into a member whose sync takes 500 ms; its connection breaks 100 ms later. */
+/** Sends one put at 3 s to a member with a 500 ms fsync. The connection resets at 3.1 s. */
 function oneBrokenPut(retries: number) {
   const scenario = clusterScenario({
     members: 1,
@@ -37,19 +37,19 @@ function oneBrokenPut(retries: number) {
   return open(scenario).end();
 }
 
-test('a put whose connection breaks is lost to its client, if it does not try again', () => {
+test('without retries, a connection reset fails the put', () => {
   assert.deepEqual(oneBrokenPut(0).outcomes(), { reset: 1 });
 });
 
-test('an answer to an attempt that broke is no answer to the next one', () => {
-  // The first entry is applied at 3500 ms, when the second attempt is in the same member already:
-  // that one's sync begins then and ends at 4000 ms.
+test('the response to a failed attempt does not complete the retry', () => {
+  // The first attempt is applied at 3500 ms, when the retry has already reached the member. The
+  // retry's fsync then runs until 4000 ms.
   const o = oneBrokenPut(5);
   assert.deepEqual(o.outcomes(), { ok: 1 });
   assert.ok(o.latency().mean > 990, `${o.latency().mean} ms`);
 });
 
-test('a client dials again once the network lets it: after 1 s and 1.6 s, +-20 %', () => {
+test('a client redials after 1 s and then 1.6 s, with 20 % jitter', () => {
   // Refused from 3 s to 4.5 s. Dials: at once, then after 0.8..1.2 s (refused too), then after
   // 1.28..1.92 s more, so between 5.08 s and 6.12 s.
   const scenario = clusterScenario({
@@ -64,12 +64,12 @@ test('a client dials again once the network lets it: after 1 s and 1.6 s, +-20 %
   });
   const { refused, ok, reset } = open(scenario).end().outcomes();
   assert.ok(refused > 208 && refused < 312, `${refused} refused`);
-  // 800 arrivals; the last one or two are still under way.
+  // Of 800 requests, the last one or two are still in flight.
   assert.ok(refused + ok + (reset ?? 0) >= 797, `${ok} answered`);
 });
 
-test('more attempts than a byte counts are made, and no more than asked for', () => {
-  // Nobody is there: each attempt is refused at once, so only the back-off takes time.
+test('honors a retry limit above 255', () => {
+  // The member is down and refuses each attempt at once, so only the backoff takes time.
   const scenario = clusterScenario({
     members: 1,
     horizon: 3000,
