@@ -17,7 +17,7 @@ function configMap(c: FakeCluster, name: string) {
 
 const GET: ApiCall = { verb: 'get', resource: 'configmaps', path: 'd/a' };
 
-/** Calls at a time; the codes and times (ms) of the results. */
+/** Sends `n` GETs at once and logs the time (ms), code and reason of each result. */
 function calls(c: FakeCluster, o: Parameters<FakeCluster['clientOptions']>[1], n: number) {
   const client = c.library.client(c.clientOptions('test/0', o));
   const log: [number, number, string][] = [];
@@ -27,7 +27,7 @@ function calls(c: FakeCluster, o: Parameters<FakeCluster['clientOptions']>[1], n
   return { client, log };
 }
 
-test('a first call pays for TCP and TLS, and one round trip; the next for its round trip alone', () => {
+test('only the first call waits for the TCP and TLS handshakes', () => {
   const c = fakeCluster();
   c.store.preload([configMap(c, 'a')]);
   const { client, log } = calls(c, {}, 1);
@@ -51,14 +51,14 @@ test('a client waits for its token bucket, first in first out', () => {
   const c = fakeCluster();
   const { log } = calls(c, { qps: 10, burst: 3 }, 6);
   c.run(10 * S);
-  // Three at once, then one every 100 ms; the connection is there by then.
+  // A burst of three, then one call every 100 ms on the open connection.
   assert.deepEqual(
     log.map(([ms]) => ms),
     [3, 3, 3, 101, 201, 301],
   );
 });
 
-test('a bucket grants what a token bucket of that rate and burst does', () => {
+test('the rate limiter matches a reference token bucket', () => {
   const gaps = fc.array(fc.integer({ min: 0, max: 400 }), { minLength: 1, maxLength: 40 });
   fc.assert(
     fc.property(gaps, fc.integer({ min: 1, max: 5 }), (gapsMs, burst) => {
@@ -69,7 +69,7 @@ test('a bucket grants what a token bucket of that rate and burst does', () => {
         sent.push(c.sim.nowNs);
         return status(200, '');
       };
-      // The connection is there before.
+      // Open the connection first.
       client.call(GET, () => {});
       let atNs = 1000 * S;
       const expected: number[] = [];
@@ -77,7 +77,7 @@ test('a bucket grants what a token bucket of that rate and burst does', () => {
       let lastNs = 0;
       for (const gap of gapsMs) {
         atNs += gap * MS;
-        // The oracle refills step by step: 8 a second, at most `burst`, and owes what was reserved.
+        // The oracle adds 8 tokens per second up to `burst`. Reservations can make it negative.
         tokens = Math.min(burst, tokens + ((atNs - lastNs) * 8) / S) - 1;
         lastNs = atNs;
         expected.push(tokens >= 0 ? atNs : atNs + Math.ceil((-tokens * S) / 8 - 1e-3));
@@ -104,21 +104,21 @@ test('429 with Retry-After is tried ten more times, without jitter', () => {
   assert.deepEqual(log, [[10_013, 429, 'TooManyRequests']]);
 });
 
-test('the timeout of a client is for all tries of a call together', () => {
+test('the client timeout covers all attempts of a call', () => {
   for (const last of [status(429, 'TooManyRequests', 4), 'never'] as const) {
     const c = fakeCluster();
     c.endpoint.intercept = () =>
       c.endpoint.calls.length < 3 ? status(429, 'TooManyRequests', 4) : last;
     const { log } = calls(c, { timeoutNs: 10 * S }, 1);
     c.run(60 * S);
-    // Tries at 0, 4 and 8 s; at 10 s the third waits for its answer, or for the fourth.
+    // Attempts start at 0, 4 and 8 s. At 10 s the client is waiting for a response or to retry.
     assert.equal(c.endpoint.calls.length, 3);
     assert.deepEqual(log, [[10_000, 0, 'ClientTimeout']]);
     assert.equal(c.library.transport.openRequests, 0);
   }
 });
 
-test('a Retry-After beyond the timeout of its client is not waited for', () => {
+test('the client timeout interrupts a longer Retry-After', () => {
   const c = fakeCluster();
   c.endpoint.intercept = () => status(429, 'TooManyRequests', 8);
   const { log } = calls(c, { timeoutNs: 5 * S }, 1);
@@ -127,7 +127,7 @@ test('a Retry-After beyond the timeout of its client is not waited for', () => {
   assert.deepEqual(log, [[5000, 0, 'ClientTimeout']]);
 });
 
-test('an error without Retry-After is handed over at once', () => {
+test('an error without Retry-After is not retried', () => {
   const c = fakeCluster();
   c.endpoint.intercept = () => status(500, 'InternalError');
   const { log } = calls(c, {}, 1);
@@ -135,7 +135,7 @@ test('an error without Retry-After is handed over at once', () => {
   assert.deepEqual(log, [[3, 500, 'InternalError']]);
 });
 
-test('a call that is not answered ends with the timeout of its client; the connection stays', () => {
+test('a client timeout keeps the connection open', () => {
   const c = fakeCluster();
   let silent = true;
   c.endpoint.intercept = () => (silent ? 'never' : null);
@@ -152,7 +152,7 @@ test('a call that is not answered ends with the timeout of its client; the conne
   ]);
 });
 
-test('a late answer to a call that timed out is nobody’s', () => {
+test('ignores a response that arrives after the timeout', () => {
   const c = fakeCluster({ delayNs: 3 * S });
   const { log } = calls(c, { timeoutNs: S }, 1);
   c.run(60 * S);
@@ -171,12 +171,12 @@ test('a killed server resets connections: reads are tried again after 1 s, write
   c.run(60 * S);
   assert.deepEqual(log, [
     [50.5, 0, 'Reset'],
-    // Reset at 50.5, again at 1050.5: dial 2 ms, half a trip, 100 ms, half a trip.
+    // Reset at 50.5 ms, retry at 1050.5 ms: 2 ms to dial, 1 ms round trip, 100 ms in the server.
     [1153.5, 404, 'NotFound'],
   ]);
 });
 
-test('a server that does not listen refuses after one round trip, and every waiting call at once', () => {
+test('a refused connection fails all waiting calls after one round trip', () => {
   const c = fakeCluster();
   c.endpoint.crash();
   const { log } = calls(c, {}, 3);
@@ -198,7 +198,7 @@ test('clients of one transport share a connection until its streams are used up'
   assert.equal(new Set(c.endpoint.requests.map((r) => r.connection)).size, 3);
 });
 
-test('a stopped client is never answered; after restart it has a new connection and full bucket', () => {
+test('a client restart drops pending calls, reconnects and refills the token bucket', () => {
   const c = fakeCluster({ delayNs: 100 * MS });
   const { client, log } = calls(c, { qps: 1, burst: 2 }, 4);
   c.at(50 * MS, () => client.stop());
@@ -216,7 +216,7 @@ test('a stopped client is never answered; after restart it has a new connection 
   assert.equal(c.endpoint.calls.length, 4);
 });
 
-test('members of a population have buckets of their own and answer to one handler', () => {
+test('clients in a population have separate rate limits and one result handler', () => {
   const c = fakeCluster();
   const results: [number, number, number][] = [];
   const population = c.library.population({
@@ -242,7 +242,7 @@ test('members of a population have buckets of their own and answer to one handle
   );
 });
 
-test('an answer costs its component CPU, and waits while that is frozen', () => {
+test('handling a response costs CPU and waits while the process is paused', () => {
   const c = fakeCluster();
   const process = c.process('scheduler/0');
   const client = c.library.client(c.clientOptions('scheduler/0'), process);
@@ -252,7 +252,7 @@ test('an answer costs its component CPU, and waits while that is frozen', () => 
   c.at(1.5 * S, () => client.call(GET, () => log.push(c.sim.nowNs)));
   c.at(5 * S, () => process.resume());
   c.run(10 * S);
-  // 160 us and 10 ns for each of 200 bytes of a status.
+  // 160 us, plus 10 ns per byte of the 200-byte Status.
   const costNs = 160_000 + 10 * 200;
   assert.deepEqual(log, [3 * MS + costNs, 5 * S + costNs]);
 });

@@ -112,7 +112,7 @@ function until(c: Cluster, timeNs: number): void {
   while (!reached) c.sim.advance(1);
 }
 
-/** 20 writes a second: creates, changes and deletes of 40 names. */
+/** Sends 20 writes per second: creates, patches and deletes of 40 ConfigMaps. */
 function write(c: Cluster, untilNs: number): { done: number; failed: number } {
   const client = c.library.client(options('writer/0'));
   const counts = { done: 0, failed: 0 };
@@ -159,7 +159,7 @@ function views(c: Cluster, preloaded: boolean, name: string) {
 }
 
 for (const version of ['1.34', '1.36']) {
-  test(`informers of ${version} end with what is stored, though servers are killed and shut down`, () => {
+  test(`informers of ${version} converge despite server crashes and shutdowns`, () => {
     const c = cluster(version, `e2e ${version}`);
     c.preload(Array.from({ length: 50 }, (_, i) => configMap(c, `n${i}`)));
     c.start();
@@ -197,7 +197,7 @@ for (const version of ['1.34', '1.36']) {
   });
 }
 
-test('informers of a server whose machine stands still are with the other one within a minute', () => {
+test('informers fail over from a frozen API server host within 75 s', () => {
   const c = cluster('1.35', 'frozen');
   c.preload([configMap(c, 'n0')]);
   c.start();
@@ -210,13 +210,13 @@ test('informers of a server whose machine stands still are with the other one wi
   until(c, 60 * S);
   const stale = seen().filter((version) => version < newest() - 100);
   assert.ok(stale.length > 0 && stale.length < 8, `${seen()}`);
-  // 45 s until the ping has failed, then a dial to the other one, or first to the frozen one again.
+  // The ping fails after 45 s. The client may then dial the frozen server before the healthy one.
   until(c, 95 * S);
   for (const version of seen()) assert.ok(version > newest() - 20, `${seen()}`);
   assert.ok(counts.done > 500);
 });
 
-test('with nothing failing no write fails, and what informers are told is what was written', () => {
+test('without faults, no write fails and informers get one event per write', () => {
   const c = cluster('1.35', 'calm');
   c.preload([configMap(c, 'n0')]);
   c.start();

@@ -30,7 +30,7 @@ function informed(c: FakeCluster, labelSelector?: LabelSelector) {
   return { process, factory, informer, log, client };
 }
 
-/** Paths to versions of what the server had at each revision. */
+/** Records the server's ConfigMaps at each revision. */
 class History {
   readonly #views: { readonly revision: number; readonly view: Map<string, KubeObject> }[] = [];
 
@@ -107,7 +107,7 @@ function act(c: FakeCluster, { kind, name }: Step): void {
   }
 }
 
-test('an informer shows what the server had at its resourceVersion, and in the end all of it', () => {
+test('an informer matches the server state at its resourceVersion and catches up', () => {
   const versions = fc.constantFrom('1.34', '1.35');
   const steps = fc.array(step, { minLength: 1, maxLength: 60 });
   fc.assert(
@@ -136,7 +136,7 @@ test('an informer shows what the server had at its resourceVersion, and in the e
         act(c, s);
         history.note(c);
       }
-      // Longer than any back-off, cut and ping.
+      // Run for longer than any backoff, partition or ping timeout.
       for (let i = 0; i < 30; i++) {
         c.run(atNs + i * 10 * S);
         check();
@@ -153,7 +153,7 @@ test('an informer shows what the server had at its resourceVersion, and in the e
   );
 });
 
-test('handlers are told of what differs after a new list, and of nothing else', () => {
+test('after a relist, handlers are called only for changed objects', () => {
   const c = fakeCluster();
   const { factory, log } = informed(c);
   c.store.preload([configMap(c, 'kept'), configMap(c, 'gone'), configMap(c, 'changed')]);
@@ -181,7 +181,7 @@ test('handlers are told of what differs after a new list, and of nothing else', 
   ]);
 });
 
-test('410 makes it list again, not older than before; a refused watch is only watched again', () => {
+test('relists after a 410, but only rewatches after a refused connection', () => {
   const c = fakeCluster();
   const { factory } = informed(c);
   c.store.preload([configMap(c, 'a')]);
@@ -203,7 +203,7 @@ test('410 makes it list again, not older than before; a refused watch is only wa
   assert.deepEqual(kinds().slice(3), ['watch ', 'list notOlderThan', 'watch ']);
 });
 
-test('back-off doubles from 0.8 s to 30 s with up to as much jitter, and is forgotten', () => {
+test('backoff doubles from 0.8 s to 30 s with up to 100 % jitter', () => {
   const c = fakeCluster();
   const { factory } = informed(c);
   const times: number[] = [];
@@ -222,7 +222,7 @@ test('back-off doubles from 0.8 s to 30 s with up to as much jitter, and is forg
   assert.ok(times.length >= 9);
 });
 
-test('a streamed list brings what a list does, and goes on as a watch', () => {
+test('a WatchList syncs the informer and continues as a watch', () => {
   const c = fakeCluster({ version: '1.35' });
   const { factory, informer } = informed(c);
   c.store.preload([configMap(c, 'a'), configMap(c, 'b')]);
@@ -270,7 +270,7 @@ test('watches end at the server after 5 to 10 minutes, and are opened again at o
   assert.ok(Math.abs(mean - 450) < 4 * (300 / Math.sqrt(12 * 51)), `${mean}`);
 });
 
-test('a watch begins where the last bookmark of the one before was', () => {
+test('a watch resumes from the last bookmark', () => {
   const c = fakeCluster();
   const { factory, informer } = informed(c);
   factory.start(false);
@@ -285,7 +285,7 @@ test('a watch begins where the last bookmark of the one before was', () => {
   assert.equal(versions().at(-1), 2);
 });
 
-test('watches that are opened anew together are charged and counted one by one', () => {
+test('an informer that represents 900 clients can reopen watches in batches of 20', () => {
   const c = fakeCluster();
   const client = c.library.client(c.clientOptions('kubelet/0', { qps: 1, burst: 1 }));
   const factory = c.library.informers(client, null);
@@ -297,7 +297,7 @@ test('watches that are opened anew together are charged and counted one by one',
   assert.ok(Math.abs(members.length - 100) < 10, `${members.length}`);
 });
 
-test('members of a cohort watch anew each at its own time, never all at once', () => {
+test('an informer that represents 900 clients reopens watches one at a time', () => {
   const c = fakeCluster();
   const client = c.library.client(c.clientOptions('kube-proxy/0', { qps: 1, burst: 1 }));
   const factory = c.library.informers(client, null);
@@ -307,12 +307,12 @@ test('members of a cohort watch anew each at its own time, never all at once', (
   const members = c.endpoint.calls.map((call) => call.members);
   assert.equal(members[0], 900);
   assert.ok(members.slice(1).every((count) => count === 1));
-  // 900 watches of 450 s on average: 2 a second, evenly but for the draw.
+  // 900 watches that last 450 s on average give about 2 reopens per second.
   assert.ok(Math.abs(members.length - 2000) < 40, `${members.length}`);
   assert.equal(c.endpoint.watches.size, 1);
 });
 
-test('one that starts preloaded is synced at once, charges nobody, and misses nothing', () => {
+test('a preloaded informer syncs at once, uses no CPU and misses no event', () => {
   const c = fakeCluster();
   const { factory, informer, process } = informed(c);
   c.store.preload([configMap(c, 'a')]);
@@ -326,7 +326,7 @@ test('one that starts preloaded is synced at once, charges nobody, and misses no
   assert.equal(c.endpoint.requests[0].preloaded, false, 'it is an ordinary watch by now');
 });
 
-test('decoding is one job after another: events wait for the cores of their component', () => {
+test('an informer decodes events serially on the CPU of its process', () => {
   const overrides = {
     'clientGo.eventNs': 60_000,
     'clientGo.handlerNs': 5_000,
@@ -351,7 +351,7 @@ test('decoding is one job after another: events wait for the cores of their comp
   assert.equal(done[99], S + 0.5 * MS + 100 * eventNs);
 });
 
-test('an index follows its objects', () => {
+test('an index reflects updates and deletes', () => {
   const c = fakeCluster();
   const { factory, informer } = informed(c);
   informer.addIndex('color', (o) => o.meta.labels.color ?? '');
@@ -374,7 +374,7 @@ test('an index follows its objects', () => {
   assert.deepEqual([names('red'), names('blue'), names('green')], [['a'], ['b'], []]);
 });
 
-test('after a crash of its process it begins with nothing, and syncs again', () => {
+test('an informer is empty after a process crash and syncs again', () => {
   const c = fakeCluster();
   const { factory, informer, process, log } = informed(c);
   c.store.preload([configMap(c, 'a')]);
@@ -391,7 +391,7 @@ test('after a crash of its process it begins with nothing, and syncs again', () 
   assert.deepEqual(log, ['add a', 'add a']);
 });
 
-test('lists are read in pages of 500 after the server has forgotten the version', () => {
+test('lists in pages of 500 after a 410', () => {
   const c = fakeCluster();
   const { factory, informer } = informed(c);
   c.store.preload(Array.from({ length: 1200 }, (_, i) => configMap(c, `n${i}`)));
@@ -413,7 +413,7 @@ test('lists are read in pages of 500 after the server has forgotten the version'
   );
 });
 
-test('a version that the server has not reached yet is as good as one that it has forgotten', () => {
+test('falls back to a consistent list after ResourceVersionTooLarge', () => {
   const c = fakeCluster();
   const { factory, informer } = informed(c);
   c.store.preload([configMap(c, 'a')]);

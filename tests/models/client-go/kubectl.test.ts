@@ -27,7 +27,7 @@ function object(c: FakeCluster, resource: ResourceName, meta: MetaOptions): Kube
   return { resource, meta: metaOf(c.uids, 0, meta), bytes: 1000, resourceVersion: 0 };
 }
 
-/** The spec of a pod that needs nothing; graceful deletion takes no time here. */
+/** A pod spec with no resource requests and no grace period. */
 const SPEC = { terminationGraceNs: 0, requests: NO_RESOURCES } as unknown as PodSpec;
 
 function pod(c: FakeCluster, name: string, nodeName: string, owner?: OwnerReference): Pod {
@@ -81,7 +81,7 @@ test('get lists consistently in chunks of 500', () => {
   assert.equal(outcome.bytes, 1001 * 5000 + 3 * 200);
 });
 
-test('get all lists ten resources of the namespace; names are got', () => {
+test('get all lists ten resources, and get with a name sends a GET', () => {
   const c = fakeCluster();
   assert.equal(run(c, 'get all -n web').calls.length, 10);
   assert.deepEqual(run(c, 'get po/a -n web').calls, ['get pods web/a']);
@@ -113,7 +113,7 @@ test('describe gets each object, and lists the events of its namespace', () => {
   ]);
 });
 
-test('drain cordons, evicts what no DaemonSet owns, asks again while a budget forbids it, and waits', () => {
+test('drain cordons, skips DaemonSet pods and retries evictions that a PDB blocks', () => {
   const c = fakeCluster();
   const node = {
     ...object(c, 'nodes', { name: 'n' }),
@@ -169,7 +169,7 @@ test('drain cordons, evicts what no DaemonSet owns, asks again while a budget fo
   );
 });
 
-test('drain evicts nothing where no flag speaks for pods of DaemonSets, or without a controller', () => {
+test('drain evicts nothing if it needs --force or --ignore-daemonsets and lacks it', () => {
   const daemon = {
     resource: 'daemonsets' as const,
     path: 'default/ds',
@@ -230,7 +230,7 @@ test('delete waits until the object is gone', () => {
   ]);
 });
 
-test('--raw asks for what its path says', () => {
+test('--raw derives the request from the URL path', () => {
   const c = fakeCluster();
   assert.deepEqual(run(c, 'get --raw /readyz').calls, ['get namespaces/healthz']);
   assert.deepEqual(run(c, 'get --raw /api/v1/pods?resourceVersion=0&limit=7').calls, ['list pods']);
@@ -249,7 +249,7 @@ test('cluster-info dump reads every pod’s log', () => {
   assert.equal(calls.filter((call) => call.startsWith('get pods/log')).length, 2);
 });
 
-test('a command with a mistake is told what is wrong', () => {
+test('explains why a command is invalid', () => {
   const problem = (command: string) => kubectlProblem(command.split(' '));
   assert.equal(problem('kubectl get pods -A'), null);
   assert.equal(problem('get deploy,rs -n x'), null);
@@ -271,7 +271,7 @@ test('get asks for a Table, or for JSON where it prints whole objects', () => {
   assert.equal(encodingOf('get --raw /api/v1/pods'), 'json');
 });
 
-/** A node with pods that take for ever to go. */
+/** Creates a node whose pods take an hour to terminate. */
 function withLastingPods(unschedulable: boolean, ...names: string[]): FakeCluster {
   const c = fakeCluster();
   const spec = { unschedulable, taints: [], podCIDR: '', providerID: '' };
@@ -284,7 +284,7 @@ function withLastingPods(unschedulable: boolean, ...names: string[]): FakeCluste
   return c;
 }
 
-test('a node that is cordoned is not patched again, and a drain goes on where the patch fails', () => {
+test('cordon skips a cordoned node, and drain continues if the cordon patch fails', () => {
   assert.deepEqual(run(withLastingPods(true), 'cordon n').calls, ['get nodes n']);
   assert.deepEqual(run(withLastingPods(true), 'drain m').calls, ['get nodes m']);
   const c = withLastingPods(false);
@@ -292,7 +292,7 @@ test('a node that is cordoned is not patched again, and a drain goes on where th
   assert.deepEqual(run(c, 'drain n').calls, ['get nodes n', 'patch nodes n', 'list pods']);
 });
 
-test('drain looks for every evicted pod each second, and for a refused one, until its timeout', () => {
+test('drain polls evicted pods and retries rejected evictions until its timeout', () => {
   const c = withLastingPods(true, 'a', 'b', 'c');
   c.endpoint.intercept = ({ call }) =>
     call.subresource === 'eviction' && call.path === 'default/c' ? status(429, '') : null;
@@ -303,7 +303,7 @@ test('drain looks for every evicted pod each second, and for a refused one, unti
     [12, 12, 2],
   );
   assert.equal(count('create pods/eviction default/c'), 3);
-  // It says which are left.
+  // kubectl lists the remaining pods to report them.
   assert.equal(calls.at(-1), 'list pods');
 });
 

@@ -20,7 +20,7 @@ interface Candidate {
   readonly elector: LeaderElector;
   readonly name: string;
   crash(): void;
-  /** It ends, and is not started again. */
+  /** Stops the process without a restart. */
   remove(): void;
 }
 
@@ -77,7 +77,7 @@ test('a leader writes every 2 s, a standby reads every 2 to 4.4 s', () => {
   assert.ok(Math.abs(verbs('get') - 312) < 4 * spread, `${verbs('get')}`);
 });
 
-test('after a crash a standby takes the lock as late as the published arithmetic says', () => {
+test('mean failover time matches a Monte Carlo estimate of the algorithm', () => {
   // Monte Carlo of the algorithm: mean 17.4 s from the crash with one standby, 15.9 s with four.
   const takeovers = (standbys: number, o: Partial<typeof ELECTION> = {}) => {
     const times: number[] = [];
@@ -96,7 +96,7 @@ test('after a crash a standby takes the lock as late as the published arithmetic
     return times.reduce((a, b) => a + b, 0) / times.length;
   };
   const one = takeovers(1);
-  // Standard deviation of one about 1.4 s, of the mean of 60 about 0.18 s.
+  // The standard deviation is about 1.4 s for one run and 0.18 s for the mean of 60.
   assert.ok(Math.abs(one - 17.4) < 4 * 0.18, `${one}`);
   const four = takeovers(4);
   assert.ok(Math.abs(four - 15.9) < 4 * 0.15, `${four}`);
@@ -120,7 +120,7 @@ test('a leader that cannot write for 10 s stops, exits, and comes back as a cand
   assert.match(log[2], /^(8[7-9]|9[0-4])\.\d kcm\/0 leads$/);
 });
 
-test('calls of 5 s that hang are given up, and two fit into a deadline', () => {
+test('hung Lease calls time out after 5 s and are retried until the renew deadline', () => {
   const c = fakeCluster({ hosts: HOSTS });
   const { log } = candidates(c, 1);
   let hanging = 0;
@@ -135,7 +135,7 @@ test('calls of 5 s that hang are given up, and two fit into a deadline', () => {
   assert.ok(hanging >= 2 && hanging <= 4, `${hanging}`);
 });
 
-test('one that releases its lock tries that after the deadline too, and leads so long', () => {
+test('after the renew deadline, a leader stops only when its release attempt ends', () => {
   const run = (hangsUntilS: number) => {
     const c = fakeCluster({ hosts: HOSTS });
     const { log } = candidates(c, 1, { ...ELECTION, releaseOnExit: true });
@@ -148,7 +148,7 @@ test('one that releases its lock tries that after the deadline too, and leads so
   assert.deepEqual(run(69), ['70.0 kcm/0 stops', '']);
 });
 
-test('clocks that are apart by hours change nothing, for nobody compares them', () => {
+test('clock offsets do not affect the election', () => {
   const c = fakeCluster({
     hosts: HOSTS,
     clocks: { 'cp-1': { shape: 'linear', offsetNs: 3600 * S }, 'cp-2': { offsetNs: -3600 * S } },
@@ -159,8 +159,8 @@ test('clocks that are apart by hours change nothing, for nobody compares them', 
 });
 
 test('a standby whose clock runs twice as fast as the leader’s takes a lock that is held', () => {
-  // Writes every 4 s of true time by the slow clock... a fast observer allows 7.5 s: no takeover.
-  // With a leader held up to its deadline by a slow API, the fast one is too early.
+  // The standby's fast clock expires the 15 s lease after 7.5 s. Renewals fail for 9.5 s, so the
+  // standby takes over before the leader reaches its renew deadline.
   const c = fakeCluster({
     hosts: HOSTS,
     clocks: { 'cp-1': { shape: 'linear', driftPpm: 1_000_000 } },
@@ -189,7 +189,7 @@ test('a standby whose clock runs twice as fast as the leader’s takes a lock th
   assert.ok(stopped > log.indexOf(taken), 'both led for a time');
 });
 
-test('a leader that stood still resumes next to the new one until its deadline', () => {
+test('a resumed leader overlaps with the new leader until its renew deadline', () => {
   const c = fakeCluster({ hosts: HOSTS });
   const { log } = candidates(c, 2);
   const host = c.hosts.get('cp-0')!;
@@ -211,7 +211,7 @@ test('a leader that stood still resumes next to the new one until its deadline',
   assert.equal(lease(c).transitions, 1);
 });
 
-test('of candidates that begin together exactly one leads', () => {
+test('exactly one of several simultaneous candidates becomes leader', () => {
   for (let run = 0; run < 20; run++) {
     const c = fakeCluster({ hosts: HOSTS, seed: `${run}` });
     const leaders: string[] = [];
@@ -235,7 +235,7 @@ test('of candidates that begin together exactly one leads', () => {
   }
 });
 
-test('who has taken the lock renews it at once, and then every 2 s', () => {
+test('a new leader renews the Lease at once and then every 2 s', () => {
   const c = fakeCluster({ hosts: HOSTS });
   const { all, log } = candidates(c, 2);
   all[0].remove();
@@ -248,7 +248,7 @@ test('who has taken the lock renews it at once, and then every 2 s', () => {
   assert.deepEqual([verbsUntil(1.9), verbsUntil(2.1)], [['update'], ['update', 'update']]);
 });
 
-test('a standby judges the lease by the time before its GET, however late the answer', () => {
+test('a standby checks Lease expiry against the time when it sent the GET', () => {
   // Answers take 4 s. The first GET leaves at 0 s, when the lease of 3 s is still valid.
   const c = fakeCluster({ hosts: HOSTS, delayNs: 4 * S });
   const { all } = candidates(c, 2, { ...ELECTION, leaseDurationNs: 3 * S });
@@ -260,14 +260,14 @@ test('a standby judges the lease by the time before its GET, however late the an
   );
 });
 
-test('without an election everyone leads', () => {
+test('every replica leads when leader election is disabled', () => {
   const c = fakeCluster({ hosts: HOSTS });
   const { log } = candidates(c, 2, { ...ELECTION, enabled: false });
   assert.deepEqual(log, ['0.0 kcm/0 leads', '0.0 kcm/1 leads']);
 });
 
-test('a lock is released alike at an orderly end and after the deadline: from 1.34 read first', () => {
-  // Writes are at 58 and 60 s; those of the second kind fail until the deadline at 70 s.
+test('from 1.34, a release reads the Lease first, on shutdown and after the deadline', () => {
+  // Renewals run at 58 and 60 s. Unless `isOrderly`, they fail from 60 s to the deadline at 70 s.
   const verbs = (version: string, isOrderly: boolean) => {
     const c = fakeCluster({ hosts: HOSTS, version });
     const { all } = candidates(c, 1, { ...ELECTION, releaseOnExit: true });

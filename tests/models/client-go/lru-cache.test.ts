@@ -12,7 +12,7 @@ const step = fc.record({
   key: fc.nat(7),
 });
 
-test('it keeps the keys that were put last, whatever was deleted in between', () => {
+test('keeps the most recently put keys across deletes and clears', () => {
   const property = fc.property(fc.array(step, { maxLength: 200, size: 'max' }), (steps) => {
     const cache = new LruCache<number, number>(SIZE_MAX);
     let list: [number, number][] = [];

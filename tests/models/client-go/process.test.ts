@@ -17,7 +17,7 @@ function supervised(c: FakeCluster, supervisor: 'kubelet' | 'systemd'): Componen
   });
 }
 
-test('a loop never has more than one core, however many there are', () => {
+test('a serial loop uses at most one core', () => {
   const c = fakeCluster();
   const process = c.process('manager/0');
   const loop = new SerialLoop(c.sim, process, 'loop');
@@ -27,7 +27,7 @@ test('a loop never has more than one core, however many there are', () => {
   assert.deepEqual(done, [10, 20, 30, 40, 50]);
 });
 
-test('jobs of a process run side by side', () => {
+test('jobs of a process run in parallel', () => {
   const c = fakeCluster();
   const process = c.process('manager/0');
   const done: number[] = [];
@@ -37,7 +37,7 @@ test('jobs of a process run side by side', () => {
   assert.deepEqual(done, [10, 10, 10, 10, 10]);
 });
 
-test('a crash forgets jobs, loops and generators; the first restart is at once', () => {
+test('a crash drops pending work, and the first restart has no backoff', () => {
   const c = fakeCluster();
   const process = supervised(c, 'kubelet');
   const loop = new SerialLoop(c.sim, process, 'loop');
@@ -57,11 +57,11 @@ test('a crash forgets jobs, loops and generators; the first restart is at once',
   });
   c.at(5 * MS, () => process.crash());
   c.run(10 * S);
-  // The kubelet sees it within 1 s, the container needs 0.3 s to start, and the process 1 s.
+  // The kubelet notices the crash within 1 s. The container starts in 0.3 s, the process in 1 s.
   assert.deepEqual(log, ['0.005 killed', '1.798878433 start', '1.808878433 loop']);
 });
 
-test('the kubelet waits 10 s x 2 up to 5 min between restarts, and forgets that after 10 min', () => {
+test('restart backoff doubles from 10 s to 5 min and resets after a long run', () => {
   const c = fakeCluster();
   const process = supervised(c, 'kubelet');
   const waits: number[] = [];
@@ -76,7 +76,7 @@ test('the kubelet waits 10 s x 2 up to 5 min between restarts, and forgets that 
   };
   end();
   c.run(3600 * S);
-  // The sync that finds it over is late by a tick, and by half of its last wait: 60 s at most.
+  // The pod sync after the backoff is late by up to 1 s plus half its last wait (at most 60 s).
   [0, 10, 20, 40, 80, 160, 300, 300].forEach((backoffS, i) => {
     const lateS = waits[i] - backoffS;
     assert.ok(lateS > 0 && lateS < 1 + Math.min(backoffS, 60) / 2, String(waits));
@@ -86,7 +86,7 @@ test('the kubelet waits 10 s x 2 up to 5 min between restarts, and forgets that 
   assert.ok(waits[8] < 1, String(waits));
 });
 
-test('constants of the kubelet hold for static pods too: a back-off of 1 s at most', () => {
+test('kubelet crash backoff overrides also apply to static pods', () => {
   const c = fakeCluster({
     version: '1.35',
     overrides: { 'kubelet.crashBackoffNs': S, 'kubelet.crashBackoffMaxNs': S },
@@ -99,11 +99,11 @@ test('constants of the kubelet hold for static pods too: a back-off of 1 s at mo
   });
   process.exit('error');
   c.run(60 * S);
-  // Each life: 1.3 s to start, and 1 to 3.5 s until the sync. With the defaults there are three.
+  // Each cycle takes 1.3 s to start and 1 to 3.5 s until the pod sync. The defaults give 3 starts.
   assert.ok(starts >= 12 && starts <= 26, `${starts}`);
 });
 
-test('systemd starts it again after its RestartSec of 5 s', () => {
+test('systemd restarts a process after a RestartSec of 5 s', () => {
   const c = fakeCluster();
   const process = supervised(c, 'systemd');
   let startedNs = 0;
@@ -115,7 +115,7 @@ test('systemd starts it again after its RestartSec of 5 s', () => {
   assert.equal(startedNs, 7 * S);
 });
 
-test('one that uses more memory than its limit is killed, and begins with none', () => {
+test('a process over its memory limit is OOM-killed and restarts with no memory in use', () => {
   const c = fakeCluster();
   const process = supervised(c, 'kubelet');
   let reason = '';
@@ -132,7 +132,7 @@ test('one that uses more memory than its limit is killed, and begins with none',
   assert.ok(process.isRunning);
 });
 
-test('a host that loses its power takes the process with it, and starts it when it boots', () => {
+test('a process stops when its host loses power and starts when the host boots', () => {
   const c = fakeCluster();
   const process = supervised(c, 'kubelet');
   const host = c.hosts.get('control-plane')!;
@@ -148,7 +148,7 @@ test('a host that loses its power takes the process with it, and starts it when 
   assert.equal(startedNs, 61 * S);
 });
 
-test('a frozen process does later what fell due meanwhile', () => {
+test('a paused process runs overdue timers when it resumes', () => {
   const c = fakeCluster();
   const process = c.process('manager/0');
   const log: number[] = [];
@@ -166,7 +166,7 @@ test('a frozen process does later what fell due meanwhile', () => {
   assert.deepEqual(log, [1, 10, 11]);
 });
 
-test('a paused host holds its processes up as well', () => {
+test('pausing a host pauses its processes', () => {
   const c = fakeCluster();
   const process = c.process('manager/0');
   const host = c.hosts.get('control-plane')!;
@@ -187,7 +187,7 @@ test('a paused host holds its processes up as well', () => {
   assert.deepEqual(log, [5, 8.5]);
 });
 
-test('a process that is stopped stays so until it is started', () => {
+test('a stopped process does not restart by itself', () => {
   const c = fakeCluster();
   const process = supervised(c, 'systemd');
   process.stop();
@@ -198,7 +198,7 @@ test('a process that is stopped stays so until it is started', () => {
   assert.equal(process.state, 'running');
 });
 
-test('one that hangs is killed when its liveness probe has failed, and 30 s of grace are over', () => {
+test('a hung process is killed 30 s after its liveness probe fails', () => {
   const c = fakeCluster();
   const liveness = {
     initialDelayNs: 0,
@@ -216,7 +216,7 @@ test('one that hangs is killed when its liveness probe has failed, and 30 s of g
   });
   const stops: string[] = [];
   process.onStop((reason) => stops.push(`${c.sim.nowNs >= 155 * S} ${reason}`));
-  // Probes within 10 s, and 10 and 20 s later; the last ends after 5 s.
+  // Three probes run 10 s apart, the first within 10 s. The last times out after 5 s.
   c.at(100 * S, () => process.pause());
   c.at(165 * S, () => assert.deepEqual(stops, ['true probe failed']));
   c.run(170 * S);

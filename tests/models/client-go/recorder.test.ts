@@ -19,7 +19,7 @@ function recording(c: FakeCluster, timeoutNs = Infinity) {
   return { recorder, objects, events: () => c.store.all<EventRecord>('events') };
 }
 
-test('what repeats is counted in the event that is there', () => {
+test('a repeated Event increments the count of the existing one', () => {
   const c = fakeCluster();
   const { recorder, objects, events } = recording(c);
   for (let i = 0; i < 5; i++) recorder.record(objects[0], 'FailedScheduling');
@@ -36,7 +36,7 @@ test('what repeats is counted in the event that is there', () => {
   );
 });
 
-test('forgetting an object leaves what is known of others, whose uid may begin like its own', () => {
+test('forgetting an object does not affect objects with the same UID prefix', () => {
   const c = fakeCluster();
   const { recorder, objects, events } = recording(c);
   const both = [objects[0], objects.find(({ meta }) => meta.uid === 10 * objects[0].meta.uid)!];
@@ -50,7 +50,7 @@ test('forgetting an object leaves what is known of others, whose uid may begin l
   );
 });
 
-test('the tenth different message within ten minutes and all after it are one event', () => {
+test('aggregates similar Events from the tenth distinct message on', () => {
   const c = fakeCluster();
   const { recorder, objects, events } = recording(c);
   for (let i = 0; i < 20; i++) recorder.record(objects[0], 'Failed', `message ${i}`);
@@ -61,7 +61,7 @@ test('the tenth different message within ten minutes and all after it are one ev
   );
 });
 
-test('from 1.32 warnings have a budget beside that of normal events', () => {
+test('from 1.32, the spam filter limits Warning and Normal Events separately', () => {
   const counts = (version: string) => {
     const c = fakeCluster({ version });
     const { recorder, objects, events } = recording(c);
@@ -75,7 +75,7 @@ test('from 1.32 warnings have a budget beside that of normal events', () => {
   assert.deepEqual(counts('1.32'), [20, 20, 5, 5]);
 });
 
-test('an object has a budget of 25 events, then one every 5 minutes', () => {
+test('the spam filter allows 25 Events per object, then one every 5 minutes', () => {
   const c = fakeCluster();
   const { recorder, objects, events } = recording(c);
   const total = () => events().reduce((sum, e) => sum + e.count, 0);
@@ -86,12 +86,12 @@ test('an object has a budget of 25 events, then one every 5 minutes', () => {
   c.run(301 * S);
   for (let i = 0; i < 40; i++) recorder.record(objects[0], 'BackOff');
   c.run(302 * S);
-  // One more is sent, and it counts the 15 that were not.
+  // One more Event is sent, and its count includes the 15 that were filtered.
   assert.equal(c.endpoint.calls.length, 27);
   assert.equal(total(), 26 + 15 + 1);
 });
 
-test('beyond 1000 that wait events are lost', () => {
+test('drops Events when 1000 are queued', () => {
   const c = fakeCluster();
   const { recorder, objects, events } = recording(c);
   for (const object of objects) recorder.record(object, 'Created');
@@ -99,7 +99,7 @@ test('beyond 1000 that wait events are lost', () => {
   assert.equal(events().length, 1000);
 });
 
-test('where nobody answers it is tried 12 times, 10 s apart, the first pause shorter', () => {
+test('tries an Event that times out 12 times, at most 10 s apart', () => {
   const c = fakeCluster();
   const { recorder, objects } = recording(c, S);
   const times: number[] = [];
@@ -115,7 +115,7 @@ test('where nobody answers it is tried 12 times, 10 s apart, the first pause sho
   for (let i = 2; i < 12; i++) assert.ok(Math.abs(times[i] - times[i - 1] - 11) < 0.01);
 });
 
-test('a refusal is final', () => {
+test('does not retry after a 403', () => {
   const c = fakeCluster();
   const { recorder, objects } = recording(c);
   c.endpoint.intercept = () => status(403, 'NamespaceTerminating');
@@ -124,7 +124,7 @@ test('a refusal is final', () => {
   assert.equal(c.endpoint.calls.length, 1);
 });
 
-test('an event that has expired is created anew', () => {
+test('recreates an expired Event', () => {
   const c = fakeCluster();
   const { recorder, objects, events } = recording(c);
   recorder.record(objects[0], 'Created');
@@ -138,7 +138,7 @@ test('an event that has expired is created anew', () => {
   );
 });
 
-test('an error of the server is final too, and holds up no event behind it', () => {
+test('a 500 is not retried and does not delay later Events', () => {
   const c = fakeCluster();
   const { recorder, objects } = recording(c);
   c.endpoint.intercept = () => status(500, 'InternalError');
@@ -149,7 +149,7 @@ test('an error of the server is final too, and holds up no event behind it', () 
   assert.equal(c.endpoint.calls.length, 3);
 });
 
-test('events beyond their budget wait in the queue like others, and crowd these out', () => {
+test('Events that the spam filter will drop still fill the queue', () => {
   const c = fakeCluster();
   const { recorder, objects, events } = recording(c);
   for (let i = 0; i < 1000; i++) recorder.record(objects[0], 'BackOff');
@@ -161,7 +161,7 @@ test('events beyond their budget wait in the queue like others, and crowd these 
   );
 });
 
-test('a budget is judged when an event has its turn, and so grows while it waits', () => {
+test('the spam filter applies when an Event leaves the queue', () => {
   const c = fakeCluster();
   const { recorder, objects } = recording(c, 601 * S);
   for (let i = 0; i < 25; i++) recorder.record(objects[0], 'BackOff');
@@ -170,7 +170,7 @@ test('a budget is judged when an event has its turn, and so grows while it waits
   recorder.record(objects[1], 'Created');
   for (let i = 0; i < 5; i++) recorder.record(objects[0], 'BackOff');
   c.run(700 * S);
-  // Two tries of the one that hung, and two of the five: ten minutes have passed.
+  // Two attempts for the Event that hung. Ten minutes refill tokens for two of the five others.
   assert.equal(c.endpoint.calls.length, 25 + 2 + 2);
 });
 

@@ -3,7 +3,7 @@ import { suite } from 'uvu';
 import { type FakeCluster, fakeCluster } from '../../support/fake-cluster.ts';
 import { status } from '../../support/fake-store.ts';
 
-const test = suite('what reflectors ask for');
+const test = suite('reflector requests');
 const MS = 1e6;
 const S = 1e9;
 
@@ -60,7 +60,7 @@ test('a streamed list that fails is replaced at once by a plain one, but not aft
   assert.deepEqual(after(429, 'TooManyRequests'), []);
 });
 
-test('a list of a version that the server lacks is followed at once by the newest, whole', () => {
+test('a list of an expired version is retried at once as an unpaged consistent list', () => {
   for (const version of ['1.34', '1.35']) {
     const c = fakeCluster({ version });
     start(c);
@@ -73,7 +73,7 @@ test('a list of a version that the server lacks is followed at once by the newes
     const before = c.endpoint.calls.length;
     c.endpoint.endWatches();
     c.run(4 * S);
-    // The watch, after the back-off the list, and one round trip later the next.
+    // The calls are the watch, a list after the backoff, and another list one round trip later.
     const [, refused, next] = c.endpoint.calls.slice(before);
     assert.equal(refused.consistency, 'notOlderThan');
     assert.deepEqual([next?.consistency, next?.limit], ['consistent', undefined]);
@@ -87,7 +87,7 @@ test('the first streamed list names no version, so it is a consistent read', () 
   assert.deepEqual(callsAtOnce(c), ['watch consistent']);
 });
 
-test('a watch that is reset before its answer is asked for again after 1 s, without a list', () => {
+test('a watch that is reset before it opens is retried after 1 s without a list', () => {
   const c = fakeCluster();
   c.endpoint.intercept = (r) => (r.call.verb === 'watch' ? 'never' : null);
   start(c);
@@ -99,8 +99,8 @@ test('a watch that is reset before its answer is asked for again after 1 s, with
   assert.equal(c.endpoint.calls.length, 3);
 });
 
-// Handshakes are given up at 10, 21, ... 65 s; dials into a black hole at 30 and 61 s.
-test('a watch whose dial times out is asked for again after 1 s, without a back-off', () => {
+// TLS handshakes time out at 10, 21, ... 65 s. Blackholed dials time out at 30 and 61 s.
+test('a watch whose dial times out is retried after 1 s without backoff', () => {
   const arrivesS = (outage: (c: FakeCluster) => () => void, endNs: number) => {
     const c = fakeCluster({ version: '1.35' });
     let arrivedNs = 0;
@@ -125,9 +125,9 @@ test('a watch whose dial times out is asked for again after 1 s, without a back-
   assert.deepEqual([arrivesS(frozen, 65.5 * S), arrivesS(cutOff, 61.5 * S)], [66, 62]);
 });
 
-// Pauses are 0.8 s x 2 to 30 s, and up to twice that: only the first of a series is below 1.6 s.
-// A series ends at the first failure after its 120 s, so within 180 s; four more begin in 600 s.
-test('from 1.36 the back-off begins anew every two minutes, though nothing has gone well', () => {
+// Backoff doubles from 0.8 s to 30 s with up to 100 % jitter, so only the first delay is below 1.6
+// s. It resets at the first failure after 120 s (within 180 s), four times in 600 s.
+test('from 1.36, backoff resets every two minutes even without a success', () => {
   const series = (version: string) => {
     const c = fakeCluster({ version });
     const times: number[] = [];

@@ -35,16 +35,16 @@ function recording(o: Partial<ClientOptions> = {}, objectCount = 20) {
   return { c, process, recorder, objects, log, recordAt, counts, dropped };
 }
 
-test('a series is a POST, a PATCH, and a last one by the sweep that finds it 6 minutes old', () => {
+test('an Event series sends a POST, a PATCH, and a final PATCH after 6 idle minutes', () => {
   const { c, log, recordAt, counts } = recording();
   recordAt([1, 2, 3, 4, 5, 800]);
   c.run(3600 * S);
-  // At 360 s the last is 355 s old.
+  // The cleanup at 360 s skips the series, because its last Event is only 355 s old.
   assert.deepEqual(log, ['create 1', 'patch 2', 'patch 720', 'create 800']);
   assert.deepEqual(counts(), [5, 1]);
 });
 
-test('a series that goes on is refreshed every 30 minutes', () => {
+test('an active Event series is refreshed every 30 minutes', () => {
   const { c, log, recordAt, counts } = recording();
   recordAt(Array.from({ length: 13 }, (_, i) => 1 + 300 * i));
   c.run(3700 * S);
@@ -52,7 +52,7 @@ test('a series that goes on is refreshed every 30 minutes', () => {
   assert.deepEqual(counts(), [12]);
 });
 
-test('another version of the object begins another event, and a single one is forgotten', () => {
+test('creates a new Event for a new object version or after the old Event is forgotten', () => {
   const { c, log, objects, recordAt } = recording();
   recordAt([1, 721]);
   recordAt([2], { ...objects[0], resourceVersion: 2 });
@@ -60,7 +60,7 @@ test('another version of the object begins another event, and a single one is fo
   assert.deepEqual(log, ['create 1', 'create 2', 'create 721']);
 });
 
-test('new events wait for a sweep, which patches one series after another', () => {
+test('new Events wait while the cleanup patches finished series', () => {
   const { c, log, objects, recordAt } = recording({ qps: 1 });
   for (const object of objects.slice(0, 3)) recordAt([1, 10], object);
   recordAt([720.5], objects[3]);
@@ -68,7 +68,7 @@ test('new events wait for a sweep, which patches one series after another', () =
   assert.deepEqual(log.slice(6), ['patch 720', 'patch 721', 'patch 722', 'create 723']);
 });
 
-test('a series whose event is gone creates it with its count', () => {
+test('a series recreates its deleted Event with the current count', () => {
   const { c, log, recordAt, counts } = recording();
   recordAt([1, 3]);
   c.run(2 * S);
@@ -79,7 +79,7 @@ test('a series whose event is gone creates it with its count', () => {
   assert.deepEqual(counts(), [2]);
 });
 
-test('where nobody answers each event is tried 12 times, 10 to 12.5 s apart', () => {
+test('tries an Event that times out 12 times, 10 to 12.5 s apart', () => {
   const { c, recordAt, dropped } = recording({ timeoutNs: S });
   const times: number[] = [];
   c.endpoint.intercept = () => {
@@ -95,7 +95,7 @@ test('where nobody answers each event is tried 12 times, 10 to 12.5 s apart', ()
   assert.equal(dropped(), 1);
 });
 
-test('a status is final, but a series that finds its event created meanwhile tries again', () => {
+test('does not retry an error status, except AlreadyExists for a series', () => {
   const { c, recordAt } = recording();
   const answers = [status(500, 'InternalError'), status(404, 'NotFound')];
   answers.push(status(409, 'AlreadyExists'), status(500, 'InternalError'));
@@ -110,11 +110,11 @@ test('beyond 100,000 unsent events new ones are lost', () => {
   const { c, recorder, objects, log, dropped } = recording({ qps: 50, burst: 100 }, 100_007);
   for (const object of objects) recorder.record(object, 'Scheduled');
   c.run(10.01 * S);
-  // The burst, and 10 s of 50.
+  // A burst of 100, plus 10 s at 50 QPS.
   assert.deepEqual([log.length, dropped()], [600, 7]);
 });
 
-test('a process that starts again knows no series, and sweeps by its own time', () => {
+test('a restart clears all Event series and resets the cleanup timer', () => {
   const { c, process, log, recordAt } = recording();
   recordAt([1, 2, 201, 202]);
   c.at(50 * S, () => process.stop());

@@ -44,7 +44,7 @@ const steps: fc.Arbitrary<Step[]> = fc.array(
 class Story {
   readonly c: FakeCluster;
   readonly clients: readonly ApiClient[];
-  /** Results of each call, and whether its client was stopped before one came. */
+  /** Per call: the number of results, and whether the client stopped before the first. */
   readonly calls: { results: number; isVoid: boolean; readonly who: number }[] = [];
   readonly #cuts: number[] = [];
 
@@ -78,7 +78,7 @@ class Story {
     } else this.#stop(who);
   }
 
-  /** Everything works again. */
+  /** Heals all partitions and restarts all servers. */
   repair(): void {
     for (const id of this.#cuts.splice(0)) this.c.network.heal(id);
     for (const endpoint of this.c.endpoints) endpoint.restart();
@@ -114,7 +114,7 @@ class Story {
   }
 }
 
-test('every call has exactly one result, unless its client was stopped; nothing is left behind', () => {
+test('every call of a running client gets exactly one result, and nothing leaks', () => {
   fc.assert(
     fc.property(steps, fc.boolean(), (list, clientList) => {
       const story = new Story(clientList);
@@ -127,7 +127,7 @@ test('every call has exactly one result, unless its client was stopped; nothing 
       }
       c.run(atNs + S);
       story.repair();
-      // Beyond retries, pings, back-offs of TCP, and the servers' patience.
+      // Run for longer than all retries, pings, TCP backoffs and server timeouts.
       c.run(atNs + 2000 * S);
       for (const call of story.calls) {
         assert.equal(call.results, call.isVoid ? 0 : 1, JSON.stringify(call));
@@ -141,7 +141,7 @@ test('every call has exactly one result, unless its client was stopped; nothing 
   );
 });
 
-test('where only answers are cut, the first writes happen, and their clients are told of a timeout', () => {
+test('if only responses are dropped, the first write arrives but the client times out', () => {
   const reached = (from: string, to: string) => {
     const c = fakeCluster({ delayNs: MS });
     const [endpoint] = c.endpoints;
@@ -160,7 +160,7 @@ test('where only answers are cut, the first writes happen, and their clients are
       const ends = [c.network.host(from), c.network.host(to)];
       c.network.partition([ends[0]], [ends[1]], { mode: 'blackhole', oneWay: true });
     });
-    // The second one is beyond the first timeout of TCP, some 200 ms: it waits in the kernel.
+    // The second call comes after TCP's first timeout (about 200 ms), so the kernel holds it.
     for (const atNs of [3 * S, 4 * S]) c.at(atNs, ask);
     c.run(30 * S);
     assert.equal(codes.length, 3);
@@ -174,7 +174,7 @@ test('where only answers are cut, the first writes happen, and their clients are
   assert.equal(reached('control-plane', 'kube-apiserver/0'), 1);
 });
 
-test('without DNS new connections fail at once or after two tries of 5 s; open ones live on', () => {
+test('a DNS outage fails new connections at once or after 10 s, but not open ones', () => {
   const loadBalancer = { kind: 'loadBalancer' as const, healthIntervalNs: S };
   const c = fakeCluster({ replicas: 2, loadBalancer });
   const { balancer } = c.library.transport.connections;
@@ -192,7 +192,7 @@ test('without DNS new connections fail at once or after two tries of 5 s; open o
   c.at(2 * S, () => balancer.setName('silent'));
   c.at(3 * S, open);
   c.at(3 * S, ask('early'));
-  // The second try of this one, at 14 s, is answered.
+  // This client's second DNS query, at 14 s, succeeds.
   c.at(9 * S, ask('late'));
   c.at(13.5 * S, () => balancer.setName('known'));
   c.at(20 * S, () => balancer.setName('unknown'));
@@ -207,7 +207,7 @@ test('without DNS new connections fail at once or after two tries of 5 s; open o
   ]);
 });
 
-test('how a run is sliced changes nothing', () => {
+test('results do not depend on the number of events per advance() call', () => {
   const digest = (slice: number) => {
     const story = new Story(false, 200 * S);
     for (let i = 0; i < 40; i++) {
@@ -221,10 +221,10 @@ test('how a run is sliced changes nothing', () => {
   assert.ok(digest(7)[1].includes('1'));
 });
 
-test('a watch that ends during a short cut ends at the server when the path has healed', () => {
+test('a watch stopped during a partition ends on the server after the partition heals', () => {
   for (const leaves of [false, true]) {
     const c = fakeCluster({});
-    // What a library hands out opens watches as well.
+    // The library returns a LibraryClient, which can also open watches.
     const client = c.library.client(c.clientOptions('agent/0')) as LibraryClient;
     const call: ApiCall = { verb: 'watch', resource: 'pods', resourceVersion: 1 };
     const silent = { onOpen() {}, onEvents() {}, onEnd() {} };

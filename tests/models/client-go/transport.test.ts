@@ -22,7 +22,7 @@ function cut(c: FakeCluster, server = 'kube-apiserver/0') {
   return c.network.partition([a], [b], { mode: 'blackhole' });
 }
 
-test('a black hole is noticed 45 s after the last frame, and fails what waits', () => {
+test('a blackholed connection fails pending calls 45 s after the last frame', () => {
   const c = fakeCluster();
   const client = c.library.client(c.clientOptions('test/0'));
   const { log, done } = logged(c);
@@ -30,14 +30,14 @@ test('a black hole is noticed 45 s after the last frame, and fails what waits', 
   c.at(10 * S, () => cut(c));
   c.at(12 * S, () => client.call(WRITE, done));
   c.run(200 * S);
-  // The answer came at 3 ms; no ping was sent before the cut: 3 ms + 30 s + 15 s.
+  // The last frame before the partition came at 3 ms. Add 30 s idle time and a 15 s ping timeout.
   assert.deepEqual(log, [
     [3, 404, 'NotFound'],
     [45_003, 0, 'Reset'],
   ]);
 });
 
-test('pings of a healthy connection move that deadline on', () => {
+test('successful pings extend the health check deadline', () => {
   const c = fakeCluster();
   const client = c.library.client(c.clientOptions('test/0'));
   const { log, done } = logged(c);
@@ -45,11 +45,11 @@ test('pings of a healthy connection move that deadline on', () => {
   c.at(70 * S, () => cut(c));
   c.at(71 * S, () => client.call(WRITE, done));
   c.run(200 * S);
-  // Answered pings at 30 and 60 s: 60.003 + 45.
+  // Pings succeed at 30 and 60 s, so the connection fails at 60.003 + 45 s.
   assert.deepEqual(log[1], [105_003, 0, 'Reset']);
 });
 
-test('a cut that heals in time delays by the next retransmission and loses nothing', () => {
+test('a short partition delays calls until the next retransmission and loses none', () => {
   const c = fakeCluster({ delayNs: 5 * S });
   const client = c.library.client(c.clientOptions('test/0'));
   const { log, done } = logged(c);
@@ -69,15 +69,15 @@ test('a cut that heals in time delays by the next retransmission and loses nothi
     log.map(([, code]) => code),
     [404, 404, 404, 404],
   );
-  // What waits first was sent at 10 s. RTO 201 ms, doubled each time, and what the kernel's timers
-  // are late: again at 10.208, 10.624, 11.456, 13.088, 16.384 and 23.04 s.
+  // The first blocked request was sent at 10 s. The RTO doubles from 201 ms. With kernel timer
+  // slack, retransmissions are at 10.208, 10.624, 11.456, 13.088, 16.384 and 23.04 s.
   const retransmitMs = 23_040;
   assert.deepEqual(log[1][0], log[2][0]);
   assert.equal(log[1][0], retransmitMs + 0.5);
   assert.equal(log[3][0], retransmitMs + 0.5 + 5000 + 0.5);
 });
 
-test('the second cut begins its own 45 s', () => {
+test('a second partition starts a new 45 s health check deadline', () => {
   const c = fakeCluster();
   const client = c.library.client(c.clientOptions('test/0'));
   const { log, done } = logged(c);
@@ -94,7 +94,7 @@ test('the second cut begins its own 45 s', () => {
   assert.deepEqual(log[2], [85_001, 0, 'Reset']);
 });
 
-test('a dial into a black hole is given up after 30 s', () => {
+test('a blackholed dial times out after 30 s', () => {
   const c = fakeCluster();
   cut(c);
   const client = c.library.client(c.clientOptions('test/0'));
@@ -104,7 +104,7 @@ test('a dial into a black hole is given up after 30 s', () => {
   assert.deepEqual(log, [[30_000, 0, 'Refused']]);
 });
 
-test('a dial goes on with the first SYN after the path has healed', () => {
+test('a dial succeeds with the first SYN after the partition heals', () => {
   const c = fakeCluster();
   const id = cut(c);
   const client = c.library.client(c.clientOptions('test/0'));
@@ -112,11 +112,11 @@ test('a dial goes on with the first SYN after the path has healed', () => {
   client.call(GET, done);
   c.at(5 * S, () => c.network.heal(id));
   c.run(100 * S);
-  // SYNs at 0, 1, 3, 7 s, as far as the kernel's timers go: 1.024, 3.04 and 7.168 s.
+  // SYNs are resent at 1, 3 and 7 s, or with kernel timer slack at 1.024, 3.04 and 7.168 s.
   assert.deepEqual(log, [[7171, 404, 'NotFound']]);
 });
 
-test('a path that refuses resets the connection at once', () => {
+test('a partition in reset mode resets the connection at once', () => {
   const c = fakeCluster();
   const client = c.library.client(c.clientOptions('test/0'));
   const { log, done } = logged(c);
@@ -134,14 +134,14 @@ test('a path that refuses resets the connection at once', () => {
   ]);
 });
 
-test('a server that stands still answers no pings: its connections end after 45 s', () => {
+test('connections to a frozen server fail their ping after 45 s', () => {
   const c = fakeCluster();
   const client = c.library.client(c.clientOptions('test/0'));
   const { log, done } = logged(c);
   client.call(GET, done);
   c.at(10 * S, () => c.endpoint.freeze(true));
   c.at(12 * S, () => client.call(WRITE, done));
-  // Its kernel accepts the next dial; TLS is given up after 10 s, polled each second.
+  // The server's kernel accepts the next dial. TLS times out after 10 s, polled each second.
   c.at(50 * S, () => client.call(WRITE, done));
   c.at(70 * S, () => c.endpoint.freeze(false));
   c.at(71 * S, () => client.call(WRITE, done));
@@ -154,7 +154,7 @@ test('a server that stands still answers no pings: its connections end after 45 
   ]);
 });
 
-test('one that goes on in time has lost nothing', () => {
+test('no call is lost if a frozen server resumes before the ping timeout', () => {
   const c = fakeCluster();
   const client = c.library.client(c.clientOptions('test/0'));
   const { log, done } = logged(c);
@@ -174,7 +174,7 @@ test('one that goes on in time has lost nothing', () => {
   );
 });
 
-test('after GOAWAY what is under way is answered, and the next call dials', () => {
+test('after GOAWAY, in-flight calls finish and the next call opens a new connection', () => {
   const c = fakeCluster({ delayNs: S });
   const client = c.library.client(c.clientOptions('test/0'));
   const { log, done } = logged(c);
@@ -190,7 +190,7 @@ test('after GOAWAY what is under way is answered, and the next call dials', () =
   assert.notEqual(first, second);
 });
 
-/** Clients that each make one call; how many each replica got. */
+/** Sends one call from each new client. Returns each replica's call count before that. */
 function spread(c: FakeCluster, clients: number): number[] {
   const before = c.endpoints.map((endpoint) => endpoint.calls.length);
   for (let i = 0; i < clients; i++) {
@@ -207,7 +207,7 @@ function received(c: FakeCluster, before: readonly number[]): number[] {
   });
 }
 
-test('a load balancer draws a replica for each connection', () => {
+test('a load balancer picks a random replica for each connection', () => {
   const c = fakeCluster({ replicas: 3, loadBalancer: { kind: 'loadBalancer' } });
   const before = spread(c, 3000);
   c.run(S);
@@ -217,9 +217,9 @@ test('a load balancer draws a replica for each connection', () => {
   for (const count of counts) assert.ok(Math.abs(count - 1000) < 4 * 26, `${counts}`);
 });
 
-test('health checks take a dead replica out after their threshold, and back in', () => {
+test('health checks remove a crashed replica and add it back after it restarts', () => {
   const c = fakeCluster({ replicas: 2, loadBalancer: { kind: 'loadBalancer' } });
-  // Probes at 10, 20, 30, ...: those of 10, 20 and 30 fail, which is known at 20, 30 and 40 s.
+  // The probes at 10, 20 and 30 s fail. The failures are counted at 20, 30 and 40 s.
   c.at(5 * S, () => c.endpoints[1].crash());
   c.run(39 * S);
   let before = spread(c, 100);
@@ -247,7 +247,7 @@ test('without a health check a dead replica gets its share of dials, which are r
   balancer.ignoreHealth('kube-apiserver/1', true);
   before = spread(c, 1000);
   c.run(62 * S);
-  // Binomial, standard deviation 16: about half of the calls are lost, for calls do not dial again.
+  // About half of the calls fail, because they do not redial (binomial, standard deviation 16).
   const [first] = received(c, before);
   assert.ok(Math.abs(first - 500) < 4 * 16, `${first}`);
   balancer.ignoreHealth('kube-apiserver/1', false);
@@ -256,7 +256,7 @@ test('without a health check a dead replica gets its share of dials, which are r
   assert.deepEqual(received(c, before), [1000, 0]);
 });
 
-test('clients stay with the replica that they have when another comes back', () => {
+test('clients do not rebalance to a restarted replica until GOAWAY', () => {
   const c = fakeCluster({
     replicas: 2,
     loadBalancer: { kind: 'loadBalancer', healthThreshold: 1 },
@@ -284,7 +284,7 @@ test('clients stay with the replica that they have when another comes back', () 
   assert.ok(received(c, after)[0] > 8, 'GOAWAY spreads them again');
 });
 
-test('a client with a list of servers goes on to the next that answers', () => {
+test('a client with a server list fails over to a reachable server', () => {
   const c = fakeCluster({ replicas: 3 });
   const servers = c.endpoints.map((endpoint) => endpoint.name);
   c.endpoints[0].crash();

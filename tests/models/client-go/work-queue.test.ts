@@ -14,7 +14,7 @@ function queue(o: Partial<Parameters<ReturnType<typeof fakeCluster>['library']['
   return { c, process, q: c.library.queue({ name: 'things', process, ...o }) };
 }
 
-test('a key waits once, and again after its worker where it was added meanwhile', () => {
+test('deduplicates keys and requeues a key that was added during processing', () => {
   const { q } = queue();
   q.add('a');
   q.add('b');
@@ -29,7 +29,7 @@ test('a key waits once, and again after its worker where it was added meanwhile'
   assert.equal(q.take(), 'a');
 });
 
-test('failures of an item wait 5 ms, doubled each time up to 1000 s; forget begins again', () => {
+test('per-item backoff doubles from 5 ms to 1000 s, and forget resets it', () => {
   const { c, q } = queue();
   const waits: number[] = [];
   for (let i = 0; i < 20; i++) {
@@ -45,7 +45,7 @@ test('failures of an item wait 5 ms, doubled each time up to 1000 s; forget begi
   assert.equal(q.retries('a'), 0);
 });
 
-test('the bucket of all items holds back more than 100 failures at once, 10 a second', () => {
+test('limits all retries to 10 per second with a burst of 100', () => {
   const { c, q } = queue();
   for (let i = 0; i < 130; i++) q.addRateLimited(`${i}`);
   c.run(6 * MS);
@@ -56,7 +56,7 @@ test('the bucket of all items holds back more than 100 failures at once, 10 a se
   assert.equal(q.length, 130);
 });
 
-test('of two delays of a key the shorter counts', () => {
+test('addAfter keeps the shortest delay of a key', () => {
   const { c, q } = queue();
   q.addAfter('a', 5 * S);
   q.addAfter('a', 2 * S);
@@ -68,7 +68,7 @@ test('of two delays of a key the shorter counts', () => {
   assert.equal(q.length, 0);
 });
 
-test('a queue is empty after the end of its process, delays included', () => {
+test('a process crash empties the queue, including delayed keys', () => {
   const { c, q, process } = queue();
   q.add('a');
   q.addAfter('b', S);
@@ -79,7 +79,7 @@ test('a queue is empty after the end of its process, delays included', () => {
   assert.equal(q.length, 0);
 });
 
-/** Keys and times of passes. */
+/** Creates workers that log the key and end time of each sync. */
 function working(count: number, passNs: number) {
   const { c, process, q } = queue();
   const log: [string, number][] = [];
@@ -106,13 +106,13 @@ function working(count: number, passNs: number) {
   return { c, process, q, workers, log, most: () => most };
 }
 
-test('workers take keys side by side, each for its pass', () => {
+test('workers sync keys in parallel', () => {
   const w = working(3, 10 * MS);
   w.workers.start();
   for (let i = 0; i < 7; i++) w.q.add(`${i}`);
   w.c.run(S);
   assert.equal(w.most(), 3);
-  // 1 ms of CPU and 10 ms: three at 11 ms, three at 22 ms, one at 33 ms.
+  // A sync uses 1 ms of CPU and waits 10 ms.
   assert.deepEqual(
     w.log.map(([, ns]) => ns / MS),
     [11, 11, 11, 22, 22, 22, 33],
@@ -120,12 +120,12 @@ test('workers take keys side by side, each for its pass', () => {
   assert.equal(w.process.usedNs, 7 * MS);
 });
 
-test('a pass that fails comes back after its back-off, and is forgotten when it succeeds', () => {
+test('a failed sync is retried with backoff, and success resets the retry count', () => {
   const w = working(1, 0);
   w.workers.start();
   w.q.add('bad');
   w.c.run(S);
-  // Each pass 1 ms of CPU; back-offs of 5 and 10 ms.
+  // Each sync uses 1 ms of CPU. The backoffs are 5 and 10 ms.
   assert.deepEqual(
     w.log.map(([, ns]) => ns / MS),
     [1, 7, 18],
@@ -133,7 +133,7 @@ test('a pass that fails comes back after its back-off, and is forgotten when it 
   assert.equal(w.q.retries('bad'), 0);
 });
 
-test('workers die with their process, and begin again when told to', () => {
+test('workers stop when their process crashes and can be restarted', () => {
   const w = working(2, 10 * MS);
   w.process.onStart(() => w.workers.start());
   w.workers.start();
@@ -147,7 +147,7 @@ test('workers die with their process, and begin again when told to', () => {
   assert.equal(w.log.length, 1);
 });
 
-test('whatever is added, no key is lost, none is with two workers, and all is done in the end', () => {
+test('every added key is synced, and never by two workers at once', () => {
   const action = fc.record({
     key: fc.nat(5),
     kind: fc.constantFrom('add', 'after', 'limited'),
@@ -172,7 +172,7 @@ test('whatever is added, no key is lost, none is with two workers, and all is do
       assert.equal(w.workers.busy, 0);
       for (const [key, addedNs] of lastAdd) {
         const last = w.log.findLast(([k]) => k === key);
-        // A pass that began at or after the last addition has ended.
+        // A full sync ran after the key was last added.
         assert.ok(last !== undefined && last[1] >= addedNs + 7 * MS, `${key}`);
       }
     }),
