@@ -52,7 +52,7 @@ export function percentChange(value: number | null | undefined): string {
   return `${value > 0 ? '+' : ''}${percent.toFixed(digits)} %`;
 }
 
-/** `-41 % .. -35 %`; nothing where there is no interval. */
+/** Formats an interval as `-41 % .. -35 %`; '' if a bound is missing. */
 export function percentRange(low: number | null, high: number | null): string {
   return low === null || high === null ? '' : `${percentChange(low)} .. ${percentChange(high)}`;
 }
@@ -75,7 +75,7 @@ function constantValue(value: number, { unit }: ConstantEntry): string {
   return `${Number(value.toPrecision(3))}`;
 }
 
-/** What to measure, and what the scenario then says. */
+/** Tells the user which model constant to measure, and between which values the result flips. */
 export function measurement(
   { name, from, to }: DecidingConstant,
   constants: Readonly<Record<string, ConstantEntry>>,
@@ -95,7 +95,7 @@ export function goalText({ threshold, word }: Goal): string {
 
 const CANDIDATES_MAX = 3;
 
-/** Describes the changes that may beat the best one but need more seeds; else that none helps. */
+/** Describes changes that may beat the best one but need more seeds, or says that none helps. */
 export function unconfirmedTexts({ goal, effects }: GoalAdvice, { seeds }: Advice): string[] {
   const best = bestOf(effects);
   const open = effects
@@ -148,7 +148,7 @@ function goalSection(of: GoalAdvice, advice: Advice): Section {
   return { title: goalText(goal), blocks: [lines(...sentence(of, advice)), table(columns, rows)] };
 }
 
-/** Goals that no change moves would be tables of nothing. */
+/** Whether any change affects the goal. Unaffected goals get no table. */
 function isMoved({ effects }: GoalAdvice): boolean {
   return effects.some(({ verdict }) => verdict !== 'none');
 }

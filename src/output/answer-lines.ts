@@ -18,7 +18,7 @@ const KINDS: Readonly<Record<HeadroomKind, string>> = {
   'etcd size': 'etcd',
 };
 
-/** A label without sentences is left out. */
+/** Formats `Label: sentence` lines, omitting labels that have no sentences. */
 export function labelled(rows: readonly (readonly [string, readonly string[]])[]): Block {
   const all = rows.flatMap(([label, sentences]) =>
     sentences.map((text, i) => [
@@ -36,7 +36,7 @@ export function resourceText({ kind, name, used }: Headroom): string {
   return `${KINDS[kind]} ${name}, ${formatShare(used)} used`;
 }
 
-/** A threshold that does not pass. Long selectors are left to the details. */
+/** Describes a threshold that does not pass, omitting a long label selector. */
 export function thresholdText(threshold: ThresholdResult): string {
   const { metric, expect, value, unit, verdict, note } = threshold;
   const name = metric.replace(/\{.{40,}/, '');
@@ -51,7 +51,7 @@ export function runsText(seeds: number, seconds: number): string {
   return `${seeds} run${seeds === 1 ? '' : 's'} of ${formatSeconds(seconds)}`;
 }
 
-/** Of a brief report, where the rest is; of a full one, the command. */
+/** Returns a report's last section: the CSV path if the report is brief, or else the command. */
 export function closingSection(command: string, csvPath: string | undefined): Section {
   if (csvPath === undefined) {
     return { title: 'Repeat with', blocks: [{ kind: 'verbatim', lines: [command] }] };

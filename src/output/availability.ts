@@ -25,7 +25,7 @@ export function availabilityCsv(report: AvailabilityReport): CsvFile[] {
   ];
 }
 
-/** Seven digits of a ratio near 1: 99.98765 %. */
+/** Formats an availability with five decimals, such as 99.98765 %. */
 function nines(ratio: number | null): string {
   return ratio === null ? NONE : `${(100 * ratio).toFixed(5)} %`;
 }

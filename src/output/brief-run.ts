@@ -54,7 +54,7 @@ export interface RunBriefOptions {
   readonly conclusion?: string;
   /** The result for each placement of the etcd leader, if the members differ. */
   readonly leaders?: readonly string[];
-  /** For a sweep, instead of the default columns. */
+  /** Replaces the default columns of a sweep's table. */
   readonly columns?: readonly BriefColumn[];
   /** Printed below the table of a sweep. */
   readonly legend?: readonly string[];
@@ -132,7 +132,7 @@ function bottleneckTexts(point: PointSummary): string[] {
   ];
 }
 
-/** Worst first, with the reason for the worst verdict. */
+/** Tabulates the thresholds, worst first, with the reason for the worst verdict. */
 function thresholdParts(point: PointSummary, items: number): Parts {
   const { thresholds } = point;
   if (thresholds.length === 0) return [];
@@ -166,7 +166,7 @@ export function hiddenRows(count: number, noun: string): Block[] {
   return count > 0 ? [lines([span(`and ${counted(count, `more ${noun}`)}`, 'dim')])] : [];
 }
 
-/** ', p50 2 ms, p99 7 ms', without percentiles that have too few samples. */
+/** Formats ', p50 2 ms, p99 7 ms', omitting percentiles that have too few samples. */
 function percentiles(of: (figure: 'p50' | 'p99') => Span, name = ''): string {
   const known = (['p50', 'p99'] as const).filter((figure) => of(figure).text !== NONE);
   return known.map((figure) => `, ${name}${figure} ${of(figure).text}`).join('');
@@ -239,7 +239,9 @@ function faultTexts({ outages, runs }: PointSummary): string[] {
   });
 }
 
-/** Pod start-up if pods start, else the first kind of etcd request. */
+/**
+ * Returns pod start-up columns if any pod started, or else those of the first etcd request kind.
+ */
 function defaultColumns(summary: Summary): BriefColumn[] {
   const none = span(NONE, 'dim');
   if (summary.points.some((point) => (point.pods?.started ?? 0) > 0)) {
@@ -264,7 +266,7 @@ function defaultColumns(summary: Summary): BriefColumn[] {
   }));
 }
 
-/** Evenly spaced points, and always the first one with the worst verdict. */
+/** Picks evenly spaced sweep points, plus the first with the worst verdict unless all pass. */
 function pointsShown(points: readonly PointSummary[], items: number): PointSummary[] {
   if (points.length <= items + 1) return [...points];
   const [worst] = worstFirst(

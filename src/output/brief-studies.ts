@@ -126,7 +126,7 @@ export function adviceBrief(advice: Advice): BriefOf {
   };
 }
 
-/** 'put (writers)' instead of the whole selector, for the metrics that are shown by default. */
+/** Returns a short display name, such as 'put writers', for the metrics shown by default. */
 function shortName(row: MetricComparisonRow): string {
   const values = row.labels.replace(/\w+=/g, '').replaceAll('""', '').replace(/ +/g, ' ').trim();
   if (row.metric === REQUEST_METRIC) return values;
@@ -136,7 +136,7 @@ function shortName(row: MetricComparisonRow): string {
   return row.metric === 'apiserver_request_duration_seconds' ? `API ${values}` : comparedName(row);
 }
 
-/** Stages whose names do not explain themselves. */
+/** Descriptions of the request stages whose names are not self-explanatory. */
 const STAGE_TEXTS: Readonly<Record<string, string>> = {
   follower: "the wait for a follower's fsync and reply",
   'peer network': 'the network between the members',
@@ -157,7 +157,7 @@ function causeTexts(stages: ComparisonFindings['stages'], severalFiles: boolean)
       if (share === null) return [];
       const setting = `${severalFiles ? against : ''} ${axes}`.trim();
       const where = STAGE_TEXTS[stage] ?? `the stage "${stage}"`;
-      // Above 1, other stages moved in the opposite direction.
+      // The share exceeds 1 if other stages changed in the opposite direction.
       const part = share >= 1 ? 'all' : formatShare(share);
       return [`${op}${setting && ` (${setting})`}: ${part} of the change is in ${where}.`];
     });
@@ -170,7 +170,7 @@ const differs = ({ paired }: { readonly paired: MetricComparisonRow['paired'] })
 
 export function comparisonBrief(found: ComparisonFindings, options: ComparisonOptions): BriefOf {
   const all = shownMetrics(found.metrics, options);
-  // The same value in each setting comes together, so that a short table shows every setting.
+  // Group the rows by metric and statistic, so that a truncated table shows every setting.
   const names = all.map((row) => `${comparedName(row)} ${row.figure}`);
   const grouped = [...new Set(names)].flatMap((name) => all.filter((_, i) => names[i] === name));
   const sorted = [...grouped.filter(differs), ...grouped.filter((row) => !differs(row))];

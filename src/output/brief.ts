@@ -14,7 +14,7 @@ const ITEMS_MAX = 12;
 export interface Paragraphs {
   readonly kind: 'paragraphs';
   readonly label: string;
-  /** Each starts on a new line. */
+  /** Each text starts on a new line. */
   readonly texts: readonly string[];
   readonly tone: Tone;
 }
@@ -93,7 +93,7 @@ function paragraphLines({ label, texts, tone }: Paragraphs, colors: Colors): str
   });
 }
 
-/** Breaks at spaces, but not between a number and its unit. */
+/** Wraps text at spaces, but not between a number and its unit. */
 function wrapped(text: string, width: number): string[] {
   const out: string[] = [];
   for (const word of text.trim().split(/\s+(?!(?:%|[µmn]?s|min|[KMG]iB)(?:[\s.,;:)]|$))/)) {
@@ -104,7 +104,7 @@ function wrapped(text: string, width: number): string[] {
   return out;
 }
 
-/** Keeps both ends: names of metrics and fields often differ only at the end. */
+/** Truncates text in the middle, because metric and field names often differ only at the end. */
 function clipped(text: string, width: number): string {
   const letters = [...text];
   if (letters.length <= width) return text;

@@ -48,7 +48,7 @@ export interface ReportOptions {
   readonly files?: readonly string[];
 }
 
-/** Request kinds with columns of their own in the table of an experiment. */
+/** The most request kinds that get their own columns in an experiment's table. */
 const REQUESTS_SHOWN = 3;
 
 export function buildReport(summary: Summary, options: ReportOptions = {}): Report {
@@ -103,7 +103,7 @@ function experiment(summary: Summary): Section[] {
   ];
 }
 
-/** Kinds of requests of all points, in order of name. */
+/** Returns the request kinds that have samples at any point, in order of first appearance. */
 export function requestKinds(summary: Summary): MetricSummary[] {
   const kinds = new Map<string, MetricSummary>();
   for (const point of summary.points) {
@@ -169,7 +169,7 @@ function lastSpans(point: PointSummary): Span[] {
   ];
 }
 
-/** p99 over the axis, where there is one axis and a curve to see. */
+/** Plots p99 latency against the swept parameter, given one axis and at least three points. */
 function curveSection(summary: Summary): Section[] {
   if (summary.axes.length !== 1 || summary.points.length < 3) return [];
   const [axis] = summary.axes;
@@ -194,7 +194,7 @@ function curveSection(summary: Summary): Section[] {
   return [{ title: 'Curve', blocks: [{ kind: 'verbatim', lines: drawn }] }];
 }
 
-/** A row for each threshold: at how many of its points it holds, and where it first does not. */
+/** Tabulates, for each threshold, how many sweep points pass and the first that does not. */
 function experimentThresholds(summary: Summary): Section[] {
   const groups = new Map<string, { threshold: ThresholdResult; point: PointSummary }[]>();
   for (const point of summary.points) {
@@ -244,7 +244,9 @@ export function warningText(summary: Summary, warning: Summary['warnings'][numbe
 
 const VALUES_LISTED = 4;
 
-/** `disk=hdd` where that means just these points, else how many they are and the first. */
+/**
+ * Describes sweep points by axis values (`disk=hdd`) if exact, or else by count and first point.
+ */
 function placesText({ axes, points }: Summary, indexes: readonly number[]): string {
   const here = points.filter(({ point }) => indexes.includes(point));
   const valuesOf = (some: readonly PointSummary[], axis: string) => [

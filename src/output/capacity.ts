@@ -86,10 +86,10 @@ export interface CapacityFindings {
   readonly briefFor?: string;
 }
 
-/** Of each kind the fullest, and more of them where they are as full. */
+/** The most resources of one kind that the headroom table lists. */
 const EACH_KIND = 3;
 
-/** A value of the varied field; '' stays ''. */
+/** Formats a value of the varied field; '' stays ''. */
 function valueText({ path }: CapacityRow, value: string): string {
   return `${grouped(value)}${path === GROW_PATH && value !== '' ? 'x' : ''}`;
 }
@@ -180,7 +180,7 @@ function answerLines(answer: CapacityAnswer, findings: CapacityFindings): Block 
   ]);
 }
 
-/** Distance to the limit over the limit. */
+/** Tabulates each threshold's margin: |limit - value| / limit. */
 function marginsOf(margins: readonly ThresholdResult[]): Block {
   const rows = margins.map(({ metric, expect, value, limit, unit }) => {
     const margin = value === null || limit === 0 ? null : Math.abs(limit - value) / limit;
@@ -189,7 +189,7 @@ function marginsOf(margins: readonly ThresholdResult[]): Block {
   return table([left('threshold'), right('value'), right('margin')], rows.map(plain));
 }
 
-/** Tabulates the most utilized resource of each kind, so that every kind appears. */
+/** Tabulates the most utilized resources of each kind, so that every kind appears. */
 export function headroomTable(headroom: readonly Headroom[]): Block {
   const seen = new Map<string, number>();
   const shown = headroom.filter(({ kind }) => {

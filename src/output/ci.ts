@@ -36,9 +36,9 @@ export interface CheckReport {
   readonly uncompared?: string;
 }
 
-/** Characters that XML 1.0 cannot hold become U+FFFD; the five that mean something are escaped. */
+/** Escapes XML's five special characters, and replaces those invalid in XML 1.0 with U+FFFD. */
 function xml(text: string): string {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for.
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: it must match control characters.
   const clean = text.replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '\ufffd');
   return clean
     .replace(/&/g, '&amp;')
@@ -142,7 +142,7 @@ export function junitXml(report: CheckReport): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** Text of a scenario is data: nothing of it becomes Markdown or HTML. */
+/** Escapes scenario text so that it is not interpreted as Markdown or HTML. */
 function plain(text: string): string {
   return text
     .replace(/&/g, '&amp;')
@@ -171,7 +171,7 @@ function benchmarkName({ axes, threshold }: Checked): string {
   return `${axes === '' ? '' : `${axes} `}${metric} ${statistic}${inWindow(window)}`;
 }
 
-/** Whether a threshold wants the figure small. */
+/** Whether smaller values are better for this threshold. */
 function wantsSmall({ threshold }: Checked): boolean {
   return isUpper(threshold.operator);
 }
@@ -193,7 +193,7 @@ export function githubBenchmark(report: CheckReport, smallerIsBetter: boolean): 
   return `${JSON.stringify(entries, null, 2)}\n`;
 }
 
-/** Slugs of measures: Bencher knows latency and throughput; others it makes. */
+/** Returns a Bencher measure slug. Latency and throughput are built in; Bencher creates others. */
 function measureOf({ unit, statistic }: ThresholdResult): string {
   if (unit === 's') return 'latency';
   if (unit === '1/s') return 'throughput';

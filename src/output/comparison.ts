@@ -67,7 +67,7 @@ function percentText(change: number | null): string {
   return change === null ? '' : `${change > 0 ? '+' : ''}${(change * 100).toFixed(1)} %`;
 }
 
-/** `~` where the interval of the difference covers zero. */
+/** Formats the relative change, with `~` if the difference is not significant. */
 export function changeOf({ verdict, relativeChange }: PairedComparison): string {
   if (verdict === 'same') return '=';
   return `${verdict === 'undecided' ? '~ ' : ''}${percentText(relativeChange)}`.trim();
@@ -90,7 +90,7 @@ function cells(paired: PairedComparison, unit: Unit): string[] {
   ];
 }
 
-/** `?` where some sample of the constants says the opposite of the seeds. */
+/** Formats the range over samples of the constants, with `?` if a sample has the opposite sign. */
 function constantsCell(
   { low, high }: { readonly low: number; readonly high: number },
   { paired, unit }: MetricComparisonRow,
@@ -129,7 +129,7 @@ function isGrownUse({ against, metric, labels, figure }: MetricComparisonRow): b
   return metric === 'process_resident_memory_bytes' && figure === 'max';
 }
 
-/** Kinds of calls of the API whose mean moved, the farthest first. */
+/** Returns the API call types whose mean latency changed significantly, largest change first. */
 function movedCalls(rows: readonly MetricComparisonRow[]): MetricComparisonRow[] {
   const distance = ({ paired }: MetricComparisonRow) => Math.abs(paired.difference.mean);
   return rows

@@ -30,7 +30,7 @@ export interface CsvFile {
   cells(): CellTable;
 }
 
-/** What the reference needs of a table, whatever its rows are. */
+/** The parts of a table that the generated reference documents, independent of the row type. */
 export type TableShape = Pick<Table<never>, 'file' | 'description' | 'order' | 'columns'>;
 
 /** The output tables, in the order in which they are presented. */
@@ -88,7 +88,7 @@ export function csvFile<Row>(table: Table<Row>, rows: () => Iterable<Row>): CsvF
   };
 }
 
-/** Its columns depend on the results. */
+/** Builds runs.csv lazily, because its columns depend on the results. */
 function runsFile(input: OutputInput): CsvFile {
   const file = (): CsvFile => {
     const { table, rows } = runsTableOf(input);

@@ -10,7 +10,7 @@ import { NS_PER_S } from '../../engine/core/index.ts';
 
 export type Cell = string | number | boolean | null;
 
-/** One column: its name, what it means, and how a row gives it. The reference is made from this. */
+/** A CSV column. The output reference is generated from its name, unit and description. */
 export interface Column<Row> {
   readonly name: string;
   /**
@@ -43,7 +43,7 @@ function inert(text: string): string {
   return FORMULA.test(text) && !SIGNED.test(text) ? `'${text}` : text;
 }
 
-/** The file in pieces: a sweep's tables may be larger than the longest string of an engine. */
+/** Yields CSV text in chunks, because a sweep's table can exceed JavaScript's string size limit. */
 export function* csvChunks<Row>(table: Table<Row>, rows: Iterable<Row>): Generator<string> {
   const { columns } = table;
   yield stringify([columns.map((column) => inert(column.name))]);
@@ -60,13 +60,13 @@ export function* csvChunks<Row>(table: Table<Row>, rows: Iterable<Row>): Generat
 }
 
 /**
- * Lines of one table. In a long table millions of rows begin as the one before them, with one of a
- * few thousand texts: so a text is quoted once, and a line goes on from where it differs.
+ * Formats the lines of one table. A long table has millions of rows but only a few thousand
+ * distinct strings, so this caches quoted strings and reuses the prefix of the previous line.
  */
 class Lines<Row> {
   readonly #columns: readonly Column<Row>[];
   readonly #quoted = new Map<string, string>();
-  /** Of the last row: its cells, and its line up to and with each of them. */
+  /** The previous row's cells, and its line up to and including each cell. */
   readonly #cells: Cell[] = [];
   readonly #upTo: string[] = [];
 
@@ -115,10 +115,7 @@ export function cellTable<Row>({ columns }: Table<Row>, rows: Iterable<Row>): Ce
   return { names: columns.map((column) => column.name), rows: cells() };
 }
 
-/**
- * Nothing for null and NaN; +Inf and -Inf as in Prometheus; integers and decimals as JavaScript
- * prints them.
- */
+/** Formats a cell. Null and NaN are empty, and infinities are +Inf and -Inf as in Prometheus. */
 export function cellText(cell: Cell): string {
   if (cell === null) return '';
   if (typeof cell !== 'number') return String(cell);
@@ -128,7 +125,6 @@ export function cellText(cell: Cell): string {
   return Object.is(cell, -0) ? '0' : String(cell);
 }
 
-/** A function of a column: keeps tables short. */
 export function column<Row>(
   name: string,
   unit: string,

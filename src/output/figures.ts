@@ -13,8 +13,8 @@ import { type FormatUnit, formatShare, formatValue, NONE } from './format.ts';
 import { type Span, span } from './report.ts';
 
 /**
- * Mean over replications where all of them have the figure; else that of all samples together,
- * since a percentile may need the samples of several replications.
+ * Returns a statistic's mean over replications if all have it. Otherwise uses the pooled samples,
+ * because a percentile may need the samples of several replications.
  */
 export function figureValue(
   metric: MetricSummary,
@@ -26,7 +26,7 @@ export function figureValue(
   return metric.pooled[figure];
 }
 
-/** The largest of all replications is the maximum; of anything else the mean. */
+/** Formats a statistic. `max` is the maximum over all replications, not their mean. */
 export function figureSpan(metric: MetricSummary, figure: FigureName, runs: number): Span {
   const unit: FormatUnit = figure === 'rate' ? '1/s' : metric.unit;
   const value = figure === 'max' ? metric.pooled.max : figureValue(metric, figure, runs);
@@ -37,8 +37,7 @@ export function figureSpan(metric: MetricSummary, figure: FigureName, runs: numb
 const PERCENTILES: readonly FigureName[] = ['p50', 'p90', 'p99', 'p999'];
 
 /**
- * Of requests whose queue still grows a percentile is no number: it depends on how long the run
- * was.
+ * Formats a request statistic. Hides percentiles under overload, where they depend on run length.
  */
 export function requestSpan(point: PointSummary, metric: MetricSummary, figure: FigureName): Span {
   const overloaded = overloadedSince(point.overload, metric.labelText) < Infinity;
@@ -46,14 +45,16 @@ export function requestSpan(point: PointSummary, metric: MetricSummary, figure: 
   return figureSpan(metric, figure, point.runs.length);
 }
 
-/** '± 1.4 %': half of the 95 % interval relative to the mean; '' where there is none. */
+/** Formats the relative half-width of the 95 % interval, such as '± 1.4 %'; '' if there is none. */
 export function spread(estimate: Estimate | undefined | null, runs: number): string {
   if (!estimate || estimate.n !== runs) return '';
   const { mean, low, high } = estimate;
   return relativeSpread(mean, low, high);
 }
 
-/** That of the p99 of requests; with one replication it comes from its samples. */
+/**
+ * Formats the spread of the p99 request latency. A single run's interval comes from its samples.
+ */
 export function p99Spread({ estimates, p99OfOneRun: one }: MetricSummary, runs: number): string {
   return one === undefined
     ? spread(estimates.p99, runs)
@@ -112,7 +113,7 @@ export function metricsNamed(point: PointSummary, name: string): MetricSummary[]
   return point.metrics.filter((metric) => metric.name === name);
 }
 
-/** Share of requests that were answered, with this operation and workload; null without any. */
+/** Returns the success ratio of one operation and workload; null if it had no requests. */
 export function availabilityOf(
   point: PointSummary,
   requestsMetric: string,

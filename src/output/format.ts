@@ -1,7 +1,7 @@
 /** Formats numbers with three significant digits and the shortest unit, independent of locale. */
 import type { ExportedUnit } from '../analyze/index.ts';
 
-/** Stands for: no value, or too few samples for it. */
+/** Placeholder for a value that is missing or has too few samples. */
 export const NONE = '–';
 
 export type FormatUnit = ExportedUnit | '1/s' | 'ratio';
@@ -42,7 +42,7 @@ export function formatBytes(value: number): string {
   return `${digits(value)} B`;
 }
 
-/** Plain up to four digits, then k, M, G. */
+/** Formats a count, with a k, M or G suffix from 10,000 on. */
 export function formatCount(value: number): string {
   const size = Math.abs(value);
   if (size >= 9.995e8) return `${digits(value / 1e9)} G`;
@@ -56,10 +56,7 @@ export function formatShare(ratio: number): string {
   return `${digits(ratio * 100)} %`;
 }
 
-/**
- * A ratio that is meant to be near 1, as availability is. Near 100 % the distance to it is what
- * counts: 99.982 %.
- */
+/** Formats a ratio such as availability, with extra decimals near 100 %: 99.982 %. */
 export function formatPercent(ratio: number): string {
   const value = ratio * 100;
   if (value > 99 && value < 100) {

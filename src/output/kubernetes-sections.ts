@@ -29,10 +29,10 @@ const LIMITER_METRIC = 'rest_client_rate_limiter_duration_seconds';
 const MEMORY_METRIC = 'wavetank_memory_resident_bytes';
 const CONTROL_PLANE = 'control-plane/';
 
-/** Kinds of calls shown; the rest is in metrics.csv. */
+/** Number of API call types shown. metrics.csv has all of them. */
 const CALL_ROWS = 8;
 const LIMITER_ROWS = 5;
-/** A client's own limit counts as a bottleneck from this mean wait on. */
+/** A client-side rate limiter counts as a bottleneck from this mean wait on. */
 const LIMITER_SECONDS_MIN = 0.005;
 const HOST_ROWS = 7;
 
@@ -48,7 +48,7 @@ export function kubernetesSections(point: PointSummary): Section[] {
   ];
 }
 
-/** Counts always, also of none. */
+/** Builds the pod counts section. Counts of zero are shown too. */
 function podsSection(point: PointSummary, pods: PodSummary): Section {
   const bad = (count: number): Span => span(formatCount(count), count > 0 ? 'bad' : 'dim');
   const heads = [
@@ -118,7 +118,7 @@ const STARTUP_KINDS: Readonly<Record<string, string>> = {
   sli: 'as measured by clusterloader2',
 };
 
-/** From creation to a watcher that sees the pod ready, and where that time goes, in its order. */
+/** Tabulates pod start-up latency by stage, from creation until a watcher sees the pod ready. */
 function startupSection(point: PointSummary): Section[] {
   const runs = point.runs.length;
   const rows: Span[][] = [];
@@ -149,7 +149,7 @@ function startupSection(point: PointSummary): Section[] {
   return [{ title: 'Pod start-up', blocks: [table([left('stage'), ...heads.map(right)], rows)] }];
 }
 
-/** Kinds of calls with the worst p99, and what the API refused. */
+/** Tabulates the API call types with the highest p99, followed by errors and APF rejections. */
 function callsSection(point: PointSummary): Section[] {
   const runs = point.runs.length;
   const kinds = metricsNamed(point, CALLS_METRIC).filter((m) => (m.pooled.count ?? 0) > 0);
@@ -199,7 +199,7 @@ function mostly(point: PointSummary, call: MetricSummary): string {
   return total === 0 ? '' : `${stage} ${formatShare(largest / total)}`;
 }
 
-/** '1234/s in all; not 2xx: 409 12, 429 3 (mean of a replication).' */
+/** Describes the total API request rate and the non-2xx responses per replication, by code. */
 function answers(point: PointSummary): string {
   let rate = 0;
   const codes = new Map<string, number>();
@@ -230,7 +230,7 @@ function rejections(point: PointSummary): string[] {
   );
 }
 
-/** Components that wait for their own rate limit: a bottleneck that no server shows. */
+/** Returns the clients that wait in their own rate limiter, which server metrics do not show. */
 function throttledClients(point: PointSummary): MetricSummary[] {
   return metricsNamed(point, LIMITER_METRIC)
     .filter((metric) => (metric.pooled.mean ?? 0) >= LIMITER_SECONDS_MIN)
@@ -265,7 +265,7 @@ function limitersSection(point: PointSummary): Section[] {
   return [{ title: 'Client-side throttling', blocks }];
 }
 
-/** The hosts of the control plane: CPU, disks, memory of what runs there. */
+/** Tabulates the CPU, disk and memory use of each control-plane host. */
 function hostsSection(point: PointSummary): Section[] {
   const hosts = new Map<string, { cpu: number; disk: number; memory: number }>();
   const of = (name: string) => {
@@ -296,7 +296,7 @@ function hostsSection(point: PointSummary): Section[] {
   return [{ title: 'Control plane', blocks: [table(columns, rows)] }];
 }
 
-/** Inside the components: what explains the figures above; the rest is in metrics.csv. */
+/** The internal latency metrics shown in the Components table. metrics.csv has the others. */
 const COMPONENTS: readonly string[] = [
   'apiserver_admission_webhook_admission_duration_seconds',
   'apiserver_flowcontrol_request_wait_duration_seconds',
@@ -318,19 +318,19 @@ const COMPONENTS: readonly string[] = [
   'workqueue_queue_duration_seconds',
 ];
 
-/** Whether a metric stands in the table of components: also only where something took time. */
+/** Whether a metric belongs in the Components table and has a non-zero sample. */
 export function isKubernetesComponent({ name, pooled }: MetricSummary): boolean {
   return COMPONENTS.includes(name) && (pooled.max ?? 0) > 0;
 }
 
-/** Of each point of an experiment: head and figures of its pods. */
+/** Headers of the pod columns in an experiment's table of points. */
 export const POD_HEADS = ['pods started', 'not started', 'start-up p50', 'p99', 'bindings'];
 
 export function podSpans(point: PointSummary): Span[] {
   const { pods } = point;
   if (pods === undefined) return POD_HEADS.map(() => span(NONE, 'dim'));
   const { unscheduled, starting, deletedEarly, rejected, failed, notCreated } = pods;
-  // Pods of workloads that were refused are not there either.
+  // A rejected pod can also count as not created, so use the larger count and not the sum.
   const missing = unscheduled + starting + deletedEarly + failed + Math.max(rejected, notCreated);
   const startup = metricsNamed(point, POD_STARTUP_METRIC).find(
     (m) => m.labels.kind === 'stateless',

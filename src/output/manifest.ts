@@ -25,7 +25,7 @@ export interface ManifestInput {
   readonly volatile: Readonly<Record<string, unknown>>;
 }
 
-/** How an interrupted command ends (src/cli/exit-codes.ts), whatever its thresholds say. */
+/** Exit code of an interrupted command (src/cli/exit-codes.ts). It overrides threshold verdicts. */
 const INTERRUPTED = 105;
 
 export function manifest(input: ManifestInput): string {

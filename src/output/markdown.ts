@@ -43,7 +43,7 @@ function cell(one: Span): string {
   return one.tone === 'strong' && text !== '' ? `**${text}**` : text;
 }
 
-/** Characters that Markdown would read as its own; `_` inside of a word is not one of them. */
+/** Escapes Markdown syntax. `_` is left alone, because it has no effect inside a word. */
 function escaped(text: string): string {
   return text.replace(/[\\`*|<]|(?<=\])\(|~(?=~)|&(?=#?\w+;)/g, '\\$&').replace(/\r\n?|\n/g, ' ');
 }

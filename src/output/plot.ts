@@ -4,7 +4,7 @@ export interface PlotOptions {
   readonly title: string;
   /** Labels of the points, evenly spaced in their order. */
   readonly labels: readonly string[];
-  /** null = no value there. */
+  /** One value per label; null leaves a gap. */
   readonly values: readonly (number | null)[];
   readonly axis: string;
   readonly format: (value: number) => string;
@@ -40,7 +40,7 @@ export function plot(options: PlotOptions): string[] {
     for (let x = start; x <= end; x++) {
       const row = rowOf(from + ((to - from) * (x - start)) / Math.max(1, end - start));
       rows[row][x] = '·';
-      // A steep stretch is filled between the two, so that the line has no holes.
+      // Fill the skipped rows of a steep segment, so that the line has no gaps.
       for (let y = Math.min(row, last) + 1; y < Math.max(row, last); y++) rows[y][x] = ':';
       last = row;
     }

@@ -19,7 +19,7 @@ export type Block =
       readonly rows: readonly (readonly Span[])[];
     }
   | { readonly kind: 'lines'; readonly lines: readonly (readonly Span[])[] }
-  /** Text whose columns matter: a plot, a command. */
+  /** Preformatted text, such as a plot or a command. */
   | { readonly kind: 'verbatim'; readonly lines: readonly string[] };
 
 export interface Section {

@@ -15,7 +15,7 @@ export interface ReviewedFault {
   readonly fault: ReviewFault;
   readonly cost: FaultCost;
   readonly lostSeconds: number;
-  /** The command that shows it. */
+  /** The command that reproduces this fault. */
   readonly repeat: string;
 }
 
@@ -41,9 +41,9 @@ export interface ReviewFindings {
 }
 
 const WORST = 5;
-/** Lost by this much when it is mended: the service hangs on that one thing. */
+/** A fault is a single point of failure if this fraction of a service stays down until repair. */
 const AWAY = 0.5;
-/** Less than this is below what rows of a second can tell. */
+/** Shorter downtime is ignored, because a time series with one-second rows cannot resolve it. */
 const SECONDS_MIN = 0.5;
 const HEADROOM_ROWS = 6;
 const SECONDS_A_DAY = 86_400;

@@ -50,7 +50,7 @@ import {
   table,
 } from './report.ts';
 
-/** Rows shown of long rankings; the rest is in the files. */
+/** Number of resources shown in the bottleneck ranking. resources.csv has all of them. */
 const RANKING_ROWS = 5;
 const STAGE_SHARE_MIN = 0.01;
 const EXCESS_SHARE_MIN = 0.05;
@@ -68,7 +68,7 @@ export function verdictSpan(verdict: Verdict): Span {
   return span(text, tone);
 }
 
-/** Head of intervals that come from the samples of a single replication. */
+/** Column header for intervals computed from the samples of a single replication. */
 const ONE_RUN = '95 % CI (one run)';
 
 export function thresholdsSection(thresholds: readonly ThresholdResult[]): Section[] {
@@ -98,7 +98,7 @@ export function thresholdsSection(thresholds: readonly ThresholdResult[]): Secti
   ];
 }
 
-/** What clients saw: a row for each workload and operation. */
+/** Tabulates client-side request statistics, with one row per workload and operation. */
 export function requestsSection(point: PointSummary): Section[] {
   const runs = point.runs.length;
   const rows: Span[][] = [];
@@ -130,7 +130,7 @@ export function requestsSection(point: PointSummary): Section[] {
   return [{ title: 'Requests', blocks }];
 }
 
-/** 'put (writers) not answered: 4 timeout, 2 dropped', by outcome, mean of a replication. */
+/** Describes mean failures per run by outcome: 'put (writers) failed: 4 timeout, 2 dropped'. */
 function failuresOf(point: PointSummary): string[] {
   const groups = new Map<string, string[]>();
   for (const metric of metricsNamed(point, REQUESTS_METRIC)) {
@@ -145,7 +145,7 @@ function failuresOf(point: PointSummary): string[] {
   return [...groups].map(([name, counts]) => `${name} failed: ${counts.join(', ')}${each}.`);
 }
 
-/** 'put (writers)'. */
+/** Names a request kind by operation and workload, such as 'put (writers)'. */
 export function requestName(metric: MetricSummary): string {
   const { op, workload } = metric.labels;
   return workload === undefined ? (op ?? metric.labelText) : `${op} (${workload})`;
@@ -153,7 +153,7 @@ export function requestName(metric: MetricSummary): string {
 
 const SHOWN_ELSEWHERE = [REQUEST_METRIC, STAGE_METRIC, SLOW_STAGE_METRIC];
 
-/** Latencies and sizes inside the components; of several members the worst. */
+/** Tabulates the components' internal histograms, showing the worst series of each metric. */
 export function componentsSection(point: PointSummary): Section[] {
   const runs = point.runs.length;
   const groups = new Map<string, MetricSummary[]>();
@@ -194,7 +194,7 @@ function worstOf(group: readonly MetricSummary[], runs: number): MetricSummary {
 export function stagesSection(point: PointSummary): Section[] {
   const blocks: Block[] = [];
   for (const operation of point.stages) {
-    // In its own section, in causal order.
+    // Pod start-up has its own section, with the stages in chronological order.
     if (operation.op === POD_STARTUP) continue;
     const shown = operation.rows.filter(
       (row) => row.share >= STAGE_SHARE_MIN || (row.excessShare ?? 0) >= EXCESS_SHARE_MIN,
@@ -307,7 +307,7 @@ export function faultsSection(point: PointSummary): Section[] {
   return [{ title: 'Faults', blocks: changes > 0 ? [faults, elections] : [faults] }];
 }
 
-/** Mean of those that happened. */
+/** Formats the mean of durations in ns, skipping events that never happened (NaN). */
 function meanSeconds(values: readonly number[]): Span {
   const known = values.filter((value) => Number.isFinite(value));
   if (known.length === 0) return span(NONE, 'dim');

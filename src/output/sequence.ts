@@ -23,7 +23,7 @@ export function sequenceDiagram(messages: readonly MessageReport[]): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** Without what Mermaid would take for syntax. */
+/** Removes the characters that Mermaid treats as syntax. */
 function plain(text: string): string {
   return text.replace(/[;#:]/g, ' ').replace(/\s+/g, ' ').trim();
 }

@@ -27,7 +27,7 @@ import { type SizeRow, sizeTable, THRESHOLDS_WORD } from './tables/size.ts';
 export interface SizeFindings extends Sizing {
   readonly name: string;
   readonly command: string;
-  /** The share that had to stay free. */
+  /** The fraction of CPU, memory and disk that must stay free. */
   readonly headroom: number;
   /** This field and the following ones describe the run at `size`. */
   readonly use: HostUse;

@@ -15,7 +15,7 @@ export function columnsOf(align: TextColumn['align'], ...heads: string[]): TextC
 
 export type Paint = (text: string) => string;
 
-/** One cell: its plain text, and the colour that is put on after padding. */
+/** A table cell. Its colour is kept separate so that it does not count towards the width. */
 export type TextCell = string | { readonly text: string; readonly paint: Paint };
 
 const GAP = '  ';
@@ -51,7 +51,7 @@ function plain(cell: TextCell): string {
   return typeof cell === 'string' ? cell : cell.text;
 }
 
-/** Code points; everything that is printed here is one column wide. */
+/** Counts code points, assuming that each is one terminal column wide. */
 function lengthOf(text: string): number {
   let length = 0;
   for (const _ of text) length++;

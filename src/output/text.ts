@@ -19,7 +19,7 @@ export function notesText(summary: Summary, colors: Colors): string {
   return text.slice(text.indexOf('\n') + 1);
 }
 
-/** Every line ends in LF and none in a space. */
+/** Renders a report as terminal text, with LF line endings and no trailing spaces. */
 export function reportText(report: Report, colors: Colors): string {
   const out = [colors.bold(report.title), ...report.facts.map((fact) => colors.dim(fact))];
   for (const section of report.sections) {

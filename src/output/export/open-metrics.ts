@@ -24,7 +24,7 @@ export interface OpenMetricsOptions {
 }
 
 const NS_PER_MS = 1e6;
-/** resources.csv and stages.csv have what matters of them. */
+/** Prefixes of metrics that are not exported. resources.csv and stages.csv summarize them. */
 const LEFT_OUT = ['wavetank_resource_', 'wavetank_request_slow_stage_'];
 
 type FamilyKind = 'counter' | 'gauge' | 'unknown' | 'histogram' | 'summary';
@@ -68,7 +68,7 @@ function familiesOf(run: RunResult): Family[] {
     if (!shown || isLeftOut(one.name)) continue;
     if (!counterNames.has(one.name)) add(one.name, 'gauge', one);
     else if (one.name.endsWith('_total')) add(one.name.slice(0, -'_total'.length), 'counter', one);
-    // Its samples would need a name that the real component does not give it.
+    // OpenMetrics counters must end in `_total`, which the real metric's name does not.
     else add(one.name, 'unknown', one);
   }
   for (const tally of tallies) {
@@ -82,7 +82,7 @@ function isLeftOut(name: string): boolean {
   return LEFT_OUT.some((prefix) => name.startsWith(prefix));
 }
 
-/** Only where the name ends in it, as the format wants. */
+/** Returns the metric's unit. OpenMetrics allows a unit only if it is the name's suffix. */
 function unitOf(name: string): string {
   return ['seconds', 'bytes'].find((unit) => name.endsWith(`_${unit}`)) ?? '';
 }
@@ -105,7 +105,7 @@ interface Intervals {
   readonly means: Float64Array;
 }
 
-/** By identity of the tally: how many it counted in each interval, and their mean as recorded. */
+/** Returns each histogram's count and mean (in recorded units) per interval, by name and labels. */
 function countSeries(run: RunResult): Map<string, Intervals> {
   const means = new Map<string, Float64Array>();
   const found = new Map<string, Intervals>();
@@ -150,7 +150,7 @@ function* histogram(
   }
 }
 
-/** Cumulative over buckets and over time, at the end of each interval. */
+/** Yields a histogram's cumulative buckets, count and sum at the end of each interval. */
 function* overTime(
   tally: TallyResult,
   intervals: Intervals | undefined,
@@ -201,7 +201,7 @@ function segmentSums(tally: TallyResult, segment: number): Sums {
   return { buckets, count: data.total, sum: sumOf(data) / scaleOf(tally.unit) };
 }
 
-/** Counts stay whole numbers: rounded down, which keeps them in order. */
+/** Adds a fraction of `whole` to `before`. Counts are rounded down and so stay monotonic. */
 function added(before: Sums, whole: Sums, share: number): Sums {
   const part = (count: number): number => Math.floor(count * share + 1e-9);
   return {
@@ -211,7 +211,7 @@ function added(before: Sums, whole: Sums, share: number): Sums {
   };
 }
 
-/** `job` and `instance`, by which dashboards tell components apart, where the metric has none. */
+/** Adds the `job` and `instance` labels if missing. Dashboards select components by them. */
 function targetLabels(name: string, labels: Labels): Labels {
   const who = labels.member ?? labels.component ?? labels.instance;
   const job = jobOf(name, who);
@@ -239,12 +239,12 @@ function escaped(text: string): string {
   return text.replace(/\\/g, '\\\\').replace(/"/g, '\\"').replace(/\n/g, '\\n');
 }
 
-/** Bounds are floats in the format: `1.0`. */
+/** Formats a bucket bound as a float (`1.0`), as OpenMetrics requires. */
 function boundText(bound: number): string {
   return Number.isInteger(bound) ? `${bound}.0` : String(bound);
 }
 
-/** Seconds with milliseconds, which is what Prometheus keeps. */
+/** Formats a timestamp in seconds, with Prometheus's millisecond precision. */
 function timeText(atNs: number, { startSeconds }: OpenMetricsOptions): string {
   const ms = Math.round((atNs % NS_PER_S) / NS_PER_MS);
   const seconds = startSeconds + Math.floor(atNs / NS_PER_S) + Math.floor(ms / 1000);

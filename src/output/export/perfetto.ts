@@ -15,7 +15,7 @@ import { faultSpans } from '../html/time-lines.ts';
 const NS_PER_US = 1000;
 const US_PER_S = 1e6;
 
-/** Processes get numbers as they appear. */
+/** Assigns trace process IDs in order of first appearance. */
 class Processes {
   readonly #numbers = new Map<string, number>();
   readonly fresh: string[] = [];
@@ -83,7 +83,7 @@ function instant({ timeNs, kind, subject, detail }: EventRow, processes: Process
   };
 }
 
-/** A span from its first stage to its last, and within it one for what led to each stage. */
+/** Yields a span for the pod's start-up, with a nested span for each stage. */
 function* podLife(pod: PodReport, processes: Processes): Generator<TraceEvent> {
   const stamps = pod.stagesNs
     .flatMap((timeNs, i) => (timeNs === null ? [] : [{ stage: podStages[i], timeNs }]))
@@ -109,10 +109,10 @@ function* messages(run: RunResult, processes: Processes): Generator<TraceEvent> 
   }
 }
 
-/** 'control-plane/0/disk/wal': a machine or a component, and what is its. */
+/** Splits a name such as 'control-plane/0/disk/wal' into host or component, and resource. */
 const OF_RESOURCE = /^(.*?)\/((?:disk|nic)\/.*|[^/]+)$/;
 
-/** Servers in use, and work that waits, of resources that did something. */
+/** Yields counter tracks for each resource's busy servers and queue length, unless always zero. */
 function* counters(run: RunResult, processes: Processes): Generator<TraceEvent> {
   const { series, seriesIntervalNs } = run.metrics;
   const shown: Readonly<Record<string, string>> = {

@@ -2,12 +2,12 @@
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { parseUnit } from '../../scenario/index.ts';
 
-/** What units a scenario may write; the first that all values of an axis can be read as. */
+/** Unit kinds to try in order. An axis uses the first kind that parses all of its values. */
 const KINDS = ['number', 'duration', 'rate', 'ratio', 'bytes', 'bandwidth', 'cpu'] as const;
 const LOG_FROM_RATIO = 15;
 
 export interface AxisValues {
-  /** Places of the values: numbers, or 0, 1, 2, ... where they are names. */
+  /** Axis position of each value: its number, or 0, 1, 2, ... for non-numeric values. */
   readonly at: ReadonlyMap<string, number>;
   readonly kind: 'linear' | 'log';
   readonly named: boolean;
@@ -24,7 +24,7 @@ export function axisValues(values: readonly (string | number)[]): AxisValues {
   return { at: new Map(texts.map((text, i) => [text, numbers[i]])), kind, named: false };
 }
 
-/** In base units, durations in s; null where one is of another kind. */
+/** Parses all texts into base units (durations in seconds); null if any fails to parse. */
 function readAll(kind: (typeof KINDS)[number], texts: readonly string[]): number[] | null {
   const values: number[] = [];
   for (const text of texts) {

@@ -7,7 +7,7 @@ import { linearScale, type Scale } from './scale.ts';
 
 export interface Bar {
   readonly name: string;
-  /** By part, in the order of `parts`. */
+  /** One value per part, in the order of the chart's `parts`. */
   readonly values: readonly number[];
 }
 
@@ -18,7 +18,7 @@ export interface BarChart {
   readonly unit: FormatUnit;
   readonly parts: readonly string[];
   readonly bars: readonly Bar[];
-  /** Ends of the scale beside the data: 1 for shares. */
+  /** The scale extends at least to this value, such as 1 for ratios. */
   readonly to?: number;
 }
 

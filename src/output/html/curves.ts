@@ -41,7 +41,7 @@ interface FigureAt {
 
 const FIGURES_MAX = 8;
 
-/** Pictures by axis; none where nothing was swept. */
+/** Returns one chart per swept axis and statistic. */
 export function curves(points: readonly ReportPoint[], axes: readonly string[]): Picture[] {
   const swept = axes.filter(
     (axis) => new Set(points.map(({ summary }) => summary.axes[axis])).size > 1,
@@ -116,7 +116,7 @@ function curve(
       .join(', ');
     groups.set(name, [...(groups.get(name) ?? []), at]);
   }
-  // Of a sample no two points are on a line.
+  // In a sampled sweep, no two points share their other axis values, so draw a scatter plot.
   const scattered = groups.size > 1 && groups.size === all.length;
   if (scattered) {
     groups.clear();
@@ -167,14 +167,14 @@ function chartPoint({ value, low, high }: FigureAt, x: number): ChartPoint {
   return low === null || high === null ? { x, y: value } : { x, y: value, low, high };
 }
 
-/** Over more than a decade and a half a linear scale shows one end alone. */
+/** Whether the values span more than a factor of 30 and so need a logarithmic scale. */
 function spread(all: readonly FigureAt[]): boolean {
   const known = all.flatMap(({ value }) => (value === null ? [] : [value]));
   const low = Math.min(...known);
   return low > 0 && Math.max(...known) / low > 30;
 }
 
-/** One line where the limit is the same everywhere, else a piece around each value of the axis. */
+/** Returns one limit line if all points share it, or else a short segment per axis value. */
 function limitsOf(all: readonly FigureAt[], xOf: (at: FigureAt) => number): ChartLimit[] {
   const judged = all.filter(({ threshold }) => threshold !== null);
   const texts = new Set(judged.map(({ threshold }) => threshold?.expect));

@@ -66,12 +66,14 @@ function isUniform({ summary, findings }: ReportInput): boolean {
   return findings === undefined || new Set(shapes).size <= 1;
 }
 
-/** A search runs its points with different lengths and seeds, so no one figure describes them. */
+/** Describes the runs of a search, whose points differ in run length and number of seeds. */
 function unequalFacts({ summary: { version, seed, points }, results }: ReportInput): string {
   return `wavetank ${version} · seed ${seed} · ${points.length} points · ${results.length} runs in total`;
 }
 
-/** Of a study it is not the verdicts that count: it looks for what fails. */
+/**
+ * Renders the page header. A study shows no overall verdict, as it tries failing cases by design.
+ */
 function header(input: ReportInput, facts: readonly string[]): Markup {
   const all = [...(input.findings?.report.facts ?? []), ...facts];
   return el(
@@ -109,12 +111,12 @@ function section(title: string, ...children: readonly Child[]): PageSection {
   return { id, title, markup: el('section', { 'aria-labelledby': id }, heading, children) };
 }
 
-/** Plots in characters are pictures here, and commands stand at the end. */
+/** Whether a section has only text plots or commands, which the page shows elsewhere. */
 function isTextAlone({ blocks }: Section): boolean {
   return blocks.every(({ kind }) => kind === 'verbatim');
 }
 
-/** Tables of the summary, each with the pictures that show the same. */
+/** Builds the summary's sections, each with its related charts. */
 function opening(sections: readonly Section[], groups: readonly PictureGroup[]): PageSection[] {
   const body = sections.filter((one) => !LAST.includes(one.title) && !isTextAlone(one));
   const left = [...groups];
@@ -135,7 +137,7 @@ function opening(sections: readonly Section[], groups: readonly PictureGroup[]):
     ),
   );
   const more = left.map((group) => section(group.title, grid(group.pictures)));
-  // What was asked comes first: the verdicts of one scenario, the curves of a sweep.
+  // The main result comes first: a scenario's verdicts, or a sweep's points and curves.
   return [...all.slice(0, 1), ...more, ...all.slice(1)];
 }
 
@@ -225,7 +227,7 @@ function grid(pictures: readonly Picture[]): Markup {
   return el('div', { class: 'pictures' }, pictures.map(figure));
 }
 
-/** The picture, and the numbers behind it. */
+/** Renders a chart with a collapsible table of its data. */
 function figure(picture: Picture): Markup {
   return el(
     'figure',
@@ -244,7 +246,7 @@ function plainTable(name: string, { heads, rows }: Picture['table']): Markup {
   );
 }
 
-/** Wider than its place, it scrolls, by keyboard as well. */
+/** Renders a table that scrolls horizontally if too wide, also by keyboard. */
 function scrollingTable(
   name: string,
   heads: readonly Markup[],

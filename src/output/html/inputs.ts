@@ -49,27 +49,27 @@ export function reportPoints(input: ReportInput): ReportPoint[] {
   }));
 }
 
-/** 'members 3, fsync 1ms': axes by the last part of their path that says something. */
+/** Names a sweep point by its shortened axis names and values: 'members 3, fsync 1ms'. */
 export function axesName(axes: Axes): string {
   return Object.entries(axes)
     .map(([axis, value]) => `${axisName(axis)} ${shortValue(value)}`)
     .join(', ');
 }
 
-/** '2.11474ms' is '2.115ms': logarithmic axes and samples have more digits than anybody reads. */
+/** Rounds the long decimals of logarithmic and sampled axes: '2.11474ms' becomes '2.115ms'. */
 export function shortValue(value: string | number): string {
   return String(value).replace(/\d+\.\d+/g, (digits) =>
     digits.length > 5 ? String(Number(Number(digits).toPrecision(4))) : digits,
   );
 }
 
-/** The last parts of a path: 'etcd.disk.fsync.constant' is 'fsync'. */
+/** Returns the last meaningful part of a path: 'fsync' for 'etcd.disk.fsync.constant'. */
 export function axisName(axis: string): string {
   const parts = axis.split('.').filter((part) => !/^(constant|value|p50|mean)$/.test(part));
   return parts.at(-1) ?? axis;
 }
 
-/** 'put (writers)', or the labels that there are. */
+/** Names a request kind, such as 'put (writers)', followed by any other label values. */
 export function kindName(labels: Labels): string {
   const { op, workload, ...others } = labels;
   const rest = Object.values(others).filter((value) => value !== '');
@@ -77,7 +77,7 @@ export function kindName(labels: Labels): string {
   return [...request, ...rest].join(' ');
 }
 
-/** Kinds of requests that the clients of etcd sent, at any point. */
+/** Returns the labels of every etcd request kind that has samples at any sweep point. */
 export function requestLabels(points: readonly ReportPoint[]): Labels[] {
   const kinds = new Map<string, Labels>();
   for (const { summary } of points) {

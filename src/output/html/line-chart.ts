@@ -17,13 +17,15 @@ export interface ChartPoint {
 export interface ChartSeries {
   readonly name: string;
   readonly points: readonly ChartPoint[];
-  /** What it was before: grey and dashed, behind the others, last and not in the legend. */
+  /**
+   * Marks a baseline series, drawn grey and dashed behind the rest, with no legend. List it last.
+   */
   readonly before?: boolean;
-  /** Marks that no line joins, and no terminal shows. */
+  /** Draws markers without a connecting line. Text plots omit such a series. */
   readonly scattered?: boolean;
 }
 
-/** A threshold, over a part of the axis. */
+/** A threshold line, drawn from `fromX` to `toX`. */
 export interface ChartLimit {
   readonly label: string;
   readonly y: number;
@@ -31,7 +33,7 @@ export interface ChartLimit {
   readonly toX: number;
 }
 
-/** Something that lasted (a fault), or happened at once (from = to). */
+/** A time span such as a fault, or an instant if `from` equals `to`. */
 export interface ChartSpan {
   readonly label: string;
   readonly from: number;
@@ -41,12 +43,12 @@ export interface ChartSpan {
 export interface ChartAxis {
   readonly label: string;
   readonly kind: 'linear' | 'log';
-  /** Where the axis ends; from the data where absent. */
+  /** The axis range. It defaults to the range of the data. */
   readonly from?: number;
   readonly to?: number;
-  /** Ticks with their texts; round numbers where absent. */
+  /** Ticks and their labels. The default is round numbers. */
   readonly ticks?: readonly { readonly at: number; readonly text: string }[];
-  /** How a value between the ticks reads; by its unit where absent. */
+  /** Formats a value that is not a tick. The default formats it by `unit`. */
   readonly textOf?: (value: number) => string;
   readonly unit: FormatUnit;
 }
@@ -63,11 +65,11 @@ export interface LineChart {
   readonly series: readonly ChartSeries[];
   readonly limits?: readonly ChartLimit[];
   readonly spans?: readonly ChartSpan[];
-  /** Moments, as dotted lines. */
+  /** Instants to mark with dotted vertical lines. */
   readonly events?: readonly ChartSpan[];
-  /** Points without marks: there are too many of them. */
+  /** Omits point markers, for series with many points. */
   readonly dense?: boolean;
-  /** One line alone has no legend: the title says what it is. */
+  /** Omits the legend if there is only one series, which the title then names. */
   readonly keyless?: boolean;
 }
 
@@ -132,7 +134,9 @@ function frameOf(chart: LineChart): Frame {
   };
 }
 
-/** Logarithmic, from end to end and no further: the ticks are the points. */
+/**
+ * Returns a log scale from exactly `from` to `to`. The ticks are data points, so it is not rounded.
+ */
 function exactLog(from: number, to: number): (value: number) => number {
   if (!(to > from)) return () => 0.5;
   const { shareOf } = logScale([from, to]);
@@ -276,7 +280,7 @@ function placeNames({ x: { ticks, textOf, unit } }: LineChart): (x: number) => s
   return (x) => texts.get(x) ?? textOf?.(x) ?? formatValue(x, unit);
 }
 
-/** A row for each place on the axis, a column for each line. */
+/** Tabulates the chart's data, with one row per x value and one column per series. */
 function tableOf(chart: LineChart): Picture['table'] {
   const places = new Map<number, string[]>();
   const nameOf = placeNames(chart);

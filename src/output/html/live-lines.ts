@@ -32,7 +32,7 @@ const FSYNC = 'etcd_disk_wal_fsync_duration_seconds';
 
 const all = (): string => 'all';
 
-/** Calls that answer at once: no lists, and no watches, which last as long as they are wanted. */
+/** Whether an API call is for a single object and is not a list, watch or connect. */
 export function isShortCall({ verb, scope }: Labels): boolean {
   return scope === 'resource' && !/^(LIST|WATCH|CONNECT)$/.test(verb ?? '');
 }
@@ -70,7 +70,7 @@ export interface LiveView {
   readonly now: RunSoFar;
   /** Null if there is no run to compare with. */
   readonly baseline: RunSoFar | null;
-  /** The scenario's warm-up. Caches that fill during it are not plotted. */
+  /** The scenario's warm-up, during which caches fill. It is not plotted. */
   readonly warmupNs: number;
   readonly horizonNs: number;
   readonly kubernetes: boolean;

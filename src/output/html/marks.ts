@@ -11,7 +11,7 @@ const ROW_HEIGHT = 18;
 const CHARACTER_WIDTH = 7.6;
 const NAME_MAX = 60;
 
-/** Circle, square, triangle, diamond, and the same hollow. */
+/** Draws a series marker: a circle, square, triangle or diamond, hollow for series 4 to 7. */
 export function marker(index: number, x: number, y: number): Markup {
   const shape = { class: index % MARKS >= 4 ? 'ring' : 'dot' };
   switch (index % 4) {
@@ -37,7 +37,7 @@ export function shorten(text: string, max: number): string {
   return text.length <= max ? text : `${text.slice(0, Math.max(1, max - 1))}…`;
 }
 
-/** Names in rows, each behind its mark. `bars`: squares of one shape, as bars have no marks. */
+/** Draws the legend, wrapped into rows. With `bars`, every marker is a square. */
 export function legend(
   names: readonly string[],
   left: number,

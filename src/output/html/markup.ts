@@ -9,7 +9,7 @@ export interface Markup {
 
 export type Child = Markup | string | number | null | readonly Child[];
 
-/** Values that are undefined are left out. */
+/** An element's attributes. Those with an undefined value are omitted. */
 export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
 const ENTITIES: Readonly<Record<string, string>> = {
@@ -20,14 +20,14 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** Characters that XML 1.0 has no way to write become the replacement character. */
+/** Escapes text for HTML and SVG. Characters that are invalid in XML 1.0 become U+FFFD. */
 export function escapeText(text: string): string {
   return text
     .replace(/[&<>"']/g, (character) => ENTITIES[character])
     .replace(/[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '\ufffd');
 }
 
-/** Elements of HTML without an end tag; SVG's have one, as XML wants it and HTML reads it too. */
+/** HTML void elements. All others get an end tag, which is valid in both XML and HTML. */
 const VOID = ['meta', 'br', 'hr', 'input', 'link'];
 
 export function el(name: string, attributes: Attributes, ...children: readonly Child[]): Markup {
@@ -41,12 +41,12 @@ export function el(name: string, attributes: Attributes, ...children: readonly C
   return { markup: `<${tag}>${inside}</${name}>` };
 }
 
-/** Several in a row, without an element around them. */
+/** Concatenates children without a wrapping element. */
 export function fragment(...children: readonly Child[]): Markup {
   return { markup: children.map(textOf).join('') };
 }
 
-/** Style sheets: ours alone, never text of a scenario. */
+/** Creates a style element. `css` is not escaped, so it must never contain scenario text. */
 export function styleSheet(css: string): Markup {
   return { markup: `<style>${css}</style>` };
 }

@@ -3,7 +3,7 @@ import { type Child, el, styleSheet } from './markup.ts';
 
 export interface Page {
   readonly title: string;
-  /** Content-Security-Policy: of a file, which no server sends one for. */
+  /** The Content-Security-Policy. It is embedded because a local file has no HTTP headers. */
   readonly policy: string;
   readonly style: string;
 }

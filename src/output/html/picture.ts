@@ -49,7 +49,7 @@ export function svgFile(picture: Picture): string {
   return `<?xml version="1.0" encoding="UTF-8"?>\n${sized}\n`;
 }
 
-/** Letters and digits of any text, for ids and file names. */
+/** Converts text to lower-case letters, digits and dashes, for ids and file names. */
 export function slug(text: string): string {
   const plain = text.toLowerCase().replace(/[^a-z0-9]+/g, '-');
   return plain.replace(/^-+|-+$/g, '').slice(0, 60);

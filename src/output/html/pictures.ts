@@ -10,12 +10,12 @@ import { topology } from './topology.ts';
 
 export interface PictureGroup {
   readonly title: string;
-  /** Title of the section of the summary that it belongs to; a section of its own where absent. */
+  /** Title of the summary section that shows these charts. If absent, they get their own. */
   readonly beside?: string;
   readonly pictures: readonly Picture[];
 }
 
-/** Points of a sweep that are shown in depth: those that fail first, then the ends. */
+/** The most sweep points shown in detail: the first and last, and two that do not pass. */
 const DETAILED_MAX = 4;
 
 function pictureGroups({ summary }: ReportInput, points: readonly ReportPoint[]): PictureGroup[] {
@@ -63,7 +63,7 @@ export interface PictureLayout {
 export function pictureLayout(input: ReportInput): PictureLayout {
   const points = reportPoints(input);
   const seen = new Map<string, number>();
-  // Names that are cut short may meet.
+  // Truncated ids can collide, so duplicates get a number.
   const unique = (picture: Picture): Picture => {
     const times = (seen.get(picture.id) ?? 0) + 1;
     seen.set(picture.id, times);

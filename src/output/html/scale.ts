@@ -14,7 +14,7 @@ export interface Scale {
 
 const TICKS_ABOUT = 5;
 
-/** From zero (or the smallest, where negative) to a round number above the largest. */
+/** Returns a linear scale with round bounds that covers zero and all values. */
 export function linearScale(values: readonly number[]): Scale {
   const largest = values.reduce((a, b) => Math.max(a, b), 0);
   const smallest = values.reduce((a, b) => Math.min(a, b), 0);
@@ -26,7 +26,7 @@ export function linearScale(values: readonly number[]): Scale {
   return { kind: 'linear', min, max, ticks, shareOf: (value) => (value - min) / (max - min) };
 }
 
-/** 1, 2 or 5 times a power of ten, at least as large. */
+/** Rounds up to 1, 2 or 5 times a power of ten. */
 export function roundStep(size: number): number {
   assert(size > 0, `a step has a size, not ${size}`);
   const power = powerBelow(size);
@@ -34,7 +34,7 @@ export function roundStep(size: number): number {
   return 10 * power;
 }
 
-/** The largest power of ten that is not above it. */
+/** Returns the largest power of ten that is at most `size`. */
 function powerBelow(size: number): number {
   let power = 1;
   while (power > size) power /= 10;
@@ -42,7 +42,9 @@ function powerBelow(size: number): number {
   return power;
 }
 
-/** Of positive values; ticks at 1, 2 and 5 of each decade, fewer over many decades. */
+/**
+ * Returns a log scale over the positive values. Ticks are at 1, 2 and 5, or only decades if many.
+ */
 export function logScale(values: readonly number[]): Scale {
   const known = values.filter((value) => value > 0);
   assert(known.length > 0, 'a logarithmic scale needs a value above zero');

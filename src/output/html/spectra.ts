@@ -22,11 +22,11 @@ const TICKS = [0, 0.5, 0.9, 0.99, 0.999, 0.9999, 0.99999];
 interface Kind {
   readonly metric: string;
   readonly title: string;
-  /** The label whose values are lines. */
+  /** The chart has one line per value of this label. */
   readonly by: string;
 }
 
-/** What a control plane is judged by, where there is Kubernetes. */
+/** The control-plane latency metrics that get a percentile chart. */
 const KINDS: readonly Kind[] = [
   { metric: POD_STARTUP_METRIC, title: 'Pod start-up', by: 'kind' },
   { metric: 'apiserver_request_duration_seconds', title: 'API requests', by: 'verb' },
@@ -53,7 +53,7 @@ export function spectra(points: readonly ReportPoint[]): Picture[] {
   return pictures.flatMap((one) => (one === null ? [] : [one]));
 }
 
-/** A line for each point, a picture for each kind of request. */
+/** Returns one percentile chart per request kind, with one line per selected sweep point. */
 function sweepSpectra(points: readonly ReportPoint[]): Picture[] {
   const chosen = spreadOut(points, SERIES_COLORS);
   const kinds = requestLabels(points).map((labels) => ({
@@ -72,7 +72,7 @@ function sweepSpectra(points: readonly ReportPoint[]): Picture[] {
   });
 }
 
-/** First, last, and evenly between them. */
+/** Picks at most `most` evenly spaced items, including the first and the last. */
 export function spreadOut<T>(all: readonly T[], most: number): T[] {
   if (all.length <= most) return [...all];
   return Array.from(
@@ -91,7 +91,7 @@ function labelValues(point: ReportPoint, metric: string, label: string): string[
   return [...values];
 }
 
-/** Over label sets that agree with `labels`, and over replications. */
+/** Merges the histograms of all series that match `labels`, over all replications. */
 function dataOf(point: ReportPoint, metric: string, labels: Labels): HistogramData {
   const parts: HistogramData[] = [];
   for (const { metrics } of point.runs) {
@@ -105,7 +105,7 @@ function dataOf(point: ReportPoint, metric: string, labels: Labels): HistogramDa
   return mergeHistograms(parts);
 }
 
-/** By the part that is slower: 0.9, 0.8, ... 0.1, 0.09, ...; x is its reciprocal. */
+/** Returns quantiles at tail fractions 0.9, 0.8, ... 0.1, 0.09, ..., with x = 1 / fraction. */
 function spectrumOf(data: HistogramData): { x: number; y: number }[] {
   const points: { x: number; y: number }[] = [];
   for (const ten of TENS) {

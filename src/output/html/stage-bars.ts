@@ -55,7 +55,7 @@ function barsOf(
 
 type TimeOf = (row: StageRow) => number;
 
-/** Of all requests, those that skipped the stage as well: means add up. */
+/** Averages a stage's time over all requests, even those that skip it, so that stages add up. */
 function meanOf(rows: readonly StageRow[]): TimeOf {
   const requests = Math.max(...rows.map((row) => row.count));
   return (row) => (row.mean * row.count) / requests;
@@ -76,7 +76,7 @@ function valuesOf(rows: readonly StageRow[], parts: readonly string[], time: Tim
   return values;
 }
 
-/** As many as there are colours, in the order of their time; the last is all others. */
+/** Returns one stage per chart colour, longest first. Any excess is merged into the last entry. */
 function largestStages(all: readonly OperationStages[]): string[] {
   const totals = new Map<string, number>();
   for (const { rows } of all) {

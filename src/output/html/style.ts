@@ -5,7 +5,7 @@
  */
 
 export const SERIES_COLORS = 8;
-/** Steps of utilization: below 30 %, 50 %, 70 %, 90 %, and above. */
+/** Utilization levels at which the heat colour changes. */
 export const HEAT_STEPS: readonly number[] = [0.3, 0.5, 0.7, 0.9];
 
 const LIGHT = [
@@ -51,7 +51,7 @@ const THEME = `:root{color-scheme:light dark;${LIGHT}}
 @media (prefers-color-scheme:dark){:root{${DARK}}}
 @media print{:root{${LIGHT}}}`;
 
-/** Rules for one set of colours, without variables: few tools but browsers know them. */
+/** Returns the chart CSS with a theme's colours inlined. Few SVG viewers support CSS variables. */
 function withColors(theme: string): string {
   const colors = new Map(theme.split(';').map((pair) => pair.split(':') as [string, string]));
   const filled = (css: string): string =>
@@ -60,7 +60,7 @@ function withColors(theme: string): string {
     selector: selector.trim().replace(/^svg /, ''),
     body: body.replace('font:12px ', 'font-size:12px;font-family:'),
   }));
-  // `.s0{--c:...}` colours what is inside of it.
+  // A rule such as `.s0{--c:...}` sets the colour of the element's descendants.
   const groups = rules.flatMap(({ selector, body }) =>
     body.startsWith('--c:') ? [{ selector, color: filled(body.slice('--c:'.length)) }] : [],
   );
@@ -74,7 +74,7 @@ function withColors(theme: string): string {
   return `${plain.join('')}svg{background:${colors.get('--paper')}}`;
 }
 
-/** For an SVG file of its own, with a ground, as nothing is behind it. */
+/** Styles for a standalone SVG file, which needs its own background. */
 export const FILE_STYLE = `${withColors(LIGHT)}
 @media (prefers-color-scheme:dark){${withColors(DARK)}}`;
 

@@ -21,13 +21,13 @@ const SPANS_MAX = 40;
 
 type Field = SeriesResult['field'];
 
-/** Which series of a metric become which lines. */
+/** Maps a metric's series to chart lines. */
 export interface Grouping {
   readonly metric: string;
   readonly field: Field;
-  /** The line that labels belong to; '' leaves them out. */
+  /** Returns the name of the line for a series; '' omits the series. */
   readonly line: (labels: Labels) => string;
-  /** Several series of one line are added, or the worst of them is drawn. */
+  /** How to combine the series of one line: by sum or by maximum. */
   readonly merge: 'add' | 'worst';
 }
 
@@ -77,7 +77,7 @@ function series(
   return { title, metric, field, label: field === 'rate' ? 'per second' : field, line, merge };
 }
 
-/** Of the first replication of a point; `prefix` tells points apart. */
+/** Charts the time series of a point's first replication. `prefix` names the point in titles. */
 export function timeLines(point: ReportPoint, prefix: string): Picture[] {
   const run = point.runs[0];
   if (run === undefined) return [];
@@ -105,7 +105,7 @@ function timeLine(run: RunResult, wanted: Wanted, frame: Frame): Picture | null 
   });
 }
 
-/** A line for each group of label sets. */
+/** Merges the matching series into chart lines, keyed by line name. */
 export function linesOf(
   series: readonly SeriesResult[],
   wanted: Grouping,
@@ -141,7 +141,7 @@ function merge(into: Float64Array, values: Float64Array, how: Wanted['merge']): 
   }
 }
 
-/** A row of the series belongs to the interval that ends there: drawn at its middle. */
+/** Converts a time series to chart points, each at the middle of its interval. */
 export function pointsOf(
   { seriesIntervalNs }: { readonly seriesIntervalNs: number },
   values: Float64Array,
@@ -153,7 +153,7 @@ export function pointsOf(
   }));
 }
 
-/** Of the busiest resources: servers in use over servers. */
+/** Charts the utilization of the busiest resources over time. */
 function utilization(run: RunResult, point: ReportPoint, frame: Frame): Picture | null {
   const names = point.summary.bottlenecks.ranking.slice(0, RESOURCES_SHOWN).map((r) => r.name);
   const lines = names.flatMap((name) => {
@@ -177,7 +177,7 @@ function utilization(run: RunResult, point: ReportPoint, frame: Frame): Picture 
 
 type Frame = (title: string) => Omit<LineChart, 'y' | 'series'>;
 
-/** What all pictures of a run have alike, by their title. */
+/** Returns a builder of the settings that a run's charts share: time axis, faults and elections. */
 function frameOf(run: RunResult, prefix: string): Frame {
   const x: LineChart['x'] = {
     label: 'simulated time',
@@ -198,7 +198,7 @@ function frameOf(run: RunResult, prefix: string): Frame {
   });
 }
 
-/** From the run's own events, so that drawn and repeated faults are there as well. */
+/** Derives fault spans from the run's events, so that random and repeated faults are included. */
 export function faultSpans(events: readonly EventRow[]): ChartSpan[] {
   const open: { label: string; from: number; to: number }[] = [];
   for (const { kind, subject, timeNs } of events) {

@@ -14,7 +14,7 @@ import { HEAT_STEPS } from './style.ts';
 
 interface Chip {
   readonly text: string;
-  /** 0..1; null where nothing is known. */
+  /** Utilization, 0..1; null if unknown. */
   readonly busy: number | null;
 }
 
@@ -88,7 +88,7 @@ function lastLeader(run: RunResult): string {
   return run.metrics.events.filter(({ kind }) => kind === 'elected').at(-1)?.subject ?? '';
 }
 
-/** Share of its host's cores in the measured time. */
+/** Returns the fraction of the host's cores that a process used in the measured time. */
 function cpuShare(run: RunResult, process: string, host: HostScenario): number | null {
   let usedNs = 0;
   let known = false;
@@ -170,7 +170,7 @@ function drawBoxes(all: readonly Box[], prefix: string): Picture {
   };
 }
 
-/** The colours in words, above the boxes. */
+/** Draws the legend of the utilization colours, above the boxes. */
 function key(): Markup {
   const names = [...HEAT_STEPS.map((limit) => `below ${figureOf(limit)}`), 'above'];
   return fragment(
@@ -222,7 +222,7 @@ function factsOf({ zone, facts }: Box): string {
   return zone === '' ? facts : `${facts}, zone ${zone}`;
 }
 
-/** No more digits than a box has room for. */
+/** Formats a utilization briefly enough to fit in a box. */
 function figureOf(busy: number | null): string {
   if (busy === null) return '';
   if (busy > 0 && busy < 0.0005) return '< 0.1 %';

@@ -76,7 +76,7 @@ function settings(): Markup {
   );
 }
 
-/** In sight while something is turned, on a phone as well. */
+/** Builds the result panel, which stays visible while settings change, also on a phone. */
 function answer(): Markup {
   return el(
     'section',

@@ -1,7 +1,7 @@
 /** Defines the what-if page's styles, apart from those shared with the report. */
 import { PAGE_STYLE } from './style.ts';
 
-/** Wide: settings on the left, their effect beside them. */
+/** Layout for wide screens: settings on the left, results on the right. */
 const LAYOUT = `.page{max-width:1400px;padding-bottom:2rem}
 header{display:flex;flex-wrap:wrap;justify-content:space-between;align-items:end;gap:.4rem 2rem;margin-bottom:.8rem}
 header h1{margin:0}header p{margin:0}
@@ -57,7 +57,7 @@ body[data-state=problem] :is(#pictures .pictures,dl){opacity:.35}
 .key .before-line{border-top:2px dashed var(--soft);margin-left:1.2rem}
 textarea{width:100%;white-space:pre;font:.82rem/1.45 ui-monospace,monospace;background:var(--panel);color:var(--ink);border:1px solid var(--rule);border-radius:.4rem;padding:.6rem}`;
 
-/** Narrow: the answer stays on top, the settings scroll beneath it, the curves follow. */
+/** Layout for narrow screens: results stay at the top while settings and charts scroll. */
 const PHONE = `@media(max-width:860px){main{grid-template-columns:minmax(0,1fr);gap:.8rem}
 #settings,#answer,#pictures{grid-column:1;grid-row:auto}#settings{position:static;max-height:none;overflow:visible;padding:0}
 #answer{position:sticky;top:0;z-index:1;background:var(--paper);padding:.4rem 0;border-bottom:1px solid var(--rule)}

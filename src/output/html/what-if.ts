@@ -50,7 +50,7 @@ const ETCD: readonly Asked[] = [
   ['Request latency, p99', REQUEST_METRIC, 'p99', 's', 'lower'],
 ];
 
-/** A cluster has several kinds of work, and shows the worst. */
+/** Returns the fraction of work completed. For a cluster, it uses the worst kind of work. */
 function workFigure({ work = [] }: PointSummary, cluster: boolean): HeadFigure {
   const value = work.length === 0 ? null : 1 - lostShare(...(cluster ? work.slice(0, 1) : work));
   const name = cluster ? 'Offered work done' : 'Requests succeeded';

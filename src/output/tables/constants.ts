@@ -4,7 +4,7 @@ import { column, type Table } from '../csv.ts';
 import type { OutputInput } from './shared.ts';
 
 interface Row {
-  /** null: all points have the same. */
+  /** The sweep point; null if all points use the same value. */
   readonly point: number | null;
   readonly constant: ConstantEntry;
   readonly overridden: boolean;
@@ -35,7 +35,7 @@ export const constantsTable: Table<Row> = {
 };
 
 export function* constantsRows(input: OutputInput): Generator<Row> {
-  // Replications of a point share their constants: the first one stands for all.
+  // All replications of a point use the same constants, so read only the first.
   const ofPoints = input.results.filter((run) => run.replication === 0);
   const byName = new Map<string, Row[]>();
   for (const run of ofPoints) {

@@ -9,7 +9,7 @@ interface Row extends OfPoint {
   readonly estimate: Estimate;
 }
 
-/** Figures by which a metric is compared; all others are in metrics.csv, run by run. */
+/** The statistics in estimates.csv. metrics.csv has the others, per run. */
 const FIGURES: Readonly<Record<MetricSummary['kind'], readonly FigureName[]>> = {
   counter: ['count', 'rate'],
   level: ['max', 'mean'],
@@ -42,7 +42,7 @@ export const estimatesTable: Table<Row> = {
   ],
 };
 
-/** As the columns of metrics.csv are called. */
+/** Returns the statistic's column name in metrics.csv. */
 export function figureName(figure: FigureName): string {
   return figure === 'p999' ? 'p99.9' : figure;
 }

@@ -7,7 +7,7 @@ import type { RunResult } from '../../run/index.ts';
 import { column, type Table } from '../csv.ts';
 import { type OfRun, type OutputInput, runColumns } from './shared.ts';
 
-/** What the rows of one metric of one run share: there are hundreds of thousands of rows. */
+/** Fields that all rows of one metric and run share, as there are hundreds of thousands of rows. */
 interface Identity extends OfRun {
   readonly metric: string;
   readonly labels: string;
@@ -22,7 +22,7 @@ interface Row extends OfRun {
   readonly count: number;
 }
 
-/** Their percentiles are in metrics.csv; their bins would be most of this file. */
+/** Omitted metrics, whose bins would dominate the file. metrics.csv has their percentiles. */
 const LEFT_OUT = ['wavetank_resource_', 'wavetank_request_slow_stage_'];
 
 export const histogramsTable: Table<Row> = {

@@ -23,7 +23,7 @@ const FIGURES: Readonly<Record<MetricKind, readonly FigureName[]>> = {
   level: ['max', 'mean'],
   tally: ['count', 'max', 'mean', 'p50', 'p90', 'p99', 'p999'],
 };
-/** They have a file of their own, resources.csv. */
+/** Per-resource metrics are omitted, because resources.csv has them. */
 const LEFT_OUT = 'wavetank_resource_';
 
 export const runsKeyColumns: readonly Column<Row>[] = [
@@ -50,7 +50,7 @@ export const runsKeyColumns: readonly Column<Row>[] = [
   ),
 ];
 
-/** For the reference; the table of given results has the axes and metrics on top. */
+/** The fixed columns, as the reference documents them. `runsTableOf` adds axes and metrics. */
 export const runsTable: Table<Row> = {
   file: 'runs.csv',
   description:

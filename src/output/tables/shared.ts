@@ -21,7 +21,7 @@ export interface OfPoint {
   readonly axes: string;
 }
 
-/** Key columns of every table with a row or more a run. */
+/** Returns the key columns of tables that have one or more rows per run. */
 export function runColumns<Row extends OfRun>(): Column<Row>[] {
   return [
     column(
@@ -39,7 +39,7 @@ export function runColumns<Row extends OfRun>(): Column<Row>[] {
   ];
 }
 
-/** Key columns of every table about a point, over its replications. */
+/** Returns the key columns of tables that aggregate the replications of a sweep point. */
 export function pointColumns<Row extends OfPoint>(): Column<Row>[] {
   return [
     column(

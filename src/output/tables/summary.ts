@@ -15,7 +15,7 @@ const UNITS: Readonly<Record<string, readonly [unit: string, factor: number]>> =
   mib: ['MiB', 1 / 1024 / 1024],
 };
 
-/** The unit follows from the last word of the name. Six digits are enough for a spreadsheet. */
+/** Defines a column with six significant digits. The last word of `name` selects the unit. */
 function figure(name: string, metric: string, word: string): Column<RunResult> {
   const [unit, factor] = UNITS[name.slice(name.lastIndexOf('_') + 1)] ?? ['', 1];
   return column(name, unit, `The ${word} of \`${metric}\`.`, (run) => {

@@ -16,7 +16,7 @@ interface Row extends OfRun {
   readonly value: number;
 }
 
-/** resources.csv and stages.csv have what matters of them. */
+/** Prefixes of omitted metrics. resources.csv and stages.csv summarize them. */
 const LEFT_OUT = ['wavetank_resource_', 'wavetank_request_slow_stage_'];
 
 export const timeseriesTable: Table<Row> = {
@@ -59,7 +59,7 @@ function* rowsOfRun(run: RunResult): Generator<Row> {
         !LEFT_OUT.some((prefix) => one.name.startsWith(prefix)) && one.values.some(isSomething),
     )
     .map((one) => ({ one, labels: labelText(one.labels) }))
-    // What a counter has reached is the sum of its rates.
+    // Omit a counter's cumulative value, which can be derived from its rates.
     .filter(({ one, labels }) => one.field !== 'value' || !counters.has(`${one.name} ${labels}`))
     .sort(
       (a, b) =>
