@@ -14,11 +14,11 @@ export interface TextAxis {
   readonly path: string;
   readonly span: Span;
   readonly values: readonly Node[];
-  /** Where it was written as a range; `values` are then those of its steps, if it has steps. */
+  /** Set if the axis was written as a range. `values` then holds its steps, if it has any. */
   readonly range: Range | null;
 }
 
-/** One option: one axis, or those of a zip. */
+/** The axes of one `-s` option: a single axis, or several in a zip. */
 export interface AxisGroup {
   readonly axes: readonly TextAxis[];
   readonly zip: boolean;
@@ -33,7 +33,7 @@ interface Piece {
   readonly start: number;
 }
 
-/** Splits at commas that are inside of no bracket and no quotes; null where they do not close. */
+/** Splits at commas outside brackets and quotes. Returns null if those are unbalanced. */
 function splitTop(text: string, from: number, to: number): Piece[] | null {
   const pieces: Piece[] = [];
   let depth = 0;
@@ -55,7 +55,7 @@ function splitTop(text: string, from: number, to: number): Piece[] | null {
   return depth === 0 && quote === '' ? pieces : null;
 }
 
-/** Null where it cannot be read; the problem is reported. */
+/** Parses one `-s` option. On an error, reports it and returns null. */
 export function parseAxisText(text: string, problems: ProblemList): AxisGroup | null {
   const source: Source = { file: `-s ${text}`, text };
   const whole: Span = { source, start: 0, end: text.length };
@@ -103,7 +103,7 @@ function parseOne(
   const dots = /^([^.\s](?:.*?[^.])?)\.\.([^.].*)$/.exec(written);
   if (scaled !== null || dots !== null) {
     const parts = scaled === null ? [dots![1], dots![2]] : scaled[2].split(',');
-    // The first group is one of these two words.
+    // The cast is safe: the pattern matches only `lin` or `log`.
     const scale = (scaled?.[1] ?? 'lin') as Scale;
     return rangeAxis({ path, span, value, scale, parts }, problems);
   }
@@ -112,7 +112,7 @@ function parseOne(
   const values: Node[] = [];
   for (const piece of pieces) {
     if (piece.text.trim() === '') return bad(value, 'a value is missing', problems);
-    // What stands before it becomes blanks, so that places stay places in the option.
+    // Pad with spaces, so that error positions refer to the whole option.
     const padded = { file: source.file, text: ' '.repeat(piece.start) + piece.text };
     const node = parseTree(padded, problems, source);
     if (node === null) return null;

@@ -41,13 +41,13 @@ const MEMORY_BYTES = 16 * 1024 * 1024 * 1024;
 export interface BuildInput {
   readonly metadata: MetadataValue;
   readonly base: BaseValue;
-  /** Whether the name is the user's own; that of a point is made from its axes. */
+  /** True if the user wrote the name. The name of a sweep point is generated from its axes. */
   readonly named: boolean;
-  /** The mapping that the values were read from, and the path of the scenario in the file. */
+  /** The YAML mapping that the values were read from. */
   readonly node: MapNode;
 }
 
-/** Always gives a scenario; it is of use only where the checker has found no problem. */
+/** Always returns a scenario, but it is valid only if the checker reported no problem. */
 export function buildScenario(given: BuildInput, checker: Checker): Scenario {
   const input = { ...given, base: withPresets(given.base, checker) };
   const { base, metadata } = input;
@@ -64,7 +64,7 @@ export function buildScenario(given: BuildInput, checker: Checker): Scenario {
     );
   }
   const warmupNs = base.warmup ?? Math.min(WARMUP_NS, Math.floor(base.horizon / 6));
-  // Nothing is past a horizon that could not be read.
+  // Treat an invalid horizon as infinite, to avoid follow-up "past the horizon" errors.
   const times = { horizonNs: checker.bad('horizon') ? HORIZON_UNKNOWN : base.horizon, warmupNs };
   checkTimes(base, warmupNs, checker);
   const cluster = clusterOf(input, checker);
@@ -122,7 +122,7 @@ function checkName(name: string, checker: Checker): void {
   });
 }
 
-/** Whether two seeds can give different results. Faults count: elections draw their timeouts. */
+/** Whether results depend on the seed. With faults they do, since election timeouts are random. */
 function hasChance(scenario: Scenario): boolean {
   const { network, hosts, workload } = scenario;
   return (
@@ -149,13 +149,13 @@ function hasChance(scenario: Scenario): boolean {
 export interface Cluster {
   readonly etcd: EtcdScenario;
   readonly memberDisks: readonly MemberDisks[];
-  /** Hosts that something may run on: those described, and one for each member and the clients. */
+  /** Valid host names: those in `hosts`, and the implicit control-plane, etcd and client hosts. */
   readonly hostNames: readonly string[];
   readonly clientHost: string;
   readonly shared: boolean;
 }
 
-/** Version and flags of etcd, as the members take them. */
+/** Validates the etcd version and converts `extraArgs` to settings. */
 function etcdFlagsOf({ etcd }: BaseValue, checker: Checker) {
   if (minorOf(etcd.version) === null) {
     checker.at('etcd.version', 'WT1204', `etcd ${etcd.version} is not modelled`, {
@@ -257,14 +257,14 @@ function controlPlaneHosts({ kubernetes }: BaseValue): string[] {
   return Array.from({ length: count }, (_, i) => controlPlaneHost(i));
 }
 
-/** A host has to be described, so that a slip of the pen does not make a new one. */
+/** Rejects an undefined host, so that a typo does not create a new one. */
 function checkHost(path: string, host: string, names: readonly string[], checker: Checker): void {
   if (names.includes(host)) return;
   const hint = `define it: hosts: [{ name: ${host} }]`;
   checker.unknown(path, `there is no host ${host}`, host, names, hint);
 }
 
-/** Names that addMember faults bring, each once. */
+/** Returns the distinct names of the members that addMember faults add. */
 function joiningNames(base: BaseValue, count: number): string[] {
   const names: string[] = [];
   for (const { addMember } of base.faults) {
@@ -314,7 +314,7 @@ export const IDEAL_CLOCK: ClockScenario = {
   ntpMaxSlewPpm: 500,
 };
 
-/** Every host that something runs on, those of the scenario first, in its order. */
+/** Returns the hosts that the scenario defines, in order, followed by the implicit hosts. */
 function hostsOf(
   base: BaseValue,
   cluster: Cluster,

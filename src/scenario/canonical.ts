@@ -2,7 +2,7 @@
 import { compareText, hashText } from '../../engine/core/index.ts';
 import type { LoadScenario, NodeGroupScenario, Scenario } from '../../spec/scenario/index.ts';
 
-/** More images of a node group stand as their hash. */
+/** A node group's image list is replaced by its hash if it is longer than this. */
 const IMAGES_SPELT_MAX = 256;
 
 type Plain =
@@ -13,7 +13,7 @@ type Plain =
   | readonly Plain[]
   | { readonly [key: string]: Plain };
 
-/** Keys sorted by code unit; numbers that JSON lacks as strings. */
+/** Serializes as JSON with keys sorted by code unit. Infinity and NaN become strings. */
 function stringify(value: Plain): string {
   if (typeof value === 'number') return Number.isFinite(value) ? String(value) : `"${value}"`;
   if (value === null || typeof value !== 'object') return JSON.stringify(value);
@@ -24,19 +24,19 @@ function stringify(value: Plain): string {
   return `{${keys.map((key) => `${JSON.stringify(key)}:${stringify(record[key])}`).join(',')}}`;
 }
 
-/** An imported cluster has hundreds of groups, and each has the same thousands of images. */
+/** Hashes long image lists: an import can repeat thousands of images in hundreds of groups. */
 function withImagesHashed(groups: readonly NodeGroupScenario[]): readonly object[] {
   const hashes = new Map<object, string>();
   return groups.map((group) => {
     if (group.images.length <= IMAGES_SPELT_MAX) return group;
-    // Images are plain data.
+    // The cast is safe: images are plain data.
     const hash = hashes.get(group.images) ?? hashText(stringify(group.images as unknown as Plain));
     hashes.set(group.images, hash);
     return { ...group, images: hash };
   });
 }
 
-/** Spelt out, the pods and calls of a long trace are more than a text may hold. */
+/** Hashes the pods and calls of a trace, which could exceed the maximum string length. */
 function withTraceHashed(load: LoadScenario): object {
   if ('stretches' in load) return { ...load, stretches: hashText(JSON.stringify(load.stretches)) };
   if (load.kind !== 'replay') return load;
@@ -57,6 +57,6 @@ export function canonicalScenario(scenario: Scenario): string {
     nodeGroups: withImagesHashed(rest.nodeGroups),
     load: rest.load.map(withTraceHashed),
   };
-  // A scenario is plain data by its definition.
+  // The cast is safe: a scenario is plain data.
   return stringify({ ...etcd, kubernetes: cluster } as unknown as Plain);
 }

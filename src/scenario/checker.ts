@@ -7,7 +7,7 @@ import type { Reader } from './read.ts';
 import type { UnitKind } from './units.ts';
 import { headSpan } from './words.ts';
 
-/** What is known of the models' constants: names and units. */
+/** The unit of each model constant, by name. */
 export type KnownConstants = Readonly<Record<string, { readonly unit: string }>>;
 
 interface Place {
@@ -32,7 +32,7 @@ function locate(root: MapNode, path: string): Place {
       continue;
     }
     if (node.kind !== 'map') break;
-    // Keys may hold dots themselves: the longest one that fits is meant.
+    // Keys can contain dots, so use the longest key that matches.
     const fits: MapEntry[] = node.entries.filter(
       (e) => rest === e.key || rest.startsWith(`${e.key}.`) || rest.startsWith(`${e.key}[`),
     );
@@ -56,7 +56,7 @@ export class Checker {
     this.#constants = constants;
   }
 
-  /** A problem with the value at a path; with its key where the key is what is wrong. */
+  /** Reports a problem at a path. Points at the key for unknown flags, lists and mappings. */
   at(path: string, code: ProblemCode, message: string, details: ProblemDetails = {}): void {
     if (this.reader.options.problems.touches(path)) return;
     const { node, keySpan } = locate(this.#root, path);
@@ -64,7 +64,7 @@ export class Checker {
     this.reader.problem(code, path, onKey ? keySpan : node.span, message, details);
   }
 
-  /** A problem with a part of the text at a path. */
+  /** Reports a problem in the substring [start, end) of the value at a path. */
   within(
     path: string,
     start: number,
@@ -83,20 +83,17 @@ export class Checker {
     const quote = node.quoted ? 1 : 0;
     const from = node.span.start + quote + start;
     const span = { source, start: from, end: node.span.start + quote + end };
-    // Escapes in quotes move the text; then the whole value is shown.
+    // Escape sequences shift the offsets. In that case, mark the whole value.
     const same = source.text.slice(node.span.start + quote).startsWith(node.text);
     this.reader.problem(code, path, same ? span : node.span, message, details);
   }
 
-  /**
-   * True where the value at a path is wrong already, so that nothing should be concluded from
-   * it.
-   */
+  /** Whether the value at a path already has an error, so that dependent checks can be skipped. */
   bad(path: string): boolean {
     return this.reader.options.problems.touches(path);
   }
 
-  /** What was written at a path; undefined where nothing was. */
+  /** Returns the YAML node at a path, or undefined if the file omits it. */
   nodeAt(path: string): Node | undefined {
     const end = path.lastIndexOf('.');
     const { node } = locate(this.#root, path.slice(0, end));
@@ -110,7 +107,7 @@ export class Checker {
     return node.kind === 'map' ? node.entries.map((entry) => entry.key) : [];
   }
 
-  /** A name that is not there. */
+  /** Reports an unknown name, with the valid names and the closest match. */
   unknown(path: string, message: string, name: string, names: readonly string[], hint = ''): void {
     if (this.reader.options.problems.touches(path)) return;
     const { node, keySpan } = locate(this.#root, path);
@@ -122,13 +119,13 @@ export class Checker {
     const withoutNumber = (text: string) => text.replace(/\d+/g, '');
     this.reader.problem('WT1101', path, span, message, {
       expected: shown.length === 0 ? '' : `one of ${shown.join(', ')}${more}`,
-      // etcd/3 on three members is no slip of the pen.
+      // Do not suggest a name that differs only in its number: etcd/3 is not a typo of etcd/0.
       nearest: withoutNumber(nearest) === withoutNumber(name) ? '' : nearest,
       hint,
     });
   }
 
-  /** Names that occur twice in a list of mappings. */
+  /** Reports duplicate names in a list of mappings. */
   duplicates(path: string, names: readonly string[], what: string): void {
     for (const [i, name] of names.entries()) {
       if (name === '' || names.indexOf(name) === i) continue;
@@ -138,7 +135,7 @@ export class Checker {
     }
   }
 
-  /** An override of a constant: known, and in a unit that fits. */
+  /** Checks the name, sign and unit of an override of a model constant. */
   constant(name: string, kind: UnitKind, value: number): void {
     const path = `constants.${name}`;
     if (value < 0)

@@ -8,14 +8,14 @@ import { type WorkloadValue, workloadFields } from './fields/workload.ts';
 import type { RunTimes } from './thresholds.ts';
 import { formatUnit } from './units.ts';
 
-/** Rows where the scenario does not say: each is some 45 KB of CSV, even of a small cluster. */
+/** Default limit on time series rows. Each takes about 45 KB of CSV, even for a small cluster. */
 const SERIES_ROWS_USUAL = 1_200;
 const ROUND_SECONDS = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800];
 const show = (ns: number) => formatUnit('duration', ns);
 
 export function seriesIntervalOf({ seriesInterval, horizon, availability }: BaseValue): number {
   if (seriesInterval !== undefined) return seriesInterval;
-  // Windows of a period have lengths of their own, and are judged row by row.
+  // Availability runs ignore the horizon and measure uptime per row, so they keep 1 s.
   const least = availability === undefined ? horizon / SERIES_ROWS_USUAL / 1e9 : 1;
   return 1e9 * (ROUND_SECONDS.find((s) => s >= least) ?? 3600 * Math.ceil(least / 3600));
 }
@@ -34,7 +34,7 @@ export function checkTimes(base: BaseValue, warmupNs: number, checker: Checker):
   }
 }
 
-/** Fields that belong to other verbs or operations than this one. */
+/** Rejects fields that do not apply to the fault type or operation `word`. */
 export function checkOnly(fields: Fields, word: string, path: string, checker: Checker): void {
   for (const key of checker.keysAt(path)) {
     const only = Object.hasOwn(fields, key) ? fields[key].only : undefined;
@@ -81,7 +81,7 @@ export function checkWorkloads(
   }
 }
 
-/** Keys attach to leases of a workload that has some. */
+/** Checks that `lease` names a lease workload. */
 function checkLease(
   w: WorkloadScenario,
   path: string,
@@ -96,7 +96,7 @@ function checkLease(
   checker.unknown(`${path}.lease`, message, lease, lessees);
 }
 
-/** Clients that ask for several things are those of a closed loop, and ask no more than all. */
+/** Checks that `clientsOf` names a closed-loop workload, and that shares total at most 100 %. */
 function checkClientsOf(
   w: WorkloadScenario,
   path: string,
@@ -121,7 +121,7 @@ function checkClientsOf(
   }
 }
 
-/** Fields of the other kind of loop. */
+/** Rejects closed-loop fields in an open-loop workload, and the reverse. */
 function checkLoop(
   value: WorkloadValue,
   w: WorkloadScenario,

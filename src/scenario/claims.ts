@@ -4,7 +4,7 @@ import type { ExperimentValue, VERDICTS } from './fields/experiment.ts';
 import { nearestName } from './nearest.ts';
 import type { AxisStep } from './sweep.ts';
 
-/** A claim and the thresholds that decide it; docs/reference/claims.md is made of them. */
+/** A claim and the thresholds that test it. Used to generate docs/reference/claims.md. */
 export interface Claim {
   readonly name: string;
   readonly claim: string;
@@ -13,7 +13,7 @@ export interface Claim {
   readonly figures: readonly ClaimFigure[];
 }
 
-/** A threshold of the experiment, as written, and the points where it is judged. */
+/** A threshold of the experiment, as written, and the sweep points where it applies. */
 export interface ClaimFigure {
   readonly shows: string;
   readonly metric: string;
@@ -22,14 +22,14 @@ export interface ClaimFigure {
   readonly points: readonly number[];
 }
 
-/** Values that axes must have, in the words of the results. */
+/** A filter on sweep points: pairs of an axis name and its accepted labels. */
 export type Where = readonly (readonly [string, readonly string[]])[];
 
 export function holdsAt(where: Where, step: AxisStep): boolean {
   return where.every(([column, labels]) => labels.includes(String(step.labels[column])));
 }
 
-/** One an entry of `value.thresholds`, as are `wheres`. */
+/** Returns one figure per threshold. `wheres` also has one entry per threshold. */
 export function readFigures(
   { thresholds }: ExperimentValue,
   wheres: readonly Where[],
@@ -42,7 +42,7 @@ export function readFigures(
   });
 }
 
-/** The names of claims or symptoms are unique, and thresholds refer to those that there are. */
+/** Checks that claim or symptom names are unique and that thresholds refer to existing ones. */
 export function checkNames(
   value: ExperimentValue,
   what: 'claim' | 'symptom',
@@ -59,7 +59,7 @@ export function checkNames(
   });
 }
 
-/** `figures`: one an entry of `value.thresholds`. */
+/** `figures` has one entry per item of `value.thresholds`. */
 export function readClaims(
   value: ExperimentValue,
   figures: readonly ClaimFigure[],

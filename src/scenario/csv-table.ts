@@ -6,21 +6,21 @@ import { parse } from 'csv-parse/browser/esm/sync';
 
 export interface CsvRow {
   readonly cells: readonly string[];
-  /** From 1. */
+  /** 1-based line number. */
   readonly line: number;
-  /** Set where a quote is not closed or stands inside a cell; `cells` is empty then. */
+  /** Set if a quote is unclosed or in the middle of a cell. `cells` is then empty. */
   readonly isBroken?: true;
 }
 
 export interface CsvTable {
-  /** Null where the first row holds numbers. Units of a row below it are appended to the names. */
+  /** Column names, or null if there is no header. Units from a units row are appended. */
   readonly header: readonly string[] | null;
   readonly headerLine: number;
   /** Rows above the header. */
   readonly titles: readonly CsvRow[];
   /** The first data rows. */
   readonly sample: readonly CsvRow[];
-  /** Null where no number shows it. */
+  /** Null if the sampled numbers do not determine the decimal separator. */
   readonly decimalMark: '.' | ',' | null;
   readonly delimiter: string;
   /** Every data row that is not blank, one at a time. */
@@ -44,7 +44,7 @@ function declaredDelimiter(line: string): string | null {
   return line.length > 200 ? null : (SEP_LINE.exec(line.replace(/ +$/, ''))?.[1] ?? null);
 }
 
-/** The trimmed cells of one record; null where its quotes are wrong. */
+/** Splits one record into trimmed cells. Returns null if its quoting is invalid. */
 export function csvCells(record: string, delimiter: string): string[] | null {
   const cells = record.split(delimiter).map((cell) => cell.trim());
   if (!record.includes('"')) return cells;
@@ -126,7 +126,7 @@ function tableOf(
 ): CsvTable {
   const isWords = ({ cells, isBroken }: CsvRow): boolean =>
     !isBroken && !cells.some((cell) => isNumberCell(cell) || /^[-+]?(nan|inf)$/i.test(cell));
-  // Details of an export may hold numbers too, so the data begins with the first usual row.
+  // Metadata above the header can contain numbers too, so find the first row of typical shape.
   const shapeOf = ({ cells }: CsvRow): string =>
     cells.map((cell) => (isNumberCell(cell) ? 'n' : /^\d/.test(cell) ? 'd' : '-')).join('');
   const numeric = records.filter((row) => !isWords(row));

@@ -1,10 +1,10 @@
-/** The rate limits of one disk: its own fields first, then its volume type, under its instance. */
+/** Resolves a disk's rate limits: its fields override the volume type; the instance caps both. */
 
 import type { DiskScenario } from '../../spec/scenario/index.ts';
 import type { HostDiskValue } from './fields/machine.ts';
 import { instanceLimits, lowerLimit, type RateLimit, steady, volumeLimits } from './volumes.ts';
 
-/** Assumed: a volume without credits lets the operations of this many seconds pass at once. */
+/** Assumed: a volume without burst credits can still burst this many seconds' worth of IOPS. */
 const IOPS_SLACK_SECONDS = 0.1;
 const BANDWIDTH_SLACK_BYTES = 1024 * 1024;
 

@@ -10,7 +10,7 @@ import { WITHOUT_STALLS } from './profile.ts';
 import { wrapShorthand } from './read.ts';
 
 export interface MemberDisks {
-  /** Names of disks of the host; the same name: one disk for both. */
+  /** Names of host disks. They are equal if the WAL and the database share a disk. */
   readonly walDisk: string;
   readonly backendDisk: string;
   /** Disks that only this member has, to be added to its host. */
@@ -21,7 +21,7 @@ export interface DisksInput {
   readonly root: MapNode;
   readonly member: string;
   readonly host: string;
-  /** True where no other member runs on the host: its disks then need no name of the member. */
+  /** True if no other member runs on the host. Disk names then need no member prefix. */
   readonly alone: boolean;
   readonly hosts: readonly HostValue[];
 }
@@ -55,7 +55,7 @@ export function disksOf(input: DisksInput, checker: Checker): MemberDisks {
   return { walDisk, backendDisk, own: disks };
 }
 
-/** The mapping at a path of plain keys, or nothing. */
+/** Returns the disk settings at a dotted path: a list of one layer, or an empty list. */
 function layerAt(root: MapNode, path: string): Layer[] {
   // Member names hold a slash but no dot, so the path splits at dots.
   let node: Node | undefined = root;
@@ -68,8 +68,8 @@ function layerAt(root: MapNode, path: string): Layer[] {
 }
 
 /**
- * Later layers win, field by field; a disk of the host replaces a disk described, and the
- * reverse.
+ * Merges disk settings; later layers override earlier ones field by field. `use` (a shared host
+ * disk) discards earlier inline settings, and inline settings discard an earlier `use`.
  */
 function merge(layers: readonly Layer[], checker: Checker): Layer {
   let path = 'etcd.disk';
@@ -84,7 +84,7 @@ function merge(layers: readonly Layer[], checker: Checker): Layer {
       });
     }
     const replaces = keys.includes('use') || entries.some((entry) => entry.key === 'use');
-    // A new fsync comes with its own kind and name.
+    // Overriding fsync also discards the inherited fsyncKind and profileName.
     const withFsync = keys.includes('fsync') ? ['fsyncKind', 'profileName'] : [];
     const kept = entries.filter((e) => !keys.includes(e.key) && !withFsync.includes(e.key));
     entries = [...(replaces ? [] : kept), ...layer.map.entries];
@@ -128,7 +128,7 @@ export function diskOf(name: string, value: HostValue['disks'][number]): DiskSce
   };
 }
 
-/** What is left of a profile's latencies when its assumed stalls do not happen. */
+/** Returns a latency distribution with its stalls removed. */
 function withoutStalls(spec: DistributionSpec): DistributionSpec {
   switch (spec.kind) {
     case 'mixture':

@@ -6,7 +6,7 @@ function wrapped(key: string, value: Node): MapNode {
   return { kind: 'map', entries: [{ key, keySpan: value.span, value }], span: value.span };
 }
 
-/** The node in its long form; null if it is incomplete, with the problem reported. */
+/** Expands a shorthand distribution. If it is incomplete, reports that and returns null. */
 export function expandShortForm(
   reader: Reader,
   unit: 'duration' | 'bytes',

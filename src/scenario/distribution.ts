@@ -22,7 +22,7 @@ export type FileReader = (path: string) => { readonly text: string } | { readonl
 type Value = ValueOf<DistributionFields>;
 type Unit = 'duration' | 'bytes';
 
-/** One distribution; undefined where it cannot be read, with the problem reported. */
+/** Parses one distribution. On an error, reports it and returns undefined. */
 export function distributionValue(
   reader: Reader,
   unit: Unit,
@@ -54,7 +54,7 @@ function specOf(
   if (value.lognormal !== undefined) {
     const { p50, mean, p99 } = value.lognormal;
     if (p50 !== undefined) return { kind: 'lognormal', p50, p99 };
-    // One of the two is there, or a problem was reported.
+    // The reader has already checked that either p50 or mean is set.
     return { kind: 'lognormal', mean: mean ?? 0, p99 };
   }
   if (value.gamma !== undefined) return { kind: 'gamma', ...value.gamma };
@@ -93,12 +93,12 @@ function stallOf(value: NonNullable<Value['mixture']>['stall']): StallSpec {
   };
 }
 
-/** Latencies above this are not measurements but slips of the unit. */
+/** A latency above one hour is treated as a mistake in the unit. */
 const DURATION_NS_MAX = 3600e9;
-/** No request of gRPC is larger than 2 GiB; etcd takes 1.5 MiB. */
+/** Largest accepted size. gRPC limits a request to 2 GiB, and etcd by default to 1.5 MiB. */
 const BYTES_MAX = 2 ** 30;
 
-/** A profile that is scaled or shifted is still one of its kind. */
+/** Keeps the metadata of a disk profile when its distribution is scaled or shifted. */
 function innerProfile(value: Value): DiskProfile | null {
   const word = value.scaled === undefined ? 'shifted' : 'scaled';
   const profile = value[word]?.of.profile ?? null;
@@ -106,8 +106,7 @@ function innerProfile(value: Value): DiskProfile | null {
 }
 
 /**
- * What the distribution itself allows, and the scenario does not. Nested ones were checked
- * before.
+ * Validates parameters and rejects implausible values. Nested distributions are already checked.
  */
 function isUsable(
   reader: Reader,
@@ -140,7 +139,7 @@ function isUsable(
   return true;
 }
 
-/** The node at the end of a path of keys, or the last one there is. */
+/** Follows a path of keys and returns the deepest node that exists. */
 function deepest(node: Node, keys: readonly string[]): Node {
   let at = node;
   for (const key of keys) {
@@ -151,7 +150,7 @@ function deepest(node: Node, keys: readonly string[]): Node {
   return at;
 }
 
-/** Largest of the figures that a distribution is given by. */
+/** Returns the largest duration or size among a distribution's parameters, or 0 if unchecked. */
 function largestOf(spec: DistributionSpec): number {
   switch (spec.kind) {
     case 'constant':

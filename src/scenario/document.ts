@@ -21,7 +21,7 @@ import { CONTROL, plainYaml } from './saved-text.ts';
 
 export interface ScalarNode {
   readonly kind: 'scalar';
-  /** As written, quotes resolved; 'null' and '' both have isNull. */
+  /** The source text, unquoted. `isNull` is set for both `null` and an empty value. */
   readonly text: string;
   readonly quoted: boolean;
   readonly isNull: boolean;
@@ -44,18 +44,18 @@ export interface MapNode {
 }
 export type Node = ScalarNode | ListNode | MapNode;
 
-/** Characters of one scenario or profile; larger files are refused before they are parsed. */
+/** Maximum characters in a scenario or profile. Larger files are rejected before parsing. */
 const TEXT_LENGTH_MAX = 16 * 1024 * 1024;
-/** Values that aliases add to one document; the others are bounded by its length. */
+/** Maximum nodes that alias expansion can add. The file length bounds all other nodes. */
 export const NODES_MAX = 500_000;
-/** Mappings and lists inside each other. */
+/** Maximum nesting depth of mappings and lists. */
 const DEPTH_MAX = 100;
 
 export function entryOf(node: MapNode, key: string): MapEntry | undefined {
   return node.entries.find((entry) => entry.key === key);
 }
 
-/** What was written, without its places; reads back to the same texts. */
+/** Converts a node to a plain value without source positions. Scalars keep their exact text. */
 export function plainOf(node: Node): WrittenValue {
   if (node.kind === 'list') return node.items.map(plainOf);
   if (node.kind === 'map') {
@@ -69,8 +69,8 @@ export function plainOf(node: Node): WrittenValue {
 }
 
 /**
- * Parses one document; null where there is nothing that could be read on. `shown` is what problems
- * quote where it is not the text itself: it must have the same length.
+ * Parses one YAML document, or returns null if it is unusable. Errors quote `shown`, whose offsets
+ * must match those of `source`.
  */
 export function parseTree(
   source: Source,
@@ -79,7 +79,7 @@ export function parseTree(
   lengthMax = TEXT_LENGTH_MAX,
 ): Node | null {
   if (!readable(source, problems, lengthMax)) return null;
-  // A byte order mark is allowed and skipped; offsets stay those of the text without it.
+  // Skip a byte order mark. Offsets refer to the text without it.
   const text = plainYaml(source.text.replace(/^\uFEFF/, ''));
   const clean: Source = text === source.text ? shown : { file: source.file, text };
   const deep = tooDeepAt(text);
@@ -90,12 +90,12 @@ export function parseTree(
   }
   const document = parseDocument(text, {
     uniqueKeys: false, // checked below, in linear time
-    merge: false, // done below, with places and limits
+    merge: false, // expanded below, with positions and limits
     prettyErrors: false,
     logLevel: 'error', // 'silent' would hide further documents
     stringKeys: false,
   }) as Document.Parsed;
-  // Tags that YAML does not know are warnings to the parser; here they mean nothing.
+  // The parser only warns about unknown YAML tags. Treat its warnings as errors.
   const errors = [...document.errors, ...document.warnings];
   for (const error of errors) addSyntaxProblem(error, clean, problems);
   if (document.contents === null) {
@@ -104,17 +104,17 @@ export function parseTree(
   }
   const converter = new Converter(clean, problems);
   const tree = converter.convert(document.contents, 0);
-  // What a broken text still holds would only give mistakes that are none.
+  // Discard a partial tree: validating it would report false errors.
   return errors.length > 0 || converter.broken ? null : tree;
 }
 
-/** Columns of indentation, and dashes at the start of one line, that nobody writes. */
+/** Limits on indentation columns and on leading dashes per line. No real file reaches them. */
 const INDENT_MAX = 300;
 const DASHES_MAX = 50;
 
 /**
- * Where the text nests so deeply that a recursive parser would run out of stack, or -1. It counts
- * brackets in comments and quotes, too: it need only be right about texts that people write.
+ * Returns the offset of nesting deep enough to overflow the parser's stack, or -1. Brackets in
+ * comments and strings count too, which is accurate enough for real files.
  */
 function tooDeepAt(text: string): number {
   let open = 0;
@@ -128,7 +128,7 @@ function tooDeepAt(text: string): number {
   return text.search(line);
 }
 
-/** Text that no YAML parser should be given: too large, binary, not UTF-8. */
+/** Rejects text that is too large, binary or not UTF-8, before it reaches the YAML parser. */
 function readable(source: Source, problems: ProblemList, lengthMax: number): boolean {
   const { text } = source;
   if (text.length > lengthMax) {
@@ -195,7 +195,7 @@ class Converter {
   readonly #problems: ProblemList;
   #count = 0;
   #stopped = false;
-  /** An alias without its anchor, or too many values: the tree is not what was meant. */
+  /** True if the tree is incomplete, because an anchor is missing or a limit was exceeded. */
   broken = false;
 
   constructor(source: Source, problems: ProblemList) {
@@ -253,7 +253,7 @@ class Converter {
     const merged: MapEntry[] = [];
     for (const pair of node.items) {
       if (this.#stopped) break;
-      // Keys of a parsed document are parsed nodes; a missing value is null.
+      // The cast is safe: every key of a parsed document is a ParsedNode.
       const keyNode = pair.key as ParsedNode;
       const keySpan = this.#span(keyNode);
       if (!isScalar(keyNode)) {
@@ -270,7 +270,7 @@ class Converter {
         });
       } else own.set(key, { key, keySpan, value });
     }
-    // A key of the mapping itself wins over merged ones, and the first merged one over the next.
+    // Explicit keys override merged keys. Among merged keys, the first wins.
     for (const entry of merged) if (!own.has(entry.key)) own.set(entry.key, entry);
     return { kind: 'map', entries: [...own.values()], span: this.#span(node) };
   }

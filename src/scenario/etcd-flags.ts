@@ -13,7 +13,7 @@ export interface EtcdFlag {
   readonly name: string;
   readonly type: FlagType;
   readonly since: EtcdMinor;
-  /** Last version that has it. */
+  /** Last etcd version that has the flag. */
   readonly until: EtcdMinor;
 }
 
@@ -169,7 +169,7 @@ function build(): ReadonlyMap<string, EtcdFlag> {
 
 export const etcdFlags = build();
 
-/** Where the flag went in later versions, for hints. */
+/** The replacement of each removed flag, for error hints. */
 export const replacedFlags: Readonly<Record<string, string>> = {
   'experimental-backend-bbolt-freelist-type': 'backend-bbolt-freelist-type',
   'experimental-bootstrap-defrag-threshold-megabytes': 'bootstrap-defrag-threshold-megabytes',

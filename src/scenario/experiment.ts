@@ -52,10 +52,10 @@ export function expandExperiment(experiment: Experiment): readonly ExperimentPoi
   return experiment.points;
 }
 
-/** What thresholds of experiments have beyond those of scenarios. */
+/** Threshold fields that only experiments have. */
 const OF_EXPERIMENTS: readonly string[] = ['where', 'claim', 'shows', 'symptom', 'cause'];
 
-/** Where a threshold of the experiment holds. */
+/** An experiment threshold and the filter for the sweep points where it applies. */
 interface ConditionalThreshold {
   readonly node: MapNode;
   readonly where: Where;
@@ -71,7 +71,7 @@ interface Plan {
   readonly seeds: number | undefined;
 }
 
-/** Reads an experiment and every point of it; the problems of all points are reported once. */
+/** Parses an experiment and its sweep points. An error shared by points is reported once. */
 export function parseExperiment(
   root: MapNode,
   overrides: readonly Override[],
@@ -150,7 +150,7 @@ const OF_A_COMMAND = {
   hint: '`wavetank run` simulates one scenario',
 };
 
-/** Whether the points can be made at all. */
+/** Validates the axes and the sweep size. Returns false if the sweep cannot be expanded. */
 function checkAxes(
   plan: Plan,
   broken: boolean,
@@ -205,7 +205,7 @@ function checkAxes(
   return true;
 }
 
-/** One path lies at or inside the other. */
+/** Whether two field paths are equal or one contains the other. */
 function meet(a: string, b: string): boolean {
   const inside = (x: string, y: string) => x.startsWith(`${y}.`) || x.startsWith(`${y}[`);
   return a === b || inside(a, b) || inside(b, a);
@@ -273,7 +273,7 @@ function readWhere(
   return conditions;
 }
 
-/** Problems that follow from values that a broken axis would have set. */
+/** Missing-field errors. They are suppressed if an invalid axis might have set the field. */
 const MISSING = ['WT1003', 'WT1009', 'WT1105'];
 
 function readPoints(
@@ -299,7 +299,7 @@ function readPoints(
     }
   }
   for (const { problem, count, labels } of found.values()) {
-    // What is wrong at some points only is told with the first of them.
+    // If an error affects only some sweep points, name the first of them.
     const message = count === steps.length ? problem.message : `${problem.message} (at ${labels})`;
     reader.options.problems.take({ ...problem, message });
   }
@@ -342,7 +342,7 @@ function readPoint(
   };
 }
 
-/** The thresholds of the base, and those of the experiment that hold at this point. */
+/** Appends the experiment thresholds that apply at this sweep point to those of the base. */
 function withThresholds(
   tree: MapNode,
   thresholds: readonly ConditionalThreshold[],

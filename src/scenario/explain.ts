@@ -15,10 +15,10 @@ export type Explanation =
   | { readonly found: true; readonly text: string }
   | { readonly found: false; readonly message: string; readonly nearest: string };
 
-/** The kinds of files that there are. */
+/** The root field group of each file kind. */
 export const fileGroups: readonly Group[] = [scenarioGroup, experimentGroup, profileGroup];
 
-/** Where a path may begin, besides the fields of a scenario. */
+/** Prefixes that an `explain` path can start with, in addition to top-level fields. */
 const roots: Readonly<Record<string, Group>> = {
   scenario: scenarioGroup,
   experiment: experimentGroup,
@@ -26,7 +26,7 @@ const roots: Readonly<Record<string, Group>> = {
   distribution: distributionGroup('duration') as Group,
 };
 
-/** The group inside a field, through lists and mappings, or null for a single value. */
+/** Returns the field group of a field or of its list or map items; null for a scalar. */
 export function groupInside(field: Field): Group | null {
   switch (field.type) {
     case 'group':
@@ -41,7 +41,7 @@ export function groupInside(field: Field): Group | null {
   }
 }
 
-/** What a field takes, in a few words. */
+/** Describes a field's type in a few words. */
 export function typeOf(field: Field): string {
   if (field.type === 'list' && field.item !== undefined) {
     const group = groupInside(field.item);
@@ -64,7 +64,7 @@ function boundsOf(field: Field): string {
   return max === undefined ? '' : `at most ${max}`;
 }
 
-/** Pairs of a label and a text, for those that have one. */
+/** Returns a field's non-empty attributes (type, default and so on) as label and text pairs. */
 export function factsOf(field: Field): readonly (readonly [string, string])[] {
   const facts: (readonly [string, string])[] = [
     ['type', typeOf(field)],
@@ -112,7 +112,7 @@ function explainIn(root: Group, names: readonly string[], prefix = ''): Explanat
       field = fields[name];
       group = groupInside(field);
     } else if (field?.type === 'map' || field?.type === 'list') {
-      // The key of a mapping, or the name of an item, stands for all of them.
+      // Any map key or list item name resolves to the item's field definition.
       field = field.item;
     } else return notThere(name, names.slice(0, i), group, root);
   }
@@ -144,7 +144,7 @@ export interface PathEntry {
   readonly field: Field;
 }
 
-/** Every field of a file by its path; what is inside distributions is not listed. */
+/** Lists all fields of a file kind with their paths, except those inside distributions. */
 export function allPaths(root: Group): readonly PathEntry[] {
   const paths: PathEntry[] = [];
   const visit = (group: Group, prefix: string) => {
@@ -160,7 +160,7 @@ export function allPaths(root: Group): readonly PathEntry[] {
   return paths;
 }
 
-/** All fields of a name, shortest path first, as a path is most often short of its middle. */
+/** Finds all fields with this name, shortest path first. Users often omit the middle of a path. */
 function pathsEndingIn(name: string): readonly PathEntry[] {
   const entries = Object.entries(roots).flatMap(([root, group]) =>
     allPaths(group).map(({ path, field }) => {
@@ -181,8 +181,8 @@ function lastName(path: string): string {
 }
 
 /**
- * The path of a field or flag that was looked for in the wrong place, best near that one; or
- * ''.
+ * Returns the correct path of a misplaced field or flag, or ''. Prefers a path in the same
+ * top-level section as `near`.
  */
 export function elsewhere(name: string, near: string): string {
   if (etcdFlags.has(name)) return `etcd.extraArgs.${name}`;

@@ -27,8 +27,8 @@ export interface Expectation {
 }
 
 /**
- * A window before faults are looked up. Offsets are in ns and move the edge that the word
- * names.
+ * A parsed time window, before its fault name is resolved. `offsetNs` moves the end of a `before`
+ * window, and the start of a `during` or `after` window.
  */
 export type Window =
   | { readonly kind: 'all' }
@@ -81,7 +81,7 @@ function fail(
   return { error: { code, message, expected, nearest, start, end: Math.max(end, start + 1) } };
 }
 
-/** `p99 < 50ms` and its like. */
+/** Parses an expectation such as `p99 < 50ms`. */
 export function parseExpectation(text: string): Parsed<Expectation> {
   const match = /^(\s*)([A-Za-z][\w.]*)(\s*)([<>=!]*)(\s*)(.*?)\s*$/s.exec(text);
   const expected = 'an expectation such as p99 < 50ms';
@@ -130,7 +130,7 @@ function aggregateOf(word: string): Aggregate | null {
   if (plain !== undefined) return { kind: plain };
   const match = /^p(\d{1,2}(?:\.\d{1,6})?)$/.exec(word);
   if (match === null) return null;
-  // Shifted in the text, so that p99.9 is the double nearest to 0.999.
+  // Use an exponent instead of dividing, so that p99.9 gives the double nearest to 0.999.
   const p = Number(`${match[1]}e-2`);
   return p > 0 ? { kind: 'quantile', p } : null;
 }
@@ -199,7 +199,7 @@ function checkAmount(aggregate: Aggregate, amount: Amount): Amount | BadAmount {
   return amount;
 }
 
-/** `name` or `name{label="value"}`, with =, !=, =~ and !~, as Prometheus writes it. */
+/** Parses a Prometheus selector: `name` or `name{label="value"}`, with =, !=, =~ and !~. */
 export function parseMetric(text: string): Parsed<Selector> {
   try {
     return { value: parseSelector(text) };
@@ -211,7 +211,7 @@ export function parseMetric(text: string): Parsed<Selector> {
   }
 }
 
-/** `before(stall)`, `after(stall)+10s`, `10s..40s`, `all`. */
+/** Parses a window such as `before(stall)`, `after(stall)+10s`, `10s..40s` or `all`. */
 export function parseWindow(text: string): Parsed<Window> {
   const expected = 'before(fault), during(fault), after(fault)+10s, 10s..40s or all';
   const trimmed = text.trim();

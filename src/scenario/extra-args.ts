@@ -42,9 +42,9 @@ export type FlagProblem = (
 
 const NS_PER_MS = 1e6;
 const NS_PER_HOUR = 3600e9;
-/** E:server/embed/config.go maxElectionMs. */
+/** Source: etcd server/embed/config.go `maxElectionMs`. */
 const ELECTION_MS_MAX = 50_000;
-/** E:server/storage/quota.go DefaultQuotaBytes. */
+/** Source: etcd server/storage/quota.go `DefaultQuotaBytes`. */
 const QUOTA_BYTES_DEFAULT = 2 * 1024 * 1024 * 1024;
 
 /** '3.5.21' to '3.5', or null for a version that is not modelled. */
@@ -57,7 +57,7 @@ function patchOf(version: string): number {
   return Number(/^v?\d+\.\d+\.(\d+)$/.exec(version)?.[1] ?? Number.POSITIVE_INFINITY);
 }
 
-/** Patches of 3.4 that brought a flag: CHANGELOG-3.4.md. */
+/** The etcd 3.4 patch release that added each flag. Source: CHANGELOG-3.4.md. */
 const sincePatch34: Readonly<Record<string, number>> = {
   'max-concurrent-streams': 20,
   'experimental-enable-lease-checkpoint-persist': 20,
@@ -67,7 +67,7 @@ const sincePatch34: Readonly<Record<string, number>> = {
   'auth-token-ttl': 10,
 };
 
-/** Settings of a version with the given flags over its defaults. */
+/** Applies the given flags to the defaults of an etcd version. */
 export function readFlags(
   args: Readonly<Record<string, string>>,
   version: string,
@@ -78,7 +78,7 @@ export function readFlags(
   const withoutEffect: string[] = [];
   for (const [name, text] of Object.entries(args)) {
     if (!isKnown(name, minor, version, problem)) continue;
-    // isKnown has looked it up.
+    // The cast is safe: isKnown has found the flag.
     const flag = etcdFlags.get(name) as EtcdFlag;
     const complaint = typeProblem(flag, text);
     if (complaint !== null) {
@@ -136,7 +136,7 @@ function replacementHint(name: string, minor: EtcdMinor): string {
   return older === undefined ? '' : `in ${minor} it is called ${older}`;
 }
 
-/** What is expected where the value is not of the flag's type, else null. Go's strconv and flag. */
+/** Describes the expected type of an invalid value, else null. Follows Go's strconv and flag. */
 function typeProblem(flag: EtcdFlag, text: string): string | null {
   switch (flag.type) {
     case 'bool':
@@ -197,7 +197,7 @@ function settingsOf(
   };
 }
 
-/** Zero or negative values mean the default: E:server/storage/backend.go newBackend. */
+/** Zero selects the default, as in etcd server/storage/backend.go `newBackend`. */
 function backendBatch(args: Readonly<Record<string, string>>, problem: FlagProblem) {
   const intervalNs = Math.round(parseGoDuration(args['backend-batch-interval'] ?? '0'));
   const limit = Number(args['backend-batch-limit'] ?? '0');
@@ -215,7 +215,7 @@ function backendBatch(args: Readonly<Record<string, string>>, problem: FlagProbl
   };
 }
 
-/** E:server/embed/config.go Validate. */
+/** Checks the Raft timers like etcd server/embed/config.go `Validate`. */
 function checkElection(
   heartbeatMs: number,
   electionMs: number,
@@ -242,7 +242,7 @@ function checkElection(
   }
 }
 
-/** E:server/embed/etcd.go parseCompactionRetention: a bare number is hours when periodic. */
+/** In periodic mode a bare number is hours (etcd server/embed/etcd.go parseCompactionRetention). */
 function compaction(args: Readonly<Record<string, string>>, problem: FlagProblem) {
   const mode = args['auto-compaction-mode'] ?? 'periodic';
   const retention = args['auto-compaction-retention'] ?? '0';

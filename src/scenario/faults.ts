@@ -26,7 +26,7 @@ export function faultOf(
   };
 }
 
-/** `path`: of the fault, for what is missing beside its verb. */
+/** Builds a fault's action. Missing options are reported at `path`, the fault's field path. */
 export function readAction(
   fault: FaultValue,
   verb: FaultVerb,
@@ -46,7 +46,7 @@ export function readAction(
   });
 }
 
-/** The verb with its fields, as in the file. */
+/** Converts a fault action back to the fields of a scenario file. */
 export function actionNode({ action }: Pick<FaultScenario, 'action'>): Printed {
   const { print } = specOf(action.kind);
   const target = 'target' in action ? { [action.kind]: action.target } : {};
@@ -58,7 +58,7 @@ export function actionNode({ action }: Pick<FaultScenario, 'action'>): Printed {
   };
 }
 
-/** All that an action names as its target. */
+/** Returns all target names of a fault action. */
 export function targetsOf(action: FaultAction): readonly string[] {
   if ('target' in action) return [action.target];
   if ('between' in action) return action.between;

@@ -31,40 +31,40 @@ export interface Field<T = unknown> {
   readonly type: FieldType;
   readonly description: string;
   /**
-   * In the grammar of the value. Absent: required, computed (`defaultNote`) or simply not
-   * there.
+   * Default value in scenario syntax. Absent if the field is required, optional, or has a computed
+   * default (`defaultNote`).
    */
   readonly default?: string;
-  /** The default in words, where it depends on something. */
+  /** Describes a default that depends on other fields. */
   readonly defaultNote?: string;
   readonly required?: true;
   readonly example?: string;
-  /** The real setting that it mirrors. */
+  /** The setting of the real component that this field corresponds to. */
   readonly flag?: string;
   readonly values?: readonly string[];
   readonly min?: string;
   readonly max?: string;
-  /** The word that stands for no limit. */
+  /** The keyword that parses as Infinity. */
   readonly infinite?: 'unlimited' | 'forever';
-  /** Names that stand for numbers. */
+  /** Named values that are accepted in place of a number. */
   readonly presets?: Readonly<Record<string, number>>;
-  /** list, map: what is in it. */
+  /** For lists and maps: the definition of each item. */
   readonly item?: Field;
-  /** string: it names what a fault acts on. */
+  /** For strings: marks the value as a fault target. */
   readonly names?: 'target';
-  /** map: what its keys are. */
+  /** For maps: a noun that describes the keys. */
   readonly keys?: string;
-  /** group: the fields inside; a function, as groups may contain themselves. */
+  /** For groups: the nested fields. It is a function because groups can be recursive. */
   readonly group?: () => Group;
-  /** group: undefined where it is not given, in place of all its defaults. */
+  /** For groups: an omitted group parses as undefined instead of getting its defaults. */
   readonly optional?: true;
-  /** group: read by its own code, as other fields have to be set in it first. */
+  /** For groups: the reader skips this group, because overrides must be applied to it first. */
   readonly deferred?: true;
-  /** distribution: the unit of its values. */
+  /** For distributions: the unit of the values. */
   readonly unit?: 'duration' | 'bytes';
-  /** Only together with one of these: verbs of a fault, operations of a workload. */
+  /** The fault types, load types or workload operations that the field applies to. */
   readonly only?: readonly string[];
-  /** Never there: carries the type. */
+  /** Phantom property that carries the type `T`. It is never set. */
   readonly valueType?: () => T;
 }
 
@@ -80,34 +80,34 @@ export interface Group<F extends Fields = Fields> {
     readonly required: boolean;
     readonly code?: ProblemCode;
   };
-  /** Where this field is given, only these others may be. */
+  /** If `field` is set, only the fields in `beside` may be set with it. */
   readonly instead?: { readonly field: string; readonly beside: readonly string[] };
-  /** The field that a single value in place of the mapping stands for. */
+  /** The field that is set when a scalar is written instead of the mapping. */
   readonly shorthand?: string;
-  /** The field that a list in place of the mapping stands for. */
+  /** The field that is set when a list is written instead of the mapping. */
   readonly listShorthand?: string;
 }
 
 type ValueOfField<X> = X extends { readonly valueType?: () => infer T } ? T : never;
 
-/** The value of a group: one property a field. */
+/** The parsed value of a group, with one property per field. */
 export type ValueOf<F extends Fields> = { -readonly [K in keyof F]: ValueOfField<F[K]> };
 
-/** What a distribution field holds once read. */
+/** The parsed value of a distribution field. */
 export interface DistributionValue {
   readonly spec: DistributionSpec;
   readonly profile: DiskProfile | null;
 }
 
 type Options = Omit<Field, 'type' | 'valueType' | 'item' | 'group'>;
-/** With a default, or required, the value is always there. */
+/** `T` if the field is required or has a default, otherwise `T | undefined`. */
 type Given<O, T> = O extends { default: string } | { required: true } ? T : T | undefined;
 
 function make<T>(type: FieldType, options: object): Field<T> {
   return { type, ...options } as Field<T>;
 }
 
-/** One constructor for each type that holds a number: duration, bytes, rate and so on. */
+/** Returns the field constructor for a numeric type: duration, bytes, rate and so on. */
 function numeric(type: 'integer' | UnitKind) {
   return <const O extends Options>(options: O) => make<Given<O, number>>(type, options);
 }
@@ -132,23 +132,23 @@ export const choice = <const V extends readonly string[], const O extends Option
 ) => make<Given<O, V[number]>>('enum', { values, ...options });
 export const distribution = <const O extends Options>(unit: 'duration' | 'bytes', options: O) =>
   make<Given<O, DistributionValue>>('distribution', { unit, ...options });
-/** Two names. */
+/** Defines a field that holds exactly two names. */
 export const pair = <const O extends Options>(options: O) =>
   make<Given<O, readonly [string, string]>>('pair', options);
-/** Lists of names, or one name. */
+/** Defines a field that holds lists of names, or a single name. */
 export const groups = <const O extends Options>(options: O) =>
   make<Given<O, readonly (readonly string[])[]>>('groups', options);
-/** Flags of a real component, verbatim. */
+/** Defines a field that holds a component's command-line flags, verbatim. */
 export const flags = (options: Options) => make<Readonly<Record<string, string>>>('flags', options);
-/** Names to numbers with any unit. */
+/** Defines a field that maps names to numbers with any unit. */
 export const constants = (options: Options) =>
   make<Readonly<Record<string, { value: number; kind: UnitKind }>>>('constants', options);
-/** Paths to values of the scenario, applied later. */
+/** Defines a field that maps scenario paths to values. The caller applies them later. */
 export const overrides = (options: Options) => make<undefined>('overrides', options);
-/** Read by its own code; the value is what was written. */
+/** Defines a field that keeps its raw YAML value. The caller validates it. */
 export const any = (options: Options) => make<WrittenValue | undefined>('any', options);
 
-/** One group is one object, however often it is asked for. */
+/** Memoizes `make`, so that every call returns the same object. */
 function once<T>(make: () => T): () => T {
   let made: T | undefined;
   return () => {
@@ -159,7 +159,7 @@ function once<T>(make: () => T): () => T {
 
 export const group = <F extends Fields>(of: () => Group<F>, options: Options) =>
   make<ValueOf<F>>('group', { group: once(of), ...options });
-/** Undefined where the mapping is not there at all. */
+/** Defines a group that parses as undefined if it is omitted. */
 export const optionalGroup = <F extends Fields>(of: () => Group<F>, options: Options) =>
   make<ValueOf<F> | undefined>('group', { group: once(of), optional: true, ...options });
 export const list = <T>(item: Field<T>, options: Options) =>

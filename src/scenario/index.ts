@@ -70,7 +70,7 @@ export function parseScenario(text: string, options: ParseOptions): ParseResult 
   const kind = root === null ? null : kindOf(root, problems);
   let scenario: Scenario | null = null;
   let experiment: Experiment | null = null;
-  // A map, or kindOf would have given null.
+  // The casts below are safe: kindOf returns null unless the root is a mapping.
   const { sweep } = options;
   if (kind !== null && sweep !== undefined) {
     experiment = parseSweep(root as MapNode, { ...options, sweep }, reader);
@@ -85,7 +85,7 @@ export function parseScenario(text: string, options: ParseOptions): ParseResult 
   return { scenario, experiment, problems: [] };
 }
 
-/** Names from Kubernetes and cloud consoles, and how this file writes them. */
+/** Hints for field names that users know from Kubernetes or cloud consoles but that differ here. */
 const USUAL_NAMES: ReadonlyArray<readonly [path: RegExp, hint: string]> = [
   [
     /controlPlane\.(v?cpus?|resources)$/i,
@@ -100,7 +100,7 @@ const USUAL_NAMES: ReadonlyArray<readonly [path: RegExp, hint: string]> = [
   [/^etcd\.v?cpus?$/, 'the number of CPUs is called cores'],
 ];
 
-/** A field that was written in the wrong place gets told the right one. */
+/** Adds a hint with the correct name or location to an unknown-field error. */
 function withElsewhere(problem: Problem): Problem {
   if (problem.code !== 'WT1002' && problem.code !== 'WT1502') return problem;
   const usual = USUAL_NAMES.find(([path]) => path.test(problem.path));
@@ -112,7 +112,7 @@ function withElsewhere(problem: Problem): Problem {
   return { ...problem, hint };
 }
 
-/** The kind of the file; null where it cannot be told, with the problem reported. */
+/** Returns the file's `kind`. If it is missing or unknown, reports that and returns null. */
 function kindOf(root: ReturnType<typeof parseTree> & object, problems: ProblemList): string | null {
   if (root.kind !== 'map') {
     problems.add('WT1004', '', root.span, 'the file is not a mapping', {

@@ -12,7 +12,7 @@ export type JsonSchema = { readonly [key: string]: unknown };
 
 const NUMBER = '[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+)?';
 
-/** Values that a bare YAML number, and a text, may have. */
+/** The string pattern of each numeric type. `bare` is true if a plain YAML number is valid too. */
 const patterns: Readonly<Record<string, { readonly pattern: string; readonly bare: boolean }>> = {
   duration: { pattern: `^(${NUMBER}\\s*(ns|us|µs|μs|ms|s|m|h|d))+$`, bare: false },
   bytes: { pattern: `^${NUMBER}\\s*([kKMGT]?B|[KMGT]iB|[KMG]i)?$`, bare: true },
@@ -42,11 +42,11 @@ export function jsonSchema(): JsonSchema {
 
 type Definitions = Map<string, JsonSchema>;
 
-/** A group as a definition of its name; names are unique, which a test keeps true. */
+/** Adds a group to `$defs` and returns a `$ref` to it. A test checks that names are unique. */
 function reference(group: Group, definitions: Definitions): JsonSchema {
   const name = group.name;
   if (!definitions.has(name)) {
-    definitions.set(name, {}); // taken, as groups may contain themselves
+    definitions.set(name, {}); // reserve the name first: groups can be recursive
     definitions.set(name, groupSchema(group, definitions));
   }
   return { $ref: `#/$defs/${name}` };

@@ -1,6 +1,6 @@
 /** Finds the closest name by bounded Damerau-Levenshtein distance (optimal string alignment). */
 
-/** Distance of two words, or bound + 1 as soon as it must be larger than the bound. */
+/** Returns the edit distance of two words, or bound + 1 if it exceeds the bound. */
 export function editDistance(a: string, b: string, bound: number): number {
   if (Math.abs(a.length - b.length) > bound) return bound + 1;
   let twoBack: number[] = [];
@@ -11,7 +11,7 @@ export function editDistance(a: string, b: string, bound: number): number {
     for (let j = 1; j <= b.length; j++) {
       const same = a[i - 1] === b[j - 1];
       let distance = Math.min(previous[j] + 1, row[j - 1] + 1, previous[j - 1] + (same ? 0 : 1));
-      // Two neighbours swapped count as one slip of the fingers.
+      // Swapping two adjacent characters counts as one edit.
       if (i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1]) {
         distance = Math.min(distance, twoBack[j - 2] + 1);
       }
@@ -25,7 +25,7 @@ export function editDistance(a: string, b: string, bound: number): number {
   return Math.min(previous[b.length], bound + 1);
 }
 
-/** Case and separators count little: `heartbeatInterval` is near `heartbeat-interval`. */
+/** Removes case and separators, so that `heartbeatInterval` matches `heartbeat-interval`. */
 function fold(name: string): string {
   return name.toLowerCase().replace(/[-_ .]/g, '');
 }
@@ -33,14 +33,11 @@ function fold(name: string): string {
 /** Names longer than this are not compared: nobody mistypes them, and the cost is quadratic. */
 const LENGTH_MAX = 80;
 
-/**
- * The nearest candidate, or '' where none is near enough to be meant. The first wins among
- * equals.
- */
+/** Returns the closest candidate, or '' if none is close enough. The first wins a tie. */
 export function nearestName(name: string, candidates: readonly string[]): string {
   const word = fold(name);
   if (word === '' || word.length > LENGTH_MAX) return '';
-  // A third of the letters may be wrong; of two letters none, as any two would be near.
+  // Allow one edit per three letters, up to 3. Two-letter names must match exactly.
   let bound = Math.min(3, Math.floor(word.length / 3));
   let nearest = '';
   for (const candidate of candidates) {
@@ -51,7 +48,7 @@ export function nearestName(name: string, candidates: readonly string[]): string
     bound = distance - 1;
   }
   if (nearest !== '' || word.length < 4) return nearest;
-  // `timeout` for `election-timeout`: one contains the other, and only one does.
+  // Fall back to a unique substring match, such as `timeout` in `election-timeout`.
   const containing = candidates.filter((c) => fold(c).includes(word));
   return containing.length === 1 ? containing[0] : '';
 }

@@ -6,7 +6,7 @@ import { nearestName } from './nearest.ts';
 import type { ProblemList, Source, Span } from './problem.ts';
 import { groupOf, wrapShorthand } from './read.ts';
 
-/** One step of a path, with the rest of the path from it on: some keys hold dots themselves. */
+/** One path segment. `rest` is the path from this segment on, for keys that contain dots. */
 interface Step {
   readonly name: string;
   readonly rest: string;
@@ -14,7 +14,7 @@ interface Step {
 
 const STEPS_MAX = 50;
 
-/** `a.b[0].c["d.e"]` to its steps; null where it cannot be read. */
+/** Splits a path such as `a.b[0].c["d.e"]` into segments. Returns null if it is invalid. */
 export function splitPath(path: string): readonly Step[] | null {
   const steps: Step[] = [];
   const step = /\[\s*(?:"([^"]*)"|'([^']*)'|([^\]"']+))\s*\]|([^.[\]]+)/y;
@@ -35,7 +35,7 @@ export function splitPath(path: string): readonly Step[] | null {
   return steps.length === 0 ? null : steps;
 }
 
-/** Why a path leads nowhere. */
+/** Explains why a field path cannot be resolved. */
 export interface PathError {
   readonly message: string;
   readonly expected: string;
@@ -45,9 +45,8 @@ export interface PathError {
 export type SetResult = { readonly root: MapNode } | { readonly error: PathError };
 
 /**
- * The tree with another value at the path; the tree that is given stays as it is and shares what
- * did not
- * change. A field that excludes others (constant, lognormal; rate, clients) takes their place.
+ * Returns a copy of the tree with a new value at the path. Unchanged nodes are shared. Setting one
+ * of several alternative fields (such as rate and clients) removes the others.
  */
 export function setAtPath(
   root: MapNode,
@@ -63,7 +62,7 @@ export function setAtPath(
   }
   const result = setInGroup(root, group, steps, { value, span });
   if ('error' in result) return result;
-  // A group is set in a mapping and gives one.
+  // The cast is safe: setInGroup always returns a mapping.
   return { root: result.node as MapNode };
 }
 
@@ -138,7 +137,7 @@ function setInField(
     }
     case 'flags':
     case 'constants':
-      // Their keys may hold dots: all that is left of the path is the key.
+      // Flag and constant names can contain dots, so the rest of the path is the key.
       return { node: withEntry(asMap(node, null, target.span), step.rest, target.value, target) };
     default: {
       const message = `\`${step.name}\` is inside a single value`;
@@ -154,7 +153,7 @@ function withEntry(map: MapNode, key: string, value: Node, target: Target): MapN
   return { ...map, entries };
 }
 
-/** An item by its index, or by its name. The index after the last one appends. */
+/** Sets a value in the list item with this name or index. The index after the last one appends. */
 function setInList(
   node: Node | undefined,
   field: Field,
@@ -186,13 +185,13 @@ function setInList(
   return { node: { ...list, items } };
 }
 
-/** The name of an item; of a fault without one, its verb stays out of it. */
+/** Returns an item's explicit `name`, or ''. The default name of a fault is not used. */
 function nameOf(item: Node): string {
   const name = item.kind === 'map' ? entryOf(item, 'name')?.value : undefined;
   return name?.kind === 'scalar' ? name.text : '';
 }
 
-/** An override of the command line. */
+/** A `-s path=value` override from the command line. */
 export interface Override {
   readonly path: string;
   readonly value: Node;
@@ -201,7 +200,7 @@ export interface Override {
 
 const OVERRIDE_HINT = 'example: -s etcd.disk.fsync.constant=25ms';
 
-/** `path=value` of the command line; the value is YAML. Null where it cannot be read. */
+/** Parses a `path=value` override, whose value is YAML. Returns null on an error. */
 export function parseOverride(text: string, problems: ProblemList): Override | null {
   const source: Source = { file: `-s ${text}`, text };
   const equals = text.indexOf('=');
@@ -227,7 +226,7 @@ export function parseOverride(text: string, problems: ProblemList): Override | n
     );
     return null;
   }
-  // The path becomes blanks, so that places in the value are places in the override.
+  // Replace the path with spaces, so that error positions refer to the whole override.
   const padded = { file: source.file, text: ' '.repeat(equals + 1) + text.slice(equals + 1) };
   const value = parseTree(padded, problems, source);
   return value === null ? null : { path, value, pathSpan };

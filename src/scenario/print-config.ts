@@ -107,7 +107,7 @@ function memberNode(member: EtcdMemberScenario): Mapping {
   };
 }
 
-/** Flags in etcd's own units; those without effect as they were given. */
+/** Prints flags in etcd's own units. Flags that are not modelled keep their original text. */
 function extraArgsNode(etcd: EtcdScenario, learners: number): Mapping {
   const minor = minorOf(etcd.version) ?? '3.6';
   const catchUp =
@@ -139,7 +139,7 @@ function extraArgsNode(etcd: EtcdScenario, learners: number): Mapping {
   return args;
 }
 
-/** Go has no days. */
+/** Formats a Go duration. Go has no unit for days, so they become hours. */
 function goDuration(ns: number): string {
   const text = formatUnit('duration', ns);
   return text.endsWith('d') ? `${ns / 3600e9}h` : text;

@@ -11,7 +11,7 @@ import { formatUnit, type UnitKind } from './units.ts';
 
 type Values = Readonly<Record<string, unknown>>;
 
-/** A mapping by its group; without what is not required and the very value that `usual` has. */
+/** Converts a group's values to YAML. Omits optional fields that are identical in `usual`. */
 export function groupNode(
   group: Group,
   values: Values,
@@ -22,7 +22,7 @@ export function groupNode(
   for (const [name, field] of Object.entries(group.fields)) {
     const value = values[name];
     if (value === usual?.[name] && field.required !== true) continue;
-    // A field of another form of the group (a rate of what is created) says nothing here.
+    // Omit fields that do not apply, such as `rate` in a load other than `create`.
     const idle = field.only?.every((other) => values[other] === undefined) ?? false;
     const hidden = instead && name !== instead.field && !instead.beside.includes(name);
     if (value !== undefined && !idle && !hidden) node[name] = valueNode(field, value);
@@ -30,7 +30,7 @@ export function groupNode(
   return node;
 }
 
-/** The casts hold by the reader: each value has the type of its field. */
+/** The casts are safe: the reader gives each value the type of its field. */
 function valueNode(field: Field, value: unknown): WrittenValue {
   switch (field.type) {
     case 'group':
@@ -63,6 +63,6 @@ function valueNode(field: Field, value: unknown): WrittenValue {
 function numberNode(field: Field, value: number): WrittenValue {
   if (field.infinite !== undefined && value === Number.POSITIVE_INFINITY) return field.infinite;
   if (field.type === 'integer' || field.type === 'number') return value;
-  // Every type that is left is a kind of unit.
+  // The cast is safe: every remaining field type is a UnitKind.
   return formatUnit(field.type as UnitKind, value);
 }

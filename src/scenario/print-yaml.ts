@@ -7,9 +7,9 @@ export type YamlValue = WrittenValue;
 const LINE_MAX = 88;
 
 /**
- * Collections that fit on a line are written on one; the outermost level never is, nor is one with
- * a comment inside. Comments stand above what they speak of, by its path in dots. Mappings
- * whose path matches `oneLine` are never broken.
+ * Prints short collections on one line, except the root and those that contain a comment.
+ * `comments` maps a dotted path to the comment above that key. Mappings whose path matches
+ * `oneLine` stay on one line at any length.
  */
 export function printYaml(
   value: YamlValue,
@@ -18,7 +18,7 @@ export function printYaml(
 ): string {
   const document = new Document(value, { aliasDuplicateObjects: false });
   const commented = Object.keys(comments);
-  /** Answers how long the node is as JSON. */
+  /** Chooses flow or block style for a node, and returns its length as JSON. */
   const layOut = (node: unknown, path: string, depth: number): number => {
     if (!isCollection(node)) return JSON.stringify(isScalar(node) ? node.value : null).length;
     let length = Math.max(2, node.items.length + 1);

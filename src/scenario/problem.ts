@@ -2,7 +2,7 @@
 import { compareText } from '../../engine/core/index.ts';
 import { type ProblemCode, problemCodes } from './codes.ts';
 
-/** A text with a name: a file, or an override of the command line. */
+/** A named input text: a file or a command-line override. */
 export interface Source {
   readonly file: string;
   readonly text: string;
@@ -45,7 +45,7 @@ const COLUMNS_SHOWN = 90;
 const FOUND_MAX = 60;
 const PROBLEMS_MAX = 100;
 
-/** Tabs and other controls as blanks: they would move the caret. */
+/** Replaces tabs and other control characters with spaces, to keep the caret aligned. */
 function oneColumnEach(line: string): string {
   return Array.from(line, (c) => (c < ' ' || c === '\u007f' ? ' ' : c)).join('');
 }
@@ -68,7 +68,7 @@ function excerptOf(span: Span, lineStart: number, column: number): string {
   return `${line}\n${' '.repeat(caret)}${'^'.repeat(carets)}`;
 }
 
-/** Line and column of an offset, both from 1. */
+/** Returns the 1-based line and column of an offset. */
 function positionOf(source: Source, offset: number): { line: number; column: number } {
   let line = 1;
   let lineStart = 0;
@@ -80,7 +80,7 @@ function positionOf(source: Source, offset: number): { line: number; column: num
   return { line, column: offset - lineStart + 1 };
 }
 
-/** Equal for two reports of one mistake; the path counts only where there is no place. */
+/** Returns the key that deduplicates errors. Pass `path` only for errors without a position. */
 export function problemKey(
   problem: Pick<Problem, 'code' | 'file' | 'line' | 'column' | 'message'>,
   path: string,
@@ -89,7 +89,7 @@ export function problemKey(
   return [code, file, line, column, path, message].join(' ');
 }
 
-/** Collects problems; a repetition of one at the same place is dropped. */
+/** Collects errors and drops duplicates at the same position. */
 export class ProblemList {
   readonly problems: Problem[] = [];
   readonly #seen = new Set<string>();
@@ -126,7 +126,7 @@ export class ProblemList {
     });
   }
 
-  /** A problem found elsewhere, e.g. in a file that the scenario names. */
+  /** Adds an error from another list, e.g. from a file that the scenario references. */
   take(problem: Problem): void {
     const key = problemKey(problem, '');
     if (this.#seen.has(key)) return;
@@ -139,10 +139,7 @@ export class ProblemList {
     return this.problems.length > 0;
   }
 
-  /**
-   * True where this path, or a part of it, already has a problem: what follows from it is not
-   * news.
-   */
+  /** Whether this path, a parent or a child has an error. Used to suppress follow-up errors. */
   touches(path: string): boolean {
     return this.problems.some(
       (p) =>
@@ -153,7 +150,7 @@ export class ProblemList {
     );
   }
 
-  /** In the order of the file, with a last line where some were left out. */
+  /** Returns the errors in file order. If some were dropped, a last entry gives their number. */
   finish(): readonly Problem[] {
     const sorted = this.problems
       .map((problem, index) => ({ problem, index }))

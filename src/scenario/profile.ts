@@ -22,19 +22,19 @@ export interface DiskProfile {
    * included.
    */
   readonly kind: 'service' | 'response';
-  /** In ns. */
+  /** fsync latency in ns. */
   readonly fsync: DistributionSpec;
-  /** Where the figures come from: a public address, or the file that was calibrated. */
+  /** Source of the measurements: a public URL, or the input file of `calibrate`. */
   readonly source: string;
-  /** True where there was no series to fit stall length and correlation from. */
+  /** True if there was no time series to fit stall length and correlation to. */
   readonly stallsAssumed: boolean;
-  /** The load under which a 'response' profile was seen; null where it is not known. */
+  /** The load under which a 'response' profile was measured, or null if unknown. */
   readonly observedFsyncsPerSecond: number | null;
   /** The volume type whose IOPS and bandwidth limits apply; absent = no limits. */
   readonly volume?: VolumeName;
 }
 
-/** Follows the name of a profile whose assumed stalls were left out. */
+/** Suffix for the name of a profile whose assumed stalls are disabled. */
 export const WITHOUT_STALLS = ', without stalls';
 
 const profileFields = {
@@ -90,7 +90,7 @@ export function parseDiskProfile(
   const root = parseTree({ file: options.file, text }, problems);
   if (root === null) return { profile: null, problems: problems.finish() };
   const noReader: FileReader = () => ({ error: 'files cannot be read here' });
-  // A profile may not name another profile: there are none in this reader.
+  // `profiles` is empty, so that a profile cannot refer to a built-in profile.
   const reader = new Reader({
     problems,
     profiles: {},
@@ -113,7 +113,7 @@ export function parseDiskProfile(
   return { profile, problems: [] };
 }
 
-/** A profile as the file that `parseDiskProfile` reads; nothing is lost between the two. */
+/** Prints a profile as YAML that `parseDiskProfile` reads back without loss. */
 export function printDiskProfile(profile: DiskProfile): string {
   const observed = profile.observedFsyncsPerSecond;
   const value: YamlValue = {

@@ -26,7 +26,7 @@ import {
 import { distributionNode } from './print-distribution.ts';
 import { formatUnit } from './units.ts';
 
-/** What a distribution is made of where it could not be read. */
+/** Placeholder for an invalid distribution. */
 const UNKNOWN: DistributionSpec = { kind: 'exponential', mean: 1 };
 
 export function randomFaultsOf(
@@ -106,18 +106,18 @@ function checkTargets(
   }
 }
 
-/** All that a target stands for, each with the action on it alone. */
+/** Expands a target such as `etcd/all` to one action per member, replica or node. */
 function unitsOf(action: FaultAction, names: FaultWorldNames): RandomFaultScenario['units'] {
   if (!('target' in action)) return [{ unit: '', action }];
   const { target } = action;
   const part = 'part' in action ? action.part : undefined;
   const members = part === undefined ? membersOf(target, names) : [];
   if (members.length === 0) return [{ unit: target, action }];
-  // The same action on another target of its own kind.
+  // The cast is safe: only the target of the action changes.
   return members.map((unit) => ({ unit, action: { ...action, target: unit } as FaultAction }));
 }
 
-/** Empty where a target is one thing, or is told only when the fault begins. */
+/** Expands a group target. Empty for a single target, or one resolved when the fault starts. */
 function membersOf(target: string, { etcd, kubernetes }: FaultWorldNames): string[] {
   const [prefix, name] = target.split('/');
   const voters = etcd.members.map((member) => member.name);
@@ -213,7 +213,7 @@ export function availabilityOf(
   };
 }
 
-/** One for each operation of the workload. */
+/** Returns the default services: one for each workload operation except watch. */
 function servicesOf(workload: readonly WorkloadScenario[]): ServiceScenario[] {
   const ops = [...new Set(workload.map(({ op }) => op))].filter((op) => op !== 'watch');
   return ops.map((op) => ({ name: op, metric: `wavetank_client_requests{op="${op}"}` }));

@@ -8,9 +8,9 @@ export interface Range {
   readonly scale: Scale;
   readonly low: number;
   readonly high: number;
-  /** Both ends are whole numbers without a unit: so is everything between them. */
+  /** True if both ends are integers without a unit. Values in between are then rounded. */
   readonly whole: boolean;
-  /** Behind the number, where both ends have the same; else low is in base units. */
+  /** The unit suffix if both ends share it. Otherwise '', and the ends are in base units. */
   readonly suffix: string;
   readonly kind: UnitKind | null;
 }
@@ -20,7 +20,7 @@ const KINDS: readonly UnitKind[] = ['duration', 'bytes', 'rate', 'bandwidth', 'r
 /** Significant digits of values between the ends. */
 const DIGITS = 6;
 
-/** Null with the reason where there is no such range. */
+/** Parses the two ends of a range. Returns an error message if they are invalid. */
 export function readRange(scale: Scale, low: string, high: string): Range | string {
   const a = PARTS.exec(low.trim());
   const b = PARTS.exec(high.trim());
@@ -51,7 +51,7 @@ function checked(range: Range): Range | string {
   return range;
 }
 
-/** The number at a fraction 0..1 of the way; the ends are exact. */
+/** Interpolates at a fraction from 0 to 1 of the range. The ends are returned exactly. */
 export function numberAt(range: Range, fraction: number): number {
   if (fraction <= 0) return range.low;
   if (fraction >= 1) return range.high;
@@ -63,15 +63,15 @@ export function numberAt(range: Range, fraction: number): number {
   return range.whole ? Math.round(x) : Number(x.toPrecision(DIGITS));
 }
 
-/** As a scenario has it. */
+/** Formats a value of the range in scenario syntax. */
 export function valueText(range: Range, value: number): string {
   if (range.kind === null) return `${value}${range.suffix}`;
-  // Durations and sizes are whole in their base unit.
+  // Round durations to whole nanoseconds and sizes to whole bytes.
   const fine = range.kind === 'duration' || range.kind === 'bytes' ? Math.round(value) : value;
   return formatUnit(range.kind, fine);
 }
 
-/** Values in base units where one kind reads them all, else null. */
+/** Parses texts to base units. Returns null unless they all have the same kind of unit. */
 export function parseUnitValue(texts: readonly string[]): number[] | null {
   for (const kind of ['number', ...KINDS] as const) {
     const values = texts.map((text) => parseUnit(kind, text));

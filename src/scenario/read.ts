@@ -26,7 +26,7 @@ export interface ReadOptions {
   readonly reader: FileReader;
   /** Parses a profile file that a distribution names. It uses a `Reader` itself. */
   readonly parseProfile: typeof parseDiskProfile;
-  /** Distributions that were read already. */
+  /** Cache of parsed distributions. */
   readonly distributions: Map<Node, DistributionValue>;
 }
 
@@ -34,10 +34,10 @@ const NAMES_SHOWN = 14;
 
 export class Reader {
   readonly options: ReadOptions;
-  /** Inside a distribution values keep fractions of a ns; elsewhere times are whole. */
+  /** True while parsing a distribution, whose durations and sizes are not rounded. */
   #exact = false;
   readonly #unreadable = new Set<Node>();
-  /** Values of fields that are left out: an imported cluster leaves out a million. */
+  /** Caches the values of omitted fields. An imported cluster can omit a million. */
   readonly #absent = new Map<Field, unknown>();
   /** Defaults are parsed once, not for each of thousands of entries. */
   readonly #defaults = new Map<Field, Node>();
@@ -50,7 +50,7 @@ export class Reader {
     this.options.problems.add(code, path, span, message, d);
   }
 
-  /** A mapping by its group. Without a node every field has its default. */
+  /** Parses a mapping as a field group. Without a node, every field gets its default. */
   group<F extends Fields>(group: Group<F>, node: Node | undefined, path: string): ValueOf<F> {
     const map = this.#mapOf(group, node, path);
     const values: Record<string, unknown> = {};
@@ -66,7 +66,7 @@ export class Reader {
       }
       values[name] = this.value(field, entry?.value, inner);
     }
-    // The loop has filled in one property for each field, of the field's type.
+    // The cast is safe: the loop has set each field to a value of its type.
     return values as ValueOf<F>;
   }
 
@@ -108,7 +108,7 @@ export class Reader {
       });
     } else if (given.length === 0 && required) {
       const unknown = map.entries.some((e) => !Object.hasOwn(group.fields, e.key));
-      // The unknown key is reported already, and is what was meant.
+      // An unknown key is probably a typo of the missing one, and is already reported.
       if (!unknown) {
         this.problem(
           code,
@@ -123,10 +123,7 @@ export class Reader {
     }
   }
 
-  /**
-   * The value of a field, or its default; undefined where there is neither or it cannot be
-   * read.
-   */
+  /** Parses a field. A missing or invalid value gives the default, a placeholder or undefined. */
   value(field: Field, node: Node | undefined, path: string): unknown {
     if (node !== undefined || this.#exact) return this.#value(field, node, path);
     if (!this.#absent.has(field)) this.#absent.set(field, this.#value(field, node, path));
@@ -203,10 +200,7 @@ export class Reader {
     }
   }
 
-  /**
-   * Members and points share the nodes of a scenario: each is read once, with the files it
-   * names.
-   */
+  /** Parses a distribution and its files once: etcd members and sweep points share YAML nodes. */
   #distribution(unit: 'duration' | 'bytes', node: Node, path: string): unknown {
     const known = this.options.distributions.get(node);
     if (known !== undefined || this.#unreadable.has(node)) return known;
@@ -240,7 +234,7 @@ export class Reader {
       case 'integer':
         return this.number(field, 'number', node, path, true);
       default:
-        // Every type that is left is a kind of unit.
+        // The cast is safe: every remaining field type is a UnitKind.
         return this.number(field, field.type as UnitKind, node, path, false);
     }
   }
@@ -264,7 +258,7 @@ export class Reader {
     return undefined;
   }
 
-  /** A number with a unit, in base units and between its bounds. */
+  /** Parses a number with a unit to base units, and checks the field's bounds. */
   number(field: Field, kind: UnitKind, node: ScalarNode, path: string, whole: boolean) {
     if (field.infinite !== undefined && node.text === field.infinite)
       return Number.POSITIVE_INFINITY;
@@ -417,7 +411,7 @@ export class Reader {
     return values;
   }
 
-  /** A list of names. */
+  /** Parses a list of names. On an error, reports it and returns undefined. */
   names(node: Node, path: string, field: Field): string[] | undefined {
     const list: ListNode | undefined = node.kind === 'list' ? node : undefined;
     if (list?.items.every((item) => item.kind === 'scalar' && !item.isNull)) {
@@ -449,10 +443,7 @@ export class Reader {
   }
 }
 
-/**
- * A value in place of a mapping as the mapping that it stands for; null where it stands for
- * none.
- */
+/** Expands a shorthand scalar or list to a mapping. Null if the group has no such shorthand. */
 export function wrapShorthand(group: Group, node: Node): MapNode | null {
   const key = node.kind === 'list' ? group.listShorthand : group.shorthand;
   if (key === undefined || node.kind === 'map' || (node.kind === 'scalar' && node.isNull))
@@ -465,10 +456,7 @@ export function groupOf(field: Field): Group {
   return field.group();
 }
 
-/**
- * What a required value counts as where it is missing or wrong; the problem is reported
- * already.
- */
+/** Returns a dummy for a missing or invalid required value. The error is already reported. */
 function placeholder(field: Field): unknown {
   if (field.required !== true && field.default === undefined) return undefined;
   switch (field.type) {

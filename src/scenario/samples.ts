@@ -20,10 +20,10 @@ interface SamplesValue {
   readonly unit: string | undefined;
 }
 
-/** Lines of a CSV file that are read; the rest would not change a distribution. */
+/** Maximum CSV rows to read. More samples would not change the distribution. */
 const SAMPLE_ROWS_MAX = 2_000_000;
 
-/** The samples in base units, or null with the problem reported. */
+/** Returns the samples in base units. On an error, reports it and returns null. */
 export function readSamples(
   reader: Reader,
   unit: 'duration' | 'bytes',
@@ -79,7 +79,7 @@ interface Column {
   readonly index: number;
 }
 
-/** Names of columns that number or date the rows. */
+/** Matches the names of index and timestamp columns. */
 const NOT_A_SAMPLE = /^(|id|n|no|index|row|seq|t|ts|time|timestamp|elapsed)([ _([]+[nuµm]?s\W?)?$/i;
 
 function readColumn(
@@ -87,7 +87,7 @@ function readColumn(
   name: string | undefined,
 ): Column | { error: string; hint: string } {
   const wanted = name?.toLowerCase();
-  // A row of units adds its cell to the name.
+  // A column name may end with a unit, taken from the units row.
   const isWanted = (cell: string): boolean =>
     [cell, cell.replace(/ \S+$/, '')].some((one) => one.toLowerCase() === wanted);
   const table = csvTable(text, (cells) => cells.some(isWanted));

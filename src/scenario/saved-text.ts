@@ -5,7 +5,7 @@ const NO_BREAK_SPACE = /[\u00a0\u202f]/g;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: terminal colours begin with ESC
 const COLOUR = /\u001b\[[\d;]*[mK]/g;
 
-/** For measurements: LF line ends, and no byte order mark, colours, fences or no-break spaces. */
+/** Converts to LF line ends and plain spaces. Removes the BOM, ANSI colours and Markdown fences. */
 export function plainText(text: string): string {
   return text
     .replace(/^\uFEFF/, '')
@@ -16,8 +16,8 @@ export function plainText(text: string): string {
 }
 
 /**
- * For YAML, with the same length: a lone CR ends a line, a Markdown fence is blank, and a no-break
- * space is a space where it indents a line or follows the first key.
+ * Cleans up pasted YAML without changing its length. A lone CR becomes LF. Markdown fences become
+ * spaces, as do no-break spaces in the indentation or after a line's first key.
  */
 export function plainYaml(text: string): string {
   const plain = text
@@ -29,10 +29,10 @@ export function plainYaml(text: string): string {
   );
 }
 
-/** Lines of other text that may stand above a JSON document. */
+/** Maximum characters of other text before a JSON document. */
 const PREAMBLE_CHARS_MAX = 65_536;
 
-/** Where the first line that opens a JSON object, or a list of objects, begins; -1 if none does. */
+/** Returns the offset of the first line that opens a JSON object or a list of objects, or -1. */
 export function jsonStart(text: string): number {
   return text.slice(0, PREAMBLE_CHARS_MAX).search(/^[ \t]{0,8}(?:\[\s{0,99})?\{\s{0,99}"/m);
 }
@@ -40,7 +40,7 @@ export function jsonStart(text: string): number {
 /** Control characters other than tab, LF and CR: a terminal would act on them. */
 export const CONTROL = /[^\P{Cc}\t\n\r]/u;
 
-/** For messages that quote an input: control characters are written out, as in `\x1b`. */
+/** Escapes control characters, as in `\x1b`, for messages that quote user input. */
 export function printable(text: string): string {
   return text.replace(
     new RegExp(CONTROL, 'gu'),

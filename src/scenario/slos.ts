@@ -19,9 +19,9 @@ import type { BaseValue } from './fields/scenario.ts';
 import type { RunTimes } from './thresholds.ts';
 
 const DURATION = 'apiserver_request_sli_duration_seconds';
-/** As the project's own measurement groups them (clusterloader2 api_responsiveness). */
+/** The labels that group API calls, as in clusterloader2's api_responsiveness measurement. */
 const CALLS = ['resource', 'subresource', 'verb', 'scope'];
-/** "Excluding virtual and aggregated resources and Custom Resource Definitions". */
+/** The SLOs exclude virtual and aggregated resources and Custom Resource Definitions. */
 const BUILT_IN = 'resource!="customresources",subresource!="metrics.k8s.io"';
 
 interface Slo extends Omit<ThresholdScenario, 'window'> {
@@ -51,8 +51,8 @@ const sigScalability: readonly Slo[] = [
     expect: 'p99 <= 30s',
     each: CALLS,
   },
-  // Stateless pods that could be scheduled when they were created, pulls and init containers apart;
-  // from their creationTimestamp on, whose whole seconds add half a one on average.
+  // Covers stateless pods that were schedulable at creation, excluding image pulls and init
+  // containers. It starts at creationTimestamp, whose 1 s resolution adds 0.5 s on average.
   {
     title: 'Start-up of schedulable pods',
     metric: 'wavetank_schedulable_pod_startup_duration_seconds',
@@ -84,6 +84,6 @@ export function sloThresholds(
     });
   }
   const window = { text: 'all', fromNs: times.warmupNs, toNs: times.horizonNs };
-  // One profile so far, whose thresholds stand once however often it is named.
+  // There is only one profile. Its thresholds are added once, even if it is listed twice.
   return sigScalability.map(({ title: _, ...threshold }) => ({ ...threshold, window }));
 }

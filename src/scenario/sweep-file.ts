@@ -12,18 +12,18 @@ import { numberAt, valueText } from './range.ts';
 import type { Reader } from './read.ts';
 
 export interface SweepOptions {
-  /** `path=a,b,c` and its like; one with a single value is an override. */
+  /** Axes such as `path=a,b,c`. An axis with a single value is an override. */
   readonly axes: readonly string[];
   /**
-   * Points of a sample: a row for each point, in it a number of 0..1 for each axis. Not given:
-   * every combination.
+   * Generates sample points: one row per point, with a number from 0 to 1 per axis. If absent, the
+   * sweep runs every combination.
    */
   readonly sample?: (dimensions: number) => readonly (readonly number[])[];
 }
 
 const HEAD = ['apiVersion', 'kind', 'metadata'];
 
-/** Texts of axes; what has one value goes to the overrides. */
+/** Parses `-s` options into axes. An option with a single value becomes an override. */
 function readSweepAxes(
   texts: readonly string[],
   problems: ProblemList,
@@ -42,7 +42,7 @@ function readSweepAxes(
   return { groups, overrides };
 }
 
-/** Null where there are problems, which were reported. */
+/** Builds an experiment from a file and command-line axes. Errors are reported to the reader. */
 export function parseSweep(
   root: MapNode,
   options: ParseOptions & { readonly sweep: SweepOptions },
@@ -146,7 +146,7 @@ function listNode(items: readonly Node[], span: Span): ListNode {
   return { kind: 'list', items: [...items], span };
 }
 
-/** Axes of the file over the same path give way; all of them to a sample. */
+/** Adds axes to a file. They replace its axes with the same path, or all its axes if `alone`. */
 function asExperiment(
   root: MapNode,
   added: readonly MapNode[],

@@ -10,7 +10,7 @@ export interface Setting {
   readonly span: Span;
 }
 
-/** One step of an axis: what results call it, by column, and what it sets. */
+/** One value of an axis: its labels by result column, and the fields that it sets. */
 export interface AxisStep {
   readonly labels: Readonly<Record<string, string | number>>;
   readonly settings: readonly Setting[];
@@ -21,13 +21,13 @@ export interface Axis {
   readonly steps: readonly AxisStep[];
 }
 
-/** Points of one sweep; each is a whole scenario with its replications. */
+/** Maximum points in a sweep. Each point is a whole scenario with its replications. */
 export const POINTS_MAX = 5000;
-/** Points times seeds. */
+/** Maximum runs in a sweep: points times seeds. */
 export const RUNS_MAX = 1_000_000;
 const LABEL_LENGTH_MAX = 40;
 
-/** The axes of a `sweep` list; null for those that cannot be read, with the problem reported. */
+/** Parses the axes of a `sweep` list. An invalid axis is reported and returned as null. */
 export function readAxes(list: ListNode, path: string, reader: Reader): (Axis | null)[] {
   return list.items.map((item, i) =>
     item.kind === 'map' ? readAxis(item, `${path}[${i}]`, reader) : null,
@@ -107,7 +107,7 @@ function labelsOf(
   return null;
 }
 
-/** A number where the value is a bare one, else the text as written. */
+/** Returns the label of an axis value: a number, its source text, or `#N` for a long collection. */
 function labelOf(node: Node, index: number): string | number {
   if (node.kind === 'scalar') {
     const plain = !node.quoted && /^[+-]?\d+(\.\d+)?$/.test(node.text);
@@ -135,7 +135,7 @@ function readPoints(node: Node, column: string, path: string, reader: Reader): A
   return { columns: [column], steps };
 }
 
-/** A mapping of paths to values. */
+/** Parses a mapping of field paths to values. */
 export function readSettings(node: Node, path: string, reader: Reader): Setting[] | null {
   if (node.kind === 'scalar' && node.isNull) return [];
   if (node.kind === 'map') {
@@ -185,7 +185,7 @@ function readZip(node: Node, path: string, reader: Reader): Axis | null {
   return { columns: axes.flatMap((axis) => axis.columns), steps };
 }
 
-/** Number of points without making them. */
+/** Counts the sweep points without expanding them. */
 export function pointCount(axes: readonly Axis[]): number {
   return axes.reduce((product, axis) => product * axis.steps.length, 1);
 }

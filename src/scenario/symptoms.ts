@@ -5,7 +5,7 @@ import type { Checker } from './checker.ts';
 import { type ClaimFigure, checkNames, type Where } from './claims.ts';
 import type { ExperimentValue } from './fields/experiment.ts';
 
-/** What somebody sees, and what may be behind it; docs/reference/symptoms.md is made of them. */
+/** An observable symptom and its possible causes. Used to generate docs/reference/symptoms.md. */
 export interface Symptom {
   readonly name: string;
   readonly symptom: string;
@@ -17,7 +17,7 @@ export interface SymptomCause {
   readonly figures: readonly ClaimFigure[];
 }
 
-/** `wheres`, `figures`: one an entry of `value.thresholds`. */
+/** `wheres` and `figures` have one entry per item of `value.thresholds`. */
 export function readSymptoms(
   value: ExperimentValue,
   wheres: readonly Where[],
@@ -30,7 +30,7 @@ export function readSymptoms(
     const causes = new Map<string, ClaimFigure[]>();
     value.thresholds.forEach((threshold, at) => {
       if (threshold.symptom !== name) return;
-      // Without a word for it, the cause is the point of the sweep.
+      // If `cause` is not set, use the axis labels from `where`.
       const point = () => (wheres[at] ?? []).flatMap(([, labels]) => labels).join(', ');
       const cause = threshold.cause === '' ? point() : threshold.cause;
       causes.set(cause, [...(causes.get(cause) ?? []), figures[at]]);

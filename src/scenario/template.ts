@@ -105,7 +105,7 @@ thresholds:
 const TEMPLATES = { etcd, capacity, ci };
 export type TemplateName = keyof typeof TEMPLATES;
 
-/** Second line of an explanation: the description of the field. */
+/** Returns a field's description, which is the second line of its `explain` output. */
 function descriptionOf(path: string): string {
   const explanation = explain(path);
   if (!explanation.found) throw new TypeError(`the template names ${path}, which is not a field`);

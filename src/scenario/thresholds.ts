@@ -63,7 +63,7 @@ export function thresholdsOf(
   });
 }
 
-/** A time without a unit would be seconds, and a limit of 50 never reached. */
+/** Requires a unit on time and size limits. A bare 50 would mean 50 s and always pass. */
 function wrongUnit(
   name: string,
   { aggregate, unit, value }: Expectation,
@@ -93,7 +93,9 @@ interface WindowContext {
   readonly checker: Checker;
 }
 
-/** First start and last end of a fault that may repeat; the end is Infinity where it stays. */
+/**
+ * Returns the first start and last end of a fault's repeats. A permanent fault ends at Infinity.
+ */
 export function faultSpan(
   fault: FaultScenario,
   horizonNs: number,
@@ -172,7 +174,7 @@ function spanOf(window: Window, context: WindowContext): { fromNs: number; toNs:
       }
       return { fromNs: fromNs + window.offsetNs, toNs };
     case 'after':
-      // Of a fault that stays, the time after it is the time after it began.
+      // For a permanent fault, after(fault) begins when the fault starts.
       return {
         fromNs: (toNs === Infinity ? fromNs : toNs) + window.offsetNs,
         toNs: times.horizonNs,

@@ -15,9 +15,9 @@ export type UnitKind =
   | 'number';
 
 interface Unit {
-  /** Power of ten of the unit in base units. */
+  /** One unit equals factor x 10^exponent base units. */
   readonly exponent: number;
-  /** Integer factor on top of it. */
+  /** Integer multiplier, such as 60 for minutes. */
   readonly factor: number;
 }
 
@@ -77,12 +77,12 @@ const units: Readonly<Record<UnitKind, Readonly<Record<string, Unit>>>> = {
     Mbps: unit(6),
     Gbps: unit(9),
   },
-  // In thousandths of a core, as Kubernetes writes them.
+  // The base unit is millicores, as in Kubernetes.
   cpu: { '': unit(3), m: unit(0) },
   number: { '': unit(0), k: unit(3), M: unit(6), G: unit(9) },
 };
 
-/** Units that stand for less than one base unit: the value is divided by this. */
+/** Extra divisors that convert per-minute and per-hour rates to per second, and bits to bytes. */
 const divisors: Readonly<Record<string, number>> = {
   '/min': 60,
   '/h': 3600,
@@ -94,7 +94,7 @@ const divisors: Readonly<Record<string, number>> = {
   Gbps: 8,
 };
 
-/** What to write, for messages and the reference. */
+/** Describes the syntax of each kind of unit, for error messages and the reference page. */
 export const unitWords: Readonly<Record<UnitKind, string>> = {
   duration: 'a duration such as 25ms (ns, us, ms, s, m, h, d)',
   bytes: 'a size such as 256, 4KiB or 2GB (B, KB, MB, GB, KiB, MiB, GiB)',
@@ -126,7 +126,7 @@ export function parseUnit(kind: UnitKind, text: string): UnitResult {
   if (match === null) return { error: 'unreadable', unit: '' };
   const name = trimmed.slice(match[0].length).trim();
   const known = units[kind];
-  // Nothing is nothing in any unit.
+  // Zero needs no unit.
   if (name === '' && Number(match[0]) === 0) return { value: 0 };
   if (!Object.hasOwn(known, name)) {
     return { error: name === '' ? 'missing-unit' : 'unknown-unit', unit: name };
@@ -143,12 +143,12 @@ function parseCompound(text: string): number {
   return text.startsWith('-') ? -sum : sum;
 }
 
-/** Names of the units of a kind, for the nearest name of a wrong one. */
+/** Lists the unit names of a kind, for "did you mean" suggestions. */
 export function unitNames(kind: UnitKind): readonly string[] {
   return Object.keys(units[kind]).filter((name) => name !== '');
 }
 
-/** The value in one of its units if that reads back to the very same number, else null. */
+/** Formats a value in the given unit. Null if the text is long or does not parse back exactly. */
 function tryUnit(kind: UnitKind, value: number, name: string): string | null {
   const u = units[kind][name];
   const scaled = (value * (divisors[name] ?? 1)) / u.factor;
@@ -174,13 +174,13 @@ const preferred: Readonly<Record<UnitKind, readonly string[]>> = {
   number: [''],
 };
 
-/** Base units to the text that people would write; parses back to exactly the same number. */
+/** Formats a value in a readable unit. The text parses back to exactly the same number. */
 export function formatUnit(kind: UnitKind, value: number): string {
   if (kind === 'duration' && value === 0) return '0s';
   for (const name of preferred[kind]) {
     const u = units[kind][name];
     const size = Math.abs(value) / (u.factor * Number(`1e${u.exponent}`));
-    // Days and binary sizes only where they come out whole, e.g. 2GiB but 300MB.
+    // Use days and binary sizes only for whole multiples, e.g. 2GiB but 300MB.
     const whole = u.factor !== 1 && !Number.isInteger(size);
     const small = size < 1 && kind !== 'ratio';
     if (whole || small || (kind === 'bytes' && !Number.isInteger(size))) continue;
@@ -191,7 +191,7 @@ export function formatUnit(kind: UnitKind, value: number): string {
   return String(value) + base;
 }
 
-/** Durations of etcd's flags, Go's time.ParseDuration: '100ms', '5m0s', '0'. In ns, or NaN. */
+/** Parses like Go's time.ParseDuration: '100ms', '5m0s', '0'. Returns ns, or NaN if invalid. */
 export function parseGoDuration(text: string): number {
   if (/^[+-]?0$/.test(text)) return 0;
   const whole = /^[+-]?(?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+$/;
@@ -203,7 +203,7 @@ export function parseGoDuration(text: string): number {
   return text.startsWith('-') ? -sum : sum;
 }
 
-/** A duration as Go's flags take it, exact to the ns. */
+/** Formats a duration in Go syntax, exact to the nanosecond. */
 export function formatGoDuration(ns: number): string {
   const text = formatUnit('duration', ns);
   return text.endsWith('d') ? `${ns / 1e9}s` : text;

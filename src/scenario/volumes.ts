@@ -8,7 +8,7 @@ const MIB = 1024 * KIB;
 const GIB = 1024 * MIB;
 const MB = 1e6;
 
-/** A rate that holds for ever, and a higher one that holds while burst credits last. */
+/** A sustained baseline rate, and a peak rate that applies while burst credits last. */
 export interface RateLimit {
   readonly baseline: number;
   readonly peak: number;

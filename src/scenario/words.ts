@@ -4,7 +4,7 @@ import type { Field } from './field.ts';
 import type { Span } from './problem.ts';
 import { unitWords } from './units.ts';
 
-/** What a value looks like, for messages. */
+/** Describes a YAML node for error messages. */
 export function describeNode(node: Node): string {
   if (node.kind === 'list') return 'a list';
   if (node.kind === 'map') return 'a mapping';
@@ -15,7 +15,7 @@ const TARGET =
   'a target: etcd/0, etcd/leader, kube-apiserver/1, kube-scheduler/leader, a host, ' +
   'node/NAME, nodes/GROUP, zone/NAME (see docs/models/faults.md)';
 
-/** What a field takes, for messages and the reference. */
+/** Describes the values that a field accepts, for error messages and the reference page. */
 export function typeWords(field: Field): string {
   const infinite = field.infinite === undefined ? '' : `, or ${field.infinite}`;
   switch (field.type) {

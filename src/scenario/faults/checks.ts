@@ -101,7 +101,7 @@ interface Outage {
   readonly target: string;
 }
 
-/** Members that these targets take down: a name counts once, and all are all. */
+/** Counts the etcd members that these targets take down. A repeated member name counts once. */
 function countDown(targets: readonly string[], all: number): number {
   const followers = targets.filter((target) => target === 'etcd/followers').length;
   const leaders = targets.filter((target) => target === 'etcd/leader').length;
@@ -110,7 +110,7 @@ function countDown(targets: readonly string[], all: number): number {
   return targets.includes('etcd/all') ? Math.max(all, sum) : sum;
 }
 
-/** More members killed, paused or removed at one time than there are. */
+/** Rejects faults that kill, pause or remove more members at once than the cluster has. */
 function checkDown(
   faults: readonly FaultScenario[],
   etcd: EtcdScenario,

@@ -16,7 +16,10 @@ export const credentialSpecs: VerbSpecs<CredentialAction> = {
   },
 };
 
-/** Members have no certificate of clients, API servers none of peers, all others only the first. */
+/**
+ * Rejects a certificate that the target lacks. etcd members have no client certificate, API servers
+ * have no peer certificate, and other components have only a client certificate.
+ */
 function checkHeld(
   { target, certificate }: CredentialAction,
   { path, checker }: CheckContext,

@@ -3,7 +3,7 @@ import type { DiskAction } from '../../../spec/scenario/index.ts';
 import { distributionNode } from '../print-distribution.ts';
 import { partOf, type TargetClass, type VerbSpecs } from './verb.ts';
 
-/** Disks of nodes are not modelled: what a node reads and writes is part of its latencies. */
+/** Nodes are not valid targets: their disk I/O is modelled only as part of other latencies. */
 const TARGETS: readonly TargetClass[] = ['member', 'members', 'host', 'zone'];
 
 export const diskSpecs: VerbSpecs<DiskAction> = {

@@ -65,7 +65,7 @@ export const etcdSpecs: VerbSpecs<EtcdAction> = {
   },
 };
 
-/** A member that joins has a name that no member has. */
+/** Rejects a new member whose name is already in use. */
 function checkNew(target: string, { names, path, checker }: CheckContext): void {
   const { members } = names.etcd;
   const at = `${path}.addMember`;

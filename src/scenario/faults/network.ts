@@ -73,7 +73,10 @@ export const networkSpecs: VerbSpecs<NetworkAction> = {
   },
 };
 
-/** One group of members alone is cut off from all other members, any other from everything. */
+/**
+ * Adds the other side of a partition that names one group. A group of etcd members is isolated from
+ * the other members; any other group is isolated from everything.
+ */
 function partitionGroups(groups: Groups, { etcd }: FaultWorldNames): Groups {
   if (groups.length !== 1) return groups;
   const [group] = groups;

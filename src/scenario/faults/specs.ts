@@ -21,8 +21,8 @@ const specs: VerbSpecs<FaultAction> = {
   ...disasterSpecs,
 };
 
-/** Of any verb: what is read by it is what it checks and prints. */
+/** Returns the functions that parse, validate and print a fault type. */
 export function specOf(verb: FaultAction['kind']): VerbSpec<FaultAction> {
-  // Each entry takes its own action alone, and is given no other.
+  // The cast is safe: callers pass each entry only actions of its own kind.
   return specs[verb] as VerbSpec<FaultAction>;
 }

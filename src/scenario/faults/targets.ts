@@ -5,12 +5,12 @@
 import type { NodeGroupScenario } from '../../../spec/scenario/index.ts';
 import type { FaultWorldNames, TargetClass } from './verb.ts';
 
-/** Names of nodes of a group that are offered in place of a wrong one. */
+/** Maximum node names per group to suggest in an error message. */
 const SHOWN_MAX = 8;
 
 export class TargetNames {
   readonly #names: FaultWorldNames;
-  /** Names of imported nodes; made when first asked for. */
+  /** Names of imported nodes, built on first use. */
   #imported: Set<string> | null = null;
 
   constructor(names: FaultWorldNames) {
@@ -21,12 +21,12 @@ export class TargetNames {
     return classes.some((kind) => this.#isOne(target, kind, classes));
   }
 
-  /** For messages: what could have been meant; of nodes the first ones of each group. */
+  /** Lists valid targets for error messages. Includes only the first nodes of each group. */
   list(classes: readonly TargetClass[]): string[] {
     return [...new Set(classes.flatMap((kind) => this.#listOf(kind, classes)))];
   }
 
-  /** A name of a node of the scenario, of those that join later too. */
+  /** Whether the scenario has a node with this name, including nodes that join later. */
   isNode(name: string): boolean {
     return this.#groups.some((group) => this.#isNodeOf(group, name));
   }
@@ -63,7 +63,7 @@ export class TargetNames {
       case 'host':
         return hosts.map((host) => host.name);
       case 'zone':
-        // What acts on nodes alone needs a zone that has some.
+        // A fault that affects only nodes needs a zone that contains nodes.
         return this.#zones(classes.includes('host')).map((zone) => `zone/${zone}`);
       case 'end': {
         const clients = ['client', 'clients', 'everything'];

@@ -33,7 +33,7 @@ export type TargetClass =
   | 'runtime'
   | 'end';
 
-/** What faults may act on in a scenario. */
+/** The parts of a scenario that faults can target. */
 export interface FaultWorldNames {
   readonly etcd: EtcdScenario;
   readonly hosts: readonly HostScenario[];
@@ -42,14 +42,14 @@ export interface FaultWorldNames {
 
 export interface ReadContext {
   readonly names: FaultWorldNames;
-  /** The value, or a problem where it is missing beside the verb. */
+  /** Returns a required fault option. If it is missing, reports that and returns `fallback`. */
   need<T>(name: keyof FaultValue, value: T | undefined, fallback: T, example: string): T;
 }
 
 export interface CheckContext {
   readonly names: FaultWorldNames;
   readonly value: FaultValue;
-  /** Of the fault: 'faults[0]'. */
+  /** Field path of the fault, such as 'faults[0]'. */
   readonly path: string;
   /** The fields that were given. */
   readonly keys: readonly string[];
@@ -59,15 +59,15 @@ export interface CheckContext {
 export type Printed = Record<string, YamlValue | undefined>;
 
 export interface VerbSpec<A> {
-  /** Kinds of targets that it takes; empty: it has none, or checks them itself. */
+  /** Accepted target classes. Empty if the fault has no target or validates it in `check`. */
   readonly targets: readonly TargetClass[];
   read(fault: FaultValue, context: ReadContext): A;
   check?(action: A, context: CheckContext): void;
-  /** As fields of the file, beside the target of the verb and `part`. */
+  /** Returns the action's scenario file fields. The caller adds the target and `part`. */
   print?(action: A): Printed;
 }
 
-/** One entry for each action of a union. */
+/** Maps each `kind` of the action union `A` to its VerbSpec. */
 export type VerbSpecs<A extends { readonly kind: string }> = {
   readonly [K in A['kind']]: VerbSpec<Extract<A, { readonly kind: K }>>;
 };

@@ -54,12 +54,12 @@ export const stallFields = {
   }),
 };
 
-/** Forms of sizes are other definitions of the JSON Schema than those of durations. */
+/** Gives size distributions their own group names, so that JSON Schema definitions do not clash. */
 function called(unit: DistributionUnit, form: string): string {
   return unit === 'duration' ? form : `${form}OfSizes`;
 }
 
-/** Forms by their parameters. */
+/** Fields of parametric distributions. */
 function lawFields(unit: DistributionUnit) {
   const value = numberOf[unit];
   const { small, large, tail } = examples[unit];
@@ -126,7 +126,7 @@ function lawFields(unit: DistributionUnit) {
   };
 }
 
-/** Forms by measured values. */
+/** Fields of empirical distributions: samples and histograms. */
 function measuredFields(unit: DistributionUnit) {
   const value = numberOf[unit];
   const { small, large, tail } = examples[unit];
@@ -180,7 +180,7 @@ function measuredFields(unit: DistributionUnit) {
   };
 }
 
-/** Forms made of others. */
+/** Fields of distributions that are built from other distributions. */
 function compoundFields(unit: DistributionUnit) {
   const value = numberOf[unit];
   const { small } = examples[unit];
@@ -235,7 +235,7 @@ function compoundFields(unit: DistributionUnit) {
   };
 }
 
-/** The order is that of the reference. */
+/** All distribution fields, in the order of the reference page. */
 function distributionFields(unit: DistributionUnit) {
   return { ...lawFields(unit), ...measuredFields(unit), ...compoundFields(unit) };
 }
@@ -243,7 +243,7 @@ function distributionFields(unit: DistributionUnit) {
 const durationFields = distributionFields('duration');
 const bytesFields = distributionFields('bytes');
 
-/** Laws of times between faults: without what measures latencies. */
+/** The distributions allowed for MTBF and MTTR. Latency-specific ones are excluded. */
 export const timesLaws = {
   exponential: durationFields.exponential,
   constant: durationFields.constant,
@@ -269,7 +269,7 @@ const groups = {
   bytes: groupOf('sizeDistribution', bytesFields),
 };
 
-/** The forms that a distribution of this unit takes. */
+/** Returns the field group for distributions of this unit. */
 export function distributionGroup(unit: DistributionUnit): Group<DistributionFields> {
   return groups[unit];
 }

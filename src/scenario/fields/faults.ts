@@ -34,7 +34,7 @@ export const faultVerbs = {
   ...disasterVerbs,
 };
 
-/** Verbs that last: `for` says how long. The others happen at one moment. */
+/** Fault types that have a duration, set with `for`. All others are instantaneous. */
 export const lastingVerbs: readonly string[] = [
   ...processLasting,
   ...diskLasting,
@@ -45,7 +45,7 @@ export const lastingVerbs: readonly string[] = [
   ...disasterLasting,
 ];
 
-/** Verbs whose target may be a part of many. */
+/** Fault types that accept `part`, to affect a fraction of a node group or zone. */
 const partialVerbs: readonly string[] = [
   ...processPartial,
   ...diskPartial,
@@ -119,12 +119,9 @@ export const faultGroup: Group<typeof faultFields> = {
 export type FaultValue = ValueOf<typeof faultFields>;
 export type FaultVerb = keyof typeof faultVerbs;
 
-/**
- * The verb of a fault, the first one where it has several; null where it has none that can be
- * read.
- */
+/** Returns the type of a fault: the first if several are set, or null if none is valid. */
 export function verbOf(fault: FaultValue): FaultVerb | null {
-  // The keys of the table of verbs are the verbs.
+  // The cast is safe: FaultVerb is the key type of faultVerbs.
   const verbs = Object.keys(faultVerbs) as FaultVerb[];
   return verbs.find((verb) => fault[verb] !== undefined) ?? null;
 }

@@ -1,7 +1,7 @@
 /** Fields of object sets that control when their controllers proceed, wait and give up. */
 import * as field from '../field.ts';
 
-/** The API has them as int32. */
+/** These fields are int32 in the Kubernetes API. */
 const INT32 = { min: '0', max: '2147483647' } as const;
 
 export const controllerFields = {

@@ -146,7 +146,7 @@ export const templateGroup: Group<typeof templateFields> = {
   name: 'template',
   description: 'A pod template.',
   fields: templateFields,
-  // What a manifest says nothing of.
+  // These fields can be combined with `spec`, because a PodSpec cannot express them.
   instead: {
     field: 'spec',
     beside: [

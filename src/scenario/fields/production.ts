@@ -2,7 +2,7 @@
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
 
-/** Differences from the defaults of the fields. */
+/** Each profile lists only the values that differ from the field defaults. */
 export const PRODUCTION_PROFILES = {
   light: {
     podsPerNode: 15,

@@ -17,7 +17,7 @@ const timesGroup: Group<typeof timesLaws> = {
 const times = (description: string, more: { readonly example: string; readonly required?: true }) =>
   field.optionalGroup(() => timesGroup, { description, ...more });
 
-/** Of a fault without a time of its own. */
+/** `verbFields` holds the fields of a scheduled fault, without its name and timing. */
 const {
   name: _name,
   at: _at,

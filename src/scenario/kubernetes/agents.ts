@@ -6,7 +6,7 @@ import { resourceOf, userOf } from './load.ts';
 
 /** client-go tools/leaderelection `JitterFactor`. */
 const JITTER = 1.2;
-/** Each replica of an election is simulated by itself. */
+/** Limit on leader election candidates, because each one is simulated individually. */
 const CANDIDATES_MAX = 20;
 
 export function agentsOf(

@@ -3,7 +3,7 @@
 export const MANIFEST_BOOLEAN =
   /^(?:[yYnN]|[Yy]es|YES|[Nn]o|NO|[Oo]n|ON|[Oo]ff|OFF|[Tt]rue|TRUE|[Ff]alse|FALSE)$/;
 
-/** Of a text that is one. */
+/** `text` must match MANIFEST_BOOLEAN. */
 export function isManifestTrue(text: string): boolean {
   return /^(y|t|on)/i.test(text);
 }

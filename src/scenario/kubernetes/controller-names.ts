@@ -1,7 +1,7 @@
 /** --controllers: which of the modelled controllers do not run. */
 import type { FlagReader } from './flags.ts';
 
-/** With their names of before 1.28, which still count (cmd/kube-controller-manager/names). */
+/** Maps controllers to their pre-1.28 names, still accepted (cmd/kube-controller-manager/names). */
 export const controllerAliases: Readonly<Record<string, string>> = {
   'endpoints-controller': 'endpoint',
   'endpointslice-controller': 'endpointslice',
@@ -31,8 +31,8 @@ export const controllerAliases: Readonly<Record<string, string>> = {
 };
 
 /**
- * The first word that names a controller decides; one that none names runs where there is a `*`
- * (controller-manager app/helper.go `IsControllerEnabled`).
+ * Parses --controllers. The first entry that names a controller decides. Unlisted controllers run
+ * only if the list has `*` (controller-manager app/helper.go `IsControllerEnabled`).
  */
 export function disabledControllersOf(flags: FlagReader): string[] {
   const words = flags.text('controllers', '*').split(',');

@@ -3,7 +3,7 @@
 import type { ApiServerScenario } from '../../../spec/scenario/index.ts';
 import type { CrdsValue } from '../fields/crds.ts';
 
-/** kube-prometheus has 210 (validation/api-server/data/crds.csv). */
+/** Schema bytes per field. kube-prometheus has 210 (validation/api-server/data/crds.csv). */
 const BYTES_PER_FIELD = 200;
 
 export function installedCrdsOf(sets: readonly CrdsValue[]): Pick<ApiServerScenario, 'crds'> {

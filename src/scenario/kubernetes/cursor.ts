@@ -21,7 +21,7 @@ export type CursorProblem = (
   details?: ProblemDetails,
 ) => void;
 
-/** A place in the tree; null is written as nothing, as Kubernetes reads it. */
+/** A position in a YAML tree. A null value counts as absent, as in Kubernetes. */
 export class Cursor {
   readonly path: string;
   readonly #node: Node | undefined;
@@ -53,7 +53,7 @@ export class Cursor {
     return new Cursor(node, `${this.path}.${name}`, this.#problem, this.#span);
   }
 
-  /** Says which fields there may be: `ignored` have no effect here, `missing` no model. */
+  /** Rejects fields outside `known` and `ignored`. `missing` maps unmodelled fields to hints. */
   only(
     known: readonly string[],
     ignored: readonly string[] = [],
@@ -106,7 +106,7 @@ export class Cursor {
     return this.#scalar('text') ?? fallback;
   }
 
-  /** Text that must be there. */
+  /** Reads a required string. */
   name(): string {
     if (!this.given) this.wrong('WT1003', `\`${this.path}\` is missing`, { expected: 'text' });
     return this.text();
@@ -144,7 +144,7 @@ export class Cursor {
     return fallback;
   }
 
-  /** In billionths; at least 0. */
+  /** Reads a non-negative Kubernetes quantity, in billionths of its unit. */
   quantity(): bigint | undefined {
     const expected = 'a quantity such as 250m, 1.5 or 512Mi';
     const text = this.#scalar(expected);
@@ -156,7 +156,7 @@ export class Cursor {
     return undefined;
   }
 
-  /** Names to texts: labels, selectors. */
+  /** Reads a map of strings, such as labels or a selector. */
   texts(): Record<string, string> {
     const texts: Record<string, string> = {};
     for (const [key, value] of this.entries()) texts[key] = value.text();

@@ -135,9 +135,9 @@ export function flagNamesOf(component: ComponentName): string[] {
   return known[component].split(/\s+/);
 }
 
-/** Gone before a version, of components that have them no more: using them there is an error. */
+/** Removed flags. From version `since`, they are errors unless the component still lists them. */
 const removed: Readonly<Record<string, { readonly since: string; readonly hint: string }>> = {
-  // Of kube-apiserver: kubernetes#130162.
+  // Removed from kube-apiserver in kubernetes#130162.
   'cloud-provider': { since: '1.33', hint: 'set it on the controller managers' },
   'cloud-config': { since: '1.33', hint: 'set it on the cloud-controller-manager' },
   'pod-eviction-timeout': { since: '1.27', hint: 'pods tolerate taints for 300 s by default' },
@@ -146,10 +146,10 @@ const removed: Readonly<Record<string, { readonly since: string; readonly hint: 
   'service-account-api-audiences': { since: '1.26', hint: 'use api-audiences' },
 };
 
-/** More calls a second than any client makes. */
+/** Represents "no rate limit": more calls per second than any client makes. */
 export const UNLIMITED_QPS = 1e6;
 
-/** Values of the flags that models read; everything else is checked and listed. */
+/** Validates and parses a component's flags, and lists those that no model reads. */
 export class FlagReader {
   readonly component: ComponentName;
   readonly withoutEffect: string[] = [];
@@ -182,7 +182,7 @@ export class FlagReader {
     }
   }
 
-  /** Ends the reading: what nobody asked for has no effect. */
+  /** Call last. Returns the flags that have no effect, including all that were never read. */
   finish(): readonly string[] {
     for (const [name, value] of Object.entries(this.#args)) {
       if (!this.#read.has(name)) this.withoutEffect.push(`${this.component} ${name}=${value}`);
@@ -210,7 +210,7 @@ export class FlagReader {
     return fallback;
   }
 
-  /** --kube-api-qps; a negative one is no limit: client-go rest/config.go `RESTClientFor`. */
+  /** Reads --kube-api-qps. Negative means no limit (client-go rest/config.go `RESTClientFor`). */
   qps(fallback: number): number {
     const name = 'kube-api-qps';
     return Number(this.#take(name)) < 0 ? UNLIMITED_QPS : this.number(name, fallback, 0.1);
@@ -234,7 +234,7 @@ export class FlagReader {
     return fallbackNs;
   }
 
-  /** --feature-gates (Name=true,...): those that a model knows; the others have no effect. */
+  /** Reads the gates in `among` from --feature-gates. Others are listed as having no effect. */
   gates<Gate extends string>(among: readonly Gate[]): Partial<Record<Gate, boolean>> {
     const found: Partial<Record<Gate, boolean>> = {};
     for (const pair of (this.#take('feature-gates') ?? '').split(',')) {
@@ -250,7 +250,7 @@ export class FlagReader {
     return found;
   }
 
-  /** What the component does not start with; told at the first of these flags that was given. */
+  /** Reports settings that the real component rejects, at the first of `names` that is set. */
   refuse(names: readonly string[], message: string, expected: string): void {
     const name = names.find((one) => this.has(one)) ?? names[0];
     this.#problem(name, 'WT1109', message, { expected });

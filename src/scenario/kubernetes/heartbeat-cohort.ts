@@ -3,15 +3,15 @@ import { NS_PER_S } from '../../../engine/core/index.ts';
 import { mean } from '../../../engine/dist/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 
-/** Above this size both fidelities use cohorts: one member per 5,000 nodes, 15 to 50. */
+/** Above this node count, cohorts are the default. Their size is nodes / 5,000, from 15 to 50. */
 const ALWAYS_ABOVE_NODES = 10_000;
 const NODES_PER_MEMBER = 5000;
 const SIZE_MIN = 15;
 const SIZE_MAX = 50;
-/** Below it, `auto` keeps enough cohorts that their latency histograms stay well filled. */
+/** Minimum number of cohorts with `fidelity: auto`, so that histograms get enough samples. */
 const AUTO_COHORTS_MIN = 300;
 const AUTO_FROM_NODES = 3000;
-/** A cohort's work comes in one piece. With fewer cores other requests queue behind it. */
+/** A cohort's heartbeats run as one CPU task. With fewer cores, other requests queue behind it. */
 const AUTO_CORES_MIN = 8;
 /** The kubelet's default interval between lease renewals. */
 const RENEWAL_SECONDS = 10;
@@ -35,7 +35,10 @@ function disksKeepUp({ etcd, hosts }: Scenario, renewalsPerSecond: number): bool
   });
 }
 
-/** Beside a heavier request load cohorts would save little. A closed loop has no known rate. */
+/**
+ * Total rate of the `requests` loads; Infinity for a closed loop, whose rate is unknown. If it
+ * exceeds the heartbeat rate, cohorts save little run time.
+ */
 function requestsPerSecond({ kubernetes }: Scenario): number {
   let sum = 0;
   for (const load of kubernetes?.load ?? []) {
@@ -44,7 +47,7 @@ function requestsPerSecond({ kubernetes }: Scenario): number {
   return sum;
 }
 
-/** Whether `auto` may use cohorts: heartbeats contend for nothing, and no fault singles one out. */
+/** Whether heartbeats can be grouped: no faults, spare CPU and disk, and few other requests. */
 function mayUseCohorts(scenario: Scenario, nodes: number): boolean {
   const { fidelity, faults, randomFaults } = scenario;
   if (fidelity === 'exact' || faults.length > 0 || randomFaults !== undefined) return false;
@@ -64,7 +67,7 @@ function defaultSize(scenario: Scenario, nodes: number): number {
   return Math.min(Math.floor(nodes / AUTO_COHORTS_MIN), SIZE_MIN);
 }
 
-/** Sets `kubernetes.heartbeatCohort`, which stays absent where each node sends its own. */
+/** Sets `kubernetes.heartbeatCohort`. It stays absent if each node sends its own heartbeats. */
 export function withHeartbeatCohort(scenario: Scenario, asked: number | undefined): Scenario {
   const { kubernetes } = scenario;
   if (kubernetes === null) return scenario;

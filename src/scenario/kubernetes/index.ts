@@ -44,7 +44,7 @@ const apiServerGates: readonly ApiServerGate[] = [
   'WatchCacheInitializationPostStartHook',
 ];
 
-/** kubernetes/pkg/kubeapiserver/options/plugins.go: those that cost or decide something. */
+/** Default admission plugins that affect cost or outcome (pkg/kubeapiserver/options/plugins.go). */
 const ADMISSION_PLUGINS = [
   'NamespaceLifecycle',
   'LimitRanger',
@@ -125,7 +125,7 @@ export function kubernetesOf(
     ...(distribution === 'kubeadm' ? {} : { distribution }),
     ...(value.calibration && { calibration: calibrationOf(value.calibration, nodes) }),
   };
-  // The checks below walk through every copy.
+  // Check the size first, because the steps below iterate over every object.
   if (!isWithinLimits(scenario, context.horizonNs, checker)) return scenario;
   checkNames(scenario, checker);
   checkTargets(scenario, checker);
@@ -157,7 +157,7 @@ function checkDuplicates(value: KubernetesValue, checker: Checker): void {
   );
 }
 
-/** Images that templates say are on every node. */
+/** Adds the images of pod templates with `imagePresent` to every node group. */
 function withImages({ nodeGroups, objects, load }: KubernetesScenario) {
   const templates = [
     ...objects.map((set) => set.template),
@@ -180,7 +180,7 @@ function withImages({ nodeGroups, objects, load }: KubernetesScenario) {
   });
 }
 
-/** Nodes of an autoscaled group beyond those of the start come when they are ordered. */
+/** Reserves nodes up to the autoscaler's maximum. They join only on a scale-up. */
 function autoscaled(group: NodeGroupScenario, { autoscaler }: KubernetesScenario) {
   const limits = autoscaler?.groups.find((limit) => limit.group === group.name);
   if (limits === undefined) return group;
@@ -282,7 +282,7 @@ class Parts {
       priorityLevels: v.priorityLevels,
       flowSchemas: v.flowSchemas.map((schema) => ({
         ...schema,
-        // Names that no model knows match nothing.
+        // The casts are harmless: unknown verbs and resources match no request.
         verbs: schema.verbs as FlowSchemaScenario['verbs'],
         resources: schema.resources as FlowSchemaScenario['resources'],
       })),
@@ -440,7 +440,7 @@ function leaderElectionOf(flags: FlagReader): LeaderElectionScenario {
   return election;
 }
 
-/** The name under which a controller asks for its number of workers, and the flag that sets it. */
+/** Maps each controller to the flag that sets its number of workers. */
 const SYNC_FLAGS: Readonly<Record<string, string>> = {
   deployment: 'concurrent-deployment-syncs',
   replicaset: 'concurrent-replicaset-syncs',

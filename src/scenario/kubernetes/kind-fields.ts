@@ -51,7 +51,7 @@ export const kindsOfField: Readonly<Record<string, readonly string[] | undefined
   cpuDemand: AUTOSCALER,
 } satisfies Partial<Record<keyof ObjectSetValue, readonly string[]>>;
 
-/** A field with its default value passes: a scenario is printed with all of them. */
+/** Rejects fields that do not apply to the kind. Defaults pass: printed scenarios include them. */
 export function checkKindFields(value: ObjectSetValue, path: string, checker: Checker): void {
   const { kind } = value;
   const foreign = checker.keysAt(path).filter((key) => kindsOfField[key]?.includes(kind) === false);

@@ -24,7 +24,7 @@ function podsOf(
   return copies * (kind === 'DaemonSet' ? nodes : kind === 'Pod' ? 1 : replicas);
 }
 
-/** The pods at the start. A DaemonSet counts the nodes that it selects and tolerates. */
+/** Counts the initial pods. A DaemonSet has one per node that it selects and tolerates. */
 export function podCount({ objects, nodeGroups }: KubernetesScenario): number {
   const nodesOf = ({ kind, template }: ObjectSetScenario): number => {
     if (kind !== 'DaemonSet' || template === null) return 0;
@@ -47,7 +47,7 @@ export function podCount({ objects, nodeGroups }: KubernetesScenario): number {
     .reduce((sum, set) => sum + podsOf(set, nodesOf(set)), 0);
 }
 
-/** The most pods of a load that exist at one time. */
+/** Returns the peak number of pods that a load adds. */
 function podsOfLoad(
   load: LoadScenario,
   sets: ReadonlyMap<string, ObjectSetScenario>,
@@ -71,7 +71,7 @@ function podsOfLoad(
   }
 }
 
-/** A count, and the path below `kubernetes` of the entry that has it. */
+/** One entry's contribution to a total, with the entry's path under `kubernetes`. */
 type Share = readonly [path: string, count: number];
 
 function shares<T>(path: string, entries: readonly T[], count: (entry: T) => number): Share[] {

@@ -13,7 +13,7 @@ import type { Checker } from '../checker.ts';
 import type { LoadValue } from '../fields/kubernetes-load.ts';
 import { objectSetOf, templateOf } from './pods.ts';
 
-/** Users by name, as their certificates and tokens say. */
+/** Derives a user's groups and authentication method from the user name. */
 export function userOf(name: string, agent: string): User {
   if (name === 'kubernetes-admin') return clusterAdmin(agent);
   if (name === 'kubernetes-super-admin') {
@@ -126,7 +126,7 @@ function changeOf(
     if (template === undefined) return { ...none, kind: 'rollout' as const, target };
     const place = { path: `${path}.rollout.template`, checker, priorities };
     const changed = templateOf(template, target, 'Deployment', place);
-    // The labels of before are kept: its selector names them.
+    // Drop the default label: pods must keep the labels that the workload's selector matches.
     return {
       ...none,
       kind: 'rollout' as const,
@@ -153,7 +153,7 @@ function requestsOf(value: LoadValue, path: string, checker: Checker) {
       : resourceOf(requests.resource, `${path}.requests.resource`, checker);
   return {
     kind: 'requests' as const,
-    // The field's choices are verbs.
+    // The cast is safe: every choice of the field is a Verb.
     verb: (requests?.verb ?? 'get') as Verb,
     resource,
     subresource: '' as const,

@@ -6,7 +6,7 @@ import type { KubernetesScenario, ObjectSetScenario } from '../../../spec/scenar
 import type { Checker } from '../checker.ts';
 import { checkNetworkPlugins } from './network-plugin.ts';
 
-/** Two objects of a kind and a namespace cannot share a name: the later one would replace it. */
+/** Rejects objects with the same kind, namespace and name: one would overwrite the other. */
 export function checkNames({ objects }: KubernetesScenario, checker: Checker): void {
   const seen = new Set<string>();
   objects.forEach(({ kind, name, namespace, namespaces, copies }, i) => {
@@ -21,13 +21,13 @@ export function checkNames({ objects }: KubernetesScenario, checker: Checker): v
 }
 
 const AUTOSCALED_KINDS: readonly string[] = ['Deployment', 'ReplicaSet', 'StatefulSet'];
-/** What can be scaled, and what has a template that is rolled out. */
+/** The workload kinds that support `scale` and `rollout`. */
 const CHANGED_KINDS: Readonly<Record<'scale' | 'rollout', readonly string[]>> = {
   scale: [...AUTOSCALED_KINDS, 'Job'],
   rollout: ['Deployment', 'StatefulSet', 'DaemonSet'],
 };
 
-/** scale, rollout and delete name an object set or a create load; a network plugin a DaemonSet. */
+/** Checks that loads target suitable objects, and that each network plugin's DaemonSet exists. */
 export function checkTargets(scenario: KubernetesScenario, checker: Checker): void {
   const sets = setsOf(scenario);
   const names = sets.map((set) => set.name);
@@ -70,20 +70,20 @@ export function setsOf({ objects, load }: KubernetesScenario): ObjectSetScenario
 }
 
 /**
- * A Service or a budget without a selector selects the pods of the workload of its name; an
- * autoscaler scales the workload that it names.
+ * Resolves references between objects. A Service or PodDisruptionBudget without a selector selects
+ * the workload with the same name. A HorizontalPodAutoscaler is linked to its target.
  */
 export function withReferences(scenario: KubernetesScenario, checker: Checker) {
   const sets = setsOf(scenario);
   const pathOf = ({ namespace, name }: ObjectSetScenario) => `${namespace}/${name}`;
   const workloads = new Map(sets.flatMap((s) => (s.template ? [[pathOf(s), s.labels]] : [])));
   const scalable = sets.filter((s) => AUTOSCALED_KINDS.includes(s.kind));
-  // Of two with one name, the first.
+  // Reverse the list, so that the first of two workloads with the same name wins.
   const targets = new Map(scalable.reverse().map((s) => [pathOf(s), s]));
   const resolved = (set: ObjectSetScenario, path: string): ObjectSetScenario => {
     if (set.kind === 'HorizontalPodAutoscaler') return withTarget(set, targets, path, checker);
     const selects = set.kind === 'Service' || set.kind === 'PodDisruptionBudget';
-    // Copies find theirs by the label of the copy.
+    // With several copies, each one selects its pods by a per-copy label.
     if (!selects || set.copies > 1 || Object.keys(set.selector).length > 0) return set;
     return { ...set, selector: workloads.get(pathOf(set)) ?? {} };
   };

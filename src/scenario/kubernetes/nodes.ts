@@ -64,13 +64,13 @@ export function nodeGroupOf(
   };
 }
 
-/** kubernetes#116121: 50/100 since 1.27, 5/10 before. */
+/** The default QPS and burst are 50 and 100 since 1.27, and 5 and 10 before (kubernetes#116121). */
 function kubeletOf(value: NodeGroupValue['kubelet'], minor: number): KubeletScenario {
   const [qps, burst] = minor >= 27 ? [50, 100] : [5, 10];
   return {
     qps: value.kubeAPIQPS ?? qps,
     burst: value.kubeAPIBurst ?? burst,
-    // The kubelet passes 0 on, and client-go takes it for its own default (rest/config.go).
+    // The kubelet passes 0 to client-go, which uses its default of 5 (rest/config.go).
     eventQps: (value.eventRecordQPS ?? qps) || 5,
     eventBurst: value.eventBurst ?? burst,
     maxPods: value.maxPods,

@@ -88,7 +88,7 @@ function requirementOf(item: Cursor): SelectorRequirement {
   return { key: item.field('key').name(), operator, values };
 }
 
-/** null where none is given: it matches nothing. An empty one matches everything. */
+/** Returns null for an absent selector, which matches nothing. An empty one matches everything. */
 function labelSelectorOf(selector: Cursor): LabelSelector | null {
   if (!selector.given) return null;
   selector.only(['matchLabels', 'matchExpressions']);
@@ -151,7 +151,7 @@ export function tolerationOf(item: Cursor): Toleration {
     operator,
     value: item.field('value').text(),
     effect: item.field('effect').choice(EFFECTS, ''),
-    // Negative ones evict at once, as 0.
+    // A negative tolerationSeconds evicts immediately, like 0.
     tolerationNs: seconds.given
       ? Math.max(0, seconds.integer(0, Number.MIN_SAFE_INTEGER, 2 ** 31)) * S
       : Number.POSITIVE_INFINITY,
@@ -184,5 +184,5 @@ export function spreadOf(item: Cursor, labels: Labels): TopologySpreadConstraint
   };
 }
 
-/** No label has an empty key, so that this matches no pod. */
+/** A selector that matches no pod, because no label has an empty key. */
 const NOTHING: LabelSelector = { requirements: [{ key: '', operator: 'Exists', values: [] }] };

@@ -10,7 +10,7 @@ import { type PodSpec, type ResourceList, SCORED_DEFAULTS } from '../../../spec/
 import type { Cursor } from './cursor.ts';
 import { milliOf, unitsOf } from './quantity.ts';
 
-/** Billionths, by name of the resource. */
+/** Quantities by resource name, in billionths of their unit. */
 type Amounts = ReadonlyMap<string, bigint>;
 
 const SCORED: Amounts = new Map([
@@ -23,7 +23,7 @@ export interface ContainerRequests {
   readonly amounts: Amounts;
 }
 
-/** Of later lists where several name a resource. */
+/** Merges resource lists. If several name the same resource, the last one wins. */
 export function amountsOf(...lists: readonly Cursor[]): Amounts {
   const entries = lists.flatMap((list) => list.entries());
   return new Map(entries.map(([name, amount]) => [name, amount.quantity() ?? 0n]));
@@ -44,7 +44,7 @@ export function resourceListOf(amounts: Amounts): ResourceList {
   };
 }
 
-/** `containers`: in the order in which they start. */
+/** `containers` must be in start order. */
 export function podRequestsOf(
   spec: Cursor,
   containers: readonly ContainerRequests[],
@@ -55,13 +55,16 @@ export function podRequestsOf(
     combined(new Map([...peakOf(containers, defaults), ...podLevel]), overhead, plus);
   const requests = total(new Map());
   const unnamed = new Map([...SCORED].filter(([name]) => !requests.has(name)));
-  // The scorer of NodeResourcesFit is not told of the pod level (noderesources/fit.go, to 1.36).
+  // NodeResourcesFit scoring ignores pod-level requests (noderesources/fit.go, up to 1.36).
   const incoming = resourceListOf(total(SCORED, new Map()));
   const placed = own.size === 0 ? incoming : resourceListOf(total(unnamed));
   return { requests: resourceListOf(requests), scored: { incoming, placed } };
 }
 
-/** It counts in place of what the containers request. With limits, requests have defaults. */
+/**
+ * Returns the pod-level requests, which replace those of the containers. If pod-level limits are
+ * set, a missing request defaults to the containers' total, or else to the limit.
+ */
 function podLevelOf(resources: Cursor, ofContainers: Amounts): Amounts {
   resources.only(['requests', 'limits', 'claims']);
   const limits = amountsOf(resources.field('limits'));
@@ -69,7 +72,7 @@ function podLevelOf(resources: Cursor, ofContainers: Amounts): Amounts {
   return new Map([...defaults, ...amountsOf(resources.field('requests'))]);
 }
 
-/** Init containers run one after the other, each beside the sidecars that came before it. */
+/** Returns the peak requests. Init containers run one at a time, alongside earlier sidecars. */
 function peakOf(containers: readonly ContainerRequests[], defaults: Amounts): Amounts {
   let running: Amounts = new Map();
   let peak = running;

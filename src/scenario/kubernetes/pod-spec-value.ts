@@ -23,7 +23,7 @@ function nodeOf(value: unknown): Node {
 
 export interface ReadPodSpec {
   readonly spec: PodSpec;
-  /** `path: message`, in the order found. */
+  /** Errors as `path: message`, in the order found. */
   readonly problems: readonly string[];
 }
 

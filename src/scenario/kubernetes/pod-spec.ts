@@ -29,7 +29,7 @@ const GRACE_S = 30;
 
 const words = (text: string) => text.trim().split(/\s+/);
 
-/** Fields of a pod spec that models read, and fields that change nothing that is modelled. */
+/** PodSpec fields: `read` are modelled, `ignored` have no effect, and `missing` are rejected. */
 export const podFields = {
   read: words(`containers initContainers nodeSelector affinity tolerations
     topologySpreadConstraints priority priorityClassName preemptionPolicy volumes schedulingGates
@@ -61,10 +61,10 @@ const PROBE_IGNORED = words('exec httpGet tcpSocket grpc terminationGracePeriodS
 
 export type ContainerRole = ContainerRequests['role'];
 
-/** What a manifest does not say. */
+/** Inputs that the models need but a PodSpec does not contain. */
 export interface PodSpecContext {
   readonly labels: Labels;
-  /** undefined: no such class. */
+  /** Returns the value of a PriorityClass, or undefined if it does not exist. */
   readonly priorityOf: (className: string) => number | undefined;
   readonly imageOf: (name: string) => ContainerImage;
   readonly behaviourOf: (requests: ResourceList, role: ContainerRole) => ContainerBehaviour;
@@ -120,7 +120,7 @@ export function podSpecOf(spec: Cursor, given: PodSpecContext): PodSpec {
   };
 }
 
-/** Whose token the pod mounts; '' where it mounts none. */
+/** Returns the service account whose token the pod mounts, or '' if it mounts none. */
 function tokenAccountOf(spec: Cursor): string {
   const name = spec.field('serviceAccountName').text(spec.field('serviceAccount').text());
   const sources = spec
@@ -133,7 +133,7 @@ function tokenAccountOf(spec: Cursor): string {
   return hasToken ? name || 'default' : '';
 }
 
-/** scheduling/types.go: the two classes that every cluster has. */
+/** The two built-in PriorityClasses. Source: scheduling/types.go. */
 const SYSTEM_PRIORITIES: Readonly<Record<string, number>> = {
   'system-cluster-critical': 2_000_000_000,
   'system-node-critical': 2_000_001_000,
@@ -179,7 +179,7 @@ function containerOf(item: Cursor, context: ContainerContext, role: ContainerRol
   item.only(containerFields.read, containerFields.ignored);
   const resources = item.field('resources').only(['requests', 'limits'], ['claims']);
   const limits = resources.field('limits');
-  // Limits stand for requests that are not given.
+  // A missing request defaults to the limit.
   const amounts = amountsOf(limits, resources.field('requests'));
   const requests = resourceListOf(amounts);
   const image = item.field('image').text('app:1');
@@ -205,7 +205,7 @@ function containerOf(item: Cursor, context: ContainerContext, role: ContainerRol
   return { container, role, amounts };
 }
 
-/** SIGTERM comes after the hook, which counts against the grace (kuberuntime `killContainer`). */
+/** The preStop sleep. It delays SIGTERM and uses grace period (kuberuntime `killContainer`). */
 function preStopNs(container: Cursor): number {
   const hook = container.field('lifecycle').field('preStop');
   const command = hook.field('exec').field('command').items();
@@ -213,12 +213,12 @@ function preStopNs(container: Cursor): number {
   return hook.field('sleep').field('seconds').integer(seconds) * S;
 }
 
-/** Of the first `sleep N` in a command; 0 where there is none. */
+/** Returns N of the first `sleep N` in a command, or 0 if there is none. */
 export function sleepSecondsOf(command: readonly string[]): number {
   return Number(/(?:^|[\s/;&])sleep\s+(\d{1,6})s?(?![\w.])/.exec(command.join(' '))?.[1] ?? 0);
 }
 
-/** On the host's network a container's port is the host's (defaultHostNetworkPorts). */
+/** With hostNetwork, hostPort defaults to containerPort (defaultHostNetworkPorts). */
 function hostPortOf(item: Cursor, { hostNetwork }: ContainerContext): Container['hostPorts'][0] {
   item.only(['containerPort', 'hostPort', 'protocol', 'hostIP'], ['name']);
   const hostIP = item.field('hostIP').text();
@@ -246,7 +246,7 @@ function probeOf(probe: Cursor): Probe | null {
   };
 }
 
-/** Volumes, and what else the kubelet must have before the pod can run: Secrets, ConfigMaps. */
+/** Lists the pod's volumes, plus the Secrets and ConfigMaps that the kubelet needs to start it. */
 function volumesOf(spec: Cursor): PodVolume[] {
   const volumes: PodVolume[] = [];
   const referred = new Set<string>();
@@ -255,7 +255,7 @@ function volumesOf(spec: Cursor): PodVolume[] {
     referred.add(`${kind} ${name}`);
     volumes.push({ kind, name });
   };
-  // The token and the root certificate (ServiceAccount admission).
+  // ServiceAccount admission adds a projected volume with the token and the root CA.
   if (spec.field('automountServiceAccountToken').boolean(true)) volumes.push({ kind: 'projected' });
   for (const volume of spec.field('volumes').items()) {
     const name = volume.field('name').name();
@@ -279,7 +279,7 @@ function volumesOf(spec: Cursor): PodVolume[] {
   return volumes;
 }
 
-/** Sources whose contents are on the node, or come from something that is not modelled. */
+/** Volume sources that are local to the node or whose backend is not modelled. */
 const OTHER_SOURCES = words(`awsElasticBlockStore azureDisk azureFile cephfs cinder csi emptyDir
   ephemeral fc flexVolume flocker gcePersistentDisk gitRepo glusterfs hostPath image iscsi nfs
   photonPersistentDisk portworxVolume quobyte rbd scaleIO storageos vsphereVolume`);

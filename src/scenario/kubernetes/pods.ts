@@ -47,12 +47,14 @@ export function imageOf(value: ImageValue): ContainerImage {
   return { name: value.name, layers };
 }
 
-/** What a template that says nothing of its image runs. */
+/** The image of a pod template that does not name one. */
 const DEFAULT_IMAGE: ImageValue = { name: 'app:1', size: 50e6, layers: 5, shared: '' };
-/** The same where it is not to be present: the default one is, as soon as any template has it. */
+/**
+ * Default for `imagePresent: false`. It has its own name because DEFAULT_IMAGE may be preloaded.
+ */
 const ABSENT_IMAGE: ImageValue = { ...DEFAULT_IMAGE, name: 'new:1' };
 
-/** Where a template stands, and what its `spec` may refer to. */
+/** The field path of a pod template, and the context needed to parse its `spec`. */
 export interface TemplatePlace {
   readonly path: string;
   readonly checker: Checker;
@@ -134,7 +136,7 @@ function behaviourOf(
   };
 }
 
-/** How long an init container runs; manifests do not say. */
+/** Assumed run time of an init container. Manifests do not specify it. */
 const INIT_RUNS_NS = S;
 
 function templateWithSpec(
@@ -215,7 +217,7 @@ function spreadOf(value: TemplateValue, labels: Readonly<Record<string, string>>
   ];
 }
 
-/** The token and the root certificate come with every pod (ServiceAccount admission). */
+/** Every pod gets a projected volume with its token and the root CA (ServiceAccount admission). */
 function volumesOf(value: TemplateValue, name: string): PodVolume[] {
   const volumes: PodVolume[] = [{ kind: 'projected' }];
   for (let i = 0; i < value.secrets; i++) {
@@ -233,7 +235,7 @@ function serviceOf(service: ObjectSetValue['service']): ObjectSetScenario['servi
   return { type: service, headless: false };
 }
 
-/** For what stands there in the syntax of Kubernetes. */
+/** Returns a cursor for a field that is written in Kubernetes syntax. */
 function cursorAt(path: string, checker: Checker): Cursor {
   return new Cursor(checker.nodeAt(path), path, (...problem) => checker.reader.problem(...problem));
 }

@@ -76,7 +76,7 @@ const AGENTS: Readonly<Record<AgentPreset, object>> = {
   prometheus: { count: 2, lists: [...DISCOVERY, 'endpoints', 'pods', 'nodes'], scrapes: '30s' },
 };
 
-/** k3s pkg/etcd/etcd.go; RKE2 starts its etcd with the same code. */
+/** The etcd flags that k3s sets (pkg/etcd/etcd.go). RKE2 uses the same code. */
 const EMBEDDED_ETCD = {
   'heartbeat-interval': '500',
   'election-timeout': '5000',
@@ -154,7 +154,7 @@ export function withPresets(base: BaseValue, checker: Checker): BaseValue {
       kubeAPIServer: {
         ...kubeAPIServer,
         encryption: encrypts ? 'aescbc' : kubeAPIServer.encryption,
-        // Each node has its own load balancer.
+        // In k3s and RKE2, each node runs its own client-side load balancer.
         loadBalancer: kubeAPIServer.loadBalancer ?? (isSingle ? 'none' : 'clientList'),
       },
     },

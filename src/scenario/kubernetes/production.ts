@@ -16,7 +16,7 @@ const CONFIGS_MIN = 2;
 /** Jobs are short, so that a short run sees their completion and deletion too. */
 const JOB = { kind: 'Job', replicas: 1, lifetime: '15s' };
 const JOB_RUNS_FOR = '5s';
-/** The largest values of the fields; the limits of the whole cluster report what is beyond. */
+/** Bounds of the generated fields. An oversized cluster is reported by limits.ts instead. */
 const COPIES_MAX = 10_000_000;
 const NAMESPACES_MAX = 100_000;
 const RATE_MAX = 100_000;

@@ -22,12 +22,12 @@ const DECIMAL: Readonly<Record<string, number>> = {
 const BINARY = ['Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 const NANO_DIGITS = 9;
 const NANO = 1_000_000_000n;
-/** Beyond these an exponent makes every amount 0 or the largest there is. */
+/** Bounds on input size. Beyond them, an exponent only underflows or overflows. */
 const EXPONENT_MAX = 60;
 const DIGITS_MAX = 1000;
 export const QUANTITY_MAX = (1n << 63n) - 1n;
 
-/** In billionths; null where the text is no quantity. */
+/** Returns the quantity in billionths of its unit, or null if the text is invalid. */
 export function parseQuantity(text: string): bigint | null {
   const match = text.length > DIGITS_MAX ? null : GRAMMAR.exec(text);
   if (match === null) return null;
@@ -55,7 +55,7 @@ function powerOfTen(exponent: number): bigint {
   return BigInt(`1${'0'.repeat(exponent)}`);
 }
 
-/** Of amounts of at least 0. */
+/** Divides and rounds up. `amount` must not be negative. */
 function ceilDivide(amount: bigint, by: bigint): bigint {
   return (amount + by - 1n) / by;
 }

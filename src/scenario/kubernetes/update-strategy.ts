@@ -3,7 +3,7 @@ import type { IntOrFraction } from '../../../spec/objects/index.ts';
 import type { Checker } from '../checker.ts';
 import type { ObjectSetValue } from '../fields/kubernetes-objects.ts';
 
-/** '25%' or '2'. */
+/** Parses a count or a percentage, such as '2' or '25%'. */
 export function intOrFraction(text: string, path: string, checker: Checker): IntOrFraction {
   const match = /^(\d+)(%?)$/.exec(text.trim());
   if (match === null) {
@@ -16,7 +16,7 @@ export function intOrFraction(text: string, path: string, checker: Checker): Int
   return match[2] === '%' ? { kind: 'fraction', value: value / 100 } : { kind: 'number', value };
 }
 
-/** Refuses what the API refuses (kubernetes pkg/apis/apps/validation). */
+/** Resolves and validates the update strategy, following kubernetes pkg/apis/apps/validation. */
 export function updateStrategyOf(value: ObjectSetValue, path: string, checker: Checker) {
   const { kind, strategy } = value;
   const isDaemon = kind === 'DaemonSet';

@@ -14,7 +14,7 @@ import { groupOf, type Reader } from '../read.ts';
 type Values = Readonly<Record<string, unknown>>;
 type Written = Readonly<Record<string, WrittenValue>>;
 
-/** Entries of a list that are printed with all their defaults. */
+/** Lists longer than this are printed without their default values. */
 const SPELT_OUT_MAX = 50;
 
 export function writtenOf(value: KubernetesValue, reader: Reader): Written {
@@ -37,7 +37,7 @@ function withoutDefaults(group: Group, given: Written, usual: Written): Written 
   for (const [name, value] of Object.entries(given)) {
     const field = group.fields[name];
     if (field.required !== true && JSON.stringify(value) === JSON.stringify(usual[name])) continue;
-    // A field that is a group is written as a mapping.
+    // The casts are safe: the value of a group field is a mapping.
     node[name] =
       field.type === 'group' && usual[name] !== undefined
         ? withoutDefaults(groupOf(field), value as Written, usual[name] as Written)

@@ -1,4 +1,4 @@
-/** Faults of clocks. */
+/** Scenario fields for clock faults. */
 import * as field from '../../field.ts';
 import { verb } from './target.ts';
 

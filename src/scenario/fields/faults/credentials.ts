@@ -1,4 +1,4 @@
-/** Faults of certificates. */
+/** Scenario fields for certificate faults. */
 import * as field from '../../field.ts';
 import { verb } from './target.ts';
 

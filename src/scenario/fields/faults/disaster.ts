@@ -1,4 +1,4 @@
-/** Faults of memory and neighbours; restores, replacements and upgrades of etcd. */
+/** Fields for memory faults, noisy neighbours, and etcd restores, replacements and upgrades. */
 import * as field from '../../field.ts';
 import { verb } from './target.ts';
 

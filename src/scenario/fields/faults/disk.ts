@@ -1,4 +1,4 @@
-/** Faults of disks. */
+/** Scenario fields for disk faults. */
 import * as field from '../../field.ts';
 import { verb } from './target.ts';
 

@@ -1,4 +1,4 @@
-/** Faults of the network. */
+/** Scenario fields for network faults. */
 import * as field from '../../field.ts';
 
 const ends = 'members, hosts, components, nodes, zones or clients';

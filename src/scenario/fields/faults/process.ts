@@ -1,4 +1,4 @@
-/** Faults of processes and machines. */
+/** Scenario fields for process and host faults. */
 import * as field from '../../field.ts';
 import { verb } from './target.ts';
 

@@ -1,4 +1,4 @@
-/** The field of a verb that has one target. */
+/** Defines the field of a fault type that has a single target. */
 import * as field from '../../field.ts';
 
 export const verb = (description: string, example = 'etcd/leader') =>
