@@ -22,7 +22,7 @@ export interface AvailabilityJob {
   readonly loaded: Loaded;
   readonly folder: string;
   readonly command: string;
-  /** CSV files to write, without their ending; all where it is not there. */
+  /** CSV files to write, without their extension. The default is all. */
   readonly files?: readonly string[];
 }
 
@@ -30,7 +30,7 @@ export function asksForAvailability(loaded: Loaded): boolean {
   return loaded.points.some(({ scenario }) => scenario.availability !== undefined);
 }
 
-/** The exit code; what is finished is written, whole periods alone. */
+/** Runs an availability study and returns the exit code. Only complete periods are written. */
 export async function runAvailability(
   job: AvailabilityJob,
   options: Omit<ExecuteOptions, 'label'>,
@@ -68,7 +68,7 @@ export async function runAvailability(
   return EXIT.interrupted;
 }
 
-/** Thresholds of every point that has a whole period as it is. */
+/** Evaluates the thresholds of every point that has a complete period of the base case. */
 function judgedPoints(
   { points }: Loaded,
   estimates: readonly AvailabilityEstimate[],
@@ -86,7 +86,7 @@ function judgedPoints(
   });
 }
 
-/** True where it was interrupted. */
+/** Simulates all windows of the study. Returns true if it was interrupted. */
 async function simulateAll(
   study: AvailabilityStudy,
   name: string,
@@ -97,7 +97,7 @@ async function simulateAll(
   for (let round = 1; ; round++) {
     const open = study.next();
     if (open.length === 0) return false;
-    // Numbered by their place: results come back by it.
+    // `replication` holds the index into `open`, to match each result to its window.
     const plans: RunPlan[] = open.map(({ plan }, i) => ({ ...plan, point: 0, replication: i }));
     const label = round === 1 ? name : `${name}, extended windows`;
     const onResult = (result: RunResult): void => {

@@ -31,7 +31,7 @@ function refuseUnlisted(folder: string, manifest: Listing | null, names: readonl
   }
 }
 
-/** A run deletes the runs that the earlier manifest lists, and a sweep's may have taken hours. */
+/** Refuses to run in a sweep's directory, because that would delete hours of stored runs. */
 function refuseSweep(folder: string, manifest: Listing | null): void {
   const swept = /^npx wavetank sweep /.test(manifest?.command ?? '');
   if (!swept && !isOutputOfKind(headOf(join(folder, 'shard.json')), 'shard')) return;
@@ -45,7 +45,7 @@ function refuseSweep(folder: string, manifest: Listing | null): void {
 
 /** Every listed file is replaced or removed, so none of them may be an input. */
 function refuseInputs(folder: string, manifest: Listing | null, inputs: readonly string[]): void {
-  // A pipe has no real path, and is no result either.
+  // Skip pipes, which have no real path and cannot be result files.
   const files = inputs.filter((path) => existsSync(path) && statSync(path).isFile());
   const read = files.map((path) => realpathSync(path));
   for (const { name } of manifest?.files ?? []) {

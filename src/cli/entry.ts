@@ -1,9 +1,9 @@
 #!/usr/bin/env node
 /** The command `wavetank`. */
 
-// Before the rest is loaded, so that stacks of our bugs name lines of the sources.
+// Enable source maps before loading other modules, so that stack traces show source lines.
 process.setSourceMapsEnabled(true);
-// `wavetank ... | head` closes our end of the pipe: nobody reads on, but files and exit code count.
+// Ignore EPIPE from `wavetank ... | head`. The files and the exit code are still needed.
 for (const stream of [process.stdout, process.stderr]) {
   stream.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error;

@@ -6,7 +6,7 @@ import { VERSION } from '../run/version.ts';
 import { EXIT, type ExitCode } from './exit-codes.ts';
 import type { Io } from './io.ts';
 
-/** Reports are passed on, and passwords must not be. */
+/** Redacts the password in a URL, because users share reports. */
 function withoutPassword(word: string): string {
   return word.replace(/^((?:redis|http)s?:\/\/[^:/@]*):.*@/i, '$1:PASSWORD@');
 }
@@ -30,7 +30,7 @@ function reportRunFailure(error: RunFailure, argv: readonly string[], io: Io): E
   const { data } = error;
   const { red, bold } = io.errColors;
   if (data.limit !== null) {
-    // The message of a limit says what was asked for, what there may be and what to do.
+    // A limit error's message already has the value, the limit and the fix.
     io.err(`${red(bold('error'))} ${data.message}\n`);
     return EXIT.invalidScenario;
   }
@@ -42,7 +42,7 @@ function reportRunFailure(error: RunFailure, argv: readonly string[], io: Io): E
   io.err(`  events          ${data.eventCount}\n`);
   io.err(`  repeat          ${quoteCommand(argv)}\n`);
   io.err('This is a bug in wavetank. Please report it with the lines above and the scenario.\n');
-  // Ours to mend, so the place in our code belongs to the report.
+  // This is a bug in wavetank, so include the stack trace for the bug report.
   if (data.stack !== '') io.err(`${io.errColors.dim(data.stack)}\n`);
   return EXIT.bug;
 }

@@ -14,37 +14,35 @@ import { Progress } from './progress.ts';
 
 export interface ExecuteOptions {
   readonly jobs?: number;
-  /** A name, or the address of a Redis with workers. */
+  /** An executor name, or the URL of a Redis work queue. */
   readonly executor?: string;
-  /** In place of both: one that other calls use as well, and that its owner closes. */
+  /** An existing executor, which overrides `jobs` and `executor`. The caller closes it. */
   readonly shared?: SweepExecutor;
-  /** What the progress line is about. */
+  /** Label of the progress line. */
   readonly label: string;
-  /** Runs that are there are not run again; those that end are kept. */
+  /** Cache of results. Stored runs are reused, and finished runs are added. */
   readonly store?: RunStore;
-  /** Does not hold the results: they go here, in the order in which runs end. */
+  /** Receives each result in completion order. If set, `Executed.results` stays empty. */
   readonly onResult?: (result: RunResult) => void;
-  /** A run that dies is told, and the others go on; else they end, and it is thrown. */
+  /** Reports a crashed run and continues. By default, a crash stops all runs and is thrown. */
   readonly keepGoing?: boolean;
 }
 
 export interface Executed {
-  /** In the order of the plans; shorter where the job was interrupted. */
+  /** Results in plan order. Some are missing if the job was interrupted. */
   readonly results: readonly RunResult[];
   readonly interrupted: boolean;
   readonly executor: string;
   readonly wallMs: number;
-  /** Of the runs, those that were in the store. */
+  /** Number of runs that were loaded from the store. */
   readonly reused: number;
-  /** Runs that ended at their horizon. */
+  /** Number of runs that reached their horizon. */
   readonly finished: number;
-  /** With `keepGoing`, the first that died, by the order of the plans. */
+  /** With `keepGoing`, the first crashed run in plan order. */
   readonly failure: RunFailure | null;
 }
 
-/**
- * Work of a run next to others, for the progress line only: heartbeats, requests planned, clients.
- */
+/** Estimates a run's relative cost from heartbeats, rates and clients, for the progress line. */
 export function expectedWork(scenario: Scenario): number {
   const IDLE_PER_SECOND = 100;
   const PER_CLIENT_PER_SECOND = 200;
@@ -55,7 +53,7 @@ export function expectedWork(scenario: Scenario): number {
   return scenario.horizonNs * perSecond;
 }
 
-/** 1234567 -> '1.2 M'. */
+/** Abbreviates a count: 1234567 becomes '1.2 M'. */
 function compact(value: number): string {
   if (value >= 1e9) return `${(value / 1e9).toFixed(1)} G`;
   if (value >= 1e6) return `${(value / 1e6).toFixed(1)} M`;
@@ -81,7 +79,7 @@ class Tracker {
     this.#events = plans.map(() => 0);
   }
 
-  /** Who works elsewhere; nobody for runs on this machine. */
+  /** Status text of each remote worker; empty for local runs. */
   workers: readonly string[] = [];
 
   update(index: number, { nowNs, horizonNs, eventCount }: RunProgress): void {
@@ -102,7 +100,7 @@ class Tracker {
   }
 }
 
-/** Takes what runs come to. */
+/** Collects the results and failures of runs. */
 class Collector implements RunListener {
   readonly #results = new Map<number, RunResult>();
   readonly #failures = new Map<number, RunFailure>();

@@ -27,5 +27,5 @@ export const EXIT_TEXT: ReadonlyArray<{ readonly code: ExitCode; readonly text: 
   { code: EXIT.bug, text: 'Internal error (a bug in wavetank).' },
 ];
 
-/** Exit codes of an experiment that ran to its end; a threshold may well be meant to fail. */
+/** Exit codes of a completed experiment. Some experiments fail a threshold by design. */
 export const RAN: readonly number[] = [EXIT.good, EXIT.inconclusive, EXIT.thresholdFailed];

@@ -2,16 +2,16 @@
 export const EXPORT_KINDS = ['report', 'svg', 'png', 'parquet', 'openmetrics', 'perfetto'] as const;
 export type ExportKind = (typeof EXPORT_KINDS)[number];
 
-/** Those that hold many settings; the others hold one run. */
+/** The export formats that can hold many runs. The others hold a single run. */
 export const STUDY_KINDS: readonly ExportKind[] = ['report', 'svg', 'png', 'parquet'];
 
 export interface Export {
   readonly kind: ExportKind;
-  /** '' where none was given: a name in the folder of the results. */
+  /** Output path; '' selects a default name in the result directory. */
   readonly path: string;
 }
 
-/** What a command that simulates shows on top of its own output. */
+/** Extra outputs that the user requested with `--out KIND` and `--plot`. */
 export interface AlsoWanted {
   readonly exports?: readonly Export[];
   readonly plot?: boolean;
@@ -21,12 +21,12 @@ export function wantsMore({ exports = [], plot = false }: AlsoWanted): boolean {
   return exports.length > 0 || plot;
 }
 
-/** KIND or KIND=PATH; null where it is neither. */
+/** Parses KIND or KIND=PATH; null if the kind is unknown. */
 export function exportOf(text: string): Export | null {
   const [name, ...path] = text.split('=');
   const kind = EXPORT_KINDS.find((known) => known === name);
   return kind === undefined ? null : { kind, path: path.join('=') };
 }
 
-/** When a run began, for formats with real times: 2025-01-01T00:00:00Z. */
+/** Default start time for exports that need wall-clock timestamps: 2025-01-01T00:00:00Z. */
 export const START_DEFAULT_S = 1_735_689_600;

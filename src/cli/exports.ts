@@ -24,17 +24,17 @@ import { writeOwnFiles } from './own-files.ts';
 import { withChecksum, writeOwnFile } from './replaceable.ts';
 import { readResults } from './workbench/result-set.ts';
 
-/** Which run, for formats that hold one. */
+/** Selects the run for export formats that hold a single run. */
 export interface ExportedRun {
   readonly point: number;
   readonly replication: number;
-  /** Unix time of its start, s. */
+  /** Start time of the run, in Unix seconds. */
   readonly start: number;
 }
 
 const FIRST_RUN: ExportedRun = { point: 0, replication: 0, start: START_DEFAULT_S };
 
-/** What a study adds to the results of all that it tried. */
+/** A study's report, charts and tables, exported along with the results of its runs. */
 export interface StudyFindings extends Findings {
   readonly tables: readonly CsvFile[];
 }
@@ -43,7 +43,7 @@ interface ExportInput extends ReportInput {
   readonly findings?: StudyFindings;
 }
 
-/** The summary of a folder, as the command that wrote it had it. */
+/** Rebuilds the summary and other report inputs from stored results. */
 export function reportInput(set: ResultSet): Omit<ReportInput, 'findings'> {
   const { points, version, modelRevision, command } = set;
   const results = sortRuns(points.flatMap(({ runs }) => runs));
@@ -59,7 +59,7 @@ export function reportInput(set: ResultSet): Omit<ReportInput, 'findings'> {
   };
 }
 
-/** Writes each, and gives the places in their order. */
+/** Writes each export and returns their paths in the same order. */
 export async function exportResults(
   folder: string,
   io: Io,
@@ -136,7 +136,7 @@ function runOf({ name, points }: ResultSet, { point, replication }: ExportedRun)
   });
 }
 
-/** For a terminal: time series of a run, curves of a sweep; its points in depth are on the page. */
+/** Renders the report's charts as terminal text, except the per-point charts of a sweep. */
 export function plots(input: ReportInput): string {
   const { groups } = pictureLayout(input);
   return [{ pictures: input.findings?.pictures ?? [] }, ...groups]
@@ -145,14 +145,14 @@ export function plots(input: ReportInput): string {
     .join('');
 }
 
-/** After a run or a sweep: what was asked for on top. */
+/** Writes the extra exports and prints the plots requested for a run or a sweep. */
 export async function showMore(folder: string, also: AlsoWanted, io: Io): Promise<void> {
   for (const place of await exportResults(folder, io, also.exports ?? []))
     io.err(`also: ${place}\n`);
   if (also.plot) io.out(`\n${plots(reportInput(readResults(folder, io)))}`);
 }
 
-/** The same after a study of many settings, whose runs are in no manifest. */
+/** Like `showMore`, but for a study, whose runs are not listed in a manifest. */
 export async function showStudy(
   set: ResultSet,
   findings: StudyFindings,

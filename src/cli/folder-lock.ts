@@ -41,7 +41,7 @@ function lockedError(folder: string, text: string): UserError {
   });
 }
 
-/** For commands that read a directory or add a file to it. This process's own lock is fine. */
+/** Throws if another process has locked the directory. Call it before reading or adding a file. */
 export function refuseIfLocked(folder: string): void {
   const text = liveLock(join(folder, NAME));
   if (text !== null && text !== ownText()) throw lockedError(folder, text);

@@ -4,14 +4,14 @@ import type { Io } from './io.ts';
 import { metricsFilesBelow } from './observed/capture-files.ts';
 import { Progress } from './progress.ts';
 
-/** Words for the user: the command, what a file is, and what is done when all is read. */
+/** Texts for messages: the command, the kind of file, and the step that follows reading. */
 interface Reading {
   readonly label: string;
   readonly what: string;
   readonly next: string;
 }
 
-/** What was read for so long takes longer still to be made use of. */
+/** If reading takes this long, processing takes even longer, so the next step is announced. */
 const LONG_READ_MS = 500;
 
 const LINE_CHARS_MAX = 64 * 1024 * 1024;
@@ -25,7 +25,7 @@ function lineTooLong(path: string): UserError {
 export function manifestFiles(paths: readonly string[]): string[] {
   return paths.flatMap((path) => {
     if (!isDirectory(path)) return [path];
-    // Other .conf files are kubeconfigs.
+    // Read only systemd drop-ins, because other .conf files are kubeconfigs.
     const dropIns = filesBelow(path, /\.conf$/).filter((file) => file.includes('.service.d'));
     const files = [
       ...new Set([
@@ -56,7 +56,7 @@ export function inputsOf(files: readonly string[], { label, what, next }: Readin
         const end = Math.max(chunk.lastIndexOf('\n'), chunk.lastIndexOf('\r'));
         lineChars = end < 0 ? lineChars + chunk.length : chunk.length - end;
         isJson ??= /^\s*[{[]/.test(chunk);
-        // JSON without line ends is parsed as it comes.
+        // JSON is exempt from the line limit, because it is parsed as a stream.
         if (lineChars > LINE_CHARS_MAX && !isJson) throw lineTooLong(name);
         yield chunk;
         read += chunk.length;

@@ -9,28 +9,28 @@ import { EXIT } from './exit-codes.ts';
 export type Colors = ReturnType<typeof pc.createColors>;
 
 export interface Io {
-  /** The result. */
+  /** Writes results to stdout. */
   readonly out: (text: string) => void;
-  /** Talk: progress, notes, errors. */
+  /** Writes progress, warnings and errors to stderr. */
   readonly err: (text: string) => void;
-  /** Columns of a terminal on stderr; 0 where it is none. */
+  /** Terminal width of stderr; 0 if it is not a terminal. */
   readonly errColumns: number;
   readonly outColors: Colors;
   readonly errColors: Colors;
   readonly nowMs: () => number;
   readonly interrupts: (onFirst: () => void) => Interrupts;
-  /** Folder of package.json: experiments and named things are found from there. */
+  /** The directory of package.json, used to find bundled experiments, examples and data. */
   readonly packageRoot: string;
 }
 
-/** NO_COLOR and FORCE_COLOR are honoured (no-color.org), then whether a terminal is there. */
+/** Whether to use colour. NO_COLOR (no-color.org) and FORCE_COLOR override terminal detection. */
 export function wantsColor(env: NodeJS.ProcessEnv, isTty: boolean): boolean {
   if (env.NO_COLOR !== undefined && env.NO_COLOR !== '') return false;
   if (env.FORCE_COLOR !== undefined && env.FORCE_COLOR !== '') return env.FORCE_COLOR !== '0';
   return isTty && env.TERM !== 'dumb';
 }
 
-/** The nearest directory above this module that has the command, in a checkout or installed. */
+/** Finds the nearest ancestor directory with bin/wavetank.mjs, in a checkout or an installation. */
 export function findPackageRoot(): string {
   let folder = dirname(fileURLToPath(import.meta.url));
   while (!existsSync(join(folder, 'bin', 'wavetank.mjs')) && dirname(folder) !== folder) {

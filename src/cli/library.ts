@@ -42,7 +42,9 @@ export function faultKinds(): Entry[] {
   return oneOf.map(({ required: [name] }) => ({ name, text: properties[name].description }));
 }
 
-/** One of everything, for the names of the metrics: a short run registers them all. */
+/**
+ * Returns a short scenario with every etcd workload kind, so that a run registers their metrics.
+ */
 export function everythingScenario(): string {
   const workload = workloadKinds().map(({ name: op }) => {
     const load = op === 'watch' ? 'clients: 1' : 'rate: 10/s';

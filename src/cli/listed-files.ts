@@ -7,7 +7,7 @@ import type { FileEntry } from '../output/index.ts';
 
 const CHUNK_BYTES = 1 << 20;
 
-/** What is read of manifest.json, and of the file list of a study or an export. */
+/** The fields read from manifest.json, or from the file list of a study or an export. */
 export interface Listing {
   readonly files: readonly FileEntry[];
   readonly command?: string;

@@ -32,19 +32,19 @@ import { findPackageRoot, type Io } from './io.ts';
 const LONG_READ_BYTES = 1e6;
 
 export interface LoadOptions {
-  /** `path=value`, in order. */
+  /** Field overrides as `path=value`, applied in order. */
   readonly set: readonly string[];
   readonly seed?: string;
   readonly replications?: number;
   readonly antithetic?: boolean;
   readonly quick?: boolean;
-  /** Axes of the command line: the file is read as an experiment. */
+  /** Sweep axes from the command line. They turn the scenario into an experiment. */
   readonly sweep?: SweepOptions;
-  /** What was read before, here or on another machine, in place of the files. */
+  /** Previously read file contents, possibly from another machine, to use instead of the disk. */
   readonly source?: Source;
 }
 
-/** Texts from which a scenario can be read again: its own, and those of the files that it names. */
+/** The text of a scenario and of every file that it references, enough to parse it again. */
 export interface Source {
   readonly text: string;
   readonly files: Readonly<Record<string, string>>;
@@ -55,9 +55,9 @@ export interface Loaded extends Source {
   readonly description: string;
   readonly points: readonly ScenarioPoint[];
   readonly experiment: Experiment | null;
-  /** Profiles that its disks may name. */
+  /** The disk profiles that the scenario can reference. */
   readonly profiles: readonly DiskProfile[];
-  /** Whether replications come in twins. */
+  /** Whether replications run in antithetic pairs. */
   readonly antithetic?: boolean;
 }
 
@@ -66,7 +66,7 @@ interface Reading {
   readonly files: Record<string, string>;
 }
 
-/** Paths inside a scenario are relative to it. */
+/** Returns a caching file reader that resolves paths relative to the scenario file. */
 function readerBeside(file: string, known: Source['files'] = {}): Reading {
   const folder = file === '-' ? '.' : dirname(file);
   const files: Record<string, string> = { ...known };
@@ -108,7 +108,7 @@ export function parseFile(name: string, options: LoadOptions): ParseResult & Sou
   return { ...parsed, problems: pointToImport(parsed.problems, text, name), text, files };
 }
 
-/** A manifest or a kubeadm file is no scenario: one problem that says what to do with it. */
+/** For a Kubernetes manifest or kubeadm file, replaces all errors with a hint to import it. */
 function pointToImport(
   problems: readonly Problem[],
   text: string,
@@ -127,7 +127,7 @@ export function printProblems(problems: readonly Problem[], io: Io): void {
   const { red, bold } = io.errColors;
   for (const problem of problems) {
     const text = printable(renderProblem(problem));
-    // The code at the very start is what people search for.
+    // Highlight the leading error code, which users search for.
     io.err(
       `${red(bold(text.slice(0, problem.code.length)))}${text.slice(problem.code.length)}\n\n`,
     );
@@ -144,7 +144,7 @@ function profilesOf(files: Readonly<Record<string, string>>): DiskProfile[] {
   return [...profiles, ...Object.values(profilesByName)];
 }
 
-/** Every run of what was loaded. */
+/** Plans a run for every point and replication. */
 export function plansOf(loaded: Loaded, options: PlanOptions = {}): RunPlan[] {
   const scenarios = loaded.points.map((point) => point.scenario);
   return planRuns(scenarios, { ...options, antithetic: loaded.antithetic });
@@ -162,7 +162,7 @@ function checkTwins(points: Loaded['points'], file: string): void {
   });
 }
 
-/** Null where the file has mistakes; they were printed. */
+/** Loads a scenario or experiment. Prints the errors and returns null if it is invalid. */
 export function loadScenario(file: string, options: LoadOptions, io: Io): Loaded | null {
   const loaded = readLoaded(file, options, io);
   if (loaded === null || !options.antithetic) return loaded;

@@ -9,7 +9,7 @@ import { everythingScenario } from './library.ts';
 export interface CatalogEntry {
   readonly name: string;
   readonly text: string;
-  /** Null for a metric that the sample runs do not have. */
+  /** The metric's label names; null if the sample runs do not have the metric. */
   readonly labels: ReadonlySet<string> | null;
 }
 
@@ -26,7 +26,7 @@ kubernetes:
   load: [{ name: web, start: 1s, create: { kind: Deployment, replicas: 2, service: ClusterIP } }]
 `;
 
-/** Metrics that need a feature or an event, by what they need. A test compares with the models. */
+/** Metrics that exist only with a given feature or event. A test checks them against the models. */
 const OCCASIONAL: Readonly<Record<string, string>> = {
   'admission webhooks':
     'apiserver_admission_webhook_admission_duration_seconds apiserver_admission_webhook_fail_open_count apiserver_admission_webhook_rejection_count',
@@ -51,7 +51,7 @@ const OCCASIONAL: Readonly<Record<string, string>> = {
   'a batching resource': 'wavetank_resource_batch_jobs',
 };
 
-/** Sorted by name. Read from two short runs, so that help texts and labels follow the models. */
+/** Lists all metrics by name. Two short runs supply help texts and labels, to keep them current. */
 export function metricCatalog(): CatalogEntry[] {
   const found = new Map<string, { name: string; text: string; labels: Set<string> | null }>();
   for (const text of [everythingScenario(), CLUSTER]) {

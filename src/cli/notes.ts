@@ -5,7 +5,7 @@ import type { Io } from './io.ts';
 export interface Note {
   readonly level: 'info' | 'warning' | 'error';
   readonly file: string;
-  /** Inside of the file: 'line 5', or ''. */
+  /** Location in the file, such as 'line 5'. */
   readonly where?: string;
   readonly message: string;
   readonly hint: string;

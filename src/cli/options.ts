@@ -30,7 +30,7 @@ export function seedText(text: string): string {
   throw new InvalidArgumentError(`Expected a string of 1 to ${SEED_LENGTH_MAX} characters.`);
 }
 
-/** In ns. Units are spelled as in a scenario. */
+/** Parses a duration such as 250ms into ns. Units are spelled as in a scenario. */
 export function durationNs(text: string): number {
   const match = /^([0-9]+(?:\.[0-9]+)?)(us|ms|s|m|h|d)$/.exec(text);
   if (match === null) throw new InvalidArgumentError('Expected a duration such as 250ms or 5m.');
@@ -38,7 +38,7 @@ export function durationNs(text: string): number {
   return Math.round(Number(match[1]) * unit);
 }
 
-/** Names of CSV files, with or without their ending. Which there are is known to the command. */
+/** Parses comma-separated CSV file names, with or without `.csv`. The command validates them. */
 export function fileNames(text: string): string[] {
   const names = text.split(',').map((name) => name.trim().replace(/\.csv$/, ''));
   if (!names.includes('')) return names;
@@ -100,7 +100,7 @@ function untilOf(text: string): Until {
   throw new InvalidArgumentError("Expected a statistic and a precision, such as 'p99 ±5%'.");
 }
 
-/** Sequential stopping. */
+/** Adds the options for sequential stopping, --until and --seeds-max. */
 export function withUntil(command: Command): Command {
   return command
     .option(
@@ -115,7 +115,7 @@ export function withUntil(command: Command): Command {
     );
 }
 
-/** Of commands whose answer is a report. */
+/** The --output option of commands that print a report. */
 export const formatOption = (): Option =>
   new Option('-o, --output <format>', 'output format')
     .choices(['text', 'markdown', 'json'])
@@ -124,7 +124,7 @@ export const formatOption = (): Option =>
 export const detailsOption = (): Option =>
   new Option('--details', 'print all tables instead of a one-screen summary').default(false);
 
-/** Where runs happen, and how many at once. */
+/** Adds --jobs and --executor, which set how many runs execute in parallel, and where. */
 export function withExecutor(command: Command): Command {
   return command
     .option(
@@ -144,7 +144,7 @@ function executorOf(text: string): string {
   throw new InvalidArgumentError('Expected in-process, threads or redis://host:6379.');
 }
 
-/** Of a command that only makes sense with one. */
+/** Parses --executor for a command that accepts only a Redis URL. */
 export function redisAddress(text: string): string {
   if (REDIS.test(text)) return text;
   throw new InvalidArgumentError('Expected redis://host:6379, or rediss:// for TLS.');
@@ -155,7 +155,7 @@ interface Places {
   readonly exports: readonly Export[];
 }
 
-/** A folder, or one of the other forms; a folder that is named like one of them is ./report. */
+/** Parses --out as an export kind, or else a directory. Write ./report for a directory `report`. */
 function placeAmong(kinds: readonly ExportKind[]) {
   return (text: string, earlier: Places = { exports: [] }): Places => {
     const found = exportOf(text);
@@ -168,7 +168,7 @@ function placeAmong(kinds: readonly ExportKind[]) {
   };
 }
 
-/** Where results go, and in which forms beside CSV. */
+/** Adds --plot, and --out for the result directory and extra exports. */
 export function withPlaces(
   command: Command,
   folder: string,
@@ -186,13 +186,13 @@ export function withPlaces(
     .option('--plot', 'plot curves and time series in the terminal', false);
 }
 
-/** Options as a command wants them: the folder, and what is shown on top. */
+/** Splits the parsed --out values into the result directory and the extra exports. */
 export function placesOf<T extends AlsoWanted & { readonly out?: string }>(
   options: Readonly<Record<string, unknown>> & { readonly out?: Places },
   folder?: string,
 ): T {
   const { out, ...others } = options;
-  // The parser knows no types; the command's options are declared beside it.
+  // Commander's options are untyped. Each command declares its own option type.
   return { ...others, out: out?.folder ?? folder, exports: out?.exports ?? [] } as unknown as T;
 }
 

@@ -21,7 +21,7 @@ import {
 
 const LIST = '.wavetank-files.json';
 const KIND = 'wavetank/files/v1';
-/** A shorter CSV header could be anybody's. */
+/** A shorter CSV header is too generic to show that wavetank wrote the file. */
 const HEADER_LENGTH_MIN = 16;
 
 function bytesOf(text: OutputFile['text']): Buffer {
@@ -38,7 +38,7 @@ function pngShape(png: Buffer): string {
   return Buffer.concat(parts).toString('hex');
 }
 
-/** Earlier versions wrote no list. Their files are recognised by what they share with new ones. */
+/** Recognises a file from an earlier version, which wrote no file list, by its header or format. */
 function isEarlierVersion(path: string, next: Buffer): boolean {
   const old = headOf(path);
   const same = (part: RegExp): boolean => {

@@ -19,7 +19,7 @@ export function parquetFile({ names, rows }: CellTable): Uint8Array {
   return new Uint8Array(parquetWriteBuffer({ columnData, createdBy: `wavetank ${VERSION}` }));
 }
 
-/** A column with a single text in it is one of texts. */
+/** Infers a column's Parquet type. One string value makes it a string column. */
 function typeOf(values: readonly Value[]): 'STRING' | 'BOOLEAN' | 'DOUBLE' {
   const known = values.filter((value) => value !== null);
   if (known.some((value) => typeof value === 'string')) return 'STRING';

@@ -6,7 +6,7 @@ import { nearestName, type Problem, resourceNames, type Scenario } from '../scen
 import type { CatalogEntry } from './metric-catalog.ts';
 
 export type Finding = Pick<Problem, 'code' | 'path' | 'message' | 'nearest' | 'hint'> & {
-  /** A word of the file, to find the line by. */
+  /** Text to search for in the scenario file, to report a line number. */
   readonly word: string;
 };
 
@@ -16,7 +16,7 @@ export function unknownMetrics(
   scenario: Scenario,
   catalog: () => readonly CatalogEntry[],
 ): Finding[] {
-  // Availability over a period has its own figures.
+  // Availability scenarios use their own metrics, which are not in the catalog.
   if (scenario.availability !== undefined) return [];
   return scenario.thresholds.flatMap(({ metric, each = [] }): Finding[] => {
     const selector = parseSelector(metric);
@@ -89,7 +89,7 @@ const REQUESTS = [
   { key: 'memoryBytes', name: 'memory', unit: 'GiB', per: 1024 * 1024 * 1024 },
 ] as const;
 
-/** Without DaemonSets and Jobs, and without pods that the scenario itself leaves `pending`. */
+/** Counts a set's initial pods, excluding DaemonSets, Jobs and pods declared as `pending`. */
 function podsAtStart({ kind, copies, replicas, pending }: Cluster['objects'][number]): number {
   const perCopy = kind === 'Pod' ? 1 : WITH_REPLICAS.includes(kind) ? replicas : 0;
   return Math.max(0, copies * perCopy - pending);
@@ -144,7 +144,7 @@ function tooFewResources({ nodeGroups, objects }: Cluster, nodes: number): Findi
   });
 }
 
-/** Compares the pods at the start with all nodes together. An autoscaler may add nodes. */
+/** Checks that the initial pods fit on the nodes. Skipped if an autoscaler can add nodes. */
 export function podsThatDoNotFit({ kubernetes }: Scenario): Finding[] {
   if (!kubernetes || kubernetes.autoscaler !== null) return [];
   const nodes = sum(kubernetes.nodeGroups.map(({ count, joining }) => count + joining));

@@ -8,7 +8,7 @@ import { initWasm, Resvg } from '@resvg/resvg-wasm';
 
 const FONT = '@expo-google-fonts/inter';
 const FONT_FILES = ['400Regular/Inter_400Regular.ttf', '600SemiBold/Inter_600SemiBold.ttf'];
-/** Twice the size of the drawing: sharp on paper and on good screens. */
+/** Charts are rendered at twice their size, for print and high-density screens. */
 const ZOOM = 2;
 
 export type PngOf = (svg: string) => Uint8Array;
@@ -18,7 +18,7 @@ export async function pngRenderer(): Promise<PngOf> {
   try {
     await initWasm(readFileSync(resolve('@resvg/resvg-wasm/index_bg.wasm')));
   } catch (error) {
-    // A process sets it up once, whoever asks first.
+    // The WebAssembly module can be initialized only once per process.
     if (!String(error).includes('Already initialized')) throw error;
   }
   const fontBuffers = FONT_FILES.map((file) => readFileSync(resolve(`${FONT}/${file}`)));

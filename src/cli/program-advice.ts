@@ -29,7 +29,7 @@ function addAdvise(program: Command, io: Io, finish: Finish): void {
     )
     .argument('<file>', 'scenario')
     .addOption(setOption())
-    // One has no interval, and no change would be told from chance.
+    // At least two seeds are needed for a confidence interval.
     .option(
       '--seeds <n>',
       'number of seeds per change',

@@ -28,7 +28,7 @@ function tenantName(text: string): string {
   throw new InvalidArgumentError('Expected an ASCII name without spaces.');
 }
 
-/** Which metrics of which cluster, and when. */
+/** Adds the options that select a real cluster's metrics: time range, credentials and labels. */
 function withSource(command: Command): Command {
   return command
     .addOption(
@@ -199,7 +199,7 @@ function addValidateAgainst(program: Command, io: Io, finish: Finish): void {
     });
 }
 
-/** '2025-01-01T12:03:00Z..2025-01-01T12:05:00Z'. */
+/** Parses a range such as '2025-01-01T12:03:00Z..2025-01-01T12:05:00Z' into Unix seconds. */
 function timeRange(text: string): [number, number] {
   const [from, to, ...rest] = text.split('..').map(unixSeconds);
   if (rest.length === 0 && from < to) return [from, to];

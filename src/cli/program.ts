@@ -32,7 +32,7 @@ import { addWorkbench } from './program-workbench.ts';
 
 const REPLICATIONS_MAX = 10_000;
 
-/** Options of every command that simulates. */
+/** Adds the options that `run` and `replay` share. */
 function withRunOptions(command: Command): Command {
   withPlaces(command, 'results/<name>')
     .addOption(setOption())
@@ -221,7 +221,7 @@ function addWritingCommands(program: Command, io: Io, finish: Finish): void {
     });
 }
 
-/** '1h..2h' to ns; either end may be left out. */
+/** Parses a range such as '1h..2h' into ns. Either end may be omitted. */
 function windowNs(text: string): [number, number] {
   const match = /^(.*?)\.\.(.*)$/.exec(text);
   if (match === null) throw new InvalidArgumentError('Expected a time range such as 1h..2h.');

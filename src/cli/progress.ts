@@ -10,7 +10,7 @@ const BAR_EVERY_MS = 100;
 const LINE_AFTER_MS = 2_000;
 const LINE_EVERY_MS = 5_000;
 const STEPS = 1_000;
-/** Less says nothing about the rest. */
+/** The minimum progress needed to estimate the remaining time. */
 const ESTIMATE_FROM = 0.01;
 
 export function formatDuration(ms: number): string {
@@ -26,7 +26,7 @@ export class Progress {
   readonly #label: string;
   readonly #startMs: number;
   #nextMs: number;
-  /** Where it stood when it began to move: building a large cluster takes minutes before. */
+  /** The first non-zero progress. Estimates start here, as building a cluster can take minutes. */
   #moved: { readonly ms: number; readonly fraction: number } | null = null;
   #bar: cliProgress.SingleBar | null = null;
 

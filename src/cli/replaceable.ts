@@ -28,7 +28,7 @@ export const isOutputOfKind = (head: string, kind: OutputKind): boolean =>
 
 const CHECKSUM = /<!-- wavetank sha256 [0-9a-f]{64} -->/;
 
-/** People add notes to a report. Its last line is a checksum, which shows that they did. */
+/** Appends a checksum to a report, to detect later whether a user has edited it. */
 export function withChecksum(html: string): string {
   return `${html}<!-- wavetank sha256 ${createHash('sha256').update(html).digest('hex')} -->\n`;
 }
@@ -53,7 +53,7 @@ export function writeOwnFile(path: string, kind: OutputKind, text: OutputFile['t
   writeFileAtomically(path, text);
 }
 
-/** `--out fio.json` must not cost the measurement. */
+/** Refuses to overwrite a file of another kind, such as the input in `--out fio.json`. */
 export function refuseOtherFiles(path: string, kind: 'Scenario' | 'DiskProfile'): void {
   refuseIfLocked(dirname(path));
   if (!isOccupied(path) || new RegExp(`^kind:\\s*${kind}\\b`, 'm').test(headOf(path))) return;

@@ -36,7 +36,7 @@ import type { Loaded } from './load.ts';
 
 export type OutputFormat = 'text' | 'json' | 'csv' | 'markdown';
 
-/** results/<name>, with nothing in it that a file system would mind. */
+/** Returns results/<name>, replacing characters that are unsafe in file names. */
 export function defaultFolder(name: string): string {
   const safe = name.replace(/[^A-Za-z0-9._-]+/g, '-').replace(/^[.-]+|-+$/g, '');
   return join('results', safe === '' ? 'unnamed' : safe);
@@ -48,7 +48,7 @@ export function printedConfig(loaded: Loaded): string {
   return loaded.points.map(({ scenario }) => printConfig(scenario, { constants })).join('---\n');
 }
 
-/** Every CSV, or those that were asked for, and the manifest that vouches for them. */
+/** Returns a run's output files: the selected CSV files, the sequence diagram and manifest.json. */
 export function outputFiles(
   input: OutputInput,
   loaded: Loaded,
@@ -63,13 +63,13 @@ export function outputFiles(
   return withManifest(files, input.summary, loaded, volatile);
 }
 
-/** A file whose pieces are made while it is written: it is never in memory as a whole. */
+/** A file that is generated in chunks while it is written, so it is never fully in memory. */
 export interface StreamedFile {
   readonly name: string;
   readonly text: Iterable<string>;
 }
 
-/** Those that were asked for, without their ending; all where nothing was. */
+/** Selects CSV files by name without the extension; all files if `names` is absent. */
 export function chosenFiles(files: readonly CsvFile[], names?: readonly string[]): StreamedFile[] {
   return files
     .filter(({ name }) => names?.includes(name.replace(/\.csv$/, '')) ?? true)
@@ -77,8 +77,8 @@ export function chosenFiles(files: readonly CsvFile[], names?: readonly string[]
 }
 
 /**
- * The files and manifest.json, which vouches for them: to be written once, and in this order. What
- * is volatile gets the machine beside it.
+ * Appends manifest.json, with each file's checksum and details of this machine. Checksums are
+ * computed during writing, so write the files exactly once and in the returned order.
  */
 export function withManifest(
   files: readonly StreamedFile[],
@@ -173,7 +173,7 @@ export function renderBrief(
   );
 }
 
-/** What the experiment itself says of its verdict. */
+/** Returns the conclusion that the experiment file gives for this verdict; '' if there is none. */
 export function verdictLine(
   summary: Pick<Summary, 'interrupted' | 'exitStatus'>,
   loaded: Loaded,

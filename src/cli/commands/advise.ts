@@ -21,7 +21,7 @@ export interface AdviseCommandOptions {
   readonly set: readonly string[];
   readonly seeds: number;
   readonly seed?: string;
-  /** Samples of the constants; 0 = none. */
+  /** Number of samples of the model constants; 0 turns sampling off. */
   readonly uncertainty: number;
   readonly details: boolean;
   readonly output: ReportFormat;
@@ -30,7 +30,7 @@ export interface AdviseCommandOptions {
   readonly executor?: string;
 }
 
-/** `compare` of the scenario with the change. */
+/** Returns the `compare` command that reproduces the effect of one change. */
 function repeatOf(file: string, set: readonly string[], options: AdviseCommandOptions): string {
   const setting = [file, ...options.set].join('@');
   const seed = options.seed === undefined ? [] : ['--seed', options.seed];

@@ -14,7 +14,9 @@ import type { SourceOptions } from '../observed/load.ts';
 import { refuseOtherFiles, writeWithBackup } from '../replaceable.ts';
 
 export interface CalibrateCommandOptions extends SourceOptions {
-  /** Metrics of a cluster, in place of files of latencies. */
+  /**
+   * Sources of cluster metrics. If set, the command builds a scenario instead of a disk profile.
+   */
   readonly fromPrometheus?: readonly string[];
   readonly out?: string;
   readonly name?: string;
@@ -24,7 +26,7 @@ export interface CalibrateCommandOptions extends SourceOptions {
   readonly column?: string;
   readonly timeUnit?: TimeUnit;
   readonly job?: string;
-  /** ns. */
+  /** Minimum fsync latency that counts as a stall, in ns. */
   readonly stallThreshold?: number;
   readonly assumeStalls?: boolean;
   readonly output: 'text' | 'json';
@@ -76,7 +78,7 @@ export async function calibrateCommand(
   }
   const yaml = profileYaml(profile, calibration);
   if (options.out === '-') {
-    // stdout is the profile, so what is said about it is talk.
+    // The profile goes to stdout, so the report goes to stderr.
     io.out(yaml);
     io.err(calibrationText(calibration));
     return EXIT.good;

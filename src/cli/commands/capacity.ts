@@ -54,7 +54,7 @@ function repeatOf(file: string, options: CapacityCommandOptions): string {
   return quoteCommand([...argv, '--uncertainty', `${options.uncertainty}`]);
 }
 
-/** 0 if some row has a limit; a row without one is inconclusive unless all its values fail. */
+/** Exits 98 if any search is inconclusive, 99 if none found a passing value, and otherwise 0. */
 function exitOf(answers: readonly CapacityAnswer[]): number {
   const without = answers.filter(({ row }) => row.good === '');
   if (without.some(({ row, undecided }) => row.bad === '' || undecided > 0))
@@ -62,7 +62,7 @@ function exitOf(answers: readonly CapacityAnswer[]): number {
   return without.length === answers.length ? EXIT.thresholdFailed : EXIT.good;
 }
 
-/** Nothing is simulated again: the runs are in the folder. */
+/** Collects the results of all tried values. The runs are stored, so none is simulated again. */
 async function resultsOf(
   tried: readonly Tried[],
   command: string,

@@ -33,7 +33,7 @@ import { readResults, simulatePoints } from '../workbench/result-set.ts';
 export interface CheckCommandOptions {
   readonly thresholds?: string;
   readonly baseline?: string;
-  /** Percent that a figure of a threshold may get worse. */
+  /** Allowed regression of a threshold's statistic from the baseline, in percent. */
   readonly maxChange: number;
   readonly details: boolean;
   readonly allowMissingBaseline?: boolean;
@@ -42,7 +42,7 @@ export interface CheckCommandOptions {
   readonly benchmark?: string;
   readonly bencher?: string;
   readonly markdown?: string;
-  /** GITHUB_STEP_SUMMARY. */
+  /** Path of the GitHub Actions job summary, from GITHUB_STEP_SUMMARY. */
   readonly stepSummary?: string;
   readonly jobs?: number;
   readonly executor?: string;

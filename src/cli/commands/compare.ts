@@ -38,7 +38,7 @@ export interface CompareCommandOptions extends AlsoWanted {
   readonly jobs?: number;
   readonly executor?: string;
   readonly all: boolean;
-  /** Samples of the constants; 0 = none. */
+  /** Number of samples of the model constants; 0 turns sampling off. */
   readonly uncertainty: number;
   readonly details: boolean;
   readonly output: ReportFormat;
@@ -64,7 +64,7 @@ function repeatOf(names: readonly string[], options: CompareCommandOptions): str
   return quoteCommand([...argv, ...options.gate.flatMap((gate) => ['--gate', gate])]);
 }
 
-/** A difference between models is no difference between settings. */
+/** Warns if the results come from different model revisions, which can itself cause differences. */
 function tellRevisions(sets: readonly ResultSet[], io: Io): void {
   if (new Set(sets.map((set) => set.modelRevision)).size === 1) return;
   io.err(

@@ -26,7 +26,7 @@ function roundUs(text: string): number {
   return user + system;
 }
 
-/** The text to print for the CPU times of the rounds. */
+/** Formats the `cpuSpeed` setting from the median CPU time of the benchmark rounds. */
 export function speedReport(roundsUs: readonly number[]): string {
   const medianUs = [...roundsUs].sort((a, b) => a - b)[roundsUs.length >> 1];
   const speed = (REFERENCE_ROUND_US / medianUs).toPrecision(2);

@@ -25,7 +25,7 @@ const UNTRIED = 'its scheduler was not running, or the pod was still queued';
 const UNEXAMINED =
   'the rest were skipped: enough nodes were feasible, or the pod had a named or nominated node';
 
-/** What a pod with a node waits for, by the first of these stages that it has not reached. */
+/** What a scheduled pod is waiting for, by the first start-up stage that it has not reached. */
 const AWAITED = [
   ['started', 'its binding, or the kubelet'],
   ['volumesMounted', 'its volumes'],
@@ -86,8 +86,8 @@ export async function explainPodCommand(
 }
 
 /**
- * The rows that begin with `run`, and the options that lead to another run with that pod, if there
- * is one. The table of a sweep has hundreds of megabytes: other rows are not parsed.
+ * Reads one run's rows from pods.csv, plus the flags that select another run containing the pod.
+ * Other rows are not parsed, because a sweep's file can have hundreds of megabytes.
  */
 function readRows(file: string, run: string, pod: string) {
   const lines = linesOfChunks(readTextChunks(file, 'table of pods'));
@@ -111,7 +111,7 @@ function readRows(file: string, run: string, pod: string) {
   return { ofRun: parse(kept.join('\n'), { columns: true }) as PodRow[], elsewhere };
 }
 
-/** The pod whose name begins most as the one that was asked for: of its workload, if any is. */
+/** Returns the pod with the longest common name prefix, which is likely in the same workload. */
 function longestStart(asked: string, rows: readonly PodRow[]): string {
   for (let length = asked.length; length > 0; length--) {
     const start = asked.slice(0, length);
@@ -121,7 +121,7 @@ function longestStart(asked: string, rows: readonly PodRow[]): string {
   return rows[0].pod;
 }
 
-/** With or without its namespace, or as `kubectl get -o name` prints it. */
+/** Matches `namespace/name`, `name`, or `pod/name` as `kubectl get -o name` prints it. */
 function matchesName(path: string, asked: string): boolean {
   const name = path.slice(path.indexOf('/') + 1);
   return path === asked || name === asked || `pod/${name}` === asked;
@@ -178,7 +178,7 @@ function parts(text: string): string[] {
   return text === '' ? [] : text.split(PART_SEPARATOR);
 }
 
-/** Of 'worker-3 = 697'. */
+/** Extracts the score from text such as 'worker-3 = 697'. */
 function scoreOf(part: string): string {
   return part.replace(/^.* = /, '');
 }

@@ -4,7 +4,7 @@ import { explain } from '../../scenario/index.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 
-/** Codes whose message says it all, by how they begin. */
+/** Generic explanations, by code prefix, for errors whose message already has the details. */
 const FAMILIES: readonly (readonly [string, string])[] = [
   [
     'WT20',
@@ -19,7 +19,7 @@ const FAMILIES: readonly (readonly [string, string])[] = [
   ],
 ];
 
-/** '' where it is no code of ours. Those of scenarios are explained with their fields. */
+/** Explains an error code; '' if it is not known here. `explain` handles scenario error codes. */
 function codeText(code: string): string {
   if (Object.hasOwn(calibrateCodes, code)) {
     const { title, text } = calibrateCodes[code as keyof typeof calibrateCodes];

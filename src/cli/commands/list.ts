@@ -51,7 +51,7 @@ function examples(io: Io): Entry[] {
 function profiles(): Entry[] {
   return namedProfiles.map((profile) => {
     const { fsync } = profile;
-    // Rare stalls move neither of the two; they are told by the word.
+    // Rare stalls affect neither p50 nor p99, so the text mentions them separately.
     const body = fsync.kind === 'mixture' ? fsync.body : fsync;
     const p50 = formatNs(quantile(body, 0.5));
     const p99 = formatNs(quantile(body, 0.99));

@@ -28,7 +28,7 @@ export interface MergeCommandOptions extends AlsoWanted {
   readonly files?: readonly string[];
 }
 
-/** The first stands for all: they differ in their place alone. */
+/** Checks that all shards belong to the same sweep, and returns the first shard's file. */
 function readShards(folders: readonly string[]): ShardFile {
   const [first, ...others] = folders.map(readShardFile);
   const stranger = others.findIndex(({ runs }) => runs !== first.runs);
@@ -44,7 +44,7 @@ function readShards(folders: readonly string[]): ShardFile {
   });
 }
 
-/** The run from all who have it, who must agree to the last byte; null where nobody has. */
+/** Loads a run from the shards; null if none has it. Throws unless all copies are identical. */
 function agreedRun(key: string, stores: readonly FolderStore[]): RunResult | null {
   let found: { readonly result: RunResult; readonly store: FolderStore } | null = null;
   for (const store of stores) {

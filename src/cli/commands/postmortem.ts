@@ -32,7 +32,7 @@ import { refuseOtherFiles, writeWithBackup } from '../replaceable.ts';
 
 export interface PostmortemOptions extends SourceOptions {
   readonly fromPrometheus: readonly string[];
-  /** Unix time, s. */
+  /** Start and end of the incident, in Unix seconds. */
   readonly incident?: readonly [number, number];
   readonly out: string;
   readonly set: readonly string[];
@@ -40,15 +40,15 @@ export interface PostmortemOptions extends SourceOptions {
   readonly jobs?: number;
   readonly executor?: ExecuteOptions['executor'];
   readonly output: 'text' | 'json';
-  /** Only candidates with one of these in their names; all where there is none. */
+  /** Tries only faults whose name contains one of these strings; all faults if empty. */
   readonly fault: readonly string[];
 }
 
-/** Candidates whose magnitude is looked for more closely, and how often. */
+/** How many of the best candidates get their magnitude refined, and in how many rounds. */
 const FINER = 3;
 const FINER_ROUNDS = 2;
 const RANKED = 8;
-/** A symptom that changed by less is not shown. */
+/** A metric is shown only if the absolute log ratio of its change exceeds this. */
 const SHOWN_LOG = 0.4;
 
 export async function postmortemCommand(
@@ -87,7 +87,7 @@ export async function postmortemCommand(
   }
 }
 
-/** What is usual is learnt from it. */
+/** Requires two steps of data before the incident, to serve as the baseline. */
 function checkTimeBefore({ from }: Incident, { stepSeconds }: Timeline): void {
   if (from >= 2 * stepSeconds) return;
   throw new UserError({
@@ -102,7 +102,7 @@ function incidentOf({ from }: Observation, { incident }: PostmortemOptions): Inc
   return incident === undefined ? null : { from: incident[0] - from, to: incident[1] - from };
 }
 
-/** The cluster as it was before the incident, as a scenario of its own. */
+/** Fits a scenario to the metrics before the incident, writes it, and returns its path. */
 async function calibrated(
   observation: Observation,
   incident: Incident,
@@ -152,7 +152,7 @@ class Simulator {
     ];
   }
 
-  /** Null where the scenario has mistakes; they were printed. */
+  /** Loads the scenario for a trial. Prints the errors and returns null if it is invalid. */
   scenario(trial: Trial | null): Scenario | null {
     const { seed } = this.#options;
     const set = [...this.settings(trial), `seriesInterval=${this.schedule.stepSeconds}s`];
@@ -272,7 +272,7 @@ function screen(
   return `${lines.join('\n')}\n`;
 }
 
-/** Simulated over observed: what changed on either side. */
+/** Tabulates the metrics that changed in the incident or in the best-fitting simulation. */
 function changesTable(
   observed: ReadonlyMap<string, Change>,
   best: Fit | undefined,

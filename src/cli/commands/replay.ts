@@ -38,7 +38,7 @@ export interface ReplayCommandOptions extends RunCommandOptions {
   readonly arrivalsOnly: boolean;
 }
 
-/** Files of openb in the folder that the variable names (alibaba/clusterdata). */
+/** Files of the openb trace (alibaba/clusterdata) in the WAVETANK_OPENB directory. */
 const OPENB_NODES = 'openb_node_list_all_node.csv';
 const OPENB_PODS = 'openb_pod_list_default.csv';
 const OPENB = 'openb';
@@ -118,7 +118,7 @@ function filesOf(given: string | undefined, { nodes }: ReplayCommandOptions) {
   });
 }
 
-/** Sets the horizon to warm-up, trace and tail. The warm-up is known only after a first reading. */
+/** Loads the scenario with a horizon of warm-up + trace + tail. A first load finds the warm-up. */
 function loadFor(trace: Trace, options: ReplayCommandOptions, io: Io): Loaded | null {
   const loaded = load(WARMUP_NS + trace.spanNs + LONG_TAIL_NS, options, io);
   if (loaded === null || options.scenario === '-') return loaded;
@@ -129,12 +129,12 @@ function loadFor(trace: Trace, options: ReplayCommandOptions, io: Io): Loaded | 
       ? loaded
       : load(warmupNs + trace.spanNs + LONG_TAIL_NS, options, io);
   }
-  // The default warm-up would shrink with the horizon.
+  // Pin the warm-up, because its default would shrink with the horizon.
   const set = [`warmup=${warmupNs}ns`, ...options.set];
   return load(warmupNs + trace.spanNs + SHORT_TAIL_NS, { ...options, set }, io);
 }
 
-/** The scenario that was given, or a small control plane. */
+/** Loads the --scenario file, or else a small default cluster. */
 function load(lastNs: number, options: ReplayCommandOptions, io: Io): Loaded | null {
   const { scenario: file } = options;
   const hasHorizon = options.set.some((assignment) => assignment.startsWith('horizon='));
@@ -177,7 +177,7 @@ function withTrace(loaded: Loaded, trace: Trace): Loaded {
   return { ...loaded, points };
 }
 
-/** The trace begins when the warm-up ends: all of it is measured. */
+/** Adds the trace to the scenario. It starts after the warm-up, so all of it is measured. */
 function scenarioWith(scenario: Scenario, trace: Trace): Scenario {
   const { kubernetes, warmupNs } = scenario;
   if (kubernetes === null) {
@@ -203,7 +203,7 @@ function scenarioWith(scenario: Scenario, trace: Trace): Scenario {
   const load = [
     ...kubernetes.load,
     ...(trace.pods.length > 0 ? [pods] : []),
-    // The informers behind the watches of a log have been running: they do not list.
+    // Watches start during the warm-up, because the logged informers had already listed.
     ...trace.loads.map((one) =>
       'verb' in one && one.verb === 'watch' ? one : { ...one, startNs: one.startNs + warmupNs },
     ),
@@ -213,7 +213,7 @@ function scenarioWith(scenario: Scenario, trace: Trace): Scenario {
   return { ...scenario, kubernetes: { ...kubernetes, apiServer, nodeGroups, load } };
 }
 
-/** Groups that share their list of images, which may be long, go on sharing one. */
+/** Adds images to each node group. Image lists can be long, so shared lists stay shared. */
 function withImage(groups: readonly NodeGroupScenario[], more: NodeGroupScenario['images']) {
   const lists = new Map<object, NodeGroupScenario['images']>();
   return groups.map((group) => {

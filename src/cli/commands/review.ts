@@ -19,7 +19,7 @@ import { loadOne, studyIn } from '../workbench/study.ts';
 export interface ReviewCommandOptions {
   readonly set: readonly string[];
   readonly seed?: string;
-  /** How long it takes to mend something, ns. */
+  /** Time until a lasting failure is repaired, in ns. */
   readonly recoveryTimeNs: number;
   readonly details: boolean;
   readonly output: ReportFormat;
@@ -28,7 +28,7 @@ export interface ReviewCommandOptions {
   readonly executor?: string;
 }
 
-/** Settings without those that a later one of the same path replaces. */
+/** Keeps only the last `path=value` setting of each path. */
 function lastOfEach(set: readonly string[]): string[] {
   const pathOf = (text: string) => text.slice(0, text.indexOf('='));
   return set.filter((text, i) => !set.slice(i + 1).some((later) => pathOf(later) === pathOf(text)));

@@ -24,7 +24,7 @@ import {
 import { FolderStore } from '../workbench/run-store.ts';
 import { type UntilOptions, untilArguments, untilDecided } from '../workbench/until.ts';
 
-/** The tables of so long a simulation take seconds as well. */
+/** After a run of this wall time, writing the results takes seconds, so a message is printed. */
 const LONG_RUN_MS = 10_000;
 
 const MINIMAL_FILES = ['summary', 'thresholds'];
@@ -35,7 +35,7 @@ export interface RunCommandOptions extends UntilOptions, AlsoWanted {
   readonly replications?: number;
   readonly antithetic?: boolean;
   readonly out?: string;
-  /** CSV files to write, without their ending; all where it is not there. */
+  /** CSV files to write, without their extension. The default is all. */
   readonly files?: readonly string[];
   /** Write MINIMAL_FILES, any `files`, and the compressed runs. */
   readonly minimal?: boolean;
@@ -65,7 +65,7 @@ function withoutFile(io: Io): number {
   return EXIT.usage;
 }
 
-/** Before anything runs: a name that is mistyped must not cost the result. */
+/** Validates --files before the simulation, so that a typo does not lose the results. */
 export function checkFileNames(names: readonly string[]): void {
   const known = tables.map((table) => table.file.replace(/\.csv$/, ''));
   const unknown = names.find((name) => !known.includes(name));
@@ -78,7 +78,7 @@ export function checkFileNames(names: readonly string[]): void {
   });
 }
 
-/** What decides the numbers, and nothing of where they go: it stands in manifest.json. */
+/** Returns the command for manifest.json. It has only the options that affect the results. */
 function repeatCommand(file: string, options: RunCommandOptions): string {
   const argv = ['run', file];
   for (const assignment of options.set) argv.push('-s', assignment);
@@ -90,7 +90,9 @@ function repeatCommand(file: string, options: RunCommandOptions): string {
   return quoteCommand(argv);
 }
 
-/** Tables, and whole runs for what looks at them again (compare, check, report); all or nothing. */
+/**
+ * Writes the output files and the stored runs for compare, gate and report, or nothing on error.
+ */
 function writeResults(
   folder: string,
   files: readonly OutputFile[],
@@ -110,7 +112,7 @@ function writeResults(
   store.remove(before.filter((key) => listed.has(key) && !keys.includes(key)));
 }
 
-/** With --until, as many replications as it takes. */
+/** With --until, raises the number of replications until the interval is narrow enough. */
 async function withEnough(
   loaded: Loaded,
   { until, seedsMax }: UntilOptions,
@@ -130,7 +132,7 @@ async function simulate(
   signal: AbortSignal,
   io: Io,
 ): Promise<Ran> {
-  // What --until looked at is not simulated again.
+  // Store the runs of --until, so that they are not simulated twice.
   const store = options.until && new FolderStore(folder);
   const shared = { ...options, label: asked.name, keepGoing: true, store };
   const loaded = await withEnough(asked, options, { ...shared, io, signal });
@@ -153,7 +155,7 @@ async function simulate(
     description,
     profiles,
   });
-  // Missing runs are an interruption too, even where each that is there is complete.
+  // Mark the summary as interrupted if runs are missing, even if the others are complete.
   const summary = executed.interrupted ? { ...whole, interrupted: true } : whole;
   const input: OutputInput = { summary, results, points };
   const files = outputFiles(input, loaded, executed, fileNamesOf(options), !options.minimal);
@@ -214,7 +216,7 @@ export interface Ran {
   readonly results: readonly RunResult[];
 }
 
-/** What was loaded is run, written and printed; `command` repeats it. */
+/** Runs a loaded scenario, then writes and prints the results. `command` reproduces the run. */
 export async function runLoaded(
   loaded: Loaded,
   command: string,
@@ -227,7 +229,7 @@ export async function runLoaded(
   }
   const folder = options.out ?? defaultFolder(loaded.name);
   const unlock = await claimResults(folder, 'run', options);
-  // Until the files are written: a Ctrl-C in the middle of writing waits for the last rename.
+  // Handle Ctrl-C until the files are written, so that it cannot stop a write halfway.
   const interrupts = io.interrupts(() => undefined);
   try {
     if (asksForAvailability(loaded)) {

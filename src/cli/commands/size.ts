@@ -11,9 +11,9 @@ import { writeOwnFiles } from '../own-files.ts';
 import { type StudyOptions, scenarioReader, studyIn } from '../workbench/study.ts';
 
 export interface SizeCommandOptions extends StudyOptions {
-  /** Percent. */
+  /** Percentage of CPU, memory and disk that must stay free. */
   readonly headroom: number;
-  /** Total nodes to grow the file's cluster to; without a file, of a production cluster. */
+  /** Total node count to grow to. Without a file, it applies to a typical production cluster. */
   readonly nodes?: number;
   readonly details: boolean;
   readonly set: readonly string[];

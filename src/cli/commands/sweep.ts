@@ -20,7 +20,7 @@ export interface SweepCommandOptions extends SweepPlan, UntilOptions, AlsoWanted
   readonly files?: readonly string[];
   readonly jobs?: number;
   readonly executor?: string;
-  /** This part alone; tables are made when all parts are merged. */
+  /** Runs only this shard. `wavetank merge` writes the CSV files later. */
   readonly shard?: Shard;
 }
 

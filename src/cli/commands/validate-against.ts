@@ -46,7 +46,7 @@ export async function validateAgainstCommand(
   return CODES[against.verdict];
 }
 
-/** Of a folder of results, its first point; of a scenario, what it gives now. */
+/** Returns the first point's runs, read from a result directory or simulated from a scenario. */
 async function runsOf(
   name: string,
   options: ValidateAgainstOptions,

@@ -14,7 +14,7 @@ export interface ValidateCommandOptions {
 
 type Catalog = () => readonly CatalogEntry[];
 
-/** Each finding once, however many points of an experiment have it. */
+/** Runs the plausibility checks, reporting each finding once for all points of an experiment. */
 function implausible(read: ParseResult & Source, file: string, catalog: Catalog): Problem[] {
   const points = read.experiment === null ? [] : expandExperiment(read.experiment);
   const scenarios = read.scenario === null ? points.map((p) => p.scenario) : [read.scenario];
@@ -32,7 +32,7 @@ function implausible(read: ParseResult & Source, file: string, catalog: Catalog)
 
 function validateFile(file: string, set: readonly string[], catalog: Catalog, io: Io): ExitCode {
   try {
-    // The quick form of an experiment has mistakes of its own.
+    // Also parse an experiment's --quick version, which can have errors of its own.
     const full = parseFile(file, { set });
     const quick = full.experiment === null ? null : parseFile(file, { set, quick: true });
     const problems = [
@@ -56,7 +56,7 @@ function validateFile(file: string, set: readonly string[], catalog: Catalog, io
   }
 }
 
-/** The exit code of the worst file: an invalid scenario before one that cannot be read. */
+/** Validates all files. In the exit code, an invalid scenario outranks an unreadable file. */
 export async function validateCommand(
   files: readonly string[],
   options: ValidateCommandOptions,

@@ -26,7 +26,7 @@ export interface ValidationCommandOptions {
   readonly out?: string;
   readonly etcdVersion: string;
   readonly cores: number;
-  /** ns. */
+  /** Round-trip time between client and etcd member, in ns. */
   readonly clientRtt: number;
   readonly injection: boolean;
   readonly quick: boolean;
@@ -72,7 +72,7 @@ async function validate(options: ValidationCommandOptions, io: Io): Promise<numb
         step.value.done / step.value.total,
         `${step.value.done}/${step.value.total} ${step.value.what}`,
       );
-      // Lets Ctrl-C and the progress line through.
+      // Yield to the event loop, to handle Ctrl-C and update the progress line.
       await new Promise((resolve) => setImmediate(resolve));
       step = steps.next(stopped);
     }
@@ -87,7 +87,7 @@ async function validate(options: ValidationCommandOptions, io: Io): Promise<numb
   return report.goals.every((goal) => goal.met) ? EXIT.good : EXIT.thresholdFailed;
 }
 
-/** What is finished is kept, but never in place of a whole validation. */
+/** Writes partial results. By default they go to a separate directory, to keep complete ones. */
 function interruptedAfter(
   report: ValidationReport,
   options: ValidationCommandOptions,
@@ -133,7 +133,7 @@ function readFolder(folder: string): DataFile[] {
   }));
 }
 
-/** All tables, then what was left out, and last the goals, which decide. */
+/** Prints the tables, the excluded rows, and then the goals that determine the exit code. */
 function print(report: ValidationReport, io: Io): void {
   for (const section of validationSections(report, etcdRunConstants())) {
     if (section.rows.length === 0 || section.title === 'Goals') continue;

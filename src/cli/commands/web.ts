@@ -9,18 +9,18 @@ import type { Io } from '../io.ts';
 import { writeOwnFile } from '../replaceable.ts';
 
 const SCRIPT_BYTES_MAX = 32 * 1024 * 1024;
-/** The page keeps it in its address, and browsers end those at 2 MB. */
+/** The page stores the scenario in its URL, which browsers limit to 2 MB. */
 const SCENARIO_BYTES_MAX = 512 * 1024;
 
 export interface WebCommandOptions {
-  /** Written there in place of being served. */
+  /** Writes the page to this file instead of serving it. */
   readonly out?: string;
-  /** 0: any that is free. */
+  /** Port to listen on; 0 picks a free port. */
   readonly port?: number;
   readonly open?: boolean;
 }
 
-/** Built by scripts/build.mjs, for browsers. */
+/** Reads a browser bundle that scripts/build.mjs built. */
 function scriptOf(name: string, io: Io): string {
   const path = join(io.packageRoot, 'build', 'web', name);
   try {
@@ -38,7 +38,7 @@ function pageText(file: string | undefined, io: Io): string {
   return whatIfPage({ page, pageHash, worker: scriptOf('worker.js', io), start });
 }
 
-/** Of a page that runs the scenario. */
+/** Returns the URL fragment that makes the page load the scenario file. */
 function addressOf(file: string | undefined): string {
   if (file === undefined) return '';
   const yaml = readTextFile(file, { bytesMax: SCENARIO_BYTES_MAX, what: 'scenario' });

@@ -10,26 +10,26 @@ import { fetchLabels, fetchRange, type RangeOptions, shownAddress } from './prom
 
 /** Options of every command that reads metrics of a real cluster. */
 export interface SourceOptions {
-  /** ns. */
+  /** Length of the time range, in ns. */
   readonly last: number;
-  /** Unix time, s. */
+  /** Start of the time range, in Unix seconds. */
   readonly from?: number;
   readonly to?: number;
-  /** ns. */
+  /** Query resolution, in ns. */
   readonly step?: number;
   readonly tokenFile?: string;
   readonly tenant?: string;
-  /** ns: time between two texts. */
+  /** Time between two /metrics scrapes, in ns. */
   readonly elapsed?: number;
-  /** `name=value`. */
+  /** Label filters, as `name=value`. */
   readonly label: readonly string[];
 }
 
-/** Points of a series, where no step is given; Prometheus gives 11,000 at most. */
+/** Default number of samples per series. Prometheus returns at most 11,000. */
 const POINTS = 120;
 const STEP_SECONDS_MIN = 5;
 
-/** Null where nothing can be made of it; why was printed. */
+/** Reads metrics from files and URLs. Prints the reason and returns null if they are unusable. */
 export async function loadObservation(
   sources: readonly string[],
   options: SourceOptions,
@@ -88,7 +88,7 @@ function rangeOf(
   options: SourceOptions,
   labels: Readonly<Record<string, readonly string[]>>,
 ): RangeOptions {
-  // The time of the real cluster, not of a simulated one.
+  // The query is about a real cluster, so it uses the wall clock.
   const to = options.to ?? Math.floor(Date.now() / 1000);
   const from = options.from ?? to - options.last / NS_PER_S;
   const step =
@@ -116,7 +116,7 @@ function escaped(text: string): string {
   return text.replace(/[\\^$.|?*+()[\]{}]/g, '\\$&');
 }
 
-/** The same label again means one or the other. */
+/** Groups `name=value` filters by name. A repeated label matches any of its values. */
 function labelValues(pairs: readonly string[]): Record<string, string[]> {
   const values: Record<string, string[]> = {};
   for (const pair of pairs) {

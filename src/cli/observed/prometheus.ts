@@ -8,21 +8,21 @@ import { isKnownMetric } from '../../import/index.ts';
 import { queryOf, type ResultSeries, seriesOf } from './queries.ts';
 
 export interface RangeOptions {
-  /** Unix time, s. */
+  /** Start of the time range, in Unix seconds. */
   readonly from: number;
   readonly to: number;
-  /** s. */
+  /** Query resolution, in seconds. */
   readonly step: number;
   /** Matchers of every query, such as `cluster="prod"`. */
   readonly matchers: readonly string[];
   readonly tokenFile?: string;
-  /** Of Mimir, Cortex or Thanos. */
+  /** The Mimir, Cortex or Thanos tenant. */
   readonly tenant?: string;
 }
 
 const TIMEOUT_MS = 60_000;
 const QUERIES_AT_ONCE = 4;
-/** Answers that mean "try again later", and the waits before each retry. */
+/** HTTP status codes that are retried, and the wait before each retry. */
 const RETRIED = [429, 502, 503, 504];
 const RETRY_WAITS_MS = [500, 1000, 2000, 4000];
 const RETRY_AFTER_MS_MAX = 30_000;
@@ -30,7 +30,7 @@ const ASK_FOR_LESS =
   'Query less data: --last 30m, a longer --step, or one cluster with --label cluster=NAME.';
 const TOKEN_BYTES_MAX = 65_536;
 
-/** `onProgress` gets the part that is done. */
+/** Fetches all known metrics as a JSON array of responses. `onProgress` gets the fraction done. */
 export async function fetchRange(
   address: string,
   options: RangeOptions,
@@ -97,7 +97,7 @@ function tooMuch(path: string): UserError {
 }
 
 class Server {
-  /** Without user and password. */
+  /** The server's URL for messages, without credentials. */
   readonly shown: string;
   readonly #base: URL;
   readonly #headers: Record<string, string> = {};
@@ -108,7 +108,7 @@ class Server {
     const { url, user, password } = serverOf(address);
     url.search = '';
     url.hash = '';
-    // The address of the API, of a page, or of the server: all mean the server.
+    // Reduce an API or web UI URL to the server's base URL.
     url.pathname = `${url.pathname.replace(/\/(api\/v1\/.*|graph|query|targets)?$/, '')}/`;
     this.#base = url;
     this.shown = url.href.replace(/\/$/, '');
@@ -125,7 +125,7 @@ class Server {
     return this.post(`api/v1/${path}`, null, `?start=${from}&end=${to}`);
   }
 
-  /** A GET where there is no form. */
+  /** Sends a POST with retries, or a GET if `form` is null. */
   async post<Data>(
     path: string,
     form: Record<string, string> | null,
@@ -206,7 +206,7 @@ function answerOf<Data>(text: string): ApiAnswer<Data> | null {
 }
 
 interface ServerAddress {
-  /** Without user and password. */
+  /** The URL without credentials. */
   readonly url: URL;
   readonly user: string;
   readonly password: string;
@@ -220,7 +220,7 @@ function serverOf(address: string): ServerAddress {
     url.password = '';
     return { url, user, password };
   } catch {
-    // The address is not shown: what is wrong may be its password.
+    // Do not print the invalid URL, because it may contain a password.
     throw new UserError({
       code: 'WT8058',
       message: 'the Prometheus address is not a valid URL',
@@ -232,12 +232,12 @@ function serverOf(address: string): ServerAddress {
   }
 }
 
-/** As people may see it: without user and password. */
+/** Returns the URL without credentials, for display. */
 export function shownAddress(address: string): string {
   return serverOf(address).url.href.replace(/\/$/, '');
 }
 
-/** A header holds one line of ASCII; fetch would print what it does not take. */
+/** Rejects a token that is not printable ASCII, because fetch's own error would print it. */
 function checkToken(token: string, from: string): void {
   if (/^[\x21-\x7e]+$/.test(token)) return;
   throw new UserError({
@@ -248,7 +248,7 @@ function checkToken(token: string, from: string): void {
   });
 }
 
-/** A file, then the environment, then the address. */
+/** Builds the Authorization header from the token file, else the environment, else the URL. */
 function authorizationOf(user: string, password: string, tokenFile: string | undefined): string {
   const { env } = process;
   const options = { bytesMax: TOKEN_BYTES_MAX, what: 'token' };

@@ -6,25 +6,25 @@ export interface ResultSeries {
   readonly values?: readonly (readonly [time: number, value: string])[];
 }
 
-/** Every node has these: thousands of series each, so the server aggregates them. */
+/** Per-node metrics have thousands of series, so the query aggregates them on the server. */
 const OF_NODES = /^(kubelet|kubeproxy)_/;
-/** Labels of those metrics that do not name a node, a pod or a volume. */
+/** The labels that the aggregation keeps. None identifies a node, a pod or a volume. */
 const KEPT_LABELS = 'operation_type,container_type,container_state,eviction_signal,result';
 /** rate() needs two scrapes in its window. */
 const RATE_SECONDS_MIN = 150;
 
-/** Selects by name: Google's managed Prometheus has no regular expressions on `__name__`. */
+/** Builds one query per metric, as Google's managed Prometheus has no regexes on `__name__`. */
 export function queryOf(name: string, matchers: readonly string[], stepSeconds: number): string {
   const selector = matchers.length === 0 ? name : `${name}{${matchers.join(',')}}`;
   if (!OF_NODES.test(name)) return selector;
   const once = `max without (${REPLICA_LABELS.join(',')})`;
   if (!isCounter(name)) return `avg by (${KEPT_LABELS}) (${once} (${selector}))`;
-  // A sum of counters would drop whenever a node goes, so their rates are summed.
+  // Sum rates, because a sum of counters would drop whenever a node is removed.
   const window = Math.ceil(Math.max(RATE_SECONDS_MIN, stepSeconds));
   return `sum by (${KEPT_LABELS}) (${once} (rate(${selector}[${window}s])))`;
 }
 
-/** Aggregates get their name back, and rates become counters again. */
+/** Restores the metric name of aggregated series, and integrates rates back into counters. */
 export function seriesOf(
   name: string,
   result: readonly ResultSeries[],

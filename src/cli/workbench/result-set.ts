@@ -23,7 +23,7 @@ import { type Loaded, loadScenario, noteLongRead } from '../load.ts';
 import { FolderStore } from './run-store.ts';
 import { isShard } from './shards.ts';
 
-/** What is read of manifest.json here. */
+/** The fields of manifest.json that this module reads. */
 interface Manifest {
   readonly kind: string;
   readonly name: string;
@@ -71,8 +71,8 @@ function readManifest(folder: string): Manifest {
 }
 
 /**
- * The printed scenario reads back as it was; but for the name: that of a point holds its axes,
- * which no file may, and no run depends on it.
+ * Parses the manifest's scenarios. Their names are replaced, because a point's name includes its
+ * axis values and is not valid in a file. The name does not affect a run.
  */
 function scenariosOf(manifest: Manifest, folder: string): Scenario[] {
   return manifest.scenario.split(/^---\n/m).map((text) => {
@@ -97,7 +97,7 @@ function scenariosOf(manifest: Manifest, folder: string): Scenario[] {
   });
 }
 
-/** The manifest has the scenario of every planned point, and the runs that exist. */
+/** Describes missing runs, by comparing the manifest's planned scenarios with the stored runs. */
 function whatIsMissing(
   manifest: Manifest,
   scenarios: readonly Scenario[],
@@ -159,7 +159,7 @@ export interface SimulateOptions extends Omit<ExecuteOptions, 'label'> {
   readonly antithetic?: boolean;
 }
 
-/** Scenario points, run now (or reused from the store); null where it was interrupted. */
+/** Simulates scenarios, reusing stored runs. Returns the runs by point; null if interrupted. */
 export async function simulatePoints(
   scenarios: readonly Scenario[],
   options: ExecuteOptions & PlanOptions,
@@ -172,7 +172,7 @@ export async function simulatePoints(
   return resultsByPoint(results, scenarios.length);
 }
 
-/** Several as one, with an axis that tells them apart: by what is not the same in all names. */
+/** Merges result sets, adding a `setting` axis with each file name and its distinct overrides. */
 export function allOf(sets: readonly ResultSet[]): ResultSet {
   const parts = sets.map(({ name }) => {
     const { file, set } = splitOverrides(name);
@@ -191,13 +191,13 @@ export function allOf(sets: readonly ResultSet[]): ResultSet {
   return { ...sets[0], points, incomplete: sets.find((set) => set.incomplete)?.incomplete };
 }
 
-/** `FILE@path=value@path=value`: the file, and what is set in it. */
+/** Splits `FILE@path=value@path=value` into the file and its overrides. */
 export function splitOverrides(text: string): { file: string; set: string[] } {
   const [file, ...set] = text.split(/@(?=[A-Za-z][^@]*=)/);
   return { file, set };
 }
 
-/** A directory is read and a scenario is loaded; nothing is simulated. Null if it is invalid. */
+/** Reads a result directory, or loads a scenario without simulating it. Null if it is invalid. */
 export function readSetting(
   text: string,
   options: SimulateOptions & { readonly set: readonly string[] },

@@ -39,20 +39,20 @@ export class FolderStore implements RunStore {
     return join(this.#folder, `${key}${SUFFIX}`);
   }
 
-  /** Of the runs that are there. */
+  /** Returns the sorted keys of the stored runs. */
   keys(): string[] {
     if (!existsSync(this.#folder)) return [];
     const files = readdirSync(this.#folder).filter((file) => file.endsWith(SUFFIX));
     return files.map((file) => file.slice(0, -SUFFIX.length)).sort();
   }
 
-  /** Without its folder where nothing is left. */
+  /** Deletes runs, and the `runs` directory if it is then empty. */
   remove(keys: readonly string[]): void {
     for (const key of keys) rmSync(this.pathOf(key), { force: true });
     if (existsSync(this.#folder) && readdirSync(this.#folder).length === 0) rmdirSync(this.#folder);
   }
 
-  /** Of any version; null where there is none that is whole. */
+  /** Reads a run that any wavetank version stored; null if it is missing or corrupt. */
   read(key: string): StoredRun | null {
     try {
       const read = decodeRun(gunzipSync(readFileSync(this.pathOf(key))).toString('utf8'));

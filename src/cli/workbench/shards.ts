@@ -38,8 +38,8 @@ export function keysOf(plans: readonly RunPlan[]): string[] {
 }
 
 /**
- * Which shard does each run, by its key. They are dealt in the order of their keys: no shard gets
- * the slow end of an axis, and runs that are the same are one.
+ * Assigns runs to shards round-robin, in the order of their content hashes. This spreads the slow
+ * end of an axis over all shards, and identical runs are simulated once.
  */
 export function dealtTo(keys: readonly string[], count: number): Map<string, number> {
   const sorted = [...new Set(keys)].sort();
@@ -66,7 +66,7 @@ export function isShard(folder: string): boolean {
   return existsSync(join(folder, NAME));
 }
 
-/** Refused where it is none, or was written by another version. */
+/** Reads shard.json. Throws if it is missing, invalid or from another version. */
 export function readShardFile(folder: string): ShardFile {
   const path = join(folder, NAME);
   const problem = (code: string, message: string, hint: string) =>
@@ -82,7 +82,7 @@ export function readShardFile(folder: string): ShardFile {
   } catch (error) {
     if (error instanceof UserError) throw error;
   }
-  // The kind vouches for the shape: only writeShardFile writes it.
+  // Checking `kind` is enough, because only writeShardFile writes that kind.
   if (file?.kind !== KIND) {
     throw problem(
       'WT8051',

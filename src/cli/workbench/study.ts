@@ -15,7 +15,7 @@ import { simulatePoints } from './result-set.ts';
 import { FolderStore } from './run-store.ts';
 
 export class Interrupted extends Error {}
-/** Its mistakes have been printed. */
+/** Thrown after a scenario's errors have been printed. */
 export class InvalidScenario extends Error {}
 
 export interface CommandStudy extends Study, Omit<ExecuteOptions, 'label'> {
@@ -23,13 +23,13 @@ export interface CommandStudy extends Study, Omit<ExecuteOptions, 'label'> {
 }
 
 export interface StudyOptions {
-  /** Folder of the files and of finished runs. */
+  /** Directory for the output files and the stored runs. */
   readonly out: string;
   readonly jobs?: number;
   readonly executor?: string;
 }
 
-/** Runs the study; gives its exit code, or that of how it ended. */
+/** Runs a study and returns its exit code, also if it is interrupted or its scenario is invalid. */
 export async function studyIn(
   { out, jobs, executor, exports }: StudyOptions & AlsoWanted,
   io: Io,
@@ -61,7 +61,7 @@ export async function studyIn(
   }
 }
 
-/** A single scenario; throws where the file has mistakes or is an experiment. */
+/** Loads a single scenario. Throws if the file is invalid or is an experiment. */
 export function loadOne(command: string, file: string, options: LoadOptions, io: Io): Scenario {
   const loaded = loadScenario(file, options, io);
   if (loaded === null) throw new InvalidScenario();

@@ -10,7 +10,7 @@ export interface Sample {
   readonly points: number;
 }
 
-/** Everything that decides which runs there are. */
+/** The options that determine a sweep's runs. */
 export interface SweepPlan {
   readonly set: readonly string[];
   readonly seeds?: number;
@@ -40,7 +40,7 @@ function sampler({ kind, points }: Sample, seed: string) {
   };
 }
 
-/** Null where the file has mistakes; they were printed. */
+/** Loads a sweep. Prints the errors and returns null if the file is invalid. */
 export function loadSweep(file: string, plan: SweepPlan, io: Io, source?: Source): Loaded | null {
   const { seed, seeds, antithetic, quick } = plan;
   const sample = plan.sample && sampler(plan.sample, seed ?? 'sample');
@@ -50,7 +50,7 @@ export function loadSweep(file: string, plan: SweepPlan, io: Io, source?: Source
   return loadScenario(file, options, io);
 }
 
-/** What decides the numbers; it stands in manifest.json. */
+/** Returns the command for manifest.json. It has only the options that affect the results. */
 export function sweepCommandLine(
   file: string,
   plan: SweepPlan,

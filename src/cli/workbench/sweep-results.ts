@@ -57,7 +57,7 @@ export interface FinishedSweep {
 const DEFAULT_FILES = ['runs', 'metrics', 'thresholds', 'stages', 'resources', 'summary'];
 const POINTS_SHOWN = 30;
 
-/** Runs of each point from the store; those that are not there are left out. */
+/** Loads each sweep point's runs from the store, skipping missing runs. */
 class StoredPoints {
   readonly #plans = new Map<number, { readonly plan: RunPlan; readonly key: string }[]>();
   readonly #store: FolderStore;
@@ -88,7 +88,7 @@ class StoredPoints {
 interface Digest extends Pick<Summary, 'warnings' | 'conditions'> {
   readonly summary: PointSummary;
   readonly figures: PointFigures;
-  /** The figures as they are printed. */
+  /** The point's statistics, formatted for display. */
   readonly texts: readonly string[];
 }
 
@@ -107,12 +107,12 @@ function summaryOf({ loaded }: FinishedSweep, point: number, runs: readonly RunR
   return { ...summary, points: [{ ...summary.points[0], point }] };
 }
 
-/** Tables of summaries that a digest holds: no run is read again for them. */
+/** Tables that can be written from the in-memory `Digest`s, without loading runs again. */
 const OF_DIGESTS = ['thresholds', 'stages'];
-/** Tables of what a digest leaves out of its summary. */
+/** Tables that need a point's full summary, which a `Digest` does not keep. */
 const OF_WHOLE_SUMMARIES = ['estimates', 'outages'];
 
-/** Pieces of one table, point after point under one header. */
+/** Yields one CSV table in chunks, point by point, with a single header. */
 function* tableChunks(
   given: FinishedSweep,
   summary: Summary,
@@ -138,12 +138,12 @@ function* tableChunks(
       if (!first || header) yield chunk;
       first = false;
     }
-    // A point without the table, as of pods, has no header either.
+    // A point may lack the table (pods.csv), in which case the header is still to be written.
     header &&= first;
   }
 }
 
-/** Writes the folder, prints the table; gives the exit code of the verdicts. */
+/** Writes a sweep's files, prints its summary, and returns the exit code of its verdicts. */
 export function finishSweep(given: FinishedSweep, io: Io): number {
   const { loaded, folder } = given;
   const points = new StoredPoints(loaded, given.store);
@@ -161,7 +161,7 @@ export function finishSweep(given: FinishedSweep, io: Io): number {
     warmUps.add(loaded.points[index].scenario, runs);
     const values = figures.map((figure) => meanFigure(figure, runs));
     digests.push({
-      // Without what is large: the screen, the manifest and small tables do not need it.
+      // Drop the large fields, which the console, the manifest and small tables do not need.
       summary: { ...summary, metrics: [], outages: [] },
       figures: { axes: summary.axes, values },
       texts: figures.map((figure, i) => figureText(figure, values[i], runs)),

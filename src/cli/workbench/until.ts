@@ -6,13 +6,13 @@ import { type ExecuteOptions, execute } from '../execute.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, plansOf } from '../load.ts';
 
-/** `p99 ±5%`, `METRIC{labels} p99 ±5%`; `+-` is as good as `±`. */
+/** A parsed --until goal: `p99 ±5%` or `METRIC{labels} p99 ±5%`. `+-` can replace `±`. */
 export interface Until {
   readonly text: string;
-  /** '' = that of the first threshold. */
+  /** Metric selector; '' selects the metric of the first threshold. */
   readonly metric: string;
   readonly word: string;
-  /** Half width of the 95 % interval over the mean. */
+  /** Target half-width of the 95 % interval, relative to the mean. */
   readonly relative: number;
 }
 
@@ -27,7 +27,7 @@ export function untilArguments({ until, seedsMax }: UntilOptions): string[] {
   return ['--until', until.text, ...most];
 }
 
-/** Replications are multiplied by this, so that looking again and again costs little coverage. */
+/** Growth factor of the replications. Testing rarely keeps the interval's coverage near 95 %. */
 const GROWTH = 1.5;
 const FIRST = 5;
 const SEEDS_MAX = 100;
@@ -50,8 +50,8 @@ function isNarrow(figure: Figure, runs: readonly RunResult[], relative: number):
 }
 
 /**
- * The points with as many replications as each of them needed. Every look is at all replications so
- * far; at least five before the first, and half as many again each time.
+ * Adds replications to each point until its interval is narrow enough or `seedsMax` is reached.
+ * Each round tests all runs so far, then raises their number by half, to at least five.
  */
 export async function untilDecided(
   loaded: Loaded,
@@ -64,7 +64,7 @@ export async function untilDecided(
   const points = [...loaded.points];
   let open = points.map((_, i) => i);
   let most = 0;
-  // Twins come in pairs.
+  // Antithetic runs are added in pairs.
   const step = loaded.antithetic ? 2 : 1;
   const last = seedsMax - (seedsMax % step);
   for (;;) {
