@@ -34,9 +34,9 @@ function run(text: string) {
   return { count, timeline };
 }
 
-test('a burst that does not fit is given the nodes that it needs, and runs', () => {
-  // 41 pods of 500m: a node of 4 cores has 3900m for pods, so 7 of them; 14 fit at once, and the
-  // other 27 take 4 nodes more.
+test('the autoscaler adds the nodes that a burst of pods needs', () => {
+  // A 4-core node has 3900m allocatable, or 7 pods of 500m. Of 41 pods, 14 fit at once and the
+  // other 27 need 4 more nodes.
   const { count, timeline } = run(`
 horizon: 240s
 kubernetes:
@@ -47,7 +47,7 @@ kubernetes:
 `);
   assert.equal(count('cluster_autoscaler_scaled_up_nodes_total'), 4);
   assert.equal(count('wavetank_pods_started_total'), 41);
-  // Nodes that joined were looked up in the cloud, and lost their taint: pods run on them.
+  // Pods run on the new nodes, so the cloud node controller removed the uninitialized taint.
   assert.ok(timeline?.pods.some((pod) => pod.nodeName === 'worker-5'));
 });
 
@@ -64,9 +64,9 @@ kubernetes:
   assert.equal(count('wavetank_pods_started_total'), 21);
 });
 
-// Pods of the lost nodes are evicted 5 min after those were found to be NotReady, and do not fit
-// beside the others: 3 pods of 1 core a node of 4.
-test('with more than 45 % of its nodes unready a cluster is not scaled, with fewer it is', () => {
+// Pods are evicted 5 min after their node becomes NotReady. The other nodes are full, with 3
+// one-core pods each.
+test('the autoscaler does not scale up when over 45 % of nodes are unready', () => {
   const orderedWith = (lost: number) => {
     const { count } = run(`
 horizon: 500s
@@ -84,7 +84,7 @@ faults:
   assert.ok(orderedWith(4) >= 4);
 });
 
-test('no nodes are ordered for pods whose disks are in a zone that was lost', () => {
+test('does not scale up for pods whose volumes are in a failed zone', () => {
   const { count, timeline } = run(`
 horizon: 300s
 kubernetes:
@@ -97,12 +97,12 @@ kubernetes:
 faults:
   - { at: 10s, kill: zone/b }
 `);
-  // They were deleted with their nodes and made anew.
+  // The pods were deleted with their nodes and recreated.
   assert.ok((timeline?.pods.length ?? 0) >= 1);
   assert.equal(count('cluster_autoscaler_scaled_up_nodes_total'), 0);
 });
 
-test('a node that is empty for long enough goes, down to the minimum', () => {
+test('removes empty nodes down to the group minimum', () => {
   const { count } = run(`
 horizon: 120s
 kubernetes:
@@ -114,7 +114,7 @@ kubernetes:
   assert.equal(count('apiserver_request_total', { verb: 'DELETE', resource: 'nodes' }), 3);
 });
 
-test('a service of type LoadBalancer gets one from the cloud, once', () => {
+test('creates one cloud load balancer for a LoadBalancer Service', () => {
   const { count } = run(`
 horizon: 60s
 kubernetes:
@@ -127,7 +127,7 @@ kubernetes:
   assert.equal(count('apiserver_request_total', patches), 1);
 });
 
-test('load balancers are told of nodes that come, in rounds, and of none where nothing changes', () => {
+test('updates load balancers in batches, and only when nodes change', () => {
   const updates = (joining: number) =>
     run(`
 horizon: 120s
@@ -136,12 +136,12 @@ kubernetes:
   cloudControllerManager: { describe: 100ms, loadBalancerHosts: 10s }
   objects: [{ kind: Deployment, name: web, copies: 3, service: LoadBalancer }]
 `).count('wavetank_cloud_calls_total', { call: 'updateLoadBalancer' });
-  // The first node makes all three due. Its providerID and the other nodes come while the first is
-  // being told, which is then due once more; the other two have not been told yet.
+  // The first node queues all three load balancers. Its providerID and the other nodes arrive
+  // during the first update, which is therefore repeated. The other two are still queued.
   assert.deepEqual([0, 1, 5].map(updates), [0, 4, 4]);
 });
 
-test('a load balancer goes with its service', () => {
+test('deleting a Service deletes its load balancer', () => {
   const { count } = run(`
 horizon: 90s
 kubernetes:
@@ -153,9 +153,8 @@ kubernetes:
   assert.equal(count('wavetank_cloud_calls_total', { call: 'deleteLoadBalancer' }), 2);
 });
 
-test('calls beyond the rate of the cloud wait', () => {
-  // 30 nodes join at once; the cloud allows one call of a kind a second: the last one is looked up
-  // after half a minute, so fewer than all have routes within 20 s.
+test('calls above the cloud API rate limit wait', () => {
+  // 30 nodes join at once. At 1 QPS, at most 35 describe calls fit in the 35 s run.
   const joining = (apiQps: number) =>
     run(`
 horizon: 35s
@@ -167,8 +166,8 @@ kubernetes:
   assert.ok(joining(1) <= 35);
 });
 
-// Nodes join at 2 and 12 s. The pass of 10 s ends at 25 s; only then the second node is seen.
-test('a pass over routes ends with its slowest, and the next one waits for that', () => {
+// Nodes join at 2 and 12 s. The reconcile from 10 to 25 s does not see the second node.
+test('a route reconcile waits for the previous one to finish', () => {
   const made = (horizon: string) =>
     run(`
 horizon: ${horizon}
@@ -179,10 +178,10 @@ kubernetes:
   assert.deepEqual(['39s', '41s'].map(made), [1, 2]);
 });
 
-// The cloud makes one route in each pass. The first pass tells all six nodes; each of the next five
-// tells the one that has got its route, where 5 + 4 + 3 + 2 + 1 would be all that lack one.
-// Six more patches give new nodes their addresses.
-test('a node that is known to have no route is not told so again in each pass', () => {
+// The throttled cloud creates one route per reconcile. The first reconcile patches all six nodes.
+// Each of the next five patches only the node that got a route. Six more patches set the new nodes'
+// addresses.
+test('does not patch an unchanged NetworkUnavailable condition again', () => {
   const patches = (faults: string) =>
     run(`
 horizon: 200s
@@ -215,8 +214,8 @@ kubernetes:
   assert.deepEqual(['PATCH', 'POST'].map(sent), [3, 3]);
 });
 
-// Both are NotReady long before 100 s; 50 s are ten passes.
-test('the cloud is asked twice in each pass about a node that is not ready and still there', () => {
+// Both nodes are NotReady well before 100 s. The controller checks them 10 times in 50 s.
+test('each check of a NotReady node makes two cloud calls', () => {
   const calls = (horizon: string) =>
     run(`
 horizon: ${horizon}

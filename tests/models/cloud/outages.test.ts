@@ -59,14 +59,14 @@ function bed(o: { readonly apiQps?: number; readonly attachQps?: number } = {}) 
   };
 }
 
-test('a cloud that is down is asked four times, and then its caller hears of it', () => {
+test('a call fails after four attempts when the cloud API is down', () => {
   const b = bed();
   b.cloud.setDown(true);
   b.ask('createRoute');
   b.run();
   const [[atNs, error]] = b.log;
   assert.equal(error, 'Unavailable');
-  // Four answers after 100 ms; between them 0.5 to 1 s, 1 to 2 s and 2 to 4 s.
+  // Four attempts of 100 ms, with backoffs of 0.5 to 1 s, 1 to 2 s and 2 to 4 s.
   assert.ok(atNs > 0.4 * S + 3.5 * S && atNs < 0.4 * S + 7 * S, `${atNs}`);
 });
 
@@ -82,7 +82,7 @@ test('a call that is retried as the cloud comes back succeeds', () => {
   assert.ok(atNs > 2 * S && atNs < 5 * S);
 });
 
-test('a throttled cloud serves its rate, and refuses the rest after their retries', () => {
+test('a throttled cloud API fails calls above its rate after their retries', () => {
   const b = bed();
   b.cloud.setThrottle(0.5);
   for (let i = 0; i < 20; i++) b.ask('describe');
@@ -90,11 +90,11 @@ test('a throttled cloud serves its rate, and refuses the rest after their retrie
   const served = b.log.filter(([, error]) => error === '');
   const refused = b.log.filter(([, error]) => error === 'RequestLimitExceeded');
   assert.equal(served.length + refused.length, 20);
-  // Tries end within 7.4 s: one at once and one every 2 s.
+  // All attempts end within 7.4 s. One call succeeds at once, then one every 2 s.
   assert.ok(served.length >= 2 && served.length <= 4, `${served.length}`);
 });
 
-test('attaching and detaching share one rate', () => {
+test('attach and detach calls share one rate limit', () => {
   const b = bed({ attachQps: 1 });
   for (let i = 0; i < 3; i++) b.ask('attachVolume');
   for (let i = 0; i < 3; i++) b.ask('detachVolume');
@@ -116,7 +116,7 @@ const database = {
 };
 const cloud = { provision: '2s', attach: '5s' };
 
-test('a StatefulSet with claims gets volumes made and attached, and only then starts', () => {
+test('StatefulSet pods start only after their volumes are provisioned and attached', () => {
   const ended = simulate(
     clusterOf({
       cloudControllerManager: cloud,
@@ -139,12 +139,12 @@ test('a StatefulSet with claims gets volumes made and attached, and only then st
     pods.map(({ status }) => status.phase),
     ['Running', 'Running'],
   );
-  // Made (2 s), then attached (5 s): no pod can have started before.
+  // Provisioning takes 2 s and attaching 5 s.
   for (const { status, meta } of pods) assert.ok(status.readySinceNs - meta.createdNs > 7 * S);
 });
 
-test('a call of the driver is given up after 10 or 15 s, and the next finds what the cloud did', () => {
-  // Made during the back-off of 1 s; attached during the second call.
+test('a CSI call that times out is retried without repeating the cloud operation', () => {
+  // Provisioning ends during the 1 s backoff, and attaching during the second CSI call.
   const ended = simulate(
     clusterOf(
       {
@@ -175,7 +175,7 @@ test('a call of the driver is given up after 10 or 15 s, and the next finds what
   );
 });
 
-test('a volume of the start is detached when its set goes, and stays as its claim does', () => {
+test('deleting a StatefulSet detaches its volumes but keeps them', () => {
   const ended = simulate(
     clusterOf({
       cloudControllerManager: cloud,
@@ -185,13 +185,13 @@ test('a volume of the start is detached when its set goes, and stays as its clai
   );
   assert.equal(ended.objects('pods').length, 0);
   assert.equal(ended.objects('volumeattachments').length, 0);
-  // Claims of a set stay by default, and so do their volumes.
+  // A StatefulSet's PVCs are retained by default, and so are their volumes.
   assert.equal(ended.objects('persistentvolumes').length, 2);
 });
 
-// Zone b is lost at 50 s; its nodes are NotReady 50 s later, then deleted, with their pods.
+// Zone b fails at 50 s. Its nodes become NotReady 50 s later and are deleted with their pods.
 for (const begins of ['with the cluster', 'later']) {
-  test(`disks stay in their zone, and so do pods of a set that begins ${begins}`, () => {
+  test(`volumes pin pods to their zone in a StatefulSet created ${begins}`, () => {
     const set = { ...database, replicas: 4 };
     const later = begins === 'later';
     const ended = simulate(
@@ -217,7 +217,7 @@ for (const begins of ['with the cluster', 'later']) {
   });
 }
 
-test('a node that boots again finds the disks that were attached to it all along', () => {
+test('a rebooted node reuses its attached volumes', () => {
   const ended = simulate(
     clusterOf(
       { cloudControllerManager: cloud, objects: [storage, { ...database, replicas: 4 }] },
@@ -230,8 +230,8 @@ test('a node that boots again finds the disks that were attached to it all along
   assert.ok(pods.every(({ status }) => status.ready));
 });
 
-test('leaders that begin anew make no route that the cloud has already', () => {
-  // Killed together; whoever leads next was not there when the cluster began.
+test('a new leader does not recreate existing routes', () => {
+  // Kill both replicas, so that the next leader has no preloaded state.
   const faults = [
     { at: '5s', kill: 'cloud-controller-manager/all', for: '2s' },
     { at: '5s', kill: 'cloud-controller-manager/0', for: '50s' },
@@ -251,8 +251,8 @@ test('leaders that begin anew make no route that the cloud has already', () => {
   );
 });
 
-// The first pass fails for one node; the second makes its route, when nobody can be told.
-test('a node whose route was made while the API was away gets its network later', () => {
+// The first reconcile fails. The second creates the route while the API server is down.
+test('clears NetworkUnavailable later if the route was created during an API outage', () => {
   const nodeGroups = [{ name: 'worker', count: 1, joining: 1, joinAt: '2s' }];
   const cloudControllerManager = { describe: '1s', route: '5s' };
   const faults = [
@@ -267,7 +267,7 @@ test('a node whose route was made while the API was away gets its network later'
   assert.deepEqual(['46s', '200s'].map(unavailable), [1, 0]);
 });
 
-// The lease is free at about 17 s; 5 x 10 s later the new one has its turn, which takes 5 s.
+// The Lease expires at about 17 s. Five old Services take 10 s each, then the new one takes 5 s.
 test('a new leader ensures every load balancer, and a new service waits behind them', () => {
   const cluster = {
     cloudControllerManager: { loadBalancer: '5s', loadBalancerHosts: '10s' },
@@ -285,8 +285,8 @@ test('a new leader ensures every load balancer, and a new service waits behind t
   assert.deepEqual(['65s', '85s'].map(waiting), [1, 0]);
 });
 
-// The cloud answers at about 7 s, when the API server is away: neither patch gets an answer.
-test('patches of the cloud controllers that got no answer are sent again', () => {
+// The cloud responds at about 7 s, while the API server is down, so both writes fail.
+test('cloud controllers retry writes that failed during an API outage', () => {
   const cluster = {
     nodeGroups: [{ name: 'worker', count: 1, joining: 1, joinAt: '2s' }],
     cloudControllerManager: { describe: '5s', loadBalancer: '5s' },

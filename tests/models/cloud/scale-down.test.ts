@@ -53,8 +53,8 @@ const tainted = (ended: Ended) =>
     .filter(({ spec }) => spec.taints.some(({ key }) => key === 'ToBeDeletedByClusterAutoscaler'))
     .map(({ meta }) => meta.name);
 
-test('pods of under-used nodes move together, one node after the other', () => {
-  // 8 pods of 400m are 3200m: they fit on one node, and begin as two on each.
+test('consolidates the pods of underutilized nodes', () => {
+  // 8 pods of 400m need 3200m and fit on one node. They start with two per node.
   const ended = run({}, [web], '240s');
   assert.equal(removed(ended), 3);
   const nodes = ended.objects('nodes');
@@ -64,14 +64,14 @@ test('pods of under-used nodes move together, one node after the other', () => {
     running.map(({ nodeName }) => nodeName),
     Array.from({ length: 8 }, () => nodes[0].meta.name),
   );
-  // Every node that goes is drained by evictions: no other has the pods' leave.
+  // The autoscaler drains nodes through the Eviction API.
   const evictions = { resource: 'pods', subresource: 'eviction', code: '201' };
   const evicted = sumOf(ended, 'cluster_autoscaler_evicted_pods_total');
   assert.ok(evicted >= 6);
   assert.equal(sumOf(ended, 'apiserver_request_total', evictions), evicted);
 });
 
-test('unneeded nodes get a soft taint, ten in a scan, and lose it when they are needed', () => {
+test('soft-taints up to 10 unneeded nodes per scan and untaints needed ones', () => {
   // 14 empty nodes, scans at 10, 20 and 30 s; at 22 s each gets a pod that takes 77 % of it.
   const nodeGroups = [{ name: 'worker', count: 14, cpu: '4' }];
   const load = [{ name: 'big', start: '22s', create: { replicas: 14, template: { cpu: 3 } } }];
@@ -90,8 +90,8 @@ test('unneeded nodes get a soft taint, ten in a scan, and lose it when they are 
   ]);
 });
 
-test('pods below priority -10 keep no node, and are not evicted', () => {
-  // One on each node, of which it takes 77 %.
+test('pods below priority -10 do not block scale-down and are not evicted', () => {
+  // Each node runs one pod that requests 77 % of its CPU.
   const filler = (priority: number) => ({
     name: 'filler',
     replicas: 4,
@@ -103,39 +103,39 @@ test('pods below priority -10 keep no node, and are not evicted', () => {
   assert.equal(sumOf(ended, 'cluster_autoscaler_evicted_pods_total'), 0);
 });
 
-test('a node stays where more than the threshold is asked of it', () => {
+test('keeps nodes above the utilization threshold', () => {
   // 800m of 3900m are 20.5 %.
   assert.equal(removed(run({ scaleDownUtilization: '20%' }, [web], '100s')), 0);
 });
 
 test('nodes whose pods fit nowhere else stay', () => {
-  // 2000m of 3900m on each node; two of them do not fit on one.
+  // Each node runs one 2000m pod. Two do not fit in 3900m.
   const half = { ...web, replicas: 4, template: { cpu: '2' } };
   const ended = run({ scaleDownUtilization: '90%' }, [half], '100s');
   assert.deepEqual([removed(ended), tainted(ended)], [0, []]);
 });
 
-test('the scheduler’s filters decide: pods that avoid each other keep their nodes', () => {
+test('pod anti-affinity blocks scale-down', () => {
   const apart = { ...web, replicas: 4, template: { cpu: '100m', antiAffinity: 'hostname' } };
   assert.equal(removed(run({}, [apart], '100s')), 0);
 });
 
-test('a disruption budget without leave to spare keeps the node untouched', () => {
+test('a PDB that allows no disruptions blocks scale-down', () => {
   const budget = { kind: 'PodDisruptionBudget', name: 'web', minAvailable: '8' };
   const ended = run({}, [web, budget], '100s');
   assert.deepEqual([removed(ended), tainted(ended)], [0, []]);
   assert.equal(sumOf(ended, 'apiserver_request_total', { subresource: 'eviction' }), 0);
 });
 
-test('nodes that are unneeded use up a budget between them, so the next has to wait', () => {
-  // Two may be missing, and each node has two: one node is unneeded at 10 s and goes after 50 s;
-  // the others are blocked, and not looked at again before 310 s.
+test('scale-down candidates share the disruptions that a PDB allows', () => {
+  // The PDB allows two disruptions and each node has two pods. One node is unneeded at 10 s and
+  // removed after 50 s. The others are blocked and not rechecked before 310 s.
   const budget = { kind: 'PodDisruptionBudget', name: 'web', minAvailable: '6' };
   assert.equal(removed(run({}, [web, budget], '200s')), 1);
 });
 
-test('a group at its minimum has no unneeded nodes, and takes the pods of another', () => {
-  // One pod of 400m on each node; that of the second group fits only on a node that is kept.
+test('a group at its minimum size takes the pods of another group', () => {
+  // Each node runs one 400m pod. The worker pod can move only to a node that is kept.
   const nodeGroups = ['fixed', 'worker'].map((name) => ({ name, count: 1, cpu: '4' }));
   const groups = [
     { group: 'fixed', min: 1, max: 1 },
@@ -144,9 +144,9 @@ test('a group at its minimum has no unneeded nodes, and takes the pods of anothe
   assert.equal(removed(run({ groups }, [{ ...web, replicas: 2 }], '80s', { nodeGroups })), 1);
 });
 
-test('pods that are evicted and take long to end do not count beside their successors', () => {
-  // 9 pods of 400m fit on a node. The evicted ones end after 100 s; meanwhile the last but one
-  // node stays unneeded, though 8 + 2 would not fit on the last: one goes at 150, 270 and 390 s.
+test('terminating pods are not counted in addition to their replacements', () => {
+  // A node fits 9 pods, and evicted pods terminate for 100 s. The second-to-last node stays
+  // unneeded, although 8 + 2 pods would not fit. Nodes are removed at 150, 270 and 390 s.
   const slow = {
     ...web,
     template: { cpu: '400m', terminationGracePeriodSeconds: 100, stopsAfter: '100s' },
@@ -154,9 +154,9 @@ test('pods that are evicted and take long to end do not count beside their succe
   assert.equal(removed(run({}, [slow], '400s')), 3);
 });
 
-test('a drain that a budget stops is given up after two minutes, and the taint goes', () => {
-  // One may be missing, and who replaces it is not ready for ten minutes: the second pod of the
-  // node is refused, 13 times in 120 s.
+test('aborts a drain that a PDB blocks for two minutes and removes the taint', () => {
+  // The PDB allows one disruption, and the replacement pod is unready for ten minutes. Evicting the
+  // node's second pod is rejected 13 times in 120 s.
   const slow = { ...web, template: { cpu: '400m', readinessProbe: '5s', readyAfter: '10m' } };
   const budget = { kind: 'PodDisruptionBudget', name: 'web', minAvailable: '7' };
   const ended = run({}, [slow, budget], '200s');
@@ -168,8 +168,8 @@ test('a drain that a budget stops is given up after two minutes, and the taint g
   assert.equal(ended.objects('nodes').length, 4);
 });
 
-test('a node whose drain failed while the API was away loses its taint when that is back', () => {
-  // Tainted at 50 s; its process ends at 62 s. Then 36 pods of 400m need all four nodes.
+test('untaints a node whose drain failed during an API outage', () => {
+  // The autoscaler taints a node at 50 s and exits at 62 s. Later, 36 pods need all four nodes.
   const faults = [{ at: '52s', for: '150s', kill: 'kube-apiserver/0' }];
   const load = [{ name: 'more', start: '230s', scale: { target: 'web', replicas: 36 } }];
   const ended = run({}, [web], '500s', { load }, faults);
@@ -193,9 +193,9 @@ test('the autoscaler renews a lease every 2 s, and writes its status in each sca
   assert.equal(sumOf(ended, 'apiserver_request_total', reads), 4);
 });
 
-test('without an API the autoscaler ends, and the next one counts unneeded time anew', () => {
-  // Empty since the scan of 10 s, three nodes would go after that of 80 s. The lease is lost at
-  // 32 s; starts at 34 and 46 s fail, and that of 68 s leads 15 s later.
+test('the autoscaler exits in an API outage and restarts its unneeded timers', () => {
+  // Without the outage, three nodes would be removed after the scan at 80 s. The Lease is lost at
+  // 32 s. Restarts at 34 and 46 s fail, and the one at 68 s leads 15 s later.
   const faults = [{ at: '21s', for: '30s', kill: 'kube-apiserver/0' }];
   const at = (horizon: string) => run({ scaleDownUnneeded: '65s' }, [], horizon, {}, faults);
   const ended = at('160s');
@@ -207,8 +207,8 @@ test('without an API the autoscaler ends, and the next one counts unneeded time 
   assert.deepEqual([removed(ended), removed(at('180s'))], [0, 3]);
 });
 
-test('a machine whose node went while no autoscaler ran can be ordered again', () => {
-  // The autoscaler is away from 12 s to about 190 s; the node is NotReady, and deleted, before.
+test('replaces a node that was deleted while the autoscaler was down', () => {
+  // The autoscaler is down from 12 s to about 190 s. The node is deleted during that time.
   const faults = [
     { at: '2s', kill: 'node/worker-0' },
     { at: '2s', for: '90s', kill: 'kube-apiserver/0' },
@@ -217,8 +217,8 @@ test('a machine whose node went while no autoscaler ran can be ordered again', (
   assert.equal(sumOf(ended, 'cluster_autoscaler_scaled_up_nodes_total'), 1);
 });
 
-test('after nodes were ordered none goes for a while; what went may be ordered again', () => {
-  // Three nodes go, then 12 pods of 1500m need them again: 2 fit on a node, 6 nodes; 4 may be.
+test('scaleDownDelayAfterAdd delays scale-down after a scale-up', () => {
+  // Three nodes are removed. Then 8 pods of 1500m, 2 per node, need all four nodes again.
   const create = { kind: 'Deployment', name: 'big', replicas: 8, template: { cpu: 1.5 } };
   const load = [
     { name: 'big', start: '130s', create },
@@ -235,7 +235,7 @@ test('after nodes were ordered none goes for a while; what went may be ordered a
   assert.equal(removed(steps('10s')), 6);
 });
 
-// --- What keeps a node ---------------------------------------------------------------------------
+// Pods that block scale-down
 
 const uids = new Uids();
 const owner = {
@@ -273,7 +273,7 @@ function budget(namespace: string, disruptionsAllowed: number): PodDisruptionBud
   };
 }
 
-test('each kind of pod that may not move keeps its node for a reason', () => {
+test('reports why a pod blocks scale-down', () => {
   const rules = { skipSystemPods: true, skipLocalStorage: true, budgets: [] };
   const reason = (
     one: Pod,

@@ -16,7 +16,7 @@ interface Case {
   readonly faults?: readonly Value[];
 }
 
-/** Nodes at the end. They have 4 cores; there is a scan every 10 s, and a boot takes 25 s. */
+/** Returns the final node names. Nodes have 4 cores and boot in 25 s. Scans run every 10 s. */
 function nodesOf({ groups, max = 9, horizon = '60s', objects = [], create, ...rest }: Case) {
   const { start = '2s', faults = [] } = rest;
   const kubernetes = {
@@ -35,19 +35,19 @@ function nodesOf({ groups, max = 9, horizon = '60s', objects = [], create, ...re
 
 const large = (replicas: number) => ({ replicas, template: { cpu: 3 } });
 
-test('pods whose nodes are on their way get none from a second group', () => {
+test('does not scale a second group for pods that fit on upcoming nodes', () => {
   const groups = [{ name: 'a' }, { name: 'b' }];
   assert.deepEqual(nodesOf({ groups, create: large(2) }), ['a-0', 'a-1']);
   assert.deepEqual(nodesOf({ groups, create: large(3), max: 2 }), ['a-0', 'a-1', 'b-0']);
 });
 
-test('of several groups the one is taken whose nodes would be least empty', () => {
-  // 6 cores are asked for: of 64, or of 2 times 4.
+test('chooses the node group with the least waste', () => {
+  // The pods request 6 cores. The options are one 64-core node or two 4-core nodes.
   const groups = [{ name: 'a', cpu: 64 }, { name: 'b' }];
   assert.deepEqual(nodesOf({ groups, create: large(2) }), ['b-0', 'b-1']);
 });
 
-test('no node is ordered where more than three and 45 % of a group are not ready', () => {
+test('skips a zone in which more than 3 nodes and 45 % of nodes are unready', () => {
   // w-0, w-2, w-4, w-6 are in zone a, and NotReady when the pods come; the cluster has 10 nodes.
   const groups = [{ name: 'w', count: 10, zones: ['a', 'b'] }];
   const objects = [large(10)];
@@ -62,18 +62,18 @@ test('no node is ordered where more than three and 45 % of a group are not ready
   assert.deepEqual(added([0, 2, 4, 6]), ['w-11', 'w-13']);
 });
 
-test('pods that avoid each other get their nodes at once', () => {
+test('adds one node per pod for hostname anti-affinity', () => {
   const create = { replicas: 3, template: { antiAffinity: 'hostname' } };
   assert.deepEqual(nodesOf({ groups: [{ name: 'w' }], create }), ['w-0', 'w-1', 'w-2']);
 });
 
-test('no node is ordered for a pod that needs a zone more than there are', () => {
+test('does not scale up when zone anti-affinity cannot be satisfied', () => {
   const groups = [{ name: 'w', count: 2, zones: ['a', 'b'] }];
   const create = { replicas: 3, template: { antiAffinity: 'zone' } };
   assert.deepEqual(nodesOf({ groups, create }), ['w-0', 'w-1']);
 });
 
-test('zones grow alike, unless pods ask for one or one is lost', () => {
+test('balances zones unless pods select a zone or a zone is down', () => {
   // w-0, w-3, w-6 are in zone a; w-1, w-4, w-7 in zone b.
   const groups = [{ name: 'w', zones: ['a', 'b', 'c'] }];
   assert.deepEqual(nodesOf({ groups, create: large(3) }), ['w-0', 'w-1', 'w-2']);
@@ -83,7 +83,7 @@ test('zones grow alike, unless pods ask for one or one is lost', () => {
   assert.deepEqual(nodesOf({ groups, create: large(2), faults }), ['w-0', 'w-2']);
 });
 
-test('no node is ordered for a pod that preempts, or whose priority is below -10', () => {
+test('does not scale up for a preempting pod or a priority below -10', () => {
   const groups = [{ name: 'w', count: 1 }];
   const objects = [{ kind: 'Pod', template: { cpu: 3, stopsAfter: '25s' } }];
   for (const priority of [10, -11]) {
@@ -99,8 +99,8 @@ test('a node that died is replaced though its group was at its maximum', () => {
   assert.deepEqual(nodes, ['w-0', 'w-1']);
 });
 
-test('a machine that never becomes a node is waited for 15 minutes, and its group then left alone for 5', () => {
-  // Ordered at 12 s, it boots at 37 s and would register after 42 s.
+test('waits 15 minutes for an unregistered node, then backs off its group for 5', () => {
+  // The instance is requested at 12 s, boots at 37 s and would register after 42 s.
   const faults = [{ at: '39s', kill: 'nodes/w' }];
   const at = (horizon: string, ...names: string[]) =>
     nodesOf({ groups: names.map((name) => ({ name })), create: large(1), faults, horizon });
@@ -109,21 +109,21 @@ test('a machine that never becomes a node is waited for 15 minutes, and its grou
   assert.deepEqual(at('980s', 'w', 'x'), ['x-0']);
 });
 
-test('a machine that is no node after 15 minutes is given back, and makes room for another', () => {
-  // Given back at 922 s; the group is left alone until 1222 s.
+test('deletes and replaces an instance that does not register within 15 minutes', () => {
+  // The instance is deleted at 922 s, and the group is in backoff until 1222 s.
   const faults = [{ at: '39s', kill: 'nodes/w' }];
   const given = { groups: [{ name: 'w' }], max: 1, create: large(1), faults };
   assert.deepEqual(nodesOf({ ...given, horizon: '1280s' }), ['w-0']);
 });
 
-test('a machine that is ordered does not come up in a zone that is lost meanwhile', () => {
+test('a requested instance does not boot while its zone is down', () => {
   const groups = [{ name: 'w', zones: ['b'] }];
   const faults = [{ at: '20s', kill: 'zone/b', for: '50s' }];
   assert.deepEqual(nodesOf({ groups, create: large(1), faults }), []);
   assert.deepEqual(nodesOf({ groups, create: large(1), faults, horizon: '90s' }), ['w-0']);
 });
 
-test('a machine that was given back does not come back with its zone', () => {
+test('a scaled-down instance does not return when its zone recovers', () => {
   const nodeGroups = [{ name: 'w', count: 2, zones: ['b'] }];
   const clusterAutoscaler = { scaleDownUnneeded: '10s', groups: [{ group: 'w', min: 1, max: 2 }] };
   const kubernetes = { nodeGroups, cloudControllerManager: {}, clusterAutoscaler };
@@ -142,7 +142,7 @@ function counted({ result }: Ended, name: string, labels: Record<string, string>
     .reduce((sum, n) => sum + n, 0);
 }
 
-/** Pods are created at `start`; no node comes before 100 s. */
+/** Runs a cluster that creates pods at `start`. Nodes take 100 s to boot. */
 function waiting(horizon: string, start: string, create: Value, rest: Value = {}): Ended {
   const kubernetes = {
     nodeGroups: [{ name: 'w', cpu: 4, extended: { 'nvidia.com/gpu': 1 } }],
@@ -157,7 +157,7 @@ function waiting(horizon: string, start: string, create: Value, rest: Value = {}
 const ordered = (...given: Parameters<typeof waiting>) =>
   counted(waiting(...given), 'cluster_autoscaler_scaled_up_nodes_total');
 
-test('nothing is ordered until the oldest pod is 2 s old, and the oldest with a GPU 30 s', () => {
+test('scale-up waits until the oldest pod is 2 s old, or 30 s for GPU pods', () => {
   // Scans at 10, 20, 30 and 40 s.
   const old = { version: '1.34' };
   assert.equal(ordered('15s', '7s', large(1), old), 1);
@@ -168,8 +168,8 @@ test('nothing is ordered until the oldest pod is 2 s old, and the oldest with a 
   assert.equal(ordered('45s', '7s', gpu, old), 1);
 });
 
-test('since 1.35 a pod that fits nowhere begins a scan, for which it is too new itself', () => {
-  // Scans at 3 s and 13 s; a second pod at 6 s begins one that orders for both.
+test('from 1.35, an unschedulable pod triggers a scan but is too new for that scan', () => {
+  // Scans run at 3 and 13 s. A second pod at 6 s triggers a scan that scales up for both.
   assert.equal(ordered('12s', '3s', large(1)), 0);
   assert.equal(ordered('14s', '3s', large(1)), 1);
   const load = ['3s', '6s'].map((start, i) => ({ name: `web-${i}`, start, create: large(1) }));
@@ -177,8 +177,8 @@ test('since 1.35 a pod that fits nowhere begins a scan, for which it is too new 
   assert.equal(ordered('7s', '', {}, { load, version: '1.34' }), 0);
 });
 
-test('since 1.35 two scans follow at once on one that has ordered nodes', () => {
-  // Each scan reads the status: at 3 s, and three times at 13 s; or at 10 and 20 s.
+test('from 1.35, two more scans run immediately after a scale-up', () => {
+  // Each scan reads the status ConfigMap. 1.35: at 3 s and 3 times at 13 s. 1.34: at 10 and 20 s.
   const scans = (version: string) =>
     counted(waiting('22s', '3s', large(1), { version }), 'apiserver_request_total', {
       resource: 'configmaps',
@@ -187,8 +187,8 @@ test('since 1.35 two scans follow at once on one that has ordered nodes', () => 
   assert.deepEqual(['1.35', '1.34'].map(scans), [4, 2]);
 });
 
-test('pods are told that they have caused an order, or once in five minutes that they have not', () => {
-  // Nine nodes may be, for eleven pods; the other two are told at 13 s and at 313 s.
+test('records TriggeredScaleUp once and NotTriggerScaleUp every five minutes', () => {
+  // The 9 allowed nodes fit 9 of 11 pods. The other two get Events at 13 and 313 s.
   const told = (horizon: string) => {
     const events = waiting(horizon, '3s', large(11)).objects('events') as readonly EventRecord[];
     return ['TriggeredScaleUp', 'NotTriggerScaleUp'].map((wanted) =>
@@ -199,7 +199,7 @@ test('pods are told that they have caused an order, or once in five minutes that
   assert.deepEqual(told('330s'), [9, 4]);
 });
 
-test('a scan orders 1,000 nodes at most', () => {
+test('a scan adds at most 1,000 nodes', () => {
   // All pods are unschedulable by the first scan, at 30 s.
   const clusterAutoscaler = { scanInterval: '30s', groups: [{ group: 'w', max: 1001 }] };
   const create = { kind: 'Pod', copies: 1001, template: { cpu: 3 } };
