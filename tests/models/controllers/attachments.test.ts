@@ -15,7 +15,7 @@ import { claim, storage } from './storage.ts';
 
 const test = suite('controllers/attachments');
 
-/** A pod with the claim from 2 s on, and the driver's attacher: done at `attachedS`. */
+/** Creates a pod with a PVC at 2 s and marks its volume attached at `attachedS`. */
 function attaching(attachedS = 2.5): Bed {
   const bed = asking().to(attachedS);
   attach(bed);
@@ -36,7 +36,7 @@ function asking(): Bed {
   return bed;
 }
 
-/** Its kubelet says that it has the volume in use, and is heard of no more. */
+/** Reports the volume as in use on the node, then stops the node's heartbeats. */
 function diesUsing(bed: Bed, name: string): void {
   bed.patch<Node>('nodes', name, (n) => ({
     ...n,
@@ -46,7 +46,7 @@ function diesUsing(bed: Bed, name: string): void {
   bed.dead.add(name);
 }
 
-/** As the driver's attacher does. */
+/** Updates every VolumeAttachment, as the CSI external-attacher does. */
 function write(bed: Bed, change: (attachment: VolumeAttachment) => VolumeAttachment): void {
   for (const { meta } of bed.all<VolumeAttachment>('volumeattachments')) {
     bed.patch<VolumeAttachment>('volumeattachments', meta.path, (a) =>
@@ -72,7 +72,7 @@ test('A volume is attached to the node of its pod, and detached when the pod is 
   assert.deepEqual(bed.get<Node>('nodes', 'n1')?.status.volumesAttached, []);
 });
 
-test('From a dead node a volume is taken by force after six minutes, and only then goes elsewhere.', () => {
+test('force-detaches a volume from a dead node after six minutes, then reattaches it', () => {
   const bed = attaching();
   diesUsing(bed.to(5), 'n1');
   bed.to(100);
@@ -89,7 +89,7 @@ test('From a dead node a volume is taken by force after six minutes, and only th
   assert.deepEqual([on('n1'), on('n2')], [false, true]);
 });
 
-test('What a dead node had is taken after six minutes as well where the node was deleted.', () => {
+test('force-detach also waits six minutes if the dead node was deleted', () => {
   const bed = attaching();
   diesUsing(bed.to(5), 'n1');
   bed.to(100);
@@ -104,21 +104,21 @@ test('What a dead node had is taken after six minutes as well where the node was
 
 const listedOn = (bed: Bed) => bed.get<Node>('nodes', 'n1')?.status.volumesAttached.length;
 
-/** How often an event of that reason was sent, anew or as a repeat. */
+/** Counts the API calls that contain this Event reason. */
 function told(bed: Bed, reason: string): number {
   return bed.endpoint.calls.filter((call) => JSON.stringify(call).includes(reason)).length;
 }
 
-// Asked for by 2.1 s; the first look is 0.5 to 0.55 s later, and the loop takes up to 0.1 s.
-test('An attachment is first looked at after half a second, and its pod is told of it.', () => {
+// The attach starts by 2.1 s. Polling starts 0.5 to 0.55 s later. The reconciler adds up to 0.1 s.
+test('polls an attachment after 0.5 s and records SuccessfulAttachVolume', () => {
   const bed = attaching(2.2);
   assert.equal(listedOn(bed.to(2.5)), 0);
   assert.equal(listedOn(bed.to(2.8)), 1);
   assert.equal(told(bed.to(10), 'SuccessfulAttachVolume'), 1);
 });
 
-// Given up at 122.1 s and, 0.5 s later, at 242.6 s.
-test('An attachment that takes two minutes has failed, and is waited for anew.', () => {
+// The wait times out at 122.1 s, restarts 0.5 s later, and times out again at 242.6 s.
+test('an attach times out after two minutes and is retried', () => {
   const bed = attaching(250);
   assert.equal(listedOn(bed.to(252)), 1);
   assert.equal(bed.count('create volumeattachments'), 1);
@@ -126,9 +126,9 @@ test('An attachment that takes two minutes has failed, and is waited for anew.',
   assert.equal(bed.count('patch events'), 1);
 });
 
-// Seven tries of 0.5 to 0.65 s from 2.1 s on, and after them 0.5, 1, 2, ... 32 s: the eighth ends
-// at 70 s.
-test('An error of the driver ends the wait, and what is attached later is seen after a back-off.', () => {
+// From 2.1 s, seven attempts of 0.5 to 0.65 s back off for 0.5, 1, 2, ... 32 s. The eighth attempt
+// ends at 70 s.
+test('retries an attach with exponential backoff after a driver error', () => {
   const bed = asking().to(2.3);
   write(bed, (a) => ({ ...a, failed: 'attach' }));
   attach(bed.to(40));
@@ -138,15 +138,15 @@ test('An error of the driver ends the wait, and what is attached later is seen a
   assert.equal(told(bed, 'SuccessfulAttachVolume'), 1);
 });
 
-test('A volume that nobody needs any more does not wait for the back-off of its attach.', () => {
+test('detaching an unneeded volume does not wait for the attach backoff', () => {
   const bed = asking().to(2.3);
   write(bed, (a) => ({ ...a, failed: 'attach' }));
   bed.to(40).delete('pods', 'default/db', { graceNs: 0 });
   assert.equal(bed.to(41).all('volumeattachments').length, 0);
 });
 
-// The same seven tries from 10.2 s on; the last back-off ends at 78 s.
-test('A detach that fails is asked for again, and the next node waits for its back-off.', () => {
+// From 10.2 s, seven attempts back off for 0.5, 1, 2, ... 32 s. The last backoff ends at 78 s.
+test('retries a failed detach, and the next attach waits for the backoff', () => {
   const bed = attaching().to(5);
   write(bed, (a) => withMeta(a, { finalizers: ['external-attacher'] }));
   const { spec } = bed.get<Pod>('pods', 'default/db')!;
@@ -160,7 +160,7 @@ test('A detach that fails is asked for again, and the next node waits for its ba
   assert.equal(bed.to(79).all('volumeattachments').length, 1);
 });
 
-test('A pod whose volume is attached elsewhere is told so once.', () => {
+test('records one Event for a pod whose volume is attached to another node', () => {
   const bed = attaching().to(5);
   const { spec } = bed.get<Pod>('pods', 'default/db')!;
   const second: Pod = { ...pod({ name: 'second', uid: bed.uids.next(), nodeName: 'n2' }), spec };

@@ -67,9 +67,9 @@ export interface BedOptions {
   readonly nodes?: number;
   readonly zones?: number;
   readonly preload?: (uids: Uids) => readonly KubeObject[];
-  /** The caches begin full. Default true. */
+  /** Whether informer caches start synced. Default true. */
   readonly preloaded?: boolean;
-  /** Pods become ready and go by themselves. Default true. */
+  /** Whether to run the fake scheduler and kubelets. Default true. */
   readonly kubelets?: boolean;
   readonly replicas?: number;
   readonly hooks?: ControllerHooks;
@@ -88,7 +88,7 @@ export class Bed {
   readonly managers: ControllerManager[] = [];
   /** Nodes whose kubelet is dead: no heartbeats, pods stay as they are. */
   readonly dead = new Set<string>();
-  /** Pods with this label value of `app` end at once with that phase. */
+  /** Maps an `app` label to the terminal phase that its pods enter instead of Running. */
   readonly ends = new Map<string, 'Succeeded' | 'Failed'>();
   #bound = 0;
   readonly #nodes: number;
@@ -166,7 +166,7 @@ export class Bed {
     sim.schedule(10 * S, heartbeat);
   }
 
-  /** Runs until that many seconds. */
+  /** Runs until the given simulated time. */
   to(seconds: number): this {
     this.#stopped = false;
     this.sim.scheduleAt(
@@ -179,7 +179,7 @@ export class Bed {
     return this;
   }
 
-  /** At once, past every client. */
+  /** Creates an object immediately, bypassing clients and the network. */
   apply(object: KubeObject): void {
     const result = this.endpoint.now({ verb: 'create', resource: object.resource, object });
     if (result.code >= 300) throw new Error(`${object.meta.path}: ${result.reason}`);
@@ -215,7 +215,7 @@ export class Bed {
     return this.pods.filter((p) => p.status.ready && Number.isNaN(p.meta.deletedNs));
   }
 
-  /** Calls that write, leases apart, as 'verb resource/subresource'. */
+  /** Returns all write calls except those for Leases, as 'verb resource/subresource'. */
   writes(): string[] {
     const reads = new Set(['get', 'list', 'watch']);
     return this.endpoint.calls
@@ -255,7 +255,7 @@ export class Bed {
     this.sim.schedule(Math.round(waits * S), this.#kubeletType, this.#pods.length - 1);
   }
 
-  /** The next step of a pod: bound, running, ended, or gone. */
+  /** Advances a pod by one step: bind, run, finish or remove. */
   #kubelet(path: string): void {
     const pod = this.get<Pod>('pods', path);
     if (pod === undefined) return;
@@ -294,7 +294,7 @@ function networkOf(ctx: ModelContext): Network {
   return new Network(ctx, { ...options, bandwidthBytesPerSecond: 1e9 }, hosts);
 }
 
-/** A pod of a DaemonSet says where it belongs. */
+/** Returns the node that a DaemonSet pod's node affinity names. */
 function bindTo(pod: Pod): string | undefined {
   return pod.spec.affinity?.nodeRequired?.[0]?.matchFields[0]?.values[0];
 }

@@ -35,7 +35,7 @@ test('A deployment becomes a ReplicaSet, pods and endpoints.', () => {
   assert.equal(bed.count('create pods'), 5);
 });
 
-test('A slice says when the first pod that it shows anew became ready.', () => {
+test('the EndpointSlice trigger time is when the earliest new pod became ready', () => {
   const bed = new Bed();
   bed.to(1);
   bed.apply(service(bed.uids, 'web', { app: 'web' }));
@@ -44,14 +44,14 @@ test('A slice says when the first pod that it shows anew became ready.', () => {
   const triggers = bed.endpoint.calls
     .filter((c) => c.resource === 'endpointslices' && (c.verb === 'create' || c.verb === 'update'))
     .map((c) => (c.object as EndpointSlice).triggerNs);
-  // First the service itself (created at 0); then readiness, as pod after pod gets there.
+  // The first trigger is the Service's creation at 0. Later triggers are pod ready times.
   const ready = bed.readyPods.map((p) => p.status.readySinceNs).sort((x, y) => x - y);
   assert.equal(triggers[0], 0);
   assert.equal(triggers[1], ready[0]);
   assert.ok(triggers.slice(1).every((t) => t !== undefined && ready.includes(t)));
 });
 
-test('A change of the template rolls over within its bounds, and keeps the old ReplicaSet.', () => {
+test('a rollout respects maxSurge and maxUnavailable and keeps the old ReplicaSet', () => {
   const bed = new Bed();
   bed.to(1);
   bed.apply(deployment(bed.uids, 'web', 8));
@@ -73,12 +73,12 @@ test('A change of the template rolls over within its bounds, and keeps the old R
   assert.deepEqual(sizes(bed), [0, 8]);
   assert.equal(bed.readyPods.length, 8);
   assert.ok(bed.readyPods.every((p) => p.meta.labels['pod-template-hash'] === 'h2'));
-  // 25 % of 8, both ways.
+  // maxSurge and maxUnavailable are each 25 % of 8.
   assert.equal(most, 10);
   assert.equal(fewest, 6);
 });
 
-test('Recreate takes all old pods away before it makes new ones.', () => {
+test('Recreate deletes all old pods before it creates new ones', () => {
   const bed = new Bed();
   bed.to(1);
   bed.apply(deployment(bed.uids, 'web', 4, { strategy: 'Recreate' }));
@@ -97,8 +97,8 @@ test('Recreate takes all old pods away before it makes new ones.', () => {
   assert.equal(bed.readyPods.length, 4);
 });
 
-// The last progress is the end of the old pods' ReplicaSet at 20 s; then 600 s and one more.
-test('Recreate beside a pod that has failed goes on at its progress deadline.', () => {
+// The last progress is the old ReplicaSet's scale-down at 20 s. The next sync is 601 s later.
+test('a Recreate rollout with a Failed pod resumes at the progress deadline', () => {
   const bed = new Bed({ version: '1.34' });
   bed.to(1).apply(deployment(bed.uids, 'web', 2, { strategy: 'Recreate' }));
   const [failed] = bed.to(10).pods;
@@ -132,21 +132,20 @@ test('A deployment is scaled up and down without a new ReplicaSet.', () => {
   assert.deepEqual(sizes(bed), [2]);
 });
 
-// 20 a second and 30 at once: 600 pods and their few other calls take (600 - 30) / 20 = 28.5 s, and
-// no sync asks for more than 500.
-test("The rate of creates is the client's, and a sync makes at most 500.", () => {
+// At 20 QPS with a burst of 30, 600 creates take (600 - 30) / 20 = 28.5 s.
+test('the client rate limit bounds the pod creation rate', () => {
   const bed = new Bed({ nodes: 10 });
   bed.to(1);
   bed.apply(replicaSet(bed.uids, 'web', 600));
   bed.to(11);
   const made = bed.pods.length;
-  // Creates only, and events aggregated to one in ten similar ones by the same client.
+  // 10 s allow at most 30 + 200 calls, and not all of them create pods.
   assert.ok(made > 150 && made <= 230, `${made} in ten seconds`);
   bed.to(60);
   assert.equal(bed.pods.length, 600);
 });
 
-test('A refused create ends the slow start, and the key comes back.', () => {
+test('a rejected create ends the slow start and requeues the ReplicaSet', () => {
   const bed = new Bed();
   bed.to(1);
   let refusals = 0;
@@ -162,7 +161,7 @@ test('A refused create ends the slow start, and the key comes back.', () => {
   bed.apply(replicaSet(bed.uids, 'web', 50));
   bed.to(2.9);
   assert.equal(bed.pods.length, 0);
-  // 5 ms, 10 ms, ... up to 1.28 s: some ten tries of one pod each, not of fifty.
+  // Backoff from 5 ms to 1.28 s gives about ten syncs. Each tries one pod, not fifty.
   assert.ok(refusals >= 5 && refusals <= 12, `${refusals} refusals`);
   bed.to(30);
   assert.equal(bed.readyPods.length, 50);
@@ -172,7 +171,7 @@ test('A stale cache stalls the controller, and does not make it create twice.', 
   const bed = new Bed({ kubelets: false });
   bed.to(1);
   bed.apply(replicaSet(bed.uids, 'web', 5));
-  // The watch of pods says nothing for a while: its events are held by a dead connection.
+  // Stop delivering pod events, as a dead connection would.
   const { watches } = bed.endpoint;
   for (const watch of [...watches])
     if (watch.call.resource === 'pods') bed.endpoint.store.unwatch(watch);
@@ -181,7 +180,7 @@ test('A stale cache stalls the controller, and does not make it create twice.', 
   assert.equal(bed.count('create pods'), 5);
 });
 
-test('Deleting a deployment takes its ReplicaSet and pods along, by a GET and a DELETE each.', () => {
+test('a cascading delete sends a GET and a DELETE for each pod', () => {
   const bed = new Bed();
   bed.to(1);
   bed.apply(service(bed.uids, 'web', { app: 'web' }));
@@ -218,7 +217,7 @@ test('Foreground deletion waits for the pods; orphaning leaves them.', () => {
   assert.ok(bed.pods.every((p) => p.meta.labels.app === 'orphan' && p.meta.owners.length === 0));
 });
 
-test('A standby takes over and goes on where the leader stopped.', () => {
+test('a standby takes over when the leader stops', () => {
   const bed = new Bed({ replicas: 2 });
   bed.to(5);
   bed.managers[0].process.stop();
@@ -230,12 +229,12 @@ test('A standby takes over and goes on where the leader stopped.', () => {
   assert.equal(lists().length, 0);
   bed.to(40);
   assert.equal(bed.managers[1].isLeader, true);
-  // It had no caches while it stood by.
+  // A standby runs no informers, so it lists when it becomes leader.
   assert.equal(lists().length, 1);
   assert.equal(bed.readyPods.length, 4);
 });
 
-test('A controller manager that was killed forgets nothing that matters.', () => {
+test('a crash during a scale-up still results in the right number of pods', () => {
   const bed = new Bed();
   bed.to(1);
   bed.apply(deployment(bed.uids, 'web', 40));
@@ -246,7 +245,7 @@ test('A controller manager that was killed forgets nothing that matters.', () =>
   assert.equal(bed.pods.length, 40);
 });
 
-test('Owners in a circle are left alone while they live, and go when their own owner does.', () => {
+test('objects in an ownership cycle are kept until one of them is deleted', () => {
   const bed = new Bed();
   bed.to(1);
   const top = replicaSet(bed.uids, 'top', 0);
@@ -260,7 +259,7 @@ test('Owners in a circle are left alone while they live, and go when their own o
   assert.equal(bed.all('replicasets').length, 3);
   bed.delete('replicasets', 'default/top');
   bed.to(120);
-  // Each still has a living owner: the other one.
+  // a and b still own each other.
   assert.deepEqual(
     bed.all('replicasets').map((s) => s.meta.name),
     ['a', 'b'],
@@ -290,14 +289,14 @@ test('History is kept to its limit, and a paused deployment rolls nothing out.',
   assert.deepEqual(hashes(), ['v1', 'v2', 'v3']);
   retemplate(bed, 'v4', { paused: true });
   bed.to(200);
-  // Without a ReplicaSet of the new template all three are old ones: the history is tidied.
+  // The new template has no ReplicaSet yet, so all three count as old and one is pruned.
   assert.deepEqual(hashes(), ['v2', 'v3']);
   retemplate(bed, 'v4', { paused: false });
   bed.to(230);
   assert.deepEqual(hashes(), ['v2', 'v3', 'v4']);
 });
 
-test('An old template that comes back is the old ReplicaSet, with the next revision.', () => {
+test('a rollback reuses the old ReplicaSet with a new revision', () => {
   const bed = new Bed();
   bed.to(1);
   bed.apply(deployment(bed.uids, 'web', 2));
@@ -346,7 +345,7 @@ test('A batch period merges the updates of a slice.', () => {
   assert.ok(writes(0) > 2 * merged);
 });
 
-test('A ReplicaSet in a terminating namespace asks once for every pod that it lacks.', () => {
+test('a ReplicaSet in a terminating namespace does not retry rejected creates', () => {
   const bed = new Bed();
   bed.endpoint.intercept = ({ call }) =>
     call.verb === 'create' && call.resource === 'pods' ? status(403, 'NamespaceTerminating') : null;
@@ -354,8 +353,8 @@ test('A ReplicaSet in a terminating namespace asks once for every pod that it la
   assert.equal(bed.to(60).count('create pods'), 20);
 });
 
-// The owner is heard of from its dependent first, and so waits in both queues.
-test('A garbage collector that takes over finishes what was deleted with orphaning.', () => {
+// The collector sees the dependent first, so the owner enters both the delete and orphan queues.
+test('a new garbage collector completes a pending orphan deletion', () => {
   const preload = (uids: Uids) => {
     const owner = { ...deployment(uids, 'web', 0), bytes: 1e6 };
     const going = withMeta(owner, { deletedNs: 0, finalizers: ['orphan'] });
@@ -366,8 +365,8 @@ test('A garbage collector that takes over finishes what was deleted with orphani
   assert.deepEqual(bed.get('replicasets', 'default/web-1')?.meta.owners, []);
 });
 
-// As kube-controller-manager 1.34.3 did, step by step.
-test('A pod that ends costs its slice a write as it is deleted, stops serving, and has ended.', () => {
+// Matches the writes of a real kube-controller-manager 1.34.3.
+test('updates the EndpointSlice when a pod is deleted, turns unready and finishes', () => {
   const preload = (uids: Uids) => [service(uids, 'web', { app: 'web' })];
   const bed = new Bed({ preload });
   bed.to(1).apply(deployment(bed.uids, 'web', 1));
@@ -387,8 +386,8 @@ test('A pod that ends costs its slice a write as it is deleted, stops serving, a
   assert.deepEqual(writes, [1, 1, 1, 0]);
 });
 
-// Three pods of dead nodes are deleted, and go a second apart.
-test('From 1.35 a terminating pod that goes is a status write of its set and its deployment.', () => {
+// Three pods on dead nodes are deleted, then force-deleted one second apart.
+test('from 1.35, removing a terminating pod updates ReplicaSet and Deployment status', () => {
   const writes = (version: string) => {
     const bed = new Bed({ version });
     bed.to(1).apply(deployment(bed.uids, 'web', 3));
@@ -413,7 +412,7 @@ const slicesFailed = (bed: Bed) =>
     return event?.reason === 'FailedToUpdateEndpointSlices';
   }).length;
 
-test('A pod whose node is gone leaves its slice with the next sync, which fails.', () => {
+test('a sync drops the endpoint of a pod on a deleted node and reports a failure', () => {
   const preload = (uids: Uids) => [service(uids, 'web', { app: 'web' })];
   const bed = new Bed({ preload });
   bed.to(1).apply(deployment(bed.uids, 'web', 3));

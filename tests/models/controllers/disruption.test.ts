@@ -49,7 +49,7 @@ function budgetOf(disruptedPods: Readonly<Record<string, number>>): PodDisruptio
 const pods = [podOf('a'), podOf('b'), podOf('c')];
 const nobody = () => null;
 
-test('a pod that was let go and is still there unmarked does not count for two minutes', () => {
+test('a pod in disruptedPods counts as unhealthy for two minutes', () => {
   const budget = budgetOf({ a: 10 * NS_PER_S });
   const soon = budgetStatus(budget, pods, nobody, 11 * NS_PER_S);
   assert.deepEqual([soon.currentHealthy, soon.disruptionsAllowed], [2, 0]);
@@ -59,7 +59,7 @@ test('a pod that was let go and is still there unmarked does not count for two m
   assert.deepEqual(late.disruptedPods, {});
 });
 
-test('a pod whose deletion is seen is forgotten, so that one of its name counts', () => {
+test('removes a pod from disruptedPods once its deletion is observed', () => {
   const budget = budgetOf({ a: 10 * NS_PER_S });
   const going = [podOf('a', 10 * NS_PER_S), ...pods.slice(1)];
   const status = budgetStatus(budget, going, nobody, 11 * NS_PER_S);

@@ -12,7 +12,7 @@ const ready = (bed: Bed, name: string) => bed.get<Node>('nodes', name)?.status.c
 const tainted = (bed: Bed) =>
   bed.all<Node>('nodes').filter((n) => n.spec.taints.some((t) => t.effect === 'NoExecute')).length;
 
-/** First second in which `holds`. */
+/** Returns the first time in seconds at which `holds` is true, in 0.5 s steps. */
 function when(bed: Bed, from: number, to: number, holds: () => boolean): number {
   for (let at = from; at < to; at += 0.5) {
     bed.to(at);
@@ -21,7 +21,7 @@ function when(bed: Bed, from: number, to: number, holds: () => boolean): number 
   return Number.POSITIVE_INFINITY;
 }
 
-// The last lease is seen by the next pass (at most 5 s later); 50 s after that pass, the next one.
+// The monitor sees the last renewal within 5 s and acts in its first pass after 50 s more.
 test('A dead node is Unknown 50 to 60 s after its last heartbeat, its pods are not ready, and it is tainted.', () => {
   const bed = new Bed({ nodes: 5 });
   bed.to(1);
@@ -41,7 +41,7 @@ test('A dead node is Unknown 50 to 60 s after its last heartbeat, its pods are n
   assert.equal(bed.count('update pods/status'), 2);
 });
 
-test('Its pods are deleted 300 s after the taint, and replaced; those of others stay.', () => {
+test('pods on a dead node are deleted 300 s after the taint and replaced', () => {
   const bed = new Bed({ nodes: 5 });
   bed.to(1);
   bed.apply(deployment(bed.uids, 'web', 10));
@@ -53,14 +53,14 @@ test('Its pods are deleted 300 s after the taint, and replaced; those of others 
   );
   assert.ok(deleted >= at + 299 && deleted <= at + 301.5, `${deleted - at}`);
   bed.to(deleted + 10);
-  // A dead kubelet cannot finish the deletion: two hang there, two new ones run elsewhere (one of
-  // which our blind scheduler may have put on the dead node).
+  // Two pods stay Terminating, because the kubelet is dead, and two replace them. The fake
+  // scheduler may bind a replacement to the dead node.
   const hanging = bed.pods.filter((p: Pod) => !Number.isNaN(p.meta.deletedNs));
   assert.equal(hanging.length, 2);
   assert.equal(bed.pods.length, 12);
 });
 
-test('A node that comes back in time loses its taints, and nobody is evicted.', () => {
+test('a node that recovers in time is untainted and keeps its pods', () => {
   const bed = new Bed({ nodes: 5 });
   bed.to(1);
   bed.apply(deployment(bed.uids, 'web', 10));
@@ -75,8 +75,8 @@ test('A node that comes back in time loses its taints, and nobody is evicted.', 
   assert.equal(bed.count('delete pods'), 0);
 });
 
-// Of 20 nodes 5 die: 25 % of the zone, so it is normal: one taint in 10 s.
-test('Nodes of a normal zone are tainted one in ten seconds.', () => {
+// 5 of 20 nodes fail. At 25 %, the zone state stays Normal.
+test('taints one node every 10 s in a healthy zone', () => {
   const bed = new Bed({ nodes: 20 });
   bed.to(20.5);
   for (let i = 0; i < 5; i++) bed.dead.add(`n${i}`);
@@ -87,7 +87,7 @@ test('Nodes of a normal zone are tainted one in ten seconds.', () => {
   assert.equal(tainted(bed), 5);
 });
 
-// 60 % of a zone of 20 (not more than 50): the rate is 0 once the pass has seen them all.
+// 12 of the zone's 20 nodes fail. Zones of up to 50 nodes then have an eviction rate of 0.
 test('A small zone in partial disruption is not tainted.', () => {
   const bed = new Bed({ nodes: 40, zones: 2 });
   bed.to(20.5);
@@ -100,9 +100,9 @@ test('A small zone in partial disruption is not tainted.', () => {
   assert.ok(tainted(bed) <= 1, `${tainted(bed)} tainted`);
 });
 
-// Few enough nodes that the first pass is not slowed down by its client's rate: else a node or two
-// are tainted before the pass is through and sees the whole picture.
-test('When all nodes are gone nothing is evicted, and all is well when they return.', () => {
+// Few nodes, so that the client rate limit does not slow the monitor pass. Otherwise it would taint
+// a node or two before it sees that all are down.
+test('evicts nothing when all nodes are down, and recovers when they return', () => {
   const bed = new Bed({ nodes: 4 });
   bed.to(1);
   bed.apply(deployment(bed.uids, 'web', 4));
@@ -117,15 +117,15 @@ test('When all nodes are gone nothing is evicted, and all is well when they retu
   assert.ok(bed.all<Node>('nodes').every((n) => n.spec.taints.length === 0));
 });
 
-test('A new leader begins its observation anew.', () => {
+test('a new leader restarts the node monitor grace period', () => {
   const bed = new Bed({ nodes: 5 });
   bed.to(20.5);
   bed.dead.add('n1');
   bed.to(60);
   bed.managers[0].process.crash();
   const at = when(bed, 61, 200, () => ready(bed, 'n1') === 'Unknown');
-  // Leading again once the lease of its former life is over, some 17 s later; then 50 s from its
-  // own first look, and not from the node's last heartbeat at 20 s.
+  // The restarted process leads after about 17 s, when the old Lease expires. The 50 s grace period
+  // starts then, not at the last heartbeat at 20 s.
   assert.ok(at >= 125 && at <= 140, `${at}`);
 });
 
@@ -136,13 +136,13 @@ test('A large zone in partial disruption is tainted at the secondary rate.', () 
   bed.to(100);
   const before = tainted(bed);
   bed.to(100 + 300);
-  // 0.01 a second: three in 300 s.
+  // 0.01 nodes per second give three taints in 300 s.
   assert.ok(Math.abs(tainted(bed) - before - 3) <= 1, `${tainted(bed) - before}`);
   assert.ok(bed.sim.nowNs >= 400 * S);
 });
 
-// Ten pods on the dead node. Where GETs of pods hang, all ten have asked.
-test('Every evicted pod costs a GET, a PATCH and a DELETE, and none waits for another.', () => {
+// The dead node has ten pods. Ten hung GETs show that the evictions run in parallel.
+test('taint evictions run in parallel, each with a GET, a PATCH and a DELETE', () => {
   const calls = (hangs: boolean) => {
     const bed = new Bed({ nodes: 2 });
     bed.to(1).apply(deployment(bed.uids, 'web', 20));
@@ -156,7 +156,7 @@ test('Every evicted pod costs a GET, a PATCH and a DELETE, and none waits for an
   assert.deepEqual(calls(true), [10, 0, 0]);
 });
 
-test('A NoSchedule taint that could not be changed waits for the next update of its node.', () => {
+test('a failed NoSchedule taint update is retried only on the next node update', () => {
   const bed = new Bed().to(1);
   const cordon = (n: Node) => ({
     ...n,
@@ -173,7 +173,7 @@ test('A NoSchedule taint that could not be changed waits for the next update of 
   assert.deepEqual([bed.to(101).count('patch nodes'), taints()], [1, 1]);
 });
 
-test('A new leader records an event for every node, and one for each that goes.', () => {
+test('a new leader records RegisteredNode and RemovingNode Events', () => {
   const bed = new Bed({ nodes: 5 }).to(20);
   const events = () =>
     ['RegisteredNode', 'RemovingNode'].map(
@@ -186,8 +186,8 @@ test('A new leader records an event for every node, and one for each that goes.'
   assert.deepEqual(events(), [5, 1]);
 });
 
-// As after the loss of etcd's data: the cache has nodes that the API has not.
-test('A node that cannot be written Unknown is not counted, and a zone of such is empty.', () => {
+// As after etcd data loss, the informer has nodes that the API server does not.
+test('zone metrics exclude nodes whose status update returns 404', () => {
   const gauges = (dead: number) => {
     const bed = new Bed({ nodes: 4 }).to(20.5);
     for (let i = 0; i < dead; i++) bed.dead.add(`n${i}`);

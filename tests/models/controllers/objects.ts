@@ -67,7 +67,7 @@ export interface PodParts {
   readonly spec?: Partial<PodSpec>;
 }
 
-/** A running, ready pod on node n0, unless told. */
+/** Builds a pod that by default is Running and Ready on node n0. */
 export function pod(o: PodParts = {}): Pod {
   const name = o.name ?? `pod-${count++}`;
   const base = metaOf(new Uids(), 0, { name, namespace: 'default' });

@@ -11,7 +11,7 @@ import {
 import type { Bed } from './bed.ts';
 import { template } from './objects.ts';
 
-/** A bed, or what stands for one before it is made. */
+/** The parts of a test bed that builders need, so that they also work before it exists. */
 type Maker = Pick<Bed, 'uids'> & { readonly sim: { readonly nowNs: number } };
 
 export const base = (bed: Maker, name: string) => ({

@@ -11,7 +11,7 @@ import { packSlices } from '../../../models/controllers/slice-packing.ts';
 import type { Endpoint, EndpointSlice } from '../../../spec/objects/index.ts';
 import { pod, slice, uids, withOwner } from './objects.ts';
 
-const test = suite('controllers/packing-graph');
+const test = suite('controllers/EndpointSlice packing and owner graph');
 
 const endpoint = (podUid: number, ready = true): Endpoint => ({
   podUid,
@@ -38,7 +38,7 @@ test('Nothing is written where nothing changed.', () => {
 });
 
 // The slice of 30 has room for one more, and the full one is left alone.
-test('One more endpoint is one update, of the fullest slice that has room.', () => {
+test('adds a new endpoint to the fullest slice that has space', () => {
   const existing = [
     slice(uids(), 'web', range(0, 100)),
     slice(uids(), 'web', range(100, 110)),
@@ -65,7 +65,7 @@ test('A service that lost all its pods keeps one empty slice.', () => {
   assert.deepEqual(packSlices([], new Map(), 100).create, [[]]);
 });
 
-test('Whatever changes, the slices hold exactly what is desired, none too many, and no write is void.', () => {
+test('slices hold exactly the desired endpoints within the limit, with no no-op writes', () => {
   const membership = fc.array(fc.integer({ min: 0, max: 60 }), { maxLength: 60 });
   fc.assert(
     fc.property(membership, membership, fc.integer({ min: 1, max: 7 }), (before, after, max) => {
@@ -104,12 +104,12 @@ function graph() {
   return { g, deleted, orphaned };
 }
 
-test('Dependents of a deleted owner are candidates, in whatever order they came.', () => {
+test('queues the dependents of a deleted owner, even if they were observed first', () => {
   const { g, deleted } = graph();
   const owner = pod({ uid: 1 });
   const child = withOwner(pod({ uid: 2 }), owner);
   g.observe(child, null);
-  // The owner was not known: it is looked up.
+  // The unknown owner is queued, so that the collector checks whether it exists.
   assert.deepEqual(deleted, [1]);
   g.observe(owner, null);
   assert.equal(g.get(1)?.virtual, false);
@@ -118,7 +118,7 @@ test('Dependents of a deleted owner are candidates, in whatever order they came.
   assert.equal(g.isAbsent(1), true);
 });
 
-test('Foreground deletion asks for the dependents, and for the owner again when the last is gone.', () => {
+test('foreground deletion queues the dependents, then requeues the owner', () => {
   const { g, deleted } = graph();
   const owner = pod({ uid: 1 });
   g.observe(owner, null);
@@ -138,7 +138,7 @@ test('Foreground deletion asks for the dependents, and for the owner again when 
   assert.equal(g.blockingDependents(g.get(1)!).length, 0);
 });
 
-test('Owners in a circle end nowhere but in the queue.', () => {
+test('an ownership cycle does not cause an infinite loop', () => {
   const { g, deleted } = graph();
   const a = pod({ uid: 1 });
   const b = withOwner(pod({ uid: 2 }), a);

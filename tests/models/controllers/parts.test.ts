@@ -29,7 +29,7 @@ test('A slow start doubles its batches until nothing is left.', () => {
   );
 });
 
-test('Pods that have done least are deleted first.', () => {
+test('deletes unscheduled, pending, unready and restarted pods first, in that order', () => {
   const unassigned = pod({ uid: 1, nodeName: '', status: { phase: 'Pending', ready: false } });
   const pending = pod({ uid: 2, status: { phase: 'Pending', ready: false } });
   const notReady = pod({ uid: 3, status: { ready: false } });
@@ -40,7 +40,7 @@ test('Pods that have done least are deleted first.', () => {
   assert.deepEqual(order, [1, 2, 3, 4]);
 });
 
-test('Among equals the pod goes that shares its node with most siblings.', () => {
+test('prefers to delete a pod on the node with the most replicas', () => {
   const alone = pod({ uid: 1, nodeName: 'n1' });
   const pair = [pod({ uid: 2, nodeName: 'n2' }), pod({ uid: 3, nodeName: 'n2' })];
   const all = [alone, ...pair];
@@ -48,7 +48,7 @@ test('Among equals the pod goes that shares its node with most siblings.', () =>
 });
 
 // Ages of 2^40 ns (18 minutes) and a little more fall into one power of two; 2^38 ns does not.
-test('Readiness is compared by powers of two of its age, and the younger go first.', () => {
+test('prefers to delete recently ready pods, comparing ages on a log2 scale', () => {
   const nowNs = 3 * 2 ** 40;
   const old = pod({ uid: 1, status: { readySinceNs: nowNs - 2 ** 40 } });
   const older = pod({ uid: 2, status: { readySinceNs: nowNs - 2 ** 40 - 1000 } });
@@ -78,7 +78,7 @@ test('Small zones in partial disruption taint nothing, large ones slowly.', () =
   assert.equal(taintRate('Normal', 10, rates), 0.1);
 });
 
-test('The cluster enters full disruption when its last zone falls, and leaves it with the first back.', () => {
+test('the cluster is in full disruption only while all zones are', () => {
   const full = 'FullDisruption' as const;
   const one = new Map([
     ['a', full],
@@ -94,8 +94,8 @@ test('The cluster enters full disruption when its last zone falls, and leaves it
   assert.equal(disruptionOf(one, one), 'perZone');
 });
 
-// 0.1 a second, burst 1: at 0 s, 10 s and 20 s.
-test('Nodes of a zone are tainted one in ten seconds, and not twice.', () => {
+// A rate of 0.1 per second with a burst of 1.
+test('the taint queue releases one node every 10 s and ignores duplicates', () => {
   const queue = new RateLimitedTimedQueue(0.1, 0);
   for (const name of ['a', 'b', 'a', 'c']) queue.add(name, 0);
   const taken: string[] = [];
@@ -107,7 +107,7 @@ test('Nodes of a zone are tainted one in ten seconds, and not twice.', () => {
   assert.deepEqual(taken, ['a@0', 'b@10', 'c@20']);
 });
 
-test('At rate 0 no node is tainted, though a token was left; afterwards the bucket is empty.', () => {
+test('rate 0 stops tainting and discards the remaining token', () => {
   const queue = new RateLimitedTimedQueue(0.1, 0);
   queue.setRate(0, 0);
   queue.add('a', 0);
@@ -120,7 +120,7 @@ test('At rate 0 no node is tainted, though a token was left; afterwards the buck
   assert.equal(queue.next(2000 * S), null);
 });
 
-test('Expectations hold a key back until all is seen, or five minutes have passed.', () => {
+test('expectations are satisfied when all events are observed or after five minutes', () => {
   const expectations = new Expectations();
   assert.equal(expectations.satisfied('a', 0), true);
   expectations.expectCreations('a', 2, 0);
@@ -135,12 +135,12 @@ test('Expectations hold a key back until all is seen, or five minutes have passe
   assert.equal(expectations.satisfied('a', 300 * S + 1), true);
 });
 
-test('A node is Unknown when its lease has not moved for the grace period of our own clock.', () => {
+test('a node is Unknown when the controller sees no Lease change for the grace period', () => {
   const u = uids();
   const health = newHealth();
   const grace = { monitorNs: 50 * S, startupNs: 60 * S };
   const n = node(u, 'n0');
-  // The lease's own time is of another century: only that it moves counts.
+  // The renew times are arbitrary. Only a change of the value matters.
   const at = (renew: number, s: number) => lookAt(health, n, renew, s * S, grace).current;
   assert.equal(at(-5, 100), 'True');
   assert.equal(at(-4, 110), 'True');
@@ -166,7 +166,7 @@ test('A node that never reported has the start-up grace from its creation.', () 
   assert.notEqual(lookAt(health, silent, -Infinity, 61 * S, grace).conditions, null);
 });
 
-test('Taints follow conditions, and those of others stay.', () => {
+test('derives taints from node conditions and keeps unrelated taints', () => {
   const n = node(uids(), 'n0');
   assert.equal(scheduleTaintChange(n), null);
   const other = { key: 'dedicated', value: 'gpu', effect: 'NoSchedule' as const, addedNs: 0 };
@@ -181,7 +181,7 @@ test('Taints follow conditions, and those of others stay.', () => {
   });
 });
 
-test('The shortest toleration counts; a taint without one counts at once.', () => {
+test('eviction uses the shortest toleration, and is immediate without one', () => {
   const taint = (key: string) => ({ key, value: '', effect: 'NoExecute' as const, addedNs: 0 });
   const unreachable = taint('node.kubernetes.io/unreachable');
   assert.equal(toleratedFor(pod(), [unreachable]), 300 * S);

@@ -62,7 +62,7 @@ test('A new namespace gets its ServiceAccount and the root certificate; a delete
   assert.equal(bed.all('serviceaccounts').length, 0);
 });
 
-test('A namespace with something that does not end stays Terminating.', () => {
+test('a namespace with a stuck finalizer on a pod stays Terminating', () => {
   const bed = new Bed();
   bed.to(1);
   bed.apply(namespace(bed, 'team'));
@@ -74,7 +74,7 @@ test('A namespace with something that does not end stays Terminating.', () => {
   assert.equal(bed.get<Namespace>('namespaces', 'team')?.phase, 'Terminating');
 });
 
-test('Without metrics-server a namespace is emptied, and stays; a target keeps its size.', () => {
+test('a metrics-server outage blocks namespace removal and HPA scaling', () => {
   const bed = new Bed();
   let isDown = true;
   bed.endpoint.intercept = ({ call }) =>
@@ -96,8 +96,8 @@ test('Without metrics-server a namespace is emptied, and stays; a target keeps i
   assert.ok(bed.pods.length > 4);
 });
 
-// 30 % of 10 is 3; after two evictions that are not replaced yet, one is left.
-test('A budget allows what its replicas can spare, and evictions beyond it are refused.', () => {
+// 30 % of 10 replicas allows 3 disruptions.
+test('a PDB rejects evictions beyond maxUnavailable', () => {
   const bed = new Bed();
   bed.to(1);
   bed.apply(deployment(bed.uids, 'web', 10));
@@ -122,7 +122,7 @@ test('A budget allows what its replicas can spare, and evictions beyond it are r
   assert.equal(allowed(), 3);
 });
 
-test('A quota is counted anew when pods are deleted.', () => {
+test('recalculates quota usage when pods are deleted', () => {
   const bed = new Bed();
   bed.to(1);
   bed.apply(replicaSet(bed.uids, 'web', 4));
@@ -182,9 +182,9 @@ function scaler(bed: Bed): HorizontalPodAutoscaler {
   };
 }
 
-// 90 % used of 50 % wanted: 4 x 1.8 = 7.2, so 8; as usage does not fall with more pods, 15 and on.
-// Metrics are of whole windows of 15 s: new pods count as idle until one is over.
-test('An autoscaler multiplies by the ratio of use to target, once it has seen the new pods.', () => {
+// 90 % usage at a 50 % target: 4 x 1.8 rounds up to 8, then to 15, as usage per pod is constant.
+// New pods count as idle until they have a full 15 s metrics window.
+test('the HPA scales by usage / target once new pods have metrics', () => {
   const bed = new Bed();
   bed.to(1);
   const spec = template({ app: 'web' }, 'h1', usesCpu(90));
@@ -201,7 +201,7 @@ test('An autoscaler multiplies by the ratio of use to target, once it has seen t
   assert.equal(bed.readyPods.length, 15);
 });
 
-test('An autoscaler shrinks only after five minutes of lower recommendations.', () => {
+test('the HPA scales down only after five minutes of lower recommendations', () => {
   const bed = new Bed();
   bed.to(1);
   const spec = template({ app: 'web' }, 'h1', usesCpu(10));
@@ -214,9 +214,9 @@ test('An autoscaler shrinks only after five minutes of lower recommendations.', 
   assert.equal(bed.readyPods.length, 2);
 });
 
-// Three pods use 10m; the three of the lost node count with their 100m: 55 % of 50 % is tolerated.
-// With their metrics it would be 10 %, and 2 pods after 5 min.
-test('An autoscaler has no metrics of a lost node, also of pods that have had a restart.', () => {
+// Three pods use 10m. The three on the dead node count as 100m, and 55 % is within tolerance of the
+// 50 % target. With their metrics, usage would be 10 %, giving 2 pods after 5 min.
+test('the HPA has no metrics for pods on a dead node, even restarted pods', () => {
   const bed = new Bed({ nodes: 2, scenario: { disabledControllers: ['taint-eviction'] } });
   bed.to(1);
   const spec = template({ app: 'web' }, 'h1', usesCpu(10));
@@ -231,7 +231,7 @@ test('An autoscaler has no metrics of a lost node, also of pods that have had a 
   assert.deepEqual([bed.pods.length, bed.readyPods.length], [6, 3]);
 });
 
-test('Within the tolerance nothing is scaled; pods that just started count as idle when growing.', () => {
+test('the HPA applies its tolerance and counts starting pods as idle on scale-up', () => {
   const target = { utilization: 0.5, tolerance: 0.1 };
   const ready = (milli: number) =>
     pod({ spec: usesCpu(milli), status: { startNs: 0, readySinceNs: 0 } });
@@ -246,7 +246,7 @@ test('Within the tolerance nothing is scaled; pods that just started count as id
   });
   // 160 of 300 requested is 1.07 of the target: within the tolerance.
   assert.equal(of([ready(80), ready(80), starting]), 3);
-  // Ready for less than a window of metrics: as if it did nothing yet.
+  // A pod without a full metrics window since it became ready counts as idle.
   const fresh = pod({ spec: usesCpu(80), status: { startNs: 980 * S, readySinceNs: 980 * S } });
   assert.equal(of([ready(80), ready(80), fresh]), 3);
 });
@@ -266,7 +266,7 @@ test('Pods of a node that is gone are collected after the quarantine.', () => {
   assert.ok(bed.count('patch pods/status') >= 2);
 });
 
-test('Terminated pods above the threshold go, the oldest first.', () => {
+test('deletes the oldest terminated pods above the GC threshold', () => {
   const bed = new Bed({ scenario: { terminatedPodGcThreshold: 3 }, kubelets: false });
   bed.to(1);
   for (let i = 0; i < 5; i++) {
@@ -283,7 +283,7 @@ test('Terminated pods above the threshold go, the oldest first.', () => {
   );
 });
 
-test('New nodes get ranges of their own, and the annotation of their time to live.', () => {
+test('new nodes get a unique pod CIDR and the TTL annotation', () => {
   const bed = new Bed({ nodes: 2 });
   bed.to(1);
   for (let i = 10; i < 40; i++) {
@@ -296,7 +296,7 @@ test('New nodes get ranges of their own, and the annotation of their time to liv
   const ranges = nodes.map((n) => n.spec.podCIDR);
   assert.equal(new Set(ranges).size, 30);
   assert.ok(nodes.every((n) => n.ttlS === 0));
-  // A patch of each kind, and a few more where a cache was behind.
+  // Two patches per node (CIDR and TTL), plus a few caused by stale caches.
   const patches = bed.count('patch nodes');
   assert.ok(patches >= 60 && patches <= 75, `${patches}`);
   assert.equal(rangeNumber(rangeName(777)), 777);
@@ -304,12 +304,12 @@ test('New nodes get ranges of their own, and the annotation of their time to liv
 
 const PROVISION_NS = 3 * S;
 
-test('A claim is provisioned and bound at once, or when a node was chosen for it.', () => {
+test('binds a PVC immediately, or after node selection with WaitForFirstConsumer', () => {
   const provisioner = { latencyNs: () => PROVISION_NS };
   const phase = (bed: Bed) =>
     bed.get<PersistentVolumeClaim>('persistentvolumeclaims', 'default/data')?.phase;
   const at = new Bed({ hooks: { provisioner } });
-  // A claim whose class the controller has not heard of is looked at again after 15 s only.
+  // Create the StorageClass first. A PVC with an unknown class is retried only after 15 s.
   at.to(0.9);
   at.apply(storage(at, 'Immediate', 'csi.example.com'));
   at.to(1);
@@ -349,7 +349,7 @@ test('A volume without a claim is released and deleted.', () => {
   assert.equal(bed.all('persistentvolumes').length, 0);
 });
 
-test('Endpoints, where they are on, follow the slices in one object.', () => {
+test('writes one Endpoints object per Service unless the controller is disabled', () => {
   const bed = new Bed();
   bed.to(1);
   bed.apply(service(bed.uids, 'web', { app: 'web' }));

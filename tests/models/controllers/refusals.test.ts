@@ -12,16 +12,16 @@ import { Bed } from './bed.ts';
 import { deployment, replicaSet, service } from './objects.ts';
 import { budget, statefulSet } from './owners.ts';
 
-const test = suite('controllers/refusals');
+const test = suite('controllers/rejected writes');
 
-/** Verbs of the calls for a resource, of a get with its consistency. */
+/** Returns the verbs of non-watch calls for a resource. Cached reads get the suffix 'any'. */
 function verbs({ endpoint }: Bed, resource: string): string[] {
   return endpoint.calls
     .filter((call) => call.resource === resource && call.verb !== 'watch')
     .map(({ verb, consistency }) => (consistency === 'any' ? `${verb} any` : verb));
 }
 
-/** Returns the times at which calls were refused, ms. */
+/** Rejects the chosen calls and collects their times in ms. */
 function refuse(bed: Bed, code: 409 | 500, chosen: (call: ApiCall) => boolean): number[] {
   const timesMs: number[] = [];
   bed.endpoint.intercept = ({ call }) => {
@@ -41,7 +41,7 @@ function cordon(bed: Bed, unschedulable: boolean): void {
 }
 
 // Between two PATCHes are a sleep of 100 to 200 ms and a GET of some 1 ms.
-test('A taint that meets conflicts is tried five times, each with the version just read.', () => {
+test('tries a conflicting taint patch five times and rereads the node each time', () => {
   const bed = new Bed().to(1);
   const from = verbs(bed, 'nodes').length;
   const timesMs = refuse(
@@ -62,7 +62,7 @@ test('A taint that meets conflicts is tried five times, each with the version ju
   assert.equal(last?.resourceVersion, bed.get('nodes', 'n0')?.resourceVersion);
 });
 
-test('A taint that is gone when the node is read is not patched away.', () => {
+test('skips the patch if the taint is already removed', () => {
   const bed = new Bed().to(1);
   cordon(bed, true);
   const from = verbs(bed.to(2), 'nodes').length;
@@ -79,8 +79,8 @@ test('A taint that is gone when the node is read is not patched away.', () => {
   assert.deepEqual(verbs(bed.to(4), 'nodes').slice(from), ['get any']);
 });
 
-// Four sleeps of 10 to 11 ms; then the key comes back after 5 ms.
-test('A StatefulSet tries its status five times on conflicts, and reads nothing for it.', () => {
+// Four sleeps of 10 to 11 ms, then a requeue after 5 ms.
+test('tries a conflicting StatefulSet status update five times without a GET', () => {
   const bed = new Bed().to(1);
   const timesMs = refuse(bed, 409, ({ resource }) => resource === 'statefulsets');
   bed.apply(statefulSet(bed, { replicas: 0 }));
@@ -89,7 +89,7 @@ test('A StatefulSet tries its status five times on conflicts, and reads nothing 
   assert.deepEqual(slept, [true, true, true, true, false]);
 });
 
-test('A StatefulSet whose pods are refused writes its status all the same.', () => {
+test('updates StatefulSet status even if pod creation fails', () => {
   const bed = new Bed().to(1);
   refuse(bed, 500, ({ resource }) => resource === 'pods');
   bed.apply(statefulSet(bed));
@@ -97,7 +97,7 @@ test('A StatefulSet whose pods are refused writes its status all the same.', () 
 });
 
 // Three pods, of which one must stay.
-test('A budget whose status is refused allows nothing, unless that was for a conflict.', () => {
+test('a failed PDB status update sets disruptionsAllowed to 0, except on a conflict', () => {
   const allowed = (code: 409 | 500) => {
     const bed = new Bed().to(1);
     bed.apply(replicaSet(bed.uids, 'web', 3));
@@ -112,7 +112,7 @@ test('A budget whose status is refused allows nothing, unless that was for a con
   assert.deepEqual(allowed(500), [2, 0, 2]);
 });
 
-test('Refused writes of ReplicaSets, Endpoints, slices and pods of a StatefulSet are events.', () => {
+test('records Events for failed ReplicaSet, Endpoints, EndpointSlice and pod writes', () => {
   const bed = new Bed().to(1);
   const refused = ['replicasets', 'endpoints', 'endpointslices', 'pods'];
   refuse(bed, 500, ({ resource }) => refused.includes(resource));

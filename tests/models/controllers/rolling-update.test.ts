@@ -21,8 +21,8 @@ const of = (replicas: number, maxSurge: IntOrFraction, maxUnavailable: IntOrFrac
 const set = (replicas: number, availableReplicas = replicas) =>
   replicaSet(uids(), 'set', replicas, { replicas, availableReplicas });
 
-// 25 % of 10 = 2.5: the surge is rounded up, what may be missing down.
-test('A fraction is rounded up for the surge and down for the unavailable.', () => {
+// 25 % of 10 = 2.5.
+test('rounds maxSurge up and maxUnavailable down', () => {
   assert.deepEqual(fenceposts(of(10, fraction(0.25), fraction(0.25))), {
     maxSurge: 3,
     maxUnavailable: 2,
@@ -31,7 +31,7 @@ test('A fraction is rounded up for the surge and down for the unavailable.', () 
   assert.equal(fenceposts(of(100, fraction(0.07), fraction(0.07))).maxSurge, 7);
 });
 
-test('Where both are rounded to nothing, one pod may be missing.', () => {
+test('maxUnavailable becomes 1 if both limits round to 0', () => {
   assert.deepEqual(fenceposts(of(1, number(0), fraction(0.25))), {
     maxSurge: 0,
     maxUnavailable: 1,
@@ -39,39 +39,39 @@ test('Where both are rounded to nothing, one pod may be missing.', () => {
 });
 
 // 10 + surge 3 = 13, of which the old set has 10.
-test('The new set starts with the surge that is left, or with all where there is no old one.', () => {
+test('a new ReplicaSet starts at the remaining surge, or at full size if it is the first', () => {
   const spec = of(10, fraction(0.25), fraction(0.25));
   assert.equal(newSetReplicas(spec, [], 0), 10);
   assert.equal(newSetReplicas(spec, [set(10)], 0), 3);
   assert.equal(newSetReplicas(spec, [set(13)], 0), 0);
 });
 
-// Ten old ones all available, none new: 10 - 8 = 2 may go. Of four unavailable ones, as many as
-// the budget of 10 - 8 = 2 allows, though none of them serves.
-test('Old replicas go as far as availability allows, unhealthy ones first.', () => {
+// 8 of 10 pods must stay available, so 2 old pods can be removed. The same limit applies when four
+// old pods are unavailable.
+test('scales down old replicas within maxUnavailable, unhealthy ones first', () => {
   const spec = of(10, fraction(0.25), fraction(0.25));
   assert.deepEqual(scaleDownOld(spec, [set(10)], set(0)), [{ index: 0, replicas: 8 }]);
   assert.deepEqual(scaleDownOld(spec, [set(6), set(4, 0)], set(0)), [{ index: 1, replicas: 2 }]);
-  // Three new ones that are not available yet count against it: 13 - 8 - 3 = 2.
+  // Unavailable new pods do not allow more removals: 13 - 8 - 3 = 2.
   assert.deepEqual(scaleDownOld(spec, [set(10)], set(3, 0)), [{ index: 0, replicas: 8 }]);
   assert.deepEqual(scaleDownOld(spec, [set(8)], set(5, 0)), []);
 });
 
 // deployment_util_test.go: 10 replicas as 5 + 5, scaled to 20 with a surge of 2: 22 - 10 = 12 more,
 // each of the two grows to round(5 * 22 / 12) = 9, and the first gets the 4 left over.
-test('A resize in the middle of a rollout is shared in proportion, leftovers to the biggest.', () => {
+test('scales proportionally during a rollout and gives the rest to the largest set', () => {
   const spec = of(20, number(2), number(0));
   assert.deepEqual(proportionalSizes(spec, [set(5), set(5)], [12, 12]), [13, 9]);
 });
 
-test('A resize to zero takes everything.', () => {
+test('scaling to zero empties every ReplicaSet', () => {
   assert.deepEqual(
     proportionalSizes(of(0, number(2), number(0)), [set(7), set(5)], [12, 12]),
     [0, 0],
   );
 });
 
-/** One step of the controller, then pods of the new set become available. */
+/** Runs one controller step and returns the sizes of the old and new ReplicaSets. */
 function step(spec: Deployment['spec'], old: ReplicaSet, fresh: ReplicaSet): [number, number] {
   if (fresh.spec.replicas < spec.replicas) {
     const size = newSetReplicas(spec, [old, fresh], fresh.spec.replicas);

@@ -19,7 +19,7 @@ import { Bed } from './bed.ts';
 import { deployment, pod, replicaSet, service } from './objects.ts';
 import { budget, daemonSet, statefulSet } from './owners.ts';
 
-const test = suite('controllers/settled');
+const test = suite('controllers/steady state');
 
 const base = (u: Uids, name: string) => ({
   meta: metaOf(u, 0, { name, namespace: 'default' }),
@@ -94,7 +94,7 @@ function running(u: Uids, count: number, nodes: number): KubeObject[] {
   return [namespace, ...settled];
 }
 
-test('A settled cluster with 50 deployments and one of each other kind makes no write in its first minute.', () => {
+test('controllers write only Leases in the first minute of a steady-state cluster', () => {
   const bed = new Bed({ nodes: 10, preload: (u) => running(u, 50, 10) });
   assert.equal(bed.pods.length, 50 * 5 + 10 + 3 + 3);
   bed.to(60);
@@ -102,7 +102,7 @@ test('A settled cluster with 50 deployments and one of each other kind makes no 
   assert.ok(bed.endpoint.calls.some((c) => c.resource === 'leases' && c.verb === 'update'));
 });
 
-test('Pods of DaemonSets have their nodes before any other is placed.', () => {
+test('places DaemonSet pods before all other pods', () => {
   const u = new Uids();
   const order: string[] = [];
   settledObjects([replicaSet(u, 'lone', 1), ...others(u)], {
@@ -121,7 +121,7 @@ test('Pods of DaemonSets have their nodes before any other is placed.', () => {
   assert.deepEqual([order[0], order.lastIndexOf('each')], ['each', 0]);
 });
 
-test('After a restart, when everything is listed first, it writes only an event for each node.', () => {
+test('a restart in steady state writes only one Event per node', () => {
   const bed = new Bed({ nodes: 10, preload: (u) => running(u, 50, 10) });
   bed.to(1);
   bed.managers[0].process.crash();
@@ -130,7 +130,7 @@ test('After a restart, when everything is listed first, it writes only an event 
   assert.deepEqual(bed.writes(), new Array(10).fill('create events'));
 });
 
-test('It goes on from there: a scaled deployment, a lost pod, a new node.', () => {
+test('replaces a deleted preloaded pod and updates its EndpointSlice', () => {
   const bed = new Bed({ nodes: 10, preload: (u) => running(u, 5, 10) });
   bed.to(5);
   const [lost] = bed.all<Pod>('pods').filter((p) => p.meta.labels.app === 'web-3');

@@ -15,7 +15,7 @@ import { job } from './owners.ts';
 
 const test = suite('controllers/stale caches');
 
-/** Watches of a resource bring nothing, until what this returns is called. */
+/** Holds back a resource's watch events. Returns a function that releases them. */
 function hold({ endpoint }: Bed, resource: ResourceName): () => void {
   const watches = [...endpoint.watches].filter(({ call }) => call.resource === resource);
   for (const watch of watches) watch.accepted = false;
@@ -30,8 +30,8 @@ const unknown = (bed: Bed) =>
     .filter(({ status }) => status.conditions.ready === 'Unknown')
     .map(({ meta }) => meta.name);
 
-// Expectations end after 300 s: then the cache shows none of 3 pods, and 4 are wanted.
-test('Pods that the cache lacks are made again after five minutes; since 1.36 they are not.', () => {
+// Expectations expire after 300 s. The cache then shows 0 of 3 pods, and 4 are desired.
+test('before 1.36, a stale pod cache causes duplicate pods after five minutes', () => {
   const created = (version: string) => {
     const bed = new Bed({ version }).to(1);
     const release = hold(bed, 'pods');
@@ -50,7 +50,7 @@ test('Pods that the cache lacks are made again after five minutes; since 1.36 th
   assert.deepEqual(['1.35', '1.36'].map(created), [7, 4]);
 });
 
-test('Late leases make all nodes Unknown; 1.37 waits for them, and then finds the dead one.', () => {
+test('a stale Lease cache marks all nodes Unknown before 1.37, but not from 1.37', () => {
   const run = (version: string) => {
     const bed = new Bed({ version }).to(21);
     const release = hold(bed, 'leases');
@@ -65,7 +65,7 @@ test('Late leases make all nodes Unknown; 1.37 waits for them, and then finds th
 });
 
 // Ten passes in 50 s, two dead nodes.
-test('Since 1.37 every pass asks for the lease of every dead node.', () => {
+test('from 1.37, each monitor pass GETs the Lease of every dead node', () => {
   const gets = (version: string) => {
     const bed = new Bed({ version, nodes: 5 }).to(1);
     bed.dead.add('n1').add('n2');
@@ -77,7 +77,7 @@ test('Since 1.37 every pass asks for the lease of every dead node.', () => {
 });
 
 // The cache shows the pod that has succeeded with its finalizer for as long as the watch is held.
-test('A Job counts a pod once, though its cache does not show that the finalizer is off.', () => {
+test('a Job counts a pod once even if the cache still shows its finalizer', () => {
   const bed = new Bed().to(1);
   bed.apply(job(bed, 'work', { parallelism: 1, completions: 5 }));
   const [{ meta }] = bed.to(10).pods;
@@ -92,7 +92,7 @@ test('A Job counts a pod once, though its cache does not show that the finalizer
 });
 
 // Two pods become unready, a second apart. The back-off is 5 ms x 2^n: 8 tries in a second.
-test('Endpoints are not written over a cache that lacks the last write; before 1.31 they were.', () => {
+test('from 1.31, Endpoints are not updated from a stale cache', () => {
   const puts = (version: string) => {
     const bed = new Bed({ version, preload: (uids) => [service(uids, 'web', { app: 'web' })] });
     bed.to(1).apply(replicaSet(bed.uids, 'web', 2));

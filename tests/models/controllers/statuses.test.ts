@@ -8,22 +8,22 @@ import { daemonSet, job, statefulSet } from './owners.ts';
 
 const test = suite('controllers/statuses');
 
-/** What was sent as the status of this resource, in order. */
+/** Returns the objects sent in status writes for a resource, in order. */
 function sent<T>({ endpoint }: Bed, resource: string): T[] {
   return endpoint.calls
     .filter((call) => call.resource === resource && call.subresource === 'status')
-    .map(({ object }) => object as T); // Of that resource.
+    .map(({ object }) => object as T); // Filtered by resource above.
 }
 
-// Batches of 1, 2 and 4: when the last answer is there, the watch has brought four pods.
-test('The first status of a DaemonSet counts the pods of its sync that the cache has by then.', () => {
+// Pods are created in batches of 1, 2 and 4. The cache has four when the last create returns.
+test('the first DaemonSet status counts only the pods already in the cache', () => {
   const bed = new Bed({ nodes: 7, kubelets: false }).to(1);
   bed.apply(daemonSet(bed));
   const counts = sent<DaemonSet>(bed.to(5), 'daemonsets').map(({ status }) => status.current);
   assert.deepEqual(counts, [4, 7]);
 });
 
-// Ready a second after it was bound, available 10 s later.
+// A pod is ready 1 s after it is bound, and available 10 s later.
 test('DaemonSets and StatefulSets write their status when a pod becomes available.', () => {
   const bed = new Bed({ nodes: 1 }).to(1);
   const agent = daemonSet(bed);
@@ -35,7 +35,7 @@ test('DaemonSets and StatefulSets write their status when a pod becomes availabl
   assert.deepEqual(writes.sort(), ['update daemonsets/status', 'update statefulsets/status']);
 });
 
-test('A terminating pod of a StatefulSet is still ready, but of no revision.', () => {
+test('a terminating StatefulSet pod counts as ready, but not as current or updated', () => {
   const bed = new Bed().to(1);
   bed.apply(statefulSet(bed, { replicas: 1 }));
   bed.to(5).delete('pods', 'default/db-0');

@@ -48,7 +48,7 @@ test('A DaemonSet has one pod on every node that fits, on new ones too.', () => 
   assert.equal(bed.readyPods.filter((p) => p.nodeName === 'n9').length, 1);
 });
 
-test('A DaemonSet rolls over one node at a time.', () => {
+test('a DaemonSet updates one node at a time', () => {
   const bed = new Bed({ nodes: 4 });
   bed.to(1);
   bed.apply(daemonSet(bed));
@@ -66,7 +66,7 @@ test('A DaemonSet rolls over one node at a time.', () => {
   assert.equal(bed.readyPods.length, 4);
 });
 
-test('A pod of a DaemonSet is replaced when it has ended, before it is gone.', () => {
+test('replaces a terminating DaemonSet pod once it reaches a terminal phase', () => {
   const bed = new Bed({ nodes: 1 }).to(1);
   bed.apply(daemonSet(bed));
   const { path } = bed.to(20).pods[0].meta;
@@ -77,7 +77,7 @@ test('A pod of a DaemonSet is replaced when it has ended, before it is gone.', (
   assert.equal(bed.to(24).pods.length, 2);
 });
 
-// Its pod is on its way out, and nobody is there to end it.
+// Counts the updated pods in a rollout in which one pod is stuck Terminating on a dead node.
 function rollWithDeadNode(version: string): number {
   const bed = new Bed({ nodes: 5, version });
   bed.to(1);
@@ -97,12 +97,12 @@ function rollWithDeadNode(version: string): number {
 }
 
 test('A dead node holds up the rollout of a DaemonSet.', () => {
-  // Before 1.31 one that served went together with it.
+  // Before 1.31, one healthy pod was replaced together with the unready one.
   assert.deepEqual(['1.30', '1.31'].map(rollWithDeadNode), [1, 0]);
 });
 
-// 600 nodes: 250, 250 and 100 a sync.
-test('A DaemonSet asks for at most 250 pods a sync.', () => {
+// 600 nodes take three syncs: 250, 250 and 100 pods.
+test('a DaemonSet creates at most 250 pods per sync', () => {
   const bed = new Bed({ nodes: 600, scenario: { qps: 1000, burst: 1000 } });
   bed.to(1);
   let most = 0;
@@ -116,7 +116,7 @@ test('A DaemonSet asks for at most 250 pods a sync.', () => {
   bed.to(60);
   assert.equal(bed.pods.length, 600);
   assert.equal(new Set(bed.pods.map((p) => p.nodeName)).size, 600);
-  // Batches of 1, 2, 4, ... 128: never more at once than half of what was done, and 123 at the end.
+  // Slow start splits 250 pods into batches of 1, 2, 4, ... 64 and 123.
   assert.ok(most <= 128, `${most}`);
 });
 
@@ -152,7 +152,7 @@ test('An indexed Job has every index once.', () => {
   assert.equal(bed.get<Job>('jobs', 'default/work')?.status.finished, 'Complete');
 });
 
-// Waits of 10, 20, 40 s before the second, third and fourth pod; the third failure is one too many.
+// The second and third pods wait 10 and 20 s. The third failure exceeds backoffLimit.
 test('A failing Job backs off, and fails after its limit.', () => {
   const bed = new Bed();
   bed.to(1);
@@ -168,7 +168,7 @@ test('A failing Job backs off, and fails after its limit.', () => {
   assert.equal(status?.failed, 3);
 });
 
-test('A failed pod counts once for the back-off, however often its Job cannot be written.', () => {
+test('a failed pod counts once for the backoff even if Job status updates fail', () => {
   const bed = new Bed();
   bed.ends.set('work', 'Failed');
   let refusals = 5;
@@ -179,12 +179,12 @@ test('A failed pod counts once for the back-off, however often its Job cannot be
   };
   bed.to(1);
   bed.apply(job(bed, 'work', { completions: 1, parallelism: 1 }));
-  // Retried after 1, 2, 4, 8 and 16 s; then 10 s for one failure.
+  // The status update is retried after 1, 2, 4, 8 and 16 s. One pod failure backs off 10 s.
   bed.to(60);
   assert.equal(bed.pods.length, 2);
 });
 
-test('A Job whose containers are started again in place fails after so many restarts.', () => {
+test('an OnFailure Job fails when container restarts reach backoffLimit', () => {
   const bed = new Bed();
   bed.to(1);
   const again = template({ app: 'work' }, 'h1', { restartPolicy: 'OnFailure' });
@@ -222,7 +222,7 @@ test('A finished Job is deleted after its time to live, with its pods.', () => {
   assert.equal(bed.pods.length, 0);
 });
 
-// Due at 60, 120, 180, 240 and 300 s; three are kept.
+// Builds a CronJob that runs every 60 s and keeps three successful Jobs.
 function cronJob(bed: Bed, concurrencyPolicy: CronJob['spec']['concurrencyPolicy']): CronJob {
   return {
     ...base(bed, 'tick'),
@@ -240,7 +240,7 @@ function cronJob(bed: Bed, concurrencyPolicy: CronJob['spec']['concurrencyPolicy
   };
 }
 
-test('A CronJob makes a Job a minute, and keeps three that succeeded.', () => {
+test('a CronJob creates one Job per minute and keeps three successful Jobs', () => {
   const bed = new Bed();
   bed.to(1);
   bed.ends.set('tick', 'Succeeded');
@@ -255,7 +255,7 @@ test('A CronJob makes a Job a minute, and keeps three that succeeded.', () => {
   assert.equal(bed.get<CronJob>('cronjobs', 'default/tick')?.status.lastScheduleNs, 300 * S);
 });
 
-test('A CronJob whose status was not written does not take its new Job for an old one.', () => {
+test('a CronJob keeps its new Job after a lost status update', () => {
   for (const policy of ['Replace', 'Forbid'] as const) {
     const bed = new Bed();
     bed.to(1);
@@ -279,7 +279,7 @@ test('A StatefulSet starts its pods one after the other, and each has its claim.
     bed.to(at);
     for (const pod of bed.pods) {
       const ordinal = Number(pod.meta.name.slice(3));
-      // Whoever exists has ready predecessors.
+      // All pods with a lower ordinal are ready.
       const before = bed.readyPods.filter((p) => Number(p.meta.name.slice(3)) < ordinal);
       assert.equal(before.length, ordinal);
       names.add(pod.meta.name);
@@ -302,7 +302,7 @@ test('A Parallel StatefulSet starts all at once; scaling down takes the highest 
   assert.deepEqual(bed.pods.map((p) => p.meta.name).sort(), ['db-0', 'db-1']);
 });
 
-test('A StatefulSet rolls over from its highest ordinal, and keeps claims and names.', () => {
+test('a StatefulSet updates from the highest ordinal and keeps its PVCs and pod names', () => {
   const bed = new Bed();
   bed.to(1);
   bed.apply(statefulSet(bed));
@@ -322,7 +322,7 @@ test('A StatefulSet rolls over from its highest ordinal, and keeps claims and na
   assert.equal(bed.all('persistentvolumeclaims').length, 3);
 });
 
-test('A Job makes its next pods before it takes the finalizers off those that ended.', () => {
+test('a Job creates new pods before it removes finalizers from finished pods', () => {
   const bed = new Bed();
   bed.ends.set('work', 'Succeeded');
   bed.to(1).apply(job(bed, 'work', { completions: 4 }));
@@ -355,7 +355,7 @@ test('From 1.31 a Job is not finished while a pod of it hangs on a dead node.', 
   assert.deepEqual(finished('1.31'), [1, '', 'Complete']);
 });
 
-test('Pods that a Job leaves as orphans lose its finalizer.', () => {
+test('orphaned Job pods lose the tracking finalizer', () => {
   const bed = new Bed();
   bed.to(1).apply(job(bed, 'work'));
   bed.to(5).delete('jobs', 'default/work', { propagation: 'Orphan' });
@@ -365,7 +365,7 @@ test('Pods that a Job leaves as orphans lose its finalizer.', () => {
   );
 });
 
-test('The event of a Job that has failed says why.', () => {
+test('the Event of a failed Job gives the reason', () => {
   const reasons = (spec: Partial<Job['spec']>) => {
     const bed = new Bed();
     if (spec.backoffLimit === 0) bed.ends.set('work', 'Failed');
@@ -374,11 +374,11 @@ test('The event of a Job that has failed says why.', () => {
     return events.map(({ reason }) => reason).filter((reason) => reason.endsWith('Exceeded'));
   };
   assert.deepEqual(reasons({ backoffLimit: 0 }), ['BackoffLimitExceeded']);
-  // Its two pods are deleted and count as failed: more than the limit, but that came later.
+  // The two deleted pods count as failed and exceed backoffLimit, but the deadline came first.
   assert.deepEqual(reasons({ backoffLimit: 1, activeDeadlineNs: 5 * S }), ['DeadlineExceeded']);
 });
 
-// The pod collector looks every 20 s, and a node must be missing for 40 s.
+// Pod GC runs every 20 s, and a node must be missing for 40 s.
 test('A DaemonSet leaves its pod on a deleted node to the pod garbage collector.', () => {
   const bed = new Bed().to(1);
   bed.apply(daemonSet(bed));
@@ -388,7 +388,7 @@ test('A DaemonSet leaves its pod on a deleted node to the pod garbage collector.
   assert.deepEqual([bed.to(90).count('delete pods'), bed.pods.length], [1, 2]);
 });
 
-test('A DaemonSet whose pods are refused writes its status all the same, in two tries.', () => {
+test('a DaemonSet tries its status update twice even if pod creation fails', () => {
   const bed = new Bed().to(1);
   bed.endpoint.intercept = ({ call }) =>
     call.verb === 'create' || call.subresource === 'status' ? status(500, 'InternalError') : null;
