@@ -8,7 +8,7 @@ import { simulate } from './bed.ts';
 
 const test = suite('etcd/arrivals');
 
-/** Planned requests of an open loop that ends a second before the run does: all are answered. */
+/** Counts outcomes of an open-loop workload that stops 1 s early, so that all requests end. */
 function planned(options: ClusterOptions): Record<string, number> {
   const o = simulate({
     workload: [workload({ ratePerSecond: 200, arrivals: 'poisson', stopNs: 9 * S })],
@@ -18,7 +18,7 @@ function planned(options: ClusterOptions): Record<string, number> {
   return o.outcomes();
 }
 
-test('Another disk, another network or a pause changes when requests are answered, not how many there are.', () => {
+test('disk, network and pauses do not change the number of open-loop requests', () => {
   const base = planned({ fsync: 1 });
   assert.ok(base.ok > 1400, `${base.ok} of about 1600 requests`);
   assert.deepEqual(Object.keys(base), ['ok']);

@@ -7,9 +7,10 @@ import { near, open, simulate } from './bed.ts';
 
 const test = suite('etcd/backend');
 
-// Leaf element = 16 + 17 + 15 + key + value; as many as fit in 3686 B, at least 2; whole pages.
-// 60 + 1024: 1132 B, 3 a page of 4096 B: 1365.3 B each. 80 + 8192: 2 take 5 pages: 10,240 B.
-test('Revisions take the room of the published page arithmetic, in the file and in the WAL.', () => {
+// A leaf element has 16 + 17 + 15 + key + value bytes. A leaf holds 3686 B or at least 2 elements,
+// in whole 4096 B pages. 60 + 1024: 1132 B, 3 per page, 1365.3 B each. 80 + 8192: 2 per 5 pages,
+// 10,240 B each.
+test('revision sizes in the database and the WAL match the storage layout', () => {
   const table = [
     [8, 256, 320, 372],
     [60, 400, 512, 585],
@@ -53,16 +54,15 @@ test('Without writes there is nothing to commit.', () => {
   assert.equal(o.counter('wavetank_etcd_backend_commits_total'), 0);
 });
 
-// 12 s x 500/s = 6000 puts at 250 a commit, no timer in between: 24 commits.
-test('As many operations as the batch limit commit at once.', () => {
+// 12 s x 500/s = 6000 puts, or 24 commits of 250. The batch interval never elapses.
+test('commits when the batch limit is reached', () => {
   const etcd = { backendBatchLimit: 250, backendBatchIntervalNs: 100 * S };
   const o = simulate({ ...one, etcd, workload: [puts] });
   near(o.counter('wavetank_etcd_backend_commits_total'), 6000 / 250, 0.05);
 });
 
-// 2 revisions of 1 MiB share 513 pages: 1,050,624 B each. 240 of them are 15.03 x 16 MiB: a file
-// that begins in its first step grows 15 times, and each time costs a sync on top of the two of its
-// commit.
+// 2 revisions of 1 MiB share 513 pages: 1,050,624 B each. 240 revisions are 15.03 x 16 MiB, so the
+// file grows 15 times. Each growth adds one fsync to the commit's two.
 test('Each 16 MiB of growth costs one sync more.', () => {
   const large = workload({
     ratePerSecond: 20,
@@ -94,7 +94,7 @@ test('Reads cannot start while a commit holds the lock.', () => {
   assert.ok(latency.p(0.999) > 19 && latency.p(0.999) <= 20);
 });
 
-test('Overwritten revisions stay in the file until a compaction, free pages until they are reused.', () => {
+test('compaction frees old revisions but does not shrink the file', () => {
   const workload = [{ ...puts, keySpace: 10, stopNs: 5 * S + 1 }];
   const bed = open({ ...one, workload, horizon: 20_000 });
   bed.to(6000);
@@ -111,8 +111,7 @@ test('Overwritten revisions stay in the file until a compaction, free pages unti
   near(backend.inUseBytes, EMPTY_FILE + 10 * 372.36, 0.001);
 });
 
-// 10 batches of 1000: each a delete, a commit of two syncs, a sleep of 10 ms; the last sleep is
-// over after the last commit: 10 x 20 + 9 x 10 ms.
+// Each of 10 batches takes two 10 ms fsyncs and a 10 ms sleep, so batches are 30 ms apart.
 test('A compaction goes in batches of 1000 revisions with 10 ms between.', () => {
   const bed = open({
     ...one,
@@ -139,7 +138,7 @@ test('A compaction goes in batches of 1000 revisions with 10 ms between.', () =>
   assert.equal(bed.member(0).backend.fileBytes, before);
 });
 
-/** Compacts at 4 s: when each of the first ten batches begins, in ms. */
+/** Compacts at 4 s and returns the start times of the first ten batches, in ms. */
 function batchStarts(bed: ReturnType<typeof open>): number[] {
   const { backend } = bed.member(0);
   bed.to(4000);
@@ -153,8 +152,8 @@ function batchStarts(bed: ReturnType<typeof open>): number[] {
   return starts;
 }
 
-// As a real 3.6.4: 30,000 keys without an old revision take 31 batches, 32 commits and 0.41 s.
-test('A compaction walks the live revisions too, and none where its revision is compacted.', () => {
+// Real etcd 3.6.4 takes 31 batches, 32 commits and 0.41 s for 30,000 keys with no old revisions.
+test('compaction also scans live revisions, and repeating it does nothing', () => {
   const etcd = { preloadKeys: 9500, preloadKeyBytes: 8, preloadValueBytes: 256 };
   const bed = open({ ...one, etcd, workload: [], horizon: 10_000 });
   const { backend } = bed.member(0);
@@ -166,8 +165,7 @@ test('A compaction walks the live revisions too, and none where its revision is 
   assert.equal(backend.freeBytes, 0);
 });
 
-// A batch is its commit of two syncs: 2 x 12 ms, or 2 x 2 ms. A sleep adds 10 ms to it; a ticker of
-// 10 ms adds nothing to the first and 6 ms to the second.
+// A batch takes two fsyncs: 24 ms or 4 ms. A sleep adds 10 ms. A 10 ms ticker adds 0 or 6 ms.
 test('From 3.5.16 to 3.5.18 the batches of a compaction follow a ticker, not a sleep.', () => {
   const periodMs = (version: string, backendFsync: number): number => {
     const etcd = { preloadKeys: 9500, preloadKeyBytes: 8, preloadValueBytes: 256 };
@@ -180,7 +178,7 @@ test('From 3.5.16 to 3.5.18 the batches of a compaction follow a ticker, not a s
   assert.deepEqual(periods(2), [14, 10, 10, 14]);
 });
 
-test('A compaction that a restart cuts short frees as much as a whole one.', () => {
+test('a compaction interrupted by a restart frees the same space', () => {
   const freed = (isCut: boolean) => {
     const workload = [{ ...puts, ratePerSecond: 2000, keySpace: 10, stopNs: 3 * S }];
     const bed = open({ ...one, workload, horizon: 10_000 });
@@ -194,8 +192,7 @@ test('A compaction that a restart cuts short frees as much as a whole one.', () 
   assert.equal(freed(true), freed(false));
 });
 
-// 500 puts a second on 10 keys; each second a client compacts what is older: never more than
-// about 500 superseded revisions, and the file stops growing.
+// 500 puts per second on 10 keys, compacted every second, leave at most about 500 old revisions.
 test('Clients that compact keep the file from growing.', () => {
   const compact = workload({
     name: 'compact',
@@ -211,8 +208,8 @@ test('Clients that compact keep the file from growing.', () => {
   near(bed.member(0).backend.fileBytes, fileBytes, 0.2);
 });
 
-// 500 puts a second on 10 keys, from 0.5 s on. At 4, 6, 8 s history ends 2 s before: 1000 revisions
-// are left, and 1000 more come until the next time.
+// 500 puts per second from 0.5 s. Compactions at 4, 6 and 8 s keep 2 s of history (1000 revisions),
+// and 1000 more are written before the next one.
 test('A periodic retention keeps one to two periods of history.', () => {
   const etcd = { autoCompactionMode: 'periodic', autoCompactionRetention: 2 * S } as const;
   const bed = open({ ...one, etcd, workload: [{ ...puts, keySpace: 10 }], horizon: 20_000 });
@@ -228,7 +225,7 @@ test('A periodic retention keeps one to two periods of history.', () => {
   }
 });
 
-test('A retention in revisions is kept every five minutes.', () => {
+test('revision-mode auto-compaction runs every five minutes', () => {
   const etcd = { autoCompactionMode: 'revision', autoCompactionRetention: 100 } as const;
   const slow = { ...puts, ratePerSecond: 10, keySpace: 10 };
   const bed = open({ ...one, etcd, workload: [slow], horizon: 310_000 });
@@ -241,7 +238,7 @@ test('A retention in revisions is kept every five minutes.', () => {
 
 const GIB = 2 ** 30;
 
-/** A member with 1 GiB in use and as much again free, 100 puts a second, and a defrag at 3 s. */
+/** Defragments a member with 1 GiB in use and 1 GiB free. Returns the outage in seconds. */
 function defragmented(disk: { fsync: number; bandwidthBytesPerSecond: number }) {
   const bed = open({
     ...one,
@@ -269,19 +266,19 @@ function defragmented(disk: { fsync: number; bandwidthBytesPerSecond: number }) 
   return bed.built.outages.results()[0].longestGapNs / S;
 }
 
-// Copying 1 GiB at 250 MB/s of CPU + 17 ms = 4.3 s; a disk of page cache speed adds nothing.
+// Copying 1 GiB at a CPU-bound 255 MB/s, plus 8 ms, takes 4.2 s. This disk adds no time.
 test('A defragmentation shrinks the file to what is in use and stops the member meanwhile.', () => {
   near(defragmented({ fsync: 0, bandwidthBytesPerSecond: Infinity }), 0.008 + GIB / 255e6, 0.01);
 });
 
-// Writing it at 250 MB/s: another 4.3 s, so 8.6 s a GiB, as operators report of cloud disks.
-test('A disk of 250 MB/s makes that eight seconds for each gigabyte in use.', () => {
+// Writing at 250 MB/s adds 4.3 s. Operators report a similar total for cloud disks.
+test('defragmentation takes about 8.5 s per GiB on a 250 MB/s disk', () => {
   const expected = 0.008 + GIB / 255e6 + GIB / 250e6;
   near(defragmented({ fsync: 0.5, bandwidthBytesPerSecond: 250e6 }), expected, 0.02);
 });
 
-// A snapshot of 190 MB, read at 19 MB/s from 3 s on, ends at 13 s. The copy that begins at 4 s is
-// done in less than a second, but the old file cannot be closed before.
+// Reading a 190 MB snapshot at 19 MB/s runs from 3 to 13 s. The defragmentation at 4 s copies in
+// under a second, but cannot close the old file until then.
 test('A defragmentation keeps its locks until a snapshot that is being read has ended.', () => {
   const constants = { ...freeCpu, 'etcd.snapshotBytesPerSecond': 19e6 };
   const bed = open({ ...one, backendFsync: 0, constants, workload: [], horizon: 15_000 });
@@ -296,8 +293,7 @@ test('A defragmentation keeps its locks until a snapshot that is being read has 
   assert.equal(bed.end().times('defrag').length, 1);
 });
 
-// One client, no round trip, bbolt's syncs cost nothing. A put takes its own sync of 7 ms; the one
-// after a snapshot waits for the two syncs of that, 14 ms.
+// A put takes only its 7 ms WAL fsync. After a snapshot, it waits for the snapshot's two fsyncs.
 test('From 3.6 on nothing is applied while a disk snapshot is written.', () => {
   const longest = (version: string): number => {
     const etcd = { snapshotCount: 50 };

@@ -16,7 +16,7 @@ import { type ClusterOptions, clusterScenario, MS, S } from '../../support/scena
 
 const SLICE_EVENTS = 1 << 16;
 
-/** A builder's options, or a scenario that is ready. */
+/** Options for `clusterScenario`, or a complete scenario. */
 export type ClusterOptionsOrScenario = ClusterOptions | Scenario;
 
 export interface Bed {
@@ -26,28 +26,28 @@ export interface Bed {
   now(): number;
   member(index: number): EtcdMember;
   leader(): EtcdMember;
-  /** Acts at a moment of the future, between two events. */
+  /** Schedules an action at a simulated time in ms. */
   at(time: number, action: () => void): void;
-  /** Runs up to that moment. */
+  /** Runs until a simulated time in ms. */
   to(time: number): void;
   /** Runs, event by event, until the condition holds; it must within 60 s. */
   until(condition: () => boolean, what: string): void;
-  /** Runs to the horizon. */
+  /** Runs to the end of the simulation. */
   end(): Outcome;
 }
 
 export interface Outcome {
   readonly result: RunResult;
-  /** Sum of a counter over all its labels that match. */
+  /** Sums all series of a counter that match the labels. */
   counter(name: string, labels?: Readonly<Record<string, string>>): number;
   tally(name: string, labels?: Readonly<Record<string, string>>): HistogramData;
-  /** Latency of answered requests of a workload, in ms. */
+  /** Latency of a workload's successful requests, in ms. */
   latency(workload?: string): { count: number; mean: number; p: (p: number) => number };
-  /** Answered requests a second of the measured time. */
+  /** Successful requests per second after the warm-up. */
   throughput(workload?: string): number;
-  /** Outcomes that occurred, with their numbers. */
+  /** Request counts by outcome, without zero counts. */
   outcomes(workload?: string): Record<string, number>;
-  /** Events of a kind, in ms. */
+  /** Times of the events of one kind, in ms. */
   times(kind: string, subject?: string): number[];
 }
 
@@ -87,7 +87,7 @@ export function open(options: ClusterOptionsOrScenario): Bed {
         reached = true;
       });
       while (!reached && !run.advance(1)) {
-        // One event at a time: the marker is one of them.
+        // Advance one event at a time to stop exactly at the marker event.
       }
       assert.ok(reached, `the run ended before ${time} ms`);
     },
@@ -100,7 +100,7 @@ export function open(options: ClusterOptionsOrScenario): Bed {
     },
     end() {
       while (!run.advance(SLICE_EVENTS)) {
-        // To the horizon.
+        // `advance` runs the simulation.
       }
       return outcomeOf(run.finish(), scenario);
     },
@@ -161,7 +161,7 @@ function outcomeOf(result: RunResult, scenario: Scenario): Outcome {
   };
 }
 
-/** Within a share of what is expected. */
+/** Asserts that the relative error is at most `share`. */
 export function near(actual: number, expected: number, share: number, what = ''): void {
   const off = Math.abs(actual - expected) / Math.abs(expected);
   assert.ok(off <= share, `${what} ${actual}, expected ${expected} within ${share * 100} %`);

@@ -14,7 +14,7 @@ function puts(entries: number, ratePerSecond = 2000) {
   return workload({ ratePerSecond, arrivals: 'constant', stopNs });
 }
 
-/** All members have applied all that is committed, and their logs say the same. */
+/** Asserts that all members have the same applied index, commit index and log. */
 function assertConverged(bed: Bed): void {
   const { members } = bed.etcd;
   const [first] = members;
@@ -28,7 +28,7 @@ function assertConverged(bed: Bed): void {
   }
 }
 
-/** A follower misses `entries`; how many snapshots it was sent when it came back. */
+/** Counts the snapshots sent to a follower that restarts after missing `entries` entries. */
 function snapshotsAfter(entries: number, options: ClusterOptionsOrScenario): number {
   const bed = open({ ...options, workload: [puts(entries)], horizon: 60_000 });
   bed.to(900);
@@ -47,23 +47,23 @@ function snapshotsAfter(entries: number, options: ClusterOptionsOrScenario): num
   return o.tally('etcd_network_snapshot_send_total_duration_seconds').total;
 }
 
-// 3.6 drops from the log in memory what is more than 5000 entries behind, every 100 entries.
-test('In 3.6 a follower 5200 entries behind is sent the whole file, one 4800 behind the log.', () => {
+// Every 100 entries, 3.6 truncates the in-memory log to the last 5000.
+test('in 3.6, a follower needs a snapshot at 5200 entries behind but not at 4800', () => {
   assert.deepEqual(
     [5200, 4800].map((n) => snapshotsAfter(n, { version: '3.6' })),
     [1, 0],
   );
 });
 
-// 3.5 drops only at a snapshot, each 100,000 entries (here: 10,000), and keeps 5000 then.
-test('In 3.5 the same follower is sent the log, unless a snapshot came in between.', () => {
+// 3.5 truncates the log to 5000 entries only at a snapshot, every 100,000 entries by default.
+test('in 3.5, a follower catches up from the log unless a snapshot truncated it', () => {
   const early = { version: '3.5', etcd: { snapshotCount: 10_000 } };
   assert.equal(snapshotsAfter(5200, { version: '3.5' }), 0);
   assert.equal(snapshotsAfter(9000, early), 0);
   assert.equal(snapshotsAfter(16_000, early), 1);
 });
 
-/** A follower that missed 6000 entries and needs 200 MB has just begun to listen. */
+/** Restarts a follower that missed 6000 entries and needs a 200 MB snapshot. */
 function farBehind(bandwidthBytesPerSecond = 25e6, disk: { fsync?: number } = {}): Bed {
   const bed = open({
     version: '3.6',
@@ -81,8 +81,8 @@ function farBehind(bandwidthBytesPerSecond = 25e6, disk: { fsync?: number } = {}
   return bed;
 }
 
-// The file is read and hashed at 190 MB/s, crosses the wire, is synced and opened anew at 1 GB/s.
-test('A snapshot takes the time of its bytes.', () => {
+// The snapshot is read and hashed at 190 MB/s, sent, fsynced and opened at 1 GB/s.
+test('snapshot transfer and install times follow from the snapshot size', () => {
   const bytes = 200 * 1e6;
   const bed = farBehind(125e6, { fsync: 1 });
   const from = bed.now();
@@ -96,7 +96,7 @@ test('A snapshot takes the time of its bytes.', () => {
   assertConverged(bed);
 });
 
-test('A member that is sent a snapshot has the file of the leader, with its free pages.', () => {
+test('a snapshot copies the database file of the leader, including free pages', () => {
   const bed = open({ version: '3.6', workload: [puts(6000)], horizon: 60_000 });
   bed.to(900);
   bed.etcd.kill(2, false);
@@ -108,16 +108,16 @@ test('A member that is sent a snapshot has the file of the leader, with its free
   bed.until(() => bed.member(2).raft.log.offset > 5000, 'raft took the snapshot');
   const takenAt = bed.now();
   bed.until(() => bed.member(2).applier.appliedIndex > 5000, 'installed');
-  // Opened at 1 GB/s, as at a start.
+  // The file is opened at 1 GB/s, as at startup.
   near(bed.now() - takenAt, backend.fileBytes / 1e6, 0.05);
   assert.equal(bed.member(2).backend.fileBytes, backend.fileBytes);
   assert.equal(bed.member(2).backend.freeBytes, 100e6);
 });
 
-// 4.5 s at 1500/s are 6750 entries. While the file is installed more entries are handed over;
-// they must be applied although the load stops right then. And what was waiting for the store,
-// here behind a defragmentation of 4 s, is not in the log any more.
-test('A snapshot under load leaves no entry behind, whatever was waiting to be applied.', () => {
+// The follower misses 4.5 s x 1500/s = 6750 entries. Entries that arrive during the install must be
+// applied even if the load stops then. Entries queued behind the 4 s defragmentation are no longer
+// in the log.
+test('a follower applies all entries after it installs a snapshot under load', () => {
   for (const defrag of [false, true]) {
     const bed = open({
       version: '3.6',
@@ -140,7 +140,7 @@ test('A snapshot under load leaves no entry behind, whatever was waiting to be a
 });
 
 // What was applied up to the last commit of the backend is in the file; the rest is replayed.
-test('A restarted member skips what its file holds and applies the rest once.', () => {
+test('a restarted member replays only the entries after its last backend commit', () => {
   const bed = open({ workload: [puts(4000, 1000)], horizon: 30_000 });
   bed.to(3050);
   const member = bed.member(2);
@@ -153,7 +153,7 @@ test('A restarted member skips what its file holds and applies the rest once.', 
   assert.equal(member.applier.appliedIndex, inFile);
   bed.to(9000);
   assertConverged(bed);
-  // One revision a put, on all members alike.
+  // Each put creates exactly one revision.
   assert.equal(bed.etcd.shared.keys.revision, 1 + 4000);
   const o = bed.end();
   const total = o.counter('etcd_server_proposals_applied_total', { member: 'etcd/2' });
@@ -161,8 +161,8 @@ test('A restarted member skips what its file holds and applies the rest once.', 
   assert.equal(total - others, applied - inFile);
 });
 
-// kill -9 of everything in the middle of the load: every acknowledged put was synced by two.
-test('What was acknowledged survives the loss of all processes at once.', () => {
+// All members are killed under load. Two of them have fsynced every acknowledged put.
+test('acknowledged writes survive a crash of all members', () => {
   const bed = open({
     fsync: 3,
     workload: [workload({ clients: 50, stopNs: 6 * S, retries: 40, retryBackoffNs: 100e6 })],
@@ -188,9 +188,8 @@ test('What was acknowledged survives the loss of all processes at once.', () => 
   assert.equal(bed.end().outcomes().reset, undefined);
 });
 
-// The disk of a follower is full: its WAL cannot be written, the process ends; with room it goes
-// on.
-test('A full disk ends the process, and a restart with room brings it back.', () => {
+// A follower exits when it cannot write its WAL.
+test('a member exits on a full disk and can restart once space is free', () => {
   const bed = open({ workload: [puts(10_000, 1000)], horizon: 30_000 });
   bed.to(2000);
   bed.member(2).walDisk.full(true);
@@ -205,8 +204,8 @@ test('A full disk ends the process, and a restart with room brings it back.', ()
   assertConverged(bed);
 });
 
-// Raft hears that it was sent when the receiver has it on disk; the log is kept 30 s from then on.
-test('A snapshot that is long on the wire is sent once.', () => {
+// The transfer ends when the receiver has stored the snapshot. The leader keeps its log 30 s more.
+test('a slow snapshot transfer is not repeated', () => {
   const bed = farBehind();
   bed.until(() => bed.member(2).raft.log.offset > 5000, 'raft took the snapshot');
   const takenAt = bed.now();
@@ -215,7 +214,7 @@ test('A snapshot that is long on the wire is sent once.', () => {
   assert.equal(bed.end().tally('etcd_network_snapshot_send_total_duration_seconds').total, 1);
 });
 
-test('A snapshot whose receiver dies holds the log no longer, and is sent anew.', () => {
+test('if the receiver crashes, the leader releases its log and resends the snapshot', () => {
   const bed = farBehind();
   bed.to(9000);
   assert.equal(bed.leader().maintenance.sendingSnapshots, 1);
@@ -227,8 +226,8 @@ test('A snapshot whose receiver dies holds the log no longer, and is sent anew.'
   assertConverged(bed);
 });
 
-// Its port is open, but nothing answers there until what it has published is applied: a dial that
-// hangs is looked at every 50 ms.
+// The port is open, but the member serves only after its publish entry is applied. Pending dials
+// are polled every 50 ms.
 test('A member that starts takes no clients until it has caught up.', () => {
   const bed = farBehind();
   const [port] = bed.etcd.ports.values();

@@ -11,7 +11,7 @@ const MINUTE = 60e9;
 
 const value = (bytes = 10): StoredValue => ({ bytes, resourceVersion: 0 });
 
-test('names keep their keys, and a key is free again after the compaction of its tombstone', () => {
+test('each live key has a unique id and keeps its value across compactions', () => {
   const action = fc.record({
     what: fc.constantFrom('put', 'delete', 'look', 'compact'),
     name: fc.integer({ min: 0, max: 7 }),
@@ -55,13 +55,13 @@ test('names keep their keys, and a key is free again after the compaction of its
       }
       assert.equal(contents.groups[1].live + contents.groups[2].live, model.size);
     }
-    // With everything deleted and compacted long ago, all numbers are free: few are ever made.
+    // There is at most one id for each of the 2 x 8 names.
     assert.ok(contents.values.length <= 16);
   });
   fc.assert(property, { numRuns: 60 });
 });
 
-test('a cluster that creates and deletes for ever does not use up numbers', () => {
+test('reuses key ids under continuous churn', () => {
   const keys = new KeySpace();
   const contents = new KeyContents(keys);
   contents.addGroup('one');
@@ -75,12 +75,12 @@ test('a cluster that creates and deletes for ever does not use up numbers', () =
     keys.compact(keys.revision, keys.planCompaction(keys.revision));
     contents.onCompacted(keys.compactRevision, nowNs);
   }
-  // Three minutes' worth wait, and the one at hand.
+  // Ids are held for three minutes before reuse, plus the one in use.
   assert.ok(contents.values.length <= 5, `${contents.values.length} numbers`);
   assert.equal(contents.groups[1].keys.size <= 5, true);
 });
 
-test('a name that is asked for again just before its number would be given back keeps it', () => {
+test('a key keeps its id if it is acquired again just before the id is freed', () => {
   const keys = new KeySpace();
   const contents = new KeyContents(keys);
   contents.addGroup('one');
@@ -94,7 +94,7 @@ test('a name that is asked for again just before its number would be given back 
   assert.equal(contents.find(1, 'pod'), key);
 });
 
-test('copies are as many revisions, keys and bytes, and go together', () => {
+test('a key that represents 50 copies counts 50 times until it is deleted', () => {
   const keys = new KeySpace();
   const [one, many] = [keys.reserve(1), keys.reserve(1)];
   keys.put(one, 8, 100, 0);
@@ -110,11 +110,11 @@ test('copies are as many revisions, keys and bytes, and go together', () => {
   keys.compact(keys.revision, keys.planCompaction(keys.revision));
   assert.equal(keys.liveKeys, 1);
   assert.equal(keys.revisions, 1);
-  // Sums of fractions of pages.
+  // Sizes are sums of page fractions, so allow for rounding errors.
   assert.ok(Math.abs(keys.revisionBytes - revisionBytes) < 1e-6);
 });
 
-test('copies of a put of one key are puts of its like: revisions grow, keys do not', () => {
+test('an update that represents 5 puts adds 5 revisions and no keys', () => {
   const keys = new KeySpace();
   const key = keys.reserve(1);
   keys.put(key, 8, 100, 0);
@@ -128,7 +128,7 @@ test('copies of a put of one key are puts of its like: revisions grow, keys do n
   assert.equal(keys.revisionBytes, revisionBytes);
 });
 
-test('pages of a read are of one revision; a page whose answer was lost is read again', () => {
+test('a paged read sees one revision and can repeat a page', () => {
   const keys = new KeySpace();
   const contents = new KeyContents(keys);
   contents.addGroup('one');

@@ -33,11 +33,11 @@ function table(entries: readonly ConstantEntry[]): string {
   return `${head}${rows.map((row) => `| ${row} |\n`).join('')}`;
 }
 
-test('The page lists every constant with its value, range, mark and source.', () => {
+test('the etcd model documentation lists every constant', () => {
   isAsWritten(PAGE, 'constants', 'tests/models/etcd/docs.test.ts', table(etcdConstants));
 });
 
-test('Every constant lies in its range and says where it comes from.', () => {
+test('every constant is within its range and has a source', () => {
   for (const { name, value, low, high, source } of etcdConstants) {
     assert.ok(low <= value && value <= high, name);
     assert.ok(source.length > 10, name);

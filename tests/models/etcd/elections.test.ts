@@ -6,7 +6,7 @@ import { type Bed, near, open } from './bed.ts';
 
 const test = suite('etcd/elections');
 
-/** Random numbers for moments of faults, apart from those of the model. */
+/** Returns a random generator for fault times that is independent of the model's. */
 function draws(): () => number {
   let state = 1;
   return () => {
@@ -20,7 +20,7 @@ function quantile(values: readonly number[], p: number): number {
   return sorted[Math.max(0, Math.ceil(p * sorted.length) - 1)];
 }
 
-/** From the kill of a leader to the next one, in ms; the killed one comes back in between. */
+/** Kills and restarts the leader repeatedly. Returns the time to each new leader, in ms. */
 function timesToElect(n: number, heartbeat: number, election: number, rtt: number): number[] {
   const trials = 900;
   const period = 8 * election;
@@ -48,10 +48,10 @@ function timesToElect(n: number, heartbeat: number, election: number, rtt: numbe
   return times;
 }
 
-// [members, heartbeat, election, RTT], then p1, p10, p50, mean, p90, p99 of 40,000 draws of the
-// tick rules: 10..19 ticks since the last heartbeat, tick phases at random, two rounds of votes
-// with 2 ms of sync. Those draws know no split votes: at an RTT of 30 ms one election in thirty is
-// split here and takes a second timeout, so the last percentile is left out there.
+// [members, heartbeat, election timeout, RTT], then p1, p10, p50, mean, p90 and p99 in ms. The
+// values are from 40,000 Monte Carlo samples: 10..19 ticks since the last heartbeat, random tick
+// phases, two voting rounds with a 2 ms fsync. The samples ignore split votes. At 30 ms RTT, one
+// election in thirty splits and needs a second timeout, so those rows omit p99.
 const TABLE = [
   [
     [3, 100, 1000, 0.5],
@@ -75,7 +75,7 @@ const TABLE = [
   ],
 ] as const;
 
-test('The time from the loss of a leader to the next one follows the tick rules.', () => {
+test('election times match a Monte Carlo estimate of the Raft timeouts', () => {
   for (const [[n, heartbeat, election, rtt], expected] of TABLE) {
     const times = timesToElect(n, heartbeat, election, rtt);
     const mean = times.reduce((sum, t) => sum + t, 0) / times.length;
@@ -85,7 +85,7 @@ test('The time from the loss of a leader to the next one follows the tick rules.
   }
 });
 
-/** Share of stalls of this length that cost the leader its office. */
+/** Returns the fraction of leader stalls of `stall` ms that cause an election. */
 function shareLost(
   n: number,
   stall: number,
@@ -98,7 +98,7 @@ function shareLost(
   let lost = 0;
   for (let i = 0; i < trials; i++) {
     const from = 3000 + i * 6000;
-    // Timeouts are drawn once a term: a new term for each trial.
+    // Election timeouts are randomized once per term, so start a new term for each trial.
     bed.at(from, () => bed.etcd.moveLeader((bed.etcd.leaderIndex + 1) % n));
     const at = from + 700 + 200 * uniform();
     let before = 0;
@@ -117,12 +117,11 @@ function shareLost(
   return lost / trials;
 }
 
-// A leader that is stuck in a sync has sent the entry first, so the followers count from the stall
-// on. One fires at its d-th tick, d uniform in 10..19, which falls into [(d - 1), d) x 100 ms; the
-// other one grants a vote only past its lease, at its own 10th tick. Neither wins before S with
-// probability q^2 + 2 x 0.1/2 x q, q = P(d > S/100) = 1.9 - S/1000: both draw more, or one draws 10
-// and is first.
-test('A leader stuck in a sync loses its office by the draws of its followers and their leases.', () => {
+// The leader sends the entry before its fsync, so follower timers start with the stall. A follower
+// campaigns at tick d, uniform in 10..19. The other votes only after its leader lease ends at its
+// own tick 10. With q = P(d > S/100) = 1.9 - S/1000, the leader survives S ms with probability q^2
+// + 2 x 0.1/2 x q: both time out later, or one draws 10 and ticks first.
+test('the probability that an fsync stall causes an election matches the formula', () => {
   const shares = [900, 1000, 1200, 1500, 2000].map((stall) => {
     const lost = shareLost(3, stall, (bed, end) => {
       bed.leader().walDisk.stall(Math.round(end * MS));
@@ -139,10 +138,9 @@ test('A leader stuck in a sync loses its office by the draws of its followers an
   assert.equal(shares[4], 1);
 });
 
-// Stopped between two heartbeats the followers began to count up to 100 ms before. Without leases
-// and with the stall as long as the silence the share would be 1 - q^2 of three members, 1 - q^4 of
-// five; the mechanism lies on both sides of it.
-test('Estimates of lost leaders that ignore leases and heartbeats lie between pause and stall.', () => {
+// In a pause, follower timers started up to 100 ms earlier, at the last heartbeat. The simple
+// estimate ignores that and leader leases: 1 - q^2 for three members, 1 - q^4 for five.
+test('a simple election estimate lies between the rates for disk stalls and pauses', () => {
   for (const [n, power] of [
     [3, 2],
     [5, 4],
@@ -167,7 +165,7 @@ test('Estimates of lost leaders that ignore leases and heartbeats lie between pa
 
 const load = workload({ ratePerSecond: 50, arrivals: 'constant' });
 
-// The ticker's channel holds one tick: of the 30 of 3 s stuck, 29 are lost, whichever phase.
+// The ticker channel buffers one tick, so a 3 s stall loses 29 of 30 ticks.
 test('A stuck follower loses ticks instead of calling an election.', () => {
   const o = open({
     workload: [load],
@@ -180,9 +178,8 @@ test('A stuck follower loses ticks instead of calling an election.', () => {
   assert.deepEqual(Object.keys(o.outcomes()), ['ok']);
 });
 
-// Heartbeats 100 ms apart: 50 ms of stall make it 150 ms at most, 500 ms always more than two
-// intervals.
-test('A stall above two heartbeat intervals is counted as late heartbeats, once a follower.', () => {
+// Heartbeats are 100 ms apart. A 50 ms stall keeps the gap under two intervals. 500 ms does not.
+test('a long leader stall counts one heartbeat send failure per follower', () => {
   const late = (stall: number): number =>
     open({
       workload: [load],
@@ -216,9 +213,9 @@ test('A leader that is cut off steps down within two election timeouts.', () => 
   assert.ok(bed.leader() !== old);
 });
 
-// 3.4 has no pre-vote: the member that was cut off has campaigned on its own, comes back with a
-// higher term and the leader must go. From 3.5 on it asks first.
-test('A member that comes back unseats the leader of 3.4, not of 3.5.', () => {
+// 3.4 has no pre-vote. The isolated member raises its term, which forces the leader to step down
+// when the partition heals.
+test('a member that rejoins after a partition causes an election in 3.4, not in 3.5', () => {
   const elections = (version: string): number => {
     const bed = open({
       version,
@@ -244,8 +241,8 @@ test('A member that comes back unseats the leader of 3.4, not of 3.5.', () => {
   assert.equal(elections('3.5'), 0);
 });
 
-// The target is sent what it lacks, then told to campaign at once: two rounds and two syncs.
-test('A transfer takes milliseconds, and so does a graceful stop of the leader.', () => {
+// The target gets its missing entries and campaigns at once: two round trips and two fsyncs.
+test('a leadership transfer or graceful leader stop takes under 60 ms', () => {
   for (const action of [
     { kind: 'moveLeader', target: 'etcd/1' },
     { kind: 'restart', target: 'etcd/leader', graceful: true },
@@ -277,7 +274,7 @@ test('A hard stop of the leader costs an election timeout.', () => {
   assert.ok(gap > 850 && gap < 2100, `${gap}`);
 });
 
-// Syncs of 100 ms: the vote alone takes longer than the first look, a heartbeat interval later.
+// With 100 ms fsyncs, the vote outlasts the old leader's first check after one heartbeat interval.
 test('A leader that stops gracefully waits until its successor leads, however slow that is.', () => {
   const restart = fault(3000, { kind: 'restart', target: 'etcd/leader', graceful: true });
   const o = open({ fsync: 100, workload: [], faults: [restart], horizon: 8000 }).end();

@@ -24,7 +24,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ kind: fc.constant('detach' as const), key }),
 );
 
-test('Leases, their keys and their ids are those of a plain map.', () => {
+test('the lease table matches a reference map', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 300 }), (steps) => {
       const table = new LeaseTable(defaults);
@@ -78,7 +78,7 @@ test('A member has a lease from the index of its grant to that of its revoke.', 
   );
 });
 
-test('TTLs are whole seconds, and no less than three halves of the election ticks.', () => {
+test('rounds TTLs up to whole seconds and to at least 1.5 election timeouts', () => {
   const ttl = (ms: number, electionTimeoutNs = S): number => {
     const table = new LeaseTable({ ...defaults, electionTimeoutNs });
     return table.ttlMs[table.row(table.grant(ms, 1, 0))];
@@ -86,11 +86,11 @@ test('TTLs are whole seconds, and no less than three halves of the election tick
   assert.equal(ttl(1000), 2000);
   assert.equal(ttl(2500), 3000);
   assert.equal(ttl(60_000), 60_000);
-  // 25 ticks: 37 of them are 3.7 s.
+  // 1.5 x 25 election ticks is 37 ticks, or 3.7 s.
   assert.equal(ttl(1000, 2.5 * S), 4000);
 });
 
-test('The queue gives rows in the order of their times, whatever was moved or taken out.', () => {
+test('the expiry queue stays ordered after updates and removals', () => {
   const action = fc.tuple(fc.nat(100), fc.option(fc.nat(1000)));
   fc.assert(
     fc.property(fc.array(action, { maxLength: 300 }), (actions) => {

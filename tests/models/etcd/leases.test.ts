@@ -7,17 +7,17 @@ import { open, simulate } from './bed.ts';
 
 const test = suite('etcd/leases');
 
-/** Nothing but syncs of 1 ms, round trips of 1 ms and rules; a revoke does not force a commit. */
+/** Free CPU, 1 ms fsyncs and 1 ms round trips. In 3.5.11 a revoke does not force a commit. */
 const calm = {
   version: '3.5.11',
   backendFsync: 0,
   constants: { ...freeCpu, 'etcd.leaseRenewNs': 0 },
 } as const;
-/** A proposal of an idle leader: half a round trip, a follower's sync, half a round trip. */
+/** Idle proposal latency in ms: one round trip plus a follower's fsync. */
 const PUT = 2;
 const TTL = 8;
 
-/** One grant at that moment (ms); its lease is nobody's to renew. */
+/** Grants one lease at `at` ms and never renews it. */
 function grantAt(at: number, changes: Partial<WorkloadScenario> = {}): WorkloadScenario {
   return workload({
     name: `grant at ${at}`,
@@ -30,22 +30,21 @@ function grantAt(at: number, changes: Partial<WorkloadScenario> = {}): WorkloadS
   });
 }
 
-/** The moment at which the first lease ended. */
+/** Returns the time in ms of a lease expiry, by default the first. */
 function endOf(options: ClusterOptions, at = 0): number {
   const times = simulate({ horizon: 40_000, ...calm, ...options }).times('lease expired');
   assert.ok(times.length > at, 'no lease expired');
   return times[at];
 }
 
-/** The scan that finds a lease is less than 500 ms late; then its revoke has to be applied. */
+/** Asserts that a lease expired within one 500 ms scan and one revoke of its deadline. */
 function assertEnd(end: number, deadline: number): void {
   const late = end - deadline;
   assert.ok(late > 0 && late <= 500 + PUT, `ended ${late} ms after its deadline`);
 }
 
-// Applied 2 ms after it was asked for; the deadlines are 9002 and 9236 ms, and the scans that find
-// them a whole number of 500 ms apart.
-test('A lease ends with the first scan after its TTL, and the revoke that follows.', () => {
+// A grant takes 2 ms, so the deadlines are 9002 and 9236 ms. Expiry scans run every 500 ms.
+test('the first expiry scan after the TTL revokes a lease', () => {
   const first = endOf({ workload: [grantAt(1000)] });
   assertEnd(first, 1000 + PUT + TTL * 1000);
   const second = endOf({ workload: [grantAt(1234)] });
@@ -62,23 +61,23 @@ for (const [version, delay] of [
   ['3.4', 5000],
   ['3.5', 0],
 ] as const) {
-  test(`A step of the leader's wall clock by -5 s delays an end in ${version} by ${delay} ms.`, () => {
+  test(`a -5 s leader clock step delays lease expiry in ${version} by ${delay} ms`, () => {
     const step = fault(2000, { kind: 'clockStep', target: 'etcd/leader', byNs: -5 * S });
     const end = endOf({ version, workload: [grantAt(1000)], faults: [step] });
     assertEnd(end, 1000 + PUT + TTL * 1000 + delay);
   });
 }
 
-// The queue holds 9002 + x on the wall clock; stepped forward by 5 s it hands the lease out after
-// 4002 ms, where it has not expired, and puts it back for ReqTimeout = 5 s + 2 x 1 s.
-test('A step forward ends no lease early: it is looked at again after a request timeout.', () => {
+// The expiry queue uses the wall clock. After a +5 s step, it returns the unexpired lease at 4002
+// ms instead of 9002 ms and requeues it for ReqTimeout = 5 s + 2 x 1 s.
+test('after a forward clock step, a lease is rechecked one request timeout later', () => {
   const step = fault(2000, { kind: 'clockStep', target: 'etcd/leader', byNs: 5 * S });
   const end = endOf({ version: '3.4', workload: [grantAt(1000)], faults: [step] });
   assertEnd(end, 4002 + 7000);
 });
 
 // A clock that is 10 % fast counts 8 s in 8 / 1.1 s.
-test('A lease is as long as the clock of the leader makes it.', () => {
+test('the clock of the leader measures the lease TTL', () => {
   const drift = fault(500, { kind: 'clockDrift', target: 'etcd/leader', ppm: 100_000 });
   const end = endOf({ workload: [grantAt(1000)], faults: [drift] });
   assertEnd(end, 1000 + PUT + (TTL * 1000) / 1.1);
@@ -96,9 +95,9 @@ test('A new leader gives every lease its full TTL and an election timeout.', () 
   assertEnd(bed.end().times('lease expired')[0], promoted + TTL * 1000 + 1000);
 });
 
-// Twelve leases to be a second apart would be no news; 3000 at one moment are, so that the k-th of
-// them beyond 750 gets k / 750 s more (lessor.go `Promote`).
-test('A new leader spreads a thousand leases and more by 750 a second.', () => {
+// 3000 leases would expire together, so the k-th lease beyond 750 gets k / 750 s more (lessor.go
+// `Promote`).
+test('a new leader spreads mass lease expiry to 750 leases per second', () => {
   const many = grantAt(1000, { clients: 3000 });
   const bed = open({ ...calm, horizon: 40_000, workload: [many] });
   bed.to(3000);
@@ -118,8 +117,8 @@ test('A new leader spreads a thousand leases and more by 750 a second.', () => {
   });
 });
 
-// Revokes of one list are taken 16 at a time, each a round trip and a sync; the others wait.
-test('No more than 16 revokes of one scan are under way.', () => {
+// Each revoke takes one round trip and one fsync.
+test('at most 16 revokes are in flight per expiry scan', () => {
   const bed = open({ ...calm, horizon: 12_000, workload: [grantAt(1000, { clients: 100 })] });
   let most = 0;
   bed.until(() => {
@@ -129,12 +128,12 @@ test('No more than 16 revokes of one scan are under way.', () => {
   assert.equal(most, 16);
   const ends = bed.end().times('lease expired');
   assert.equal(ends.length, 100);
-  // 6 x 16 + 4: the last begin when the sixth round of 2 ms is over.
+  // 100 = 6 x 16 + 4, so the last revokes start after six rounds of 2 ms.
   assert.ok(ends[99] - ends[0] >= 6 * PUT);
 });
 
 // 1200 leases end at one moment: 500, 500 and 200 in scans 500 ms apart.
-test('One scan takes no more than 500 leases.', () => {
+test('an expiry scan revokes at most 500 leases', () => {
   const o = simulate({ ...calm, horizon: 14_000, workload: [grantAt(1000, { clients: 1200 })] });
   const ends = o.times('lease expired');
   assert.equal(ends.length, 1200);
@@ -166,7 +165,7 @@ test('Keep-alives keep leases alive, and without them they end.', () => {
   for (const end of ends) assertEnd(end, 10_002 + 3000);
 });
 
-// The leader is asked over HTTP: there and back.
+// The follower forwards the keep-alive over HTTP.
 test('A follower forwards a keep-alive to the leader, which costs a round trip.', () => {
   const o = simulate({ ...calm, peerRtt: 3, workload: [{ ...agents, target: 'follower' }] });
   const latency = o.latency('agents');
@@ -189,8 +188,7 @@ test('A member that is defragmented holds up the keep-alives of its clients.', (
   assert.equal(o.outcomes('agents').notFound, 5);
 });
 
-// The connection of a follower's client holds while the leader is killed at 5000 ms. The request of
-// the moment and those that follow wait for the next leader; no lease is lost.
+// The leader is killed at 5000 ms. Clients of the follower stay connected and lose no lease.
 test('A keep-alive waits for a leader, and is answered by the next one.', () => {
   const bed = open({ ...calm, horizon: 15_000, workload: [{ ...agents, target: 'etcd/1' }] });
   bed.at(5000, () => bed.etcd.kill(0, false));
@@ -201,9 +199,8 @@ test('A keep-alive waits for a leader, and is answered by the next one.', () => 
   assert.ok(longest > 400 && longest < 4000, `${longest} ms`);
 });
 
-// The leader's disk stalls from 5 s to 15 s. It hears of the next leader's term and yet believes
-// itself the lessor, because that changes in its raft loop, which is stuck; the leases, renewed
-// elsewhere, end at its own clock and their revokes go to the new leader (etcd#15247).
+// The leader's disk stalls from 5 to 15 s. Its blocked Raft loop cannot demote the lessor. It
+// expires leases that the new leader has renewed, and forwards the revokes (etcd#15247).
 for (const [version, lost] of [
   ['3.4.30', true],
   ['3.4.31', false],
@@ -227,8 +224,8 @@ for (const [version, lost] of [
   });
 }
 
-// 3.4.30, 3.5.12 and 3.6 commit at once when a lease ends: two syncs of 1 ms, in which nothing else
-// is applied; before, the commit is that of the next 100 ms.
+// 3.4.30, 3.5.12 and 3.6 commit on each revoke, which blocks applies for two fsyncs. Earlier
+// releases wait for the 100 ms batch commit.
 test('Newer releases commit the backend at every revoke.', () => {
   const commits = (version: string): number => {
     const o = simulate({
@@ -246,8 +243,8 @@ test('Newer releases commit the backend at every revoke.', () => {
   assert.equal(commits('3.5.12'), 1 + 32);
 });
 
-// Puts attach to the leases of three agents that stop renewing: their keys go with them.
-test('The end of a lease deletes the keys that hang on it, in one revision.', () => {
+// The puts attach their keys to a lease whose client stops renewing at 5 s.
+test('lease expiry deletes all attached keys in one revision', () => {
   const puts = workload({
     clients: 1,
     keySpace: 30,
@@ -268,8 +265,7 @@ test('The end of a lease deletes the keys that hang on it, in one revision.', ()
   assert.equal(keys.revision, revision + 1);
 });
 
-// A put with a lease that is gone is refused.
-test('A put that names a lease that ended finds no lease.', () => {
+test('a put with an expired lease fails with notFound', () => {
   const once = grantAt(1000, { name: 'agents', leaseTtlNs: 2 * S });
   const late = workload({ clients: 1, lease: 'agents', startNs: 6 * S, stopNs: 6 * S + 1 });
   const o = simulate({ ...calm, workload: [once, late] });
@@ -281,7 +277,7 @@ test('A client revokes the lease that it granted, and grants the next one.', () 
     ...calm,
     workload: [workload({ name: 'revokes', op: 'lease-revoke', clients: 1, stopNs: 2 * S })],
   });
-  // Each takes a grant and a revoke of 2 ms; a scan of 1 s sees no more.
+  // A grant and a revoke take 2 ms each, so 250 pairs fit in 1 s.
   assert.deepEqual(o.outcomes('revokes'), { ok: 250 });
   assert.equal(o.latency('revokes').p(1), PUT);
   assert.equal(o.counter('etcd_debugging_lease_revoked_total'), 3 * 250);
@@ -299,7 +295,7 @@ test('The same seed gives the same events.', () => {
 
 // 8 clients put, and an apply takes 5 ms: 7 or 8 entries are committed and not applied at any time.
 // A keep-alive waits for these, 40 ms at most, and not for those that come after it.
-test('A keep-alive at a leader that always has entries to apply waits for those before it.', () => {
+test('a keep-alive on a busy leader waits only for entries committed before it', () => {
   const o = simulate({
     ...calm,
     constants: { ...calm.constants, 'etcd.applyNs': 5 * MS },

@@ -19,7 +19,7 @@ function changed(options: ClusterOptions): Bed {
   return open({ version: '3.6', workload: [puts], horizon: 20_000, ...options });
 }
 
-/** Names of voters and learners as every member that takes part sees them. */
+/** Returns the membership as 'voters+learners' and asserts that all running members agree. */
 function configuration(bed: Bed): string {
   const names = (ids: readonly number[]) =>
     ids.map((id) => bed.member(id - 1).name.slice(5)).join('');
@@ -42,7 +42,7 @@ test('A member that joins starts, catches up and counts for the quorum.', () => 
   assert.equal(configuration(bed), '012+');
   bed.to(6000);
   assert.equal(configuration(bed), '0123+');
-  // Of four, three make a quorum: without two nothing commits.
+  // Four members need a quorum of three, so nothing commits with two down.
   bed.to(18_000);
   bed.etcd.kill(2, false);
   bed.etcd.kill(3, false);
@@ -52,9 +52,8 @@ test('A member that joins starts, catches up and counts for the quorum.', () => 
   assert.equal(bed.leader().raft.committed, committed);
 });
 
-// Not a voter: its disk of 80 ms, slower than both others, delays nothing, also as one of two that
-// could answer first.
-test('A learner gets the log and does not count.', () => {
+// The learner has a slow disk and is later killed together with a voter. Commits continue.
+test('a learner does not count toward the quorum', () => {
   const bed = changed({
     joining: ['etcd/3'],
     fsyncOf: { 'etcd/3': 80 },
@@ -74,7 +73,7 @@ test('A learner is promoted once it has nine tenths of the log.', () => {
     joining: ['etcd/3'],
     faults: [
       fault(9000, add('etcd/3', true)),
-      // Its process takes 170 ms to start.
+      // Too early: the learner's process takes 170 ms to start.
       fault(9100, { kind: 'promoteMember', target: 'etcd/3' }),
       fault(11_000, { kind: 'promoteMember', target: 'etcd/3' }),
     ],
@@ -86,7 +85,7 @@ test('A learner is promoted once it has nine tenths of the log.', () => {
   assert.deepEqual(refusals(bed), ['addNode: refused, the learner is not in sync']);
 });
 
-test('A follower that is removed ends, and is not let in again by starting it.', () => {
+test('a removed follower exits and cannot rejoin by restarting', () => {
   const bed = changed({ faults: [fault(4000, remove('etcd/2'))] });
   bed.to(5000);
   assert.equal(configuration(bed), '01+');
@@ -97,7 +96,7 @@ test('A follower that is removed ends, and is not let in again by starting it.',
   assert.deepEqual(bed.end().times('campaign'), []);
 });
 
-test('A leader that is removed leaves the others to an election.', () => {
+test('removing the leader causes an election', () => {
   const bed = changed({ faults: [fault(4000, remove('etcd/0'))] });
   const o = bed.end();
   assert.equal(configuration(bed), '12+');
@@ -106,8 +105,8 @@ test('A leader that is removed leaves the others to an election.', () => {
   assert.ok(elected > 4800 && elected < 6500, `${elected}`);
 });
 
-// 3 members, one down: the change is refused unless it takes away the one that is down.
-test('Changes that could cost the quorum are refused, unless the check is off.', () => {
+// With one of three members down, only removing that member is allowed.
+test('strict-reconfig-check rejects changes that risk the quorum', () => {
   const faults = [
     fault(4000, { kind: 'kill', target: 'etcd/2', restartAfterNs: Number.NaN, loseData: false }),
     fault(5000, add('etcd/3')),
@@ -146,9 +145,9 @@ test('A member that came back counts as healthy after five seconds.', () => {
   assert.deepEqual(refusals(bed), ['addNode: refused, unhealthy cluster']);
 });
 
-// The leader's heartbeat names what it once acknowledged: raft panics ("tocommit is out of
-// range"), at each start. The way out: remove it, add it anew.
-test('A member that lost its data ends itself until it is removed and added again.', () => {
+// The leader's heartbeat carries an index that the member no longer has, so Raft panics on every
+// start ("tocommit is out of range").
+test('a member that lost its data panics until it is removed and added again', () => {
   const bed = changed({ workload: [{ ...puts, ratePerSecond: 2000 }] });
   bed.to(5000);
   bed.etcd.kill(2, true);
@@ -179,7 +178,7 @@ test('A member alone can grow to three, one by one.', () => {
   const o = bed.end();
   assert.equal(configuration(bed), '012+');
   assert.deepEqual(Object.keys(o.outcomes()), ['ok']);
-  // The second voter's vote is needed from its entry on, before it runs: puts wait for its start.
+  // The second voter is needed for quorum as soon as it is added, so puts wait for it to start.
   assert.ok(
     o.latency().p(0.9999) > 170 && o.latency().p(0.9999) < 1500,
     `${o.latency().p(0.9999)}`,

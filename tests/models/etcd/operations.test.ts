@@ -37,7 +37,7 @@ for (const learner of [false, true]) {
   });
 }
 
-test('Two members that come back empty and do not hear of the leader elect nobody.', () => {
+test('two replaced members hold no election while partitioned from the leader', () => {
   const groups = [['etcd/0'], ['etcd/1', 'etcd/2']];
   const cut = fault(6500, { kind: 'partition', groups, oneWay: false, mode: 'reset' }, 10_000);
   const bed = open({ version: '3.6', faults: [cut], horizon: 40_000 });
@@ -48,7 +48,7 @@ test('Two members that come back empty and do not hear of the leader elect nobod
   assert.equal(outcome.times('replaced').length, 2);
 });
 
-test('An upgrade stops one member at a time, the leader last and after it handed over.', () => {
+test('an upgrade restarts one member at a time, and the leader last', () => {
   const bed = begin('3.5.17');
   bed.to(5000);
   const first = bed.etcd.leaderIndex;
@@ -69,11 +69,11 @@ test('An upgrade stops one member at a time, the leader last and after it handed
   const outcome = bed.end();
   assert.equal(outcome.times('upgraded', '3.6').length, 1);
   assert.ok(bed.etcd.members.every((m) => m.raft.options.selfAck === 'persist'));
-  // Handing over costs no election timeout: what fails is what was on its way.
+  // The only campaign is the leadership transfer.
   assert.equal(outcome.times('campaign').length, 1);
 });
 
-test('After an upgrade from 3.4 a silent cut outlasts itself, as with the new release.', () => {
+test('members upgraded from 3.4 to 3.5 recover more slowly from a blackhole partition', () => {
   const groups = [['etcd/0'], ['etcd/1'], ['etcd/2']];
   const cut = fault(
     40_000,

@@ -2,9 +2,9 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { Kind, ProposalTable } from '../../../models/etcd/proposals.ts';
 
-const test = suite('the ring of proposals');
+const test = suite('etcd/proposal ring buffer');
 
-/** Each proposal has its own number in every column that can hold it. */
+/** Creates a table in which every column of a proposal holds its id modulo 251. */
 function filled(window: number, count: number): ProposalTable {
   const table = new ProposalTable(window);
   for (let i = 0; i < count; i++) {
@@ -18,7 +18,7 @@ function columnsOf(table: ProposalTable): Float64Array[] {
   return Object.values(table).filter((column) => ArrayBuffer.isView(column)) as Float64Array[];
 }
 
-test('it grows with what is proposed, and every column keeps what it held', () => {
+test('the proposal table keeps all values when it grows', () => {
   const table = filled(1 << 20, 5000);
   assert.equal(columnsOf(table).length, 14);
   for (const column of columnsOf(table)) {
@@ -27,7 +27,7 @@ test('it grows with what is proposed, and every column keeps what it held', () =
   }
 });
 
-test('at its window it turns, and what was overwritten cannot be read', () => {
+test('the proposal table wraps around and rejects overwritten ids', () => {
   // A window of 3,000 takes 4,096 rows: of 10,000 proposals 5,905 is the oldest.
   const table = filled(3000, 10_000);
   assert.equal(table.key[table.row(5905)], 5905 % 251);

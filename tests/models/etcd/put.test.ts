@@ -7,7 +7,7 @@ import { near, type Outcome, simulate } from './bed.ts';
 
 const test = suite('etcd/put');
 
-/** Costs that no sum can confuse. */
+/** Distinct CPU costs, so that a missing or extra stage changes the total. */
 const costs = {
   ...freeCpu,
   'client.sendNs': 11 * US,
@@ -21,10 +21,7 @@ const costs = {
   'etcd.messageNs': 307 * US,
   'etcd.applyNs': 503 * US,
 };
-/**
- * One client that thinks, so that nothing of the put before is under way; heartbeats are far apart
- * and commits of the backend cost nothing.
- */
+/** An idle cluster with rare heartbeats and free backend commits. */
 const calm = {
   version: '3.5',
   fsync: 7,
@@ -37,61 +34,60 @@ const calm = {
   etcd: { heartbeatIntervalNs: 20 * S, electionTimeoutNs: 200 * S },
 } as const;
 const oneClient = workload({ clients: 1, thinkTime: { kind: 'constant', value: 87 * MS } });
-/** Client, half its round trip, gRPC; and the way back. */
+/** Request and response paths in us: client CPU, half a round trip and gRPC. */
 const IN = 11 + 500 + 101;
 const BACK = 103 + 500 + 13;
 /**
- * A turn of the loop with one entry, with a new commit index alone, and with nothing for the WAL;
- * what it does after a sync.
+ * CPU time in us of a Raft loop iteration (a turn) with one entry, with only a new commit index,
+ * and with no WAL write. END is the work after the fsync.
  */
 const TURN = 1011 + 53;
 const EMPTY_TURN = 1011;
 const UNSAVED_TURN = 211;
 const END = 1011 / 3;
-/** Reading a message with one entry, and without. */
+/** CPU time in us to read a peer message with and without an entry. */
 const READ = 307 + 53;
 const READ_EMPTY = 307;
 const APPLY = 503;
 /** From the leader's MsgApp to the acknowledgement of a follower with a sync of `F` us. */
 const follower = (F: number): number => 3000 + READ + TURN + F + END + READ_EMPTY;
 
-/** All answered puts took exactly this many microseconds. */
+/** Asserts that every successful put took exactly `us` microseconds. */
 function allTook(o: Outcome, us: number): void {
   const data = o.tally('wavetank_client_request_duration_seconds');
   assert.ok(data.total > 20);
   assert.equal(`${data.min / US} to ${data.max / US}`, `${us} to ${us}`);
 }
 
-// The leader sends at the end of its turn, then syncs; the follower reads, turns, syncs and only
-// then acknowledges: R = in + turn + max(F, RTT' + turn + F) + turn + apply + back.
-test('An idle put waits for one sync of a follower, a round trip and the turns between.', () => {
+// The leader sends before its own fsync. The follower acknowledges only after its fsync.
+test('an idle put takes one follower fsync, one peer round trip and CPU time', () => {
   const o = simulate({ ...calm, workload: [oneClient] });
   allTook(o, IN + TURN + Math.max(7000 + END, follower(7000)) + EMPTY_TURN + APPLY + BACK);
 });
 
-// 3.6 counts its own log after the sync, so the entry leaves with one more turn; and the
-// stack of its request grows.
-test('A single member answers right after its sync in 3.5, a turn later in 3.6.', () => {
+// 3.6 acknowledges its own entry after the fsync, which takes another Raft loop iteration. It also
+// pays for stack growth in the gRPC handler.
+test('a single member needs one more Raft loop iteration per put in 3.6 than in 3.5', () => {
   const one = { ...calm, members: 1, workload: [oneClient] };
   allTook(simulate(one), IN + TURN + 7000 + END + APPLY + BACK);
   const cpu = 101 + 19 + TURN + END + EMPTY_TURN + APPLY + 103;
   allTook(simulate({ ...one, version: '3.6' }), 11 + 500 + cpu + 7000 + 500 + 13);
 });
 
-test('A slow follower costs the clients of the leader nothing.', () => {
+test('one slow follower does not delay puts to the leader', () => {
   const o = simulate({ ...calm, fsyncOf: { 'etcd/2': 60 }, workload: [oneClient] });
   allTook(o, IN + TURN + follower(7000) + EMPTY_TURN + APPLY + BACK);
 });
 
-// Committed entries leave with the next Ready, and that one begins after the leader's own sync: two
-// fast followers cannot bypass it, whether the leader counts itself at append or after its sync.
+// Committed entries are delivered in the next Ready, which waits for the leader's own fsync. This
+// holds whether the leader acknowledges itself on append or after the fsync.
 test('A slow leader gates every put, however fast its followers are.', () => {
   const o = simulate({ ...calm, fsyncOf: { 'etcd/0': 40 }, workload: [oneClient] });
   allTook(o, IN + TURN + 40_000 + END + EMPTY_TURN + APPLY + BACK);
 });
 
-// A forward hop with its own turn before, a hop of the commit index with a turn behind.
-test('A put through a follower adds two hops and two turns without sync.', () => {
+// One hop forwards the proposal, and one returns the commit index.
+test('a put through a follower adds two hops and two Raft loop iterations', () => {
   const o = simulate({ ...calm, workload: [{ ...oneClient, target: 'etcd/1' }] });
   const forward = UNSAVED_TURN + 1500 + READ;
   const commitIndex = EMPTY_TURN + 1500 + READ_EMPTY;
@@ -99,11 +95,10 @@ test('A put through a follower adds two hops and two turns without sync.', () =>
   allTook(o, IN + forward + quorum + commitIndex + EMPTY_TURN + APPLY + BACK);
 });
 
-// A cycle of the leader's loop is F. A put waits F/2 for the next Ready, F for its sync; a follower
-// that takes the batch whole is F/2 behind on average, and the commit waits F/2 for a Ready: 2.5 F.
-// A follower that was idle takes the batch's first message alone and the others a sync later: up to
-// F more. None of this depends on the rate: 1/(1 - rho) of syncs at this load does not exist.
-test('Latency rises to 2.5 to 3.5 syncs and stays flat while the rate grows twentyfold.', () => {
+// With fsync time F, a put waits F/2 for the next Ready, F for its fsync, F/2 for a follower and
+// F/2 for the Ready that commits it: 2.5 F. An idle follower fsyncs a batch's first message alone,
+// which adds up to F. Batching makes this independent of the rate.
+test('put latency stays near 2.5 to 3.5 fsyncs from 500 to 10,000 puts per second', () => {
   const F = 10;
   const means = [500, 1000, 2000, 5000, 10_000].map((ratePerSecond) => {
     const o = simulate({
@@ -122,8 +117,8 @@ test('Latency rises to 2.5 to 3.5 syncs and stays flat while the rate grows twen
   near(means[4], means[2], 0.05);
 });
 
-// One entry each 1/rate; while a sync of 10 ms runs, 20 of 2000/s gather.
-test('A batch is what arrived during one cycle, without limit.', () => {
+// At 2000 puts per second, 20 arrive during a 10 ms fsync.
+test('a WAL batch holds all entries that arrived during the previous fsync', () => {
   const o = simulate({
     fsync: 10,
     backendFsync: 0,
@@ -138,9 +133,9 @@ test('A batch is what arrived during one cycle, without limit.', () => {
   near(batches.total, 3.5 / 0.01, 0.02);
 });
 
-// While a follower syncs for 10 ms, 20 of 2000/s gather there; then all go to the leader, a message
-// each. It is idle: it syncs the first alone (or, by Go's select, a few more) and then the others.
-test('An idle leader takes the first of many forwarded proposals before the others.', () => {
+// 20 proposals queue during the follower's 10 ms fsync and are then forwarded one per message. The
+// idle leader fsyncs the first alone (or a few, depending on Go's select), then the rest.
+test('an idle leader fsyncs the first of many forwarded proposals separately', () => {
   const o = simulate({
     fsync: 0.1,
     fsyncOf: { 'etcd/1': 10 },
@@ -152,8 +147,8 @@ test('An idle leader takes the first of many forwarded proposals before the othe
   });
   const batches = o.tally('wavetank_etcd_wal_batch_entries', { member: 'etcd/0' });
   const entries = (p: number): number => sampleOfRank(batches, quantileRank(batches.total, p));
-  // Half of the batches are proposals that came while nobody synced; of the others half a first
-  // one.
+  // Half of the batches are proposals that arrived with no fsync running. Half of the rest are the
+  // first proposals of a burst.
   assert.ok(entries(0.7) <= 3, `${entries(0.7)}`);
   assert.ok(entries(0.9) >= 20, `${entries(0.9)}`);
 });
@@ -171,7 +166,7 @@ test('The apply worker and the commits of the backend bound the throughput.', ()
     warmup: 2000,
   });
   near(o.throughput(), 500 / 0.12, 0.01);
-  // Little: 300 clients in a closed loop.
+  // Little's law for 300 closed-loop clients.
   near(o.latency().mean, 300 / (500 / 120), 0.02);
 });
 
@@ -185,7 +180,7 @@ const busy = {
   warmup: 1000,
 };
 
-test('Utilization of a disk is the rate of its syncs times their length.', () => {
+test('disk utilization equals the fsync rate times the fsync duration', () => {
   const o = simulate({ ...busy, disk: { queueDepth: 1 } });
   const disk = o.result.metrics.resources.find((r) => r.name === 'etcd/0/disk/disk');
   assert.ok(disk !== undefined, o.result.metrics.resources.map((r) => r.name).join());
@@ -196,7 +191,7 @@ test('Utilization of a disk is the rate of its syncs times their length.', () =>
   near(disk.arrivals, syncs.total, 0.001);
 });
 
-test('Requests in flight are their rate times their latency.', () => {
+test('requests in flight equal throughput times latency', () => {
   const o = simulate(busy);
   const level = o.result.metrics.levels.find(
     (l) => l.name === 'wavetank_client_requests_in_flight',
@@ -206,9 +201,9 @@ test('Requests in flight are their rate times their latency.', () => {
   near(inFlight, o.throughput() * (o.latency().mean / 1000), 0.005);
 });
 
-// 32 answers of 100 us share one core with the worker: behind those of its own batch each entry
-// would wait for 100 us more.
-test('The apply worker goes through a batch before the answers that it gives go out.', () => {
+// 32 responses of 100 us share one core with the apply worker. If they ran between the entries of a
+// batch, each apply would take 100 us longer.
+test('the apply worker finishes a batch before its responses are sent', () => {
   const o = simulate({
     members: 1,
     cores: 1,

@@ -34,11 +34,11 @@ function full(workloads: readonly WorkloadScenario[]): Bed {
   });
 }
 
-test('A full store refuses what makes it larger, and nothing else.', () => {
+test('a full database rejects only puts, txns and lease grants', () => {
   const o = full(kinds).end();
   const refused = kinds.filter((w) => 'noSpace' in o.outcomes(w.name)).map((w) => w.name);
   assert.deepEqual(refused, ['put', 'txn', 'lease-grant']);
-  // The keys of the deletes were never there; who is not refused is answered.
+  // Deletes target missing keys, so notFound also counts as served.
   const answered = kinds.filter((w) => {
     const { ok = 0, notFound = 0 } = o.outcomes(w.name);
     return ok + notFound > 150;
@@ -49,8 +49,8 @@ test('A full store refuses what makes it larger, and nothing else.', () => {
   );
 });
 
-// Granted at 1 s for 4 s: its revoke, at 5 s, goes through the log of a store that is full.
-test('A lease still ends in a full store.', () => {
+// The lease is granted at 1 s with a 4 s TTL, so it is revoked after the database is full.
+test('leases still expire when the database is full', () => {
   const grant = workload({
     name: 'grants',
     op: 'lease-grant',
@@ -65,8 +65,8 @@ test('A lease still ends in a full store.', () => {
   assert.ok(gone > 5000 && gone < 6000, `${gone}`);
 });
 
-// quota.go: the request that does not fit is refused by the member that received it, which proposes
-// the alarm; from then on every member refuses, also those that look at their own quota in vain.
+// quota.go: the receiving member rejects the request and proposes the alarm. After that, all
+// members reject writes, even those below their own quota.
 test('The first write that does not fit raises the alarm for all members.', () => {
   const bed = full([workload({ ...slow, target: 'etcd/2' })]);
   bed.to(2900);
@@ -75,8 +75,8 @@ test('The first write that does not fit raises the alarm for all members.', () =
   assert.ok(bed.now() < 3100, `${bed.now()}`);
 });
 
-// As a real 3.6.4: 20 refused puts are 20 entries more, and no failed proposals.
-test('Each refused write waits for an entry of the log, with or without room in the file.', () => {
+// In real etcd 3.6.4, 20 rejected puts add 20 log entries and no failed proposals.
+test('each write rejected with NOSPACE commits one log entry', () => {
   for (const hasRoom of [false, true]) {
     const bed = open({
       members: 1,
@@ -97,7 +97,7 @@ test('Each refused write waits for an entry of the log, with or without room in 
   }
 });
 
-// quota.go `check` does not look at what became of its alarm.
+// quota.go `check` ignores the result of the alarm proposal.
 test('A full member without a quorum refuses a write when the alarm has timed out.', () => {
   const bed = full([workload({ ...slow, target: 'etcd/0', stopNs: 4 * S + 1 })]);
   bed.to(2900);
@@ -108,7 +108,7 @@ test('A full member without a quorum refuses a write when the alarm has timed ou
   assert.deepEqual(bed.end().outcomes(), { noSpace: 20 });
 });
 
-test('Disarmed without more room the alarm comes back with the next write.', () => {
+test('the next write raises a disarmed alarm again if the database is still full', () => {
   const bed = full([workload(slow)]);
   bed.to(4000);
   bed.etcd.disarm();
@@ -117,9 +117,7 @@ test('Disarmed without more room the alarm comes back with the next write.', () 
   assert.ok(bed.now() < 4200, `${bed.now()}`);
 });
 
-// Compaction frees pages, defragmentation gives them back, disarming lets writes in. Before the
-// defragmentation the file is as large as it was: etcd looks at its size, not at what is free in
-// it.
+// The quota applies to the file size, so compaction alone is not enough.
 test('Compact, defragment, disarm: then puts are accepted again.', () => {
   const bed = open({
     etcd: { quotaBackendBytes: QUOTA },
@@ -152,8 +150,8 @@ test('Compact, defragment, disarm: then puts are accepted again.', () => {
   assert.ok(accepted() > before + 190, `${accepted() - before} puts`);
 });
 
-// 20 puts from 3 s on find room and no quorum; the file fills at 5 s, they time out from 10 s on.
-test('A write that had room when it came times out, though the file has filled since.', () => {
+// 20 puts from 3 s pass the quota check but have no quorum. The database fills at 5 s.
+test('a write that passed the quota check times out even if the database fills later', () => {
   const bed = open({
     etcd: { quotaBackendBytes: QUOTA },
     workload: [workload({ ...slow, target: 'etcd/0', stopNs: 4 * S + 1 })],
@@ -165,7 +163,7 @@ test('A write that had room when it came times out, though the file has filled s
   assert.deepEqual(bed.end().outcomes(), { serverTimeout: 20 });
 });
 
-// As the API server deletes: a txn that compares the revision of a key, and puts nothing.
+// The API server deletes with a txn that compares a key's revision and puts nothing.
 test('Before 3.4.20 and 3.5.7 a full store also refuses a txn that deletes.', () => {
   const isRefused = (version: string): boolean => {
     const bed = open({ version, etcd: { quotaBackendBytes: QUOTA }, workload: [], horizon: 4000 });

@@ -9,8 +9,8 @@ const test = suite('etcd/reads');
 const reads = workload({ name: 'reads', op: 'range', keySpace: 1 });
 const rare = { heartbeatIntervalNs: 20 * S, electionTimeoutNs: 200 * S };
 
-// One round of heartbeats to a quorum: RTT. No sync on the way.
-test('A linearizable read alone takes one round trip, whatever the disks do.', () => {
+// ReadIndex needs one heartbeat round to a quorum and no fsync.
+test('a single linearizable read takes one round trip, regardless of disk latency', () => {
   const o = simulate({
     fsync: 50,
     peerRtt: 20,
@@ -23,9 +23,9 @@ test('A linearizable read alone takes one round trip, whatever the disks do.', (
   assert.deepEqual([o.latency().p(0.01), o.latency().p(0.99)], [20, 20]);
 });
 
-// One round at a time, shared by all that came before it began; the next begins at once. Clients
-// fall into two groups: while one's round is under way the other waits. Each read takes two rounds.
-test('Reads that meet a round under way share the next one.', () => {
+// One ReadIndex round runs at a time and serves the reads that arrived before it. The clients form
+// two alternating groups, so each read takes two rounds.
+test('reads that arrive during a ReadIndex round share the next round', () => {
   const o = simulate({
     fsync: 50,
     peerRtt: 20,
@@ -39,7 +39,7 @@ test('Reads that meet a round under way share the next one.', () => {
   near(o.throughput(), 16 / 0.04, 0.01);
 });
 
-test('A single member needs no round.', () => {
+test('a single member needs no ReadIndex round trip', () => {
   const o = simulate({
     members: 1,
     clientRtt: 3,
@@ -51,9 +51,9 @@ test('A single member needs no round.', () => {
   assert.deepEqual([o.latency().p(0.01), o.latency().p(0.99)], [3, 3]);
 });
 
-// A round waits for a turn of the leader, for a follower that is in a sync and for the leader
-// again: 2 to 3.5 syncs; half a round is under way when a read comes. (Measured on a real cluster
-// with half as many reads: 4.8 syncs.)
+// A ReadIndex round waits for the leader's Raft loop, a follower's fsync and the leader again: 2 to
+// 3.5 fsyncs. A read first waits half a round. A real cluster with half the read rate took 4.8
+// fsyncs.
 test('Under writes a linearizable read waits for syncs, a serializable one does not.', () => {
   const o = simulate({
     fsync: 10,
@@ -78,9 +78,8 @@ test('Under writes a linearizable read waits for syncs, a serializable one does 
   assert.equal(o.latency('serializable').p(0.99), 0);
 });
 
-// Asked of a follower: its request and the answer are two more messages, the wait for its own
-// apply.
-test('A follower asks the leader: one more round trip.', () => {
+// The follower requests the read index from the leader, then waits for its own apply.
+test('a linearizable read on a follower takes one more round trip', () => {
   const o = simulate({
     peerRtt: 20,
     constants: freeCpu,
@@ -103,8 +102,8 @@ const cutOff = fault(
   60_000,
 );
 
-// 3.4.19 tries once; later a member asks again each 500 ms. Both give up after 5 s + 2 x 1 s.
-test('On a member that is cut off serializable reads go on, linearizable ones fail after 7 s.', () => {
+// 3.4.19 sends ReadIndex once. Later releases retry every 500 ms. All time out after 5 + 2 x 1 s.
+test('an isolated member serves serializable reads and times out linearizable ones', () => {
   for (const version of ['3.4.19', '3.5']) {
     const one = { ...reads, target: 'etcd/2', clients: 1, startNs: 3.2 * S };
     const bed = open({
@@ -120,14 +119,13 @@ test('On a member that is cut off serializable reads go on, linearizable ones fa
     assert.deepEqual(Object.keys(o.outcomes('serializable')), ['ok']);
     const { ok = 0, serverTimeout = 0, leaderChanged = 0 } = o.outcomes('linearizable');
     assert.equal(ok, 0);
-    // At 3.2 s the member still believes in its leader; to lose it ends no read.
+    // At 3.2 s the member still has a leader. Losing the leader does not fail pending reads.
     assert.deepEqual([leaderChanged, serverTimeout], [0, 2]);
   }
 });
 
-// Connections of a follower are reset for 300 ms, too short for an election. The request that was
-// on its way is lost: 3.4.20 asks again after 500 ms, before it and all behind it wait for its 7 s
-// to pass.
+// A follower's connections are reset for 300 ms, too short for an election, and a ReadIndex request
+// is lost. 3.4.20 retries after 500 ms. In 3.4.19, all reads wait for its 7 s timeout.
 test('A request for a read index that got lost is repeated from 3.4.20 on.', () => {
   const others = ['etcd/0', 'etcd/1'];
   const reset = {
@@ -150,8 +148,8 @@ test('A request for a read index that got lost is repeated from 3.4.20 on.', () 
   near(run('3.5').worst, 500, 0.02);
 });
 
-// 1 + 999 x 1.2 us of bolt and filter for a thousand keys, and their bytes.
-test('A range costs by the key.', () => {
+// The first key costs 8 us. Each further key costs 1.2 us for bbolt and filtering.
+test('the CPU time of a range grows with the number of keys', () => {
   const range = (keysPerRequest: number): number =>
     simulate({
       members: 1,
@@ -165,7 +163,7 @@ test('A range costs by the key.', () => {
   assert.equal(Math.round(range(1000)), 8000 + 999 * 1200);
 });
 
-/** Latency in us of one reader, alone at a single member, where a copied byte takes 1 ns. */
+/** Returns the median read latency in us when the only cost is 1 ns per copied byte. */
 function readUs(version: string, putsPerSecond: number): number {
   const puts = workload({ ratePerSecond: putsPerSecond, arrivals: 'constant' });
   const o = simulate({
@@ -185,14 +183,14 @@ function readUs(version: string, putsPerSecond: number): number {
   return o.latency('reads').p(0.5) * 1000;
 }
 
-// Two buckets with room for 512 entries of 48 B: 49,152 B. 1000 puts in a batch interval of 100 ms
-// need room for 512 x 1.5 x 1.5 = 1152: 79,872 B.
-test('A read of 3.4 copies the room of the buffer of what is not committed, full or not.', () => {
+// Two buckets with capacity for 512 entries of 48 B: 49,152 B. 1000 puts per 100 ms batch grow one
+// to 512 x 1.5 x 1.5 = 1152 entries: 79,872 B in total.
+test('in 3.4, each read copies the full capacity of the read buffer', () => {
   near(readUs('3.4.23', 0), 49.152, 0.001);
   near(readUs('3.4.23', 10_000), 79.872, 0.001);
 });
 
-test('Since 3.5 reads share a copy until something is written, since 3.6 no empty room.', () => {
+test('3.5 reuses the read buffer copy until a write, and 3.6 copies only used entries', () => {
   assert.equal(readUs('3.5.21', 0), 0);
   near(readUs('3.5.21', 10_000), 79.872, 0.001);
   assert.equal(readUs('3.6', 0), 0);
@@ -200,8 +198,8 @@ test('Since 3.5 reads share a copy until something is written, since 3.6 no empt
   assert.ok(some > 0 && some < 48, `${some} us`);
 });
 
-// The leader dies at 3 s. The round that is under way outlasts the time without one; the next is
-// asked of the new leader, and waits neither for a retry nor, in 3.4.19, for its 7 s.
+// The leader crashes at 3 s. The pending ReadIndex round fails when a new leader is elected. The
+// next round starts at once, without waiting for a retry or the 7 s timeout.
 test('A read that waits during an election ends when the new leader is known.', () => {
   for (const version of ['3.4.19', '3.6']) {
     const steady = { ratePerSecond: 100, arrivals: 'constant', target: 'etcd/2' } as const;
@@ -211,7 +209,7 @@ test('A read that waits during an election ends when the new leader is known.', 
     const o = bed.end();
     const { ok, ...failed } = o.outcomes();
     assert.deepEqual(failed, { leaderChanged: 1 });
-    // Those behind it began after 3 s, and are answered with the first entry of the term.
+    // Reads queued behind the failed one succeed once the new term's first entry commits.
     assert.ok(o.latency().p(0.9999) < o.times('elected')[0] - 3000 + 10);
   }
 });

@@ -22,8 +22,8 @@ const kill = (target: string, restartAfterNs = Number.NaN): FaultAction => ({
   loseData: false,
 });
 
-// ReqTimeout = 5 s + 2 x 1 s from the proposal. The leader has lost its followers; the client still
-// reaches it. A waiter hears nothing before, also not when the leader steps down.
+// ReqTimeout is 5 s + 2 x 1 s. The client can reach the isolated leader. The put does not fail
+// earlier when the leader steps down.
 test('A put that cannot be committed fails at its member after seven seconds.', () => {
   const bed = open({
     workload: [workload({ clients: 1, startNs: 3.01 * S, target: 'etcd/0' })],
@@ -46,8 +46,8 @@ test('The request timeout grows with the election timeout.', () => {
   near(bed.built.outages.results()[0].firstErrorNs / MS, 3010 + 15_000, 0.001);
 });
 
-// 1.2 s of election: puts to a follower gather at its proposal channel; those that its dead leader
-// had taken get no answer and time out.
+// During the 1.2 s election, puts queue in the follower's proposal channel. Puts forwarded to the
+// dead leader time out.
 test('Without a leader puts wait for one and none is refused.', () => {
   const bed = open({
     workload: [workload({ ...steady, target: 'etcd/2' })],
@@ -58,12 +58,12 @@ test('Without a leader puts wait for one and none is refused.', () => {
   const { ok, serverTimeout, ...others } = o.outcomes();
   assert.deepEqual(others, {});
   const [elected] = o.times('elected');
-  // Until the follower's timeout it forwards to the dead leader: these are lost without a word.
+  // Until its election timeout, the follower forwards puts to the dead leader, and they are lost.
   assert.ok(serverTimeout > 0 && serverTimeout <= (elected - 3000) / 10 + 2, `${serverTimeout}`);
   assert.ok(ok > 1500);
 });
 
-test('Without a quorum puts wait, and pass when it is back in time.', () => {
+test('puts wait without a quorum and succeed if it returns in time', () => {
   const survivor = workload({ clients: 4, startNs: 6 * S, target: 'etcd/2' });
   const run = (backNs: number) =>
     simulate({
@@ -75,9 +75,9 @@ test('Without a quorum puts wait, and pass when it is back in time.', () => {
   assert.deepEqual(run(Number.NaN), { serverTimeout: 4 });
 });
 
-// The kernel of a killed process resets its connections; gRPC dials at once, then after 1 s +- 20
-// %, then 1.6 times that; requests meanwhile fail at once.
-test('A killed member resets what is under way and refuses until it is dialled again.', () => {
+// The kernel resets the connections. gRPC redials at once, after 1 s and after 1.6 s more, with 20
+// % jitter. Requests fail immediately in between.
+test('a member crash resets in-flight requests and fails new ones until a redial', () => {
   const bed = open({
     members: 1,
     fsync: 20,
@@ -88,14 +88,14 @@ test('A killed member resets what is under way and refuses until it is dialled a
   const o = bed.end();
   const { ok, reset, refused, ...others } = o.outcomes();
   assert.deepEqual(others, {});
-  // 20 ms of sync at 100/s: two or three under way, one more on the wire.
+  // With a 20 ms fsync at 100/s, two or three puts are in the member and one is in the network.
   assert.ok(reset >= 2 && reset <= 5, `${reset}`);
-  // Up after 300 + 170 ms; the first dial after 0.8 to 1.2 s finds it.
+  // The member is up after 300 + 170 ms, so the redial at 0.8 to 1.2 s succeeds.
   assert.ok(refused >= 79 && refused <= 121, `${refused}`);
   assert.equal(ok + reset + refused, 800);
 });
 
-test('Retries hide a reset and a refusal.', () => {
+test('retries hide reset and refused connections', () => {
   const retries = { retries: 8, retryBackoffNs: 250 * MS };
   const o = simulate({
     members: 1,
@@ -108,7 +108,7 @@ test('Retries hide a reset and a refusal.', () => {
   assert.ok(o.latency().p(0.999) > 900);
 });
 
-test('A client gives up at its own deadline, and may have written all the same.', () => {
+test('a put can commit after its client has timed out', () => {
   const bed = open({
     workload: [workload({ ...steady, deadlineNs: 500 * MS })],
     faults: [fault(3000, { kind: 'stallDisk', target: 'etcd/0' }, 800)],
@@ -116,15 +116,15 @@ test('A client gives up at its own deadline, and may have written all the same.'
   });
   const { ok = 0, timeout = 0, ...others } = bed.end().outcomes();
   assert.deepEqual(others, {});
-  // Planned in the first 300 ms of the stall.
+  // Puts sent in the first 300 ms of the stall time out.
   assert.ok(timeout >= 28 && timeout <= 33, `${timeout}`);
   assert.equal(bed.built.outages.results()[0].ambiguous, timeout);
-  // They committed in the end: more revisions than answers.
+  // The timed-out puts were committed too.
   assert.ok(bed.etcd.shared.keys.revision - 1 >= ok + timeout);
 });
 
 // The target hangs, so the transfer runs into its limit of one election timeout.
-test('While a transfer is under way proposals are dropped.', () => {
+test('drops proposals during a leadership transfer', () => {
   const bed = open({ workload: [workload(steady)], horizon: 9000 });
   bed.to(3000);
   bed.member(1).pause();
@@ -138,7 +138,7 @@ test('While a transfer is under way proposals are dropped.', () => {
   assert.ok(ok > 600);
 });
 
-test('Requests above the limit are refused by their size.', () => {
+test('rejects requests above the size limit', () => {
   const size = (value: number): WorkloadScenario =>
     workload({ ...steady, valueSize: { kind: 'constant', value } });
   const outcomes = (value: number) =>
@@ -147,9 +147,8 @@ test('Requests above the limit are refused by their size.', () => {
   assert.deepEqual(outcomes(1.5 * 2 ** 20 - 7), ['tooLarge']);
 });
 
-// A defragmentation of the leader: 1 GB at 250 MB/s = 4 s in which it applies nothing. Its loop
-// goes on: heartbeats, WAL, commits. 2000 puts a second: after 2.5 s it is 5000 entries behind and
-// refuses.
+// Defragmenting 1 GB at 250 MB/s stops the leader's applies for 4 s, but not its Raft loop. At 2000
+// puts per second, it is 5000 entries behind after 2.5 s and rejects requests.
 const stuckApply: ClusterOptions = {
   version: '3.5',
   cores: 8,
@@ -164,7 +163,7 @@ const stuckApply: ClusterOptions = {
   horizon: 12_000,
 };
 
-test('A defragmentation of the leader costs no election, but too many requests after 5000 entries.', () => {
+test('defragmenting the leader causes "too many requests" but no election', () => {
   const bed = open({
     ...stuckApply,
     workload: [workload({ ratePerSecond: 2000, arrivals: 'constant', stopNs: 11 * S + 1 })],
@@ -174,13 +173,13 @@ test('A defragmentation of the leader costs no election, but too many requests a
   const { ok, tooManyRequests, ...others } = o.outcomes();
   assert.deepEqual(others, {});
   near(bed.built.outages.results()[0].firstErrorNs / MS, 3000 + 2500, 0.01);
-  // From 2.5 s to the end at 4.02 s, and some more until the backlog is short again.
+  // Puts are rejected from 2.5 s to 4.02 s into the defragmentation, and until the backlog drops.
   near(tooManyRequests, 2000 * 1.52, 0.1);
   assert.equal(ok + tooManyRequests, 20_000);
   assert.ok(o.latency().p(0.9999) > 3900);
 });
 
-test('A defragmentation of a follower is no concern of the clients of others.', () => {
+test('defragmenting a follower does not affect clients of the leader', () => {
   const o = open({
     ...stuckApply,
     faults: [fault(3000, { kind: 'defrag', target: 'etcd/2' })],
@@ -190,8 +189,8 @@ test('A defragmentation of a follower is no concern of the clients of others.', 
   assert.ok(o.latency().p(0.9999) < 20, `${o.latency().p(0.9999)}`);
 });
 
-// Three puts at 3.01 s at a leader that has lost its followers: each waits until somebody gives up.
-test('Proposals pending are those whose result a client waits for.', () => {
+// Three puts reach an isolated leader at 3.01 s and cannot commit.
+test('proposals_pending counts the proposals that a client is waiting for', () => {
   const pendingSeconds = (o: Partial<WorkloadScenario>, then: readonly FaultScenario[] = []) => {
     const once = { kind: 'constant', value: 60 * S } as const;
     const { result } = simulate({
@@ -218,7 +217,7 @@ test('Proposals pending are those whose result a client waits for.', () => {
   };
   const sumOf = (segments: readonly { readonly integral: number }[]): number =>
     Math.round((100 * segments.reduce((sum, s) => sum + s.integral, 0)) / S) / 100;
-  // Until the member's own timeout after 7 s, the client's deadline after 2 s, the member's end.
+  // The wait ends at the 7 s server timeout, the 2 s client deadline, or the member's crash.
   assert.deepEqual(pendingSeconds({}), [3, 21, 0]);
   assert.deepEqual(pendingSeconds({ deadlineNs: 2 * S }), [3, 6, 0]);
   assert.deepEqual(pendingSeconds({}, [fault(5010, kill('etcd/0'))]), [3, 6, 0]);

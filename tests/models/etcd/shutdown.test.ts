@@ -12,8 +12,8 @@ const watcher = (target: string) =>
   workload({ name: 'watchers', op: 'watch', prefix, clients: 1, target });
 const puts = workload({ prefix, ratePerSecond: 10, arrivals: 'constant', target: 'etcd/2' });
 
-// 5 s + 2 election timeouts, then one heartbeat interval until it sees its successor.
-test('A leader that is watched goes on for 7 s with its events, and only then hands over.', () => {
+// Draining takes 5 s + 2 election timeouts. The transfer then takes one heartbeat interval.
+test('a stopping leader serves open watches for 7 s before it transfers leadership', () => {
   const bed = open({
     workload: [{ ...puts, stopNs: 9.95 * S }, watcher('etcd/0')],
     faults: [term('etcd/0')],
@@ -29,7 +29,7 @@ test('A leader that is watched goes on for 7 s with its events, and only then ha
 });
 
 // A put takes a sync of 100 ms and half a round trip each way, from 2,950 to 3,052 ms.
-test('A member that stops answers what it was asked, takes nothing new, and ends then.', () => {
+test('a stopping member finishes in-flight requests, refuses new ones and exits', () => {
   const once = (name: string, atMs: number) =>
     workload({ name, clients: 1, startNs: atMs * 1e6, stopNs: (atMs + 1) * 1e6 });
   const o = simulate({
@@ -47,7 +47,7 @@ test('A member that stops answers what it was asked, takes nothing new, and ends
 });
 
 // Dials at 3 s and 1, 2.6, 5.2 and 9.3 s later, each pause +-20 %: the member is back after 7.3 s.
-test('Clients dial in vain from the signal on, and the end of the process does not hurry them.', () => {
+test('client redial backoff starts at SIGTERM and does not reset when the member exits', () => {
   const bed = open({
     workload: [puts, watcher('etcd/1')],
     faults: [term('etcd/1')],
@@ -60,7 +60,7 @@ test('Clients dial in vain from the signal on, and the end of the process does n
   assert.equal(Math.round(bed.now()), 13_054);
 });
 
-test('A member that is killed while it waits for its clients is not started by that restart.', () => {
+test('killing a draining member cancels its graceful restart', () => {
   const bed = open({
     workload: [puts, watcher('etcd/1')],
     faults: [term('etcd/1')],
@@ -71,7 +71,7 @@ test('A member that is killed while it waits for its clients is not started by t
   assert.deepEqual([o.times('killed'), o.times('started')], [[5000], []]);
 });
 
-test('An upgrade waits for the watches of a member too, and only then counts its time away.', () => {
+test('upgrade downtime starts after the member has drained its watches', () => {
   const bed = open({ workload: [puts, watcher('etcd/1')], horizon: 13_000 });
   bed.at(3000, () => bed.etcd.operations.upgrade('3.6', 2 * S));
   const o = bed.end();

@@ -23,8 +23,8 @@ function ticks(untilMs: number, stepAtMs: number, stepMs: number): [number, numb
   return seen;
 }
 
-test('a forward step makes the ticks that it skips due at once', () => {
-  // At 300 ms the clock goes from 300 to 850 ms: 350, 450, ... 850 are due, the next at 950 = 400.
+test('a forward clock step fires all skipped ticks at once', () => {
+  // The clock steps from 300 to 850 ms, so 6 ticks fire. It reaches 950 ms at true time 400 ms.
   assert.deepEqual(ticks(420, 300, 550), [
     [50, 1],
     [150, 1],
@@ -34,7 +34,7 @@ test('a forward step makes the ticks that it skips due at once', () => {
   ]);
 });
 
-test('after a backward step no tick is due until the clock has made up for it', () => {
+test('a backward clock step stops ticks until the clock catches up', () => {
   // At 300 ms the clock goes back to 100 ms; it shows 350 ms again at 550 ms.
   assert.deepEqual(ticks(660, 300, -200), [
     [50, 1],
@@ -45,7 +45,7 @@ test('after a backward step no tick is due until the clock has made up for it', 
   ]);
 });
 
-/** Campaigns and elections after a fault at 10 s, in 30 s in which nobody writes. */
+/** Summarizes campaigns and elections after a fault at 10 s in an idle 30 s run. */
 function afterFault(timers: string, version: string, fault: string): string {
   const text = `
 apiVersion: wavetank/v1alpha1
@@ -73,25 +73,25 @@ function after(timers: string, version: string, target: string, by: string): str
   return afterFault(timers, version, `clockStep: ${target}, by: ${by}`);
 }
 
-test('a leader that was replaced during a pause does not count the pause as a follower', () => {
+test('a leader replaced during a pause causes no second election when it resumes', () => {
   for (const ms of [3000, 3010, 3020, 3030, 3040]) {
     const fault = `pause: etcd/leader, for: ${ms}ms`;
     assert.equal(afterFault('wall', '3.4', fault), 'campaign, 1 elected');
   }
 });
 
-test('a backward step of the leader past the timeout costs it its leadership, by the wall clock', () => {
-  // It sends nothing for 3 s, and the longest timeout is 1.9 s. Go's ticker does not notice.
+test('a -3 s leader clock step causes an election only with wall-clock timers', () => {
+  // The leader is silent for 3 s, above the longest timeout of 1.9 s. Go's ticker is unaffected.
   for (const version of ['3.4', '3.6']) {
     assert.equal(after('wall', version, 'etcd/leader', '-3s'), 'campaign, 1 elected');
     assert.equal(after('monotonic', version, 'etcd/leader', '-3s'), 'quiet, 0 elected');
   }
 });
 
-test('one follower whose clock steps forward is refused in a pre-vote, and disrupts without one', () => {
+test('pre-vote prevents an election after a forward clock step on one follower', () => {
   const each = (timers: string, version: string) =>
     [0, 1, 2].map((i) => after(timers, version, `etcd/${i}`, '2s')).sort();
-  // Each member in turn; the one that leads asks its quorum and finds it.
+  // Each member's clock is stepped in a separate run. The leader passes its quorum check.
   assert.deepEqual(each('wall', '3.6'), [
     'campaign, 0 elected',
     'campaign, 0 elected',
@@ -102,12 +102,12 @@ test('one follower whose clock steps forward is refused in a pre-vote, and disru
   assert.deepEqual(each('monotonic', '3.4'), Array(3).fill('quiet, 0 elected'));
 });
 
-test('all followers that step forward at once elect one of them by the wall clock', () => {
+test('a forward step on all followers causes an election only with wall-clock timers', () => {
   assert.equal(after('wall', '3.6', 'etcd/followers', '2s'), 'campaign, 1 elected');
   assert.equal(after('monotonic', '3.6', 'etcd/followers', '2s'), 'quiet, 0 elected');
 });
 
-test('a step that is shorter than the shortest timeout costs nothing even by the wall clock', () => {
+test('a clock step shorter than the election timeout has no effect', () => {
   // The timeout is 1.0 to 1.9 s and the last heartbeat at most 0.1 s old.
   for (const version of ['3.4', '3.6']) {
     assert.equal(after('wall', version, 'etcd/all', '500ms'), 'quiet, 0 elected');

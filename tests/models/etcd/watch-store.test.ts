@@ -20,7 +20,7 @@ interface Sent {
   readonly to: number;
 }
 
-/** Reads at once, unless told not to. */
+/** A watch client that records responses. It stops reading if `reads` is false. */
 class Recorder implements WatchSubscriber {
   readonly sent: Sent[] = [];
   reads = true;
@@ -51,7 +51,7 @@ class Recorder implements WatchSubscriber {
 }
 
 const prefix = '/w';
-/** One member; `revisions` puts in the first half second, watched by nobody but the recorder. */
+/** Creates one member that receives `revisions` puts between 1 and 1.5 s. */
 function store(
   revisions: number,
   horizon = 20_000,
@@ -78,16 +78,16 @@ function store(
         arrivals: 'constant',
         stopNs: revisions === 0 ? S + 1 : 1.5 * S + 1,
       }),
-      // Opens the history; it starts after the end.
+      // This watch never starts. It only makes the model keep a history for the prefix.
       workload({ name: 'nobody', op: 'watch', prefix, clients: 1, startNs: 10_000 * S }),
     ],
   });
-  // Nothing is forgotten, although nobody watches yet.
+  // Keep the whole history, although no watcher exists yet.
   bed.etcd.shared.histories.list[0].addReader(() => 0);
   return { bed, recorder: new Recorder(bed) };
 }
 
-/** A stream with that many watchers who want everything from the first row on. */
+/** Opens a stream with `count` watchers that start at revision 1. */
 function fromTheStart(bed: Bed, recorder: Recorder, count: number): WatchStream {
   const { watches } = bed.member(0);
   const stream = watches.openStream(0, recorder, 0);
@@ -95,7 +95,7 @@ function fromTheStart(bed: Bed, recorder: Recorder, count: number): WatchStream 
   return stream;
 }
 
-// 2500 revisions: 1000, 1000 and 500, one round after the other, since each got somewhere.
+// 2500 revisions take three consecutive sync rounds: 1000, 1000 and 500.
 test('A watcher that is behind is sent at most a thousand revisions at once.', () => {
   const { bed, recorder } = store(2500);
   bed.to(3000);
@@ -113,8 +113,8 @@ test('A watcher that is behind is sent at most a thousand revisions at once.', (
   assert.equal(stream.synced, 1);
 });
 
-// A revision is read in 10 us. Three rounds read 2500, 1500 and 500; or the first all and no more.
-test('From 3.6.0 to 3.6.8 a round of catching up does not read what the last one has read.', () => {
+// Reading a revision takes 10 us. The rounds read 2500, 1500 and 500, or 2500 once with reuse.
+test('from 3.6.0 to 3.6.8, watcher sync reuses the events of the previous round', () => {
   const heldMs = (version: string): number[] => {
     const { bed, recorder } = store(2500, 20_000, version, 10_000);
     const { backend } = bed.member(0);
@@ -132,7 +132,7 @@ test('From 3.6.0 to 3.6.8 a round of catching up does not read what the last one
 });
 
 // Twenty streams of 60: the first round takes 512 watchers, the second 512, the third 176.
-test('A round of catching up takes at most 512 watchers.', () => {
+test('a sync round handles at most 512 unsynced watchers', () => {
   const { bed, recorder } = store(100);
   bed.to(3000);
   const { watches } = bed.member(0);
@@ -151,7 +151,7 @@ test('A round of catching up takes at most 512 watchers.', () => {
   );
 });
 
-test('Nobody is told of a revision below the one from which he watches.', () => {
+test('a watcher gets no events from before its start revision', () => {
   const { bed, recorder } = store(10);
   bed.to(3000);
   const { watches, backend } = bed.member(0);
@@ -164,7 +164,7 @@ test('Nobody is told of a revision below the one from which he watches.', () => 
   assert.deepEqual(recorder.sent, []);
 });
 
-test('A watch for revisions that were compacted is told so, and is over.', () => {
+test('cancels a watch that starts at a compacted revision', () => {
   const { bed, recorder } = store(100);
   bed.to(3000);
   bed.etcd.compact(10);
@@ -202,9 +202,9 @@ test('A window update that comes after the end of its stream sends nothing.', ()
   assert.equal(recorder.sent.length, sent);
 });
 
-// The ticker of a stream beats every 10 to 11 minutes; what was sent an event since is left out
-// once.
-test('A quiet watcher hears of the revision every ten minutes and up to one more.', () => {
+// A stream's progress ticker fires every 10 to 11 minutes. It skips watchers that got an event
+// since the last tick.
+test('an idle watcher gets a progress notification every 10 to 11 minutes', () => {
   const { bed, recorder } = store(0, 1_400_000);
   bed.to(2000);
   const { watches } = bed.member(0);
@@ -218,9 +218,8 @@ test('A quiet watcher hears of the revision every ten minutes and up to one more
   assert.ok(second >= 600_000 && second <= 660_000);
 });
 
-// 20,000 watchers on one stream and one revision: a handful of events for 64 watchers, not one
-// each.
-test('What is sent to many watchers of one stream costs far fewer events than watchers.', () => {
+// The model needs a few simulation events per 64 watchers, not one per watcher.
+test('notifying 20,000 watchers takes fewer than 2,500 simulation events', () => {
   const { bed, recorder } = store(1);
   const { watches } = bed.member(0);
   bed.to(900);
@@ -230,7 +229,7 @@ test('What is sent to many watchers of one stream costs far fewer events than wa
     recorder.sent.reduce((sum, { count }) => sum + count, 0),
     20_000,
   );
-  // 20 s of ticks, backend timers and one put are about 500 of these.
+  // Ticks, backend timers and the put account for about 500 events in 20 s.
   assert.ok(o.result.eventCount < 2500, `${o.result.eventCount} events`);
 });
 

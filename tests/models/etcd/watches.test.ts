@@ -15,7 +15,7 @@ const freeWatch = {
   'client.eventNs': 0,
   'client.batchEventNs': 0,
 };
-/** Nothing but syncs of 1 ms, round trips of 1 ms and rules. */
+/** Free CPU, 1 ms fsyncs and 1 ms round trips. */
 const calm = {
   version: '3.5',
   backendFsync: 0,
@@ -23,14 +23,13 @@ const calm = {
   constants: freeWatch,
 } as const;
 const prefix = '/watched';
-/** Ten a second, 100 ms apart. */
 const puts = workload({ prefix, ratePerSecond: 10, arrivals: 'constant', startNs: 2 * S });
 
 function watching(clients: number, changes: Partial<WorkloadScenario> = {}): WorkloadScenario {
   return workload({ name: 'watchers', op: 'watch', prefix, clients, streams: 1, ...changes });
 }
 
-/** All values of a tally of watches lie at this many ms. */
+/** Asserts that every sample of a watch histogram equals `ms`. */
 function allAt(o: Outcome, what: string, ms: number): void {
   const data = o.tally(`wavetank_watch_${what}_seconds`);
   assert.ok(data.total > 0);
@@ -40,7 +39,7 @@ function allAt(o: Outcome, what: string, ms: number): void {
 const written = (o: Outcome): number => o.outcomes('puts').ok;
 const events = (o: Outcome): number => o.counter('wavetank_watch_events_total');
 
-/** Every watcher stands behind the last row, so that it has seen all of them. */
+/** Asserts that all watchers are connected and have reached the end of the history. */
 function assertAllSeen(bed: Bed, clients: number): void {
   const [watchers] = bed.built.watchers;
   const [history] = bed.etcd.shared.histories.list;
@@ -53,9 +52,8 @@ function assertAllSeen(bed: Bed, clients: number): void {
   }
 }
 
-// Half a round trip to the leader, 2 ms to its apply, and half a round trip back, just as the
-// answer.
-test('An event arrives with the answer of its put.', () => {
+// Half a round trip to the leader, 2 ms until the apply, and half a round trip back.
+test('a watch event arrives at the same time as the response to its put', () => {
   const o = simulate({ ...calm, workload: [puts, watching(3)] });
   allAt(o, 'event', 0.5 + 2 + 0.5);
   allAt(o, 'lag', 0.5);
@@ -70,7 +68,7 @@ test('At a follower an event comes half a round trip later.', () => {
   allAt(o, 'event', 0.5 + 2 + 0.5 + 0.5);
 });
 
-test('Watches see the prefixes that begin with theirs, and no other keys.', () => {
+test('a watch receives only keys under its prefix', () => {
   const other = workload({ name: 'other', prefix: '/else', ratePerSecond: 30, startNs: 2 * S });
   const below = workload({
     name: 'below',
@@ -82,38 +80,38 @@ test('Watches see the prefixes that begin with theirs, and no other keys.', () =
   assert.equal(events(o), written(o) + o.outcomes('below').ok);
 });
 
-// The send loop takes one after the other: 100 responses of 10 us.
-test('The watchers of one stream are told one after the other.', () => {
+// The send loop sends 100 responses at 10 us each.
+test('watchers on one stream are notified serially', () => {
   const constants = { ...freeWatch, 'etcd.watchEventNs': 10 * US, 'etcd.entryByteNs': 0 };
   const o = simulate({ ...calm, constants, workload: [puts, watching(100)] });
   allAt(o, 'last', 100 * 0.01 + 0.5);
   assert.equal(o.tally('wavetank_watch_lag_seconds').min / MS, 0.01 + 0.5);
 });
 
-// 300 watchers and a channel of 128: one slot is free again at once, because the send loop has
-// taken the first; 171 victims are left, whose next tries are 10 and 20 ms later: 129, 129 and 42.
-test('Who finds the channel full is tried again every 10 ms.', () => {
+// The channel holds 128 responses, and the send loop takes one at once. The other 171 watchers
+// become victims and are retried after 10 and 20 ms: batches of 129, 129 and 42.
+test('retries watchers blocked on a full channel every 10 ms', () => {
   const constants = { ...freeWatch, 'etcd.watchEventNs': 10 * US };
   const o = simulate({ ...calm, constants, workload: [puts, watching(300)] });
   allAt(o, 'last', 20 + 42 * 0.01 + 0.5);
   assert.equal(events(o), 300 * written(o));
 });
 
-// Streams have channels and send loops of their own: 4 x 75 fit.
-test('More streams have more room.', () => {
+// Each stream has its own channel and send loop, and 75 responses fit in a channel.
+test('spreading watchers over more streams avoids full channels', () => {
   const constants = { ...freeWatch, 'etcd.watchEventNs': 10 * US };
   const o = simulate({ ...calm, constants, workload: [puts, watching(300, { streams: 4 })] });
   allAt(o, 'last', 75 * 0.01 + 0.5);
 });
 
 // 1000 watchers take 1 us each inside the transaction.
-test('Telling watchers is part of the apply.', () => {
+test('notifying watchers adds to the apply time', () => {
   const constants = { ...freeWatch, 'etcd.watchNotifyNs': US };
   const o = simulate({ ...calm, constants, workload: [puts, watching(1000, { streams: 50 })] });
   assert.equal(o.latency('puts').p(1), 3 + 1);
 });
 
-// The only member asked is gone for two seconds; what was written meanwhile comes afterwards, once.
+// The watchers' only endpoint is down for 2 s.
 test('A watcher whose member was restarted is sent what it missed.', () => {
   const bed = open({
     ...calm,
@@ -130,12 +128,12 @@ test('A watcher whose member was restarted is sent what it missed.', () => {
   const o = bed.end();
   assert.equal(events(o), 20 * written(o));
   assert.equal(o.counter('wavetank_watch_reopened_total') >= 4, true);
-  // Missed since 4000 ms, sent after 6170 ms and the ticker's 100 ms.
+  // Events from 4000 ms are sent after the restart at 6170 ms and the 100 ms sync interval.
   const worst = o.tally('wavetank_watch_event_seconds').max / MS;
   assert.ok(worst > 2000 && worst < 3500, `${worst} ms`);
 });
 
-test('A watcher goes to another member where its target allows that.', () => {
+test('a watcher with several endpoints fails over to another member', () => {
   const o = simulate({
     ...calm,
     workload: [{ ...puts, stopNs: 9 * S }, watching(20, { target: 'follower', streams: 4 })],
@@ -144,13 +142,13 @@ test('A watcher goes to another member where its target allows that.', () => {
     ],
   });
   assert.equal(events(o), 20 * written(o));
-  // 1.25 ms before the stream is opened anew, round trips for five watchers, the ticker's 100 ms.
+  // 1.25 ms to reopen the stream, round trips for five watchers, and the 100 ms sync interval.
   assert.ok(o.tally('wavetank_watch_event_seconds').max / MS < 250);
 });
 
-// The revisions that the watcher lacks are compacted before its member is back: it has what was
-// written before 4000 ms and what is written once it watches again.
-test('A watcher that comes too late for its revisions starts anew.', () => {
+// The missed revisions are compacted while the member is down, so the watcher loses the events
+// between 4000 ms and its new watch.
+test('a watcher whose revision was compacted restarts at the current revision', () => {
   const bed = open({
     ...calm,
     horizon: 14_000,
@@ -177,7 +175,7 @@ test('A watcher that comes too late for its revisions starts anew.', () => {
 
 // The client takes 5 ms for an event and gets one each millisecond: the window of 128 KiB fills,
 // then the channel, then its watcher falls behind, and catches up with responses of many events.
-test('A slow client falls behind and catches up in larger pieces.', () => {
+test('a slow client falls behind and catches up with batched events', () => {
   const constants = { ...freeWatch, 'client.eventNs': 5 * MS, 'client.batchEventNs': 100 * US };
   const fast = { ...puts, ratePerSecond: 1000, stopNs: 5 * S };
   const bed = open({ ...calm, constants, horizon: 20_000, workload: [fast, watching(1)] });
@@ -200,9 +198,9 @@ test('A slow client falls behind and catches up in larger pieces.', () => {
   assert.equal(gauge?.perSegment.at(-1)?.last, 0);
 });
 
-// Its member was away for 2 s and more, 250 revisions a second at 1 ms each to read: nothing is
-// applied at the member for that long, so that a put through it waits.
-test('Catching up holds the store.', () => {
+// The watcher missed over 2 s at 250 revisions per second. Reading them at 1 ms each blocks
+// applies, so puts through that member wait.
+test('syncing a lagging watcher blocks writes on its member', () => {
   const longestPut = (watchers: readonly WorkloadScenario[]): number =>
     simulate({
       ...calm,
@@ -224,7 +222,7 @@ test('Catching up holds the store.', () => {
   assert.ok(longest > 500 && longest < 1000, `${longest} ms`);
 });
 
-test('Kills and cuts lose no event, repeat none, and the same seed gives the same run.', () => {
+test('crashes and partitions lose and repeat no events, and runs are deterministic', () => {
   const chaos = (seed: string) => ({
     ...calm,
     seed,
