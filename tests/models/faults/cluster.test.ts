@@ -1,7 +1,7 @@
 /**
- * Tests cluster faults end to end, with three nodes in three zones and three stacked control
- * planes. Each verb is applied to each class of target, and the effects are read from the run's
- * events. The checks of src/run/invariants.ts are active.
+ * Tests cluster faults end to end, with three nodes in three zones and three stacked control plane
+ * hosts. Each fault type is applied to each kind of target, and the effects are read from the run's
+ * events. The run's invariant checks are active.
  */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
@@ -28,7 +28,7 @@ function run(faults: readonly Value[], horizon = '40s'): Ended {
   return simulate(clusterOf(kubernetes, rest));
 }
 
-/** Rows of events.csv as 'second kind subject'; of these kinds. */
+/** Returns the run's events of the given kinds as 'second kind subject'. */
 function story({ result }: Ended, ...kinds: readonly string[]): string[] {
   return result.metrics.events
     .filter(({ kind }) => kinds.includes(kind))
@@ -45,9 +45,9 @@ interface PodLike {
   readonly status: { readonly phase: string };
 }
 
-test('a scheduler that is killed is started by its supervisor, and another leads after its lease', () => {
+test('a killed scheduler restarts, and a leader is elected after the Lease expires', () => {
   const ended = run([{ at: '5s', kill: 'kube-scheduler/leader' }]);
-  // Restart: up to 1.3 s of the kubelet, 1 s of the process. Lease: 15 s, retries of up to 4.4 s.
+  // Restart: up to 1.3 s in the kubelet, 1 s to start. Election: 15 s Lease, 4.4 s retry period.
   const rows = story(ended, 'exit', 'start');
   assert.deepEqual(rows, ['5 exit kube-scheduler/0', '6 start kube-scheduler/0']);
   const led = ended.result.metrics.events.filter(
@@ -69,7 +69,7 @@ test('a component whose fault ends while its host is down starts with the host',
 });
 
 // An API server listens 2 s after its start (constants apiserver.startNs and startCpuNs).
-test('what is killed for a while stays away as long, whatever its supervisor would do', () => {
+test('a component killed for a set duration is not restarted earlier', () => {
   const ended = run([
     { at: '5s', kill: 'kube-controller-manager/all', for: '10s' },
     { at: '6s', kill: 'kube-apiserver/1', restartAfter: '8s' },
@@ -84,7 +84,7 @@ test('what is killed for a while stays away as long, whatever its supervisor wou
   ]);
 });
 
-test('a machine that is lost takes etcd, API server and components, and peers see no reset', () => {
+test('a host failure stops its etcd member, API server and other components', () => {
   const ended = run([{ at: '5s', kill: 'control-plane/0', for: '20s' }], '50s');
   const [outage] = ended.result.outages;
   for (const name of ['kube-scheduler/0', 'kube-controller-manager/0']) {
@@ -93,13 +93,13 @@ test('a machine that is lost takes etcd, API server and components, and peers se
   assert.ok(has(ended, 'apiserverKilled', 'kube-apiserver/0'));
   assert.ok(has(ended, 'replicaUnhealthy', 'kube-apiserver/0'));
   assert.ok(has(ended, 'started', 'etcd/0'));
-  // The leader of etcd was there: an election, and one of each component.
+  // The host ran the leaders of etcd, the scheduler and the controller manager.
   assert.equal(outage.elections, 3);
   assert.equal(outage.restarts, 4);
   assert.ok(outage.detectedNs > 5e9 + 0.9e9 && outage.detectedNs < 5e9 + 2.5e9);
 });
 
-test('a zone that is lost takes its control plane and its nodes', () => {
+test('a zone failure stops its control plane host and its nodes', () => {
   const ended = run([{ at: '5s', kill: 'zone/b', for: '20s' }], '60s');
   assert.deepEqual(story(ended, 'hostCrash', 'nodeCrash', 'hostBoot', 'nodeBoot'), [
     '5 hostCrash control-plane/1',
@@ -110,7 +110,7 @@ test('a zone that is lost takes its control plane and its nodes', () => {
   assert.ok(has(ended, 'apiserverListening', 'kube-apiserver/1'));
 });
 
-test('a node without its kubelet keeps its pods, becomes NotReady, and is well again', () => {
+test('a node whose kubelet is down keeps its pods, becomes NotReady and recovers', () => {
   const ended = run([{ at: '5s', kill: 'kubelet/worker-1', for: '60s' }], '100s');
   assert.deepEqual(
     story(ended, 'nodeNotReady', 'nodeUntainted').map((row) => row.replace(/^\d+ /, '')),
@@ -124,7 +124,7 @@ test('a node without its kubelet keeps its pods, becomes NotReady, and is well a
   ]);
 });
 
-test('one node is cut off alone, of a group the first part, and of a zone all', () => {
+test('a partition can isolate one node, part of a node group or a list of nodes', () => {
   const notReady = (fault: Value) => {
     const ended = run([{ at: '5s', for: '70s', ...fault }], '65s');
     return story(ended, 'nodeNotReady')
@@ -140,7 +140,7 @@ test('one node is cut off alone, of a group the first part, and of a zone all', 
   ]);
 });
 
-test('clients behind a cut see timeouts where packets vanish and resets where they are refused', () => {
+test('a blackhole partition causes timeouts, and a reset partition refuses connections', () => {
   const failedBy = (mode: string) => {
     const fault = { at: '5s', partition: [['nodes'], ['kube-apiserver/all']], mode, for: '45s' };
     return run([fault], '60s').result.outages[0].failed;
@@ -151,17 +151,17 @@ test('clients behind a cut see timeouts where packets vanish and resets where th
   assert.ok(refused.refused > 0 && refused.timeout === undefined);
 });
 
-test('a cut that flaps is cut and opened in turn, and open at its end', () => {
+test('a flapping partition causes an election and heals when the fault ends', () => {
   const flap = [['zone/a'], ['zone/b', 'zone/c']];
   const ended = run([{ at: '5s', flap, down: '4s', up: '3s', for: '20s' }], '50s');
   assert.ok(has(ended, 'elected', 'etcd/1') || has(ended, 'elected', 'etcd/2'));
-  // It is a member that follows again: nobody campaigns once the cuts are over.
+  // The isolated member is a follower again, so no member campaigns after the fault.
   const late = story(ended, 'campaign').filter((row) => Number(row.split(' ')[0]) > 35);
   assert.deepEqual(late, []);
 });
 
-test('an API server restart that rolls waits for each to be ready', () => {
-  // Each has open watches, and is killed when its 30 s are over.
+test('a rolling restart handles one API server at a time', () => {
+  // Each server has open watches, so it is killed after its 30 s grace period.
   const ended = run([{ at: '5s', restart: 'kube-apiserver/all', rolling: true }], '130s');
   const rows = story(ended, 'apiserverKilled', 'apiserverListening');
   const names = rows.map((row) => row.replace(/^\d+ /, ''));
@@ -174,8 +174,8 @@ test('an API server restart that rolls waits for each to be ready', () => {
   );
 });
 
-// Each waits 7 s for the watches of the API servers; the operator looks every second.
-test('an etcd restart that rolls goes on after a leader that was back between two looks', () => {
+// Each member drains the API servers' watches for 7 s. The rolling restart polls every second.
+test('a rolling etcd restart continues if a member restarts between two polls', () => {
   const ended = run([{ at: '5s', restart: 'etcd/all', rolling: true }], '30s');
   assert.deepEqual(story(ended, 'killed'), [
     '12 killed etcd/0',
@@ -184,7 +184,7 @@ test('an etcd restart that rolls goes on after a leader that was back between tw
   ]);
 });
 
-test('nodes reboot one after the other where the restart rolls', () => {
+test('a rolling restart reboots one node at a time', () => {
   const ended = run([{ at: '5s', restart: 'nodes/worker', rolling: true }], '230s');
   const names = story(ended, 'nodeCrash', 'nodeBoot').map((row) => row.replace(/^\d+ /, ''));
   assert.deepEqual(
@@ -201,7 +201,7 @@ const verbs: Readonly<Record<string, Value>> = {
   ntp: { offset: '10m', for: '10s' },
 };
 for (const [verb, fields] of Object.entries(verbs)) {
-  test(`${verb} acts on machines, zones, members and API servers, and all is well after`, () => {
+  test(`the cluster survives ${verb} on a host, zone, etcd member and API server`, () => {
     const faults = machines.map((target, i) => ({
       at: `${3 + 5 * i}s`,
       [verb]: target,
@@ -213,7 +213,7 @@ for (const [verb, fields] of Object.entries(verbs)) {
   });
 }
 
-test('disks of a machine of the control plane stall, are slow and are full, by its name', () => {
+test('disk faults can target a control plane host or a zone', () => {
   const ended = run([
     { at: '3s', stallDisk: 'control-plane/0', for: '3s' },
     { at: '10s', slowDisk: 'control-plane/1', factor: 20, for: '5s' },
@@ -223,7 +223,7 @@ test('disks of a machine of the control plane stall, are slow and are full, by i
   assert.equal(podsRunning(ended), 3);
 });
 
-test('delay and loss between zones, and between nodes and the control plane', () => {
+test('pods keep running under network delay and packet loss', () => {
   const ended = run([
     { at: '3s', delay: ['zone/a', 'zone/b'], add: '100ms', for: '10s' },
     { at: '15s', loss: ['nodes', 'kube-apiserver/0'], probability: '20%', for: '10s' },
@@ -231,19 +231,19 @@ test('delay and loss between zones, and between nodes and the control plane', ()
   assert.equal(podsRunning(ended), 3);
 });
 
-test('overlapping faults of one thing end with the last of them', () => {
+test('a component with overlapping faults recovers when the last one ends', () => {
   const ended = run([
     { name: 'long', at: '3s', kill: 'kube-scheduler/1', for: '20s' },
     { name: 'short', at: '5s', kill: 'kube-scheduler/1', for: '5s' },
     { name: 'restart', at: '12s', restart: 'kube-scheduler/1' },
     { name: 'machine', at: '6s', kill: 'control-plane/1', for: '6s' },
   ]);
-  // Released at 23 s, and a second to start.
+  // The last fault ends at 23 s, and the process takes 1 s to start.
   const rows = story(ended, 'start').filter((row) => row.endsWith('kube-scheduler/1'));
   assert.deepEqual(rows, ['24 start kube-scheduler/1']);
 });
 
-test('of overlapping slow disks the latest that is not over holds', () => {
+test('the most recent active slowDisk fault sets the fsync latency', () => {
   const slow = (name: string, at: string, lasts: string, fsync: string) => ({
     name,
     at,
@@ -275,7 +275,7 @@ test('of overlapping slow disks the latest that is not over holds', () => {
   assert.deepEqual([2, 4, 6, 8, 10, 12].map(longestMs), [20, 40, 40, 60, 40, 0]);
 });
 
-test('what is held down or stopped stays so when its machine was frozen or memory ran out', () => {
+test('a host pause or an OOM kill does not end a kill fault early', () => {
   const ended = run([
     { name: 'away', at: '3s', kill: 'kube-scheduler/1', for: '25s' },
     { name: 'frozen', at: '6s', pause: 'control-plane/1', for: '3s' },

@@ -34,9 +34,9 @@ function at(ended: Ended, kind: string, subject = ''): number[] {
     .map(({ timeNs }) => Math.floor(timeNs / 1e9));
 }
 
-// The lease was renewed 10 s before at the latest; it is overdue 40 s later (grace period of 1.35:
-// 50 s since 1.32), looked at every 5 s.
-test('a kubelet with an expired certificate gets 401 with each request, and its node is lost', () => {
+// The last Lease renewal is at most 10 s before the fault. The grace period is 50 s (from 1.32) and
+// is checked every 5 s.
+test('a kubelet with an expired certificate gets 401s and its node becomes NotReady', () => {
   const ended = run([{ at: '5s', expireCertificate: 'kubelet/worker-1', for: '70s' }], '100s');
   assert.ok(code(ended, '401') >= 6 * 5);
   const [notReady, ...others] = at(ended, 'nodeNotReady');
@@ -47,7 +47,7 @@ test('a kubelet with an expired certificate gets 401 with each request, and its 
 });
 
 // Renew deadline 10 s, then the lease of 15 s runs out, and another replica takes it.
-test('a scheduler whose certificate has expired leaves, and another one leads', () => {
+test('a scheduler with an expired certificate exits, and another replica leads', () => {
   const ended = run([{ at: '5s', expireCertificate: 'kube-scheduler/0' }], '40s');
   assert.equal(at(ended, 'exit', 'kube-scheduler/0').length, 1);
   const later = at(ended, 'leading', 'kube-scheduler').filter((second) => second > 0);
@@ -56,7 +56,7 @@ test('a scheduler whose certificate has expired leaves, and another one leads', 
   assert.equal(code(ended, '<error>'), 0);
 });
 
-test('an expired certificate of API servers stops new connections, and none that are open', () => {
+test('an expired API server certificate affects only new connections', () => {
   const expired = { at: '5s', expireCertificate: 'kube-apiserver/all', certificate: 'server' };
   const open = run([expired], '40s');
   assert.deepEqual([...codesOf(open).keys()], ['200']);
@@ -72,12 +72,12 @@ test('an expired certificate of API servers stops new connections, and none that
   assert.equal(servers, 1);
 });
 
-test('members whose peer certificates have expired stay together until one restarts', () => {
+test('expired etcd peer certificates have no effect until a member restarts', () => {
   const faults = [{ at: '5s', expireCertificate: 'etcd/all', certificate: 'peer' }];
   const quiet = run(faults, '30s');
   assert.deepEqual(at(quiet, 'campaign'), []);
   const ended = run([...faults, { at: '10s', restart: 'etcd/2', graceful: false }], '40s');
-  // It starts, reaches nobody and stays a candidate; its API server has no etcd for reads.
+  // The member reaches no peer and stays a candidate, so its API server cannot read from etcd.
   assert.deepEqual(at(ended, 'campaign'), [10]);
   assert.deepEqual(at(ended, 'elected'), []);
   assert.deepEqual(at(ended, 'replicaHealthy'), []);
@@ -92,7 +92,7 @@ test('members whose peer certificates have expired stay together until one resta
   assert.equal(at(renewed, 'replicaUnhealthy').length, at(renewed, 'replicaHealthy').length);
 });
 
-test('an API server whose certificate for etcd has expired serves on until it has to connect', () => {
+test('an API server with an expired etcd client certificate works until it reconnects', () => {
   const expired = { at: '5s', expireCertificate: 'kube-apiserver/0', certificate: 'client' };
   assert.deepEqual([...codesOf(run([expired], '40s')).keys()], ['200']);
   const ended = run([expired, { at: '10s', restart: 'kube-apiserver/0', graceful: false }], '60s');
@@ -100,9 +100,9 @@ test('an API server whose certificate for etcd has expired serves on until it ha
   assert.ok(at(ended, 'replicaUnhealthy', 'kube-apiserver/0').length > 0);
 });
 
-// A token of an agent is renewed every 2876 to 2886 s: two of five have one in 20 minutes. A server
-// 10 min ahead issues a third of them; others take those after 10 min less the leeway of a minute.
-test('a token of an API server whose clock is ahead is refused by others until they are there', () => {
+// Agents renew tokens every 2876 to 2886 s, so 40 % renew within 20 minutes. The server that is 10
+// min ahead issues a third of them. Others accept those after 9 min (1 min of leeway).
+test('other API servers reject tokens from a server whose clock is 10 minutes ahead', () => {
   const agents = Array.from({ length: 24 }, (_, i) => ({
     name: `agent-${i}`,
     kind: 'deployment',
@@ -116,7 +116,7 @@ test('a token of an API server whose clock is ahead is refused by others until t
       nodeGroups: [{ name: 'worker', count: 1, zones: ['a'] }],
     });
   const refused = code(skewed('10m', '20m'), '401');
-  // One list a minute, 9 minutes for each token that is refused.
+  // Agents list once per minute, so each early token causes 9 rejections.
   assert.ok(refused > 0 && refused % 9 <= 3 && refused <= 24 * 9, `${refused}`);
   assert.equal(code(skewed('50s', '5m'), '401'), 0);
 });
@@ -130,7 +130,7 @@ test('new nodes are refused by API servers that are more than 5 min behind the s
   assert.equal(code(ahead('4m'), '401'), 0);
 });
 
-// 30 pods, synced every 75 s: 0.4 requests a second from 48 min ahead on; 80 a day else.
+// With a clock over 48 min ahead, 30 pods synced every 75 s request 0.4 tokens per second.
 test('a kubelet whose clock is far ahead asks for a token with each sync of a pod', () => {
   const objects = [
     { kind: 'Deployment', name: 'web', replicas: 30, template: { cpu: '10m', memory: '8MiB' } },
@@ -143,7 +143,7 @@ test('a kubelet whose clock is far ahead asks for a token with each sync of a po
   assert.ok(tokens('-1h') <= 6);
 });
 
-test('what has no such certificate is told', () => {
+test('rejects a fault on a certificate that the target does not have', () => {
   const problems = (fault: string) =>
     parseScenario(
       `apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: x }\netcd: { members: 3 }\nfaults: [${fault}]\n`,

@@ -7,7 +7,7 @@ import { suite } from 'uvu';
 import type { Node } from '../../../spec/objects/index.ts';
 import { clusterOf, type Ended, simulate, type Value } from '../../run/kubernetes-support.ts';
 
-const test = suite('models/faults: nodes that are gone');
+const test = suite('models/faults: failed nodes');
 
 function run(faults: readonly Value[], horizon: string): Ended {
   return simulate(
@@ -32,8 +32,8 @@ test('watches of a dead node stay open, those of a killed kubelet do not', () =>
   assert.equal(openWatches(run([{ at: '5s', pause: 'node/worker-0', for: '60s' }], '30s')), all);
 });
 
-// tcp_retries2 = 15: 924.6 s; watches end by themselves within ten minutes at the latest.
-test('they end at last, and a node that boots again has new ones', () => {
+// With tcp_retries2 = 15, TCP times out after 924.6 s. Watches time out within ten minutes.
+test('watches of a dead node eventually close, and a rebooted node opens new ones', () => {
   const all = openWatches(run([], '30s'));
   const gone = run(
     [
@@ -43,13 +43,13 @@ test('they end at last, and a node that boots again has new ones', () => {
     '960s',
   );
   assert.ok(openWatches(gone) < all);
-  // Its watches of pods and of its Node are there twice, until the old ones are given up.
+  // The node's Pod and Node watches exist twice until the old ones time out.
   const booted = (horizon: string) =>
     openWatches(run([{ at: '5s', kill: 'node/worker-0', for: '60s' }], horizon));
   assert.equal(booted('120s') - booted('960s'), 2);
 });
 
-test('a machine that is lost while it boots does not join, until it boots again', () => {
+test('a node that fails during boot becomes Ready only after the next boot', () => {
   const readyAt = (horizon: string) => {
     const faults = [
       { at: '2s', kill: 'node/worker-0', for: '2s' },
@@ -62,7 +62,7 @@ test('a machine that is lost while it boots does not join, until it boots again'
   assert.equal(readyAt('110s'), 'True');
 });
 
-test('machines that are due in a lost zone come when it is back', () => {
+test('new nodes in a failed zone join when the zone recovers', () => {
   const nodeGroups = [{ name: 'worker', count: 2, zones: ['a', 'b'], joining: 2, joinAt: '10s' }];
   const faults = [{ at: '5s', kill: 'zone/b', for: '40s' }];
   const namesAt = (horizon: string) =>

@@ -3,10 +3,10 @@ import { suite } from 'uvu';
 import { createRun } from '../../../src/run/index.ts';
 import { parseScenario } from '../../../src/scenario/index.ts';
 
-const test = suite('faults: a group without anybody');
+const test = suite('faults: empty target group');
 
 // Found by `npm run fuzz -- --seed night`, scenario 48.
-test('removing the followers one after the other ends where there is none', () => {
+test('a repeated removeMember fault tolerates having no followers left', () => {
   const text = `
 apiVersion: wavetank/v1alpha1
 kind: Scenario

@@ -26,7 +26,7 @@ const oneAfterAnother = (atMs: number) => {
   return outage;
 };
 
-test('The answer that was on its way when a fault began is no success after it.', () => {
+test('a request in flight at the start of a fault does not count as recovery', () => {
   assert.equal(oneAfterAnother(3100).firstSuccessNs, 4000 * MS);
 });
 
@@ -34,7 +34,7 @@ test('The first success is that of a request sent after the fault began.', () =>
   assert.equal(oneAfterAnother(2900).firstSuccessNs, 3500 * MS);
 });
 
-test('The longest gap counts every answer.', () => {
+test('the longest gap also counts responses to requests from before the fault', () => {
   assert.equal(oneAfterAnother(3600).longestGapNs, 500 * MS);
 });
 
@@ -54,7 +54,7 @@ test('An outage that lasts to the end of the run is the longest gap.', () => {
   }
 });
 
-test('A server whose etcd is stalled answers scrapes, and is not back by that.', () => {
+test('successful metrics scrapes do not end an outage while etcd is stalled', () => {
   const agents = [{ name: 'prometheus', kind: 'deployment', scrapes: '5s' }];
   const faults = [{ name: 'disk', at: '10s', stallDisk: 'etcd/0', for: '30s' }];
   const { outages } = simulate(clusterOf({ agents }, { faults, horizon: '50s' })).result;

@@ -29,13 +29,13 @@ function crashes(changes: Partial<RandomFaultScenario> = {}): RandomFaultScenari
   };
 }
 
-test('the same seed draws the same faults, another seed others', () => {
+test('the seed determines the random faults', () => {
   const draw = (seed: string) => drawFaults([crashes()], seed, YEAR_NS);
   assert.deepEqual(draw('a'), draw('a'));
   assert.notDeepEqual(draw('a'), draw('b'));
 });
 
-test('another entry, or another member, moves none of the faults that there were', () => {
+test('adding a fault type or a member does not change the other random faults', () => {
   const before = drawFaults([crashes()], 'a', YEAR_NS);
   const others = crashes({
     name: 'pause',
@@ -53,8 +53,8 @@ test('another entry, or another member, moves none of the faults that there were
   );
 });
 
-test('every unit is down for MTTR of MTBF + MTTR of the time', () => {
-  // 3 units x 8760 h / 11 h = 2389 faults; the share down is 1/11 within some 2 %.
+test('targets are down for MTTR / (MTBF + MTTR) of the time', () => {
+  // 3 members x 8760 h / 11 h = 2389 faults. Downtime is 1/11, with about 2 % relative error.
   const faults = drawFaults([crashes()], 'a', YEAR_NS);
   assert.ok(Math.abs(faults.length - 2389) < 4 * Math.sqrt(2389), `${faults.length}`);
   const downNs = faults.reduce((sum, { forNs }) => sum + forNs, 0);
@@ -62,7 +62,7 @@ test('every unit is down for MTTR of MTBF + MTTR of the time', () => {
   assert.ok(Math.abs(share - 1 / 11) < 0.008, `${share}`);
 });
 
-test('a mean that is longer by a tenth gives the same faults a tenth later', () => {
+test('a 10 % longer MTBF gives the same faults 10 % later', () => {
   const instant = { mttr: null };
   const base = drawFaults([crashes(instant)], 'a', 100 * HOUR_NS);
   const scaled = { kind: 'scaled' as const, by: 1.1, of: exponential(10 * HOUR_NS) };
@@ -76,18 +76,18 @@ test('a mean that is longer by a tenth gives the same faults a tenth later', () 
   });
 });
 
-test('a common cause hits all units at the same time, with its share of the failures', () => {
+test('commonCause sets the share of failures that hit all targets together', () => {
   const faults = drawFaults([crashes({ commonCause: 0.2 })], 'a', YEAR_NS);
   const common = faults.filter(({ name }) => name === 'crash:common cause');
   // Every 10 h / 0.2 = 50 h up and 1 h down: 8760 / 51 = 172 times.
   const times = [...new Set(common.map(({ atNs }) => atNs))];
   assert.ok(Math.abs(times.length - 172) < 4 * Math.sqrt(172), `${times.length}`);
   const own = faults.filter(({ name }) => name === 'crash:etcd/1');
-  // Every 10 h / 0.8 = 12.5 h up and 1 h down, some of them inside of a common cause.
+  // 12.5 h up (10 h / 0.8) and 1 h down. Some faults overlap a common-cause fault.
   assert.ok(Math.abs(own.length - 8760 / 13.5) < 4 * Math.sqrt(649), `${own.length}`);
 });
 
-test('what is down already does not fail again: its stretches are one', () => {
+test('merges overlapping faults of one target', () => {
   const entries = [crashes(), crashes({ name: 'other' }), crashes({ name: 'third' })];
   const faults = drawFaults(entries, 'a', YEAR_NS);
   const upAt = new Map<string, number>();
@@ -101,14 +101,14 @@ test('what is down already does not fail again: its stretches are one', () => {
   assert.ok(faults.length < alone.length);
 });
 
-test('faults come in the order of their times, before the horizon', () => {
+test('faults are sorted by time and start before the run ends', () => {
   const faults = drawFaults([crashes({ commonCause: 0.5 })], 'a', 100 * HOUR_NS);
   faults.forEach(({ atNs }, i) => {
     assert.ok(atNs < 100 * HOUR_NS && atNs >= (faults[i - 1]?.atNs ?? 0));
   });
 });
 
-test('a slip of the unit that brings too many faults is a coded limit', () => {
+test('an MTBF that gives too many faults fails with WT2005', () => {
   const entry = crashes({ mtbf: exponential(1), mttr: null });
   assert.throws(
     () => drawFaults([entry], 'a', 10 * RANDOM_FAULTS_MAX),
@@ -116,7 +116,7 @@ test('a slip of the unit that brings too many faults is a coded limit', () => {
   );
 });
 
-test('what is not mended stays', () => {
+test('a fault without an MTTR is permanent', () => {
   const [first] = drawFaults([crashes({ mttr: null })], 'a', YEAR_NS);
   assert.equal(first.forNs, Number.POSITIVE_INFINITY);
 });

@@ -16,7 +16,7 @@ import {
   type Value,
 } from '../../run/kubernetes-support.ts';
 
-const test = suite('faults: surroundings');
+const test = suite('faults: external dependencies');
 const S = 1e9;
 
 const small = { cpu: '100m', memory: '64MiB' };
@@ -31,10 +31,10 @@ function run(
   return simulate(clusterOf(kubernetes, { horizon, faults, ...rest }));
 }
 
-/** What stands in etcd at the moment. */
+/** A view of the objects currently in etcd. */
 type Now = Pick<Ended, 'objects'>;
 
-/** One run, looked at when it gets to these seconds. */
+/** Runs a cluster and calls each check in `looks` at its time in seconds. */
 function watch(
   faults: readonly Value[],
   kubernetes: Value,
@@ -46,7 +46,7 @@ function watch(
   const contents = () => built[0].etcd.shared.contents;
   const objects: Ended['objects'] = (resource) => {
     const group = contents().groups.findIndex(({ name }) => name === resource);
-    return contents().valuesOf(group) as KubeObject[]; // By their group objects.
+    return contents().valuesOf(group) as KubeObject[]; // Resource groups hold only objects.
   };
   const run = createRun(scenario, {
     seed: 'small',
@@ -87,7 +87,7 @@ const create = (set: Value, start = '5s') => ({ name: String(set.name), start, c
 
 const hook = { name: 'policy', resources: ['pods'], verbs: ['create'], timeout: '5s' };
 
-test('a webhook that is away keeps pods out with 500s, and they come once it is back', () => {
+test('a webhook outage fails pod creation with 500 until it ends', () => {
   const kubernetes = {
     kubeAPIServer: { webhooks: [{ ...hook, latency: '5ms', failurePolicy: 'Fail' }] },
     load: [create(web, '10s')],
@@ -114,24 +114,24 @@ test('a webhook that fails open costs its timeout and no error', () => {
   assert.equal(running(ended, 'web'), 4);
   assert.equal(codesOf(ended).get('500'), undefined);
   assert.equal(count(ended, 'apiserver_admission_webhook_fail_open_count', { name: 'policy' }), 4);
-  // Asked for at 10 s, let through at 15 s.
+  // The create starts at 10 s and is admitted at 15 s.
   assert.ok(firstReadyS(ended, 'web') > 15);
 });
 
-test('a slow webhook slows what it matches while it lasts', () => {
+test('a slow webhook delays matching requests only during the fault', () => {
   const kubernetes = {
     kubeAPIServer: { webhooks: [{ ...hook, latency: '5ms' }] },
     load: [create(web, '10s'), create({ ...web, name: 'later' }, '30s')],
   };
   const ended = run([{ at: '5s', webhook: 'policy', latency: '3s', for: '20s' }], kubernetes);
-  // A create waits 3 s; a pod is ready 2 to 3 s after it is there.
+  // A create waits 3 s. A pod is ready 2 to 3 s after its creation.
   assert.ok(firstReadyS(ended, 'web') > 13);
   assert.ok(firstReadyS(ended, 'later') < 33);
 });
 
 // --- Registry, cloud ----------------------------------------------------------------------------
 
-test('without its registry a node group starts nothing new, and recovers when it is back', () => {
+test('a registry outage blocks image pulls until it ends', () => {
   const template = { ...small, imagePresent: false };
   const kubernetes = { load: [create({ ...web, template }, '10s')] };
   const fault = { at: '5s', registry: 'down', group: 'worker', for: '40s' };
@@ -161,7 +161,7 @@ test('without metrics-server kubectl top fails, and a deleted namespace stays un
     [59, (now) => assert.deepEqual([podsOf(now, 'web').length, isThere(now)], [0, true])],
     [130, (now) => assert.equal(isThere(now), false)],
   ]);
-  // Of 2, 12, 22, 32 and 42 s.
+  // kubectl top runs at 2, 12, 22, 32 and 42 s. Only the first run succeeds.
   assert.equal(count(ended, 'wavetank_kubectl_failures', { load: 'top' }), 4);
 });
 
@@ -183,7 +183,7 @@ test('while the cloud is down new nodes keep their taint, and lose it when it is
   assert.equal(count(ended, 'wavetank_cloud_routes_total'), 2);
 });
 
-test('a throttled cloud initialises new nodes at its rate, and routes come late', () => {
+test('cloud API throttling delays node initialization', () => {
   const nodeGroups = [{ name: 'worker', count: 2, joining: 8, joinAt: '5s', joinRate: '10/s' }];
   const cloudControllerManager = { describe: '50ms', route: '1s' };
   const left = (faults: readonly Value[]) => {
@@ -191,11 +191,11 @@ test('a throttled cloud initialises new nodes at its rate, and routes come late'
     return nodesOf(ended).filter(isNew).length;
   };
   assert.equal(left([]), 0);
-  // One call of a kind in 10 s: at most one node at 10 s and one more in each 10 s after it.
+  // At 0.1 QPS per call type, at most one node is initialized every 10 s.
   assert.ok(left([{ at: '2s', cloudApi: 'throttled', qps: 0.1 }]) >= 2);
 });
 
-test('a load balancer waits for the cloud with the back-off of the service controller', () => {
+test('the service controller retries a load balancer after a cloud outage', () => {
   const set = { ...web, service: 'LoadBalancer' };
   const kubernetes = { cloudControllerManager: { loadBalancer: '5s' }, load: [create(set, '10s')] };
   const fault = { at: '5s', cloudApi: 'down', for: '30s' };
@@ -206,14 +206,14 @@ test('a load balancer waits for the cloud with the back-off of the service contr
       [expected],
     );
   };
-  // Tries of four calls (4 to 7 s) at 10 s, then 5, 10 and 20 s after each failure.
+  // An attempt makes four calls (4 to 7 s). The first is at 10 s, with backoffs of 5, 10 and 20 s.
   watch([fault], kubernetes, [
     [35, ready(false)],
     [90, ready(true)],
   ]);
 });
 
-test('an autoscaler whose order failed leaves the group alone for five minutes', () => {
+test('the autoscaler backs off a group for five minutes after a failed scale-up', () => {
   const kubernetes = {
     nodeGroups: [{ name: 'worker', count: 1, cpu: '4', memory: '16GiB' }],
     cloudControllerManager: { boot: '20s', describe: '50ms' },
@@ -221,7 +221,7 @@ test('an autoscaler whose order failed leaves the group alone for five minutes',
     load: [create({ ...web, replicas: 12, template: { cpu: '500m' } })],
   };
   const fault = { at: '2s', cloudApi: 'down', for: '30s' };
-  // 7 of 500m fit on the node that is there.
+  // The existing node fits 7 pods of 500m.
   const ended = watch([fault], kubernetes, [
     [300, (now) => assert.deepEqual([nodesOf(now).length, running(now, 'web')], [1, 7])],
     [400, (now) => assert.deepEqual([nodesOf(now).length, running(now, 'web')], [2, 12])],
@@ -250,14 +250,14 @@ test('a dead backend behind a balancer without health checks refuses its share o
   // With health checks the replica is out of use after three failed probes; without, a third of
   // all new connections fail for as long as it lasts.
   assert.ok(refusedOf(dead) > refusedOf(killed), `${refusedOf(dead)}, ${refusedOf(killed)}`);
-  // A command dials anew: of some 60, a third.
+  // Each kubectl command opens a new connection, so about a third of the 60 commands fail.
   const failed = count(dead, 'wavetank_kubectl_failures', { load: 'ask' });
   assert.ok(failed >= 10 && failed <= 30, `${failed} commands`);
 });
 
 // --- Nodes --------------------------------------------------------------------------------------
 
-test('a runtime whose lists hang makes its node NotReady after three minutes, though its lease is fine', () => {
+test('a hung PLEG relist makes a node NotReady after three minutes', () => {
   const fault = { at: '10s', hangRuntime: 'node/worker-0', hangs: 'lists', for: '260s' };
   const unready = (expected: readonly string[]) => (now: Now) => {
     const found = nodesOf(now).filter(({ status }) => status.conditions.ready !== 'True');
@@ -268,13 +268,13 @@ test('a runtime whose lists hang makes its node NotReady after three minutes, th
   };
   watch([fault], {}, [
     [185, unready([])],
-    // False, not Unknown: the kubelet says so itself.
+    // Ready is False, not Unknown, because the kubelet reports it.
     [205, unready(['worker-0 False'])],
     [285, unready([])],
   ]);
 });
 
-test('a network plugin that is gone makes nodes NotReady at once, and taints them', () => {
+test('a CNI outage makes nodes NotReady and taints them', () => {
   const fault = { at: '10s', cniDown: 'nodes/worker', part: '50%', for: '60s' };
   const during = (now: Now) => {
     const unready = nodesOf(now).filter(({ status }) => status.conditions.ready === 'False');
@@ -291,7 +291,7 @@ test('a network plugin that is gone makes nodes NotReady at once, and taints the
   ]);
 });
 
-test('pods that wait for the network plugin start a second after it is back', () => {
+test('pods that wait for the CNI plugin start soon after it recovers', () => {
   const load = { name: 'late', start: '12s', create: { ...web, name: 'late', replicas: 6 } };
   const fault = { at: '10s', cniDown: 'nodes/worker', for: '30s' };
   const ended = run([fault], { load: [load] }, '46s');
@@ -315,7 +315,7 @@ test('disk pressure evicts pods, taints the node, and they run elsewhere', () =>
   assert.ok(count(ended, 'kubelet_evictions', { eviction_signal: 'imagefs.available' }) >= 2);
 });
 
-test('a crash loop backs off, and its set is whole again when it is over', () => {
+test('crashing pods back off and become ready after the fault ends', () => {
   const kubernetes = { objects: [web, { ...web, name: 'other' }] };
   const fault = { at: '10s', crashLoop: 'web', runs: '1s', for: '100s' };
   const during = (now: Now) => {
@@ -335,9 +335,9 @@ test('a crash loop backs off, and its set is whole again when it is over', () =>
 
 const storm = { at: '5s', eventStorm: 'nodes/worker', eventRate: '200/s', for: '30s' };
 
-test('of a storm about few objects the spam filter lets 25 events each through', () => {
+test('the spam filter limits an Event storm to 25 Events per object', () => {
   const ended = run([storm], {}, '60s');
-  // Four kubelets, one object each: 25 of each, and a token more in 5 min.
+  // Four kubelets with one object each send 25 Events each. The next token takes 5 min.
   const sent =
     count(ended, 'apiserver_request_total', { resource: 'events', verb: 'POST' }) +
     count(ended, 'apiserver_request_total', { resource: 'events', verb: 'PATCH' });
@@ -348,7 +348,7 @@ test('of a storm about few objects the spam filter lets 25 events each through',
   assert.equal(eventsOf(ended).filter(({ reason }) => reason === 'Storm').length, 4 * 10);
 });
 
-test('a storm about many objects reaches etcd, or that of events where there is one', () => {
+test('a separate Events etcd keeps an Event storm out of the main etcd', () => {
   const written = (kubernetes: Value, member: string) =>
     count(
       run([{ ...storm, about: 1000, for: '6s' }], kubernetes, '12s'),
@@ -360,7 +360,7 @@ test('a storm about many objects reaches etcd, or that of events where there is 
   assert.ok(together > apart + 800, `${together}, ${apart}`);
 });
 
-test('a storm of a group has the limits of its own kubelets, not of a group named alike', () => {
+test('an Event storm uses the rate limits of its node group, not a similarly named one', () => {
   const slow = { eventRecordQPS: 1, eventBurst: 1 };
   const nodeGroups = [
     { name: 'worker', count: 1, kubelet: slow },
@@ -390,7 +390,7 @@ test('drained nodes are empty, and take pods again once the fault is over', () =
   ]);
 });
 
-test('a budget holds a drain up: evictions are refused with 429 every 5 s', () => {
+test('a PDB blocks a drain with a 429 every 5 s', () => {
   const selector = { app: 'web' };
   const budget = { kind: 'PodDisruptionBudget', name: 'web', selector, minAvailable: '100%' };
   const kubernetes = { objects: [{ ...web, replicas: 8 }, budget] };
@@ -400,7 +400,7 @@ test('a budget holds a drain up: evictions are refused with 429 every 5 s', () =
   const refused = codesOf(ended).get('429') ?? 0;
   const mine = pods(ended, 'web').filter((pod) => pod.nodeName === 'worker-0').length;
   assert.ok(mine >= 1);
-  // At 5, 10, ... 35 s, as fast as kubectl's own limit lets it.
+  // Evictions are tried at 5, 10, ... 35 s, subject to kubectl's rate limit.
   assert.ok(refused >= 6 * mine && refused <= 7 * mine, `${refused} of ${mine}`);
 });
 
@@ -411,17 +411,17 @@ const budgetOf = (name: string, minAvailable: string) => ({
   minAvailable,
 });
 
-test('a drain asks for no eviction after its end', () => {
+test('a drain stops retrying evictions when the fault ends', () => {
   const kubernetes = { objects: [{ ...web, replicas: 4 }, budgetOf('web', '4')] };
   const ended = run([{ at: '5s', drain: 'node/worker-0', for: '8s' }], kubernetes, '36s');
-  // At 5 and 10 s.
+  // The eviction is tried at 5 and 10 s.
   assert.equal(codesOf(ended).get('429'), 2);
 });
 
-test('a drain gives a pod up whose eviction ends with an error', () => {
+test('a drain does not retry an eviction that fails with 500', () => {
   const objects = [{ ...web, replicas: 4 }, budgetOf('one', '1'), budgetOf('two', '1')];
   const ended = run([{ at: '5s', drain: 'nodes/worker' }], { objects }, '20s');
-  // Two budgets over one pod are an error of the server: once on each node.
+  // Evicting a pod that matches two PDBs returns 500. Each node has one such pod.
   assert.equal(codesOf(ended).get('500'), 4);
 });
 
