@@ -8,7 +8,7 @@
  */
 import type { StallSpec } from '../../engine/dist/index.ts';
 
-/** Length: 95 % between 52 ms and 773 ms, one in a thousand above 1.7 s. */
+/** Returns the assumed stall model. 95 % of stalls last 52 to 773 ms; 0.1 % exceed 1.7 s. */
 export function assumedStall(startPerSecond: number): StallSpec {
   return {
     startPerSecond,

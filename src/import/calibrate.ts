@@ -25,13 +25,13 @@ import type { CalibrateFormat, CalibrateInput, CalibrateOptions, Calibration } f
 import { formatCount, formatNs, significant } from './units.ts';
 import { judge } from './verdict.ts';
 
-/** A series without a stall says that there are none only if it is at least this long. */
+/** Minimum length of a stall-free time series to conclude that the disk does not stall. */
 const CALM_SECONDS_MIN = 600;
 
-/** Fewer stalls than this make a poor fit, and a finding says so. */
+/** With fewer stalls than this, the fit is unreliable and a warning is reported. */
 const EPISODES_MIN = 10;
 
-/** What a format yields, before it becomes a profile. */
+/** The parsed measurements of any input format, from which the disk profile is built. */
 interface Measured {
   readonly latencies: Latencies;
   readonly series: readonly LatencySeries[];
@@ -40,7 +40,7 @@ interface Measured {
   readonly durable: boolean;
   readonly isCountAssumed?: boolean;
   readonly observedFsyncsPerSecond: number | null;
-  /** E.g. 'fio-3.33, fdatasync'. */
+  /** The measuring tool and method, e.g. 'fio-3.33, fdatasync'. */
   readonly source: string;
 }
 
@@ -69,7 +69,7 @@ export function calibrate(
   const raw = measure(format, recognised, options, report);
   if (raw === null || report.failed) return failure(format, report);
   const kind = options.kind ?? raw.kind;
-  // The load under which it was seen belongs to response times; an idle disk had none.
+  // The observed fsync rate applies only to latencies measured under load, not on an idle disk.
   const observed = kind === 'response' ? raw.observedFsyncsPerSecond : null;
   const measured = { ...raw, kind, observedFsyncsPerSecond: observed };
   return finish(format, inputs, measured, options, report);
@@ -103,7 +103,7 @@ function checkOptions(options: CalibrateOptions, report: Report): void {
   check('stallThresholdNs', options.stallThresholdNs, 'nanoseconds');
 }
 
-/** One format for all, but a fio JSON and the logs of its run belong together. */
+/** Returns the inputs' common format. Only fio reports and fio logs may be mixed. */
 function formatOf(recognised: readonly Recognised[], report: Report): CalibrateFormat {
   const formats = [...new Set(recognised.map((one) => one.format))].sort();
   if (formats.length === 0) return 'unknown';
@@ -254,7 +254,7 @@ function measureFio(
   };
 }
 
-/** fio writes the same I/Os to _lat and _clat: the second of them would count everything twice. */
+/** Detects a _lat log whose _clat log is also an input. fio writes the same I/Os to both. */
 function isDuplicateLog(
   input: CalibrateInput,
   all: readonly Recognised[],
@@ -378,7 +378,7 @@ function baseName(path: string): string {
   return path.split(/[\\/]/).at(-1) ?? path;
 }
 
-/** 'runs/My disk.json' -> 'my-disk'. */
+/** Derives a profile name from a path: 'runs/My disk.json' -> 'my-disk'. */
 function nameOf(path: string): string {
   const stem = baseName(path).replace(/(_c?lat\.\d+)?\.[^.]*$/, '');
   const name = stem

@@ -6,7 +6,7 @@ import { unitOf } from './units.ts';
 
 export interface Column {
   readonly index: number;
-  /** For messages: column 'fsync_ms'. */
+  /** Names the column in messages, e.g. "column 'fsync_ms'". */
   readonly label: string;
   readonly unit: TimeUnit | null;
 }
@@ -28,10 +28,10 @@ const BUCKET_NAME = /^(le|bucket|percentile|quantile)$/;
 const WEIGHT_NAME = /^(count|samples|frequency|occurrences)$/;
 const SOURCE_NAME = /^(member|instance|host|hostname|node|pod|server|disk|device)$/;
 const EXPECTED_COLUMN = 'a column named latency or fsync with its unit, e.g. latency_ms';
-/** Names that one message lists. */
+/** Maximum column names to list in one message. */
 const NAMES_MAX = 12;
 
-/** 'fsync latency [ms]' has the word 'fsync_latency' and the unit 'ms'. */
+/** Splits a header into name and unit: 'fsync latency [ms]' gives 'fsync_latency' and 'ms'. */
 function namedColumn(name: string, index: number): NamedColumn {
   const parts = name
     .replace(/(?<=[a-z]{2})(?=[A-Z][a-z])/g, ' ')
@@ -100,7 +100,7 @@ export function latencyColumn(
   const named = columns.filter(
     (one) => isLatency(one) && !(isSecondHeader && one.word === '' && holdsTimes(one, table)),
   );
-  // 'fsync_id' beside 'fsync_ms' is no second latency.
+  // Prefer columns with a unit, so that 'fsync_id' next to 'fsync_ms' is not seen as a latency.
   const found = named.some(({ unit }) => unit !== null)
     ? named.filter(
         ({ unit, word }) => unit !== null || (word !== 'value' && LATENCY_NAME.test(word)),
@@ -121,7 +121,7 @@ export function latencyColumn(
   return refuse('WT6030', message, 'Rename the column, or pick it: --column NAME.');
 }
 
-/** Whether a column that is not named as a latency holds points in time: its values only grow. */
+/** Whether a column looks like timestamps, because its values are almost monotonic. */
 function holdsTimes({ index }: NamedColumn, table: CsvTable): boolean {
   const values = table.sample.map(({ cells }) =>
     Number.parseFloat(withDecimalPoint(cells[index] ?? '', table) ?? ''),

@@ -24,13 +24,13 @@ export interface CsvLatencies {
 const CSV_ROWS_MAX = 20_000_000;
 /** A hundred days, the longest run that a simulation may have. */
 const SPAN_NS_MAX = 8_640_000e9;
-/** Fewer say nothing of a distribution. */
+/** Minimum number of samples to estimate a distribution. */
 const LATENCIES_MIN = 10;
 
-/** '1.2', '1.2ms', '850 µs', '1e-3'. */
+/** Matches a number with an optional unit: '1.2', '1.2ms', '850 µs', '1e-3'. */
 const CELL = /^([-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?) ?([a-zµμ]*)$/i;
 
-/** True where some cell is a number: a CSV with mistakes is then a better guess than none. */
+/** True if any cell is a number. Lenient, so that a malformed CSV gets CSV-specific errors. */
 export function looksLikeCsv(text: string): boolean {
   const lines = text.slice(0, 16_384).split('\n', 100);
   return lines.some((line) =>
@@ -74,7 +74,7 @@ function isTooLong({ name, text }: CalibrateInput, report: Report): boolean {
   return false;
 }
 
-/** The latencies and times of the rows; every bad cell is a problem of its own. */
+/** Collects latencies and timestamps from CSV rows. Each invalid latency is reported separately. */
 class Rows {
   readonly valuesNs: number[] = [];
   readonly #input: string;
@@ -83,7 +83,7 @@ class Rows {
   readonly #time: Column | null;
   readonly #unit: TimeUnit | null;
   readonly #report: Report;
-  /** In ns where the cells are dates or have a unit, else as written. */
+  /** Timestamps in ns if the cells are dates or have a unit; otherwise the raw numbers. */
   readonly #times: number[] = [];
   #timesInNs = 0;
   #badTime = '';

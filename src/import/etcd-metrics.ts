@@ -20,7 +20,7 @@ const WAL_FSYNC = 'etcd_disk_wal_fsync_duration_seconds';
 const WAL_FSYNC_OLD = 'etcd_wal_fsync_durations_seconds';
 const BACKEND_COMMIT = 'etcd_disk_backend_commit_duration_seconds';
 const VERSION = 'etcd_server_version';
-/** A span known to within one GC period is used where that is at most a tenth of it. */
+/** Minimum interval to derive from GC timestamps. Their error, one GC period, is then 10 %. */
 const GC_SPAN_SECONDS_MIN = GC_PERIOD_SECONDS * 10;
 
 export interface EtcdMetrics {
@@ -164,7 +164,7 @@ function missingMetric(
   });
 }
 
-/** A counter that went down: etcd restarted, or the files stand the wrong way round. */
+/** Rejects two scrapes if etcd restarted, the buckets differ, or a counter decreased. */
 function checkOrder(earlier: Scrape, later: Scrape, report: Report): void {
   const input = later.input.name;
   const restarted =
@@ -253,7 +253,7 @@ function latenciesBetween(
   return checkSum(input, later, latencies, report);
 }
 
-/** The sum must be possible with these buckets; what it says of the mean is kept. */
+/** Checks that the histogram's _sum is consistent with its buckets. */
 function checkSum(
   input: CalibrateInput,
   histogram: Histogram,
@@ -270,7 +270,7 @@ function checkSum(
     return latencies;
   }
   const { low, high } = sumBoundsNs(latencies);
-  // Float64 sums of 1e8 values are good to 1e-9 of themselves; a part in a million is no mistake.
+  // Allow a relative error of 1e-6. A float64 sum of 1e8 values is accurate to about 1e-9.
   if (latencies.sumNs >= low * (1 - 1e-6) && latencies.sumNs <= high * (1 + 1e-6)) return latencies;
   report.problem({
     code: 'WT6026',

@@ -18,15 +18,15 @@ import type { CalibrateInput, CalibrateOptions } from './types.ts';
 
 export interface FioRun {
   readonly latencies: Latencies;
-  /** Seconds of the longest job; null where fio does not say. */
+  /** Run time of the longest job, or null if fio does not report it. */
   readonly runtimeSeconds: number | null;
   readonly version: string;
-  /** 'fdatasync', 'fsync' or 'writes with sync=dsync'; for the source of the profile. */
+  /** 'fdatasync', 'fsync' or 'writes with sync=dsync'. Shown in the profile's `source`. */
   readonly method: string;
   readonly durableBy: 'sync' | 'write';
   /** True where the run paused on purpose (thinktime, rate). */
   readonly paced: boolean;
-  /** False where page-cache writes were measured: nothing of them holds for etcd's WAL. */
+  /** False if only page-cache writes were measured, which do not represent etcd's WAL. */
   readonly durable: boolean;
   /** True where the output does not give the number of syncs. */
   readonly isCountAssumed: boolean;
@@ -44,9 +44,9 @@ interface JobLatencies {
   readonly isCountAssumed?: boolean;
 }
 
-/** Syncs of the usual test of a disk for etcd: 22 MB in writes of 2300 bytes. */
+/** Number of syncs in the standard fio test for etcd: 22 MB in writes of 2300 bytes. */
 const COUNT_ASSUMED = 10_000;
-/** What fio wrote to JSON; text may stand around it. Null, with a problem, where it is none. */
+/** Parses fio's JSON, ignoring surrounding text. On an error, reports it and returns null. */
 export function parseFioText(input: CalibrateInput, report: Report): Json | null {
   const whole = input.text.slice(Math.max(0, jsonStart(input.text)));
   // Indented JSON ends at the first brace in column 1; a second report must not be dropped.
@@ -171,7 +171,7 @@ function selectJobs(
   const list = Array.isArray(json.jobs) ? json.jobs : json.client_stats;
   const globals = isObject(json['global options']) ? json['global options'] : {};
   const jobs: FioJob[] = [];
-  // A server run ends its list with a job 'All clients' that repeats the others.
+  // In client/server mode, fio appends an 'All clients' job that sums up the others.
   for (const job of Array.isArray(list) ? list : []) {
     if (!isObject(job) || job.jobname === 'All clients') continue;
     const own = isObject(job['job options']) ? job['job options'] : {};
@@ -274,7 +274,7 @@ function writesOf({ json }: FioJob): number {
   return isObject(json.write) ? Number(json.write.total_ios) || 0 : 0;
 }
 
-/** Where fio timed the syncs but did not count them, their number follows from the writes. */
+/** Reads sync latencies. If fio did not count the syncs, derives the count from the writes. */
 function syncLatencies(
   input: CalibrateInput,
   job: FioJob,

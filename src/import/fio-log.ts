@@ -23,9 +23,9 @@ const NS_PER_MS = 1e6;
 const SPAN_MS_MAX = 8_640_000_000;
 const DIRECTION_WRITE = 1;
 const DIRECTION_TRIM = 2;
-/** A run whose I/Os fill less of its time than this paused between them, or synced unlogged. */
+/** If logged I/Os take less than this share of the run, fio paused or made unlogged syncs. */
 const BUSY_SHARE_MIN = 0.5;
-/** The same as a test that needs no care: I/Os that fill nearly all of the run's time. */
+/** Above this share of the run, the log counts as busy without a correction for stalls. */
 const BUSY_SHARE_CLEAR = 0.9;
 const EXPECTED =
   'lines "time in ms, latency, direction, block size", e.g. "17, 118647, 1, 2300, 0"';
@@ -36,7 +36,7 @@ export interface FioLog {
   readonly latenciesNs: Float64Array;
 }
 
-/** How the run was made, from the fio JSON beside the log. */
+/** Settings of the fio run, taken from the JSON report that accompanies the log. */
 export interface FioLogRun {
   /** 'sync': --fdatasync or --fsync; 'write': --sync=dsync or the like. */
   readonly durableBy: 'sync' | 'write';
@@ -45,7 +45,7 @@ export interface FioLogRun {
 }
 
 export interface FioLogResult {
-  /** Null where the lines are page-cache writes: the distribution is in the JSON then. */
+  /** Null if the log has page-cache writes. The distribution then comes from the JSON report. */
   readonly latencies: Latencies | null;
   readonly series: LatencySeries | null;
 }
@@ -53,7 +53,7 @@ export interface FioLogResult {
 /** True where the first lines look like a fio log rather than a CSV. */
 export function looksLikeFioLog(text: string): boolean {
   const lines = text.slice(0, 4096).split('\n', 6);
-  // The last one may be cut by the slice.
+  // The slice may have truncated the last line.
   if (text.length > 4096) lines.pop();
   const filled = lines.filter((line) => line.trim() !== '');
   return (
@@ -80,7 +80,7 @@ export function parseFioLog(
     if (line.trim() === '') continue;
     const cells = line.split(',');
     const [time, value, direction, bytes] = cells.map(Number);
-    // With --log_unix_epoch times are those of day.
+    // Make times relative to the first line, because --log_unix_epoch writes absolute times.
     if (Number.isNaN(originMs)) originMs = time;
     const fits = value >= 0 && value * unitNs <= LATENCY_NS_MAX;
     const good = fits && Math.abs(time - originMs) < SPAN_MS_MAX;
@@ -146,7 +146,7 @@ function refuseKind(input: CalibrateInput, report: Report): boolean {
   return true;
 }
 
-/** fio 2 logged µs. I/Os one after the other cannot take longer than the run. */
+/** Infers ns or µs (fio 2) from the total latency: sequential I/Os cannot outlast the run. */
 function inferUnit(
   input: CalibrateInput,
   timesMs: readonly number[],
@@ -213,7 +213,7 @@ export function readFioLog(
   return { latencies: null, series: gapSeries(log) };
 }
 
-/** Whether the I/Os themselves fill the time of the run; a long stall must not tip the balance. */
+/** Whether the logged I/Os take up most of the run. Stalls are excluded in borderline cases. */
 function isBusy(log: FioLog): boolean {
   const spanNs = (log.timesMs[log.timesMs.length - 1] - log.timesMs[0]) * NS_PER_MS;
   let busyNs = 0;
@@ -227,13 +227,13 @@ function isBusy(log: FioLog): boolean {
   return busyNs - stalledNs >= (spanNs - stalledNs) * BUSY_SHARE_MIN;
 }
 
-/** A line is written at completion: it started its latency earlier. */
+/** Builds the time series. fio logs an I/O when it completes, so start = time - latency. */
 function directSeries(log: FioLog): LatencySeries {
   const startsNs = log.timesMs.map((time, i) => time * NS_PER_MS - log.latenciesNs[i]);
   return { startsNs, latenciesNs: log.latenciesNs, resolutionNs: 0 };
 }
 
-/** From one completion to the next: the fdatasync of the first and the write of the second. */
+/** Uses the gaps between completions as latencies. Each gap is one fdatasync plus one write. */
 function gapSeries(log: FioLog): LatencySeries {
   const count = log.timesMs.length - 1;
   const startsNs = new Float64Array(count);

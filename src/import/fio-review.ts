@@ -84,7 +84,7 @@ export function reviewOptions(
       'Use --fdatasync=1.',
     );
   }
-  // A pasted part of the text output does not show how the job wrote.
+  // Skip this check for a pasted excerpt of fio's text output, which has no job options.
   if (Object.keys(options).some((key) => key !== 'numjobs')) reviewWrites(name, options, report);
 }
 
@@ -137,7 +137,7 @@ function reviewWrites(
   }
 }
 
-/** What is only known with the length of the run: said once, for all jobs. */
+/** Reports, once for all jobs, that the run was too short to show rare stalls. */
 export function reviewRuntime(
   input: CalibrateInput,
   runtimeSeconds: number | null,
@@ -155,7 +155,7 @@ export function reviewRuntime(
 
 const BYTE_UNITS: Readonly<Record<string, number>> = { '': 1, b: 1, k: 1024, m: 1024 * 1024 };
 
-/** '2300', '4k', '4KiB', '2300,2300'; null where it is none of them. */
+/** Parses a block size such as '2300', '4k', '4KiB' or '2300,2300'. Null if it is invalid. */
 function bytesOf(text: string): number | null {
   const match = /^(\d+(?:\.\d+)?)\s*([kmb]?)(?:ib|b)?(?:[,-]|$)/i.exec(text.trim());
   if (match === null) return null;

@@ -20,16 +20,16 @@ export function looksLikeFioText(text: string): boolean {
   return /\(groupid=\d+, jobs=\d+\)|\b(sync|c?lat) (percentiles )?\([num]sec\) ?:/.test(text);
 }
 
-/** Null, with a problem reported, where the text has no usable sync latencies. */
+/** Parses fio's text output. Reports an error and returns null if it has no sync latencies. */
 export function parseFioReport({ name, text }: CalibrateInput, report: Report): Json | null {
   const refuse = (message: string, hint: string): null => {
     const expected = 'the section "fsync/fdatasync/sync_file_range" with its percentiles';
     report.problem({ code: 'WT6012', input: name, message, expected, hint });
     return null;
   };
-  // With --status-interval fio prints a job again and again; its last report is the whole run.
+  // With --status-interval, fio reports a job repeatedly. The last report covers the whole run.
   const jobs = new Map<string, Json>();
-  // Several pasted sync sections without their job lines are several jobs.
+  // If there are no job header lines, treat each pasted sync section as one job.
   const parts = text.split(JOB_START.test(text) ? JOB_START : /^(?=[ \t]{0,20}sync \()/m);
   for (const [i, part] of parts.entries()) {
     const [, jobname = 'sync', numjobs = '1', error = '0', pid = i] = JOB_LINE.exec(part) ?? [];
@@ -41,7 +41,7 @@ export function parseFioReport({ name, text }: CalibrateInput, report: Report): 
     }
     const issued = /issued rwts: total=\d+,(\d+),\d+,(\d+)/.exec(part);
     const runtime = /^[ \t]*write: .*\/(\d+)msec\)/m.exec(part)?.[1];
-    // A section of reads comes first, with lines of the same names.
+    // Skip the read section, which comes first and uses the same labels.
     const writes = statOf(part.slice(Math.max(0, part.search(/\bwrite: /))), 'c?lat');
     jobs.set(`${jobname} ${pid}`, {
       jobname,
@@ -80,13 +80,13 @@ function statOf(part: string, name: 'sync' | 'c?lat'): Json | null {
   return { min, max: isCutOff ? mean : max, mean, percentile };
 }
 
-/** fio shortens long figures: '1234.5k'. */
+/** Parses a number that fio may have abbreviated, such as '1234.5k'. */
 function figureOf(text: string): number {
   const scale = text.endsWith('k') ? 1e3 : text.endsWith('M') ? 1e6 : 1;
   return Number(scale === 1 ? text : text.slice(0, -1)) * scale;
 }
 
-/** From the line that announces a job: 'wal: (g=0): rw=write, bs=(R) 2300B-2300B, (W) ...'. */
+/** Reads options from a job's first line: 'wal: (g=0): rw=write, bs=(R) 2300B-2300B, (W) ...'. */
 function optionsOf(text: string, jobname: string): Readonly<Record<string, string>> {
   const from = text.indexOf(`${jobname}: (g=`);
   if (from < 0) return {};

@@ -12,9 +12,9 @@ import type { LatencySummary, QuantileRow } from './types.ts';
 /** Bucket i holds `counts[i]` latencies in [lowersNs[i], uppersNs[i]]; sorted, not overlapping. */
 export interface Latencies {
   readonly lowersNs: readonly number[];
-  /** The last one may be Infinity. */
+  /** The last upper bound may be Infinity. */
   readonly uppersNs: readonly number[];
-  /** Each > 0. */
+  /** Samples per bucket, each above 0. */
   readonly counts: readonly number[];
   readonly count: number;
   /** Recorded sum; null where the source has none. */
@@ -30,15 +30,15 @@ export interface Bucket {
   readonly count: number;
 }
 
-/** With fewer samples beyond a quantile than this, not even an interval is given ... */
+/** Minimum samples beyond a quantile to report its confidence interval. */
 const SAMPLES_BEYOND_INTERVAL = 10;
-/** ... and with fewer than this, an interval but no figure. */
+/** Minimum samples beyond a quantile to report its point estimate. */
 const SAMPLES_BEYOND_FIGURE = 30;
-/** No fsync takes an hour: more is a slip of the unit. Scenarios accept no more either. */
+/** An fsync above one hour is treated as a unit mistake. Scenarios have the same limit. */
 export const LATENCY_NS_MAX = 3600e9;
-/** Bins an octave of fio's histograms (FIO_IO_U_PLAT_BITS = 6 in fio's stat.h). */
+/** Bins per power of two in fio's histograms (FIO_IO_U_PLAT_BITS = 6 in fio's stat.h). */
 const BINS_PER_OCTAVE = 64;
-/** Two-sided 95 %. */
+/** z-score of a two-sided 95 % confidence interval. */
 const Z95 = 1.96;
 
 export function latenciesOf(
@@ -64,7 +64,7 @@ export function latenciesOf(
   };
 }
 
-/** Width of the bin that fio puts an integer latency into: 1 ns below 128 ns, then 64 an octave. */
+/** Width of fio's bin for a latency: 1 ns below 128 ns, then 64 bins per power of two. */
 export function fioBinWidthNs(valueNs: number): number {
   assert(valueNs <= Number.MAX_SAFE_INTEGER, 'a latency is a finite number of ns');
   let width = 1;
@@ -72,10 +72,7 @@ export function fioBinWidthNs(valueNs: number): number {
   return width;
 }
 
-/**
- * Binned as fio does; a bin that holds the same value again and again is that value. Values are
- * integers >= 0.
- */
+/** Bins non-negative integers as fio does. A bin of several identical values gets zero width. */
 export function latenciesOfSamples(valuesNs: ArrayLike<number>): Latencies {
   const sorted = Float64Array.from(valuesNs).sort();
   const buckets: { lowerNs: number; upperNs: number; count: number }[] = [];
@@ -101,7 +98,7 @@ export function latenciesOfSamples(valuesNs: ArrayLike<number>): Latencies {
   return latenciesOf(buckets, { sumNs, minNs, maxNs });
 }
 
-/** Sums of several runs or jobs. Buckets that overlap without being equal are kept side by side. */
+/** Merges the histograms of several runs or jobs. Overlapping buckets are joined. */
 export function mergeLatencies(parts: readonly Latencies[]): Latencies {
   if (parts.length === 1) return parts[0];
   const merged = new Map<string, { lowerNs: number; upperNs: number; count: number }>();
@@ -132,7 +129,7 @@ export function mergeLatencies(parts: readonly Latencies[]): Latencies {
   });
 }
 
-/** Joins buckets that overlap; equal ones were added up before. */
+/** Sorts buckets and joins those that overlap. */
 export function disjoint(buckets: Bucket[]): Bucket[] {
   buckets.sort((a, b) => a.lowerNs - b.lowerNs || a.upperNs - b.upperNs);
   const result: { lowerNs: number; upperNs: number; count: number }[] = [];
@@ -188,9 +185,9 @@ function bucketOfRank(latencies: Latencies, rank: number): number {
 }
 
 /**
- * The interval that holds the quantile of the disk, 95 %: of n samples, the ranks
- * n p ± 1.96 sqrt(n p (1 - p)), widened to the edges of their buckets. Its upper end is Infinity
- * where that rank lies beyond the last sample. At least one sample.
+ * Returns the 95 % confidence interval of a quantile: the samples at ranks n p ± 1.96 sqrt(n p (1 -
+ * p)), widened to their bucket edges. The upper end is Infinity if its rank exceeds n. Requires at
+ * least one sample.
  */
 export function quantileInterval(
   latencies: Latencies,
@@ -209,9 +206,9 @@ export function quantileInterval(
   };
 }
 
-/** What can be said of a quantile; nothing where too few samples lie beyond it. */
+/** Estimates a quantile and its interval. Values are null if too few samples lie beyond it. */
 export function quantileRow(latencies: Latencies, p: number): QuantileRow {
-  // 1 - 0.99 is 0.010000000000000009: without the slack 1000 samples would have "9.99" beyond.
+  // The 1e-6 absorbs rounding in 1 - p, so that exactly 10 samples do not count as 9.99.
   const beyond = latencies.count * Math.min(p, 1 - p) + 1e-6;
   if (beyond < SAMPLES_BEYOND_INTERVAL) return { p, lowNs: null, estimateNs: null, highNs: null };
   const { lowNs, highNs } = quantileInterval(latencies, p);
@@ -219,7 +216,7 @@ export function quantileRow(latencies: Latencies, p: number): QuantileRow {
   return { p, lowNs, estimateNs, highNs };
 }
 
-/** Linear within the bucket, as Prometheus' histogram_quantile: the figure that dashboards show. */
+/** Interpolates linearly within a bucket, like Prometheus' histogram_quantile and dashboards. */
 export function interpolatedQuantileNs(latencies: Latencies, p: number): number {
   const rank = latencies.count * p;
   let seen = 0;
@@ -236,7 +233,7 @@ export function interpolatedQuantileNs(latencies: Latencies, p: number): number 
   return Number.NaN;
 }
 
-/** How many latencies were longer than the limit: at least, at most. */
+/** Returns lower and upper bounds on the number of latencies above the limit. */
 export function countAbove(
   latencies: Latencies,
   limitNs: number,
@@ -252,7 +249,7 @@ export function countAbove(
   return { atLeast, atMost };
 }
 
-/** The sum that the buckets allow: every latency at its lower, or at its upper edge. */
+/** Bounds the sum of all latencies by placing each at its bucket's lower or upper edge. */
 export function sumBoundsNs(latencies: Latencies): { readonly low: number; readonly high: number } {
   let low = 0;
   let high = 0;
@@ -276,8 +273,8 @@ export function summarize(latencies: Latencies): LatencySummary {
 }
 
 /**
- * What the simulator draws from. The recorded sum goes along wherever the buckets allow it, so that
- * the mean of the draws is the mean that was measured.
+ * Converts a histogram to a distribution for sampling. The recorded sum is included if it is
+ * consistent with the buckets, so that the sampled mean equals the measured mean.
  */
 export function distributionOf(latencies: Latencies): DistributionSpec {
   const { lowersNs, uppersNs, counts } = latencies;
@@ -294,7 +291,7 @@ export function distributionOf(latencies: Latencies): DistributionSpec {
     const half = lowersNs[i] === uppersNs[i] ? 0.5 : 0;
     const lower = Math.max(lowersNs[i] - half, edge);
     const upper = Math.max(uppersNs[i] + half, edge + 0.5);
-    // Bounds are upper edges only, so an empty bucket reaches up to where the next one begins.
+    // `bounds` holds only upper edges, so a gap between buckets needs an empty bucket.
     if (lower > edge) {
       bounds.push(lower);
       filled.push(0);

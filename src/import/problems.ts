@@ -97,7 +97,7 @@ export const calibrateCodes = {
 
 export type CalibrateCode = keyof typeof calibrateCodes;
 
-/** Bad lines reported of one input; a wrong file would otherwise print every line of it. */
+/** Maximum errors reported per input. A wrong file would otherwise give one per line. */
 const PROBLEMS_PER_INPUT_MAX = 20;
 
 export interface ProblemDetails {
@@ -135,7 +135,7 @@ export class Report {
     return this.#problems.length > 0;
   }
 
-  /** Problems in the order found, each input's overflow told in one line. */
+  /** Returns the errors in the order found, plus "and N more" for each input over the limit. */
   problems(): readonly Problem[] {
     const overflow: Problem[] = [];
     for (const [input, count] of this.#ofInput) {

@@ -51,7 +51,7 @@ function wrap(text: string, prefix: string): string[] {
   return lines;
 }
 
-/** Hundreds of buckets, one on each line, would hide the rest: lines `- a` become `[ a, b ]`. */
+/** Rewrites long block lists (`- a`) as `[ a, b ]`, so that buckets do not dominate the file. */
 export function wrapLists(yaml: string): string {
   return yaml.replace(
     /^( *)(\w+):\n((?: *- [^\s{[]+\n){9,})/gm,

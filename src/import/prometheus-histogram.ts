@@ -9,14 +9,14 @@ import type { CalibrateInput } from './types.ts';
 import { formatCount } from './units.ts';
 
 export const SCRAPE_COMMAND = 'curl -s http://127.0.0.1:2379/metrics > scrape.txt';
-/** More than any etcd counts, and exact in a double. */
+/** Largest accepted value: above any real etcd counter, and exact in a double. */
 const COUNT_MAX = 1e15;
 const BOUND_SECONDS_MAX = 3600;
 
-/** Cumulative, as scraped. */
+/** A Prometheus histogram with cumulative bucket counts. */
 export interface Histogram {
   readonly name: string;
-  /** Seconds; the last one is Infinity. */
+  /** Upper bucket bounds in seconds. The last is Infinity. */
   readonly bounds: readonly number[];
   readonly cumulative: readonly number[];
   readonly sumSeconds: number | null;

@@ -13,7 +13,7 @@ export interface PrometheusSample {
   readonly timestampMs: number | null;
 }
 
-/** Name, labels in braces, value, time stamp; what follows '#' is an exemplar. */
+/** Matches a sample line: name, labels in braces, value, timestamp, and an exemplar after '#'. */
 const SAMPLE = new RegExp(
   String.raw`^([a-zA-Z_:][\w:]*)\s*(?:\{((?:[^"}]|"(?:[^"\\]|\\.)*")*)\})?` +
     String.raw`\s+(\S+)(?:\s+(-?[\d.]+))?(?:\s+#.*)?$`,
@@ -21,7 +21,7 @@ const SAMPLE = new RegExp(
 const LABEL = /([a-zA-Z_]\w*)\s*=\s*"((?:[^"\\]|\\.)*)"/g;
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', '\\': '\\', '"': '"' };
 
-/** True where a line reads as a sample or as metadata of the format. */
+/** Whether the text has a Prometheus sample line or a HELP or TYPE comment. */
 export function looksLikePrometheus(text: string): boolean {
   const head = text.slice(0, 65_536);
   return (
@@ -31,7 +31,7 @@ export function looksLikePrometheus(text: string): boolean {
   );
 }
 
-/** Every sample whose metric name passes; lines that are none are left to the caller's counts. */
+/** Parses the samples whose metric name is `wanted`. A malformed sample gets the value NaN. */
 export function parsePrometheus(
   text: string,
   wanted: (name: string) => boolean,
@@ -41,7 +41,7 @@ export function parsePrometheus(
   for (const raw of text.split('\n')) {
     line++;
     const start = raw.charCodeAt(0);
-    // Comments and empty lines; most lines of a scrape are cut off here or at the name.
+    // Skip comments and empty lines. This and the name check discard most lines cheaply.
     if (raw === '' || start === 0x23) continue;
     const name = /^\s*([a-zA-Z_:][\w:]*)/.exec(raw)?.[1];
     if (name === undefined || !wanted(name)) continue;
@@ -80,7 +80,7 @@ function parseLabels(text: string): Record<string, string> {
   return labels;
 }
 
-/** '+Inf', '9.397643e+07'; NaN for 'NaN' and for what is no number. */
+/** Parses a value such as '+Inf' or '9.397643e+07'. Returns NaN for 'NaN' or invalid text. */
 export function parseValue(text: string): number {
   if (/^\+?inf(inity)?$/i.test(text)) return Number.POSITIVE_INFINITY;
   if (/^-inf(inity)?$/i.test(text)) return Number.NEGATIVE_INFINITY;

@@ -24,7 +24,7 @@ const EXPECTED =
 
 const MEASURE_FSYNCS = `Calibrate from two scrapes of etcd’s /metrics, or run: ${FIO_COMMAND}`;
 
-/** Texts that people hand in by mistake, and what went wrong. */
+/** Inputs that users commonly pass by mistake, each with a description and a hint. */
 const STRAYS: readonly { readonly pattern: RegExp; readonly is: string; readonly hint: string }[] =
   [
     {
@@ -76,7 +76,7 @@ const STRAYS: readonly { readonly pattern: RegExp; readonly is: string; readonly
     },
   ];
 
-/** The format of one input; null, with a problem reported, where it has none. */
+/** Detects the format of an input. If it is unknown, reports that and returns null. */
 export function recognise(input: CalibrateInput, report: Report): Recognised | null {
   const { name, text } = input;
   const unknown = (message: string, hint: string): null => {
@@ -141,7 +141,7 @@ function strayJson(input: CalibrateInput, json: JsonObject, report: Report): nul
   return null;
 }
 
-/** NUL, or more than one in a hundred characters that no text has. */
+/** Whether the text has a NUL, or more than 1 % control or replacement characters. */
 function isBinary(text: string): boolean {
   const head = text.slice(0, 65_536);
   let odd = 0;

@@ -17,7 +17,7 @@ export function quantileName(p: number): string {
   return `p${Number((p * 100).toFixed(3))}`;
 }
 
-/** The figure of dashboards, but nothing below the first bucket, of which they know no more. */
+/** Formats a quantile as an estimate or an interval. In the first bucket, gives only a bound. */
 export function quantileText(row: QuantileRow): string {
   if (row.lowNs === null || row.highNs === null) return '–';
   if (row.lowNs === 0) return `below ${formatNs(row.highNs)}`;
@@ -67,7 +67,7 @@ function findingLines(finding: Finding): string[] {
   return lines;
 }
 
-/** A problem in the form that scenario mistakes have. */
+/** Formats a calibration error in the same layout as scenario errors. */
 function problemText(problem: Problem): string {
   const line = problem.line === null ? '' : `:${problem.line}`;
   const where = problem.input === '' ? '' : ` at ${problem.input}${line}`;

@@ -9,21 +9,21 @@ import type { DistributionSpec, StallSpec } from '../../engine/dist/index.ts';
 import { distributionOf, type Latencies, latenciesOfSamples } from './latencies.ts';
 import type { StallEpisode, StallFit } from './types.ts';
 
-/** One fsync after the other, in order of their start. */
+/** A time series of sequential fsyncs, sorted by start time. */
 export interface LatencySeries {
   readonly startsNs: Float64Array;
   readonly latenciesNs: Float64Array;
-  /** Error of one latency. */
+  /** Measurement error of each latency. */
   readonly resolutionNs: number;
 }
 
-/** A stall is at least so many times the median ... */
+/** A stall is an fsync that takes at least this multiple of the median. */
 const STALL_MEDIANS = 10;
-/** ... and at least a fifth of etcd's default heartbeat interval of 100 ms. */
+/** Minimum length of a stall: a fifth of etcd's default heartbeat interval of 100 ms. */
 export const STALL_NS_MIN = 20e6;
-/** Up to so many stall lengths are kept as they are; more are binned. */
+/** Up to this many stall lengths are stored as samples. More are stored as a histogram. */
 const LENGTHS_KEPT_MAX = 200;
-/** The most that a scenario accepts. */
+/** The highest stall correlation that a scenario accepts. */
 const CORRELATION_MAX = 0.999;
 
 export interface SeriesFit {
@@ -34,7 +34,7 @@ export interface SeriesFit {
   readonly stall: StallSpec | null;
 }
 
-/** max(10 medians, 20 ms): the body of an HDD reaches further than a stall of an NVMe. */
+/** Returns max(10 x median, 20 ms). It is relative, as a normal HDD fsync is an NVMe stall. */
 export function stallThresholdNs(series: readonly LatencySeries[]): number {
   let count = 0;
   for (const one of series) count += one.latenciesNs.length;
@@ -67,8 +67,7 @@ export function fitStalls(
   let stalledTimeNs = 0;
   for (const episode of tally.episodes) stalledTimeNs += episode.lengthNs;
   const calmSeconds = Math.max(tally.observedNs - stalledTimeNs, 1) / 1e9;
-  // Each run of stalled fsyncs ends once, so of `stalled` ends `stalled - runs` were followed by
-  // another stall.
+  // In each of the `runs` bursts, only the last stalled fsync is not followed by another stall.
   const correlation = stalled === 0 ? 0 : Math.min(CORRELATION_MAX, (stalled - runs) / stalled);
   const startPerSecond = runs / calmSeconds;
   const low = Math.max(0, runs + 2 - 2 * Math.sqrt(runs + 1));
@@ -99,7 +98,7 @@ export function fitStalls(
   };
 }
 
-/** Four digits: more than any fit knows, and readable in a file. */
+/** Rounds to four significant digits, which is readable and more precise than the fit. */
 function rounded(value: number): number {
   return Number(value.toPrecision(4));
 }
@@ -111,7 +110,7 @@ function lengthOf(stalledNs: readonly number[]): DistributionSpec {
     : distributionOf(latenciesOfSamples(stalledNs));
 }
 
-/** Adds one series: runs of stalled fsyncs, and what lies between them. */
+/** Splits one series into bursts of stalled fsyncs and normal fsyncs, and adds them to `tally`. */
 function countSeries(series: LatencySeries, thresholdNs: number, tally: Tally): void {
   const { startsNs, latenciesNs } = series;
   const last = latenciesNs.length - 1;
@@ -125,7 +124,7 @@ function countSeries(series: LatencySeries, thresholdNs: number, tally: Tally): 
       if (runStart < 0) runStart = i;
     } else tally.calmNs.push(latenciesNs[i]);
     const joins = stalled && i < last && latenciesNs[i + 1] >= thresholdNs;
-    // A pause longer than the threshold separates two stalls: the disk was well in between.
+    // An idle gap of at least the threshold ends a burst, because the disk may have recovered.
     const pauseNs = i < last ? startsNs[i + 1] - (startsNs[i] + latenciesNs[i]) : 0;
     if (runStart >= 0 && !(joins && pauseNs < thresholdNs)) {
       const endNs = startsNs[i] + latenciesNs[i];
@@ -139,7 +138,7 @@ function countSeries(series: LatencySeries, thresholdNs: number, tally: Tally): 
   }
 }
 
-/** Buckets without their stalled part: a bucket that the threshold cuts stays. */
+/** Removes the buckets above the stall threshold. A bucket that straddles it is kept. */
 export function withoutStalls(latencies: Latencies, thresholdNs: number): Latencies {
   const keep = latencies.lowersNs.map((lower) => lower < thresholdNs);
   const pick = <T>(values: readonly T[]): T[] => values.filter((_, i) => keep[i]);

@@ -6,13 +6,13 @@ const CLOCK = /[T ]([01]\d|2[0-3]):([0-5]\d)(?::([0-5]\d|60)(?:\.(\d{1,9}))?)?/;
 const ZONE = / ?(?:Z|UTC|([+-])(\d\d)(?::?(\d\d))?)?$/;
 const TIMESTAMP = new RegExp(DATE.source + CLOCK.source + ZONE.source, 'i');
 
-/** ns since 1970, to the microsecond; without a zone it is of UTC. NaN: it is none. */
+/** Returns ns since 1970 at µs precision, or NaN if invalid. The default time zone is UTC. */
 export function timestampNs(text: string): number {
   const match = TIMESTAMP.exec(text);
   if (match === null) return Number.NaN;
   const [year, month, day, hour, minute, second] = match.slice(1, 7).map(numberOf);
   const ahead = (match[8] === '-' ? -1 : 1) * (numberOf(match[9]) * 60 + numberOf(match[10]));
-  // Days from civil (Howard Hinnant, chrono-Compatible Low-Level Date Algorithms).
+  // `days_from_civil` in Howard Hinnant's "chrono-Compatible Low-Level Date Algorithms".
   const y = month <= 2 ? year - 1 : year;
   const era = Math.floor(y / 400);
   const ofEra = y - era * 400;

@@ -11,10 +11,10 @@ export interface CalibrateInput {
 export type TimeUnit = 'ns' | 'us' | 'ms' | 's';
 
 export interface CalibrateOptions {
-  /** Name of the profile; without it the first input's name without folder and extension. */
+  /** Name of the profile. Defaults to the first input's name without directory and extension. */
   readonly name?: string;
   readonly description?: string;
-  /** Overrides what the format says: a CSV may come from an idle disk or from one in use. */
+  /** Whether the disk was idle (service) or in use (response). Overrides the format's default. */
   readonly kind?: 'service' | 'response';
   /** Unit of the latency column of a CSV, or of the values of a fio latency log. */
   readonly unit?: TimeUnit;
@@ -30,7 +30,7 @@ export interface CalibrateOptions {
   readonly job?: string;
   /** An fsync at least this long is part of a stall; default: see `stallThresholdNs`. */
   readonly stallThresholdNs?: number;
-  /** Adds the assumed stall part (see docs/reference/inputs.md) where the input holds no series. */
+  /** Adds assumed stalls if the input has no time series (see docs/reference/inputs.md). */
   readonly assumeStalls?: boolean;
 }
 
@@ -42,18 +42,18 @@ export type CalibrateFormat =
   | 'csv'
   | 'unknown';
 
-/** What is true of the input and worth knowing; the profile is still usable. */
+/** A note or warning about an input. The profile is still usable. */
 export interface Finding {
-  /** Stable, kebab-case, e.g. 'first-bucket'. */
+  /** A stable kebab-case identifier, e.g. 'first-bucket'. */
   readonly id: string;
   readonly level: 'info' | 'warning';
   readonly input: string;
   readonly message: string;
-  /** What to do about it; '' where there is nothing to do. */
+  /** The suggested fix, or ''. */
   readonly hint: string;
 }
 
-/** Why no profile could be made. */
+/** An error that prevents calibration. */
 export interface Problem {
   readonly code: CalibrateCode;
   readonly input: string;
@@ -66,30 +66,30 @@ export interface Problem {
 
 export type VerdictLevel = 'good' | 'bad' | 'uncertain' | 'unknown';
 
-/** One rule of etcd's guidance against the measured interval of the quantile. */
+/** The result of checking one latency quantile against etcd's recommended limit. */
 export interface VerdictRule {
   readonly rule: 'wal-fsync-p99' | 'wal-fsync-p99.99' | 'backend-commit-p99';
   readonly limitNs: number;
-  /** Interval that holds the quantile: bucket width and sampling error; null = not measured. */
+  /** Bounds of the quantile, given bucket width and sampling error. Null if not measured. */
   readonly lowNs: number | null;
   readonly highNs: number | null;
-  /** Linear within the bucket, as Prometheus' histogram_quantile; null with few samples. */
+  /** Point estimate, interpolated like histogram_quantile. Null if there are too few samples. */
   readonly estimateNs: number | null;
   readonly level: VerdictLevel;
   readonly text: string;
 }
 
 export interface Verdict {
-  /** The worst of the rules that could be judged; 'unknown' where the WAL's p99 could not. */
+  /** The worst result of the rules. 'unknown' if the WAL p99 is unknown and no rule is 'bad'. */
   readonly level: VerdictLevel;
   readonly rules: readonly VerdictRule[];
-  /** Stalls, tails and what they cost; whole sentences. */
+  /** Sentences about stalls, tail latency and their effects on etcd. */
   readonly remarks: readonly string[];
 }
 
 /**
- * A quantile of the measured latencies: the interval that holds it, null where fewer than 10
- * samples lie beyond; and the figure that a dashboard shows, null where fewer than 30 do.
+ * A quantile of the measured latencies. Its confidence interval is null if fewer than 10 samples
+ * lie beyond it. Its point estimate is null if fewer than 30 do.
  */
 export interface QuantileRow {
   readonly p: number;
@@ -134,10 +134,10 @@ export interface StallEpisode {
 
 export interface Calibration {
   readonly format: CalibrateFormat;
-  /** Null where there are problems. */
+  /** Null if calibration failed; see `problems`. */
   readonly profile: DiskProfile | null;
   readonly summary: LatencySummary | null;
-  /** etcd's backend commit, where the input has it; it is judged, and not part of the profile. */
+  /** etcd's backend commit latency, if measured. It affects the verdict but not the profile. */
   readonly commit: LatencySummary | null;
   readonly stalls: StallFit | null;
   readonly verdict: Verdict | null;

@@ -35,13 +35,13 @@ export function nsPer(unit: TimeUnit): number {
   return NS_PER_UNIT[unit];
 }
 
-/** 'msec' -> 'ms'; null where the word is no unit of time. */
+/** Normalizes a time unit: 'msec' -> 'ms'. Returns null for any other word. */
 export function unitOf(word: string): TimeUnit | null {
   const key = word.toLowerCase();
   return Object.hasOwn(SPELLINGS, key) ? SPELLINGS[key] : null;
 }
 
-/** 1234567 -> '1.23 ms'. For sentences, so three digits are enough; never parsed back. */
+/** Formats a duration for display, with three significant digits: 1234567 -> '1.23 ms'. */
 export function formatNs(ns: number): string {
   if (ns === Number.POSITIVE_INFINITY) return 'more than the last bucket';
   const steps: readonly [number, string][] = [
@@ -50,7 +50,7 @@ export function formatNs(ns: number): string {
     [1e3, 'µs'],
   ];
   for (const [size, name] of steps) {
-    // 999.6 µs would round to '1000 µs': let the next larger unit have it.
+    // Use the larger unit for values such as 999.6 µs, which would round to '1000 µs'.
     if (ns >= size * 0.9995) return `${significant(ns / size)} ${name}`;
   }
   return `${significant(ns)} ns`;

@@ -17,14 +17,14 @@ const RARE_NS = 200e6;
 const RARE_QUANTILE = 0.9999;
 /** Default election timeout of 1 s, less one heartbeat interval of 100 ms. */
 const ELECTION_NS = 900e6;
-/** Ninety-five times in a hundred, n samples without an event mean a rate below 3 / n. */
+/** Rule of three: no event in n samples means a rate below 3 / n, with 95 % confidence. */
 const RULE_OF_THREE = 3;
 
 export interface Judged {
   readonly fsync: Latencies;
   readonly commit: Latencies | null;
   readonly stalls: StallFit | null;
-  /** False where the input did not measure durable writes: then nothing can be judged. */
+  /** False if the input did not measure durable writes. The verdict is then 'unknown'. */
   readonly durable: boolean;
   /** Reasons why the evidence is incomplete or impossible. Any of them rules out 'good'. */
   readonly doubts: readonly string[];
@@ -40,7 +40,7 @@ export function judge(judged: Judged): Verdict {
   const worst = (['bad', 'uncertain', 'good'] as const).find((level) =>
     rules.some((one) => one.level === level),
   );
-  // A good commit does not make up for a WAL of which nothing is known.
+  // Good backend commit latency cannot give a 'good' verdict if the WAL latency is unknown.
   const level = wal.level === 'unknown' && worst !== 'bad' ? 'unknown' : (worst ?? 'unknown');
   const remarks = judged.durable ? remarksOf(judged) : [];
   if (level !== 'good' || judged.doubts.length === 0) return { level, rules, remarks };
@@ -52,7 +52,7 @@ export function judge(judged: Judged): Verdict {
   return { level: 'uncertain', rules: rules.map(undecided), remarks: [reason, ...remarks] };
 }
 
-/** Even few samples can show that long fsyncs are too many; that they are rare takes 100,000. */
+/** Checks the WAL fsync p99.99. A few samples can fail it, but passing takes about 100,000. */
 function rareRule(judged: Judged): VerdictRule {
   const unknown: VerdictRule = {
     rule: 'wal-fsync-p99.99',
@@ -67,7 +67,7 @@ function rareRule(judged: Judged): VerdictRule {
   const { lowNs, highNs } = quantileInterval(judged.fsync, RARE_QUANTILE);
   const level = levelOf(lowNs, highNs, RARE_NS);
   const { estimateNs } = quantileRow(judged.fsync, RARE_QUANTILE);
-  // A short run without any long fsync says nothing. One with a long fsync leaves the rule open.
+  // A short run is 'unknown' if it has no long fsync, and 'uncertain' if it has one.
   if (level === 'uncertain' && countAbove(judged.fsync, RARE_NS - 1).atMost === 0) return unknown;
   const asked = `etcd’s maintainers recommend less than ${formatNs(RARE_NS)}`;
   const conclusion = { good: 'good', bad: 'too slow', uncertain: 'undecided', unknown: '' }[level];
@@ -134,7 +134,7 @@ function intervalText(lowNs: number, highNs: number): string {
   return `between ${formatNs(lowNs)} and ${formatNs(highNs)}`;
 }
 
-/** The bucket around the limit is as wide as those of etcd: more samples would not narrow it. */
+/** Whether the limit falls in a wide bucket, so that more samples would not decide the rule. */
 function isCoarse({ lowersNs, uppersNs }: Latencies, limitNs: number): boolean {
   return lowersNs.some((lower, i) => lower < limitNs && limitNs < uppersNs[i] / 1.1);
 }

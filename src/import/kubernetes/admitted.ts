@@ -6,11 +6,11 @@ import { readPodSpec } from '../../scenario/index.ts';
 import { at, compact, type Json, type JsonMap, keyOf, listOf } from './json.ts';
 import { cleanSpec } from './pod-spec.ts';
 
-/** The pods of one owner that ask for the same. */
+/** Describes the pods that have the same owner and the same resource requests. */
 export interface Admitted {
-  /** Of the same requests the same, whoever the owner. */
+  /** The serialized container requests. Equal requests give equal keys, regardless of owner. */
   readonly shape: string;
-  /** The fields of a spec that say what is asked for. */
+  /** The PodSpec fields that determine resource requests. */
   readonly fields: JsonMap;
 }
 
@@ -32,7 +32,7 @@ function fieldsOf(spec: Json | undefined): JsonMap {
   return { containers, initContainers, overhead };
 }
 
-/** The template with the containers of most of its pods; null where they ask for what it says. */
+/** Gives a template its pods' most common containers. Null if that does not change its requests. */
 export function asAdmitted(template: JsonMap, pods: readonly Admitted[]): JsonMap | null {
   const counts = new Map<string, number>();
   let most: Admitted | undefined;

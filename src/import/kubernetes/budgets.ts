@@ -25,7 +25,7 @@ export function withLabelsAsSelectors(
     const { kind, name, namespace, place, fields } = other;
     const pods = roots.filter((root) => root.namespace === namespace).map(({ labels }) => labels);
     const selector = labelsFor(fields?.selector, pods);
-    // Without labels a scenario's budget covers the workload of its name, if there is one.
+    // In a scenario, an empty selector would select the workload with the budget's name.
     const isAnother =
       selector !== null &&
       Object.keys(selector).length === 0 &&
@@ -37,7 +37,7 @@ export function withLabelsAsSelectors(
   });
 }
 
-/** null: no labels select the same of the pods. */
+/** Returns matchLabels that select the same pods as the selector, or null if none do. */
 function labelsFor(selector: Json | undefined, pods: readonly Labels[]): Labels | null {
   const wanted = textsOf(at(selector, 'matchLabels'));
   const requirements = listOf(at(selector, 'matchExpressions')).map(requirementOf);

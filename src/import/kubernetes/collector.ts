@@ -33,7 +33,7 @@ const WORKLOADS = [
   'Job',
   'CronJob',
 ];
-/** Objects that components make and keep by themselves as a run goes on. */
+/** Kinds that are not imported, because components create them at run time. */
 const MADE = [
   'Event',
   'Endpoints',
@@ -60,7 +60,7 @@ const CONFIGURATIONS = [
 const NAMESPACED: ReadonlySet<string> = new Set(
   resourceInfos.filter(({ namespaced }) => namespaced).map(({ kind }) => kind),
 );
-/** ConfigMaps of kubeadm that hold a configuration, by the key that does. */
+/** kubeadm's configuration ConfigMaps, each with the data key that holds the configuration. */
 const CONFIG_MAPS: Readonly<Record<string, string>> = {
   'kubeadm-config': 'ClusterConfiguration',
   'kubelet-config': 'kubelet',
@@ -80,7 +80,7 @@ export class Collector implements DumpSink {
   readonly flowSchemas: JsonMap[] = [];
   readonly priorityLevels: JsonMap[] = [];
   readonly crds = new CrdCollector();
-  /** Workloads wait for the priority classes, which may come after them. */
+  /** Workloads are added last, because their PriorityClasses may come later in the dump. */
   readonly #waiting: (() => void)[] = [];
   readonly #seen = new Map<string, string>();
   broke = false;
@@ -103,7 +103,7 @@ export class Collector implements DumpSink {
     }
   }
 
-  /** After the last object. */
+  /** Processes the deferred inputs. Call after the last object. */
   finish(): void {
     this.#hostFiles.finish(this.tally);
     for (const add of this.#waiting) add();
@@ -192,7 +192,7 @@ export class Collector implements DumpSink {
     const { value } = object;
     const owner = controllerOf(value);
     const labelled = at(value, 'metadata', 'labels', 'tier') === 'control-plane';
-    // Elsewhere an etcd is an application's, and a control plane that of a cluster that is hosted.
+    // Outside kube-system, such pods belong to an application or to a hosted control plane.
     const isSystem = ['', 'kube-system'].includes(textOf(at(value, 'metadata', 'namespace')));
     const isStatic = owner?.kind === 'Node' || (isSystem && (owner === null || labelled));
     const note: Note = (reason, detail) =>
@@ -201,7 +201,7 @@ export class Collector implements DumpSink {
       this.tally.used('Pod');
       return;
     }
-    // Of pods with owners only the place counts: they need not wait.
+    // Owned pods need not be deferred: PriorityClasses are not applied to them here.
     if (owner !== null) this.workloads.addPod(object);
     else {
       const kept = small(object);
@@ -257,7 +257,7 @@ export class Collector implements DumpSink {
     this.others.push({ ...other, fields: this.storage.add(kind, name, value) ?? other.fields });
   }
 
-  /** A configuration inside of a ConfigMap. */
+  /** Imports a component configuration that is embedded in a ConfigMap. */
   #embedded(text: string, place: Place): void {
     const document = parseDocument(text, MANIFEST_OPTIONS);
     if (text === '' || document.errors.length > 0) return;
@@ -274,13 +274,15 @@ export class Collector implements DumpSink {
   }
 }
 
-/** Where the API would draw the end of a name, the place in the file stands for it. */
+/**
+ * Returns an object's name. With generateName, its index in the file replaces the random suffix.
+ */
 function nameOf({ metadata }: JsonMap, place: Place): string {
   const stem = textOf(at(metadata, 'generateName'));
   return textOf(at(metadata, 'name')) || (stem === '' ? '' : `${stem}${place.index}`);
 }
 
-/** Without what takes memory and is not read: managed fields, most annotations, status. */
+/** Saves memory by dropping managedFields, most annotations and most of the status. */
 function small(object: NamedObject): NamedObject {
   const { status, ...value } = object.value;
   const { managedFields: _, annotations, ...rest } = mapOf(value.metadata);

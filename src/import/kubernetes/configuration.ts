@@ -44,13 +44,13 @@ const COMPONENTS: readonly ComponentKey[] = [
   'etcd',
 ];
 
-/** Flags that say where things are and who may: files, addresses, certificates, names. */
+/** Site-specific flags that are not imported: files, addresses, certificates, names and auth. */
 const OF_THE_PLACE =
   /url|cert|key-file|keyfile|client-key|-ca-|ca-file|cafile|kubeconfig|address|-dir$|^name$|initial-|servers|cidr|ip-range|issuer|oidc|headers|header-|signing|-port$|config-file|policy-file|log-path|provider-config$|authorization-mode|allow-privileged|admission-control-config|authentication|^config$|preferred|cluster-name|runtime-config/;
 
 /** Flags whose URLs show whether etcd uses TLS. Its metrics listener is often plain anyway. */
 const ETCD_URLS = /^(etcd-servers|initial-cluster|.*-(client|peer)-urls)$/;
-/** Flags of kubelets that mean what fields of a scenario do. */
+/** Kubelet flags that have an equivalent scenario field. */
 const KUBELET_FLAGS =
   /^(max-pods|(kube-api|event|registry)-(qps|burst)|serialize-.*|.*-frequency)$/;
 
@@ -62,7 +62,7 @@ const KUBELET_FIELDS = [
   'registryPullQPS',
   'configMapAndSecretChangeDetectionStrategy',
 ];
-/** 0 stands for the default. */
+/** Integer kubelet settings, where 0 selects the default. */
 const KUBELET_COUNTS = [
   'kubeAPIBurst',
   'eventBurst',
@@ -70,7 +70,7 @@ const KUBELET_COUNTS = [
   'nodeLeaseDurationSeconds',
   'registryBurst',
 ];
-/** Durations: 0s stands for the default. */
+/** Kubelet duration settings, where 0s selects the default. */
 const KUBELET_DURATIONS = [
   'nodeStatusUpdateFrequency',
   'nodeStatusReportFrequency',
@@ -82,9 +82,9 @@ const REPLACED_PROXY: JsonMap = { mode: 'ebpf' };
 
 export class Configuration {
   readonly flags = new Map<ComponentKey, Record<string, string>>();
-  /** Flags that have a value, also those that are dropped, as `component flag`. */
+  /** All flags that have a value, including those not imported, as `component flag`. */
   readonly #given = new Set<string>();
-  /** Of each component: pods that run, and manifests, which may be those of the same pods. */
+  /** Running pods per component. Manifests are counted apart, as they may be of the same pods. */
   readonly #pods = new Map<ComponentKey, number>();
   readonly #manifests = new Map<ComponentKey, number>();
   /** Resources that --etcd-servers-overrides sends to another etcd, as `group/resource`. */
@@ -94,7 +94,7 @@ export class Configuration {
   externalEtcd = 0;
   /** From `etcdctl member list`; null without one. */
   etcdMembers: { readonly voters: number; readonly learners: number } | null = null;
-  /** The most members that an --initial-cluster names; a member knows only those before it. */
+  /** Largest member count in any --initial-cluster. Each lists only members that existed then. */
   initialMembers = 0;
   /** Endpoints in the --etcd-servers of an API server. */
   etcdServers = 0;
@@ -112,7 +112,7 @@ export class Configuration {
   hasSchedulerFile = false;
   readonly webhooks: JsonMap[] = [];
 
-  /** Hosts on which a component was seen. */
+  /** Returns the number of replicas of a component found in the input. */
   replicasOf(key: ComponentKey): number {
     return Math.max(this.#pods.get(key) ?? 0, this.#manifests.get(key) ?? 0);
   }
@@ -121,7 +121,7 @@ export class Configuration {
     return this.#given.has(`${key} ${flag}`);
   }
 
-  /** Commands of a static pod, or of any pod that runs a component; true where there was one. */
+  /** Imports flags and version from a control-plane pod. Returns false for any other pod. */
   component(pod: JsonMap, note: Note): boolean {
     let found = false;
     for (const container of listOf(at(pod, 'spec', 'containers'))) {
@@ -160,7 +160,7 @@ export class Configuration {
       note('the file of --config of kube-proxy is not read; also import it', '');
   }
 
-  /** Each unit stands for one host that runs the program. */
+  /** Counts a systemd unit as one replica of its component. */
   countUnit(program: string): void {
     const key = COMPONENTS.find((name) => name === program);
     if (key !== undefined) this.#manifests.set(key, (this.#manifests.get(key) ?? 0) + 1);
@@ -192,7 +192,7 @@ export class Configuration {
     this.flags.set(key, known);
   }
 
-  /** The configuration file of etcd. */
+  /** Imports the flags from etcd's configuration file. */
   etcdSettings({ flags }: JsonMap): void {
     this.hasEtcdFile = true;
     this.#merge('etcd', textsOf(flags));
@@ -204,7 +204,7 @@ export class Configuration {
     this.etcdMembers = { voters: listOf(members).length - learners, learners };
   }
 
-  /** kubeadm InitConfiguration or JoinConfiguration, which are of one node. */
+  /** Imports a kubeadm InitConfiguration or JoinConfiguration, which describes one node. */
   registration(value: JsonMap, note: Note): void {
     if (listOf(value.skipPhases).includes('addon/kube-proxy')) this.replaceProxy(note);
     for (const name of Object.keys(
@@ -219,7 +219,7 @@ export class Configuration {
     note('there is no kube-proxy: mode ebpf represents its replacement', '');
   }
 
-  /** kubeadm ClusterConfiguration, v1beta3 (mappings) and v1beta4 (lists). */
+  /** Imports a kubeadm ClusterConfiguration: v1beta3 (extraArgs as maps) or v1beta4 (as lists). */
   cluster(value: JsonMap, note: Note): void {
     if (at(value, 'proxy', 'disabled') === true) this.replaceProxy(note);
     const version = textOf(value.kubernetesVersion);
@@ -236,12 +236,15 @@ export class Configuration {
     if (tag !== undefined) this.etcdVersion = tag;
     this.externalEndpoints(textList(at(value, 'etcd', 'external', 'endpoints')));
     if (this.externalEtcd > 0) return;
-    // kubeadm app/phases/etcd/local.go `getEtcdCommand`; before 3.6 etcd's own is ten times that.
+    // Set by kubeadm (app/phases/etcd/local.go `getEtcdCommand`). Before 3.6, etcd's default is ten
+    // times higher.
     this.flags.set('etcd', { 'snapshot-count': '10000', ...this.flags.get('etcd') });
     if (/^v?1\.\d+/.test(version)) this.etcdVersion ||= etcdOfKubeadm(minorVersion(this.version));
   }
 
-  /** kubernetes pkg/kubelet/apis/config/v1beta1/defaults.go `SetDefaults_KubeletConfiguration`. */
+  /**
+   * Defaults follow pkg/kubelet/apis/config/v1beta1/defaults.go SetDefaults_KubeletConfiguration.
+   */
   kubeletConfiguration(value: JsonMap): void {
     this.#kubeletFile = value;
     const kept: Record<string, Json | undefined> = {};
@@ -261,7 +264,7 @@ export class Configuration {
     const part = at(value, mode);
     this.kubeProxy = compact({
       mode: mode === 'iptables' ? undefined : mode,
-      // kubernetes pkg/proxy/apis/config/v1alpha1/defaults.go gives 1 s to the other modes alone.
+      // The default of 1 s does not apply to ipvs (pkg/proxy/apis/config/v1alpha1/defaults.go).
       minSyncPeriod: durationOf(at(part, 'minSyncPeriod')) ?? (mode === 'ipvs' ? '0s' : undefined),
       syncPeriod: durationOf(at(part, 'syncPeriod')),
       qps: qpsOf(at(value, 'clientConnection'), note),
@@ -294,7 +297,7 @@ export class Configuration {
     }
   }
 
-  /** A scenario tells webhooks by their names; a cluster may have two of one name. */
+  /** Makes a webhook name unique. Scenarios require that, but clusters do not. */
   #freeName(name: string): string {
     let free = name;
     for (let i = 2; this.webhooks.some((known) => known.name === free); i++) free = `${name}-${i}`;
@@ -306,12 +309,12 @@ export function minorOf(version: string): string {
   return /^v?(\d+\.\d+)/.exec(version)?.[1] ?? '';
 }
 
-/** kubeadm app/constants/constants.go `DefaultEtcdVersion`. */
+/** Returns kubeadm's default etcd version (app/constants/constants.go `DefaultEtcdVersion`). */
 function etcdOfKubeadm(minor: number): string {
   return minor >= 37 ? '3.7' : minor >= 34 ? '3.6' : '3.5';
 }
 
-/** Without a shell, or the wrapper that writes its log (kubernetes cluster/gce/manifests). */
+/** Returns a container's command without shell or log wrapper (as in cluster/gce/manifests). */
 function commandOf(container: Json): readonly string[] {
   const words = [...textList(at(container, 'command')), ...textList(at(container, 'args'))];
   const script = /(^|\/)(ba)?sh$/.test(words[0] ?? '') && words[1] === '-c' ? words[2] : undefined;
@@ -335,7 +338,7 @@ function extraArgsOf(value: Json | undefined): Flags {
   );
 }
 
-/** A scenario has the election of schedulers as flags alone. */
+/** Converts the scheduler's leaderElection block to flags, the only form that scenarios accept. */
 function electionFlagsOf(election: Json | undefined): Record<string, string> {
   return textsOf({
     'leader-elect': at(election, 'leaderElect') === false ? 'false' : undefined,
@@ -345,14 +348,14 @@ function electionFlagsOf(election: Json | undefined): Record<string, string> {
   });
 }
 
-/** A Go duration; those of no length stand for the default. */
+/** Returns a Go duration, or undefined if it is empty or zero, which selects the default. */
 function durationOf(value: Json | undefined): string | undefined {
   const text = textOf(value);
   const zero = /^0[a-zµ]*$/.test(text) || /^(0[hms])+$/.test(text);
   return text === '' || zero ? undefined : text;
 }
 
-/** client-go rest/config.go `RESTClientForConfigAndClient`. */
+/** A negative QPS means no limit (client-go rest/config.go `RESTClientForConfigAndClient`). */
 function qpsOf(connection: Json | undefined, note: Note): number | undefined {
   const qps = at(connection, 'qps');
   if (typeof qps !== 'number' || qps >= 0) return positive(qps);

@@ -13,7 +13,7 @@ interface CrdSet {
 }
 
 export class CrdCollector {
-  /** The kinds that they define, as `kindInGroup` names them. */
+  /** The kinds that the CRDs define, in the form that `kindInGroup` returns. */
   readonly kinds = new Set<string>();
   readonly #sets = new Map<string, CrdSet>();
 
@@ -40,7 +40,7 @@ export class CrdCollector {
     this.#sets.set(key, set);
   }
 
-  /** The value of `kubernetes.crds`. */
+  /** Returns the value for the scenario field `kubernetes.crds`. */
   finish(): JsonMap[] {
     return [...this.#sets]
       .sort(([a], [b]) => compareText(a, b))
@@ -54,7 +54,7 @@ export class CrdCollector {
   }
 }
 
-/** The schema itself and all that are nested in it. */
+/** Counts the nodes of an OpenAPI schema, including its root. */
 function fieldsOf(schema: Json | undefined): number {
   if (!isMap(schema)) return 0;
   const { properties, items, additionalProperties } = schema;

@@ -24,12 +24,12 @@ const NAMES = [
 const DAY_S = 86_400;
 const DAYS_PER_MONTH = 30.4;
 
-/** Seconds; null where it cannot be read. */
+/** Returns a schedule's mean interval in seconds, or null if the schedule is invalid. */
 export function cronPeriodS(text: string): number | null {
   const trimmed = text.trim().replace(/^(CRON_)?TZ=\S+\s+/, '');
   if (trimmed.startsWith('@every ')) {
     const every = parseUnit('duration', trimmed.slice('@every '.length));
-    // robfig/cron `Every`: whole seconds, one at least.
+    // robfig/cron `Every` rounds down to whole seconds, with a minimum of 1 s.
     return 'value' in every ? Math.max(1, Math.floor(every.value / 1e9)) : null;
   }
   const fields = (MACROS[trimmed] ?? trimmed).split(/\s+/);
@@ -41,12 +41,12 @@ export function cronPeriodS(text: string): number | null {
   const anyWeekday = fields[4] === '*' || fields[4] === '?';
   let share = 1;
   if (!anyWeekday) share = Math.min(7, weekdays) / 7;
-  // Where both are given, either of them will do.
+  // If both day of month and day of week are restricted, cron runs when either matches.
   if (!anyDay) share = Math.min(1, (anyWeekday ? 0 : share) + days / DAYS_PER_MONTH);
   return DAY_S / (minutes * hours * share * (months / 12));
 }
 
-/** How many values a field names. */
+/** Counts the values that a cron field matches. Returns null if the field is invalid. */
 function countOf(field: string, index: number): number | null {
   const [low, high] = RANGES[index];
   const found = new Set<number>();

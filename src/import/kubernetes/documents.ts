@@ -13,22 +13,22 @@ import { YamlObjects } from './read-yaml.ts';
 export interface ImportInput {
   /** Name of the file, for messages. */
   readonly name: string;
-  /** Its text, piece by piece. */
+  /** The file's text, in chunks. */
   readonly chunks: Iterable<string>;
-  /** The user named its directory: a file that is no manifest is skipped with a warning. */
+  /** True if the user passed the file's directory. Unusable files then cause only a warning. */
   readonly isInDirectory?: boolean;
 }
 
-/** Where an object stood. */
+/** The position of an object in the input. */
 export interface Place {
   readonly file: string;
-  /** From 1: of the objects of the file. */
+  /** 1-based index of the object in its file. */
   readonly index: number;
-  /** From 1; 0 where it is not known. */
+  /** 1-based line number, or 0 if unknown. */
   readonly line: number;
 }
 
-/** The text breaks off, or is none of the formats. */
+/** A parse error: the input is truncated, invalid or in an unknown format. */
 export interface Breakage {
   readonly place: Place;
   readonly message: string;
@@ -41,15 +41,15 @@ export interface ObjectSink {
 }
 
 export interface DumpSink extends ObjectSink {
-  /** A part of the input is left out, and the rest can be used. */
+  /** Reports that part of the input was skipped. The rest is still usable. */
   skipped(part: Breakage): void;
 }
 
 const BLANK_CHARS_MAX = 1024 * 1024;
-/** A longer text is no environment file and no member list. */
+/** Longer texts are not checked for being an environment file or an etcd member list. */
 const SETTINGS_CHARS_MAX = 65_536;
 
-/** A reader of one format. False: it has found the text broken, and reads no further. */
+/** A streaming parser for one format. `push` returns false after a parse error. */
 export interface ObjectReader {
   push(chunk: string): boolean;
   end(): void;
@@ -112,7 +112,7 @@ export function readObjects(input: ImportInput, sink: DumpSink): void {
   else refuse(input, 'the file is empty', 'Check that the export succeeded.', sink);
 }
 
-/** Picks the reader by the first piece of the text and feeds it that; null: reading is over. */
+/** Selects a parser from the first chunk and feeds it that chunk. Returns null to stop reading. */
 function begin(input: ImportInput, head: string, sink: DumpSink): ObjectReader | null {
   const start = { file: input.name, index: 0, line: 1 };
   const settings = head.length < SETTINGS_CHARS_MAX ? hostObjectOfText(head, input.name) : null;
@@ -122,7 +122,7 @@ function begin(input: ImportInput, head: string, sink: DumpSink): ObjectReader |
   }
   const preamble = preambleOf(head);
   const text = head.slice(preamble?.length ?? 0);
-  // What kubectl complained of above a dump may mean that the dump is incomplete.
+  // Check the preamble too: a kubectl error above a dump may mean that the dump is incomplete.
   const tops = [head, text].map((one) => one.slice(0, 4096));
   const stray = STRAYS.find(({ pattern }) => tops.some((top) => pattern.test(top)));
   if (stray !== undefined) return refuse(input, `this is ${stray.is}`, stray.hint, sink);

@@ -10,7 +10,7 @@ import type { Note } from './tally.ts';
 export const ETCD_SETTINGS = 'etcd settings';
 export const ETCD_MEMBERS = 'etcd member list';
 
-/** The flag that a variable sets; null for others, which may hold secrets. */
+/** Maps an ETCD_* variable to its flag. Null for other variables, which may hold secrets. */
 function flagOf(variable: string): string | null {
   if (!variable.startsWith('ETCD_') || variable === 'ETCD_VERSION') return null;
   const flag = variable.slice('ETCD_'.length).toLowerCase().replaceAll('_', '-');
@@ -48,7 +48,9 @@ export function membersOfText(text: string): JsonMap | null {
   return members === undefined ? null : { kind: ETCD_MEMBERS, members };
 }
 
-/** The same for a mapping without a kind: `etcdctl member list -w json`, or etcd's config file. */
+/**
+ * Recognizes `etcdctl member list -w json` output or etcd's config file. Null for anything else.
+ */
 export function etcdObjectOfMap(value: JsonMap): JsonMap | null {
   if (at(listOf(value.members)[0], 'peerURLs') !== undefined) {
     return { kind: ETCD_MEMBERS, members: value.members };

@@ -4,14 +4,14 @@ import { at, compact, type Json, type JsonMap, listOf, numberOf, textOf } from '
 import { simulatedResources, textList } from './resource-rules.ts';
 import { NOWHERE, type Tally } from './tally.ts';
 
-/** Made by the API server, and kept as they are: apiserver pkg/apis/flowcontrol/bootstrap. */
+/** Annotation of the objects that the API server maintains (pkg/apis/flowcontrol/bootstrap). */
 const BOOTSTRAP = 'apf.kubernetes.io/autoupdate-spec';
 
 function isBootstrap(value: JsonMap): boolean {
   return at(value, 'metadata', 'annotations', BOOTSTRAP) === 'true';
 }
 
-/** A scenario has one such level, `exempt`: it takes the requests of all. */
+/** All priority levels of type Exempt map to the scenario's single `exempt` level. */
 function isExempt(level: JsonMap): boolean {
   return at(level, 'spec', 'type') === 'Exempt';
 }
@@ -84,11 +84,11 @@ export function flowSchemasOf(
 
 interface Rule {
   readonly fields: JsonMap;
-  /** Of fewer requests than a scenario can say. */
+  /** True if the real rule has scope or subresource limits that a scenario cannot express. */
   readonly isNarrower: boolean;
 }
 
-/** Whom a rule is for stays with what it is for: entries of one name are one schema. */
+/** Pairs each resource rule with its subjects. Entries with the same name form one FlowSchema. */
 function rulesOf(rule: Json): readonly Rule[] {
   const subjects = listOf(at(rule, 'subjects'));
   return listOf(at(rule, 'resourceRules')).flatMap((resourceRule) => {
@@ -108,8 +108,8 @@ function rulesOf(rule: Json): readonly Rule[] {
 }
 
 /**
- * `*` is no list of all namespaces: that takes `clusterScope` (apiserver pkg/util/flowcontrol
- * `matchesResourcePolicyRule`).
+ * Whether a rule matches only some namespaces or scopes. Namespace `*` does not match cluster-wide
+ * lists, which need `clusterScope` (apiserver pkg/util/flowcontrol `matchesResourcePolicyRule`).
  */
 function isOfSomeScopes(rule: Json, resources: readonly string[]): boolean {
   const namespaces = textList(at(rule, 'namespaces'));

@@ -10,7 +10,7 @@ export type { ImportInput } from './documents.ts';
 export type { ImportNote, KindCount } from './tally.ts';
 
 export interface ClusterImport {
-  /** The scenario as YAML; null where there is none. */
+  /** The scenario as YAML, or null if the import failed. */
   readonly yaml: string | null;
   /** The same scenario as data. */
   readonly value: Json;
@@ -20,7 +20,7 @@ export interface ClusterImport {
 }
 
 export interface ClusterImportOptions extends ScenarioOptions {
-  /** Of a dump that breaks off, what came before is used. */
+  /** If a dump is truncated or invalid, use the objects before the error. */
   readonly partial: boolean;
 }
 
@@ -37,10 +37,10 @@ export function importCluster(
   return { yaml: broke || !used ? null : yaml, value, kinds, customKinds, notes };
 }
 
-/** Custom kinds with a row of their own: a cluster with some operators has hundreds. */
+/** Maximum summary rows for custom kinds. A cluster with a few operators has hundreds of kinds. */
 const CUSTOM_ROWS_MAX = 10;
 
-/** The smaller custom kinds of which nothing was skipped share the last row. */
+/** Returns the summary rows. Small custom kinds without skipped objects are merged into one. */
 function rowsOf({ kinds, customKinds }: ClusterImport): readonly KindCount[] {
   const small = kinds
     .filter(({ kind, skipped }) => customKinds.has(kind) && skipped.length === 0)
@@ -53,7 +53,7 @@ function rowsOf({ kinds, customKinds }: ClusterImport): readonly KindCount[] {
   return [...kinds.filter((one) => !small.includes(one)), rest];
 }
 
-/** The account for people: every kind, with what became of its objects. */
+/** Formats the import summary: objects read, used and skipped per kind, then the warnings. */
 export function clusterImportText(imported: ClusterImport): string {
   const kinds = rowsOf(imported);
   const lines: string[] = [];

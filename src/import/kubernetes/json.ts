@@ -12,12 +12,12 @@ export function isMap(value: Json | undefined): value is JsonMap {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The mapping, or an empty one. */
+/** Returns the value if it is a mapping, otherwise an empty mapping. */
 export function mapOf(value: Json | undefined): JsonMap {
   return isMap(value) ? value : NOTHING;
 }
 
-/** What stands at a path of keys. */
+/** Returns the value at a path of keys, or undefined. */
 export function at(value: Json | undefined, ...keys: readonly string[]): Json | undefined {
   let found = value;
   for (const key of keys) {
@@ -42,7 +42,7 @@ export function numberOf(value: Json | undefined, fallback: number): number {
   return typeof number === 'number' && Number.isFinite(number) && number >= 0 ? number : fallback;
 }
 
-/** Texts by key, also those that lack their quotes; what is no scalar is left out. */
+/** Converts a mapping's scalar values to strings and drops all other values. */
 export function textsOf(value: Json | undefined): Record<string, string> {
   const texts: Record<string, string> = {};
   for (const [key, text] of Object.entries(mapOf(value))) {
@@ -51,7 +51,7 @@ export function textsOf(value: Json | undefined): Record<string, string> {
   return texts;
 }
 
-/** Without what is absent, null or empty. */
+/** Drops entries that are undefined, null or empty. */
 export function compact(value: Record<string, Json | undefined>): JsonMap {
   const kept: Record<string, Json> = {};
   for (const [key, inner] of Object.entries(value)) {
@@ -63,7 +63,7 @@ export function compact(value: Record<string, Json | undefined>): JsonMap {
   return kept;
 }
 
-/** Equal for equal values, whatever the order of their keys. */
+/** Serializes a value with sorted keys, so that equal values give equal strings. */
 export function keyOf(value: Json | undefined): string {
   return JSON.stringify(value, (_, inner: Json) => {
     if (!isMap(inner)) return inner;
@@ -78,7 +78,7 @@ export function jsonBytes(value: Json): number {
   let bytes = text.length;
   for (let i = 0; i < text.length; i++) {
     const code = text.charCodeAt(i);
-    // A surrogate pair is four bytes, half of them each.
+    // A surrogate pair takes four bytes in UTF-8, so each half counts as two.
     if (code > 0x7f) bytes += code > 0x7ff && (code < 0xd800 || code > 0xdfff) ? 2 : 1;
   }
   return bytes;

@@ -16,7 +16,7 @@ export class LimitRanges {
     for (const item of listOf(at(value, 'spec', 'limits'))) {
       if (at(item, 'type') !== 'Container') continue;
       const before = this.#byNamespace.get(namespace);
-      // kubernetes pkg/apis/core/v1/defaults.go `SetDefaults_LimitRangeItem`.
+      // Defaults follow kubernetes pkg/apis/core/v1/defaults.go `SetDefaults_LimitRangeItem`.
       const most = { ...mapOf(at(item, 'max')), ...mapOf(at(item, 'default')) };
       const own = { ...mapOf(at(item, 'min')), ...most, ...mapOf(at(item, 'defaultRequest')) };
       const limits = { ...before?.limits, ...most };
@@ -24,7 +24,7 @@ export class LimitRanges {
     }
   }
 
-  /** The spec of a pod that is created in the namespace. */
+  /** Returns the PodSpec with the namespace's LimitRange defaults applied. */
   applied(namespace: string, spec: JsonMap): JsonMap {
     const defaults = this.#byNamespace.get(namespace);
     if (defaults === undefined) return spec;
@@ -37,7 +37,7 @@ export class LimitRanges {
 function withDefaults(container: Json, defaults: Defaults): Json {
   if (!isMap(container)) return container;
   const limits = mapOf(at(container, 'resources', 'limits'));
-  // A limit without a request is the request.
+  // A missing request defaults to the container's own limit.
   const requests = { ...limits, ...mapOf(at(container, 'resources', 'requests')) };
   return {
     ...container,

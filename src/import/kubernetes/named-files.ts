@@ -2,10 +2,13 @@
 import type { ComponentKey, Configuration } from './configuration.ts';
 import { NOWHERE, type Tally } from './tally.ts';
 
-/** A scheduler with --config ignores them: cmd/kube-scheduler/app/options/options.go `ApplyTo`. */
+/** Flags that kube-scheduler ignores with --config (its app/options/options.go `ApplyTo`). */
 const RATE_FLAGS = ['kube-api-qps', 'kube-api-burst'];
 
-/** No policy, no events: apiserver pkg/server/options/audit.go `ApplyTo`, `NewAuditOptions`. */
+/**
+ * Infers the audit backend from flags. Without a policy file, nothing is audited (apiserver
+ * pkg/server/options/audit.go `ApplyTo`, `NewAuditOptions`).
+ */
 export function auditOf(configuration: Configuration): string | undefined {
   const has = (flag: string) => configuration.isGiven('kube-apiserver', flag);
   if (!has('audit-policy-file')) return undefined;

@@ -17,12 +17,12 @@ import { storedBytes } from './stored-size.ts';
 import type { Tally } from './tally.ts';
 
 const BEFORE_TOPOLOGY = 'failure-domain.beta.kubernetes.io/';
-/** Come and go by themselves: the node life-cycle controller sets them. */
+/** Taints that are not imported, because the node lifecycle controller manages them. */
 const CONDITION_TAINTS =
   /^node\.kubernetes\.io\/(not-ready|unreachable|.*-pressure|network-unavailable)$/;
 const CORDONED = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 const CONTROL_PLANE = ['node-role.kubernetes.io/control-plane', 'node-role.kubernetes.io/master'];
-/** A label whose values differ from node to node tells nodes apart, not groups. */
+/** A label is ignored for grouping if at least this many nodes have it, all with unique values. */
 const UNIQUE_FROM = 3;
 const DEFAULT_PODS = 110;
 
@@ -30,9 +30,9 @@ interface NodeRow {
   readonly name: string;
   readonly zone: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** Of the group: all but name, zone and labels, as YAML. */
+  /** Node group fields in scenario syntax: capacity, reservations and taints. */
   readonly fields: JsonMap;
-  /** null: the node does not say. */
+  /** Null if the Node does not report its pod capacity. */
   readonly maxPods: number | null;
   readonly runtime: string;
   readonly bytes: number;
@@ -40,18 +40,18 @@ interface NodeRow {
 
 export interface NodesFound {
   readonly groups: readonly JsonMap[];
-  /** Cores and bytes of the nodes of the control plane. */
+  /** CPU and memory capacity of each control-plane node. */
   readonly controlPlane: readonly { readonly cpuMilli: number; readonly memoryBytes: number }[];
-  /** Minor version of most kubelets; '' unknown. */
+  /** The most common kubelet minor version, or '' if unknown. */
   readonly version: string;
 }
 
 export class NodeCollector {
   readonly #rows: NodeRow[] = [];
   readonly names = new Set<string>();
-  /** Names of nodes by their label for the host name, where the two differ. */
+  /** Maps a hostname label to its node's name, if the two differ. */
   readonly nameOfHost = new Map<string, string>();
-  /** By node, then by driver. */
+  /** Limits on attached volumes, by node name and then by CSI driver. */
   readonly #volumeLimits = new Map<string, JsonMap>();
   readonly #versions = new Map<string, number>();
   readonly #controlPlane: { cpuMilli: number; memoryBytes: number }[] = [];
@@ -102,7 +102,7 @@ export class NodeCollector {
     this.#tally.used('Node');
   }
 
-  /** A CSINode; it has the name of its node, which may come later. */
+  /** Records a CSINode's volume limits. The Node of the same name may come later in the dump. */
   addDrivers(csiNode: JsonMap, name: string): void {
     const limits = listOf(at(csiNode, 'spec', 'drivers')).flatMap((driver) => {
       const count = at(driver, 'allocatable', 'count');
@@ -184,7 +184,7 @@ export class NodeCollector {
   }
 }
 
-/** Host name and zone come by themselves. */
+/** Drops the hostname and zone labels, which simulated nodes get automatically. */
 function withoutOwn(labels: Readonly<Record<string, string>>): Record<string, string> {
   const { [LABEL_HOSTNAME]: _, [LABEL_ZONE]: __, ...others } = labels;
   return others;
@@ -227,7 +227,7 @@ function fieldsOf(
   });
 }
 
-/** A node that is cordoned has its taint, even where the dump was faster than the controller. */
+/** Returns a node's taints. Adds the cordon taint if the controller had not yet set it. */
 function taintsOf(node: JsonMap): readonly JsonMap[] {
   const taints = listOf(at(node, 'spec', 'taints'))
     .filter((taint) => !CONDITION_TAINTS.test(textOf(at(taint, 'key'))))

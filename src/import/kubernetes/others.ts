@@ -24,13 +24,13 @@ export interface OtherObject {
   readonly namespace: string;
   readonly bytes: number;
   readonly place: Place;
-  /** Fields of the object set; null: of this kind only size and number count. */
+  /** Scenario fields of the object, or null if only its size and count are imported. */
   readonly fields: JsonMap | null;
-  /** '': the core group, or one of Kubernetes' own. */
+  /** The API group of a custom resource, or '' for built-in groups. */
   readonly group: string;
 }
 
-/** Kinds that a scenario may have by number and size alone. */
+/** Kinds of which only the count and size are imported. */
 const BY_SIZE = [
   'ConfigMap',
   'Secret',
@@ -42,9 +42,9 @@ const BY_SIZE = [
   'ClusterRole',
   'ClusterRoleBinding',
 ];
-/** Of an autoscaler that names no metric. */
+/** Default CPU utilization target of a HorizontalPodAutoscaler without metrics. */
 const TARGET_PERCENT = 80;
-/** A label that nothing has: a service without a selector has no pods of its own. */
+/** A label that no pod has. It makes a Service without a selector match no pods. */
 export const SELECTS_NOTHING_LABEL = 'wavetank/none';
 export const SELECTS_NOTHING = { [SELECTS_NOTHING_LABEL]: 'none' };
 
@@ -78,7 +78,7 @@ function fieldsOf(kind: string, value: JsonMap, note: Note): JsonMap | null {
       };
     }
     case 'PodDisruptionBudget':
-      // As it is; budgets.ts makes labels of it when all pods are known.
+      // Keep the raw selector. budgets.ts converts it to labels once all pods are known.
       return compact({
         selector: at(spec, 'selector') ?? { matchLabels: SELECTS_NOTHING },
         minAvailable: quantityText(at(spec, 'minAvailable')),
@@ -108,14 +108,14 @@ function autoscalerFields({ spec, status }: JsonMap): JsonMap {
     at(cpu, 'resource', 'target', 'averageUtilization') ??
     at(cpu, 'resource', 'targetAverageUtilization') ??
     at(spec, 'targetCPUUtilizationPercentage');
-  // It has no target that is modelled.
+  // Only autoscalers with a CPU utilization target are modelled.
   if (percent === undefined && listOf(at(spec, 'metrics')).length > 0) return {};
   const current =
     at(cpuOf(at(status, 'currentMetrics')), 'resource', 'current', 'averageUtilization') ??
     at(status, 'currentCPUUtilizationPercentage');
   const target = numberOf(percent, TARGET_PERCENT);
   return compact({
-    // Another metric may be what keeps it as large as it is.
+    // With several metrics, another one may set the replica count. Assume CPU is on target.
     usedPercent: listOf(at(spec, 'metrics')).length > 1 ? target : numberOf(current, target),
     target: textOf(at(spec, 'scaleTargetRef', 'name')),
     targetKind: kindOf(at(spec, 'scaleTargetRef')),
@@ -125,7 +125,7 @@ function autoscalerFields({ spec, status }: JsonMap): JsonMap {
   });
 }
 
-/** What the pods that an autoscaler scales use together: more of them are less busy. */
+/** Returns the total CPU use of an autoscaled workload, which its replicas share. */
 function demandOf({ spec, fields }: Workload, usedPercent: number): string {
   const { containers } = readPodSpec(spec, {}).spec;
   const milli = containers.reduce((sum, { requests }) => sum + requests.cpuMilli, 0);
@@ -136,7 +136,7 @@ function targetOf({ namespace, fields }: OtherObject): string {
   return pathKey(textOf(fields?.targetKind), namespace, textOf(fields?.target));
 }
 
-/** Sets of objects of the same namespace and kind; those of many namespaces share one. */
+/** If a kind spans more namespaces than this, its objects form one set, not one per namespace. */
 const NAMESPACES_APART_MAX = 50;
 
 interface Bucket {
@@ -150,10 +150,10 @@ export interface OthersFound {
   readonly sets: readonly JsonMap[];
 }
 
-/** Beyond this many, a line for each would make the scenario too large. */
+/** Limit on individually listed Secrets and ConfigMaps, to keep the scenario file small. */
 const MOUNTED_MAX = 20_000;
 
-/** Kubelets read these by name, so they keep their names and their own sizes. */
+/** Finds mounted Secrets and ConfigMaps. Kubelets read them by name, so they are not merged. */
 function mountedKeys(workloads: Iterable<Workload>): Set<string> {
   const keys = new Set<string>();
   for (const { namespace, spec } of workloads) {
@@ -167,7 +167,7 @@ function mountedKeys(workloads: Iterable<Workload>): Set<string> {
   return keys;
 }
 
-/** `workloads` by their key: what autoscalers scale. */
+/** Groups non-workload objects into object sets. `workloads` resolves autoscaler targets. */
 export function otherSets(
   others: readonly OtherObject[],
   workloads: ReadonlyMap<string, Workload>,
@@ -189,7 +189,7 @@ export function otherSets(
     const { targetKind: _, usedPercent, ...fields } = other.fields ?? {};
     const scaled = workloads.get(targetOf(other));
     const cpuDemand = scaled && demandOf(scaled, numberOf(usedPercent, 0));
-    // The sets of the other objects are named `secrets` and `configmaps`.
+    // Avoid a name clash with the merged sets, which are named `secrets` and `configmaps`.
     const isMounted =
       mounted.has(pathKey(kind, other.namespace, other.name)) &&
       !/^(secrets|configmaps)(-\d+)?$/.test(other.name);
@@ -218,7 +218,7 @@ export function otherSets(
   );
 }
 
-/** Kind of the object set; '' where there is none, and it is counted as left out. */
+/** Returns an object's kind in the scenario. An unsupported kind counts as skipped and gives ''. */
 function setKindOf(other: OtherObject, crds: ReadonlySet<string>, tally: Tally): string {
   if (other.fields !== null || BY_SIZE.includes(other.kind)) return other.kind;
   if (other.group === '' && !crds.has(other.kind)) {

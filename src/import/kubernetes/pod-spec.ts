@@ -22,12 +22,12 @@ const DEFAULTS: Readonly<Record<string, Json>> = {
   hostNetwork: false,
   automountServiceAccountToken: true,
 };
-/** Those that DefaultTolerationSeconds adds to every pod. */
+/** Tolerations that the DefaultTolerationSeconds admission plugin adds to every pod. */
 const ADDED_TOLERATIONS = ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'];
 
 export interface CleanSpec {
   readonly spec: JsonMap;
-  /** Fields that have an effect in a cluster and no model here. */
+  /** Dropped PodSpec fields that affect a real cluster but are not modelled. */
   readonly leftOut: readonly string[];
 }
 
@@ -35,14 +35,14 @@ export function cleanSpec(value: Json | undefined, restartPolicy: string): Clean
   const given = mapOf(value);
   const spec: Record<string, Json | undefined> = {};
   for (const name of podFields.read) spec[name] = given[name];
-  // kubernetes pkg/apis/core/v1/defaults.go `SetDefaults_PodSpec`.
+  // serviceAccount is a deprecated alias (pkg/apis/core/v1/defaults.go `SetDefaults_PodSpec`).
   spec.serviceAccountName ||= given.serviceAccount;
   for (const [name, standard] of Object.entries(DEFAULTS)) {
     if (spec[name] === standard) spec[name] = undefined;
   }
   if (spec.restartPolicy === restartPolicy) spec.restartPolicy = undefined;
   spec.serviceAccount = undefined;
-  // The controller of admission has resolved the class already.
+  // If `priority` is set, admission has already resolved the PriorityClass.
   if (typeof spec.priority === 'number') spec.priorityClassName = undefined;
   const clean = (container: Json) => cleanContainer(container, given.hostNetwork === true);
   spec.containers = listOf(given.containers).map(clean);
@@ -57,8 +57,8 @@ export function cleanSpec(value: Json | undefined, restartPolicy: string): Clean
 }
 
 /**
- * True only where `cleanSpec` would make the same of both; far cheaper than it. Pods of one owner
- * mostly differ in nothing that is read but the name of their token's volume.
+ * A fast check that `cleanSpec` would give equal results for two specs; it can miss equal ones.
+ * Pods of one owner usually differ only in the name of their token volume.
  */
 export function isAlike(a: JsonMap, b: JsonMap): boolean {
   return podFields.read.every((name) => isSame(a[name], b[name]));
@@ -75,7 +75,7 @@ function isSame(a: Json | undefined, b: Json | undefined): boolean {
   return keys.length === Object.keys(b).length && keys.every((key) => isSame(a[key], b[key]));
 }
 
-/** The volume that admission adds, or its mount. */
+/** Whether this is the service account token volume that admission adds, or its mount. */
 function isToken({ name }: JsonMap): boolean {
   return typeof name === 'string' && name.startsWith('kube-api-access-');
 }
@@ -95,7 +95,7 @@ function cleanContainer(value: Json, hostNetwork: boolean): Json {
   for (const name of PROBES) {
     if (!isMap(value[name])) continue;
     const probe: Record<string, Json | undefined> = {};
-    // The API takes 0 for the default.
+    // In the Kubernetes API, 0 selects the default.
     for (const field of PROBE_FIELDS) probe[field] = value[name][field] || undefined;
     kept[name] = compact(probe);
   }
@@ -114,7 +114,7 @@ function cleanContainer(value: Json, hostNetwork: boolean): Json {
         protocol: at(port, 'protocol') === 'TCP' ? undefined : at(port, 'protocol'),
       }),
     );
-  // A Secret is fetched once, however many variables come out of it.
+  // Keep one variable per Secret or ConfigMap, because the kubelet fetches each only once.
   const variables = listOf(value.env).flatMap(referringVariable);
   const sources = variables.map((variable) => JSON.stringify(at(variable, 'valueFrom')));
   kept.env = variables.filter((_, i) => sources.indexOf(sources[i]) === i);
@@ -125,13 +125,13 @@ function cleanContainer(value: Json, hostNetwork: boolean): Json {
     }),
   );
   const { readinessProbe, livenessProbe, startupProbe, ...rest } = kept;
-  // An empty probe is one with all its defaults.
+  // Keep empty probes: they are probes with default settings.
   const probes = { readinessProbe, livenessProbe, startupProbe };
   const given = Object.entries(probes).filter(([, probe]) => isMap(probe));
   return { ...compact(rest), ...Object.fromEntries(given) };
 }
 
-/** Only how long a container sleeps before it stops. */
+/** Reduces the lifecycle hooks to the duration of the preStop sleep. */
 function cleanHooks(lifecycle: Json | undefined): Json | undefined {
   const hook = at(lifecycle, 'preStop');
   if (hook === undefined) return undefined;
@@ -144,7 +144,7 @@ function named(name: Json | undefined): Json | undefined {
   return name === undefined ? undefined : { name };
 }
 
-/** Only variables that make the kubelet fetch something. */
+/** Keeps an environment variable only if it refers to a Secret or ConfigMap. */
 function referringVariable(variable: Json): Json[] {
   const secret = at(variable, 'valueFrom', 'secretKeyRef', 'name');
   const config = at(variable, 'valueFrom', 'configMapKeyRef', 'name');
@@ -180,7 +180,7 @@ function cleanSource(source: Json): Json {
   });
 }
 
-/** Simulated nodes are labelled with their name: who asks for another host name is given it. */
+/** Rewrites hostname selectors to node names, which simulated nodes use as their hostname label. */
 export function withNodeNames(spec: JsonMap, nameOfHost: ReadonlyMap<string, string>): JsonMap {
   if (nameOfHost.size === 0) return spec;
   const nameOf = (host: Json) => nameOfHost.get(textOf(host)) ?? host;
@@ -217,7 +217,7 @@ export function labelsOfTerms(terms: readonly Json[], into: Set<string>): void {
   }
 }
 
-/** Label keys of nodes that specs ask for: those must stay. */
+/** Collects the node label keys that a PodSpec refers to. The import must keep those labels. */
 export function nodeLabelsAskedFor(spec: JsonMap, into: Set<string>): void {
   for (const key of Object.keys(mapOf(spec.nodeSelector))) into.add(key);
   const node = at(spec, 'affinity', 'nodeAffinity');

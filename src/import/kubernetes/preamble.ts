@@ -4,7 +4,7 @@ import { jsonStart } from '../../scenario/index.ts';
 export interface Preamble {
   /** Characters before the first object. */
   readonly length: number;
-  /** The warning for the user; '' where nothing of the cluster can be in the skipped text. */
+  /** A warning for the user, or '' if the skipped text cannot contain cluster objects. */
   readonly warning: string;
 }
 
@@ -12,7 +12,7 @@ const PROMPT =
   /^(\s*```\w*\r?\n)?(?:[$>%] |PS [A-Z]:\\|\S+@\S+[:# ]).*\b(kubectl|oc|helm|k|cat) .*\n/;
 const HELM_HEAD = /^(STATUS: \S+|REVISION: \d+)\r?$/m;
 
-/** Null where the text begins with its objects. */
+/** Detects text before the first object of a dump. Returns null if there is none. */
 export function preambleOf(text: string): Preamble | null {
   const manifest = /^MANIFEST:\r?\n/m.exec(text);
   const above = text.slice(0, manifest?.index ?? 0);

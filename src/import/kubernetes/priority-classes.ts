@@ -12,7 +12,7 @@ interface PriorityClass {
 
 export class PriorityClasses {
   readonly #byName = new Map<string, PriorityClass>();
-  /** Of pods without a class. */
+  /** The globalDefault class, for pods without a priorityClassName. */
   #standard: PriorityClass | undefined;
 
   add(name: string, value: JsonMap): void {
@@ -21,13 +21,13 @@ export class PriorityClasses {
     const added = { priority: value.value, neverPreempts };
     this.#byName.set(name, added);
     if (value.globalDefault !== true) return;
-    // Of several the lowest counts.
+    // If several classes are globalDefault, the lowest priority wins.
     if (this.#standard === undefined || added.priority < this.#standard.priority) {
       this.#standard = added;
     }
   }
 
-  /** The spec of a pod that is created; one that has a priority has passed admission. */
+  /** Resolves a PodSpec's PriorityClass, unless admission has already set `priority`. */
   applied(spec: JsonMap, note: Note): JsonMap {
     const name = textOf(spec.priorityClassName);
     if (typeof spec.priority === 'number') {

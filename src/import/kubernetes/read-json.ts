@@ -7,10 +7,10 @@ import { cutAt } from './breakages.ts';
 import type { ObjectReader, ObjectSink, Place } from './documents.ts';
 import { at, isMap, type Json, textOf } from './json.ts';
 
-/** Of one object or audit event; etcd stores at most 1.5 MiB. */
+/** Size limit of one object or audit event. By default, etcd accepts at most 1.5 MiB. */
 const JSON_OBJECT_BYTES_MAX = 16 * 1024 * 1024;
 const JSON_OBJECT_TOKENS_MAX = 2_000_000;
-/** Objects and lists inside each other. */
+/** Maximum nesting depth of objects and arrays. */
 const JSON_DEPTH_MAX = 100_000;
 
 class LimitReached extends Error {}
@@ -23,15 +23,15 @@ export class JsonObjects implements ObjectReader {
   readonly #parser: TokenParser;
   #index = 0;
   #open = 0;
-  /** Bytes, and lines, of the chunks before this one; where the last token began. */
+  /** Bytes and lines before the current chunk, and the byte offset of the last token. */
   #bytes = 0;
   #lines = 1;
   #offset = 0;
-  /** Where the last whole object ended, and the tokens since then. */
+  /** Byte offset of the end of the last complete object, and the number of tokens since. */
   #objectOffset = 0;
   #tokens = 0;
 
-  /** `lists`: the fields whose items are the objects. */
+  /** `lists` names the top-level array fields whose items are emitted as objects. */
   constructor(file: string, sink: ObjectSink, lists: readonly string[] = ['items']) {
     const paths = ['$', ...lists.map((name) => `$.${name}.*`)];
     this.#parser = new TokenParser({ paths, separator: '' });
@@ -47,17 +47,17 @@ export class JsonObjects implements ObjectReader {
       this.#parser.write(token);
     };
     this.#parser.onValue = ({ value, key, parent, stack }) => {
-      // What the parser builds is JSON.
+      // The casts are safe: the parser produces only JSON values.
       if (stack.length > 1) {
         this.#emit(asItemOf(stack[1].value as Json, value as Json));
-        // The list would hold all of them till its end.
+        // Release the item, or the parser would keep the whole list in memory.
         if (Array.isArray(parent) && typeof key === 'number') parent[key] = null;
       } else this.#whole(value as Json);
     };
   }
 
   push(text: string): boolean {
-    // The end of a Markdown code block. No JSON has a line that begins with a backtick.
+    // Remove a closing Markdown fence. No line of valid JSON starts with a backtick.
     const chunk = text.replace(/\n```\w*/g, '\n');
     try {
       this.#tokenizer.write(chunk);
@@ -135,7 +135,7 @@ export class JsonObjects implements ObjectReader {
     });
   }
 
-  /** Of the place where reading stopped: by its byte, as the reader counts. */
+  /** Returns the line of the last token. The tokenizer reports offsets in UTF-8 bytes. */
   #lineOf(chunk: string): number {
     let bytes = this.#bytes;
     let line = this.#lines;
@@ -148,7 +148,7 @@ export class JsonObjects implements ObjectReader {
   }
 }
 
-/** The API, and so `kubectl cluster-info dump`, says kind and version once: NodeList, PodList. */
+/** Takes an item's kind from its list (PodList), as the API and `cluster-info dump` omit it. */
 function asItemOf(list: Json, item: Json): Json {
   if (!isMap(item) || item.kind !== undefined) return item;
   const kind = /^(\w+)List$/.exec(textOf(at(list, 'kind')))?.[1];

@@ -8,7 +8,7 @@ import { cutAt, RENDER_HINT } from './breakages.ts';
 import type { ObjectReader, ObjectSink } from './documents.ts';
 import { isMap, type Json } from './json.ts';
 
-/** One object: etcd takes 1.5 MiB; a List whose items stand in brackets may have more. */
+/** Size limit of one object. It far exceeds etcd's 1.5 MiB, as a flow-style List is read whole. */
 const YAML_OBJECT_CHARS_MAX = 64 * 1024 * 1024;
 const BOOLEAN: ScalarTag = {
   tag: 'tag:yaml.org,2002:bool',
@@ -16,7 +16,7 @@ const BOOLEAN: ScalarTag = {
   test: MANIFEST_BOOLEAN,
   resolve: isManifestTrue,
 };
-/** As kubectl reads it: `<<` merges. Errors without their line, which is that of a piece. */
+/** Parses like kubectl, with `<<` merges. Errors omit lines, which would be fragment-relative. */
 export const MANIFEST_OPTIONS = {
   merge: true,
   customTags: (tags: Tags) => [BOOLEAN, ...tags],
@@ -33,17 +33,19 @@ export class YamlObjects implements ObjectReader {
   #rest = '';
   #line = 0;
   #index = 0;
-  /** Lines of the document or item, and where it began. */
+  /** The buffered lines of the current document or list item. */
   #lines: string[] = [];
   #length = 0;
   #from = 1;
-  /** Columns before the dashes of items; -1: outside of a list, -2: before its first dash. */
+  /**
+   * Indent of the item dashes. -1: not in a list; -2: before its first item; -3: after its last.
+   */
   #indent = -1;
-  /** Of a List: kubectl prints its `kind` behind the items, so one without is cut off. */
+  /** kubectl prints a List's `kind` after its items, so a List without one is truncated. */
   #hasKind = false;
   #broken = false;
   #isAfterReturn = false;
-  /** In the notes that Helm prints below the manifests of a release. */
+  /** True inside the NOTES section that Helm prints after a release's manifests. */
   #isInNotes = false;
 
   constructor(file: string, sink: ObjectSink) {
@@ -80,13 +82,13 @@ export class YamlObjects implements ObjectReader {
     if (/^(---|\.\.\.)(\s|$)/.test(line)) {
       this.#finishDocument();
       this.#from = this.#line + 1;
-      // A document may begin on the line of its dashes.
+      // Content can follow `---` on the same line.
       if (!/^--- +[^#\s]/.test(line)) return;
     }
     if (/^["']?kind\b/.test(line)) this.#hasKind = true;
     if (this.#indent === -1) {
       if (/^items:\s*$/.test(line)) {
-        // What stood before is the List's own head.
+        // Discard the List's own fields that precede `items`.
         this.#clear();
         this.#indent = -2;
         return;
@@ -98,13 +100,13 @@ export class YamlObjects implements ObjectReader {
     if (this.#length > YAML_OBJECT_CHARS_MAX) this.#failTooLarge();
   }
 
-  /** Manifests follow the notes where the output of several releases is in one file. */
+  /** Ends a Helm NOTES section. More manifests follow if the file has several releases. */
   #endNotes(): void {
     if (this.#isInNotes) this.#finishDocument();
     this.#isInNotes = false;
   }
 
-  /** True where the line was dealt with. */
+  /** Handles a line under `items:`. Returns false if the caller should buffer the line. */
   #inList(line: string): boolean {
     const first = line.search(/\S/);
     if (first < 0 || line[first] === '#') return this.#indent === -2;
@@ -156,7 +158,7 @@ export class YamlObjects implements ObjectReader {
         this.#fail(error.message, this.#from + line, isTemplate ? RENDER_HINT : HINT);
         return;
       }
-      // What YAML without tags gives is JSON.
+      // The cast is safe: YAML without tags parses to JSON values.
       value = document.toJS() as Json;
     } catch (error) {
       this.#fail(error instanceof Error ? error.message : String(error), this.#from);

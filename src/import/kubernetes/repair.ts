@@ -8,9 +8,9 @@ import { NOWHERE, type Tally } from './tally.ts';
 import { pathKey } from './workloads.ts';
 
 const REPAIRS_MAX = 20;
-/** Of a text that is too long. */
+/** The error code for a scenario file that exceeds the size limit. */
 const TOO_LARGE = 'WT1013';
-/** All groups have the same settings, but for the number of pods. */
+/** Matches the node group index in paths of settings that all groups share (not maxPods). */
 const OF_ALL_GROUPS = /(?<=nodeGroups\[)\d+(?=\]\.(kubelet|kubeProxy)\.(?!maxPods))/;
 
 export interface ValidScenario {
@@ -21,7 +21,7 @@ export interface ValidScenario {
 export function repaired(value: JsonMap, tally: Tally): ValidScenario | null {
   let current: Json = value;
   for (let i = 0; i < REPAIRS_MAX; i++) {
-    // Compacted JSON has no null.
+    // The cast is safe: `compact` has removed all nulls.
     const text = printYaml(current as YamlValue);
     const { problems } = parseScenario(text, { file: 'the scenario' });
     if (problems.length === 0) return { yaml: text, value: current };
@@ -53,7 +53,7 @@ export function repaired(value: JsonMap, tally: Tally): ValidScenario | null {
       for (const { message } of problems) tally.note('error', NOWHERE, '', message);
       return null;
     }
-    // From the end, so that the places of what stands before stay as they are.
+    // Remove the highest indices first, so that the remaining indices stay valid.
     const sorted = [...paths].sort((a, b) => indexOf(b) - indexOf(a));
     for (const part of sorted) current = without(current, stepsOf(part));
   }
@@ -66,7 +66,9 @@ function nameOf(set: Json): string {
   return pathKey(kind, namespace, name);
 }
 
-/** The smallest part that can go: a flag, an object set, a node group, a field of a component. */
+/**
+ * Returns the smallest removable part at an error path: a flag, object set, node group or field.
+ */
 function partOf(path: string): string {
   const flag = /^(?:kubernetes\.\w+|etcd)\.extraArgs\.[\w-]+/.exec(path);
   const item =

@@ -6,7 +6,7 @@ import { isBuiltInGroup } from './kinds.ts';
 export const textList = (value: Json | undefined): readonly string[] =>
   listOf(value).map((item) => textOf(item));
 
-/** Those of the rule's groups that `name` stands for; '*' = all there are. */
+/** Returns the simulated resources in the rule's API groups that `name` matches ('*' for all). */
 export function simulatedResources(rule: Json, name: string): readonly string[] {
   const groups = textList(at(rule, 'apiGroups'));
   const isAnyGroup = groups.length === 0 || groups.includes('*');

@@ -27,10 +27,10 @@ export interface ScenarioOptions {
   readonly description: string;
 }
 
-/** Names of nodes that a scenario is given for its pods; beyond them pods are placed anew. */
+/** Maximum pod-to-node assignments in a scenario. Above it, all pods are placed afresh. */
 const PLACEMENTS_MAX = 200_000;
 const POD_BYTES = 5000;
-/** As --etcd-servers-overrides names them. */
+/** The name of the events resource in --etcd-servers-overrides. */
 const EVENTS = '/events';
 
 export function scenarioOf(collector: Collector, options: ScenarioOptions): ValidScenario | null {
@@ -94,7 +94,7 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): Vali
   return repaired(value, tally);
 }
 
-/** Services and budgets that select no pods of the dump are kept, and said. */
+/** Warns about Services and PodDisruptionBudgets that select no pods. They are still imported. */
 function noteIdleSelectors(
   roots: readonly Workload[],
   others: readonly OtherObject[],
@@ -181,7 +181,7 @@ function controlPlaneOf(
   });
 }
 
-/** Workloads that are the same but for their names and places, as one set with copies. */
+/** Workloads that differ only in name and pod placement, merged into one object set. */
 interface Merged {
   readonly first: Workload;
   readonly set: JsonMap;
@@ -194,7 +194,7 @@ function workloadSets(
   nodes: ReadonlySet<string>,
   { others, tally }: Collector,
 ): readonly JsonMap[] {
-  // What others refer to by name, or select by label, keeps its name and its labels.
+  // Autoscalers refer to their targets by name, so those workloads are not merged.
   const referred = new Set<string>();
   for (const { kind, namespace, fields } of others) {
     if (kind === 'HorizontalPodAutoscaler' && isMap(fields ?? undefined)) {
@@ -203,7 +203,7 @@ function workloadSets(
   }
   const merged = new Map<string, Merged>();
   for (const root of roots) {
-    // Pods with an owner have been counted.
+    // Owned pods and static pods are already counted in the import summary.
     const isOfPods = root.kind === 'Pod' ? root.owner !== null : root.owner?.kind === 'Node';
     if (!isOfPods) tally.used(root.kind);
     const own = root.kind === 'Pod' ? root.pods : 1;
@@ -213,7 +213,7 @@ function workloadSets(
       ...root.fields,
       template: { labels: root.labels, spec: root.spec, ...root.annotations },
     });
-    // Claims are found by the name of their StatefulSet.
+    // Do not merge StatefulSets with claims: PVC names derive from the StatefulSet's name.
     const isNamed =
       referred.has(root.key) ||
       root.fields.claims !== undefined ||
@@ -228,19 +228,19 @@ function workloadSets(
   return withOwnNames([...merged.values()].map((group) => setOf(group, placed)));
 }
 
-/** Pending pods must not cost others their nodes: '' = with those whose pods all have one. */
+/** Returns a merge key that separates workloads with Pending pods, so others keep their nodes. */
 function apartAs({ key, kind, pending, nodes }: Workload): string {
   if (kind === 'Pod' || pending === 0) return '';
   return nodes.length === 0 ? 'pending' : key;
 }
 
-/** Pods of a DaemonSet and of a StatefulSet of one name, for instance, where both are missing. */
+/** Makes object set names unique, e.g. for pods of two missing owners that have the same name. */
 function withOwnNames(sets: readonly JsonMap[]): readonly JsonMap[] {
   const taken = new Set<string>();
   const names = new Map<JsonMap, string>();
   const single = sets.filter(({ copies }) => copies === undefined);
   const several = sets.filter(({ copies }) => copies !== undefined);
-  // What others refer to has no copies, and keeps its name.
+  // Single objects go first and keep their names, because other objects may refer to them.
   for (const set of [...single, ...several]) {
     const pathsOf = (name: string) => {
       const path = pathKey(textOf(set.kind), textOf(set.namespace), name);
@@ -256,7 +256,10 @@ function withOwnNames(sets: readonly JsonMap[]): readonly JsonMap[] {
   return sets.map((set) => ({ ...set, name: names.get(set) ?? '' }));
 }
 
-/** Whether pods keep their nodes: they must be known, and not too many. */
+/**
+ * Returns a test of whether a workload's pods keep their nodes. They do if the nodes are in the
+ * dump and the total is within PLACEMENTS_MAX.
+ */
 function placements(
   roots: readonly Workload[],
   nodes: ReadonlySet<string>,
@@ -288,12 +291,12 @@ function setOf(
   const podBytes = all.reduce((sum, { podBytes }) => sum + podBytes, 0);
   const bytes = all.reduce((sum, { bytes }) => sum + bytes, 0);
   const size = pods === 0 ? POD_BYTES : Math.max(500, Math.round(podBytes / pods));
-  // Nodes are told pod by pod: of several copies only where each has as many.
+  // `nodes` is one flat list, so it works for several copies only if their pod counts are equal.
   const isWhole = ({ pending, nodes }: Workload) =>
     first.kind === 'Pod' ||
     all.length === 1 ||
     (pending === 0 && nodes.length === first.nodes.length);
-  // The surge of a rollout would take the places of the next copy.
+  // Drop the surge pods of a rollout, which would shift the entries of the next copy.
   const nodes = all.flatMap((root) =>
     root.nodes.slice(0, numberOf(root.fields.replicas, Infinity)),
   );
@@ -316,7 +319,7 @@ function setOf(
   });
 }
 
-/** During a rollout a workload has more pods than replicas: those that run count first. */
+/** Counts Pending pods, up to `replicas` minus the scheduled pods. Rollouts can have extra pods. */
 function pendingOf({ kind, fields, nodes, pending }: Workload): number {
   if (kind === 'Pod') return pending;
   return Math.max(0, Math.min(pending, numberOf(fields.replicas, 0) - nodes.length));

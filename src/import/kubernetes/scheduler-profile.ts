@@ -6,7 +6,7 @@
 import { at, compact, type Json, type JsonMap, listOf, mapOf, numberOf, textOf } from './json.ts';
 import type { Note } from './tally.ts';
 
-/** Plugins that are modelled, by the extension points at which a scenario can turn them off. */
+/** The modelled scheduler plugins, each with its extension points. */
 const PLUGINS: Readonly<Record<string, readonly string[]>> = {
   SchedulingGates: ['preEnqueue'],
   NodeUnschedulable: ['filter'],
@@ -72,7 +72,7 @@ export function profileOf(profile: Json, note: Note): JsonMap {
   });
 }
 
-/** 0: off; else on, with this weight; undefined: as it is by default. */
+/** Returns a plugin's weight at an extension point: 0 if disabled, undefined if not configured. */
 function settingOf(plugins: JsonMap, point: string, name: string): number | undefined {
   for (const place of [point, 'multiPoint']) {
     const enabled = listOf(at(plugins, place, 'enabled')).find((p) => at(p, 'name') === name);
@@ -83,7 +83,7 @@ function settingOf(plugins: JsonMap, point: string, name: string): number | unde
   return undefined;
 }
 
-/** Those that move pods, where they are not as `--write-config-to` prints the defaults. */
+/** Warns about unmodelled placement settings that differ from the `--write-config-to` defaults. */
 function noteArguments(profile: Json, note: Note): void {
   if (numberOf(at(profile, 'percentageOfNodesToScore'), 0) > 0) {
     note(NO_FIELD, 'percentageOfNodesToScore of a profile');
@@ -101,7 +101,7 @@ function noteArguments(profile: Json, note: Note): void {
   }
 }
 
-/** With equal weights, as where none are named. */
+/** Whether a scoring resource list is the default: empty, or cpu and memory with equal weights. */
 function isCpuAndMemory(value: Json | undefined): boolean {
   const resources = listOf(value);
   const names = resources.map((resource) => textOf(at(resource, 'name')));

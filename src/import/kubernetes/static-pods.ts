@@ -6,12 +6,12 @@
 import { LABEL_HOSTNAME } from '../../../spec/objects/index.ts';
 import { compact, type JsonMap } from './json.ts';
 
-/** A mirror pod is called as its manifest says, with its node behind. */
+/** Strips the `-NODE` suffix from a mirror pod's name. */
 export function manifestNameOf(pod: string, node: string): string {
   return pod.endsWith(`-${node}`) ? pod.slice(0, -node.length - 1) : pod;
 }
 
-/** `own` of `all` nodes have the pod; where that is most of them, new nodes get it as well. */
+/** Builds a DaemonSet PodSpec for the nodes `own`. If they are a majority, new nodes match too. */
 export function daemonSpecOf(
   spec: JsonMap,
   own: readonly string[],

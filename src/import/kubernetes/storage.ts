@@ -16,7 +16,7 @@ const BETA_CLASS = 'volume.beta.kubernetes.io/storage-class';
 /** Stands for `storageClassName: ""`, which is not the default class. */
 const NO_CLASS = 'none';
 
-/** A quantity as bytes of the scenario. */
+/** Converts a Kubernetes quantity to a size in scenario syntax. */
 export function storageOf(quantity: Json | undefined): string | undefined {
   const nano = parseQuantity(textOf(quantity));
   return nano === null || nano <= 0n ? undefined : formatUnit('bytes', unitsOf(nano));
@@ -26,13 +26,13 @@ export class StorageCollector {
   #defaultClass: { readonly name: string; readonly created: string } | undefined;
   /** Node affinity by name of the volume. */
   readonly #terms = new Map<string, Json>();
-  /** Volumes that were given to a claim, and those that a claim of the dump names. */
+  /** `taken`: volumes with a claimRef. `claimed`: volumes that a claim in the dump refers to. */
   readonly #taken = new Set<string>();
   readonly #claimed = new Set<string>();
-  /** Labels of nodes that volumes ask for. */
+  /** Node label keys that the volumes' node affinity uses. */
   readonly asked = new Set<string>();
 
-  /** Fields of its object set, until `finish`; null: it is of another kind. */
+  /** Returns a storage object's scenario fields, which `finish` completes. Null for other kinds. */
   add(kind: string, name: string, value: JsonMap): JsonMap | null {
     if (kind === 'PersistentVolume') return this.#volume(name, value);
     if (kind === 'PersistentVolumeClaim') return this.#claim(value);
@@ -42,7 +42,7 @@ export class StorageCollector {
     return compact({ provisioner, volumeBindingMode });
   }
 
-  /** Claims know where their volumes are; of volumes the free ones are left. */
+  /** Copies each bound volume's node affinity to its claim, and keeps only unbound volumes. */
   finish(
     others: readonly OtherObject[],
     nameOfHost: ReadonlyMap<string, string>,
@@ -70,10 +70,10 @@ export class StorageCollector {
     return compact({ ...claim, storageClass: claim.storageClass ?? this.#defaultClass?.name });
   }
 
-  /** The newest, then the first by name: kubernetes pkg/volume/util `GetDefaultClass`. */
+  /** Picks the default class: the newest, then first by name (pkg/volume/util GetDefaultClass). */
   #class(name: string, { metadata }: JsonMap): void {
     if (!IS_DEFAULT.some((key) => at(metadata, 'annotations', key) === 'true')) return;
-    // That of a manifest is yet to be made.
+    // A manifest has no creationTimestamp yet, so it counts as the newest.
     const created = textOf(at(metadata, 'creationTimestamp')) || '9999';
     const known = this.#defaultClass;
     if (
@@ -111,7 +111,7 @@ export class StorageCollector {
   }
 }
 
-/** Of a claim or a volume: kubernetes pkg/apis/core/helper `GetPersistentVolumeClaimClass`. */
+/** Returns the class of a PVC or PV, like pkg/apis/core/helper `GetPersistentVolumeClaimClass`. */
 export function classOf(value: Json): Json | undefined {
   const name =
     at(value, 'metadata', 'annotations', BETA_CLASS) ?? at(value, 'spec', 'storageClassName');

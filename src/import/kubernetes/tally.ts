@@ -6,7 +6,7 @@ import type { Place } from './documents.ts';
 export interface ImportNote {
   readonly level: 'error' | 'warning';
   readonly file: string;
-  /** 'object 17 (Pod default/web-1)', 'line 5', or ''. */
+  /** Position in the file: 'object 17 (Pod default/web-1)', 'line 5', or ''. */
   readonly where: string;
   readonly message: string;
   readonly hint: string;
@@ -15,21 +15,21 @@ export interface ImportNote {
 export interface KindCount {
   readonly kind: string;
   readonly read: number;
-  /** Became a part of the scenario. */
+  /** Number of objects imported into the scenario. */
   readonly used: number;
-  /** Bytes of all of them. */
+  /** Total size of the objects read. */
   readonly bytes: number;
-  /** Reasons, with how many were left out for each. */
+  /** Number of skipped objects, by reason. */
   readonly skipped: readonly { readonly reason: string; readonly count: number }[];
 }
 
-/** Says what could not be taken over of an object. */
+/** Reports a part of an object that could not be imported. */
 export type Note = (reason: string, detail: string) => void;
 
-/** Of what has no place in a file. */
+/** The position for messages that do not refer to an input file. */
 export const NOWHERE: Place = { file: '', index: 0, line: 0 };
 
-/** Notes of one reason; more are counted in the last of them. */
+/** Maximum messages per reason. Further ones are summarized in one "and N more" message. */
 const NOTES_PER_REASON_MAX = 5;
 
 interface Counting {
@@ -62,7 +62,7 @@ export class Tally {
     skipped.set(reason, (skipped.get(reason) ?? 0) + count);
   }
 
-  /** Skips an object for something that is wrong with it. */
+  /** Counts an invalid or unsupported object as skipped, and warns about it. */
   refuse(kind: string, reason: string, place: Place, name: string, detail = ''): void {
     this.skipped(kind, reason);
     const object = `${kind} ${name}`.trim();
@@ -88,7 +88,7 @@ export class Tally {
     this.#notes.push({ level, file: place.file, where, message, hint });
   }
 
-  /** For what holds of a whole file: only the first row that shows it is named. */
+  /** Warns about a file-wide issue only at its first occurrence. */
   warnOnce(place: Place, reason: string, hint: string, key = reason): void {
     if (this.#warned.has(key)) return;
     this.#warned.add(key);
@@ -105,7 +105,7 @@ export class Tally {
     return [...this.#notes, ...more];
   }
 
-  /** By kind, in code-unit order. */
+  /** Object counts per kind, sorted by kind in code-unit order. */
   get kinds(): readonly KindCount[] {
     const names = [...this.#kinds.keys()].sort(compareText);
     return names.map((kind) => {

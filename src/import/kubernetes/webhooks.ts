@@ -3,10 +3,10 @@ import { at, compact, type Json, type JsonMap, listOf, mapOf, numberOf, textOf }
 import { simulatedResources, textList } from './resource-rules.ts';
 import type { Note } from './tally.ts';
 
-/** CONNECT, which opens a stream to a pod, is not among them: a scenario's webhooks miss it. */
+/** Modelled admission operations. CONNECT, which opens a stream to a pod, is not modelled. */
 const OPERATIONS = ['create', 'update', 'delete'];
 
-/** One for each set of operations, with its resources; all bear the name of the webhook. */
+/** Converts each webhook to one scenario entry per set of operations, all with the same name. */
 export function webhooksOf(
   kind: 'mutating' | 'validating',
   value: JsonMap,
@@ -34,7 +34,7 @@ export function webhooksOf(
   });
 }
 
-/** Those that only keep some namespaces or objects out (NotIn, DoesNotExist) leave nearly all. */
+/** Whether a webhook matches only some objects. NotIn and DoesNotExist count as matching all. */
 function isSelective(webhook: Json): boolean {
   const picks = (selector: Json | undefined) =>
     Object.keys(mapOf(at(selector, 'matchLabels'))).length > 0 ||
@@ -53,7 +53,9 @@ interface Calls {
   readonly verbs: readonly string[];
 }
 
-/** No operation on a resource stands in two of them: it would be called twice. */
+/**
+ * Groups resources by operations. Groups must not overlap, or the webhook would be called twice.
+ */
 function callsOf(rules: readonly Json[]): readonly Calls[] {
   const operations = new Map<string, Set<string>>();
   for (const rule of rules) {
@@ -76,7 +78,7 @@ function callsOf(rules: readonly Json[]): readonly Calls[] {
   return [...byVerbs].map(([verbs, resources]) => ({ resources, verbs: verbs.split(' ') }));
 }
 
-/** `pods` and `pods/*` mean pods; `pods/status` does not. */
+/** Returns a rule's resources. `pods` and `pods/*` match pods; `pods/status` does not. */
 function resourcesOf(rule: Json): readonly string[] {
   return textList(at(rule, 'resources')).flatMap((text) => {
     const [name, subresource = '*'] = text.split('/');

@@ -7,7 +7,7 @@ import { classOf, storageOf } from './storage.ts';
 const amount = (value: Json | undefined): string | undefined =>
   typeof value === 'number' || typeof value === 'string' ? String(value) : undefined;
 
-/** null: the schedule of a CronJob cannot be read. */
+/** Returns a workload's scenario fields, or null for a CronJob with an invalid schedule. */
 export function fieldsOf(kind: string, value: JsonMap): JsonMap | null {
   const spec = mapOf(value.spec);
   const replicas = numberOf(spec.replicas, 1);
@@ -41,7 +41,7 @@ export function fieldsOf(kind: string, value: JsonMap): JsonMap | null {
     case 'DaemonSet': {
       const rolling = at(spec, 'updateStrategy', 'rollingUpdate');
       const maxSurge = unless('0', amount(at(rolling, 'maxSurge')));
-      // The API takes no more than one of them.
+      // A DaemonSet cannot have both maxSurge and maxUnavailable above zero.
       const surges = Number.parseInt(String(maxSurge), 10) > 0;
       const maxUnavailable = surges ? undefined : amount(at(rolling, 'maxUnavailable'));
       return compact({ strategy: onDelete, maxSurge, maxUnavailable, minReadySeconds });
@@ -63,7 +63,7 @@ export function fieldsOf(kind: string, value: JsonMap): JsonMap | null {
   }
 }
 
-/** Fields that change the course of a Job or a CronJob, and have no model. */
+/** Lists the fields that are set on a Job or CronJob and affect it, but are not modelled. */
 export function fieldsLeftOut(kind: string, { spec }: JsonMap): string[] {
   if (kind !== 'Job' && kind !== 'CronJob') return [];
   const job = mapOf(kind === 'Job' ? spec : at(spec, 'jobTemplate', 'spec'));
@@ -78,7 +78,7 @@ export function fieldsLeftOut(kind: string, { spec }: JsonMap): string[] {
   );
 }
 
-/** What the API fills in is the default of a scenario as well. */
+/** Omits a value that equals the Kubernetes default, which is also the scenario default. */
 function unless(standard: Json, value: Json | undefined): Json | undefined {
   return value === standard ? undefined : value;
 }

@@ -25,7 +25,7 @@ import { daemonSpecOf, manifestNameOf } from './static-pods.ts';
 import type { Note, Tally } from './tally.ts';
 import { fieldsLeftOut, fieldsOf } from './workload-fields.ts';
 
-/** An object by kind, namespace and name. */
+/** Builds an object's key from its kind, namespace and name. */
 export const pathKey = (kind: string, namespace: string, name: string) =>
   `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`;
 
@@ -34,7 +34,7 @@ export interface NamedObject {
   readonly name: string;
   readonly namespace: string;
   readonly place: Place;
-  /** As stored in etcd. */
+  /** Size of the object in etcd. */
   readonly bytes: number;
 }
 
@@ -43,10 +43,9 @@ export interface Owner {
   readonly name: string;
 }
 
-/** An annotation of pods. */
 export const SAFE_TO_EVICT = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
 const UNREADABLE = 'its pods cannot be read';
-/** Kinds whose objects the modelled controllers make, by the kind that owns them. */
+/** Owner kinds whose controllers are modelled. */
 const MAKERS = [
   'Deployment',
   'ReplicaSet',
@@ -73,25 +72,25 @@ export interface Workload {
   readonly owner: Owner | null;
   readonly place: Place;
   readonly bytes: number;
-  /** Labels and spec of its pods. */
+  /** Labels and spec of the pod template. */
   readonly labels: Readonly<Record<string, string>>;
   readonly spec: JsonMap;
-  /** What annotations of its pods say, as fields of the template. */
+  /** Scenario template fields derived from pod annotations. */
   readonly annotations: JsonMap;
-  /** Fields of the object set beside names, template and nodes. */
+  /** The other object set fields: all except names, template and nodes. */
   readonly fields: JsonMap;
-  /** Pods that there were; filled in at the end. */
+  /** The node of each pod in the dump. `finish` fills this in for owned pods. */
   readonly nodes: string[];
   pending: number;
   podBytes: number;
   pods: number;
 }
 
-/** Stands for the pods that are like it, where the dump does not hold their owner. */
+/** Represents all pods with the same owner and spec. Used if the owner is not in the dump. */
 interface FirstPod {
   readonly object: NamedObject;
   readonly owner: Owner;
-  /** null: it cannot be read. */
+  /** The workload built from this pod, or null if its spec is invalid. */
   made?: Workload | null;
 }
 
@@ -99,11 +98,11 @@ interface PodRow {
   readonly owner: string;
   /** The first pod of its owner that has the same spec. */
   readonly first: FirstPod;
-  /** The owner of its ReplicaSet, for dumps without these; '' where there is none. */
+  /** Key of the pod's Deployment, or ''. Used if the dump has no ReplicaSets. */
   readonly deployment: string;
   readonly admitted: Admitted;
   readonly node: string;
-  /** Its number, where a StatefulSet owns it; else NaN. */
+  /** The pod's StatefulSet ordinal, or NaN for other owners. */
   readonly ordinal: number;
   readonly bytes: number;
 }
@@ -112,16 +111,16 @@ export class WorkloadCollector {
   readonly #tally: Tally;
   readonly #workloads = new Map<string, Workload>();
   readonly #pods: PodRow[] = [];
-  /** By owner and spec. */
+  /** The representative pod of each owner and spec. */
   readonly #firsts = new Map<string, FirstPod>();
-  /** Of these, by owner, the one that its last pod was like. */
+  /** The most recently matched representative per owner, which avoids hashing most specs. */
   readonly #latest = new Map<string, FirstPod>();
-  /** Owners whose pods are on their way out. */
+  /** Keys of finished or suspended Jobs, whose pods are skipped. */
   readonly #idle = new Set<string>();
   readonly #admitted = new AdmittedPods();
   readonly #priorities: PriorityClasses;
   readonly #limits: LimitRanges;
-  /** Labels of nodes that pods ask for. */
+  /** Node label keys that pod specs refer to. */
   readonly asked = new Set<string>();
 
   constructor(tally: Tally, priorities: PriorityClasses, limits: LimitRanges) {
@@ -184,7 +183,7 @@ export class WorkloadCollector {
     this.#pods.push({ owner: path, first, deployment, admitted, node, ordinal, bytes });
   }
 
-  /** Whether the dump holds the owner is known only at its end. */
+  /** Returns a pod's representative. One is always kept, since its owner may never appear. */
   #firstOf(pod: NamedObject, owner: Owner, path: string): FirstPod {
     const spec = ownSpecOf(pod.value, owner);
     const latest = this.#latest.get(path);
@@ -196,7 +195,7 @@ export class WorkloadCollector {
     return first;
   }
 
-  /** Workloads that stand by themselves, with the nodes of their pods. */
+  /** Returns the top-level workloads, each with the nodes of its pods. */
   finish(nodes: ReadonlySet<string>): readonly Workload[] {
     const podsOf = new Map<Workload, Admitted[]>();
     for (const row of this.#pods) {
@@ -243,9 +242,9 @@ export class WorkloadCollector {
     return roots;
   }
 
-  /** null: the pod is left out, and has been counted so. */
+  /** Returns a pod's workload. Returns null after counting the pod as skipped. */
   #workloadOf({ owner, deployment, first }: PodRow): Workload | null {
-    // A pod that owns others, as a driver of Spark does, is not their template.
+    // An owner that is itself a pod, such as a Spark driver, is not a template for its pods.
     const known = this.#workloads.get(owner) ?? this.#workloads.get(deployment);
     if (known !== undefined && MAKERS.includes(first.owner.kind)) return known;
     if (this.#idle.has(owner)) {
@@ -268,11 +267,11 @@ export class WorkloadCollector {
     return { ...workload, spec };
   }
 
-  /** The owner of the owner, and so on; the workload itself where they go in a circle. */
+  /** Follows owner references to the top-level workload. On a cycle, returns `workload`. */
   #rootOf(workload: Workload): Workload {
     const seen = new Set([workload.key]);
     let root = workload;
-    // A CronJob makes none of the Jobs of before: they stand by themselves.
+    // A CronJob does not recreate its existing Jobs, so they are imported as standalone Jobs.
     while (
       root.owner !== null &&
       root.owner.kind !== 'CronJob' &&
@@ -319,7 +318,7 @@ export class WorkloadCollector {
       this.#tally.refuse(kind, UNREADABLE, place, full, problems[0]);
       return null;
     }
-    // The node of a pod is kept; that of a template is not.
+    // nodeName is imported for standalone pods, so warn about it only in templates.
     for (const field of leftOut.filter((name) => kind !== 'Pod' || name !== 'nodeName')) {
       const reason = `${field} of pods is not modelled and is skipped`;
       this.#tally.note('warning', place, `${kind} ${full}`, reason);
@@ -343,7 +342,7 @@ export class WorkloadCollector {
       return null;
     }
     const restart = job && resolved.restartPolicy === 'Never' ? undefined : resolved.restartPolicy;
-    // A claim template takes the place of the volume of its name (statefulset `updateStorage`).
+    // A claim template replaces the volume with the same name (statefulset `updateStorage`).
     const claimed = listOf(fields.claims).map((claim) => at(claim, 'name'));
     const volumes = listOf(resolved.volumes).filter((one) => !claimed.includes(at(one, 'name')));
     return {
@@ -366,28 +365,32 @@ export class WorkloadCollector {
   }
 }
 
-/** Without the affinity by which a DaemonSet has brought each pod to its node. */
+/**
+ * Returns a pod's spec. Drops the node affinity that pins a scheduled DaemonSet pod to its node.
+ */
 function ownSpecOf(pod: JsonMap, owner: Owner): JsonMap {
   const spec = mapOf(pod.spec);
   if (owner.kind !== 'DaemonSet' || textOf(spec.nodeName) === '') return spec;
   return { ...spec, affinity: compact({ ...mapOf(spec.affinity), nodeAffinity: undefined }) };
 }
 
-/** Under the name of its owner, and without what takes memory and is not read. */
+/** Returns a copy of a pod, named after its owner and stripped of unused fields to save memory. */
 function standIn(pod: NamedObject, { name }: Owner, spec: JsonMap): NamedObject {
   const annotations = { [SAFE_TO_EVICT]: at(pod.value, 'metadata', 'annotations', SAFE_TO_EVICT) };
   const metadata = { labels: at(pod.value, 'metadata', 'labels'), annotations };
   return { ...pod, name, value: { metadata, spec } };
 }
 
-/** A ReplicaSet is called as its Deployment, with the hash that its pods have as a label. */
+/** Derives a pod's Deployment by removing the pod-template-hash from its ReplicaSet's name. */
 function deploymentOf({ value, namespace }: NamedObject, owner: Owner): string {
   const end = `-${textOf(at(value, 'metadata', 'labels', 'pod-template-hash'))}`;
   if (owner.kind !== 'ReplicaSet' || !owner.name.endsWith(end)) return '';
   return pathKey('Deployment', namespace, owner.name.slice(0, -end.length));
 }
 
-/** Pods of a StatefulSet belong with their volumes: they keep their numbers, '' in the gaps. */
+/**
+ * Records a pod's node. StatefulSet pods go by ordinal ('' in gaps), to stay with their volumes.
+ */
 function addNode({ kind, fields, nodes }: Workload, node: string, ordinal: number): void {
   if (kind === 'StatefulSet' && ordinal < numberOf(fields.replicas, 0)) {
     while (nodes.length < ordinal) nodes.push('');
@@ -395,7 +398,7 @@ function addNode({ kind, fields, nodes }: Workload, node: string, ordinal: numbe
   } else nodes.push(node);
 }
 
-/** Why no pods are made for it; '' where they are. */
+/** Returns why a Job creates no pods, or '' for an active Job or another kind. */
 function whyIdle(kind: string, value: JsonMap): string {
   if (kind !== 'Job') return '';
   const ended = listOf(at(value, 'status', 'conditions')).some(

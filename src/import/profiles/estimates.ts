@@ -8,7 +8,7 @@ import type { DistributionSpec } from '../../../engine/dist/index.ts';
 import type { DiskProfile } from '../../scenario/index.ts';
 import { assumedStall } from '../assumed-stall.ts';
 
-/** Assumed stalls per second: network storage and VMs; local flash, of which none are reported. */
+/** Assumed stalls per second for network and VM disks, and for local flash (none reported). */
 const STALLS_REMOTE = 0.005;
 const STALLS_LOCAL = 0.001;
 
@@ -150,7 +150,7 @@ const estimates: readonly Estimate[] = [
   },
 ];
 
-/** Nothing to wait for: fio 3.33 on Linux tmpfs took 0.31 µs a sync, p99 0.40 µs. */
+/** A RAM disk. fio 3.33 on Linux tmpfs measured 0.31 µs per sync, with a p99 of 0.40 µs. */
 const tmpfs: DiskProfile = {
   name: 'tmpfs',
   description: 'RAM disk: near-zero storage latency',

@@ -8,7 +8,7 @@ const ETCD_BOUNDS_NS: readonly number[] = [
   1e6, 2e6, 4e6, 8e6, 16e6, 32e6, 64e6, 128e6, 256e6, 512e6, 1024e6, 2048e6, 4096e6, 8192e6,
 ];
 
-/** Cumulative counts as etcd serves them, +Inf last, and the sum in seconds where it was quoted. */
+/** Builds a distribution from etcd's cumulative bucket counts (+Inf last) and an optional sum. */
 function etcdHistogram(cumulative: readonly number[], sumSeconds: number | null): DistributionSpec {
   const bounds: number[] = [];
   const counts: number[] = [];
@@ -105,8 +105,9 @@ function productionProfile(production: Production): DiskProfile {
 }
 
 /**
- * fio's example of IBM: percentiles as printed, in µs; 22 MiB in writes of 2300 B are 10,029 syncs.
- * Between two of them the syncs are spread evenly; p99.9 and beyond were the maximum.
+ * Data from IBM's fio example: 22 MiB in writes of 2300 B, or 10,029 syncs. Percentiles are as
+ * printed, in µs. Latencies are assumed uniform between percentiles. p99.9 and above equal the
+ * maximum.
  */
 const IBM_SYNCS = 10_029;
 const IBM_MIN_US = 534;
@@ -155,9 +156,8 @@ const ibmSsd: DiskProfile = {
 };
 
 /**
- * Built from percentiles read off an issue by linear interpolation in power-of-two buckets: 30 %
- * either way (estimate). Between p0 and p50 the fsyncs spread from 8 ms, between p99.9 and the end
- * to 2.6 s.
+ * Built from percentiles in an etcd issue. They are interpolated in power-of-two buckets, so their
+ * estimated error is ±30 %. The assumed minimum is 8 ms and the assumed maximum 2.6 s.
  */
 const sickVirtualDisk: DiskProfile = {
   name: 'sick-virtual-disk',

@@ -2,13 +2,13 @@
 import { knownName } from './names.ts';
 import { type Labels, labelsKey, type MetricSeries } from './series.ts';
 
-/** A range of a large cluster; more would not fit into memory. */
+/** Maximum number of samples, to bound memory. It fits a range query of a large cluster. */
 export const POINTS_MAX = 20_000_000;
 
 interface Gathered {
   readonly name: string;
   readonly labels: Labels;
-  /** The name as it was read: where a process has a metric under two names, its new one counts. */
+  /** The scraped metric name. If a process exports two aliases, the canonical name wins. */
   readonly rawName: string;
   readonly points: (readonly [time: number, value: number])[];
 }
@@ -37,7 +37,7 @@ export class Collector {
   finish(): MetricSeries[] {
     return [...this.#series.values()].map(({ name, labels, points }) => {
       points.sort((a, b) => a[0] - b[0]);
-      // The same moment twice: files that overlap.
+      // Drop duplicate timestamps, which come from overlapping files.
       const kept = points.filter((point, i) => i === 0 || point[0] > points[i - 1][0]);
       return {
         name,

@@ -10,7 +10,7 @@ const ASSUMED = 'Assumed: ';
 const FIRST = `apiVersion kind metadata horizon warmup replications slos thresholds etcd network
   version controlPlane calibration kubeControllerManager`.split(/\s+/);
 const LAST = ['kubeAPIServer', 'kubeScheduler', 'nodeGroups', 'crds', 'objects'];
-/** Printed on one line, however long. Lists have one such line per item. */
+/** Paths whose mappings are printed on one line at any length. Lists get one line per item. */
 const ONE_LINE =
   /^(metadata|thresholds|etcd\.\w+|.*\.extraArgs|kubernetes\.(load|(calibration|kubeAPIServer|kubeScheduler)\.\w+))$/;
 
@@ -18,12 +18,12 @@ export class Draft {
   readonly #root: Tree;
   readonly #comments = new Map<string, string>();
 
-  /** The draft takes `root` over and changes it. */
+  /** The draft takes ownership of `root` and mutates it. */
   constructor(root: Tree = {}) {
     this.#root = root;
   }
 
-  /** The part of each comment that follows 'Assumed: ', after its field. */
+  /** Lists the 'Assumed: ' notes in the comments, each as `path: assumption`. */
   get assumptions(): string[] {
     return [...this.#comments].flatMap(([path, text]) =>
       text
@@ -33,7 +33,7 @@ export class Draft {
     );
   }
 
-  /** `path` in dots. The comment is a sentence or two; '' for what needs none. */
+  /** Sets the value at a dotted path, with an optional YAML comment. */
   put(path: string, value: YamlValue, comment = ''): void {
     const steps = path.split('.');
     const last = steps.pop() ?? '';
@@ -41,7 +41,7 @@ export class Draft {
     for (const step of steps) {
       const inner = at[step];
       if (inner === undefined) at[step] = {};
-      // What was put below another path is a mapping.
+      // The cast assumes that every parent of a path is a mapping.
       at = at[step] as Tree;
     }
     at[last] = value;
@@ -88,7 +88,7 @@ function ordered(tree: Tree): Tree {
   return Object.fromEntries(Object.entries(tree).sort(([a], [b]) => rank(a) - rank(b)));
 }
 
-/** Lines that each begin with a space, as they follow a '#'. */
+/** Wraps comment text. Each line starts with a space, because it will follow a '#'. */
 function wrapped(text: string, indent: number): string {
   const lines: string[] = [];
   for (const paragraph of text.split('\n')) {

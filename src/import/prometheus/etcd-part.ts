@@ -15,13 +15,13 @@ const APPLIED = 'etcd_server_proposals_applied_total';
 const HANDLED = 'grpc_server_handled_total';
 const VERSIONS = ['3.4', '3.5', '3.6', '3.7'];
 const MEMBERS_MAX = 7;
-/** With fewer, a histogram says nothing of a disk. */
+/** Minimum histogram samples to derive a disk's latency distribution. */
 const SAMPLES_MIN = 30;
 /** Syncs of a backend commit: the pages, then the meta page (bbolt tx.go, Commit). */
 const COMMIT_SYNCS = 2;
-/** Its CPU, as the model has it without sync delay (etcd.commitNs). */
+/** CPU time of a backend commit in the model, excluding syncs (etcd.commitNs). */
 const COMMIT_CPU_NS = 250_000;
-/** Mean size of a key where it is not known: a path of the Kubernetes registry. */
+/** Assumed mean key size, typical of a Kubernetes /registry path. */
 const KEY_BYTES = 64;
 const VALUE_BYTES_MAX = 1_500_000;
 
@@ -115,12 +115,12 @@ function diskOf(fsync: DistributionSpec) {
   return { fsync: distributionNode(fsync, 'duration'), fsyncKind: 'response' };
 }
 
-/** To a microsecond: for reading. */
+/** Rounds values of 1 µs or more to whole microseconds, for readability. */
 export function roundedNs(ns: number): number {
   return ns < 1000 ? Math.round(ns) : Math.round(ns / 1000) * 1000;
 }
 
-/** Commits less their work, halved; buckets keep their counts. */
+/** Estimates one sync's latency by scaling the commit histogram: minus CPU time, then halved. */
 function syncOfCommits(commit: Latencies): DistributionSpec {
   const mean = meanNs(commit) ?? interpolatedQuantileNs(commit, 0.5);
   const share = Math.max(0.1, 1 - COMMIT_CPU_NS / mean) / COMMIT_SYNCS;
@@ -141,7 +141,7 @@ function toldOf(latencies: Latencies): string {
   return `${formatCount(latencies.count)} in all, ${figures.filter((text) => text !== '').join(', ')}`;
 }
 
-/** Members share one profile; where one is much slower, that is worth a word. */
+/** Warns if one member's disk is much slower, because all members get the same disk profile. */
 function addUnequalDisks(ask: Questions, notes: Notes): void {
   const means = ask.instances(`${FSYNC}_count`).flatMap((instance) => {
     const mean = ask.mean(FSYNC, (labels) => Object.values(labels).includes(instance));
@@ -175,7 +175,7 @@ function addPeerRtt(draft: Draft, ask: Questions): void {
   draft.put('network.peerRtt', formatUnit('duration', Math.max(1000, Math.round(median))), text);
 }
 
-/** Requests of clients that are no API servers, and the keys that they meet. */
+/** Derives the workload of direct etcd clients (not API servers) from gRPC request counters. */
 export function addEtcdClients(draft: Draft, ask: Questions, notes: Notes): void {
   const members = Number(draft.get('etcd.members'));
   const seen = Math.max(1, ask.concurrent(HAS_LEADER));
@@ -212,7 +212,7 @@ export function addEtcdClients(draft: Draft, ask: Questions, notes: Notes): void
   draft.put('workload', asked, text);
 }
 
-/** Without requests: what was written in the end. */
+/** Fallback if request counters are missing: models each applied proposal as one put. */
 function addProposals(
   draft: Draft,
   ask: Questions,
@@ -220,7 +220,7 @@ function addProposals(
   notes: Notes,
 ): void {
   const missing = ask.has(HANDLED) ? `${HANDLED} counts no requests` : `${HANDLED} is missing`;
-  // Every member applies them all; one that was down, fewer.
+  // Use the highest rate: every member applies all proposals, unless it was down.
   const rates = ask.series(APPLIED).map((one) => ask.increase(one) / ask.secondsOf(one));
   const perSecond = Math.max(0, ...rates.filter(Number.isFinite));
   if (ask.has(HANDLED) || perSecond < 0.01) {

@@ -5,15 +5,15 @@
 
 interface OldName {
   readonly name: string;
-  /** What a value is multiplied with: older latencies are in microseconds. */
+  /** Factor that converts a value to the canonical unit. Older latencies are in microseconds. */
   readonly scale: number;
 }
 
 const MICRO = 1e-6;
 
-/** Left: as older (or newer) components say it. */
+/** Maps the metric names of older or newer versions to canonical names. */
 const OLD_NAMES: Readonly<Record<string, OldName>> = {
-  // etcd up to 3.0; 3.1 to 3.3 have it under etcd_debugging_.
+  // Old etcd names. The first is used up to 3.0; 3.1 to 3.3 have the etcd_debugging_ prefix.
   etcd_wal_fsync_durations_seconds: { name: 'etcd_disk_wal_fsync_duration_seconds', scale: 1 },
   etcd_debugging_mvcc_db_total_size_in_bytes: {
     name: 'etcd_mvcc_db_total_size_in_bytes',
@@ -28,7 +28,7 @@ const OLD_NAMES: Readonly<Record<string, OldName>> = {
   apiserver_request_count: { name: 'apiserver_request_total', scale: 1 },
   apiserver_request_latencies: { name: 'apiserver_request_duration_seconds', scale: MICRO },
   etcd_request_latencies_summary: { name: 'etcd_request_duration_seconds', scale: MICRO },
-  // Up to 1.21, from 1.21, from 1.34.
+  // apiserver_storage_objects exists from 1.21. These are its names up to 1.21 and from 1.34.
   etcd_object_counts: { name: 'apiserver_storage_objects', scale: 1 },
   apiserver_resource_objects: { name: 'apiserver_storage_objects', scale: 1 },
   apiserver_longrunning_gauge: { name: 'apiserver_longrunning_requests', scale: 1 },
@@ -40,7 +40,7 @@ const OLD_NAMES: Readonly<Record<string, OldName>> = {
 
 const PARTS = /_(bucket|sum|count)$/;
 
-/** Histograms whose buckets are asked for; of all others sum and count will do. */
+/** Histograms whose buckets are needed. For all others, _sum and _count are enough. */
 const BUCKETS_WANTED: readonly string[] = [
   'etcd_disk_wal_fsync_duration_seconds',
   'etcd_disk_backend_commit_duration_seconds',
@@ -56,18 +56,18 @@ export interface KnownName {
   readonly scale: number;
 }
 
-/** The name that is used here; null where the metric is of no use. */
+/** Returns a metric's canonical name and unit factor, or null if the metric is not needed. */
 export function knownName(text: string): KnownName | null {
   const part = PARTS.exec(text)?.[0] ?? '';
   const own = Object.hasOwn(OLD_NAMES, text) ? OLD_NAMES[text] : undefined;
   if (own !== undefined) return own;
   const base = text.slice(0, text.length - part.length);
   const old = OLD_NAMES[base];
-  // A count has no unit.
+  // Only _sum needs unit conversion; counts have no unit.
   const scale = part === '_sum' ? (old?.scale ?? 1) : 1;
   const name = old?.name ?? base;
   if (part === '_bucket' && !BUCKETS_WANTED.includes(name)) return null;
-  // Buckets in microseconds are left alone: sum and count say what is asked of them.
+  // Drop buckets in microseconds instead of converting them. _sum and _count are enough.
   if (part === '_bucket' && (old?.scale ?? 1) !== 1) return null;
   return PREFIXES.test(name) ? { name: name + part, scale } : null;
 }

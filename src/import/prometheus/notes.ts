@@ -1,16 +1,16 @@
-/** Collects import warnings. Each is reported once, with its count. */
+/** Collects import messages and drops duplicates. */
 export interface ObservedNote {
   readonly level: 'info' | 'warning' | 'error';
   readonly file: string;
   readonly message: string;
-  /** What to do about it; '' where there is nothing to do. */
+  /** The suggested fix, or ''. */
   readonly hint: string;
 }
 
 export class Notes {
   readonly list: ObservedNote[] = [];
 
-  /** Worth knowing, nothing to do about it. */
+  /** Adds a message that needs no action from the user. */
   info(file: string, message: string, hint = ''): void {
     this.#add('info', file, message, hint);
   }
@@ -19,7 +19,7 @@ export class Notes {
     this.#add('warning', file, message, hint);
   }
 
-  /** Nothing can be made of the input. */
+  /** Adds an error that makes the import fail. */
   fail(file: string, message: string, hint = ''): void {
     this.#add('error', file, message, hint);
   }

@@ -9,9 +9,9 @@ import { readTexts, type TextInput } from './read-text.ts';
 import { type Labels, type MetricSeries, type Observation, resetsOf } from './series.ts';
 
 export interface ObserveOptions {
-  /** Time between two texts, or since the process of a single one started. */
+  /** Time between two scrapes, or the process uptime for a single scrape. */
   readonly elapsedSeconds?: number;
-  /** Only series with one of these values, by label; series without the label are kept. */
+  /** Accepted values per label. Series without the label are kept. */
   readonly labels?: Readonly<Record<string, readonly string[]>>;
   /** Labels of series that a server has already filtered out, for the error message. */
   readonly otherLabels?: readonly Labels[];
@@ -84,7 +84,7 @@ function isWanted(labels: Labels, wanted: NonNullable<ObserveOptions['labels']>)
   );
 }
 
-/** Fails for a requested label that matches none of the series, and names what they have. */
+/** Reports a label filter that matches no series, and lists the available labels or values. */
 function checkLabels(
   all: readonly Labels[],
   wanted: NonNullable<ObserveOptions['labels']>,
@@ -102,8 +102,8 @@ function checkLabels(
 }
 
 /**
- * An instant answer has one point: counters began at zero when their process started, where that
- * is known.
+ * Adds a zero at the process start time, if known, to each counter with only one sample. This gives
+ * rates for the results of an instant query.
  */
 function spanned(series: readonly MetricSeries[]): MetricSeries[] {
   const starts = new Map<string, number>();
@@ -118,7 +118,7 @@ function spanned(series: readonly MetricSeries[]): MetricSeries[] {
   });
 }
 
-/** A restart is told by the counter that every component has. */
+/** Warns about etcd and API server restarts, detected from counter resets. */
 function noteResets(series: readonly MetricSeries[], notes: Notes): void {
   const restarted = new Set<string>();
   for (const one of series) {

@@ -20,7 +20,7 @@ const STORE = 'etcd_request_duration_seconds';
 const RTT_NS_MIN = 10_000;
 const SYNC_NS_MIN = 10_000;
 
-/** What nobody can ask of a store that was fitted from outside. */
+/** Warns the user about the limits of an etcd model fitted only to API server metrics. */
 const NOT_TO_ASK =
   'It cannot predict elections, member failures, disk or network changes, compaction, ' +
   'defragmentation, quota, or more load than was observed.';
@@ -64,7 +64,7 @@ export class OpaqueStore {
     this.#put('');
   }
 
-  /** After a run: what its API servers saw of it goes to what the real ones saw. */
+  /** Adjusts RTT and fsync time by the gap between observed and simulated etcd request latency. */
   adjust({ readSeconds, writeSeconds }: OwnWork): void {
     const readOff = this.#hasMembers ? 0 : difference(this.#readNs, readSeconds);
     const writeOff = difference(this.#writeNs, writeSeconds);
@@ -75,7 +75,7 @@ export class OpaqueStore {
     this.#put('');
   }
 
-  /** Says how near the fit has come. */
+  /** Records the observed and simulated latencies in a comment of the scenario. */
   judge({ readSeconds, writeSeconds }: OwnWork): void {
     const reads = fitText('reads', this.#readNs, readSeconds);
     this.#put(` In a run: ${reads}; ${fitText('writes', this.#writeNs, writeSeconds)}.`);
@@ -106,7 +106,7 @@ export class OpaqueStore {
     );
   }
 
-  /** Shaped as the writes were, with this mean. */
+  /** Returns the observed distribution of write latency, scaled to the given mean. */
   #syncs(meanNs: number): DistributionSpec {
     const writes = this.#ask.histogram(STORE, isWrite);
     if (writes === null || this.#writeNs === null)

@@ -15,7 +15,7 @@ const SCRAPE_LABELS = [...REPLICA_LABELS, 'prometheus', 'job', 'service', 'endpo
 const OF_API_SERVERS = /^(apiserver_|etcd_request)/;
 const OTHER_SERVER = /adapter|metrics-server|keda/;
 
-/** Of series that differ only in who scraped them, those of the scraper with the most points. */
+/** Deduplicates series that were scraped twice. The scraper with the most samples wins. */
 export function withoutDuplicates(series: readonly MetricSeries[], notes: Notes): MetricSeries[] {
   const parts = series.map(({ name, labels }) => {
     const names = labels.instance === undefined ? REPLICA_LABELS : SCRAPE_LABELS;
@@ -40,7 +40,7 @@ export function withoutDuplicates(series: readonly MetricSeries[], notes: Notes)
   return [...best.values()].map((i) => series[i]);
 }
 
-/** prometheus-adapter, metrics-server and others are built on the API server's library. */
+/** Drops the apiserver_* metrics of aggregated servers such as metrics-server. */
 export function withoutOtherServers(series: readonly MetricSeries[], notes: Notes): MetricSeries[] {
   const ofServers = series.filter(({ name }) => OF_API_SERVERS.test(name));
   const instances = (match: (labels: Labels) => boolean): Set<string> =>

@@ -18,19 +18,22 @@ export type Match = (labels: Labels) => boolean;
 
 const REQUESTS = 'apiserver_request_total';
 const HAS_LEADER = 'etcd_server_has_leader';
-/** Moments at which running processes are counted. */
+/** Number of evenly spaced times at which running processes are counted. */
 const MOMENTS = 101;
-/** An API server renews its own lease every 10 s; scrapes are at most a minute apart. */
+/**
+ * A process whose counters do not change for this long has exited. An API server renews its own
+ * lease every 10 s, and scrapes are at most a minute apart.
+ */
 const SILENT_SECONDS = 90;
-/** A histogram that goes down by less is one that was scraped while it was written to. */
+/** Tolerated relative decrease between cumulative buckets, caused by a scrape during an update. */
 const DIP_MAX = 0.01;
-/** A series that begins this many of its steps after its process has counted since then. */
+/** A counter that appears this many scrape intervals after its process is assumed to start at 0. */
 const LATE_STEPS = 1.5;
 
 export class Questions {
   readonly #byName = new Map<string, MetricSeries[]>();
   readonly #spans = new Map<string, { from: number; to: number }>();
-  /** Processes that were scraped repeatedly; for each, the time that its component was seen. */
+  /** Processes with more than two scrapes, and for each, how long its component was observed. */
   readonly #scraped = new Set<string>();
   readonly #componentSeconds = new Map<string, number>();
   readonly #notes: Notes;
@@ -53,7 +56,7 @@ export class Questions {
     for (const name of [REQUESTS, HAS_LEADER]) {
       const replicas = this.instances(name).filter((instance) => this.#scraped.has(instance));
       const spans = replicas.flatMap((instance) => this.#spans.get(instance) ?? []);
-      // Between the last scrape of a process and the first of its successor nothing is counted.
+      // Sum the union of the spans, which excludes gaps between a process and its replacement.
       let seconds = 0;
       let end = Number.NEGATIVE_INFINITY;
       for (const { from, to } of spans.sort((a, b) => a.from - b.from)) {
@@ -107,7 +110,7 @@ export class Questions {
     return this.#byName.has(name);
   }
 
-  /** Processes that have the metric. */
+  /** Returns the sorted names of the processes that export a metric. */
   instances(name: string): readonly string[] {
     return [...new Set(this.series(name).map(({ labels }) => instanceOf(labels)))].sort();
   }
@@ -116,7 +119,7 @@ export class Questions {
     return this.series(name)[0]?.labels[label] ?? '';
   }
 
-  /** What a counter grew by while its process was observed. */
+  /** Returns the increase of a counter while its process was observed. */
   increase(one: MetricSeries): number {
     const { times, values, labels } = one;
     const { from } = this.#spans.get(instanceOf(labels)) ?? { from: times[0] };
@@ -126,8 +129,9 @@ export class Questions {
   }
 
   /**
-   * The time over which a series is averaged: that of all replicas of its component, so that the
-   * rates of a replica and of its successor add up to one. For single scrapes, that of its process.
+   * Returns the divisor for a series' rate: the time in which any replica of its component was
+   * observed. A replica and its replacement then count as one. With few scrapes, it is the observed
+   * time of the process.
    */
   secondsOf({ labels, times, values }: MetricSeries): number {
     const ofComponent = this.#componentSeconds.get(instanceOf(labels));
@@ -137,7 +141,7 @@ export class Questions {
     return to - (values[0] === 0 ? times[0] : (span?.from ?? times[0]));
   }
 
-  /** In all processes together, a second; null where there is no such metric. */
+  /** Returns the per-second rate summed over all processes, or null if no series matches. */
   rate(name: string, match?: Match): number | null {
     const found = this.series(name, match);
     if (found.length === 0) return null;
@@ -149,7 +153,7 @@ export class Questions {
     return sum;
   }
 
-  /** What was counted in all processes together. */
+  /** Returns the increase of a counter, summed over all processes. */
   count(name: string, match?: Match): number {
     return this.series(name, match).reduce((sum, one) => sum + this.increase(one), 0);
   }
@@ -160,7 +164,7 @@ export class Questions {
     return count > 0 ? this.count(`${name}_sum`, match) / count : null;
   }
 
-  /** The largest of the processes: each tells the same, sooner or later. */
+  /** Returns the highest mean of a gauge among processes that eventually report the same value. */
   level(name: string, match?: Match): number | null {
     const found = this.series(name, match);
     return found.length === 0 ? null : Math.max(...found.map(levelOf));

@@ -20,7 +20,7 @@ interface Answer {
   readonly data?: { readonly resultType?: string; readonly result?: readonly Result[] };
 }
 
-/** One answer, a list of them, or one on each line; the reason where the text is none. */
+/** Reads one response, an array of responses, or JSON lines. Returns an error message or null. */
 export function readAnswers(
   text: string,
   collector: Collector,

@@ -13,7 +13,7 @@ import { type Labels, labelsKey } from './series.ts';
 
 const GC_COUNT = 'go_gc_duration_seconds_count';
 const SERVER_ID = 'etcd_server_id';
-/** The time between two scrapes may be wrong by this part. */
+/** Maximum relative error of a scrape interval that is estimated from GC timestamps. */
 const CLOCK_ERROR_MAX = 0.2;
 
 export interface TextInput {
@@ -35,7 +35,7 @@ interface Scrape {
   readonly samples: readonly PrometheusSample[];
 }
 
-/** Texts of one process, in the order in which they were taken. */
+/** One process and its scrapes. */
 interface Process {
   readonly name: string;
   readonly scrapes: Scrape[];
@@ -86,7 +86,7 @@ function scrapeOf(input: TextInput, samples: readonly PrometheusSample[]): Scrap
   };
 }
 
-/** A text belongs to the process of an earlier one, or begins another. */
+/** Assigns a scrape to a known process, or records a new process. */
 function addScrape(scrape: Scrape, processes: Process[]): void {
   const candidates = processes.filter(({ scrapes }) => scrapes[0].component === scrape.component);
   const find = (matches: (last: Scrape) => boolean): Process | undefined =>
@@ -137,7 +137,7 @@ function addProcess(
   collector: Collector,
   notes: Notes,
 ): void {
-  // `before.txt after.txt` as a shell sorts them.
+  // Sort by time, because a shell glob puts after.txt ahead of before.txt.
   if (all.every(({ lastGcSeconds }) => Number.isFinite(lastGcSeconds))) {
     all.sort((a, b) => a.lastGcSeconds - b.lastGcSeconds || a.cpuSeconds - b.cpuSeconds || 0);
   }
@@ -149,7 +149,7 @@ function addProcess(
   const to = Number.isFinite(last.lastGcSeconds) ? last.lastGcSeconds : 0;
   const span = spanOf(scrapes, elapsedSeconds, notes);
   if (span === null) return;
-  // What appears only later was zero before: it has not been counted yet.
+  // A counter that is missing from the first scrape was zero at that time.
   const seen = new Map<string, readonly [string, Labels]>();
   for (const { samples } of scrapes) {
     for (const { name: metric, labels } of samples) {
@@ -185,7 +185,7 @@ function clockSpan(scrapes: readonly Scrape[], notes: Notes): number | null {
   const from = since ? last.startSeconds : first.lastGcSeconds;
   const span = last.lastGcSeconds - from;
   const collections = last.gcCount - (since ? 0 : first.gcCount);
-  // The last collection before a scrape is one mean gap away at most, mostly.
+  // The last GC usually precedes a scrape by at most the mean GC interval.
   const error = Math.min(GC_PERIOD_SECONDS, span / Math.max(collections, 1));
   if (span > 0 && error <= CLOCK_ERROR_MAX * span) {
     if (scrapes.length === 1) {

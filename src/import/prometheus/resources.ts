@@ -9,7 +9,7 @@ const BUILT_IN = new RegExp(
     'flowcontrol\\.apiserver|internal\\.apiserver|networking|node|rbac\\.authorization|resource|' +
     'scheduling|storage|storagemigration)\\.k8s\\.io)$',
 );
-/** Answered without etcd: access and token reviews, and the metrics APIs. */
+/** APIs that are served without etcd: access reviews, token reviews and the metrics APIs. */
 const VIRTUAL_GROUP = /^(authentication|authorization|(.*\.)?metrics)\.k8s\.io$/;
 const VIRTUAL_RESOURCE =
   /(accessreviews|rulesreviews|tokenreviews)$|^(bindings|componentstatuses)$/;
@@ -17,19 +17,19 @@ const VIRTUAL_RESOURCE =
 /** A built-in resource that has no model, such as ControllerRevisions. */
 export const UNMODELLED = 'unmodelled';
 
-/** One metric says 'deployments.apps', another 'deployments' with a label `group`. */
+/** Splits resource and group. Metrics use either 'deployments.apps' or a separate `group` label. */
 function nameAndGroup({ resource = '', group = '' }: Labels): readonly [string, string] {
   const [name, ...rest] = resource.split('.');
   return [name, rest.join('.') || group];
 }
 
-/** The same text for both spellings, and for a built-in resource that two groups serve. */
+/** Returns one key per resource, for both label styles and for built-ins that two groups serve. */
 export function resourceKey(labels: Labels): string {
   const [name, group] = nameAndGroup(labels);
   return BUILT_IN.test(group) ? name : `${name}.${group}`;
 }
 
-/** A resource of the simulator, 'customresources', `UNMODELLED`, or '' for what is never stored. */
+/** Maps labels to a simulated resource, 'customresources', `UNMODELLED`, or '' if never stored. */
 export function resourceOf(labels: Labels): string {
   const [name, group] = nameAndGroup(labels);
   if (name === '' || VIRTUAL_GROUP.test(group) || VIRTUAL_RESOURCE.test(name)) return '';
@@ -37,7 +37,7 @@ export function resourceOf(labels: Labels): string {
   return resourceNames.find((one) => one === name) ?? UNMODELLED;
 }
 
-/** Only kube-apiserver stores these; an aggregated API server has groups of its own. */
+/** Whether the labels name a stored built-in resource, which only kube-apiserver serves. */
 export function isBuiltInResource(labels: Labels): boolean {
   return !['', 'customresources'].includes(resourceOf(labels));
 }

@@ -10,22 +10,22 @@ export type Labels = Readonly<Record<string, string>>;
 export interface MetricSeries {
   readonly name: string;
   readonly labels: Labels;
-  /** Unix time, s; ascending. */
+  /** Unix times in seconds, ascending. */
   readonly times: readonly number[];
   readonly values: readonly number[];
 }
 
 export interface Observation {
   readonly series: readonly MetricSeries[];
-  /** Unix time, s. */
+  /** Start and end of the observation, as Unix times in seconds. */
   readonly from: number;
   readonly to: number;
-  /** What it was read from, for comments. */
+  /** Names of the input files, for comments in the generated scenario. */
   readonly source: string;
   readonly notes: readonly ObservedNote[];
 }
 
-/** Labels that say which process tells, not what it tells of. */
+/** Labels that identify the scrape target rather than the measured quantity. */
 const TARGET_LABELS = [
   'instance',
   'member',
@@ -44,12 +44,12 @@ const TARGET_LABELS = [
   'server_id',
 ];
 
-/** The process that a series is of; '' where nothing tells. */
+/** Returns the process that exported a series, or '' if no label identifies it. */
 export function instanceOf(labels: Labels): string {
   return labels.instance ?? labels.member ?? labels.pod ?? '';
 }
 
-/** What a series tells of, without who tells it. */
+/** Removes scrape target labels and empty labels. */
 export function withoutTarget(labels: Labels): Labels {
   const kept: Record<string, string> = {};
   for (const [name, value] of Object.entries(labels)) {
@@ -63,12 +63,12 @@ export function labelsKey(labels: Labels): string {
   return names.map((name) => `${name}=${JSON.stringify(labels[name])}`).join(',');
 }
 
-/** What a counter grew by from one of its points to the next; after a restart it began at zero. */
+/** Returns a counter's increase between two samples. A decrease counts as a reset to zero. */
 export function growth(before: number, after: number): number {
   return after >= before ? after - before : after;
 }
 
-/** What a counter grew by in all. */
+/** Returns a counter's total increase, allowing for resets. */
 export function increaseOf({ values }: MetricSeries): number {
   let sum = 0;
   for (let i = 1; i < values.length; i++) sum += growth(values[i - 1], values[i]);

@@ -11,16 +11,16 @@ import type { Place } from '../kubernetes/documents.ts';
 import { NOWHERE, type Tally } from '../kubernetes/tally.ts';
 import type { Arrival, TraceOptions } from './types.ts';
 
-/** The image of every pod of a trace: it is on all nodes. */
+/** The image of all replayed pods. It is preloaded on every node. */
 export const TRACE_IMAGE = 'trace:1';
 export const TRACE_KIND = 'row';
 const POD_BYTES = 5000;
 const STOPS_AFTER_NS = 1e9;
-/** Parts of its requests that a pod uses, where the trace does not say. */
+/** Assumed fractions of its CPU and memory requests that a pod uses. */
 const CPU_USE = 0.5;
 const MEMORY_USE = 0.8;
 
-/** apimachinery pkg/util/validation `IsDNS1123Subdomain`, `IsDNS1123Label`. */
+/** Name rules from apimachinery pkg/util/validation `IsDNS1123Subdomain` and `IsDNS1123Label`. */
 const POD_NAME = /^(?=.{1,253}$)[a-z\d]([-a-z\d]*[a-z\d])?(\.[a-z\d]([-a-z\d]*[a-z\d])?)*$/;
 const NAMESPACE = /^[a-z\d]([-a-z\d]{0,61}[a-z\d])?$/;
 
@@ -34,7 +34,7 @@ interface Kept {
 export class Arrivals {
   readonly #tally: Tally;
   readonly #options: TraceOptions;
-  /** Reading one is dear, and a trace has few that differ. */
+  /** Caches parsed PodSpecs. Parsing is slow, and a trace has few distinct specs. */
   readonly #specs = new Map<string, ReturnType<typeof readPodSpec>>();
   readonly #templates = new Map<string, PodTemplateScenario | string>();
   readonly #kept: Kept[] = [];
@@ -55,7 +55,7 @@ export class Arrivals {
     } else this.#kept.push({ arrival, place });
   }
 
-  /** In the order of their times; equal ones in the order of the trace. */
+  /** Returns the pods sorted by arrival time. Ties keep their order in the trace. */
   finish(): TracePod[] {
     const { windowNs, timeScale, scale } = this.#options;
     const [from, to] = windowNs ?? [0, Number.POSITIVE_INFINITY];
@@ -112,14 +112,14 @@ export class Arrivals {
     return Math.max(1, Math.round(durationNs / this.#options.timeScale));
   }
 
-  /** Or what is wrong with it. */
+  /** Returns the pod template of an arrival, or an error message. */
   #templateOf(arrival: Arrival): PodTemplateScenario | string {
     const runsForNs = this.#durationOf(arrival);
     const specKey = JSON.stringify(arrival.spec);
     const key = `${specKey}${JSON.stringify(arrival.labels)}${runsForNs}`;
     const known = this.#templates.get(key);
     if (known !== undefined) return known;
-    // No spec of a trace refers to the labels of its pod.
+    // Labels can be omitted, because PodSpecs from traces never refer to them.
     const read = this.#specs.get(specKey) ?? readPodSpec(arrival.spec, {});
     this.#specs.set(specKey, read);
     const { spec, problems } = read;

@@ -12,7 +12,7 @@ import type { AuditLog } from './audit.ts';
 import { LISTS, mapIn } from './audit-wrappers.ts';
 import { linesOfChunks } from './lines.ts';
 
-/** By the first two lines of a file. */
+/** Detects the JSON Lines format from the first two lines of a file. */
 export function isJsonLines([first, second = '']: readonly string[]): boolean {
   return !/^\s*\[\s*$/.test(first) && (recordIn(first) ?? recordIn(second)) !== null;
 }
@@ -59,7 +59,7 @@ export function readAuditDocuments(
   reader.end();
 }
 
-/** CloudWatch's exports, and `aws logs tail`, put a time and a stream before the event. */
+/** Parses a line. Strips the time and stream prefix of CloudWatch exports and `aws logs tail`. */
 function recordIn(line: string): JsonMap | null {
   return mapIn(line.replace(/^\d{4}-\d\d-\d\dT\S+ (?:[^\s{]+ )?(?=\{)/, ''));
 }

@@ -2,18 +2,21 @@
 import type { Verb } from '../../../spec/objects/index.ts';
 import { at, type Json, numberOf, textOf } from '../kubernetes/json.ts';
 
-/** All that these groups serve is answered and forgotten: TokenReview, SubjectAccessReview, ... */
+/** API groups whose objects are never stored, such as TokenReview and SubjectAccessReview. */
 const REVIEWS = /^(authentication|authorization)\.k8s\.io$/;
-/** They make no object either, by a POST or by the GET of a WebSocket. */
+/** Subresources that store no object, whether called by POST or by a WebSocket GET. */
 const NOT_STORED = ['token', 'exec', 'attach', 'portforward', 'proxy'];
 
 /** Users of the components that every simulated cluster has. */
 const COMPONENTS =
   /^system:(node:.+|apiserver|kube-scheduler|kube-controller-manager|kube-proxy|serviceaccount:kube-system:kube-proxy)$/;
-/** Its controllers have service accounts of their own. */
+/** Identifies kube-controller-manager by user agent, as each controller has its own account. */
 const CONTROLLERS = /^kube-controller-manager\b/;
 
-/** '': it is replayed. `isListing`: it is a list, or a watch that begins with all objects. */
+/**
+ * Returns why an audit event is skipped, or '' to replay it. `isListing` is true for a list, or a
+ * watch that sends initial events.
+ */
 export function whyLeftOut(event: Json, verb: Verb, isListing: boolean): string {
   const subresource = textOf(at(event, 'objectRef', 'subresource'));
   const group = textOf(at(event, 'objectRef', 'apiGroup'));
@@ -23,7 +26,7 @@ export function whyLeftOut(event: Json, verb: Verb, isListing: boolean): string 
   if (group === 'metrics.k8s.io' || /[?&]dryRun=All/.test(textOf(at(event, 'requestURI')))) {
     return 'dry runs and metrics, which are never stored';
   }
-  // Everybody may do everything in a simulated cluster.
+  // A simulated cluster authorizes every request, so rejected calls would succeed in a replay.
   const code = numberOf(at(event, 'responseStatus', 'code'), 0);
   if (code === 401 || code === 403) return 'calls rejected with 401 or 403';
   // Simulated components begin with their caches filled, and list only after a fault.
@@ -35,7 +38,7 @@ export function whyLeftOut(event: Json, verb: Verb, isListing: boolean): string 
   return verb === 'watch' && code >= 400 ? 'rejected watches' : '';
 }
 
-/** Each attempt is an event of its own: client-go rest/with_retry.go `checkWait`. */
+/** Whether client-go retries this response (rest/with_retry.go checkWait). Each try is logged. */
 function isRetried(event: Json): boolean {
   const status = at(event, 'responseStatus');
   const code = numberOf(at(status, 'code'), 0);
@@ -45,8 +48,8 @@ function isRetried(event: Json): boolean {
 }
 
 /**
- * What components do whatever the pods: heartbeats, elections, watches. Their calls for pods of
- * the log stay, as a replay has none of those pods.
+ * Whether simulated components make this call themselves: heartbeats, leader election and watches.
+ * Their calls for pods are still replayed, because those pods do not exist in the simulation.
  */
 export function isOwnWork(event: Json, verb: Verb): boolean {
   const isComponent =

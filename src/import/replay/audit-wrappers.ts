@@ -7,9 +7,9 @@
  */
 import { at, isMap, type Json, type JsonMap, listOf, textOf } from '../kubernetes/json.ts';
 
-/** Fields that hold many records; `items`: the EventList that a webhook is sent. */
+/** Fields that hold arrays of records. `items` is from the EventList sent to audit webhooks. */
 export const LISTS: readonly string[] = ['items', 'events', 'logEvents', 'results', 'records'];
-/** google.rpc.Code: PERMISSION_DENIED, RESOURCE_EXHAUSTED, UNAUTHENTICATED. */
+/** HTTP statuses for google.rpc.Code PERMISSION_DENIED, RESOURCE_EXHAUSTED and UNAUTHENTICATED. */
 const REFUSED: Readonly<Record<string, number>> = { 7: 403, 8: 429, 16: 401 };
 
 export function mapIn(text: string): JsonMap | null {
@@ -21,7 +21,7 @@ export function mapIn(text: string): JsonMap | null {
   }
 }
 
-/** The event of a record; the record itself where it wraps none. */
+/** Extracts the audit event from a cloud log record. Other records are returned unchanged. */
 export function unwrapped(record: Json): Json {
   if (at(record, 'auditID') !== undefined) return record;
   if (at(record, 'AuditId') !== undefined) return ofColumns(record);
@@ -40,7 +40,7 @@ export function isOfCloudLogging(record: Json): boolean {
   return at(record, 'protoPayload', 'serviceName') === 'k8s.io';
 }
 
-/** Tools print a mapping as it is, or as text. */
+/** Parses a nested object that a tool has printed as a JSON string. Other values pass through. */
 function decoded(value: Json | undefined): Json | undefined {
   return typeof value === 'string' ? (mapIn(value) ?? undefined) : value;
 }
@@ -64,7 +64,7 @@ function ofColumns(row: Json): JsonMap {
 
 function ofCloudLogging(entry: Json): JsonMap {
   const payload = at(entry, 'protoPayload');
-  // GROUP/VERSION[/namespaces/NAMESPACE]/RESOURCE[/NAME[/SUBRESOURCE]]
+  // The format is GROUP/VERSION[/namespaces/NAMESPACE]/RESOURCE[/NAME[/SUBRESOURCE]].
   const [group, , ...path] = textOf(at(payload, 'resourceName')).split('/');
   const isInside = path[0] === 'namespaces' && path.length > 2;
   const [resource, name, subresource] = isInside ? path.slice(2) : path;

@@ -31,20 +31,20 @@ const VERBS: readonly Verb[] = [
   'delete',
   'deletecollection',
 ];
-/** A request ends with one of them (apiserver pkg/endpoints/filters/audit.go `WithAudit`). */
+/** The audit stages that end a request (apiserver pkg/endpoints/filters/audit.go `WithAudit`). */
 const LAST_STAGES = ['ResponseComplete', 'Panic'];
 const OTHER_STAGE = 'another stage of a request that is counted';
-/** A field selector for one object, for the pods of one node, for the events of one object. */
+/** Matches field selectors for one object, the pods of one node, or the events of one object. */
 const OF_FEW =
   /fieldSelector=[^&]*(metadata\.name|spec\.nodeName|involvedObject\.(name|uid))(=|%3D){1,2}\w/i;
-/** How the user agents of clients without protobuf begin. */
+/** User agent prefixes of clients that do not use protobuf. */
 const JSON_AGENTS =
   /^(kubectl|curl|python|OpenAPI-Generator|Swagger-Codegen|kopf|okhttp|fabric8|Kubernetes Java|node-fetch|rest-client|Ruby|Mozilla)/i;
 const KEPT_NAMESPACES = ['kube-system', 'kube-public', 'kube-node-lease', 'default'];
 
-/** Loads with metrics of their own: the log of a large cluster makes thousands. */
+/** Maximum loads with their own metric label. A large cluster's log produces thousands of loads. */
 const LOADS_APART_MAX = 50;
-/** Mean time of an informer's watch (client-go tools/cache/reflector.go `minWatchTimeout`). */
+/** Mean duration of an informer's watch (client-go tools/cache/reflector.go `minWatchTimeout`). */
 const WATCH_S = 450;
 
 interface Kind {
@@ -59,20 +59,20 @@ interface Kind {
   readonly encoding: Requests['encoding'];
 }
 
-/** What is kept of an event: why it is left out, or what is replayed. */
+/** A parsed audit event: either the reason to skip it, or the request to replay. */
 type Call = { readonly atNs: number } & (
   | { readonly reason: string }
   | {
-      /** When the server got it; NaN: the log does not say. */
+      /** When the API server received the request, or NaN if that is not logged. */
       readonly cameNs: number;
       readonly kind: Kind;
       readonly bytes: number;
       readonly isList: boolean;
-      /** Namespace and name of its object. */
+      /** NAMESPACE/NAME of the requested object. */
       readonly path: string;
-      /** A watch of a component: only the objects that it begins with are replayed. */
+      /** True for a watch by a simulated component. Only its initial list is replayed. */
       readonly isOwnWatch: boolean;
-      /** Its resource, where that is one of Kubernetes' own without a model; else ''. */
+      /** The resource name if it is built in but not modelled, otherwise ''. */
       readonly unmodelled: string;
     }
 );
@@ -87,7 +87,7 @@ interface Line {
   readonly atNs: number;
   readonly cameNs: number;
   readonly counted: Counted | null;
-  /** What stands for the objects that a watch begins with. */
+  /** The list request that represents a watch's initial events, if it has any. */
   readonly list: Counted | null;
 }
 
@@ -97,16 +97,16 @@ export class AuditLog {
   readonly #options: TraceOptions;
   readonly #kinds = new Map<string, Counted>();
   readonly #lines: Line[] = [];
-  /** Users, each with a resource, of whose watches the log has a beginning. */
+  /** User and resource pairs that have a watch with a ResponseStarted event. */
   readonly #begun = new Set<string>();
-  /** Ends of watches that came before any such beginning. */
+  /** ResponseComplete events of watches whose user and resource were not yet in `begun`. */
   readonly #ends: { readonly watcher: string; readonly call: Call }[] = [];
-  /** Calls by resource. */
+  /** Number of calls per unmodelled resource. */
   readonly #unmodelled = new Map<string, number>();
   #first = Number.POSITIVE_INFINITY;
   #last = Number.NEGATIVE_INFINITY;
   #lacksQueries = false;
-  /** What rounding has left of scaled calls: of many users with one call each, a share calls. */
+  /** Rounding remainder of scaled call counts. Carrying it over keeps the total correct. */
   #owed = 0;
 
   constructor(tally: Tally, options: TraceOptions) {
@@ -125,11 +125,11 @@ export class AuditLog {
     const value = unwrapped(record);
     const verb = VERBS.find((known) => known === textOf(at(value, 'verb')));
     const name = textOf(at(value, 'objectRef', 'resource'));
-    // Not when it came: an `exec` that ends in the log may have begun days before it.
+    // Prefer the stage time: an `exec` may have been received days before the log starts.
     const time =
       at(value, 'stageTimestamp') ??
       at(value, 'requestReceivedTimestamp') ??
-      // The alpha and beta versions of the API.
+      // The alpha and beta audit APIs use this field.
       at(value, 'timestamp');
     const atNs = timestampNs(textOf(time));
     if (at(value, 'auditID') === undefined || Number.isNaN(atNs)) {
@@ -148,7 +148,7 @@ export class AuditLog {
     else this.#tally.skipped(TRACE_KIND, OTHER_STAGE);
   }
 
-  /** A policy may omit stages, for all or in a rule for some users and resources. */
+  /** Counts a watch at its start, or at its end if the audit policy omits ResponseStarted. */
   #addWatch(value: Json, stage: string, atNs: number): void {
     const watcher = keyOf([
       at(value, 'user', 'username') ?? '',
@@ -197,7 +197,7 @@ export class AuditLog {
     if (unmodelled !== '')
       this.#unmodelled.set(unmodelled, (this.#unmodelled.get(unmodelled) ?? 0) + 1);
     if (kind.verb === 'update' || kind.verb === 'patch') this.updated.add(kind.resource, call.path);
-    // Watches are informers, whatever version they began with.
+    // Watches are replayed as informers, regardless of their resourceVersion.
     const replayed: Kind = kind.verb === 'watch' ? { ...kind, consistency: 'any' } : kind;
     const counted = isOwnWatch ? null : this.#counted(replayed, bytes);
     const list = isList ? this.#counted({ ...kind, verb: 'list', limit: 0 }, bytes) : null;
@@ -220,7 +220,7 @@ export class AuditLog {
     return Math.max(0, Math.round((Math.min(all, to) - from) / timeScale));
   }
 
-  /** Of each kind: when its calls came, from the start of the window. */
+  /** Returns the arrival times of each request type, relative to the start of the window. */
   #timesInWindow(): Map<Counted, number[]> {
     const [from, to] = this.#options.windowNs ?? [0, Number.POSITIVE_INFINITY];
     const times = new Map<Counted, number[]>();
@@ -229,7 +229,7 @@ export class AuditLog {
     };
     let streamed = 0;
     for (const { atNs, cameNs, counted, list } of this.#lines) {
-      // A server under a burst answers more evenly than it is asked.
+      // Prefer the arrival time, because completion times smooth out bursts.
       const offset = (cameNs >= this.#first ? cameNs : atNs) - this.#first;
       if (offset < from || offset >= to) {
         this.#tally.skipped(TRACE_KIND, offset < from ? 'before the window' : 'after the window');
@@ -264,7 +264,7 @@ export class AuditLog {
     this.#countEnds();
     this.#tellUnmodelled();
     const times = this.#timesInWindow();
-    // Of a log of one moment the rate is not known: a second stands for it.
+    // If all events have the same time, assume that the log covers one second.
     const seconds = this.spanNs > 0 ? this.spanNs / 1e9 : 1;
     const busiest = [...times].sort((a, b) => b[1].length - a[1].length).slice(0, LOADS_APART_MAX);
     const apart = new Set(busiest.map(([counted]) => counted));
@@ -273,7 +273,7 @@ export class AuditLog {
       const { kind, count: all, bytes } = counted;
       const timesNs = times.get(counted);
       if (timesNs === undefined) return [];
-      // A renewal in a short log stands for the informers that it has missed; a start does not.
+      // Discount informers' first watches in a short log: only renewals indicate a steady rate.
       const count =
         timesNs.length - (starts.get(counted) ?? 0) * Math.max(0, 1 - seconds / WATCH_S);
       return [
@@ -297,7 +297,7 @@ export class AuditLog {
   }
 }
 
-/** Of each kind of watch: how many are an informer's first, as lists of the same objects tell. */
+/** Estimates, per watch type, how many watches are informer starts: one per matching list. */
 function startsOf(times: ReadonlyMap<Counted, readonly number[]>): Map<Counted, number> {
   const informerOf = ({ user, resource, scope }: Kind) =>
     keyOf([user.name, user.agent, resource, scope]);
@@ -343,7 +343,10 @@ function queryOf(uri: string): ReadonlyMap<string, string> {
   );
 }
 
-/** apimachinery pkg/apis/meta/internalversion/defaults.go `SetListOptionsDefaults`. */
+/**
+ * Whether a watch sends initial events. Source: apimachinery
+ * pkg/apis/meta/internalversion/defaults.go `SetListOptionsDefaults`.
+ */
 function beginsWithAll(watch: Json): boolean {
   const uri = textOf(at(watch, 'requestURI'));
   if (uri === '') return false;
@@ -359,11 +362,11 @@ function kindOf(value: Json, verb: Verb, resource: ResourceName): Kind {
   const object = textOf(at(value, 'objectRef', 'name'));
   const namespace = textOf(at(value, 'objectRef', 'namespace'));
   const limit = Number(query.get('limit') ?? 0) || 0;
-  // How many objects other selectors leave is not known.
+  // The selectivity of other selectors is unknown, so assume that they match everything.
   const selects = OF_FEW.test(uri) ? 0.001 : 1;
   return {
     user: userOf(value),
-    // It would empty a namespace of the scenario, which is none of the log's; a list is its start.
+    // Replay only the list step of a deletecollection, which would delete unrelated objects.
     verb: verb === 'deletecollection' ? 'list' : verb,
     resource,
     subresource: textOf(at(value, 'objectRef', 'subresource')) === 'status' ? 'status' : '',
@@ -376,8 +379,8 @@ function kindOf(value: Json, verb: Verb, resource: ResourceName): Kind {
 }
 
 /**
- * A list at an exact version is paged, and read where the pages of a consistent one are: apiserver
- * pkg/storage/cacher/delegator `ShouldDelegateList`.
+ * Classifies a read's consistency. A list at an exact resourceVersion counts as consistent, because
+ * its pages are served the same way (apiserver pkg/storage/cacher/delegator `ShouldDelegateList`).
  */
 function consistencyOf(query: ReadonlyMap<string, string>, limit: number): Requests['consistency'] {
   const version = query.get('resourceVersion') ?? '';
@@ -386,13 +389,13 @@ function consistencyOf(query: ReadonlyMap<string, string>, limit: number): Reque
   return version === '' || isExact ? 'consistent' : 'any';
 }
 
-/** A log does not say what was accepted; who is not known to speak JSON is taken for client-go. */
+/** Guesses the encoding from the user agent, as audit logs omit Accept. Defaults to protobuf. */
 function encodingOf(agent: string, verb: Verb): Requests['encoding'] {
   if (agent.startsWith('kubectl') && (verb === 'list' || verb === 'watch')) return 'table';
   return JSON_AGENTS.test(agent) ? 'json' : 'protobuf';
 }
 
-/** Flow control comes after impersonation: apiserver pkg/server `DefaultBuildHandlerChain`. */
+/** Prefers the impersonated user, as APF does (apiserver pkg/server `DefaultBuildHandlerChain`). */
 function userOf(value: Json): Requests['user'] {
   const caller = textOf(at(value, 'user', 'username'));
   const user = at(value, 'impersonatedUser') ?? at(value, 'user');
@@ -407,7 +410,7 @@ function userOf(value: Json): Requests['user'] {
   };
 }
 
-/** For a log without groups: apiserver pkg/authentication/serviceaccount `MakeGroupNames`. */
+/** Derives groups if the log has none (pkg/authentication/serviceaccount `MakeGroupNames`). */
 function groupsByName(name: string): string[] {
   const namespace = /^system:serviceaccount:([^:]+):/.exec(name)?.[1];
   const ofAccount = namespace
@@ -419,7 +422,7 @@ function groupsByName(name: string): string[] {
   ];
 }
 
-/** Whom it names it also knows by the names that a log is given. */
+/** Adds the hashed form of a FlowSchema's users and groups, so that it matches replayed calls. */
 export function withHashedSubjects(schema: FlowSchemaScenario): FlowSchemaScenario {
   const { users, groups } = schema;
   return {

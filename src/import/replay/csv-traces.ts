@@ -16,7 +16,7 @@ const S = 1e9;
 export const GPU = 'alibabacloud.com/gpu-milli';
 export const GPU_MODEL = 'alibabacloud.com/gpu-card-model';
 const CARD_MILLI = 1000;
-/** No container runs in fewer bytes: the unit was left out. */
+/** A smaller memory request without a unit is implausible and causes a warning. */
 const BARE_MEMORY_MIN = 1024 * 1024;
 
 export function isOpenb(columns: readonly string[]): boolean {
@@ -27,7 +27,7 @@ export function isOwnCsv(columns: readonly string[]): boolean {
   return columns.some((name) => /^time(_s|_ms)?$/.test(name)) && columns.includes('cpu');
 }
 
-/** A row that cannot be used is said, with its line. */
+/** Adds one row of an openb trace. An invalid row is reported with its line number. */
 export function addOpenb(row: TraceRow, place: Place, arrivals: Arrivals, tally: Tally): void {
   const number = (name: string) => Number(row[name] === '' ? Number.NaN : row[name]);
   const cpu = number('cpu_milli');
@@ -85,7 +85,7 @@ const KNOWN = [
   'node_selector',
 ];
 
-/** Columns of a header that nothing reads: others than extended resources. */
+/** Returns the header's unknown columns. Names with a slash are extended resources. */
 export function unknownColumns(columns: readonly string[]): string[] {
   return columns.filter((name) => name !== '' && !KNOWN.includes(name) && !name.includes('/'));
 }
@@ -169,7 +169,7 @@ function timeText(row: TraceRow, name: string): string {
   return row[name] ?? row[`${name}_s`] ?? row[`${name}_ms`] ?? '';
 }
 
-/** In ns; null where there is none, NaN where it cannot be read. Bare numbers are seconds. */
+/** Parses a time cell to ns: null if empty, NaN if invalid. The default unit is seconds. */
 function timeOf(row: TraceRow, name: string): number | null {
   for (const [column, unitNs] of [
     [name, S],
@@ -185,7 +185,7 @@ function timeOf(row: TraceRow, name: string): number | null {
   return null;
 }
 
-/** 'a=b;c=d', or with commas as kubectl prints labels; null: a part is no pair. */
+/** Parses 'a=b;c=d', or 'a=b,c=d' as kubectl prints labels. Returns null if it is malformed. */
 function pairsOf(text = ''): Record<string, string> | null {
   const parts = text.split(/[;,]/).filter((part) => part.trim() !== '');
   const pairs = parts.map((part) => part.split('=').map((side) => side.trim()));

@@ -16,10 +16,10 @@ export { linesOfChunks } from './lines.ts';
 export { nodeGroupsOf } from './node-list.ts';
 export type { Trace, TraceCounts, TraceOptions } from './types.ts';
 
-/** Of two events with their bodies; JSON without line ends is read on as it comes. */
+/** Read-ahead limit for format detection. It fits two audit events with their bodies. */
 const HEAD_CHARS_MAX = 16 * 1024 * 1024;
 
-/** Of what is no trace that is known the notes say so, and there is nothing. */
+/** Detects a trace's format and parses it. An unknown format gives an empty trace with an error. */
 export function readTrace(input: ImportInput, options: TraceOptions): Trace {
   const tally = new Tally();
   const chunks = input.chunks[Symbol.iterator]();
@@ -80,7 +80,7 @@ function readAudit(
   return { ...traceOf('audit', [], log.finish(), log.spanNs, tally), objects: log.updated.sets() };
 }
 
-/** An audit log below other text, such as a shell prompt; else nothing that is known. */
+/** Reads a YAML audit log, or one preceded by text such as a prompt. Otherwise reports an error. */
 function readWithoutHeader(input: ImportInput, head: string, options: TraceOptions): Trace {
   if (isAuditYaml(head)) return readAudit(input, 'yaml', options);
   const start = jsonStart(head);
@@ -101,7 +101,7 @@ function readWithoutHeader(input: ImportInput, head: string, options: TraceOptio
   return traceOf('csv', [], [], 0, tally);
 }
 
-/** Enough lines to tell the format. */
+/** Reads enough lines to detect the format. */
 function headOf(chunks: Iterator<string>): string {
   let head = '';
   for (let ends = 0; ends < HEADER_LINES_MAX && head.length < HEAD_CHARS_MAX; ) {

@@ -7,7 +7,7 @@ import { GPU, GPU_MODEL } from './csv-traces.ts';
 import { type Header, headerOf, readRows } from './rows.ts';
 
 export interface NodeList {
-  /** As a scenario has them. */
+  /** Node groups in scenario syntax. */
   readonly groups: readonly Json[];
   readonly notes: readonly ImportNote[];
 }
@@ -24,7 +24,7 @@ export function nodeGroupsOf(input: ImportInput): NodeList {
   const options = { name: 'nodes', description: '', partial: false };
   const { yaml, notes } = importCluster([{ name: input.name, chunks }], options);
   if (yaml === null) return { groups: [], notes };
-  // Written by ourselves.
+  // The cast is safe: the importer generated this YAML.
   return { groups: listOf(at(parse(yaml) as Json, 'kubernetes', 'nodeGroups')), notes };
 }
 

@@ -11,22 +11,22 @@ import { linesOfChunks } from './lines.ts';
 export type TraceRow = Readonly<Record<string, string>>;
 
 export interface Header {
-  /** In lower case, words joined by '_'; extended resources keep their spelling. */
+  /** Column names in lower snake case. Extended resource names are unchanged. */
   readonly names: readonly string[];
-  /** By column: the unit of bare numbers, from the name or from a row of units; else ''. */
+  /** The unit of each column, from its name or from a units row; '' if it has none. */
   readonly units: readonly string[];
   readonly delimiter: string;
-  /** From 1. */
+  /** 1-based line number of the header. */
   readonly line: number;
-  /** The header and its row of units end with this line. */
+  /** Line number of the units row if there is one, otherwise of the header. */
   readonly lastLine: number;
 }
 
-/** Titles and details of an export may stand above the header. */
+/** Number of lines to search for the header. Exports can have titles and metadata above it. */
 export const HEADER_LINES_MAX = 50;
 const HEADER_CHARS_MAX = 65_536;
 const NAME_AND_UNIT = /^(time|duration|cpu|memory)[ _]*[[( _]([a-zµ]+)[\])]?$/i;
-/** Units of a header, as the suffix of a duration or of a quantity of Kubernetes. */
+/** Maps the unit names in a header to duration or Kubernetes quantity suffixes. */
 const SUFFIXES: readonly (readonly [RegExp, string])[] = [
   [/^([nuµm]?s|h)$/i, '$1'],
   [/^sec(ond)?s?$/i, 's'],
@@ -36,7 +36,7 @@ const SUFFIXES: readonly (readonly [RegExp, string])[] = [
   [/^([KMGT]i?)B?$/, '$1'],
 ];
 
-/** The first of the lines whose column names `isKnown` accepts; null where there is none. */
+/** Finds the first line whose column names `isKnown` accepts. Returns null if there is none. */
 export function headerOf(
   head: string,
   isKnown: (names: readonly string[]) => boolean,
@@ -74,14 +74,14 @@ function suffixOf(cell = ''): string | null {
   return /s$|^h$/i.test(suffix) ? suffix.toLowerCase() : suffix.replace(/^K$/, 'k');
 }
 
-/** Called with each row below the header, and its line. */
+/** Calls `onRow` for each valid row below the header, and `onBroken` for each malformed row. */
 export function readRows(
   chunks: Iterable<string>,
   { names, units, delimiter, lastLine }: Header,
   onRow: (row: TraceRow, line: number) => void,
   onBroken: (message: string, line: number) => void,
 ): void {
-  // A line that comes when all is read has no end.
+  // A line that is yielded after the last chunk has no line ending, so it may be truncated.
   let isAllRead = false;
   function* watched() {
     yield* chunks;

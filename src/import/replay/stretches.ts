@@ -8,20 +8,20 @@
 import type { Stretch } from '../../scenario/index.ts';
 
 const STRETCHES_MAX = 256;
-/** Calls that are so near to even beats are taken to be on them. */
+/** Calls within this time of an evenly spaced schedule count as evenly spaced. */
 const NEAR_NS = 50e6;
 
 interface Piece {
-  /** Indices of its first and its last call. */
+  /** Indices of the segment's first and last call. */
   readonly first: number;
   readonly last: number;
-  /** By so many calls it is off at worst; 0: all are near their beats. */
+  /** Largest deviation from even spacing, in calls. 0 if all calls are within NEAR_NS. */
   readonly off: number;
-  /** The first call of its second part. */
+  /** Index of the call that starts the second part if this segment is split. */
   readonly cut: number;
 }
 
-/** `timesNs`: one at least, in their order. */
+/** `timesNs` must be sorted and not empty. */
 export function stretchesOf(timesNs: readonly number[]): Stretch[] {
   const pieces = [pieceOf(timesNs, 0, timesNs.length - 1)];
   while (pieces.length < STRETCHES_MAX) {
@@ -45,7 +45,7 @@ function pieceOf(timesNs: readonly number[], first: number, last: number): Piece
     const lateNs = timesNs[i] - timesNs[first] - (i - first) * gapNs;
     if (Math.abs(lateNs) <= farthestNs) continue;
     farthestNs = Math.abs(lateNs);
-    // A pause lies before a call that is late, and behind one that is early.
+    // Split at the pause, which is before a late call or after an early call.
     cut = lateNs > 0 ? i : i + 1;
   }
   return { first, last, off: cut < 0 ? 0 : farthestNs / gapNs, cut };

@@ -3,13 +3,13 @@ import type { LoadScenario, TracePod } from '../../scenario/index.ts';
 import type { ImportNote } from '../kubernetes/index.ts';
 
 export interface TraceOptions {
-  /** Part of the trace, in ns from its start; null: all of it. */
+  /** The time range to replay, in ns from the start of the trace. Null replays all of it. */
   readonly windowNs: readonly [number, number] | null;
-  /** So many times faster than it was. */
+  /** Replay speed: 2 is twice as fast as recorded. */
   readonly timeScale: number;
-  /** So many times as much of everything. */
+  /** Multiplier for the number of pods and requests. */
   readonly scale: number;
-  /** Pods stay to the end, however long they ran. */
+  /** If true, recorded durations are ignored and pods run until the simulation ends. */
   readonly arrivalsOnly: boolean;
 }
 
@@ -21,21 +21,21 @@ export interface TraceCounts {
 
 export interface Trace {
   readonly format: 'openb' | 'csv' | 'audit';
-  /** In the order of their times; times from the start of the run's load. */
+  /** Pods sorted by arrival time, which is relative to the start of the replay. */
   readonly pods: readonly TracePod[];
-  /** Beside the pods: sets that are created, requests. Times as above. */
+  /** Other loads, such as API requests. Times are relative to the start of the replay. */
   readonly loads: readonly LoadScenario[];
   /** Entries of `kubernetes.objects` for the objects that an audit log updates. */
   readonly objects?: readonly object[];
-  /** Until the last arrival. */
+  /** Time from the start of the replay to the last arrival. */
   readonly spanNs: number;
   readonly counts: TraceCounts;
   readonly notes: readonly ImportNote[];
 }
 
-/** One row: a pod, or several equal ones, that came at a time. */
+/** One trace row: the arrival of one pod, or of several identical pods. */
 export interface Arrival {
-  /** As in the trace, in ns from any zero. */
+  /** Arrival time in ns, with the trace's own origin. */
   readonly atNs: number;
   readonly name: string;
   readonly namespace: string;
@@ -43,6 +43,6 @@ export interface Arrival {
   readonly replicas: number;
   /** PodSpec in the syntax of Kubernetes. */
   readonly spec: object;
-  /** Infinity: to the end. */
+  /** Run time of the pod. Infinity if it never exits. */
   readonly durationNs: number;
 }
