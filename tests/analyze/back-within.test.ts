@@ -4,12 +4,12 @@ import type { ThresholdScenario } from '../../spec/scenario/index.ts';
 import { backWithin, summarize } from '../../src/analyze/index.ts';
 import { buildRun, MS, makeScenario, S, type Script, threshold } from '../support/run-result.ts';
 
-const test = suite('back within objectives');
+const test = suite('analyze: recovery time');
 
 const LATENCY = 'wavetank_client_request_duration_seconds';
 const FAST = threshold(LATENCY, 'p99 < 50ms');
 
-/** Rows of a second; in row i there are `counts[i]` answers of `ms[i]`. */
+/** Builds one-second rows. Row i has `counts[i]` responses with a latency of `ms[i]`. */
 function metricsOf(ms: readonly number[], counts: readonly number[] = ms.map(() => 20)) {
   const script: Script = (m, advanceTo) => {
     const tally = m.tally(LATENCY, { op: 'put', workload: 'writers' });
@@ -32,17 +32,17 @@ function back(
   return backWithin(metricsOf(ms, counts), thresholds)?.backNs(faultNs, untilNs) ?? null;
 }
 
-test('clients are back when the first good row after the bad ones begins', () => {
+test('recovery is at the start of the first interval that meets the latency limit again', () => {
   // The fault at 3.2 s shows in rows 4 and 5.
   assert.equal(back([5, 5, 5, 5, 900, 80, 5, 5, 5, 5], 3.2 * S), 6 * S);
 });
 
-test('a fault that no client felt was over at once', () => {
+test('recovery is immediate if a fault causes no latency violation', () => {
   assert.equal(back([5, 5, 5, 5, 5, 5, 5, 5, 5, 5], 3.2 * S), 3.2 * S);
 });
 
-test('clients are not back before the first success, in whatever row it is', () => {
-  // The row of 6 s is good as a whole; its first answer comes at 6.13 s.
+test('recovery is never earlier than the first successful request', () => {
+  // The row that starts at 6 s meets the limit, but its first success is at 6.13 s.
   const scenario = makeScenario({ thresholds: [FAST] });
   const outage = {
     fault: 'x',
@@ -63,22 +63,22 @@ test('clients are not back before the first success, in whatever row it is', () 
   assert.equal(points[0].outages[0].backWithinNs, 6.13 * S);
 });
 
-test('what happened before the fault and after the next one is not its doing', () => {
+test('ignores latency violations before the fault and after the next fault', () => {
   assert.equal(back([5, 900, 5, 5, 5, 5, 5, 900, 5, 5], 3 * S, { untilNs: 6 * S }), 3 * S);
 });
 
-test('clients that never come back are never back', () => {
+test('recovery time is NaN if latency stays high or responses stop', () => {
   assert.equal(back([5, 5, 5, 5, 900, 900, 900, 900, 900, 900], 3 * S), Number.NaN);
   const silent = { counts: [20, 20, 20, 20, 0, 0, 0, 0, 0, 0].map((n) => n * 10) };
   assert.equal(back([5, 5, 5, 5, 5, 5, 5, 5, 5, 5], 3 * S, silent), Number.NaN);
 });
 
-test('rows without answers say nothing where requests are rare', () => {
+test('an interval without responses is not a violation if requests are rare', () => {
   const rare = { counts: [1, 0, 1, 0, 1, 0, 1, 0, 1, 0] };
   assert.equal(back([5, 5, 5, 5, 900, 5, 5, 5, 5, 5], 3 * S, rare), 5 * S);
 });
 
-test('only thresholds with an upper limit on request latency are objectives', () => {
+test('only upper limits on request latency define recovery', () => {
   const none = [
     threshold('wavetank_client_requests', 'availability > 99%'),
     threshold(LATENCY, 'rate > 10/s'),

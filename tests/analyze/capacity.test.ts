@@ -22,7 +22,7 @@ function search(range: CapacityRange, judge: (value: number) => CapacityVerdict)
 
 const WHOLE: CapacityRange = { low: 1, high: 1000, scale: 'lin', whole: true, tolerance: 0 };
 
-test('whole numbers: both sides of every zone of doubt are found exactly', () => {
+test('finds the exact last passing and first failing integers around an inconclusive range', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 999 }),
@@ -42,12 +42,12 @@ test('whole numbers: both sides of every zone of doubt are found exactly', () =>
   );
 });
 
-test('where larger is better the sides are the other way round', () => {
+test('finds the smallest passing value if larger values are better', () => {
   const found = search(WHOLE, (v) => (v >= 300 ? 'good' : 'bad'));
   assert.deepEqual([found.good, found.bad, found.descending], [300, 299, true]);
 });
 
-test('the ends: everything good, everything bad, nothing decided', () => {
+test('handles a range in which all values pass, all fail, or all are inconclusive', () => {
   const ends = (verdict: CapacityVerdict) => {
     const { good, bad } = search(WHOLE, () => verdict);
     return [good, bad];
@@ -57,7 +57,7 @@ test('the ends: everything good, everything bad, nothing decided', () => {
   assert.deepEqual(ends('undecided'), [null, null]);
 });
 
-test('a logarithmic scale ends within its tolerance, in few steps', () => {
+test('a logarithmic search reaches its tolerance within 12 trials', () => {
   const range: CapacityRange = {
     low: 0.1,
     high: 1000,

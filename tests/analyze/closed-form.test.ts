@@ -8,7 +8,7 @@ const test = suite('analyze/closed-form');
 const close = (actual: number, expected: number, relative = 1e-12) =>
   assert.ok(Math.abs(actual - expected) <= relative * Math.abs(expected), `${actual} ${expected}`);
 
-test('one unit is up for MTBF of MTBF + MTTR, and fails once in that time', () => {
+test('a single unit has availability MTBF / (MTBF + MTTR) and one outage per cycle', () => {
   // 99 h up, 1 h down.
   const one = kOfNAvailability({ n: 1, k: 1, unit: { mtbf: 99, mttr: 1 }, commonCause: null });
   close(one.availability, 0.99);
@@ -16,7 +16,7 @@ test('one unit is up for MTBF of MTBF + MTTR, and fails once in that time', () =
   close(one.meanOutage, 1);
 });
 
-test('two of three: 3 a^2 (1 - a) + a^3, and half the repair time an outage', () => {
+test('a 2-of-3 system has availability 3 a^2 (1 - a) + a^3 and outages of about MTTR / 2', () => {
   // a = 0.9: 3 x 0.81 x 0.1 + 0.729 = 0.972; with two down either repair ends the outage.
   const three = kOfNAvailability({ n: 3, k: 2, unit: { mtbf: 9, mttr: 1 }, commonCause: null });
   close(three.availability, 0.972);
@@ -25,7 +25,7 @@ test('two of three: 3 a^2 (1 - a) + a^3, and half the repair time an outage', ()
   close(three.meanOutage, 0.028 / 0.054);
 });
 
-test('an even member gains nothing: a quorum of 4 tolerates as few failures as one of 3', () => {
+test('an even number of members is less available than one member fewer', () => {
   const unit = { mtbf: 1000, mttr: 1 };
   const of = (n: number) =>
     kOfNAvailability({ n, k: majority(n), unit, commonCause: null }).availability;
@@ -34,7 +34,7 @@ test('an even member gains nothing: a quorum of 4 tolerates as few failures as o
   for (const n of [3, 5, 7]) assert.ok(of(n) > of(n - 2), `${n}`);
 });
 
-test('the common cause bounds what members can buy', () => {
+test('common-cause failures cap availability at any cluster size', () => {
   const unit = { mtbf: 1000, mttr: 1 };
   const commonCause = { mtbf: 10_000, mttr: 1 };
   const of = (n: number) => kOfNAvailability({ n, k: majority(n), unit, commonCause }).availability;
@@ -43,19 +43,19 @@ test('the common cause bounds what members can buy', () => {
   close(of(7), ceiling, 1e-8);
 });
 
-test('a simulation of the alternating processes agrees, for exponential and constant times', () => {
+test('the closed form matches a simulation with exponential or constant repair times', () => {
   const unit = { mtbf: 20, mttr: 2 };
   const commonCause = { mtbf: 200, mttr: 3 };
   for (const random of [true, false]) {
     const expected = kOfNAvailability({ n: 3, k: 2, unit, commonCause });
     const simulated = alternate(random);
-    // 1,000,000 units of time hold some 17,000 outages: 3 % is four standard deviations.
+    // 1,000,000 time units have about 17,000 outages, so 3 % is four standard deviations.
     close(1 - simulated.availability, 1 - expected.availability, 0.03);
     close(simulated.outagesPerTime, expected.outagesPerTime, 0.03);
   }
 });
 
-/** Three units and a common cause, by brute force; constant times down where not random. */
+/** Simulates three units and a common cause. Repair times are constant unless `random`. */
 function alternate(random: boolean) {
   const stream = createStream('closed form', `${random}`);
   const state = [0, 1, 2, 3].map((i) => {

@@ -22,7 +22,7 @@ test('percentiles of samples interpolate between neighbours', () => {
   assert.equal(s?.max, 3);
 });
 
-test('pairs with common random numbers decide what the intervals of each side cannot', () => {
+test('a paired comparison detects a difference although the two intervals overlap', () => {
   // The sides overlap widely; each difference is 1 or 2.
   const c = comparePaired([10, 20, 30, 40], [11, 22, 31, 42]);
   assert.equal(c?.difference.mean, 1.5);
@@ -32,14 +32,14 @@ test('pairs with common random numbers decide what the intervals of each side ca
   assert.ok((c?.correlation ?? 0) > 0.99);
 });
 
-test('pairs whose differences straddle zero are undecided, equal pairs are the same', () => {
+test('a paired verdict is undecided if its interval includes zero, and same if all pairs match', () => {
   assert.equal(comparePaired([1, 2, 3], [2, 1, 3.5])?.verdict, 'undecided');
   assert.equal(comparePaired([1, 2, 3], [1, 2, 3])?.verdict, 'same');
   assert.equal(comparePaired([5], [4])?.verdict, 'undecided');
   assert.equal(comparePaired([2, 2.1, 2], [1, 1, 1.1])?.verdict, 'lower');
 });
 
-test('a pair without a value on one side is no pair', () => {
+test('skips pairs that lack a value on either side', () => {
   const c = comparePaired([1, null, 3, 4], [2, 2, null, 6]);
   assert.equal(c?.pairs, 2);
   assert.equal(c?.difference.mean, 1.5);
@@ -65,7 +65,7 @@ test('the error table has medians, the worst setting by name and the share withi
   assert.equal(line.withinShare, 0.75);
 });
 
-test('experiments and metrics have rows of their own, in order of appearance', () => {
+test('the error table has one row per experiment and metric, in order of appearance', () => {
   const base = { setting: '', measured: 1, simulated: 1 };
   const names = errorTable([
     { ...base, experiment: 'reads', metric: 'p99' },

@@ -19,7 +19,7 @@ const ENTRIES = [
   constant('fromZero', 0, 10, 100),
 ];
 
-test('half of the samples lie below the registered value, none outside of the range', () => {
+test('samples of a constant stay in its range, with half below its default value', () => {
   const samples = sampleConstants(ENTRIES, {}, 200, 'seed');
   assert.equal(samples.length, 200);
   for (const [name, low, value, high] of [
@@ -40,7 +40,7 @@ test('a constant without a range, and one that the scenario sets, is not sampled
   assert.deepEqual(sampleConstants([ENTRIES[1]], {}, 4, 'seed'), []);
 });
 
-test('the constant that turns a verdict is found in log2 of their number tests', () => {
+test('finds the constant that flips a verdict among n constants in log2(n) tests', () => {
   const names = Array.from({ length: 100 }, (_, i) => `c${i}`);
   const all = (value: number): ConstantValues =>
     Object.fromEntries(names.map((name) => [name, value]));

@@ -8,7 +8,7 @@ const test = suite('estimate');
 const near = (a: number, b: number, within: number): void =>
   assert.ok(Math.abs(a - b) <= within, `${a} is not ${b}`);
 
-test('five replications have the interval of a textbook', () => {
+test('five replications give the textbook Student t interval', () => {
   // Mean of 1..5 is 3, s = sqrt(2.5), t(0.975, 4) = 2.776445: 2.776445 * 1.581139 / sqrt(5) =
   // 1.963243.
   const e = estimate([1, 2, 3, 4, 5]);
@@ -31,7 +31,7 @@ test('one replication has a value and no interval', () => {
   assert.deepEqual(estimate([7]), { n: 1, mean: 7, low: null, high: null, min: 7, max: 7 });
 });
 
-test('equal replications have an interval of one point, exactly', () => {
+test('identical values give an interval of exactly zero width', () => {
   assert.deepEqual(estimate([0.1, 0.1, 0.1]), {
     n: 3,
     mean: 0.1,
@@ -42,7 +42,7 @@ test('equal replications have an interval of one point, exactly', () => {
   });
 });
 
-test('no value is no estimate', () => {
+test('returns null if there are no values', () => {
   assert.equal(estimate([]), null);
   assert.equal(estimate([null, Number.NaN]), null);
 });

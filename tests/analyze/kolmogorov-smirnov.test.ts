@@ -14,7 +14,7 @@ const test = suite('Kolmogorov-Smirnov');
 const near = (a: number, b: number, within: number): void =>
   assert.ok(Math.abs(a - b) <= within, `${a} is not ${b}`);
 
-/** The definition: try every value of both samples. */
+/** Computes the distance by brute force, at every value of both samples. */
 function slowDistance(a: readonly number[], b: readonly number[]): number {
   const share = (x: readonly number[], at: number): number =>
     x.filter((value) => value <= at).length / x.length;
@@ -26,7 +26,7 @@ function slowDistance(a: readonly number[], b: readonly number[]): number {
 
 const samples = fc.array(fc.integer({ min: 0, max: 20 }), { minLength: 1, maxLength: 40 });
 
-test('the distance of two samples is that of the definition, ties included', () => {
+test('the two-sample distance matches a brute-force computation, including ties', () => {
   fc.assert(
     fc.property(samples, samples, (a, b) => {
       const ks = ksTwoSample(a, b);
@@ -37,7 +37,7 @@ test('the distance of two samples is that of the definition, ties included', () 
   );
 });
 
-test('samples that do not overlap are one apart, a sample and itself are zero apart', () => {
+test('the distance is 1 for disjoint samples and 0 for identical samples', () => {
   assert.equal(ksTwoSample([1, 2, 3], [4, 5])?.distance, 1);
   const same = ksTwoSample([3, 1, 2], [1, 2, 3]);
   assert.equal(same?.distance, 0);
@@ -45,7 +45,7 @@ test('samples that do not overlap are one apart, a sample and itself are zero ap
   assert.equal(ksTwoSample([], [1]), null);
 });
 
-test('the distance is where the samples differ most', () => {
+test('reports the value at which the distributions differ most', () => {
   // F_a: 0.5 at 1, 1 at 2. F_b: 0 until 2, 0.5 there, 1 at 9. Difference 0.5 at 1 and at 2: the
   // first.
   const ks = ksTwoSample([1, 2], [2, 9]);
@@ -53,13 +53,13 @@ test('the distance is where the samples differ most', () => {
   assert.equal(ks?.at, 1);
 });
 
-test('a sample against the uniform distribution, by hand', () => {
-  // n = 4 at 0.1, 0.2, 0.3, 0.9: after the third 3/4 - 0.3 = 0.45 is the largest.
+test('the distance to a uniform distribution matches a hand calculation', () => {
+  // n = 4 at 0.1, 0.2, 0.3, 0.9. The largest difference is at 0.3: 3/4 - 0.3 = 0.45.
   const uniform = { atOrBelow: (x: number) => x, below: (x: number) => x };
   near(ksOneSample([0.9, 0.2, 0.3, 0.1], uniform)?.distance ?? -1, 0.45, 1e-12);
 });
 
-test('a sample against its own empirical distribution is zero apart', () => {
+test('a sample has distance 0 from its own empirical distribution', () => {
   fc.assert(
     fc.property(samples, (sample) => {
       near(ksOneSample(sample, empiricalDistribution(sample))?.distance ?? -1, 0, 1e-12);
@@ -88,7 +88,7 @@ test('weights of an empirical distribution count as repeated values', () => {
   );
 });
 
-test('the tail and critical values are those of the tables', () => {
+test('p-values and critical values match published tables', () => {
   // Kolmogorov's distribution: Q(1.3581) = 0.05, Q(1.6276) = 0.01, Q(1) = 0.27 (Smirnov 1948).
   const large = 1e12;
   near(ksPValue(1.3581 / 1e6, large), 0.05, 1e-4);

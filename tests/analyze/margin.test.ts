@@ -7,7 +7,7 @@ import { scenarioOf } from '../support/reports.ts';
 
 const test = suite('analyze: margin and cautions');
 
-/** Memory is `fixed` of the host at value 0, and full at 1,000. */
+/** Returns the recommended value if memory use grows from `fixed` at 0 to 100 % at 1,000. */
 function planFor(fixed: number, osShare = 0): number | null {
   const at = (value: number, used: number) => ({
     value,
@@ -26,7 +26,7 @@ test('real memory of 1.33 times the simulated still fits at the planned value', 
   assert.equal(planFor(0.8), null);
 });
 
-test('a value that must be large enough is raised, not lowered', () => {
+test('the safety margin raises the value if larger values are better', () => {
   const at = { value: 4, headroom: [] };
   const question = { limit: at, easiest: at, isMemoryBound: false, osShare: () => 0 };
   assert.equal(valueWithMargin({ ...question, descending: true }), 6);
@@ -35,7 +35,7 @@ test('a value that must be large enough is raised, not lowered', () => {
 const cluster = (...set: string[]) => scenarioOf(initTemplate('capacity'), set);
 const mentions = (texts: readonly string[], part: string) => texts.some((t) => t.includes(part));
 
-test('bare nodes get a warning, and the capacity template does not', () => {
+test('warns about nodes without DaemonSets, but not for the capacity template', () => {
   const bare = ['kubernetes.production=false'];
   assert.ok(mentions(cautionsOf(cluster(...bare)), 'no DaemonSets'));
   assert.ok(mentions(cautionsOf(cluster(...bare, 'kubernetes.agents=[argocd]')), 'no DaemonSets'));

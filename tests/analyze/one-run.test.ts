@@ -11,7 +11,7 @@ const SECONDS = 101;
 const window = { fromNs: S, toNs: SECONDS * S };
 const scenario = makeScenario({ horizonNs: SECONDS * S });
 
-/** Each second 100 requests of 8 to 12 ms, and `more` ms. */
+/** Builds a run with `perSecond` requests per second, each taking 8 to 12 ms plus `more` ms. */
 function run(seed: number, more: (second: number) => number, perSecond = 100) {
   const stream = createStream('one run', `${seed}`);
   return buildRun(scenario, {
@@ -32,7 +32,7 @@ function judged(expect: string, ...runs: ReturnType<typeof run>[]) {
   return evaluateThreshold(threshold(METRIC, expect, window), runs, findOverload(runs));
 }
 
-test('the mean of one run has an interval from batches, wider where seconds differ', () => {
+test('the batch-means interval of a single run widens if latency varies over time', () => {
   // 10,000 samples with a deviation of 4 / sqrt(12) = 1.155 ms: 10 ms +- t(0.975, 19) 0.01155 ms
   // = 0.0242 ms, with 20 batches give or take a third.
   const even = judged(
@@ -42,7 +42,7 @@ test('the mean of one run has an interval from batches, wider where seconds diff
   const half = ({ ofOneRun }: typeof even) => ((ofOneRun?.high ?? 0) - (ofOneRun?.low ?? 0)) / 2;
   assert.equal(even.verdict, 'pass');
   assert.ok(half(even) > 0.000016 && half(even) < 0.000032, `${half(even)}`);
-  // Ten seconds of 10 ms, ten of 14 ms: batches of five seconds lie 4 ms apart.
+  // Latency alternates between 10 and 14 ms every 10 s, so 5 s batches differ by 4 ms.
   const uneven = judged(
     'mean < 15ms',
     run(1, (second) => (second % 20 < 10 ? 0 : 4)),
@@ -50,7 +50,7 @@ test('the mean of one run has an interval from batches, wider where seconds diff
   assert.ok(half(uneven) > 20 * half(even), `${half(uneven)}`);
 });
 
-test('its interval holds the true mean in 95 of 100 runs', () => {
+test('the interval of a single run contains the true mean in about 95 of 100 runs', () => {
   let held = 0;
   for (let seed = 0; seed < 100; seed++) {
     const { ofOneRun } = judged(
@@ -77,7 +77,7 @@ test('a threshold within the interval is inconclusive, and the text says why', (
   assert.match(text, /the interval from this single run includes the limit/);
 });
 
-test('several replications have their own interval, and what happens at one moment has none', () => {
+test('gives no single-run interval for several replications or for one burst of samples', () => {
   const two = judged(
     'mean < 12ms',
     run(1, () => 0),

@@ -44,7 +44,7 @@ test('batch means of a correlated series (AR(1), 0.5) cover 95 %', () => {
   const stream = createStream('coverage', 'batches');
   const trial = () => {
     const values: number[] = [];
-    // Begins in its stationary state: variance 1 / (1 - 0.25).
+    // Start the series in its stationary state, with variance 1 / (1 - 0.25).
     let x = stream.normal() * Math.sqrt(1 / 0.75);
     for (let i = 0; i < 1200; i++) {
       values.push(5 + x);
@@ -67,13 +67,13 @@ test('order statistics of exponential samples cover the true p50 and p99 in 95 %
   }
 });
 
-test('a quantile whose interval would leave the samples is not given', () => {
+test('a quantile has no interval if there are too few samples to bound it', () => {
   const histogram = new Histogram();
   for (let i = 0; i < 100; i++) histogram.record(i);
   assert.equal(quantileInterval(histogram.data(), 0.99), null);
 });
 
-test('MSER-5 finds the end of a decay, and takes nothing from what is steady', () => {
+test('MSER-5 finds the end of a transient and discards little of a steady series', () => {
   const stream = createStream('warm-up', 'decay');
   const steady = Array.from({ length: 400 }, () => stream.normal());
   assert.ok((mser5(steady)?.truncate ?? 400) <= 100);
@@ -83,7 +83,7 @@ test('MSER-5 finds the end of a decay, and takes nothing from what is steady', (
   assert.ok(found.truncate >= 85 && found.truncate <= 160, `${found.truncate}`);
 });
 
-test('MSER-5 says where a series never settles, and nothing of a short one', () => {
+test('MSER-5 reports a series that never settles, and returns null for a short one', () => {
   assert.equal(mser5(Array.from({ length: 200 }, (_, i) => i))?.reached, false);
   assert.equal(mser5([1, 2, 3]), null);
 });

@@ -21,14 +21,14 @@ import {
 
 const test = suite('overload');
 
-/** Queue of an M/M/1 station at the ends of the quarters of `arrivals` arrivals, from empty. */
+/** Simulates an initially empty M/M/1 queue. Returns its length after each quarter of arrivals. */
 function station(load: number, arrivals: number, seed: number): number[] {
   const next = sequence(seed);
   const exponential = (): number => -log((next() + 0.5) / 4294967296);
   const quarters: number[] = [];
   let queue = 0;
   let arrived = 0;
-  // The next event is an arrival with probability load / (1 + load), while somebody is served.
+  // While the server is busy, the next event is an arrival with probability load / (1 + load).
   let untilService = exponential() * load;
   while (quarters.length < 4) {
     let gap = exponential();
@@ -46,7 +46,7 @@ function station(load: number, arrivals: number, seed: number): number[] {
   return quarters;
 }
 
-test('a station that keeps up is never called overloaded, however busy', () => {
+test('a queue at up to 100 % load is never reported as overloaded', () => {
   for (const load of [0.5, 0.9, 0.98, 1]) {
     let called = 0;
     for (let seed = 0; seed < 100; seed++) {
@@ -57,7 +57,7 @@ test('a station that keeps up is never called overloaded, however busy', () => {
   }
 });
 
-test('a station a fifth above its capacity is always called overloaded', () => {
+test('a queue at 120 % load is always reported as overloaded', () => {
   for (let seed = 0; seed < 50; seed++) {
     const growth = queueGrowth([station(1.2, 4000, seed * 31 + 1)], 4000, 60 * S);
     assert.equal(growth.growing, true, `seed ${seed}`);
@@ -65,7 +65,7 @@ test('a station a fifth above its capacity is always called overloaded', () => {
   }
 });
 
-test('replications together find an overload that one cannot tell from full load', () => {
+test('pooled replications detect a slight overload that single runs often miss', () => {
   // Load 1.09: 4000 arrivals gain 330, of which 165 in the last half; 3 sqrt(4000) = 190.
   const runs = [1, 2, 3, 4, 5, 6, 7, 8].map((seed) => station(1.09, 4000, seed * 101));
   const alone = runs.filter((quarters) => queueGrowth([quarters], 4000, S).growing).length;
@@ -73,13 +73,13 @@ test('replications together find an overload that one cannot tell from full load
   assert.equal(queueGrowth(runs, 8 * 4000, S).growing, true);
 });
 
-test('a stall that is worked off, or that happens just before the horizon, is no overload', () => {
+test('a draining backlog or a stall at the end of the run is not an overload', () => {
   assert.equal(queueGrowth([[0, 2000, 900, 0]], 10_000, S).growing, false);
   assert.equal(queueGrowth([[0, 0, 3000, 2900]], 10_000, S).growing, false);
   assert.equal(queueGrowth([[0, 0, 0, 3000]], 10_000, S).growing, false);
 });
 
-test('growth that begins with a fault is dated from its quarter', () => {
+test('reports the quarter of the run in which queue growth began', () => {
   assert.deepEqual(queueGrowth([[2, 3, 1003, 2003]], 10_000, 40 * S), {
     growing: true,
     sinceQuarter: 2,
@@ -88,27 +88,27 @@ test('growth that begins with a fault is dated from its quarter', () => {
   assert.equal(queueGrowth([[0, 1000, 2000, 3000]], 10_000, 40 * S).sinceQuarter, 1);
 });
 
-test('a full queue that turns arrivals away until the horizon is an overload', () => {
-  // 2000 and 3000 lost in the last 20 s of 40: 250 a second. Full from the second quarter on.
+test('a full queue that drops arrivals until the end of the run is overloaded', () => {
+  // 2000 + 3000 drops in the last 20 s of 40 are 250 per second. The queue fills in quarter 2.
   assert.deepEqual(cappedGrowth([[10, 9000, 9990, 10_000]], [0, 500, 2000, 3000], 9000, 40 * S), {
     growing: true,
     sinceQuarter: 1,
     jobsPerSecond: 250,
   });
-  // An outage that filled it, and is over.
+  // An outage filled the queue, but it has drained by the end.
   const over = cappedGrowth([[10, 10_000, 10_000, 20]], [0, 500, 2000, 0], 9000, 40 * S);
   assert.equal(over.growing, false);
 });
 
-test('a handful of waiting jobs is no overload, and a run that was cut short says nothing', () => {
+test('reports no overload for a short queue or an interrupted run', () => {
   assert.equal(queueGrowth([[2, 4, 8, 20]], 4, S).growing, false);
   assert.equal(queueGrowth([[500, 1000]], 4, S).growing, false);
   assert.equal(queueGrowth([], 0, S).growing, false);
 });
 
-test('latencies that grow without end show as requests in flight by the law of Little', () => {
-  // 1000 answers a second whose latency at time t is t / 2: in flight 500 a second more each
-  // second.
+test('derives a growing in-flight count from steadily rising latencies', () => {
+  // 1000 responses per second with latency t / 2 at time t. By Little's law, the in-flight count
+  // grows by 500 per second.
   const script: Script = (m, advanceTo) => {
     const labels = { op: 'put', workload: 'writers' };
     const latency = m.tally('wavetank_client_request_duration_seconds', labels);
@@ -124,13 +124,13 @@ test('latencies that grow without end show as requests in flight by the law of L
   const overload = findOverload([buildRun(makeScenario({ workload: [workload()] }), { script })]);
   assert.equal(overload.overloaded, true);
   assert.equal(overload.growing[0].name, 'requests in flight (op=put workload=writers)');
-  // Rows of the time series are a second wide, quarters 2.25 s: within a row of the truth.
+  // Time-series rows are 1 s and quarters are 2.25 s, so allow an error of one row.
   assert.ok(Math.abs(overload.growing[0].jobsPerSecond - 500) < 60);
   assert.equal(overload.sinceNs, S);
   assert.equal(overload.dropped, 9);
 });
 
-test('a kind of requests that keeps up is not overloaded by another that does not', () => {
+test('the overload of one request kind does not mark another as overloaded', () => {
   const script: Script = (m, advanceTo) => {
     const kinds = ['put', 'range'].map((op) =>
       m.tally('wavetank_client_request_duration_seconds', { op, workload: op }),
@@ -144,11 +144,11 @@ test('a kind of requests that keeps up is not overloaded by another that does no
   const overload = findOverload([buildRun(makeScenario(), { script })]);
   assert.equal(overloadedSince(overload, 'op=put workload=put'), S);
   assert.equal(overloadedSince(overload, 'op=range workload=range'), Infinity);
-  // Of a kind that nobody counts, anything may be part.
+  // For a request kind without an in-flight count, any growing queue counts.
   assert.equal(overloadedSince(overload, 'op=txn'), S);
 });
 
-test('a growing queue of a resource names it', () => {
+test('names the resource whose queue is growing', () => {
   const script: Script = (m, advanceTo) => {
     const probe = m.resource('etcd/0/disk', 'disk', 1);
     for (let i = 0; i < 1000; i++) {
@@ -161,7 +161,7 @@ test('a growing queue of a resource names it', () => {
   assert.equal(overload.growing[0]?.name, 'etcd/0/disk');
 });
 
-test('a second without disk in ten is no overload', () => {
+test('a 1 s disk stall in a 10 s run is not an overload', () => {
   const scenario = stallScenario();
   const runs = [0, 1, 2].map((r) => stallRun(scenario, r));
   assert.equal(findOverload(runs).overloaded, false);

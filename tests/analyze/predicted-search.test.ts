@@ -47,7 +47,7 @@ function assertEncloses({ good, bad, tested }: Capacity, limit: number): void {
   assert.deepEqual([tested.get(good), tested.get(bad)], ['good', 'bad']);
 }
 
-test('a linear demand takes four short runs and two full runs', () => {
+test('finds the limit in four short and two full runs if utilization is linear', () => {
   // 0.1 + 18,000 / 20,000 = 1.
   const found = search(
     ({ value }) => (value <= 18_000 ? 'good' : 'bad'),
@@ -58,7 +58,7 @@ test('a linear demand takes four short runs and two full runs', () => {
   assert.deepEqual(lengths, ['start', 'start', 'start', 'probe', 'full', 'full']);
 });
 
-test('the limit is enclosed however wrong the prediction and the probes are', () => {
+test('brackets the limit even if predictions and short runs are wrong', () => {
   const values = fc.integer({ min: 100, max: 39_999 });
   fc.assert(
     fc.property(values, values, values, (limit, limitOfProbes, full) => {
@@ -88,7 +88,7 @@ test('an undecided value is neither passing nor failing', () => {
   assert.ok(bad !== null && bad >= 6000 && bad <= 6300, `${bad}`);
 });
 
-test('a range that passes, fails or is undecided everywhere', () => {
+test('handles a range in which all values pass, all fail, or all are inconclusive', () => {
   const ends = (['good', 'bad', 'undecided'] as const).map((verdict) => {
     const { good, bad } = search(() => verdict);
     return [good, bad];
@@ -125,7 +125,7 @@ test('twice the demand per unit halves the limit', () => {
 
 const GROWTH: CapacityRange = { ...NODES, low: 1, high: 100, whole: false, climbs: true };
 
-test('a climbing search never simulates far beyond the limit', () => {
+test('an upward-only search never simulates more than four times the limit', () => {
   const found = search(({ value }) => (value <= 5 ? 'good' : 'bad'), undefined, GROWTH);
   assertEncloses(found, 5);
   assert.ok(found.trials.every(({ value }) => value <= 20));

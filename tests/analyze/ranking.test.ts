@@ -24,7 +24,7 @@ function resource(name: string, changes: Partial<ResourceResult>): ResourceResul
   };
 }
 
-test('resources are ranked by utilization over replications, with the next one', () => {
+test('ranks resources by mean utilization and by share of waiting time', () => {
   const run = (disk: number, cpu: number) => [
     resource('cpu', { utilization: cpu, waitNsTotal: 30 * MS }),
     resource('disk', { utilization: disk, waitNsTotal: 10 * MS }),
@@ -45,7 +45,7 @@ test('resources are ranked by utilization over replications, with the next one',
   assert.equal(found.ranking[0].utilization.mean, 0.8);
 });
 
-test('means over replications weigh every arrival alike', () => {
+test('the mean wait over replications is weighted by arrivals', () => {
   // 100 arrivals wait 1 ms each, 300 wait 3 ms each: 1000 ms over 400.
   const found = rankBottlenecks([
     [
@@ -70,11 +70,11 @@ test('means over replications weigh every arrival alike', () => {
   assert.equal(found.nextBusiest, '');
 });
 
-test('where nothing waits, nothing is most waiting', () => {
+test('names no queueing bottleneck if mean waits are below 10 µs', () => {
   const found = rankBottlenecks([[resource('a', { utilization: 0.1 })]]);
   assert.equal(found.mostWaiting, '');
   assert.deepEqual(rankBottlenecks([]).ranking, []);
-  // 100 arrivals that wait 9 µs each, and 11 µs.
+  // 100 arrivals wait 9 µs each in the first case, and 11 µs in the second.
   const waiting = (waitNsTotal: number) => [[resource('nic', { utilization: 0.1, waitNsTotal })]];
   assert.equal(rankBottlenecks(waiting(0.9 * MS)).mostWaiting, '');
   assert.equal(rankBottlenecks(waiting(1.1 * MS)).mostWaiting, 'nic');
@@ -96,7 +96,7 @@ const staged =
     }
   };
 
-test('stages have their share of the time, and of what slow requests take longer', () => {
+test('computes the share of each stage in total latency and in tail latency', () => {
   // fsync: mean (900 x 2 + 100 x 12) / 1000 = 3 ms of 4 ms. Slow: 12 of 13 ms; excess 9 ms, all of
   // it fsync.
   const scenario = makeScenario({ warmupNs: 0 });
@@ -113,7 +113,7 @@ test('stages have their share of the time, and of what slow requests take longer
   assert.deepEqual(put.slowBecauseOf, ['fsync']);
 });
 
-test('without records of slow requests the shares are there and the reasons are not', () => {
+test('reports stage shares but no tail causes if no slow requests were recorded', () => {
   const scenario = makeScenario({ warmupNs: 0 });
   const [put] = latencyByStage([buildRun(scenario, { script: staged(false) }).metrics]);
   assert.equal(put.rows[0].share, 0.75);
@@ -121,7 +121,7 @@ test('without records of slow requests the shares are there and the reasons are 
   assert.deepEqual(put.slowBecauseOf, []);
 });
 
-test('replications are pooled', () => {
+test('stage statistics pool all replications', () => {
   const scenario = makeScenario({ warmupNs: 0 });
   const runs = [0, 1].map(
     (r) => buildRun(scenario, { replication: r, script: staged(true) }).metrics,

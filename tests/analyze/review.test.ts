@@ -15,7 +15,7 @@ const test = suite('analyze: review');
 const scenario = makeScenario({ horizonNs: 40 * S, warmupNs: 0 });
 const SERVICE = { name: 'requests', metric: 'wavetank_client_requests', countsFailures: true };
 
-/** Ten requests a second, of which as many fail as `failing` says. */
+/** Builds a run with ten requests per second, of which `failing(second)` fail. */
 function run(failing: (second: number) => number) {
   return buildRun(scenario, {
     script: (metrics, advanceTo) => {
@@ -32,9 +32,9 @@ function run(failing: (second: number) => number) {
   });
 }
 
-test('a fault costs the part of the requests that failed, and goes on as it was at its end', () => {
+test('downtime is weighted by the failure ratio and extrapolated from the end of the fault', () => {
   const time = { fromNs: 10 * S, toNs: 30 * S };
-  // All fail for 5 s, then 4 of 10 until it is mended: 5 + 15 * 0.4 = 11 s.
+  // All fail for 5 s, then 4 of 10 until the repair: 5 + 15 * 0.4 = 11 s.
   const seen = run((s) => (s < 10 || s >= 30 ? 0 : s < 15 ? 10 : 4));
   const cost = faultCost(
     run(() => 0),
@@ -46,11 +46,11 @@ test('a fault costs the part of the requests that failed, and goes on as it was 
   assert.ok(Math.abs(cost.duringSeconds - 11) < 1e-9, `${cost.duringSeconds}`);
   assert.equal(cost.afterSeconds, 0);
   assert.ok(Math.abs(cost.lostAtEnd - 0.4) < 1e-9);
-  // Mended after 120 s and not after 20 s: 100 s more at 0.4.
+  // A repair after 120 s instead of 20 s adds 100 s at 0.4.
   assert.ok(Math.abs(lostSeconds(cost, time, 120 * S) - 51) < 1e-9);
 });
 
-test('failures that are there without the fault are not its cost; no requests tell nothing', () => {
+test('downtime excludes baseline failures, and is null if the baseline has no successes', () => {
   const usual = run(() => 1);
   const cost = faultCost(usual, usual, SERVICE, { fromNs: 10 * S, toNs: 30 * S });
   assert.equal(cost?.duringSeconds, 0);
@@ -65,7 +65,7 @@ test('failures that are there without the fault are not its cost; no requests te
   );
 });
 
-test('timers: a heartbeat below the round trip and a disk as slow as an election are named', () => {
+test('timer checks flag a round trip or an fsync that is too slow for the Raft timeouts', () => {
   const wrong = (of: Parameters<typeof timerRules>[0]) =>
     timerRules(of).flatMap(({ name, holds }) => (holds ? [] : [name]));
   const good = makeScenario();
@@ -89,7 +89,7 @@ test('timers: a heartbeat below the round trip and a disk as slow as an election
   assert.deepEqual(wrong(slow), ['fsync and heartbeat', 'fsync and election']);
 });
 
-test('the quota is full when what is written has filled it; compacted, it never is', () => {
+test('predicts when the etcd quota fills, and that compaction prevents it', () => {
   const grow = buildRun(scenario, {
     script: (metrics, advanceTo) => {
       const size = metrics.level('etcd_mvcc_db_total_size_in_use_in_bytes', { member: 'etcd/0' });
@@ -102,7 +102,7 @@ test('the quota is full when what is written has filled it; compacted, it never 
   const etcd = { ...scenario.etcd, quotaBackendBytes: 1_040_000 };
   const off = { ...scenario, etcd: { ...etcd, autoCompactionMode: 'off' as const } };
   const found = storeGrowth(off, grow);
-  // 1000 bytes a second; 40,000 are there.
+  // The database has 40,000 bytes and grows by 1000 bytes per second.
   assert.ok(
     found !== null && Math.abs(found.secondsToQuota - 1000) < 2,
     `${found?.secondsToQuota}`,
@@ -110,16 +110,16 @@ test('the quota is full when what is written has filled it; compacted, it never 
   const periodic = { autoCompactionMode: 'periodic' as const, autoCompactionRetention: 60 * S };
   const settled = storeGrowth({ ...scenario, etcd: { ...etcd, ...periodic } }, grow);
   assert.equal(settled?.secondsToQuota, Infinity);
-  // What is there, and two minutes of history.
+  // 40,000 bytes now, plus two minutes of history at 1000 bytes per second.
   assert.ok(Math.abs(settled.settledBytes - 160_000) < 2000, `${settled.settledBytes}`);
 });
 
-test('twice the load is twice the rate and twice the clients', () => {
+test('scaling the load by 2 doubles the request rate', () => {
   const load = scaleLoad(makeScenario({ workload: [workload({ ratePerSecond: 200 })] }), 2);
   assert.equal(load.workload[0].ratePerSecond, 400);
 });
 
-test('etcd alone is asked about its leader, its disk, its network and its quota', () => {
+test('an etcd-only review injects a leader crash, a partition, a disk stall and a full quota', () => {
   const verbs = reviewFaults(makeScenario()).map(({ fault }) => fault);
   assert.deepEqual(verbs, [
     'kill: etcd/leader',

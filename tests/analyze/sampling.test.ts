@@ -32,7 +32,7 @@ test('a Latin hypercube has one point in every interval of every dimension', () 
   );
 });
 
-test('2^k points of Sobol lie one in every interval, in all 21 dimensions', () => {
+test('2^k Sobol points put one point in every interval, in all 21 dimensions', () => {
   const n = 256;
   const points = sobol(n, SOBOL_DIMENSIONS_MAX, 'seed');
   for (let d = 0; d < SOBOL_DIMENSIONS_MAX; d++) {
@@ -61,7 +61,7 @@ test('the first two dimensions of Sobol are a (0, 2)-sequence: one point in ever
 
 test('without its shift Sobol begins as published: 0, 1/2, 3/4, 1/4 in the first dimension', () => {
   const points = sobol(8, 3, 'any');
-  // The shift is an exclusive or: differences by xor to the first point are those of the sequence.
+  // The random shift is an XOR, so XOR with the first point removes it.
   const at = (i: number, d: number) => Math.floor(points[i][d] * 8) ^ Math.floor(points[0][d] * 8);
   const sequence = (d: number) => points.map((_, i) => at(i, d) / 8);
   assert.deepEqual(sequence(0), [0, 0.5, 0.75, 0.25, 0.375, 0.875, 0.625, 0.125]);

@@ -9,10 +9,10 @@ const test = suite('simple-statistics');
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 const SOURCE = join(ROOT, 'node_modules', 'simple-statistics', 'src');
-/** Of Math, what gives the same bits on every engine. */
+/** The Math functions that give bit-identical results on every JavaScript engine. */
 const SAFE_OF_MATH = ['abs', 'floor', 'ceil', 'round', 'trunc', 'sign', 'min', 'max', 'sqrt'];
 
-/** Calls each exported function with more values than any branch for long inputs asks for. */
+/** Calls each exported function with enough values to reach any branch for long inputs. */
 function callAll(): unknown[] {
   const x = Array.from({ length: 2000 }, (_, i) => ((i * 7919) % 2003) / 7);
   const y = x.map((value, i) => value * 2 + (i % 5));
@@ -33,12 +33,12 @@ function callAll(): unknown[] {
   ];
 }
 
-test('every function that the door lets through is called by this test', () => {
+test('this suite calls every re-exported simple-statistics function', () => {
   const called = callAll().length + 1; // linearRegression and linearRegressionLine are one call.
   assert.equal(Object.keys(safe).length, called);
 });
 
-test('the functions give the same without any transcendental function of Math', () => {
+test('results are unchanged when the transcendental Math functions are disabled', () => {
   const before = callAll();
   const originals = new Map<string, unknown>();
   const math = Math as unknown as Record<string, unknown>;
@@ -66,7 +66,7 @@ function sourcesOf(file: string, seen = new Set<string>()): Set<string> {
   return seen;
 }
 
-test('their source names no function of Math beyond the safe ones, but for the branch for cubes', () => {
+test('the library source uses only deterministic Math functions, except in one unused branch', () => {
   for (const name of Object.keys(safe)) {
     const file = `${name.replace(/[A-Z]/g, (c) => `_${c.toLowerCase()}`)}.js`;
     for (const source of sourcesOf(file)) {
@@ -74,7 +74,7 @@ test('their source names no function of Math beyond the safe ones, but for the b
       const code = text.replace(/\/\/.*$/gm, '');
       const used = [...code.matchAll(/Math\.(\w+)/g)].map((match) => match[1]);
       const unsafe = used.filter((word) => !SAFE_OF_MATH.includes(word));
-      // Math.pow there is for powers other than 2, which no function here asks for.
+      // That file uses Math.pow only for powers other than 2, which our functions never need.
       const allowed = source === 'sum_nth_power_deviations.js' ? ['pow'] : [];
       assert.deepEqual(unsafe, allowed, `${name}: ${source}`);
       assert.ok(!code.includes('**'), `${name}: ${source}`);

@@ -24,7 +24,7 @@ function size(headroom: number, passes: (size: HostSize) => boolean): Sizing & {
   return { ...next.value, runs };
 }
 
-test('one probe predicts the size and one run confirms it', () => {
+test('one short run predicts the host size and one full run confirms it', () => {
   // 1.5 x 5 / 0.7 = 10.7 cores, (1.33 x 9 + 1) / 0.7 = 18.5 GiB.
   const expected = { hosts: 3, cores: 16, memoryGiB: 32, disk: 'azure-premium' };
   assert.deepEqual(

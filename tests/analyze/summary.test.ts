@@ -38,7 +38,7 @@ const puts =
     }
   };
 
-test('the summary is the same in whatever order the runs come back', () => {
+test('the summary does not depend on the order of the runs', () => {
   const scenario = stallScenario();
   const points = [{ scenario }, { scenario }];
   const runs = [0, 1].flatMap((point) => [0, 1, 2].map((r) => stallRun(scenario, r, point)));
@@ -49,7 +49,7 @@ test('the summary is the same in whatever order the runs come back', () => {
   assert.equal(one.eventCount, 240_006);
 });
 
-test('points that did not run are left out, and a cut run is marked', () => {
+test('omits sweep points without runs and marks interrupted runs', () => {
   const scenario = stallScenario();
   const cut = buildRun(scenario, { point: 1, endNs: 5 * S });
   const summary = summarize([cut], [{ scenario }, { scenario }], OPTIONS);
@@ -61,9 +61,9 @@ test('points that did not run are left out, and a cut run is marked', () => {
   assert.match(warning(summary, 'interrupted')?.message ?? '', /1 of 1 replications/);
 });
 
-test('leader changes are the elections of the measured time, not first leaders of joining members', () => {
-  // Warm-up 1 s. One election before its end, two after it; a member that joins sees its first
-  // leader, which the counter of the real component counts.
+test('leader changes count only the elections after the warm-up', () => {
+  // One election falls in the 1 s warm-up and two after it. etcd's own counter also counts the
+  // first leader that a joining member sees, which must be ignored.
   const scenario = makeScenario({ replications: 2 });
   const script: Script = (m, advanceTo) => {
     m.event(0.5 * S, 'elected', 'etcd/1', 'term 2');
@@ -87,7 +87,7 @@ test('pooled samples give a p99 that single replications cannot', () => {
   assert.equal(metric.estimates.count?.mean, 900);
 });
 
-test('few samples warn with how much longer to measure', () => {
+test('the few-samples warning says how much longer to measure', () => {
   // 900 requests in 9 s; 3000 are needed: 4 times as long.
   const found = warning(summaryOf(makeScenario(), puts(1000)), 'few-samples');
   assert.match(found?.message ?? '', /Only 900 requests/);
@@ -108,7 +108,7 @@ test('a closed loop under a fault warns of coordinated omission with the longest
   assert.equal(warning(open, 'coordinated-omission'), undefined);
 });
 
-test('a busy resource warns once for all points, with the worst of them', () => {
+test('a busy resource gives one warning per sweep, with its highest utilization', () => {
   const busy =
     (servers: number, waiting: number): Script =>
     (m) => {
@@ -138,7 +138,7 @@ function withDisk(changes: Partial<DiskScenario>): Scenario {
   return { ...base, hosts: base.hosts.map((host) => ({ ...host, disks: [makeDisk(changes)] })) };
 }
 
-test('a production histogram warns beyond the load under which it was seen', () => {
+test('warns if the fsync rate exceeds the rate at which the disk profile was measured', () => {
   const profile: DiskProfile = {
     name: 'prod',
     description: '',
@@ -165,7 +165,7 @@ test('a production histogram warns beyond the load under which it was seen', () 
   );
   assert.ok(warning(beyond, 'stalls-assumed') !== undefined);
   assert.equal(warning(summaryOf(scenario, syncs(100), [profile]), 'response-disk'), undefined);
-  // Without its assumed stalls it is still seen under that load, and nothing is assumed any more.
+  // Removing the assumed stalls keeps the load warning and drops the stall warning.
   const calm = withDisk({ fsyncKind: 'response', profile: 'prod, without stalls' });
   const calmBeyond = summaryOf(calm, syncs(200), [profile]);
   assert.match(warning(calmBeyond, 'response-disk')?.message ?? '', /at 120 fsyncs per second/);
@@ -175,7 +175,7 @@ test('a production histogram warns beyond the load under which it was seen', () 
   assert.equal(warning(summaryOf(withDisk({}), syncs(200)), 'response-disk'), undefined);
 });
 
-test('flags without effect and the warnings of models are passed on', () => {
+test('the summary includes warnings from models and about flags without effect', () => {
   const base = makeScenario();
   const scenario = { ...base, etcd: { ...base.etcd, flagsWithoutEffect: ['log-level'] } };
   const own = { code: 'WT5001', message: 'The client sends nothing.', hint: 'Give it a rate.' };
@@ -185,7 +185,7 @@ test('flags without effect and the warnings of models are passed on', () => {
   assert.equal(summary.warnings.filter((candidate) => candidate.code === 'WT5001').length, 1);
 });
 
-test('conditions name what differs from those that were measured, and nothing else', () => {
+test('lists exactly the settings that are outside the validated range', () => {
   const base = makeScenario();
   const { members } = base.etcd;
   const etcd = { ...base.etcd, version: '3.4.23', preVote: false };

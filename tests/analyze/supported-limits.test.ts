@@ -5,7 +5,7 @@ import { parseScenario } from '../../src/scenario/index.ts';
 
 const test = suite('supported limits');
 
-/** Limits that a section leaves, as `what: value`. */
+/** Returns the limits that a `kubernetes` section exceeds, as `what: value`. */
 function exceeded(kubernetes: string): string[] {
   const text = `apiVersion: wavetank/v1alpha1
 kind: Scenario
@@ -22,7 +22,7 @@ const CHURN = 'pod changes and user requests per second';
 const nodes = (count: number) => `nodeGroups: [{ count: ${count} }]`;
 const sets = (...entries: string[]) => `objects: [${entries.join(', ')}]`;
 
-test('A cluster at its limits leaves none; one more of each does.', () => {
+test('reports node and pod counts above the supported limits, but not at them', () => {
   const spread = (replicas: number) =>
     sets(`{ name: a, copies: 1000, namespaces: 100, replicas: ${replicas} }`);
   assert.deepEqual(exceeded(`{ ${nodes(5000)}, ${spread(150)} }`), []);
@@ -30,15 +30,15 @@ test('A cluster at its limits leaves none; one more of each does.', () => {
   assert.deepEqual(exceeded(`{ ${nodes(5000)}, ${spread(151)} }`), ['pods: 151000']);
 });
 
-test('Nodes take ten pods a core, and 110 at most.', () => {
-  // 8 cores: 80 pods a node.
+test('the limit is ten pods per core on small nodes', () => {
+  // 8 cores allow 80 pods per node.
   assert.deepEqual(exceeded(`{ ${nodes(10)}, ${sets('{ replicas: 800 }')} }`), []);
   assert.deepEqual(exceeded(`{ ${nodes(10)}, ${sets('{ replicas: 810 }')} }`), [
     'pods per node: 81',
   ]);
 });
 
-test('Each node takes pods by its own cores.', () => {
+test('the pods-per-node limit uses the cores of each node group, capped at 110', () => {
   // 9 x 110 + 20 = 1010 pods; a group without nodes takes none.
   const groups =
     'nodeGroups: [{ name: a, count: 9, cpu: "64" }, { name: b, count: 1, cpu: "2" }, ' +
@@ -49,7 +49,7 @@ test('Each node takes pods by its own cores.', () => {
   ]);
 });
 
-test('A workload counts with the most replicas that a load scales it to.', () => {
+test('counts a workload at the most replicas that it is scaled to during the run', () => {
   const load = (start: string) =>
     `load: [{ name: up, start: ${start}, scale: { target: web, replicas: 300 } }]`;
   const web = sets('{ name: web, service: ClusterIP }');
@@ -59,7 +59,7 @@ test('A workload counts with the most replicas that a load scales it to.', () =>
   assert.deepEqual(exceeded(`{ ${nodes(10)}, ${web}, ${load('60s')} }`), []);
 });
 
-test('What is in one namespace is counted over all sets that are spread alike.', () => {
+test('per-namespace limits add up all workloads in the same namespace', () => {
   const many = sets(
     '{ name: a, copies: 15, replicas: 100 }',
     '{ name: b, copies: 16, replicas: 100 }',
@@ -69,7 +69,7 @@ test('What is in one namespace is counted over all sets that are spread alike.',
   assert.deepEqual(exceeded(`{ ${nodes(100)}, ${web} }`), ['deployments in one namespace: 2001']);
 });
 
-test('A Job has as many pods as it runs at once, and the pods of a workload are in one namespace.', () => {
+test('counts the concurrent pods of a Job, and all pods of a workload in one namespace', () => {
   const job = (completions: number) =>
     sets(`{ kind: Job, parallelism: 4000, completions: ${completions} }`);
   assert.deepEqual(exceeded(`{ ${nodes(100)}, ${job(9000)} }`), ['pods in one namespace: 4000']);
@@ -79,7 +79,7 @@ test('A Job has as many pods as it runs at once, and the pods of a workload are 
   assert.deepEqual(exceeded(`{ ${nodes(100)}, ${web} }`), ['pods in one namespace: 4000']);
 });
 
-test('Services count with their backends, objects by type with their bytes.', () => {
+test('checks the limits on Services, endpoints, and object count and bytes per type', () => {
   const web = sets('{ replicas: 251, service: ClusterIP }');
   assert.deepEqual(exceeded(`{ ${nodes(10)}, ${web} }`), ['endpoints of one service: 251']);
   const services = sets('{ kind: Service, copies: 10001, namespaces: 3 }');
@@ -92,7 +92,7 @@ test('Services count with their backends, objects by type with their bytes.', ()
   assert.deepEqual(exceeded(`{ ${nodes(10)}, ${custom} }`), ['objects of one type: 150001']);
 });
 
-test('Churn counts creations, and deletions once pods have lived long enough.', () => {
+test('churn counts pod creations, and deletions once the pod lifetime has passed', () => {
   const churn = (pods: number, lifetime: string) =>
     `load: [{ name: c, churn: { pods: ${pods}/s, lifetime: ${lifetime} } }]`;
   assert.deepEqual(exceeded(`{ ${nodes(100)}, ${churn(20, '2m')} }`), []);
@@ -100,9 +100,9 @@ test('Churn counts creations, and deletions once pods have lived long enough.', 
   assert.deepEqual(exceeded(`{ ${nodes(100)}, ${churn(11, '30s')} }`), [`${CHURN}: 22`]);
 });
 
-test('Churn has paced creations and the requests of users too, of the loads that run together.', () => {
+test('churn adds up the creations and user requests of loads that overlap in time', () => {
   const loads = (...entries: string[]) => exceeded(`{ ${nodes(100)}, load: [${entries.join()}] }`);
-  // 3 workloads of 5 pods a second, from 10 to 20 s.
+  // 3 workloads per second with 5 pods each, from 10 to 20 s.
   const create = '{ name: a, start: 10s, rate: 3/s, create: { copies: 30, replicas: 5 } }';
   const reads = (start: string) =>
     `{ name: b, start: ${start}, requests: { verb: list, resource: pods, rate: 6/s } }`;

@@ -15,7 +15,7 @@ const test = suite('thresholds');
 
 const LATENCY = 'wavetank_client_request_duration_seconds';
 
-/** Replications of 10 s after 1 s of warm-up; `script` fills each. */
+/** Evaluates a threshold over 10 s runs, including 1 s of warm-up. `script` records the metrics. */
 function evaluate(
   expected: ThresholdScenario,
   replications: number,
@@ -29,7 +29,7 @@ function evaluate(
   return evaluateThreshold(expected, runs, findOverload(runs));
 }
 
-/** 400 requests a second; that of index i takes `latencyNs(i, r)`. */
+/** Records `perSecond` requests per second. Request i of replication r takes `latencyNs(i, r)`. */
 const requests =
   (latencyNs: (i: number, r: number) => number, perSecond = 400) =>
   (r: number): Script =>
@@ -41,7 +41,7 @@ const requests =
     }
   };
 
-/** Two in a hundred take `slowNs`, so that this is the p99. */
+/** 2 % of requests take `slowNs`, which makes it the p99. */
 const mostlyFast = (slowNs: (r: number) => number) =>
   requests((i, r) => (i % 50 === 0 ? slowNs(r) : MS));
 
@@ -60,16 +60,16 @@ test('a p99 whose interval is below the limit passes, with its mean and interval
   assert.ok(Math.abs((t.high ?? 0) - 0.023484) < 0.0002);
 });
 
-test('it fails above the limit and is inconclusive where the interval straddles it', () => {
+test('a p99 fails above the limit and is inconclusive if its interval includes the limit', () => {
   const slow = mostlyFast((r) => (20 + r) * MS);
   assert.equal(evaluate(threshold(LATENCY, 'p99 < 15ms'), 3, slow).verdict, 'fail');
   assert.equal(evaluate(threshold(LATENCY, 'p99 < 22ms'), 3, slow).verdict, 'inconclusive');
   assert.equal(evaluate(threshold(LATENCY, 'p99 > 15ms'), 3, slow).verdict, 'pass');
 });
 
-test('where replications go one of two ways, more of them are not the remedy', () => {
-  // 10, 11, 12 ms in three, 500 to 502 ms in two: 489 ms between groups of which none is wider
-  // than 2 ms.
+test('reports bimodal results if passing and failing runs form two separate groups', () => {
+  // Three runs have 10 to 12 ms, and two have 502 and 504 ms. The groups are 2 ms wide and 490 ms
+  // apart.
   const p99 = threshold(LATENCY, 'p99 < 100ms');
   const either = mostlyFast((r) => (r < 3 ? 10 + r : 496 + 2 * r) * MS);
   const t = evaluate(p99, 5, either);
@@ -96,7 +96,7 @@ test('one replication is judged by its value', () => {
   assert.equal(t.low, null);
 });
 
-test('a window sees its own segments only', () => {
+test('a threshold with a time window uses only the samples in that window', () => {
   // 1 ms until 6 s, 100 ms after.
   const step = requests((i) => (i < 6 * 400 ? MS : 100 * MS));
   const before = { text: '1s..6s', fromNs: S, toNs: 6 * S };
@@ -118,7 +118,7 @@ test('too few samples for a p99 are judged by the share below the limit', () => 
   const t = evaluate(threshold(LATENCY, 'p99 < 50ms'), 3, few);
   assert.equal(t.verdict, 'pass');
   assert.match(t.note, /2700 samples are too few for p99/);
-  // 3 x 90: 270 / 273.84 = 0.986 < 0.99, so that even all below do not decide.
+  // 3 x 90 samples: 270 / 273.84 = 0.986 < 0.99, so it is inconclusive even if all are below.
   assert.equal(
     evaluate(
       threshold(LATENCY, 'p99 < 50ms'),
@@ -127,13 +127,13 @@ test('too few samples for a p99 are judged by the share below the limit', () => 
     ).verdict,
     'inconclusive',
   );
-  // One in ten is above: at most 0.9 + are below.
+  // One sample in ten exceeds the limit, so only 90 % are below it.
   const tenth = requests((i) => (i % 10 === 0 ? 100 * MS : MS), 100);
   assert.equal(evaluate(threshold(LATENCY, 'p99 < 50ms'), 3, tenth).verdict, 'fail');
   assert.equal(evaluate(threshold(LATENCY, 'p99 > 50ms'), 3, tenth).verdict, 'pass');
 });
 
-/** Requests by outcome, a hundredth of them as given. */
+/** Records 1000 requests, of which 1 % have the given outcome and the rest are 'ok'. */
 const outcomes = (outcome: string) => (): Script => (m, advanceTo) => {
   const counters = ['ok', outcome].map((name) =>
     m.counter('wavetank_client_requests', { op: 'put', outcome: name }),
@@ -144,7 +144,7 @@ const outcomes = (outcome: string) => (): Script => (m, advanceTo) => {
   }
 };
 
-test('availability is the share of answered requests', () => {
+test('availability is the share of successful requests', () => {
   const metric = 'wavetank_client_requests{op="put"}';
   const t = evaluate(threshold(metric, 'availability > 99.5%'), 2, outcomes('timeout'));
   assert.equal(t.verdict, 'fail');
@@ -174,7 +174,7 @@ test('counts and rates add up over the label sets that match', () => {
   assert.equal(evaluate(none, 2, outcomes('timeout')).verdict, 'fail');
 });
 
-test('of several levels the worst counts', () => {
+test('the worst series decides a threshold on several gauges', () => {
   const script = () => (m: Parameters<Script>[0]) => {
     m.level('etcd_mvcc_db_total_size_in_bytes', { member: 'etcd/0' }).set(0, 1000);
     m.level('etcd_mvcc_db_total_size_in_bytes', { member: 'etcd/1' }).set(0, 3000);
@@ -183,13 +183,13 @@ test('of several levels the worst counts', () => {
   assert.equal(evaluate(threshold(metric, 'max < 2KB'), 1, script).value, 3000);
   assert.equal(evaluate(threshold(metric, 'mean > 2KB'), 1, script).value, 1000);
   assert.equal(evaluate(threshold(metric, 'max < 2KB'), 1, script).unit, 'bytes');
-  // Each of them has to be equal, or to differ, whichever side the other is on.
+  // == and != must hold for every series, whether it is the larger or the smaller one.
   for (const expect of ['max == 1KB', 'max == 3KB', 'max != 1KB', 'max != 3KB']) {
     assert.equal(evaluate(threshold(metric, expect), 1, script).verdict, 'fail', expect);
   }
 });
 
-test('a metric that nobody recorded is no data, and so is a figure that it does not have', () => {
+test('an unknown metric or an unsupported statistic gives no-data', () => {
   const nothing = evaluate(
     threshold('no_such_metric', 'p99 < 1s'),
     2,
@@ -205,17 +205,17 @@ test('a metric that nobody recorded is no data, and so is a figure that it does 
   assert.equal(wrong.verdict, 'no-data');
 });
 
-/** Latency grows with time from 4 s on: 1000 a second, half a second more each second. */
+/** 1000 requests per second. From 4 s on, latency grows by 0.9 s per second. */
 const overloading = requests((i) => (i < 4000 ? MS : Math.round((i - 4000) * MS * 0.9)), 1000);
 
-test('a latency while the queues grow is overloaded, one before it is a number', () => {
+test('a latency threshold is overloaded only in windows in which a queue grows', () => {
   assert.equal(evaluate(threshold(LATENCY, 'p99 < 1s'), 2, overloading).verdict, 'overloaded');
   const early = { text: '1s..3s', fromNs: S, toNs: 3 * S };
   assert.equal(evaluate(threshold(LATENCY, 'p99 < 1s', early), 2, overloading).verdict, 'pass');
   assert.equal(evaluate(threshold(LATENCY, 'rate > 900/s'), 2, overloading).verdict, 'pass');
 });
 
-test('an interval is on one side, on the other, or undecided, and the negation swaps them', () => {
+test('negating the operator swaps pass and fail and keeps inconclusive', () => {
   const opposite = { '<': '>=', '<=': '>', '>': '<=', '>=': '<', '==': '!=', '!=': '==' } as const;
   const swapped = { pass: 'fail', fail: 'pass', inconclusive: 'inconclusive' } as const;
   const number = fc.integer({ min: 0, max: 6 });
@@ -247,7 +247,7 @@ test('the exit status is 99 for a failure, else 98 for anything undecided, else 
 
 const API = 'apiserver_request_sli_duration_seconds';
 
-/** Calls of some kinds, `perSecond` of each; the p99 of a kind is its latency. */
+/** Records API calls of several kinds, each at a constant rate and latency. */
 const calls =
   (
     kinds: readonly (readonly [
@@ -273,8 +273,8 @@ const each = (metric: string, expect: string): ThresholdScenario => ({
   each: ['verb', 'resource'],
 });
 
-test('of a threshold for each label the worst series decides and is named', () => {
-  // All together the p99 is that of the 99 % fast ones; by themselves the slow ones fail.
+test('a per-label threshold is decided by its worst series and names it', () => {
+  // When pooled, the slow LIST calls are under 1 % of all calls and do not affect the p99.
   const mixed = calls([
     ['GET', 'pods', MS, 1000],
     ['LIST', 'pods', 40 * MS, 5],
@@ -296,7 +296,7 @@ test('of a threshold for each label the worst series decides and is named', () =
   assert.equal(good.note, 'worst of 3: resource=pods verb=LIST');
 });
 
-test('a series with few samples passes where none is beyond the limit, and is counted', () => {
+test('a series with few samples passes with a note if no sample exceeds the limit', () => {
   const rare = calls([
     ['GET', 'pods', MS, 1000],
     ['LIST', 'pods', 40 * MS, 5],
@@ -307,11 +307,11 @@ test('a series with few samples passes where none is beyond the limit, and is co
     t.note,
     /; 1 of them have too few samples for p99, and no sample exceeds the limit$/,
   );
-  // All of its samples are beyond: few, but enough to fail.
+  // Every LIST sample exceeds the limit, so even a few are enough to fail.
   assert.equal(evaluate(each(API, 'p99 < 30ms'), 2, rare).verdict, 'fail');
 });
 
-test('for each of nothing holds where the metric is known, and is no data where it is not', () => {
+test('a per-label threshold without matching series passes only if the metric exists', () => {
   const some = calls([['GET', 'pods', MS, 1000]]);
   const none = evaluate(each(`${API}{verb="LIST"}`, 'p99 < 1ms'), 2, some);
   assert.equal(none.verdict, 'pass');
@@ -319,7 +319,7 @@ test('for each of nothing holds where the metric is known, and is no data where 
   assert.equal(evaluate(each('apiserver_requests', 'p99 < 1ms'), 2, some).verdict, 'no-data');
 });
 
-test('availability by HTTP status counts 5xx and calls without an answer as failed', () => {
+test('availability by HTTP status counts 5xx and calls without a response as failed', () => {
   const codes = [
     ['200', 970],
     ['409', 15],

@@ -11,12 +11,12 @@ import {
 import type { RunResult } from '../../src/run/index.ts';
 import { buildRun, MS, makeScenario, S, type Script, threshold } from '../support/run-result.ts';
 
-const test = suite('verdicts that have to be earned');
+const test = suite('analyze: verdicts with missing data');
 
 const REQUESTS = 'apiserver_request_total';
 const ERRORS = `${REQUESTS}{code="500"}`;
 
-/** A replication a script: 10 s, the first of them warm-up, without a cut. */
+/** Builds one 10 s replication per script, with 1 s of warm-up and a single segment. */
 function runsOf(scripts: readonly Script[]): RunResult[] {
   return scripts.map((script, replication) => buildRun(makeScenario(), { replication, script }));
 }
@@ -31,7 +31,7 @@ function gated(text: string, before: readonly RunResult[], after: readonly RunRe
   return evaluateGate(gate, pairBySeed(before, after));
 }
 
-/** So many errors in each replication; as in the models, a series begins with its first count. */
+/** Builds one run per error count. As in the models, a run without errors has no error series. */
 function withErrors(...counts: number[]): RunResult[] {
   return runsOf(
     counts.map((count) => (m, advanceTo) => {
@@ -50,7 +50,7 @@ test('a series that some replications have counts as zero in the others', () => 
   assert.equal(judged(threshold(ERRORS, 'count == 0'), withErrors(0, 0)).verdict, 'no-data');
 });
 
-test('a gate sees errors that only one side has', () => {
+test('a comparison gate counts errors that occur only before or only after the change', () => {
   const gate = `${ERRORS} count <= +5`;
   assert.equal(
     gated(gate, withErrors(1, 0, 0, 0), withErrors(1, 90, 90, 90)).difference?.mean,
@@ -63,7 +63,7 @@ test('a gate sees errors that only one side has', () => {
 
 const SERVING = 'wavetank_pods_serving';
 
-/** One run with a level for each app. */
+/** Builds one run with a gauge for each app. */
 function serving(...pods: number[]): RunResult[] {
   return runsOf([
     (m) => {
@@ -72,14 +72,14 @@ function serving(...pods: number[]): RunResult[] {
   ]);
 }
 
-test('a gate on levels that should not fall looks at the smallest of them', () => {
+test('a comparison gate with a lower limit uses the smallest of several gauges', () => {
   const g = gated(`${SERVING} min >= -5%`, serving(100, 10), serving(100, 0));
   assert.deepEqual([g.verdict, g.before, g.after], ['fail', 10, 0]);
 });
 
 const LATENCY = 'apiserver_request_duration_seconds';
 
-/** So many answers in each replication, of a millisecond each. */
+/** Builds one run per count, with that many responses of 1 ms. */
 function withAnswers(...counts: number[]): RunResult[] {
   return runsOf(
     counts.map((count) => (m, advanceTo) => {
@@ -90,7 +90,7 @@ function withAnswers(...counts: number[]): RunResult[] {
   );
 }
 
-test('a gate does not pass by the seeds that are left where others have lost their figure', () => {
+test('a comparison gate is inconclusive if some seeds have no samples after the change', () => {
   const g = gated(`${LATENCY} mean < +5%`, withAnswers(50, 50, 50), withAnswers(50, 0, 0));
   assert.deepEqual(
     [g.verdict, g.note],
@@ -98,11 +98,11 @@ test('a gate does not pass by the seeds that are left where others have lost the
   );
 });
 
-test('a window that was not measured, or not by itself, has no count of zero', () => {
+test('a time window that was not measured separately gives no-data, not a count of zero', () => {
   const late = threshold(ERRORS, 'count == 0', { text: '20s..30s', fromNs: 20 * S, toNs: 30 * S });
   assert.equal(judged(late, withErrors(9, 9)).verdict, 'no-data');
   assert.equal(judged({ ...late, each: ['code'] }, withErrors(9, 9)).verdict, 'no-data');
-  // The runs are cut at 4 s only: of 1 to 6 s they know the part before the errors at 5 s.
+  // The run is segmented only at 4 s, so the window of 1 to 6 s would miss the errors at 5 s.
   const cut = makeScenario({ thresholds: [threshold(ERRORS, 'count == 0', { toNs: 4 * S })] });
   const script: Script = (m, advanceTo) => {
     advanceTo(5 * S);
@@ -115,7 +115,7 @@ test('a window that was not measured, or not by itself, has no count of zero', (
   );
 });
 
-test('for each of a label that the metric does not have, nothing is decided', () => {
+test('a per-label threshold with an unknown label gives no-data', () => {
   const runs = withErrors(9, 9);
   const of = (metric: string, label: string) =>
     judged({ ...threshold(metric, 'count > 50'), each: [label] }, runs);
@@ -125,7 +125,7 @@ test('for each of a label that the metric does not have, nothing is decided', ()
   }
 });
 
-test('a figure that series do not have does not pass as if nothing had happened', () => {
+test('a per-label threshold on an unsupported statistic gives no-data instead of passing', () => {
   const verdict = (metric: string, expect: string, label: string, runs: readonly RunResult[]) =>
     judged({ ...threshold(metric, expect), each: [label] }, runs).verdict;
   assert.equal(verdict(ERRORS, 'max == 0', 'code', withErrors(9, 9)), 'no-data');
@@ -134,13 +134,13 @@ test('a figure that series do not have does not pass as if nothing had happened'
   assert.equal(verdict(LATENCY, 'p99 < 1s', 'verb', withAnswers(0)), 'pass');
 });
 
-test('a time is no limit of what is not a duration', () => {
+test('a duration limit on a metric that is not a duration gives no-data', () => {
   // 5m would be 300,000,000,000 pods.
   const t = judged(threshold(SERVING, 'max < 5m'), serving(100));
   assert.deepEqual([t.verdict, t.note], ['no-data', `${SERVING} is not a duration`]);
 });
 
-test('few samples are held against the limit itself, also where it is no whole number', () => {
+test('a percentile with few samples is compared with a fractional limit without rounding', () => {
   const sizes = (count: number) =>
     runsOf([
       (m, advanceTo) => {
@@ -151,7 +151,7 @@ test('few samples are held against the limit itself, also where it is no whole n
   // 1000 samples of 3.
   assert.equal(judged(threshold('batch_size', 'p99 <= 2.999'), sizes(1000)).verdict, 'fail');
   assert.equal(judged(threshold('batch_size', 'p99 < 3.5'), sizes(1000)).verdict, 'pass');
-  // Two of them decide nothing, and they are not below 3.
+  // Two samples are inconclusive, and must not pass because they are not below 3.
   const each = { ...threshold('batch_size', 'p50 < 3'), each: ['op'] };
   assert.equal(judged(each, sizes(2)).verdict, 'inconclusive');
 });

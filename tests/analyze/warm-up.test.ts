@@ -8,7 +8,7 @@ const test = suite('analyze: warm-up');
 const METRIC = 'wavetank_client_request_duration_seconds';
 const scenario = makeScenario({ horizonNs: 101 * S, thresholds: [], faults: [] });
 
-/** Forty requests a second, of 10 ms with some noise, and in each second `more` ms. */
+/** Builds a run with 40 requests per second, each taking 8 to 12 ms plus `more(second)` ms. */
 function run(more: (second: number) => number, replication = 0) {
   const stream = createStream('warm-up', `${replication}`);
   return buildRun(scenario, {
@@ -25,7 +25,7 @@ function run(more: (second: number) => number, replication = 0) {
   });
 }
 
-test('a latency that falls for 20 s after the warm-up is told, with the warm-up it takes', () => {
+test('warns and suggests a longer warm-up if latency keeps falling for 20 s', () => {
   const falling = [0, 1, 2].map((r) => run((second) => Math.max(0, 21 - second), r));
   const [found] = unsettledSeries(scenario, falling);
   assert.equal(found.series, 'op=put workload=writers');
@@ -35,7 +35,7 @@ test('a latency that falls for 20 s after the warm-up is told, with the warm-up 
   assert.match(warnings.find(({ code }) => code === 'warm-up')?.hint ?? '', /warmup=\d+s/);
 });
 
-test('what is steady is not told, and neither is what a fault disturbs', () => {
+test('gives no warm-up warning for steady runs or runs with faults', () => {
   for (let r = 0; r < 20; r++) assert.deepEqual(unsettledSeries(scenario, [run(() => 0, r)]), []);
   const fault = {
     name: 'x',
@@ -49,12 +49,12 @@ test('what is steady is not told, and neither is what a fault disturbs', () => {
   assert.deepEqual(unsettledSeries(disturbed, [run((second) => Math.max(0, 21 - second))]), []);
 });
 
-test('what grows all the time never settles', () => {
+test('a steadily growing latency has no settling time', () => {
   const [found] = unsettledSeries(scenario, [run((second) => second)]);
   assert.equal(found.settlesAfterNs, null);
 });
 
-test('a stall that falls early in a steady run is no warm-up', () => {
+test('an early stall in a steady run is not mistaken for warm-up', () => {
   const stalled = run((second) => (second === 17 || second === 18 ? 300 : 0));
   assert.deepEqual(unsettledSeries(scenario, [stalled]), []);
 });
