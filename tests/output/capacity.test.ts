@@ -37,7 +37,7 @@ function reportOf(bottleneck: string, next: string, good = '', more = {}): strin
   return renderReport(capacityReport(findings), { kind: 'x' }, 'markdown', noColors);
 }
 
-test('what is fullest is named where it is known, and nothing is said where it is not', () => {
+test('the capacity report names the bottleneck and the next resource only if they are known', () => {
   const undecided = reportOf('', '');
   assert.match(undecided, /inconclusive, no value is proven to pass/);
   assert.doesNotMatch(undecided, /Bottleneck/);
@@ -45,7 +45,7 @@ test('what is fullest is named where it is known, and nothing is said where it i
   assert.match(reportOf('a (cpu)', 'b (disk)'), /Bottleneck: a \(cpu\)[\s\S]*Next: +b \(disk\)/);
 });
 
-test('a resource that is fuller than the bottleneck is called harmless only if a value passed', () => {
+test('says that a busier resource fails no threshold only if some value passed', () => {
   const bottlenecks = [
     { kind: 'memory', name: 'a', used: 0.96, atMost: false },
     { kind: 'cpu', name: 'b', used: 1, atMost: false },

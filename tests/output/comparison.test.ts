@@ -5,7 +5,7 @@ import { suite } from 'uvu';
 import { comparePaired, type FigureName } from '../../src/analyze/index.ts';
 import { comparisonReport, renderReport } from '../../src/output/index.ts';
 
-const test = suite('what a comparison prints');
+const test = suite('output: comparison');
 
 function row(metric: string, labels: string, figure: FigureName, before: number, after: number) {
   const paired = comparePaired([before, before + 0.001], [after, after + 0.0011]);
@@ -13,7 +13,7 @@ function row(metric: string, labels: string, figure: FigureName, before: number,
   return { against: 'b', axes: '', metric, labels, figure, unit: 's', paired } as const;
 }
 
-test('of a cluster: pods first, then the calls whose latency moved most', () => {
+test('a cluster comparison lists pod start-up first, then the API calls that changed most', () => {
   const calls = 'apiserver_request_duration_seconds';
   const metrics = [
     row(calls, 'verb=GET', 'mean', 1, 1.1),

@@ -87,9 +87,9 @@ function input(): OutputInput {
 const files = csvFiles(input()).map((file) => ({ name: file.name, text: csvText(file) }));
 
 for (const { name, text } of files) {
-  test(`${name} is as committed`, () => matchesGolden(join(GOLDEN, name), text));
+  test(`${name} matches its golden file`, () => matchesGolden(join(GOLDEN, name), text));
 
-  test(`${name} reads back with as many fields in every row as its header has`, () => {
+  test(`${name} parses with the same number of fields in every row`, () => {
     const rows: string[][] = parse(text, { relax_column_count: false });
     assert.ok(rows.length > 1, 'no rows');
     assert.ok(text.endsWith('\n') && !text.includes('\r'));
@@ -98,7 +98,7 @@ for (const { name, text } of files) {
   });
 }
 
-test('a manifest is as committed', () => {
+test('manifest.json matches its golden file', () => {
   const text = manifest({
     summary: input().summary,
     scenario: 'kind: Scenario\n',
@@ -111,11 +111,11 @@ test('a manifest is as committed', () => {
   assert.deepEqual(read.volatile, { wallSeconds: 1.5 });
 });
 
-test('runs.csv on its own is the file', () => {
+test('runsCsv returns the contents of runs.csv', () => {
   assert.equal(runsCsv(input()), files[0].text);
 });
 
-test('a scenario whose runs recorded nothing has all files, with headers', () => {
+test('writes every CSV file with a header even if no metrics were recorded', () => {
   const scenario = stallScenario({ thresholds: [] });
   const results = [buildRun(scenario)];
   const points = [{ scenario }];
@@ -130,7 +130,7 @@ test('a scenario whose runs recorded nothing has all files, with headers', () =>
   );
 });
 
-test('numbers read back to the same double, and what is no number is empty', () => {
+test('numbers round-trip exactly, and NaN and null become empty cells', () => {
   fc.assert(
     fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (value) => {
       assert.equal(Number(cellText(value)) + 0, value + 0);
@@ -143,7 +143,7 @@ test('numbers read back to the same double, and what is no number is empty', () 
   assert.equal(cellText(true), 'true');
 });
 
-test('any text survives, and batches join without a seam', () => {
+test('any text round-trips through CSV, and chunks concatenate without losing rows', () => {
   const table = {
     file: 'x.csv',
     description: '',
@@ -173,7 +173,7 @@ test('any text survives, and batches join without a seam', () => {
   assert.equal(chunks.join('').split('\n').length, 4502);
 });
 
-test('rows that repeat their neighbours are written as csv-stringify writes each by itself', () => {
+test('the output matches csv-stringify when consecutive rows share cells', () => {
   const names = ['a', 'b', 'c'];
   const columns = names.map((name, i) => column<Cell[]>(name, '', '', (row) => row[i]));
   const table = { file: 'x.csv', description: '', order: '', columns };

@@ -64,18 +64,18 @@ function summaryOf(timeline: Partial<TimelineReport>, script?: Script): Summary 
   return summarize([run], [{ scenario }], OPTIONS);
 }
 
-/** Cells of the row behind the row that begins with these words. */
+/** Returns the cells of the row after the one whose first cell is `head`. */
 function rowAfter(text: string, head: string): string[] {
   const rows = text.split('\n').map((line) => line.trim().split(/\s{2,}/));
   return rows[rows.findIndex((row) => row[0] === head) + 1];
 }
 
-test('counts of pods stand there always, also where all of them are none', () => {
+test('prints pod counts even if all are zero', () => {
   const text = renderText(summaryOf({}));
   assert.deepEqual(rowAfter(text, 'created'), ['0', '0', '0', '0', '0', '0', '0']);
 });
 
-test('pods without a node are told with the filter that removed most nodes', () => {
+test('reports unscheduled pods with the scheduler filter that rejected the most nodes', () => {
   const cpu = [1, 2, 3].map((uid) => nowhere(uid, 'NodeResourcesFit', 'Insufficient cpu'));
   const taint = nowhere(4, 'NodeAffinity', 'no match');
   const counts = { ...NONE, created: 6, started: 1, unscheduled: 4, starting: 1 };
@@ -89,7 +89,7 @@ test('pods without a node are told with the filter that removed most nodes', () 
   assert.ok(text.includes('3 pods unschedulable; most nodes were rejected by NodeResourcesFit'));
 });
 
-test('the reasons are those of pods that still wait, and add up to them', () => {
+test('unschedulable reasons exclude deleted pods and add up to the unscheduled count', () => {
   const gone = { ...nowhere(1, 'NodeAffinity', 'no match'), deletedNs: S };
   const counts = { ...NONE, created: 5, unscheduled: 4, deletedEarly: 1 };
   const pods = [gone, nowhere(2, 'NodeResourcesFit', 'Insufficient cpu')];
@@ -100,8 +100,8 @@ test('the reasons are those of pods that still wait, and add up to them', () => 
   ]);
 });
 
-test('scheduling throughput is that between the first and the last binding', () => {
-  // 11 bindings, 100 ms apart: 10 in 1 s; any second, half open, has 10 of them.
+test('measures scheduling throughput between the first and the last binding', () => {
+  // 11 bindings, 100 ms apart, give 10 per second. A half-open 1 s window holds at most 10.
   const pods = Array.from({ length: 11 }, (_, i) => pod(i, { boundNs: 2 * S + i * 100 * MS }));
   const { pods: found } = summaryOf({ pods }).points[0];
   assert.equal(found?.bindingsPerSecond, 10);
@@ -109,7 +109,7 @@ test('scheduling throughput is that between the first and the last binding', () 
   assert.equal(summaryOf({ pods: [pods[0]] }).points[0].pods?.bindingsPerSecond, null);
 });
 
-test('where not all pods were kept, the throughput is said to be of the newest', () => {
+test('notes that scheduling throughput covers only the newest pods if others were not kept', () => {
   const pods = [pod(0, { boundNs: S }), pod(1, { boundNs: 2 * S })];
   const textOf = (created: number) => renderText(summaryOf({ pods, counts: { ...NONE, created } }));
   assert.match(textOf(2), /Scheduling: 1 bindings/);
@@ -147,7 +147,7 @@ const traffic: Script = (m, advanceTo) => {
   limiters[1].record(0);
 };
 
-test('calls are told with where their time goes, refusals with who refused them', () => {
+test('reports the slowest stage of API calls, error codes and APF rejections', () => {
   const summary = summaryOf({}, traffic);
   assert.equal(summary.points[0].pods?.rejected, 7);
   const text = renderText(summary);
@@ -162,14 +162,14 @@ test('calls are told with where their time goes, refusals with who refused them'
   );
 });
 
-test('a client that waits for its own limit is told as a bottleneck, one that does not is not', () => {
+test('lists a client as throttled only if it waits for its rate limiter', () => {
   const text = renderText(summaryOf({}, traffic));
   assert.deepEqual(rowAfter(text, 'component').slice(0, 2), ['kube-controller-manager', 'POST']);
   assert.ok(!text.includes('kube-scheduler'));
   assert.ok(!renderText(summaryOf({})).includes('Client-side throttling'));
 });
 
-test('the table of an experiment has the pods of every point', () => {
+test('the table of an experiment has pod counts per sweep point', () => {
   const scenario = makeScenario();
   const counts = { ...NONE, created: 5, started: 4, unscheduled: 1 };
   const timeline = { counts, pods: [], messages: [] };
@@ -179,14 +179,14 @@ test('the table of an experiment has the pods of every point', () => {
   assert.deepEqual(rowAfter(text, 'nodes').slice(0, 3), ['10', '4', '1']);
 });
 
-test('pods that nobody made are warned of from a tenth on', () => {
+test('warns if more than 10 % of the requested pods were never created', () => {
   const warned = (notCreated: number) =>
     summaryOf({ counts: { ...NONE, created: 90, notCreated } }).warnings.map(({ code }) => code);
   assert.ok(!warned(10).includes('missing-pods'));
   assert.ok(warned(11).includes('missing-pods'));
 });
 
-test('what breaks down where no fault was asked for is warned of', () => {
+test('warns about lost leases and OOM kills in a run without faults', () => {
   const scenario = makeScenario();
   const run = buildRun(scenario, {});
   const events = [

@@ -10,11 +10,11 @@ const test = suite('reference of outputs');
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
-test('docs/reference/outputs.md is what the tables say', () => {
+test('docs/reference/outputs.md matches the table definitions', () => {
   matchesGolden(join(ROOT, 'docs', 'reference', 'outputs.md'), outputsReference());
 });
 
-test('every column has a description that is a sentence, and a name of its own in its file', () => {
+test('every CSV column has a unique name and a sentence as its description', () => {
   for (const { file, columns, description } of tables) {
     assert.match(description, /\.$/, file);
     for (const column of columns)

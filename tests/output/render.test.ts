@@ -54,20 +54,20 @@ function experiment(): Summary {
   return summarize(runs, points, { ...OPTIONS, command: '' });
 }
 
-test('the summary of a scenario is as committed, in plain text', () => {
+test('the text summary of a scenario matches its golden file', () => {
   matchesGolden(join(GOLDEN, 'scenario.txt'), renderText(single(), FILES));
 });
 
-test('the summary of a scenario is as committed, in Markdown', () => {
+test('the Markdown summary of a scenario matches its golden file', () => {
   matchesGolden(join(GOLDEN, 'scenario.md'), renderMarkdown(single(), FILES));
 });
 
-test('the summary of an experiment is as committed, in plain text and in Markdown', () => {
+test('the text and Markdown summaries of an experiment match their golden files', () => {
   matchesGolden(join(GOLDEN, 'experiment.txt'), renderText(experiment()));
   matchesGolden(join(GOLDEN, 'experiment.md'), renderMarkdown(experiment()));
 });
 
-test('the JSON document is as committed, and holds what the summary holds', () => {
+test('the JSON summary matches its golden file and has the verdicts and all metrics', () => {
   const summary = single();
   const text = renderJson({
     ...summary,
@@ -86,7 +86,7 @@ test('no line ends in a space, and all of them end in LF', () => {
   }
 });
 
-test('colours change nothing but the colours', () => {
+test('coloured output equals plain output apart from escape codes', () => {
   const coloured = renderText(single(), { ...FILES, colors: pc.createColors(true) });
   const escapes = new RegExp(`${String.fromCharCode(27)}\\[\\d+m`, 'g');
   assert.ok(coloured.length > renderText(single(), FILES).length);
@@ -94,7 +94,7 @@ test('colours change nothing but the colours', () => {
   assert.equal(plain, renderText(single(), FILES));
 });
 
-test('an experiment without a point that ran is a report without points', () => {
+test('renders a summary without runs, with no undefined or NaN', () => {
   const scenario = stallScenario();
   const summary = summarize([], [{ scenario }], OPTIONS);
   assert.match(renderText(summary), /^stall\n/);
@@ -118,7 +118,7 @@ test('percentiles of an overloaded workload are not printed as numbers', () => {
   assert.match(text, /Overloaded: requests in flight \(op=put workload=w\) is still growing/);
 });
 
-test('a warning says by the axes where it holds', () => {
+test('a warning names the axis values of the sweep points that it applies to', () => {
   const whole = experiment();
   const cells = ['a 1', 'a 2', 'b 1', 'b 2', 'c 1'].map((cell) => cell.split(' '));
   const points = whole.points.map((point, i) => ({
@@ -153,7 +153,7 @@ test('durations have three digits and the unit that keeps them short', () => {
   for (const [value, text] of expected) assert.equal(formatSeconds(value), text);
 });
 
-test('sizes, counts, shares and availabilities read as people write them', () => {
+test('formats bytes, counts, shares and availabilities', () => {
   assert.equal(formatBytes(512), '512 B');
   assert.equal(formatBytes(2 * 1048576), '2.00 MiB');
   assert.equal(formatBytes(8 * 1073741824), '8.00 GiB');
@@ -183,7 +183,7 @@ test('a formatted duration is within half a percent of the value', () => {
   );
 });
 
-test('an availability below one never reads as 100 %', () => {
+test('an availability of up to 99.9999 % is never rounded to 100 %', () => {
   fc.assert(
     fc.property(fc.double({ min: 0.5, max: 1 - 1e-6, noNaN: true }), (ratio) => {
       assert.notEqual(formatPercent(ratio), '100 %');
@@ -191,7 +191,7 @@ test('an availability below one never reads as 100 %', () => {
   );
 });
 
-test('columns align whatever is in them', () => {
+test('table columns align with non-ASCII text', () => {
   const rows = [
     ['a', '1'],
     ['µµµ', '22'],
@@ -206,7 +206,7 @@ test('columns align whatever is in them', () => {
   );
 });
 
-test('a curve has its largest value on top, its points in order and its labels below', () => {
+test('a text plot draws its scale, points and axis labels', () => {
   const drawn = plot({
     title: 'p99',
     labels: ['1', '2', '3'],
@@ -229,7 +229,7 @@ test('a curve has its largest value on top, its points in order and its labels b
   ]);
 });
 
-test('a curve of fewer than two values is none', () => {
+test('a text plot is empty with fewer than two values or only zeros', () => {
   const base = { title: '', labels: ['a', 'b'], axis: '', format: String };
   assert.deepEqual(plot({ ...base, values: [null, 3] }), []);
   assert.deepEqual(plot({ ...base, values: [0, 0] }), []);

@@ -1,4 +1,4 @@
-/** OpenMetrics as Prometheus reads it, and the trace as Perfetto reads it. */
+/** Tests the OpenMetrics and Perfetto exports. */
 import * as assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -41,7 +41,7 @@ function simulated(): RunResult {
   const [plan] = planRuns([scenario!]);
   const run = startRun(plan);
   while (!run.advance(1 << 20)) {
-    // To the horizon.
+    // Run until the horizon.
   }
   return run.finish();
 }
@@ -49,7 +49,7 @@ function simulated(): RunResult {
 const run = simulated();
 const text = [...openMetrics(run, { startSeconds: START })].join('');
 
-/** Values by time of all series of this name whose labels hold the text. */
+/** Sums, by timestamp, the series of a metric whose label text contains `labels`. */
 function values(name: string, labels = ''): Map<string, number> {
   const found = new Map<string, number>();
   for (const line of text.split('\n')) {
@@ -62,7 +62,7 @@ function values(name: string, labels = ''): Map<string, number> {
 
 const FSYNC = 'etcd_disk_wal_fsync_duration_seconds';
 
-test('names are those of the real components, and dashboards find job and instance', () => {
+test('OpenMetrics uses the real metric names and adds job and instance labels', () => {
   assert.match(
     text,
     /\n# TYPE etcd_disk_wal_fsync_duration_seconds histogram\n# UNIT .* seconds\n/,
@@ -71,13 +71,13 @@ test('names are those of the real components, and dashboards find job and instan
     text,
     /_seconds_bucket\{instance="etcd\/0",job="etcd",le="0\.001",member="etcd\/0"\} /,
   );
-  // The family of a counter is named without the ending of its samples.
+  // A counter's family name omits the `_total` suffix of its samples.
   assert.match(text, /\n# TYPE apiserver_request counter\n/);
   assert.match(text, /\napiserver_request_total\{[^}]*job="apiserver"/);
   assert.ok(text.endsWith('\n# EOF\n'));
 });
 
-test('a histogram ends as the run counted, bucket by bucket', () => {
+test('the final count and buckets of an exported histogram match the run', () => {
   const tally = run.metrics.tallies.find(({ name }) => name === FSYNC);
   const total = tally!.perSegment.reduce((sum, { total }) => sum + total, 0);
   // 12 s after the start.
@@ -89,7 +89,7 @@ test('a histogram ends as the run counted, bucket by bucket', () => {
   assert.equal(values(`${FSYNC}_bucket`, 'le="0.001"').get(end), first);
 });
 
-test('a histogram never falls, over time or over its buckets', () => {
+test('an exported histogram never decreases over time or across buckets', () => {
   const les = ['0.001', '0.002', '0.008', '0.128', '+Inf'];
   const columns = les.map((le) => [...values(`${FSYNC}_bucket`, `le="${le}"`).values()]);
   assert.ok(columns[0].length >= 6);
@@ -101,15 +101,15 @@ test('a histogram never falls, over time or over its buckets', () => {
   });
 });
 
-test('every count of an interval is where the series has it', () => {
-  // From the end of the warm-up (2 s) on; no edge of a window at 4 s.
+test('exported histogram counts match the time series', () => {
+  // Counting starts after the 2 s warm-up. 4 s is inside a segment, not at its edge.
   const series = run.metrics.series.find((s) => s.name === FSYNC && s.field === 'count');
   const counts = values(`${FSYNC}_count`);
   assert.equal(counts.get(`${START + 2}.000`), 0);
   assert.equal(counts.get(`${START + 4}.000`), series!.values[1]);
 });
 
-test('no sample comes twice', () => {
+test('OpenMetrics has no duplicate samples', () => {
   const samples = text
     .split('\n')
     .filter((line) => line !== '' && !line.startsWith('#'))
@@ -124,12 +124,12 @@ function promtool(): void {
     writeFileSync(file, text);
     const blocks = join(folder, 'blocks');
     execFileSync(PROMTOOL, ['tsdb', 'create-blocks-from', 'openmetrics', file, blocks]);
-    // An empty log, so that the folder is a whole data base.
+    // promtool needs a WAL directory to open the blocks as a database.
     mkdirSync(join(blocks, 'wal'));
     const match = `{__name__="${FSYNC}_count"}`;
     const dumped = String(execFileSync(PROMTOOL, ['tsdb', 'dump', `--match=${match}`, blocks]));
     const samples = dumped.trim().split('\n');
-    // Lines are: labels value time in ms.
+    // Each line has the labels, the value and the time in ms.
     const there = samples.map((line) =>
       line
         .replace(/^\{.*\} /, '')
@@ -179,7 +179,7 @@ test('a trace has a process for each component', () => {
   assert.equal(new Set(names).size, names.length);
 });
 
-test('the life of every pod is a span that ends, with its stages inside', () => {
+test('every pod has a closed trace span with nested stage spans', () => {
   const pods = trace.traceEvents.filter(({ cat }) => cat === 'pod');
   const lives = pods.filter(({ name }) => !name.startsWith('until '));
   assert.equal(lives.filter(({ ph }) => ph === 'b').length, 8);
@@ -210,7 +210,7 @@ test('a fault is an instant and a span, in microseconds', () => {
   );
 });
 
-test('a trace leaves no fault out, however many there were', () => {
+test('a trace includes all of 100 faults', () => {
   const events = Array.from({ length: 100 }, (_, i) => [
     { timeNs: i * 1e8, kind: 'fault', subject: 'flap', detail: '' },
     { timeNs: i * 1e8 + 5e7, kind: 'fault over', subject: 'flap', detail: '' },

@@ -10,7 +10,7 @@ import { linearScale, logScale, roundStep } from '../../../src/output/html/scale
 
 const test = suite('report: markup, scales, charts');
 
-test('text and attributes are escaped, whatever they hold', () => {
+test('escapes text and attribute values', () => {
   const evil = `<script>alert("1")</script>&'`;
   const { markup } = el('p', { title: evil }, evil, fragment(evil));
   assert.equal(markup.includes('<script'), false);
@@ -18,14 +18,14 @@ test('text and attributes are escaped, whatever they hold', () => {
   assert.match(markup, /^<p title="&lt;script/);
 });
 
-test('no text makes a tag or leaves its attribute', () => {
+test('escaped text can neither open a tag nor end an attribute', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
       const escaped = escapeText(text);
       assert.equal(/[<>"']/.test(escaped), false);
       // Every ampersand begins one of our own entities.
       assert.equal(/&(?!amp;|lt;|gt;|quot;|#39;)/.test(escaped), false);
-      // What XML 1.0 cannot hold.
+      // No control character that is invalid in XML 1.0 remains.
       const codes = [...escaped].map((character) => character.codePointAt(0) ?? 0);
       assert.ok(codes.every((code) => code >= 0x20 || code === 9 || code === 10 || code === 13));
     }),
@@ -40,7 +40,7 @@ test('a linear scale begins at zero and ends at a round number above the data', 
   assert.equal(roundStep(0.03), 0.05);
 });
 
-test('a logarithmic scale gives each decade the same room', () => {
+test('a logarithmic scale gives each decade the same width', () => {
   const scale = logScale([0.001, 1]);
   assert.equal(scale.min, 0.001);
   assert.equal(scale.max, 1);
@@ -62,7 +62,7 @@ test('every value lies between the ends of its scale', () => {
   );
 });
 
-test('values of an axis are numbers where all of them are of one kind', () => {
+test('an axis is numeric if all its values have the same kind of unit', () => {
   const durations = axisValues(['1ms', '20ms', '1s']);
   assert.deepEqual([...durations.at.values()], [0.001, 0.02, 1]);
   assert.equal(durations.kind, 'log');
@@ -75,7 +75,7 @@ test('values of an axis are numbers where all of them are of one kind', () => {
     ],
   );
   assert.equal(axisValues(['1ms', '5/s']).named, true);
-  // Every unit of a scenario is one here.
+  // Axes accept the same units as scenarios.
   assert.deepEqual([...axisValues(['60/min', '5/s']).at.values()], [1, 5]);
   assert.deepEqual([...axisValues(['125MB/s', '1Gbit/s']).at.values()], [125e6, 125e6]);
   assert.deepEqual([...axisValues(['250m', '1']).at.values()], [250, 1000]);
@@ -100,7 +100,7 @@ const picture = lineChart({
   spans: [{ label: 'stall', from: 5, to: 10 }],
 });
 
-test('a chart draws values, limits and spans where they belong', () => {
+test('a chart draws values, limits and faults at the right coordinates', () => {
   const { markup } = svgOf(picture);
   // x: 62 to 460 over 0..20; y: 216 (zero) to 26 (0.05, the top tick).
   assert.match(markup, /<path class="line" d="M62\.0 178\.0L261\.0 64\.0"><\/path>/);
@@ -109,7 +109,7 @@ test('a chart draws values, limits and spans where they belong', () => {
   assert.equal(markup.includes('NaN'), false);
 });
 
-test('a chart has words and numbers for those who do not see it', () => {
+test('a chart has a description and a data table for screen readers', () => {
   const { markup } = svgOf(picture);
   assert.match(
     markup,
@@ -126,13 +126,13 @@ test('a chart has words and numbers for those who do not see it', () => {
   });
 });
 
-test('a chart as a file of its own brings its colours and its size', () => {
+test('a standalone SVG file includes its colours and size', () => {
   const file = svgFile(picture);
   assert.match(
     file,
     /^<\?xml version="1\.0" encoding="UTF-8"\?>\n<svg width="480" height="\d+" xmlns=/,
   );
-  // Plain colours, since many programs that draw SVG know no variables; and those for the dark.
+  // Both themes use literal colours, because many SVG viewers lack CSS variables.
   assert.match(file, /<style>text\{[^}]*fill:#[\da-f]{6}\}/);
   assert.match(file, /@media \(prefers-color-scheme:dark\)\{text\{[^}]*fill:#[\da-f]{6}\}/);
   assert.doesNotMatch(file, /var\(--/);
