@@ -31,7 +31,7 @@ interface Advice {
 
 test.after(remove);
 
-test('a faster disk helps puts whatever the constants, fewer members are no advice', async () => {
+test('advise recommends a faster disk, and notes the risk of fewer etcd members', async () => {
   const printed = await advise(file, '--seeds', '2', '--uncertainty', '2');
   assert.equal(printed.code, 0, printed.err);
   const advice = JSON.parse(readFileSync(join(folder, 'out', 'advice.json'), 'utf8')) as Advice;
@@ -44,11 +44,11 @@ test('a faster disk helps puts whatever the constants, fewer members are no advi
   assert.match(printed.out, /^Best: +faster disk class/m);
   const details = await advise(file, '--seeds', '2', '--uncertainty', '2', '--details');
   assert.match(details.out, /two fewer etcd members: 1 .* no member may fail/);
-  // What is printed to repeat it compares just that change.
+  // The printed `compare` command applies this change.
   assert.match(advice.repeats[faster.change.name], /@etcd\.disk\.fsync\.profile=gp3/);
 });
 
-test('the same as Markdown; an experiment is refused', async () => {
+test('advise prints Markdown and rejects an experiment file', async () => {
   const printed = await advise(file, '--seeds', '2', '--uncertainty', '0', '-o', 'markdown');
   assert.match(printed.out, /^## small: recommended changes\n/);
   assert.match(printed.out, /\| change \|/);

@@ -53,7 +53,7 @@ function study(scenario: Scenario) {
   }
 }
 
-test('windows agree with one run of the whole period, fault by fault', () => {
+test('simulating only the windows around faults gives about the same downtime as a full run', () => {
   const scenario = scenarioOf();
   const { availability, ...rest } = scenario;
   const periods = study(scenario);
@@ -66,7 +66,7 @@ test('windows agree with one run of the whole period, fault by fault', () => {
     const whole = measureWindow(result, availability!.services[0], scenario.warmupNs, 1e9);
     const [put] = period.services;
     downNs += whole.downNs;
-    // Elections draw other timeouts in a window than in the whole run: 2 rows of 1 s a fault.
+    // Random election timeouts differ between the two runs, so allow 2 s per fault.
     const slackNs = 2e9 * period.faults;
     assert.ok(Math.abs(put.downNs - whole.downNs) <= slackNs, `${put.downNs} ${whole.downNs}`);
     assert.ok(period.simulatedNs < 0.8 * availability!.periodNs, `${period.simulatedNs}`);
@@ -74,7 +74,7 @@ test('windows agree with one run of the whole period, fault by fault', () => {
   assert.ok(downNs >= 10e9, `${downNs}`);
 });
 
-test('a service is down while less than a quorum is up, and some rows at each change', () => {
+test('downtime is the time without a quorum plus a few seconds per fault', () => {
   const scenario = scenarioOf();
   for (const period of study(scenario)) {
     const seed = hashSeed(scenario.seed, period.replication);
@@ -85,14 +85,14 @@ test('a service is down while less than a quorum is up, and some rows at each ch
       const down = faults.filter((f) => f.atNs <= ms * 1e6 && ms * 1e6 < f.atNs + f.forNs).length;
       if (down >= 2) belowNs += 100e6;
     }
-    // Up again: processes start, one campaigns and is elected; 2 s timeouts, back-off of clients.
+    // Recovery adds process start, an election, 2 s request timeouts and client back-off.
     const [put] = period.services;
     const differenceNs = put.downNs - belowNs;
     assert.ok(differenceNs >= -1e9 && differenceNs <= 6e9 * faults.length, `${differenceNs}`);
   }
 });
 
-test('windows cover each fault from its lead to its end and after, and join where they touch', () => {
+test('simulation windows cover each fault with its lead and settle time, and never overlap', () => {
   const scenario = scenarioOf();
   const { availability } = scenario;
   const faults = faultsOfPeriod(scenario, 1800e9, 'seed');
@@ -109,7 +109,7 @@ test('windows cover each fault from its lead to its end and after, and join wher
   }
 });
 
-test('what never comes back is down until the next window, and told', () => {
+test('a service that never recovers counts as down for the rest of the period', () => {
   const text = TEXT.replace(/randomFaults:[\s\S]*availability/, 'availability').replace(
     'warmup',
     'faults: [{ at: 10m, kill: etcd/all }]\nreplications: 1\nwarmup',
@@ -118,14 +118,14 @@ test('what never comes back is down until the next window, and told', () => {
   const [put] = period.services;
   assert.strictEqual(period.windows.length, 1);
   assert.strictEqual(period.windows[0].services[0].downAtEnd, true);
-  // 20 of the 30 minutes, but for the row in which it dies.
+  // Down for 20 of the 30 minutes, apart from the time-series row of the crash.
   assert.ok(Math.abs(put.downNs - 1200e9) <= 2e9, `${put.downNs}`);
   assert.strictEqual(put.longestNs, put.downNs);
 });
 
-test('the closed form stands beside what is members and crashes alone', () => {
+test('closed-form availability applies only if member failures are the sole fault', () => {
   const form = closedFormOf(scenarioOf());
-  // Each member every 15 min / 0.6, all every 15 min / 0.4, 20 s each.
+  // The MTBF is 15 min / 0.6 per member and 15 min / 0.4 for the common cause. The MTTR is 20 s.
   const a = 1500 / 1520;
   const common = 2250 / 2270;
   const expected = (3 * a * a * (1 - a) + a ** 3) * common;
@@ -137,7 +137,7 @@ test('the closed form stands beside what is members and crashes alone', () => {
   assert.strictEqual(closedFormOf(scenarioOf(other)), null);
 });
 
-test('the command writes periods, intervals, elasticities and windows, and says what is quiet', async () => {
+test('an availability run writes its CSV files and says that unsimulated time counts as up', async () => {
   const { path, remove } = temporaryFolder();
   try {
     const file = join(path, 'a.yaml');
@@ -161,11 +161,11 @@ test('the command writes periods, intervals, elasticities and windows, and says 
   }
 });
 
-test('thresholds judge whole periods, service by service, and decide the exit code', async () => {
+test('availability thresholds are evaluated per service and set the exit code', async () => {
   const { path, remove } = temporaryFolder();
   try {
     const file = join(path, 'a.yaml');
-    // Two of three members are down from 10 to 40 s: 30 s and an election, once.
+    // Two of three members are down from 10 to 40 s: one outage of 30 s plus an election.
     const faults =
       'faults: [{ at: 10s, kill: etcd/0, for: 30s }, { at: 10s, kill: etcd/1, for: 30s }]';
     const text = TEXT.replace(

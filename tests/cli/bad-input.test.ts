@@ -18,7 +18,7 @@ test.before.each((context) => {
 });
 test.after.each(({ remove }) => remove());
 
-/** What holds for every mistake of a user. */
+/** Asserts a clean user error: the expected exit code and error code, and no stack trace. */
 function assertKind(printed: Printed, exitCode: number, code: string, what: string): void {
   assert.strictEqual(printed.code, exitCode, `${what}: exit code\n${printed.err}`);
   assert.ok(printed.err.includes(code), `${what}: expected ${code} in\n${printed.err}`);
@@ -26,7 +26,7 @@ function assertKind(printed: Printed, exitCode: number, code: string, what: stri
   assert.ok(!printed.err.includes('internal error'), what);
 }
 
-/** Exchanges a line of the good scenario; the new text may have several. */
+/** Returns the valid scenario with `from` replaced by `to`. */
 function changed(from: string, to: string): string {
   assert.ok(GOOD.includes(from), from);
   return GOOD.replace(from, to);
@@ -86,7 +86,9 @@ const BAD_SCENARIOS: [what: string, text: string, code: string, shown: RegExp][]
 ];
 
 for (const [what, text, code, shown] of BAD_SCENARIOS) {
-  test(`${what} is refused with 104, a code and a place`, async ({ folder }) => {
+  test(`run and validate reject ${what} with exit code 104 and an error code`, async ({
+    folder,
+  }) => {
     const file = join(folder, 'scenario.yaml');
     writeFileSync(file, text);
     const out = join(folder, 'out');
@@ -100,7 +102,7 @@ for (const [what, text, code, shown] of BAD_SCENARIOS) {
   });
 }
 
-test('validate names every mistake of every file at once', async ({ folder }) => {
+test('validate reports all errors of all files at once', async ({ folder }) => {
   const a = join(folder, 'a.yaml');
   const b = join(folder, 'b.yaml');
   const c = join(folder, 'c.yaml');
@@ -114,7 +116,7 @@ test('validate names every mistake of every file at once', async ({ folder }) =>
   assert.match(out, /a\.yaml: 2 errors\n.*b\.yaml: 1 error\n.*c\.yaml: valid scenario\n/s);
 });
 
-test('a bad override shows the option and not the file', async ({ folder }) => {
+test('the error for an invalid override quotes the -s option', async ({ folder }) => {
   const file = join(folder, 'scenario.yaml');
   writeFileSync(file, GOOD);
   const wrongValue = await call(['run', file, '-s', 'etcd.members=x', '--out', folder]);
@@ -125,7 +127,7 @@ test('a bad override shows the option and not the file', async ({ folder }) => {
   assert.match(wrongPath.err, /members/);
 });
 
-test('files that cannot be read end with 2', async ({ folder }) => {
+test('unreadable input files give exit code 2', async ({ folder }) => {
   const giant = join(folder, 'giant.yaml');
   writeFileSync(giant, GOOD);
   truncateSync(giant, 100 * 1024 * 1024);
@@ -143,7 +145,7 @@ test('files that cannot be read end with 2', async ({ folder }) => {
   for (const [file, code] of cases) {
     assertKind(await call(['run', file, '--out', join(folder, 'out')]), 2, code, file);
     assertKind(await call(['validate', file]), 2, code, file);
-    // A log of measurements may be large; this one is full of zeros.
+    // calibrate accepts large files, so it rejects this one for its NUL bytes instead.
     const calibrateCode = code === 'WT8003' ? 'WT8004' : code;
     assertKind(await call(['calibrate', file]), 2, calibrateCode, file);
   }
@@ -159,7 +161,7 @@ test('an output directory that cannot be written is refused before anything is r
   assert.strictEqual(out, '');
 });
 
-test('a disk that is full leaves no CSV behind, old ones stay', async ({ folder }) => {
+test('a full disk leaves no new files and keeps the earlier results', async ({ folder }) => {
   if (!existsSync('/dev/full')) return;
   const file = join(folder, 'scenario.yaml');
   const out = join(folder, 'out');
@@ -171,7 +173,9 @@ test('a disk that is full leaves no CSV behind, old ones stay', async ({ folder 
   assert.deepStrictEqual(readdirSync(out).sort(), ['manifest.json', 'runs.csv']);
 });
 
-test('measurements that cannot be used end with 104 and write no profile', async ({ folder }) => {
+test('calibrate exits with 104 and writes no profile for unusable measurements', async ({
+  folder,
+}) => {
   const cases: [name: string, text: string, code: string][] = [
     ['fio.json', '{ "fio version": "fio-3.33", "jobs": [ { "jobname": "x", ', 'WT6010'],
     ['other.json', '{ "a": 1 }', 'WT6011'],
@@ -187,7 +191,7 @@ test('measurements that cannot be used end with 104 and write no profile', async
   }
 });
 
-test('a field that does not exist cannot be explained, and gets the nearest name', async () => {
+test('explain suggests the nearest name for an unknown field', async () => {
   const { code, err } = await call(['explain', 'etcd.dsk']);
   assert.strictEqual(code, 2);
   assert.match(err, /did you mean disk\?/);

@@ -5,7 +5,7 @@ import { build } from '../../scripts/build.mjs';
 import { ROOT } from './support.ts';
 
 export async function bundledCommand() {
-  // Below the project, so that the packages left out of the bundle are found.
+  // Build inside the project, so that Node resolves the packages that are not bundled.
   const bundle = join(ROOT, 'build', `test-${process.pid}`);
   await build({ outdir: bundle, only: 'node' });
   const dispose = () => rmSync(bundle, { recursive: true, force: true });

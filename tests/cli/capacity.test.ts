@@ -28,12 +28,12 @@ const csv = () =>
 
 test.after(remove);
 
-test('the slowest disk that holds a median: between the two sides, with margins and headroom', async () => {
+test('finds the slowest fsync that meets a p50 limit, with an interval and headroom', async () => {
   const argv = ['--uncertainty', '2', '--tolerance', '20', '--seeds-max', '4', '--details'];
   const printed = await capacity(file, 'etcd.disk.fsync.constant=log(1ms,30ms)', ...argv);
   assert.equal(printed.code, 0, printed.err);
   const [, good, bad] = /Capacity: (\S+)ms \((\S+)ms fails\)/.exec(printed.out) ?? [];
-  // A put waits for one sync of the leader and one of a follower that follows it, or two syncs.
+  // A put waits for about two fsyncs: the leader's and a follower's, or two in a row.
   assert.ok(Number(good) >= 2 && Number(good) < 10, printed.out);
   assert.ok(Number(bad) > Number(good) && Number(bad) < 12);
   assert.match(printed.out, /Interval: +\S+ms to \S+ms over 2 samples/);
@@ -41,7 +41,7 @@ test('the slowest disk that holds a median: between the two sides, with margins 
   assert.equal(csv().length, 2);
 });
 
-test('a second parameter gives a row each: a frontier', async () => {
+test('--vary-also gives one result per value and a chart of the limits', async () => {
   // With 30 ms between the members no disk is fast enough.
   const argv = ['--vary-also', 'network.peerRtt=0.1ms,6ms,30ms', '--uncertainty', '0'];
   const wide = [...argv, '--tolerance', '50', '--seeds-max', '2', '--out', 'report'];
@@ -68,7 +68,7 @@ test('a disk that is always busy is not blamed for a limit on the round-trip tim
   assert.match(printed.out, /Bottleneck: No resource fills up with this value/);
 });
 
-test('no value at all that holds is a threshold that fails', async () => {
+test('exits with 99 if no value passes', async () => {
   const argv = ['-s', 'network.peerRtt=30ms', '--uncertainty', '1', '--seeds-max', '2'];
   const printed = await capacity(file, 'etcd.disk.fsync.constant=1ms..2ms', ...argv);
   assert.equal(printed.code, 99, printed.err);
@@ -76,7 +76,7 @@ test('no value at all that holds is a threshold that fails', async () => {
   assert.match(printed.out, /No value passes in 1 sample /);
 });
 
-test('pods that nobody makes are no capacity, however fast the others start', async () => {
+test('a value fails if requested pods are not created, even if the others start fast', async () => {
   const cluster = join(folder, 'cluster.yaml');
   writeFileSync(
     cluster,
@@ -142,7 +142,7 @@ thresholds: [{ metric: kubelet_running_pods, expect: max <= 50 }]
   assert.match(other.err, /WT8041.*varied node count/);
 });
 
-test('what capacity cannot search is told: no thresholds, an experiment, bad ranges', async () => {
+test('rejects missing thresholds, an experiment file and invalid ranges', async () => {
   const cases: [string, string, number, RegExp][] = [
     [write('bare.yaml', GOOD), 'etcd.members=1..3', 2, /WT8040/],
     [write('experiment.yaml', EXPERIMENT), 'network.peerRtt=1ms..3ms', 2, /WT8042/],

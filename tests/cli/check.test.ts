@@ -34,7 +34,7 @@ test.before(async () => {
 });
 test.after(remove);
 
-test('thresholds are judged again from the runs that were kept', async () => {
+test('re-evaluates thresholds from stored runs', async () => {
   const printed = await check(at('a'));
   assert.equal(printed.code, 0, printed.err);
   assert.match(printed.out, /pass .*mean < 1s/);
@@ -42,7 +42,7 @@ test('thresholds are judged again from the runs that were kept', async () => {
   assert.equal((await check(at('a'), '--thresholds', strict)).code, 99);
 });
 
-test('the same results are no regression, a slower disk is one, within a wide limit it is none', async () => {
+test('fails against a baseline only if a regression exceeds --max-change', async () => {
   assert.equal((await check(at('a'), '--baseline', at('a'))).code, 0);
   const slower = await check(at('slow'), '--baseline', at('a'));
   assert.equal(slower.code, 99);
@@ -52,7 +52,7 @@ test('the same results are no regression, a slower disk is one, within a wide li
   assert.equal((await check(at('a'), '--baseline', at('slow'))).code, 0);
 });
 
-test('a threshold of a window is compared within it, and the table names the window', async () => {
+test('compares a windowed threshold with the baseline in that window, and names it', async () => {
   const metric = 'wavetank_client_request_duration_seconds{op="put"}';
   const stalled = (name: string, stallFor: string, windows: readonly string[]): string => {
     const lines = windows.map(
@@ -75,7 +75,7 @@ test('a threshold of a window is compared within it, and the table names the win
   assert.match(other.out, /no-data .*in after\(stall\) .*no baseline threshold uses/);
 });
 
-test('a baseline of another model is undecided, and run again with --rerun', async () => {
+test('a baseline from another model revision is inconclusive unless --rerun is given', async () => {
   cpSync(at('a'), at('old'), { recursive: true });
   const manifest = JSON.parse(readFileSync(join(at('old'), 'manifest.json'), 'utf8'));
   writeFileSync(
@@ -89,7 +89,7 @@ test('a baseline of another model is undecided, and run again with --rerun', asy
   assert.equal((await check(at('a'), '--baseline', at('old'), '--rerun')).code, 0);
 });
 
-test('reports for CI: JUnit, github-action-benchmark, Bencher, Markdown', async () => {
+test('writes JUnit, github-action-benchmark, Bencher and Markdown reports', async () => {
   const argv = ['--junit', at('j.xml'), '--benchmark', at('b.json'), '--bencher', at('m.json')];
   await check(at('slow'), '--baseline', at('a'), ...argv, '--markdown', at('s.md'));
   const xml = readFileSync(at('j.xml'), 'utf8');
@@ -110,7 +110,7 @@ test('reports for CI: JUnit, github-action-benchmark, Bencher, Markdown', async 
   assert.match(readFileSync(at('s.md'), 'utf8'), /^### wavetank: .*: 1 of 4 do not pass/);
 });
 
-test('what is no directory of results, or half a manifest, is told', async () => {
+test('rejects a directory without results and a truncated manifest', async () => {
   assert.match((await check(folder)).err, /WT8033 .*contains no results/);
   cpSync(at('a'), at('half'), { recursive: true });
   writeFileSync(join(at('half'), 'manifest.json'), '{"kind": "wavetank/mani');
@@ -119,7 +119,7 @@ test('what is no directory of results, or half a manifest, is told', async () =>
   assert.match(printed.err, /WT8033 .*is not JSON/);
 });
 
-test('the script of the CI templates runs, judges and leaves its reports', () => {
+test('ci/check.sh runs a scenario, checks it against a baseline and writes reports', () => {
   const loader = import.meta.resolve('tsx');
   const env = {
     ...process.env,
@@ -142,7 +142,7 @@ test('the script of the CI templates runs, judges and leaves its reports', () =>
   assert.match(readFileSync(at('summary.md'), 'utf8'), /has no results, so nothing was compared/);
 });
 
-test('without a command the script takes that of its clone', () => {
+test('ci/check.sh uses the wavetank of its own clone if WAVETANK is empty', () => {
   for (const path of ['clone/ci', 'clone/bin', 'clone/build'])
     mkdirSync(at(path), { recursive: true });
   copyFileSync(join(ROOT, 'ci', 'check.sh'), at('clone/ci/check.sh'));
@@ -153,7 +153,7 @@ test('without a command the script takes that of its clone', () => {
   assert.equal(stdout, 'run,a.yaml\ncheck,out\n');
 });
 
-test('the templates are YAML of their kind and run that script', () => {
+test('the GitHub and GitLab templates parse and call ci/check.sh', () => {
   const action = parse(readFileSync(join(ROOT, 'ci/github-action/action.yml'), 'utf8'));
   assert.equal(action.runs.using, 'composite');
   const [{ run, shell, env }] = action.runs.steps;

@@ -35,7 +35,7 @@ interface Job {
 const manifests = parseAllDocuments(readFileSync(example('indexed-job.yaml'), 'utf8'));
 const [claim, sweepJob, mergeJob] = manifests.map((document) => document.toJS() as Job);
 
-/** What a compiler says of manifests as values of their type: unknown fields, wrong types. */
+/** Type-checks manifests against the Kubernetes API types, and returns the compiler errors. */
 function schemaProblems(volumeClaim: unknown, jobs: readonly unknown[]): string[] {
   const file = join(ROOT, 'tests', 'cli', 'manifest.ts');
   const text =
@@ -66,10 +66,10 @@ function schemaProblems(volumeClaim: unknown, jobs: readonly unknown[]): string[
     .map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'));
 }
 
-/** The sweep of the examples with fewer points. */
+/** Reduces the examples' sweep from eight points to two. */
 const shorter = (text: string) => text.replace('log(0.1ms,50ms,8)', 'log(0.1ms,50ms,2)');
 
-/** A machine with `wavetank` on its path, and the volume as the current folder. */
+/** Runs a command in the `volume` directory, with `wavetank` on the PATH. */
 function onMachine(argv: readonly string[], volume: string, env: Record<string, string>): string {
   const { status, stdout, stderr } = spawnSync(argv[0], argv.slice(1), {
     cwd: at(volume),
@@ -102,7 +102,7 @@ test.after(() => {
   rmSync(bundle, { recursive: true, force: true });
 });
 
-test('the manifests are a claim and Jobs of batch/v1, to the last field', () => {
+test('the example manifests match the PersistentVolumeClaim and batch/v1 Job types', () => {
   for (const document of manifests) assert.deepEqual(document.errors, []);
   assert.equal(manifests.length, 3);
   const { completions, ...spec } = sweepJob.spec;
@@ -112,7 +112,7 @@ test('the manifests are a claim and Jobs of batch/v1, to the last field', () => 
   assert.match(problems[0], /'"completion"' does not exist in type 'JobSpec'/);
 });
 
-test('the image has every optional package', () => {
+test('the example Dockerfile installs every optional package', () => {
   const words = readFileSync(example('Dockerfile'), 'utf8').split(/\s+/);
   const missing = Object.values(OPTIONAL_PACKAGES)
     .flat()
@@ -120,7 +120,7 @@ test('the image has every optional package', () => {
   assert.deepEqual(missing, []);
 });
 
-test('the pods of the Indexed Job, one after the other, and the Job that joins them', () => {
+test('the Indexed Job and its merge Job give the same metrics as an unsharded sweep', () => {
   const [sweep] = sweepJob.spec.template.spec.containers;
   for (let index = 0; index < (sweepJob.spec.completions ?? 0); index++) {
     const env = { JOB_COMPLETION_INDEX: `${index}` };
@@ -131,7 +131,7 @@ test('the pods of the Indexed Job, one after the other, and the Job that joins t
   assert.equal(csv('kubernetes', 'merged'), csv('whole', 'merged'));
 });
 
-test('the tasks of the Slurm array, one after the other, and the job that joins them', () => {
+test('the Slurm array and its merge job give the same metrics as an unsharded sweep', () => {
   const script = example('slurm-array.sh');
   onMachine(['bash', '-n', script], 'slurm', {});
   const text = readFileSync(script, 'utf8');

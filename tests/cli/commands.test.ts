@@ -39,7 +39,7 @@ test('the schema is one JSON document', async () => {
   assert.match(JSON.parse(out).$schema, /json-schema\.org/);
 });
 
-test('explain tells of the top, of a field and of a code', async () => {
+test('explain describes the top-level fields, one field or an error code', async () => {
   assert.match((await call(['explain'])).out, /horizon/);
   assert.match((await call(['explain', 'etcd.disk.fsync'])).out, /fsync/);
   for (const [code, text] of [
@@ -67,7 +67,7 @@ test('list has every section, or the one that was asked for', async () => {
   assert.match(wrong.err, /profiles/);
 });
 
-test('every workload and every fault that is listed says what it does', () => {
+test('every listed workload and fault has a description', () => {
   for (const { name, text } of [...workloadKinds(), ...faultKinds()]) {
     assert.ok(text.length > 0, name);
   }
@@ -75,13 +75,13 @@ test('every workload and every fault that is listed says what it does', () => {
   assert.deepStrictEqual(problems, []);
 });
 
-/** A thousand syncs of 1 ms to 3 ms. */
+/** Returns a CSV of 1000 fsync latencies from 1 ms to 3 ms. */
 function latencies(): string {
   const rows = Array.from({ length: 1000 }, (_, i) => `${1 + (i % 21) / 10}`);
   return `latency_ms\n${rows.join('\n')}\n`;
 }
 
-test('a calibrated disk can be named by a scenario', async ({ folder }) => {
+test('a scenario can use the disk profile that calibrate wrote', async ({ folder }) => {
   const data = join(folder, 'disk.csv');
   const profile = join(folder, 'my-disk.yaml');
   writeFileSync(data, latencies());
@@ -97,7 +97,7 @@ test('a calibrated disk can be named by a scenario', async ({ folder }) => {
   assert.strictEqual(manifest.profiles['./my-disk.yaml'], readFileSync(profile, 'utf8'));
 });
 
-test('a profile replaces a profile and nothing else', async ({ folder }) => {
+test('calibrate overwrites a disk profile but no other kind of file', async ({ folder }) => {
   const data = join(folder, 'disk.csv');
   const profile = join(folder, 'p.yaml');
   writeFileSync(data, latencies());
@@ -109,7 +109,7 @@ test('a profile replaces a profile and nothing else', async ({ folder }) => {
   assert.strictEqual(readFileSync(data, 'utf8'), latencies());
 });
 
-test('calibrate prints the profile itself where it is asked to', async ({ folder }) => {
+test('calibrate --out - prints the profile to stdout', async ({ folder }) => {
   const data = join(folder, 'disk.csv');
   writeFileSync(data, latencies());
   const { code, out, err } = await call(['calibrate', data, '--out', '-', '--name', 'mine']);

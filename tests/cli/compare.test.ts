@@ -18,7 +18,7 @@ function compare(...argv: string[]): Promise<Printed> {
 
 test.after(remove);
 
-test('a slower disk: the difference, its interval, and the stages that it came from', async () => {
+test('reports the effect of a slower disk with its interval and the stages that caused it', async () => {
   const printed = await compare(file, SLOW, '--seeds', '3', '--details');
   assert.equal(printed.code, 0, printed.err);
   const brief = await compare(file, SLOW, '--seeds', '3');
@@ -36,7 +36,7 @@ test('a slower disk: the difference, its interval, and the stages that it came f
   assert.ok(Math.abs(share - 1) < 1e-9, `shares add up to ${share}`);
 });
 
-test('a page, pictures and tables of both settings; what holds one run is refused at once', async () => {
+test('exports HTML, SVG and Parquet, and rejects single-run formats', async () => {
   const page = join(folder, 'page.html');
   const tables = join(folder, 'tables');
   const places = ['--out', `report=${page}`, '--out', `parquet=${tables}`, '--out', 'svg'];
@@ -45,7 +45,7 @@ test('a page, pictures and tables of both settings; what holds one run is refuse
   assert.equal(JSON.parse(printed.out).kind, 'wavetank/comparison/v1');
   const html = readFileSync(page, 'utf8');
   assert.match(html, /<h2[^>]*>Change by stage<\/h2>/);
-  // Settings are told apart by what they do not share.
+  // Each scenario is labelled with the overrides that distinguish it.
   assert.match(html, /<td[^>]*><span class="strong">small\.yaml@etcd\.disk\.fsync\.constant=4ms</);
   assert.ok(readdirSync(tables).includes('comparison.parquet'));
   const pictures = readdirSync(join(folder, 'out', 'pictures'));
@@ -55,7 +55,7 @@ test('a page, pictures and tables of both settings; what holds one run is refuse
   assert.match(refused.err, /perfetto exports a single run.*wavetank run FILE --out perfetto/);
 });
 
-test('the same setting twice: every difference is zero', async () => {
+test('identical scenarios have no differences', async () => {
   const printed = await compare(file, `${file}@metadata.name=other`, '--seeds', '2');
   assert.equal(printed.code, 0, printed.err);
   const rows = readFileSync(join(folder, 'out', 'comparison.csv'), 'utf8')
@@ -65,7 +65,7 @@ test('the same setting twice: every difference is zero', async () => {
   for (const row of rows.slice(1)) assert.match(row, /,same,,$/);
 });
 
-test('a gate fails only where its interval clears the limit; between it is undecided', async () => {
+test('--gate fails if the whole interval violates the limit, and is inconclusive if part does', async () => {
   const gate = (text: string, seeds = '3') =>
     compare(file, SLOW, '--seeds', seeds, '--gate', text, '--details');
   const failed = await gate(`${LATENCY} mean < +5%`);
@@ -73,12 +73,12 @@ test('a gate fails only where its interval clears the limit; between it is undec
   assert.match(failed.out, /fail .* ms +\+[\d.]+ ms +\+.* ms \.\. \+.* ms +\+\d+\.\d %$/m);
   assert.equal((await gate(`${LATENCY} mean < +900%`)).code, 0);
   assert.equal((await gate(`${LATENCY} mean < +50ms`)).code, 0);
-  // The load is the same, but for chance.
+  // The request rate differs only by noise.
   assert.equal((await gate('wavetank_client_requests{op="put"} rate < +0%', '5')).code, 98);
   assert.equal((await gate('no_such_metric p99 < +5%')).code, 98);
 });
 
-test('directories of results are compared by the runs that they keep, without simulating', async () => {
+test('compares two result directories from their stored runs', async () => {
   for (const [name, set] of [
     ['a', 'etcd.members=3'],
     ['b', 'etcd.members=1'],
@@ -92,7 +92,7 @@ test('directories of results are compared by the runs that they keep, without si
   assert.match(printed.out, /peer network/);
 });
 
-test('results that lack a run, no results at all, other seeds, bad gates: what to do', async () => {
+test('rejects missing results, missing runs, different seeds and invalid options', async () => {
   const a = join(folder, 'a');
   const cases: [string[], RegExp][] = [
     [[a, folder], /WT8033 .*contains no results/],
@@ -112,10 +112,10 @@ test('results that lack a run, no results at all, other seeds, bad gates: what t
   assert.match((await compare(a, file)).err, /WT8035 .*has no run for point 0/);
 });
 
-test('constants anywhere in their ranges: a second interval, and gates that they leave open', async () => {
+test('--uncertainty adds the range of each difference over the model constants', async () => {
   const argv = ['--seeds', '2', '--uncertainty', '2', '--gate', `${LATENCY} mean < +5%`];
   const printed = await compare(file, SLOW, ...argv);
-  // A slow disk is slow whatever a request costs.
+  // The slower disk fails the gate under any sample of the constants.
   assert.equal(printed.code, 99, printed.err);
   assert.match(printed.out, /range over constants/);
   const [head, ...rows] = readFileSync(join(folder, 'out', 'comparison.csv'), 'utf8').split('\n');

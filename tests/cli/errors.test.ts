@@ -9,7 +9,7 @@ import { RunFailure, type RunFailureData } from '../../src/run/index.ts';
 
 const test = suite('cli/errors');
 
-/** Collects stderr; the clock is the caller's. */
+/** Returns an `Io` that captures stderr and uses the given clock. */
 function record(nowMs: () => number = () => 0) {
   const printed = { err: '' };
   const io = {
@@ -35,7 +35,7 @@ const failure: RunFailureData = {
   limit: null,
 };
 
-test('a violated invariant tells seed, simulated time and the command that repeats it', () => {
+test('an invariant violation prints the seed, simulated time and command to reproduce it', () => {
   const { io, printed } = record();
   const code = reportError(new RunFailure(failure), ['run', 'a b.yaml', '--seed', '7'], io);
   assert.strictEqual(code, 109);
@@ -51,7 +51,7 @@ test('a violated invariant tells seed, simulated time and the command that repea
   }
 });
 
-test('a limit that a scenario reached is its own fault, without a stack trace', () => {
+test('an exceeded run limit gives exit code 104 without a stack trace', () => {
   const { io, printed } = record();
   const limit = { code: 'WT2001', hint: '' };
   const error = new RunFailure({ ...failure, message: 'WT2001: too long', limit });
@@ -59,21 +59,21 @@ test('a limit that a scenario reached is its own fault, without a stack trace', 
   assert.strictEqual(printed.err, 'error WT2001: too long\n');
 });
 
-test('a mistake of the user has its code and a hint and nothing else', () => {
+test('a user error prints only its code, message and hint', () => {
   const { io, printed } = record();
   const error = new UserError({ code: 'WT8001', message: 'not there', path: 'x', hint: 'look' });
   assert.strictEqual(reportError(error, ['run', 'x'], io), 2);
   assert.strictEqual(printed.err, 'WT8001 not there\n  hint: look\n');
 });
 
-test('anything else is a bug of ours and says how to repeat it', () => {
+test('an unexpected exception prints an internal error and the command to reproduce it', () => {
   const { io, printed } = record();
   assert.strictEqual(reportError(new TypeError('x is undefined'), ['list'], io), 109);
   assert.match(printed.err, /internal error: TypeError: x is undefined/);
   assert.match(printed.err, /npx wavetank list/);
 });
 
-test('progress is silent for two seconds and then has a line every five', () => {
+test('progress prints nothing for 2 s and then one line every 5 s', () => {
   let nowMs = 0;
   const { io, printed } = record(() => nowMs);
   const progress = new Progress(io, 'sweep');
@@ -91,7 +91,7 @@ test('progress is silent for two seconds and then has a line every five', () => 
   );
 });
 
-test('the time left is guessed from when it began to move', () => {
+test('the estimate of the remaining time ignores the time before progress started', () => {
   let nowMs = 0;
   const { io, printed } = record(() => nowMs);
   const progress = new Progress(io, 'big');

@@ -7,7 +7,7 @@ import { suite } from 'uvu';
 import { metricCatalog } from '../../src/cli/metric-catalog.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
 
-const test = suite('cli: first hour');
+const test = suite('cli: getting started');
 const folder = temporaryFolder();
 test.after(folder.remove);
 
@@ -27,7 +27,7 @@ const run = (path: string, out: string, ...more: string[]) =>
 const rows = (out: string, name: string): Record<string, string>[] =>
   parse(readFileSync(join(folder.path, out, name)), { columns: true });
 
-test('every template, and what npm start runs, ends with every threshold passed', async () => {
+test('every init template and the npm start experiment pass their thresholds', async () => {
   for (const name of ['etcd', 'capacity', 'ci']) {
     const path = file(`${name}.yaml`, (await call(['init', '-', '--template', name])).out);
     const { code, out, err } = await run(path, name);
@@ -46,7 +46,7 @@ test('every template, and what npm start runs, ends with every threshold passed'
   );
 });
 
-test('few samples give an estimate, and the horizon that is named decides', async () => {
+test('too few samples give an estimate, and the suggested horizon makes the run conclusive', async () => {
   const path = file(
     'few.yaml',
     `${HEAD}horizon: 3s\nwarmup: 1s\nreplications: 1\netcd: { members: 1 }
@@ -97,7 +97,7 @@ thresholds:
   assert.match(err, /a pod of a does not fit on any node: it requests 9 GiB of memory/);
 });
 
-test('the metric catalog has every metric that the models name', () => {
+test('the metric catalog has every metric name that appears in the models', () => {
   const known = new Set(metricCatalog().map(({ name }) => name));
   const named = /'((?:apiserver|cluster_autoscaler|etcd|kubelet|scheduler|wavetank)_\w*[a-z])'/g;
   const models = join(ROOT, 'models');
@@ -109,7 +109,7 @@ test('the metric catalog has every metric that the models name', () => {
   assert.deepEqual(missing, []);
 });
 
-test('Kubernetes quantities and short forms are read, or the right form is named', async () => {
+test('accepts Kubernetes quantities and short forms, or suggests the correct form', async () => {
   const path = file('cluster.yaml', CLUSTER);
   const config = (set: string) => call(['run', path, '-s', set, '--print-config']);
   for (const [short, long] of [

@@ -7,7 +7,7 @@ import { call, ROOT, temporaryFolder } from './support.ts';
 const test = suite('cli: import and replay');
 const example = (name: string) => join(ROOT, 'examples', 'import', name);
 
-test('import writes a scenario that validate takes, and accounts for every object', async () => {
+test('import writes a valid scenario and counts used and skipped objects', async () => {
   const { path, remove } = temporaryFolder();
   try {
     const out = join(path, 'cluster.yaml');
@@ -28,7 +28,7 @@ test('import writes a scenario that validate takes, and accounts for every objec
   }
 });
 
-test('import never writes over what is no scenario, nor out of half a dump', async () => {
+test('import overwrites only scenarios, and needs --partial for a truncated dump', async () => {
   const { path, remove } = temporaryFolder();
   try {
     const dump = join(path, 'dump.json');
@@ -50,7 +50,7 @@ test('import never writes over what is no scenario, nor out of half a dump', asy
   }
 });
 
-test('pods of a manifest that fit nowhere are counted, and explain-pod says why', async () => {
+test('an imported unschedulable pod is counted, and explain-pod gives the reason', async () => {
   const { path, remove } = temporaryFolder();
   try {
     const manifest = join(path, 'huge.json');
@@ -77,7 +77,7 @@ test('pods of a manifest that fit nowhere are counted, and explain-pod says why'
   }
 });
 
-test('explain-pod tells a pod that was deleted from one that is Pending or runs', async () => {
+test('explain-pod reports pods deleted before or after binding, and image errors', async () => {
   const { path, remove } = temporaryFolder();
   try {
     const load = Object.entries({ huge: 100, small: 1 }).flatMap(([name, cpu]) => [
@@ -101,7 +101,7 @@ test('explain-pod tells a pod that was deleted from one that is Pending or runs'
   }
 });
 
-test('explain-pod does not say of a pod that waits for its volume that it runs', async () => {
+test('explain-pod reports that a pod is waiting for its volumes', async () => {
   const { path, remove } = temporaryFolder();
   try {
     const objects = [{ kind: 'StorageClass', name: 'standard' }];
@@ -124,7 +124,7 @@ test('explain-pod does not say of a pod that waits for its volume that it runs',
   }
 });
 
-test('explain-pod tells pods that have completed, were preempted or are gated', async () => {
+test('explain-pod reports completed, preempted and gated pods', async () => {
   const { path, remove } = temporaryFolder();
   try {
     const containers = [{ name: 'c', image: 'i' }];
@@ -156,7 +156,7 @@ test('explain-pod tells pods that have completed, were preempted or are gated', 
   }
 });
 
-test('replay runs a trace and says what became of its pods', async () => {
+test('replay runs a trace and reports how many pods were created and scheduled', async () => {
   const { path, remove } = temporaryFolder();
   try {
     const out = join(path, 'replayed');
@@ -175,7 +175,7 @@ test('replay runs a trace and says what became of its pods', async () => {
   }
 });
 
-test('replay takes nodes from a list, and the cluster from a scenario', async () => {
+test('replay reads --nodes and rejects a --scenario without Kubernetes', async () => {
   const { path, remove } = temporaryFolder();
   try {
     const nodes = join(path, 'nodes.csv');
@@ -193,7 +193,7 @@ test('replay takes nodes from a list, and the cluster from a scenario', async ()
   }
 });
 
-test('replay says what is no trace, and what options cannot be', async () => {
+test('replay rejects an unknown trace format and invalid options', async () => {
   const none = await call(['replay', example('kubeadm.yaml')]);
   assert.equal(none.code, 104);
   assert.match(none.err, /unknown trace format/);
@@ -204,7 +204,7 @@ test('replay says what is no trace, and what options cannot be', async () => {
   assert.match(missing.err, /no trace was given/);
 });
 
-test('an import that takes long says how far it is, and a quick one nothing', async () => {
+test('import prints progress only if it is slow', async () => {
   const argv = ['import', example('cluster.json'), '--out', '-'];
   let nowMs = 0;
   const slow = await call(argv, { nowMs: () => (nowMs += 3000) });
@@ -212,7 +212,7 @@ test('an import that takes long says how far it is, and a quick one nothing', as
   assert.doesNotMatch((await call(argv, { nowMs: () => 0 })).err, /import: /);
 });
 
-test('import writes no scenario that is too large to be read', async () => {
+test('import refuses to write a scenario above the 16 MB input limit', async () => {
   const { path, remove } = temporaryFolder();
   try {
     const [dump, out] = [join(path, 'dump.json'), join(path, 'large.yaml')];
@@ -233,7 +233,7 @@ test('import writes no scenario that is too large to be read', async () => {
   }
 });
 
-test('replay says with which code calls were rejected', async () => {
+test('replay reports the status codes of rejected calls', async () => {
   const { path, remove } = temporaryFolder();
   try {
     const log = join(path, 'audit.log');
@@ -251,12 +251,12 @@ test('replay says with which code calls were rejected', async () => {
   }
 });
 
-test('a long warm-up costs a trace none of its pods; those that a horizon does are counted', async () => {
+test('replay extends the horizon by the warm-up and counts pods that arrive after the horizon', async () => {
   const argv = ['replay', example('arrivals.csv'), '--print-config'];
   const horizonS = async (warmup: string) =>
     Number(/^horizon: (\d+)s/m.exec((await call([...argv, '-s', warmup])).out)?.[1]);
   assert.equal((await horizonS('warmup=65s')) - (await horizonS('warmup=10s')), 55);
-  // Four of fifteen come in the first 4 s.
+  // Four of the 15 pods arrive in the first 4 s.
   assert.match(
     (await call([...argv, '-s', 'horizon=14s'])).err,
     /11 pods arrive after the horizon/,
@@ -264,14 +264,14 @@ test('a long warm-up costs a trace none of its pods; those that a horizon does a
   assert.match((await call([...argv, '--nodes', example('kubeadm.yaml')])).err, /no nodes in/);
 });
 
-test('a trace that is longer than a run may be is told with the options that help', async () => {
-  // 8.5 s, ten million times slower.
+test('replay rejects a trace above the maximum run length and suggests --window', async () => {
+  // The 8.5 s trace is slowed down by a factor of ten million.
   const argv = ['replay', example('arrivals.csv'), '--time-scale', '0.0000001', '--print-config'];
   assert.match((await call(argv)).err, /WT1110 the trace covers 984 days.*\n.*--window/);
   assert.equal((await call([...argv, '-s', 'horizon=20s'])).code, 0);
 });
 
-test('of many custom kinds the small ones share a row of the account', async () => {
+test('the import summary merges the smaller custom resource kinds into one row', async () => {
   const { path, remove } = temporaryFolder();
   try {
     const items = Array.from({ length: 30 }, (_, i) => ({

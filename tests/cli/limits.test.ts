@@ -11,7 +11,7 @@ const HEAD =
   'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: x }\nhorizon: 1s\n' +
   'warmup: 100ms\nreplications: 1\n';
 
-/** Runs a command on a file with the text; `tables` is the text of every CSV that it wrote. */
+/** Runs a command on a file containing `text`. `tables` concatenates the CSV files it wrote. */
 async function ran(
   command: string,
   text: string,
@@ -112,7 +112,7 @@ thresholds: [{ metric: '${metric}', expect: p50 < 1us }]`,
   }
 });
 
-test('a name gives one directory below results/', () => {
+test('a scenario name is sanitized into a single directory under results/', () => {
   for (const [name, folder] of [
     ['../../etc/x', 'etc-x'],
     ['..', 'unnamed'],

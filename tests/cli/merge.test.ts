@@ -7,7 +7,7 @@ import { dealtTo } from '../../src/cli/workbench/shards.ts';
 import { GOOD } from './scenarios.ts';
 import { call, type Printed, temporaryFolder } from './support.ts';
 
-const test = suite('cli: parts of a sweep');
+const test = suite('cli: sweep shards');
 const { path: folder, remove } = temporaryFolder();
 const at = (...names: string[]) => join(folder, ...names);
 writeFileSync(at('disk.csv'), 'latency_us\n900\n1000\n1200\n');
@@ -18,14 +18,14 @@ writeFileSync(
     .replace(/fsync: .*/, 'fsync: { samples: { file: disk.csv, unit: us } } }'),
 );
 
-/** 1ms and 1000us are the same: two points, one run. */
+/** 1ms and 1000us are equal, so those two points share their runs. */
 const AXES = ['-s', 'etcd.members=1,3', '-s', 'network.peerRtt=1ms,2ms,1000us', '--seeds', '2'];
 
 function sweep(out: string, ...more: string[]): Promise<Printed> {
   return call(['sweep', at('small.yaml'), '--jobs', '1', '--out', at(out), ...AXES, ...more]);
 }
 
-/** Everything that a folder holds, but for what the manifest says of the machine. */
+/** Reads every file of a result directory, without the manifest's `volatile` section. */
 function contents(name: string): Record<string, string> {
   const files = readdirSync(at(name), { recursive: true, encoding: 'utf8' }).sort();
   const found: Record<string, string> = {};
@@ -46,8 +46,8 @@ test.before(async () => {
 });
 test.after(remove);
 
-test('parts merge to the directory that one process writes, byte by byte', async () => {
-  // The scenario and its files travel with the parts.
+test('merged shards are byte-identical to an unsharded sweep', async () => {
+  // Shards embed the scenario and its input files, so merge works without the originals.
   cpSync(at('disk.csv'), at('disk.bak'));
   cpSync(at('small.yaml'), at('small.bak'));
   rmSync(at('disk.csv'));
@@ -65,7 +65,7 @@ test('parts merge to the directory that one process writes, byte by byte', async
   assert.match(readFileSync(at('merged.html'), 'utf8'), /<h2[^>]*>Points/);
 });
 
-test('every run is dealt to one part, and the parts are even', () => {
+test('every run is assigned to one shard, and shards are balanced', () => {
   const keys = Array.from({ length: 100 }, (_, i) => `${(i * 37) % 100}`);
   const dealt = dealtTo([...keys, ...keys], 7);
   assert.equal(dealt.size, 100);
@@ -73,11 +73,11 @@ test('every run is dealt to one part, and the parts are even', () => {
     return [...dealt.values()].filter((part) => part === i + 1).length;
   });
   assert.deepEqual(sizes, [15, 15, 14, 14, 14, 14, 14]);
-  // More parts than runs: some have nothing to do.
+  // With more shards than runs, some shards are empty.
   assert.equal(dealtTo(['a'], 3).get('a'), 1);
 });
 
-test('a hole is named, with the command that fills it, and nothing is taken for whole', async () => {
+test('merge reports a missing shard with the command to run it, and gives no results', async () => {
   const argv = ['merge', at('part-1'), at('part-3'), '--out', at('hole')];
   const printed = await call(argv);
   assert.equal(printed.code, 2);
@@ -87,7 +87,7 @@ test('a hole is named, with the command that fills it, and nothing is taken for 
   assert.match((await call(['check', at('part-1')])).err, /one shard of a sweep.*\n.*merge/);
 });
 
-test('the same run from two machines is one, and an error where its bytes differ', async () => {
+test('merge accepts identical duplicates of a run and rejects differing ones', async () => {
   cpSync(at('part-1'), at('again'), { recursive: true });
   const parts = ['part-1', 'again', 'part-2', 'part-3'].map((name) => at(name));
   assert.equal((await call(['merge', ...parts, '--out', at('twice')])).code, 0);
@@ -105,7 +105,7 @@ test('the same run from two machines is one, and an error where its bytes differ
   );
 });
 
-test('parts of another sweep or version, and directories that are none, are refused', async () => {
+test('merge rejects shards of another sweep or version, and directories that are not shards', async () => {
   await sweep('other', '--seed', 'x', '--shard', '2/3');
   const other = await call(['merge', at('part-1'), at('other'), '--out', at('x')]);
   assert.match(
@@ -122,7 +122,7 @@ test('parts of another sweep or version, and directories that are none, are refu
   assert.match((await call(['merge', at('whole')])).err, /WT8051 .*not a shard of a sweep/);
 });
 
-test('a part that does not exist, or would need all runs to go on, is refused at once', async () => {
+test('rejects an invalid --shard, and --shard with --until', async () => {
   for (const shard of ['0/3', '4/3', '1', 'a/b']) {
     const printed = await sweep('x', '--shard', shard);
     assert.equal(printed.code, 2, shard);

@@ -51,7 +51,7 @@ async function assertExit(line: string, code: number, pattern = /^/): Promise<vo
   assert.match(printed.err, pattern, line);
 }
 
-test('results of the released version open, and are replaced as our own', async () => {
+test('results written by version 0.1.0 can be read and overwritten', async () => {
   for (const line of ['check run', 'report run', 'compare run run --out compare']) {
     await assertExit(line, 0);
   }
@@ -80,7 +80,7 @@ test("a user's file with the name of an output is refused and kept", async () =>
   assert.ok(!existsSync('results/tiny/manifest.json'));
 });
 
-test('every output replaces its own earlier version', async () => {
+test('every command can overwrite its own earlier output', async () => {
   const kinds = ['report', 'svg', 'parquet', 'openmetrics', 'perfetto'].map((k) => `--out ${k}`);
   for (const ms of [2, 3]) {
     await assertExit(`${RUN} -s etcd.disk.fsync=${ms}ms --out d ${kinds.join(' ')}`, 0);
@@ -107,7 +107,7 @@ test('a report that was edited is neither replaced nor removed', async () => {
   assert.equal(read('run/report.html'), edited);
 });
 
-test('PNG files of the released version are replaced, and other pictures are not', async () => {
+test('overwrites PNG files from version 0.1.0, but not other PNG files', async () => {
   const png = (height: number, chunk: string): Buffer =>
     Buffer.from(
       `\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\x05\0\0\0\0${String.fromCharCode(height)}\b\x06\0\0\0crc.size${chunk}`,
@@ -160,7 +160,7 @@ test('an interrupted sweep never passes, and a run does not delete it', async ()
   await assertExit('check run --baseline s', 98);
 });
 
-test('compare checks every setting first, and takes -s and --replications', async () => {
+test('compare validates all scenarios before it runs, and accepts -s and --replications', async () => {
   await assertExit('compare tiny.yaml tiny.yaml@etcd.membrs=3 --out c', 104);
   assert.ok(!existsSync('c'));
   const { out } = await wavetank(

@@ -10,7 +10,7 @@ import { pngRenderer } from '../../src/cli/png.ts';
 import { cellText } from '../../src/output/csv.ts';
 import { call, temporaryFolder } from './support.ts';
 
-/** Without the hidden list of what was written. */
+/** Lists a directory without dotfiles, such as .wavetank-files.json. */
 const visible = (folder: string) => readdirSync(folder).filter((name) => !name.startsWith('.'));
 
 const test = suite('report');
@@ -55,7 +55,7 @@ function headings(html: string): string[] {
   return [...html.matchAll(/<h[123][^>]*>([^<]*)</g)].map((match) => match[1]);
 }
 
-test('the page of a run has every part', async () => {
+test('the HTML report of a run has every section', async () => {
   const html = await report('one');
   assert.deepEqual(headings(html), [
     'page',
@@ -78,7 +78,7 @@ test('the page of a run has every part', async () => {
   assert.match(html, /<rect class="fault" x="261" y="26" width="49\.75"/);
 });
 
-test('text of a scenario is text: no tag of it arrives', async () => {
+test('the report escapes HTML in scenario text', async () => {
   const html = await report('one');
   assert.equal(html.includes('<script'), false);
   assert.equal(html.includes('<img'), false);
@@ -87,7 +87,7 @@ test('text of a scenario is text: no tag of it arrives', async () => {
   assert.equal(/(src|href)="(?!#)/.test(html), false);
 });
 
-test('the scenario in the page reads back, every default filled in', async () => {
+test('the scenario in the report parses as YAML with its description intact', async () => {
   const html = await report('one');
   const code = [...html.matchAll(/<code>([^<]*)<\/code>/g)].at(-1)?.[1] ?? '';
   const text = code
@@ -100,7 +100,7 @@ test('the scenario in the page reads back, every default filled in', async () =>
   assert.equal(yaml.metadata.description, EVIL);
 });
 
-test('a sweep is drawn over each of its axes, with the limit and the points in depth', async () => {
+test('a sweep report has a chart per axis, threshold lines and per-point sections', async () => {
   const html = await report('many');
   const captions = [...html.matchAll(/<figcaption>([^<]*)</g)].map((match) => match[1]);
   for (const axis of ['etcd.disk.fsync.constant', 'etcd.members']) {
@@ -111,7 +111,7 @@ test('a sweep is drawn over each of its axes, with the limit and the points in d
   assert.ok(headings(html).includes('fsync 4ms, members 3'));
 });
 
-test('ids are unique, and every label names one', async () => {
+test('element ids are unique, and every aria-labelledby refers to one', async () => {
   for (const name of ['one', 'many']) {
     const html = await report(name);
     const ids = [...html.matchAll(/ id="([^"]*)"/g)].map((match) => match[1]);
@@ -122,11 +122,11 @@ test('ids are unique, and every label names one', async () => {
   }
 });
 
-test('two times the same page, byte by byte', async () => {
+test('rendering a report twice gives identical bytes', async () => {
   assert.equal(await report('many'), await report('many'));
 });
 
-test('pictures as files, one for each in the page', async () => {
+test('--svg writes one file per chart of the report', async () => {
   const html = await report('one', '--svg', at('svg'));
   const files = visible(at('svg'));
   assert.equal(files.length, html.match(/<figure/g)?.length);
@@ -138,14 +138,14 @@ test('pictures as files, one for each in the page', async () => {
   }
 });
 
-/** Width and height stand behind the signature and the length and name of the first chunk. */
+/** Reads a PNG's width and height from its IHDR chunk. */
 function sizeOfPng(file: string): [number, number] {
   const bytes = readFileSync(file);
   assert.equal(bytes.subarray(1, 4).toString('latin1'), 'PNG');
   return [bytes.readUInt32BE(16), bytes.readUInt32BE(20)];
 }
 
-test('pictures as PNG, twice the size, the same bytes each time', async () => {
+test('--png writes each chart at twice the size, with reproducible bytes', async () => {
   await report('one', '--png', at('png'), '--svg', at('svg'));
   const names = (folder: string) => visible(at(folder)).map((name) => name.split('.')[0]);
   assert.deepEqual(names('png'), names('svg'));
@@ -158,7 +158,7 @@ test('pictures as PNG, twice the size, the same bytes each time', async () => {
   }
 });
 
-test('a picture has its letters where the machine has no font', async () => {
+test('the bundled PNG font renders letters, digits and symbols', async () => {
   const draw = await pngRenderer();
   const picture = (text: string) =>
     draw(
@@ -170,14 +170,14 @@ test('a picture has its letters where the machine has no font', async () => {
   }
 });
 
-test('an SVG file needs no variables, which few tools but browsers know', async () => {
+test('SVG files use no CSS variables, which many viewers do not support', async () => {
   await report('one', '--svg', at('svg'));
   for (const name of visible(at('svg'))) {
     assert.equal(readFileSync(at(`svg/${name}`), 'utf8').includes('var('), false, name);
   }
 });
 
-test('every table as Parquet says what its CSV says', async () => {
+test('every Parquet table has the same values as its CSV file', async () => {
   const out = ['--out', `parquet=${at('tables')}`];
   assert.equal((await call(['export', at('one'), ...out])).code, 0);
   const csvNames = visible(at('one')).filter((name) => name.endsWith('.csv'));
@@ -196,7 +196,7 @@ test('every table as Parquet says what its CSV says', async () => {
   }
 });
 
-test('a run writes other forms as well, and draws on the terminal', async () => {
+test('run writes extra exports with --out and terminal plots with --plot', async () => {
   const places = ['--out', at('more'), '--out', 'report', '--out', `parquet=${at('more-tables')}`];
   const printed = await call([
     'run',
@@ -214,7 +214,7 @@ test('a run writes other forms as well, and draws on the terminal', async () => 
   assert.match(printed.out, / p10 .* p50 .*\n +percentile of wavetank_client_request_duration/);
 });
 
-test('curves on the terminal with --plot', async () => {
+test('report --plot draws the curves of a sweep in the terminal', async () => {
   const printed = await call(['report', at('many'), '--out', at('p.html'), '--plot']);
   assert.equal(printed.code, 0);
   assert.match(printed.out, /p50 of put \(w\) over etcd\.disk\.fsync\.constant: members 1\n/);
@@ -223,7 +223,7 @@ test('curves on the terminal with --plot', async () => {
   assert.doesNotMatch(readFileSync(at('p.html'), 'utf8'), /┤/);
 });
 
-test('a run in formats of other tools', async () => {
+test('export writes one run as OpenMetrics and as a Perfetto trace', async () => {
   const out = ['--out', `openmetrics=${at('om/run.txt')}`, '--out', 'perfetto'];
   const printed = await call(['export', at('many'), ...out, '--point', '3', '--start', '1000']);
   assert.equal(printed.code, 0, printed.err);
@@ -236,7 +236,7 @@ test('a run in formats of other tools', async () => {
   assert.ok(trace.traceEvents.length > 100);
 });
 
-test('an export of what is not there is refused in words', async () => {
+test('export rejects an unknown point and a missing or unknown format', async () => {
   const out = ['--out', 'openmetrics=x'];
   const none = await call(['export', at('many'), ...out, '--point', '9']);
   assert.match(none.err, /WT8037 .* has no point 9, replication 0/);
@@ -245,7 +245,7 @@ test('an export of what is not there is refused in words', async () => {
   assert.match(kind.err, /Expected one of report, svg, png, parquet, openmetrics, perfetto/);
 });
 
-test('a directory without results is refused in words', async () => {
+test('report rejects a directory without results', async () => {
   const printed = await call(['report', folder.path]);
   assert.equal(printed.code, 2);
   assert.match(printed.err, /WT8033 .* contains no results/);

@@ -26,7 +26,7 @@ function review(...more: string[]) {
   return call(['review', file, '--out', join(folder, 'out'), '--jobs', '1', ...more]);
 }
 
-test('one member is a single point of failure; three members live without their leader', async () => {
+test('one etcd member is a single point of failure, and three survive a leader crash', async () => {
   const three = await review('-o', 'json');
   assert.equal(three.code, 0, three.err);
   const { kind, faults, fewer } = JSON.parse(three.out) as Review;

@@ -26,7 +26,7 @@ function write(folder: string, text: string): { file: string; out: string } {
   return { file, out: join(folder, 'out') };
 }
 
-/** Every file of a result but the manifest, whose `volatile` part may differ. */
+/** Reads a result's CSV files. The manifest is skipped because its `volatile` section varies. */
 function csvOf(folder: string): Record<string, string> {
   const names = readdirSync(folder).filter((name) => name.endsWith('.csv'));
   return Object.fromEntries(names.sort().map((n) => [n, readFileSync(join(folder, n), 'utf8')]));
@@ -67,7 +67,7 @@ test('a run writes every CSV, its runs and the manifest, and nothing else', asyn
   }
 });
 
-test('new results replace those of an earlier run, and leave what others put beside them', async ({
+test('a run replaces earlier results and keeps files that the user added or edited', async ({
   folder,
 }) => {
   const cluster = `kubernetes: { version: "1.35", nodeGroups: [{ name: worker, count: 1 }] }\n`;
@@ -91,9 +91,7 @@ test('new results replace those of an earlier run, and leave what others put bes
   assert.deepStrictEqual(readdirSync(out).sort(), then);
 });
 
-test('the same scenario gives the same bytes, with another queue and verified too', async ({
-  folder,
-}) => {
+test('CSV output is identical across repeats, event queues and --verify', async ({ folder }) => {
   const { file } = write(folder, GOOD);
   const variants = [[], [], ['--queue', 'fast-priority-queue'], ['--verify']];
   const results: Record<string, string>[] = [];
@@ -106,7 +104,7 @@ test('the same scenario gives the same bytes, with another queue and verified to
   for (const result of results) assert.deepStrictEqual(result, results[0]);
 });
 
-test('seed, replications and -s change what they say', async ({ folder }) => {
+test('--seed and -s change the results, and --replications only adds runs', async ({ folder }) => {
   const { file } = write(folder, GOOD);
   const digests = async (...argv: string[]): Promise<string[]> => {
     const out = join(folder, argv.join('_').replaceAll(/[^a-z0-9]/g, '-'));
@@ -122,7 +120,7 @@ test('seed, replications and -s change what they say', async ({ folder }) => {
   assert.notDeepStrictEqual(await digests('-s', 'etcd.members=1'), two);
 });
 
-test('the printed configuration is a scenario that gives the same digests', async ({ folder }) => {
+test('the output of --print-config is a scenario that gives identical runs', async ({ folder }) => {
   const { file } = write(folder, GOOD);
   const printed = await call(['run', file, '--print-config', '-s', 'etcd.members=1']);
   assert.strictEqual(printed.code, 0);
@@ -142,7 +140,7 @@ test('thresholds decide the exit code', async ({ folder }) => {
   const cases: [text: string, code: number][] = [
     [withThreshold('p50 < 50ms'), 0],
     [withThreshold('p50 < 100us'), 99],
-    // With 2 s of 100 puts a second nothing is known of the p99.99.
+    // 2 s at 100 puts per second give too few samples for a p99.99.
     [withThreshold('p99.99 < 1s'), 98],
   ];
   for (const [text, expected] of cases) {
@@ -175,9 +173,9 @@ test('an experiment runs every point, and fewer in its quick form', async ({ fol
   assert.strictEqual((await points('--quick')).length, 1);
 });
 
-test('Ctrl-C keeps what there is, marks it and ends with 105', async ({ folder }) => {
+test('Ctrl-C keeps partial results, marks them and exits with 105', async ({ folder }) => {
   const { file, out } = write(folder, GOOD);
-  // A clock that jumps makes the progress line appear; the first one presses Ctrl-C.
+  // The fast clock triggers a progress line, and the first such line triggers Ctrl-C.
   let nowMs = 0;
   const nowMsOf = () => {
     nowMs += 3_000;
@@ -215,7 +213,7 @@ test('--files writes those CSV files and the manifest, and no others', async ({ 
   assert.ok(!some.out.includes('histograms.csv'), some.out);
 });
 
-test('a CSV file that does not exist is named before anything runs', async ({ folder }) => {
+test('an unknown name in --files is rejected before the run', async ({ folder }) => {
   const { file, out } = write(folder, GOOD);
   const { code, err } = await call(['run', file, '--out', out, '--files', 'runs,metric']);
   assert.strictEqual(code, 2);
@@ -223,7 +221,7 @@ test('a CSV file that does not exist is named before anything runs', async ({ fo
   assert.ok(!existsSync(join(out, 'runs.csv')));
 });
 
-test('Ctrl-C before the first slice writes nothing', async ({ folder }) => {
+test('Ctrl-C before the simulation starts writes nothing', async ({ folder }) => {
   const { file, out } = write(folder, GOOD);
   const { code, err } = await call(['run', file, '--out', out, '--jobs', '1'], {
     interruptWhen: () => true,
@@ -234,16 +232,14 @@ test('Ctrl-C before the first slice writes nothing', async ({ folder }) => {
   assert.deepStrictEqual(readdirSync(out), []);
 });
 
-test('the directory of results is named after the scenario and stays below results', () => {
+test('the default result directory is the sanitized scenario name under results/', () => {
   assert.strictEqual(defaultFolder('slow-third-disk'), join('results', 'slow-third-disk'));
   assert.strictEqual(defaultFolder('../../etc/x y'), join('results', 'etc-x-y'));
   assert.strictEqual(defaultFolder('..'), join('results', 'unnamed'));
   assert.strictEqual(defaultFolder('Über'), join('results', 'ber'));
 });
 
-test('--until adds replications, and the command in the results repeats them', async ({
-  folder,
-}) => {
+test('--until adds replications and is recorded in the manifest', async ({ folder }) => {
   const { file, out } = write(folder, GOOD);
   const until = ['--until', 'p50 ±0.1%', '--seeds-max', '6'];
   const { code, err } = await call(['run', file, '--out', out, '--jobs', '1', ...until]);

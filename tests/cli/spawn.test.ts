@@ -42,7 +42,7 @@ function run(cli: string, argv: readonly string[], cwd: string) {
   return spawnSync(process.execPath, [cli, ...argv], { cwd, encoding: 'utf8', timeout: 60_000 });
 }
 
-test('the process ends with the code of the table', ({ cli, folder }) => {
+test('the process exits with the documented exit codes', ({ cli, folder }) => {
   writeFileSync(join(folder, 'good.yaml'), GOOD);
   writeFileSync(join(folder, 'red.yaml'), withThreshold('p50 < 100us'));
   writeFileSync(join(folder, 'bad.yaml'), GOOD.replace('warmup', 'warmpu'));
@@ -62,7 +62,7 @@ test('the process ends with the code of the table', ({ cli, folder }) => {
   assert.ok(existsSync(join(folder, 'results', 'small', 'manifest.json')));
 });
 
-test('threads and one process write the same bytes', ({ cli, folder }) => {
+test('worker threads and a single job write identical CSV files', ({ cli, folder }) => {
   writeFileSync(join(folder, 's.yaml'), GOOD);
   const csv = (name: string, ...argv: string[]) => {
     const out = join(folder, name);
@@ -76,7 +76,7 @@ test('threads and one process write the same bytes', ({ cli, folder }) => {
   assert.deepStrictEqual(csv('threads', '--executor', 'threads', '--jobs', '2'), alone);
 });
 
-/** Resolves when the process has ended. */
+/** Starts the CLI, sends `signal` once it reports progress, and resolves when it exits. */
 function interrupted(cli: string, argv: string[], cwd: string, signal: NodeJS.Signals) {
   return new Promise<{ code: number | null; err: string }>((resolve) => {
     const child = spawn(process.execPath, [cli, ...argv], { cwd });
@@ -84,7 +84,7 @@ function interrupted(cli: string, argv: string[], cwd: string, signal: NodeJS.Si
     let sent = false;
     child.stderr.on('data', (data) => {
       err += data;
-      // The first progress line says that the runs are on their way.
+      // The first progress line shows that the runs have started.
       if (sent || !err.includes('runs,')) return;
       sent = true;
       child.kill(signal);
@@ -94,7 +94,10 @@ function interrupted(cli: string, argv: string[], cwd: string, signal: NodeJS.Si
   });
 }
 
-test('Ctrl-C ends threads with 105, what there is is whole and marked', async ({ cli, folder }) => {
+test('SIGINT stops worker threads, exits with 105 and leaves no partial files', async ({
+  cli,
+  folder,
+}) => {
   writeFileSync(join(folder, 's.yaml'), GOOD.replace('horizon: 3s', 'horizon: 10h'));
   const out = join(folder, 'out');
   const argv = ['run', 's.yaml', '--out', out, '--executor', 'threads', '--jobs', '2'];
@@ -110,7 +113,10 @@ test('Ctrl-C ends threads with 105, what there is is whole and marked', async ({
   }
 });
 
-test('a reader that goes away changes neither files nor exit code', async ({ cli, folder }) => {
+test('a run with closed stdout and stderr still writes results and sets its exit code', async ({
+  cli,
+  folder,
+}) => {
   writeFileSync(join(folder, 'red.yaml'), withThreshold('p50 < 100us'));
   const child = spawn(process.execPath, [cli, 'run', 'red.yaml', '--jobs', '1'], { cwd: folder });
   child.stdout.destroy();
@@ -130,7 +136,7 @@ test('before the first build the command says how to build', ({ cli, folder }) =
   assert.strictEqual(status, 2);
   assert.strictEqual(stdout, '');
   assert.match(stderr, /build\/ is missing.*npm run build/s);
-  // With a build beside it, it is the command.
+  // Once a build exists, the launcher runs it.
   const built = command('built');
   mkdirSync(join(folder, 'built/build'));
   writeFileSync(join(folder, 'built/build/cli.mjs'), `import ${JSON.stringify(cli)};`);
@@ -139,7 +145,7 @@ test('before the first build the command says how to build', ({ cli, folder }) =
   assert.strictEqual(version.stdout, run(cli, ['--version'], folder).stdout);
 });
 
-test('npx may prepare a clone in which nothing is installed', ({ folder }) => {
+test('the prepare script succeeds in a clone without installed dependencies', ({ folder }) => {
   mkdirSync(join(folder, 'scripts'));
   copyFileSync(join(ROOT, 'scripts/build.mjs'), join(folder, 'scripts/build.mjs'));
   const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
@@ -150,13 +156,13 @@ test('npx may prepare a clone in which nothing is installed', ({ folder }) => {
   assert.strictEqual(status, 0);
 });
 
-test('npm links a file that is there before the build', () => {
+test('the bin entry of package.json is an executable outside the build directory', () => {
   const { bin } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
   assert.deepStrictEqual(bin, { wavetank: 'bin/wavetank.mjs' });
   accessSync(join(ROOT, bin.wavetank), constants.X_OK);
 });
 
-test('a reader that closes our output is no error', ({ cli, folder }) => {
+test('piping the output into head is not an error', ({ cli, folder }) => {
   const shell = `"${process.execPath}" "${cli}" schema | head -c 10; exit "\${PIPESTATUS[0]}"`;
   const { status, stdout, stderr } = spawnSync('bash', ['-c', shell], {
     cwd: folder,
@@ -167,13 +173,13 @@ test('a reader that closes our output is no error', ({ cli, folder }) => {
   assert.strictEqual(status, 0);
 });
 
-test('the library is one bundle for browsers without anything of Node', async () => {
+test('the browser bundle has no external imports', async () => {
   const { build: bundleOf } = await import('esbuild');
   const { metafile } = await bundleOf({ ...browserOptions('/unused'), write: false });
   assert.deepStrictEqual(externalImports(metafile), []);
 });
 
-test('a module of Node fails the build for browsers', async () => {
+test('importing a Node built-in module fails the browser build', async () => {
   const { build: bundleOf } = await import('esbuild');
   const options = browserOptions('/unused');
   const stdin = { contents: "import { readFileSync } from 'node:fs'; readFileSync;" };

@@ -18,12 +18,12 @@ export interface Printed {
 export interface CallOptions {
   /** Presses Ctrl-C as soon as the predicate holds for what was printed on stderr so far. */
   readonly interruptWhen?: (err: string) => boolean;
-  /** Presses Ctrl-C before the first slice. */
+  /** Presses Ctrl-C before the simulation starts. */
   readonly interruptAtStart?: boolean;
   readonly nowMs?: () => number;
 }
 
-/** A world whose Ctrl-C is the signal. */
+/** Returns an `Io` for tests. Aborting `signal` simulates Ctrl-C. */
 export function testIo(given: {
   readonly out: (text: string) => void;
   readonly err?: (text: string) => void;

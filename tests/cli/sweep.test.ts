@@ -49,14 +49,14 @@ test('every combination of the axes is run with every seed, in one runs.csv and 
   assert.match(csv('a', 'sensitivity'), /p50,network\.peerRtt,6,/);
 });
 
-test('finished runs are reused: the same bytes, nothing simulated again', async () => {
+test('a repeated sweep reuses all stored runs and writes identical files', async () => {
   const before = csv('a', 'runs') + csv('a', 'metrics');
   const printed = await sweep('a', ...AXES, '--seeds', '2');
   assert.match(printed.err, /reused 12 of 12 runs/);
   assert.equal(csv('a', 'runs') + csv('a', 'metrics'), before);
 });
 
-test('half a file is not taken for a run, and more values only add runs', async () => {
+test('a sweep simulates again only truncated runs and added seeds', async () => {
   const runs = readdirSync(join(folder, 'a', 'runs'));
   truncateSync(join(folder, 'a', 'runs', runs[0]), 100);
   const before = csv('a', 'runs');
@@ -65,7 +65,7 @@ test('half a file is not taken for a run, and more values only add runs', async 
   assert.match((await sweep('a', ...AXES, '--seeds', '3')).err, /12 of 18 runs/);
 });
 
-test('Ctrl-C keeps what is finished; the same command goes on, with the bytes of one go', async () => {
+test('a sweep resumes after Ctrl-C and matches an uninterrupted sweep', async () => {
   const whole = await sweep('whole', ...AXES, '--seeds', '1');
   assert.equal(whole.code, 0);
   let looks = 0;
@@ -82,7 +82,7 @@ test('Ctrl-C keeps what is finished; the same command goes on, with the bytes of
   assert.equal(csv('b', 'metrics'), csv('whole', 'metrics'));
 });
 
-test('Ctrl-C before a run has ended leaves no tables without rows', async () => {
+test('Ctrl-C before any run has finished writes no results', async () => {
   const argv = ['sweep', file, '--jobs', '1', '--out', join(folder, 'none'), ...AXES];
   const cut = await call(argv, { interruptAtStart: true });
   assert.equal(cut.code, 105);
@@ -90,14 +90,14 @@ test('Ctrl-C before a run has ended leaves no tables without rows', async () => 
   assert.ok(!existsSync(join(folder, 'none', 'manifest.json')));
 });
 
-test('two sweeps in one directory: the second is refused, a lock that was left behind is not in the way', async () => {
+test('a sweep refuses a locked directory but ignores a stale lock', async () => {
   mkdirSync(join(folder, 'c'), { recursive: true });
   const lock = join(folder, 'c', '.wavetank.lock');
   writeFileSync(lock, `${process.pid} ${hostname()}\n`);
   const refused = await sweep('c', '-s', 'etcd.members=1,3', '--seeds', '1');
   assert.equal(refused.code, 2);
   assert.match(refused.err, /WT8031 another wavetank command is writing to/);
-  // No process has this number: it is above the largest of Linux.
+  // No process has this PID, because it is above the Linux maximum.
   writeFileSync(lock, `4194305 ${hostname()}\n`);
   assert.equal((await sweep('c', '-s', 'etcd.members=1,3', '--seeds', '1')).code, 0);
   rmSync(lock, { force: true });
@@ -115,7 +115,7 @@ test('ten million points are refused with the count', async () => {
   assert.match(printed.err, /WT1602 .*10000000 combinations/);
 });
 
-test('a path that is no field, a value out of range, a bad zip and a bad range say what and where', async () => {
+test('each kind of invalid sweep axis gives a specific error', async () => {
   const cases: [string, RegExp][] = [
     ['etcd.member=1,3', /WT1502 [\s\S]*did you mean members\?/],
     ['etcd.members=1,99', /99 is too large \(at etcd\.members=99\)/],
@@ -137,7 +137,7 @@ test('a path that is no field, a value out of range, a bad zip and a bad range s
   }
 });
 
-test('a zip advances together; one value is a setting; a list value stays whole', async () => {
+test('zip varies fields together, and a single value is an override and not an axis', async () => {
   const axes = ['-s', 'zip(etcd.members=1,3,network.peerRtt=1ms,2ms)', '-s', 'horizon=300ms'];
   assert.equal((await sweep('f', ...axes, '--seeds', '1')).code, 0);
   const points = JSON.parse(readFileSync(join(folder, 'f', 'manifest.json'), 'utf8')).points;
@@ -150,7 +150,7 @@ test('a zip advances together; one value is a setting; a list value stays whole'
   );
 });
 
-test('a Latin hypercube over a list and a range has its points, and all are in the picture', async () => {
+test('Latin hypercube sampling covers a list axis evenly, and the chart shows every point', async () => {
   const axes = ['etcd.members=1,3', 'network.peerRtt=log(0.1ms,10ms)'];
   axes.push('network.clientRtt=lin(0.1ms,1ms)', 'workload.writers.rate=1000/s');
   const set = axes.flatMap((axis) => ['-s', axis]);
@@ -165,9 +165,9 @@ test('a Latin hypercube over a list and a range has its points, and all are in t
   assert.equal(drawn.match(/class="dot"/g)?.length, 4);
 });
 
-test('a run that dies costs only itself: the others are in the tables', async () => {
+test('a crashed run does not stop the others from being written', async () => {
   const every = (mtbf: string) => `[{ name: crash, kill: etcd/all, mtbf: ${mtbf}, mttr: 1us }]`;
-  // A crash every 2 us: 200,000 of each member within the horizon.
+  // A crash every 2 us gives 200,000 crashes per member within the horizon.
   const axis = `randomFaults=${every('1us')},${every('1h')}`;
   const printed = await sweep('i', '-s', axis, '--seeds', '1');
   assert.equal(printed.code, 104, printed.err);
@@ -180,7 +180,7 @@ test('a run that dies costs only itself: the others are in the tables', async ()
   );
 });
 
-test('--until adds seeds at the points that need them, and says how it ended', async () => {
+test('--until reports how many points reached the precision, and with how many seeds', async () => {
   const axes = [
     '-s',
     'etcd.members=1,3',
@@ -196,7 +196,7 @@ test('--until adds seeds at the points that need them, and says how it ended', a
   assert.match(printed.err, /p50 is within ±20 % at [0-2] of 2 points, with up to [2-8] seeds/);
 });
 
-test('--antithetic runs twins, says so, and refuses an odd number of them', async () => {
+test('--antithetic adds runs in pairs, is recorded in the manifest and rejects odd counts', async () => {
   const argv = ['-s', 'etcd.members=1,3', '--antithetic'];
   const odd = await sweep('twins', ...argv, '--seeds', '3');
   assert.equal(odd.code, 2, odd.err);
@@ -221,7 +221,7 @@ test('--antithetic runs twins, says so, and refuses an odd number of them', asyn
   assert.equal(compared.code, 0, compared.err);
 });
 
-test('a sweep looks at what thresholds look at, and at starts of pods where there are some', () => {
+test('a sweep reports the statistics of its thresholds, plus pod start-up for Kubernetes', () => {
   const figures = (more: string) => {
     const text = `apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: x }\n${more}`;
     const { scenario } = parseScenario(text, { file: 'x.yaml' });

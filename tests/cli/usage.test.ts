@@ -12,7 +12,7 @@ import { call, ROOT } from './support.ts';
 const test = suite('cli/usage');
 const COMMANDS = ['run', 'validate', 'explain', 'schema', 'list', 'init', 'calibrate'];
 
-test('the version is the one of package.json', async () => {
+test('--version matches package.json', async () => {
   const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
   assert.strictEqual(VERSION, version);
   assert.deepStrictEqual(await call(['--version']), { code: 0, out: `${version}\n`, err: '' });
@@ -26,7 +26,7 @@ test('help goes to stdout and names every command and every exit code', async ()
   for (const { code, text } of EXIT_TEXT) assert.ok(out.includes(`${code}  ${text}`), text);
 });
 
-test('the help of every command has an example that begins with it', async () => {
+test('the help of each basic command has an example of that command', async () => {
   for (const command of COMMANDS) {
     const { code, out } = await call([command, '--help']);
     assert.strictEqual(code, 0);
@@ -34,7 +34,7 @@ test('the help of every command has an example that begins with it', async () =>
   }
 });
 
-test('mistakes in the command line end with 2 and say how to get help', async () => {
+test('usage errors exit with 2 and point to --help', async () => {
   const mistakes = [
     ['rum'],
     ['run', 'x.yaml', '--replication', '3'],
@@ -61,24 +61,24 @@ test('mistakes in the command line end with 2 and say how to get help', async ()
   }
 });
 
-test('an unknown command gets the nearest one', async () => {
+test('suggests the nearest name for an unknown command', async () => {
   assert.match((await call(['calibarte'])).err, /Did you mean calibrate/);
 });
 
-test('without a command the help is printed as talk and the code is 2', async () => {
+test('without a command, prints the help to stderr and exits with 2', async () => {
   const { code, out, err } = await call([]);
   assert.strictEqual(code, 2);
   assert.strictEqual(out, '');
   assert.match(err, /Usage: wavetank/);
 });
 
-test('run without a file says what to do', async () => {
+test('run without a file suggests wavetank init', async () => {
   const { code, err } = await call(['run']);
   assert.strictEqual(code, 2);
   assert.match(err, /wavetank init scenario\.yaml/);
 });
 
-test('colour is for terminals, and NO_COLOR and FORCE_COLOR decide otherwise', () => {
+test('uses colour only on a terminal, unless NO_COLOR or FORCE_COLOR overrides it', () => {
   assert.strictEqual(wantsColor({}, true), true);
   assert.strictEqual(wantsColor({}, false), false);
   assert.strictEqual(wantsColor({ NO_COLOR: '1' }, true), false);
@@ -89,7 +89,7 @@ test('colour is for terminals, and NO_COLOR and FORCE_COLOR decide otherwise', (
   assert.strictEqual(wantsColor({ TERM: 'dumb' }, true), false);
 });
 
-test('a repeat command can be pasted into a shell', () => {
+test('printed commands are quoted for a POSIX shell', () => {
   assert.strictEqual(
     quoteCommand(['run', 'my file.yaml', '-s', "name=it's", '--seed', 'a$b']),
     "npx wavetank run 'my file.yaml' -s 'name=it'\\''s' --seed 'a$b'",

@@ -7,11 +7,11 @@ import { call, ROOT, temporaryFolder } from './support.ts';
 
 const test = suite('cli: validation');
 
-/** Two settings of the committed measurements. */
+/** Copies two rows of the bundled etcd measurements into a new data directory. */
 function twoSettings(folder: string): string {
   const text = readFileSync(join(ROOT, 'validation/etcd/data/single.csv'), 'utf8');
   const [head, ...rows] = text.split('\n');
-  // Slow disks and one client: few requests.
+  // Rows with a slow disk and one client have few requests, so they simulate quickly.
   const chosen = ['a,1,20,,,256,1,', 'a,1,10,,,256,1,'].map((setting) =>
     rows.find((row) => row.startsWith(setting)),
   );
@@ -21,13 +21,13 @@ function twoSettings(folder: string): string {
   return data;
 }
 
-test('Ctrl-C keeps the settings that are done, marked, and says so by its exit code', async () => {
+test('Ctrl-C keeps the finished comparisons, marks the report and exits with 105', async () => {
   const { path, remove } = temporaryFolder();
   try {
     const out = join(path, 'out');
     let nowMs = 0;
     const printed = await call(['validation', '--data', twoSettings(path), '--out', out], {
-      // Every look at the clock is 6 s later, so that each step prints a line.
+      // The clock advances 6 s per call, so that each step prints a progress line.
       nowMs: () => {
         nowMs += 6000;
         return nowMs;

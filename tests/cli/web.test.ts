@@ -40,7 +40,7 @@ test('the page is served until Ctrl-C, with the scenario inside', async () => {
   await assert.rejects(fetch(url));
 });
 
-test('other machines do not reach it', async () => {
+test('the server is not reachable on an external interface', async () => {
   const server = await servePage('page', 0);
   const { port } = new URL(server.url);
   const outside = Object.values(networkInterfaces())
@@ -50,7 +50,7 @@ test('other machines do not reach it', async () => {
   await server.close();
 });
 
-test('a port that is taken is said in words', async () => {
+test('reports an error if the port is in use', async () => {
   const server = await servePage('page', 0);
   const { port } = new URL(server.url);
   const printed = await call(['web', '--port', port]);
