@@ -152,7 +152,7 @@ export function measurePeriod(
   });
 }
 
-/** A window that was simulated: a row of availability-windows.csv. */
+/** A simulated window, which becomes a row of windows.csv. */
 export interface StudiedWindow extends AvailabilityWindow {
   readonly seed: string;
   readonly digest: string;

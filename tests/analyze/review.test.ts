@@ -119,7 +119,7 @@ test('scaling the load by 2 doubles the request rate', () => {
   assert.equal(load.workload[0].ratePerSecond, 400);
 });
 
-test('an etcd-only review injects a leader crash, a partition, a disk stall and a full quota', () => {
+test('an etcd-only review injects a leader crash, partition, disk stall and full quota', () => {
   const verbs = reviewFaults(makeScenario()).map(({ fault }) => fault);
   assert.deepEqual(verbs, [
     'kill: etcd/leader',

@@ -24,7 +24,7 @@ test('a linear model gives normalized weights as coefficients and their squares 
   assert.ok(b.rank!.value < -0.7);
 });
 
-test('a quadratic effect has a regression coefficient near 0 and a first-order index near 1', () => {
+test('a quadratic effect has a slope near 0 and a first-order index near 1', () => {
   const [a] = of(x.map(([u]) => (u - 0.5) * (u - 0.5)));
   assert.ok(Math.abs(a.src!.value) < 0.15);
   assert.ok(a.firstOrder!.value > 0.9);

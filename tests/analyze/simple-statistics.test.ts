@@ -66,7 +66,7 @@ function sourcesOf(file: string, seen = new Set<string>()): Set<string> {
   return seen;
 }
 
-test('the library source uses only deterministic Math functions, except in one unused branch', () => {
+test('the library uses only deterministic Math functions, except in one unused branch', () => {
   for (const name of Object.keys(safe)) {
     const file = `${name.replace(/[A-Z]/g, (c) => `_${c.toLowerCase()}`)}.js`;
     for (const source of sourcesOf(file)) {

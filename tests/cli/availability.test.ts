@@ -53,7 +53,7 @@ function study(scenario: Scenario) {
   }
 }
 
-test('simulating only the windows around faults gives about the same downtime as a full run', () => {
+test('simulating only the time around faults gives about the downtime of a full run', () => {
   const scenario = scenarioOf();
   const { availability, ...rest } = scenario;
   const periods = study(scenario);
@@ -137,7 +137,7 @@ test('closed-form availability applies only if member failures are the sole faul
   assert.strictEqual(closedFormOf(scenarioOf(other)), null);
 });
 
-test('an availability run writes its CSV files and says that unsimulated time counts as up', async () => {
+test('an availability run writes its CSV files and counts unsimulated time as up', async () => {
   const { path, remove } = temporaryFolder();
   try {
     const file = join(path, 'a.yaml');

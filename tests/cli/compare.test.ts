@@ -18,7 +18,7 @@ function compare(...argv: string[]): Promise<Printed> {
 
 test.after(remove);
 
-test('reports the effect of a slower disk with its interval and the stages that caused it', async () => {
+test('reports the effect of a slower disk with its interval and causes', async () => {
   const printed = await compare(file, SLOW, '--seeds', '3', '--details');
   assert.equal(printed.code, 0, printed.err);
   const brief = await compare(file, SLOW, '--seeds', '3');
@@ -65,7 +65,7 @@ test('identical scenarios have no differences', async () => {
   for (const row of rows.slice(1)) assert.match(row, /,same,,$/);
 });
 
-test('--gate fails if the whole interval violates the limit, and is inconclusive if part does', async () => {
+test('--gate passes or fails only if the whole interval is on one side of the limit', async () => {
   const gate = (text: string, seeds = '3') =>
     compare(file, SLOW, '--seeds', seeds, '--gate', text, '--details');
   const failed = await gate(`${LATENCY} mean < +5%`);

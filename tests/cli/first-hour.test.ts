@@ -46,7 +46,7 @@ test('every init template and the npm start experiment pass their thresholds', a
   );
 });
 
-test('too few samples give an estimate, and the suggested horizon makes the run conclusive', async () => {
+test('too few samples give an estimate and a horizon that makes the run conclusive', async () => {
   const path = file(
     'few.yaml',
     `${HEAD}horizon: 3s\nwarmup: 1s\nreplications: 1\netcd: { members: 1 }

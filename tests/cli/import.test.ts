@@ -251,7 +251,7 @@ test('replay reports the status codes of rejected calls', async () => {
   }
 });
 
-test('replay extends the horizon by the warm-up and counts pods that arrive after the horizon', async () => {
+test('replay adds the warm-up to the horizon and counts pods that arrive too late', async () => {
   const argv = ['replay', example('arrivals.csv'), '--print-config'];
   const horizonS = async (warmup: string) =>
     Number(/^horizon: (\d+)s/m.exec((await call([...argv, '-s', warmup])).out)?.[1]);

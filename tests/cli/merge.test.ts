@@ -105,7 +105,7 @@ test('merge accepts identical duplicates of a run and rejects differing ones', a
   );
 });
 
-test('merge rejects shards of another sweep or version, and directories that are not shards', async () => {
+test('merge rejects shards of another sweep or version, and non-shard directories', async () => {
   await sweep('other', '--seed', 'x', '--shard', '2/3');
   const other = await call(['merge', at('part-1'), at('other'), '--out', at('x')]);
   assert.match(

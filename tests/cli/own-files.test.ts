@@ -160,7 +160,7 @@ test('an interrupted sweep never passes, and a run does not delete it', async ()
   await assertExit('check run --baseline s', 98);
 });
 
-test('compare validates all scenarios before it runs, and accepts -s and --replications', async () => {
+test('compare validates all scenarios first, and accepts -s and --replications', async () => {
   await assertExit('compare tiny.yaml tiny.yaml@etcd.membrs=3 --out c', 104);
   assert.ok(!existsSync('c'));
   const { out } = await wavetank(

@@ -150,7 +150,7 @@ test('zip varies fields together, and a single value is an override and not an a
   );
 });
 
-test('Latin hypercube sampling covers a list axis evenly, and the chart shows every point', async () => {
+test('Latin hypercube sampling covers a list axis evenly and charts every point', async () => {
   const axes = ['etcd.members=1,3', 'network.peerRtt=log(0.1ms,10ms)'];
   axes.push('network.clientRtt=lin(0.1ms,1ms)', 'workload.writers.rate=1000/s');
   const set = axes.flatMap((axis) => ['-s', axis]);
@@ -196,7 +196,7 @@ test('--until reports how many points reached the precision, and with how many s
   assert.match(printed.err, /p50 is within ±20 % at [0-2] of 2 points, with up to [2-8] seeds/);
 });
 
-test('--antithetic adds runs in pairs, is recorded in the manifest and rejects odd counts', async () => {
+test('--antithetic adds runs in pairs, is in the manifest and rejects odd counts', async () => {
   const argv = ['-s', 'etcd.members=1,3', '--antithetic'];
   const odd = await sweep('twins', ...argv, '--seeds', '3');
   assert.equal(odd.code, 2, odd.err);

@@ -37,7 +37,7 @@ function reportOf(bottleneck: string, next: string, good = '', more = {}): strin
   return renderReport(capacityReport(findings), { kind: 'x' }, 'markdown', noColors);
 }
 
-test('the capacity report names the bottleneck and the next resource only if they are known', () => {
+test('the capacity report names the bottleneck and the next resource only if known', () => {
   const undecided = reportOf('', '');
   assert.match(undecided, /inconclusive, no value is proven to pass/);
   assert.doesNotMatch(undecided, /Bottleneck/);
