@@ -47,7 +47,7 @@ sweep:
         kubernetes.kubeAPIServer.extraArgs: { shutdown-watch-termination-grace-period: 2s }
         horizon: 400s
         faults: [{ name: roll, at: 20s, restart: kube-apiserver/all, rolling: true }]
-seeds: 3
+seeds: 8
 
 claims:
   - name: stateless

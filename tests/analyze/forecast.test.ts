@@ -27,8 +27,13 @@ kubernetes:
 test('the range goes from fixed to growing unexplained use', () => {
   const [{ cores, bytes }] = forecastOf({ metrics }, cluster(4, 'cpuFactor: 2, extraMemory: 100'));
   // The model explains 1 of the 2 cores, and left 0.5 unexplained at the observed size.
-  assert.deepEqual(cores, { low: 1.5, high: 2, simulated: 2 });
+  assert.deepEqual(cores, { low: 1.5, high: 1 + 4 * 0.5, simulated: 2 });
   assert.deepEqual(bytes, { low: 700, high: 1000, simulated: 1000 });
+});
+
+test('fixedMemory does not grow', () => {
+  const [{ bytes }] = forecastOf({ metrics }, cluster(4, 'extraMemory: 100, fixedMemory: 60'));
+  assert.equal(bytes.high - bytes.low, 3 * 40);
 });
 
 test('if the model was too high, the plan assumes that only a fixed part was', () => {
