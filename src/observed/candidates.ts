@@ -2,17 +2,17 @@
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { formatUnit, type Scenario } from '../scenario/index.ts';
 
-/** Settings of a scenario that make the fault happen. */
+/** Scenario overrides (`path=value`) that inject a fault. */
 export type Settings = readonly string[];
 
 export interface Candidate {
-  /** 'slow disk of etcd/leader'. */
+  /** Display name, such as 'slow disk of etcd/leader'. */
   readonly name: string;
-  /** Worst last; one number where there is nothing to choose. */
+  /** The severities to try, from mildest to worst. */
   readonly magnitudes: readonly number[];
-  /** '10 times as slow'. */
+  /** Describes a severity, such as '10 times as slow'. */
   text(magnitude: number): string;
-  /** `atNs`, `forNs`: when the incident began in the run, and how long it lasted. */
+  /** Returns the overrides for an incident that starts at `atNs` and lasts `forNs`. */
   settings(magnitude: number, atNs: number, forNs: number): Settings;
 }
 
@@ -58,7 +58,7 @@ function slowDisk(target: string): Candidate {
   };
 }
 
-/** How bad it is, is how long it lasts: part of the incident is what follows from it. */
+/** A fault whose severity is its share of the incident's duration. The rest is recovery time. */
 function lasting(what: string, verb: string, target: string): Candidate {
   return {
     name: `${what}: ${target}`,
@@ -75,7 +75,7 @@ function apiServers({ kubernetes }: Scenario): Candidate[] {
   return targets.map((target) => lasting('API server down', 'kill', target));
 }
 
-/** Without their leader, until another has its lease, or without any. */
+/** Scheduler and controller manager crashes: of all replicas, or only of the leader. */
 function managers({ kubernetes }: Scenario): Candidate[] {
   if (kubernetes === null) return [];
   const down = (what: string, name: string, { length }: readonly unknown[]) =>
@@ -89,7 +89,7 @@ function managers({ kubernetes }: Scenario): Candidate[] {
   ];
 }
 
-/** The machines, their kubelets or the way to them: the API hears nothing of them. */
+/** Node failures. Host, kubelet and network failures all look the same to the API server. */
 function nodes({ kubernetes }: Scenario): Candidate[] {
   const groups = kubernetes?.nodeGroups ?? [];
   if (groups.length === 0) return [];
@@ -139,7 +139,7 @@ function slowNetwork(members: readonly string[]): Candidate {
   };
 }
 
-/** As much again of what is asked already, so many times. */
+/** Extra writes, as a multiple of the etcd workload's write rate or of 20/s if that is higher. */
 function overload({ workload, kubernetes }: Scenario): Candidate {
   const puts = workload.reduce((sum, one) => sum + (one.op === 'range' ? 0 : one.ratePerSecond), 0);
   const rate = (times: number): string => `${rounded(times * Math.max(20, puts))}/s`;

@@ -18,15 +18,15 @@ import {
 import { type KeyFigure, keyFigures, unscrapedFactor } from './key-figures.ts';
 import { RunMetrics } from './own-work.ts';
 
-/** Settings, and counts that a scenario is given. Their match says nothing about the model. */
+/** Metrics that only reflect scenario inputs. A match says nothing about the model's accuracy. */
 const CONSTANTS = /_limit_seats$|_work_estimated_seats$|^apiserver_(storage|resource)_objects$/;
-/** --min-allowed-api-request-count of perf-tests. */
+/** Minimum samples to compare a metric, like --min-allowed-api-request-count in perf-tests. */
 const COUNT_MIN = 10;
-/** A gauge whose mean is less certain than this may be off by chance alone. */
+/** Gauges with a higher relative standard error are too noisy to compare. */
 const ERROR_MAX = 0.15;
-/** Fewer metrics than this decide nothing. */
+/** Minimum number of comparable metrics for a verdict. */
 const METRICS_MIN = 5;
-/** Labels that say how, not what. */
+/** Labels that are aggregated away before the comparison. */
 const LABELS_LEFT_OUT = ['code', 'version', 'dry_run', 'group', 'le'];
 
 export interface ComparedMetric {
@@ -37,7 +37,7 @@ export interface ComparedMetric {
   readonly simulated: number;
   readonly ratio: number;
   readonly close: boolean;
-  /** '' where it counts for the rule, else why not. */
+  /** Why this metric is excluded from the verdict, or '' if it is included. */
   readonly leftOut: string;
 }
 
@@ -49,9 +49,9 @@ export interface Against {
   readonly counted: number;
   readonly close: number;
   readonly verdict: AgainstVerdict;
-  /** The reason, where the share of close metrics is not; else ''. */
+  /** Explains a verdict that does not follow from the share of matching metrics. Otherwise ''. */
   readonly note: string;
-  /** Metrics that only one side has. */
+  /** Metrics that only the real cluster has, and metrics that only the simulation has. */
   readonly onlyObserved: readonly string[];
   readonly onlySimulated: readonly string[];
 }
@@ -142,7 +142,7 @@ function compared(
   );
 }
 
-/** By metric: labels that both sides have, with a value in common. */
+/** Returns, per metric, the labels for which both sides have at least one value in common. */
 function sharedLabels(a: readonly Figure[], b: readonly Figure[]): Map<string, readonly string[]> {
   const valuesOf = (figures: readonly Figure[]): Map<string, Set<string>> => {
     const values = new Map<string, Set<string>>();

@@ -22,25 +22,25 @@ export interface Figure {
   readonly name: string;
   readonly kind: FigureKind;
   readonly labels: Readonly<Record<string, string>>;
-  /** Sum of what was observed, or what a counter counts a second, or the level. */
+  /** A histogram's sum, a counter's rate per second, or a gauge's mean. */
   readonly amount: number;
   /** Observations of a histogram, increments of a counter, points of a gauge. */
   readonly count: number;
-  /** Process that tells it. */
+  /** The process that exports the metric. */
   readonly instance: string;
-  /** Of a gauge that was looked at now and then: standard error of its mean, as a part of it. */
+  /** Relative standard error of the mean of a scraped gauge; 0 for other metrics. */
   readonly relativeError: number;
 }
 
-/** What members of etcd all tell alike: a mean of them counts, not their sum. */
+/** Whether every etcd member reports this metric, so that it is averaged instead of summed. */
 export function isPerMember(name: string): boolean {
   return name.startsWith('etcd_') && !name.startsWith('etcd_request_');
 }
 
-/** States, settings, clocks: equal in every cluster that runs, or in none. */
+/** Metrics excluded from this comparison: states, settings, process and simulator-only metrics. */
 const NO_FIGURES =
   /^(etcd_server_(has_leader|is_leader|is_learner|quota|id|version)|etcd_cluster_version|process_|go_|kubernetes_|leader_election_master|node_collector_zone_size|wavetank_)/;
-/** Histograms of these say by their rate how work is gathered. */
+/** Histograms whose rate is compared too, because it shows how etcd batches writes. */
 const WITH_RATE = /^etcd_disk_/;
 /** Every Go client has these, so they are compared per component. */
 const OF_CLIENTS = /^(rest_client|workqueue)_/;
@@ -108,7 +108,7 @@ export function observedFigures(observation: Observation, ask: Questions): Figur
   });
 }
 
-/** Standard error of the mean of independent looks. */
+/** Standard error of the mean, assuming independent samples. */
 function errorOf(values: readonly number[], mean: number): number {
   const squares = values.reduce((sum, value) => sum + (value - mean) * (value - mean), 0);
   return Math.sqrt(squares / Math.max(1, values.length - 1) / values.length);

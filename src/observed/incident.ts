@@ -2,35 +2,35 @@
 import { log } from '../../engine/core/index.ts';
 import type { Timeline, Track } from './timeline.ts';
 
-/** s from the start of a timeline. */
+/** The time range of an incident, in seconds from the start of the timeline. */
 export interface Incident {
   readonly from: number;
   readonly to: number;
 }
 
-/** What changed, as the logarithm of a ratio to the time before. */
+/** A metric's values before, during and after an incident, with log ratios to the first. */
 export interface Change {
   readonly key: string;
   readonly track: Track;
   readonly before: number;
   readonly during: number;
   readonly after: number;
-  /** NaN where the symptom cannot be told. */
+  /** log(during / before), or NaN if either has no samples. */
   readonly logDuring: number;
   readonly logAfter: number;
-  /** What may be chance. */
+  /** The size of log ratio that random variation can explain. */
   readonly noise: number;
 }
 
-/** A step stands out where a symptom is this many times as much, or as little, as usual. */
+/** A time step is anomalous if a metric differs from its median by more than this factor. */
 const FACTOR = 2;
-/** Steps that were as usual and still lie inside an incident. */
+/** Anomalous time steps at most this far apart belong to the same incident. */
 const GAP_STEPS = 3;
-/** Replications of the same scenario differ by so much. */
+/** Typical log ratio between replications of the same scenario. */
 const NOISE = 0.2;
-/** 55 times; more says no more. */
+/** Cap on log ratios (a factor of 55). Larger changes add no information. */
 const LOG_MAX = 4;
-/** Below these a mean, s, a rate, 1/s, and a level are as good as zero. */
+/** Values that count as about zero in ratios: seconds for means, per second for rates. */
 const FLOORS = { mean: 2e-4, rate: 0.2, rare: 0.02, level: 2 } as const;
 
 export function findIncident(timeline: Timeline): Incident | null {
@@ -63,7 +63,7 @@ export function findIncident(timeline: Timeline): Incident | null {
   return { from: best.from * stepSeconds, to: (best.to + 1) * stepSeconds };
 }
 
-/** How each symptom differs from the time before, while an incident lasts and as long after it. */
+/** Compares each metric during an incident, and for as long after it, with its value before. */
 export function changesOf(timeline: Timeline, { from, to }: Incident): Map<string, Change> {
   const end = Math.min(timeline.seconds, to + Math.max(to - from, 2 * timeline.stepSeconds));
   const changes = new Map<string, Change>();
@@ -98,7 +98,7 @@ function chance(count: number): number {
   return count > 0 ? 1 / Math.sqrt(count) : 1;
 }
 
-/** What of the changes of a cluster a run does not have, and the other way round. */
+/** Sums the differences, beyond noise, between the observed and simulated log ratios. */
 export function misfit(
   observed: ReadonlyMap<string, Change>,
   simulated: ReadonlyMap<string, Change>,
@@ -111,7 +111,7 @@ export function misfit(
       [change.logDuring, other.logDuring],
       [change.logAfter, other.logAfter],
     ]) {
-      // A mean of nothing: no fsync came to an end, on either side.
+      // Neither side has samples, e.g. because no fsync completed. That counts as a match.
       if (Number.isNaN(a) && Number.isNaN(b)) continue;
       const off = Number.isNaN(a) || Number.isNaN(b) ? 1 : Math.abs(a - b);
       sum += Math.max(0, off - change.noise);

@@ -29,7 +29,7 @@ export class RunMetrics {
     return Math.max(0, ...this.#values(name, figure, match));
   }
 
-  /** Of the matching histograms together; null without samples. */
+  /** Returns the mean over all matching histograms, or null if they have no samples. */
   mean(name: string, match?: (labels: Labels) => boolean): number | null {
     const count = this.sum(name, 'count', match);
     return count === 0 ? null : this.sum(name, 'sum', match) / count;

@@ -13,19 +13,19 @@ export interface Trial {
 }
 
 export interface Fit extends Trial {
-  /** Part of the observed changes that the run has as well; below 0: it has others. */
+  /** Share of the observed changes that the run reproduces. Negative if worse than no fault. */
   readonly explained: number;
   readonly changes: ReadonlyMap<string, Change>;
 }
 
 export type PostmortemVerdict = 'found' | 'none fits' | 'nothing happened';
 
-/** A fault that explains less than this is none that fits. */
+/** Minimum share of the observed changes that a fault must reproduce to count as a match. */
 export const EXPLAINED_MIN = 0.6;
-/** Changes beyond noise, as logarithms, that are worth a fault: two symptoms that double. */
+/** Minimum sum of log ratios beyond noise to count as an incident: about two metrics doubling. */
 const MISFIT_MIN = 0.8;
 
-/** The clock of the runs: warm-up, the time before, the incident, the time after. */
+/** The phases of each trial run: warm-up, baseline, incident and recovery. */
 export interface Schedule {
   readonly warmupSeconds: number;
   readonly incident: Incident;
@@ -37,7 +37,7 @@ const BEFORE_SECONDS = 20;
 const WARMUP_SECONDS = 5;
 const AFTER_SECONDS_MAX = 60;
 
-/** In steps as long as those of the observation: what they blur there is blurred here. */
+/** Plans a run with the observation's time step, so that both have the same resolution. */
 export function scheduleOf({ from, to }: Incident, stepSeconds: number): Schedule {
   const whole = (seconds: number): number => Math.ceil(seconds / stepSeconds) * stepSeconds;
   const begin = Math.max(2 * stepSeconds, whole(BEFORE_SECONDS));
@@ -53,7 +53,7 @@ export class Postmortem {
   readonly #unexplained: number;
   readonly #fits: Fit[] = [];
 
-  /** `calm`: the scenario without a fault. */
+  /** `calm` is a baseline run of the scenario without a fault. */
   constructor(observed: ReadonlyMap<string, Change>, schedule: Schedule, calm: RunResult) {
     this.observed = observed;
     this.#schedule = schedule;
@@ -75,7 +75,7 @@ export class Postmortem {
     this.#fits.push({ ...trial, explained, changes });
   }
 
-  /** The best of each candidate, best first. */
+  /** The best-fitting trial of each candidate fault, best first. */
   get ranking(): readonly Fit[] {
     const best = new Map<string, Fit>();
     for (const fit of this.#fits) {
@@ -85,7 +85,7 @@ export class Postmortem {
     return [...best.values()].sort((a, b) => b.explained - a.explained);
   }
 
-  /** Magnitudes between the best one and its neighbours, of the candidates that fit best. */
+  /** Refines the top candidates: proposes severities between the best one and its neighbours. */
   finer(candidates: number): Trial[] {
     return this.ranking.slice(0, candidates).flatMap(({ candidate, magnitude }) => {
       const tried = this.#fits

@@ -5,13 +5,13 @@
 import { instanceOf, type MetricSeries } from '../import/index.ts';
 
 export interface Scrapes {
-  /** The longest usual time between two scrapes of any process, s; 0 where no sample repeats. */
+  /** The longest regular scrape interval of any process, or 0 if no samples repeat. */
   readonly intervalSeconds: number;
-  /** For the first time that a process has new values: since when they were counted. */
+  /** Per process, maps the time of each new scrape to the start of the interval that it covers. */
   readonly since: ReadonlyMap<string, ReadonlyMap<number, number>>;
 }
 
-/** Samples repeat where at least this many, and this share, of the usual gaps skip a step. */
+/** Minimum number and share of multi-step gaps to conclude that the query repeats samples. */
 const REPEATS_MIN = 3;
 const REPEATS_SHARE_MIN = 0.03;
 
@@ -28,7 +28,7 @@ export function scrapesOf(counters: readonly MetricSeries[], stepSeconds: number
     const times = [...moments].sort((a, b) => a - b);
     const gaps = times.slice(1).map((time, i) => Math.round((time - times[i]) / stepSeconds));
     const median = [...gaps].sort((a, b) => a - b)[Math.floor(gaps.length / 2)];
-    // A longer gap is an outage, and stays one.
+    // Treat longer gaps as outages, not as scrape intervals.
     const usual = gaps.filter((gap) => gap <= median + 1);
     const repeats = usual.filter((gap) => gap > 1).length;
     if (repeats < Math.max(median > 1 ? 1 : REPEATS_MIN, REPEATS_SHARE_MIN * usual.length))

@@ -13,14 +13,14 @@ const APPLIED = 'etcd_server_proposals_applied_total';
 
 interface Symptom {
   readonly name: string;
-  /** mean: of a histogram, s. rate: of a counter, a second. level: of a gauge. */
+  /** mean: a histogram's mean in seconds. rate: a counter's rate per second. level: a gauge. */
   readonly kind: 'mean' | 'rate' | 'level';
-  /** Part of the metric's series; '' all of it. */
+  /** Name of the subset of series that `match` selects, or '' for all series. */
   readonly part: string;
   readonly match: (labels: Labels) => boolean;
-  /** Told of the worst moment of the worst member as well. */
+  /** Whether to also track the worst time step of any single etcd member. */
   readonly byMember: boolean;
-  /** Once is news. */
+  /** True for counters where a single event is significant, such as leader changes. */
   readonly rare: boolean;
 }
 
@@ -28,7 +28,7 @@ const all = (): boolean => true;
 const writes = ({ verb = '' }: Labels): boolean => /^(POST|PUT|PATCH|APPLY|DELETE)/.test(verb);
 const reads = ({ verb = '' }: Labels): boolean => /^(GET|LIST)$/.test(verb);
 const failed = ({ code = '' }: Labels): boolean => /^(5|429)/.test(code);
-/** Calls that one kind of component makes: `resource/subresource`. */
+/** Matches API calls by verb and `resource/subresource`. */
 const call =
   (wanted: string, calls: string) =>
   ({ verb = '', resource = '', subresource = '' }: Labels): boolean =>
@@ -72,20 +72,20 @@ export const symptoms: readonly Symptom[] = [
   symptom('apiserver_current_inflight_requests', 'level'),
 ];
 
-/** Sums and counts of one process, step by step. */
+/** Sums and counts of one process, per time step. */
 interface Steps {
   readonly amounts: Float64Array;
   readonly counts: Float64Array;
 }
 
-/** One line of a timeline: a symptom, of all processes, or the worst of it. */
+/** One metric of a timeline: its aggregate over all processes, or its worst value. */
 export interface Track {
   readonly name: string;
   readonly aspect: string;
   readonly kind: Symptom['kind'] | 'rare';
-  /** Between two moments, s from the start; NaN where nothing was counted. */
+  /** The value in an interval, given in seconds from the start. NaN if there are no samples. */
   value(from: number, to: number): number;
-  /** Observations between them; Infinity of a gauge. */
+  /** The number of samples in an interval. Infinity for a gauge. */
   count(from: number, to: number): number;
 }
 
@@ -124,7 +124,7 @@ class Gatherer {
     steps.counts[step] += count;
   }
 
-  /** Shares what was counted between two moments, s from the start, among the steps there. */
+  /** Spreads an increase evenly over the steps of an interval, given in seconds from the start. */
   spread(
     one: Symptom,
     instance: string,
@@ -140,7 +140,7 @@ class Gatherer {
     }
   }
 
-  /** A counter of which other parts were counted, and of this one nothing. */
+  /** Adds a zero rate for each subset of a known counter that has no series, e.g. failed calls. */
   #addMissing(): void {
     const known = new Set([...this.#processes.keys()].map(({ name }) => name));
     for (const one of symptoms) {
@@ -239,7 +239,7 @@ export function observedTimeline({ series, from, to }: Observation): Timeline {
   const counters = series.filter((one) => isCounter(one.name) && shown.has(instanceOf(one.labels)));
   const { intervalSeconds, since } = scrapesOf(counters, queried);
   const stepSeconds = Math.max(queried, intervalSeconds);
-  // What happened after the last scrape is not counted yet.
+  // Cut off the time after the last scrape, which has no data yet.
   const whole = Math.floor((to - from - intervalSeconds + queried) / stepSeconds) * stepSeconds;
   const gatherer = new Gatherer(intervalSeconds > 0 ? whole : to - from, stepSeconds);
   const sums = new Map<string, (typeof series)[number]>();
@@ -268,7 +268,7 @@ export function observedTimeline({ series, from, to }: Observation): Timeline {
       }
     }
   }
-  // Counters of etcd that an export leaves out because nothing was counted.
+  // Add zeros for etcd counters that an export omits because they never increased.
   for (const { name, labels } of series) {
     if (name !== APPLIED) continue;
     for (const one of symptoms) {
@@ -298,7 +298,7 @@ function stepOf(all: readonly (readonly number[])[]): number {
   return best;
 }
 
-/** What was observed between two moments, Unix time, s. */
+/** Returns the part of an observation between two Unix times, in seconds. */
 export function partOf(observation: Observation, from: number, to: number): Observation {
   const series = observation.series.flatMap((one) => {
     const kept = one.times.flatMap((time, i) => (time >= from && time <= to ? [i] : []));
