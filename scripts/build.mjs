@@ -1,6 +1,5 @@
-// Bundles wavetank into build/: the command, the worker of the thread executor, the library for
-// Node with its types, and the same library for browsers (which fails to build when anything of
-// Node sneaks in).
+// Bundles wavetank into build/: the CLI, the thread executor's worker, the Node library with its
+// types, and the browser library. The browser build fails if it imports a Node module.
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chmod, mkdir, readdir, rm } from 'node:fs/promises';
@@ -46,7 +45,7 @@ export function nodeOptions(outdir) {
     // tinypool finds its worker file beside its module. The others are optional peer dependencies,
     // imported only by the chunks that need them.
     external: ['tinypool', '@resvg/resvg-wasm', 'bullmq', 'ioredis', 'hyparquet-writer'],
-    // yaml's build for Node asks the environment at each token whether to print it, which is slow.
+    // Use yaml's browser build. Its Node build reads process.env for every token, which is slow.
     alias: { yaml: join(dirname(resolve('yaml/package.json')), 'browser/index.js') },
     banner: { js: REQUIRE_BANNER },
   };
@@ -63,7 +62,7 @@ export function browserOptions(outdir) {
   };
 }
 
-/** The two scripts of the what-if page, small and classic: they stand inside of one HTML file. */
+/** Builds the what-if page's two scripts as minified IIFEs, to be inlined in one HTML file. */
 export function webOptions(outdir) {
   return {
     ...common,
@@ -78,7 +77,7 @@ export function webOptions(outdir) {
   };
 }
 
-/** Imports that the browser bundle leaves to its surroundings; must be empty. */
+/** Lists a bundle's external imports. The browser bundle must have none. */
 export function externalImports(metafile) {
   const found = [];
   for (const [file, input] of Object.entries(metafile?.inputs ?? {})) {
@@ -90,7 +89,7 @@ export function externalImports(metafile) {
   return found;
 }
 
-/** Chunks of earlier builds have other hashes; a build that fails leaves the last one whole. */
+/** Deletes stale chunks. It runs after the build, so a failed build leaves the old one usable. */
 async function removeOldChunks(outdir, metafile) {
   const made = new Set(Object.keys(metafile.outputs).map((path) => basename(path)));
   const folder = join(outdir, 'chunks');
@@ -118,7 +117,7 @@ export async function build({ outdir = join(ROOT, 'build'), only = 'all' } = {})
   }
 }
 
-/** What the library's exports are, for programs in TypeScript that import it. */
+/** Generates the library's TypeScript declarations. */
 export async function declareTypes(outdir = join(ROOT, 'build/types')) {
   const compiler = resolve('typescript/lib/tsc.js');
   const project = join(ROOT, 'scripts/declarations.json');
@@ -131,7 +130,7 @@ export async function declareTypes(outdir = join(ROOT, 'build/types')) {
   if (code !== 0) throw new Error('The declarations of the library were not written.');
 }
 
-/** Whether the bundler is there; it is not when npx links a clone in which nothing is installed. */
+/** Whether esbuild is installed. It is missing when npx links a clone without node_modules. */
 function isInstalled() {
   try {
     resolve('esbuild');
@@ -160,10 +159,10 @@ function prepareGlobalGitInstall() {
 
 if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) {
   if (process.argv.includes('--if-installed')) prepareGlobalGitInstall();
-  // As `prepare`, it must not fail then: npx would keep half of an entry in its cache, and fail
-  // from then on. The command itself says what is missing.
+  // As the `prepare` script, succeed without esbuild. A failure would leave a broken entry in npx's
+  // cache and break later runs. The CLI itself reports what is missing.
   if (process.argv.includes('--if-installed') && !isInstalled()) process.exit(0);
-  // They take longer than the bundles, and the command does not need them.
+  // Type declarations are optional: they are slower than bundling, and the CLI does not need them.
   const withTypes = !process.argv.includes('--without-types');
   Promise.all([build(), withTypes && declareTypes()]).catch((error) => {
     // esbuild has printed its own errors with file and line.

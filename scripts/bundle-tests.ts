@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url';
 import { build, type Plugin } from 'esbuild';
 import { nodeOptions } from './build.mjs';
 
-/** Files find their data by `import.meta.url`, which so stays that of the source. */
+/** Keeps `import.meta.url` pointing at the source file, because tests use it to find their data. */
 const sourceUrls: Plugin = {
   name: 'source-urls',
   setup(bundler) {
@@ -16,7 +16,7 @@ const sourceUrls: Plugin = {
     bundler.onLoad({ filter: /\.(ts|mjs)$/ }, ({ path }) => {
       const text = readFileSync(path, 'utf8');
       if (!text.includes('import.meta.url')) return undefined;
-      // Within the first line, so that stacks name the right ones.
+      // Add no line break, so that line numbers in stack traces stay correct.
       const url = JSON.stringify(pathToFileURL(path).href);
       return { contents: `const SOURCE_URL = ${url};${text}`, loader: 'default' };
     });
@@ -24,8 +24,8 @@ const sourceUrls: Plugin = {
 };
 
 /**
- * Compiles `files`, which lie below `base`, into `outdir`; from there Node must find the packages.
- * Returns what to run for each; null where one does not compile, and esbuild has said why.
+ * Bundles `files`, which are under `base`, into `outdir`. Node must be able to resolve packages
+ * from there. Returns the bundle paths, or null after esbuild has printed a compile error.
  */
 export async function bundleTests(
   files: readonly string[],

@@ -27,7 +27,7 @@ const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..');
 const REFERENCES = join(ROOT, 'tests', 'testdata', 'reference');
 const EXPERIMENTS = join(ROOT, 'experiments');
 const CLI = join(ROOT, 'build', 'cli.mjs');
-/** Beside the command, so that it finds the worker of threads. */
+/** Built next to cli.mjs, so that it finds the thread executor's worker file. */
 const RUN_EACH = join(ROOT, 'build', 'run-each.mjs');
 const MAJORS = [20, 22, 24];
 const ALONE = ['--executor', 'in-process'];
@@ -60,7 +60,7 @@ function versionOf(node) {
   return stdout.trim();
 }
 
-/** What is run, by name. */
+/** Lists the runs to compare, as pairs of a name and CLI arguments. */
 function runsToCompare() {
   const references = readdirSync(REFERENCES).filter((name) => name.endsWith('.yaml'));
   const experiments = readdirSync(EXPERIMENTS)
@@ -73,13 +73,13 @@ function runsToCompare() {
   ];
 }
 
-/** How the Node of this index does the run of that one. */
+/** Returns the executor and event queue flags for a Node version and a run, both given by index. */
 function wayOf(node, run) {
   if (node === 0) return ALONE;
   return [...((node + run) % 2 === 0 ? THREADS : ALONE), ...OTHER_QUEUE];
 }
 
-/** All runs on one Node, each into `folder/NAME-INDEX`; and the command itself starts there. */
+/** Checks that the CLI starts on one Node version, then writes each run to `folder/NAME-INDEX`. */
 async function runAll(node, index, runs, folder) {
   const commands = runs.map(([name, argv], i) => {
     return ['run', ...argv, ...wayOf(index, i), '--out', join(folder, `${name}-${index}`)];
@@ -96,7 +96,7 @@ function filesOf(out) {
   return new Map(names.sort().map((name) => [name, readFileSync(join(out, name), 'utf8')]));
 }
 
-/** Where two runs first differ, for people; '' where they do not. */
+/** Describes the first difference between the files of two runs, or returns ''. */
 export function difference(first, second) {
   const names = [...first.keys()].join(' ');
   if (names !== [...second.keys()].join(' ')) {

@@ -48,7 +48,7 @@ export function needsBuild() {
 
 function run(what, command, args, hint) {
   process.stderr.write(`wavetank: ${what} ...\n`);
-  // What a child prints is talk, not a result: it goes to stderr.
+  // Send the child's output to stderr, so that stdout has only results.
   const done = spawnSync(command, args, {
     cwd: ROOT,
     stdio: ['ignore', 2, 2],

@@ -13,11 +13,11 @@ import { parseScenario, type Scenario } from '../src/scenario/index.ts';
 
 export type Plain = { readonly [key: string]: unknown };
 
-/** Seconds of the run; faults begin early enough to show what comes of them. */
+/** Run length in seconds. Faults start in the first 70 %, so that their effects are simulated. */
 const HORIZON_S = { etcd: 20, kubernetes: 40 };
 const VERBS = Object.keys(faultVerbs) as FaultAction['kind'][];
 
-/** Draws that read well. */
+/** Helpers for seeded random choices. */
 export class Dice {
   readonly #stream: Stream;
 
@@ -33,7 +33,7 @@ export class Dice {
     return this.#stream.uniform() < probability;
   }
 
-  /** Whole number of min to max. */
+  /** Returns a random integer from min to max, inclusive. */
   int(min: number, max: number): number {
     return min + this.#stream.below(max - min + 1);
   }
@@ -43,7 +43,7 @@ export class Dice {
   }
 }
 
-/** The scenario of a seed: always the same one. Faults that the checks refuse are left out. */
+/** Generates a scenario deterministically from a seed. Faults that fail validation are dropped. */
 export function drawScenario(seed: string): Plain {
   const dice = new Dice(seed);
   const kubernetes = dice.chance(0.4);
@@ -76,9 +76,9 @@ export function drawScenario(seed: string): Plain {
   return { ...base, faults, randomFaults };
 }
 
-/** Null where the scenario has mistakes. */
+/** Parses a scenario. Returns null if it is invalid. */
 export function parsed(value: Plain): Scenario | null {
-  // JSON is YAML.
+  // The YAML parser also accepts JSON.
   return parseScenario(JSON.stringify(value), { file: 'fuzz.yaml' }).scenario;
 }
 
@@ -191,7 +191,7 @@ function faultOf(dice: Dice, targets: TargetNames, random: boolean, horizonS: nu
   return { ...times, [verb]: givenTo(dice, verb, targets), ...optionsOf(dice, verb, random) };
 }
 
-/** A target of the verb, or its example where it takes something else. */
+/** Picks a fault's argument: random targets, a random choice, or else the field's example. */
 export function givenTo(dice: Dice, verb: FaultAction['kind'], targets: TargetNames): unknown {
   const field: Field = faultVerbs[verb];
   const names = targets.list(specOf(verb).targets);
@@ -207,7 +207,7 @@ export function givenTo(dice: Dice, verb: FaultAction['kind'], targets: TargetNa
   return dice.pick(names);
 }
 
-/** What goes with the verb: each option in every other fault, by its example. */
+/** Picks a random subset of a fault type's options, with random or example values. */
 export function optionsOf(dice: Dice, verb: string, random: boolean): Plain {
   const options: Record<string, unknown> = {};
   for (const [name, field] of Object.entries<Field>(faultFields)) {

@@ -4,12 +4,12 @@
  */
 import type { Plain } from './fuzz-draw.ts';
 
-/** Tries of one minimisation. */
+/** Maximum candidate scenarios to try while shrinking one failure. */
 const TRIES_MAX = 300;
 
 const KEPT: readonly string[] = ['apiVersion', 'kind', 'metadata', 'seed', 'replications'];
 
-/** `fails` says whether the scenario still fails in the way that is looked for. */
+/** Shrinks a scenario. `fails` tests whether a candidate still shows the same failure. */
 export function minimise(value: Plain, fails: (candidate: Plain) => boolean): Plain {
   let best = value;
   let tries = 0;
@@ -26,10 +26,10 @@ export function minimise(value: Plain, fails: (candidate: Plain) => boolean): Pl
   return best;
 }
 
-/** The same by leaving out whole faults and loads alone: those that stay end as before. */
+/** Shrinks a scenario by removing only whole faults and loads, so the remaining ones still end. */
 export function fewerEvents(value: Plain, fails: (candidate: Plain) => boolean): Plain {
   const isEvent = (path: Path) => /^(faults|kubernetes,load),\d+$/.test(path.join());
-  // From the last one, so that the paths of the others stay.
+  // Go backwards, so that removing an item does not shift the indices still to be tried.
   return pathsOf(value)
     .filter(isEvent)
     .reduceRight((best, path) => {
@@ -38,7 +38,7 @@ export function fewerEvents(value: Plain, fails: (candidate: Plain) => boolean):
     }, value);
 }
 
-/** Every value with one part less: large parts first. */
+/** Yields copies of a scenario with one field or list item removed, outermost first. */
 function* smaller(value: Plain): Generator<Plain> {
   for (const path of pathsOf(value)) {
     if (path.length === 1 && KEPT.includes(String(path[0]))) continue;
@@ -48,7 +48,7 @@ function* smaller(value: Plain): Generator<Plain> {
 
 type Path = readonly (string | number)[];
 
-/** Paths of all parts, the outer ones before those inside. */
+/** Lists the paths of all nested values, breadth first. */
 function pathsOf(value: unknown): Path[] {
   const paths: Path[] = [];
   let level: Path[] = [[]];

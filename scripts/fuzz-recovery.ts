@@ -10,22 +10,22 @@ import { lastingVerbs } from '../src/scenario/fields/faults.ts';
 import { Dice, givenTo, optionsOf, type Plain, parsed } from './fuzz-draw.ts';
 import { POOL } from './fuzz-undone.ts';
 
-/** Loads and faults begin before this, s. */
+/** Latest start of a load or fault, in seconds. */
 const BEGIN_S = 120;
-/** Faults last from a moment to beyond the toleration of a dead node, s. */
+/** Fault durations in seconds. The longest exceeds the 300 s toleration of an unreachable node. */
 const LASTS_S = [2, 20, 70, 400];
-/** After the last fault: a forced detach (6 min), then the longest back-offs (5 min each), s. */
+/** Recovery time after the last fault: a forced detach (6 min) plus backoffs (5 min each). */
 const QUIET_S = 1100;
-/** What these leave needs somebody to mend it, as in a real cluster. */
+/** Faults that are excluded because they need manual repair, as in a real cluster. */
 const FOR_GOOD: readonly string[] = ['fullDisk', 'leakMemory', 'ntp'];
-/** They make many events, and nothing that has to heal. */
+/** Faults that are excluded because they are slow to simulate and need no recovery. */
 const COSTLY: readonly string[] = ['eventStorm', 'noisyNeighbour'];
 const WEBHOOK = { name: 'policy', resources: ['pods'], verbs: ['create', 'update'] };
 const WORKLOADS = ['web', 'db', 'agent'];
-/** Two fill a node, and one alone leaves it underutilized. */
+/** A pod template of which two fill a node, while one leaves it underutilized. */
 const HEAVY = { cpu: 3, nodeSelector: { pool: POOL } };
 
-/** The scenario of a seed: always the same one. */
+/** Generates a recovery scenario deterministically from a seed. */
 export function drawRecovery(seed: string): Plain {
   const dice = new Dice(seed);
   const planes = dice.pick([1, 1, 3]);
@@ -70,7 +70,7 @@ export function drawRecovery(seed: string): Plain {
   const faults: Plain[] = [];
   for (let i = dice.int(2, 5); i > 0; i--) {
     const fault = faultOf(dice, targets);
-    // A DaemonSet that surges replaces refused pods without a back-off: thousands of them.
+    // A DaemonSet with maxSurge would recreate thousands of rejected pods, without backoff.
     if (surges && 'pressure' in fault) continue;
     faults.push({ name: `f${faults.length}`, ...fault });
     if (parsed({ ...base, faults }) === null) faults.pop();
@@ -105,7 +105,7 @@ function objectsOf(dice: Dice, surges: boolean): Plain[] {
   ];
 }
 
-/** What acts by the clock. The horizon is a whole number of periods: the last Job has ended. */
+/** A CronJob and an HPA. The horizon is a multiple of the cron period, so the last Job finishes. */
 function timedOf(dice: Dice): Plain[] {
   return [
     {
@@ -120,7 +120,7 @@ function timedOf(dice: Dice): Plain[] {
   ];
 }
 
-/** So quick that nodes come and go while the faults last. */
+/** Autoscaler settings with short delays, so that nodes are added and removed during faults. */
 function autoscalerOf(dice: Dice): Plain {
   return {
     groups: [{ group: POOL, max: 8 }],
@@ -153,11 +153,11 @@ function loadOf(dice: Dice, i: number): Plain {
 function faultOf(dice: Dice, targets: TargetNames): Plain {
   const ending = lastingVerbs.filter((verb) => !FOR_GOOD.includes(verb) && !COSTLY.includes(verb));
   const often = ['kill', 'restart', 'pause', 'partition', 'drain', 'oomKill'];
-  const verb = dice.pick(dice.chance(0.6) ? often : ending) as FaultAction['kind']; // Of the table.
+  const verb = dice.pick(dice.chance(0.6) ? often : ending) as FaultAction['kind']; // all are verbs
   const target = often.includes(verb)
     ? targetOf(dice, targets.list(specOf(verb).targets))
     : givenTo(dice, verb, targets);
-  // What is lost with etcd's data nobody brings back.
+  // Drop loseData: a cluster cannot recover lost etcd data by itself.
   const { restartAfter: _, loseData: __, ...options } = optionsOf(dice, verb, false);
   return {
     at: dice.ms(2000, 1000 * BEGIN_S),
@@ -167,7 +167,7 @@ function faultOf(dice: Dice, targets: TargetNames): Plain {
   };
 }
 
-/** A machine of the control plane as often as any of the many nodes. */
+/** Picks a target class first, so that the many nodes do not crowd out control-plane targets. */
 function targetOf(dice: Dice, names: readonly string[]): string {
   const classOf = (name: string) => name.split('/')[0];
   const chosen = dice.pick([...new Set(names.map(classOf))]);

@@ -15,7 +15,7 @@ import {
 
 export type Stored = <R extends ResourceName>(resource: R) => readonly ObjectOf<R>[];
 
-/** Name of the node group that the cluster autoscaler may take down to nothing. */
+/** Name of the node group that the cluster autoscaler can scale to zero. */
 export const POOL = 'pool';
 
 const OWNERS = [
@@ -26,10 +26,10 @@ const OWNERS = [
   'jobs',
   'cronjobs',
 ] as const;
-/** --horizontal-pod-autoscaler-tolerance, and the whole percents that it is applied to. */
+/** --horizontal-pod-autoscaler-tolerance (0.1), plus slack for rounding to whole percent. */
 const TOLERANCE = 0.12;
 
-/** As 'what: of which object'; empty where all is as it was asked for. */
+/** Lists unreconciled objects as 'problem: resource path'. Empty if the cluster has converged. */
 export function undone(stored: Stored, nowNs: number): string[] {
   const found: string[] = [];
   const expect: Expect = (holds, what, { resource, meta }) => {
@@ -47,7 +47,7 @@ type Expect = (holds: boolean, what: string, object: KubeObject) => void;
 function nodes(stored: Stored, live: readonly Pod[], expect: Expect): void {
   for (const node of stored('nodes')) {
     expect(node.status.conditions.ready === 'True', 'not ready', node);
-    // An uncordon may have come while the API was away.
+    // Allow the cordon taint: an uncordon may have failed while the API server was down.
     expect(node.spec.taints.length === Number(node.spec.unschedulable), 'tainted', node);
   }
   const isCordoned = stored('nodes').some(({ spec }) => spec.unschedulable);
@@ -119,7 +119,7 @@ function autoscaled(stored: Stored, live: readonly Pod[], expect: Expect): void 
 }
 
 function cronJobs(stored: Stored, nowNs: number, expect: Expect): void {
-  // A job that has no node holds up the next ones.
+  // If all nodes are cordoned, a Pending Job can block later runs of its CronJob.
   const hasNoNode = stored('nodes').every(({ spec }) => spec.unschedulable);
   for (const cron of stored('cronjobs')) {
     const { meta, spec, status } = cron;

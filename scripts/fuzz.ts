@@ -27,7 +27,7 @@ import { fewerEvents, minimise } from './fuzz-minimise.ts';
 import { drawRecovery } from './fuzz-recovery.ts';
 import { undone } from './fuzz-undone.ts';
 
-/** A scenario of this size has far fewer events. */
+/** Event limit that detects runaway simulations. Normal fuzz scenarios stay far below it. */
 const EVENTS_MAX = 30_000_000;
 const SLICE = 1 << 18;
 const TWICE_EVERY = 8;
@@ -60,7 +60,7 @@ function simulate(
   return { digest, simulatedNs, eventCount };
 }
 
-/** Throws where the run does. */
+/** Runs a scenario and throws if it fails. With `twice`, also checks that it is deterministic. */
 export function check(scenario: Scenario, twice: boolean): Outcome {
   const outcome = simulate(scenario, 'two-tier', SLICE);
   if (twice) {
@@ -72,7 +72,7 @@ export function check(scenario: Scenario, twice: boolean): Outcome {
   return outcome;
 }
 
-/** Throws as well where something is undone at the end. */
+/** Runs a scenario and throws if it fails or leaves objects unreconciled. */
 export function checkRecovery(scenario: Scenario): Outcome {
   const stores: EtcdCluster[] = [];
   const outcome = simulate(scenario, 'two-tier', SLICE, (ctx) => {
@@ -85,7 +85,7 @@ export function checkRecovery(scenario: Scenario): Outcome {
   return outcome;
 }
 
-/** What is drawn, what must hold of it, and how it is made small. */
+/** A fuzzing mode: how to generate, check and shrink a scenario. */
 interface Search {
   draw(seed: string): Plain;
   check(scenario: Scenario, twice: boolean): Outcome;
@@ -95,14 +95,14 @@ interface Search {
 const INVARIANTS: Search = { draw: drawScenario, check, minimise };
 const RECOVERY: Search = { draw: drawRecovery, check: checkRecovery, minimise: fewerEvents };
 
-/** What a failure is called: without its figures, so that a smaller scenario has the same one. */
+/** Returns a failure's signature. Numbers in the message are masked, as shrinking changes them. */
 function kindOf(error: unknown): string {
   const text = error instanceof Error ? `${error.message}\n${error.stack ?? ''}` : String(error);
   const place = /\n\s+at .*?(?:engine|spec|models|src)\/\S+?:(\d+)/.exec(text)?.[0] ?? '';
   return `${text.split('\n')[0].replace(/\d+/g, '#')}${place.replace(/.*\//, ' ')}`;
 }
 
-/** null: it does not fail, or is no scenario. */
+/** Runs a scenario and returns its failure signature, or null if it passes or is invalid. */
 function kindOfFailure(search: Search, value: Plain, twice: boolean): string | null {
   const scenario = parsed(value);
   if (scenario === null) return null;

@@ -21,7 +21,7 @@ const ETCD_FIGURES: Readonly<Record<string, string>> = {
   p99_ms: 'p99 latency',
 };
 
-/** A title, a page under validation/, its part, the columns, and a pattern that selects rows. */
+/** A title, a page under validation/, its generated section, the ratio columns and a row filter. */
 type Comparison = readonly [string, string, string, readonly number[], RegExp?];
 
 const API = 'api-server/README.md';
@@ -74,7 +74,7 @@ const medianError = (ratios: readonly number[]): string =>
   percent(median(ratios.map((ratio) => Math.abs(ratio - 1))));
 const medianRatio = (ratios: readonly number[]): string => median([...ratios]).toFixed(2);
 
-/** The ratios of one figure of load.csv, of the settings that count and of the excluded ones. */
+/** Returns one metric's ratios from load.csv, split into included and excluded measurements. */
 function etcdRatios(load: readonly Row[], figure: string): [number[], number[]] {
   const rows = load.filter((row) => row.figure.endsWith(figure) && row.ratio !== '');
   const of = (counted: string): number[] =>

@@ -21,7 +21,7 @@ export interface JudgedClaim {
   readonly figures: readonly string[];
 }
 
-/** The claim with the figures of one result; `rows` of its thresholds.csv. */
+/** Evaluates a claim against `rows`, the threshold results of its experiment. */
 export function judgeClaim(claim: Claim, rows: readonly Row[]): JudgedClaim {
   const judged = claim.figures.map((figure) => judgeFigure(figure, rows));
   const shown = judged.every(({ holds }) => holds);
@@ -34,7 +34,7 @@ export function judgeClaim(claim: Claim, rows: readonly Row[]): JudgedClaim {
   };
 }
 
-/** Whether the figure holds, and what came out, in words. */
+/** Returns whether a threshold passed at all its sweep points, and a text with its values. */
 export function judgeFigure(figure: ClaimFigure, rows: readonly Row[]) {
   const own = rows.filter(
     (row) =>
@@ -64,7 +64,7 @@ value over the points of the sweep. *True only if* names a condition. *Undecided
 that decides the answer and that we do not know.
 `;
 
-/** The page, from the experiments under `root`. `io` reads the files that they name. */
+/** Generates the claims page from the experiments under `root`. */
 export function claimsPage(root: string, io: Io): string {
   const sections = experimentsWith('claims', root, io).map(({ name, experiment, thresholds }) => {
     const claims = experiment.claims.map((each) => {
@@ -95,7 +95,7 @@ interface JudgedExperiment {
   readonly thresholds: readonly Row[];
 }
 
-/** Experiments that have such a list, in order of their names; the others are not loaded. */
+/** Loads the experiments that define claims or symptoms, sorted by name. */
 export function experimentsWith(
   list: 'claims' | 'symptoms',
   root: string,

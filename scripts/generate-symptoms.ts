@@ -30,7 +30,7 @@ export function symptomSection(symptom: Symptom, rows: readonly Row[], from: str
   return `\n## ${symptom.symptom}\n\n${causes.join('\n')}\n\nFrom ${link}.\n`;
 }
 
-/** The page, from the experiments under `root`; `io` reads what they name. */
+/** Generates the symptoms page from the experiments under `root`. */
 export function symptomsPage(root: string, io: Io): string {
   let page = HEAD;
   for (const { name, experiment, thresholds } of experimentsWith('symptoms', root, io)) {

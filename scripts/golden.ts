@@ -29,7 +29,7 @@ import { readTable, TABLES } from './golden/tables.ts';
 import { withPart } from './page-part.ts';
 
 export interface Difference {
-  /** 1-based. */
+  /** 1-based line number. */
   readonly line: number;
   readonly golden: string;
   readonly now: string;
@@ -50,7 +50,7 @@ export function firstDifference(golden: string, now: string): Difference | null 
   }
 }
 
-/** The committed files of the project at `root` as the result in `out` makes them, by path. */
+/** Returns the contents that the golden files should have for the result in `out`, by path. */
 export function goldenFiles(
   root: string,
   name: string,
@@ -74,11 +74,11 @@ const WRITER = 'npm run golden';
 interface Options {
   readonly size: Size;
   readonly update: boolean;
-  /** '' = as many as there are cores. */
+  /** The value of --jobs, or '' for one job per core. */
   readonly jobs: string;
 }
 
-/** Whether the experiment ran to its end. */
+/** Runs an experiment and returns whether it completed. */
 async function simulate(file: string, out: string, options: Options): Promise<boolean> {
   const io: Io = { ...nodeIo(), out: () => undefined };
   const argv = ['run', file, '--out', out, '--files', TABLES.join(',')];
@@ -87,7 +87,7 @@ async function simulate(file: string, out: string, options: Options): Promise<bo
   return RAN.includes(await main(argv, io));
 }
 
-/** Whether the experiment's result is the committed one, or has been made so. */
+/** Runs an experiment. Returns true if its result matches the golden files or they were updated. */
 async function golden(root: string, name: string, out: string, options: Options): Promise<boolean> {
   const before = process.cpuUsage();
   const kept = existsSync(join(out, 'manifest.json'));

@@ -1,6 +1,6 @@
-/** Replaces a generated part of a Markdown page. The part stands between two comments. */
+/** Replaces a generated section of a Markdown page. Two HTML comments delimit the section. */
 
-/** `page` with `text` as its part `name`. `writer` is the command or test that generates it. */
+/** Replaces the section `name` with `text`. `writer` is the command or test that generates it. */
 export function withPart(page: string, name: string, writer: string, text: string): string {
   const begin = `<!-- ${name}: written by ${writer} -->\n`;
   const end = `<!-- end of ${name} -->`;
@@ -10,7 +10,7 @@ export function withPart(page: string, name: string, writer: string, text: strin
   return page.slice(0, from + begin.length) + text + page.slice(to);
 }
 
-/** The text of the part `name`. */
+/** Returns the text of the generated section `name`. */
 export function partOf(page: string, name: string): string {
   const part = new RegExp(`<!-- ${name}: written by .* -->\n([^]*?)<!-- end of ${name} -->`);
   const text = part.exec(page)?.[1];

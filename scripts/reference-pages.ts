@@ -12,7 +12,7 @@ const GENERATED =
 
 const code = (text: string): string => `\`${text}\``;
 
-/** Plain text as a cell: Markdown would read `<name>` as a tag and `|` as the end of the cell. */
+/** Escapes a table cell: Markdown would read `<name>` as a tag and `|` as the end of the cell. */
 const cell = (text: string): string => text.replace(/[<|]/g, '\\$&');
 
 const table = (heads: readonly string[], rows: readonly string[][]): string =>
@@ -43,7 +43,7 @@ function commandSection(command: Command): string {
 }
 
 function commandsPage(): string[] {
-  // No command is run, so nothing of Io is used.
+  // An empty Io is enough, because no command is run.
   const { commands } = createProgram({} as Io, async () => undefined);
   return [
     '# Commands',

@@ -17,14 +17,14 @@ import { fileURLToPath } from 'node:url';
 import { bundleTests } from './bundle-tests.ts';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..');
-/** A file that takes longer hangs: far beyond any that works, however busy its machine is. */
+/** Timeout per test file. It is far above any normal run time, even on a busy machine. */
 const HANG_MS = 900_000;
 
 export interface Outcome {
   readonly passed: number;
   readonly failed: number;
   readonly skipped: number;
-  /** Why the file as a whole is red; '' where its tests speak for themselves. */
+  /** A failure of the whole file, such as a timeout, or '' if there is none. */
   readonly problem: string;
 }
 
@@ -36,14 +36,14 @@ function count(text: string, word: string): number {
   return sum;
 }
 
-/** Suites of a file that are never run: as many `.run()` as suites are needed. */
+/** Counts the suites in a test file that lack a `.run()` call. */
 export function forgottenRuns(source: string): number {
   const suites = source.match(/^(?:const|let)\s+\w+\s*=\s*suite(?:<[^;]*?>)?\(/gm)?.length ?? 0;
   const runs = source.match(/^\s*\w+\.run\(\);?\s*$/gm)?.length ?? 0;
   return Math.max(0, suites - runs);
 }
 
-/** What a process said and how it ended, as counts. */
+/** Derives test counts and file-level failures from a test process's output and exit code. */
 export function judge(
   output: string,
   exitCode: number | null,
@@ -70,7 +70,7 @@ export function judge(
   return { ...counts, problem: '' };
 }
 
-/** What tests that cannot run here say, and how they could: lines from 'skipped:' on, indented. */
+/** Extracts the reasons for skipped tests: each 'skipped:' line and the indented lines after it. */
 function skipLines(output: string): string[] {
   return [...output.matchAll(/^skipped: .*(?:\n {2}.*)*/gm)].map(([lines]) => lines);
 }
@@ -138,7 +138,7 @@ async function main(argv: readonly string[]): Promise<number> {
     return 2;
   }
   if (argv.includes('--sources')) return runFiles(files, (i) => ['--import', 'tsx', files[i]]);
-  // Within the project, for its packages; a folder of its own, for runs side by side.
+  // Bundle inside the project so that packages resolve. A unique directory allows parallel runs.
   mkdirSync(join(ROOT, 'build'), { recursive: true });
   const outdir = mkdtempSync(join(ROOT, 'build', 'tests-'));
   process.on('exit', () => rmSync(outdir, { recursive: true, force: true }));
@@ -149,7 +149,7 @@ async function main(argv: readonly string[]): Promise<number> {
   return 1;
 }
 
-/** `argvOf`: what Node is given for the file of an index. */
+/** Runs test files in parallel. `argvOf(i)` returns Node's arguments for file i. */
 async function runFiles(
   files: readonly string[],
   argvOf: (i: number) => string[],
@@ -180,7 +180,7 @@ async function runFiles(
   const seconds = ((Date.now() - startMs) / 1000).toFixed(0);
   const skipped = sum.skipped > 0 ? `, ${sum.skipped} skipped` : '';
   console.log(`\n${files.length} files, ${seconds} s`);
-  // A file that is red as a whole counts as one failure: the last line must not look green.
+  // Count each file-level failure too, so that a failed run never prints "0 failed".
   console.log(`${sum.passed} passed, ${sum.failed + sum.broken} failed${skipped}`);
   return sum.failed + sum.broken === 0 ? 0 : 1;
 }

@@ -1,4 +1,4 @@
-/** What is committed of a result: its thresholds with rounded values, and digests of the rest. */
+/** Builds the golden files of a result: rounded threshold values, and digests of all tables. */
 
 import { stringify } from 'csv-stringify/sync';
 import { findPackageRoot } from '../../src/cli/io.ts';
@@ -42,7 +42,7 @@ export function digestRow(experiment: string, size: Size, directory: string): Ro
   };
 }
 
-/** Whether the same input gave other events under the same model revision. */
+/** Whether the event digest changed although the input and the model revision did not. */
 export function needsNewRevision(rows: readonly Row[], now: Row): boolean {
   const same = ['experiment', 'size', 'input', 'model_revision'];
   return rows.some(
