@@ -14,28 +14,28 @@ import { parseScenario, parseUnit, type Scenario } from '../../src/scenario/inde
 import { localStudy } from '../../src/study/index.ts';
 
 interface Row {
-  /** An experiment, or with no variant a scenario in this folder. */
+  /** The name of an experiment or, if `variant` is empty, of a scenario in this directory. */
   readonly scenario: string;
   readonly variant: string;
   readonly source: string;
   readonly figure: string;
   readonly metric: string;
   readonly statistic: string;
-  /** A figure, or an outcome as a comparison such as `>= 1`. */
+  /** The reported value, or a condition such as `>= 1`. */
   readonly observed: string;
   readonly first_run: string;
 }
 
 const isOutcome = ({ observed }: Row): boolean => /^[<>]/.test(observed);
 
-/** Relative to the project. */
+/** Returns the path of a row's scenario file, relative to the project root. */
 function fileOf({ scenario, variant }: Row): string {
   return variant === ''
     ? `validation/reports/${scenario}.yaml`
     : `experiments/${scenario}/experiment.yaml`;
 }
 
-/** The scenario of rows that share a run, with one threshold for each row first. */
+/** Loads the scenario that these rows share. Its first thresholds correspond to the rows. */
 function scenarioOf(rows: readonly Row[]): Scenario {
   const thresholds = rows.map((row) => ({
     metric: row.metric,

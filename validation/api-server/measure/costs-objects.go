@@ -1,4 +1,4 @@
-// The objects of costs.go, and what has to be there before them.
+// Builds the objects that costs.go measures, and their prerequisites.
 package main
 
 import (
@@ -14,7 +14,7 @@ type object = map[string]any
 
 const tokenPath = "/api/v1/namespaces/costs/serviceaccounts/default/token"
 
-// A second version is served where there is a webhook to convert to it.
+// pathOf returns a row's collection URL. Conversion rows use v2, so that the webhook is called.
 func pathOf(r row) string {
 	switch {
 	case r["kind"] == "node":
@@ -65,7 +65,7 @@ func prepare(r row) {
 	time.Sleep(time.Second)
 }
 
-// made has `fill` bytes of text, or so many variables, images, findings or rules.
+// made builds an object with `fill` bytes of text, or `fill` variables, images, findings or rules.
 func made(r row, name string) []byte {
 	fill := r.number("fill")
 	each := func(item func(i int) object) []object {
@@ -101,7 +101,7 @@ func made(r row, name string) []byte {
 				image := fmt.Sprint("registry.example/some/image-", i)
 				return object{"names": []string{fmt.Sprintf("%s@sha256:%064d", image, i), image + ":v1.2.3"}, "sizeBytes": 123456789}
 			})}
-	case "report": // As a scanner of images writes them: a list of findings, each some short fields.
+	case "report": // Like an image scanner's report: a list of findings with short fields.
 		made["spec"] = object{"findings": each(func(i int) object {
 			finding := object{}
 			for field, value := range findingFields {
@@ -127,7 +127,7 @@ var findingFields = map[string]string{"id": "", "resource": "libssl3", "installe
 	"fixedVersion": "3.0.13-1", "severity": "MEDIUM", "title": "openssl: excessive time spent checking invalid keys",
 	"primaryLink": "https://advisories.example/cve-2024-00000", "published": "2024-01-15T12:15:00Z"}
 
-// definition has a schema of all fields, as generated ones do.
+// definition builds a CRD with a full schema, like a generated CRD.
 func definition(isConverted bool, hook object) object {
 	of := func(properties object) object { return object{"type": "object", "properties": properties} }
 	text, finding := object{"type": "string"}, object{}

@@ -1,6 +1,6 @@
-// What requests cost a kube-apiserver by kind of object, encoding and configuration. Reads settings as
-// CSV (data/costs.csv), starts servers where a row needs others than the one before, and writes the
-// rows with what it saw. Needs nothing but Go, costs-objects.go and the keys of serve.sh.
+// Measures kube-apiserver CPU time per request, by object kind, encoding and configuration. Reads
+// settings as CSV (data/costs.csv), restarts the servers if a row needs a different setup, and
+// prints each row with its results. Needs only Go, costs-objects.go and the keys from serve.sh.
 package main
 
 import (
@@ -28,7 +28,7 @@ const (
 	host   = "https://127.0.0.1:17443"
 	warmup = time.Second
 	window = 3 * time.Second
-	// So many requests are measured at least, however long that takes.
+	// Minimum requests to measure per client, even if they take longer than the window.
 	fewest = 12
 )
 
@@ -38,12 +38,12 @@ var mediaTypes = map[string]string{
 	"table":    "application/json;as=Table;v=v1;g=meta.k8s.io",
 }
 
-// row is one setting, by column.
+// row holds the settings and results of one measurement, by column name.
 type row map[string]string
 
 func (r row) number(column string) int { return must(strconv.Atoi(r[column])) }
 
-// servers tells which rows can share them.
+// servers returns a key that is equal for rows that can share the same servers.
 func (r row) servers() string { return r["kind"] + r["fill"] + " " + r["objects"] + r["with"] }
 
 var admin *http.Client
@@ -125,7 +125,7 @@ func flagsOf(with, folder string) string {
 	return ""
 }
 
-// review is a webhook that allows or converts at once.
+// review is an admission and conversion webhook that succeeds immediately.
 func review(w http.ResponseWriter, r *http.Request) {
 	webhookCalls.Add(1)
 	var asked struct {
@@ -157,7 +157,7 @@ func connect(user string) *http.Client {
 	return &http.Client{Transport: &http.Transport{TLSClientConfig: config, ForceAttemptHTTP2: true, DisableCompression: true}}
 }
 
-// open returns the body of an answer; `headers` are names and values in turn.
+// open sends a request and returns the response body. `headers` alternates names and values.
 func open(ctx context.Context, client *http.Client, method, path string, body []byte, headers ...string) io.ReadCloser {
 	request := must(http.NewRequestWithContext(ctx, method, host+path, bytes.NewReader(body)))
 	request.Header.Set("Content-Type", "application/json")
@@ -177,14 +177,14 @@ func call(client *http.Client, method, path string, body []byte, headers ...stri
 	return must(io.ReadAll(answer))
 }
 
-// skim is a GET whose answer is only counted.
+// skim sends a GET, discards the response body and returns its size.
 func skim(client *http.Client, path string, headers ...string) int {
 	answer := open(context.Background(), client, "GET", path, nil, headers...)
 	defer answer.Close()
 	return int(must(io.Copy(io.Discard, answer)))
 }
 
-// latest is the version that the watch cache has of a collection.
+// latest returns the current resourceVersion of a collection.
 func latest(path string) string {
 	var list struct {
 		Metadata struct{ ResourceVersion string }
@@ -193,7 +193,7 @@ func latest(path string) string {
 	return list.Metadata.ResourceVersion
 }
 
-// requestOf is what one client does again and again; it returns the bytes of the answer.
+// requestOf returns the request that one client repeats. It returns the response size in bytes.
 func requestOf(r row, client int) func() int {
 	all, media := pathOf(r), mediaTypes[r["encoding"]]
 	one := fmt.Sprint(all, "/o-", client)
@@ -263,7 +263,7 @@ func streamed(path string, accept []string) (size int) {
 	answer := open(context.Background(), admin, "GET", path+query, nil, accept...)
 	defer answer.Close()
 	const end = "k8s.io/initial-events-end"
-	// The last bytes of a read stay before those of the next one, as the end may lie across them.
+	// Keep the last bytes of each read, because the end marker may span two reads.
 	for part := make([]byte, 1<<16); ; {
 		n := must(answer.Read(part[len(end):]))
 		if size += n; bytes.Contains(part[:len(end)+n], []byte(end)) {
@@ -273,7 +273,7 @@ func streamed(path string, accept []string) (size int) {
 	}
 }
 
-// turn is another text each time, all of one length.
+// turn returns a unique string of fixed length.
 func turn() string { return fmt.Sprintf("turn-%09d", turns.Add(1)) }
 
 func measure(r row, api, etcd *exec.Cmd) {
@@ -308,7 +308,7 @@ func measure(r row, api, etcd *exec.Cmd) {
 	r["etcd_us"] = fmt.Sprintf("%.0f", (cpu(etcd)-etcdBefore).Seconds()*1e6/n)
 }
 
-// repeat returns the sorted times of all requests, and the bytes of the last answer.
+// repeat runs the requests in loops. It returns sorted latencies and the last response's size.
 func repeat(requests []func() int, length time.Duration, fewest int) (took []time.Duration, size int) {
 	var lock sync.Mutex
 	var all sync.WaitGroup
@@ -329,7 +329,7 @@ func repeat(requests []func() int, length time.Duration, fewest int) (took []tim
 	return took, size
 }
 
-// cpu of all threads of a process.
+// cpu returns the CPU time of all threads of a process.
 func cpu(process *exec.Cmd) (sum time.Duration) {
 	for _, thread := range must(filepath.Glob(fmt.Sprintf("/proc/%d/task/*/schedstat", process.Process.Pid))) {
 		if text, err := os.ReadFile(thread); err == nil {

@@ -26,7 +26,7 @@ interface Crd {
   };
 }
 
-/** Objects of eight strings each. Every description is different, as in a real schema. */
+/** Builds a schema of objects with eight strings each. Descriptions are unique, as in real CRDs. */
 function schemaOf(fields: number, descriptionBytes: number, salt: string): object {
   const described = (i: number) =>
     descriptionBytes === 0
@@ -67,7 +67,7 @@ function generated([count, versions, fields, descriptionBytes]: number[]): Crd[]
   });
 }
 
-/** Conversion webhooks are removed: none runs here. */
+/** Reads CRDs from files and removes their conversion webhooks, which do not run here. */
 function fromFiles(files: string[]): Crd[] {
   return files
     .flatMap((file) => parseAllDocuments(readFileSync(file, 'utf8')).map((d): Crd => d.toJS()))
@@ -75,7 +75,7 @@ function fromFiles(files: string[]): Crd[] {
     .map((crd) => ({ ...crd, spec: { ...crd.spec, conversion: undefined } }));
 }
 
-/** What any cluster does: the garbage collector lists each resource, kubectl reads OpenAPI. */
+/** Imitates a real cluster: the garbage collector lists each resource, kubectl reads OpenAPI. */
 async function use(crds: Crd[]): Promise<void> {
   for (const { spec } of crds) {
     const version = spec.versions.find(({ served }) => served)?.name;
@@ -93,7 +93,7 @@ async function use(crds: Crd[]): Promise<void> {
   await sleep(3000);
 }
 
-/** Resident memory, then the heap and stacks that are alive after two collections. */
+/** Returns resident memory, and live heap plus stacks after two garbage collections, in MB. */
 async function memory(server: ChildProcess): Promise<number[]> {
   const resident = megabytes(server, 'VmRSS');
   for (let i = 0; i < 2; i++) await untilOk('/debug/pprof/heap?gc=1');

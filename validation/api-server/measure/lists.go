@@ -1,5 +1,5 @@
-// What a LIST that etcd answers costs: fills a namespace, lists it again and again, one list at a
-// time, and prints a row of data/lists.csv. Needs nothing but Go and the servers of serve.sh.
+// Measures the cost of a LIST served from etcd. Fills a namespace, lists it repeatedly with one
+// client, and prints rows of data/lists.csv. Needs only Go and the servers from serve.sh.
 package main
 
 import (
@@ -30,7 +30,7 @@ func must(err error) {
 	}
 }
 
-// call returns the bytes of the answer, which is protobuf and not compressed.
+// call sends a request and returns the size of its uncompressed protobuf response.
 func call(method, path string, body object) int64 {
 	var text []byte
 	if body != nil {
@@ -51,7 +51,7 @@ func call(method, path string, body object) int64 {
 	return size
 }
 
-// cpu of all threads of the process whose number stands in the file.
+// cpu returns the CPU time of all threads of the process in a PID file.
 func cpu(pidFile string) time.Duration {
 	pid, err := os.ReadFile(pidFile)
 	must(err)
@@ -66,7 +66,7 @@ func cpu(pidFile string) time.Duration {
 	return sum
 }
 
-// made has `fill` bytes of text, or as a pod so many variables, as that of main.go.
+// made builds a ConfigMap with `fill` bytes, or a pod like main.go's with `fill` env variables.
 func made(resource string, index, fill int) object {
 	meta := object{"name": fmt.Sprint("o-", index), "labels": object{"app": "load"}}
 	if resource == "configmaps" {

@@ -1,5 +1,5 @@
-// Load for one kube-apiserver: requests of one kind, with the CPU time of server, etcd and client for
-// each. Prints one JSON object; README.md has the commands.
+// Sends one type of request to a kube-apiserver and measures the CPU time per request of the
+// server, etcd and the client. Prints one JSON object. README.md has the commands.
 package main
 
 import (

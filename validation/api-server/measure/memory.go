@@ -1,6 +1,5 @@
-// Memory of a kube-apiserver: of the objects that it caches, and of clients that watch. Makes pods
-// as a Deployment has them, then clients with a connection each, and prints what the server's own
-// metrics say.
+// Measures kube-apiserver memory for cached objects and for watches. Creates typical Deployment
+// pods, then clients with one connection each, and prints the server's own memory metrics.
 package main
 
 import (
@@ -59,7 +58,7 @@ var metrics = &http.Client{Transport: transport()}
 
 func report(what string) {
 	time.Sleep(2 * time.Second)
-	for i := 0; i < 2; i++ { // a collection, so that what is left is alive
+	for i := 0; i < 2; i++ { // Force garbage collection, so that only live memory is counted.
 		resp, err := metrics.Get(*host + "/debug/pprof/heap?gc=1")
 		must(err)
 		io.Copy(io.Discard, resp.Body)
@@ -94,7 +93,7 @@ func pod(i int) *corev1.Pod {
 	}
 }
 
-// By twelve clients at once.
+// inParallel calls do for 0 to n-1 with twelve workers.
 func inParallel(n int, do func(i int)) {
 	var wg sync.WaitGroup
 	for w := 0; w < 12; w++ {
@@ -197,7 +196,7 @@ func makeOne(ctx context.Context, cs *kubernetes.Clientset, kind string, i int) 
 	case "texts":
 		post("/apis/example.com/v1/namespaces/default/texts", custom(kind, name, map[string]any{"text": written}))
 		return nil
-	case "reports": // As a scanner of images writes them: a list of findings, each a dozen short fields.
+	case "reports": // Like an image scanner's report: a list of findings with ten short fields.
 		findings := []any{}
 		for size := 0; size < *text; size += 330 {
 			findings = append(findings, map[string]any{"vulnerabilityID": fmt.Sprintf("CVE-2024-%05d", size), "resource": "libssl3", "installedVersion": "3.0.11-1", "fixedVersion": "3.0.13-1",
@@ -240,7 +239,7 @@ func post(path string, object map[string]any) {
 	}
 }
 
-// A CustomResourceDefinition without a schema of its fields, and where its objects are.
+// define creates a schemaless CustomResourceDefinition and returns its collection URL.
 func define(plural string) string {
 	schema := map[string]any{"openAPIV3Schema": map[string]any{"type": "object", "x-kubernetes-preserve-unknown-fields": true}}
 	post("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", map[string]any{"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": map[string]any{"name": plural + ".example.com"},

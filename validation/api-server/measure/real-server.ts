@@ -63,7 +63,7 @@ export async function watch(paths: readonly string[]): Promise<void> {
   );
 }
 
-/** Returns when it is ready. */
+/** Starts a kube-apiserver and waits until it is ready. */
 export async function startServer(
   more: readonly string[] = [],
   env: NodeJS.ProcessEnv = {},
@@ -83,7 +83,7 @@ export async function stop(child: ChildProcess): Promise<void> {
   if (child.kill('SIGKILL')) await once(child, 'exit');
 }
 
-/** Runs `measure` beside an empty etcd, then stops all servers. */
+/** Starts an empty etcd, runs `measure`, then stops all servers. */
 export async function withEtcd(measure: () => Promise<void>): Promise<void> {
   const data = mkdtempSync('/dev/shm/measure-');
   const urls = [`--listen-client-urls=${ETCD}`, `--advertise-client-urls=${ETCD}`];

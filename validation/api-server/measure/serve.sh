@@ -1,5 +1,5 @@
 #!/bin/sh
-# Keys for server and clients, then etcd on tmpfs and one kube-apiserver; writes etcd.pid and api.pid.
+# Generates keys, then starts etcd on tmpfs and one kube-apiserver. Writes etcd.pid and api.pid.
 set -e
 mkdir -p pki && cd pki
 openssl genrsa -out ca.key 2048 2>/dev/null

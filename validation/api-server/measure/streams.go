@@ -1,6 +1,6 @@
-// What a client that reads slowly does to its watch: fills a namespace with ConfigMaps, has them
-// streamed (WatchList) to a client that reads at a given pace while they are written to, and
-// prints a row of data/streams.csv. Needs nothing but Go and the servers of serve.sh.
+// Measures how a slow reader affects its watch. Streams ConfigMaps (WatchList) to a rate-limited
+// client while they are updated, and prints a row of data/streams.csv. Needs only Go and the
+// servers from serve.sh.
 package main
 
 import (
@@ -30,7 +30,7 @@ func must(err error) {
 	}
 }
 
-// connect gives a client with a connection of its own, and Go's windows, as client-go has them.
+// connect returns a client with its own connection and Go's default HTTP/2 windows, like client-go.
 func connect() *http.Client {
 	key, err := tls.LoadX509KeyPair("pki/admin.crt", "pki/admin.key")
 	must(err)
@@ -65,7 +65,7 @@ func call(client *http.Client, method, path string, body object) {
 	io.Copy(io.Discard, answer)
 }
 
-// metric of the server, summed over its series of ConfigMaps.
+// metric returns an API server metric, summed over its ConfigMap series.
 func metric(client *http.Client, name string) (sum float64) {
 	answer := open(client, "GET", "/metrics", nil)
 	defer answer.Close()
@@ -116,7 +116,7 @@ func main() {
 		terminated.Store(fmt.Sprintf("%.1f", time.Since(began).Seconds()))
 	}()
 
-	// Frames have their length before them. The first bookmark ends the initial events.
+	// Frames are length-prefixed. The first bookmark ends the initial events.
 	synced, size, events, due := "", 0, 0, began
 	for {
 		var frameBytes uint32

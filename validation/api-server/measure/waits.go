@@ -1,5 +1,5 @@
-// What clients of a kube-apiserver wait for: etcd's disk, the way to etcd, a webhook, seats. Reads
-// settings as CSV (data/waits.csv), starts servers for each, and writes the rows with what it saw.
+// Measures kube-apiserver latency with a slow etcd disk, etcd network delay, a webhook or few APF
+// seats. Reads settings as CSV (data/waits.csv), starts servers for each, and prints the results.
 package main
 
 import (
@@ -31,11 +31,11 @@ import (
 var (
 	bin     = flag.String("bin", "bin", "folder with kube-apiserver, etcd, and `measure` of validation/etcd")
 	results = []string{"answered_per_s", "refused_per_s", "mean_ms", "p50_ms", "p90_ms"}
-	// What the webhook takes, ns.
+	// Webhook latency in ns.
 	webhook atomic.Int64
-	// Its times are exponential, with that mean.
+	// Whether the webhook latency is exponentially distributed instead of constant.
 	isRandom atomic.Bool
-	// Tokens are the names of their users.
+	// The group of each user. A user's name is also its bearer token.
 	groups = map[string]string{
 		"kubernetes-super-admin":                "system:masters",
 		"alice":                                 "people",
@@ -45,7 +45,7 @@ var (
 	}
 )
 
-// row is one load of a setting, by column.
+// row holds the settings and results of one load, by column name.
 type row map[string]string
 
 func (r row) number(column string) int { return must(strconv.Atoi(r[column])) }
@@ -100,7 +100,7 @@ func measure(loads []row) {
 	prepare(setting)
 	fmt.Fprintf(syncs, "%sms\n", setting["fsync_ms"])
 	from := time.Now().Add(time.Duration(setting.number("warmup_s")) * time.Second)
-	// No deadline: client-go would tell it to the server.
+	// Cancel instead of using a deadline, which client-go would pass on to the server.
 	ctx, cancel := context.WithCancel(context.Background())
 	time.AfterFunc(time.Until(from)+time.Duration(setting.number("seconds"))*time.Second, cancel)
 	var all sync.WaitGroup
@@ -110,7 +110,7 @@ func measure(loads []row) {
 	all.Wait()
 }
 
-// serve starts etcd, whose syncs are held for as long as `syncs` is told, and an API server.
+// serve starts etcd and an API server. Write a duration to `syncs` to set etcd's fsync delay.
 func serve(setting row) (syncs io.Writer, stop func()) {
 	data := must(os.MkdirTemp("/dev/shm", "etcd"))
 	port := "17379"
@@ -145,11 +145,11 @@ func serve(setting row) (syncs io.Writer, stop func()) {
 			server.Wait()
 		}
 		os.RemoveAll(data)
-		time.Sleep(time.Second) // Until the ports of etcd are free.
+		time.Sleep(time.Second) // Wait until etcd's ports are free.
 	}
 }
 
-// prepare makes the ConfigMaps that loads ask for, and the webhook for their updates.
+// prepare creates the ConfigMaps that the loads use, and the admission webhook.
 func prepare(setting row) {
 	ctx := context.Background()
 	admin := connect("kubernetes-super-admin", func() {})
@@ -179,7 +179,7 @@ func configMap(i int) *core.ConfigMap {
 	return &core.ConfigMap{ObjectMeta: meta.ObjectMeta{Name: fmt.Sprint("c", i)}, Data: data}
 }
 
-// refusals tells of each 429, which client-go keeps to itself while it tries again.
+// refusals reports each 429 response, which client-go would otherwise hide by retrying.
 type refusals struct {
 	http.RoundTripper
 	tell func()
@@ -200,7 +200,7 @@ func connect(user string, refused func()) rest.Interface {
 	return must(client.NewForConfig(config)).RESTClient()
 }
 
-// run keeps a load up, and fills in its results: of the answers that came after `from`.
+// run sends a load and stores its results in the row. Only responses after `from` count.
 func run(ctx context.Context, load row, from time.Time) {
 	var refused, turns atomic.Int64
 	api := connect(load["user"], func() {

@@ -1,6 +1,6 @@
 #!/bin/bash
-# bystanders.sh BIN: what pods that are there already cost those that come, as rows of
-# data/bystanders.csv. They are in another namespace, or in the same. Needs jq.
+# bystanders.sh BIN: measures how existing pods, in the same or another namespace, slow down the
+# scheduling of new pods. Prints rows of data/bystanders.csv. Needs jq.
 QPS=5000 bash serve.sh "$1"
 existing=0
 grow() {

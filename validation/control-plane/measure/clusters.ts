@@ -28,9 +28,9 @@ export interface Manifest {
 
 export interface DrawnCluster {
   readonly topic: Topic | 'mixed';
-  /** The last one is the Pending pod. */
+  /** The cluster's manifests. The last is the Pending pod. */
   readonly objects: readonly Manifest[];
-  /** Tells whether an answer was given for these objects. */
+  /** Hash of the objects, to check that a recorded result belongs to this cluster. */
   readonly hash: string;
 }
 
@@ -43,7 +43,7 @@ const manifest = (
   rest: object = {},
 ): Manifest => ({ apiVersion, kind, metadata, ...rest });
 
-/** What all clusters have. */
+/** Objects that all generated clusters share. */
 export const COMMON: readonly Manifest[] = [
   ...Object.entries({ one: 'x', two: 'y' }).flatMap(([name, team]) => [
     manifest('v1', 'Namespace', { name, labels: { team } }),
@@ -54,7 +54,7 @@ export const COMMON: readonly Manifest[] = [
   ),
 ];
 
-/** Topics take turns; after them come three clusters with several. */
+/** Generates a cluster. Indices cycle through each scheduling topic, then three mixed clusters. */
 export function drawCluster(index: number): DrawnCluster {
   const draw = new Draw(`cluster ${index}`);
   const topic = TOPICS.at(index % (TOPICS.length + 3));
@@ -63,7 +63,7 @@ export function drawCluster(index: number): DrawnCluster {
   const nodeName = () => draw.of(...nodes).metadata.name;
   const preempts = topics.has('preemption');
   const running = draw.some(preempts ? 10 : 3, 16, (i) => {
-    // Priorities differ: of equal victims the real scheduler would spare the older one.
+    // Use distinct priorities for preemption, because the real scheduler breaks ties by pod age.
     const spec = { ...specOf(draw, topics, false), priorityClassName: `p${preempts ? i : 0}` };
     return podOf(`running${i}`, placeOf(draw), { ...spec, nodeName: nodeName() });
   });
@@ -141,7 +141,7 @@ function placeOf(draw: Draw): Place {
 const podOf = (name: string, place: Place, spec: object) =>
   manifest('v1', 'Pod', { name, ...place }, { spec });
 
-/** With a pod on each of the nodes, and one without a node. */
+/** Returns a ReplicaSet with one pod on each given node, plus one Pending pod. */
 function replicaSetOf(name: string, place: Place, spec: object, nodes: string[]): Manifest[] {
   const { namespace } = place;
   const labels = { ...place.labels, set: name };
@@ -169,7 +169,7 @@ function budgetOf(draw: Draw): Manifest {
   return manifest('policy/v1', 'PodDisruptionBudget', { name: 'all', namespace: 'one' }, { spec });
 }
 
-/** A claim that is bound to a volume: of a zone, of a node, or of no place. Or no claim. */
+/** Returns a bound PV and PVC, usually with node affinity. In 10 % of cases both are missing. */
 function volumeOf(draw: Draw, name: string, namespace: string): Manifest[] {
   if (draw.chance(0.1)) return [];
   const [key, ...values] = draw.of([ZONE, 'z0'], [ZONE, 'z1', 'z2'], [HOST, 'n1'], ['rack', '2']);

@@ -1,6 +1,6 @@
-# Larger acts than those of acts.sh, for how long they take: controllers and scheduler are held by
-# their clients' limits (20 and 50 requests a second).
-# marks.txt: when each began, and the CPU time that controllers, scheduler, API server and etcd had had (us).
+# Times larger operations than acts.sh. Client rate limits are the bottleneck: 20 requests per
+# second for controllers and 50 for the scheduler. marks.txt records each operation's start time and
+# the cumulative CPU time (us) of the controller manager, scheduler, API server and etcd.
 cpu() {
   for name in kcm sched api etcd; do
     awk '{ ns += $1 } END { printf " %d", ns / 1000 }' /proc/$(cat $name.pid)/task/*/schedstat

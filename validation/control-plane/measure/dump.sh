@@ -1,6 +1,6 @@
 #!/bin/bash
-# dump.sh BIN, after `serve.sh BIN`: real controllers make what shop.yaml asks for, on four nodes
-# that are objects alone; then kubectl prints it, an object a line.
+# dump.sh BIN, after `serve.sh BIN`: creates shop.yaml with real controllers and four Node objects
+# without kubelets. Then prints the cluster's objects, one per line.
 set -e
 export KUBECONFIG=pki/admin.conf
 for i in 0 1 2 3; do

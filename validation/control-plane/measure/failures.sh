@@ -1,10 +1,10 @@
-# What dies, and how long it takes until somebody else does its work. Two controller managers and
-# two schedulers run; the first ones lead.
+# Kills components to measure their failover time. Two controller managers and two schedulers run,
+# and the first of each is the leader.
 mark() { echo "$(date +%s.%N) $1" >> marks.txt; }
 rm -f marks.txt
 pod='{containers: [{name: c, image: "registry.example/app:1", resources: {requests: {cpu: 1m, memory: 1Mi}}}], terminationGracePeriodSeconds: 1}'
 deployment() { echo "{apiVersion: apps/v1, kind: Deployment, metadata: {name: $1}, spec: {replicas: $2, selector: {matchLabels: {app: $1}}, template: {metadata: {labels: {app: $1}}, spec: $pod}}}"; }
-# again NAME NEW-NAME ARGUMENT...: the same program once more
+# again NAME NEW-NAME ARGUMENT...: starts another instance of a component.
 again() {
   from=$1
   name=$2

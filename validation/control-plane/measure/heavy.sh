@@ -1,6 +1,6 @@
 #!/bin/bash
-# heavy.sh BIN VERSION < SETTINGS: for each line "KIND NODES EXISTING BUDGETS RATE" a fresh cluster, forty
-# pods, and a row of data/heavy.csv. Needs jq.
+# heavy.sh BIN VERSION < SETTINGS: for each line "KIND NODES EXISTING BUDGETS RATE", starts a fresh
+# cluster, schedules 40 pods and prints a row of data/heavy.csv. Needs jq.
 version=$2
 while read -r kind nodes existing budgets rate; do
   QPS=5000 bash serve.sh "$1" < /dev/null

@@ -1,16 +1,16 @@
-# A cluster as kubeadm lays it out, each machine in a network namespace of its own: three hosts with
-# etcd, API server, scheduler and controller manager, HAProxy before them, twelve hollow kubelets.
-# Sourced by outages.sh, which has set $bin. Host 0 has all three leaders.
+# Builds a kubeadm-style cluster with one network namespace per machine: three control-plane hosts
+# with stacked etcd behind HAProxy, and twelve hollow kubelets. Host 0 has the etcd, scheduler and
+# controller manager leaders. Sourced by outages.sh, which sets $bin.
 NODES=12
 net=wavetank-$$
 declare -A address
-# A kubelet looks its own name up for each status, and would wait 10 s for a resolver out of reach.
+# A kubelet resolves its own name for each status update, and would wait 10 s for unreachable DNS.
 withoutDns='mount --bind /dev/null /etc/resolv.conf && exec "$@"'
 
 on() { ip netns exec "$net-$1" "${@:2}"; }
 k() { on client "$bin/kubectl" --kubeconfig pki/admin.conf --cache-dir cache "$@"; }
 
-# machine NAME NUMBER: all its packets pass the router, where a rule can swallow them.
+# machine NAME NUMBER: creates a network namespace behind the router, which can drop its packets.
 machine() {
   address[$1]=10.77.$2.2
   ip netns add "$net-$1"
@@ -27,7 +27,8 @@ blackhole() {
   done
 }
 
-# supervise MACHINE NAME COMMAND...: as a kubelet does a static pod: again after 1 s, then 10, 20, 40 s later.
+# supervise MACHINE NAME COMMAND...: restarts the command like a static pod, after 1 s plus a
+# backoff of 0, 10, 20, 40 s and so on.
 supervise() {
   (
     backoff=0
@@ -89,7 +90,7 @@ startControllers() {
   done
 }
 
-# startCluster FLAG...: flags of the API servers.
+# startCluster FLAG...: starts the cluster and passes the flags to the API servers.
 startCluster() {
   data=$(mktemp -d -p /dev/shm)
   trap endCluster EXIT
@@ -132,7 +133,7 @@ K
     key "node$i" "/O=system:nodes/CN=system:node:node-$i" 10.77.3.2
     supervise "node-$i" "node$i" sh -c "$withoutDns" - "$bin/kubemark" --morph=kubelet --name="node-$i" --kubeconfig="pki/node$i.conf" \
       --use-host-image-service=false --kube-api-qps=50 --kube-api-burst=100 --cert-dir="pki/node$i"
-    # Not all in the same moment of their ten seconds.
+    # Stagger the kubelets over their 10 s heartbeat interval.
     sleep 0.8
   done
   until [ "$(k get nodes --no-headers 2> /dev/null | grep -cw Ready)" = $NODES ]; do sleep 2; done

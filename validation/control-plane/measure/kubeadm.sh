@@ -1,6 +1,6 @@
 #!/bin/bash
-# kubeadm.sh NUMBER HOSTS: a host of a control plane, which kubeadm sets up and a kubelet runs on
-# containerd. Started by static-pods.sh as process 1 in namespaces of its own, with image/ and pki/.
+# kubeadm.sh NUMBER HOSTS: runs one control-plane host with kubeadm, a kubelet and containerd.
+# static-pods.sh starts it as PID 1 in new namespaces, and provides image/ and pki/.
 set -e
 name=host-$1
 address=10.78.0.$(($1 + 1))
@@ -12,11 +12,11 @@ mount -t overlay -o "lowerdir=/etc,upperdir=$name/etc,workdir=$name/work" overla
 mount -t tmpfs tmpfs /var/lib
 mount --bind "$name/log" /var/log
 mkdir -p /etc/kubernetes
-# No resolver that is out of reach is waited for.
+# Clear resolv.conf, so that nothing waits for an unreachable DNS server.
 : > /etc/resolv.conf
 cp -r pki /etc/kubernetes/
 
-# The kubelet sees its cgroups as all that there are, and sets its kernel parameters in files.
+# Show the kubelet only its own cgroups, and redirect its sysctl writes to ordinary files.
 mount -t tmpfs tmpfs /sys/fs/cgroup
 for controller in $controllers; do
   mkdir "/sys/fs/cgroup/$controller"
@@ -62,8 +62,8 @@ K
 for phase in "certs all" "kubeconfig all" "etcd local" "control-plane all"; do
   kubeadm init phase $phase --config kubeadm.yaml
 done
-# To keep etcd away, it is run from here. Were its manifest taken away in the outage, the kubelet would
-# do little else but wait for the deletion of the mirror pod.
+# For etcd outages, run etcd outside the kubelet. Removing its manifest during the outage instead
+# would block the kubelet on the deletion of the mirror pod.
 if [ -n "$etcdIsNoPod" ]; then
   mv /etc/kubernetes/manifests/etcd.yaml .
   while sleep 0.1; do [ -e held ] || etcd $(grep -o -- '--.*' etcd.yaml) || true; done &> etcd.log &

@@ -1,5 +1,5 @@
-// Nodes that are objects alone, and pods for a kube-scheduler to bind: how long it takes, and the CPU
-// time that each process needs for a pod. Prints one JSON object; README.md has the commands.
+// Creates Node objects without kubelets, and pods for a kube-scheduler to bind. Measures latency
+// and each process's CPU time per pod. Prints one JSON object. README.md has the commands.
 package main
 
 import (
@@ -132,7 +132,7 @@ func main() {
 			must(err)
 			n.Status.Capacity, n.Status.Allocatable = capacity, capacity
 			n.Status.Conditions = []corev1.NodeCondition{{Type: "Ready", Status: "True", Reason: "KubeletReady", LastHeartbeatTime: metav1.Now(), LastTransitionTime: metav1.Now()}}
-			// Controllers may have changed it meanwhile.
+			// Update unconditionally, because controllers may have changed the node.
 			n.ResourceVersion = ""
 			_, err = cs.CoreV1().Nodes().UpdateStatus(ctx, n, metav1.UpdateOptions{})
 			must(err)
@@ -231,7 +231,7 @@ func main() {
 	}
 	made := time.Since(t0).Seconds()
 	limit := 100 * time.Second
-	// Never bound: they fit nowhere, or nobody provisions their volumes.
+	// These pods are never bound: they fit no node, or their volumes have no provisioner.
 	if *kind == "toobig" || *kind == "full" || *kind == "unbound" {
 		limit = time.Second
 	}

@@ -1,13 +1,13 @@
 #!/bin/bash
-# outages.sh BIN OUTAGE: in an empty folder, a fresh cluster (hosts.sh) with 36 pods meets one outage and
-# has two minutes after it. Leaves audit logs, exits.txt and marks.txt, for outages.ts to read.
+# outages.sh BIN OUTAGE: starts a cluster (hosts.sh) with 36 pods, injects one outage and waits two
+# minutes. Run it in an empty directory. Writes audit logs, exits.txt and marks.txt for outages.ts.
 bin=$(realpath "$1")
 outage=$2
 source "$(dirname "$0")/hosts.sh"
 mark() { echo "$(date +%s.%N) $1" >> marks.txt; }
 signal() { kill "-$1" $(for name in "${@:2}"; do cat "$name.pid"; done); }
 
-# SIGTERM, SIGKILL after 30 s, and the next one when it is ready again.
+# Rolling restart of the API servers: SIGTERM, SIGKILL after 30 s, then wait for readiness.
 roll() {
   for i in 0 1 2; do
     pid=$(cat "api$i.pid")

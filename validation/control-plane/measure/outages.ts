@@ -20,18 +20,18 @@ interface AuditEvent {
   readonly responseStatus?: { readonly code: number };
 }
 
-/** A request that was answered well. */
+/** A successful API request. */
 interface Call {
   readonly atS: number;
   readonly host: number;
   readonly user: string;
-  /** `update nodes/status` */
+  /** Verb and resource, such as `update nodes/status`. */
   readonly what: string;
   readonly name: string;
 }
 
 const HOSTS = [0, 1, 2];
-/** For so long from its beginning an outage is looked at. */
+/** Length of the analysed window, in seconds from the start of the outage. */
 const WINDOW_S = 130;
 const NODE_CONTROLLER = 'system:serviceaccount:kube-system:node-controller';
 
@@ -84,7 +84,7 @@ function rowOf(version: string, folder: string) {
   };
 }
 
-/** Not of an API server's own informers. */
+/** Excludes the requests of the API server's own informers. */
 function isOfClient({ user }: Call): boolean {
   return user !== 'system:apiserver';
 }

@@ -1,4 +1,4 @@
-// Parts of a scheduling cycle, each alone: the code of kube-scheduler 1.36 without a cluster.
+// Benchmarks single steps of a scheduling cycle, using kube-scheduler 1.36 code without a cluster.
 package main
 
 import (
@@ -53,8 +53,8 @@ func check(b *testing.B, err error) {
 	}
 }
 
-// CPU time of this thread until the result is called: waits for a core do not count, nor does the
-// collector's work on other threads.
+// timed measures this thread's CPU time until the returned function is called. That excludes
+// waiting for a core, and garbage collection on other threads.
 func timed(b *testing.B) func() {
 	runtime.LockOSThread()
 	used := func() int64 {
@@ -66,7 +66,7 @@ func timed(b *testing.B) func() {
 	return func() { b.ReportMetric(float64(used()-before)/1000/float64(b.N), "cpu-us/op") }
 }
 
-// So many nodes, and pods with a claim each on them in turn.
+// clusterOf builds a scheduler cache with `claims` pods, each with a PVC, placed round-robin.
 func clusterOf(b *testing.B, nodes, claims int) (cache.Cache, *cache.Snapshot) {
 	metrics.Register()
 	all, snapshot := cache.New(b.Context(), nil, false), cache.NewEmptySnapshot()
@@ -80,7 +80,7 @@ func clusterOf(b *testing.B, nodes, claims int) (cache.Cache, *cache.Snapshot) {
 	return all, snapshot
 }
 
-// The snapshot after a pod of this kind, or a node, has come or gone.
+// BenchmarkSnapshot measures a snapshot update after a pod or node is added or removed.
 func BenchmarkSnapshot(b *testing.B) {
 	for _, row := range []struct {
 		kind          string
@@ -110,7 +110,7 @@ func BenchmarkSnapshot(b *testing.B) {
 	}
 }
 
-// The filter of NodeResourcesFit on all nodes, by one worker.
+// BenchmarkFit measures the NodeResourcesFit filter over all nodes, with one worker.
 func BenchmarkFit(b *testing.B) {
 	for _, kind := range []string{"plain", "extended"} {
 		b.Run(kind+"/5000/0", func(b *testing.B) {

@@ -9,11 +9,11 @@ import { stringify } from 'csv-stringify/sync';
 import { COMMON, drawCluster, type Manifest } from './clusters.ts';
 
 const PROXY = 'http://127.0.0.1:8001';
-/** Until the informers of the scheduler have heard of all objects, or its victims are marked. */
+/** Wait for the scheduler's informers to see new objects, or for preemption to delete victims. */
 const SETTLE_MS = 150;
 
 const [file, version, from, to] = process.argv.slice(2);
-/** Each read goes on where the last one ended. */
+/** The log stays open, so that each read returns only new lines. */
 const log = openSync(file, 'r');
 
 for (const object of COMMON) await call('POST', collectionOf(object), object, 409);
@@ -42,7 +42,7 @@ async function answerFor(pod: Manifest): Promise<(string | number)[]> {
   return [seen.spec.nodeName ?? '', scores.sort().join(' '), nominatedNodeName, victims, message];
 }
 
-/** No kubelet ends them: they stay, marked. */
+/** Counts preempted pods. They stay Terminating, because there is no kubelet. */
 async function countVictims(): Promise<number> {
   await sleep(2 * SETTLE_MS);
   const pods: Manifest[] = (await call('GET', '/api/v1/pods')).items;
@@ -51,7 +51,7 @@ async function countVictims(): Promise<number> {
 
 async function create(object: Manifest): Promise<void> {
   await call('POST', collectionOf(object), object);
-  // Admission has tainted it as not ready.
+  // Remove the not-ready taint that admission adds to a new node.
   if (object.kind === 'Node') await call('PATCH', pathOf(object), { spec: object.spec });
 }
 

@@ -1,6 +1,7 @@
 #!/bin/bash
-# serve.sh BIN [NODES]: keys and kubeconfigs, etcd on tmpfs, API server with an audit log, scheduler,
-# controllers, and so many hollow kubelets (kubemark). BIN has the programs. Writes NAME.pid and NAME.cmd.
+# serve.sh BIN [NODES]: generates keys and kubeconfigs, then starts etcd on tmpfs, an API server
+# (with an audit log if AUDIT is set) and a scheduler. With NODES, also starts controllers and that
+# many hollow kubelets (kubemark). BIN holds the binaries. Writes NAME.pid and NAME.cmd.
 set -e
 bin=$1
 nodes=${2:-0}
@@ -55,7 +56,7 @@ until kubectl get rolebinding -n kube-system system::extension-apiserver-authent
 sleep 2
 start sched "$bin/kube-scheduler" $(identity scheduler) --kube-api-qps=${QPS:-50} --kube-api-burst=${QPS:-100} \
   ${SCORES:+--vmodule=schedule_one=10}
-# Nodes that are objects alone must not be found dead.
+# Without kubelets, skip the controller manager, which would mark the Node objects unreachable.
 if [ "$nodes" -gt 0 ]; then
   start kcm "$bin/kube-controller-manager" $(identity controllers) --root-ca-file=pki/ca.crt \
     --service-account-private-key-file=pki/sa.key --use-service-account-credentials

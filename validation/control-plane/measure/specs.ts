@@ -8,7 +8,7 @@ export const INSTANCE = 'app.kubernetes.io/instance';
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
 
-/** Pods that run have only what matters to others. */
+/** Generates a PodSpec. Running pods get only the fields that affect the scheduling of others. */
 export function specOf(draw: Draw, topics: ReadonlySet<Topic>, isPending: boolean): object {
   const own = (topic: Topic) => isPending && topics.has(topic);
   const podRules = () =>
@@ -100,7 +100,7 @@ function nodeRulesOf(draw: Draw): object {
   };
 }
 
-/** One that is not there selects nothing, an empty one everything. */
+/** Generates a label selector. It may be absent (matches nothing) or empty (matches everything). */
 function selectorOf(draw: Draw): object {
   if (draw.chance(0.12)) return { labelSelector: draw.of({}, undefined) };
   const key = draw.of('app', INSTANCE);

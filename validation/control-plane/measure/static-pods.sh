@@ -1,7 +1,7 @@
 #!/bin/bash
-# static-pods.sh BIN OUTAGE: in an empty folder, a fresh control plane of kubeadm (kubeadm.sh) meets one
-# outage that is long enough for its probes, and has four minutes more. Leaves logs and marks.txt, for
-# static-pods.ts to read. Network, mounts, processes and cgroups (v1) are their own and end with them.
+# static-pods.sh BIN OUTAGE: starts a kubeadm control plane (kubeadm.sh), injects an outage long
+# enough to fail its probes, and waits four minutes. Run it in an empty directory. Writes logs and
+# marks.txt for static-pods.ts. Uses temporary network, mount and PID namespaces and cgroups (v1).
 set -e
 export controllers="cpu cpuacct cpuset memory devices freezer blkio pids systemd"
 group() { echo "/sys/fs/cgroup/$1$(grep "[:=]$1:" /proc/self/cgroup | cut -d: -f3)/$cluster"; }
@@ -24,14 +24,14 @@ k() { on 0 kubectl --kubeconfig /etc/kubernetes/super-admin.conf --cache-dir /ru
 signal() { on 0 pkill "-$1" -f "^$2 "; }
 # withoutEtcd SECONDS
 withoutEtcd() { touch host-0/held; signal KILL etcd; sleep "$1"; rm host-0/held; }
-# apart SECONDS: no host reaches another.
+# apart SECONDS: partitions all hosts from each other.
 apart() {
   for i in "${!hosts[@]}"; do bridge link set dev "to$i" isolated on; done
   sleep "$1"
   for i in "${!hosts[@]}"; do bridge link set dev "to$i" isolated off; done
 }
 
-# One image for all: the programs, what they are linked with, and one that waits.
+# Builds one image with all components, their shared libraries and a pause binary.
 makeImage() {
   mkdir -p image/root/bin
   for program in etcd kube-apiserver kube-controller-manager kube-scheduler; do
@@ -50,7 +50,7 @@ makeImage() {
   rm -r image/root image/layer.tar
 }
 
-# startHost NUMBER HOSTS: it gets the cores before whatever else the machine does.
+# startHost NUMBER HOSTS: starts a host with CPU priority over other work on this machine.
 startHost() {
   ip netns add "host-$1"
   ip link add "to$1" type veth peer eth0 netns "host-$1"

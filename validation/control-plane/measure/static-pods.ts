@@ -10,9 +10,9 @@ import { stringify } from 'csv-stringify/sync';
 interface Life {
   readonly container: string;
   started_s?: number;
-  /** Of an API server: the first poll of /readyz that it has answered with 200. */
+  /** For an API server: the time when /readyz first returned 200. */
   ready_s?: number;
-  /** Of a scheduler or a controller manager: when it has got its lease. */
+  /** For a scheduler or controller manager: the time when it acquired the leader lease. */
   leads_s?: number;
   sigterm_s?: number;
   ended_s?: number;
@@ -31,7 +31,7 @@ function linesOf(...path: string[]): string[] {
     .split('\n');
 }
 
-/** When containers have said that they have got a lease; the kubelet keeps the last two logs. */
+/** Finds lease acquisitions in container logs. The kubelet keeps only the last two logs of each. */
 function leads(host: string): { log: string; atS: number }[] {
   const folder = join(host, 'log/pods');
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -43,7 +43,7 @@ function leads(host: string): { log: string; atS: number }[] {
     );
 }
 
-/** Those that have not ended before the outage. */
+/** Lists a host's container runs, except those that ended before the outage. */
 function livesOf(host: string, beginsS: number): Life[] {
   const lives = new Map<string, Life>();
   for (const line of linesOf(host, 'containerd.log')) {

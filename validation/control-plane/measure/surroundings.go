@@ -1,4 +1,4 @@
-// What pods of some kinds need around them: volumes, devices, full nodes, disruption budgets.
+// Creates the prerequisites of measured pods: volumes, devices, full nodes and disruption budgets.
 package main
 
 import (
@@ -37,7 +37,7 @@ type surroundings struct {
 	nodes, pods, existing, budgets int
 }
 
-// Makes them in a fresh cluster; returns what a measured pod asks for beyond a plain one.
+// prepare creates the prerequisites in a fresh cluster. The returned function makes a pod use them.
 func (s surroundings) prepare(kind string) func(i int, p *corev1.Pod) {
 	switch kind {
 	case "bound", "unbound":
@@ -70,7 +70,7 @@ func mount(p *corev1.Pod, i int) {
 	p.Spec.Volumes = []corev1.Volume{{Name: "v", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: named("claim", i).Name}}}}
 }
 
-// A CSI driver with a limit on every node; each existing pod has a volume, which is attached.
+// storage creates CSINodes with attach limits, and an attached volume for each existing pod.
 func (s surroundings) storage(bound bool) {
 	core, storage := s.cs.CoreV1(), s.cs.StorageV1()
 	class := made(storage.StorageClasses().Create(ctx, &storagev1.StorageClass{ObjectMeta: named("class", 0), Provisioner: driver, VolumeBindingMode: ptr.To(storagev1.VolumeBindingWaitForFirstConsumer)}, anew))
@@ -98,7 +98,7 @@ func (s surroundings) storage(bound bool) {
 	})
 }
 
-// Ten devices a node, with as many attributes as a GPU has, and a claim for each pod.
+// devices creates ten devices per node, with as many attributes as a GPU, and a claim per pod.
 func (s surroundings) devices() {
 	api := s.cs.ResourceV1()
 	selectors := []resourcev1.DeviceSelector{{CEL: &resourcev1.CELDeviceSelector{Expression: fmt.Sprintf("device.driver == %q", driver)}}}
@@ -121,7 +121,7 @@ func (s surroundings) devices() {
 	})
 }
 
-// Existing pods take all CPU, in equal shares; budgets of their namespace select other pods.
+// fill creates equal pods that request all CPU, and disruption budgets that do not select them.
 func (s surroundings) fill() corev1.ResourceList {
 	share := corev1.ResourceList{"cpu": *resource.NewMilliQuantity(int64(64000*s.nodes/s.existing), resource.DecimalSI)}
 	made(s.cs.SchedulingV1().PriorityClasses().Create(ctx, &schedulingv1.PriorityClass{ObjectMeta: named("high", 0), Value: 10}, anew))

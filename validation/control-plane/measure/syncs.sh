@@ -1,6 +1,6 @@
 #!/bin/bash
-# syncs.sh PROGRAM..., after `serve.sh BIN`: how long controllers take for a sync that finds nothing to
-# do, by what they own and what else is in the namespace. Each PROGRAM is a kube-controller-manager.
+# syncs.sh PROGRAM..., after `serve.sh BIN`: measures the time of a no-op controller sync, by the
+# number of owned pods and of all pods in the namespace. Each PROGRAM is a kube-controller-manager.
 set -e
 export KUBECONFIG=pki/admin.conf
 kill "$(cat sched.pid)"
@@ -12,7 +12,7 @@ start() {
 }
 stop() { kill $kcm && wait $kcm || true; }
 cpu_us() { awk '{ ns += $1 } END { printf "%d", ns / 1000 }' /proc/$kcm/task/*/schedstat; }
-# Until it has used less than a tenth of a core for three seconds.
+# Waits until the controller manager uses less than 0.1 cores for three seconds.
 settle() {
   sleep 3
   while before=$(cpu_us) && sleep 3 && [ $(($(cpu_us) - before)) -gt 300000 ]; do :; done
@@ -28,7 +28,7 @@ work() {
   curl -sk --cert pki/admin.crt --key pki/admin.key https://127.0.0.1:10257/metrics |
     awk -v name="{name=\"$1\"}" '$1 == "workqueue_work_duration_seconds_sum" name || $1 == "workqueue_work_duration_seconds_count" name { printf "%s ", $2 }'
 }
-# row QUEUE OBJECT OWN: annotating makes a sync.
+# row QUEUE OBJECT OWN: triggers syncs by annotating the object, and prints their mean time.
 row() {
   before=$(work "$1")
   for i in $(seq 20); do kubectl annotate --overwrite "$2" "turn=$RANDOM" > /dev/null; done

@@ -1,11 +1,11 @@
 #!/bin/bash
-# zones.sh BIN, after `serve.sh BIN`: in each of several zones some nodes die at once. Prints
-# how many of them a real controller manager has tainted NoExecute after so many seconds, as CSV.
+# zones.sh BIN, after `serve.sh BIN`: fails some nodes in several zones at once. Prints, as CSV, how
+# many of them a real controller manager has tainted NoExecute over time.
 set -e
 export KUBECONFIG=pki/admin.conf
-# Nodes of a zone, and how many of them die.
+# Each zone is NODES-FAILED: its number of nodes, and how many of them fail.
 zones="20-10 20-11 50-40 51-40 20-20 3-2"
-# each TEMPLATE [CONDITION]: for the nodes i of each zone for which it holds.
+# each TEMPLATE [CONDITION]: applies the template for every node i that meets the condition.
 each() {
   for zone in $zones; do
     dead=${zone#*-}
@@ -25,7 +25,7 @@ each '{ apiVersion: v1, kind: Node, metadata: { name: NAME, labels: { topology.k
 "$1/kube-controller-manager" --kubeconfig=$KUBECONFIG > kcm.log 2>&1 &
 echo $! > kcm.pid
 for _ in 1 2 3 4; do sleep 8 && renew; done
-# Kubelets renew every 10 s, each at a moment of its own.
+# Stagger the lease renewals over 10 s, like real kubelets.
 for k in {0..9}; do
   renew "i % 10 == $k" &
   sleep 1

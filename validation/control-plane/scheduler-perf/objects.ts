@@ -57,7 +57,7 @@ export function perfNode(uids: Uids, name: string, zone: string, maxPods: number
   };
 }
 
-/** pod-default.yaml asks 100m and 500 Mi. */
+/** Builds the PodSpec of pod-default.yaml, which requests 100m CPU and 500Mi memory. */
 export function perfSpec(o: Partial<PodSpec> = {}, cpuMilli = 100): PodSpec {
   const requests: ResourceList = { ...NO_RESOURCES, cpuMilli, memoryBytes: 500 * MI };
   const container: Container = {

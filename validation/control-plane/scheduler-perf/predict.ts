@@ -32,71 +32,74 @@ import { PERF_DEVICE, type PerfRow, type PodSet } from './rows.ts';
 const GIB = 1024 * 1024 * 1024;
 const DRIVER = 'ebs.csi.aws.com';
 const TAINT = { key: 'foo', value: '', effect: 'NoSchedule', addedNs: 0 } as const;
-/** Client of scheduler_perf. */
+/** Rate limit of scheduler_perf's API client. */
 const CLIENT_QPS = 5000;
 /**
- * API server, etcd and client share the machine with the scheduler: CPU time for each pod beside
- * its scheduling cycle (validation/control-plane: pods that name their node).
+ * CPU time per pod outside the scheduling cycle. The API server, etcd and the client share the
+ * scheduler's machine. Measured in validation/control-plane with pods that name their node.
  */
 const OTHER_NS = 5_000_000;
-/** That is for three writes: pod, binding, event. */
+/** CPU time per write. OTHER_NS covers three writes: pod, binding and event. */
 const WRITE_NS = OTHER_NS / 3;
-/** API server and etcd, with 8 clients: validation/api-server. */
+/** CPU time per request in API server and etcd, measured with 8 clients (validation/api-server). */
 const GET_NS = 790_000;
 const PATCH_NS = 2_900_000;
 const APPLY_NS = 3_220_000;
 /**
- * A claim and a volume, each with its status (`CreatePodWithPersistentVolume`). For both writes of
- * the volume the claim is read (test/integration/util `StartFakePVController`).
+ * CPU time to create a PVC and a PV and update their status (`CreatePodWithPersistentVolume`). Both
+ * PV writes cause a read of the PVC (test/integration/util `StartFakePVController`).
  */
 const VOLUME_NS = 4 * WRITE_NS + 2 * GET_NS;
-/** The last delete of a pod writes its deletionTimestamp first. */
+/** Deleting a pod takes two writes, because the deletionTimestamp is set first. */
 const DELETE_POD_NS = 2 * WRITE_NS;
 /**
- * The claim is made, gets finalizer and allocation; the pod has its name applied (resourceclaim
- * `syncPod`). In the steady state the pod is deleted; its claim is given back, freed of the
- * finalizer, read and deleted (garbagecollector `attemptToDeleteItem`).
+ * CPU time for the lifecycle of a ResourceClaim. It is created and gets a finalizer and an
+ * allocation, and its name is applied to the pod (resourceclaim `syncPod`). When the pod is
+ * deleted, the claim is deallocated, loses its finalizer, and is read and deleted (garbagecollector
+ * `attemptToDeleteItem`).
  */
 const DEVICE_NS = 6 * WRITE_NS + APPLY_NS + DELETE_POD_NS + GET_NS;
 /**
- * From this release the steady state replaces each pod that is bound, and patches nominated nodes.
- * Before, it goes in batches (`createPodsSteadily`) and emulates 1.33, which has no such patch.
+ * From this minor version, the steady-state benchmark replaces each pod once it is bound, and
+ * patches nominated nodes. Earlier versions use batches (`createPodsSteadily`) and emulate 1.33,
+ * which has no such patch.
  */
 const PIPELINED_SINCE = 37;
 const BATCH_PODS = 10;
 
 export interface PerfMachine {
   readonly cores: number;
-  /** Of a core, beside one of those on which the constants were measured. */
+  /** Speed of one core, relative to the machine on which the constants were measured. */
   readonly speed: number;
 }
 
 /**
- * Six cores (test/integration/scheduler_perf/README.md). Their speed is not known, and is all that
- * is set from a bound: the least with which MixedSchedulingBasePod reaches its own.
+ * The Kubernetes CI machine has six cores (test/integration/scheduler_perf/README.md). Their
+ * unknown speed is the only fitted value: the lowest at which MixedSchedulingBasePod reaches its CI
+ * bound.
  */
 const CI_MACHINE: PerfMachine = { cores: 6, speed: 1.21 };
 
-/** The bounds seem to be from runs of January 2026 (kubernetes#136276), so of this release. */
+/** Assumed version of the CI bounds, which seem to date from January 2026 (kubernetes#136276). */
 const CI_VERSION = '1.36';
 
 export interface PredictOptions {
   readonly constants: Constants;
-  /** For streams of its own: 'scheduler-perf/NAME/...'. */
+  /** Provides the random streams 'scheduler-perf/NAME/...'. */
   readonly sim: Simulation;
   /** Default `CI_MACHINE`. */
   readonly machine?: PerfMachine;
   /** Default `CI_VERSION`. */
   readonly version?: string;
   readonly parallelism?: number;
-  /** Pods that are really scheduled; default all that are measured. */
+  /** Number of pods to run through the scheduling algorithm. Defaults to all measured pods. */
   readonly samples?: number;
 }
 
 export interface Prediction {
   readonly row: PerfRow;
   readonly podsPerSecond: number;
-  /** Mean CPU time of a cycle: serial, and of all workers together, ns. */
+  /** Mean CPU time per scheduling cycle: the serial part, and the sum over parallel workers. */
   readonly serialNs: number;
   readonly parallelNs: number;
 }
@@ -136,9 +139,9 @@ export function predict(row: PerfRow, o: PredictOptions): Prediction {
 }
 
 /**
- * By the critical path of a batch, which no number of cores shortens: the first pod is made and
- * gets its claim, all are scheduled in turn, the last gets its device and is bound; only then are
- * they listed and deleted, one by one.
+ * Returns the throughput that a batch's critical path allows, regardless of cores. The first pod
+ * and its claim are created, all pods are scheduled in turn, and the last is allocated and bound.
+ * Then the pods are listed and deleted one by one.
  */
 function batchPodsPerSecond(cycleNs: number): number {
   const firstNs = 2 * WRITE_NS + APPLY_NS;
@@ -184,12 +187,12 @@ class PerfWorld {
     for (const set of row.init) for (let i = 0; i < row.initPods; i++) this.put(set, i);
   }
 
-  /** On the next node in turn, where it fits one; what fits none stays Pending. */
+  /** Places a pod round-robin, without scheduling it. A pod too large for a node is skipped. */
   put(set: PodSet, index: number): void {
     const pod = this.#pod(set, index);
     const node = this.#nodeFor(set.spec);
     if (node === null) return;
-    // Its own cycle has seen what came before it.
+    // Update the snapshot, as this pod's own scheduling cycle would have done.
     this.#cache.snapshot();
     this.#cache.addPod({ ...pod, nodeName: node.meta.name });
   }
@@ -202,7 +205,7 @@ class PerfWorld {
     return this.#algorithm;
   }
 
-  /** Of its time the scheduler spends so much on pods that preempt. */
+  /** Returns the fraction of the scheduler's time that preempting pods use. */
   preemptionShare(workers: number): number {
     const { preemptors } = this.#row;
     if (preemptors === undefined) return 0;
@@ -238,7 +241,7 @@ class PerfWorld {
     return perfPod(this.#uids, { ...set.spec, volumes }, { namespace, labels });
   }
 
-  /** pv-aws.yaml, pvc.yaml: bound before the pod comes. */
+  /** Adds a PV and a PVC that are already bound, as in pv-aws.yaml and pvc.yaml. */
   #addVolume(namespace: string, name: string): void {
     const volume: PersistentVolume = {
       resource: 'persistentvolumes',

@@ -26,36 +26,36 @@ import { affinity, perfSpec, podTerm } from './objects.ts';
 export interface PodSet {
   readonly spec: PodSpec;
   readonly labels: Labels;
-  /** In turn. */
+  /** Pods are assigned to these namespaces round-robin. */
   readonly namespaces: readonly string[];
 }
 
 export interface PerfRow {
   readonly name: string;
-  /** CI lower bound. */
+  /** Minimum throughput that Kubernetes CI requires. */
   readonly boundPodsPerSecond: number;
   readonly nodes: number;
-  /** So many more, with a taint. */
+  /** Number of additional nodes that have a taint. */
   readonly taintedNodes?: number;
   readonly zones: readonly string[];
-  /** Of each set of `init`. */
+  /** Number of pre-existing pods in each set of `init`. */
   readonly initPods: number;
   readonly measuredPods: number;
   readonly init: readonly PodSet[];
   readonly measured: PodSet;
-  /** One more node, on which alone the pods fit: they name it, or ask for `PERF_DEVICE`. */
+  /** An extra node, the only one that fits the pods. They name it or request `PERF_DEVICE`. */
   readonly namedNode?: { readonly name: string; readonly maxPods: number };
-  /** Each pod has a bound claim of its own; a node attaches so many (Infinity: no CSINode). */
+  /** If set, each pod has a bound PVC. The attach limit per node, or Infinity for no CSINode. */
   readonly volumesMax?: number;
-  /** Devices of each node; measured pods have a claim for one. */
+  /** Number of devices per node. Each measured pod claims one. */
   readonly devices?: number;
   /** A service selects the measured pods, so that the default constraints apply. */
   readonly service?: boolean;
-  /** Pods of high priority that come beside the measured ones, a second. */
+  /** High-priority pods that arrive during the measurement. */
   readonly preemptors?: { readonly podsPerSecond: number; readonly spec: PodSpec };
 }
 
-/** Class of the devices. */
+/** Name of the DeviceClass. */
 export const PERF_DEVICE = 'test-class';
 const moons = ['moon-1', 'moon-2', 'moon-3'];
 const [blue, green, red, yellow] = ['blue', 'green', 'red', 'yellow'].map((color) => ({ color }));
@@ -65,7 +65,7 @@ function pods(spec: Partial<PodSpec> = {}, labels: Labels = {}): PodSet {
   return { spec: perfSpec(spec), labels, namespaces: ['sched-0'] };
 }
 
-/** Measured pods have a namespace of their own. */
+/** Defines a benchmark case. By default, measured pods have their own namespace. */
 function row(
   name: string,
   boundPodsPerSecond: number,
@@ -81,13 +81,13 @@ function measuring(set: PodSet): Partial<PerfRow> {
   return { measured: { ...set, namespaces: ['sched-1'] } };
 }
 
-/** Those that are there before are of the same kind, in so many namespaces. */
+/** Uses one template for the measured pods and the existing ones in `namespaceCount` namespaces. */
 function allAre(set: PodSet, namespaceCount = 1): Partial<PerfRow> {
   const namespaces = Array.from({ length: namespaceCount }, (_, i) => `sched-${i}`);
   return { init: [{ ...set, namespaces }], ...measuring(set) };
 }
 
-/** Pods that must or should be with their like, or not. */
+/** Returns pods with required or preferred affinity or anti-affinity to their own label. */
 function byPods(where: Partial<PodAffinityTerm>) {
   const wish = (labels: Labels) => [{ weight: 1, term: podTerm(labels, LABEL_HOSTNAME, where) }];
   const podRequired = [podTerm(blue, LABEL_ZONE, where)];

@@ -18,7 +18,7 @@ import (
 	"go.uber.org/zap"
 )
 
-// A cluster's disks and network, in ms.
+// setting holds a cluster's size, and its fsync delays and round-trip time in ms.
 type setting struct {
 	members          int
 	leader, follower float64
@@ -35,13 +35,13 @@ type cluster struct {
 	client  *clientv3.Client
 }
 
-// A member is a process that holds its syncs and messages, and starts etcd.
+// A member is the injector process that starts one etcd and delays its syncs and peer traffic.
 type member struct {
 	*exec.Cmd
-	syncs io.Writer // Takes how long a sync is held from now on.
+	syncs io.Writer // Write a duration here to change the fsync delay.
 }
 
-// Three ports a member: clients, other members, and where those reach it.
+// port returns one of a member's three ports: 0 client, 1 peer behind the proxy, 2 advertised peer.
 func port(member, which int) int { return *basePort + 10*member + which }
 
 func address(member, which int) string { return fmt.Sprintf("127.0.0.1:%d", port(member, which)) }
@@ -58,7 +58,7 @@ func start(etcd string, s setting) *cluster {
 	return c
 }
 
-// boot starts a member, the first time or again.
+// boot starts or restarts a member.
 func (c *cluster) boot(i int) {
 	peers := make([]string, c.setting.members)
 	for i := range peers {
@@ -87,7 +87,7 @@ func (c *cluster) boot(i int) {
 	c.members[i] = member{cmd, syncs}
 }
 
-// sync is how long a member's syncs are held, unless an event says otherwise.
+// sync returns a member's configured fsync delay, which faults can override.
 func (c *cluster) sync(i int) time.Duration {
 	if i == 0 {
 		return ms(c.leader)
@@ -103,7 +103,7 @@ func connect(member int) *clientv3.Client {
 	return client
 }
 
-// lead waits until a member answers, and makes it the leader.
+// lead waits until a member responds, and makes it the leader.
 func (c *cluster) lead(member int) {
 	client := connect(member)
 	defer client.Close()
@@ -126,7 +126,7 @@ func (c *cluster) lead(member int) {
 		if err == nil && status.Leader != 0 {
 			for i := range c.members {
 				other := connect(i)
-				other.MoveLeader(ctx, status.Header.MemberId) // Answered by the leader alone.
+				other.MoveLeader(ctx, status.Header.MemberId) // Only the leader accepts this.
 				other.Close()
 			}
 		}
@@ -145,7 +145,7 @@ func (c *cluster) stop() {
 func (c *cluster) kill(i int) {
 	c.members[i].Process.Kill()
 	c.members[i].Wait()
-	// etcd dies by a signal that follows the end of its injector, with much memory late.
+	// etcd is killed when its injector exits. With a large heap, it takes a while to close its port.
 	for answers(address(i, 0)) {
 		time.Sleep(50 * time.Millisecond)
 	}
@@ -161,7 +161,7 @@ func answers(address string) bool {
 
 type metrics map[string]float64
 
-// metricsOf reads what a member says of itself: sums and counts.
+// metricsOf scrapes a member's /metrics.
 func metricsOf(member int) metrics {
 	answer, err := http.Get("http://" + address(member, 0) + "/metrics")
 	must(err)

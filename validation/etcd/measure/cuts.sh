@@ -1,7 +1,7 @@
 #!/bin/bash
-# cuts.sh ETCD WHO SECONDS: three members in network namespaces, with 20 puts a second. For so long
-# all packets are dropped of WHO: `follower`, `leader`, or `all` from each other. Prints a row of
-# data/network/cuts.csv: how long after the cut a member that was cut off takes a put again.
+# cuts.sh ETCD WHO SECONDS: runs three members in network namespaces, with 20 puts per second.
+# Partitions WHO (`follower`, `leader` or `all`) for SECONDS. Prints a row of data/network/cuts.csv
+# with the time from the end of the partition until an isolated member completes a put.
 set -e
 [ $$ -eq 1 ] || exec unshare --net --pid --fork --mount-proc --kill-child bash "$0" "$@"
 etcd=$1 who=$2 seconds=$3
@@ -17,7 +17,7 @@ for i in 0 1 2; do
   ip netns add "m$i"
   ip link add "to$i" up master switch type veth peer eth0 address "02:00:00:00:00:0$i" netns "m$i"
   ip netns exec "m$i" sh -c "ip link set lo up; ip address add 10.79.0.$((i + 1))/24 dev eth0; ip link set eth0 up"
-  # As behind a router, no host learns from ARP that another is out of reach.
+  # Use static ARP entries, so that failed ARP does not reveal the partition, as behind a router.
   for j in 0 1 2; do ip -n "m$i" neighbour replace "10.79.0.$((j + 1))" lladdr "02:00:00:00:00:0$j" dev eth0; done
   ip netns exec "m$i" "$etcd" --name "m$i" --data-dir "/run/m$i" \
     --initial-cluster "m0=$(url 0 2380),m1=$(url 1 2380),m2=$(url 2 2380)" \

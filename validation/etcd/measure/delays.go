@@ -11,23 +11,23 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// delays holds the syncs of one member, and each byte between it and the others. One thread does it
-// all, so that it costs little: what it does is a list of things that fall due.
+// delays postpones one member's syncs and peer traffic. To keep the overhead low, a single thread
+// works through a queue sorted by due time.
 type delays struct {
-	calls    int          // Where syncs are told of.
-	sync     atomic.Int64 // ns
+	calls    int          // File descriptor for seccomp notifications of syncs.
+	sync     atomic.Int64 // Sync delay in ns.
 	random   bool
 	listener int
 	to       int
 	delay    time.Duration
-	ends     map[int32]int32 // Of a connection: the one that gets what the other one sends.
+	ends     map[int32]int32 // Maps each proxied socket to the socket that it forwards to.
 	pending  []due
 }
 
 type due struct {
 	at    time.Duration
-	call  uint64 // The sync that may run, or
-	end   int32  // where the bytes go.
+	call  uint64 // ID of the sync to resume, or 0 to forward bytes.
+	end   int32  // The socket to write the bytes to.
 	bytes []byte
 }
 
@@ -56,7 +56,7 @@ func (d *delays) run() {
 			switch {
 			case ready.Revents == 0:
 			case ready.Fd == int32(d.calls) && ready.Revents&unix.POLLIN == 0:
-				d.calls = -1 // etcd is gone.
+				d.calls = -1 // etcd has exited.
 			case ready.Fd == int32(d.calls):
 				d.hold()
 			case ready.Fd == int32(d.listener):
@@ -68,7 +68,7 @@ func (d *delays) run() {
 	}
 }
 
-// hear takes new lengths of a sync, a line each.
+// hear reads new sync delays, one per line.
 func (d *delays) hear(lines io.Reader) {
 	for scanner := bufio.NewScanner(lines); scanner.Scan(); {
 		sync, err := time.ParseDuration(scanner.Text())
@@ -88,7 +88,7 @@ func (d *delays) do(what due) {
 	}
 }
 
-// later keeps the list in order.
+// later inserts an action into the queue, which is sorted by due time.
 func (d *delays) later(what due) {
 	i := len(d.pending)
 	d.pending = append(d.pending, what)

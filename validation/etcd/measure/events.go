@@ -26,7 +26,7 @@ const (
 	slowFor    = 60 * time.Second
 )
 
-// An event is what happens to the leader, and for how many ms, or how slow its disk becomes.
+// An event is a fault to inject. `ms` is the length of a pause, or the fsync delay.
 type event struct {
 	verb string
 	ms   float64
@@ -45,7 +45,7 @@ func eventsOf(list string) []event {
 	return all
 }
 
-// A prober starts a put to every member each 20 ms, whatever is pending.
+// A prober sends a put to every member every 20 ms, without waiting for responses.
 type prober struct {
 	clients []*clientv3.Client
 	stop    context.CancelFunc
@@ -83,7 +83,7 @@ func (p *prober) close() {
 	}
 }
 
-// longestGap between answered puts that ends after `from`, and its end.
+// longestGap returns the longest gap between successful puts that ends after `from`, and its end.
 func (p *prober) longestGap(from time.Time) (gap time.Duration, end time.Time) {
 	p.lock.Lock()
 	defer p.lock.Unlock()
@@ -96,7 +96,7 @@ func (p *prober) longestGap(from time.Time) (gap time.Duration, end time.Time) {
 	return gap, end
 }
 
-// calm returns when puts have been answered without a pause for a second and a half.
+// calm waits until puts have succeeded without a gap for 1.5 s.
 func (p *prober) calm() {
 	for since := time.Now(); time.Since(since) < 1500*time.Millisecond; time.Sleep(probeEvery) {
 		p.lock.Lock()
@@ -107,7 +107,7 @@ func (p *prober) calm() {
 	}
 }
 
-// answeredFrom counts the puts that were answered from then on.
+// answeredFrom counts the puts that succeeded after `from`.
 func (p *prober) answeredFrom(from time.Time) int {
 	p.lock.Lock()
 	defer p.lock.Unlock()
@@ -120,7 +120,7 @@ func (p *prober) answeredFrom(from time.Time) int {
 	return count
 }
 
-// leading is the number of the leader, or -1.
+// leading returns the index of the leader, or -1.
 func (p *prober) leading() int {
 	for i, client := range p.clients {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
@@ -133,7 +133,7 @@ func (p *prober) leading() int {
 	return -1
 }
 
-// measureEvents lets every event happen `reps` times to a cluster.
+// measureEvents injects each fault `reps` times into one cluster.
 func measureEvents(etcd string, s setting, events []event, out *csv.Writer) {
 	c := start(etcd, s)
 	defer c.stop()
@@ -147,12 +147,12 @@ func measureEvents(etcd string, s setting, events []event, out *csv.Writer) {
 	}
 }
 
-// happen lets an event happen at any moment between two probes, and describes what they saw.
+// happen injects a fault at a random time, and returns the prober's results as a CSV row.
 func (c *cluster) happen(e event) map[string]string {
 	p := c.probe()
 	defer p.close()
 	leader := (p.leading() + 1) % len(c.members)
-	c.lead(leader) // In a new term: raft draws its election timeouts once a term.
+	c.lead(leader) // Start a new term: Raft randomizes election timeouts once per term.
 	witness := (leader + 1) % len(c.members)
 	changes := metricsOf(witness)[leaderChanges]
 	time.Sleep(time.Second + time.Duration(rand.Int63n(int64(time.Second))))
@@ -181,7 +181,7 @@ func (c *cluster) happen(e event) map[string]string {
 	return row
 }
 
-// act does it, and returns when it is over.
+// act injects a fault and waits for its duration.
 func (c *cluster) act(e event, leader int) map[string]string {
 	began := time.Now()
 	switch e.verb {
@@ -214,7 +214,7 @@ func (c *cluster) act(e event, leader int) map[string]string {
 	panic("unknown event " + e.verb)
 }
 
-// mend brings back what an event took.
+// mend restarts a killed member and restores the normal fsync delays.
 func (c *cluster) mend(e event, leader int) {
 	if e.verb == "kill" {
 		c.kill(leader)
@@ -226,7 +226,7 @@ func (c *cluster) mend(e event, leader int) {
 	}
 }
 
-// etcdFlag is what a flag was set to, or its default.
+// etcdFlag returns the value of an etcd flag, or `usual` if it is not set.
 func etcdFlag(name, usual string) string {
 	for _, word := range strings.Fields(*etcdFlags) {
 		if set, found := strings.CutPrefix(word, "--"+name+"="); found {
@@ -240,7 +240,7 @@ func inMs(d time.Duration) float64 { return d.Seconds() * 1000 }
 
 const leaderChanges = "etcd_server_leader_changes_seen_total"
 
-// etcdOf is the process that the injector of a member started.
+// etcdOf returns the PID of the etcd that a member's injector started.
 func (c *cluster) etcdOf(i int) int {
 	threads, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/children", c.members[i].Process.Pid))
 	must(err)

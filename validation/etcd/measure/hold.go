@@ -15,7 +15,7 @@ import (
 const (
 	setModeFilter    = 1
 	flagNewListener  = 1 << 3
-	flagWaitKillable = 1 << 5 // Else Go's signals would begin a held call anew.
+	flagWaitKillable = 1 << 5 // Otherwise Go's signals would restart a delayed syscall.
 	receiveIoctl     = 0xc0502100
 	sendIoctl        = 0xc0182101
 	continueCall     = 1
@@ -38,8 +38,8 @@ type response struct {
 	flags uint32
 }
 
-// hold runs a program, holds each of its fsyncs and fdatasyncs before it runs, and delays what
-// other members send to it and what it answers.
+// hold runs a program and delays each of its fsync and fdatasync calls. It also proxies incoming
+// peer connections, with a delay in both directions.
 func hold(args []string) {
 	flags := flag.NewFlagSet("hold", flag.ExitOnError)
 	sync := flags.Duration("sync", 0, "how long a sync is held")
@@ -48,7 +48,7 @@ func hold(args []string) {
 	to := flags.Int("to", 0, "its own port for them")
 	delay := flags.Duration("delay", 0, "one way, between the two")
 	must(flags.Parse(args))
-	// The program dies with the thread that started it.
+	// Pdeathsig kills the child when the thread that started it exits, so pin this thread.
 	runtime.LockOSThread()
 	pair, err := unix.Socketpair(unix.AF_UNIX, unix.SOCK_STREAM|unix.SOCK_CLOEXEC, 0)
 	must(err)
@@ -64,7 +64,7 @@ func hold(args []string) {
 	must(err)
 	fds, err := unix.ParseUnixRights(&messages[0])
 	must(err)
-	// Before all that it delays.
+	// Use real-time priority, so that the injector runs ahead of the processes that it delays.
 	must(unix.SchedSetAttr(0, &unix.SchedAttr{Size: unix.SizeofSchedAttr, Policy: unix.SCHED_RR,
 		Priority: 50}, 0))
 	d := delays{calls: fds[0], random: *random, to: *to, delay: *delay}
@@ -76,7 +76,7 @@ func hold(args []string) {
 	d.run()
 }
 
-// filtered becomes the program, whose syncs the other end of file 3 is told of from now on.
+// filtered installs a seccomp filter for syncs, sends its listener over fd 3 and execs the program.
 func filtered(args []string) {
 	runtime.LockOSThread()
 	must(unix.Prctl(unix.PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0))

@@ -13,8 +13,7 @@ import (
 
 const keys = 2000
 
-// What clients ask: `clients` of them without a pause, or `rate` requests a second, whatever is
-// pending.
+// A load is a closed loop of `clients` clients, or an open loop of `rate` requests per second.
 type load struct {
 	op      string
 	clients int
@@ -52,7 +51,7 @@ func preload(client *clientv3.Client, bytes int) {
 	all.Wait()
 }
 
-// ask sends one request; `planned` is when it was due.
+// ask sends one request and measures its latency from the planned send time.
 func (l load) ask(client *clientv3.Client, text string, planned time.Time) sample {
 	ctx := context.Background()
 	put := l.op == "put" || l.op == "mix50" && rand.Intn(2) == 0
@@ -71,7 +70,7 @@ func (l load) ask(client *clientv3.Client, text string, planned time.Time) sampl
 	return sample{put, planned, time.Since(planned)}
 }
 
-// run asks until `end` and returns what was answered.
+// run sends requests until `end` and returns their latency samples.
 func (l load) run(client *clientv3.Client, end time.Time) []sample {
 	var all sync.WaitGroup
 	var lock sync.Mutex
@@ -111,7 +110,7 @@ func (l load) run(client *clientv3.Client, end time.Time) []sample {
 
 type latencies []float64
 
-// between has the latencies, in ms and in order, of requests that were answered in a window.
+// between returns the sorted latencies, in ms, of the requests that completed in a window.
 func between(samples []sample, from, to time.Time, wanted func(sample) bool) latencies {
 	found := latencies{}
 	for _, s := range samples {

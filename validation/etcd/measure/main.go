@@ -1,5 +1,5 @@
-// A real etcd whose syncs and messages take as long as asked for, and the latencies that its
-// clients see: rows for `wavetank validation`. README.md has the commands.
+// Measures client latency on a real etcd with injected fsync and network delays. Prints CSV rows
+// for `wavetank validation`. README.md has the commands.
 package main
 
 import (
@@ -79,7 +79,7 @@ func main() {
 	}
 }
 
-// measureAll puts every load on a new cluster.
+// measureAll starts a cluster and measures every load on it.
 func measureAll(etcd string, s setting, rep int, out *csv.Writer) {
 	c := start(etcd, s)
 	defer c.stop()
@@ -116,7 +116,7 @@ func settings() []setting {
 				s := setting{int(n), numbers(leader)[0], numbers(follower)[0], rtt, *random}
 				all = append(all, s)
 				if n == 1 {
-					break // No others, no round trips.
+					break // RTT does not apply to a single member.
 				}
 			}
 		}
@@ -134,7 +134,7 @@ func numbers(list string) []float64 {
 	return all
 }
 
-// usage is CPU time in seconds: of this process, of the injectors, and what the members say.
+// usage holds the CPU seconds of this process and of the injectors, and each member's metrics.
 type usage struct {
 	client, injectors float64
 	members           []metrics
@@ -149,7 +149,7 @@ func (c *cluster) usage() usage {
 	return u
 }
 
-// measure puts load on a cluster and describes a window of it.
+// measure runs a load and returns the statistics of the measured window as a CSV row.
 func (c *cluster) measure(l load) map[string]string {
 	from := time.Now().Add(*warmup)
 	to := from.Add(*window)
@@ -167,7 +167,7 @@ func (c *cluster) measure(l load) map[string]string {
 	}
 	set := func(column string, value float64) { row[column] = number(value) }
 	if c.random {
-		row["experiment"] = "exp_" + *name // The simulator reads the shape in the name.
+		row["experiment"] = "exp_" + *name // Tells the simulator that fsync delays are exponential.
 	}
 	set("fsync_ms_leader", c.leader)
 	if c.setting.members > 1 {

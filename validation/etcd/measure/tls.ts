@@ -12,7 +12,7 @@ import { type ClientHttp2Session, connect } from 'node:http2';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { call, field, frame, open } from './grpc.ts';
 
-/** `client`: one member. `peer`: three members, and clients without TLS. */
+/** The link that uses TLS. `client` runs one member; `peer` runs three, with plaintext clients. */
 type Link = 'client' | 'peer';
 type Load = readonly [op: string, valueBytes: number, clients: number, requests: number];
 interface Cluster {
@@ -87,7 +87,7 @@ async function start(link: Link, tls: boolean): Promise<Cluster> {
   throw new Error('etcd exited at start');
 }
 
-/** Of all threads of all members. */
+/** Returns the CPU time of all threads of all members. */
 function cpuNs({ members }: Cluster): number {
   const threads = members.flatMap(({ pid }) =>
     readdirSync(`/proc/${pid}/task`).map((id) => `/proc/${pid}/task/${id}/schedstat`),
@@ -100,7 +100,7 @@ async function turn(cluster: Cluster, [op, bytes, clients, requests]: Load): Pro
   const get = field(1, Buffer.from('key'));
   const put = Buffer.concat([get, field(2, Buffer.alloc(bytes, 'v'))]);
   await call(cluster.session, 'KV/Put', put);
-  // A read copies the writes that are not yet committed to the database file.
+  // Wait for the backend commit before reads, which would otherwise copy uncommitted writes.
   const isPut = op.endsWith('put');
   if (!isPut) await sleep(150);
   const client = async (): Promise<void> => {

@@ -1,4 +1,4 @@
-// What both measurements need: the API server of serve.sh, and the figures of a /metrics page.
+// Helpers for pods.go and proxy.go: a client for serve.sh's API server, and a /metrics parser.
 package main
 
 import (
@@ -45,7 +45,7 @@ func call(method, url, body string) string {
 	return text
 }
 
-// each does from .. to-1, sixteen at a time.
+// each calls do for every index in [from, to), with sixteen workers.
 func each(from, to int, do func(int)) {
 	var workers sync.WaitGroup
 	for first := from; first < from+16; first++ {

@@ -1,6 +1,6 @@
-// How long a real kubelet and its runtime take to start and to end pods. Reads rows
-// "KIND PODS ROUNDS EXISTING", with existing pods that never get fewer, and prints those of
-// data/pods.csv; for the kind "idle", ROUNDS are seconds in which nothing happens.
+// Measures pod start-up and deletion on a real kubelet and runtime. Reads rows of "KIND PODS ROUNDS
+// EXISTING" and prints rows of data/pods.csv. EXISTING must not decrease. For the kind "idle",
+// ROUNDS is the idle time in seconds.
 package main
 
 import (
@@ -39,7 +39,7 @@ var specs = map[string]string{
 
 var operations = []string{"run_podsandbox", "create_container", "start_container", "stop_container", "stop_podsandbox"}
 
-// Names of pods, as a watch shows them ready for the first time, and gone.
+// These channels receive a pod's name when it first becomes Ready, and when it is deleted.
 var ready, gone = make(chan string, 1000), make(chan string, 1000)
 
 func watch() {
@@ -65,7 +65,7 @@ func watch() {
 	}
 }
 
-// timed does something to so many pods; milliseconds until the watch has shown the outcome for each.
+// timed calls do for each pod, and returns the milliseconds until each appears on `outcome`.
 func timed(pods int, do func(int), outcome chan string) (times []float64) {
 	begin := time.Now()
 	go each(0, pods, do)
@@ -85,7 +85,7 @@ func cpuMs() float64 {
 	return must(strconv.ParseFloat(strings.TrimSpace(string(must(os.ReadFile(os.Args[1])))), 64)) / 1e6
 }
 
-// The mean of a histogram between two scrapes, in milliseconds; nothing where it has no samples.
+// meanMs returns a histogram's mean between two scrapes in ms, or "" if it has no samples.
 func meanMs(before, after map[string]float64, name, labels string) string {
 	count := after[name+"_count"+labels] - before[name+"_count"+labels]
 	if count == 0 {
@@ -94,13 +94,14 @@ func meanMs(before, after map[string]float64, name, labels string) string {
 	return fmt.Sprintf("%.1f", 1e3*(after[name+"_sum"+labels]-before[name+"_sum"+labels])/count)
 }
 
-// Rounds of pods that come and go: the median and the last of each, and CPU time a pod.
+// comeAndGo creates and deletes pods in rounds. It returns the median latency of all pods and of
+// each round's last pod, and the CPU time per pod.
 func comeAndGo(prefix, kind string, pods, rounds int) string {
 	var starts, lastStarts, ends, lastEnds []float64
 	var startCPU, endCPU float64
 	for round := range rounds {
 		name := func(i int) string { return fmt.Sprintf("%s-%d-%d", prefix, round, i) }
-		// Out of step with the relists.
+		// Sleep randomly, so that rounds are not in phase with the PLEG relist.
 		time.Sleep(time.Duration(rand.Intn(1000)) * time.Millisecond)
 		before := cpuMs()
 		times := timed(pods, func(i int) { create(name(i), kind) }, ready)

@@ -1,6 +1,6 @@
 #!/bin/bash
-# pods.sh BIN CPUS < rows: a node on the CPUS ("1", "0-1") with containerd, runc and a bridge, and its
-# control plane on CPU 0. Network, mounts, processes and cgroups (v1) are their own and end with them.
+# pods.sh BIN CPUS < rows: runs a node with containerd, runc and a bridge on CPUS ("1", "0-1"), and
+# its control plane on CPU 0. Uses temporary network, mount and PID namespaces and cgroups (v1).
 set -e
 controllers="cpu cpuacct cpuset memory devices freezer blkio pids systemd"
 group() { echo "/sys/fs/cgroup/$1$(grep "[:=]$1:" /proc/self/cgroup | cut -d: -f3)/measured-node"; }
@@ -26,7 +26,7 @@ export KUBECONFIG=$PWD/pki/admin.conf PATH=$bin:$PATH
 kubectl create serviceaccount default >&2
 kubectl create configmap kube-root-ca.crt --from-file=pki/ca.crt >&2
 
-# One image for sandboxes and containers: it waits for SIGTERM, or ends after a second.
+# One image for sandboxes and containers. It waits for SIGTERM or, given an argument, for 1 s.
 gcc -static -Os -x c -o node/image/root/pause - <<C
 #include <signal.h>
 #include <unistd.h>
@@ -65,7 +65,7 @@ evictionHard: {memory.available: 100Mi}
 imageGCHighThresholdPercent: 100
 K
 cat > node/run.sh <<'K'
-# The kubelet sees its cgroups and CPUs as all that there are, and sets its kernel parameters in files.
+# Show the kubelet only its own cgroups and CPUs, and redirect its sysctl writes to ordinary files.
 mount -t tmpfs tmpfs /sys/fs/cgroup
 for name in $controllers; do
   mkdir /sys/fs/cgroup/$name && mount -t cgroup -o ${name/systemd/none,name=systemd} cgroup /sys/fs/cgroup/$name

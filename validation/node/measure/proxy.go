@@ -1,6 +1,6 @@
-// What syncs of a real kube-proxy take. Reads rows "VERSION MODE SERVICES ENDPOINTS-OF-EACH", with
-// services that never get fewer, and prints those of data/proxy.csv. The program is BIN/kube-proxy-VERSION;
-// MODE: iptables-legacy, iptables-nft, nftables.
+// Measures the sync time of a real kube-proxy, BIN/kube-proxy-VERSION. Reads rows of
+// "VERSION MODE SERVICES ENDPOINTS-OF-EACH" and prints rows of data/proxy.csv. SERVICES must not
+// decrease. MODE is iptables-legacy, iptables-nft or nftables.
 package main
 
 import (
@@ -18,9 +18,9 @@ import (
 
 const (
 	slicesURL = server + "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices"
-	// Services that change at once.
+	// Number of services that change in one batch.
 	batch = 50
-	// A first sync that takes longer is given up.
+	// Timeout for the first sync.
 	patience = 150 * time.Second
 )
 
@@ -34,7 +34,7 @@ func service(i int) string {
 		i, net.IP(ip[:]))
 }
 
-// The slice of a service; its first endpoint is another in each turn.
+// slice builds a service's EndpointSlice. Its first endpoint changes with `turn`.
 func slice(i, endpoints, turn int) string {
 	list := make([]string, endpoints)
 	for e := range list {
@@ -79,7 +79,7 @@ func start(version, mode string) (*exec.Cmd, chan float64) {
 	return proxy, syncs
 }
 
-// The median of a connect(2) to services at random, in microseconds.
+// connectUs returns the median time of connect(2) to random services, in microseconds.
 func connectUs(services int) float64 {
 	var times []float64
 	for range 500 {
@@ -104,7 +104,7 @@ func measure(version, mode string, services, endpoints int) {
 		fmt.Printf("%s,%s,%d,%d,,,,\n", version, mode, services, endpoints)
 		return
 	}
-	// What its start has asked for besides.
+	// Drain the extra syncs that follow start-up.
 	for quiet := false; !quiet; {
 		select {
 		case <-syncs:
