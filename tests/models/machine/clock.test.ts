@@ -15,7 +15,7 @@ test('an ideal clock shows simulated time', () => {
   assert.equal(clock.toSimDelay(1000), 1000);
 });
 
-test('a linear clock is off by its offset and its rate, the monotonic one by its rate alone', () => {
+test('drift affects both clocks, and an offset only the wall clock', () => {
   const w = world({ horizonNs: 10 * S });
   const o = clockScenario({ shape: 'linear', offsetNs: -2 * S, driftPpm: 100 });
   const clock = new Clock(w, 'clock', o);
@@ -23,11 +23,11 @@ test('a linear clock is off by its offset and its rate, the monotonic one by its
   // 100 ppm of 5 s = 500 us.
   assert.equal(clock.monotonicNs(), 5 * S + 500_000);
   assert.equal(clock.wallNs(), 3 * S + 500_000);
-  // 1 s on a clock that is fast passes in 1 s / 1.0001.
+  // 1 s on the fast clock takes 1 s / 1.0001 of true time.
   assert.equal(clock.toSimDelay(S), Math.ceil(S / 1.0001));
 });
 
-test('a change of drift keeps the time shown and changes the rate', () => {
+test('changing the drift changes the rate without a jump', () => {
   const w = world({ horizonNs: 10 * S });
   const clock = new Clock(w, 'clock', clockScenario());
   at(w, 2 * S, () => clock.drift(1000));
@@ -46,12 +46,12 @@ test('a periodic clock swings around true time by its amplitude', () => {
     at(w, second * S, () => shown.push(clock.wallNs() - w.sim.nowNs));
   }
   w.runTo(9 * S);
-  // sin(pi/4), sin(pi/2), sin(pi), sin(3 pi/2), sin(2 pi), in ms, rounded down.
+  // 1 ms x sin of pi/4, pi/2, pi, 3 pi/2 and 2 pi, rounded down.
   assert.deepEqual(shown, [707_106, 1_000_000, 0, -1_000_000, 0]);
   assert.equal(clock.monotonicNs(), 9 * S);
 });
 
-test('a noisy clock walks by its standard deviation per second, whoever looks when', () => {
+test('the random walk of a noisy clock does not depend on when it is read', () => {
   function walk(readEveryNs: number): number {
     const w = world({ horizonNs: 2000 * S });
     const o = clockScenario({ shape: 'noisy', amplitudeNs: 10_000 });
@@ -62,8 +62,7 @@ test('a noisy clock walks by its standard deviation per second, whoever looks wh
   }
   const offset = walk(S * 7.5);
   assert.equal(walk(S * 333), offset);
-  // After n steps the standard deviation is 10 us x sqrt(1000) = 316 us; 5 of them are all but
-  // certain.
+  // The standard deviation after 1000 steps is 10 us x sqrt(1000) = 316 us. Allow five times that.
   assert.ok(offset !== 0 && Math.abs(offset) < 1_580_000, `${offset}`);
 });
 
@@ -75,7 +74,7 @@ test('a noisy clock does not jump between whole seconds', () => {
   for (let t = S / 100; t < 5 * S; t += S / 100) {
     at(w, t, () => {
       const offset = clock.wallNs() - w.sim.nowNs;
-      // A normal draw beyond 6 does not happen here: 60 us in each hundredth of a second.
+      // A step of six standard deviations (6 ms per second) is 60 us per 10 ms.
       assert.ok(Math.abs(offset - last) <= 60_001, `${offset - last} ns in 10 ms`);
       last = offset;
     });
@@ -83,7 +82,7 @@ test('a noisy clock does not jump between whole seconds', () => {
   w.runTo(6 * S);
 });
 
-test('a step moves the wall clock alone', () => {
+test('a step changes only the wall clock', () => {
   const w = world({ horizonNs: 10 * S });
   const o = clockScenario({ shape: 'step', stepAtNs: 2 * S, stepNs: -5 * S });
   const clock = new Clock(w, 'clock', o);
@@ -94,7 +93,7 @@ test('a step moves the wall clock alone', () => {
   assert.equal(clock.monotonicNs(), 3 * S);
 });
 
-test('NTP slews an offset away within a poll, at the rate of both clocks', () => {
+test('NTP slews both clocks to remove a small offset within one poll interval', () => {
   const w = world({ horizonNs: 300 * S });
   const o = clockScenario({ offsetNs: 16_000_000, ntp: 'slew', ntpPollNs: 64 * S });
   const clock = new Clock(w, 'clock', o);
@@ -108,7 +107,7 @@ test('NTP slews an offset away within a poll, at the rate of both clocks', () =>
   assert.ok(Math.abs(clock.wallNs() - w.sim.nowNs) <= 1);
 });
 
-test('NTP slews no faster than it may', () => {
+test('NTP respects the maximum slew rate', () => {
   const w = world({ horizonNs: 300 * S });
   const o = clockScenario({ offsetNs: S, ntp: 'slew', ntpPollNs: 64 * S });
   const clock = new Clock(w, 'clock', o);
@@ -126,8 +125,7 @@ test('NTP steps a large error and slews a small one', () => {
   assert.equal(clock.monotonicNs(), 64 * S);
   clock.step(100_000_000);
   w.runTo(130 * S);
-  // 100 ms is below the threshold of 128 ms: slewed at 500 ppm from the poll at 128 s on, 1 ms in 2
-  // s.
+  // 100 ms is below the 128 ms step threshold. From the poll at 128 s, 500 ppm remove 1 ms in 2 s.
   assert.equal(clock.wallNs() - w.sim.nowNs, 99_000_000);
 });
 
@@ -176,10 +174,10 @@ for (const shape of ['periodic', 'noisy'] as const) {
       timer.set(target);
       while (fired.length === 0) w.sim.advance(1);
       assert.ok(clock.wallNs() >= target, 'not early');
-      // The clocks run at less than twice the true rate here: two ns earlier it showed less.
+      // The clock runs at less than twice the true rate, so it overshoots by at most 2 ns.
       assert.ok(clock.wallNs() <= target + 2, `${clock.wallNs() - target} ns late`);
     }
-    // Each arming took few looks at the clock.
+    // Each timer needed only a few events to find its firing time.
     assert.ok(w.sim.eventCount < 200, `${w.sim.eventCount} events`);
   });
 }

@@ -3,10 +3,10 @@ import { suite } from 'uvu';
 import { Constants, Simulation } from '../../../engine/core/index.ts';
 import { Coldness, machineConstants } from '../../../models/machine/index.ts';
 
-const test = suite('machine/coldness');
+const test = suite('machine/cold CPU caches');
 const MS = 1e6;
 
-/** Work of 100 us at each of these times, with 16 us more after an idle millisecond. */
+/** Returns the CPU time of a 100 us job at each time. The penalty after 1 ms idle is 16 us. */
 function work(atMs: readonly number[], heldUntilMs = 0): number[] {
   const sim = new Simulation({ seed: 's', horizonNs: 1000 * MS });
   const constants = new Constants(machineConstants, { 'machine.coldIdleMaxNs': 81 * MS });
@@ -20,26 +20,26 @@ function work(atMs: readonly number[], heldUntilMs = 0): number[] {
   return tookNs;
 }
 
-test('The first work after an idle time costs more, by its 3/4 power; what follows at once does not.', () => {
-  // Idle for 16 ms: 16 us x 8. Two more are asked for at once: they find it warm.
+test('only the first job after an idle time pays a penalty, which grows as idle^(3/4)', () => {
+  // After 16 ms idle, the penalty is 16 us x 8. The next two jobs find warm caches.
   assert.deepEqual(work([16, 16, 16]), [228_000, 100_000, 100_000]);
 });
 
-test('After a longest time nothing more is forgotten.', () => {
+test('the cold-cache penalty is capped at a maximum idle time', () => {
   // 81 ms: 16 us x 27.
   assert.deepEqual(work([81]), [532_000]);
   assert.deepEqual(work([500]), [532_000]);
 });
 
-test('A process that stands still is cold once, when it goes on.', () => {
+test('a paused process pays the cold-cache penalty once, when it resumes', () => {
   assert.deepEqual(work([4, 8, 12, 16], 16), [100_000, 100_000, 100_000, 228_000]);
 });
 
-test('Omitted wake-ups keep a process warm, and their cold starts are charged.', () => {
+test('wake-ups that are not simulated keep caches warm and still pay their penalties', () => {
   const sim = new Simulation({ seed: 's', horizonNs: 1000 * MS });
   const constants = new Constants(machineConstants, { 'machine.coldIdleMaxNs': 81 * MS });
   const coldness = new Coldness(sim, constants, 16_000);
-  // Spread over a second, 15 of these fall into the first 16 ms and divide it into 1 ms parts.
+  // Of 952.5 wake-ups per second, 15 fall in the first 16 ms and split it into 1 ms idle times.
   assert.equal(coldness.omit(952.5), 0);
   let tookNs = 0;
   const type = sim.eventType('work', () => {

@@ -1,4 +1,4 @@
-/** Compares all regimes of `Cpu` with a brute-force simulator on random job sequences. */
+/** Compares all scheduling modes of `Cpu` with a brute-force simulator on random jobs. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';
@@ -8,7 +8,7 @@ import { at, world } from './world.ts';
 
 const test = suite('cpu against an oracle');
 
-/** Rounding moves an end by a few ns at most; a wrong rate by far more than that. */
+/** Rounding shifts a job's end by a few ns. A wrong rate shifts it by far more. */
 const TOLERANCE_NS = 8;
 
 function play(
@@ -41,13 +41,13 @@ interface Load {
   readonly gapNsMax: number;
   readonly workNsMax: number;
   readonly quotas: readonly number[];
-  /** Whether a process works in order, one of them drawn. */
+  /** The values from which each process's `inOrder` (FIFO scheduling) is chosen. */
   readonly inOrder: readonly boolean[];
-  /** Most jobs are of the first process. */
+  /** If true, 90 % of commands go to the first process. */
   readonly isUneven: boolean;
 }
 
-/** Random commands, against a fluid simulator that recomputes everything. */
+/** Asserts that `Cpu` and the fluid oracle give the same end times for random commands. */
 function agrees(load: Load): void {
   const command = fc.record({
     kind: fc.constantFrom('execute', 'execute', 'execute', 'execute', 'pause', 'resume', 'drop'),
@@ -67,7 +67,7 @@ function agrees(load: Load): void {
     (cores, processes, raw) => {
       let atNs = 1;
       const commands = raw.map((c) => {
-        // Commands are one ns apart at least: at equal times a job that ends races with them.
+        // Keep commands at least 1 ns apart, so that they do not race with a job's end.
         atNs += 1 + c.gapNs;
         return { ...c, atNs } as CpuCommand;
       });
@@ -85,13 +85,13 @@ function agrees(load: Load): void {
   fc.assert(property, { numRuns: 300, seed: 7 });
 }
 
-test('all regimes agree with a fluid simulator that recomputes everything', () => {
+test('job end times match a brute-force fluid simulator', () => {
   const quotas = [Infinity, Infinity, 0.3, 1.5];
   const inOrder = [true, false];
   agrees({ gapNsMax: 40e6, workNsMax: 120e6, quotas, inOrder, isUneven: false });
 });
 
-test('so do short jobs of a process that works in order and has most cores for itself', () => {
+test('short jobs of one dominant FIFO process match the fluid simulator', () => {
   const quotas = [Infinity];
   const inOrder = [true];
   agrees({ gapNsMax: 1e6, workNsMax: 4e6, quotas, inOrder, isUneven: true });

@@ -6,7 +6,7 @@ import { at, recorder, world } from './world.ts';
 
 const test = suite('cpu');
 
-test('a job on an idle core takes its work and one event', () => {
+test('a job on an idle core runs at full speed and needs one simulation event', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 2 });
   const done = recorder(w);
@@ -15,7 +15,7 @@ test('a job on an idle core takes its work and one event', () => {
   cpu.execute(p, 250, done.type, 1, 0);
   w.runTo(1000);
   assert.deepEqual(done.log, ['100:0', '250:1']);
-  // Two done events, the two hops of runTo, and the cut at time zero.
+  // Two completion events, two events of runTo, and the metrics boundary at time zero.
   assert.equal(w.sim.eventCount, 5);
 });
 
@@ -30,7 +30,7 @@ test('three equal jobs on two cores run at two thirds each', () => {
   assert.deepEqual(done.log, ['300:0', '300:1', '300:2']);
 });
 
-test('a job that is joined half way shares only what it has left', () => {
+test('a running job shares its core from the moment a second job arrives', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 1 });
   const done = recorder(w);
@@ -63,7 +63,7 @@ test('a process has an idle thread while it has fewer jobs than the host has cor
   assert.deepEqual(idle(), [true, true]);
 });
 
-test('cores go to processes by weight, and what one cannot use goes to the other', () => {
+test('shares cores by weight and redistributes unused shares', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 3 });
   const done = recorder(w);
@@ -90,7 +90,7 @@ test('weights divide one core when both processes are busy', () => {
   assert.deepEqual(done.log, ['400:0', '600:1']);
 });
 
-test('a process that works in order ends its jobs one after another, as many at a time as cores', () => {
+test('a FIFO process runs one job per core and queues the rest', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 2 });
   const done = recorder(w);
@@ -101,7 +101,7 @@ test('a process that works in order ends its jobs one after another, as many at 
   assert.equal(cpu.usedNs(p), 500);
 });
 
-test('a process that works in order shares with others by weight, and keeps its order', () => {
+test('a FIFO process shares a core by weight and keeps its job order', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 1 });
   const done = recorder(w);
@@ -114,7 +114,7 @@ test('a process that works in order shares with others by weight, and keeps its 
   assert.deepEqual(done.log, ['200:0', '200:2', '300:1']);
 });
 
-test('a job longer than 10 ms makes room for those that wait, and takes its next turn after them', () => {
+test('preempts a job after a 10 ms time slice and requeues it at the back', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 1 });
   const done = recorder(w);
@@ -123,13 +123,13 @@ test('a job longer than 10 ms makes room for those that wait, and takes its next
   at(w, 4e6, () => cpu.execute(p, 12e6, done.type, 1, 0));
   at(w, 5e6, () => cpu.execute(p, 100, done.type, 2, 0));
   w.runTo(100e6);
-  // Turns: 0 until 10 ms, 1 until 20 ms, 2 (100 ns), 0 until 30 ms + 100 ns, 1 its last 2 ms, 0 its
-  // last 5 ms. The turn of job 0 began with it, when the core was still its own.
+  // Job 0 runs until 10 ms, job 1 until 20 ms, job 2 for 100 ns, job 0 for 10 ms, job 1 for 2 ms
+  // and job 0 for 5 ms. Job 0's first slice includes the time when it ran alone.
   assert.deepEqual(done.log, ['20000100:2', '32000100:1', '37000100:0']);
   assert.equal(cpu.usedNs(p), 37_000_100);
 });
 
-test('a job that begins as one of its process ends goes on in its place and turn', () => {
+test('a job started on completion of another inherits its core and time slice', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 1 });
   const p = cpu.process('kube-apiserver', { inOrder: true });
@@ -142,22 +142,22 @@ test('a job that begins as one of its process ends goes on in its place and turn
   cpu.execute(p, 4e6, doneType, 1, 0);
   cpu.execute(p, 4e6, doneType, 2, 0);
   w.runTo(100e6);
-  // Job 0 goes on twice; its turn is over at 10 ms, in its third part: 2 ms of that come last.
+  // Job 0 has three 4 ms parts. Its slice ends at 10 ms, so its last 2 ms run after the others.
   assert.deepEqual(log, ['4000000:0', '8000000:0', '14000000:1', '18000000:2', '20000000:0']);
 });
 
-test('a job alone keeps its core however long it is', () => {
+test('time slices do not delay a job that runs alone', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 1 });
   const done = recorder(w);
   const p = cpu.process('kube-apiserver', { inOrder: true, quotaCores: 0.5 });
   cpu.execute(p, 75e6, done.type, 0, 0);
   w.runTo(300e6);
-  // 50 ms of each period of 100 ms.
+  // The quota allows 50 ms per 100 ms period.
   assert.deepEqual(done.log, ['125000000:0']);
 });
 
-test('jobs that wait for their turn go with their process when it is dropped', () => {
+test('dropping a process discards its queued jobs', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 1 });
   const done = recorder(w);
@@ -171,7 +171,7 @@ test('jobs that wait for their turn go with their process when it is dropped', (
   assert.deepEqual(done.log, ['100:0', '250:3']);
 });
 
-test('a paused process keeps its work and the others do not notice it', () => {
+test('pausing a process suspends its jobs and does not affect other processes', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 2 });
   const done = recorder(w);
@@ -186,7 +186,7 @@ test('a paused process keeps its work and the others do not notice it', () => {
   assert.deepEqual(done.log, ['100:1', '510:2', '570:0']);
 });
 
-test('the done events of a dropped process never come, not even those of this very instant', () => {
+test('jobs of a dropped process never complete', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 2 });
   const done = recorder(w);
@@ -199,11 +199,11 @@ test('the done events of a dropped process never come, not even those of this ve
   cpu.execute(q, 200, done.type, 3, 0);
   at(w, 600, () => cpu.execute(p, 50, done.type, 4, 0));
   w.runTo(1000);
-  // p and q have equal weight: one core each, and q's only job never notices.
+  // p and q have equal weights and one core each, so q's job is not delayed.
   assert.deepEqual(done.log, ['200:3', '650:4']);
 });
 
-test('a done event that is due at the instant of the drop does not come', () => {
+test('dropping a process cancels a completion due at the same instant', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 2 });
   const done = recorder(w);
@@ -231,20 +231,20 @@ test('a frozen machine stops every process, also one that starts meanwhile', () 
   assert.deepEqual(done.log, ['390:0', '400:1']);
 });
 
-test('a quota is spent at full speed and then the process stands still until the period ends', () => {
+test('a process that uses up its CPU quota is throttled until the period ends', () => {
   const w = world({ horizonNs: 1e9 });
   const cpu = new Cpu(w, 'cpu', { cores: 4 });
   const done = recorder(w);
   const p = cpu.process('etcd', { quotaCores: 0.5 });
-  // 50 ms of CPU time a period of 100 ms. Two jobs of 40 ms: 25 ms each until 25 ms, then nothing
-  // until 100 ms, then the 15 ms that are left of each.
+  // The quota is 50 ms per 100 ms. Both 40 ms jobs run for 25 ms, are throttled until 100 ms, and
+  // then run their last 15 ms.
   cpu.execute(p, 40e6, done.type, 0, 0);
   cpu.execute(p, 40e6, done.type, 1, 0);
   w.runTo(500e6);
   assert.deepEqual(done.log, ['115000000:0', '115000000:1']);
 });
 
-test('a serial loop on one core starts its next job at the instant the last one ends, one event each', () => {
+test('back-to-back jobs on one core have no gaps and need one event each', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 1 });
   const p = cpu.process('etcd');
@@ -256,11 +256,11 @@ test('a serial loop on one core starts its next job at the instant the last one 
   cpu.execute(p, 100, type, 0, 0);
   w.runTo(1000);
   assert.deepEqual(ends, [100, 200, 300, 400]);
-  // Four done events, the two hops of runTo, and the cut at time zero.
+  // Four completion events, two events of runTo, and the metrics boundary at time zero.
   assert.equal(w.sim.eventCount, 7);
 });
 
-test('time in which a process is stopped is no waiting for the CPU', () => {
+test('paused time does not count as CPU wait time', () => {
   const w = world({ horizonNs: 10_000 });
   const cpu = new Cpu(w, 'cpu', { cores: 1 });
   const done = recorder(w);
@@ -271,14 +271,14 @@ test('time in which a process is stopped is no waiting for the CPU', () => {
   at(w, 50, () => cpu.pause(p));
   at(w, 5000, () => cpu.resume(p));
   const r = w.resource('cpu');
-  // Until 50 both had 25. q: alone from 50 on, ends at 125, waited 25. p: 75 left at 5000, ends at
-  // 5075, waited 25 of the first 50; the 4950 of the stop are none.
+  // In the first 50 ns, each job runs 25 ns and waits 25 ns. q then runs alone until 125. p resumes
+  // at 5000 with 75 ns left. Its 4950 ns pause is not wait time.
   assert.deepEqual(done.log, ['125:1', '5075:0']);
   assert.equal(r.waitNsTotal, 50);
   assert.equal(r.waitNsMax, 25);
 });
 
-test('CPU time of a process dropped from a core of its own is what it had', () => {
+test('a dropped job counts only the CPU time that it used', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 2 });
   const done = recorder(w);
@@ -290,13 +290,13 @@ test('CPU time of a process dropped from a core of its own is what it had', () =
   assert.equal(cpu.usedNs(p), 30);
 });
 
-test('a drop long after a job has ended takes nothing from its CPU time', () => {
+test('dropping a process keeps the CPU time of its finished jobs', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 2 });
   const done = recorder(w);
   const p = cpu.process('etcd');
   cpu.execute(p, 100, done.type, 0, 0);
-  // Nobody looks at the cores between the end of the job and the drop.
+  // No call updates the lazy accounting between the job's end and the drop.
   w.runTo(300);
   cpu.drop(p);
   assert.equal(cpu.usedNs(p), 100);
@@ -314,7 +314,7 @@ test('jobs that end together and start their successors at once end together aga
   const jobs = 2000;
   for (let job = 0; job < jobs; job++) cpu.execute(p, 100, done, job, 1);
   w.runTo(5e8);
-  // 2000 x 100 ns on two cores: 100 us a round.
+  // 2000 x 100 ns on two cores take 100 us per round.
   assert.deepEqual([...new Set(ends)], [100_000, 200_000, 300_000]);
   assert.equal(ends.length, 3 * jobs);
   assert.equal(cpu.usedNs(p), 3 * jobs * 100);
@@ -334,7 +334,7 @@ test('a wake-up costs its latency on an idle core and nothing on busy ones', () 
   assert.deepEqual(done.log, ['107:0', '400:1', '400:2']);
 });
 
-test('CPU time of a process leaves out what is not done yet and what was dropped', () => {
+test('the CPU time of a process excludes unfinished and dropped work', () => {
   const w = world();
   const cpu = new Cpu(w, 'cpu', { cores: 1 });
   const done = recorder(w);
@@ -350,7 +350,7 @@ test('CPU time of a process leaves out what is not done yet and what was dropped
   assert.equal(cpu.usedNs(q), 100);
 });
 
-test('utilization, queue and waiting are measured exactly over sharing and direct stretches', () => {
+test('utilization, queue length and wait time are exact with and without contention', () => {
   const w = world({ horizonNs: 1000, seriesIntervalNs: 100 });
   const cpu = new Cpu(w, 'cpu', { cores: 1 });
   const done = recorder(w);
@@ -359,8 +359,8 @@ test('utilization, queue and waiting are measured exactly over sharing and direc
   at(w, 50, () => cpu.execute(p, 100, done.type, 1, 0));
   at(w, 400, () => cpu.execute(p, 150, done.type, 2, 0));
   const r = w.resource('cpu');
-  // Busy 0..200 and 400..550 of 1000. Between 50 and 150 two jobs share: one waits on average, job
-  // 0 half of 100 ns and job 1 half of 100 ns.
+  // The core is busy in 0..200 and 400..550. Two jobs share it from 50 to 150, so the queue length
+  // is 1 and each job waits 50 ns.
   assert.equal(r.utilization, 0.35);
   assert.equal(r.arrivals, 3);
   assert.equal(r.queueMean, 0.1);
@@ -371,7 +371,7 @@ test('utilization, queue and waiting are measured exactly over sharing and direc
   assert.deepEqual(used?.perSegment, [350]);
 });
 
-/** Poisson arrivals every 1 ms / cores, exponential work of 0.7 ms: mean sojourn and the probe. */
+/** Returns the mean sojourn time in ns of Poisson jobs of mean 0.7 ms at 70 % utilization. */
 function poissonLoad(cores: number, o: { inOrder: boolean; constantWork?: boolean }) {
   const horizonNs = 60e9;
   const w = world({ horizonNs, warmupNs: 1e9 });
@@ -411,7 +411,7 @@ test('the mean sojourn of M/M/1 processor sharing is 1 / (mu - lambda)', () => {
   assert.ok(Math.abs(meanNs / 2_333_333 - 1) < 0.06, `mean sojourn ${meanNs}`);
 });
 
-test('in order, the mean sojourn is that of M/M/2 and of M/D/1', () => {
+test('FIFO sojourn times match M/M/2 and M/D/1', () => {
   // Erlang C of 2 servers at 1.4: 0.98 / (0.3 x 2.4 + 0.98) = 0.5765; wait 0.5765 x 0.7 / 0.6 ms.
   const two = poissonLoad(2, { inOrder: true });
   assert.ok(Math.abs(two / (700_000 + 672_549) - 1) < 0.04, `mean sojourn ${two}`);

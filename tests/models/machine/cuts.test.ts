@@ -5,10 +5,10 @@ import { Cpu, Disk } from '../../../models/machine/index.ts';
 import { Network, networkConstants } from '../../../models/network/index.ts';
 import { at, diskScenario, recorder, world } from './world.ts';
 
-const test = suite('lazy accounts and cuts');
+const test = suite('lazy accounting at metrics boundaries');
 const HORIZON_NS = 20_000;
 
-/** Machines and wires under a random mix of everything; metrics cut every `seriesIntervalNs`. */
+/** Runs random CPU, disk and network operations, with a metrics interval of `seriesIntervalNs`. */
 function busyWorld(seriesIntervalNs: number) {
   const w = world({ horizonNs: HORIZON_NS, warmupNs: 5000, seriesIntervalNs });
   const constants = new Constants([
@@ -63,7 +63,7 @@ function busyWorld(seriesIntervalNs: number) {
   return { resources, log };
 }
 
-test('a cut at any moment changes neither events nor what is measured', () => {
+test('the metrics interval affects neither events nor resource statistics', () => {
   const plain = busyWorld(0);
   const used = plain.resources.filter((r) => r.arrivals > 50 && r.waitNsTotal > 0);
   assert.deepEqual(
@@ -90,11 +90,11 @@ test('a cut at any moment changes neither events nor what is measured', () => {
   }
 });
 
-test('a write that ends at once, after the last look before a cut, is not accounted for in the past', () => {
+test('accounts correctly for an instant write just before a metrics boundary', () => {
   const w = world({ horizonNs: 1000, seriesIntervalNs: 100 });
   const disk = new Disk(w, 'disk', diskScenario());
   const { type, log } = recorder(w);
-  // Scheduled at 99 itself, so behind the look that is due at 99; the cut is at 100.
+  // The nested `at` runs the write after the accounting update at 99. The boundary is at 100.
   at(w, 99, () => at(w, 99, () => disk.write(10, type, 0, 0)));
   at(w, 150, () => disk.write(10, type, 1, 0));
   const r = w.resource('disk');

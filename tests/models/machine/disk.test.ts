@@ -8,7 +8,7 @@ import { at, diskScenario, recorder, world } from './world.ts';
 
 const test = suite('disk');
 
-test('syncs overlap freely on a disk of unlimited depth', () => {
+test('fsyncs run in parallel on a disk with unlimited queue depth', () => {
   const w = world();
   const disk = new Disk(w, 'wal', diskScenario());
   const done = recorder(w);
@@ -58,7 +58,7 @@ test('a disk of depth 2 starts the third sync when the first ends', () => {
   assert.deepEqual(done.log, ['1000:0', '1300:1', '2000:2']);
 });
 
-test('a stall adds its length to what is in service, and what arrives waits until its end', () => {
+test('a stall delays running fsyncs and blocks new ones until it ends', () => {
   const w = world();
   const disk = new Disk(w, 'wal', diskScenario());
   const done = recorder(w);
@@ -70,7 +70,7 @@ test('a stall adds its length to what is in service, and what arrives waits unti
   assert.deepEqual(done.log, ['5400:0', '6000:1']);
 });
 
-test('a stall that is prolonged adds only what it is longer', () => {
+test('overlapping stalls end at the latest end time', () => {
   const w = world();
   const disk = new Disk(w, 'wal', diskScenario());
   const done = recorder(w);
@@ -82,7 +82,7 @@ test('a stall that is prolonged adds only what it is longer', () => {
   assert.deepEqual(done.log, ['7400:0']);
 });
 
-test('a stall for ever lets nothing end before the horizon', () => {
+test('no fsync completes during a permanent stall', () => {
   const w = world({ horizonNs: 100_000 });
   const disk = new Disk(w, 'wal', diskScenario());
   const done = recorder(w);
@@ -104,7 +104,7 @@ test('a stall of a serialising disk delays the queue behind it', () => {
   assert.deepEqual(done.log, ['3000:0', '4000:1']);
 });
 
-test('a slower disk takes longer for what has not begun', () => {
+test('a slowdown affects only fsyncs that have not started', () => {
   const w = world();
   const disk = new Disk(w, 'wal', diskScenario({ queueDepth: 1 }));
   const done = recorder(w);
@@ -114,11 +114,11 @@ test('a slower disk takes longer for what has not begun', () => {
   at(w, 4500, () => disk.slow(1));
   at(w, 4600, () => disk.fsync(1, done.type, 2, 0));
   w.runTo(9000);
-  // Sync 0 began before; sync 1 takes 3000 from 1000 on; sync 2 is as built again.
+  // Fsync 0 started before the slowdown. Fsync 1 takes 3000 ns. Fsync 2 has normal speed again.
   assert.deepEqual(done.log, ['1000:0', '4000:1', '5600:2']);
 });
 
-test('another latency holds for syncs that begin from then on', () => {
+test('setFsync affects only later fsyncs', () => {
   const w = world();
   const disk = new Disk(w, 'wal', diskScenario());
   const done = recorder(w);
@@ -131,7 +131,7 @@ test('another latency holds for syncs that begin from then on', () => {
   assert.deepEqual(done.log, ['150:1', '1000:0']);
 });
 
-test('a full disk refuses and sends no event', () => {
+test('a full disk rejects writes without a completion event', () => {
   const w = world({ horizonNs: 10_000 });
   const disk = new Disk(w, 'wal', diskScenario({ capacityBytes: 100 }));
   const done = recorder(w);
@@ -149,18 +149,18 @@ test('a full disk refuses and sends no event', () => {
   assert.deepEqual(done.log, []);
 });
 
-test('a burst of operations is free, then they come at the rate', () => {
+test('operations beyond the burst are limited to the IOPS rate', () => {
   const w = world({ horizonNs: 10e9 });
   // 1000 operations per second, 2 in credit; syncs take 1000 ns.
   const disk = new Disk(w, 'wal', diskScenario({ iops: 1000, iopsBurst: 2 }));
   const done = recorder(w);
   for (let i = 0; i < 4; i++) disk.fsync(2300, done.type, i, 0);
   w.runTo(1e9);
-  // The third waits for one operation's worth, 1 ms, the fourth for 2 ms.
+  // The third fsync waits 1 ms for a credit, and the fourth 2 ms.
   assert.deepEqual(done.log, ['1000:0', '1000:1', '1001000:2', '2001000:3']);
 });
 
-test('a small sync passes a large commit but not the queue of the device', () => {
+test('a small fsync overtakes a large one but waits for the device queue', () => {
   const w = world({ horizonNs: 10e9 });
   const bandwidthBytesPerSecond = 1_048_576_000;
   const disk = new Disk(w, 'wal', diskScenario({ bandwidthBytesPerSecond }));
@@ -168,25 +168,25 @@ test('a small sync passes a large commit but not the queue of the device', () =>
   disk.fsync(104_857_600, done.type, 0, 0);
   disk.fsync(1024, done.type, 1, 0);
   w.runTo(1e9);
-  // 100 MiB at 1000 MiB/s: 100 ms. The small one: 1 MiB of queue, 1 KiB of the other's turn and its
-  // own 1 KiB, (1,048,576 + 2 x 1024) / 1,048,576,000 s = 1.001953125 ms, rounded up. Both then
-  // take 1 us.
+  // 100 MiB at 1000 MiB/s take 100 ms. The small fsync takes 1 MiB of queue, 1 KiB of the other's
+  // share and its own 1 KiB: (1,048,576 + 2 x 1024) / 1,048,576,000 s = 1.001953125 ms, rounded up.
+  // Each adds 1 us of latency.
   assert.deepEqual(done.log, ['1002954:1', '100001000:0']);
 });
 
-test('nobody gets more than the rate, however many ask', () => {
+test('concurrent fsyncs do not exceed the IOPS limit', () => {
   const w = world({ horizonNs: 10e9 });
   const disk = new Disk(w, 'wal', diskScenario({ iops: 100, iopsBurst: 1 }));
   const done = recorder(w);
   for (let i = 0; i < 301; i++) disk.fsync(2300, done.type, i, 0);
   w.runTo(9e9);
   assert.equal(done.log.at(-1), '3000001000:300');
-  // Though the disk itself has next to nothing to do.
+  // The IOPS limit is the bottleneck. The device is almost idle.
   assert.ok(w.resource('wal').utilization < 0.001);
   assert.ok(Math.abs(w.resource('wal/iops').utilization - 0.3) < 0.001);
 });
 
-test('a write takes of the bandwidth and has no latency of its own', () => {
+test('a write uses bandwidth but has no fsync latency', () => {
   const w = world({ horizonNs: 10e9 });
   const disk = new Disk(w, 'wal', diskScenario({ bandwidthBytesPerSecond: 1e9 }));
   const done = recorder(w);
@@ -195,7 +195,7 @@ test('a write takes of the bandwidth and has no latency of its own', () => {
   assert.deepEqual(done.log, ['5000:0']);
 });
 
-test('a production histogram adds no contention and counts the syncs that would have met some', () => {
+test('measured response times get no extra queuing, but overlapping fsyncs are counted', () => {
   const w = world({ horizonNs: 10_000 });
   const o = diskScenario({ fsyncKind: 'response', queueDepth: 1, iops: 1000, iopsBurst: 1 });
   const disk = new Disk(w, 'wal', o);
@@ -229,7 +229,7 @@ test('a serialising disk under Poisson syncs has the waiting time of M/G/1', () 
   assert.ok(Math.abs(r.queueMean / little - 1) < 0.01, `${r.queueMean} against ${little}`);
 });
 
-test('the plan of a disk agrees with one that serves its queue step by step', () => {
+test('fsync end times match a brute-force disk simulator', () => {
   const command = fc.record({
     kind: fc.constantFrom('fsync', 'fsync', 'fsync', 'stall', 'slow'),
     gapNs: fc.integer({ min: 0, max: 1500 }),

@@ -26,7 +26,7 @@ test('a process over its own limit is killed, the others stay', () => {
   ]);
 });
 
-test('a full host kills its largest process, whoever asked for the last byte', () => {
+test('a host that runs out of memory kills its largest process', () => {
   const w = world();
   const memory = new Memory(w, 'memory', 1000);
   const killed: string[] = [];
@@ -38,8 +38,8 @@ test('a full host kills its largest process, whoever asked for the last byte', (
   assert.equal(memory.availableBytes, 699);
 });
 
-// oom_score_adj of what is critical to its node is -997, of a pod without requests 1000.
-test('a full host kills pods of users before what is critical, however small they are', () => {
+// oom_score_adj is -997 for node-critical pods and 1000 for BestEffort pods.
+test('the OOM killer picks user pods before larger critical processes', () => {
   const memory = new Memory(world(), 'memory', 1000);
   const killed: string[] = [];
   const process = (name: string, isExpendable: boolean) =>
@@ -57,7 +57,7 @@ test('a full host kills pods of users before what is critical, however small the
   assert.deepEqual(killed, ['pod', 'small pod', 'kube-apiserver']);
 });
 
-test('pressure begins below 100 MiB available, and the page cache has what is left', () => {
+test('memory pressure starts below 100 MiB, and free memory serves as page cache', () => {
   const w = world();
   const memory = new Memory(w, 'memory', 1000 * MIB);
   const p = memory.process('p');
@@ -69,7 +69,7 @@ test('pressure begins below 100 MiB available, and the page cache has what is le
   assert.equal(memory.pressure, true);
 });
 
-test('a paused host runs nothing, its disks and clocks go on, and a crash is seen by listeners', () => {
+test('a host pause stops the CPU but not disks or clocks, and listeners see each state', () => {
   const w = world();
   const host = new Host(w, 'node', {
     name: 'node',
@@ -96,7 +96,7 @@ test('a paused host runs nothing, its disks and clocks go on, and a crash is see
   assert.throws(() => host.disk('nope'), /host node has no disk nope/);
 });
 
-test('the sine is right to 13 digits all around the circle', () => {
+test('sineOfTurns is accurate to 1e-13', () => {
   for (let i = -50; i <= 150; i++) {
     const turns = i / 100;
     const expected = Math.sin(2 * Math.PI * turns);

@@ -10,9 +10,9 @@ import type { ClockScenario, DiskScenario } from '../../../spec/scenario/index.t
 import { plainClock, plainDisk } from '../../support/scenario.ts';
 
 export interface World extends ModelContext {
-  /** Runs to the horizon and cuts the metrics on the way, as a run does. */
+  /** Runs to the end of the simulation and returns the metrics. */
   run(): MetricsResult;
-  /** Hands over everything up to and including `timeNs`. */
+  /** Runs all events up to and including `timeNs`. */
   runTo(timeNs: number): void;
   resource(name: string): ResourceResult;
 }
@@ -24,8 +24,8 @@ export function world(
   const sim = new Simulation({ seed, horizonNs });
   const metrics = new Metrics({ warmupNs, horizonNs, cutsNs: [], seriesIntervalNs });
   const constants = new Constants(machineConstants);
-  // As a run does it: scheduled first, so that a cut comes before whatever else happens at its
-  // time.
+  // As in a real run, metrics boundaries are scheduled first, so that they precede other events at
+  // the same time.
   const cutType = sim.eventType('cut', () => metrics.cut(sim.nowNs));
   const measuredNs = horizonNs - warmupNs;
   const cuts = new Set([0, 1, 2, 3].map((k) => warmupNs + Math.floor((measuredNs * k) / 4)));
@@ -46,7 +46,7 @@ export function world(
       return result;
     },
     runTo(timeNs) {
-      // Two hops, so that events of the same instant that were scheduled in between come first.
+      // Use two chained events, so that other events at `timeNs` run before the stop.
       reached = false;
       sim.scheduleAt(
         timeNs,
