@@ -24,7 +24,7 @@ function net(rtt: DistributionSpec, bandwidthBytesPerSecond = Infinity, lossProb
   return { sim, network, lane: network.lane(0, 1) };
 }
 
-test('a message takes half of the round trip, and is asked for once for each pair', () => {
+test('a lane delays by half the RTT and is cached per host pair and direction', () => {
   const { lane, network } = net({ kind: 'constant', value: 2 * MS });
   assert.equal(lane.arrivalNs(100, 0), MS);
   assert.equal(lane.rttNs, 2 * MS);
@@ -56,7 +56,7 @@ test('a lane and a connection of equal latency deliver the same messages at the 
   );
 });
 
-test('messages of a stream keep their order where latency is random; streams do not wait for others', () => {
+test('random latency keeps the order within a stream but not across streams', () => {
   const { lane } = net({ kind: 'uniform', min: 0, max: 20 * MS });
   let lastNs = 0;
   let passed = 0;
@@ -69,7 +69,7 @@ test('messages of a stream keep their order where latency is random; streams do 
   assert.ok(passed > 900);
 });
 
-test('added delay counts each way, loss costs a timeout', () => {
+test('added delay applies in each direction, and a loss costs a retransmission timeout', () => {
   const { lane, network } = net({ kind: 'constant', value: 2 * MS });
   network.addDelay([0], [1], 5 * MS);
   assert.equal(lane.arrivalNs(100, 0), 6 * MS);
@@ -80,7 +80,7 @@ test('added delay counts each way, loss costs a timeout', () => {
   assert.ok(Math.abs(late - 500) < 4 * 16, `${late}`);
 });
 
-test('listeners hear of a cut, of its end, and of refusals, whichever way is disturbed', () => {
+test('listeners are notified when a partition in either direction starts or heals', () => {
   const { lane, network } = net({ kind: 'constant', value: 2 * MS });
   const log: string[] = [];
   lane.onChange((change) => log.push(`${change} ${lane.isOpen} ${lane.refuses}`));

@@ -26,7 +26,7 @@ function fixed(value: number): DistributionSpec {
   return { kind: 'constant', value };
 }
 
-/** Round trip 2 ms between members, 4 ms to clients; no other limits unless asked. */
+/** Creates a network with an RTT of 2 ms between members and 4 ms to clients by default. */
 function net(o: Partial<NetworkScenario> = {}, horizonNs = 3600 * S) {
   const sim = new Simulation({ seed: 'network', horizonNs });
   const metrics = new Metrics({ warmupNs: 0, horizonNs, cutsNs: [], seriesIntervalNs: 0 });
@@ -60,7 +60,7 @@ function net(o: Partial<NetworkScenario> = {}, horizonNs = 3600 * S) {
   return { sim, metrics, network, type, log, h0, h1, h2, clients, at, connect, run };
 }
 
-test('a message takes half of the round trip, one event, and carries its payload', () => {
+test('delivers a message and its payload after half the RTT with one event', () => {
   const n = net();
   let seen: number[] = [];
   const type = n.sim.eventType('payload', (a, b) => {
@@ -77,7 +77,7 @@ test('a message takes half of the round trip, one event, and carries its payload
   );
 });
 
-test('the round trip comes from the closest pair, else from the kind of host', () => {
+test('the most specific matching pair sets the RTT, or else the host type does', () => {
   const n = net({
     pairs: [
       {
@@ -133,7 +133,7 @@ test('a message never overtakes an earlier one of its connection', () => {
   assert.equal(last, 1999);
 });
 
-test('messages queue for the interface of the sender and are cut through to the receiver', () => {
+test('messages queue at the sending NIC and are not serialized again at the receiver', () => {
   // 1000 bytes take 1 ms.
   const n = net({ bandwidthBytesPerSecond: 1_000_000 }, 100 * MS);
   const c = n.connect();
@@ -158,7 +158,7 @@ test('two senders share the interface of one receiver', () => {
   assert.deepEqual(n.log, ['2:0', '3:1']);
 });
 
-test('a pair with a narrower wire is limited by it, in each direction alone', () => {
+test('the bandwidth limit of a host pair applies to each direction separately', () => {
   const wire = { rtt: fixed(2 * MS), bandwidthBytesPerSecond: 100_000, lossProbability: 0 };
   const n = net({ pairs: [{ between: ['h0', 'h1'], ...wire }] });
   n.connect().send(1000, n.type, 0, 0);
@@ -174,12 +174,11 @@ test('a heartbeat does not wait for all of a snapshot on another stream', () => 
   n.connect().send(268_435_456, n.type, 0, 0);
   n.network.connect('heartbeat', n.h0, n.h2).send(64, n.type, 1, 0);
   n.run();
-  // 1/1024 s of queue, 64 bytes of the other's turn and its own 64 bytes (0.477 us in all), 1 ms of
-  // latency.
+  // 1/1024 s of queue, 64 B of the snapshot and the heartbeat's 64 B (0.477 us), 1 ms of latency.
   assert.deepEqual(n.log, ['1.97704:1', '1001:0']);
 });
 
-test('a black hole keeps messages until the retransmission after it has healed', () => {
+test('blackholed messages arrive with the first retransmission after the heal', () => {
   const n = net();
   const c = n.connect();
   c.send(100, n.type, 0, 0);
@@ -193,14 +192,14 @@ test('a black hole keeps messages until the retransmission after it has healed',
   n.at(1100 * MS, () => c.send(100, n.type, 3, 0));
   n.at(2000 * MS, () => c.send(100, n.type, 4, 0));
   n.run(5 * S);
-  // Timeout 200 + 2 ms, in jiffies of 4 ms 51, doubled: sent in jiffy 5, again in 57 = 5 + 51 + 1,
-  // in 160, the next eighth after 57 + 101, and in 368 after 160 + 202. Healed at 1000, so 1472, +
-  // 1 ms.
+  // The RTO of 202 ms is 51 jiffies of 4 ms and doubles. The message is sent in jiffy 5 and resent
+  // in 57 (5 + 51 + 1), 160 (57 + 101, rounded up to a multiple of 8) and 368 (160 + 202, rounded
+  // up). Jiffy 368 is 1472 ms, the first after the heal. Latency adds 1 ms.
   assert.deepEqual(n.log, ['1:0', '1473:1', '1473:2', '1473:3', '2001:4']);
   assert.equal(c.lostMessages, 0);
 });
 
-test('an idle connection that was cut and healed goes on at once', () => {
+test('an idle connection works immediately after a partition heals', () => {
   const n = net();
   const c = n.connect();
   const id = n.network.partition([n.h1], [n.h0], { mode: 'blackhole' });
@@ -210,7 +209,7 @@ test('an idle connection that was cut and healed goes on at once', () => {
   assert.deepEqual(n.log, ['1002:0']);
 });
 
-test('where only acknowledgements are cut, messages pass until the first timeout or the window is used', () => {
+test('if only ACKs are dropped, messages arrive until the TCP window is full', () => {
   const n = net();
   const c = n.connect();
   const back = n.network.connect('1-0', n.h1, n.h0);
@@ -221,12 +220,12 @@ test('where only acknowledgements are cut, messages pass until the first timeout
   back.send(100, n.type, 2, 0);
   n.at(300 * MS, () => n.network.heal(id));
   n.run(5 * S);
-  // The window of 14,480 bytes takes the first only. Sent at 0, again at 208 and 640 ms; both
-  // streams wait alike, the one on the path that is healed is told first.
+  // Only the first message fits in the 14,480-byte window. Both connections retransmit at 208 and
+  // 640 ms. The one in the healed direction is notified first.
   assert.deepEqual(n.log, ['1:0', '641:2', '641:1']);
 });
 
-test('after the first timeout without acknowledgement nothing new passes', () => {
+test('no new message arrives after the first timeout without an ACK', () => {
   const n = net();
   const c = n.connect();
   n.network.partition([n.h1], [n.h0], { oneWay: true, mode: 'blackhole' });
@@ -238,7 +237,7 @@ test('after the first timeout without acknowledgement nothing new passes', () =>
   assert.equal(c.waitingMessages, 1);
 });
 
-test('an owner with an I/O timeout learns of a black hole when nothing has come for that long', () => {
+test('the idle timeout detects a blackhole', () => {
   const n = net();
   const c = n.connect({ idleTimeoutNs: 5 * S });
   let id = 0;
@@ -254,18 +253,18 @@ test('an owner with an I/O timeout learns of a black hole when nothing has come 
   });
   n.at(20 * S, () => c.send(100, n.type, 3, 0));
   n.run(60 * S);
-  // Last heard at 9.001 s: broken at 14.001 s. The SYN of 16 s meets the black hole, the next,
-  // after 1 s and what its timer is late, does not; up after one round trip.
+  // The last message arrives at 9.001 s, so the timeout is at 14.001 s. The SYN at 16 s is lost.
+  // Its retry after 1 s plus timer slack connects in one round trip.
   assert.deepEqual(n.log, ['9001:0', '14001:timeout', '17026:up', '20001:3']);
   assert.deepEqual([c.lostMessages, c.lostBytes], [2, 200]);
 });
 
-test('an idle stream with keep-alives breaks at the earliest a timeout after its last keep-alive', () => {
+test('the idle timeout counts from the last keep-alive', () => {
   const n = net();
   n.connect({ idleTimeoutNs: 6 * S });
   n.at(60 * S, () => n.network.partition([n.h0], [n.h1], { mode: 'blackhole' }));
   n.run(100 * S);
-  // The last keep-alive came at most 2 s before the cut: 60 - 2 + 6.
+  // The last keep-alive came at most 2 s before the partition: 60 - 2 + 6.
   assert.deepEqual(n.log, ['64000:timeout']);
 });
 
@@ -279,7 +278,7 @@ test('a black hole that is shorter than the I/O timeout breaks nothing', () => {
   assert.equal(c.up, true);
 });
 
-test("TCP's keep-alives break what is cut for long, and spare what only waits to send again", () => {
+test('TCP keep-alive breaks a connection only if the partition outlasts its probes', () => {
   const logOf = (cutS: number) => {
     const n = net();
     const c = n.connect({ probes: { lastNs: 18 * S, gapNs: 2 * S } });
@@ -303,7 +302,7 @@ test('a write timeout runs from when the socket is full', () => {
   assert.deepEqual(n.log, ['15000:timeout']);
 });
 
-test('a keep-alive that was lost in a cut holds up what is sent after it', () => {
+test('a keep-alive lost in a partition delays later messages', () => {
   const logOf = (keepAliveNs?: number) => {
     const n = net();
     const c = n.connect(keepAliveNs === undefined ? {} : { keepAliveNs });
@@ -316,7 +315,7 @@ test('a keep-alive that was lost in a cut holds up what is sent after it', () =>
   assert.deepEqual([logOf(), logOf(S)], [['20001:0'], ['26113:0']]);
 });
 
-test('a reset is noticed at once by connections in both directions, and a dial is refused after a round trip', () => {
+test('a reset partition breaks both directions at once and refuses dials after one RTT', () => {
   const n = net();
   const c = n.connect();
   const other = n.network.connect('0-2', n.h0, n.h2);
@@ -346,7 +345,7 @@ test('a dial into a black hole gives up after its timeout', () => {
   assert.deepEqual(n.log, ['2000:dialTimeout']);
 });
 
-test('a closed connection loses what waits, and events of its earlier life do nothing to it', () => {
+test('closing a connection drops its queued messages and cancels its timers', () => {
   const n = net();
   const c = n.connect({ idleTimeoutNs: 5 * S });
   const id = n.network.partition([n.h0], [n.h1], { mode: 'blackhole' });
@@ -362,7 +361,7 @@ test('a closed connection loses what waits, and events of its earlier life do no
   assert.equal(c.lostMessages, 1);
 });
 
-test('a full send buffer refuses', () => {
+test('send fails when the send buffer is full', () => {
   const n = net();
   const c = n.connect({ sendBufferBytes: 250 });
   n.network.partition([n.h0], [n.h1], { mode: 'blackhole' });
@@ -370,7 +369,7 @@ test('a full send buffer refuses', () => {
   assert.deepEqual(taken, [true, true, false]);
 });
 
-test('partitions add up, and one that is older than a connection holds for it too', () => {
+test('a new connection is blocked until all existing partitions heal', () => {
   const n = net();
   const first = n.network.partition([n.h0], [n.h1], { mode: 'blackhole' });
   const second = n.network.isolate(n.h1);
@@ -383,7 +382,7 @@ test('partitions add up, and one that is older than a connection holds for it to
   assert.throws(() => n.network.heal(second), /not in force/);
 });
 
-test('an added delay counts each way and keeps the order when it ends', () => {
+test('added delay applies in each direction, and removing it does not reorder messages', () => {
   const n = net();
   const c = n.connect();
   const back = n.network.connect('1-0', n.h1, n.h0);
@@ -423,12 +422,12 @@ test('loss costs a timeout on a quiet stream and about 1.25 round trips on a bus
   const quiet = delays(500 * MS, 100);
   // 2 % of 4000 are 80; the standard deviation is 9.
   assert.ok(quiet.retransmissions > 45 && quiet.retransmissions < 115);
-  // A timeout: 202 ms; 2 % of them are lost again: 202 more.
+  // A loss costs a 202 ms timeout. 2 % of the retransmissions are lost again.
   const once = quiet.late.get(202 * MS) ?? 0;
   assert.ok(once >= quiet.retransmissions - 8, `${once} of ${quiet.retransmissions}`);
   assert.equal((quiet.late.get(0) ?? 0) + quiet.retransmissions, 4000);
   const large = delays(500 * MS, 14_480);
-  // Ten segments: 1 - 0.98^10 = 18 %, 732; the others tell of the loss after 1.25 x 2 ms.
+  // Ten segments: 1 - 0.98^10 = 18 %, or 732 messages. Fast retransmit takes 1.25 x 2 ms.
   assert.ok(large.retransmissions > 640 && large.retransmissions < 830);
   assert.ok((large.late.get(2.5 * MS) ?? 0) > 0.9 * large.retransmissions);
 });
