@@ -1,4 +1,4 @@
-/** Kubelets, runtimes and node groups as a scenario resolves them, for tests. */
+/** Test bed for nodes, with builders for kubelet, runtime and node group settings. */
 
 import { Nodes, nodeConstants } from '../../../models/node/index.ts';
 import {
@@ -118,11 +118,11 @@ export function nodeGroup(o: Partial<NodeGroupScenario> = {}): NodeGroupScenario
 export interface NodeBed {
   readonly cluster: FakeCluster;
   readonly nodes: Nodes;
-  /** Stages of pods: uid to stage to time. */
+  /** The time at which each pod reached each startup stage, by UID. */
   readonly stages: ReadonlyMap<number, ReadonlyMap<PodStage, number>>;
-  /** Binds a new pod to a node at that time, as scheduler and API server do. */
+  /** Creates an already bound pod at the given time. */
   bind(atNs: number, pod: Pod): void;
-  /** Calls that arrived, by verb, resource and subresource. */
+  /** Counts of API calls by verb, resource and subresource. */
   calls(): Record<string, number>;
 }
 
@@ -136,7 +136,7 @@ export interface NodeBedOptions extends FakeClusterOptions {
   readonly running?: (bed: FakeCluster) => readonly KubeObject[];
 }
 
-/** Kubelets over an API server in memory. */
+/** Creates kubelets connected to an in-memory API server. */
 export function nodeBed(o: NodeBedOptions = {}): NodeBed {
   const stages = new Map<number, Map<PodStage, number>>();
   const groups = o.groups ?? [nodeGroup()];
@@ -157,7 +157,7 @@ export function nodeBed(o: NodeBedOptions = {}): NodeBed {
       if (!known.has(stage)) known.set(stage, atNs);
     },
   };
-  // Tokens are served without being stored; the store in memory does not know them.
+  // The in-memory store does not implement TokenRequest, so stub it.
   for (const endpoint of cluster.endpoints) {
     endpoint.intercept = ({ call }) => (call.subresource === 'token' ? status(201, '') : null);
   }
@@ -243,7 +243,7 @@ export function boundPod(
   };
 }
 
-/** Operations of the runtime that take as long as said, in ms, and nothing by chance. */
+/** Builds a container runtime with constant operation latencies (default 100 ms). */
 export function steadyRuntime(
   ms: Partial<Record<'sandbox' | 'cni' | 'create' | 'start' | 'stop', number>> = {},
 ): RuntimeScenario {

@@ -14,7 +14,7 @@ const MB = 1e6;
 const life = fc.record({
   node: fc.integer({ min: 0, max: 1 }),
   bindS: fc.integer({ min: 1, max: 60 }),
-  /** After the binding; beyond 100: never. */
+  /** Seconds from binding to deletion. Values above 100 mean never. */
   deleteAfterS: fc.integer({ min: 0, max: 140 }),
   force: fc.boolean(),
   containers: fc.integer({ min: 1, max: 3 }),
@@ -28,7 +28,7 @@ const life = fc.record({
 type Life = typeof life extends fc.Arbitrary<infer T> ? T : never;
 
 const faults = fc.record({
-  /** Calls are refused between these. */
+  /** Start and duration of an API outage, in seconds. */
   refusedS: fc.tuple(fc.integer({ min: 1, max: 60 }), fc.integer({ min: 0, max: 40 })),
   crashS: fc.option(fc.integer({ min: 1, max: 120 })),
 });
@@ -115,7 +115,7 @@ function check(bed: ReturnType<typeof nodeBed>, lives: readonly Life[], crashS: 
       pod.spec.restartPolicy === 'Always' ||
       (pod.spec.restartPolicy === 'OnFailure' && exitCode !== 0);
     const expected = !ends || restarts ? 'Running' : exitCode === 0 ? 'Succeeded' : 'Failed';
-    // What ran when its machine died, and may not be restarted, has failed with the boot.
+    // A pod with restartPolicy Never that was running during the crash fails after the reboot.
     const { startNs, reason } = pod.status;
     const mayBeLost = pod.spec.restartPolicy === 'Never' && pod.nodeName === 'workers-0';
     const isLost = mayBeLost && startNs < crashS * S && reason === 'Unknown';
@@ -123,7 +123,7 @@ function check(bed: ReturnType<typeof nodeBed>, lives: readonly Life[], crashS: 
   }
 }
 
-test('Pods that come, end, are deleted or lose their node leave nothing behind.', () => {
+test('pod churn, API outages and node crashes leak no node resources', () => {
   fc.assert(
     fc.property(fc.array(life, { maxLength: 12 }), faults, (lives, f) => runLives(lives, f)),
     { numRuns: 60, seed: 7 },

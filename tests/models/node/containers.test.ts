@@ -40,8 +40,8 @@ const stopsAfter = (seconds: number) => [
   container({ behaviour: { ...IDLE_BEHAVIOUR, stopsAfterNs: seconds * S } }),
 ];
 
-// The first pod fails at 1, 11, 31, 71, 151 s and some more, and then waits for 160 s.
-test('A pod whose pull is in back-off starts at its next sync once another has the image.', () => {
+// The first pod's pulls fail at about 1, 11, 31, 71 and 151 s. It then backs off for 160 s.
+test('a pod in ImagePullBackOff starts once another pod has pulled its image', () => {
   const bed = steady([]);
   bed.nodes.setRegistry(false, '');
   bind(bed, 1, 'first');
@@ -51,16 +51,16 @@ test('A pod whose pull is in back-off starts at its next sync once another has t
   assert.equal(statusAt(bed, 242, 'first')?.phase, 'Running');
 });
 
-// Lives of 400 s and waits of 0, 10, 20 ... 160 s take 3,110 s and up to 15 s for each wait. From
-// then on a life and its wait take 700 to 715 s: nine more by 9,500 s.
-test('A back-off is forgotten after ten minutes of running; its own wait is none of them.', () => {
+// Runs of 400 s with backoffs of 0, 10, 20 ... 160 s take 3,110 s, plus up to 15 s per backoff.
+// Each later cycle takes 700 to 715 s, which gives nine more restarts by 9,500 s.
+test('time in backoff does not count toward the ten minutes that reset the backoff', () => {
   const bed = nodeBed({ groups: [nodeGroup({ images: [APP] })], horizonNs: 10_000 * S });
   const behaviour = { ...IDLE_BEHAVIOUR, runsForNs: 400 * S, exitCode: 1 };
   bind(bed, 1, 'web', { containers: [container({ behaviour })] });
   assert.equal(statusAt(bed, 9500, 'web')?.restarts, 6 + 9);
 });
 
-test('A pod that is deleted by force leaves its room to the next while it still stops.', () => {
+test('a force-deleted pod frees its resources while it is still stopping', () => {
   const bed = steady();
   const requests = { ...NO_RESOURCES, cpuMilli: 4000 };
   bind(bed, 1, 'old', { requests, containers: stopsAfter(20) });
@@ -68,22 +68,22 @@ test('A pod that is deleted by force leaves its room to the next while it still 
   bed.cluster.at(10 * S, () => bed.cluster.endpoint.now(remove));
   bind(bed, 11, 'new', { requests });
   assert.equal(statusAt(bed, 15, 'new')?.phase, 'Running');
-  // Its room is given back once.
+  // The old pod's resources must not be freed a second time.
   bind(bed, 40, 'more', { requests });
   assert.equal(statusAt(bed, 45, 'more')?.reason, 'OutOfcpu');
 });
 
-test('However short its grace, a container has 2 s until it is killed.', () => {
+test('a container gets a grace period of at least 2 s', () => {
   const bed = steady();
   bind(bed, 1, 'web', { containers: stopsAfter(20) });
   const remove = { verb: 'delete', resource: 'pods', path: 'default/web', graceNs: S } as const;
   bed.cluster.at(10 * S, () => bed.cluster.endpoint.now(remove));
-  // Then the runtime takes 100 ms to stop it, and as much for its sandbox.
+  // After the 2 s, stopping the container and the sandbox takes 100 ms each.
   assert.equal(statusAt(bed, 12.19, 'web')?.phase, 'Running');
   assert.equal(statusAt(bed, 12.22, 'web')?.phase, 'Failed');
 });
 
-test('Under memory pressure a pod that asks for nothing is admitted if it tolerates that.', () => {
+test('memory pressure admits a BestEffort pod only if it tolerates the taint', () => {
   const bed = steady();
   bed.cluster.at(S, () => bed.nodes.take(NODE, 'memory', 1));
   bed.cluster.at(20 * S, () => bed.nodes.take(NODE, 'memory', -1));
@@ -100,7 +100,7 @@ test('Under memory pressure a pod that asks for nothing is admitted if it tolera
   assert.equal(statusAt(bed, 35, 'daemon')?.phase, 'Running');
 });
 
-test('A machine that boots forgets the pressure that is over, and finds that which is not.', () => {
+test('a rebooted node reports DiskPressure only if the disk is still full', () => {
   const diskPressure = (isOver: boolean) => {
     const { cluster, nodes } = steady();
     cluster.at(S, () => nodes.take(NODE, 'disk', 0.95));
@@ -117,8 +117,8 @@ test('A machine that boots forgets the pressure that is over, and finds that whi
   assert.deepEqual(diskPressure(false), ['True', 'False']);
 });
 
-// Started at 1.4 s and seen within a second; it answers from 26.4 s on.
-test('Each probe that fails is an event, of readiness as of startup and liveness.', () => {
+// The container starts at 1.4 s, PLEG sees it within 1 s, and probes succeed from 26.4 s.
+test('records an Event for each failed readiness, startup or liveness probe', () => {
   const probe = {
     periodNs: 10 * S,
     timeoutNs: S,
@@ -132,19 +132,19 @@ test('Each probe that fails is an event, of readiness as of startup and liveness
     bind(bed, 1, 'web', { containers: [container({ behaviour, ...probes })] });
     assert.equal(statusAt(bed, 100, 'web')?.ready, true);
     const calls = bed.calls();
-    // But for Pulled, Created and Started.
+    // Exclude the Pulled, Created and Started Events.
     return calls['create events'] + (calls['patch events'] ?? 0) - 3;
   };
-  // As soon as it is seen, and 10 and 20 s later.
+  // The probe fails when PLEG sees the container, and 10 and 20 s later.
   assert.equal(eventsOf({ readinessProbe: probe }), 3);
   assert.equal(eventsOf({ readinessProbe: { ...probe, initialDelayNs: 30 * S } }), 0);
-  // At 11 and 21 s; the others wait for a startup probe.
+  // Probes fail at 11 and 21 s. A startup probe holds back the other probes.
   assert.equal(eventsOf({ livenessProbe: probe }), 2);
   assert.equal(eventsOf({ startupProbe: probe, readinessProbe: probe, livenessProbe: probe }), 2);
 });
 
-// It fails at 1.5 s, and is looked at again 10 to 15 s after the last sync.
-test('A pull that fails is two events, and so is each look that finds its back-off.', () => {
+// The pull fails at 1.5 s. The pod worker retries 10 to 15 s after its last sync.
+test('a failed pull records two Events, and so does a sync during its backoff', () => {
   const bed = steady([]);
   bed.nodes.setRegistry(false, '');
   bind(bed, 1, 'web');
@@ -153,7 +153,7 @@ test('A pull that fails is two events, and so is each look that finds its back-o
   assert.deepEqual(reasons.sort(), ['BackOff', 'Failed', 'Failed', 'Failed', 'Pulling']);
 });
 
-test('A pod that a new list does not show leaves its room to one that the same list brings.', () => {
+test('a relist frees the resources of removed pods before it admits new ones', () => {
   const bed = steady();
   const spec = { requests: { ...NO_RESOURCES, cpuMilli: 3000 } };
   bind(bed, 1, 'old', spec);

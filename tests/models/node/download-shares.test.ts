@@ -26,7 +26,7 @@ function simulate(downloads: readonly Download[], limits: FluidLimits): number[]
   return ends;
 }
 
-// Node 0 has two streams of 50 MB/s (its limit 100 MB/s), node 1 one of 60 (its stream's limit).
+// Node 0's two streams share 100 MB/s. Node 1's stream runs at the stream limit of 60 MB/s.
 test('Streams of a node share its bandwidth and a lone stream gets no more than its limit.', () => {
   const limits = { stream: 60e6, node: 100e6, registry: Number.POSITIVE_INFINITY };
   const ends = simulate(
@@ -40,8 +40,8 @@ test('Streams of a node share its bandwidth and a lone stream gets no more than 
   assert.deepEqual(ends, [2e9, 2e9, 2e9]);
 });
 
-// Alone 0.5 s and 1.25 s at 60 MB/s; together 1 s and 2 s: 0.5 + 0.75 + 0.75 s are lost.
-test('What downloads take longer than alone is waiting for the registry.', () => {
+// Alone, the downloads take 0.5, 1.25 and 1.25 s. Together they take 1, 2 and 2 s.
+test('the slowdown from shared bandwidth counts as registry wait time', () => {
   const ctx = testBed(10e9);
   const each = { streamBytesPerSecond: 60e6, nodeBytesPerSecond: 100e6 };
   const shares = new DownloadShares(ctx, 'downloads', [each], 90e6);
@@ -53,7 +53,7 @@ test('What downloads take longer than alone is waiting for the registry.', () =>
 });
 
 // 90 MB/s for three streams: 30 each. Then 45 each for the two that are left.
-test('A registry of limited bandwidth gives every stream the same.', () => {
+test('streams share the registry bandwidth equally', () => {
   const ends = simulate(
     [0, 1, 2].map((node) => ({ atNs: 0, node, bytes: node === 0 ? 30e6 : 75e6 })),
     { stream: 60e6, node: 100e6, registry: 90e6 },
@@ -68,7 +68,7 @@ const download = fc.record({
 });
 const limit = fc.constantFrom(10e6, 25e6, 60e6, 200e6);
 
-test('Whenever downloads begin, each ends when it does in a fluid.', () => {
+test('download end times match a brute-force fluid model', () => {
   fc.assert(
     fc.property(
       fc.array(download, { minLength: 1, maxLength: 12 }),

@@ -13,7 +13,7 @@ const steady = (images = [APP]) =>
 const statusOf = (bed: NodeBed) => bed.cluster.store.get<Node>('nodes', NODE)?.status;
 
 // Without a network the late pod gets no sandbox.
-test('For memory and disk a pod that has no container yet goes first, whatever its priority.', () => {
+test('memory and disk eviction pick a pod without containers first, despite priority', () => {
   const firstToGo = (signal: 'memory' | 'disk' | 'pid') => {
     const { cluster, nodes, bind } = steady();
     bind(S, boundPod(cluster, 'old', NODE));
@@ -30,7 +30,7 @@ test('For memory and disk a pod that has no container yet goes first, whatever i
   assert.deepEqual(firstToGo('pid'), ['old']);
 });
 
-test('A new kubelet knows nothing of a pressure that is over, and finds that which is not.', () => {
+test('a restarted kubelet reports DiskPressure only if the disk is still full', () => {
   const diskPressure = (isOver: boolean) => {
     const bed = steady();
     const { cluster, nodes } = bed;
@@ -44,7 +44,7 @@ test('A new kubelet knows nothing of a pressure that is over, and finds that whi
   assert.deepEqual([diskPressure(true), diskPressure(false)], ['False', 'True']);
 });
 
-test('While no kubelet runs no image is removed, and no pressure is noticed.', () => {
+test('image GC and pressure detection stop while the kubelet is down', () => {
   const bed = steady([]);
   const { cluster, nodes } = bed;
   bed.bind(S, boundPod(cluster, 'web', NODE));
@@ -64,7 +64,7 @@ const reasonsOf = ({ cluster }: NodeBed) =>
     .map(({ reason, count }) => `${count} ${reason}`)
     .sort();
 
-test('A node that joins is six events of its kubelet; one that only lives is none.', () => {
+test('a joining node records six Events, and a steady node none', () => {
   const [joins, lives] = [nodeBed({ preloaded: false }), nodeBed()];
   for (const { cluster } of [joins, lives]) cluster.run(700 * S);
   assert.deepEqual(reasonsOf(joins), [
@@ -78,8 +78,8 @@ test('A node that joins is six events of its kubelet; one that only lives is non
   assert.deepEqual(reasonsOf(lives), []);
 });
 
-// A look every 10 s, for 30 s.
-test('Each look that finds something short is an event, as are begin and end of the pressure.', () => {
+// The eviction manager checks every 10 s, and the disk is full for 30 s.
+test('records Events for each check over the threshold and each DiskPressure change', () => {
   const bed = steady();
   bed.cluster.at(10 * S, () => bed.nodes.take(NODE, 'disk', 0.95));
   bed.cluster.at(40 * S, () => bed.nodes.take(NODE, 'disk', -0.95));

@@ -22,7 +22,7 @@ interface Outcome {
   readonly outcome: PullOutcome;
 }
 
-/** Registry 100 ms a request, streams 25 MB/s, node 100 MB/s, unpacked at 50 MB/s. */
+/** Runs pulls at 100 ms per request, 25 MB/s per stream, 100 MB/s per node, 50 MB/s to unpack. */
 function pulls(
   wanted: readonly { atNs?: number; node?: number; image: ContainerImage }[],
   o: { parallel?: number; present?: ContainerImage[]; available?: boolean } = {},
@@ -57,21 +57,21 @@ function pulls(
   return found;
 }
 
-// Manifest 0.1, layer request 0.1, both layers at 25 MB/s: 1 s (25 MB) and 2 s (50 MB).
-// Unpacked: the first 1.2 to 1.7, the second 2.2 to 3.2.
-test('Layers are fetched at once and unpacked in order, each when it is there.', () => {
+// The manifest and layer requests take 0.1 s each. The layers download in 1 s and 2 s, and unpack
+// from 1.2 to 1.7 s and from 2.2 to 3.2 s.
+test('downloads layers in parallel and unpacks them in order', () => {
   assert.deepEqual(pulls([{ image: image('app', ['a', 25], ['b', 50]) }]), [
     { name: 'app', atMs: 3200, outcome: 'pulled' },
   ]);
 });
 
-// As before, but the big one comes first: 'b' has waited since 1.2, unpacked 2.2-3.2 and 3.2-3.7.
+// Layer a is downloaded at 1.2 s. Layer b unpacks from 2.2 to 3.2 s, then a until 3.7 s.
 test('A small layer waits for the big one before it.', () => {
   assert.equal(pulls([{ image: image('app', ['b', 50], ['a', 25]) }])[0].atMs, 3700);
 });
 
-// The second needs only 'c': manifest 3.2 to 3.3, request 3.4, 1 s, unpack 0.5.
-test('One pull at a time: the second begins when the first ends, and shares its layers.', () => {
+// The second pull starts at 3.2 s and needs only c: 0.2 s of requests, 1 s download, 0.5 s unpack.
+test('serialized pulls run one at a time and reuse layers', () => {
   const found = pulls([
     { image: image('app', ['a', 25], ['b', 50]) },
     { image: image('other', ['a', 25], ['c', 25]) },
@@ -82,7 +82,7 @@ test('One pull at a time: the second begins when the first ends, and shares its 
   );
 });
 
-// Both are there at 1.2 s ('c' by a stream of its own), 'a' is fetched once.
+// Layers a and c download in parallel by 1.2 s. Layer a is downloaded only once.
 test('Parallel pulls wait for a layer that the other one fetches.', () => {
   const found = pulls(
     [{ image: image('app', ['a', 25]) }, { image: image('other', ['a', 25], ['c', 25]) }],
@@ -104,14 +104,14 @@ test('A node that has all layers asks for the manifest only; another node pulls 
   );
 });
 
-test('A registry that is down fails every pull, after it was asked.', () => {
+test('a pull fails after one request when the registry is down', () => {
   assert.deepEqual(pulls([{ image: image('app', ['a', 25]) }], { available: false }), [
     { name: 'app', atMs: 100, outcome: 'failed' },
   ]);
 });
 
-// Burst 10 at 5 a second; all at once where pulls may be parallel.
-test('The kubelet refuses pulls beyond its registry bucket at once.', () => {
+// registryBurst is 10 at 5 QPS, and the 12 parallel pulls start together.
+test('pulls beyond registryBurst fail immediately', () => {
   const app = image('app', ['a', 25]);
   const found = pulls(
     Array.from({ length: 12 }, () => ({ image: app })),

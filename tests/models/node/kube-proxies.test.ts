@@ -29,11 +29,11 @@ const IPVS: Proxy = { mode: 'ipvs' };
 
 const costsOf = (proxy: Proxy) => new ProxyCosts(new Constants(nodeConstants), kubeProxy(proxy));
 
-test('Only iptables makes a first packet dearer with the number of services.', () => {
+test('first-packet latency grows with the Service count only in iptables mode', () => {
   const cost = (proxy: Proxy, services: number) => costsOf(proxy).firstPacketNs(services);
   assert.equal(cost(IPVS, 10), cost(IPVS, 20_000));
   assert.equal(cost({ mode: 'nftables' }, 20_000), cost({ mode: 'ebpf' }, 10));
-  // 20,000 services: 10,000 rules of 55 ns, or of 4.
+  // A packet passes half of the 20,000 rules, at 55 ns each (nft backend) or 4 ns (legacy).
   assert.equal(cost({ mode: 'iptables' }, 20_000) - cost({ mode: 'iptables' }, 0), 0.55 * MS);
   assert.equal(cost(IPTABLES, 20_000) - cost(IPTABLES, 0), 0.04 * MS);
 });
@@ -101,21 +101,21 @@ function programming(count: number, changes: readonly number[], proxy = IPTABLES
   };
 }
 
-// The watch 0.5 ms, then a sync of about 17 ms.
+// The watch event takes 0.5 ms and the sync about 17 ms.
 test('A single change is programmed on every node within a sync, and counted for each.', () => {
   const { delay, sync, bed } = programming(300, [50 * S]);
   assert.equal(delay.total, 300);
   assert.equal(sync.total, 300);
   assert.ok(delay.min > 8 * MS && delay.max < 42 * MS);
   assert.ok(Math.abs((quantileOf(delay, 0.5) ?? 0) - 17.7 * MS) < 1.7 * MS);
-  // One watch of each resource stands for all.
+  // One simulated watch per resource represents all 300 proxies.
   const watches = bed.cluster.endpoint.requests.filter(({ call }) => call.members === 300);
   assert.deepEqual(new Set(watches.map(({ call }) => call.resource)).size, 3);
 });
 
-// Every 30 s in 99 s, from somewhere in the first 30 s on: four syncs where nothing ever changes,
-// but the one at 50 s moves the next to 80 s.
-test('With ipvs a sync comes in each syncPeriod, counted from the last.', () => {
+// A 30 s period with a random phase gives three or four syncs in 99 s. A change at 50 s moves the
+// next periodic sync to 80 s.
+test('ipvs mode resyncs one syncPeriod after the last sync', () => {
   assert.ok([3, 4].includes(programming(1, [], IPVS).sync.total));
   assert.ok([3, 4].includes(programming(1, [50 * S], IPVS).sync.total));
   const { sync } = programming(
@@ -123,12 +123,12 @@ test('With ipvs a sync comes in each syncPeriod, counted from the last.', () => 
     Array.from({ length: 9 }, (_, i) => (i + 1) * 10 * S),
     IPVS,
   );
-  // One at most before the first change, none between changes.
+  // At most one periodic sync runs before the first change, and none between changes.
   assert.ok(sync.total === 9 || sync.total === 10);
   assert.equal(programming(1, [50 * S]).sync.total, 1);
 });
 
-test('A headless service makes no rules and no sync, and its slices are sent to no proxy.', () => {
+test('a headless Service causes no sync, and proxies do not watch its slices', () => {
   const { cluster } = nodeBed({ groups: groupsOf(1, 3, IPTABLES), replicas: 2 });
   const plain = service(cluster, 'a');
   const headless = { ...plain, spec: { ...plain.spec, headless: true } };
@@ -179,31 +179,31 @@ test('Headless services are sent to no kubelet from 1.31, and to no proxy from 1
 
 const QUICK_CHANGES = [50 * S, 50.1 * S, 50.2 * S, 50.3 * S];
 
-// At 50.0; the next a second after its end, some 17 ms later, and takes as long.
-test('Changes that follow a sync wait for the period, and are written together.', () => {
+// The first sync runs at 50.0 s for about 17 ms. The second starts 1 s after it ends.
+test('batches changes that arrive within minSyncPeriod', () => {
   const { delay, sync } = programming(1, QUICK_CHANGES);
   assert.equal(delay.total, 4);
   assert.equal(sync.total, 2);
   assert.ok(Math.abs(delay.max - (0.9 * S + sync.min + sync.max)) < 2 * MS, `${delay.max}`);
 });
 
-// Bucket of two: at 50.0 and 50.1, the next a second after the end of the second.
-test('Before 1.34 two syncs come at once.', () => {
+// With a burst of two, syncs run at 50.0 and 50.1 s. The third starts 1 s after the second ends.
+test('before 1.34, kube-proxy allows a burst of two syncs', () => {
   const { delay, sync } = programming(1, QUICK_CHANGES, { ...IPTABLES, coolsDown: false });
   assert.equal(sync.total, 3);
   assert.ok(delay.max >= 0.9 * S + 2 * sync.min, `${delay.max}`);
   assert.ok(delay.max <= 0.9 * S + 2 * sync.max, `${delay.max}`);
 });
 
-// Changes from 50.0 to 69.96: the burst, a token at 51, 52 ... 69, and one sync for what is left.
-test('Before 1.34 changes that keep coming are written once in a period.', () => {
+// Changes from 50.0 to 69.96 s give a burst of two, a sync at 51, 52 ... 69 s, and a final sync.
+test('before 1.34, continuous changes are synced once per minSyncPeriod', () => {
   const changes = Array.from({ length: 500 }, (_, i) => 50 * S + i * 40 * MS);
   const { sync } = programming(1, changes, { ...IPTABLES, coolsDown: false });
   assert.equal(sync.total, 2 + 19 + 1);
 });
 
-// Only a full sync looks for its jumps, which takes 110 ms.
-test('After an hour everything is written anew, where the version does that.', () => {
+// Only a full sync checks the iptables jump rules, which takes 110 ms.
+test('runs a full sync after an hour, depending on hourlyFullSync', () => {
   const slowestNs = (hourlyFullSync: KubeProxyScenario['hourlyFullSync']) =>
     programming(1, [3700 * S], { ...IPTABLES, hourlyFullSync }).sync.max;
   assert.ok(slowestNs('never') < 40 * MS);
@@ -214,7 +214,7 @@ test('After an hour everything is written anew, where the version does that.', (
   assert.equal(costsOf({ hourlyFullSync: 'always' }).rewritesHourly(large), true);
 });
 
-/** A table that takes most of a second to write, and changes ten times as often. */
+/** Returns programming delays for 2000 Services of 50 endpoints with 10 changes per second. */
 function largeTables(count: number) {
   const bed = nodeBed({
     horizonNs: 200 * S,
@@ -240,7 +240,7 @@ function largeTables(count: number) {
   return tally.perSegment[0];
 }
 
-test('Nodes in strata have the delays that nodes one by one have.', () => {
+test('proxies simulated in groups have the same delays as those simulated singly', () => {
   const each = largeTables(32);
   const strata = largeTables(400);
   assert.equal(each.total, 32 * 1000);
@@ -249,12 +249,12 @@ test('Nodes in strata have the delays that nodes one by one have.', () => {
     const [one, many] = [quantileOf(each, p) ?? 0, quantileOf(strata, p) ?? 0];
     assert.ok(Math.abs(one - many) < 0.08 * one, `p${100 * p}: ${one / MS} and ${many / MS} ms`);
   }
-  // Half of a period and of the sync before, and its own of 0.8 s: 1.7 s.
+  // A change waits half of a 1 s period and of the previous sync, then its own 0.8 s sync: 1.7 s.
   const median = (quantileOf(each, 0.5) ?? 0) / S;
   assert.ok(median > 1.4 && median < 2, `${median} s`);
 });
 
-test('The proxies of a hundred groups of three nodes are those of one group of 300.', () => {
+test('100 node groups of 3 proxies behave like one group of 300', () => {
   const one = programming(300, [50 * S]);
   const { delay, sync, bed } = programming(300, [50 * S], IPTABLES, 100);
   assert.deepEqual(sync, one.sync);
@@ -264,7 +264,7 @@ test('The proxies of a hundred groups of three nodes are those of one group of 3
   assert.deepEqual(new Set(watches.map(({ call }) => call.members)), new Set([300]));
 });
 
-test('Of many groups, a proxy that is killed is that of its node, and modes stay apart.', () => {
+test('merged node groups keep per-node proxy kills and separate proxy modes', () => {
   const { cluster, nodes } = nodeBed({
     horizonNs: 20 * S,
     groups: [
@@ -285,7 +285,7 @@ test('Of many groups, a proxy that is killed is that of its node, and modes stay
   assert.ok(cluster.endpoint.requests.some(({ call }) => call.members === 5));
 });
 
-/** Syncs until then of a group that two nodes join at 10 s; a slice changes at 150 s. */
+/** Counts syncs until `untilNs`. Two nodes join at 10 s, and a slice changes at 150 s. */
 function syncsOfJoining(count: number, untilNs: number, refusedUntilNs = 0): number {
   const joins = { joining: 2, joinAtNs: 10 * S, joinRatePerSecond: 100 };
   const { cluster } = nodeBed({
@@ -309,18 +309,18 @@ function syncsOfJoining(count: number, untilNs: number, refusedUntilNs = 0): num
   return syncs?.perSegment[0].total ?? 0;
 }
 
-test('The proxy of a node that joins writes nothing before it has listed.', () => {
+test('the proxy of a new node does not sync before its first list succeeds', () => {
   assert.equal(syncsOfJoining(1, 60 * S), 2);
   assert.equal(syncsOfJoining(1, 60 * S, 60 * S), 0);
   assert.equal(syncsOfJoining(1, 140 * S, 60 * S), 2);
 });
 
-// A first sync, and one for the change, on each of the two.
-test('Proxies of a group that began without nodes write what changes.', () => {
+// Each of the two nodes runs an initial sync and one for the change.
+test('proxies of an initially empty node group sync changes', () => {
   assert.equal(syncsOfJoining(0, 160 * S), 2 + 2);
 });
 
-test('To kill the proxy of a node before any of its group has begun does nothing.', () => {
+test('killing the proxy of a node that has not joined has no effect', () => {
   const joins = { joining: 1, joinAtNs: 10 * S, joinRatePerSecond: 100 };
   const group = nodeGroup({ name: 'late', count: 0, ...joins, kubeProxy: kubeProxy(IPTABLES) });
   const { cluster, nodes } = nodeBed({ horizonNs: 60 * S, groups: [group] });
@@ -332,7 +332,7 @@ test('To kill the proxy of a node before any of its group has begun does nothing
 });
 
 // A slice has one endpoint, and from 100 s on three others.
-test('The endpoints that proxies know are counted for those of nodes that join as well.', () => {
+test('the count of endpoints known to proxies includes nodes that join later', () => {
   for (const count of [0, 1]) {
     let known = 0;
     const joins = { joining: 2, joinAtNs: 10 * S, joinRatePerSecond: 100 };

@@ -8,20 +8,20 @@ const test = suite('node/kubelet');
 const S = 1e9;
 const MS = 1e6;
 
-test('Each node renews its lease every 10 s and up to 4 % more, whatever else happens.', () => {
+test('each node renews its Lease every 10 s with up to 4 % jitter', () => {
   const bed = nodeBed({ groups: [nodeGroup({ count: 20 })] });
   bed.cluster.run(1000 * S);
   const { 'update leases': puts, ...others } = bed.calls();
-  // 20 nodes, 1000 s, every 10.2 s on average plus the round trip; dials are once.
+  // 20 nodes renew for 1000 s, every 10.2 s on average plus a 1 ms round trip.
   assert.ok(Math.abs(puts - (20 * 1000) / 10.201) < 30, `${puts} renewals`);
   const lease = bed.cluster.store.get<Lease>('leases', 'kube-node-lease/workers-7');
   assert.ok((lease?.renewNs ?? 0) > 989 * S);
-  // A report in every 300 to 310 s.
+  // Each node reports its status every 300 to 310 s.
   const patches = others['patch nodes/status'];
   assert.ok(patches >= 60 && patches <= 68, `${patches} reports`);
 });
 
-test('A pod comes up through all its stages in order, with two status updates and three events.', () => {
+test('a pod start passes its stages in order, with two status updates and three Events', () => {
   const group = nodeGroup({ images: [APP], runtime: steadyRuntime() });
   const bed = nodeBed({ groups: [group] });
   const pod = boundPod(bed.cluster, 'web', 'workers-0', { spec: { serviceAccount: 'default' } });
@@ -41,14 +41,14 @@ test('A pod comes up through all its stages in order, with two status updates an
     [...times].sort((a, b) => a - b),
   );
   const at = (stage: (typeof podStages)[number]) => ((stamps?.get(stage) ?? 0) - 100 * S) / MS;
-  // Watch 0.5, worker 20; volumes are looked at 300 ms later; four operations of 100 ms, and
-  // 0.4 more for the one pod of the node.
+  // The watch takes 0.5 ms and the pod worker 20 ms. Volumes are polled 300 ms later. Four runtime
+  // operations take 100 ms each, plus 0.4 ms for the node's one pod.
   assert.equal(at('received'), 0.5);
   assert.equal(at('started'), 20.5);
   assert.equal(at('volumesMounted'), 320.5);
   assert.equal(at('sandboxReady'), 521.3);
   assert.equal(at('containersStarted'), 722.1);
-  // A relist within a second, then GET and PATCH.
+  // A PLEG relist follows within 1 s, then the status GET and PATCH.
   assert.ok(at('ready') > 722.1 && at('ready') < 1750);
   assert.ok(at('reported') - at('ready') < 10);
   const calls = bed.calls();
@@ -59,8 +59,8 @@ test('A pod comes up through all its stages in order, with two status updates an
   assert.equal(calls['delete pods'], undefined);
 });
 
-// 0.5 watch; SIGTERM is obeyed after 5 s; stop 0.1; a relist; status; 0.3 teardown; DELETE.
-test('A deleted pod ends when its containers do, and is removed by its kubelet alone.', () => {
+// Watch 0.5 ms, exit 5 s after SIGTERM, stop 0.1 s, status update, teardown 0.3 s, then DELETE.
+test('the kubelet removes a terminating pod after its containers exit', () => {
   const spec = { containers: [container({ behaviour: behaviour({ stopsAfterNs: 5 * S }) })] };
   const bed = nodeBed({
     groups: [nodeGroup({ images: [APP], runtime: steadyRuntime() })],
@@ -93,7 +93,7 @@ test('A container that ignores SIGTERM is killed when its grace is over.', () =>
   assert.equal(bed.cluster.store.get('pods', 'default/web'), undefined);
 });
 
-// 10, 20, 40 ... s after each end; a retry may come half of what was left of that late.
+// The backoff counts from each exit. A retry can be late by half of the remaining backoff.
 test('A container that crashes is restarted at once, then after 10 s, 20 s and so on.', () => {
   const spec = {
     containers: [container({ behaviour: behaviour({ runsForNs: 1 * S, exitCode: 1 }) })],
@@ -106,16 +106,16 @@ test('A container that crashes is restarted at once, then after 10 s, 20 s and s
   };
   bed.cluster.run(20 * S);
   assert.deepEqual(restarts(), [1, 'CrashLoopBackOff']);
-  // Ended about 15.5: 10 s and a retry later 27 to 32, 20 s more 51 to 71, 40 s more 95 to 145.
+  // After the exit at about 15.5 s, restarts follow at 27 to 32, 51 to 71 and 95 to 145 s.
   bed.cluster.run(40 * S);
   assert.deepEqual(restarts(), [2, 'CrashLoopBackOff']);
   bed.cluster.run(2000 * S);
   const [count] = restarts();
-  // 10, 20, 40, 80, 160, then 300 s each: 310 s for the first five, then 1680 / 307 more.
+  // The first five backoffs (10 to 160 s) take 310 s. About 1680 / 307 more take 300 s each.
   assert.ok(count >= 10 && count <= 12, `${count} restarts`);
 });
 
-test('A pod of a Job ends as Succeeded or Failed, and its node is free again.', () => {
+test('the pod phase follows from the exit code and restartPolicy', () => {
   const run = (exitCode: number, restartPolicy: 'Never' | 'OnFailure') => {
     const spec = {
       restartPolicy,

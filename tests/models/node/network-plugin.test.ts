@@ -74,7 +74,7 @@ test('a reboot with 60 pods OOM-kills the Multus daemon, as reported', () => {
   assert.deepEqual(verdictsOf(reportScenario('cni-daemon-oom')), ['pass']);
 });
 
-test('a limit on parallel requests prevents that kill', () => {
+test('a limit on parallel requests prevents the Multus OOM kill', () => {
   const result = runOnce(reportScenario('cni-daemon-oom', [], 'fixed'));
   assert.deepEqual([kills(result), requests(result, 'ok')], [0, 60]);
 });
@@ -87,7 +87,7 @@ test('135 pods behind a slow allocator are stuck for as long as reported', () =>
   assert.equal(started, 135);
 });
 
-test('a plugin with an unknown DaemonSet, or with memory and none, is an error', () => {
+test('rejects an unknown DaemonSet, and memory settings without a DaemonSet', () => {
   const errorOf = (plugin: string) =>
     parseScenario(textOf(plugin, 1, 10), { file: 'x.yaml' }).problems[0].message;
   assert.match(errorOf('{ daemonSet: cni }'), /there is no DaemonSet cni/);

@@ -15,7 +15,7 @@ const PROBE = {
   successThreshold: 1,
 };
 
-/** Patches of a pod after a restart at 30 s, and whole seconds for which it is not ready. */
+/** Restarts the kubelet at 30 s. Returns a pod's status patches and its unready seconds. */
 function afterRestart(version: string, probes: Partial<Container>, isOfStart = false): number[] {
   const spec = { containers: [container(probes)] };
   const status = { phase: 'Running', ready: true, hasIP: true, startNs: 0 } as const;
@@ -41,7 +41,7 @@ function afterRestart(version: string, probes: Partial<Container>, isOfStart = f
   return [patches() - before, unreadyS];
 }
 
-test('Until 1.34 a new kubelet calls a pod with a readiness probe not ready, and ready again.', () => {
+test('up to 1.34, a kubelet restart briefly marks a pod with a readiness probe unready', () => {
   for (const isOfStart of [false, true]) {
     assert.deepEqual(afterRestart('1.34', { readinessProbe: PROBE }, isOfStart), [2, 0]);
     assert.deepEqual(afterRestart('1.34', {}, isOfStart), [0, 0]);
@@ -49,7 +49,7 @@ test('Until 1.34 a new kubelet calls a pod with a readiness probe not ready, and
   }
 });
 
-test('Until 1.34 a pod with a startup probe is not ready for a period of it after a restart.', () => {
+test('up to 1.34, a kubelet restart makes a pod unready for one startup probe period', () => {
   const probes = { startupProbe: PROBE, readinessProbe: PROBE };
   for (const isOfStart of [false, true]) {
     assert.deepEqual(afterRestart('1.34', probes, isOfStart), [2, 10]);
@@ -57,11 +57,11 @@ test('Until 1.34 a pod with a startup probe is not ready for a period of it afte
   }
 });
 
-/** Phases and reasons, 18 s after a restart under pressure; the last pod is critical. */
+/** Returns pod reasons or phases 18 s after a restart under pressure. The last pod is critical. */
 function admittedAnew(signal: 'memory' | 'disk'): string[] {
   const status = { phase: 'Running', ready: true, hasIP: true, startNs: 0 } as const;
   const asks = { requests: { ...NO_RESOURCES, cpuMilli: 100 } };
-  // Slow to stop: the eviction manager, which takes one at a time, gets no further than the first.
+  // Pods stop slowly, so the eviction manager, which works serially, evicts only the first.
   const specs = [{ priority: -1 }, {}, asks, { priority: 2_000_000_000 }];
   const { cluster, nodes } = nodeBed({
     groups: [nodeGroup({ images: [APP], runtime: steadyRuntime({ stop: 5000 }) })],

@@ -34,7 +34,7 @@ const RUNNING = {
   readySinceNs: 0,
 } as const;
 
-test('Nodes join at their rate: certificate, node, lease, NotReady, then Ready.', () => {
+test('joining nodes create a CSR, a Node and a Lease, and become Ready', () => {
   const group = nodeGroup({
     count: 1,
     joining: 10,
@@ -56,12 +56,12 @@ test('Nodes join at their rate: certificate, node, lease, NotReady, then Ready.'
     last?.spec.taints.map(({ key }) => key),
     ['node.kubernetes.io/not-ready', 'node.cloudprovider.kubernetes.io/uninitialized'],
   );
-  // 4.5 s after the first; 1.5 to 4.5 s to boot, up to 10 s for the certificate.
+  // The last node starts at 104.5 s, boots in 1.5 to 4.5 s and gets a certificate within 10 s.
   const createdS = (last?.meta.createdNs ?? 0) / S;
   assert.ok(createdS > 106 && createdS < 119, `created at ${createdS} s`);
   assert.ok(renewedS(bed, 'workers-10') > 135);
   assert.equal(bed.nodes.stateOf('workers-10'), 'up');
-  // Proxies of all that joined list and watch together, and so do their kubelets.
+  // Each of the 10 new nodes lists Services twice: in kube-proxy and in the kubelet.
   const members = bed.cluster.endpoint.calls
     .filter(({ resource, verb }) => resource === 'services' && verb === 'list')
     .reduce((sum, call) => sum + (call.members ?? 1), 0);
@@ -77,7 +77,7 @@ test('A cluster that starts cold registers all its nodes.', () => {
   assert.equal(ready.length, 5);
 });
 
-test('A node that dies is silent; when it boots, its pods are started anew.', () => {
+test('a crashed node sends no requests and restarts its pods after boot', () => {
   const bed = nodeBed({
     groups: [nodeGroup({ images: [APP], runtime: steadyRuntime() })],
     running: (c) => [boundPod(c, 'web', 'workers-0', { status: RUNNING })],
@@ -97,8 +97,8 @@ test('A node that dies is silent; when it boots, its pods are started anew.', ()
   assert.ok((pod?.status.startNs ?? 0) > 200 * S, 'its containers are new');
 });
 
-// Each PUT waits 10 s and is tried five times; then GETs. Nothing is renewed for 100 s.
-test('While the API does not answer leases are tried again and again, and renewed soon after.', () => {
+// Each PUT times out after 10 s. After five attempts, the kubelet falls back to GETs.
+test('the kubelet renews its Lease soon after an API outage ends', () => {
   const bed = nodeBed();
   let isDown = false;
   bed.cluster.endpoint.intercept = () => (isDown ? 'never' : null);
@@ -110,12 +110,12 @@ test('While the API does not answer leases are tried again and again, and renewe
   });
   bed.cluster.run(159 * S);
   assert.ok(renewedS(bed, 'workers-0') < 60);
-  // Ten-second tries, and waits of at most 7 s.
+  // An attempt takes up to 10 s, and the backoff at most 7 s.
   bed.cluster.run(178 * S);
   assert.ok(renewedS(bed, 'workers-0') > 160);
 });
 
-test('A lease that somebody else changed is read and renewed at once.', () => {
+test('rereads and renews the Lease after a conflict', () => {
   const bed = nodeBed();
   bed.cluster.at(55 * S, () => {
     bed.cluster.endpoint.now({
@@ -130,7 +130,7 @@ test('A lease that somebody else changed is read and renewed at once.', () => {
   assert.ok(renewedS(bed, 'workers-0') > 69);
 });
 
-test('A kubelet that sees its node called Unknown says within 10 s that it is Ready.', () => {
+test('the kubelet resets an Unknown node to Ready within 10 s', () => {
   const bed = nodeBed();
   bed.cluster.at(55 * S, () => {
     bed.cluster.endpoint.now({
@@ -151,11 +151,11 @@ test('A kubelet that sees its node called Unknown says within 10 s that it is Re
   assert.equal(nodeOf(bed, 'workers-0')?.status.conditions.ready, 'True');
 });
 
-test('A runtime that tells no status for 30 s makes its node NotReady until it answers.', () => {
+test('a node is NotReady after 30 s without runtime status, until the runtime recovers', () => {
   const bed = nodeBed();
   bed.cluster.at(20 * S, () => bed.nodes.hangRuntime('workers-0', 100 * S, true));
   const ready = () => nodeOf(bed, 'workers-0')?.status.conditions.ready;
-  // Asked for at most 5 s before, 30 s of patience, told within 10 s.
+  // The last status is up to 5 s old. The threshold is 30 s, and the report follows within 10 s.
   bed.cluster.run(44 * S);
   assert.equal(ready(), 'True');
   bed.cluster.run(61 * S);
@@ -164,7 +164,7 @@ test('A runtime that tells no status for 30 s makes its node NotReady until it a
   assert.equal(ready(), 'True');
 });
 
-test('A runtime whose lists hang makes its node NotReady after three minutes, though its lease is fine.', () => {
+test('a hung PLEG relist makes a node NotReady after three minutes despite its Lease', () => {
   const bed = nodeBed();
   bed.cluster.at(20 * S, () => bed.nodes.hangRuntime('workers-0', 400 * S));
   const ready = () => nodeOf(bed, 'workers-0')?.status.conditions.ready;
@@ -178,7 +178,7 @@ test('A runtime whose lists hang makes its node NotReady after three minutes, th
 });
 
 // The last relist was up to 300 s before the hang at 20 s; a status follows within 10 s.
-test('With evented PLEG it is NotReady ten minutes after its last relist.', () => {
+test('with evented PLEG, a node is NotReady ten minutes after its last relist', () => {
   const groups = [nodeGroup({ count: 20, kubelet: kubelet({ eventedPleg: true }) })];
   const bed = nodeBed({ groups, horizonNs: 1000 * S });
   const names = Array.from({ length: 20 }, (_, i) => `workers-${i}`);
@@ -193,7 +193,7 @@ test('With evented PLEG it is NotReady ten minutes after its last relist.', () =
   assert.equal(notReadyAt(631), 20);
 });
 
-test('A call to the runtime that takes longer than its timeout has failed, and is made again.', () => {
+test('retries a runtime call that times out', () => {
   const startedS = (timeoutS: number) => {
     const bed = nodeBed({
       horizonNs: 400 * S,
@@ -205,15 +205,15 @@ test('A call to the runtime that takes longer than its timeout has failed, and i
     bed.cluster.run(300 * S);
     return (bed.stages.get(pod.meta.uid)?.get('containersStarted') ?? Number.NaN) / S;
   };
-  // Asked for a sandbox at 10 s, which twice 100 s wait for; it begins at 205 s.
+  // The sandbox call at 10 s has a timeout of 2 x 100 s, so it outlasts the hang until 205 s.
   const patient = startedS(100);
   assert.ok(patient > 205 && patient < 212, `${patient}`);
-  // Twice 60 s do not: the worker's back-off of 10 to 15 s, and again.
+  // With 2 x 60 s, the call times out and is retried after a backoff of 10 to 15 s.
   const again = startedS(60);
   assert.ok(again > 215 && again < 228, `${again}`);
 });
 
-test('A status that is refused is tried five times, reading the node in between.', () => {
+test('tries a failed node status update five times and rereads the node in between', () => {
   const bed = nodeBed();
   bed.cluster.endpoint.intercept = ({ call }) =>
     call.resource === 'nodes' && call.verb === 'patch' ? status(500, 'InternalError') : null;
@@ -224,7 +224,7 @@ test('A status that is refused is tried five times, reading the node in between.
   assert.equal(calls['get nodes'], 4 * rounds);
 });
 
-test('The same seed gives the same events, another seed others.', () => {
+test('the seed determines the event digest', () => {
   const digest = (seed: string) => {
     const bed = nodeBed({ seed, groups: [nodeGroup({ count: 10, zones: ['a', 'b', 'c'] })] });
     for (let i = 0; i < 20; i++) {
@@ -240,7 +240,7 @@ test('The same seed gives the same events, another seed others.', () => {
   assert.notEqual(digest('one'), digest('two'));
 });
 
-test('A lease that is gone is made anew for a node that is there, and for no other.', () => {
+test('recreates a deleted Lease only if the Node exists', () => {
   const after = (gone: readonly ('leases' | 'nodes')[]) => {
     const bed = nodeBed();
     const paths = { leases: 'kube-node-lease/workers-0', nodes: 'workers-0' };
@@ -253,7 +253,7 @@ test('A lease that is gone is made anew for a node that is there, and for no oth
     return [bed.calls()['get leases'], bed.calls()['create leases']];
   };
   assert.deepEqual(after(['leases']), [1, 1]);
-  // It asks again at each renewal.
+  // The kubelet GETs the Lease again at each renewal.
   assert.deepEqual(after(['leases', 'nodes']), [4, undefined]);
 });
 

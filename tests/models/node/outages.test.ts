@@ -37,7 +37,7 @@ function started(names: readonly string[], priorities: readonly number[] = []): 
 const podOf = (bed: NodeBed, name: string) => bed.cluster.store.get<Pod>('pods', `default/${name}`);
 const conditions = (bed: NodeBed) => bed.cluster.store.get<Node>('nodes', NODE)?.status.conditions;
 
-test('A full disk takes one pod as soon as the last is gone, the least important first.', () => {
+test('disk pressure evicts pods one at a time, lowest priority first', () => {
   const bed = started(['high', 'low', 'critical'], [100, 10, 2_000_001_000]);
   bed.cluster.at(100 * S, () => bed.nodes.take(NODE, 'disk', 0.95));
   const failedAt = (name: string) => {
@@ -48,8 +48,8 @@ test('A full disk takes one pod as soon as the last is gone, the least important
     }
     return atNs;
   };
-  // The first look is within 10 s; a pod is stopped, seen and cleaned up within 2 s, which the
-  // manager finds by the next second.
+  // The first check is within 10 s. Stopping and cleaning up a pod takes up to 2 s, and the
+  // eviction manager polls for that every second.
   const firstNs = failedAt('low');
   assert.ok(firstNs > 100 * S && firstNs <= 112 * S, `${firstNs}`);
   assert.equal(podOf(bed, 'high')?.status.phase, 'Running');
@@ -72,13 +72,13 @@ test('Evictions wait for a pod that cannot be cleaned up, but no longer than 30 
     const evictions = counters.filter(({ name }) => name === 'kubelet_evictions');
     return evictions.reduce((sum, { perSegment }) => sum + perSegment[0], 0);
   };
-  // The first look is between 100 and 110 s.
+  // The eviction manager's first check is between 100 and 110 s.
   assert.equal(evictionsBy(129 * S), 1);
   assert.equal(evictionsBy(141 * S), 2);
 });
 
-// An image of 450 MB takes 1.6 GB of a disk of 3.5: two of them leave 10 %, 15 % must be free.
-test('A disk that fills with images loses unused ones, and pods only where all are used.', () => {
+// A 450 MB image uses 1.6 GB of the 3.5 GB disk. Two leave 10 % free, below the 15 % threshold.
+test('disk pressure removes unused images and evicts pods only if all are in use', () => {
   const capacity = { ...steady().capacity, ephemeralBytes: 3.5e9 };
   const two = (oldGoes: boolean) => {
     const bed = nodeBed({ groups: [{ ...steady(), capacity, images: [] }] });
@@ -101,7 +101,7 @@ test('A disk that fills with images loses unused ones, and pods only where all a
   assert.deepEqual(two(false), ['Failed', 'Running', 'True', 'new']);
 });
 
-test('Under disk pressure pods are refused, and the condition stays for five minutes after it.', () => {
+test('DiskPressure rejects new pods and clears five minutes after the disk is freed', () => {
   const bed = started([]);
   bed.cluster.at(100 * S, () => bed.nodes.take(NODE, 'disk', 0.95));
   bed.bind(150 * S, boundPod(bed.cluster, 'late', NODE));
@@ -113,7 +113,7 @@ test('Under disk pressure pods are refused, and the condition stays for five min
   assert.equal(conditions(bed)?.diskPressure, 'False');
 });
 
-test('What others take of the memory counts with what pods use, and stops when enough is free.', () => {
+test('eviction counts memory used outside pods and stops when enough is free', () => {
   const behaviour = { memoryUseBytes: 3e9 } as never;
   const bed = nodeBed({ groups: [steady()] });
   for (const name of ['a', 'b', 'c']) {
@@ -122,14 +122,14 @@ test('What others take of the memory counts with what pods use, and stops when e
       boundPod(bed.cluster, name, NODE, { spec: { containers: [container({ behaviour })] } }),
     );
   }
-  // 16 GB: 9 GB of pods and 8 GB of others do not fit; 6 and 8 do.
+  // 9 GB of pods plus 8 GB of other use exceed the node's 16 GB. 6 + 8 GB fit.
   bed.cluster.at(100 * S, () => bed.nodes.take(NODE, 'memory', 0.5));
   bed.cluster.run(300 * S);
   const failed = ['a', 'b', 'c'].filter((name) => podOf(bed, name)?.status.phase === 'Failed');
   assert.equal(failed.length, 1);
 });
 
-test('Without its network plugin a node is NotReady, what runs goes on, and new pods wait.', () => {
+test('a CNI outage makes the node NotReady and blocks only new pods that need the CNI', () => {
   const bed = started(['old']);
   bed.cluster.at(100 * S, () => bed.nodes.setNetwork(NODE, false));
   bed.bind(130 * S, boundPod(bed.cluster, 'new', NODE));
@@ -160,7 +160,7 @@ test('A node whose runtime hangs and whose network is gone is Ready when both ar
   assert.equal(readyAt(465 * S), 'True');
 });
 
-test('A machine that dies after its kubelet did takes what hung with it.', () => {
+test('a reboot clears a runtime hang even if the kubelet was already down', () => {
   const bed = started([]);
   bed.cluster.at(100 * S, () => bed.nodes.hangRuntime(NODE, 2000 * S, true));
   bed.cluster.at(150 * S, () => bed.nodes.killKubelet(NODE));
@@ -172,7 +172,7 @@ test('A machine that dies after its kubelet did takes what hung with it.', () =>
   assert.equal(conditions(bed)?.ready, 'True');
 });
 
-test('A runtime hangs on when its kubelet is started again, and not when its machine is.', () => {
+test('a runtime hang survives a kubelet restart but not a reboot', () => {
   const phaseAt = (atNs: number, restart: (bed: NodeBed) => void) => {
     const bed = started([]);
     bed.cluster.at(100 * S, () => bed.nodes.hangRuntime(NODE, 1000 * S));
@@ -204,7 +204,7 @@ test('Containers that crash 2 s after each start wait 10, 20, 40 s and so on, up
   };
   assert.equal(restartsAt(110 * S), 1, 'the first restart is at once');
   assert.equal(podOf(bed, 'web')?.status.reason, 'CrashLoopBackOff');
-  // 102 exit; 104 again: + 10; then + 20, 40, 80, 160, and the worker looks up to 30 s late.
+  // After exits at 102 and 104 s, backoffs are 10, 20, 40, 80 and 160 s, each up to 30 s late.
   const after = restartsAt(500 * S) ?? 0;
   assert.ok(after >= 5 && after <= 7, `${after}`);
   assert.equal(podOf(bed, 'other')?.status.restarts, 0);
@@ -214,7 +214,7 @@ test('Containers that crash 2 s after each start wait 10, 20, 40 s and so on, up
   assert.equal(podOf(bed, 'web')?.status.ready, true);
 });
 
-test('A pod that stops being ready tells when, and keeps that time through its restarts.', () => {
+test('the Ready transition time does not change across restarts of an unready pod', () => {
   const bed = nodeBed({ groups: [steady()] });
   const behaviour = { ...container().behaviour, readyAfterNs: 20 * S };
   const readinessProbe = {
@@ -232,13 +232,13 @@ test('A pod that stops being ready tells when, and keeps that time through its r
     return podOf(bed, 'web')!.status;
   };
   assert.equal(statusAt(10 * S).readySinceNs, Number.NaN);
-  // It exits at 102 s, which the next relist shows.
+  // The container exits at 102 s, and the next PLEG relist reports it.
   const { ready, readySinceNs } = statusAt(104 * S);
   assert.ok(!ready && readySinceNs > 102 * S && readySinceNs < 103.1 * S, `${readySinceNs}`);
   assert.equal(statusAt(200 * S).readySinceNs, readySinceNs);
 });
 
-test('Ten minutes without a crash after the back-off, and the next crash waits 10 s again.', () => {
+test('the crash backoff resets after ten minutes without a crash', () => {
   const bed = started(['web']);
   const crashes: CrashLoops = { runsNs: () => 2 * S };
   const crash = (on: boolean) =>
@@ -248,7 +248,7 @@ test('Ten minutes without a crash after the back-off, and the next crash waits 1
   bed.cluster.run(1200 * S);
   const before = podOf(bed, 'web')?.status.restarts ?? 0;
   bed.cluster.at(1200 * S, () => crash(true));
-  // Exits at 1202 and, restarted at once, at 1204 or later: 10 s, and what the worker adds.
+  // The container exits at 1202 s and about 1204 s. It then backs off 10 s plus the sync delay.
   bed.cluster.run(1235 * S);
   assert.ok((podOf(bed, 'web')?.status.restarts ?? 0) >= before + 2);
 });
@@ -258,13 +258,13 @@ test('While the registry is gone pulls fail and back off; afterwards they succee
   const bed = nodeBed({ groups: [group] });
   bed.cluster.at(S, () => bed.nodes.setRegistry(false, 'workers'));
   bed.bind(10 * S, boundPod(bed.cluster, 'web', NODE));
-  // The pull fails 700 ms after the pod came (ErrImagePull); the relist that shows the sandbox
-  // brings a sync, which may find the back-off at once.
+  // The pull fails after 700 ms (ErrImagePull). The PLEG event for the sandbox triggers a sync,
+  // which may already report ImagePullBackOff.
   bed.cluster.run(11 * S);
   assert.match(podOf(bed, 'web')?.status.reason ?? '', /^(ErrImagePull|ImagePullBackOff)$/);
   bed.cluster.run(100 * S);
   assert.match(podOf(bed, 'web')?.status.reason ?? '', /^(ErrImagePull|ImagePullBackOff)$/);
-  // Tries at 10, and after 10, 20, 40 s and up to 15 s of the worker each; a try is two events.
+  // Pulls start at 10 s and back off 10, 20 and 40 s, each up to 15 s late. Each gives two Events.
   const tries = bed.calls()['create events'] + bed.calls()['patch events'];
   assert.ok(tries >= 8 && tries <= 24, `${tries} events`);
   bed.cluster.at(100 * S, () => bed.nodes.setRegistry(true, ''));
@@ -272,7 +272,7 @@ test('While the registry is gone pulls fail and back off; afterwards they succee
   assert.equal(podOf(bed, 'web')?.status.phase, 'Running');
 });
 
-test('A slow registry makes every pull behind it wait, until it is fast again.', () => {
+test('a running pull speeds up when the registry bandwidth is restored', () => {
   const group = nodeGroup({ runtime: steadyRuntime() });
   const bed = nodeBed({ groups: [group] });
   // 50 MB at 100 kB/s: 500 s; the pod's other steps take less than 3 s.
@@ -285,8 +285,8 @@ test('A slow registry makes every pull behind it wait, until it is fast again.',
   assert.equal(podOf(bed, 'web')?.status.phase, 'Running');
 });
 
-// Unhealthy from 130 s at the latest, back at 300 s; the loop sleeps for up to 5 s more.
-test('A kubelet whose runtime is down takes no new pod and ends no old one until it is back.', () => {
+// The runtime is unhealthy from 130 s at the latest to 300 s. The sync loop sleeps up to 5 s more.
+test('the kubelet neither starts nor stops pods while the runtime is down', () => {
   const bed = started(['old']);
   const remove = { verb: 'delete', resource: 'pods', path: 'default/old' } as const;
   bed.cluster.at(100 * S, () => bed.nodes.hangRuntime(NODE, 200 * S, true));
@@ -301,7 +301,7 @@ test('A kubelet whose runtime is down takes no new pod and ends no old one until
   assert.deepEqual([podOf(bed, 'old'), podOf(bed, 'new')?.status.phase], [undefined, 'Running']);
 });
 
-test('A pod that is called not ready stays so for as long as the runtime of its node is down.', () => {
+test('a pod marked unready stays unready while the runtime is down', () => {
   const bed = started(['web']);
   const mutate = (current: KubeObject) => {
     const pod = current as Pod;

@@ -35,7 +35,7 @@ test('A back-off doubles from 10 s to 5 min and is forgotten after 10 min withou
   assert.equal(backoff.waitNs(atNs + 301 * S), 0);
 });
 
-test('A node that is cordoned at the start stays so, and a new one of its group is not.', () => {
+test('an initially cordoned group does not cordon nodes that join later', () => {
   const taint = { key: 'node.kubernetes.io/unschedulable', value: '', addedNs: 0 };
   const group = nodeGroup({ taints: [{ ...taint, effect: 'NoSchedule' }] });
   const identity = { name: 'n', zone: 'a', images: {} };
@@ -57,11 +57,11 @@ interface Sharing {
   readonly parallelism?: number;
   readonly cores?: number;
   readonly constants?: Readonly<Record<string, number>>;
-  /** A kube-proxy of node 0 syncs in this time. */
+  /** Start and end of a kube-proxy sync on node 0, in ms. */
   readonly syncMs?: readonly [number, number];
 }
 
-/** Nothing is shared: a runtime with a limit is then a pool of servers. */
+/** Constants that remove CPU and lock contention, leaving only the parallelism limit. */
 const FREE = {
   'kubelet.upkeepCores': 0,
   'kubelet.upkeepCoresPerPod': 0,
@@ -100,14 +100,14 @@ function runtime(jobs: readonly Job[], sharing: Sharing): number[] {
   return ends;
 }
 
-test('A node does as many operations at once as it may; another node does not wait for it.', () => {
+test('the runtime parallelism limit applies per node', () => {
   const job = { atMs: 0, node: 0, ms: 100 };
   const jobs = [job, job, job, { ...job, node: 1 }];
   assert.deepEqual(runtime(jobs, { parallelism: 2 }), [100, 100, 200, 100]);
 });
 
-// One core, 0.2 of it for upkeep, the rest enough for one operation at 0.8: full speed. Two go at
-// half of it, the third comes when each has 50 ms left: 150 ms more for all to be through.
+// The kubelet uses 0.2 of one core, which leaves enough for one operation at full speed. Two run at
+// half speed. A third arrives when each has 50 ms left, so all end 150 ms later.
 test('Operations of one node share its cores.', () => {
   const constants = {
     'kubelet.upkeepCores': 0.1,
@@ -120,16 +120,16 @@ test('Operations of one node share its cores.', () => {
   assert.deepEqual(runtime([job], { constants }), [100]);
   const jobs = [job, job, { ...job, atMs: 100, ms: 50 }, { ...job, node: 1 }];
   assert.deepEqual(runtime(jobs, { constants }), [250, 250, 250, 100]);
-  // With 4.2 cores five are not slowed down; the lock would hold up eleven.
+  // 4.2 cores run five operations at full speed. The lock would limit only eleven or more.
   assert.deepEqual(
     runtime([job, job, job, job, job], { cores: 4.2, constants }),
     [100, 100, 100, 100, 100],
   );
 });
 
-// One core, 0.2 of it for upkeep. In the 40 ms of the sync the operation has half of the core, of
-// which it wants 0.8: 25 ms of work. So 20 + 25 are done at 60 ms, and 55 are left.
-test('A kube-proxy that syncs takes a core of its node, of the last one only half.', () => {
+// During the 40 ms sync, the operation gets 0.5 of the 0.8 cores that it needs and does 25 ms of
+// work. At 60 ms, 20 + 25 ms are done and 55 ms remain.
+test('a kube-proxy sync uses one core, or half of the core on a single-core node', () => {
   const constants = { ...FREE, 'kubelet.upkeepCores': 0.2, 'runtime.cpuShare': 0.8 };
   const job = { atMs: 0, node: 0, ms: 100 };
   const jobs = [job, { ...job, node: 1 }];
@@ -137,12 +137,12 @@ test('A kube-proxy that syncs takes a core of its node, of the last one only hal
   assert.deepEqual(runtime(jobs, { constants, cores: 2, syncMs: [20, 60] }), [100, 100]);
 });
 
-test('An operation takes longer for each pod of its node.', () => {
+test('runtime operations slow down with the number of pods on the node', () => {
   const constants = { ...FREE, 'runtime.slowerPerPod': 0.02 };
   assert.deepEqual(runtime([{ atMs: 0, node: 0, ms: 100 }], { constants }), [120]);
 });
 
-test('However many cores a node has, operations wait for the lock of its store.', () => {
+test('the runtime store lock limits operations regardless of the core count', () => {
   const constants = { ...FREE, 'runtime.lockShare': 0.5 };
   const job = { atMs: 0, node: 0, ms: 100 };
   assert.deepEqual(runtime([job, job, job, job], { cores: 64, constants }), [200, 200, 200, 200]);
@@ -154,7 +154,7 @@ const job = fc.record({
   ms: fc.integer({ min: 1, max: 200 }),
 });
 
-test('With a limit and nothing to share, each node is a pool of servers of its own.', () => {
+test('without contention, each runtime behaves as a multi-server FIFO queue', () => {
   fc.assert(
     fc.property(fc.array(job, { maxLength: 30 }), fc.integer({ min: 1, max: 4 }), (jobs, c) => {
       const freeMs = [0, 1, 2].map(() => new Array<number>(c).fill(0));
@@ -172,7 +172,7 @@ test('With a limit and nothing to share, each node is a pool of servers of its o
   );
 });
 
-/** All operations of a node advance a little at a time. */
+/** Computes end times by brute force in steps of 0.05 ms. */
 function stepByStep(jobs: readonly Job[], speedOf: (running: number) => number): number[] {
   const stepMs = 0.05;
   const left = jobs.map(({ ms }) => ms);
@@ -192,13 +192,13 @@ function stepByStep(jobs: readonly Job[], speedOf: (running: number) => number):
   return ends;
 }
 
-test('Sharing is what a simulation in small steps finds.', () => {
+test('runtime contention matches a fixed-step simulation', () => {
   const constants = { ...FREE, 'runtime.cpuShare': 0.8, 'runtime.lockShare': 0.15 };
   fc.assert(
     fc.property(fc.array(job, { maxLength: 12 }), fc.integer({ min: 1, max: 8 }), (jobs, cores) => {
       const slow = stepByStep(jobs, (n) => Math.min(1, cores / (0.8 * n), 1 / (0.15 * n)));
       const fast = runtime(jobs, { cores, constants });
-      // Each start and each end of another one is rounded up to a step.
+      // Each job's start and end add a rounding error of up to one step.
       const allowedMs = 0.05 * 2 * (jobs.length + 1);
       for (const [i, ms] of fast.entries()) assert.ok(Math.abs(ms - slow[i]) <= allowedMs);
     }),
@@ -208,7 +208,7 @@ test('Sharing is what a simulation in small steps finds.', () => {
 
 // --- PLEG -------------------------------------------------------------------------------------
 
-/** Relists take 50 ms and 1 ms a container, 5 ms more for each pod that has changed. */
+/** A relist takes 50 ms, plus 1 ms per container and 5 ms per changed pod. */
 const relist = {
   'kubelet.plegRelistNs': 50 * MS,
   'kubelet.plegContainerNs': 1 * MS,
@@ -241,7 +241,7 @@ function pleg(evented = false, onDemand = false) {
   return { p, at, run, hang };
 }
 
-test('A pod that is relisted on demand is seen at once, and not again; others wait.', () => {
+test('an on-demand relist reports only the requested pod early, and only once', () => {
   const seenWith = (onDemand: boolean) => {
     const { p, at, run } = pleg(false, onDemand);
     p.begin(0, 500 * MS);
@@ -252,11 +252,11 @@ test('A pod that is relisted on demand is seen at once, and not again; others wa
     });
     return run().join(' ');
   };
-  // 100 + 50 + 5; 500 + 50 + 2 x 5.
+  // On demand: 100 + 50 + 5 ms. Periodic: 500 + 50 + 2 x 5 ms.
   assert.deepEqual([true, false].map(seenWith), ['1,155 2,560', '1,560 2,560']);
 });
 
-// Relists begin at 500 and every 1000 + 50 ms after; one with something to tell takes 5 ms more.
+// Relists start at 500 ms and then every 1000 + 50 ms. Each changed pod adds 5 ms.
 test('A change is seen by the end of the first relist that begins after it.', () => {
   const { p, at, run } = pleg();
   p.begin(0, 500 * MS);
@@ -264,7 +264,7 @@ test('A change is seen by the end of the first relist that begins after it.', ()
   at(520, () => p.changed(0, 2));
   at(1550, () => p.changed(0, 3));
   at(1551, () => p.changed(0, 4));
-  // 500 + 55; 1550 + 60 with two; 2600 + 55.
+  // The relists end at 500 + 55, 1550 + 60 (two changes) and 2600 + 55 ms.
   assert.deepEqual(run(), [
     [1, 555],
     [2, 1610],
@@ -273,7 +273,7 @@ test('A change is seen by the end of the first relist that begins after it.', ()
   ]);
 });
 
-// 950 containers: a relist takes a second, and so comes every two.
+// With 950 containers, a relist takes 1 s, so one starts every 2 s.
 test('More containers make relists longer and rarer.', () => {
   const { p, at, run } = pleg();
   p.begin(0, 0);
@@ -282,7 +282,7 @@ test('More containers make relists longer and rarer.', () => {
   assert.deepEqual(run(), [[1, 3005]]);
 });
 
-test('With events a change is seen at once; a runtime that hangs shows nothing until it answers.', () => {
+test('evented PLEG reports changes at once, and a hung runtime delays a relist', () => {
   const evented = pleg(true);
   evented.p.begin(0, 0);
   evented.at(100, () => evented.p.changed(0, 1));
@@ -294,14 +294,14 @@ test('With events a change is seen at once; a runtime that hangs shows nothing u
   assert.deepEqual(hung.run(), [[1, 60_000]]);
 });
 
-test('A kubelet that ended sees nothing; one that begins again does.', () => {
+test('a kubelet restart drops pending PLEG events and reports new ones', () => {
   const { p, at, run } = pleg();
   p.begin(0, 0);
   at(10, () => p.changed(0, 1));
   at(20, () => p.end(0));
   at(30, () => p.begin(0, 0));
   at(40, () => p.changed(0, 2));
-  // The first relist of the new one began at 30.
+  // The new kubelet's first relist started at 30 ms, before the change.
   assert.deepEqual(run(), [[2, 1135]]);
 });
 
@@ -322,12 +322,12 @@ const answering = (readyAfterS: number) => ({
   readyAfterNs: readyAfterS * S,
 });
 
-test('Without probes a container is ready when it is seen; with one, at the first probe it answers.', () => {
+test('a container is ready when PLEG sees it, or when its readiness probe passes', () => {
   const ready = (o: Parameters<typeof container>[0]) => readyAtNs(container(o), times) / S;
   assert.equal(ready({ behaviour: answering(100) }), 3);
   const readinessProbe = probe();
   assert.equal(ready({ readinessProbe, behaviour: answering(0) }), 3);
-  // Answers from 2.0 + 5 on: the next tick of the worker is at 10.
+  // The container responds from 2 + 5 s, and the next probe is at 10 s.
   assert.equal(ready({ readinessProbe, behaviour: answering(5) }), 10);
   assert.equal(ready({ readinessProbe, behaviour: answering(8) }), 10);
   assert.equal(ready({ readinessProbe, behaviour: answering(8.1) }), 20);
@@ -341,8 +341,8 @@ test('Without probes a container is ready when it is seen; with one, at the firs
   );
 });
 
-// Seen at 3, which no startup probe is told: it passes at its tick, and readiness is asked at once.
-test('A startup probe waits for its tick, and the readiness probe does not wait for its own.', () => {
+// The PLEG event at 3 s does not trigger the startup probe.
+test('a startup probe waits for its period, and its success triggers a readiness probe', () => {
   const ready = (o: Parameters<typeof container>[0]) => readyAtNs(container(o), times) / S;
   assert.equal(ready({ startupProbe: probe(), behaviour: answering(0) }), 10);
   const probes = {
@@ -352,15 +352,15 @@ test('A startup probe waits for its tick, and the readiness probe does not wait 
   assert.equal(ready({ ...probes, behaviour: answering(5) }), 7);
 });
 
-// Asked at 3, inside its delay until 12; then at 10 and 20, or at 13.
-test('From 1.32 the period of a readiness probe counts from when it was asked out of turn.', () => {
+// The triggered probe at 3 s is within the initial delay (to 12 s). Next: 10 and 20 s, or 13 s.
+test('from 1.32, a triggered readiness probe restarts the probe period', () => {
   const delayed = container({ readinessProbe: probe({ initialDelayNs: 10 * S }) });
   assert.equal(readyAtNs(delayed, times), 20 * S);
   assert.equal(readyAtNs(delayed, times, true), 13 * S);
 });
 
 // Probes at 10, 20, 30: the third failure is at 30.
-test('A container that does not answer in time is killed at the last failure that is allowed.', () => {
+test('kills a container when its liveness or startup probe reaches failureThreshold', () => {
   const killed = (o: Parameters<typeof container>[0]) => killedAtNs(container(o), times) / S;
   const livenessProbe = probe();
   assert.equal(killed({ livenessProbe, behaviour: answering(60) }), 30);

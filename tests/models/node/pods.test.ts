@@ -45,8 +45,8 @@ function bind(bed: NodeBed, name: string, spec: Partial<PodSpec>, atNs = 10 * S)
   return pod;
 }
 
-// Sandbox at 220.5; manifest 100, layer 100, 2000 to fetch 50 MB, 532 to unpack them.
-test('An image that is not there is pulled once the sandbox runs, and is listed by the node.', () => {
+// In ms: sandbox ready at 220.5, manifest 100, layer request 100, download 2000, unpack 532.
+test('pulls a missing image after the sandbox starts and lists it in the node status', () => {
   const bed = nodeBed({ groups: [nodeGroup({ runtime: steadyRuntime() })] });
   const pod = bind(bed, 'web', {});
   bed.cluster.run(30 * S);
@@ -71,7 +71,7 @@ test('A registry that is down leaves pods pending; they start when it is back, a
   assert.equal(podOf(bed, 'web')?.status.reason, '');
 });
 
-test('A container whose image cannot be had does not keep the others of its pod from starting.', () => {
+test('a missing image does not block the other containers of the pod', () => {
   const missing = container({
     name: 'b',
     image: { name: 'none', layers: [{ id: 'x', bytes: 1 }] },
@@ -86,7 +86,7 @@ test('A container whose image cannot be had does not keep the others of its pod 
   assert.ok(reasons.includes('Failed') && reasons.includes('Started'));
 });
 
-// Each runs for 2 s and is seen up to a second later.
+// Each init container runs for 2 s, and PLEG sees its exit up to 1 s later.
 test('Init containers run one after the other before the others start.', () => {
   const init = (name: string) =>
     container({ name, behaviour: { ...container().behaviour, runsForNs: 2 * S } });
@@ -101,7 +101,7 @@ test('Init containers run one after the other before the others start.', () => {
   assert.equal(bed.calls()['create events'], 9);
 });
 
-test('A probe that is not answered in time makes a crash loop of a slow start.', () => {
+test('a liveness probe turns a slow start into a crash loop', () => {
   const livenessProbe = {
     periodNs: 2 * S,
     timeoutNs: S,
@@ -120,7 +120,7 @@ test('A probe that is not answered in time makes a crash loop of a slow start.',
 
 // --- Volumes ----------------------------------------------------------------------------------
 
-test('A ConfigMap is listed at its first use on a node and known to the next pod.', () => {
+test('lists a ConfigMap once per node and reuses it for later pods', () => {
   const bed = steady();
   const spec = { volumes: [{ kind: 'configMap', name: 'settings' }] } as const;
   bind(bed, 'a', spec);
@@ -133,7 +133,7 @@ test('A ConfigMap is listed at its first use on a node and known to the next pod
   assert.deepEqual(lists[0].fieldSelector, { field: 'metadata.name', value: 'settings' });
 });
 
-test('Nobody watches a ConfigMap whose last pod has gone: the next one lists it again.', () => {
+test('lists a ConfigMap again after its last pod on the node was deleted', () => {
   const bed = steady();
   const spec = { volumes: [{ kind: 'configMap', name: 'settings' }] } as const;
   bind(bed, 'a', spec);
@@ -148,8 +148,9 @@ test('Nobody watches a ConfigMap whose last pod has gone: the next one lists it 
   assert.equal(lists.length, 2);
 });
 
-// Failures at 20.5 and after 500 ms: the third answer is there at 1.52 s, looked at every 300 ms.
-test('A token that is refused is asked for again, and the pod waits.', () => {
+// Requests fail at 20.5 ms and 500 ms later. The third succeeds at 1.52 s. The pod worker polls
+// every 300 ms.
+test('retries a failed token request while the pod waits', () => {
   const bed = steady();
   let refusals = 2;
   bed.cluster.endpoint.intercept = ({ call }) => {
@@ -227,23 +228,23 @@ test('An attached volume is mounted only once the status of the node lists it as
   assert.equal(looksNs.length, 1);
   assert.ok(mountedNs() > statusNs[0] && mountedNs() < statusNs[0] + 0.6 * S);
   assert.equal(podOf(bed, 'web')?.status.phase, 'Running');
-  // And when it is in use no more, that is told too.
+  // The kubelet also reports when the volume is no longer in use.
   bed.cluster.endpoint.now({ verb: 'delete', resource: 'pods', path: 'default/web' });
   bed.cluster.run(60 * S);
   assert.equal(statusNs.length, 2);
 });
 
-test('A volume that is attached late is asked for once, as soon as the watch of the node shows it.', () => {
+test('GETs the node once, when the watch shows that the volume is attached', () => {
   const { bed, looksNs, mountedNs } = withDisk(100 * S);
   bed.cluster.run(99 * S);
   assert.equal(podOf(bed, 'web')?.status.phase, 'Pending');
   bed.cluster.run(200 * S);
-  // Watch 0.5 ms, the claim 1 ms, GET 0.5 ms; the worker has looked every 300 ms since 10.0205 s.
+  // Watch 0.5 ms, PVC read 1 ms, GET 0.5 ms. The pod worker polls every 300 ms from 10.0205 s.
   assert.deepEqual(looksNs, [100 * S + 2 * MS]);
   assert.equal(mountedNs(), 100 * S + 320.5 * MS);
 });
 
-test('A read of the node that fails is made again after 0.5 s, 1 s, 2 s and so on.', () => {
+test('retries a failed node GET after 0.5, 1 and 2 s', () => {
   const { bed, looksNs } = withDisk(30 * S);
   const { endpoint } = bed.cluster;
   const noted = endpoint.intercept;
@@ -259,7 +260,7 @@ test('A read of the node that fails is made again after 0.5 s, 1 s, 2 s and so o
   assert.equal(podOf(bed, 'web')?.status.phase, 'Running');
 });
 
-test('A mount reads its VolumeAttachment three times, and begins anew where a read fails.', () => {
+test('a mount reads the VolumeAttachment three times and starts over if a read fails', () => {
   const { bed, looksNs, mountedNs } = withDisk(30 * S);
   const { endpoint, sim } = bed.cluster;
   const noted = endpoint.intercept;
@@ -276,7 +277,7 @@ test('A mount reads its VolumeAttachment three times, and begins anew where a re
   assert.equal(events.filter(({ reason }) => reason === 'FailedMount').length, 1);
 });
 
-test('A claim whose volume cannot be read is read again after 100 ms, and the pod waits.', () => {
+test('rereads the PVC and PV 100 ms after a failed PV read', () => {
   const { bed, mountedNs } = withDisk(9 * S);
   bed.cluster.endpoint.intercept = ({ call }) =>
     call.resource === 'persistentvolumes' && bed.cluster.sim.nowNs < 11 * S
@@ -290,13 +291,13 @@ test('A claim whose volume cannot be read is read again after 100 ms, and the po
   assert.ok(mountedNs() > 11 * S);
 });
 
-test('Each sync of a pod reads its claim and the volume of that again, until the pod is gone.', () => {
+test('each pod sync rereads the PVC and PV until the pod is deleted', () => {
   const { bed, mountedNs } = withDisk(9 * S);
   const { endpoint, sim } = bed.cluster;
   bed.cluster.run(30 * S);
   const before = bed.calls()['get persistentvolumes'];
   const readsNs = [mountedNs()];
-  // The second sync's fails: that waits for the third.
+  // Fail the second sync's PVC read. It is not retried before the third sync.
   endpoint.intercept = ({ call }) =>
     call.resource === 'persistentvolumeclaims' && readsNs.push(sim.nowNs) === 3
       ? status(500, 'InternalError')
@@ -313,7 +314,7 @@ test('Each sync of a pod reads its claim and the volume of that again, until the
 
 // --- Limits -----------------------------------------------------------------------------------
 
-test('The kubelet fails what does not fit, and has room again when a pod ends.', () => {
+test('rejects a pod that does not fit and admits one after resources are freed', () => {
   const requests = { ...NO_RESOURCES, cpuMilli: 3000 };
   const bed = steady();
   bind(bed, 'a', { requests });
@@ -329,7 +330,7 @@ test('The kubelet fails what does not fit, and has room again when a pod ends.',
   assert.equal(podOf(bed, 'c')?.status.phase, 'Running');
 });
 
-test('Memory that runs out evicts the pod that uses more than it asked for; the pressure is told.', () => {
+test('low memory evicts the pod that exceeds its request and sets MemoryPressure', () => {
   const using = (gb: number, requested: number): Partial<PodSpec> => ({
     requests: { ...NO_RESOURCES, memoryBytes: requested * GB },
     containers: [container({ behaviour: { ...container().behaviour, memoryUseBytes: gb * GB } })],
@@ -350,7 +351,7 @@ test('Memory that runs out evicts the pod that uses more than it asked for; the 
   assert.equal(pressure(), 'False');
 });
 
-test('The end of a pod is reported without a relist, whenever in the second it comes.', () => {
+test('reports pod termination without waiting for a PLEG relist', () => {
   const tookMs = [0, 300, 600].map((phaseMs) => {
     const bed = steady();
     const { endpoint, store } = bed.cluster;
@@ -367,7 +368,7 @@ test('The end of a pod is reported without a relist, whenever in the second it c
   assert.equal(new Set(tookMs).size, 1, `${tookMs}`);
 });
 
-test('A pod that is force-deleted is stopped, and nothing more is said to the API.', () => {
+test('stops a force-deleted pod without a status update or DELETE', () => {
   const bed = steady();
   bind(bed, 'web', {});
   bed.cluster.run(20 * S);

@@ -12,7 +12,7 @@ const NODE = 'workers-0';
 
 const steady = () => nodeBed({ groups: [nodeGroup({ images: [APP], runtime: steadyRuntime() })] });
 
-/** Refuses the calls that `is` picks until `untilNs`; answers when they arrived, in ms. */
+/** Fails the calls that match `is` until `untilNs`. Collects all their arrival times in ms. */
 function refuse({ cluster }: NodeBed, untilNs: number, is: (call: ApiCall) => boolean): number[] {
   const arrivalsMs: number[] = [];
   const otherwise = cluster.endpoint.intercept;
@@ -27,27 +27,27 @@ function refuse({ cluster }: NodeBed, untilNs: number, is: (call: ApiCall) => bo
 
 const readsWeb = ({ verb, path }: ApiCall) => verb === 'get' && path === 'default/web';
 
-// The first node's batches come at 10 s, 20 s and so on.
-test('A status that failed is tried again at the next tick of the batches, not 10 s later.', () => {
+// The first node's status manager runs its periodic sync at 10 s, 20 s and so on.
+test('retries a failed pod status update at the next periodic status sync', () => {
   const bed = steady();
   const readsMs = refuse(bed, 25 * S, readsWeb);
   bed.bind(16 * S, boundPod(bed.cluster, 'web', NODE));
   bed.cluster.run(60 * S);
-  // Accepted and Running; then the batches.
+  // Skip the two GETs for the pod's admission and its start.
   assert.deepEqual(readsMs.slice(2), [20_000, 30_000]);
 });
 
-test('A status that failed is sent with the next change of any pod of its node.', () => {
+test('retries a failed pod status update when another pod on the node changes', () => {
   const bed = steady();
   const readsMs = refuse(bed, 14 * S, readsWeb);
   bed.bind(11 * S, boundPod(bed.cluster, 'web', NODE));
   bed.bind(15 * S, boundPod(bed.cluster, 'other', NODE));
   bed.cluster.run(60 * S);
-  // The other is accepted after 20.5 ms; its GET and PATCH take 1 ms each.
+  // The other pod is admitted after 20.5 ms. Its GET and PATCH take 1 ms each.
   assert.deepEqual(readsMs.slice(2), [15_023]);
 });
 
-test('Tokens that could not be renewed are asked for at each sync of their pods, until they are.', () => {
+test('retries a failed token renewal at each pod sync until it succeeds', () => {
   const spec = { serviceAccount: 'default' };
   const running = { phase: 'Running', ready: true, hasIP: true, startNs: 0 } as const;
   const bed = nodeBed({
@@ -69,7 +69,7 @@ test('Tokens that could not be renewed are asked for at each sync of their pods,
 const gapsOf = (timesMs: readonly number[]) => timesMs.slice(1).map((ms, i) => ms - timesMs[i]);
 
 // A call takes 1 ms.
-test('A lease that cannot be read, and a node that cannot register, wait 0.2 s, doubling to 7 s.', () => {
+test('Lease reads and node registration back off from 0.2 s to 7 s', () => {
   for (const resource of ['leases', 'nodes']) {
     const bed = nodeBed({ preloaded: false });
     const callsMs = refuse(bed, 100 * S, (call) => call.resource === resource);
@@ -78,7 +78,7 @@ test('A lease that cannot be read, and a node that cannot register, wait 0.2 s, 
   }
 });
 
-test('A kubelet that finds its node there reads it, and registers anew where that fails.', () => {
+test('registration starts over if reading the existing Node fails', () => {
   const bed = steady();
   let refusals = 1;
   bed.cluster.endpoint.intercept = ({ call: { verb, resource } }) =>
@@ -91,8 +91,8 @@ test('A kubelet that finds its node there reads it, and registers anew where tha
   assert.equal(bed.nodes.stateOf(NODE), 'up');
 });
 
-// Its back-off of 300 s: after 60 to 90 s three or four times, and once for what is left.
-test('From 1.35 a crash loop is looked at when its back-off ends, or after a minute.', () => {
+// During a 300 s backoff, the pod syncs every 60 to 90 s, and once more at the end.
+test('from 1.35, a pod in CrashLoopBackOff syncs up to 90 s apart instead of 15 s', () => {
   const looksOf = (version: string): number[] => {
     const groups = [nodeGroup({ images: [APP], runtime: steadyRuntime() })];
     const bed = nodeBed({ groups, version, horizonNs: 5000 * S });
@@ -119,7 +119,7 @@ const SECRETS = [
   { kind: 'secret', name: 'b' },
 ] as const;
 
-/** Binds a pod at 10 s; answers how long after its worker began its volumes were mounted, in ms. */
+/** Binds a pod at 10 s. Returns the ms from its pod worker's start until volumes are mounted. */
 function mountedAfterMs(bed: NodeBed, spec: Partial<PodSpec>): number {
   const pod = boundPod(bed.cluster, 'web', NODE, { spec });
   bed.bind(10 * S, pod);
@@ -128,7 +128,7 @@ function mountedAfterMs(bed: NodeBed, spec: Partial<PodSpec>): number {
   return (stages.get('volumesMounted')! - stages.get('started')!) / MS;
 }
 
-// Tries of 1 s begin at 0, 1.5, 3.5, 6.5 and 11.5 s; the worker looks every 300 ms.
+// Attempts of 1 s start at 0, 1.5, 3.5, 6.5 and 11.5 s. The pod worker polls every 300 ms.
 test('A mount fails where its Secret is not listed within a second, and backs off.', () => {
   const afterMs = (listMs: number) => {
     const bed = nodeBed({ delayNs: listMs * MS });
@@ -137,18 +137,18 @@ test('A mount fails where its Secret is not listed within a second, and backs of
   assert.deepEqual([700, 1050, 1900, 4600, 7600].map(afterMs), [900, 1800, 2100, 6600, 11_700]);
 });
 
-test('A Secret that cannot be got is asked for again after 0.5 s, doubling, and its pod waits.', () => {
+test('retries a failed Secret GET with exponential backoff from 0.5 s', () => {
   for (const configMapStrategy of ['Get', 'Cache'] as const) {
     const bed = nodeBed({ groups: [nodeGroup({ kubelet: kubelet({ configMapStrategy }) })] });
     const getsMs = refuse(bed, 15 * S, ({ path }) => path === 'default/b');
-    // 7.5 s of back-offs, and the worker's next look.
+    // 7.5 s of backoff, plus the pod worker's next poll.
     assert.equal(mountedAfterMs(bed, { volumes: SECRETS }), 7800);
     assert.deepEqual(gapsOf(getsMs), [501, 1001, 2001, 4001]);
     assert.equal(bed.calls()['get secrets'], 6);
   }
 });
 
-test('A resource claim that cannot be read is read at the next sync of its pod, which waits.', () => {
+test('retries a failed ResourceClaim read at the next pod sync', () => {
   const bed = steady();
   const getsMs = refuse(bed, 15 * S, ({ resource }) => resource === 'resourceclaims');
   const afterMs = mountedAfterMs(bed, { deviceClaims: ['gpu'] });
@@ -156,22 +156,22 @@ test('A resource claim that cannot be read is read at the next sync of its pod, 
   assert.ok(afterMs > 60_000 && afterMs <= 90_002, `${afterMs}`);
 });
 
-/** How often each event of a mount that failed has happened. */
+/** Returns the count of each FailedMount Event. */
 function failedMounts({ cluster }: NodeBed): number[] {
   const events = cluster.store.all<EventRecord>('events');
   return events.filter(({ reason }) => reason === 'FailedMount').map(({ count }) => count);
 }
 
-// Tries at 0, 0.5, 1.5 and 3.5 s fail; that at 7.5 s does not.
-test('Each mount that fails for want of a token or a Secret is counted in an event of its volume.', () => {
+// Attempts at 0, 0.5, 1.5 and 3.5 s fail. The one at 7.5 s succeeds.
+test('counts token and Secret failures in one FailedMount Event per volume', () => {
   const bed = nodeBed({ groups: [nodeGroup({ kubelet: kubelet({ configMapStrategy: 'Get' }) })] });
   refuse(bed, 15 * S, ({ resource }) => resource === 'secrets' || resource === 'serviceaccounts');
   mountedAfterMs(bed, { volumes: SECRETS, serviceAccount: 'default' });
   assert.deepEqual(failedMounts(bed), [4, 4, 4]);
 });
 
-// Tries of 1 s end at 1, 2.5, 4.5 and 7.5 s.
-test('Each mount that has waited in vain for a list is an event, and a claim of a device is none.', () => {
+// Attempts time out after 1 s, at 1, 2.5, 4.5 and 7.5 s.
+test('a Secret list timeout records FailedMount, and a ResourceClaim error does not', () => {
   const countsOf = (listMs: number) => {
     const bed = nodeBed({ delayNs: listMs * MS });
     mountedAfterMs(bed, { volumes: [SECRETS[0]] });

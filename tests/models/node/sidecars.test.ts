@@ -39,7 +39,7 @@ function run(spec: Partial<PodSpec>, untilNs: number, eventedPleg = false): Node
 
 const statusIn = (bed: NodeBed) => bed.cluster.store.get<Pod>('pods', 'default/web')?.status;
 
-/** Between one container that starts and the next, in tenths of a second. */
+/** Returns the times between container starts, in tenths of a second. */
 function gaps(bed: NodeBed): number[] {
   const started = bed.cluster.store
     .all<EventRecord>('events')
@@ -49,7 +49,7 @@ function gaps(bed: NodeBed): number[] {
   return started.slice(1).map((atNs, i) => Math.round((atNs - started[i]) / (S / 10)));
 }
 
-test('Sidecars have their places among the init containers.', () => {
+test('sidecars keep their position among the init containers', () => {
   const bed = nodeBed();
   const spec = {
     initContainers: [container({ name: 'a' }), container({ name: 'b' })],
@@ -65,17 +65,17 @@ test('Sidecars have their places among the init containers.', () => {
   assert.deepEqual(names, ['first', 'a', 'p', 'q', 'b', 'last', 'app']);
 });
 
-// Created and started in 200 ms; relists come every second.
-test('What comes after a sidecar starts when the kubelet has seen the sidecar run.', () => {
+// Creating and starting a container takes 200 ms. PLEG relists every second.
+test('the next container starts after PLEG sees the sidecar running', () => {
   const containers = [sidecar('p'), sidecar('q'), container(), container({ name: 'other' })];
   const [first, ...others] = gaps(run({ containers }, 20 * S));
   assert.ok(first > 2 && first <= 12, `${first}`);
   assert.deepEqual(others, [10, 2]);
-  // Events of the runtime tell it at once.
+  // Evented PLEG reports the start at once.
   assert.deepEqual(gaps(run({ containers }, 20 * S, true)), [2, 2, 2]);
 });
 
-test('What comes after a sidecar waits for its startup probe.', () => {
+test('the next container waits for the startup probe of a sidecar', () => {
   const startupProbe = {
     periodNs: S,
     timeoutNs: S,
@@ -92,14 +92,14 @@ test('What comes after a sidecar waits for its startup probe.', () => {
   assert.equal(statusIn(bed)?.ready, true);
 });
 
-test('A sidecar is started again whatever the policy of its pod, and holds up nothing then.', () => {
+test('a crashed sidecar restarts despite restartPolicy Never, and the pod keeps running', () => {
   const crashing = sidecar('p', 0, { behaviour: behaves({ runsForNs: 3 * S, exitCode: 1 }) });
   const bed = run({ restartPolicy: 'Never', containers: [crashing, container()] }, 40 * S);
   const status = statusIn(bed);
   assert.deepEqual([status?.phase, status?.restarts], ['Running', 2]);
 });
 
-test('A pod has succeeded when all but its sidecars have ended and those have been stopped.', () => {
+test('a pod finishes after its main containers exit and its sidecars stop', () => {
   const job = container({ behaviour: behaves({ runsForNs: 2 * S }) });
   const slow = sidecar('p', 0, { behaviour: behaves({ stopsAfterNs: 5 * S }) });
   const spec: Partial<PodSpec> = { restartPolicy: 'Never', containers: [slow, job] };

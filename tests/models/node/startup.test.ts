@@ -32,13 +32,13 @@ function readyAfter(pods: number, cores: number): number[] {
 const at = (sorted: readonly number[], p: number) => sorted[Math.floor(p * sorted.length)];
 
 // kube-burner#200: p50 1472 ms.
-test('The median pod on an idle node is Ready when it was measured to be.', () => {
+test('median pod startup on an idle node is within 7 % of a published measurement', () => {
   const alone = readyAfter(1, 4);
   assert.ok(Math.abs(at(alone, 0.5) - 1472) < 0.07 * 1472, `${at(alone, 0.5)} ms`);
 });
 
 // perf-tests#1311: several pods bound to one node within a second make the tail.
-test('Four pods within a second do not mind each other on four cores, and do on one.', () => {
+test('four concurrent pod starts slow each other on one core but not on four', () => {
   const alone = at(readyAfter(1, 4), 0.5);
   assert.ok(Math.abs(at(readyAfter(4, 4), 0.5) - alone) < 0.1 * alone);
   const crowded = readyAfter(4, 1);

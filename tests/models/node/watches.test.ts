@@ -6,7 +6,7 @@ import { boundPod, type NodeBed, nodeBed, nodeGroup } from './bed.ts';
 const test = suite('node/watches');
 const S = 1e9;
 
-/** From now on: for how many kubelets each call for services stands. */
+/** Records how many kubelets each later Service list or watch represents. */
 function serviceCalls({ cluster }: NodeBed) {
   const calls = { lists: [] as number[], watches: [] as number[] };
   for (const endpoint of cluster.endpoints) {
@@ -22,7 +22,7 @@ function serviceCalls({ cluster }: NodeBed) {
   return calls;
 }
 
-test('Kubelets watch services with one watch at each API server, which stands for all there.', () => {
+test('a few aggregated Service lists represent all kubelets', () => {
   const groups = [nodeGroup({ count: 200 }), nodeGroup({ name: 'others', count: 101 })];
   const bed = nodeBed({ groups, replicas: 3, preloaded: false });
   const calls = serviceCalls(bed);
@@ -41,7 +41,7 @@ test('A kubelet that starts again lists services, and its watch is not counted t
   bed.cluster.at(20 * S, () => bed.nodes.startKubelet('workers-1'));
   bed.cluster.run(45_000 * S);
   assert.deepEqual(calls.lists, [1]);
-  // Each of two watches is opened anew after 450 s on average.
+  // Each of the two watches reopens every 450 s on average.
   assert.ok(Math.abs(calls.watches.length - 200) <= 10, `${calls.watches.length}`);
 });
 
