@@ -6,7 +6,7 @@ import * as assert from 'node:assert';
 import type { ConfChangeKind } from '../../../models/etcd/raft/index.ts';
 import { Cluster, type ClusterOptions, type Member } from './cluster.ts';
 
-/** One step: what happens, and two numbers that say to whom and how. */
+/** A random step: `kind` selects the action, `a` the member and `b` the action's parameter. */
 export type Step = readonly [kind: number, a: number, b: number];
 
 export interface ChaosOptions {
@@ -21,7 +21,7 @@ export class Chaos {
   private state: number;
   private nextProposal = 0;
   private nextRead = 1;
-  /** Highest index that anybody had applied when the read was asked for. */
+  /** Per read, the highest index that any member had applied when the read started. */
   private readonly readFloors: number[] = [];
   private cut = 0;
 
@@ -63,7 +63,7 @@ export class Chaos {
     for (let i = 0; i < n && member.up; i++) member.raft.tick();
   }
 
-  /** One of the steps of a turn: take a Ready, sync it, finish it. */
+  /** Runs the next part of a Raft loop iteration: take a Ready, persist it or finish it. */
   private turn(member: Member, b: number): void {
     if (!member.up) return;
     if (!member.busy) {
@@ -85,7 +85,7 @@ export class Chaos {
   private deliver(b: number): void {
     const { inFlight } = this.cluster;
     if (inFlight.length === 0) return;
-    // Mostly in order; now and then anything overtakes.
+    // Deliver mostly in order. One time in five, pick a random message.
     const at = b % 5 === 0 ? b % inFlight.length : 0;
     const { from, to } = inFlight[at];
     const crosses = (this.cut & ((1 << from) | (1 << to))) !== 0;
@@ -136,7 +136,7 @@ export class Chaos {
     const bit = 1 << other;
     const kinds: ConfChangeKind[] = ['addNode', 'removeNode', 'addLearner'];
     const kind = kinds[(b >> 3) % 3];
-    // A learner is never made of a voter (etcd's server refuses), and members 1 and 2 remain.
+    // Never demote a voter (etcd rejects that), and never remove members 1 and 2.
     if (kind === 'addLearner' && (raft.voters & bit) !== 0) return;
     if (kind !== 'addNode' && other <= 2) return;
     raft.proposeConfChange(kind, other, 10);
@@ -146,7 +146,7 @@ export class Chaos {
     this.cluster.check();
   }
 
-  /** Everything works again: within a bounded time all agree, and a proposal gets through. */
+  /** Heals all faults. Asserts that members converge and commit a proposal in bounded time. */
   heal(): void {
     const { cluster } = this;
     this.cut = 0;
@@ -162,10 +162,10 @@ export class Chaos {
       const leader = cluster.leader();
       if (!leader) continue;
       if (!leader.raft.voterIds().includes(leader.id)) {
-        cluster.crash(leader); // it removed itself: etcd's server stops
+        cluster.crash(leader); // etcd stops a leader that removed itself
         continue;
       }
-      if (round % 20 === 19) leader.raft.propose(proposal, 10); // may be lost with its leader
+      if (round % 20 === 19) leader.raft.propose(proposal, 10); // repeated, as it can be lost
       if (this.agreed(leader)) return;
     }
     assert.fail(`the group does not recover: ${this.describe()}`);
@@ -178,7 +178,7 @@ export class Chaos {
       const member = this.cluster.member(id);
       if (member.raft.applied !== last) return false;
       for (let index = 1; index <= last; index++) {
-        if (member.applied[index] === '') continue; // came with a snapshot
+        if (member.applied[index] === '') continue; // covered by a snapshot
         assert.equal(member.applied[index], this.cluster.chosen[index]);
       }
     }

@@ -25,9 +25,9 @@ export class Member {
   readonly id: number;
   raft: Raft;
   readonly out = new Ready();
-  /** The turn of a Ready has begun and not ended. */
+  /** True while the member is processing a Ready. */
   busy = false;
-  /** The Ready under way is on disk. */
+  /** True once the current Ready is on disk. */
   persisted = false;
   up = true;
   disk: RaftPersisted | null = null;
@@ -45,11 +45,11 @@ export class Cluster {
   readonly pool = new MessagePool();
   readonly members: Member[] = [];
   readonly options: ClusterOptions;
-  /** In flight, in the order in which they were sent. */
+  /** Undelivered messages, in send order. */
   inFlight: Message[] = [];
   onMessage: (m: Message) => void = () => {};
 
-  /** Leader of each term, and each entry that anybody has applied. */
+  /** The leader of each term. `chosen` holds each entry that any member has applied. */
   private readonly leaders = new Map<number, number>();
   readonly chosen: string[] = [];
   /** By index: term of the member that applied it first; leaders from then on must hold it. */
@@ -104,7 +104,7 @@ export class Cluster {
 
   // --- The loop of a member, in the steps of etcd's server/etcdserver/raft.go `start` -----------
 
-  /** Takes a Ready. A leader sends before it writes, everybody else afterwards. */
+  /** Takes a Ready. A leader sends messages before it persists, and other members after. */
   begin(member: Member): void {
     member.raft.ready(member.out);
     member.busy = true;
@@ -167,7 +167,7 @@ export class Cluster {
 
   // --- Network ----------------------------------------------------------------------------------
 
-  /** Hands over the message at this position in flight; members that are down get nothing. */
+  /** Delivers `inFlight[at]`, or drops it if the receiver is down. */
   deliver(at: number): void {
     const [message] = this.inFlight.splice(at, 1);
     const member = this.members.find((m) => m.id === message.to);
@@ -184,7 +184,7 @@ export class Cluster {
     this.inFlight.push(this.pool.copy(this.inFlight[at]));
   }
 
-  /** Turns and deliveries until nothing happens any more. `reaches` is asked per message. */
+  /** Runs until the group is idle. Drops messages for which `reaches` returns false. */
   settle(reaches: (m: Message) => boolean = () => true): void {
     for (let round = 0; ; round++) {
       assert.ok(round < 10_000, 'the group does not come to rest');
@@ -224,7 +224,7 @@ export class Cluster {
     member.disk = null;
     member.up = true;
     member.applied = member.applied.slice(0, member.raft.applied + 1);
-    // What was not on disk yet may go back.
+    // The term and commit index may decrease if they were not persisted.
     this.watermarks[member.id] = { term: member.raft.term, committed: member.raft.committed };
   }
 
@@ -252,7 +252,7 @@ export class Cluster {
       `term ${raft.term} has two leaders: ${other} and ${member.id}`,
     );
     this.leaders.set(raft.term, member.id);
-    // Leader completeness: the log holds all that was chosen up to this leader's term.
+    // Leader completeness: the log has every entry that was applied up to this leader's term.
     for (let index = raft.log.firstIndex; index < this.chosen.length; index++) {
       if (this.chosenIn[index] > raft.term) continue;
       assert.ok(
@@ -284,7 +284,7 @@ export class Cluster {
   }
 }
 
-/** An entry as tests print it: term/index and what it is. */
+/** Formats an entry as 'term/index content'. */
 export function entryText(index: number, term: number, proposal: number): string {
   if (proposal === EMPTY_ENTRY) return `${term}/${index} empty`;
   if (!isConfChange(proposal)) return `${term}/${index} p${proposal}`;

@@ -5,9 +5,9 @@ import { Cluster, type Member } from './cluster.ts';
 const test = suite('time to elect');
 
 const TICK_MS = 100;
-/** Pre-vote and vote of a LAN: two rounds of half a millisecond, two syncs of two. */
+/** Pre-vote and vote on a LAN: two round trips of 0.5 ms and two fsyncs of 2 ms. */
 const ROUNDS_MS = 5;
-/** Campaigns that begin within a vote's way of each other cross. */
+/** Campaigns that start within one vote's latency are treated as simultaneous. */
 const CROSS_MS = 2.5;
 
 interface Ticker {
@@ -15,7 +15,7 @@ interface Ticker {
   atMs: number;
 }
 
-/** A leader dies somewhere between two heartbeats; members tick at phases of their own. */
+/** Crashes the leader between two heartbeats and times the election. Tick phases are random. */
 function electOnce(n: number, preVote: boolean, uniform: () => number) {
   const group = new Cluster({
     voters: Array.from({ length: n }, (_, i) => i + 1),
@@ -57,22 +57,22 @@ function elections(n: number, preVote: boolean, runs: number) {
   return { median: times[runs >> 1], first: times[0], repeated };
 }
 
-// The earliest of n - 1 draws of 10..19 ticks, from a tick phase each: 1.19 s for three members.
-test('Three members with pre-vote need 1.2 s, and hardly ever a second term.', () => {
+// The minimum of n - 1 random timeouts of 10..19 ticks has a median of 1.19 s for three members.
+test('three members with pre-vote elect a leader in 1.2 s, rarely with a second term', () => {
   const { median, first, repeated } = elections(3, true, 600);
   assert.ok(median > 1130 && median < 1250, `median ${median}`);
-  assert.ok(first > 800, `first ${first}`); // ten ticks since a heartbeat, at best
+  assert.ok(first > 800, `first ${first}`); // the shortest timeout is ten ticks
   assert.ok(repeated < 0.03, `repeated ${repeated}`);
 });
 
-test('More members are faster: the shortest of more draws counts.', () => {
+test('five members elect a leader faster than three', () => {
   const { median } = elections(5, true, 400);
   assert.ok(median > 1020 && median < 1110, `median ${median}`);
 });
 
-// Without pre-vote a candidate whose vote falls into the lease of another has raised its term for
-// nothing, and waits for a whole new timeout.
-test('Without pre-vote about a tenth of the elections of three needs another term.', () => {
+// Without pre-vote, a member ignores a vote request during its leader lease. The candidate has
+// already raised its term and must wait for another timeout.
+test('without pre-vote, about 10 % of three-member elections need another term', () => {
   const { repeated } = elections(3, false, 600);
   assert.ok(repeated > 0.05 && repeated < 0.15, `repeated ${repeated}`);
 });

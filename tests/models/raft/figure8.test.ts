@@ -5,7 +5,7 @@ import { Cluster } from './cluster.ts';
 
 const test = suite('raft paper, figure 8');
 
-/** Where the story of the figure begins: its entry 2 is our FIRST + 1. */
+/** The last log index before the figure starts. The figure's entry 2 is FIRST + 1. */
 const FIRST = 1;
 const OLD = 102;
 
@@ -43,7 +43,7 @@ function untilC(): Cluster {
   exchange(group, 1, 3);
   assert.equal(raft(3).log.proposal(FIRST + 1), OLD);
   assert.equal(raft(3).lastIndex, FIRST + 1);
-  // S2 has had it all along, and says so.
+  // S2 already has entry 2 and acknowledges it.
   const answer = group.pool.acquire('appResp', 2, 1, 3);
   answer.index = FIRST + 1;
   raft(1).step(answer);
@@ -88,7 +88,7 @@ test('(c) An entry of an older term is not committed by being on a majority.', (
   assert.equal(group.member(1).raft.committed, FIRST);
 });
 
-test('(d) It can still be overwritten by a leader whose last term is higher.', () => {
+test('(d) a leader with a higher last term can overwrite an old entry on a majority', () => {
   const group = untilC();
   const raft = (id: number): Raft => group.member(id).raft;
   group.crash(group.member(1));
@@ -106,7 +106,7 @@ test('(d) It can still be overwritten by a leader whose last term is higher.', (
   group.checkLogs();
 });
 
-test('(e) With an entry of the new term on a majority both are committed for good.', () => {
+test('(e) replicating a current-term entry to a majority also commits the old entry', () => {
   const group = untilC();
   const raft = (id: number): Raft => group.member(id).raft;
   group.settle((m) => m.to <= 3 && m.from <= 3);

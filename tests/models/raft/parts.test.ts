@@ -35,7 +35,7 @@ class ListLog {
 
 const action = fc.tuple(fc.nat(5), fc.nat(1000), fc.array(fc.nat(30), { maxLength: 6 }));
 
-test('The log is a list that loses its head and its tail.', () => {
+test('the log matches a plain list under append, merge, compaction and truncation', () => {
   fc.assert(
     fc.property(fc.array(action, { maxLength: 300, size: 'max' }), (actions) => {
       const log = new RaftLog();
@@ -49,7 +49,7 @@ test('The log is a list that loses its head and its tail.', () => {
             list.entries.push({ proposal: a, size, term });
           }
         } else if (kind === 2) {
-          // What a leader of a new term sends, from anywhere in the uncommitted part on.
+          // A new leader sends entries that start at a random uncommitted index.
           term++;
           const previous = committed + (a % (list.last - committed + 1));
           const sent = new EntryBuffer();
@@ -102,14 +102,14 @@ function same(log: RaftLog, list: ListLog, a: number): void {
     fits++;
   }
   assert.equal(log.limit(list.offset + 1, list.last, a % 100), fits);
-  // The last entry at or before an index with at most a term; unknown ones are possible matches.
+  // Find the last entry up to `from` with a term of at most `a % 10`. Unknown terms match.
   const from = list.offset + (a % (list.entries.length + 1));
   let hint = from;
   while (hint > 0 && list.term(hint) > a % 10) hint--;
   assert.equal(log.findConflictByTerm(from, a % 10), hint);
 }
 
-test('The window of messages in flight is a queue of indexes.', () => {
+test('Inflights matches a plain queue of indexes', () => {
   const steps = fc.array(fc.tuple(fc.boolean(), fc.nat(12)), { maxLength: 200, size: 'max' });
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 40 }), steps, (size, actions) => {
@@ -136,7 +136,7 @@ test('The window of messages in flight is a queue of indexes.', () => {
   );
 });
 
-test('A conf change is a number below every other entry, and back.', () => {
+test('a conf change round-trips through its negative int32 encoding', () => {
   const kinds = fc.constantFrom('addNode' as const, 'removeNode' as const, 'addLearner' as const);
   fc.assert(
     fc.property(
@@ -170,7 +170,7 @@ test('A released message is used again, and releasing it twice is an error.', ()
   assert.equal(pool.inUse, 2);
 });
 
-/** Runs batches of proposals through a group; what was sent, and what was applied. */
+/** Runs batches of proposals. Returns message counts and the applied entries. */
 function runBatches(batches: readonly number[], coalesce: boolean, selfAck: 'append' | 'persist') {
   const group = new Cluster({ voters: [1, 2, 3], coalesce, selfAck, maxMessageBytes: 400 });
   let records = 0;
@@ -192,7 +192,7 @@ function runBatches(batches: readonly number[], coalesce: boolean, selfAck: 'app
   return { records, sent, entries, applied: group.members.map((m) => m.applied) };
 }
 
-test('Records shared by messages carry the same entries and stand for as many messages.', () => {
+test('coalescing messages does not change the entries sent or applied', () => {
   const batch = fc.array(fc.integer({ min: 1, max: 30 }), { minLength: 1, maxLength: 10 });
   const acks = fc.constantFrom('append' as const, 'persist' as const);
   fc.assert(
@@ -202,7 +202,7 @@ test('Records shared by messages carry the same entries and stand for as many me
       assert.deepEqual(fast.applied, slow.applied);
       assert.equal(fast.sent.prop, slow.sent.prop);
       assert.equal(fast.entries, slow.entries);
-      // Fewer answers come back (the last one of a Ready), and with them fewer commits to tell of.
+      // Coalescing sends only a Ready's last response, so there are also fewer commit updates.
       assert.ok(fast.sent.app <= slow.sent.app && fast.sent.appResp <= slow.sent.appResp);
       assert.ok(fast.records <= slow.records);
     }),
@@ -210,7 +210,7 @@ test('Records shared by messages carry the same entries and stand for as many me
   );
 });
 
-test('A hundred proposals of one turn are one record to each follower, and a hundred messages.', () => {
+test('coalesces 100 proposals into one append per follower that counts as 100 messages', () => {
   const group = new Cluster({ voters: [1, 2, 3] });
   group.member(1).raft.campaign();
   group.settle();
@@ -225,7 +225,7 @@ test('A hundred proposals of one turn are one record to each follower, and a hun
   assert.equal(group.member(1).raft.progressOf(2)!.inflights.count, 100);
 });
 
-test('A turn that only learns of a commit needs no sync.', () => {
+test('a Ready with only a new commit index needs no fsync', () => {
   const group = new Cluster({ voters: [1, 2, 3] });
   const member = group.member(2);
   group.member(1).raft.campaign();
@@ -243,7 +243,7 @@ test('A turn that only learns of a commit needs no sync.', () => {
   assert.deepEqual(seen, [true, false]);
 });
 
-/** Steps a MsgApp of entries `base + 1`.. into member 3, in `term` from `from`. */
+/** Delivers a MsgApp to member 3. Its entries follow `prev`, an [index, term] pair. */
 function append(
   group: Cluster,
   from: number,
@@ -261,18 +261,18 @@ function append(
   group.pool.release(message);
 }
 
-test('A follower commits no further than the message that it matched reaches.', () => {
+test('a follower commits only up to the last index that the append matched', () => {
   const group = new Cluster({ voters: [1, 2, 3] });
   const { raft } = group.member(3);
   append(group, 1, 1, [0, 0], [1, 1, 1, 1], 0);
   assert.equal(raft.lastIndex, 4);
-  // The new leader has committed 4, but says nothing about 3 and 4 here: ours may be others.
+  // The leader has committed 4, but this append ends at 2. Local entries 3 and 4 may differ.
   append(group, 2, 2, [1, 1], [1], 4);
   assert.equal(raft.lastIndex, 4);
   assert.equal(raft.committed, 2);
 });
 
-test('What arrives while a sync runs is not on disk when it ends.', () => {
+test('an fsync does not persist entries that arrive while it runs', () => {
   const group = new Cluster({ voters: [1, 2, 3] });
   const member = group.member(3);
   append(group, 1, 1, [0, 0], [1, 1], 0);
@@ -285,7 +285,7 @@ test('What arrives while a sync runs is not on disk when it ends.', () => {
   assert.equal(member.raft.term, 1);
 });
 
-test('What a conflict replaces while a sync runs is not counted as on disk.', () => {
+test('entries replaced during an fsync are not marked stable', () => {
   const group = new Cluster({ voters: [1, 2, 3] });
   const member = group.member(3);
   append(group, 1, 1, [0, 0], [1, 1, 1], 0);

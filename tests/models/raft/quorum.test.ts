@@ -11,7 +11,7 @@ const ballots = fc.array(fc.constantFrom<Ballot>('yes', 'no', 'missing'), { maxL
 test('The committed index is the largest one that a majority has reached.', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(20), { maxLength: 9 }), (acks) => {
-      const scratch = Float64Array.from([...acks, 99, 99]); // what lies behind does not count
+      const scratch = Float64Array.from([...acks, 99, 99]); // extra elements must be ignored
       assert.equal(committedIndex(scratch, acks.length), committedIndexOracle(acks));
     }),
   );
@@ -23,19 +23,19 @@ test('A vote is decided when no missing ballot can change it.', () => {
       const set = (what: Ballot) =>
         setOf(cast.flatMap((ballot, i) => (ballot === what ? [i + 1 + shift] : [])));
       const voters = set('yes') | set('no') | set('missing');
-      const strangers = ~voters & 0x7ffffffe; // their votes do not count
+      const strangers = ~voters & 0x7ffffffe; // non-voters must be ignored
       const result = voteResult(voters, set('yes') | strangers, set('no'));
       assert.equal(result, voteResultOracle(cast));
     }),
   );
 });
 
-test('Five voters need three: 1, 4, 2, 9, 4 commits 4.', () => {
+test('match indexes 1, 4, 2, 9, 4 commit index 4', () => {
   assert.equal(committedIndex(Float64Array.of(1, 4, 2, 9, 4), 5), 4);
   assert.equal(committedIndex(Float64Array.of(1, 4), 2), 1);
 });
 
-test('Sets of members are lists of ids and back.', () => {
+test('member ids round-trip through a bit set', () => {
   assert.deepEqual(idsOf(setOf([30, 2, 7])), [2, 7, 30]);
   assert.equal(sizeOf(setOf([30, 2, 7])), 3);
 });

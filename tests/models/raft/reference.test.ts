@@ -32,13 +32,13 @@ for (const [file, selfAck] of [
   ['v3.6.0.txt', 'persist'],
   ['v3.5.21.txt', 'append'],
 ] as const) {
-  test(`After every command the group is in the state of ${file}.`, () => {
+  test(`the state after every command matches the recording ${file}`, () => {
     const text = readFileSync(new URL(file, folder), 'utf8');
     assert.ok(replay(text, selfAck) > 5000);
   });
 }
 
-test('Another version is told apart: the recordings of 3.5 are not those of 3.6.', () => {
+test('the 3.6 recording fails when replayed with 3.5 behavior', () => {
   const text = readFileSync(new URL('v3.6.0.txt', folder), 'utf8');
   assert.throws(() => replay(text, 'append'));
   assert.equal(readdirSync(folder).filter((name) => name.startsWith('v3')).length, 2);

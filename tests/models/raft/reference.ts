@@ -29,7 +29,7 @@ const STATES = ['follower', 'candidate', 'leader', 'preCandidate'];
 const PROGRESS = ['probe', 'replicate', 'snapshot'];
 const KINDS: readonly ConfChangeKind[] = ['addNode', 'removeNode', 'addLearner'];
 
-/** FNV-1a, as six hex digits: what a recording keeps of each line. */
+/** FNV-1a as six hex digits. Recordings store this hash instead of the full state. */
 export function shortHash(text: string): string {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
@@ -184,7 +184,7 @@ export class Replay {
     node.up = true;
   }
 
-  /** All state, in the words of driver.go.txt. */
+  /** Formats the full state in the same way as driver.go.txt. */
   describe(): string {
     const nodes = this.nodes.map((node) => `${this.nodeText(node)};`).join('');
     return `${nodes} links ${this.linkText()}`.trimEnd();
@@ -211,7 +211,7 @@ export class Replay {
       if (!p) continue;
       const full = this.options.selfAck === 'append' && p.state === 'replicate';
       const paused = p.state === 'snapshot' || (full ? p.inflights.full : p.paused);
-      const next = p.state === 'snapshot' ? 0 : p.next; // 3.5 leaves it alone, and it plays no part
+      const next = p.state === 'snapshot' ? 0 : p.next; // unused here; 3.5 does not update it
       text +=
         `(${id} m${p.match} n${next} ${PROGRESS.indexOf(p.state)} p${Number(paused)}` +
         ` s${p.pendingSnapshot} i${p.inflights.count} act${Number(p.recentActive || id === raft.id)})`;

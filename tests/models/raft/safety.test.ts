@@ -6,7 +6,7 @@ import { Chaos, type Step } from './chaos.ts';
 const test = suite('raft under faults');
 
 const step: fc.Arbitrary<Step> = fc.tuple(fc.nat(99), fc.nat(1000), fc.nat(1000));
-/** Kinds of `Chaos.step` without changes of the configuration and other management. */
+/** Steps without membership changes, transfers, compactions or status reports. */
 const plainStep: fc.Arbitrary<Step> = fc.tuple(fc.nat(96), fc.nat(1000), fc.nat(1000));
 const history = (of: fc.Arbitrary<Step>) =>
   fc.array(of, { minLength: 100, maxLength: 1500, size: 'max' });
@@ -19,7 +19,7 @@ const flags = fc.record({
   maxMessageBytes: fc.constantFrom(20, 100, 1 << 20),
 });
 
-/** Histories are long and shrink slowly: to shrink a failure, take endOnFailure away. */
+/** Shrinking long histories is slow. Remove endOnFailure to shrink a failure. */
 function runs(numRuns: number) {
   return { numRuns, endOnFailure: true };
 }
@@ -29,7 +29,7 @@ function ids(n: number): number[] {
 }
 
 for (const members of [1, 2, 3, 5]) {
-  test(`A group of ${members} keeps raft's promises under faults and recovers from them.`, () => {
+  test(`a group of ${members} keeps the Raft invariants under faults and recovers`, () => {
     fc.assert(
       fc.property(flags, fc.nat(), history(plainStep), (cluster, seed, steps) => {
         const chaos = new Chaos({
@@ -46,7 +46,7 @@ for (const members of [1, 2, 3, 5]) {
   });
 }
 
-test('Changes of the membership, transfers and snapshots keep them as well.', () => {
+test('the Raft invariants hold across membership changes, transfers and snapshots', () => {
   fc.assert(
     fc.property(flags, fc.nat(), history(step), (cluster, seed, steps) => {
       const chaos = new Chaos({ cluster: { ...cluster, voters: ids(3) }, seed, joining: 2 });

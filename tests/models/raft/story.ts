@@ -32,7 +32,7 @@ export function parseCommand(line: string): Command {
   return { name, positional, named, id: Number(id), argument };
 }
 
-/** Runs a story's text; returns it with the output that was observed. */
+/** Runs a data-driven test file and returns its text with the actual output. */
 export function runStory(text: string): string {
   const story = new Story();
   const out: string[] = [];
@@ -41,7 +41,7 @@ export function runStory(text: string): string {
     const line = lines[i];
     out.push(line);
     if (line.trim() === '' || line.startsWith('#')) continue;
-    while (i + 1 < lines.length && lines[i + 1].trim() !== '') i++; // the output of last time
+    while (i + 1 < lines.length && lines[i + 1].trim() !== '') i++; // skip the recorded output
     out.push('----', ...story.run(parseCommand(line)));
   }
   return out.join('\n');
@@ -99,17 +99,17 @@ class Story {
     },
     compact: (c) => this.raft(c).compact(Number(c.argument)),
     'process-ready': (c) => this.turn(this.group.member(c.id)),
-    // Takes a Ready and gets stuck in its sync, until end-ready.
+    // Takes a Ready and blocks in its fsync until end-ready.
     'begin-ready': (c) => this.begin(this.group.member(c.id)),
     'end-ready': (c) => this.end(this.group.member(c.id)),
     'deliver-msgs': (c) => this.deliver(c.positional.map(Number), c.named),
     'drop-msgs': (c) => this.dropMessages(c.positional.map(Number), c.named),
-    // Loses everything in flight.
+    // Drops all in-flight messages.
     discard: () => {
       while (this.group.inFlight.length > 0) this.group.drop(0);
     },
     stabilize: (c) => this.stabilize(c.positional.map(Number)),
-    // Stabilizes and says nothing but who changed its role.
+    // Like stabilize, but prints only role changes.
     settle: (c) => {
       this.stabilize(c.positional.map(Number));
       this.lines = this.lines.filter((line) => line.startsWith('INFO'));
@@ -155,7 +155,7 @@ class Story {
     this.say(`${member.id} restarts: ${roleText(member.raft)}, last ${member.raft.lastIndex}`);
   }
 
-  // --- Turns ------------------------------------------------------------------------------------
+  // --- Ready processing --------------------------------------------------------------------------
 
   private turn(member: Member): void {
     if (!member.raft.hasReady()) {
@@ -250,7 +250,7 @@ class Story {
     );
   }
 
-  // --- What it says -----------------------------------------------------------------------------
+  // --- Output ------------------------------------------------------------------------------------
 
   private say(line: string): void {
     this.lines.push(line);
