@@ -167,7 +167,7 @@ export type Change =
   | { readonly kind: 'node'; readonly index: number; readonly parts: NodeParts }
   | { readonly kind: 'removeNode'; readonly index: number }
   | {
-      /** `promised`: it is not there yet, but preemption has made room for it. */
+      /** `promised` is a pod that preemption has nominated to the node. */
       readonly kind: 'pod' | 'promised';
       readonly spec: PodSpec;
       readonly labels: Labels;
@@ -214,14 +214,14 @@ export const change: fc.Arbitrary<Change> = fc.oneof(
   }),
 );
 
-/** A pod to place: one of a few templates, so that what is remembered of them is used again. */
+/** A pod to schedule. It uses one of a few templates, to exercise per-template caches. */
 export const incoming = fc.record({
   template: fc.nat({ max: 2 }),
   labels,
   namespace: fc.constantFrom(...namespaces),
 });
 
-// --- Where pods mostly fit, so that what they do to each other decides ---------------------------
+// --- Large nodes, on which affinity and spread decide the placement ------------------------------
 
 const roomyNode: fc.Arbitrary<NodeParts> = fc.record({
   zone: fc.constantFrom<string | undefined>('z0', 'z1', 'z2', 'z0', 'z1', undefined),
@@ -250,7 +250,7 @@ const required = fc.oneof(
   fc.array(socialTerm, { minLength: 1, maxLength: 2 }),
 );
 
-/** Spread, affinity or nothing: with services, nothing becomes the default constraints. */
+/** A spec with spread, affinity or neither. With neither, Services add the default spread. */
 export const socialSpec: fc.Arbitrary<PodSpec> = fc
   .record({
     spread: fc.array(socialSpread, { maxLength: 2 }),

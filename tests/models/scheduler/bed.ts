@@ -46,7 +46,7 @@ export interface BedOptions {
   readonly version?: string;
   readonly cores?: number;
   readonly horizonS?: number;
-  /** Of the API server, for each call; default 1 ms. */
+  /** API server latency per call. Default 1 ms. */
   readonly delayNs?: number;
 }
 
@@ -143,9 +143,9 @@ export class Bed implements ClusterObserver {
     this.attempts.set(uid, attempt);
   }
 
-  // --- the test's side ---
+  // --- Test helpers ---
 
-  /** Runs until that many seconds. */
+  /** Runs until the given simulated time. */
   to(seconds: number): this {
     this.#stopped = false;
     const stop = this.sim.eventType('stop', () => {
@@ -156,7 +156,7 @@ export class Bed implements ClusterObserver {
     return this;
   }
 
-  /** At once, past every client. */
+  /** Creates an object immediately, bypassing clients and the network. */
   create<T extends KubeObject>(object: T): T {
     const result = this.endpoint.now({ verb: 'create', resource: object.resource, object });
     if (result.code >= 300) throw new Error(`${object.meta.path}: ${result.reason}`);
@@ -185,7 +185,7 @@ export class Bed implements ClusterObserver {
     return this.endpoint.store.all<Pod>('pods').filter((p) => p.nodeName !== '').length;
   }
 
-  /** Calls that write, leases and events apart. */
+  /** Counts the calls that match 'verb resource/subresource'. */
   count(what: string): number {
     return this.endpoint.calls.filter(
       (c) => `${c.verb} ${c.resource}${c.subresource ? `/${c.subresource}` : ''}` === what,

@@ -6,14 +6,14 @@ import { LABEL_HOSTNAME, type PodSpec } from '../../../spec/objects/index.ts';
 import { affinityOf, nodeOf, podOf, specOf, termOf } from './objects.ts';
 import { Twin } from './twin.ts';
 
-const test = suite('work of a cycle');
+const test = suite('scheduling cycle cost');
 
 const antiRequired = [termOf({ app: 'other' }, LABEL_HOSTNAME)];
 const apart = specOf({ affinity: affinityOf({ antiRequired }) });
 const mounting = (claimName: string) =>
   specOf({ volumes: [{ kind: 'persistentVolumeClaim', claimName, readOnly: false }] });
 
-/** 50 nodes; `outsideNs` is what a plain pod's cycle then takes beyond its extension points. */
+/** Creates 50 nodes. `outsideNs` returns a plain pod's cycle time outside extension points. */
 function clusterOf(version?: string) {
   const twin = new Twin(version);
   for (let i = 0; i < 50; i++) twin.setNode(nodeOf(twin.uids, `n${i}`));
@@ -29,7 +29,7 @@ function clusterOf(version?: string) {
   return { twin, workOf, outsideNs, add };
 }
 
-test('until 1.36 the cycle after a claim has come or gone walks all nodes and claims in use', () => {
+test('up to 1.36, a change in PVC use makes the next cycle scan all nodes and used PVCs', () => {
   for (const [version, come, gone] of [
     ['1.36', 60_000 + 50 * 130 + 20 * 430, 60_000 + 50 * 130 + 19 * 430],
     ['1.37', 60_000, 60_000],
@@ -42,7 +42,7 @@ test('until 1.36 the cycle after a claim has come or gone walks all nodes and cl
   }
 });
 
-test('so does the cycle after a node got its first pod with terms, or lost its last', () => {
+test('a cycle scans all nodes after a node gains its first or loses its last affinity pod', () => {
   for (const [version, walked] of [
     ['1.36', 60_000 + 50 * 130 + 430],
     ['1.37', 60_000 + 50 * 130],
@@ -65,7 +65,7 @@ test('so does the cycle after a node got its first pod with terms, or lost its l
   }
 });
 
-test('a pod that is assumed or forgotten counts for that, one in a trial does not', () => {
+test('assuming or forgetting an affinity pod triggers a node scan, but a dry run does not', () => {
   const { twin, outsideNs } = clusterOf();
   const pod = podOf(twin.uids, 'tried', apart);
   twin.cache.lift(twin.cache.place(pod, 0));
@@ -76,7 +76,7 @@ test('a pod that is assumed or forgotten counts for that, one in a trial does no
   assert.equal(outsideNs(), 66_500);
 });
 
-test('each extended resource of a pod costs on each node that comes as far as NodeResourcesFit', () => {
+test('each extended resource adds CPU time per node that reaches NodeResourcesFit', () => {
   const { twin, workOf } = clusterOf();
   twin.setNode(nodeOf(twin.uids, 'cordoned', { unschedulable: true }));
   const filterNs = (extended: Record<string, number>) => {

@@ -17,7 +17,7 @@ import { Twin } from './twin.ts';
 
 const test = suite('scheduler against its oracle');
 
-test('filters, reasons, scores and chosen nodes are those of the slow scheduler', () => {
+test('filters, reasons, scores and chosen nodes match a brute-force scheduler', () => {
   fc.assert(
     fc.property(
       fc.array(nodeParts, { minLength: 1, maxLength: 5 }),
@@ -38,7 +38,7 @@ test('filters, reasons, scores and chosen nodes are those of the slow scheduler'
   );
 });
 
-test('so are spread and affinity where pods, nodes, namespaces and services change', () => {
+test('spread and affinity match the brute-force scheduler as the cluster changes', () => {
   fc.assert(
     fc.property(
       roomyNodes,
@@ -59,7 +59,7 @@ test('so are spread and affinity where pods, nodes, namespaces and services chan
   );
 });
 
-test('of many nodes as many are looked at as the real scheduler would, from where it left off', () => {
+test('in a large cluster, node sampling stops early and resumes where it stopped', () => {
   fc.assert(
     fc.property(
       fc.array(fc.constantFrom('z0', 'z1', 'z2'), { minLength: 100, maxLength: 260 }),

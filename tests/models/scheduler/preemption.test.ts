@@ -54,7 +54,7 @@ function budget(twin: Twin, app: string, disruptionsAllowed: number): PodDisrupt
   };
 }
 
-/** Everything that a trial changes and must put back. */
+/** Serializes the cache state that a preemption dry run changes and must restore. */
 function fingerprint({ cache }: Twin): string {
   const { table } = cache;
   const rows = [...table.rowOf.values()].map((row) => [
@@ -108,11 +108,11 @@ function compare(
     same.victims.map((v) => v.meta.uid),
   );
   assert.equal(violations, same.violations);
-  // Trials leave nothing behind: the same pod meets the same verdicts again.
+  // Dry runs have no side effects, so the pod is still unschedulable.
   assert.equal(twin.algorithm.schedule(pod, twin.nominator).row, -1);
 }
 
-test('victims and node are those of the slow scheduler, and trials leave no trace', () => {
+test('victims and node match brute-force preemption, and the cache is unchanged', () => {
   fc.assert(
     fc.property(
       fc.array(nodeParts, { minLength: 1, maxLength: 5 }),
@@ -127,7 +127,7 @@ test('victims and node are those of the slow scheduler, and trials leave no trac
   );
 });
 
-test('so they are where pods keep each other away by affinity and spread', () => {
+test('preemption matches brute force with affinity and spread on full nodes', () => {
   const crowded = roomyNodes.map((nodes) =>
     nodes.map((n) => ({ ...n, cpuMilli: 300, maxPods: 4 })),
   );
@@ -145,7 +145,7 @@ test('so they are where pods keep each other away by affinity and spread', () =>
   );
 });
 
-test('so they are where required spread keeps a pod away from nodes that have room', () => {
+test('preemption matches brute force when required spread blocks nodes with capacity', () => {
   const hard = socialSpec
     .filter((spec) => spec.topologySpread.length > 0)
     .map((spec) => ({
@@ -170,7 +170,7 @@ test('so they are where required spread keeps a pod away from nodes that have ro
   );
 });
 
-test('nobody is preempted on a node that is promised to a pod which keeps the preemptor away', () => {
+test('does not preempt on a node whose nominated pod has anti-affinity to the preemptor', () => {
   const placedOf = (spec: PodSpec): Placed => ({
     spec,
     app: 'a',
@@ -185,7 +185,7 @@ test('nobody is preempted on a node that is promised to a pod which keeps the pr
   compare([node], [placedOf(plain)], plain, { app: 'a' }, [], [placedOf({ ...plain, affinity })]);
 });
 
-test('a preemptor waits for pods of its node that were preempted, not for any that go', () => {
+test('a preemptor waits only for terminating pods that were preempted', () => {
   const outcome = (isPreempted: boolean) => {
     const twin = new Twin();
     twin.setNode(nodeOf(twin.uids, 'n0', { maxPods: 1 }));

@@ -33,7 +33,7 @@ function bed(o: { hints?: boolean; popFromBackoff?: boolean } = {}) {
   return { queue, add, pop, node, gone };
 }
 
-test('higher priorities go first, then who came first', () => {
+test('orders pods by priority, then by arrival time', () => {
   const { add, pop } = bed();
   add('late', 3);
   add('early', 1);
@@ -50,7 +50,7 @@ test('back-off is 1, 2, 4, 8, 10, 10 s', () => {
     assert.ok(queued !== undefined);
     queue.fail(queued, FIT, false, nowNs);
     assert.equal(queue.unschedulable, 1);
-    // Counted once, however often it failed, until the next attempt.
+    // The pod counts as rejected once, regardless of its number of failures.
     assert.equal(
       queue.rejected.reduce((sum, n) => sum + n, 0),
       1,
@@ -90,12 +90,12 @@ test('an event that came while the pod was being scheduled is not missed', () =>
   queue.move({ kinds: NODE_TAINT, node, pod: null }, 7);
   queue.fail(first, FIT, false, 8);
   assert.equal(queue.backoff, 1);
-  // It was popped after the deletion, and a taint does not make room.
+  // The second pod was popped after the deletion, and a taint change frees no resources.
   queue.fail(second, FIT, false, 8);
   assert.equal(queue.unschedulable, 1);
 });
 
-test('hints look at what changed, events alone do not', () => {
+test('QueueingHints check only the rejecting plugin when a node is added', () => {
   const taint = { key: 'k', value: '', effect: 'NoSchedule', addedNs: 0 } as const;
   for (const hints of [true, false]) {
     const { queue, add, node } = bed({ hints });
@@ -112,7 +112,7 @@ test('hints look at what changed, events alone do not', () => {
   }
 });
 
-test('what waits for more than five minutes is tried again', () => {
+test('retries a pod that has been unschedulable for over five minutes', () => {
   const { queue, add } = bed();
   const queued = add('p', 0);
   queue.pop();
@@ -123,7 +123,7 @@ test('what waits for more than five minutes is tried again', () => {
   assert.equal(queue.active, 1);
 });
 
-test('a pod whose victims are being deleted stays where it is until that is done', () => {
+test('a preemptor is not requeued until its victim deletions finish', () => {
   const { queue, add, gone } = bed();
   const queued = add('p', 0);
   queue.pop();
@@ -148,7 +148,7 @@ interface Item extends HeapItem {
   readonly key: number;
 }
 
-test('a heap gives the least of what it holds, also after removals from its middle', () => {
+test('the heap pops its minimum, also after arbitrary removals', () => {
   fc.assert(
     fc.property(fc.array(fc.oneof(fc.nat(20), fc.constantFrom('pop', 'drop'))), (steps) => {
       const heap = new Heap<Item>((a, b) => a.key < b.key);
@@ -171,7 +171,7 @@ test('a heap gives the least of what it holds, also after removals from its midd
   );
 });
 
-test('the time that scheduling takes counts from when the gates of a pod have gone', () => {
+test('scheduling latency starts when the scheduling gates are removed', () => {
   const { queue } = bed();
   const pod = podOf(new Uids(), 'p', specOf());
   const queued = queue.add(pod, S, true);

@@ -20,7 +20,7 @@ const asking = (cpuMilli: number, priority = 0) =>
   specOf({ priority, requests: { ...NO_RESOURCES, cpuMilli, memoryBytes: GI } });
 
 // n0 is full; n1 has a taint, n2 is cordoned, n3 lacks a label: four plugins reject the pod.
-test('a change of a node wakes a pod only where it takes away what kept the pod from it', () => {
+test('a node update requeues a pod only if it removes the reason for rejection', () => {
   const taint = { key: 'a', value: '', effect: 'NoSchedule', addedNs: 0 } as const;
   const labels = { pool: 'x' };
   const bed = new Bed({
@@ -50,7 +50,7 @@ test('a change of a node wakes a pod only where it takes away what kept the pod 
 });
 
 // Pauses of 10, 50 and 250 ms, each up to a tenth longer: 310 to 341 ms, and four round trips.
-test('a status that meets 500 or 503 is patched four times, and the next pod waits for that', () => {
+test('tries a status patch four times on 500 or 503, which blocks the next pod', () => {
   const patchesAndWait = (code: number) => {
     const bed = new Bed({ preload: (uids) => [nodeOf(uids, 'n0')] });
     bed.endpoint.intercept = ({ call }) =>
@@ -68,7 +68,7 @@ test('a status that meets 500 or 503 is patched four times, and the next pod wai
 });
 
 // Bindings at 0, 2, 5 and 10 s: back-offs of 1, 2 and 4 s, each until the next full second.
-test('a pod whose bindings fail for the same reason is told so once, if that gets through', () => {
+test('repeats the status patch for the same binding error only if the patch failed', () => {
   const calls = (failing: readonly string[]) => {
     const bed = new Bed({ preload: (uids) => [nodeOf(uids, 'n0')] });
     bed.endpoint.intercept = ({ call }) =>
@@ -81,8 +81,8 @@ test('a pod whose bindings fail for the same reason is told so once, if that get
   assert.deepEqual(calls(['binding', 'status']), [4, 4]);
 });
 
-// The victim takes 1 core of 4 and stays; the 3.5 that are promised keep out a pod of 1.
-test('from 1.33 a promise of room that ends wakes the pods that it kept out', () => {
+// The terminating victim uses 1 of 4 cores. The nominated 3.5-core pod blocks a 1-core pod.
+test('from 1.33, clearing a nomination requeues the pods that it blocked', () => {
   const nodeOfSmall = (version: string, ending: 'deleted' | 'withdrawn') => {
     const bed = new Bed({
       version,
@@ -95,7 +95,7 @@ test('from 1.33 a promise of room that ends wakes the pods that it kept out', ()
     assert.equal(bed.nodeOf('small'), '');
     if (ending === 'deleted') bed.delete('pods', 'default/high');
     else {
-      // It asks for more than any node has, so that it is not promised the room anew.
+      // Request more than any node has, so that the pod is not nominated again.
       bed.patch<Pod>('pods', 'default/high', (p) => podVersion(p, { spec: asking(9000, 10) }));
     }
     bed.to(8);
@@ -106,7 +106,7 @@ test('from 1.33 a promise of room that ends wakes the pods that it kept out', ()
   assert.equal(nodeOfSmall('1.33', 'withdrawn'), 'n0');
 });
 
-test('from 1.35 a pod that is deleted while it is being bound gives up its room at once', () => {
+test('from 1.35, a pod deleted during binding frees its resources at once', () => {
   const chosenForNext = (version: string) => {
     const bed = new Bed({ version, preload: (uids) => [nodeOf(uids, 'n0')] });
     bed.endpoint.intercept = ({ call }) => (call.subresource === 'binding' ? 'never' : null);
@@ -121,7 +121,7 @@ test('from 1.35 a pod that is deleted while it is being bound gives up its room 
 });
 
 // The standby leads 15 to 18 s after the leader's end. A second node makes "0/1 nodes" "0/2 nodes".
-test('a new leader patches an unschedulable pod only where it has something else to say', () => {
+test('a new leader patches an unschedulable pod only if the message changes', () => {
   const patches = (addsNode: boolean) => {
     const bed = new Bed({ preload: (uids) => [nodeOf(uids, 'n0')], replicas: 2 });
     const { uid } = bed.create(podOf(bed.uids, 'big', asking(6000))).meta;
@@ -135,8 +135,8 @@ test('a new leader patches an unschedulable pod only where it has something else
   assert.deepEqual([false, true].map(patches), [1, 2]);
 });
 
-// Bindings at 0, 2, 5 and 10 s, as above; the text of each error has another port in it.
-test('a pod whose bindings get no answer is told so each time', () => {
+// Bindings run at 0, 2, 5 and 10 s. Each error message differs, as it has another port.
+test('patches the pod status after every binding that fails with a connection reset', () => {
   const bed = new Bed({ preload: (uids) => [nodeOf(uids, 'n0')] });
   bed.endpoint.intercept = ({ call }) =>
     call.subresource === 'binding' ? status(0, 'Reset') : null;
@@ -145,8 +145,8 @@ test('a pod whose bindings get no answer is told so each time', () => {
   assert.deepEqual([bed.count('create pods/binding'), bed.count('patch pods/status')], [4, 4]);
 });
 
-// A condition and a deletion for each; three victims of 1.3 cores make room for 3.9.
-test('from 1.33 the last victim is deleted after the others, and stays where one of them fails', () => {
+// Each victim gets a condition patch and a DELETE. Three 1.3-core victims free 3.9 cores.
+test('from 1.33, the last victim is deleted only after the others succeed', () => {
   const calls = (version: string, isRefused: boolean) => {
     const bed = new Bed({
       version,
@@ -167,8 +167,8 @@ test('from 1.33 the last victim is deleted after the others, and stays where one
   assert.equal(calls('1.33', true), 'patch 3, patch 2, delete 2');
 });
 
-// 'a' and 'b' are promised 1.5 of the 4 cores each; 'high' needs all.
-test('promises are taken back one by one: from 1.33 before victims are deleted, until then after', () => {
+// 'a' and 'b' are nominated with 1.5 cores each. 'high' needs all 4.
+test('clears nominations serially, before deleting victims from 1.33 and after in 1.32', () => {
   const calls = (version: string) => {
     const promised = (uids: Uids, name: string) =>
       withPodStatus(podOf(uids, name, { ...asking(1500, 5), schedulingGates: ['held'] }), {
@@ -182,7 +182,7 @@ test('promises are taken back one by one: from 1.33 before victims are deleted, 
         ...['a', 'b'].map((name) => promised(uids, name)),
       ],
     });
-    // The patch of 'a' is tried twice: whoever does not wait for it is seen between the two.
+    // Fail the first patch of 'a'. Any concurrent call would appear between the two attempts.
     const refusals = [status(503, '')];
     bed.endpoint.intercept = ({ call }) =>
       call.path === 'default/a' ? (refusals.pop() ?? null) : null;
@@ -197,8 +197,8 @@ test('promises are taken back one by one: from 1.33 before victims are deleted, 
   assert.equal(calls('1.33'), 'patch a, patch a, patch b, patch low, delete low');
 });
 
-// 3 of 4 cores are taken: a pod of 2 would fit the empty node, but fits this one only with 5.
-test('until 1.31 a node that changes wakes only the pods that fit beside those that it has', () => {
+// 3 of 4 cores are in use, so the 2-core pod fits only when the node grows to 5.
+test('up to 1.31, a node update requeues only pods that fit in its free resources', () => {
   const bed = new Bed({
     version: '1.31',
     preload: (uids) => [nodeOf(uids, 'n0'), podOf(uids, 'full', asking(3000), { nodeName: 'n0' })],

@@ -31,16 +31,16 @@ const ordered = predicted
   }))
   .sort((a, b) => b.bound - a.bound);
 
-test('every case is at or above its bound, and at most three times it', () => {
+test('predicted throughput is 1 to 3 times the scheduler_perf threshold in every case', () => {
   const outside = ordered.filter(
     ({ bound, podsPerSecond }) => podsPerSecond < bound || podsPerSecond > 3 * bound,
   );
   assert.deepEqual(outside, []);
 });
 
-test('the page has the predictions, and the pairs that are not in the order of their bounds', () => {
+test('the validation page shows the current predictions and rank inversions', () => {
   const lines = ordered.map(({ name, bound, podsPerSecond }) => {
-    // Secrets and plain pods are the same work: equal but for the draws of ties.
+    // Allow 0.1 %: the Secrets and Basic cases differ only in random tie-breaks.
     const passed = ordered.filter(
       (o) => o.bound > bound && o.podsPerSecond * 1.001 < podsPerSecond,
     );
@@ -53,7 +53,7 @@ test('the page has the predictions, and the pairs that are not in the order of t
   isTableAsWritten(page, 'perf-bounds', WRITER, [heads, ...lines]);
 });
 
-test('ten of them are as fast, one after the other, as their bounds say', () => {
+test('ten selected cases rank in the same order as their thresholds', () => {
   const names =
     `Daemonset Secrets Basic Unschedulable PreemptionAsync NodeAffinity TopologySpreading
     InTreePVs DefaultTopologySpreading PodAffinity`.split(/\s+/);
@@ -64,7 +64,7 @@ test('ten of them are as fast, one after the other, as their bounds say', () => 
   }
 });
 
-test('beside the real benchmark on two cores, all are too fast, and in nearly the same order', () => {
+test('predictions are 1 to 3 times a real two-core benchmark and rank similarly', () => {
   const folder = new URL('../../../validation/control-plane/', import.meta.url);
   const ran = { machine: { cores: 2, speed: 1 }, version: '1.37' };
   const rows = measuredRows(new URL('data/scheduler-perf.csv', folder));
@@ -87,7 +87,7 @@ test('beside the real benchmark on two cores, all are too fast, and in nearly th
   assert.ok(sampleRankCorrelation(ours, theirs) > 0.85);
 });
 
-test('a scheduler that runs takes the time that was predicted for its cycles', () => {
+test('a simulated scheduler reaches the throughput predicted from its cycle cost', () => {
   const nodes = 1000;
   const basic = perfRows[0];
   const sim = new Simulation({ seed: 'small', horizonNs: 1 });
@@ -95,7 +95,7 @@ test('a scheduler that runs takes the time that was predicted for its cycles', (
   const { serialNs, parallelNs } = predict(small, { constants, sim });
   const expected = NS_PER_S / (serialNs + parallelNs / 8);
   const bed = new Bed({
-    // More cores than the cycle uses: what clients do there does not disturb it.
+    // Spare cores, so that client CPU use does not slow the scheduling cycle.
     cores: 32,
     scenario: { qps: 5000, burst: 5000, parallelism: 8 },
     preload: (uids) => Array.from({ length: nodes }, (_, i) => nodeOf(uids, `node-${i}`)),

@@ -12,7 +12,7 @@ const cpu = (cpuMilli: number) => ({ ...NO_RESOURCES, cpuMilli, memoryBytes: GI 
 const nodes = (n: number) => (uids: Uids) =>
   Array.from({ length: n }, (_, i) => nodeOf(uids, `n${i}`, { zone: `z${i % 3}` }));
 
-test('a pod is bound by one POST, and its stages are stamped in order', () => {
+test('binds a pod with one POST and records its stage times in order', () => {
   const bed = new Bed({ preload: nodes(3) });
   bed.to(1);
   const pod = bed.create(podOf(bed.uids, 'a', specOf()));
@@ -26,7 +26,7 @@ test('a pod is bound by one POST, and its stages are stamped in order', () => {
   assert.equal(bed.attempts.get(pod.meta.uid)?.nodesFeasible, 3);
 });
 
-test('extension points are timed: those of a cycle are no longer than it', () => {
+test('records extension point durations that fit within the algorithm duration', () => {
   const bed = new Bed({ preload: nodes(3) });
   bed.to(1);
   bed.create(podOf(bed.uids, 'a', specOf()));
@@ -39,8 +39,8 @@ test('extension points are timed: those of a cycle are no longer than it', () =>
   };
   const points = 'scheduler_framework_extension_point_duration_seconds';
   const [pre, filter, score] = ['PreFilter', 'Filter', 'Score'].map((p) => maxNs(points, p));
-  // 25 us for the pod; three nodes, 1.8 us each to filter and 4 plugins of 0.45 us to score, after
-  // 3/16 of 90 us to start workers. All of it is cold: 1.7 times as long.
+  // PreFilter takes 25 us. Each of three nodes takes 1.8 us to filter and 4 x 0.45 us to score,
+  // after 3/16 x 90 us to start workers. Cold CPU caches multiply each time by 1.7.
   assert.deepEqual([pre, filter, score], [42_500, 37_868, 37_868]);
   assert.ok(filter + score < maxNs('scheduler_scheduling_algorithm_duration_seconds'));
   assert.ok(maxNs(points, 'Bind') > 0);
@@ -57,18 +57,18 @@ test('pods spread over equal nodes as requests fill them', () => {
   assert.deepEqual(counts, [10, 10, 10]);
 });
 
-test('the client of a scheduler binds 100 pods at once and 50 a second after that', () => {
+test('binds a burst of 100 pods, then 50 per second', () => {
   const bed = new Bed({ preload: nodes(50) });
   bed.to(1);
   for (let i = 0; i < 300; i++) bed.create(podOf(bed.uids, `p${i}`, specOf()));
   bed.to(3);
-  // 100 of the burst and two seconds of 50, less what the first milliseconds took.
+  // A burst of 100 plus 2 s at 50 QPS, minus the startup delay.
   assert.ok(bed.bound >= 190 && bed.bound <= 200, `${bed.bound} bound`);
   bed.to(6);
   assert.equal(bed.bound, 300);
 });
 
-test('a pod that fits nowhere is told so once, and scheduled when a node comes', () => {
+test('marks a pod Unschedulable once and schedules it when a large enough node joins', () => {
   const bed = new Bed({ preload: nodes(2) });
   bed.to(1);
   const pod = bed.create(podOf(bed.uids, 'big', specOf({ requests: cpu(6000) })));
@@ -88,7 +88,7 @@ test('a pod that fits nowhere is told so once, and scheduled when a node comes',
   assert.equal(bed.nodeOf('big'), 'large');
 });
 
-test('before queueing hints any new node that admits the pod wakes it, fit or not by what runs', () => {
+test('without QueueingHints, deleting a pod requeues an unschedulable pod', () => {
   const bed = new Bed({ preload: nodes(1), version: '1.30' });
   for (let i = 0; i < 2; i++) bed.create(podOf(bed.uids, `f${i}`, specOf({ requests: cpu(2000) })));
   bed.to(1);
@@ -116,7 +116,7 @@ test('a gated pod waits until its gates are gone', () => {
   assert.equal(bed.nodeOf('g'), 'n0');
 });
 
-test('a binding that is refused is forgotten and tried again after its back-off', () => {
+test('retries a failed binding after its backoff', () => {
   const bed = new Bed({ preload: nodes(2) });
   let refused = 0;
   bed.endpoint.intercept = ({ call }) => {
@@ -137,13 +137,13 @@ test('a binding that is refused is forgotten and tried again after its back-off'
   bed.create(podOf(bed.uids, 'a', specOf()));
   bed.to(0.5);
   assert.equal(bed.nodeOf('a'), '');
-  // Errors are not popped early: one second of back-off, looked at every second.
+  // After an error, a pod waits its full 1 s backoff. backoffQ is flushed every second.
   bed.to(3);
   assert.notEqual(bed.nodeOf('a'), '');
   assert.equal(bed.count('create pods/binding'), 2);
 });
 
-test('a pod of higher priority gets the room of those that matter least', () => {
+test('a high-priority pod preempts the lowest-priority pod', () => {
   const bed = new Bed({ preload: nodes(1) });
   const low = (p: number) => specOf({ priority: p, requests: cpu(1300) });
   for (const [name, priority] of [
@@ -210,7 +210,7 @@ test('profiles differ in plugins and weights, and share the cluster', () => {
   assert.equal(attempt?.nodesFeasible, 2);
 });
 
-test('a standby leads 15 to 18 s after the leader froze, and takes what waits', () => {
+test('a standby takes over after the leader stops and schedules pending pods', () => {
   const bed = new Bed({ preload: nodes(3), replicas: 2 });
   bed.to(10);
   assert.equal(bed.schedulers[0].isLeader, true);
@@ -234,13 +234,13 @@ test('a new scheduler reads a ConfigMap, asks discovery, lists, and only then as
   assert.equal(asked(3.5).has('leases'), true);
 });
 
-test('a scheduler that cannot list one kind leaves the lease to others', () => {
+test('a scheduler does not join the election until all informers have synced', () => {
   const bed = new Bed({ preloaded: false });
   bed.endpoint.intercept = ({ call }) => (call.resource === 'csinodes' ? 'never' : null);
   assert.deepEqual([bed.to(30).schedulers[0].isLeader, bed.count('get leases')], [false, 0]);
 });
 
-test('pods of another scheduler are left alone but take room', () => {
+test('ignores pods of another scheduler but counts their resources once bound', () => {
   const bed = new Bed({ preload: nodes(1) });
   bed.create(podOf(bed.uids, 'other', specOf({ schedulerName: 'mine' })));
   bed.to(5);
@@ -251,7 +251,7 @@ test('pods of another scheduler are left alone but take room', () => {
   assert.equal(bed.nodeOf('big'), '');
 });
 
-test('an unschedulable pod is woken by the change of a taint', () => {
+test('removing a taint requeues an unschedulable pod', () => {
   const taint = { key: 'a', value: 'b', effect: 'NoSchedule', addedNs: 0 } as const;
   const bed = new Bed({ preload: (uids) => [nodeOf(uids, 'n0', { taints: [taint] })] });
   const pod = bed.create(podOf(bed.uids, 'p', specOf()));
@@ -273,11 +273,11 @@ test('a pod that stays unschedulable costs two events and one PATCH in 29 minute
   bed.to(1);
   bed.create(podOf(bed.uids, 'big', specOf({ requests: cpu(6000) })));
   bed.to(29 * 60);
-  // It is tried every 5 to 5.5 minutes; its condition gave it another version after the first try.
+  // The pod is retried every 5 to 5.5 min. The first status patch gives it a new Event series.
   assert.deepEqual([bed.count('create events'), bed.count('patch events')], [2, 1]);
 });
 
-test('each of 1500 pods that are bound at once has its event', () => {
+test('records an Event for each of 1500 pods bound in a burst', () => {
   const bed = new Bed({ preload: nodes(50), scenario: { qps: 5000, burst: 5000 }, delayNs: 5e7 });
   bed.to(1);
   for (let i = 0; i < 1500; i++) bed.create(podOf(bed.uids, `p${i}`, specOf()));

@@ -16,20 +16,20 @@ import { GI, nodeOf, podOf, S, specOf } from './objects.ts';
 
 const test = suite('scheduler: simulation');
 
-/** Informers that are full, and hear of nothing more. */
+/** Returns stub informers with fixed contents. */
 function factoryOf(objects: readonly KubeObject[]): InformerFactory {
   const informer = (resource: ResourceName) => ({
     values: () => objects.filter((object) => object.resource === resource),
     get: () => undefined,
     addHandlers: () => {},
   });
-  // What a view of the cluster asks for.
+  // The stub has every method that the simulation uses.
   return { informer } as unknown as InformerFactory & { informer(): Informer };
 }
 
 const cpu = (cpuMilli: number) => ({ ...NO_RESOURCES, cpuMilli, memoryBytes: GI });
 
-/** Nodes of 4 cores, with a pod of so many milli-cores for each number. */
+/** Creates one 4-core node per list, with one pod per CPU request in millicores. */
 function simulationOf(...nodes: readonly (readonly number[])[]) {
   const uids = new Uids();
   const names = nodes.map((_, i) => `n${i}`);
@@ -61,24 +61,24 @@ function simulationOf(...nodes: readonly (readonly number[])[]) {
   };
 }
 
-test('nodes go while the others have room for their pods, and all come back', () => {
-  // 1 + 1 + 1 core fit on any node of 4; then 3 + 3 do not.
+test('removes nodes while their pods fit elsewhere, and restore undoes it', () => {
+  // Three 1-core pods fit on one 4-core node, but not together with the 3-core pod.
   const { away, simulation, state } = simulationOf([1000], [1000], [1000], [3000]);
   const before = state();
   assert.equal(away('n0'), true);
   assert.equal(away('n1'), true);
-  // On the last two are 6 cores: neither takes the other's.
+  // The last two nodes hold 6 cores in total, so neither can be removed.
   assert.equal(away('n2'), false);
   assert.equal(away('n3'), false);
   simulation.restore();
   assert.deepEqual(state(), before);
 });
 
-test('waiting pods take room from each other, until that is taken back', () => {
+test('pending pods reserve capacity until takeBack undoes it', () => {
   const { simulation, state, waiting } = simulationOf([1000], [2000]);
   const before = state();
   const pods = [3000, 2500, 1500].map(waiting);
-  // 3 cores are left, and 2: 3 fit, 2.5 then do not, 1.5 do.
+  // The nodes have 3 and 2 free cores. The 3-core and 1.5-core pods fit, but not the 2.5-core pod.
   const left = simulation.withoutRoom(pods).map(({ meta }) => meta.name);
   assert.deepEqual(left, ['w2500']);
   simulation.takeBack();

@@ -38,12 +38,12 @@ export class Twin {
   readonly cache = new ClusterCache();
   readonly nominator = new Nominator();
   readonly algorithm: Algorithm;
-  /** In the order in which they came; nodes of a zone likewise. */
+  /** Zones and their nodes, both in insertion order. */
   zones: { readonly zone: string; nodes: Node[] }[] = [];
   pods: Pod[] = [];
   readonly namespaces = new Map<string, Labels>();
   services: Service[] = [];
-  /** Pods that preemption has made room for; `nodeName` says where. */
+  /** Nominated pods. `nodeName` holds the nominated node. */
   promised: Pod[] = [];
   start = 0;
   readonly sim = new Simulation({ seed: 'oracle', horizonNs: 1 });
@@ -119,7 +119,7 @@ export class Twin {
     this.cache.addPod(pod);
   }
 
-  /** Tries the pod both ways and binds it where the fast one says. */
+  /** Schedules a pod with both schedulers, asserts that they agree, and binds it. */
   place(spec: PodSpec, labels: Labels, namespace: string): void {
     const pod = podOf(this.uids, `p${this.uids.next()}`, spec, { labels, namespace });
     const decision = this.algorithm.schedule(pod, this.nominator);
@@ -163,7 +163,7 @@ export class Twin {
     return { nodes, pods, namespaces, services };
   }
 
-  /** With the promised pods of the node, then without. */
+  /** Filters with the node's nominated pods, then without them. */
   #slowVerdict(pod: Pod, node: Node): SlowVerdict | null {
     const here = this.promised.filter((p) => p.nodeName === node.meta.name);
     const pods = [...this.pods, ...here];

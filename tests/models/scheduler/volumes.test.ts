@@ -97,7 +97,7 @@ function reasonsOf(bed: Bed, uid: number): string[] {
   return (bed.attempts.get(uid)?.removed ?? []).map((r) => `${r.plugin} ${r.nodes}: ${r.reason}`);
 }
 
-test('a pod goes where its bound volume is', () => {
+test('schedules a pod in the zone of its bound volume', () => {
   const bed = bedWith((uids) => [
     storageClass(uids, {}),
     volume(uids, 'v', 'z1', { claim: 'default/data' }),
@@ -111,7 +111,7 @@ test('a pod goes where its bound volume is', () => {
   ]);
 });
 
-test('a claim that waits for its consumer names the node, and the pod waits for the volume', () => {
+test('WaitForFirstConsumer sets the selected node, and binding waits for the volume', () => {
   const bed = bedWith((uids) => [storageClass(uids, {}), claim(uids, 'data')]);
   bed.create(podOf(bed.uids, 'p', using('data')));
   bed.to(3);
@@ -129,7 +129,7 @@ test('a claim that waits for its consumer names the node, and the pod waits for 
   assert.equal(bed.nodeOf('p'), selected?.selectedNode);
 });
 
-test('of volumes that exist the smallest that fits is claimed, each once', () => {
+test('binds each PVC to the smallest available PV that fits', () => {
   const bed = bedWith((uids) => [
     storageClass(uids, { provisioner: 'kubernetes.io/no-provisioner' }),
     volume(uids, 'large', 'z0', { bytes: 9 * GI }),
@@ -151,7 +151,7 @@ test('of volumes that exist the smallest that fits is claimed, each once', () =>
   ]);
 });
 
-test('a claim that should be bound already, or is not there, keeps the pod from every node', () => {
+test('a missing or unbound immediate PVC makes a pod unschedulable', () => {
   const bed = bedWith((uids) => [
     storageClass(uids, { bindingMode: 'Immediate' }),
     claim(uids, 'data'),
@@ -176,7 +176,7 @@ function forOneVolume(uids: Uids, name: string): Node {
   return { ...node, status: { ...node.status, volumeLimits: { 'csi.example.com': 1 } } };
 }
 
-test('a node takes no more volumes of a driver than its CSINode says', () => {
+test('respects the CSINode volume limit', () => {
   const preload = (uids: Uids) => [
     ...['n0', 'n1', 'n2'].map((name) => forOneVolume(uids, name)),
     storageClass(uids, {}),
@@ -196,7 +196,7 @@ test('a node takes no more volumes of a driver than its CSINode says', () => {
   ]);
 });
 
-test('a ReadWriteOncePod claim is for one pod of the cluster', () => {
+test('only one pod can use a ReadWriteOncePod claim', () => {
   const bed = bedWith((uids) => [
     storageClass(uids, {}),
     volume(uids, 'v', null, { claim: 'default/data' }),
@@ -213,7 +213,7 @@ test('a ReadWriteOncePod claim is for one pod of the cluster', () => {
   assert.notEqual(bed.nodeOf('second'), '');
 });
 
-// Without that it would wait for 600 s.
+// Otherwise the binding would wait for its 600 s timeout.
 test('a binding stops waiting for a volume within a second when pod, node or claim has gone', () => {
   for (const gone of ['pods', 'nodes', 'persistentvolumeclaims'] as const) {
     const preload = (uids: Uids) => [nodeOf(uids, 'n0'), storageClass(uids, {}), claim(uids, 'p')];
