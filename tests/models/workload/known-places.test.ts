@@ -4,7 +4,7 @@ import { InitialState } from '../../../models/workload/index.ts';
 import { HEALTHY, metaOf, type Node, type Pod, Uids } from '../../../spec/objects/index.ts';
 import { parseScenario } from '../../../src/scenario/index.ts';
 
-const test = suite('workload: pods that were somewhere already');
+const test = suite('workload: pods with preassigned nodes');
 
 const ALLOCATABLE = { cpuMilli: 1000, memoryBytes: 2 ** 30, ephemeralBytes: 0, extended: {} };
 
@@ -26,7 +26,7 @@ function nodeOf(uids: Uids, name: string): Node {
   };
 }
 
-/** Pods by name, with the nodes that a settled cluster of two nodes gives them. */
+/** Returns the initial node of each pod, by pod name, in a two-node cluster. */
 function placesOf(objects: string): Record<string, string> {
   const { scenario, problems } = parseScenario(
     `apiVersion: wavetank/v1alpha1
@@ -48,7 +48,7 @@ kubernetes:
   new InitialState(scenario.kubernetes, uids, nodes, (given, where) => {
     for (const object of given) {
       if (object.resource !== 'pods') continue;
-      const { spec, meta } = object as Pod; // By its resource.
+      const { spec, meta } = object as Pod; // The resource is checked above.
       places[meta.name] = where.place(spec, meta);
     }
     return given;
@@ -56,7 +56,7 @@ kubernetes:
   return places;
 }
 
-test('pods run where their set says, in their order, and then where there is room', () => {
+test('places pods on their listed nodes in order, and the rest where they fit', () => {
   const places = placesOf(
     '[{ kind: Pod, name: a, copies: 3, nodes: [n-1, n-1], template: { cpu: 400m } }]',
   );
@@ -64,25 +64,25 @@ test('pods run where their set says, in their order, and then where there is roo
   assert.equal(places, { 'a-0': 'n-1', 'a-1': 'n-1', 'a-2': 'n-0' });
 });
 
-test('nodes that are full by name still take what was there', () => {
+test('places pods on their listed node even if it is full', () => {
   const places = placesOf(
     '[{ kind: Pod, name: a, copies: 3, nodes: [n-0, n-0, n-0], template: { cpu: 600m } }]',
   );
   assert.equal(places, { 'a-0': 'n-0', 'a-1': 'n-0', 'a-2': 'n-0' });
 });
 
-test('a node that is not there counts as none', () => {
+test('ignores a listed node that does not exist', () => {
   assert.equal(placesOf('[{ kind: Pod, name: a, nodes: [gone] }]'), { a: 'n-0' });
 });
 
-test('pods whose node is known have taken their room before any other is placed', () => {
+test('pods with a listed node reserve capacity before other pods are placed', () => {
   const places = placesOf(`
     - { kind: Pod, name: new, template: { cpu: 600m } }
     - { kind: Pod, name: old, copies: 2, nodes: [n-0, n-1], template: { cpu: 600m } }`);
   assert.equal(places, { new: '', 'old-0': 'n-0', 'old-1': 'n-1' });
 });
 
-test('pods with gates, or with a claim that is not there, begin as Pending', () => {
+test('pods with scheduling gates or a missing PVC start as Pending', () => {
   const spec = (more: string) => `template: { spec: { containers: [{ name: x }], ${more} } }`;
   const claim = (name: string) =>
     spec(`volumes: [{ name: v, persistentVolumeClaim: { claimName: ${name} } }]`);

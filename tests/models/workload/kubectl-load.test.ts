@@ -4,7 +4,7 @@ import { KubectlLoad } from '../../../models/workload/kubectl-load.ts';
 import type { LoadScenario } from '../../../spec/scenario/index.ts';
 import { ADMIN, fakeCluster } from '../../support/fake-cluster.ts';
 
-const test = suite('commands of kubectl as a load');
+const test = suite('kubectl load');
 const S = 1e9;
 type Command = Extract<LoadScenario, { readonly command: readonly string[] }>;
 
@@ -34,7 +34,7 @@ function running(command: string, changes: Partial<Command> = {}) {
   return { c, times, result: c.metrics.finish(100 * S) };
 }
 
-test('it runs every so often until it is told to stop, over a new connection each time', () => {
+test('repeats a command until the stop time, with a new connection each time', () => {
   const { c, times, result } = running('kubectl get pods');
   assert.deepEqual(times, [10, 25, 40]);
   assert.equal(new Set(c.endpoint.requests.map((r) => r.connection)).size, 3);
@@ -42,16 +42,16 @@ test('it runs every so often until it is told to stop, over a new connection eac
   assert.ok(requests !== undefined);
 });
 
-test('one that takes longer than its period begins again when it ends', () => {
+test('a command that outlasts its period runs again as soon as it ends', () => {
   const { times } = running('kubectl get pods', { everyNs: S, stopNs: 17 * S });
   assert.deepEqual(times, [10, 12, 14, 16]);
 });
 
-test('once means once', () => {
+test('a command without a period runs once', () => {
   assert.deepEqual(running('kubectl get pods', { everyNs: 0 }).times, [10]);
 });
 
-test('commands are counted by what they end with, and by how long they took', () => {
+test('labels command durations with the load name and result', () => {
   const { result } = running('kubectl get pods');
   const results = result.tallies.filter(({ name }) => name === 'wavetank_kubectl_result_seconds');
   assert.deepEqual(

@@ -41,7 +41,7 @@ function nodes(count: number, maxPods: number): Node[] {
   return Array.from({ length: count }, (_, i) => nodeOf(`n-${i}`, { allocatable, maxPods }));
 }
 
-/** Zone by zone, as node groups list them: a-0, a-1, ..., b-0, ... */
+/** Builds nodes ordered by zone, as node groups list them: a-0, a-1, ..., b-0, ... */
 function zoned(sizes: Readonly<Record<string, number>>, maxPods = 100): Node[] {
   return Object.entries(sizes).flatMap(([zone, size]) =>
     nodes(size, maxPods).map((node, i) => {
@@ -57,7 +57,7 @@ function placesOf(placement: Placement, template: string, pods: number): string[
   return Array.from({ length: pods }, () => placement.place(spec, META));
 }
 
-/** Pods on each node. */
+/** Places `pods` pods and returns the count per node. */
 function countsOf(placement: Placement, pods: number): Map<string, number> {
   const counts = new Map<string, number>();
   for (let i = 0; i < pods; i++) {
@@ -67,7 +67,7 @@ function countsOf(placement: Placement, pods: number): Map<string, number> {
   return counts;
 }
 
-test('in turn, every node has the same', () => {
+test('round-robin placement gives every node the same number of pods', () => {
   const counts = countsOf(new Placement(nodes(100, 1000), null), 3000);
   assert.equal(
     [...counts.values()],
@@ -75,15 +75,15 @@ test('in turn, every node has the same', () => {
   );
 });
 
-// 60 turns of a coin for each node: variance 60 / 4 = 15. That of 1,000 nodes is within 15 %.
-test('after churn, nodes differ as where half of the pods were deleted at random', () => {
+// Binomial(60, 1/2) has variance 15. The sample variance of 1,000 nodes is within 15 % of that.
+test('with churn, pod counts vary as if half of the pods were deleted at random', () => {
   const counts = [...countsOf(new Placement(nodes(1000, 1000), 7), 30_000).values()];
   let squares = 0;
   for (const n of counts) squares += (n - 30) ** 2;
   assert.ok(Math.abs(squares / 1000 - 15) < 15 * 0.15, `variance ${squares / 1000}`);
 });
 
-test('after churn, what is full is full, and the last place is found', () => {
+test('placement with churn respects maxPods and fills every slot', () => {
   const placement = new Placement(nodes(10, 3), 7);
   const counts = countsOf(placement, 30);
   assert.equal(
@@ -93,7 +93,7 @@ test('after churn, what is full is full, and the last place is found', () => {
   assert.is(placement.place(POD, META), '');
 });
 
-test('pods go round the zones, and round the nodes of each', () => {
+test('places pods round-robin over zones and over the nodes in each zone', () => {
   const placement = new Placement(zoned({ a: 2, b: 2, c: 2 }), null);
   assert.equal(placesOf(placement, 'cpu: 10m', 4), ['a-0', 'b-0', 'c-0', 'a-1']);
   assert.equal(placesOf(placement, 'cpu: 10m', 3), ['b-1', 'c-1', 'a-0']);
@@ -111,7 +111,7 @@ test('required anti-affinity leaves pods without a node when all hosts, or zones
   assert.equal(placesOf(zones, 'antiAffinity: zone', 3), ['a-0', 'b-0', '']);
 });
 
-test('rules are about pods of one namespace', () => {
+test('anti-affinity applies only within a namespace', () => {
   const placement = new Placement(zoned({ a: 1 }), null);
   const spec = specOf('antiAffinity: hostname');
   assert.is(placement.place(spec, META), 'a-0');
@@ -119,26 +119,26 @@ test('rules are about pods of one namespace', () => {
   assert.is(placement.place(spec, { ...META, namespace: 'other' }), 'a-0');
 });
 
-test('required affinity keeps pods together where the first of them went', () => {
+test('required affinity places pods in the zone of the first pod', () => {
   const placement = new Placement(zoned({ a: 2, b: 2 }, 2), null);
   const places = placesOf(placement, 'affinity: zone', 5);
   assert.equal(places, ['a-0', 'a-1', 'a-0', 'a-1', '']);
 });
 
-test('a spread that must hold ends where a zone is full', () => {
-  // b takes one pod: two in a are one more than that, and a third would be two more.
+test('a required spread stops placement when one zone is full', () => {
+  // Zone b fits one pod. A third pod in zone a would exceed a maxSkew of 1.
   const placement = new Placement([...zoned({ a: 3 }), ...zoned({ b: 1 }, 1)], null);
   assert.equal(placesOf(placement, 'spreadOver: zone', 4), ['a-0', 'b-0', 'a-1', '']);
 });
 
-test('a host port is taken once on a node, whoever takes it', () => {
+test('only one pod per node can use a host port', () => {
   const port = 'spec: { containers: [{ name: x, ports: [{ containerPort: 80, hostPort: 80 }] }] }';
   const placement = new Placement(zoned({ a: 3 }), null);
   assert.equal(placesOf(placement, port, 2), ['a-0', 'a-1']);
   assert.equal(placesOf(placement, port, 2), ['a-2', '']);
 });
 
-test('rules about other pods are left to the scheduler', () => {
+test('leaves pods with affinity to other workloads to the scheduler', () => {
   const nobody = `requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: zone,
         labelSelector: { matchLabels: { app: nobody } } }]`;
   const placement = new Placement(zoned({ a: 3 }), null);
@@ -146,7 +146,7 @@ test('rules about other pods are left to the scheduler', () => {
   assert.equal(placesOf(placement, `spec: { containers: [{ name: x }], ${affinity} }`, 1), ['']);
 });
 
-test('pods of a DaemonSet take room on every node that they tolerate', () => {
+test('DaemonSet pods use capacity on every eligible node', () => {
   const placement = new Placement(zoned({ a: 1, b: 1 }, 2), null);
   assert.equal(placement.placeOnEach(POD), ['a-0', 'b-0']);
   assert.equal(placesOf(placement, 'cpu: 10m', 3), ['a-0', 'b-0', '']);

@@ -4,9 +4,9 @@ import { suite } from 'uvu';
 import { countOf } from '../../../engine/metrics/index.ts';
 import { clusterOf, simulate } from '../../run/kubernetes-support.ts';
 
-const test = suite('loads of requests');
+const test = suite('request loads');
 
-test('what controllers would act on is stood in for by ConfigMaps', () => {
+test('writes ConfigMaps in place of resources that controllers would act on', () => {
   const load = [
     { name: 'pods', requests: { verb: 'create', resource: 'pods', rate: '5/s' } },
     { name: 'jobs', requests: { verb: 'patch', resource: 'jobs', rate: '5/s' } },
@@ -23,7 +23,7 @@ test('what controllers would act on is stood in for by ConfigMaps', () => {
   assert.equal(count('pods'), 0);
 });
 
-test('the calls of a trace come in their stretches: on beats or at random, all and no more', () => {
+test('replays the exact call count of each trace interval, periodically or at random', () => {
   const stretches = [
     { firstNs: 0, lastNs: 2e9, calls: 6, beats: 3 },
     { firstNs: 4e9, lastNs: 5e9, calls: 200, beats: 0 },

@@ -13,7 +13,7 @@ import {
 
 const test = suite('timeline of pods');
 
-/** Rows of the timeline, models/workload/timeline.ts. */
+/** The row limit of models/workload/timeline.ts. */
 const ROWS = 20_000;
 
 function newTimeline() {
@@ -24,7 +24,7 @@ function newTimeline() {
   const create = (): number => {
     const meta = metaOf(uids, 0, { name: `pod`, namespace: 'default', labels: {} });
     const spec = { containers: [], initContainers: [], volumes: [] };
-    // The timeline reads nothing else of it.
+    // The timeline reads no other pod fields.
     const pod = { resource: 'pods', meta, spec, nodeName: '' } as unknown as Pod & Deployment;
     timeline.created(pod, 0);
     return meta.uid;
@@ -32,7 +32,7 @@ function newTimeline() {
   return { timeline, create };
 }
 
-test('Every pod that was created is counted once, by how far it came.', () => {
+test('counts each created pod once, by the state that it reached', () => {
   const { timeline, create } = newTimeline();
   const [a, b, c, d, e] = [create(), create(), create(), create(), create()];
   for (const uid of [a, b, c]) timeline.podStage(uid, 'scheduled', 1);
@@ -53,11 +53,11 @@ test('Every pod that was created is counted once, by how far it came.', () => {
   });
 });
 
-test('Pods on their way keep their rows, however many there are; those that started give them up.', () => {
+test('over the row limit, the timeline drops started pods and keeps pending ones', () => {
   const { timeline, create } = newTimeline();
   const first = create();
   const last = Array.from({ length: ROWS + 5 }, create).at(-1) ?? 0;
-  // The timeline reads nothing else of it.
+  // The timeline reads no other pod fields.
   timeline.podBound({ meta: { uid: first }, nodeName: 'n' } as Pod);
   timeline.podStage(first, 'observed', 3);
   timeline.podStage(last, 'observed', 4);
@@ -70,8 +70,8 @@ test('Pods on their way keep their rows, however many there are; those that star
   assert.equal(pods.at(-1)?.uid, last);
 });
 
-test('The SLI counts from a creationTimestamp of whole seconds, which begin at half past one.', () => {
-  // Created in the second from 1.5 to 2.5 s: reported as created at its begin.
+test('truncates creationTimestamp to whole seconds, offset by 0.5 s', () => {
+  // A pod created between 1.5 and 2.5 s gets the timestamp 1.5 s.
   assert.equal(creationTimestampNs(1.5e9), 1.5e9);
   assert.equal(creationTimestampNs(2.499e9), 1.5e9);
   assert.equal(creationTimestampNs(2.5e9), 2.5e9);
