@@ -33,7 +33,7 @@ function ticket(owner: number, seats = 1): Ticket {
   return made;
 }
 
-// Seat allocation between priority levels
+// --- Seat allocation between priority levels -----------------------------------------------------
 
 test('allocates seats in proportion to the targets when no bound applies', () => {
   const free = { lowerBound: 0, upperBound: 1000 };
@@ -265,7 +265,7 @@ test('a scenario can add to and override the bootstrap APF configuration', () =>
   assert.equal(at({ verb: 'get', resource: 'pods', path: 'x' }), 'global-default');
 });
 
-// Request width in seats
+// --- Request width in seats ----------------------------------------------------------------------
 
 test('caps request width at 15 % of the level or at seats / hand size', () => {
   // workload-low: min(ceil(36.75), floor(245 / 6) = 40) = 37; leader-election: min(4, 6).
