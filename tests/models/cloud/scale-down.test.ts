@@ -235,7 +235,7 @@ test('scaleDownDelayAfterAdd delays scale-down after a scale-up', () => {
   assert.equal(removed(steps('10s')), 6);
 });
 
-// Pods that block scale-down
+// --- Pods that block scale-down ------------------------------------------------------------------
 
 const uids = new Uids();
 const owner = {
