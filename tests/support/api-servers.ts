@@ -36,12 +36,12 @@ import type { ApiServerScenario, HostScenario } from '../../spec/scenario/index.
 import { MemoryStorage, MemoryStore } from './memory-storage.ts';
 import { clusterScenario, noProbes, S } from './scenario.ts';
 
-/** All CPU of the server zero: what is left is waiting. */
+/** Sets all API server time constants to zero, so that only waiting takes time. */
 export const freeServer: Readonly<Record<string, number>> = Object.fromEntries(
   apiServerConstants.filter((c) => c.unit === 'ns').map((c) => [c.name, 0]),
 );
 
-/** Only these constants of `apiserver` cost anything. */
+/** Returns `freeServer` with the given `apiserver.*` constants overridden. */
 export function serverCosts(o: Readonly<Record<string, number>>): Readonly<Record<string, number>> {
   const named = Object.entries(o).map(([name, value]) => [`apiserver.${name}`, value]);
   return { ...freeServer, ...Object.fromEntries(named) };
@@ -141,18 +141,18 @@ export interface ServerOptions {
   readonly cores?: number;
   readonly observer?: ClusterObserver;
   readonly horizonNs?: number;
-  /** Storage in an etcd of three members, with syncs of 2 ms, in place of that in memory. */
+  /** Uses a three-member etcd with 2 ms fsyncs instead of in-memory storage. */
   readonly etcd?: boolean;
 }
 
-/** A cluster of one or more servers, and clients that ask them directly. */
+/** One or more API servers that a test calls directly, without a client or network. */
 export class TestServers {
   readonly sim: Simulation;
   readonly metrics: Metrics;
   readonly servers: ApiServers;
-  /** Of option `etcd`. */
+  /** Set only with the `etcd` option. */
   etcd: EtcdCluster | null = null;
-  /** Of option `etcd`: members, servers, and a host 'clients'. */
+  /** Set only with the `etcd` option. Connects members, servers and the host 'clients'. */
   network: Network | null = null;
   readonly store = new MemoryStore();
   readonly storages: MemoryStorage[] = [];
@@ -203,7 +203,7 @@ export class TestServers {
     this.servers.start();
   }
 
-  /** Hosts of members beside those of the servers; what makes the storage of a replica. */
+  /** Creates etcd with its hosts and network. Returns the storage factory for API servers. */
   #createEtcd(ctx: ModelContext, hosts: Map<string, Host>) {
     const servers = [...hosts.keys()];
     const scenario = clusterScenario({ members: 3, fsync: 2, clientRtt: 0.5, peerRtt: 0.5 });
@@ -216,7 +216,7 @@ export class TestServers {
     return etcdStorage({ store, networkHostOf: (_, hostName) => hostName });
   }
 
-  /** Clients of client-go on the host 'clients' of the network, in front of the servers. */
+  /** Creates a client-go library for these servers. Needs the `etcd` option. */
   library(kind: 'loadBalancer' | 'clientList' = 'clientList'): ClientLibrary {
     const { sim, metrics } = this;
     const ctx = { sim, metrics, constants: this.#constants };
@@ -272,20 +272,20 @@ export class TestServers {
     return answer;
   }
 
-  /** Sends it and runs until it is answered. */
+  /** Sends a call and runs the simulation until the response arrives. */
   ask(call: ApiCall, o: SendOptions = {}): ApiResult {
     const answer = this.send(call, o);
     while (answer.result === null) this.sim.advance(1);
     return answer.result;
   }
 
-  /** Ends the measurement; what was measured. */
+  /** Finishes metrics collection and returns the results. */
   get results(): MetricsResult {
     this.#results ??= this.metrics.finish(this.sim.nowNs);
     return this.#results;
   }
 
-  /** An object of any resource, as its creator makes it. */
+  /** Builds an object of any resource without storing it. */
   object(resource: ResourceName, path: string, o: Partial<KubeObject> = {}): KubeObject {
     const [namespace, name] = path.includes('/') ? path.split('/') : ['', path];
     const meta = metaOf(this.uids, this.sim.nowNs, { name, namespace });

@@ -21,11 +21,11 @@ import { FakeEndpoint } from './fake-endpoint.ts';
 import { FakeStore } from './fake-store.ts';
 
 export interface FakeClusterOptions {
-  /** API servers 'kube-apiserver/0', ... on hosts of the network of these names; default 1. */
+  /** Number of API servers. Each has a network host named 'kube-apiserver/N'. Default 1. */
   readonly replicas?: number;
   /** Hosts of components; each has 8 cores. Default ['control-plane']. */
   readonly hosts?: readonly string[];
-  /** Hosts of the network without a machine: `nodes@a`. */
+  /** Network hosts without a machine model, such as `nodes@a`. */
   readonly networkHosts?: readonly string[];
   readonly clocks?: Readonly<Record<string, Partial<ClockScenario>>>;
   readonly delayNs?: number;
@@ -53,11 +53,11 @@ export interface FakeCluster {
   readonly endpoint: FakeEndpoint;
   readonly library: ClientLibrary;
   readonly uids: Uids;
-  /** A client of the first host without limits, unless told otherwise. */
+  /** Options for a client, by default on the first host with no rate limit or timeout. */
   clientOptions(name: string, o?: Partial<ClientOptions>): ClientOptions;
   process(name: string, host?: string): ComponentProcess;
   at(timeNs: number, action: () => void): void;
-  /** Runs until that time (simulated ns), events at it included. */
+  /** Runs until `untilNs`, including events already scheduled for that time. */
   run(untilNs: number): void;
 }
 

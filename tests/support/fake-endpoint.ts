@@ -18,7 +18,7 @@ export interface FakeEndpointOptions {
   readonly name?: string;
   readonly networkHost?: string;
   readonly store?: FakeStore;
-  /** Between arrival and execution; 0 = at once. */
+  /** Delay between a request's arrival and its execution. Default 0. */
   readonly delayNs?: number;
 }
 
@@ -66,9 +66,9 @@ export class FakeEndpoint implements ApiEndpoint {
   isListening = true;
   /** Every call that arrived, in order. */
   readonly calls: ApiCall[] = [];
-  /** Users and connections beside them. */
+  /** The request for each entry of `calls`, with its user and connection. */
   readonly requests: ServerRequest[] = [];
-  /** Answers in place of the store; null = the store answers. */
+  /** Overrides a response. Return null to use the store, or 'never' to hang the request. */
   intercept: (request: ServerRequest) => ApiResult | null | 'never' = () => null;
   readonly watches = new Set<OpenWatch>();
   readonly #sim: Simulation;
@@ -118,12 +118,12 @@ export class FakeEndpoint implements ApiEndpoint {
     this.#listeners.push(listener);
   }
 
-  /** Outside of any client: at once. */
+  /** Executes a call immediately, bypassing clients and the network. */
   now(call: ApiCall): ApiResult {
     return this.store.execute(call, this.#sim.nowNs);
   }
 
-  /** Killed: nothing under way is answered, connections are reset. */
+  /** Kills the server: drops in-flight requests and resets all connections. */
   crash(): void {
     this.isListening = false;
     this.#life++;
@@ -136,7 +136,7 @@ export class FakeEndpoint implements ApiEndpoint {
     this.#frozenListeners.push(listener);
   }
 
-  /** Its process stands still, or goes on: nothing is handled meanwhile. */
+  /** Freezes or resumes the server. A frozen server defers new requests. */
   freeze(isFrozen: boolean): void {
     for (const listener of this.#frozenListeners) listener(isFrozen);
     this.#isFrozen = isFrozen;

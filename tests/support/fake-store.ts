@@ -21,7 +21,7 @@ import { fieldOf, isTerminal, matches } from '../../spec/objects/index.ts';
 export interface FakeWatch {
   readonly call: ApiCall;
   emit(event: WatchEvent): void;
-  /** The last one: its client asks for it when it matters. */
+  /** The latest bookmark. The client reads it on demand instead of receiving an event. */
   bookmark: WatchEvent | null;
 }
 
@@ -38,7 +38,7 @@ export class FakeStore {
   readonly #objects = new Map<ResourceName, Map<string, KubeObject>>();
   readonly #changes = new Map<ResourceName, Change[]>();
   readonly #watches = new Map<ResourceName, Set<FakeWatch>>();
-  /** Lists that are read page by page. */
+  /** Snapshots of paginated lists, by resource and revision. */
   readonly #pages = new Map<string, KubeObject[]>();
   /** Watches from before this revision get 410. */
   #compacted = 0;
@@ -48,15 +48,15 @@ export class FakeStore {
   }
 
   get<T extends KubeObject = KubeObject>(resource: ResourceName, path: string): T | undefined {
-    return this.#of(resource).get(path) as T | undefined; // The caller knows what it put there.
+    return this.#of(resource).get(path) as T | undefined; // The caller knows the stored type.
   }
 
-  /** In the order of creation. */
+  /** Returns a resource's objects in creation order. */
   all<T extends KubeObject = KubeObject>(resource: ResourceName): T[] {
     return [...this.#of(resource).values()] as T[];
   }
 
-  /** Puts objects there without telling anybody: what exists at the start. */
+  /** Stores initial objects without sending watch events. */
   preload(objects: Iterable<KubeObject>): void {
     for (const object of objects) {
       object.resourceVersion = ++this.revision;
@@ -64,14 +64,14 @@ export class FakeStore {
     }
   }
 
-  /** Forgets the history: who resumes a watch from before now must list again. */
+  /** Discards the history, so that watches from older revisions get a 410. */
   compact(): void {
     this.#compacted = this.revision;
     this.#changes.clear();
     this.#pages.clear();
   }
 
-  /** Tells every watch that it is up to date. */
+  /** Sets every watch's bookmark to the current revision. */
   bookmark(): void {
     for (const watches of this.#watches.values()) {
       for (const watch of watches) watch.bookmark = bookmark(this.revision, false);
@@ -105,7 +105,7 @@ export class FakeStore {
     }
   }
 
-  /** A refusal, or the watch runs from now on (what it missed has been emitted). */
+  /** Opens a watch and emits the events that it missed. Returns an error, or null on success. */
   watch(watch: FakeWatch): ApiResult | null {
     const { call } = watch;
     const from = call.resourceVersion ?? 0;
@@ -137,7 +137,7 @@ export class FakeStore {
     return objects;
   }
 
-  /** Pages after the first are of the same version as it, until `compact`. */
+  /** Later pages use the first page's snapshot, which `compact` expires. */
   #list(call: ApiCall): ApiResult {
     const first = call.continueAt ?? 0;
     const revision = first > 0 ? (call.resourceVersion ?? 0) : this.revision;
@@ -245,7 +245,7 @@ export class FakeStore {
     return { ...ok(null, this.revision), count };
   }
 
-  /** Stores a version; one that was only waiting for its last finalizer goes. */
+  /** Stores a new version, or removes a deleted object that has lost its last finalizer. */
   #commit(before: KubeObject | null, after: KubeObject): ApiResult {
     const { meta } = after;
     const ends = !Number.isNaN(meta.deletedNs) && meta.finalizers.length === 0;
@@ -274,7 +274,7 @@ export class FakeStore {
   }
 }
 
-/** What a watch with selectors sees of a change (cacher: an object leaves by DELETED). */
+/** Emits a change to a watch. As in the cacher, an object that stops matching is DELETED. */
 function tell(watch: FakeWatch, { before, after, revision }: Change): void {
   const was = before !== null && selected(watch.call, before);
   const is = after !== null && selected(watch.call, after);

@@ -5,7 +5,7 @@
 import type { RunResult } from '../../src/run/index.ts';
 import { resultOf } from './result-of.ts';
 
-/** What is asked of the cluster at a second of its life: fields of a load. */
+/** A workload step: its start time and the YAML fields of its load. */
 export interface Act {
   readonly atS: number;
   readonly load: string;
@@ -14,17 +14,14 @@ export interface Act {
 const AT_ONCE = ['sandbox', 'cni', 'create', 'start', 'stop']
   .map((step) => `${step}: { constant: 1ms }`)
   .join(', ');
-/** Fields of their group. */
+/** YAML fields of the hollow node group. */
 export const HOLLOW_NODES = `name: node, cpu: "64", memory: 256GiB, runtime: { ${AT_ONCE} }`;
 
-/** Pods that stop at once, with these fields besides. */
+/** Returns the YAML template of a pod that stops immediately, with extra `fields`. */
 export const hollowPod = (fields: string) =>
   `{ ${fields}, stopsAfter: 0s, terminationGracePeriodSeconds: 1 }`;
 
-/**
- * Runs the acts; `head` has the fields of the scenario that say how long, what is kept and what
- * fails.
- */
+/** Runs the workload steps. `head` holds top-level scenario YAML, such as horizon and faults. */
 export function hollowCluster(
   head: string,
   acts: readonly Act[],
@@ -47,7 +44,7 @@ ${loads.join('\n')}
 `);
 }
 
-/** Answered requests so far at the end of each interval of the series, by `POST pods/binding`. */
+/** Cumulative successful requests per series interval, keyed like `POST pods/binding`. */
 export function answeredCalls({ metrics }: RunResult): Map<string, Float64Array> {
   const calls = new Map<string, Float64Array>();
   for (const { field, labels, name, values } of metrics.series) {

@@ -20,7 +20,7 @@ const SPECS: Readonly<Record<string, string>> = {
 const RUNTIME = Object.entries({ sandbox: 135, cni: 20, create: 14, start: 100, stop: 75 })
   .map(([operation, ms]) => `${operation}: { constant: ${ms}ms }`)
   .join(', ');
-/** Rounds begin out of step with the relists, whatever the period of these. */
+/** Irregular start offsets, so that rounds do not align with any PLEG relist period. */
 const offsetS = (n: number) => (n * n * 0.618) % 1;
 
 const podsOf = (kind: string, name: string, copies: number | string) =>
@@ -28,14 +28,14 @@ const podsOf = (kind: string, name: string, copies: number | string) =>
   `{ stopsAfter: 0s, spec: { ${SPECS[kind]} } } }`;
 
 export interface Predicted {
-  /** Medians over all pods, from the begin of their round. */
+  /** Median times over all pods, from the start of the round's creates or deletes. */
   readonly readyMs: number;
   readonly goneMs: number;
-  /** Mean of the last of each round. */
+  /** Time until a round's last pod is ready, averaged over the rounds. */
   readonly lastReadyMs: number;
 }
 
-/** For a row of data/pods.csv. */
+/** Simulates the setup of one row of validation/node/data/pods.csv. */
 export function predicted(row: MeasuredRow): Predicted {
   const pods = Number(row.pods);
   const halfS = 8 + 1.5 * pods;

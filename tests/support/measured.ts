@@ -10,7 +10,7 @@ export function measuredRows(file: URL): MeasuredRow[] {
   return parse(readFileSync(file, 'utf8'), { columns: true });
 }
 
-/** Repetitions of one setting; `of`: the median of a column, or of a sum of some, over them. */
+/** Repeated measurements of one setting. `of` returns the median of the sum of the columns. */
 export interface Repeated {
   readonly first: MeasuredRow;
   of(...columns: string[]): number;
@@ -32,7 +32,7 @@ export function repeated(
   }));
 }
 
-/** Predicted / measured for a table: bold where it is not close enough. */
+/** Formats a predicted / measured ratio for a table, in bold if it is outside the tolerance. */
 export function ratioCell(ratio: number): string {
   return isClose(ratio) ? ratio.toFixed(2) : `**${ratio.toFixed(2)}**`;
 }

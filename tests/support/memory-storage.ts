@@ -66,7 +66,7 @@ export class MemoryStore {
   }
 }
 
-/** Calls that were made, in order: 'get pods default/a'. */
+/** In-memory storage of one API server. `calls` logs each call, such as 'get pods default/a'. */
 export class MemoryStorage implements ReplicaStorage {
   isReady = true;
   isCacheReady = () => true;

@@ -3,7 +3,10 @@ import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { withPart } from '../../scripts/page-part.ts';
 
-/** The part is as expected; WAVETANK_UPDATE=1 writes it. `writer`: path of the test. */
+/**
+ * Asserts that a generated section equals `expected`, or rewrites it with WAVETANK_UPDATE=1.
+ * `writer` is the path of the calling test.
+ */
 export function isAsWritten(page: URL, name: string, writer: string, expected: string): void {
   const text = readFileSync(page, 'utf8');
   const now = withPart(text, name, writer, expected);
@@ -11,7 +14,7 @@ export function isAsWritten(page: URL, name: string, writer: string, expected: s
   else assert.equal(text, now);
 }
 
-/** The same for a table: a row of heads, `| a | b |`, and rows below it. */
+/** Like `isAsWritten`, for a Markdown table given as a header row and data rows. */
 export function isTableAsWritten(
   page: URL,
   name: string,

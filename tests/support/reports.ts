@@ -29,7 +29,7 @@ export function reportScenario(
 export function runOnce(scenario: Scenario): RunResult {
   const run = startRun(planRuns([scenario])[0]);
   while (!run.advance(1 << 20)) {
-    // To the horizon.
+    // `advance` runs the simulation.
   }
   return run.finish();
 }
@@ -60,7 +60,7 @@ export function requestsOf({ metrics }: RunResult, outcome: string): number {
     .reduce((sum, count) => sum + count, 0);
 }
 
-/** One run of the fields of a scenario, without warm-up. */
+/** Runs a scenario once without warm-up, given its YAML fields without the header. */
 export function runFields(fields: string, overrides: readonly string[] = []): RunResult {
   const head = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: test }';
   return runOnce(scenarioOf(`${head}\nwarmup: 0s\n${fields}`, overrides));

@@ -8,7 +8,7 @@ export function resultOf(text: string, overrides: readonly string[] = []): RunRe
   assert.deepEqual(problems, []);
   const run = startRun(planRuns([{ ...scenario!, replications: 1 }])[0]);
   while (!run.advance(1 << 20)) {
-    // To the horizon.
+    // `advance` runs the simulation.
   }
   return run.finish();
 }

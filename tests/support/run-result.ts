@@ -12,7 +12,7 @@ export type Script = (metrics: Metrics, advanceTo: (nowNs: number) => void) => v
 
 export interface RunOptions extends Partial<Omit<RunResult, 'metrics'>> {
   readonly script?: Script;
-  /** Ends the run there, as Ctrl-C does. */
+  /** Interrupts the run at this time, as Ctrl-C does. */
   readonly endNs?: number;
 }
 
@@ -80,7 +80,7 @@ export function threshold(
   return { metric, expect, window: { text: 'all', fromNs: S, toNs: 10 * S, ...window } };
 }
 
-/** A sequence of integers 0..2^32-1 that looks random and is the same everywhere. */
+/** Returns a deterministic pseudo-random generator of integers in 0..2^32-1. */
 export function sequence(start: number): () => number {
   let state = start >>> 0;
   return () => {

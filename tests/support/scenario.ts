@@ -19,18 +19,18 @@ import type {
 export const US = 1e3;
 export const MS = 1e6;
 export const S = 1e9;
-/** Of a unit of systemd. */
+/** Probe settings for a systemd unit, which has no probes. */
 export const noProbes = { startup: null, liveness: null, readiness: null } as const;
 export const CLIENT_HOST = 'client';
 
 export interface ClusterOptions {
   readonly members?: number;
   readonly version?: string;
-  /** Sync of every disk: ms of a constant one, or a distribution in ns. */
+  /** Fsync latency of every disk: a constant in ms, or a distribution in ns. */
   readonly fsync?: number | DistributionSpec;
-  /** Sync of one member's disk, where it differs. */
+  /** Overrides `fsync` by member name. */
   readonly fsyncOf?: Readonly<Record<string, number | DistributionSpec>>;
-  /** The backend on a disk of its own with this sync. */
+  /** Puts the backend on a separate disk with this fsync latency. */
   readonly backendFsync?: number | DistributionSpec;
   readonly disk?: Partial<DiskScenario>;
   readonly peerRtt?: number;
@@ -51,7 +51,7 @@ export interface ClusterOptions {
   readonly seed?: string;
 }
 
-/** All CPU costs zero, no waking, no coldness: what is left is syncs, round trips and rules. */
+/** Zeroes CPU, wake-up and cold-cache costs. Only fsyncs, round trips and timers take time. */
 export const freeCpu: Readonly<Record<string, number>> = Object.fromEntries(
   [
     'etcd.grpcRequestNs',
@@ -183,7 +183,7 @@ function diskOf(o: ClusterOptions, name: string, fsync: DistributionSpec): DiskS
   return plainDisk({ name, fsync, ...o.disk });
 }
 
-/** A disk of 1 ms a sync whose syncs overlap freely. */
+/** Builds a disk with 1 ms fsyncs and unlimited queue depth. */
 export function plainDisk(changes: Partial<DiskScenario> = {}): DiskScenario {
   return {
     name: 'disk',
@@ -200,7 +200,7 @@ export function plainDisk(changes: Partial<DiskScenario> = {}): DiskScenario {
   };
 }
 
-/** A clock without error. */
+/** Builds a clock without offset or drift. */
 export function plainClock(changes: Partial<ClockScenario> = {}): ClockScenario {
   return {
     shape: 'ideal',
@@ -248,7 +248,7 @@ export function workload(changes: Partial<WorkloadScenario> = {}): WorkloadScena
   };
 }
 
-/** A fault at `at` ms, for `span` ms (without one: for ever). */
+/** Builds a fault that starts at `at` ms and lasts `span` ms, by default forever. */
 export function fault(at: number, action: FaultAction, span = Infinity): FaultScenario {
   return {
     name: action.kind,

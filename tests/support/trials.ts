@@ -1,7 +1,7 @@
 /** Compares real clusters' results with the range of several simulated runs. */
 import { extent } from 'simple-statistics';
 
-/** Undefined: it did not happen. */
+/** One value per run, or undefined if the event did not occur in that run. */
 export type Values = readonly (number | undefined)[];
 
 function rangeOf(values: Values): string {
@@ -12,8 +12,8 @@ function rangeOf(values: Values): string {
 }
 
 /**
- * Within the range of the trials, to a second or to one of what is counted, and so many of its
- * widths beside it; or it has not happened in a trial either.
+ * Whether `real` is within the simulated range, extended by 1 plus `widths` times its width. An
+ * undefined value matches if a simulated run also has one.
  */
 function isNear(real: number | undefined, trials: Values, widths: number): boolean {
   if (real === undefined) return trials.includes(undefined);
@@ -24,11 +24,11 @@ function isNear(real: number | undefined, trials: Values, widths: number): boole
   return real >= low - slack && real <= high + slack;
 }
 
-/** `cell`: predicted / measured for a table, bold where a value is outside the range. */
+/** Returns a 'predicted / measured' table cell, in bold if a measurement is out of range. */
 export function compareWithTrials(real: Values, trials: Values) {
   const both = `${rangeOf(trials)} / ${rangeOf(real)}`;
   const areNear = (widths: number) => real.every((value) => isNear(value, trials, widths));
   const plain = both === '– / –' ? '' : both;
-  // Of a perfect model, too, two in nine would be outside the range of eight trials.
+  // Allow one more width: even a perfect model has 2 in 9 values outside the range of eight runs.
   return { cell: areNear(0) ? plain : `**${both}**`, isMissed: !areNear(1) };
 }
