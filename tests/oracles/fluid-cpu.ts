@@ -16,10 +16,7 @@ export type CpuCommand =
 export interface OracleProcess {
   readonly weight: number;
   readonly quotaCores: number;
-  /**
-   * Only the first jobs run, as many as there are cores; one that has run for a turn becomes the
-   * last.
-   */
+  /** If true, only the first `cores` jobs run. A job moves to the back after its time slice. */
   readonly inOrder: boolean;
 }
 
@@ -27,13 +24,13 @@ interface Job {
   readonly id: number;
   readonly process: number;
   leftNs: number;
-  /** What is left of its turn. */
+  /** The remainder of the job's time slice. */
   turnNs: number;
 }
 
 const EPSILON = 1e-3;
 
-/** Cores of one job of each process: those of a process are min(jobs, level x weight). */
+/** Returns the cores per job of each process. A process gets min(jobs, level x weight). */
 function shares(
   cores: number,
   processes: readonly OracleProcess[],
@@ -41,7 +38,7 @@ function shares(
 ): number[] {
   const total = wants.reduce((sum, n) => sum + n, 0);
   if (total <= cores) return wants.map((n) => (n > 0 ? 1 : 0));
-  // The water level, by bisection.
+  // Find the level that uses all cores (water-filling) by bisection.
   let low = 0;
   let high = 1e6;
   for (let i = 0; i < 200; i++) {
@@ -113,7 +110,7 @@ class FluidCpu {
     }
   }
 
-  /** When a job ends, a budget is used up or a period is over, at the rates of now. */
+  /** Returns when the next job, time slice, quota or period ends at the current rates. */
   nextChangeNs(): number {
     const rate = this.rates();
     let nextNs = Infinity;
@@ -175,7 +172,7 @@ class FluidCpu {
     return shares(this.cores, this.processes, wants);
   }
 
-  /** Limited by a quota, and with work that may run. */
+  /** Whether the process has a quota, has jobs and is not paused. */
   private runs(p: number): boolean {
     return this.limited(p) && !this.paused[p] && this.jobsOf(p).length > 0;
   }
@@ -184,7 +181,7 @@ class FluidCpu {
     return this.processes[p].quotaCores < this.cores;
   }
 
-  /** In the order in which they came. */
+  /** Returns the process's running jobs in queue order. */
   private runningOf(p: number): Job[] {
     const jobs = this.jobsOf(p);
     return this.processes[p].inOrder ? jobs.slice(0, this.cores) : jobs;

@@ -9,7 +9,7 @@ export interface Download {
 }
 
 export interface FluidLimits {
-  /** Bytes a second. */
+  /** All limits are in bytes per second. */
   readonly stream: number;
   readonly node: number;
   readonly registry: number;

@@ -26,7 +26,7 @@ const KNOWN = [
   'oneOf',
 ];
 
-/** The reasons why a value does not fit, as paths with words; empty where it fits. */
+/** Returns validation errors as 'path: message', or an empty list for a valid value. */
 export function schemaErrors(
   value: unknown,
   schema: Schema,

@@ -39,7 +39,7 @@ export class ObjectLog {
     return state;
   }
 
-  /** What a watch after `revision` is told, up to `last`. */
+  /** Returns the events that a watch from `revision` must receive, up to revision `last`. */
   eventsAfter(
     revision: number,
     last: number,

@@ -32,7 +32,7 @@ export class QueueSetOracle {
     this.#nextR = new Array<number>(queues).fill(0);
   }
 
-  /** Ids that were dispatched, or null: refused. */
+  /** Enqueues a request. Returns the ids dispatched as a result, or null if it is rejected. */
   start(nowNs: number, id: number, seats: number, hand: readonly number[]): number[] | null {
     this.#sync(nowNs);
     const offset = this.#enqueues++ % hand.length;

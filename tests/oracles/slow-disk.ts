@@ -7,7 +7,7 @@
 export interface DiskCommand {
   readonly kind: 'fsync' | 'stall' | 'slow';
   readonly atNs: number;
-  /** stall: times 700 ns; slow: the factor. */
+  /** For 'stall', the duration in units of 700 ns. For 'slow', the slowdown factor. */
   readonly value: number;
 }
 
@@ -42,8 +42,7 @@ export function slowDisk(depth: number, syncNs: number, commands: readonly DiskC
     nowNs = nextNs;
     for (const sync of serving) if (sync.leftNs === 0) ends[sync.id] = nowNs;
     serving = serving.filter((sync) => sync.leftNs > 0);
-    // A slot that is free now belongs to the head of the queue before anything else happens at this
-    // instant.
+    // Queued fsyncs take free slots before any command at the same instant runs.
     while (nowNs >= stalledUntilNs && serving.length < depth && queue.length > 0) {
       const sync = queue.shift()!;
       sync.leftNs = syncNs * factor;

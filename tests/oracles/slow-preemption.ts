@@ -47,7 +47,7 @@ export function slowCandidates(
   return candidates;
 }
 
-/** Those that no criterion tells apart from the best. */
+/** Returns all candidates that tie for best on every criterion. */
 export function slowBest(candidates: readonly SlowCandidate[]): SlowCandidate[] {
   const priorities = (c: SlowCandidate) => c.victims.map((v) => v.spec.priority);
   const highest = (c: SlowCandidate) => Math.max(...priorities(c));

@@ -1,6 +1,6 @@
 /** Computes quantities on decimal strings, one digit shift or doubling at a time. */
 
-/** Billionths of sign, digits, fraction and suffix, rounded away from zero; as a string. */
+/** Returns an unsigned quantity in billionths, rounded up, as a decimal string. */
 export function slowNano(whole: string, fraction: string, suffix: string): string {
   let digits = whole;
   let rest = fraction;

@@ -21,9 +21,9 @@ const HOST = 'kubernetes.io/hostname';
 const ZONE = 'topology.kubernetes.io/zone';
 
 export interface SlowWorld {
-  /** In the order in which they came. */
+  /** Nodes in insertion order. */
   readonly nodes: readonly Node[];
-  /** On nodes. */
+  /** Pods that are bound to a node. */
   readonly pods: readonly Pod[];
   readonly namespaces: ReadonlyMap<string, Labels>;
   readonly services: readonly { readonly namespace: string; readonly selector: LabelSelector }[];
@@ -32,11 +32,11 @@ export interface SlowWorld {
 export interface SlowVerdict {
   readonly plugin: string;
   readonly reasons: readonly string[];
-  /** Taking pods away from the node could help. */
+  /** Whether preempting pods on the node could make it feasible. */
   readonly resolvable: boolean;
 }
 
-/** The order in which nodes are looked at: one of each zone in turn. */
+/** Returns the node iteration order: round-robin over zones. */
 export function slowOrder(zones: readonly (readonly Node[])[]): Node[] {
   const order: Node[] = [];
   const longest = Math.max(0, ...zones.map((zone) => zone.length));
@@ -46,7 +46,7 @@ export function slowOrder(zones: readonly (readonly Node[])[]): Node[] {
   return order;
 }
 
-/** null = feasible. */
+/** Returns why the node rejects the pod, or null if the node is feasible. */
 export function slowFilter(world: SlowWorld, pod: Pod, node: Node): SlowVerdict | null {
   const { spec } = pod;
   const on = podsOn(world, node);
@@ -219,7 +219,7 @@ function affinityFails(world: SlowWorld, pod: Pod, node: Node): string {
     );
     const hasLabels = required.every((t) => node.meta.labels[t.topologyKey] !== undefined);
     const met = required.every((t) =>
-      // Counts are by (key, value), whichever of the terms with that key made them.
+      // Matches are counted per topology (key, value) pair, not per term.
       all.some((other) => sameDomain(node, nodeOfPod(world, other), t.topologyKey)),
     );
     const first = located.length === 0 && required.every((t) => reaches(world, t, pod, pod));

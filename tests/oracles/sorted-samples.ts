@@ -6,7 +6,7 @@ export class SortedSamples {
     this.sorted = [...values].sort((a, b) => a - b);
   }
 
-  /** The ceil(p n)-th smallest, found by counting. */
+  /** Returns the sample of rank ceil(p n), found by counting. */
   quantile(p: number): number {
     const n = this.sorted.length;
     for (let rank = 1; rank <= n; rank += 1) {
@@ -15,7 +15,7 @@ export class SortedSamples {
     return this.sorted[n - 1];
   }
 
-  /** By BigInt, so exactly. */
+  /** Uses BigInt, so that the sum is exact. */
   sum(): bigint {
     return this.sorted.reduce((sum, value) => sum + BigInt(value), 0n);
   }

@@ -1,7 +1,4 @@
-/**
- * A token bucket by brute force: it looks at every ns, and counts tokens in exact fractions
- * (BigInt over the number of decimals of the rate times ns per s).
- */
+/** A brute-force token bucket that steps through every ns and counts tokens exactly in BigInt. */
 export interface Take {
   readonly atNs: number;
   readonly tokens: number;
@@ -10,7 +7,7 @@ export interface Take {
 const UNIT = 1_000_000n;
 const NS_PER_S = 1_000_000_000n;
 
-/** When each take is granted, in order; takes are sorted by time. NaN: not before the end. */
+/** Returns each request's grant time, or NaN if not before `endNs`. `takes` is sorted by time. */
 export function grantTimes(
   ratePerSecond: number,
   burst: number,
@@ -35,7 +32,7 @@ export function grantTimes(
       next += 1;
     }
     level += perNs;
-    // While somebody waits, nothing flows over: the grant fell due within this ns.
+    // Do not cap the level while a request waits: its grant became due within this ns.
     const waiting = next < takes.length && takes[next].atNs <= nowNs;
     if (!waiting && level > full) level = full;
   }
