@@ -207,7 +207,7 @@ for (const [version, lost] of [
   ['3.5.12', true],
   ['3.5.13', false],
 ] as const) {
-  test(`${version}: a leader stuck in a sync ${lost ? 'revokes what others renew' : 'looks first whether it leads'}.`, () => {
+  test(`${version}: a stalled leader ${lost ? 'revokes' : 'does not revoke'} renewed leases`, () => {
     const stall = fault(5000, { kind: 'stallDisk', target: 'etcd/0' }, 10_000);
     const renewing = { ...agents, target: 'etcd/1', leaseTtlNs: 5 * S };
     // Without a write there would be nothing to sync.

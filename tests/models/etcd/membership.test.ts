@@ -168,7 +168,7 @@ test('a member that lost its data panics until it is removed and added again', (
   assert.equal(events.filter((e) => e.kind === 'panicked' && e.subject === 'etcd/2').length, 2);
 });
 
-test('A member alone can grow to three, one by one.', () => {
+test('a single-member cluster can grow to three members', () => {
   const bed = changed({
     members: 1,
     joining: ['etcd/1', 'etcd/2'],
