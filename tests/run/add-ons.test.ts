@@ -74,7 +74,7 @@ test('agents that restart list again, and a JSON list takes the API server longe
   assert.ok(seconds(', encoding: json') > 1.5 * protobuf);
 });
 
-test('a lost lease ends etcd and the API server in k3s, but not in RKE2', () => {
+test('a lost lease stops etcd and the API server in k3s, but not in RKE2', () => {
   const of = (name: string) => eventsOf(...STALL, `kubernetes.controlPlane.distribution=${name}`);
   const k3s = of('k3s');
   for (const event of ['killed etcd/0', 'apiserverKilled kube-apiserver/0', 'started etcd/0']) {
@@ -163,7 +163,7 @@ test('Argo CD relists in pages of 500', () => {
   assert.equal(figure(lists, 'count > 0', roles, 'kubernetes.agents=[argocd]'), 3);
 });
 
-test('production lists, runs Jobs and updates EndpointSlices', () => {
+test('kubernetes.production adds lists, Jobs and EndpointSlice updates', () => {
   const set = ['kubernetes.production={ listsPerNode: 1/s }', 'kubernetes.production.agents=false'];
   for (const labels of [
     'verb="LIST",resource="secrets"',
@@ -174,7 +174,7 @@ test('production lists, runs Jobs and updates EndpointSlices', () => {
   }
 });
 
-test('production does not restart the Deployments of the file', () => {
+test('kubernetes.production does not restart user-defined Deployments', () => {
   const created = (...set: string[]) =>
     figure(
       'apiserver_request_total{verb="POST",resource="pods"}',
@@ -226,7 +226,7 @@ test('production follows the node count, and --scale-workload does not scale it 
   assert.deepEqual(workloadSettings(scenario, 2), []);
 });
 
-test('mistakes in agents are reported', () => {
+test('reports invalid agent settings', () => {
   const messageOf = (agents: string) =>
     parseScenario(CLUSTER, { file: 'x.yaml', overrides: [`kubernetes.agents=${agents}`] })
       .problems.map(({ message }) => message)

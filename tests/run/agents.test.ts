@@ -12,7 +12,7 @@ const load = [{ name: 'web', start: '2s', create: web }];
 
 const run = (...agents: Value[]) => simulate(clusterOf({ load, agents })).result.metrics;
 
-/** Of the tally with this name and this subresource. */
+/** Returns the histogram with this name and subresource, merged over the whole run. */
 function histogram(metrics: ReturnType<typeof run>, name: string, subresource?: string) {
   const found = metrics.tallies.find(
     (tally) => tally.name === name && tally.labels.subresource === subresource,
@@ -20,7 +20,7 @@ function histogram(metrics: ReturnType<typeof run>, name: string, subresource?: 
   return found === undefined ? null : mergeHistograms(found.perSegment);
 }
 
-test('Prometheus reads /metrics of an API server, which works for every line', () => {
+test('a Prometheus scrape of /metrics takes API server time for each line', () => {
   const name = 'apiserver_request_duration_seconds';
   const metrics = run({ name: 'prometheus', kind: 'deployment', scrapes: '4s' });
   const found = histogram(metrics, name, '/metrics');
@@ -31,7 +31,7 @@ test('Prometheus reads /metrics of an API server, which works for every line', (
   assert.equal(histogram(run(), name, '/metrics'), null);
 });
 
-test('a NetworkPolicy is in force after its agent has heard of the Ready pod', () => {
+test('a NetworkPolicy takes effect after its agent sees the Ready pod', () => {
   const agent = { name: 'cni', lists: ['pods', 'networkpolicies'], enforcesAfter: '150ms' };
   const name = 'wavetank_network_policy_programming_duration_seconds';
   const found = histogram(run(agent), name);
@@ -40,7 +40,7 @@ test('a NetworkPolicy is in force after its agent has heard of the Ready pod', (
   assert.ok(found.min >= 150e6 && found.max < 2e9, `${found.min} to ${found.max}`);
 });
 
-test('without a cloud MetalLB gives a service its address; without either it has none', () => {
+test('without a cloud provider, a LoadBalancer Service gets an address only from MetalLB', () => {
   const service = { kind: 'Service', name: 'shop', service: 'LoadBalancer' };
   const isReady = (...agents: Value[]) => {
     const load = [{ name: 'shop', start: '5s', create: service }];

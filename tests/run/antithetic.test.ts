@@ -27,7 +27,7 @@ function answered(runs: readonly RunResult[]): readonly (number | null)[] {
   return figureValues('wavetank_client_requests{outcome="ok"}', 'count', runs).values;
 }
 
-test('the first of two twins is an ordinary replication, the second another run of its seed', () => {
+test('an antithetic pair is an ordinary replication and a different run derived from its seed', () => {
   for (let pair = 0; pair < REPLICATIONS / 2; pair++) {
     const [first, second] = [twins[2 * pair], twins[2 * pair + 1]];
     assert.deepEqual({ ...first, replication: pair }, plain[pair]);
@@ -37,10 +37,10 @@ test('the first of two twins is an ordinary replication, the second another run 
   }
 });
 
-test('intervals are made of pairs, and narrower for what rises with the load', () => {
-  // The gaps -ln(u) and -ln(1 - u) have the correlation 1 - pi^2 / 6 = -0.64, and so have, nearly,
-  // the numbers of arrivals: the variance of their mean is 0.36 of that of as many independent
-  // runs. Of 12 pairs and 24 runs an estimate of it varies by half.
+test('antithetic pairs narrow the confidence interval of the request count', () => {
+  // The interarrival times -ln(u) and -ln(1 - u) have correlation 1 - pi^2 / 6 = -0.64, and the
+  // arrival counts nearly the same. The variance of their mean is therefore 0.36 times that of
+  // independent runs. An estimate from 12 pairs and 24 runs varies by about 50 %.
   const values = answered(twins);
   assert.equal(values.length, REPLICATIONS / 2);
   const variance = (all: readonly (number | null)[]) => {
@@ -55,7 +55,7 @@ test('intervals are made of pairs, and narrower for what rises with the load', (
   assert.ok(a!.high! - a!.low! < b!.high! - b!.low!);
 });
 
-test('ordinary replications are compared with the twins that they share a seed with', () => {
+test('ordinary replications are paired with antithetic runs by seed', () => {
   const pairs = pairBySeed(twins, plain);
   assert.equal(pairs.length, REPLICATIONS / 2);
   const of = (side: 'before' | 'after') => answered(pairs.map((pair) => pair[side]));

@@ -6,9 +6,9 @@ import { parseScenario } from '../../src/scenario/index.ts';
 type Plain = unknown;
 
 export const HORIZON_MS = 9000;
-/** No request is planned after this. */
+/** Workloads stop sending requests at this time. */
 export const STOP_MS = 5500;
-/** Every fault is over by then, but for those that stay. */
+/** All temporary faults end by this time. */
 const HEALED_MS = 5000;
 
 const ms = (min: number, max: number) => fc.integer({ min, max }).map((n) => `${n}ms`);
@@ -143,7 +143,7 @@ function joinsOnce(faults: readonly Plain[]): boolean {
   return faults.filter((fault) => 'addMember' in (fault as object)).length <= 1;
 }
 
-/** No more members down at a time than there are. */
+/** Rejects scenarios that take down more members at once than the cluster has. */
 function isPossible(value: Plain): boolean {
   const { problems } = parseScenario(stringify(value), { file: 'chaos.yaml' });
   return !problems.some((problem) => problem.code === 'WT1102');

@@ -69,7 +69,7 @@ test('a run on burst credits warns how long they last', () => {
   assert.deepEqual(warnings('capacity: 8GiB, burstCredits: false'), []);
 });
 
-test('a put costs its bytes twice, in the WAL and in the backend', () => {
+test('a put uses disk bandwidth twice: in the WAL and in the backend', () => {
   const scenario = withDisk('fsync: gp3', 'rate: 20/s, valueSize: 1MiB');
   const headroom = headroomOf(summaryOf(scenario).points[0], scenario);
   const used = headroom.find(({ kind }) => kind === 'bandwidth')?.used ?? 0;

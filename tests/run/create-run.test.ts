@@ -47,7 +47,7 @@ function runInSlices(slices: readonly number[], queue?: 'fast-priority-queue'): 
   return run.finish();
 }
 
-test('the size of the slices and the queue change nothing at all', () => {
+test('the result does not depend on the events per advance() call or on the event queue', () => {
   const whole = runInSlices([1e9]);
   assert.ok(whole.eventCount > 9_000, 'five thousand arrivals and as many departures');
   fc.assert(
@@ -59,7 +59,7 @@ test('the size of the slices and the queue change nothing at all', () => {
   assert.deepStrictEqual(runInSlices([777], 'fast-priority-queue'), whole);
 });
 
-test('a run that is looked at on its way has the beginning of its series, and the same end', () => {
+test('soFar() returns a prefix of each time series and does not change the result', () => {
   const metric = 'wavetank_test_sojourn_seconds';
   const run = createRun(makeScenario(), { seed: 's', build: station });
   run.advance(5_000);
@@ -109,8 +109,8 @@ test('a cluster with nothing to do reaches the horizon', () => {
   assert.strictEqual(result.simulatedNs, 10 * NS_PER_S);
 });
 
-test('a cut comes before what the models do at the same time', () => {
-  // One count each second, at the full second: the warm-up ends at 1 s, the window is 4 s to 6 s.
+test('an event exactly on a window boundary counts in the later segment', () => {
+  // The counter ticks on every whole second. Warm-up ends at 1 s, and the window is 4 s to 6 s.
   const clockwork: ClusterBuilder = ({ sim, metrics }) => {
     const ticks = metrics.counter('wavetank_test_ticks_total', {}, { help: '' });
     const tick: number = sim.eventType('tick', () => {
@@ -135,14 +135,14 @@ test('a cut comes before what the models do at the same time', () => {
       [6, 10],
     ],
   );
-  // Ticks at 1 2 3, at 4 5, at 6 7 8 9.
+  // The three segments contain the ticks at 1-3 s, 4-5 s and 6-9 s.
   assert.deepStrictEqual(
     counters.find((c) => c.name === 'wavetank_test_ticks_total')?.perSegment,
     [3, 2, 4],
   );
 });
 
-test('cuts are the edges of windows strictly inside the measured time, sorted, once each', () => {
+test('cutsOf returns the sorted, distinct window boundaries inside the measured period', () => {
   const window = (from: number, to: number) => ({
     metric: 'm',
     expect: 'p50 < 1s',
@@ -155,7 +155,7 @@ test('cuts are the edges of windows strictly inside the measured time, sorted, o
   );
 });
 
-test('the content key sees every field and not the order in which fields were written', () => {
+test('the content key depends on the seed and field values, but not on field order', () => {
   const scenario = makeScenario();
   const backwards = Object.fromEntries(Object.entries(scenario).reverse()) as typeof scenario;
   assert.strictEqual(contentKey(scenario, 's'), contentKey(backwards, 's'));
@@ -171,7 +171,7 @@ test('the content key sees every field and not the order in which fields were wr
   assert.strictEqual(new Set(keys).size, keys.length);
 });
 
-test('replications have seeds of their own that do not depend on how many there are', () => {
+test('replication seeds are distinct and independent of the replication count', () => {
   const seeds = (replications: number) =>
     planRuns([makeScenario({ replications })]).map((plan) => plan.seed);
   assert.strictEqual(new Set(seeds(50)).size, 50);
@@ -190,7 +190,7 @@ test('plans are ordered by point and then by replication', () => {
   );
 });
 
-test('verification passes where two runs are equal', () => {
+test('the determinism check passes if both runs are equal', () => {
   const run = verifyRun(makeScenario(), { seed: 's', build: station });
   assert.strictEqual(run.advance(1e9), false, 'the second pass is still to come');
   assert.strictEqual(run.advance(1e9), true);
@@ -199,9 +199,9 @@ test('verification passes where two runs are equal', () => {
   assert.deepStrictEqual(run.finish(), plain.finish());
 });
 
-test('verification names the first event that differs', () => {
-  // 70,000 ticks, so that the difference lies behind the first checkpoint; tick 66,000 depends on
-  // how often a cluster was built.
+test('the determinism check reports the first event that differs', () => {
+  // Tick 66,000 depends on how many clusters have been built, so the runs diverge after the first
+  // checkpoint.
   let built = 0;
   const forgetful: ClusterBuilder = ({ sim }) => {
     const nth = ++built;
@@ -224,7 +224,7 @@ test('verification names the first event that differs', () => {
     },
     (error: unknown) => {
       assert.ok(error instanceof InvariantViolation);
-      // Ticks of 0.1 ms; number 66,000 is at 6.5999 s, behind six cuts of the time series.
+      // Ticks are 0.1 ms apart. Tick 66,000 is at 6.5999 s, after six time-series sampling events.
       assert.match(
         error.message,
         /diverge at event 66006: first component\/tick\(5, 0\) at 6599900000 ns/,
@@ -235,14 +235,14 @@ test('verification names the first event that differs', () => {
   );
 });
 
-test('a number is the seed that its text is; a run without a seed is told so', () => {
+test('a numeric seed equals its string form, and a missing seed throws', () => {
   const resultWith = (seed: string | number) => {
     const run = createRun(makeScenario(), { seed, build: station });
     run.advance(100);
     return run.finish();
   };
   assert.deepStrictEqual(resultWith(7), resultWith('7'));
-  // As plain JavaScript may call it.
+  // JavaScript callers can omit the seed.
   assert.throws(() => createRun(makeScenario(), {} as never), /a run needs a seed/);
 });
 

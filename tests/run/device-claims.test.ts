@@ -1,4 +1,4 @@
-/** Dynamic Resource Allocation, from the template of a pod to the end of its claim. */
+/** Tests Dynamic Resource Allocation, from the pod template to the deletion of the claim. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { Pod, ResourceClaim } from '../../spec/objects/index.ts';
@@ -18,10 +18,10 @@ function ended(create: Value, more: Value = {}): Ended {
 const claims = (run: Ended) => run.objects('resourceclaims') as readonly ResourceClaim[];
 const isRunning = ({ status }: Pod) => status.phase === 'Running';
 
-test('each pod has a claim, allocated on its node; who finds no free device waits for one', () => {
+test('each pod gets a claim allocated on its node, or stays Pending if no device is free', () => {
   const run = ended({ kind: 'Deployment', name: 'train', replicas: 8 });
   const all = pods(run, 'train');
-  // Two nodes of three devices.
+  // Two nodes have three devices each.
   assert.equal(all.filter(isRunning).length, 6);
   assert.equal(claims(run).length, 8);
   for (const pod of all) {
@@ -38,14 +38,14 @@ test('each pod has a claim, allocated on its node; who finds no free device wait
   }
 });
 
-test('claims of pods that have ended are gone, and others get their devices', () => {
+test('claims of finished pods are deleted, and their devices are reused', () => {
   const jobs = { kind: 'Job', name: 'train', completions: 8, parallelism: 8 };
   const run = ended({ ...jobs, template: { ...template, runsFor: '5s' } });
   assert.equal(pods(run, 'train').filter(({ status }) => status.phase === 'Succeeded').length, 8);
   assert.deepEqual(claims(run), []);
 });
 
-test('pods of the start have their claims', () => {
+test('initial pods have allocated claims', () => {
   const objects = [{ kind: 'Deployment', name: 'served', replicas: 4, template }];
   const run = ended({ kind: 'Deployment', name: 'train', replicas: 4 }, { objects });
   assert.equal(pods(run, 'served').filter(isRunning).length, 4);

@@ -26,8 +26,8 @@ const deployment = (name: string, replicas: number, template: Value = small) => 
 });
 
 /**
- * etcd goes back 25 s at 40 s: `new` was created since, `deleted` was deleted; `late` comes long
- * after.
+ * At 40 s, restores a 25 s old etcd snapshot. Deployment `new` was created after the snapshot, and
+ * `deleted` was deleted after it. `late` is created long after the restore.
  */
 function restored(o: Value): Ended {
   const fault = { name: 'restore', at: '40s', restoreSnapshot: 'etcd/all', age: '25s', ...o };
@@ -56,7 +56,7 @@ function eventOf({ result }: Ended, kind: string): { seconds: number; detail: st
   return { seconds: found.timeNs / 1e9, detail: found.detail };
 }
 
-test('with a bumped revision everybody sees the restored state: what is lost ends, what is back runs', () => {
+test('after a restore with a revision bump, the cluster converges on the snapshot state', () => {
   const ended = restored({ bumpRevision: 1e9 });
   const { detail } = eventOf(ended, 'restored');
   assert.match(detail, /pods 4 lost, 3 returned, 0 reverted/);
@@ -70,28 +70,28 @@ test('with a bumped revision everybody sees the restored state: what is lost end
   ] as const) {
     assert.equal(running(ended, name), count, name);
   }
-  // One second to make the files, an election, six to start a server.
+  // Recovery takes 1 s to restore the files, an election, and 6 s to start an API server.
   const { seconds } = eventOf(ended, 'recovered');
   assert.ok(seconds > 43 && seconds < 55, `recovered at ${seconds} s`);
 });
 
-test('without one kubelets go on with what they remember, and miss pods of theirs', () => {
+test('after a restore without a revision bump, kubelets keep stale state and miss new pods', () => {
   const ended = restored({ bumpRevision: 0 });
-  // Controllers and scheduler were restarted: the pods are made and bound, but a kubelet that
-  // remembers a later revision than theirs does not hear of them.
+  // The restarted controllers and scheduler create and bind the pods. A kubelet that watches from a
+  // later revision receives no events for them.
   assert.equal(pods(ended, 'late').filter((pod) => pod.nodeName !== '').length, 2);
   assert.ok(running(ended, 'late') < 2);
 });
 
-test('with the API servers left as they are controllers do not hear of what is created', () => {
+test('after a restore without API server restarts, controllers miss new objects', () => {
   const ended = restored({ bumpRevision: 0, restarts: 'none' });
   const late = ended.objects('deployments').filter(({ meta }) => meta.name === 'late');
   assert.equal(late.length, 1);
   assert.equal(pods(ended, 'late').length, 0);
 });
 
-test('a watch that comes back when the restored store has passed its revision hears nothing older', () => {
-  // The third server waits for its member, while the others drive the revision on.
+test('a watch can resume after the restored etcd has passed its revision', () => {
+  // The third API server waits for its etcd member while the other two advance the revision.
   const { metrics } = resultOf(`apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: late-watch }
@@ -105,7 +105,7 @@ faults:
   assert.ok(countOf(metrics.counters, 'apiserver_watch_cache_events_received_total') > 0);
 });
 
-/** Pods of an app whose containers serve at the end, whatever the API says. */
+/** Counts the app's pods that really serve at the end, regardless of their API status. */
 function serving({ result }: Ended, app: string): number {
   const levels = result.metrics.levels.filter(
     ({ name, labels }) => name === 'wavetank_pods_serving' && labels.app === app,
@@ -113,7 +113,7 @@ function serving({ result }: Ended, app: string): number {
   return levels.reduce((sum, { perSegment }) => sum + perSegment[perSegment.length - 1].last, 0);
 }
 
-test('pods that come back with the store are started again, though the API calls them Running all along', () => {
+test('kubelets restart restored pods even though their status is already Running', () => {
   const ended = restored({ bumpRevision: 1e9 });
   assert.deepEqual(
     ['kept', 'deleted', 'new', 'late'].map((app) => serving(ended, app)),
@@ -125,7 +125,7 @@ test('pods that come back with the store are started again, though the API calls
   assert.equal(lost?.perSegment[lost.perSegment.length - 1], ended.result.outages[0].objectsLost);
 });
 
-/** 'kept' is there when members lose their data at 40 s, 'late' is asked for at 70 s. */
+/** etcd members lose their data at 40 s. Deployment `kept` predates that; `late` starts at 70 s. */
 function withoutData(kill: string): Ended {
   const lost = { at: '40s', kill, loseData: true, for: '2s' };
   return simulate(
@@ -139,7 +139,7 @@ function withoutData(kill: string): Ended {
   );
 }
 
-test('when no quorum has data any more the store is empty, and what runs goes on unmanaged', () => {
+test('if a quorum loses its data, etcd is empty and pods keep running unmanaged', () => {
   for (const kill of ['etcd/all', 'etcd/followers']) {
     const ended = withoutData(kill);
     assert.equal(serving(ended, 'kept'), 3, kill);
@@ -148,7 +148,7 @@ test('when no quorum has data any more the store is empty, and what runs goes on
   }
 });
 
-test('a quorum that has its data goes on without the member that lost its own', () => {
+test('the cluster keeps working if one of three etcd members loses its data', () => {
   const ended = withoutData('etcd/0');
   assert.equal(pods(ended, 'kept').length, 3);
   assert.equal(serving(ended, 'late'), 2);
@@ -172,9 +172,9 @@ function meanMs({ result }: Ended, name: string): number {
   return meanOf(mergeHistograms(tallies.flatMap((tally) => tally.perSegment))) / 1e6;
 }
 
-// Old versions fill the quota at 15 s. Leases are updates, so leaders end 10 s later; the delete of
-// a Deployment is a delete. Compaction frees pages, defragmentation the file, then the alarm ends.
-test('under the quota alarm updates fail and deletes pass, until it was compacted, defragmented, disarmed', () => {
+// Old revisions fill the quota at 15 s. Lease renewals then fail, so leaders exit 10 s later.
+// Recovery needs compaction to free pages, defragmentation to shrink the file, and a disarm.
+test('under NOSPACE, updates fail and deletes succeed until compaction, defrag and disarm', () => {
   const heal = [
     { at: '70s', compact: 0 },
     { at: '75s', defrag: 'etcd/all' },
@@ -195,12 +195,12 @@ test('under the quota alarm updates fail and deletes pass, until it was compacte
   assert.equal(pods(ended, 'web').length, 0, 'its Deployment was never stored');
   assert.equal(pods(ended, 'kept').length, 0, 'its Deployment was deleted under the alarm');
   assert.equal(running(ended, 'late'), 2);
-  // Two rounds of five tries every ten seconds for each of four nodes, and less for two electors.
+  // Each of four nodes makes 2 x 5 attempts every 10 s. The two leader electors make fewer.
   const refused = codesOf(ended).get('500') ?? 0;
   assert.ok(refused > 100 && refused < 600, `${refused} refused`);
 });
 
-test('keys that stay are freed by no compaction: after the alarm is disarmed it is raised again', () => {
+test('NOSPACE returns after a disarm if live keys fill the quota', () => {
   const ended = disturbed(
     [
       { at: '5s', fillQuota: '101%' },
@@ -214,7 +214,7 @@ test('keys that stay are freed by no compaction: after the alarm is disarmed it 
   assert.equal(ended.objects('deployments').length, 0);
 });
 
-test('a neighbour with weight takes cores from the API server, one without takes none', () => {
+test('a noisy neighbour slows the API server only if it has a high CPU weight', () => {
   const host = 'control-plane/0';
   const alone = disturbed([]);
   const heavy = disturbed([{ at: '5s', noisyNeighbour: host, cores: 16, weight: 10_000 }]);
@@ -225,10 +225,10 @@ test('a neighbour with weight takes cores from the API server, one without takes
   for (const ended of [alone, heavy, light]) assert.equal(running(ended, 'web'), 20);
 });
 
-// A device that does one sync after the other, 2 ms each: at 300/s it is busy 60 % of the time, and
-// a sync waits 0.6 / (1 - 0.6) x 2 ms / 2 = 1.5 ms for those of the neighbour (M/D/1), and longer
-// behind etcd's own, of which a commit of the backend brings two at once.
-test('syncs of a neighbour and of etcd wait for each other on one device', () => {
+// The disk runs one 2 ms fsync at a time, so 300/s keeps it 60 % busy. An fsync waits 0.6 / (1 -
+// 0.6) x 2 ms / 2 = 1.5 ms for the neighbour (M/D/1). It also waits for etcd's own fsyncs: a
+// backend commit issues two.
+test('fsyncs of a noisy neighbour delay etcd on a shared disk', () => {
   const etcd = { version: '3.6', members: 1, disk: { fsync: '2ms', queueDepth: 1 } };
   const fault = { at: '1s', noisyNeighbour: 'control-plane/0', fsyncRate: '300/s' };
   const load = [{ name: 'web', start: '20s', create: deployment('web', 20) }];
@@ -239,8 +239,8 @@ test('syncs of a neighbour and of etcd wait for each other on one device', () =>
   assert.ok(more > 1.5 && more < 5, `${more} ms more`);
 });
 
-// 32 GiB at 5 GB/s: full after 7 s, again as long after each start.
-test('a server that leaks is killed when its machine is full, is started, and leaks anew', () => {
+// A leak of 5 GB/s fills 32 GiB about 7 s after each start.
+test('an API server that leaks memory is OOM-killed again after its restart', () => {
   const ended = disturbed([
     { at: '5s', for: '20s', leakMemory: 'kube-apiserver/0', growth: '5GB/s' },
   ]);
@@ -250,8 +250,8 @@ test('a server that leaks is killed when its machine is full, is started, and le
   assert.ok(timesOf(ended, 'apiserverListening', 'kube-apiserver/0').length >= 2);
 });
 
-// A list of 4000 pods takes tens of MB beyond the caches; 40 agents ask together when it is back.
-test('lists of all nodes take a server over its limit after each start, with growing back-off', () => {
+// A list of 4,000 pods needs tens of MB on top of the caches. 40 agents relist after each restart.
+test('pod lists from every node OOM-kill the API server repeatedly, with growing back-off', () => {
   const ended = simulate(
     clusterOf(
       {
@@ -269,14 +269,14 @@ test('lists of all nodes take a server over its limit after each start, with gro
   );
   const kills = timesOf(ended, 'oomKill', 'kube-apiserver/0');
   assert.equal(kills.length, 4, `killed at ${kills.join()} s`);
-  // At once, then after 10 s and 20 s, until a sync finds that; and some seconds to start.
+  // The back-offs are 0, 10 and 20 s, plus the wait for a kubelet sync and the start-up time.
   const gaps = kills.slice(1).map((time, i) => time - kills[i]);
   assert.ok(gaps[0] < 4 && gaps[1] > 11 && gaps[2] > 21, `killed at ${kills.join()} s`);
   const starts = timesOf(ended, 'apiserverListening', 'kube-apiserver/0');
   assert.ok(starts.every((time, i) => kills[i + 1] - time < 1));
 });
 
-test('whoever is killed for lack of memory is started again', () => {
+test('the scheduler, etcd and the API server restart after an OOM kill', () => {
   const ended = disturbed([
     { at: '5s', oomKill: 'kube-scheduler/0' },
     { at: '30s', oomKill: 'etcd/0' },

@@ -12,7 +12,7 @@ const test = suite('run: etcd memory and restart time');
 
 const PAGE = new URL('../../validation/etcd/memory.md', import.meta.url);
 const CSV = '../../validation/etcd/data/footprint/footprint.csv';
-/** Of the machine that measured it: docs/models/etcd-memory.md. */
+/** CPU speed of the machine used for the measurements. See docs/models/etcd-memory.md. */
 const MEASURED_SPEED = 0.36;
 const [header, ...lines] = readFileSync(new URL(CSV, import.meta.url), 'utf8')
   .trim()
@@ -37,7 +37,7 @@ function timesOf({ metrics }: RunResult, kind: string): number[] {
   return metrics.events.filter((e) => e.kind === kind).map(({ timeNs }) => timeNs / 1e9);
 }
 
-/** From the start of the only member until it leads again. */
+/** Time from the restart of a single etcd member until it is leader again. */
 function restartSeconds(etcd: string, cpuSpeed = 1): number {
   const faults = 'faults: [{ name: again, at: 1s, restart: etcd/0, graceful: false }]';
   const result = run(etcd, `${faults}\nhosts: [{ name: etcd/0, cpuSpeed: ${cpuSpeed} }]`, '60s');

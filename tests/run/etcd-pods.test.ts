@@ -20,7 +20,7 @@ function ended(faults: readonly Value[], kubernetes: Value = {}, horizon = '60s'
   return simulate(clusterOf(cluster, { horizon, faults, etcd: { members: 3 } }));
 }
 
-/** 'started', 'killed' and 'unhealthy' of a member, with their second. */
+/** Lists a member's 'started', 'killed' and 'unhealthy' events with their times in seconds. */
 function life({ result }: Ended, member: string): string[] {
   return result.metrics.events
     .filter((e) => e.subject === member && /^(started|killed|unhealthy)$/.test(e.kind))
@@ -29,7 +29,7 @@ function life({ result }: Ended, member: string): string[] {
 
 const away = (index: number) => ({ name: `m${index}`, at: '10s', kill: `etcd/${index}` });
 
-test('a member that has lost its quorum is alive: it reads its own store', () => {
+test('a member without quorum passes its liveness probe, which reads locally', () => {
   assert.deepEqual(life(ended([away(1), away(2)]), 'etcd/0'), []);
 });
 
@@ -44,39 +44,39 @@ test('a member that starts without a quorum is killed by its startup probe, agai
   ]);
 });
 
-test('a member that stands still is killed after its grace period, and its kubelet starts it', () => {
+test('the kubelet kills a paused member after the grace period and restarts it', () => {
   const events = life(ended([{ name: 'still', at: '10s', pause: 'etcd/2', for: '2m' }]), 'etcd/2');
-  // Two probes of 5 s, the first within 5 s; SIGTERM is not heard, SIGKILL comes 30 s later.
+  // Two probes time out (5 s each, the first starts within 5 s). SIGKILL follows SIGTERM by 30 s.
   const [unhealthy, killed, started] = events.map((event) => Number(event.split(' ')[1]));
   assert.equal(events.length, 3);
   assert.ok(unhealthy >= 20 && unhealthy <= 25, `${unhealthy}`);
   assert.equal(killed, unhealthy + 30);
-  // By the same sync.
+  // The same kubelet sync restarts the container.
   assert.ok(started - killed <= 1, `${started}`);
 });
 
-test('a restart that is due while the machine stands still comes when it goes on', () => {
+test('a restart that is due while the host is paused happens when the host resumes', () => {
   const still = { name: 'still', at: '11s', for: '4s', pause: 'control-plane/2' };
   const killed = ended([{ name: 'oom', at: '10s', oomKill: 'etcd/2' }, still]);
   assert.deepEqual(life(killed, 'etcd/2'), ['killed 10', 'started 15']);
-  // Here it ends by itself, and its kubelet sees to it.
+  // With a full disk, etcd exits by itself and the kubelet restarts it.
   const full = ended([{ name: 'full', at: '10s', for: '1500ms', fullDisk: 'etcd/2' }, still]);
   assert.deepEqual(life(full, 'etcd/2'), ['killed 10', 'started 15']);
 });
 
-test('a member whose disk was full is back within the back-off of its kubelet', () => {
+test('the kubelet restarts a member with back-off until its disk has space again', () => {
   const events = life(
     ended([{ name: 'full', at: '10s', for: '5s', fullDisk: 'etcd/2' }]),
     'etcd/2',
   );
-  // It ends at its first write; 2 s later there is no room yet, 10 s after that there is.
+  // etcd exits on its first write. The disk is still full 2 s later, but not 10 s after that.
   assert.deepEqual(
     events.map((event) => event.split(' ')[0]),
     ['killed', 'started', 'killed', 'started'],
   );
 });
 
-test('a member that a fault keeps down stays there, whatever its kubelet would do', () => {
+test('the kubelet does not restart a member while a kill fault is active', () => {
   const full = { name: 'full', at: '10s', for: '5s', fullDisk: 'etcd/2' };
   const down = { name: 'down', at: '12s', for: '30s', kill: 'etcd/2' };
   const starts = life(ended([full, down]), 'etcd/2').filter((event) => event.startsWith('started'));
@@ -88,7 +88,7 @@ const startsWithoutSpace = [
   { name: 'again', at: '12s', restart: 'etcd/2' },
 ];
 
-test('until 1.30 a member does not start while etcd is out of space', () => {
+test('up to 1.30, a restarted member fails its probes while the etcd quota is full', () => {
   const unhealthy = (version: string) =>
     life(ended(startsWithoutSpace, { version }), 'etcd/2').some((event) =>
       event.startsWith('unhealthy'),
@@ -96,8 +96,8 @@ test('until 1.30 a member does not start while etcd is out of space', () => {
   assert.deepEqual([unhealthy('1.30'), unhealthy('1.31')], [true, false]);
 });
 
-test('a member that its probes end waits 7 s for the watches of its API server', () => {
-  // Long enough for the API server to have dialed it again.
+test('a member stopped by a failed probe waits 7 s for API server watches to close', () => {
+  // Five probe failures give the API server time to reconnect to the member.
   const etcdPod = { startupProbe: { ...probe, failureThreshold: 5 } };
   const events = life(ended(startsWithoutSpace, { version: '1.30', etcdPod }), 'etcd/2');
   const first = events.findIndex((event) => event.startsWith('unhealthy'));

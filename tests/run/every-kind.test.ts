@@ -15,7 +15,7 @@ function textOf(objects: readonly object[], load: readonly object[] = []): strin
   return JSON.stringify({ ...head, horizon: '25s', kubernetes });
 }
 
-/** A Deployment that comes meanwhile gets its pods. */
+/** Asserts that a new Deployment still starts its pods alongside these objects and loads. */
 function isLivedWith(objects: readonly object[], load: readonly object[]): void {
   const late = { name: 'late', start: '4s', create: { name: 'late', replicas: 2 } };
   const { pods } = resultOf(textOf(objects, [...load, late])).timeline!;
@@ -35,16 +35,16 @@ const deletes = sets.map(({ name }) => ({
   delete: { target: name },
 }));
 
-test('are there at the start, and are deleted', () => isLivedWith(sets, deletes));
+test('initial objects of every kind can be deleted', () => isLivedWith(sets, deletes));
 
-test('are created, and deleted', () => {
+test('objects of every kind can be created and deleted', () => {
   isLivedWith(
     [],
     [...sets.map((set) => ({ name: set.name, start: '1s', create: set })), ...deletes],
   );
 });
 
-test('are asked for by loads of requests', () => {
+test('request loads can read and write every resource', () => {
   for (const verb of ['get', 'list', 'watch', 'create', 'update', 'patch', 'apply']) {
     const requests = (resource: string) => ({ verb, resource, rate: '0.5/s' });
     isLivedWith(
@@ -54,7 +54,7 @@ test('are asked for by loads of requests', () => {
   }
 });
 
-test('loads delete what loads create, not the pods of the cluster; else each object once', () => {
+test('a delete load prefers objects created by loads, and deletes each object once', () => {
   const run = (objects: object[], resource: string, verbs: string[]) => {
     const load = verbs.map((verb) => ({ name: verb, requests: { verb, resource, rate: '10/s' } }));
     const { metrics, timeline } = resultOf(textOf(objects, load));
@@ -67,7 +67,7 @@ test('loads delete what loads create, not the pods of the cluster; else each obj
   assert.deepEqual(run([{ kind: 'Secret', copies: 400 }], 'secrets', ['delete']), [['200'], 0]);
 });
 
-test('autoscalers scale StatefulSets too, each copy its own', () => {
+test('each copy of an HPA scales its own copy of a StatefulSet', () => {
   const both = { name: 'db', copies: 2 };
   const objects = [
     { ...both, kind: 'StatefulSet' },
@@ -77,7 +77,7 @@ test('autoscalers scale StatefulSets too, each copy its own', () => {
   assert.deepEqual(paths?.sort(), ['default/db-0-1', 'default/db-1-1']);
 });
 
-test('a volume that is shared is attached to several nodes', () => {
+test('only a ReadWriteMany volume attaches to several nodes', () => {
   const spec = {
     containers: [{ name: 'app' }],
     volumes: [{ name: 'files', persistentVolumeClaim: { claimName: 'files' } }],
@@ -93,7 +93,7 @@ test('a volume that is shared is attached to several nodes', () => {
   assert.deepEqual(['ReadWriteOnce', 'ReadWriteMany'].map(started), [1, 2]);
 });
 
-test('mistakes in them are found before the run', () => {
+test('invalid object definitions are reported before the run', () => {
   const mistake = (set: object) =>
     parseScenario(textOf([{ name: 'web' }, set]), { file: 'x.yaml' }).problems[0];
   assert.equal(mistake({ kind: HPA }).message, '`target` is missing');

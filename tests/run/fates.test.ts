@@ -7,9 +7,9 @@ import { suite } from 'uvu';
 import { meanOf, mergeHistograms } from '../../engine/metrics/index.ts';
 import { clusterOf, type Ended, pods, simulate } from './kubernetes-support.ts';
 
-const test = suite('run: fates');
+const test = suite('run: node and pod outages');
 
-/** Count and mean, s, of the tallies of a name with these labels. */
+/** Returns the count and mean (seconds) of the histograms with this name and these labels. */
 function tally({ result }: Ended, name: string, labels: Readonly<Record<string, string>>) {
   const found = result.metrics.tallies.filter(
     (t) => t.name === name && Object.entries(labels).every(([k, v]) => t.labels[k] === v),
@@ -41,11 +41,11 @@ const objects = [
 ];
 const nodeGroups = [{ name: 'worker', count: 3 }];
 
-test('pods of a dead node that were there at the start are deleted after 300 s of toleration', () => {
+test('initial pods on a failed node are deleted after the 300 s toleration', () => {
   const faults = [{ name: 'death', at: '10s', kill: 'node/worker-0' }];
   const ended = simulate(clusterOf({ nodeGroups, objects }, { horizon: '380s', faults }));
   const notReady = tally(ended, 'wavetank_node_outage_seconds', { stage: 'notReady' });
-  // The last heartbeat is up to 10.4 s old; a pass each 5 s sees it, and the end of its 50 s.
+  // The last heartbeat is up to 10.4 s old. The 50 s grace period is checked every 5 s.
   assert.equal(notReady.count, 1);
   assert.ok(notReady.meanS > 39.6 && notReady.meanS < 55.5, `${notReady.meanS} s`);
   const deleted = outage(ended, 'replicasets', 'deleted');
@@ -59,12 +59,12 @@ test('pods of a dead node that were there at the start are deleted after 300 s o
   assert.equal(outage(ended, 'daemonsets', 'deleted').count, 0);
   assert.equal(level(ended, 'wavetank_pods_serving', { app: 'web' }).last, 4);
   assert.equal(level(ended, 'wavetank_pods_serving', { app: 'agent' }).last, 2);
-  // Three kube-proxies knew two dead endpoints until the node was not ready.
+  // Three kube-proxies each kept two dead endpoints until the node became NotReady.
   const gone = level(ended, 'wavetank_service_endpoints', { state: 'gone' });
   assert.deepEqual([gone.max, gone.last], [6, 0]);
 });
 
-test('containers that crash once serve again themselves, and nobody is replaced', () => {
+test('containers that crash once restart in place, and no pod is replaced', () => {
   const crash = { name: 'crash', at: '10s', crashLoop: 'web', runs: '100ms', for: '110ms' };
   const ended = simulate(clusterOf({ nodeGroups, objects }, { horizon: '30s', faults: [crash] }));
   const resumed = outage(ended, 'replicasets', 'resumed');
@@ -74,7 +74,7 @@ test('containers that crash once serve again themselves, and nobody is replaced'
   assert.equal(pods(ended, 'web').length, 4);
 });
 
-test('a container that ended is ready again once its readiness probe succeeds', () => {
+test('a crashed container is ready again once its readiness probe succeeds', () => {
   const template = { readyAfter: '3s', readinessProbe: '2s' };
   const crash = { name: 'crash', at: '10s', crashLoop: 'web', runs: '100ms', for: '110ms' };
   const probed = [{ kind: 'Deployment', name: 'web', replicas: 4, template }];
@@ -82,20 +82,20 @@ test('a container that ended is ready again once its readiness probe succeeds', 
     clusterOf({ nodeGroups, objects: probed }, { horizon: '30s', faults: [crash] }),
   );
   const resumed = outage(ended, 'replicasets', 'resumed');
-  // Relist and restart up to 2 s, 3 s until it answers, up to 2 s until it is asked.
+  // Up to 2 s for the PLEG relist and restart, 3 s to become ready, up to 2 s to the next probe.
   assert.equal(resumed.count, 4);
   assert.ok(resumed.meanS > 3 && resumed.meanS < 8, `${resumed.meanS} s`);
 });
 
-test('containers of a node whose kubelet died serve on', () => {
+test('containers keep serving while their kubelet is down', () => {
   const faults = [{ name: 'kubelet', at: '10s', kill: 'kubelet/worker-0', for: '10s' }];
   const ended = simulate(clusterOf({ nodeGroups, objects }, { horizon: '30s', faults }));
   const { min, last } = level(ended, 'wavetank_pods_serving', { app: 'web' });
   assert.deepEqual([min, last], [4, 4]);
 });
 
-test('a kubelet that is back ends the pods that the API has forgotten meanwhile', () => {
-  // Deleted at 10 s + 50 s + 300 s; their node is cut off and does not know.
+test('a resumed kubelet stops the pods that were deleted during its outage', () => {
+  // The pods are deleted at 10 s + 50 s + 300 s, while their node is still paused.
   const cut = { name: 'cut', at: '10s', pause: 'node/worker-0', for: '370s' };
   const served = (horizon: string) => {
     const ended = simulate(clusterOf({ nodeGroups, objects }, { horizon, faults: [cut] }));
@@ -104,14 +104,14 @@ test('a kubelet that is back ends the pods that the API has forgotten meanwhile'
   assert.deepEqual([served('379s').last, served('395s').last], [6, 4]);
 });
 
-test('the kernel of a node without kube-proxy keeps dead endpoints until the proxy is back', () => {
+test('a node keeps routing to dead endpoints until its kube-proxy restarts', () => {
   const crash = { name: 'crash', at: '20s', crashLoop: 'web', runs: '100ms', for: '60s' };
   const gone = (faults: readonly object[]) => {
     const ended = simulate(clusterOf({ nodeGroups, objects }, { horizon: '50s', faults }));
     return level(ended, 'wavetank_service_endpoints', { state: 'gone' }).last;
   };
   const proxy = { name: 'proxy', at: '10s', kill: 'kube-proxy/worker-0' };
-  // Four pods crash for the third time by then, and wait for 10 s and more.
+  // By 50 s, the four pods have crashed three times and are in a back-off of at least 10 s.
   assert.equal(gone([crash]), 0);
   assert.equal(gone([crash, { ...proxy, for: '10m' }]), 4);
   assert.equal(gone([crash, { ...proxy, for: '30s' }]), 0);
@@ -138,12 +138,12 @@ test('a volume of a node that was deleted is attached elsewhere after 6 min', ()
   const created = outage(ended, 'statefulsets', 'created');
   const ready = outage(ended, 'statefulsets', 'ready');
   assert.deepEqual([created.count, ready.count], [1, 1]);
-  // 360 s, detaching and attaching 1 s each, which the kubelet's watch shows; the start of the pod.
+  // The 360 s force-detach timeout, 1 s each to detach and attach, and the pod start-up.
   const waitedS = ready.meanS - created.meanS;
   assert.ok(waitedS > 362 && waitedS < 365, `${waitedS} s`);
 });
 
-test('pods that were called not ready while their node was cut off are endpoints again', () => {
+test('pods become endpoints again when their NotReady node recovers', () => {
   const cut = { name: 'cut', at: '10s', partition: [['node/worker-0'], ['control-plane/0']] };
   for (const fault of [
     { ...cut, for: '70s' },
@@ -153,13 +153,13 @@ test('pods that were called not ready while their node was cut off are endpoints
       clusterOf({ nodeGroups, objects }, { horizon: '110s', faults: [fault] }),
     );
     const serving = level(ended, 'wavetank_service_endpoints', { state: 'serving' });
-    // Three nodes know four endpoints, and two while their node is NotReady.
+    // Each of three nodes has four endpoints, or two while worker-0 is NotReady.
     assert.deepEqual([serving.min, serving.last], [6, 12], fault.name);
     assert.equal(level(ended, 'wavetank_pods_serving', { app: 'web' }).min, 4);
   }
 });
 
-test('node groups after the first 30 share resources, but for those that a threshold selects', () => {
+test('node groups after the first 30 share resource metrics, unless a threshold selects them', () => {
   const nodeGroups = Array.from({ length: 40 }, (_, i) => ({ name: `g${i}`, count: 1 }));
   const metric = 'wavetank_resource_queue_length{resource=~"nodes/g3[5]/.*"}';
   const thresholds = [{ metric, expect: 'max == 0' }];
@@ -172,13 +172,13 @@ test('node groups after the first 30 share resources, but for those that a thres
     runtimes.find(({ name }) => name === `nodes/${group}/runtime`),
   );
   assert.ok(one !== undefined && others !== undefined && one.arrivals > 0);
-  // Nine nodes, each with the same pod. By Little's law servers in use are what arrives, served.
+  // '(others)' covers nine identical nodes. By Little's law, busy time = arrivals x time in system.
   assert.deepEqual([others.arrivals, others.servers], [9 * one.arrivals, 9 * one.servers]);
   const servedNs = others.arrivals * others.serviceNsMean + others.waitNsTotal;
   assert.ok(Math.abs((others.utilization * others.servers * 15e9) / servedNs - 1) < 1e-6);
 });
 
-test('apps after the first 30 share a level, but for those that a threshold selects', () => {
+test('apps after the first 30 share one gauge, unless a threshold selects them', () => {
   const many = Array.from({ length: 40 }, (_, i) => ({ name: `app-${i}`, replicas: 1 }));
   const thresholds = [{ metric: 'wavetank_pods_serving{app="late"}', expect: 'max == 2' }];
   const load = [{ name: 'late', start: '1s', create: { name: 'late', replicas: 2 } }];

@@ -1,4 +1,6 @@
-/** When `fidelity: auto` takes its shortcut. The fidelity bench compares the results in CI. */
+/**
+ * Tests when `fidelity: auto` batches node heartbeats. The fidelity bench checks accuracy in CI.
+ */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { parseScenario, printConfig } from '../../src/scenario/index.ts';
@@ -15,7 +17,7 @@ function cluster(count: number, rest: Value = {}, kubernetes: Value = {}) {
 const cohortOf = (...args: Parameters<typeof cluster>) =>
   cluster(...args).kubernetes?.heartbeatCohort ?? 1;
 
-test('auto uses cohorts from 3,000 nodes, and exact only above 10,000', () => {
+test('heartbeats are batched from 3,000 nodes with auto fidelity, and above 10,000 with exact', () => {
   const sizes = [2999, 3000, 5000, 10_000, 10_001];
   assert.deepEqual(
     sizes.map((nodes) => cohortOf(nodes)),

@@ -10,15 +10,15 @@ const test = suite('run: memory');
 setFlagsFromString('--expose-gc');
 const collect = runInNewContext('gc') as () => void;
 
-/** MB that are reachable. */
+/** Returns the live heap size in MB. */
 function heap(): number {
   collect();
   return process.memoryUsage().heapUsed / 1e6;
 }
 
-test('forty minutes of requests and faults keep nothing for each event', () => {
+test('the heap grows by under 8 bytes per event in 40 minutes of requests and faults', () => {
   const cluster = {
-    // Events are kept for an hour else.
+    // The default Event TTL is one hour.
     kubeAPIServer: { extraArgs: { 'event-ttl': '60s' } },
     nodeGroups: [{ name: 'worker', count: 3 }],
     objects: [
@@ -50,7 +50,7 @@ test('forty minutes of requests and faults keep nothing for each event', () => {
   const [half, end] = marks;
   const grownBytes = (end.megabytes - half.megabytes) * 1e6;
   const perEvent = grownBytes / (end.events - half.events);
-  // Rows of what was measured grow; a list that took one entry an event would take 8 bytes more.
+  // Recorded metrics grow a little. An array with one entry per event would add 8 bytes each.
   assert.ok(perEvent < 8, `${perEvent} bytes an event, ${JSON.stringify(marks)}`);
 });
 

@@ -21,7 +21,7 @@ for (const [gauge, expected] of [
   ['scheduler_unschedulable_pods', 5],
   ['node_collector_zone_size', 3],
 ] as const) {
-  test(`${gauge} is of the successor alone`, () => {
+  test(`${gauge} counts only the new leader after a failover`, () => {
     const series = levels.filter(({ name }) => name === gauge);
     const ofFirst = series.filter(({ labels }) => labels.component.endsWith('/0'));
     assert.ok(ofFirst.some(({ perSegment }) => perSegment.some(({ max }) => max === expected)));

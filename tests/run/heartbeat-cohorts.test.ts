@@ -10,7 +10,7 @@ import { clusterOf, type Ended, simulate, type Value } from './kubernetes-suppor
 
 const test = suite('run: cohorts of heartbeats');
 
-/** worker-0 to worker-3 renew as one, worker-4 to worker-7 as well. */
+/** With cohorts of 4, workers 0-3 share one simulated Lease renewal, as do workers 4-7. */
 const nodeGroups = [{ name: 'worker', count: 8 }];
 
 function run(heartbeatCohort: number, faults: readonly Value[], horizon: string): Ended {
@@ -39,7 +39,7 @@ const FAULTS: readonly (readonly [string, Value, readonly string[]])[] = [
   ['a node is back after 15 s', { kill: 'node/worker-0', for: '15s' }, []],
 ];
 for (const [title, fault, expected] of FAULTS) {
-  test(`where ${title}, just those nodes are lost that would be alone`, () => {
+  test(`heartbeat batching does not change which nodes become NotReady: ${title}`, () => {
     const faults = [{ at: '12s', ...fault }];
     for (const cohort of [1, 4]) {
       assert.deepEqual(notReady(run(cohort, faults, '95s')), expected, `cohorts of ${cohort}`);
@@ -57,14 +57,14 @@ function counted({ result }: Ended, name: string, labels: Readonly<Record<string
   return sum;
 }
 
-// 8 nodes: a renewal each 10.2 s, a status each 305 s.
+// Each of the 8 nodes renews its Lease every 10.2 s and reports its status every 305 s.
 const COUNTS: readonly (readonly [string, string, Readonly<Record<string, string>>])[] = [
   ['renewals', 'apiserver_request_total', { verb: 'PUT', resource: 'leases' }],
   ['status reports', 'apiserver_request_total', { verb: 'PATCH', resource: 'nodes' }],
   ['watch events', 'apiserver_watch_events_total', { resource: 'leases' }],
 ];
 
-test('requests and events count for each node, and the store keeps its size', () => {
+test('heartbeat batching preserves request, watch event and object counts', () => {
   const [alone, together] = [run(1, [], '3000s'), run(4, [], '3000s')];
   for (const [title, name, labels] of COUNTS) {
     const [expected, found] = [counted(alone, name, labels), counted(together, name, labels)];
@@ -81,8 +81,8 @@ test('requests and events count for each node, and the store keeps its size', ()
   );
 });
 
-// 1,000 writes a second in 67 calls, which by themselves would leave the disk idle half the time.
-test('the disk is as busy as with each node alone, and other writes wait as long for it', () => {
+// 1,000 writes/s are simulated as 67 calls/s, which alone would leave the disk half idle.
+test('heartbeat batching preserves disk utilization and the latency of other writes', () => {
   const of = (cohort: number) => cohortFigures({ nodes: 10_000, etcd: 'syncs of 5 ms', cohort });
   const [alone, together] = [of(1), of(15)];
   assert.ok(alone.diskBusy > 0.9, `${alone.diskBusy}`);
@@ -92,7 +92,7 @@ test('the disk is as busy as with each node alone, and other writes wait as long
   }
 });
 
-test('omitted calls do not take a saturated host above 100 % CPU', () => {
+test('batched heartbeats do not take a saturated host above 100 % CPU', () => {
   const controlPlane = { replicas: 1, cores: 1, memory: '32GiB' };
   const kubernetes = { nodeGroups: [{ name: 'worker', count: 6000 }], heartbeatCohort: 15 };
   const { result } = simulate(clusterOf({ ...kubernetes, controlPlane }, { horizon: '8s' }));
@@ -100,8 +100,8 @@ test('omitted calls do not take a saturated host above 100 % CPU', () => {
   assert.ok(cpu && cpu.utilization > 0.8 && cpu.utilization <= 1, `${cpu?.utilization}`);
 });
 
-test('renewals of tokens are as many, in fewer calls', () => {
-  // 800 pods renew every 2,886 s: 277 in 1,000 s; 69 calls of four have a deviation of 12 %.
+test('batching preserves the number of token renewals', () => {
+  // 800 pods renew every 2,886 s: 277 in 1,000 s. For 69 batches of 4, one sigma is 12 %.
   const objects = [{ kind: 'Deployment', name: 'web', replicas: 800, template: { cpu: '1m' } }];
   const tokens = (heartbeatCohort: number) => {
     const cluster = clusterOf({ nodeGroups, heartbeatCohort, objects }, { horizon: '1000s' });
@@ -114,7 +114,7 @@ test('renewals of tokens are as many, in fewer calls', () => {
   }
 });
 
-test('exact has cohorts only above 10,000 nodes, and the summary reports them', () => {
+test('exact fidelity batches heartbeats only above 10,000 nodes, and the summary reports it', () => {
   const sizeOf = (count: number, more: Value = {}) => {
     const scenario = clusterOf(
       { nodeGroups: [{ name: 'worker', count }], ...more },

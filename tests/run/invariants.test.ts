@@ -15,7 +15,7 @@ const test = suite('run: invariants');
 
 type Listener = (previous: Pod | Node | null, value: Pod | Node | null) => void;
 
-/** A node of 1000 mCPU and 2 pods, in a cluster that runs. */
+/** Starts the invariant checks with one node that fits 1000 mCPU and 2 pods. */
 function begin(changes: Partial<Node['status']> = {}) {
   const ledger = new Ledger();
   const invariants = new Invariants({
@@ -49,7 +49,7 @@ test('the name of a deleted pod may be bound elsewhere', () => {
   assert.doesNotThrow(() => bind(listener, podOf('a', 100), 'm'));
 });
 
-test('a binding that takes a node over its CPU is a violation, and one that fills it is none', () => {
+test('a binding may fill the CPU of a node, but exceeding it is a violation', () => {
   const { listener } = begin();
   bind(listener, podOf('a', 600));
   bind(listener, podOf('b', 400));
@@ -58,7 +58,7 @@ test('a binding that takes a node over its CPU is a violation, and one that fill
   assert.throws(() => bind(other, podOf('b', 401)), /default\/b was bound to n.*too little cpu/);
 });
 
-test('a binding beyond the pods of a node is a violation, whatever they ask for', () => {
+test('a binding that exceeds maxPods is a violation, even with no resource requests', () => {
   const { listener } = begin();
   bind(listener, podOf('a', 0));
   bind(listener, podOf('b', 0));
@@ -73,13 +73,13 @@ test('extended resources are counted by name', () => {
   assert.throws(() => bind(listener, asks('b')), /too little gpu/);
 });
 
-test('pods that ended or were deleted leave their room to others', () => {
+test('finished and deleted pods release their node resources', () => {
   const { listener } = begin();
   const first = bind(listener, podOf('a', 600));
   const ended: Pod = { ...first, status: { ...first.status, phase: 'Succeeded' } };
   listener(first, ended);
   bind(listener, podOf('b', 600));
-  // It frees nothing a second time.
+  // Deleting the finished pod must not release its CPU again.
   listener(ended, null);
   assert.throws(() => bind(listener, podOf('c', 600)), /too little cpu/);
   const { listener: other } = begin();
@@ -88,7 +88,7 @@ test('pods that ended or were deleted leave their room to others', () => {
   bind(other, podOf('b', 600));
 });
 
-test('after a binding that was never answered too full a node is a result, not a bug', () => {
+test('after a binding gets no response, an overcommitted node is only a warning', () => {
   const { ledger, invariants, listener } = begin();
   ledger.sent++;
   ledger.end({ verb: 'create', resource: 'pods', subresource: 'binding' }, 'failed', 0);
@@ -98,14 +98,14 @@ test('after a binding that was never answered too full a node is a result, not a
   assert.match(warning.message, /^1 bindings exceeded a node's/);
 });
 
-test('pods that chose their node themselves end the check of that node', () => {
+test('a pod created with nodeName disables the capacity check for that node', () => {
   const { invariants, listener } = begin();
   listener(null, { ...podOf('a', 900), nodeName: 'n' });
   bind(listener, podOf('b', 900));
   assert.deepEqual(invariants.finish(0), []);
 });
 
-test('a request that has neither ended nor is under way is a violation', () => {
+test('a request that is neither finished nor in flight is a violation', () => {
   const { ledger, invariants } = begin();
   ledger.sent = 3;
   ledger.end({ verb: 'get', resource: 'pods' }, 'answered', 200);
@@ -113,7 +113,7 @@ test('a request that has neither ended nor is under way is a violation', () => {
   assert.deepEqual(invariants.finish(2), []);
 });
 
-/** etcd goes back to a snapshot in which the pods are as in `after` (null: not there). */
+/** Simulates an etcd restore. Each pair is a pod before and after it; null means absent. */
 function restore(invariants: Invariants, pods: readonly (readonly [Pod | null, Pod | null])[]) {
   const changes = pods.map(([before, after]) => ({ group: 'pods', before, after, copies: 1 }));
   invariants.restored(changes);
@@ -132,17 +132,17 @@ test('a pod that ran and is bound to another node after a restore is counted, no
     warning.message,
     /^1 pods ran on one node and were bound to another after an etcd snapshot restore/,
   );
-  // Within the new epoch it is bound once, as ever.
+  // After the restore, the pod may again be bound only once.
   assert.throws(() => listener(again, bound), /a pod was bound twice/);
 });
 
-test('what a restore takes from a node is free, and what it gives back is taken', () => {
+test('a restore frees the resources of lost pods and reserves those of restored pods', () => {
   const { invariants, listener } = begin();
   const bound = bind(listener, podOf('a', 600));
   restore(invariants, [[bound, null]]);
   const other = bind(listener, podOf('b', 900));
   assert.deepEqual(invariants.finish(0), []);
-  // A scheduler that knows of b alone.
+  // The restore brings back pod a, which the scheduler does not know about.
   restore(invariants, [
     [null, bound],
     [other, null],
@@ -180,14 +180,14 @@ test('an eviction that a budget does not allow, or that leaves too few healthy p
   const first = letGo(budget, 'a');
   invariants.listener(budget, first);
   assert.throws(() => invariants.listener(first, letGo(first, 'b')), /a budget that allows none/);
-  // The controller would have to know of a pod that is not there.
+  // This status counts the evicted pod as healthy.
   const wrong = { ...first, status: { ...first.status, disruptionsAllowed: 1, currentHealthy: 3 } };
   invariants.listener(first, wrong);
   assert.throws(
     () => invariants.listener(wrong, letGo(wrong, 'b')),
     /leaves 1 healthy pods to .* wants 2; 0 went otherwise/,
   );
-  // Where a pod died meanwhile nobody is to blame.
+  // The eviction is not a violation if another pod failed after the budget was computed.
   const others = new Invariants({ schedulers: [], ledger, hasBudgets: true });
   for (const pod of pods) others.listener(null, pod);
   others.listener(null, budget);

@@ -6,7 +6,7 @@ import { countOf } from '../../engine/metrics/index.ts';
 import type { Lease, Node } from '../../spec/objects/index.ts';
 import { clusterOf, type Ended, pods, simulate, type Value } from './kubernetes-support.ts';
 
-const test = suite('run: kubelets that begin again');
+const test = suite('run: kubelet restarts');
 
 function run(faults: readonly Value[], horizon: string, more: Value = {}): Ended {
   const nodeGroups = [{ name: 'worker', count: 1 }];
@@ -34,8 +34,8 @@ function calls({ result }: Ended, verb: string, resource: string): number {
   );
 }
 
-// Killed at 5 s, started by systemd at 15 s, at work 0.5 to 1.5 s later.
-test('A new kubelet has its certificate and its network: it registers, and stays Ready.', () => {
+// The kubelet is killed at 5 s, restarted by systemd at 15 s, and running 0.5 to 1.5 s later.
+test('a restarted kubelet registers without a new certificate, and the node stays Ready', () => {
   const faults = [{ at: '5s', kill: 'kubelet/worker-0' }];
   const ended = run(faults, '17s');
   assert.ok(renewedS(ended) > 15);
@@ -44,14 +44,14 @@ test('A new kubelet has its certificate and its network: it registers, and stays
   assert.equal(posts(run(faults, '40s'), 'certificatesigningrequests'), 0);
 });
 
-test('A new kubelet says at once what is wrong with its node, and what is well again.', () => {
+test('a restarted kubelet immediately reports the current node condition', () => {
   const kill = { at: '20s', kill: 'kubelet/worker-0' };
   assert.equal(readyOf(run([kill, { at: '22s', cniDown: 'node/worker-0' }], '32s')), 'False');
   const over = { at: '2s', cniDown: 'node/worker-0', for: '20s' };
   assert.equal(readyOf(run([kill, over], '32s')), 'True');
 });
 
-test('A kubelet that is killed while it tries to register stays away.', () => {
+test('a kubelet killed during registration renews no Lease until it restarts', () => {
   const faults = [
     { at: '2s', partition: [['node/worker-0'], ['everything']], for: '20s' },
     { at: '3s', kill: 'kubelet/worker-0' },
@@ -61,19 +61,19 @@ test('A kubelet that is killed while it tries to register stays away.', () => {
   assert.ok(renewedS(run(faults, '85s')) > 78);
 });
 
-test('A machine that boots again has its certificate, and no second kube-proxy.', () => {
+test('a rebooted node reuses its certificate and does not duplicate kube-proxy watches', () => {
   const watches = ({ result }: Ended) =>
     result.metrics.levels
       .find(({ name, labels }) => name.endsWith('longrunning_requests') && labels.verb === 'WATCH')
       ?.perSegment.at(-1)?.last ?? 0;
   const ended = run([{ at: '5s', kill: 'node/worker-0', for: '2s' }], '50s');
-  // Nobody has closed the old watches of its pods and of its Node.
+  // The old kubelet's Pod and Node watches are still open on the server.
   assert.equal(watches(ended) - watches(run([], '50s')), 2);
   assert.equal(posts(ended, 'certificatesigningrequests'), 0);
 });
 
-// Crashes at 2 s: restarted at once, after 10 s, after 20 s; the fault is over before the next.
-test('Restarts of containers count on with a new kubelet, and a boot is one more.', () => {
+// Crashes begin at 2 s, with back-offs of 0, 10 and 20 s. The fault ends before the next crash.
+test('container restart counts survive a kubelet restart, and a reboot adds one', () => {
   const objects = [{ kind: 'Deployment', name: 'web', replicas: 1 }];
   const loop = { at: '2s', crashLoop: 'web', for: '30s' };
   const restartsWith = (...more: readonly Value[]) =>
@@ -85,9 +85,9 @@ test('Restarts of containers count on with a new kubelet, and a boot is one more
   assert.equal(restartsWith({ at: '70s', kill: 'node/worker-0', for: '2s' }), before + 1);
 });
 
-// Before 1.35 a list is a request of its own. On each of two nodes three pods, with two Secrets, a
-// ConfigMap and the root certificate.
-test('A new kubelet lists what its pods mount, and asks for each its token and its status.', () => {
+// Before 1.35, informers send a separate LIST. Each of two nodes has three pods, which mount two
+// Secrets, a ConfigMap and the root CA ConfigMap.
+test('a restarted kubelet lists mounted objects, and fetches each pod and its token', () => {
   const template = { secrets: 2, configMaps: 1 };
   const more = {
     version: '1.34',
@@ -102,8 +102,8 @@ test('A new kubelet lists what its pods mount, and asks for each its token and i
   assert.equal(added('PATCH', 'pods'), 0);
 });
 
-// It crashes at 2 s and 4 s, and waits for 10 s when its kubelet ends.
-test('A new kubelet knows no back-off: it starts the container that waited, and counts it.', () => {
+// The container crashes at 2 s and 4 s. It is in a 10 s back-off when the kubelet is killed.
+test('a kubelet restart clears CrashLoopBackOff and counts the container restart', () => {
   const objects = [{ kind: 'Deployment', name: 'web', replicas: 1 }];
   const faults = [
     { at: '2s', crashLoop: 'web', for: '6s' },
@@ -115,13 +115,13 @@ test('A new kubelet knows no back-off: it starts the container that waited, and 
   assert.deepEqual([after.restarts, after.reason, after.ready], [2, '', true]);
 });
 
-test('A new kubelet does not heal a container that its liveness probe keeps killing.', () => {
+test('a container keeps failing its liveness probe after a kubelet restart', () => {
   const livenessProbe = { periodSeconds: 1 };
   const spec = { containers: [{ name: 'app', livenessProbe, readinessProbe: {} }] };
   const load = [{ name: 'web', create: { kind: 'Pod', template: { readyAfter: '30s', spec } } }];
   const [{ status }] = pods(run([{ at: '30s', kill: 'kubelet/worker-0' }], '80s', { load }));
   assert.equal(status.ready, false);
-  // Without a readiness probe it is ready until it is killed, 40 s after the new kubelet came.
+  // Without a readiness probe, the pod is ready until it is killed 40 s after the kubelet restart.
   const patient = {
     containers: [{ name: 'app', livenessProbe: { ...livenessProbe, failureThreshold: 40 } }],
   };
@@ -132,7 +132,7 @@ test('A new kubelet does not heal a container that its liveness probe keeps kill
   assert.equal(pods(ended)[0].status.restarts, 1);
 });
 
-test('A machine that boots again lists services twice, and its kube-proxy their endpoints.', () => {
+test('a rebooted node lists Services twice and EndpointSlices once', () => {
   const lists = (faults: readonly Value[]) => {
     const ended = run(faults, '50s', { version: '1.34' });
     return ['services', 'endpointslices'].map((resource) => calls(ended, 'LIST', resource));
@@ -142,7 +142,7 @@ test('A machine that boots again lists services twice, and its kube-proxy their 
 });
 
 for (const pause of ['node/worker-0', 'kubelet/worker-0']) {
-  test(`After a pause of ${pause} nothing begins anew: what waited goes on at once.`, () => {
+  test(`after a pause of ${pause}, pending work resumes without a new registration`, () => {
     const load = [{ name: 'web', start: '10s', create: { name: 'web', replicas: 1 } }];
     const at = (horizon: string) => run([{ at: '5s', pause, for: '70s' }], horizon, { load });
     const during = at('74s');
@@ -153,7 +153,7 @@ for (const pause of ['node/worker-0', 'kubelet/worker-0']) {
   });
 }
 
-test('Pods that are started anew after a boot are among the running pods of their kubelet.', () => {
+test('kubelet_running_pods counts pods that restart after a reboot', () => {
   const objects = [{ kind: 'Deployment', name: 'web', replicas: 2 }];
   const { result } = run([{ at: '5s', kill: 'node/worker-0', for: '2s' }], '30s', { objects });
   const running = result.metrics.levels.find(({ name }) => name === 'kubelet_running_pods');

@@ -16,7 +16,7 @@ function ended(...changes: Value[]) {
   return simulate(clusterOf({ load: [create, ...changes] }));
 }
 
-test('a rollout with a template gives every pod the new one, and keeps the labels of before', () => {
+test('a rollout applies the new template to every pod and keeps existing labels', () => {
   const template = { cpu: '70m', memory: '40MiB', labels: { release: 'two' } };
   const run = ended({ name: 'new', start: '10s', rollout: { target: 'web', template } });
   const all = pods(run, 'web').filter(({ status }) => status.phase === 'Running');
@@ -28,7 +28,7 @@ test('a rollout with a template gives every pod the new one, and keeps the label
   }
 });
 
-test('a rollout without a template makes new pods of the same kind', () => {
+test('a rollout without a template replaces the pods and keeps their spec', () => {
   const before = pods(ended(), 'web').map(({ meta }) => meta.name);
   const run = ended({ name: 'again', start: '10s', rollout: { target: 'web' } });
   const after = pods(run, 'web').filter(({ status }) => status.phase === 'Running');
@@ -39,7 +39,7 @@ test('a rollout without a template makes new pods of the same kind', () => {
   }
 });
 
-test('workloads are scaled to numbers of their own, each at a time of its own', () => {
+test('scaling with replicasMax picks a replica count for each workload', () => {
   const scale = { target: 'web', replicas: 1, replicasMax: 9 };
   const run = ended({ name: 'scaled', start: '5s', over: '8s', scale });
   const sizes = run
@@ -55,7 +55,7 @@ test('workloads are scaled to numbers of their own, each at a time of its own', 
   );
 });
 
-test('a delete spread over a time that the load ends in leaves the rest', () => {
+test('a gradual delete that stops early leaves the remaining objects', () => {
   const change = { target: 'web' };
   const all = ended({ name: 'gone', start: '5s', over: '4s', delete: change });
   assert.equal(all.objects('deployments').length, 0);
@@ -75,7 +75,7 @@ test('a Job is scaled by its parallelism', () => {
   assert.deepEqual([1, 5].map(running), [1, 5]);
 });
 
-test('services go with their workloads, and neither that nor a restart counts as programming', () => {
+test('Service deletion and kube-proxy restarts do not inflate network programming latency', () => {
   const load = [
     { ...create, create: { ...web, service: 'ClusterIP' } },
     { name: 'gone', start: '100s', delete: { target: 'web' } },
@@ -93,8 +93,8 @@ test('services go with their workloads, and neither that nor a restart counts as
   assert.ok(total > 0 && max < 3e9, `${max}`);
 });
 
-// A new leader dates its first write of a slice with the creation of the service.
-test('the age of a service of the start is no programming latency after a failover', () => {
+// A new leader uses the Service's creation time as the trigger time of its first slice write.
+test('the age of an initial Service does not count as programming latency after a failover', () => {
   const load = [{ name: 'down', start: '60s', delete: { target: 'one' } }];
   const faults = [{ at: '58s', kill: 'kube-controller-manager/0', for: '5s' }];
   const one = { kind: 'Pod', name: 'one', template: { labels: { app: 'web' } } };
@@ -132,18 +132,18 @@ test('a delete finds objects of every kind', () => {
   }
 });
 
-test('pods that a controller has not created by the end are counted apart', () => {
+test('pods that controllers have yet to create are counted as notCreated', () => {
   const late = { name: 'late', start: '39.99s', create: { ...web, name: 'late', replicas: 50 } };
   const run = ended(late);
   const { counts } = run.result.timeline!;
-  // Four Deployments of fifty: asked for 10 ms before the end; most of 200 are still to be made.
+  // 4 x 50 pods are requested 10 ms before the end, so most are not created yet.
   assert.ok(counts.notCreated > 150, `${counts.notCreated}`);
-  // What is stored counts: the answer to the last create may still be under way.
+  // A pod counts as created once it is stored, even if the response is still in flight.
   assert.equal(run.objects('pods').length - 8 + counts.notCreated, 200);
   assert.equal(ended().result.timeline!.counts.notCreated, 0);
 });
 
-/** Codes of the mistakes of a scenario with one object set, web, and one load. */
+/** Returns the error codes for a scenario with one object set, `web`, and one load. */
 function mistakes(kind: string, load: string): readonly string[] {
   const { problems } = parseScenario(
     `apiVersion: wavetank/v1alpha1
@@ -160,12 +160,12 @@ kubernetes:
   return problems.map(({ code }) => code);
 }
 
-test('a range of replicas upside down is a mistake of the scenario', () => {
+test('rejects replicasMax below replicas', () => {
   const scale = 'scale: { target: web, replicas: 5, replicasMax: 3 }';
   assert.deepEqual(mistakes('Deployment', scale), ['WT1105']);
 });
 
-test('what has no replicas is not scaled, what has no template not rolled out', () => {
+test('rejects scaling a DaemonSet and rolling out a Job', () => {
   const [scale, rollout] = ['scale: { target: web }', 'rollout: { target: web }'];
   assert.deepEqual(mistakes('StatefulSet', scale), []);
   assert.deepEqual(mistakes('DaemonSet', scale), ['WT1109']);

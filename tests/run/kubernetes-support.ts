@@ -22,7 +22,7 @@ const EVENTS_MAX = 20_000_000;
 
 export type Value = { readonly [key: string]: unknown };
 
-/** A cluster of 4 nodes and one API server, over these parts of `kubernetes` and of the rest. */
+/** Builds a scenario with 4 nodes and one API server. The arguments override its fields. */
 export function clusterOf(kubernetes: Value, rest: Value = {}): Scenario {
   const value = {
     apiVersion: 'wavetank/v1alpha1',
@@ -73,13 +73,13 @@ export function simulate(
   const objects = (resource: ResourceName) => {
     const group = contents.groups.findIndex(({ name }) => name === resource);
     assert.ok(group > 0, `no group ${resource}`);
-    // By their group objects.
+    // The cast is safe: a resource's key group holds only Kubernetes objects.
     return contents.valuesOf(group) as KubeObject[];
   };
   return { result: run.finish(), objects };
 }
 
-/** Answers of the API by code, tries of all clients; '<error>': none came. */
+/** Counts all clients' request attempts by status code. '<error>' means no response. */
 export function codesOf({ result }: Ended): Map<string, number> {
   const found = new Map<string, number>();
   for (const { name, labels, perSegment } of result.metrics.counters) {
@@ -90,7 +90,7 @@ export function codesOf({ result }: Ended): Map<string, number> {
   return found;
 }
 
-/** Pods of these labels' `app`, or all, that are not on their way out. */
+/** Returns the pods in etcd at the end whose names start with `namePrefix`. */
 export function pods(ended: Ended, namePrefix = ''): readonly Pod[] {
   const all = ended.objects('pods') as readonly Pod[];
   return all.filter((pod) => pod.meta.name.startsWith(namePrefix));

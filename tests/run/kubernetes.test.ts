@@ -23,7 +23,7 @@ const small = { cpu: '100m', memory: '64MiB' };
 const web = { kind: 'Deployment', name: 'web', replicas: 4, template: small };
 const create = (set: Value, start = '2s') => ({ name: String(set.name), start, create: set });
 
-/** No server failed, and what was created in the run is accounted for. */
+/** Asserts that the pod counts add up and that no request got a 5xx or a connection error. */
 function checkSound(ended: Ended): void {
   const { timeline } = ended.result;
   assert.ok(timeline !== null);
@@ -59,7 +59,7 @@ const controlPlanes: Readonly<Record<string, Value>> = {
   'three replicas with an external etcd': { replicas: 3, topology: 'external' },
 };
 for (const [title, controlPlane] of Object.entries(controlPlanes)) {
-  test(`${title} start what one does`, () => {
+  test(`all pods start with ${title}`, () => {
     const etcd = { version: '3.6', members: 3 };
     const ended = simulate(clusterOf({ controlPlane, load: [create(web)] }, { etcd }));
     checkStarted(ended, 4);
@@ -81,15 +81,15 @@ for (const [title, kubeAPIServer] of Object.entries(apiServers)) {
 }
 
 for (const version of ['1.30', '1.35']) {
-  test(`without a watch cache a scheduler of ${version} knows the nodes, and again when it restarts`, () => {
+  test(`without a watch cache, a ${version} scheduler sees all nodes before and after a restart`, () => {
     const kubeAPIServer = { extraArgs: { 'watch-cache': 'false' } };
-    // A pod for each of the four nodes.
+    // Anti-affinity puts one pod on each of the four nodes.
     const late = { ...web, name: 'late', template: { antiAffinity: 'hostname' } };
     const load = [create(web), create(late, '30s')];
     const faults = [{ at: '5s', restart: 'kube-scheduler/0' }];
     const ended = simulate(clusterOf({ version, kubeAPIServer, load }, { faults }));
     checkStarted(ended, 8);
-    // Nobody is told to wait for a cache.
+    // No request gets the 429 that an initializing watch cache returns.
     const refused = ended.result.metrics.counters.filter(({ labels }) => labels.code === '429');
     assert.deepEqual(refused, []);
   });
@@ -107,8 +107,8 @@ test('webhooks that fail closed keep pods out, and those that fail open only slo
   assert.equal(pods(closed, 'web').length, 0);
 });
 
-test('a Job makes no pod too many where more have ended than one sync counts', () => {
-  // A sync makes 500 pods and counts 500, in 10 s; meanwhile more than 500 end.
+test('a Job creates no extra pods when more pods finish than one sync can count', () => {
+  // One 10 s sync creates 500 pods and counts 500 finished ones. More than 500 finish meanwhile.
   const kubernetes = {
     nodeGroups: [{ count: 200 }],
     kubeControllerManager: { extraArgs: { 'kube-api-qps': '100', 'kube-api-burst': '100' } },
@@ -143,8 +143,8 @@ test('pods that fit nowhere are counted as unscheduled', () => {
   assert.equal(ended.result.timeline?.counts.unscheduled, 4);
 });
 
-test('pods of the start that have no room begin as Pending, with a warning', () => {
-  // A node of 8 cores has 7.9 for pods: one of 5 cores fits on each of the four.
+test('initial pods that do not fit start as Pending, with a warning', () => {
+  // Each of the four nodes has 7.9 allocatable cores, so it fits one 5-core pod.
   const set = { ...web, replicas: 6, template: { ...small, cpu: 5 } };
   const ended = simulate(clusterOf({ objects: [set] }));
   assert.equal(pods(ended, 'web').filter((pod) => pod.nodeName === '').length, 2);
@@ -160,7 +160,7 @@ test('pods of the start that have no room begin as Pending, with a warning', () 
   }
 });
 
-test('scaling, a rollout and a delete leave just what they should', () => {
+test('scaling, a rollout and a delete leave exactly the expected objects', () => {
   const scaled = [
     create(web),
     { name: 'up', start: '10s', scale: { target: 'web', replicas: 7 } },
@@ -188,7 +188,7 @@ test('scaling, a rollout and a delete leave just what they should', () => {
   }
 });
 
-test('what churn has deleted leaves nothing behind, node by node', () => {
+test('churn leaves no Deployments, ReplicaSets or pods behind', () => {
   const churn = { pods: '2/s', replicas: 2, lifetime: '5s', arrivals: 'constant', template: small };
   const load = [{ name: 'churn', start: '2s', stop: '20s', churn }];
   const ended = simulate(clusterOf({ load }, { horizon: '70s' }));
@@ -201,7 +201,7 @@ test('what churn has deleted leaves nothing behind, node by node', () => {
   }
 });
 
-test('requests of a load are what they say: watches, updates, applies that change nothing, parts', () => {
+test('request loads send watches, updates, no-op applies and filtered lists', () => {
   const objects = [{ kind: 'ConfigMap', name: 'c', copies: 100, size: '1KB' }];
   const ask = (requests: Value) => {
     const load = [{ name: 'ask', requests: { resource: 'configmaps', rate: '2/s', ...requests } }];
@@ -220,7 +220,7 @@ test('requests of a load are what they say: watches, updates, applies that chang
   const [watch, update, apply] = ['watch', 'update', 'apply'].map((verb) => ask({ verb }));
   const sent = [watch, update, apply].map(({ verbs }) => [...verbs.keys()].join());
   assert.deepEqual(sent, ['WATCH', 'PUT', 'APPLY']);
-  // 2/s for 40 s, by informers whose watches last 5 to 10 min.
+  // Informers start at 2/s for 40 s. Their watches last 5 to 10 min, so none reopens.
   const opened = watch.verbs.get('WATCH') ?? 0;
   assert.ok(opened > 50 && opened < 110, `${opened}`);
   assert.ok(update.newest > watch.newest);
@@ -229,25 +229,25 @@ test('requests of a load are what they say: watches, updates, applies that chang
   assert.ok(all.bytes > 9 * tenth.bytes);
 });
 
-test('a certificate is verified with each request, a token by a webhook once in two minutes', () => {
+test('client certificates are verified on every request, but webhook token reviews are cached', () => {
   const authn = (authentication: string) => {
     const requests = { verb: 'list', resource: 'limitranges', rate: '10/s' };
     const load = [{ name: 'ask', start: '2s', user: 'somebody', authentication, requests }];
-    // A handshake would count in this stage.
+    // TLS is off because handshake time would count in the authn stage.
     const { metrics } = simulate(clusterOf({ load, kubeAPIServer: { tls: false } })).result;
     const found = metrics.tallies.find(
       ({ labels }) => labels.stage === 'authn' && labels.resource === 'limitranges',
     );
     return mergeHistograms(found?.perSegment ?? []);
   };
-  // apiserver.authnX509Ns and apiserver.tokenReviewWaitNs.
+  // The bounds come from the constants apiserver.authnX509Ns and apiserver.tokenReviewWaitNs.
   const [certificate, webhook] = [authn('certificate'), authn('webhook')];
   assert.ok(certificate.min >= 90e3 && certificate.max < 5e6, 'certificate');
   const dearerNs = certificate.min - webhook.min;
   assert.ok(dearerNs > 80e3 && dearerNs < 100e3 && webhook.max >= 5e6, `${dearerNs} ns`);
 });
 
-test('an autoscaler of pods and a disruption budget find the workload that they name', () => {
+test('an HPA and a PodDisruptionBudget find their target workload', () => {
   const objects = [{ ...web, replicas: 2, template: { ...small, labels: { app: 'web' } } }];
   const hpa = { kind: 'HorizontalPodAutoscaler', name: 'scaler', target: 'web', maxReplicas: 5 };
   const pdb = { kind: 'PodDisruptionBudget', name: 'web', minAvailable: '1' };
@@ -259,7 +259,7 @@ test('an autoscaler of pods and a disruption budget find the workload that they 
   assert.equal(budget.status.expectedPods, count);
 });
 
-test('pods start although a member of etcd dies, is cut off, or its disk stalls', () => {
+test('pods start despite an etcd member crash, partition and disk stall', () => {
   const faults = [
     { name: 'kill', at: '3s', kill: 'etcd/leader', for: '4s' },
     { name: 'stall', at: '10s', stallDisk: 'etcd/leader', for: '3s' },
@@ -277,7 +277,7 @@ test('pods start although a member of etcd dies, is cut off, or its disk stalls'
   const names = ['web', 'later', 'last'];
   const running = names.map((name) => pods(ended, name).filter(isRunning).length);
   const wanted = ended.objects('deployments').map(({ meta }) => names.indexOf(meta.name));
-  // Whoever made them gives up when the API does not answer: what exists must run.
+  // The load gives up on a failed create, so check only the Deployments that exist.
   for (const at of wanted) assert.equal(running[at], 4, names[at]);
 });
 
@@ -323,7 +323,7 @@ function arbitraryScenario(c: Cluster) {
   return clusterOf(kubernetes, rest);
 }
 
-test('any small cluster runs soundly, and again the same in slices from either queue', () => {
+test('random small clusters run without errors, identically for any event queue and step size', () => {
   const slices = fc.constantFrom(1, 7, 1000);
   fc.assert(
     fc.property(cluster, slices, (c, slice) => {
@@ -338,7 +338,7 @@ test('any small cluster runs soundly, and again the same in slices from either q
   );
 });
 
-test('the chosen node leads those that scored best', () => {
+test('the chosen node is listed first among the top-scoring nodes', () => {
   const load = [{ name: 'web', start: '2s', create: { ...web, replicas: 6, template: small } }];
   const { timeline } = simulate(clusterOf({ load }, { horizon: '6s' })).result;
   const attempts = timeline!.pods.flatMap(({ last }) => (last === null ? [] : [last]));
@@ -349,7 +349,7 @@ test('the chosen node leads those that scored best', () => {
   }
 });
 
-test('an etcd without space says so, and not only that calls fail', () => {
+test('warns when etcd exceeds its quota', () => {
   const objects = [{ kind: 'ConfigMap', name: 'large', copies: 100, size: '500KB' }];
   const warnings = (quota: string) =>
     simulate(

@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { clusterOf, pods, simulate, type Value } from './kubernetes-support.ts';
 
-const test = suite('run: labels of nodes, idle settings');
+const test = suite('run: node labels and ineffective settings');
 
 const ZONE = 'topology.kubernetes.io/zone';
 const LINUX = { 'kubernetes.io/os': 'linux', 'kubernetes.io/arch': 'amd64' };
@@ -34,7 +34,7 @@ const wishes: Readonly<Record<string, Value>> = {
   },
 };
 for (const [title, template] of Object.entries(wishes)) {
-  test(`The autoscaler orders from the group that a ${title} asks for, and from no other.`, () => {
+  test(`the cluster autoscaler scales up only the group that matches a ${title}`, () => {
     const groups = ['a', 'b'];
     const kubernetes = {
       nodeGroups: groups.map((name) => ({ name, zones: [name] })),
@@ -51,7 +51,7 @@ for (const [title, template] of Object.entries(wishes)) {
   });
 }
 
-test('The autoscaler orders no node for a pod that does not fit beside its DaemonSets.', () => {
+test('the cluster autoscaler adds no node for a pod that cannot fit beside the DaemonSets', () => {
   const nodesFor = (cpu: string, count = 1) => {
     const kubernetes = {
       nodeGroups: [{ name: 'worker', count, cpu: 4 }],
@@ -62,7 +62,7 @@ test('The autoscaler orders no node for a pod that does not fit beside its Daemo
     };
     return simulate(clusterOf(kubernetes, { horizon: '45s' })).objects('nodes').length;
   };
-  // 3.9 - 1.5 = 2.4 cores are left of a node: none of 3 cores fits, and one of 1.5, not two.
+  // Each node has 3.9 - 1.5 = 2.4 free cores: enough for one 1.5-core pod and no 3-core pod.
   assert.equal(nodesFor('3'), 1);
   assert.equal(nodesFor('1500m'), 3);
   assert.equal(nodesFor('3', 0), 0);
@@ -74,7 +74,7 @@ function idle(kubernetes: Value): string[] {
   return warnings.filter(({ code }) => code === 'idle-setting').map(({ message }) => message);
 }
 
-test('A flow schema that gets no request is warned of.', () => {
+test('warns about a FlowSchema that can match no request', () => {
   const all = { users: ['*'], verbs: ['*'], resources: ['*'] };
   const flowSchemas = [
     { name: 'built-in', priorityLevel: 'workload-low', ...all },
@@ -88,7 +88,7 @@ test('A flow schema that gets no request is warned of.', () => {
   ]);
 });
 
-test('readyAfter without a probe, and a load that never begins, are warned of.', () => {
+test('warns about readyAfter without a probe, and about loads that never start', () => {
   const objects = [
     { name: 'probed', template: { readyAfter: '5s', readinessProbe: '1s' } },
     { name: 'web', template: { readyAfter: '5s' } },
@@ -103,7 +103,7 @@ test('readyAfter without a probe, and a load that never begins, are warned of.',
   ]);
 });
 
-test('Claims of a storage class that is not there are warned of.', () => {
+test('warns about claim templates whose StorageClass is missing', () => {
   const db = { kind: 'StatefulSet', name: 'db', claims: [{ name: 'data' }] };
   assert.deepEqual(idle({ objects: [db, { kind: 'StorageClass', name: 'standard' }] }), []);
   assert.deepEqual(idle({ objects: [db] }), [

@@ -10,7 +10,7 @@ import { clusterOf, type Ended, simulate, type Value } from './kubernetes-suppor
 
 const test = suite('run: namespaces');
 
-/** At 2 s. */
+/** Runs a cluster in which namespace `team` is deleted at 2 s. */
 function deleted(version: string, stopsAfter: string, rest: Value): Ended {
   const web = { name: 'web', namespace: 'team', replicas: 4, service: 'ClusterIP' };
   const objects = [
@@ -35,18 +35,18 @@ function refusedPods({ result }: Ended): number {
     .reduce((sum, { perSegment }) => sum + perSegment.reduce((a, b) => a + b, 0), 0);
 }
 
-test('A namespace whose pods end at once is gone after 10 s, not after half of their grace.', () => {
+test('namespace deletion takes 10 s if the pods stop quickly', () => {
   for (const version of ['1.32', '1.34']) {
     assert.equal(tookSeconds(deleted(version, '1s', { horizon: '30s' })), 10);
   }
 });
 
-// Its pods end at 5 + 10 s; the third pass is 30 / 2 + 1 s after the second.
-test('Pods that take longer are looked for after half of their grace.', () => {
+// The pods stop at 5 + 10 s. The controller's third pass is 30 / 2 + 1 s after its second.
+test('the namespace controller rechecks slow pods after half their grace period', () => {
   assert.equal(tookSeconds(deleted('1.34', '10s', { horizon: '40s' })), 26);
 });
 
-test('From 1.33 nothing else of a namespace is deleted while it has pods.', () => {
+test('from 1.33, namespace deletion removes pods before other objects', () => {
   const services = (version: string) =>
     deleted(version, '25s', { horizon: '20s' })
       .objects('services')
@@ -55,12 +55,12 @@ test('From 1.33 nothing else of a namespace is deleted while it has pods.', () =
   assert.equal(services('1.33').length, 1);
 });
 
-// The first of its pods that is deleted is missed; the one made for it is expected for 5 min.
-test('A ReplicaSet that a terminating namespace has refused does not ask again.', () => {
+// The ReplicaSet tries to replace the first deleted pod. That expectation blocks it for 5 min.
+test('a ReplicaSet does not retry a create that a terminating namespace rejected', () => {
   assert.equal(refusedPods(deleted('1.34', '1s', { horizon: '30s' })), 1);
 });
 
-test('A namespace that a pod of a dead node keeps Terminating is warned of.', () => {
+test('warns when a pod on a failed node keeps a namespace Terminating', () => {
   const warned = (faults: readonly Value[]) =>
     deleted('1.34', '1s', { horizon: '100s', faults })
       .result.warnings.filter(({ code }) => code === 'terminating-namespace')

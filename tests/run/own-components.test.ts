@@ -7,7 +7,7 @@ import { createRun, type OwnComponent } from '../../src/run/index.ts';
 import { clusterOf } from './kubernetes-support.ts';
 import { makeScenario } from './support.ts';
 
-const test = suite('run: own components');
+const test = suite('run: custom components');
 
 const scenario = clusterOf({}, { horizon: '5s' });
 
@@ -19,14 +19,14 @@ function run(...components: OwnComponent[]) {
 
 const idle: OwnComponent = { name: 'idle', create: () => ({ start: () => {} }) };
 
-test('a component that does nothing changes no event, but the key of the result', () => {
+test('an idle custom component changes the result key but no events', () => {
   const [without, beside] = [run(), run(idle)];
   assert.equal(beside.digest, without.digest);
   assert.notEqual(beside.key, without.key);
   assert.equal(beside.key, run(idle).key);
 });
 
-test('calls of a component are answered, and counted under its name', () => {
+test('a custom component can call the API server', () => {
   const codes: number[] = [];
   const asks: OwnComponent = {
     name: 'asks',
@@ -43,7 +43,7 @@ test('calls of a component are answered, and counted under its name', () => {
   assert.deepEqual(codes, [200]);
 });
 
-test('a host that is not there is named with those that are', () => {
+test('the error for an unknown host lists the valid hosts', () => {
   const lost: OwnComponent = {
     name: 'lost',
     create(cluster) {
@@ -54,7 +54,7 @@ test('a host that is not there is named with those that are', () => {
   assert.throws(() => run(lost), /no host nowhere; there are control-plane\/0/);
 });
 
-test('mistakes that JavaScript lets pass are told in words', () => {
+test('arguments of the wrong type from JavaScript callers get clear errors', () => {
   const syncing = (sync: unknown): OwnComponent => ({
     name: 'own',
     create(cluster) {
@@ -77,7 +77,7 @@ test('mistakes that JavaScript lets pass are told in words', () => {
   assert.throws(() => createRun(null as never, { seed: 1 }), /where null, see `problems`/);
 });
 
-test('a client with a rate of 0 has the default one, as in client-go', () => {
+test('a client with QPS 0 uses the default, as in client-go', () => {
   const codes: number[] = [];
   run({
     name: 'zero',
@@ -91,22 +91,22 @@ test('a client with a rate of 0 has the default one, as in client-go', () => {
   assert.deepEqual(codes, [200]);
 });
 
-test('an informer of no resource is refused, with the names that there are', () => {
+test('the error for an unknown informer resource lists the valid resources', () => {
   const create: OwnComponent['create'] = ({ parts }) => {
-    // What a program without types may ask for.
+    // JavaScript callers can pass an invalid resource name.
     parts('typo').informers.informer('pod' as 'pods');
     return { start: () => {} };
   };
   assert.throws(() => run({ name: 'typo', create }), /no resource pod; there are pods, nodes/);
 });
 
-test('two components of one name, and components without a cluster, are refused', () => {
+test('rejects duplicate component names, and components in an etcd-only scenario', () => {
   assert.throws(() => run(idle, idle), /two components have the same name/);
   const etcdAlone = () => createRun(makeScenario(), { seed: 'own', components: [idle] });
   assert.throws(etcdAlone, /no Kubernetes to add components to/);
 });
 
-test('a scheduler of your own goes on after a boot of its host, and its pods have their node', () => {
+test('a custom scheduler binds pods after its host reboots', () => {
   const template = { schedulerName: 'own', readyAfter: '1h', readinessProbe: '1s' };
   const load = [{ name: 'web', start: '40s', create: { kind: 'Pod', template } }];
   const faults = [{ at: '2s', kill: 'control-plane/0', for: '2s' }];
@@ -114,7 +114,7 @@ test('a scheduler of your own goes on after a boot of its host, and its pods hav
     name: 'own',
     create({ parts }) {
       const { client, informers } = parts('own');
-      // Of a pod's path: a pod.
+      // The cast is safe: the binding always targets a pod.
       const mutate = (pod: KubeObject) =>
         ({ ...pod, resourceVersion: 0, nodeName: 'worker-1' }) as Pod;
       const binding = { verb: 'create', resource: 'pods', subresource: 'binding', mutate } as const;

@@ -23,7 +23,7 @@ const withDisks = (name: string, replicas: number) => ({
   claims: [{ name: 'data' }],
 });
 
-test('pods that keep apart on all nodes roll out only if they mean their own revision', () => {
+test('with an anti-affine pod on every node, a rollout needs pod-template-hash in matchLabelKeys', () => {
   const nodesOfNew = (matchLabelKeys: string[]) => {
     const labelSelector = { matchLabels: { app: 'web' } };
     const term = { topologyKey: 'kubernetes.io/hostname', labelSelector, matchLabelKeys };
@@ -40,7 +40,7 @@ test('pods that keep apart on all nodes roll out only if they mean their own rev
   assert.deepEqual(nodesOfNew(['pod-template-hash']), ['node-0', 'node-1']);
 });
 
-test('two nodes with room for two volumes take four pods of five', () => {
+test('two nodes with a limit of two volumes each run four of five pods', () => {
   const { counts, pods } = run({
     nodeGroups: [{ count: 2, volumeLimits: { 'csi.cloud': 2, other: 0 } }],
     objects: [standard],
@@ -52,7 +52,7 @@ test('two nodes with room for two volumes take four pods of five', () => {
   ]);
 });
 
-test('since 1.32 the place of a volume is free when it is detached, not when its pod is gone', () => {
+test('since 1.32, a volume counts against the node limit until it is detached', () => {
   const [before, since] = ['1.31', '1.32'].map((version) => {
     const { counts, pods } = run({
       version,
@@ -69,7 +69,7 @@ test('since 1.32 the place of a volume is free when it is detached, not when its
   assert.ok(before > 20e9 && since > before + 1e9, `${before}, ${since}`);
 });
 
-test('since 1.35 a pod that waits for a new volume is told its node', () => {
+test('since 1.35, the scheduler nominates a node for a pod that waits for a new volume', () => {
   const [before, since] = ['1.34', '1.35'].map((version) => {
     const load = [{ name: 'db', create: withDisks('db', 3) }];
     const { metrics } = run({ version, nodeGroups: [{ count: 3 }], objects: [standard], load });
@@ -81,7 +81,7 @@ test('since 1.35 a pod that waits for a new volume is told its node', () => {
   assert.equal(since - before, 3);
 });
 
-test('limits of volumes come from the CSINodes of a dump', () => {
+test('volume limits are imported from CSINode objects', () => {
   const drivers = [{ name: 'disks', allocatable: { count: 25 } }, { name: 'files' }];
   const csiNode = { kind: 'CSINode', metadata: { name: 'a' }, spec: { drivers } };
   const { nodeGroups } = scenarioOf(importText(list([csiNode, node('a'), node('b')])));

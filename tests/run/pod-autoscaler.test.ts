@@ -1,4 +1,4 @@
-/** A horizontal pod autoscaler whose pods share a demand. */
+/** Tests the HorizontalPodAutoscaler with a fixed CPU demand shared among the pods. */
 
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
@@ -18,12 +18,12 @@ function requests({ result }: Ended, resource: string, subresource: string): num
   );
 }
 
-// Pods request 100m and are to use 50m of it: a demand of 600m takes 12, one of 100m takes 2.
+// The target is 50m per pod (50 % of 100m), so 600m needs 12 pods and 100m needs 2.
 for (const [cpuDemand, expected] of [
   ['600m', 12],
   ['100m', 2],
 ] as const) {
-  test(`five pods become ${expected} where they share ${cpuDemand}`, () => {
+  test(`the HPA scales five pods to ${expected} for a total demand of ${cpuDemand}`, () => {
     const scaler = { target: 'web', replicas: 1, maxReplicas: 50, targetCpuUtilization: '50%' };
     const objects = [
       { kind: 'Deployment', name: 'web', replicas: 5 },
@@ -34,7 +34,7 @@ for (const [cpuDemand, expected] of [
   });
 }
 
-test('a workload that was scaled to nothing stays so', () => {
+test('the HPA does not scale up a workload with zero replicas', () => {
   const objects = [
     { kind: 'Deployment', name: 'web', replicas: 2 },
     { kind: 'HorizontalPodAutoscaler', name: 'scaler', target: 'web', replicas: 2 },
@@ -43,8 +43,8 @@ test('a workload that was scaled to nothing stays so', () => {
   assert.equal(simulate(clusterOf({ objects, load })).objects('pods').length, 0);
 });
 
-// 2,000m ask for 40 pods. Passes at 15, 30 and 45 s: kube-controller-manager 1.34 made 8, 16, 32.
-test('it goes on doubling towards what it has recommended, before new pods have metrics', () => {
+// 2,000m needs 40 pods. A real kube-controller-manager 1.34 set 8, 16 and 32 at 15, 30 and 45 s.
+test('the HPA keeps doubling towards its recommendation before new pods have metrics', () => {
   const scaler = { target: 'web', maxReplicas: 100, targetCpuUtilization: '50%', cpuDemand: '2' };
   const objects = [
     { kind: 'Deployment', name: 'web', replicas: 4 },
@@ -57,8 +57,8 @@ test('it goes on doubling towards what it has recommended, before new pods have 
   assert.deepEqual(['20s', '35s', '50s', '120s'].map(replicas), [8, 16, 32, 40]);
 });
 
-// 2 calls a second for scales and as many for metrics: 30 autoscalers in 15 s.
-test('scales and metrics are asked for under limits of their own', () => {
+// 2 QPS for scale requests and 2 QPS for metrics are enough for 30 HPAs per 15 s period.
+test('scale and metrics requests have separate client rate limits', () => {
   const objects = [
     { kind: 'Deployment', name: 'web', replicas: 1, copies: 28 },
     { kind: 'HorizontalPodAutoscaler', name: 'scaler', target: 'web', copies: 28, replicas: 1 },
@@ -68,8 +68,8 @@ test('scales and metrics are asked for under limits of their own', () => {
   assert.equal(requests(ended, 'deployments', 'scale'), 28 * 10);
 });
 
-// Passes at 15, 30, ... 90 s. Without metrics from 35 s on: two samples, and that there is none.
-test('each new sample is a write of the status, though nothing is scaled', () => {
+// Syncs run at 15, 30, ... 90 s. If metrics stop at 35 s, the HPA writes two samples and one error.
+test('the HPA writes its status for each new sample, even without scaling', () => {
   const objects = [
     { kind: 'Deployment', name: 'web', replicas: 2 },
     { kind: 'HorizontalPodAutoscaler', name: 'scaler', target: 'web', replicas: 2 },
@@ -87,7 +87,7 @@ const ready = (count: number) => Array.from({ length: count }, () => pod());
 const wanted = (pods: Pod[], usage: (pod: Pod) => number) =>
   calculateReplicas(pods.length, pods, target, usage, 1000 * S).replicas;
 
-test('a pod that has never been ready is not believed, however old it is', () => {
+test('the HPA ignores the usage of a pod that has never been ready', () => {
   const stuck = pod({ status: { ready: false, readySinceNs: Number.NaN } });
   assert.equal(
     wanted([...ready(4), stuck], (one) => (one === stuck ? 500 : 50)),
@@ -96,7 +96,7 @@ test('a pod that has never been ready is not believed, however old it is', () =>
 });
 
 // (4 x 50m + 500m) / 50m = 14.
-test('an old pod that was ready once counts with what it uses', () => {
+test('the HPA counts the usage of an old unready pod that was once ready', () => {
   const once = pod({ status: { ready: false, readySinceNs: 500 * S } });
   assert.equal(
     wanted([...ready(4), once], (one) => (one === once ? 500 : 50)),
@@ -104,8 +104,8 @@ test('an old pod that was ready once counts with what it uses', () => {
   );
 });
 
-// (5 x 10m + 5 x 100m) / 1,000m = 55 %; the five that live would make it 1 pod.
-test('pods in a crash loop have no metrics, and keep it from shrinking', () => {
+// (5 x 10m + 5 x 100m) / 1,000m = 55 %. The five healthy pods alone would give 1 replica.
+test('crash-looping pods have no metrics and prevent a scale-down', () => {
   const status = { ready: false, readySinceNs: Number.NaN, reason: 'CrashLoopBackOff' };
   const down = Array.from({ length: 5 }, () => pod({ status }));
   assert.equal(
@@ -114,7 +114,7 @@ test('pods in a crash loop have no metrics, and keep it from shrinking', () => {
   );
 });
 
-test('an old pod that stopped being ready within 30 s of its start is not believed', () => {
+test('the HPA ignores an old pod that became unready within 30 s of starting', () => {
   const wantedWith = (readySinceNs: number) => {
     const brief = pod({ status: { ready: false, startNs: 0, readySinceNs } });
     return wanted([...ready(4), brief], (one) => (one === brief ? 500 : 50));
@@ -128,7 +128,7 @@ test('a pod that was started again has metrics before it is ready', () => {
 });
 
 // (8 x 10m + 2 x 100m) / 50m = 5.6.
-test('pods without metrics count with all that they request where it would shrink', () => {
+test('on scale-down, pods without metrics count as using their full request', () => {
   const pods = ready(10);
   assert.equal(
     wanted(pods, (one) => (pods.indexOf(one) < 2 ? Number.NaN : 10)),

@@ -4,12 +4,12 @@ import { suite } from 'uvu';
 import type { Job } from '../../spec/objects/index.ts';
 import { clusterOf, pods, simulate, type Value } from './kubernetes-support.ts';
 
-const test = suite('run: ends of pods');
+const test = suite('run: pod termination');
 
 const nodeGroups = [{ name: 'worker', count: 1 }];
 const pulls = { imagePresent: false, image: { name: 'big:1', size: '5GB' } };
 
-test('Pods that are deleted before they are ready have not started, nor failed.', () => {
+test('pods deleted before they are ready count as neither started nor failed', () => {
   const templates = { pulls, unready: { readyAfter: '100s', readinessProbe: '1s' } };
   const load = Object.entries(templates).flatMap(([name, template]) => [
     { name, create: { kind: 'Pod', name, template } },
@@ -20,7 +20,7 @@ test('Pods that are deleted before they are ready have not started, nor failed.'
   assert.deepEqual({ started, deletedEarly, failed }, { started: 0, deletedEarly: 2, failed: 0 });
 });
 
-/** Pods of a Job of a minute that have succeeded and failed, 25 s after a fault. */
+/** Returns the succeeded and failed pod counts of a 60 s Job, 25 s after the fault. */
 function counted(template: Value, fault: Value): number[] {
   const load = [
     { name: 'job', create: { kind: 'Job', template: { runsFor: '60s', ...template } } },
@@ -31,20 +31,20 @@ function counted(template: Value, fault: Value): number[] {
   return [status.succeeded, status.failed];
 }
 
-test('A pod of a Job that is evicted while it works, or before, is no completion.', () => {
+test('a Job pod evicted while running or pulling its image counts as failed', () => {
   assert.deepEqual(counted({ stopsAfter: '0s' }, { drain: 'node/worker-0' }), [0, 1]);
   assert.deepEqual(counted(pulls, { drain: 'node/worker-0' }), [0, 1]);
 });
 
-test('A boot of its machine fails a pod that is never restarted; a new kubelet does not.', () => {
+test('a reboot fails a pod with restartPolicy Never, but a kubelet restart does not', () => {
   const boot = { kill: 'node/worker-0', for: '2s' };
   assert.deepEqual(counted({}, boot), [0, 1]);
   assert.deepEqual(counted({ restartPolicy: 'OnFailure' }, boot), [0, 0]);
   assert.deepEqual(counted({}, { kill: 'kubelet/worker-0' }), [0, 0]);
 });
 
-// The kubelet is killed at 5 s, begins again 10 s later, and has its pods within 25 s more.
-test('A new kubelet makes no pod ready that is not, and heals no crash loop.', () => {
+// The kubelet is killed at 5 s, restarts 10 s later, and syncs its pods within another 25 s.
+test('a kubelet restart neither makes an unready pod ready nor ends a crash loop', () => {
   const podAt = (horizon: string, template: Value, more: readonly Value[] = []) => {
     const load = [{ name: 'web', create: { name: 'web', template } }];
     const faults = [{ at: '5s', kill: 'kubelet/worker-0' }, ...more];
@@ -66,7 +66,7 @@ test('The pods that a failed Job deletes count as failed in its status.', () => 
   assert.deepEqual(pods(ended), []);
 });
 
-test('Pods of the start that their kubelet evicts have failed, each once.', () => {
+test('each initial pod that the kubelet evicts counts as failed once', () => {
   const objects = [{ kind: 'Deployment', name: 'web', replicas: 2 }];
   const faults = [{ at: '2s', pressure: 'node/worker-0', of: 'disk', takes: '95%' }];
   const ended = simulate(clusterOf({ nodeGroups, objects }, { faults }));

@@ -17,7 +17,7 @@ const create = (name: string, template: Value, more: Value = {}) => ({
   create: { name, replicas: 1, template, ...more },
 });
 
-/** Of each pod, in seconds. */
+/** Returns the time in seconds at which each pod reached the stage, or null. */
 function times({ result }: Ended, stage: (typeof podStages)[number]): (number | null)[] {
   return (result.timeline?.pods ?? []).map(({ stagesNs }) => {
     const atNs = stagesNs[podStages.indexOf(stage)];
@@ -29,8 +29,8 @@ function warned({ result }: Ended, code: string): string[] {
   return result.warnings.filter((one) => one.code === code).map(({ message }) => message);
 }
 
-// 50 MB take more than half a second.
-test('An image that is said to be absent is pulled, though others run the default one.', () => {
+// Pulling the 50 MB image takes more than 0.5 s.
+test('imagePresent: false causes a pull even if other pods use the default image', () => {
   const objects = [{ name: 'base', replicas: 1 }];
   const ended = run('10s', { objects, load: [create('web', { imagePresent: false })] });
   assert.ok(
@@ -39,7 +39,7 @@ test('An image that is said to be absent is pulled, though others run the defaul
   assert.deepEqual(warned(ended, 'idle-setting'), []);
 });
 
-test('An image that one template has on the nodes and another has not is warned of.', () => {
+test('warns when templates disagree on imagePresent for the same image', () => {
   const image = { name: 'web:1' };
   const objects = [{ name: 'base', template: { image } }];
   const ended = run('2s', { objects, load: [create('web', { image, imagePresent: false })] });
@@ -48,8 +48,8 @@ test('An image that one template has on the nodes and another has not is warned 
   ]);
 });
 
-// Deleted at 5 s; the hook, 1 s to stop, and up to 2 s until it is cleaned up.
-test('A preStop hook that sleeps makes the end of a pod later, within its grace.', () => {
+// The pod is deleted at 5 s. Add the hook time, 1 s to stop, and up to 2 s for cleanup.
+test('a sleeping preStop hook delays pod termination, up to the grace period', () => {
   const goneS = (preStop: Value) => {
     const spec = { containers: [{ name: 'app', lifecycle: { preStop } }] };
     const load = [create('web', { spec }), { name: 'end', start: '5s', delete: { target: 'web' } }];
@@ -62,7 +62,7 @@ test('A preStop hook that sleeps makes the end of a pod later, within its grace.
   within(goneS({ httpGet: { port: 80 } }), 6);
 });
 
-test('Pods that replace others, or come later, were not requested with their workload.', () => {
+test('only the first pods of a workload have a `requested` timestamp', () => {
   const load = [
     create('web', {}, { replicas: 2 }),
     { name: 'more', start: '8s', scale: { target: 'web', replicas: 3 } },
@@ -75,7 +75,7 @@ test('Pods that replace others, or come later, were not requested with their wor
   assert.deepEqual(times(run('70s', { load: [cron] }), 'requested'), [null]);
 });
 
-test('Of a DaemonSet the first pods count from its request, and those of a rollout do not.', () => {
+test('the first pods of a DaemonSet have a `requested` timestamp, but rollout pods do not', () => {
   const load = [
     { name: 'agent', start: '1s', create: { kind: 'DaemonSet' } },
     { name: 'update', start: '5s', rollout: { target: 'agent' } },
@@ -84,7 +84,7 @@ test('Of a DaemonSet the first pods count from its request, and those of a rollo
   assert.deepEqual(times(run('20s', { nodeGroups, load }), 'requested'), [1, 1, null, null]);
 });
 
-test('A run says which pods crash, get no image or were evicted, and so do their rows.', () => {
+test('reports pods that crash, lack their image or were evicted', () => {
   const load = [
     create('crash', { runsFor: '1s', exitCode: 1, readyAfter: '5s', readinessProbe: '1s' }),
     create('never', { imagePresent: false, pullPolicy: 'Never' }),

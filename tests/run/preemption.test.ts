@@ -7,7 +7,7 @@ import { clusterOf, simulate, type Value } from './kubernetes-support.ts';
 
 const test = suite('run: preemption');
 
-/** A node with 3.9 cores and three pods of one; then a pod that needs two of them gone. */
+/** Runs three 1-core pods on a node with 3.9 cores, then creates a pod from `template`. */
 function run(template: Value) {
   const scenario = clusterOf(
     {
@@ -26,14 +26,14 @@ function run(template: Value) {
   return { high, text: renderText(summarize([result], [{ scenario }], options)) };
 }
 
-test('The summary counts the victims, and a pod that runs still tells whom it has preempted.', () => {
+test('the summary counts victims, and the preemptor keeps its preemption details once bound', () => {
   const { high, text } = run({ cpu: '2', priority: 100 });
   assert.match(text, /Preemption: 2 victims, triggered 1 time\./);
   assert.equal(high?.last?.nodeName, 'worker-0');
   assert.equal(high?.last?.preemption, 'nominated to worker-0, 2 victims, 1 against a budget');
 });
 
-test('A pod that does not preempt says why, in the words of the scheduler.', () => {
+test('a pod that cannot preempt reports the kube-scheduler message', () => {
   const why = (template: Value) => run(template).high?.last?.preemption;
   const containers = [{ name: 'app', image: 'app', resources: { requests: { cpu: '2' } } }];
   assert.equal(

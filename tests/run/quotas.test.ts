@@ -11,8 +11,8 @@ const test = suite('run: quotas');
 const quota = (name: string, hard: object) => ({ kind: 'ResourceQuota', name, hard });
 const load = [{ name: 'web', start: '2s', create: { name: 'web', replicas: 30 } }];
 
-// Pods ask for 100m: one quota has room for 10, the other for 20.
-test('Every quota of a namespace holds, and none is charged for what another refuses.', () => {
+// Pods request 100m, so one quota allows 10 pods and the other 20.
+test('all quotas of a namespace apply, and a rejected pod is charged to none', () => {
   for (const [first, second] of ['ab', 'ba']) {
     const objects = [quota(first, { pods: 10 }), quota(second, { cpu: '2' })];
     const ended = simulate(clusterOf({ objects, load }, { horizon: '10s' }));
@@ -25,7 +25,7 @@ test('Every quota of a namespace holds, and none is charged for what another ref
   }
 });
 
-test('The summary names the quota that has refused pods, and does not blame a limit of QPS.', () => {
+test('the summary names the quota that rejected pods, and does not blame a QPS limit', () => {
   const objects = [quota('few', { pods: 10 }), quota('roomy', { cpu: '20' })];
   const scenario = clusterOf({ objects, load }, { horizon: '10s' });
   const options = { version: '0.1.0', modelRevision: 1 };
@@ -34,9 +34,9 @@ test('The summary names the quota that has refused pods, and does not blame a li
   assert.doesNotMatch(text, /roomy|kube-api-qps/);
 });
 
-// Deleted at about 55 + 300 s, not counted from 2 x 30 s later, which the count at 600 s finds.
-// The ReplicaSet's back-off has doubled from 5 ms all the while: it tries within as long again.
-test('A pod that hangs on a dead node gives its quota back, and is replaced.', () => {
+// The pod is deleted at about 55 + 300 s and stops counting 2 x 30 s later. The quota resync at 600
+// s sees that. The ReplicaSet's back-off doubles from 5 ms, so it at most doubles the wait.
+test('a pod stuck terminating on a failed node releases its quota and is replaced', () => {
   const objects = [quota('few', { pods: 4 }), { name: 'web', replicas: 4 }];
   const faults = [{ at: '2s', kill: 'node/worker-0' }];
   const all = pods(simulate(clusterOf({ objects }, { horizon: '1100s', faults })));

@@ -5,7 +5,7 @@ import { buildRun, stallScenario } from '../support/run-result.ts';
 
 const test = suite('run: result codec');
 
-test('a result reads back equal: typed arrays, NaN, infinities, minus zero', () => {
+test('a result round-trips with typed arrays, NaN, infinities and negative zero', () => {
   const run = buildRun(stallScenario(), {
     script: (metrics, advanceTo) => {
       const tally = metrics.tally(
@@ -32,7 +32,7 @@ test('a result reads back equal: typed arrays, NaN, infinities, minus zero', () 
   assert.equal(read.modelRevision, MODEL_REVISION);
 });
 
-test('half a file and a file of another kind are no results', () => {
+test('rejects a truncated file and a file of another kind', () => {
   const text = encodeRun(buildRun(stallScenario()));
   assert.deepEqual(decodeRun(text.slice(0, text.length / 2)), { error: 'unreadable' });
   assert.deepEqual(decodeRun('{"kind":"something"}'), { error: 'other-kind' });

@@ -10,7 +10,7 @@ import { checkConserved, scenarioOf, simulate } from './soundness.ts';
 
 const test = suite('run: safety');
 
-test('every run ends soundly and loses no request', () => {
+test('random scenarios run to completion and lose no request', () => {
   fc.assert(
     fc.property(runValue, (value) => {
       const scenario = scenarioOf(value);
@@ -22,7 +22,7 @@ test('every run ends soundly and loses no request', () => {
   );
 });
 
-test('the same run comes again, from either queue, in slices of any size', () => {
+test('results are identical for either event queue and any step size', () => {
   const slices = fc.constantFrom(1, 7, 1000, 65_536);
   fc.assert(
     fc.property(runValue, slices, (value, slice) => {
@@ -36,7 +36,7 @@ test('the same run comes again, from either queue, in slices of any size', () =>
   );
 });
 
-test('the horizon leaves every deadline time to pass', () => {
+test('all request deadlines expire before the generated scenarios end', () => {
   const deadlineMaxMs = 2500;
   assert.ok(STOP_MS + deadlineMaxMs < HORIZON_MS);
 });

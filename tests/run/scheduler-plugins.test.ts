@@ -45,7 +45,7 @@ kubernetes:
   return { pods, key: result.key, reasons: [...reasons], counts: result.timeline?.counts };
 }
 
-test('a plugin that likes pods puts all of them on one node, where they spread without it', () => {
+test('a bin-packing score plugin puts all pods on one node', () => {
   const without = run([]);
   const stacked = run([stack]);
   assert.equal(without.pods, [3, 3, 3]);
@@ -53,27 +53,27 @@ test('a plugin that likes pods puts all of them on one node, where they spread w
   assert.is.not(stacked.key, without.key);
 });
 
-test('a filter keeps pods off nodes, says why, and the pods wait', () => {
+test('a filter plugin leaves pods unscheduled and reports its reason', () => {
   const { pods, reasons, counts } = run([pairs]);
   assert.equal(pods, [2, 2, 2]);
   assert.equal(reasons, ['pairs: node has its two pods']);
   assert.is(counts?.unscheduled, 3);
-  // Beside a score: the nodes that are left are still filled one after the other.
+  // The filter still applies when it is combined with a score plugin.
   assert.equal(run([pairs, stack]).pods, [2, 2, 2]);
 });
 
 test('the CPU of a filter is charged for each node that it looks at', () => {
   const slow = run([{ ...pairs, nodeNs: 10e9 }]);
-  // Three nodes of 10 s of CPU in each cycle: 15 s are enough for a few cycles on all cores.
+  // Each cycle needs 10 s of CPU for each of three nodes, so only a few cycles fit in 15 s.
   assert.ok(slow.pods.reduce((sum, n) => sum + n, 0) < 6);
 });
 
-test('a score beyond 100 is a mistake of the plugin', () => {
+test('throws if a plugin returns a score above 100', () => {
   assert.throws(() => run([{ ...stack, score: () => 101 }]), /scores of stack are from 0 to 100/);
 });
 
-test('a filter that answers true is a mistake of the plugin, not a refusal', () => {
-  // As JavaScript lets it pass.
+test('throws if a filter returns true instead of a string', () => {
+  // JavaScript callers can return the wrong type.
   const filter = () => true as never;
   assert.throws(
     () => run([{ ...pairs, filter }]),

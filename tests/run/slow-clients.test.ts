@@ -6,7 +6,7 @@ import { clusterOf, type Ended, simulate, type Value } from './kubernetes-suppor
 
 const test = suite('run: slow clients');
 
-/** 100 MB, of which a client decodes all in a second. */
+/** 100 MB of Secrets, which a client decodes in 1 s. */
 const objects = [{ kind: 'Secret', name: 'large', copies: 1000, size: '100kB' }];
 const informers = (more: Value = {}) => ({
   name: 'informers',
@@ -30,7 +30,7 @@ function tally({ result }: Ended, name: string) {
   return found!.perSegment[0];
 }
 
-test('a streamed list takes the server as long as its client needs to decode it, but a window', () => {
+test('the server finishes a streaming list one flow-control window ahead of its client', () => {
   const run = simulate(clusterOf({ objects, load: [informers()] }, { horizon: '5s' }));
   const syncedS = meanOf(tally(run, 'wavetank_load_request_duration_seconds')) / 1e9;
   const sentS = meanOf(tally(run, 'apiserver_watch_list_duration_seconds')) / 1e9;
@@ -38,7 +38,7 @@ test('a streamed list takes the server as long as its client needs to decode it,
   assert.ok(syncedS - sentS > 0.035 && syncedS - sentS < 0.05, `${sentS}`);
 });
 
-test('one whose buffer runs full meanwhile is sent to its end, and is not asked for again', () => {
+test('a streaming list whose watch buffer overflows still completes without a retry', () => {
   const load = [informers({ start: '2.95s' }), writes];
   const run = simulate(clusterOf({ objects, load }, { horizon: '10s' }));
   assert.equal(count(run, 'apiserver_terminated_watchers_total'), 1);
@@ -46,7 +46,7 @@ test('one whose buffer runs full meanwhile is sent to its end, and is not asked 
   assert.ok(meanOf(tally(run, 'wavetank_load_request_duration_seconds')) < 1.1e9);
 });
 
-test('before its first bookmark it breaks off, and its client asks again at once', () => {
+test('a streaming list terminated before its first bookmark is retried immediately', () => {
   const load = [informers({ start: '2.05s' }), writes];
   const run = simulate(clusterOf({ objects, load }, { horizon: '10s' }));
   assert.ok(count(run, 'apiserver_terminated_watchers_total') > 1);
@@ -54,7 +54,7 @@ test('before its first bookmark it breaks off, and its client asks again at once
   assert.ok(syncedS > 1.5 && syncedS < 2.1, `${syncedS}`);
 });
 
-test('informers of an older version list, and those of a load that has stopped hear nothing', () => {
+test('informers on 1.33 list once, and receive no events after their load stops', () => {
   const run = (more: Value) =>
     simulate(
       clusterOf({ version: '1.33', objects, load: [informers(more), writes] }, { horizon: '12s' }),
@@ -66,18 +66,18 @@ test('informers of an older version list, and those of a load that has stopped h
   assert.ok(missed > 240 && missed < 360, `${missed}`);
 });
 
-test('a process that stands still loses its watch once a window and the buffer are full', () => {
+test('a paused client loses its watch once the flow-control window and watch buffer are full', () => {
   const dropped = (pause: string) => {
     const faults = [{ at: '2s', pause: 'kube-controller-manager/0', for: pause }];
     const run = simulate(clusterOf({ objects, load: [writes] }, { horizon: '8s', faults }));
     return count(run, 'apiserver_terminated_watchers_total');
   };
-  // 42 events are a window, 20 the buffer.
+  // The flow-control window holds 42 events, and the watch buffer holds 20.
   assert.equal(dropped('600ms'), 0);
   assert.equal(dropped('3s'), 1);
 });
 
-test('a list over a narrow link holds its handler until all but a window is through', () => {
+test('a list over a slow link blocks its handler until the last flow-control window', () => {
   const load = [{ name: 'list', requests: { verb: 'list', resource: 'secrets', clients: 1 } }];
   const kubeAPIServer = { extraArgs: { 'feature-gates': 'APIResponseCompression=false' } };
   const seconds = (bandwidth: string) => {
@@ -92,7 +92,7 @@ test('a list over a narrow link holds its handler until all but a window is thro
     )!;
     return perSegment[0].min / 1e9;
   };
-  // 95.8 MB at 25 MB/s, less the same at 1,250 MB/s.
+  // The expected difference is 95.8 MB / (25 MB/s) - 95.8 MB / (1,250 MB/s).
   const longerS = seconds('200Mbit/s') - seconds('10Gbit/s');
   assert.ok(Math.abs(longerS - 3.76) < 0.02, `${longerS}`);
 });

@@ -9,7 +9,7 @@ import {
 } from '../../src/run/index.ts';
 import { parseScenario, renderProblem, type Scenario } from '../../src/scenario/index.ts';
 
-/** A run of this size has a few hundred thousand events; one without end is a bug. */
+/** Catches endless runs. These scenarios need only a few hundred thousand events. */
 const EVENTS_MAX = 20_000_000;
 
 export function scenarioOf(value: unknown): Scenario {
@@ -61,7 +61,7 @@ export function checkConserved(scenario: Scenario, simulated: Simulated): void {
     if (w.op === 'watch') continue;
     const counts = outcomes(simulated, w.name);
     const ended = [...counts.values()].reduce((sum, n) => sum + n, 0);
-    // Deadlines are shorter than what is left of the run after the last request.
+    // The deadline of the last request expires before the run ends.
     assert.equal(inFlight.get(w.name), 0, `${w.name}: in flight at the end`);
     if (w.ratePerSecond > 0 && w.arrivals === 'constant') {
       const gapNs = Math.round(1e9 / w.ratePerSecond);

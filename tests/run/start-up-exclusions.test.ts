@@ -4,7 +4,7 @@ import { suite } from 'uvu';
 import { meanOf, mergeHistograms } from '../../engine/metrics/index.ts';
 import { clusterOf, simulate, type Value } from './kubernetes-support.ts';
 
-const test = suite('run: what start-up leaves out');
+const test = suite('run: time excluded from pod start-up');
 
 const named = (names: string) => [...names].map((name) => ({ name }));
 const withInits = (names: string) => ({
@@ -15,7 +15,7 @@ const TWO_PULLS = {
   spec: { containers: [...'ab'].map((name) => ({ name, image: `${name}:1` })) },
 };
 
-/** Metrics of the start of one pod, in ms; null for one that it is not in. */
+/** Returns one pod's start-up metrics in ms. A value is null if the metric omits the pod. */
 function started(create: Value, more: Value = {}, faults: readonly Value[] = []) {
   const load = [{ name: 'web', start: '2s', create: { replicas: 1, ...create } }];
   const scenario = clusterOf({ load, ...more }, { horizon: '80s', faults });
@@ -43,26 +43,26 @@ function started(create: Value, more: Value = {}, faults: readonly Value[] = [])
   };
 }
 
-test('The service level takes nothing off for containers whose images are there.', () => {
+test('the start-up SLO excludes no time if the images are present', () => {
   for (const names of ['a', 'abc']) {
     assert.equal(started({ template: { spec: { containers: named(names) } } }).offSloMs, 0, names);
   }
 });
 
-// Each runs for 1 s.
-test('It takes off the time that init containers run, and not that between them.', () => {
+// Each init container runs for 1 s.
+test('the start-up SLO excludes init container run time, but not the gaps between them', () => {
   assert.equal(started({ template: withInits('a') }).offSloMs, 1000);
   assert.equal(started({ template: withInits('abc') }).offSloMs, 3000);
 });
 
-test('It takes off two pulls, and not the start of the container between them.', () => {
+test('the start-up SLO excludes two image pulls, but not the container start between them', () => {
   const { pullsMs, offSloMs } = started({ template: TWO_PULLS });
   assert.ok(pullsMs > 0);
   assert.equal(offSloMs, pullsMs);
 });
 
-// The first try is between 2 and 4 s, and the registry is away until 20 s.
-test('A pull that fails is taken off with its back-offs.', () => {
+// The first pull attempt is between 2 and 4 s, and the registry is down until 20 s.
+test('the start-up SLO excludes failed pulls and their back-offs', () => {
   const faults = [{ at: '1s', for: '19s', registry: 'down' }];
   for (const template of [{ imagePresent: false }, TWO_PULLS]) {
     const { offSloMs, sloMs } = started({ template }, {}, faults);
@@ -73,12 +73,12 @@ test('A pull that fails is taken off with its back-offs.', () => {
 const offKubeletMs = (create: Value, more: Value = {}) =>
   ['1.35', '1.36'].map((version) => started(create, { ...more, version }).offKubeletMs);
 
-test('From 1.36 the SLI of a kubelet takes off an init container, where it is the only one.', () => {
+test('from 1.36, the kubelet SLI excludes init container time if the pod has only one', () => {
   assert.deepEqual(offKubeletMs({ template: withInits('a') }), [0, 1000]);
   assert.deepEqual(offKubeletMs({ template: withInits('ab') }), [0, 0]);
 });
 
-test('From 1.36 it takes off each pull, and before that all from the first to the last.', () => {
+test('the kubelet SLI excludes each pull from 1.36, and the span of all pulls before 1.36', () => {
   const [old, exact] = ['1.35', '1.36'].map((version) =>
     started({ template: TWO_PULLS }, { version }),
   );
@@ -86,7 +86,7 @@ test('From 1.36 it takes off each pull, and before that all from the first to th
   assert.equal(exact.offKubeletMs, exact.pullsMs);
 });
 
-test('From 1.36 a pod with a claim is not in it; one that had to wait for a node still is.', () => {
+test('from 1.36, the kubelet SLI omits pods with a PVC, but not pods that waited for a node', () => {
   const set = { kind: 'StatefulSet', claims: [{ name: 'data' }] };
   const objects = [{ kind: 'StorageClass', name: 'standard' }];
   assert.deepEqual(offKubeletMs(set, { objects }), [0, null]);

@@ -5,9 +5,9 @@ import { mergeHistograms } from '../../engine/metrics/index.ts';
 import { POD_STARTUP_SLI_METRIC } from '../../src/analyze/index.ts';
 import { clusterOf, simulate, type Value } from './kubernetes-support.ts';
 
-const test = suite('run: service level of start-up');
+const test = suite('run: pod start-up SLO');
 
-/** Pods that started, those that the threshold of the profile counts, and their slowest. */
+/** Returns the pods started, the pods that the SLO counts, and whether those all took under 5 s. */
 function judged(create: Value, more: Value = {}) {
   const load = [{ name: 'web', start: '2s', create: { replicas: 2, ...create } }];
   const scenario = clusterOf({ load, ...more }, { horizon: '80s', slos: ['sig-scalability'] });
@@ -26,12 +26,12 @@ const fourInits = {
   spec: { initContainers: [...'abcd'].map((name) => ({ name })), containers: [{ name: 'app' }] },
 };
 for (const [title, template] of Object.entries(slowTemplates)) {
-  test(`The time of ${title} does not count.`, () => {
+  test(`the start-up SLO excludes the time of ${title}`, () => {
     assert.deepEqual(judged({ template }), { started: 2, count: 2, isWithin: true });
   });
 }
 
-test('clusterloader2 reads a pod as started when it is Running, and as stateless by its volumes.', () => {
+test('the clusterloader2 metric counts a pod as started when it is Running', () => {
   const read = (template: Value) => {
     const load = [{ name: 'web', start: '2s', create: { replicas: 2, template } }];
     const { tallies } = simulate(clusterOf({ load })).result.metrics;
@@ -40,26 +40,26 @@ test('clusterloader2 reads a pod as started when it is Running, and as stateless
     return { total, isWithin: max < 5e9 };
   };
   assert.deepEqual(read(slowTemplates['a readiness probe']), { total: 2, isWithin: true });
-  // It takes nothing off.
+  // clusterloader2 does not exclude init container time.
   assert.deepEqual(read(fourInits), { total: 2, isWithin: false });
 });
 
-// About a second each, until the kubelet has seen it end and has started the next.
-test('The time between init containers counts.', () => {
+// The kubelet takes about 1 s to see an init container exit and start the next one.
+test('the start-up SLO includes the time between init containers', () => {
   assert.deepEqual(judged({ template: fourInits }), { started: 2, count: 2, isWithin: false });
 });
 
-test('A slow runtime counts.', () => {
+test('the start-up SLO includes slow sandbox creation', () => {
   const nodeGroups = [{ count: 2, runtime: { sandbox: '6s' } }];
   assert.deepEqual(judged({}, { nodeGroups }), { started: 2, count: 2, isWithin: false });
 });
 
-test('Pods that had to wait for a node do not count.', () => {
+test('the start-up SLO omits pods that waited for a node', () => {
   const nodeGroups = [{ joining: 1, joinAt: '10s' }];
   assert.deepEqual(judged({}, { nodeGroups }), { started: 2, count: 0, isWithin: true });
 });
 
-test('Pods with a claim are not stateless.', () => {
+test('the stateless start-up SLO omits pods with a PVC', () => {
   const set = { kind: 'StatefulSet', replicas: 1, claims: [{ name: 'data' }] };
   const objects = [{ kind: 'StorageClass', name: 'standard' }];
   assert.deepEqual(judged(set, { objects }), { started: 1, count: 0, isWithin: true });

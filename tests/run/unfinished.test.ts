@@ -10,7 +10,7 @@ function warned(code: string, kubernetes: Value, rest: Value = {}): string[] {
   return warnings.filter((one) => one.code === code).map(({ message }) => message);
 }
 
-test('A drain that a disruption budget still blocks is warned of, one that has ended is not.', () => {
+test('warns about a drain only if a PodDisruptionBudget still blocks it', () => {
   const drained = (minAvailable: string) => {
     const objects = [
       { name: 'web', replicas: 4 },
@@ -22,7 +22,7 @@ test('A drain that a disruption budget still blocks is warned of, one that has e
   assert.deepEqual(drained('3'), []);
 });
 
-test('A Service that still waits for its load balancer is warned of.', () => {
+test('warns about a Service that is still waiting for its load balancer', () => {
   const load = [{ name: 'web', create: { name: 'web', service: 'LoadBalancer' } }];
   const made = (loadBalancer: string) =>
     warned('no-load-balancer', { load, cloudControllerManager: { loadBalancer } });
@@ -30,7 +30,7 @@ test('A Service that still waits for its load balancer is warned of.', () => {
   assert.deepEqual(made('5s'), []);
 });
 
-test('A rollout that no API server took is warned of.', () => {
+test('warns about a rollout that failed because the API server was down', () => {
   const load = [{ name: 'update', start: '5s', rollout: { target: 'web' } }];
   const kubernetes = { objects: [{ name: 'web' }], load };
   const faults = [{ at: '4s', kill: 'kube-apiserver/0', for: '5s' }];
@@ -38,7 +38,7 @@ test('A rollout that no API server took is warned of.', () => {
   assert.deepEqual(warned('failed-load', kubernetes), []);
 });
 
-test('A Job that has failed is warned of.', () => {
+test('warns about a failed Job', () => {
   // Seven pods that fail are more than the backoffLimit of 6.
   const create = {
     kind: 'Job',
@@ -49,8 +49,8 @@ test('A Job that has failed is warned of.', () => {
   assert.match(warned('failed-job', { load: [{ name: 'sum', create }] }).join(), /default\/sum/);
 });
 
-// Its pod is deleted 50 + 300 s after the node's death, and another one does the work.
-test('A Job that has done its work and waits for a pod on a dead node is warned of.', () => {
+// The pod is deleted 50 + 300 s after the node fails, and a replacement completes the work.
+test('warns about a Job that has all completions but waits for a pod on a failed node', () => {
   const create = {
     kind: 'Job',
     name: 'work',

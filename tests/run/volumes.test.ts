@@ -24,7 +24,7 @@ const SPEC = {
   volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }],
 };
 
-/** A pod with the claim, on this node. */
+/** Returns a pod that mounts the `data` claim and is pinned to the given node. */
 function user(name: string, node: number): Value {
   const nodeSelector = { 'kubernetes.io/hostname': `worker-${node}` };
   return { kind: 'Pod', name, template: { spec: { ...SPEC, nodeSelector } } };
@@ -46,7 +46,7 @@ function counted({ result }: Ended, name: string, labels: Record<string, string>
 const requests = (ended: Ended, verb: string, resource: string, more = {}) =>
   counted(ended, 'apiserver_request_total', { verb, resource, ...more });
 
-test('Of two nodes that wait for a volume one gets it, once it is free.', () => {
+test('a released volume attaches to only one of two waiting nodes', () => {
   const load = [
     { name: 'b', start: '1s', create: user('b', 1) },
     { name: 'c', start: '1s', create: user('c', 2) },
@@ -58,8 +58,8 @@ test('Of two nodes that wait for a volume one gets it, once it is free.', () => 
   assert.equal(pods(ended).filter(({ status }) => status.ready).length, 1);
 });
 
-// Each pod is gone 1 s and a little after the rollout began. The statuses of their nodes follow
-// within 10 s, and only then can a volume be detached, which takes 1 s.
+// The pods are gone about 1 s after the scale-down. Node statuses update within 10 s. Only then can
+// a volume detach, which takes 1 s.
 test('A volume is detached when the status of its node says that it is no longer in use.', () => {
   const nodeGroups = [{ name: 'worker', count: 20 }];
   const objects = [CLASS, { ...DB, replicas: 20, podManagementPolicy: 'Parallel' }];
@@ -71,8 +71,8 @@ test('A volume is detached when the status of its node says that it is no longer
   assert.equal(left('16s'), 0);
 });
 
-// Syncs are 75 s apart on average: half of the pods have had one.
-test('The kubelets read the claims of pods that have been running, spread over a sync period.', () => {
+// Pod syncs are 75 s apart on average, so half of the pods sync within 38 s.
+test('kubelets read the PVCs of initial pods at times spread over the sync period', () => {
   const objects = [CLASS, { ...DB, replicas: 40 }];
   const ended = simulate(clusterOf({ ...QUICK, objects }, { horizon: '38s' }));
   const reads = requests(ended, 'GET', 'persistentvolumeclaims');
@@ -80,7 +80,7 @@ test('The kubelets read the claims of pods that have been running, spread over a
   assert.equal(requests(ended, 'GET', 'persistentvolumes'), reads);
 });
 
-test('A pod that comes back to its node finds its volume still attached.', () => {
+test('a pod recreated on the same node reuses the volume attachment', () => {
   const nodeGroups = [{ name: 'worker', count: 1 }];
   const objects = [CLASS, { ...DB, replicas: 5 }];
   const load = [{ name: 'update', start: '1s', rollout: { target: 'db' } }];
@@ -92,7 +92,7 @@ test('A pod that comes back to its node finds its volume still attached.', () =>
   );
 });
 
-test('The volume of a pod that has run to its end is detached.', () => {
+test('the volume of a completed pod is detached', () => {
   const create = { kind: 'Job', name: 'sum', template: { spec: SPEC, runsFor: '2s' } };
   const load = [{ name: 'sum', start: '1s', create }];
   const ended = simulate(clusterOf({ ...QUICK, objects: [CLASS, CLAIM], load }));
@@ -100,7 +100,7 @@ test('The volume of a pod that has run to its end is detached.', () => {
   assert.equal(attachments(ended).length, 0);
 });
 
-test('A rollout whose new pod waits for the volume of the old one is warned of.', () => {
+test('warns about a rollout that is blocked by a Multi-Attach error', () => {
   const rolled = (strategy: string) => {
     const objects = [CLASS, CLAIM, { name: 'app', strategy, template: { spec: SPEC } }];
     const load = [{ name: 'update', start: '1s', rollout: { target: 'app' } }];
@@ -110,13 +110,13 @@ test('A rollout whose new pod waits for the volume of the old one is warned of.'
   assert.equal(warned(rolled('Recreate'), 'multi-attach'), '');
 });
 
-test('A claim without its StorageClass is warned of, as a template of claims is.', () => {
+test('warns about a PVC whose StorageClass is missing', () => {
   const objects = [CLAIM, user('a', 0)];
   const ended = simulate(clusterOf({ objects }, { horizon: '2s' }));
   assert.match(warned(ended, 'idle-setting'), /StorageClasses are missing.*: standard\.$/);
 });
 
-test('Pods of the start keep to limits of volumes; those that name their node are warned of.', () => {
+test('initial pods respect volume limits, and pinned pods that exceed them cause a warning', () => {
   const nodeGroups = [{ name: 'worker', count: 2, volumeLimits: { 'csi.cloud': 2 } }];
   const said = (db: Value, code = 'volume-limit') => {
     const objects = [CLASS, { ...DB, podManagementPolicy: 'Parallel', ...db }];
@@ -133,7 +133,7 @@ test('Pods of the start keep to limits of volumes; those that name their node ar
   assert.equal(said({ replicas: 5, pending: 5 }), '');
 });
 
-test('Volumes that are made before their pods have nodes go round the zones.', () => {
+test('volumes with Immediate binding are spread evenly over the zones', () => {
   const objects = [{ ...CLASS, volumeBindingMode: 'Immediate' }];
   const create = { ...DB, replicas: 4, podManagementPolicy: 'Parallel' };
   const ended = simulate(clusterOf({ objects, load: [{ name: 'db', start: '1s', create }] }));
@@ -142,7 +142,7 @@ test('Volumes that are made before their pods have nodes go round the zones.', (
   assert.deepEqual(zones.sort(), ['a', 'a', 'b', 'b']);
 });
 
-// Batches of 1, 2, 4 and 8, each 1 s in the webhook; one after the other they would take 15 s.
+// Batches of 1, 2, 4 and 8 pods each wait 1 s for the webhook. Serial creates would take 15 s.
 test('A Parallel StatefulSet makes its pods in batches that double.', () => {
   const webhooks = [{ name: 'slow', resources: ['pods'], latency: '1s' }];
   const create = { ...DB, replicas: 15, podManagementPolicy: 'Parallel' };
@@ -159,8 +159,8 @@ test('A Parallel StatefulSet makes its pods in batches that double.', () => {
   assert.deepEqual(seconds, [2, 3, 3, 4, 4, 4, 4, 5, 5, 5, 5, 5, 5, 5, 5]);
 });
 
-// Made at 2 s, then tries at once and after 5 ms, doubling: the 11th wait ends 10.2 s later.
-test('A volume that the API refuses is offered again, and not made again by the cloud.', () => {
+// Provisioned at 2 s. Retries are immediate, then double from 5 ms: 11 waits total 10.2 s.
+test('a rejected PersistentVolume create is retried without provisioning a second volume', () => {
   const webhooks = [{ name: 'policy', resources: ['persistentvolumes'], latency: '1ms' }];
   const faults = [{ at: '1s', webhook: 'policy', outage: 'error', for: '9s' }];
   const load = [{ name: 'db', start: '1s', create: DB }];
@@ -178,14 +178,14 @@ test('The attacher writes each error to the status, and the status once more aft
   const ended = simulate(clusterOf(cluster, { horizon: '80s', faults }));
   const patches = (code: string) =>
     requests(ended, 'PATCH', 'volumeattachments', { subresource: 'status', code });
-  // Four tries take some 5 s; between them 1, 2, 4, 8 s, which its own writes do not cut short.
+  // Four cloud attempts take about 5 s. Status writes do not shorten the 1, 2, 4, 8 s back-offs.
   assert.equal(patches('200'), 4);
-  // Without its finalizer the attachment is gone.
+  // Removing the finalizer deletes the VolumeAttachment, so the last patch gets a 404.
   assert.equal(patches('404'), 1);
   assert.equal(attachments(ended).length, 0);
 });
 
-test('The CSI driver goes on when its machine has booted again.', () => {
+test('the CSI driver resumes after its host reboots', () => {
   const faults = [{ at: '2s', kill: 'control-plane/0', for: '5s' }];
   const load = [{ name: 'late', start: '40s', create: DB }];
   const ended = simulate(
@@ -197,7 +197,7 @@ test('The CSI driver goes on when its machine has booted again.', () => {
   );
 });
 
-test('A node that the cloud has deleted, and that is back, is told of its volumes again.', () => {
+test('a node that registers again after the cloud deleted it gets its volumes back', () => {
   const faults = [{ at: '2s', kill: 'node/worker-0', for: '65s' }];
   const objects = [CLASS, { ...DB, nodes: ['worker-0'] }];
   const ended = simulate(clusterOf({ ...QUICK, objects }, { horizon: '120s', faults }));
@@ -208,7 +208,7 @@ test('A node that the cloud has deleted, and that is back, is told of its volume
   );
 });
 
-test('The cloud deletes no node whose machine only reboots.', () => {
+test('the cloud controller does not delete a rebooting node', () => {
   const faults = [{ at: '2s', restart: 'node/worker-0' }];
   const cloud = {
     ...QUICK,
@@ -221,7 +221,8 @@ test('The cloud deletes no node whose machine only reboots.', () => {
   );
 });
 
-// The node is dead before its pod comes; the cloud deletes it after a minute, and its pod follows.
+// The node fails before its pod arrives. The cloud deletes the Node a minute later; the pod
+// follows.
 test('A volume that a dead node never used is detached without the wait of 6 min.', () => {
   const left = (start: string) => {
     const load = [{ name: 'a', start, create: user('a', 0) }];

@@ -8,7 +8,7 @@ const test = suite('run: watchers by API server');
 
 const SERVERS = ['kube-apiserver/0', 'kube-apiserver/1', 'kube-apiserver/2'];
 
-/** CPU seconds of each API server while services come and 300 nodes watch. */
+/** Returns each API server's CPU seconds while Services are created and 300 nodes watch. */
 function cpuOf(kubeProxy: string, more: Value = {}, watches: readonly Value[] = []): number[] {
   const create = { kind: 'Service', copies: 200 };
   const cluster = {
@@ -34,7 +34,7 @@ const cases: Readonly<Record<string, () => number[]>> = {
   'informers of a load': () => cpuOf('none', {}, [watch]),
 };
 for (const [title, run] of Object.entries(cases)) {
-  test(`${title} cost each of three servers a third`, () => {
+  test(`${title} add equal CPU load to each of three API servers`, () => {
     const without = cpuOf('none');
     const added = run().map((seconds, i) => seconds - without[i]);
     const mean = added.reduce((sum, seconds) => sum + seconds) / added.length;
@@ -43,7 +43,7 @@ for (const [title, run] of Object.entries(cases)) {
   });
 }
 
-test('what they are sent meets at the cards of the control plane, and nowhere else', () => {
+test('only control-plane hosts have NIC queues', () => {
   const { result } = simulate(clusterOf({}, { horizon: '2s' }));
   const cards = result.metrics.resources.filter(({ name }) => name.includes('/nic/'));
   assert.deepEqual(cards.map(({ name }) => name).sort(), [

@@ -19,7 +19,7 @@ const createdS = (ended: Ended) =>
     .sort((a, b) => a - b);
 const warned = ({ result }: Ended, wanted: string) =>
   result.warnings.filter(({ code }) => code === wanted).map(({ message }) => message);
-// Objects of these resources.
+// The casts are safe: each resource holds objects of one type.
 const jobs = (ended: Ended) => ended.objects('jobs') as readonly Job[];
 const deployment = (ended: Ended) => ended.objects('deployments')[0] as Deployment;
 
@@ -28,10 +28,10 @@ for (const set of [
   { kind: 'StatefulSet', replicas: 4 },
   { kind: 'DaemonSet' },
 ]) {
-  test(`a ${set.kind} begins its rollout at once, and waits minReadySeconds a pod`, () => {
+  test(`a ${set.kind} starts its rollout immediately and waits minReadySeconds per pod`, () => {
     const times = createdS(run({ ...set, minReadySeconds: 20 }, [rollout()], '100s'));
     assert.equal(times.length, 4);
-    // Each takes some seconds to stop and to start.
+    // Each pod takes a few seconds to stop and to start.
     assert.ok(times[0] > 2 && times[0] < 8, `${times}`);
     for (let i = 1; i < 4; i++) {
       const gapS = times[i] - times[i - 1];
@@ -40,7 +40,7 @@ for (const set of [
   });
 }
 
-test('a DaemonSet that surges has a pod that serves on every node all along', () => {
+test('a DaemonSet with maxSurge keeps a serving pod on every node during a rollout', () => {
   const leastServing = (set: Value) => {
     const ended = run({ kind: 'DaemonSet', minReadySeconds: 10, ...set }, [rollout()], '40s');
     const level = ended.result.metrics.levels.find(({ name }) => name === 'wavetank_pods_serving');
@@ -49,7 +49,7 @@ test('a DaemonSet that surges has a pod that serves on every node all along', ()
   };
   const { least, times } = leastServing({ maxSurge: '50%' });
   assert.equal(least, 4);
-  // Two at once, the other two when those have been ready for 10 s; no old one is left.
+  // Two pods are replaced immediately, and the other two after those have been ready for 10 s.
   assert.deepEqual(
     times.map((atS) => (atS > 2 && atS < 3 ? 'first' : atS > 12 && atS < 17 ? 'second' : atS)),
     ['first', 'first', 'second', 'second'],
@@ -57,13 +57,13 @@ test('a DaemonSet that surges has a pod that serves on every node all along', ()
   assert.equal(leastServing({ maxUnavailable: '50%' }).least, 2);
 });
 
-test('a surge for which nodes have no room waits, and the old pods stay', () => {
+test('a surge pod that does not fit waits, and the old pods keep running', () => {
   const set = { kind: 'DaemonSet', maxSurge: '1', template: { cpu: 5 } };
   const ready = pods(run(set, [rollout()], '30s')).map(({ status }) => status.ready);
   assert.deepEqual(ready.sort(), [false, true, true, true, true]);
 });
 
-test('with OnDelete a rollout replaces nothing, and what is made has the new template', () => {
+test('with OnDelete, a rollout replaces no pods, and new pods use the new template', () => {
   const more = { name: 'more', start: '5s', scale: { target: 'app', replicas: 3 } };
   const cpus = (set: Value, load: readonly Value[]) =>
     pods(run({ ...set, strategy: 'OnDelete' }, [rollout({ cpu: '200m' }), ...load], '20s'))
@@ -73,14 +73,14 @@ test('with OnDelete a rollout replaces nothing, and what is made has the new tem
   assert.deepEqual(cpus({ kind: 'DaemonSet' }, []), [100, 100, 100, 100]);
 });
 
-test('strategies that the API refuses are mistakes', () => {
+test('rejects update strategies that the Kubernetes API rejects', () => {
   const refused = (set: Value, words: RegExp) => assert.throws(() => run(set, [], '1s'), words);
   refused({ strategy: 'OnDelete' }, /a Deployment has no strategy OnDelete/);
   refused({ kind: 'DaemonSet', strategy: 'Recreate' }, /a DaemonSet has no strategy Recreate/);
   refused({ kind: 'DaemonSet', maxSurge: '1', maxUnavailable: '1' }, /DaemonSet with maxSurge/);
 });
 
-test('pods of the start have been ready for minReadySeconds', () => {
+test('initial pods are available without waiting for minReadySeconds', () => {
   const ended = run({ replicas: 4, minReadySeconds: 60 }, [], '10s');
   assert.equal(deployment(ended).status.availableReplicas, 4);
 });
@@ -98,18 +98,18 @@ test('a rollout without progress for progressDeadlineSeconds is a warning', () =
   assert.match(stuck({ progressDeadlineSeconds: 30 }, { cpu: 100 }).join(), /default\/app/);
   assert.deepEqual(stuck({ progressDeadlineSeconds: 50 }, { cpu: 100 }), []);
   assert.deepEqual(stuck({ progressDeadlineSeconds: 10 }, { cpu: 1 }), []);
-  // Not through after 38 s, but a pod further every 12 s or so.
+  // This rollout is unfinished after 38 s, but it replaces a pod about every 12 s.
   const slow = { progressDeadlineSeconds: 20, minReadySeconds: 10, maxUnavailable: '0' };
   assert.deepEqual(stuck(slow, { cpu: 1 }), []);
 });
 
-test('pods that are missing after a complete rollout pass no deadline', () => {
+test('progressDeadlineSeconds does not apply to a scale-up after a complete rollout', () => {
   const scale = { name: 'more', start: '2s', scale: { target: 'app', replicas: 5 } };
   const set = { replicas: 4, progressDeadlineSeconds: 10, template: { cpu: 5 } };
   assert.deepEqual(warned(run(set, [scale], '30s'), 'stuck-rollout'), []);
 });
 
-test('pods below the partition keep their template, also when they are made anew', () => {
+test('StatefulSet pods below the partition keep the old template, even when recreated', () => {
   const scale = (start: string, replicas: number) => ({
     name: `to-${replicas}`,
     start,
@@ -121,13 +121,13 @@ test('pods below the partition keep their template, also when they are made anew
   assert.deepEqual(cpus.sort(), ['app-0 100', 'app-1 100', 'app-2 200', 'app-3 200']);
 });
 
-test('a Job fails with one pod more than its backoffLimit', () => {
+test('a Job fails when its failed pods exceed backoffLimit', () => {
   const template = { runsFor: '1s', exitCode: 1 };
   const [{ status }] = jobs(run({ kind: 'Job', backoffLimit: 1, template }, [], '40s'));
   assert.deepEqual([status.finished, status.failed], ['Failed', 2]);
 });
 
-test('a Job fails at its deadline, and its pods go', () => {
+test('a Job fails at activeDeadlineSeconds, and its pods are deleted', () => {
   const set = { kind: 'Job', replicas: 2, activeDeadlineSeconds: 10, template: { runsFor: '1h' } };
   const ended = run(set, [], '30s');
   const [{ status }] = jobs(ended);
@@ -136,7 +136,7 @@ test('a Job fails at its deadline, and its pods go', () => {
   assert.deepEqual(pods(ended), []);
 });
 
-test('a Job that has ended goes with its pods after ttlSecondsAfterFinished', () => {
+test('a finished Job and its pods are deleted after ttlSecondsAfterFinished', () => {
   const set = { kind: 'Job', ttlSecondsAfterFinished: 20, template: { runsFor: '1s' } };
   const left = (ended: Ended) => [jobs(ended).length, pods(ended).length];
   assert.deepEqual(left(run(set, [], '20s')), [1, 1]);
@@ -157,7 +157,7 @@ test('a suspended CronJob makes no Jobs', () => {
   assert.deepEqual(jobs(run({ kind: 'CronJob', every: '5s', suspend: true }, [], '20s')), []);
 });
 
-test('the longest times that the API takes are never reached', () => {
+test('timeouts of 2^31 - 1 seconds are accepted and never expire', () => {
   const most = 2 ** 31 - 1;
   const job = { kind: 'Job', activeDeadlineSeconds: most, ttlSecondsAfterFinished: most };
   assert.equal(jobs(run(job, [], '20s'))[0].status.finished, 'Complete');
