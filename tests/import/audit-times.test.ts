@@ -6,7 +6,7 @@ import { readTrace, type Trace } from '../../src/import/index.ts';
 const test = suite('import: times of audit logs');
 const S = 1e9;
 
-/** So many seconds from noon. */
+/** Returns the timestamp `second` seconds after noon. */
 function stamp(second: number): string {
   const ms = Math.round((43_200 + second) * 1000);
   const digits = (value: number, length = 2) => `${Math.floor(value)}`.padStart(length, '0');
@@ -32,16 +32,16 @@ function trace(events: readonly object[], more: object = {}): Trace {
 }
 
 const requestsOf = ({ loads }: Trace) => loads.filter((load) => load.kind === 'requests');
-/** Of all loads: first and last second, calls, beats. */
+/** Lists each replay interval as [first second, last second, calls, evenly spaced batches]. */
 const shapeOf = (read: Trace) =>
   requestsOf(read)
     .flatMap(({ stretches = [] }) => stretches)
     .map(({ firstNs, lastNs, calls, beats }) => [firstNs / S, lastNs / S, calls, beats]);
 
-/** A call every 10 s for 10 min, and 101 more from second 305 to 306; not in their order. */
+/** One call every 10 s for 10 min, plus a burst of 101 from 305 to 306 s. Not sorted by time. */
 const storm = [...many(61, (i) => list(10 * i)), ...many(101, (i) => list(305 + i / 100))];
 
-test('a burst among steady calls is a stretch of its own', () => {
+test('a burst among steady calls gets its own replay interval', () => {
   assert.deepEqual(shapeOf(trace(storm)), [
     [0, 300, 31, 31],
     [305, 306, 101, 101],
@@ -49,7 +49,7 @@ test('a burst among steady calls is a stretch of its own', () => {
   ]);
 });
 
-test('a window cuts the stretches, a time scale shortens them, a scale fills their beats', () => {
+test('window, timeScale and scale crop, compress and multiply the replayed calls', () => {
   const read = trace(storm, { windowNs: [280 * S, 320 * S], timeScale: 2, scale: 3 });
   assert.deepEqual(shapeOf(read), [
     [0, 10, 9, 3],
@@ -58,7 +58,7 @@ test('a window cuts the stretches, a time scale shortens them, a scale fills the
   ]);
 });
 
-test('half of many users with one call each are half of the calls', () => {
+test('scale 0.5 keeps half of the calls even if each user has only one', () => {
   const events = many(4, (i) => list(i, `user-${i}`));
   assert.deepEqual(shapeOf(trace(events, { scale: 0.5 })), [
     [0, 0, 1, 1],
@@ -66,8 +66,8 @@ test('half of many users with one call each are half of the calls', () => {
   ]);
 });
 
-test('hours of uneven calls are 256 stretches, with every call, and the burst in its second', () => {
-  // One every 2 s for three hours, each up to 1.6 s late.
+test('hours of irregular calls fit in 256 intervals, keeping the call count and burst time', () => {
+  // One call every 2 s for three hours, with up to 1.6 s of jitter.
   const uneven = many(5400, (i) => list(2 * i + ((i * i) % 17) / 10));
   const shape = shapeOf(trace([...uneven, ...many(50, (i) => list(7001.7 + i / 1000))]));
   const callsOf = (some: number[][]) => some.reduce((sum, [, , calls]) => sum + calls, 0);
@@ -76,7 +76,7 @@ test('hours of uneven calls are 256 stretches, with every call, and the burst in
   assert.ok(shape.some(([, , , beats]) => beats === 0));
 });
 
-test('a call is made when it came, unless that was before the log', () => {
+test('a call is replayed at its received time, unless that precedes the log', () => {
   const answered = { stageTimestamp: stamp(30) };
   const events = [list(0), list(5, 'bob', answered), list(-9000, 'carol', answered)];
   assert.deepEqual(
@@ -85,7 +85,7 @@ test('a call is made when it came, unless that was before the log', () => {
   );
 });
 
-test('components list again when the log has it, also by a watch; the watch stays their own', () => {
+test('lists and streaming lists of built-in components are replayed, but not their watches', () => {
   const watch = (second: number, query: string, code = 200) =>
     list(second, 'system:kube-scheduler', {
       verb: 'watch',
@@ -113,10 +113,10 @@ test('components list again when the log has it, also by a watch; the watch stay
   ]);
 });
 
-test('an informer that starts in a short log is one; a watch that is renewed stands for many', () => {
+test('in a short log, a new informer counts once and a watch renewal is extrapolated', () => {
   const watch = (second: number, query: string) =>
     list(second, 'alice', { verb: 'watch', stage: 'ResponseStarted', requestURI: `/?${query}` });
-  // An informer watches anew every 450 s.
+  // An informer renews its watch every 450 s on average.
   const informersOf = (seconds: number, ...events: object[]) =>
     requestsOf(trace([list(0, 'bob'), ...events, list(seconds, 'bob')]))
       .filter(({ verb }) => verb === 'watch')

@@ -34,7 +34,7 @@ const events = [
 ];
 const plain = trace(lines(events));
 
-test('loads beyond the 50 busiest are measured as one', () => {
+test('loads beyond the 50 busiest share one metric label', () => {
   const of = (user: number, second: number) => ({
     ...event(second, 'list', { resource: 'pods' }),
     user: { username: `user-${user}` },
@@ -48,7 +48,7 @@ test('loads beyond the 50 busiest are measured as one', () => {
   );
 });
 
-test('events in the records of CloudWatch and of Azure Monitor are the same events', () => {
+test('reads audit events wrapped in CloudWatch and Azure Monitor records', () => {
   const texts = events.map((one) => JSON.stringify(one));
   const messages = texts.map((message) => ({ timestamp: 1, message }));
   const records = texts.map((log) => ({ category: 'kube-audit', properties: { log } }));
@@ -81,7 +81,7 @@ test('events in the records of CloudWatch and of Azure Monitor are the same even
   assert.equal(counts.skipped, [{ reason: 'not an audit event', count: 1 }]);
 });
 
-test('entries of Cloud Logging are the same calls, and what they lack is said', () => {
+test('reads Cloud Logging entries and warns that they omit query parameters', () => {
   const entry = (second: number, verb: string, resourceName: string, code = 0) => ({
     insertId: `${second}`,
     timestamp: `2026-03-01T12:00:${second}Z`,
@@ -110,20 +110,20 @@ test('entries of Cloud Logging are the same calls, and what they lack is said', 
   assert.match(notes[0].message, 'omits query parameters');
 });
 
-test('a port-forward that began hours before the log does not thin its rates', () => {
+test('a port-forward that began hours before the log does not lower the request rates', () => {
   const session = {
     ...event(12, 'create', { resource: 'pods', name: 'p', subresource: 'portforward' }),
     requestReceivedTimestamp: '2026-03-01T09:00:00Z',
   };
   const read = trace(lines([session, ...events]));
-  // One of each from second 10 to second 20.
+  // Each load has one call in the 10 s that the log spans.
   assert.equal(
     requestsOf(read).map(({ ratePerSecond }) => ratePerSecond),
     [0.1, 0.1, 0.1],
   );
 });
 
-test('a field selector leaves few only where it names an object or a node', () => {
+test('a field selector counts as narrow only if it names an object or a node', () => {
   const selectsOf = (selector: string) => {
     const list = event(10, 'list', { resource: 'pods' }, `/api/v1/pods?fieldSelector=${selector}`);
     return requestsOf(trace(lines([list])))[0].selects;
@@ -136,7 +136,7 @@ test('a field selector leaves few only where it names an object or a node', () =
   }
 });
 
-test('flow schemas that name users or groups of a log match them, hashed as they are', () => {
+test('FlowSchemas match the hashed user and group names of an audit log', () => {
   const user = { username: 'system:serviceaccount:ci:runner', groups: ['builders'] };
   const [load] = trace(lines([{ ...events[0], user }])).loads;
   const schemaOf = (users: string[], groups: string[]) => {
@@ -156,7 +156,7 @@ test('flow schemas that name users or groups of a log match them, hashed as they
   assert.is(schemaOf(['alice'], [])?.matchesUser(ofScenario), true);
 });
 
-test('a call is of the user that it impersonates, and is verified as its maker is', () => {
+test('an impersonated call has the target identity and the authentication method of the caller', () => {
   const user = { username: 'system:serviceaccount:kube-system:portal', groups: ['system:masters'] };
   const impersonatedUser = { username: 'system:bob', groups: ['system:authenticated'] };
   const [load] = trace(lines([{ ...events[0], user, impersonatedUser }])).loads;
@@ -166,7 +166,7 @@ test('a call is of the user that it impersonates, and is verified as its maker i
   );
 });
 
-test('where a log has no groups, users are in those that their names tell', () => {
+test('groups missing from the log are inferred from the user name', () => {
   const groupsOf = (username: string) =>
     trace(lines([{ ...events[2], user: { username } }])).loads[0].user.groups;
   assert.equal(groupsOf('alice'), ['system:authenticated']);
@@ -178,7 +178,7 @@ test('where a log has no groups, users are in those that their names tell', () =
   ]);
 });
 
-test('a list at an exact version is not one that any cache can answer', () => {
+test('a list at an exact resourceVersion is replayed as a consistent read', () => {
   const consistencyOf = (query: string) => {
     const list = event(10, 'list', { resource: 'pods' }, `/api/v1/pods?resourceVersion=${query}`);
     return requestsOf(trace(lines([list])))[0].consistency;
@@ -200,7 +200,7 @@ test('a call that ends in a panic counts, and an exec over a WebSocket does not'
   assert.is(trace(lines([{ ...events[1], stage: 'Panic' }])).counts.used, 0);
 });
 
-test('a call that was told to come again counts once, and a refused watch not at all', () => {
+test('skips retryable rejections and rejected watches', () => {
   const answered = (one: object, code: number, retryAfterSeconds?: number) => ({
     ...one,
     responseStatus: { code, details: { retryAfterSeconds } },
@@ -216,7 +216,7 @@ test('a call that was told to come again counts once, and a refused watch not at
   assert.is(trace(lines([answered(patch, 504)])).counts.used, 1);
 });
 
-test('a watch that begins with all objects is a list as well', () => {
+test('a watch with initial events is also replayed as a list', () => {
   const read = (query: string) =>
     trace(lines([event(10, 'watch', { resource: 'pods' }, `/api/v1/pods?watch=true&${query}`)]));
   const listsOf = (query: string) =>
@@ -241,7 +241,7 @@ test('a watch that begins with all objects is a list as well', () => {
   );
 });
 
-test('watches count by their ends where the log has no beginning of theirs', () => {
+test('watches without a ResponseStarted event are counted at ResponseComplete', () => {
   const [list, watch, patch] = events;
   const end = { ...watch, stage: 'ResponseComplete' };
   const read = trace(lines([list, patch, end]));
@@ -259,17 +259,17 @@ test('watches count by their ends where the log has no beginning of theirs', () 
     notes.map(({ message }) => message),
     ['watches without the ResponseStarted stage are counted when they end: 1'],
   );
-  // An informer whose watch began before the log, and that watches again.
+  // An informer renews a watch that began before the log.
   const renewed = trace(lines([list, end, watch, patch, end]));
   assert.equal([renewed.loads, renewed.notes], [plain.loads, []]);
   assert.equal(renewed.counts.skipped, [
     { reason: 'another stage of a request that is counted', count: 2 },
   ]);
-  // Each rule of a policy has stages of its own.
+  // Audit policy rules can omit different stages for different users.
   assert.is(trace(lines([watch, { ...end, user: { username: 'bob' } }])).counts.used, 2);
 });
 
-test('resources of Kubernetes that have no model are named, and those of others are not', () => {
+test('warns about unmodelled built-in resources, but not about custom resources', () => {
   const of = (resource: string, apiGroup: string) => event(10, 'list', { resource, apiGroup });
   const revisions = of('controllerrevisions', 'apps');
   const { notes } = trace(
@@ -302,7 +302,7 @@ test('YAML documents and lists give the same loads as JSON lines', () => {
   assert.equal([load.verb, load.resource], ['update', 'secrets']);
 });
 
-test('the old field timestamp is read, and a missing time is named', () => {
+test('reads the legacy `timestamp` field, and reports a missing timestamp', () => {
   const old = lines(events).replaceAll('requestReceivedTimestamp', 'other');
   assert.equal(
     trace(old.replaceAll('stageTimestamp', 'timestamp')).loads,

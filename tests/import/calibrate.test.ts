@@ -9,7 +9,7 @@ const test = suite('calibrate');
 
 const csv = text('x.csv', `latency_ms\n${Array(50).fill('1\n2').join('\n')}\n`);
 
-test('what is not a measurement is told by what it is', () => {
+test('identifies common inputs that are not latency measurements', () => {
   const cases: readonly (readonly [string, RegExp])[] = [
     ['<!DOCTYPE html><html></html>', /web page/],
     ['Client sent an HTTP request to an HTTPS server.\n', /https/],
@@ -28,7 +28,7 @@ test('what is not a measurement is told by what it is', () => {
   }
 });
 
-test('empty, binary, mixed and missing inputs are problems with codes', () => {
+test('empty, binary, mixed and missing inputs get error codes', () => {
   const prometheus = text('a.txt', histogramText(WAL, [2000], { sum: 1 }));
   assert.equal(codesOf([text('a', '')]), ['WT6001']);
   assert.equal(codesOf([text('a', ' \n\n')]), ['WT6001']);
@@ -40,7 +40,7 @@ test('empty, binary, mixed and missing inputs are problems with codes', () => {
   assert.equal(codesOf([text('a', ''), text('b', '<html>')]), ['WT6001', 'WT6003']);
 });
 
-test('no text throws, however it is cut', () => {
+test('truncated input never throws', () => {
   const whole = [
     example('fio-disk.json'),
     example('fio-stalls_clat.1.log'),
@@ -92,17 +92,17 @@ test('a text with random damage gives a usable profile or a problem, never an ex
   );
 });
 
-test('the verdict is bad, good or undecided by the interval, not by the figure in it', () => {
+test('the disk verdict uses the confidence interval, not the point estimate', () => {
   const level = (counts: readonly number[]): string | undefined =>
     profileOf([text('a.txt', histogramText(WAL, counts))]).calibration.verdict?.level;
   assert.is(level([5000, 4999, 0, 1]), 'good');
   assert.is(level([0, 0, 0, 0, 0, 9000]), 'bad');
-  // The p99 is between 8 and 16 ms: interpolated near 9 ms, but nobody knows.
+  // The p99 interpolates to about 9 ms, but it could be anywhere in the 8 to 16 ms bucket.
   assert.is(level([0, 0, 0, 9880, 120]), 'uncertain');
   assert.is(level([0, 0, 0, 500]), 'unknown');
 });
 
-test('one fsync in 10,000 above 200 ms is the maintainers’ limit, if enough were seen', () => {
+test('checks fsync p99.99 against 200 ms if there are enough samples', () => {
   const rare = (counts: readonly number[]): string | undefined => {
     const { verdict } = profileOf([text('a.txt', histogramText(WAL, counts))]).calibration;
     const rule = verdict?.rules[1];
@@ -112,11 +112,11 @@ test('one fsync in 10,000 above 200 ms is the maintainers’ limit, if enough we
   };
   // 9 of 900,009 above 256 ms: a tenth of what is allowed.
   assert.is(rare([900_000, 0, 0, 0, 0, 0, 0, 0, 0, 9]), 'good');
-  // 400 of 1 M: four times as many.
+  // 400 of 1 M: four times the limit.
   assert.is(rare([999_600, 0, 0, 0, 0, 0, 0, 0, 0, 400]), 'bad');
-  // 100 of 1 M: just what is allowed, within the error.
+  // 100 of 1 M: exactly at the limit.
   assert.is(rare([999_900, 0, 0, 0, 0, 0, 0, 0, 0, 100]), 'uncertain');
-  // 6 of 2000 are thirty times too many; none of 2000 says nothing.
+  // 6 of 2,000 is 30 times the limit. 0 of 2,000 is too small a sample to pass.
   assert.is(rare([1994, 0, 0, 0, 0, 0, 0, 0, 0, 6]), 'bad');
   assert.is(rare([2000]), 'unknown');
 });
@@ -130,7 +130,7 @@ test('the sampling error widens the interval: 12 of 1000 above 16 ms could be un
   assert.is(rule?.level, 'uncertain');
 });
 
-test('the remarks count what costs heartbeats and elections', () => {
+test('the verdict counts fsyncs slow enough to delay heartbeats or cause elections', () => {
   const remarks = profileOf([testdata('etcd-7312.txt')], { elapsedSeconds: 1e6 }).calibration
     .verdict?.remarks;
   const all = (remarks ?? []).join('\n');
@@ -172,7 +172,7 @@ test('the report names verdict, quantiles, findings and problems', () => {
   );
 });
 
-test('every code has a title and a text', () => {
+test('every calibration error code has a title and an explanation', () => {
   for (const [code, entry] of Object.entries(calibrateCodes)) {
     assert.match(code, /^WT60\d\d$/);
     assert.match(entry.title, /^\w/);

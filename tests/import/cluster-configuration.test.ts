@@ -21,13 +21,13 @@ test('a kubelet whose eventRecordQPS is 0 runs pods', () => {
   assert.is(resultOf(yaml ?? '', ['horizon=10s', 'warmup=0s']).timeline?.counts.started, 1);
 });
 
-test('an etcd that an application runs is a pod, and not that of the cluster', () => {
+test('an application etcd is imported as an ordinary pod', () => {
   const own = etcdPod({ name: 'etcd', namespace: 'shop' });
   assert.equal(etcdOf(own), { members: 1 });
   assert.is(scenarioOf(importText(list([own]))).objects[0].kind, 'Pod');
 });
 
-test('the manifest of a static pod is no member beside its mirror pods', () => {
+test('a static pod manifest does not add an etcd member to those of the mirror pods', () => {
   const namespace = 'kube-system';
   const mirrors = ['a', 'b', 'c'].map((nodeName) =>
     etcdPod({ name: `etcd-${nodeName}`, namespace }, { nodeName }),
@@ -35,7 +35,7 @@ test('the manifest of a static pod is no member beside its mirror pods', () => {
   assert.is(etcdOf(...mirrors, etcdPod({ name: 'etcd', namespace })).members, 3);
 });
 
-test('events that are sent to an etcd of their own have one', () => {
+test('--etcd-servers-overrides creates a separate etcd only for events', () => {
   const withOverrides = (value: string) => ({
     kind: 'ClusterConfiguration',
     apiServer: { extraArgs: { 'etcd-servers-overrides': value } },
@@ -49,7 +49,7 @@ test('events that are sent to an etcd of their own have one', () => {
   );
 });
 
-test('the election of schedulers is as their configuration says, unless a flag says otherwise', () => {
+test('scheduler leader-election flags override the configuration file', () => {
   const leaderElection = { leaseDuration: '60s', renewDeadline: '40s', retryPeriod: '0s' };
   const extraArgs = { 'leader-elect-lease-duration': '50s' };
   const items = [
@@ -63,7 +63,7 @@ test('the election of schedulers is as their configuration says, unless a flag s
   );
 });
 
-test('what decides placements and has no field is named; defaults that are spelt out are not', () => {
+test('warns about unsupported scheduler settings, but not about explicit defaults', () => {
   const fit = (...resources: object[]) => ({
     name: 'NodeResourcesFit',
     args: { scoringStrategy: { type: 'MostAllocated', resources } },
@@ -88,7 +88,7 @@ test('what decides placements and has no field is named; defaults that are spelt
   );
 });
 
-test('settings of kubelets that have no nodes to go to are not dropped in silence', () => {
+test('warns about kubelet settings if the dump has no nodes', () => {
   const kubelet = { kind: 'KubeletConfiguration', maxPods: 250 };
   assert.equal(messagesOf(kubelet), [
     'kubelet and kube-proxy settings are skipped: there are no nodes',
@@ -96,7 +96,7 @@ test('settings of kubelets that have no nodes to go to are not dropped in silenc
   assert.equal(messagesOf(kubelet, node('n')), []);
 });
 
-test('a setting that a scenario cannot have is said once, and costs no node', () => {
+test('an unsupported node setting is reported once and drops no node', () => {
   const nodes = Array.from({ length: 120 }, (_, i) =>
     node(`n${i}`, { capacity: { cpu: '4', memory: `${8000 + i}Mi` } }),
   );
@@ -109,7 +109,7 @@ test('a setting that a scenario cannot have is said once, and costs no node', ()
   );
 });
 
-test('a node takes as many pods as it says are allocatable, whatever a configuration says', () => {
+test('the pod limit in the Node status overrides maxPods in the KubeletConfiguration', () => {
   const capacity = { cpu: '4', memory: '8Gi' };
   const items = [
     node('a', { capacity: { ...capacity, pods: '110' } }),
@@ -124,7 +124,7 @@ test('a node takes as many pods as it says are allocatable, whatever a configura
   );
 });
 
-test('flags that are lists add up where they are given twice', () => {
+test('repeated list-valued flags are merged', () => {
   const pairs = ['feature-gates A=true', 'feature-gates B=false', 'v 2', 'v 4'];
   const flags = pairs.map((pair) => pair.split(' '));
   const extraArgs = flags.map(([name, value]) => ({ name, value }));
@@ -138,7 +138,7 @@ test('flags that are lists add up where they are given twice', () => {
   }
 });
 
-test('a cluster without kube-proxy writes no iptables; flags of one kubelet are named', () => {
+test('a cluster without kube-proxy uses eBPF mode, and per-node kubelet flags cause a warning', () => {
   const nodeRegistration = { kubeletExtraArgs: { 'max-pods': '250', 'node-ip': '10.0.0.1' } };
   const init = { kind: 'InitConfiguration', nodeRegistration, skipPhases: ['addon/kube-proxy'] };
   for (const item of [init, { kind: 'ClusterConfiguration', proxy: { disabled: true } }]) {
@@ -150,7 +150,7 @@ test('a cluster without kube-proxy writes no iptables; flags of one kubelet are 
   ]);
 });
 
-test('what a KubeletConfiguration leaves out, or at 0, is as the kubelet fills it in', () => {
+test('omitted or zero KubeletConfiguration fields get the kubelet defaults', () => {
   const kubeletOf = (fields: object) =>
     scenarioOf(importText(list([node('n'), { kind: 'KubeletConfiguration', ...fields }])))
       .nodeGroups[0].kubelet;
@@ -166,7 +166,7 @@ test('what a KubeletConfiguration leaves out, or at 0, is as the kubelet fills i
   assert.equal(messagesOf(node('n'), { kind: 'KubeletConfiguration', ...zeros }), []);
 });
 
-test('kube-proxy has no shortest time between syncs by default with ipvs alone', () => {
+test('a kube-proxy minSyncPeriod of 0 defaults to 1 s, except in ipvs mode', () => {
   const periodNs = (mode: string, minSyncPeriod: string) => {
     const proxy = { kind: 'KubeProxyConfiguration', mode, [mode]: { minSyncPeriod } };
     return scenarioOf(importText(list([node('n'), proxy]))).nodeGroups[0].kubeProxy.minSyncPeriodNs;
@@ -182,7 +182,7 @@ test('kube-proxy has no shortest time between syncs by default with ipvs alone',
   );
 });
 
-test('a scheduler that is given a file takes the rate of its calls from there alone', () => {
+test('a scheduler with --config ignores the QPS and burst flags', () => {
   const cluster = (more: object) => ({
     kind: 'ClusterConfiguration',
     scheduler: { extraArgs: { 'kube-api-qps': '500', 'kube-api-burst': '600', ...more } },
@@ -200,7 +200,7 @@ test('a scheduler that is given a file takes the rate of its calls from there al
   ]);
 });
 
-test('an API server that has an audit policy and a backend audits', () => {
+test('audit logging needs both a policy and a backend', () => {
   const auditOf = (extraArgs: object) =>
     scenarioOf(importText(list([{ kind: 'ClusterConfiguration', apiServer: { extraArgs } }])))
       .apiServer.audit;
@@ -212,7 +212,7 @@ test('an API server that has an audit policy and a backend audits', () => {
   assert.is(auditOf({ ...policy, 'audit-webhook-config-file': '/w.yaml' }), 'webhook-batch');
 });
 
-test('files that flags name, and that decide how fast a component is, are missed', () => {
+test('warns about configuration files that flags refer to but that are not read', () => {
   const cluster = {
     kind: 'ClusterConfiguration',
     apiServer: { extraArgs: { 'encryption-provider-config': '/e.yaml' } },
@@ -227,7 +227,7 @@ test('files that flags name, and that decide how fast a component is, are missed
   assert.is(messagesOf(cluster, { kind: 'KubeSchedulerConfiguration' }).length, 2);
 });
 
-test('the etcd that kubeadm runs is that of its version of Kubernetes', () => {
+test('the kubeadm etcd version defaults from the Kubernetes version', () => {
   const of = (kubernetesVersion: string, etcd: object = {}) =>
     etcdOf({ kind: 'ClusterConfiguration', kubernetesVersion, etcd });
   assert.equal(of('v1.33.2'), {
@@ -248,7 +248,7 @@ test('the etcd that kubeadm runs is that of its version of Kubernetes', () => {
   assert.equal(of('v1.33.2', { external: { endpoints: ['a'] } }), { members: 1 });
 });
 
-test('a component behind go-runner is read, and one of a cloud does not tell the version', () => {
+test('reads flags behind go-runner, and ignores the cloud-controller-manager version', () => {
   const pod = (name: string, image: string, command: string[]) => ({
     kind: 'Pod',
     metadata: { name, namespace: 'kube-system' },
@@ -269,7 +269,7 @@ test('a component behind go-runner is read, and one of a cloud does not tell the
   );
 });
 
-test('a negative qps is no limit, and not the default', () => {
+test('a negative qps means unlimited', () => {
   const clientConnection = { qps: -1 };
   const kinds = ['KubeSchedulerConfiguration', 'KubeProxyConfiguration'];
   const imported = importText(
@@ -283,7 +283,7 @@ test('a negative qps is no limit, and not the default', () => {
   );
 });
 
-test('the conversion webhook of a custom resource is named as left out', () => {
+test('warns that CRD conversion webhooks are skipped', () => {
   const crd = (strategy: string) => ({
     kind: 'CustomResourceDefinition',
     metadata: { name: 'orders.shop.example' },
@@ -295,7 +295,7 @@ test('the conversion webhook of a custom resource is named as left out', () => {
   ]);
 });
 
-test('the old field serviceAccount names the account where serviceAccountName does not', () => {
+test('serviceAccountName falls back to the deprecated serviceAccount field', () => {
   const accountOf = (more: object) => {
     const pod = {
       kind: 'Pod',
@@ -310,7 +310,7 @@ test('the old field serviceAccount names the account where serviceAccountName do
   assert.is(accountOf({ serviceAccount: 'old', serviceAccountName: 'default' }), undefined);
 });
 
-test('the class of a claim is that of its beta annotation, its own, or the newest default', () => {
+test('a PVC uses its beta annotation, then storageClassName, then the newest default class', () => {
   const ofClass = (name: string, year: number, domain = 'kubernetes.io') => ({
     kind: 'StorageClass',
     metadata: {

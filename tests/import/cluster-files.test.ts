@@ -5,21 +5,21 @@ import { container, deployment, importText, kindOf, list, node, scenarioOf } fro
 
 const test = suite('import: files as tools and people write them');
 
-/** As kubectl prints it: keys in their order, so that `kind` comes last. */
+/** Formats a List like kubectl: keys are sorted, so `kind` follows `items`. */
 const yamlList = (items: readonly object[]) =>
   stringify(
     { apiVersion: 'v1', items, kind: 'List', metadata: { resourceVersion: '' } },
     { aliasDuplicateObjects: false, indentSeq: false },
   );
 
-test('YAML with the line ends of Windows gives the same scenario', () => {
+test('YAML with CRLF line endings gives the same scenario', () => {
   const items = [deployment('x'), node('a'), node('b')];
   for (const text of [yamlList(items), items.map((item) => stringify(item)).join('---\n')]) {
     assert.equal(importText(text.replaceAll('\n', '\r\n'), false, 7), importText(text));
   }
 });
 
-test('a List in YAML that breaks off is no whole dump, though it is YAML', () => {
+test('detects a truncated List even if it is valid YAML', () => {
   const text = yamlList([node('a'), node('b')]);
   const cut = text.slice(0, text.lastIndexOf('      pods:'));
   const { yaml, notes } = importText(cut);
@@ -42,27 +42,27 @@ spec:
   assert.is(scenarioOf(importText(text)).objects[0].template?.spec.requests.cpuMilli, 600);
 });
 
-test('items of a list as the API gives it have the kind of the list', () => {
+test('items without a kind inherit it from a typed list such as NodeList', () => {
   const { kind: _, ...bare } = node('a');
   const text = JSON.stringify({ kind: 'NodeList', apiVersion: 'v1', items: [bare] });
   assert.equal(scenarioOf(importText(text)).nodeGroups[0].names, ['a']);
   assert.is(kindOf(importText(list([bare])), '(no kind)')?.read, 1);
 });
 
-test('broken YAML is named by its line in the file alone', () => {
+test('a YAML syntax error reports its line in the file, not in the document', () => {
   const [note] = importText(`${stringify(node('a'))}---\nkind: Pod\n a: b: c\n`).notes;
   assert.is(note.where, 'line 10, object 2');
   assert.not.match(note.message, /line/);
 });
 
-test('templates of Helm and what kubectl says beside a dump are told what they are', () => {
+test('gives hints for unrendered Helm templates and for kubectl warnings in a dump', () => {
   const hintOf = (text: string) => importText(text).notes[0].hint;
   assert.match(hintOf('{{- if .Values.enabled }}\nkind: Pod\n'), /helm template/);
   assert.match(hintOf('kind: Pod\nmetadata:\n  {{- include "x" . }}\n  a: b\n'), /helm template/);
   assert.match(hintOf(`Warning: v1 Endpoints is deprecated\n${list([node('a')])}`), /2>/);
 });
 
-test('an object whose name the API would make is there all the same', () => {
+test('imports objects that have only generateName', () => {
   const made = { ...deployment(''), metadata: { generateName: 'migrate-' } };
   assert.is(kindOf(importText(list([made, made])), 'Deployment')?.used, 2);
 });
@@ -72,7 +72,7 @@ const withSpec = (spec: object, more: object = {}) => ({
   spec: { template: { spec: { containers: [container], ...spec } }, ...more },
 });
 
-test('what a chart leaves at zero or empty has its default, as in the API', () => {
+test('zero and empty fields get the Kubernetes API defaults', () => {
   const of = (probe: object, toleration: object, more: object) =>
     withSpec({
       containers: [{ ...container, livenessProbe: probe }],
@@ -88,13 +88,13 @@ test('what a chart leaves at zero or empty has its default, as in the API', () =
   );
 });
 
-test('replicas that are no number, and a node that a template names, are not passed over', () => {
+test('warns about non-numeric replicas and about nodeName in a pod template', () => {
   const messageOf = (object: object) => importText(list([object])).notes[0]?.message ?? '';
   assert.is(messageOf(withSpec({}, { replicas: '$N' })), 'replicas is not a number: $N');
   assert.match(messageOf(withSpec({ nodeName: 'n' })), /^nodeName of pods is not modelled/);
 });
 
-test('yes, no, on and off are booleans, as kubectl reads them; in quotes they are texts', () => {
+test('yes, no, on and off are booleans unless quoted, as in kubectl', () => {
   const pod = (word: string) => `kind: Pod
 metadata: { name: p, labels: { answer: "no", version: 2 } }
 spec:
@@ -112,13 +112,13 @@ spec: { suspend: ${word}, template: { spec: { containers: [{ name: a, image: i }
   const imported = importText(pod('yes'));
   const [set] = scenarioOf(imported).objects;
   assert.equal([set.template?.labels.answer, set.template?.labels.version], ['no', '2']);
-  // The same in a spec that is pasted into a scenario.
+  // The rule also applies to a pod spec pasted into a scenario.
   const pasted = imported.yaml?.replace('hostNetwork: true', 'hostNetwork: yes') ?? null;
   assert.is.not(pasted, imported.yaml);
   assert.equal(scenarioOf({ ...imported, yaml: pasted }).objects[0].template, set.template);
 });
 
-test('of the variables out of one Secret the first stands for all', () => {
+test('keeps only the first environment variable that refers to each Secret', () => {
   const env = ['s', 't', 's'].map((name, i) => ({
     name: `V${i}`,
     valueFrom: { secretKeyRef: { name, key: `${i}` } },
@@ -128,12 +128,12 @@ test('of the variables out of one Secret the first stands for all', () => {
   assert.equal(yaml?.match(/V\d/g), ['V0', 'V1']);
 });
 
-test('a document that begins on the line of its dashes is not lost', () => {
+test('reads a YAML document that starts on its `---` line', () => {
   const text = `--- # nodes\n${stringify(node('a'))}--- ${JSON.stringify(node('b'))}\n`;
   assert.equal(scenarioOf(importText(text)).nodeGroups[0].names, ['a', 'b']);
 });
 
-test('the defaults of a scenario are read once, however many sets leave them out', () => {
+test('node groups share one parsed default value', () => {
   const { nodeGroups } = scenarioOf(
     importText(list([node('a'), node('b', { capacity: { cpu: '9', memory: '9Gi' } })])),
   );

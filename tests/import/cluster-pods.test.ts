@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { type ClusterImport, importCluster } from '../../src/import/index.ts';
 import { type ObjectSetScenario, parseScenario } from '../../src/scenario/index.ts';
 
-const test = suite('import: which pods, and where');
+const test = suite('import: pods and their placement');
 
 const importItems = (items: readonly object[]): ClusterImport =>
   importCluster([{ name: 'dump', chunks: [JSON.stringify({ kind: 'List', items })] }], {
@@ -64,7 +64,7 @@ test('pods of one custom owner keep their own sizes', () => {
   );
 });
 
-test('pods that belong to a pod, as executors of Spark do, are no copies of it', () => {
+test('pods owned by a pod, such as Spark executors, keep their own spec', () => {
   const { metadata, ...driver } = ownedPod('driver', '1', '', '');
   const pods = setsOf(
     [
@@ -83,15 +83,15 @@ test('pods that belong to a pod, as executors of Spark do, are no copies of it',
   );
 });
 
-test('copies are not called what another set is called', () => {
+test('generated pod names do not collide with other objects', () => {
   const pods = ['a', 'b', 'c'].map((name) => ownedPod(`etl-${name}`, '1', 'Workflow', 'etl'));
   const single = { ...pods[0], metadata: { name: 'etl-2' }, spec: { containers: containers('2') } };
   const sets = setsOf([node('n'), ...pods, single], 'Pod');
-  // etl-0, etl-1 and etl-2 would be the names of the three.
+  // Under the name `etl`, the third copy would collide with the existing pod etl-2.
   assert.equal(sets.map(({ name, copies }) => `${name} ${copies}`).sort(), ['etl-2 1', 'etl-3 3']);
 });
 
-test('regions stay labels of nodes', () => {
+test('keeps the region labels of nodes', () => {
   const region = 'topology.kubernetes.io/region';
   const before = 'failure-domain.beta.kubernetes.io/region';
   const nodes = [node('n', { [region]: 'eu', [before]: 'eu', 'kubernetes.io/hostname': 'n' })];
@@ -101,7 +101,7 @@ test('regions stay labels of nodes', () => {
   assert.equal(nodeGroups[0].labels, { [region]: 'eu', [before]: 'eu' });
 });
 
-test('pods that ask for a host name are given the name of its node', () => {
+test('hostname selectors are rewritten to the node name', () => {
   const host = 'kubernetes.io/hostname';
   const values = ['ip-1', 'other'];
   const terms = [{ matchExpressions: [{ key: host, operator: 'In', values }] }];
@@ -120,7 +120,7 @@ test('pods that ask for a host name are given the name of its node', () => {
   ]);
 });
 
-test('what names no namespace is in `default`, with what it refers to', () => {
+test('objects and references without a namespace use `default`', () => {
   const autoscaler = (namespace: object) => ({
     kind: 'HorizontalPodAutoscaler',
     metadata: { name: 'web', ...namespace },
@@ -149,7 +149,7 @@ const expression = (key: string, operator: string, ...values: readonly string[])
   matchExpressions: [{ key, operator, values }],
 });
 
-test('a budget with expressions covers the same pods by their labels', () => {
+test('PDB matchExpressions are converted to labels that select the same pods', () => {
   const pods = [
     node('n'),
     deployment('db', { app: 'db', tier: 'back' }),
@@ -166,7 +166,7 @@ test('a budget with expressions covers the same pods by their labels', () => {
   assert.equal(selectorFor(expression('app', 'Exists')), [{}], 'all of the namespace');
   assert.equal(selectorFor({}), [{}], 'the same');
   assert.equal(selectorFor(undefined), [{ 'wavetank/none': 'none' }], 'none');
-  // Nothing but their names is common to db and web, and cache has a name as well.
+  // db and web share no label value, so no matchLabels selects only those two.
   assert.equal(selectorFor(expression('app', 'In', 'db', 'web')), []);
   const { notes } = importItems([...pods, budget(expression('app', 'In', 'db', 'web'))]);
   assert.equal(
@@ -192,7 +192,7 @@ const webPod = (name: string, ...cpus: string[]) => ({
   },
 });
 
-test('pods find their Deployment in a dump without ReplicaSets, and are not there twice', () => {
+test('pods are matched to their Deployment even if the dump has no ReplicaSets', () => {
   const imported = importItems([node('n'), webPod('web-7d9f-a', '100m'), deployment('web')]);
   assert.equal(
     clusterOf(imported).objects.map(({ kind, nodes }) => [kind, nodes]),
@@ -201,7 +201,7 @@ test('pods find their Deployment in a dump without ReplicaSets, and are not ther
   assert.equal(imported.notes, []);
 });
 
-test('what admission has added to most pods of a workload takes its room', () => {
+test('sidecars injected into most pods of a workload count towards its requests', () => {
   const requested = (...pods: object[]) => {
     const imported = importItems([node('n'), ...pods, deployment('web')]);
     const [{ template }] = clusterOf(imported).objects;
@@ -214,14 +214,14 @@ test('what admission has added to most pods of a workload takes its room', () =>
   assert.equal(requested(...pods(['0.1'])), [100, 0]);
 });
 
-test('a Job does not do again what it has done', () => {
+test('an imported Job runs only its remaining completions', () => {
   const { spec } = deployment('x');
   const job = { kind: 'Job', metadata: { name: 'x' }, status: { succeeded: 998 } };
   const [set] = setsOf([{ ...job, spec: { ...spec, completions: 1000 } }], 'Job');
   assert.is(set.completions, 2);
 });
 
-test('a custom resource that is called like a kind of Kubernetes is a custom resource', () => {
+test('a custom resource with a built-in kind name stays a custom resource', () => {
   const custom = (apiVersion: string, kind: string) => ({
     apiVersion,
     kind,
@@ -258,7 +258,7 @@ test('a custom resource that is called like a kind of Kubernetes is a custom res
   );
 });
 
-test('Of a preStop hook the time that it sleeps is kept, and nothing of its command.', () => {
+test('keeps the sleep time of a preStop hook and drops its command', () => {
   const preStop = { exec: { command: ['sh', '-c', 'deregister --key secret; sleep 20'] } };
   const hooked = [{ ...containers('100m')[0], lifecycle: { preStop } }];
   const items = [node('n'), deployment('web', { app: 'web' }, { containers: hooked })];

@@ -19,7 +19,7 @@ function profileFrom(plugins: object) {
   return { off, weights, preempts, notes: imported.notes.map(({ message }) => message) };
 }
 
-test('a score plugin that is replaced has its new weight, and filters as before', () => {
+test('re-enabling a score plugin sets its weight and keeps its filter', () => {
   const fit = { name: 'NodeResourcesFit' };
   const found = profileFrom({ score: { disabled: [fit], enabled: [{ ...fit, weight: 5 }] } });
   assert.equal([found.off, found.notes], [[], []]);
@@ -27,7 +27,7 @@ test('a score plugin that is replaced has its new weight, and filters as before'
   assert.is(found.weights.TaintToleration, 3);
 });
 
-test('a star turns off all plugins of its extension point that are not enabled again', () => {
+test('disabling "*" turns off all plugins of an extension point except those re-enabled', () => {
   const all = [{ name: '*' }];
   const scores = profileFrom({ score: { disabled: all, enabled: [{ name: 'ImageLocality' }] } });
   assert.equal([scores.off, scores.notes, scores.preempts], [[], [], true]);
@@ -40,7 +40,7 @@ test('a star turns off all plugins of its extension point that are not enabled a
   assert.is(every.preempts, false);
 });
 
-test('what a scenario cannot say of scheduler plugins is left out, with a warning', () => {
+test('skips unsupported scheduler plugin settings with a warning', () => {
   const found = profileFrom({
     filter: { disabled: [{ name: 'NodeAffinity' }, { name: 'NodePorts' }] },
     permit: { enabled: [{ name: 'Coscheduling' }] },
@@ -78,7 +78,7 @@ test('a webhook is called for the groups, operations and resources of its rules 
   assert.equal(both.names, ['w.example', 'w.example-2']);
 });
 
-test('a webhook for nothing that is simulated is left out, and said', () => {
+test('skips a webhook that matches no simulated request, with a warning', () => {
   const exec = { apiGroups: [''], operations: ['CONNECT'], resources: ['pods/exec'] };
   const status = { apiGroups: [''], operations: ['UPDATE'], resources: ['nodes/status'] };
   const reviews = { apiGroups: ['apps'], operations: ['*'], resources: ['controllerrevisions'] };
@@ -89,7 +89,7 @@ test('a webhook for nothing that is simulated is left out, and said', () => {
   }
 });
 
-test('a flow schema catches whom its rules name for what the same rule names', () => {
+test('a FlowSchema matches only if one rule has both the subject and the resource', () => {
   const subject = (name: string) => ({ kind: 'User', user: { name } });
   const rules = [
     {
@@ -208,7 +208,7 @@ test('a CronJob keeps its period and its concurrencyPolicy', () => {
   );
 });
 
-test('an autoscaler that was at rest stays so; one that was not goes where its load takes it', () => {
+test('an imported HPA scales only if its current metrics differ from the target', () => {
   const cpu = (field: string, averageUtilization: number) => [
     { type: 'Resource', resource: { name: 'cpu', [field]: { averageUtilization } } },
   ];
@@ -220,12 +220,12 @@ test('an autoscaler that was at rest stays so; one that was not goes where its l
     const { yaml } = importText(list([node('n'), deployment('web'), scaler]));
     return resultOf(yaml ?? '', ['horizon=3m', 'warmup=0s']).timeline?.counts.created ?? 0;
   };
-  // Two pods at twice their target: two more.
+  // Two pods at twice the target utilization need two more pods.
   assert.is(createdWith({ currentMetrics: cpu('current', 60) }), 2);
   assert.is(createdWith({}), 0);
 });
 
-test('requests of an exempt level of any name are exempt', () => {
+test('a priority level of type Exempt is exempt regardless of its name', () => {
   const metadata = { name: 'ours' };
   const rule = {
     subjects: [{ kind: 'Group', group: { name: 'ops' } }],
@@ -244,7 +244,7 @@ test('requests of an exempt level of any name are exempt', () => {
   assert.match(yaml ?? '', 'priorityLevel: exempt');
 });
 
-test('webhooks that pick their objects, and pods whose scheduler is missing, are warned of', () => {
+test('warns about webhook selectors and about pods whose scheduler is missing', () => {
   const rules = [{ apiGroups: [''], operations: ['CREATE'], resources: ['pods'] }];
   const matchExpressions = [{ key: 'system', operator: 'DoesNotExist' }];
   const webhooks = [
@@ -273,7 +273,7 @@ test('a Job with a parallelism of 0 makes no pods', () => {
   assert.equal(kindOf(imported, 'Job')?.skipped, [{ reason: 'it is suspended', count: 1 }]);
 });
 
-test('pods that are being deleted, and those of a surge, take no places of others', () => {
+test('terminating and surge pods do not shift the node assignments of other pods', () => {
   const podOf = (owner: string, nodeName: string, more: object = {}) => {
     const ownerReferences = [{ kind: 'ReplicaSet', name: `${owner}-h`, controller: true }];
     const labels = { 'pod-template-hash': 'h' };
@@ -290,11 +290,11 @@ test('pods that are being deleted, and those of a surge, take no places of other
       ...[...'efg'].map((name) => podOf('v', name)),
     ]),
   );
-  // Two copies of two replicas.
+  // Two Deployments have two replicas each.
   assert.match(yaml ?? '', 'nodes: [ b, c, e, f ]');
 });
 
-test('a flow schema that is only for calls with a namespace, or only without, is warned of', () => {
+test('warns about a FlowSchema limited to namespaced or to cluster-scoped requests', () => {
   const warningsOf = (rule: object) => {
     const resourceRules = [{ verbs: ['list'], apiGroups: [''], resources: ['pods'], ...rule }];
     const rules = [{ subjects: [{ user: { name: 'u' } }], resourceRules }];

@@ -25,11 +25,11 @@ const setsOf = (...items: object[]) => scenarioOf(importText(list(items))).objec
 
 function run(...items: object[]) {
   const yaml = importText(list(items)).yaml?.replace('horizon: 5m', 'horizon: 10s\nwarmup: 1s');
-  // Import gives only what reads back.
+  // The cast is safe: the importer emits only scenarios that parse.
   return simulate(parseScenario(yaml ?? '', { file: 'x.yaml' }).scenario as Scenario);
 }
 
-test('workloads keep what their rollouts go by', () => {
+test('workloads keep their rollout settings', () => {
   const minReadySeconds = 5;
   const updateStrategy = { rollingUpdate: { partition: 2 } };
   const sets = setsOf(
@@ -45,7 +45,7 @@ test('workloads keep what their rollouts go by', () => {
   assert.equal([sets[0].paused, sets[0].progressDeadlineNs, sets[1].partition], [true, 60e9, 2]);
 });
 
-test('DaemonSets keep their surge, and they and StatefulSets OnDelete', () => {
+test('keeps maxSurge of DaemonSets, and OnDelete of DaemonSets and StatefulSets', () => {
   const surge = { rollingUpdate: { maxSurge: '10%', maxUnavailable: 0 } };
   const [surging] = setsOf(workload('DaemonSet', { updateStrategy: surge }));
   assert.equal([surging.maxSurge.value, surging.maxUnavailable.value], [0.1, 0]);
@@ -57,7 +57,7 @@ test('DaemonSets keep their surge, and they and StatefulSets OnDelete', () => {
   );
 });
 
-test('Jobs and CronJobs keep their limits, also those of 0', () => {
+test('Jobs and CronJobs keep their limits, including zero values', () => {
   const spec = {
     template,
     backoffLimit: 0,
@@ -81,7 +81,7 @@ test('Jobs and CronJobs keep their limits, also those of 0', () => {
   );
 });
 
-test('what the API fills in by default is not written', () => {
+test('omits fields that equal the API defaults', () => {
   const items = [
     workload('Deployment', { progressDeadlineSeconds: 600, paused: false }),
     workload('StatefulSet', { updateStrategy: { rollingUpdate: { partition: 0 } } }),
@@ -123,7 +123,7 @@ test('pods whose DaemonSet is not in the dump are one set, not tied to the first
   assert.not.match(imported.yaml ?? '', /matchFields/);
 });
 
-test('static pods take room on the nodes that they ran on', () => {
+test('static pods keep their nodes and resource requests', () => {
   const mirror = (name: string, nodeName: string) =>
     pod(`${name}-${nodeName}`, ownedBy('Node', nodeName), { nodeName });
   const taints = [{ key: 'dedicated', effect: 'NoSchedule' }];
@@ -139,7 +139,7 @@ test('static pods take room on the nodes that they ran on', () => {
   assert.equal(imported.notes, []);
 });
 
-test('the Job that a CronJob was running runs on', () => {
+test('imports the active Job of a CronJob', () => {
   const spec = { schedule: '@daily', jobTemplate: { spec: { template } } };
   const ended = run(
     node('n'),
@@ -150,7 +150,7 @@ test('the Job that a CronJob was running runs on', () => {
   assert.equal([ended.objects('cronjobs').length, pods(ended, 'w-29').length], [1, 1]);
 });
 
-test('pods that were Pending in the dump are not said to have found no node', () => {
+test('pods already Pending in the dump cause no placement warning', () => {
   const large = { containers: [{ ...container, resources: { requests: { cpu: '3' } } }] };
   const web = (replicas: number) => workload('ReplicaSet', { replicas, template: { spec: large } });
   const own = (name: string, nodeName?: string) =>
@@ -160,11 +160,11 @@ test('pods that were Pending in the dump are not said to have found no node', ()
       .result.warnings.filter(({ code }) => code === 'unplaced')
       .map(({ message }) => message.split(' ')[0]);
   assert.equal(warned(2), []);
-  // The third was not in the dump at all.
+  // The third replica is not in the dump, so it does cause a warning.
   assert.equal(warned(3), ['1']);
 });
 
-test('what changes the course of a Job or an autoscaler and has no model is told of', () => {
+test('warns about unmodelled Job, CronJob and HPA fields', () => {
   const jobTemplate = { spec: { template, backoffLimitPerIndex: 1 } };
   const scaleTargetRef = { kind: 'Deployment', name: 'w' };
   const { notes } = importText(

@@ -16,7 +16,7 @@ const pod = (name: string, more: object, phase = 'Running') => ({
 });
 const example = readFileSync(new URL('examples/import/cluster.json', root), 'utf8');
 
-test('a dump becomes groups of nodes, object sets and flags, and reads back', () => {
+test('a dump becomes a valid scenario with node groups, objects and flags', () => {
   const imported = importText(example);
   const kubernetes = scenarioOf(imported);
   assert.is(kubernetes.version, '1.33');
@@ -45,7 +45,7 @@ test('a dump becomes groups of nodes, object sets and flags, and reads back', ()
   }
 });
 
-test('whether pods may be moved off a node that is hardly used comes with them', () => {
+test('keeps the safe-to-evict annotation of pod templates', () => {
   const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };
   const kept = deployment('kept');
   const metadata = { ...kept.spec.template.metadata, annotations };
@@ -61,7 +61,7 @@ test('whether pods may be moved off a node that is hardly used comes with them',
   );
 });
 
-test('policy, ingress and access rules are there by number and size', () => {
+test('imports the counts of ClusterRoles, NetworkPolicies and Ingresses', () => {
   const rbac = 'rbac.authorization.k8s.io/v1';
   const imported = importText(
     list([
@@ -83,7 +83,7 @@ test('policy, ingress and access rules are there by number and size', () => {
   );
 });
 
-test('what a LimitRange gives to containers that say nothing is in their templates', () => {
+test('applies LimitRange defaults to pod templates', () => {
   const limits = [
     { type: 'Container', default: { memory: '512Mi' }, defaultRequest: { cpu: '200m' } },
     { type: 'Pod', max: { cpu: '2' } },
@@ -97,11 +97,11 @@ test('what a LimitRange gives to containers that say nothing is in their templat
   };
   const web = deployment('web');
   assert.equal(requestsOf([node('n'), web]), [100, 0]);
-  // Its own 100m stay; the default limit of memory is also its request.
+  // The container keeps its 100m. The default memory limit also becomes its request.
   assert.equal(requestsOf([node('n'), web, range]), [100, 512]);
 });
 
-test('the same objects in any form, cut into any pieces, give the same scenario', () => {
+test('the scenario does not depend on the dump format or chunk size', () => {
   const { items } = JSON.parse(example) as { items: object[] };
   const yaml = (value: unknown) => JSON.stringify(value);
   const forms = [
@@ -134,7 +134,7 @@ test('workloads that differ in nothing but their names become copies', () => {
   );
 });
 
-test('pods of an owner that is not there stand for themselves, ended ones are left out', () => {
+test('imports pods with a missing owner as bare pods, and skips finished pods', () => {
   const owned = { ownerReferences: [{ kind: 'Rollout', name: 'r', controller: true }] };
   const imported = importText(
     list([node('n'), pod('r-1', owned), pod('r-2', owned), pod('done', {}, 'Succeeded')]),
@@ -144,7 +144,7 @@ test('pods of an owner that is not there stand for themselves, ended ones are le
   assert.equal(kindOf(imported, 'Pod')?.skipped, [{ reason: 'it has ended', count: 1 }]);
 });
 
-test('what is wrong with an object is said with its place, and the rest is used', () => {
+test('reports invalid objects with their location and imports the rest', () => {
   const broken = deployment('broken');
   const bad = { ...container, resources: { requests: { cpu: '1x' } } };
   broken.spec.template.spec.containers = [bad];
@@ -185,7 +185,7 @@ test('what is wrong with an object is said with its place, and the rest is used'
   assert.is(kubernetes.objects[0].copies, 3, 'one, two and twice');
 });
 
-test('a cordoned node stays so, and one that is not ready is named', () => {
+test('keeps a node cordoned, and warns about a NotReady node', () => {
   const cordoned = { ...node('c'), spec: { unschedulable: true } };
   const conditions = [{ type: 'Ready', status: 'Unknown' }];
   const imported = importText(list([node('n'), cordoned, node('dead', { conditions })]));
@@ -205,7 +205,7 @@ test('a cordoned node stays so, and one that is not ready is named', () => {
   );
 });
 
-test('a Pending pod costs no other pod its node', () => {
+test('a Pending pod does not shift the node assignments of other pods', () => {
   const owned = (name: string, owner: string, nodeName?: string) => {
     const ownerReferences = [{ controller: true, kind: 'Deployment', name: owner }];
     const made = pod(name, { ownerReferences });
@@ -231,7 +231,7 @@ test('a Pending pod costs no other pod its node', () => {
   );
 });
 
-test("on the host's network ports of containers come with them", () => {
+test('container ports become host ports with hostNetwork', () => {
   const made = deployment('ingress');
   const { template } = made.spec;
   const spec = { hostNetwork: true, containers: [{ name: 'x', ports: [{ containerPort: 80 }] }] };
@@ -240,7 +240,7 @@ test("on the host's network ports of containers come with them", () => {
   assert.equal(set.template?.spec.containers[0].hostPorts, [{ protocol: 'TCP', port: 80 }]);
 });
 
-test('a selector that misses its own pods and a missing PriorityClass are said', () => {
+test('warns about a selector that does not match its template, and a missing PriorityClass', () => {
   const object = deployment('x');
   const spec = { ...object.spec, selector: { matchLabels: { app: 'y' } } };
   spec.template = {
@@ -257,7 +257,7 @@ test('a selector that misses its own pods and a missing PriorityClass are said',
   );
 });
 
-test('pods of two missing owners of one name become two sets', () => {
+test('pods of two missing owners with the same name stay separate', () => {
   const of = (kind: string) => ({
     ownerReferences: [{ kind, name: 'logs', controller: true }],
     labels: { of: kind },
@@ -270,7 +270,7 @@ test('pods of two missing owners of one name become two sets', () => {
   );
 });
 
-test('services and budgets that select nothing are kept, and said', () => {
+test('keeps a Service that selects no pods, with a warning', () => {
   const service = (name: string, selector: object) => ({
     kind: 'Service',
     metadata: { name, namespace: 'a' },
@@ -286,7 +286,7 @@ test('services and budgets that select nothing are kept, and said', () => {
   assert.is(kindOf(imported, 'Service')?.used, 2);
 });
 
-test('a dump that breaks off gives nothing, unless what there is will do', () => {
+test('rejects a truncated dump unless `partial` is set', () => {
   const text = list([node('a'), deployment('x'), node('b')]);
   for (const cut of [text.slice(0, -80), `${text.slice(0, -80)}}]`]) {
     const imported = importText(cut);
@@ -299,7 +299,7 @@ test('a dump that breaks off gives nothing, unless what there is will do', () =>
   assert.match(importText(yaml).notes[0].message, /YAML in object 1/);
 });
 
-test('texts that are no dump are told what they are', () => {
+test('identifies common inputs that are not cluster dumps', () => {
   const messages = [
     ['', 'empty'],
     ['NAME   READY   STATUS\nweb    1/1     Running\n', 'table'],
@@ -381,7 +381,7 @@ ${JSON.stringify(node('n'))}
   assert.equal(kubernetes.apiServer.flowSchemas[0].users, ['system:serviceaccount:jobs:runner']);
 });
 
-test('any objects at all give a scenario that reads back, or say why not', () => {
+test('random objects give a valid scenario, and each is counted as used or skipped', () => {
   const json = fc.jsonValue({ maxDepth: 4 });
   const kind = fc.constantFrom('Node', 'Pod', 'Deployment', 'CronJob', 'Service', 'Job', 'Thing');
   const object = fc.record({
@@ -402,7 +402,7 @@ test('any objects at all give a scenario that reads back, or say why not', () =>
   );
 });
 
-test('names that YAML would take for something else survive', () => {
+test('names that look like YAML numbers or null stay strings', () => {
   const imported = importText(list([node('1e3'), node('null'), node('0x10')]));
   const value = parse(imported.yaml ?? '') as { kubernetes: { nodeGroups: { names: string[] }[] } };
   assert.equal(value.kubernetes.nodeGroups[0].names, ['1e3', 'null', '0x10']);
@@ -419,7 +419,7 @@ test('a LimitRange without defaults gives its maximum, or else its minimum', () 
   assert.equal([requestsOf({ min, max: { memory: '1Gi' } }), requestsOf({ min })], [1024, 64]);
 });
 
-test('a pod without an owner keeps its word that it may be evicted', () => {
+test('a bare pod keeps its safe-to-evict annotation', () => {
   const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true' };
   const { spec } = deployment('x').spec.template;
   const pod = { kind: 'Pod', metadata: { name: 'p', annotations }, spec };

@@ -6,7 +6,7 @@ import { timestampNs } from '../../src/import/timestamp.ts';
 
 const test = suite('import: times and names');
 
-test('cron expressions have the mean time between two runs', () => {
+test('converts cron expressions to their mean period', () => {
   const DAY = 86_400;
   const periods: readonly (readonly [string, number | null])[] = [
     ['* * * * *', 60],
@@ -39,15 +39,15 @@ test('cron expressions have the mean time between two runs', () => {
   }
 });
 
-test('times of audit logs are those of the calendar', () => {
-  // `date -u -d TEXT +%s`.
+test('parses audit log timestamps as Unix time', () => {
+  // The expected values come from `date -u -d TEXT +%s`.
   assert.is(timestampNs('2026-03-01T12:00:00.250000Z'), 1_772_366_400_250 * 1e6);
   assert.is(timestampNs('2024-02-29T23:59:59Z'), 1_709_251_199_000 * 1e6);
   assert.is(timestampNs('1970-01-01T00:00:00Z'), 0);
   assert.ok(Number.isNaN(timestampNs('yesterday')));
 });
 
-test('names are hashed, those of components of Kubernetes stay', () => {
+test('hashes user names except those of Kubernetes components', () => {
   assert.is(hashedUser('system:kube-scheduler'), 'system:kube-scheduler');
   assert.is(
     hashedUser('system:serviceaccount:kube-system:job-controller'),

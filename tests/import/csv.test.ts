@@ -13,7 +13,7 @@ const column = (header: string, cells: readonly string[] = VALUES): string =>
 const meanOf = (content: string, options = {}): number | null | undefined =>
   profileOf([text('x.csv', content)], options).calibration.summary?.meanNs;
 
-test('the unit stands in the header, in every cell, or is an option', () => {
+test('reads the unit from the header, the cells or an option', () => {
   assert.is(meanOf(column('latency_ms')), 1.95e6);
   assert.is(meanOf(column('fsync latency (µs)')), 1950);
   assert.is(meanOf(column('duration_seconds')), 1.95e9);
@@ -29,7 +29,7 @@ test('the unit stands in the header, in every cell, or is an option', () => {
   );
   assert.is(meanOf(column(''), { unit: 'us' }), 1950);
   assert.is(meanOf(column('latency'), { unit: 'ms' }), 1.95e6);
-  // Go prints a duration in the unit that suits it: 980µs and 1.02ms are one column.
+  // Go picks a unit for each duration, so one column can contain both 980µs and 1.02ms.
   assert.is(meanOf(column('fsync', [...VALUES.map((v) => `${v}ms`), '1950µs'])), 1.95e6);
 });
 
@@ -40,23 +40,23 @@ test('the latency is found among other columns, whatever the delimiter', () => {
   assert.is(meanOf(['# strace of etcd', 'id\tfdatasync_us', ...tabs].join('\n')), 1950);
 });
 
-test('a bad cell is told with its line, comments and blank lines counted', () => {
+test('the line number of an invalid cell counts comments and blank lines', () => {
   const content = `# strace\n\n${column('latency_ms', [...VALUES, 'x'])}`;
-  // Two lines, the header, twenty rows: the bad one is line 24.
+  // The invalid row follows a comment, a blank line, the header and 20 rows.
   assert.is(calibrate([text('x.csv', content)]).problems[0].line, 24);
 });
 
-test('the draws have the mean that was measured', () => {
+test('the fitted distribution has the measured mean', () => {
   const { profile } = profileOf([text('x.csv', column('latency_ms'))]);
   assert.ok(Math.abs(mean(profile.fsync) - 1.95e6) < 1);
 });
 
-test('one value again and again is a constant', () => {
+test('identical samples give a constant distribution', () => {
   const { profile } = profileOf([text('x.csv', column('latency_ms', Array(50).fill('25')))]);
   assert.equal(profile.fsync, { kind: 'constant', value: 25e6 });
 });
 
-test('a time column gives the series: the first freeze of the real run', () => {
+test('a time column lets calibration find the stall in a real recording', () => {
   const { calibration, profile } = profileOf([example('latencies.csv')]);
   assert.is(calibration.format, 'csv');
   assert.is(calibration.stalls?.episodes.length, 1);
@@ -65,8 +65,8 @@ test('a time column gives the series: the first freeze of the real run', () => {
   assert.is(profile.observedFsyncsPerSecond, null);
 });
 
-test('a CSV of a disk in use is a response profile with its load', () => {
-  // 20 rows, one a second, the last 2.9 ms long: 20 in 19.0029 s.
+test('a CSV from a disk under load records the observed fsync rate', () => {
+  // 20 rows start 1 s apart and the last takes 2.9 ms, so they span 19.0029 s.
   const rows = VALUES.map((value, i) => `${i},${value}`);
   const content = ['time_s,latency_ms', ...rows].join('\n');
   const { profile } = profileOf([text('x.csv', content)], { kind: 'response' });
@@ -74,7 +74,7 @@ test('a CSV of a disk in use is a response profile with its load', () => {
   assert.is(profile.observedFsyncsPerSecond, 20 / 19.0029);
 });
 
-test('times that go back are sorted, and times that are no numbers are left out', () => {
+test('sorts out-of-order times and ignores non-numeric times', () => {
   const rows = VALUES.map((value, i) => `${20 - i},${value}`);
   const back = profileOf([text('x.csv', ['t_s,ms', ...rows].join('\n'))]);
   assert.ok(idsOf(back.calibration).includes('time-sorted'));
@@ -84,7 +84,7 @@ test('times that go back are sorted, and times that are no numbers are left out'
   assert.is(dates.calibration.stalls, null);
 });
 
-test('CSVs that cannot be right are problems with codes', () => {
+test('invalid CSVs get error codes', () => {
   const cases: readonly (readonly [string, string])[] = [
     [column('latency'), 'WT6031'],
     [column(''), 'WT6031'],

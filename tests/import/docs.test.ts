@@ -16,7 +16,7 @@ test('the table of named profiles lists all of them with their mean and p99', ()
   for (const [, name, meanMs, p99Ms] of rows) {
     const { fsync } = profilesByName[name];
     const body = fsync.kind === 'mixture' ? fsync.body : fsync;
-    // Two digits at least: within 6 %; one digit ('0.0003') within 10 %.
+    // The 10 % tolerance allows for table values rounded to one digit, such as '0.0003'.
     for (const [ms, ns] of [
       [meanMs, mean(body)],
       [p99Ms, quantile(body, 0.99)],

@@ -16,12 +16,12 @@ import {
 
 const test = suite('calibrate: metrics of etcd');
 
-/** Mean 1.75 ms: 500 up to 1 ms, 400 up to 2 ms, 90 up to 4 ms, 10 up to 16 ms. */
+/** Bucket counts: 500 up to 1 ms, 400 up to 2 ms, 90 up to 4 ms, 10 up to 16 ms. */
 const COUNTS = [500, 400, 90, 0, 10];
 const scrape = (counts: readonly number[], sum: number, more = ''): string =>
   histogramText(WAL, counts, { sum }) + more;
 
-test('one scrape is a response profile with the buckets in ns and the recorded mean', () => {
+test('one scrape gives a disk profile with its buckets in ns and its recorded mean', () => {
   const { calibration, profile } = profileOf([text('prod.txt', scrape(COUNTS, 1.25))]);
   assert.is(calibration.format, 'prometheus');
   assert.is(profile.kind, 'response');
@@ -66,7 +66,7 @@ test('18.8 million fsyncs in scientific notation, nine of them beyond the last b
   assert.ok(idsOf(calibration).includes('beyond-last-bucket'));
 });
 
-test('most fsyncs in the first bucket: said so, with what the sum tells of their mean', () => {
+test('warns if most fsyncs are in the first bucket, and bounds their mean from _sum', () => {
   const { calibration } = profileOf([testdata('etcd-12405.txt')]);
   const finding = calibration.findings.find((one) => one.id === 'first-bucket');
   // 637196 of 760277 = 83.8 %. All others at their upper edges sum to 882.8 s, at their lower edges
@@ -74,7 +74,7 @@ test('most fsyncs in the first bucket: said so, with what the sum tells of their
   assert.match(finding?.message ?? '', /83\.8 %.*264 µs to 957 µs/);
 });
 
-test('time stamps, the process start, Go’s garbage collector or an option give the rate', () => {
+test('derives the fsync rate from timestamps, process start, last GC time or an option', () => {
   const stamped = (ms: number, counts: readonly number[], sum: number): string =>
     scrape(counts, sum)
       .split('\n')
@@ -99,21 +99,21 @@ test('time stamps, the process start, Go’s garbage collector or an option give
   assert.is(told.profile.observedFsyncsPerSecond, 20);
 });
 
-test('without _sum there is a profile, and the mean is not claimed', () => {
+test('a scrape without _sum gives a profile but no mean', () => {
   const { calibration, profile } = profileOf([text('a.txt', histogramText(WAL, COUNTS))]);
   assert.is(calibration.summary?.meanNs, null);
   assert.is(profile.fsync.kind === 'histogram' && profile.fsync.sum, undefined);
   assert.ok(idsOf(calibration).includes('no-sum'));
 });
 
-test('a missing +Inf bucket is made up for by _count', () => {
+test('_count replaces a missing +Inf bucket', () => {
   const cut = scrape(COUNTS, 1.25).replace(/^.*le="\+Inf".*\n/m, '');
   const { calibration } = profileOf([text('a.txt', cut)]);
   assert.is(calibration.summary?.count, 1000);
   assert.ok(idsOf(calibration).includes('no-inf'));
 });
 
-test('labels pick one of several etcds; without them it is a problem that lists them', () => {
+test('a scrape with several etcd instances needs labels to select one', () => {
   const both =
     histogramText(WAL, COUNTS, { sum: 1.25, labels: 'instance="a:2379"' }) +
     histogramText(WAL, [0, 0, 0, 0, 1000], { sum: 12, labels: 'instance="b:2379"' });
@@ -123,26 +123,26 @@ test('labels pick one of several etcds; without them it is a problem that lists 
   assert.equal(codesOf([text('fed.txt', both)], { labels: { instance: 'c' } }), ['WT6020']);
 });
 
-test('exemplars, CRLF and the name of etcd before 3.1 are read', () => {
+test('reads exemplars, CRLF and the metric name used before etcd 3.1', () => {
   const old = histogramText('etcd_wal_fsync_durations_seconds', COUNTS, { sum: 1.25 })
     .replace(' 500\n', ' 500 # {trace_id="}"} 0.0005\n')
     .replaceAll('\n', '\r\n');
   assert.is(profileOf([text('old.txt', old)]).calibration.summary?.count, 1000);
 });
 
-test('backend commits are judged beside, and not part of the profile', () => {
+test('backend commit latency gets a separate verdict', () => {
   const commits = histogramText(COMMIT, [0, 0, 0, 0, 0, 2000], { sum: 50 });
   const { calibration } = profileOf([text('a.txt', scrape(COUNTS, 1.25, commits))]);
   assert.is(calibration.commit?.count, 2000);
   const rule = calibration.verdict?.rules[2];
-  // All within 16 to 32 ms: the limit of 25 ms lies inside.
+  // All commits are in the 16 to 32 ms bucket, which contains the 25 ms limit.
   assert.is(rule?.level, 'uncertain');
   assert.is(rule?.lowNs, 16e6);
   assert.is(rule?.highNs, 32e6);
   assert.match(rule?.text ?? '', /fio measures it exactly/);
 });
 
-test('scrapes that cannot be right are problems with codes', () => {
+test('invalid scrapes get error codes', () => {
   const good = scrape(COUNTS, 1.25);
   const start = (seconds: number): string => `process_start_time_seconds ${seconds}\n`;
   const more = [1000, 800, 180, 0, 20];
@@ -162,7 +162,7 @@ test('scrapes that cannot be right are problems with codes', () => {
     [[good, good], 'WT6025'],
     [[scrape(more, 2.5), good], 'WT6024'],
     [[good + start(1e9), scrape(more, 2.5) + start(1.1e9)], 'WT6024'],
-    // The counts grow, but 100 that were above 1 ms would have become fast.
+    // The cumulative counts grow, but the 1 to 2 ms bucket loses 100 samples.
     [[good, scrape([1100, 300, 90, 0, 10], 2)], 'WT6022'],
     [[good, scrape(more, 2.5).replace('le="0.002"', 'le="0.003"')], 'WT6028'],
     [[good + good], 'WT6021'],
@@ -176,13 +176,13 @@ test('scrapes that cannot be right are problems with codes', () => {
   }
 });
 
-test('scrapes in the wrong order are told from a restart', () => {
+test('distinguishes swapped scrapes from a restart', () => {
   const late = text('late.txt', scrape([1000, 800, 180, 0, 20], 2.5));
   const { problems } = calibrate([late, text('early.txt', scrape(COUNTS, 1.25))]);
   assert.match(problems[0].hint, /earlier scrape first/);
 });
 
-test('options that cannot be are problems', () => {
+test('rejects an invalid elapsedSeconds', () => {
   const input = text('a.txt', scrape(COUNTS, 1.25));
   assert.equal(codesOf([input], { elapsedSeconds: 0 }), ['WT6006']);
   assert.equal(codesOf([input], { elapsedSeconds: Number.NaN }), ['WT6006']);

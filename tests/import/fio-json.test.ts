@@ -9,7 +9,7 @@ interface JobOptions {
   [name: string]: string;
 }
 
-/** A run of one job; `sync` and `write` as fio writes them. */
+/** Builds fio JSON output for one job, followed by the jobs in `more`. */
 function fio(
   o: { options?: JobOptions; sync?: object; write?: object; error?: number; name?: string },
   more: object[] = [],
@@ -57,7 +57,7 @@ test('a real json+ run of fio 3.33 gives its mean exactly and its quantiles with
   assert.equal(idsOf(calibration), ['short-run']);
 });
 
-test('bins are named by their midpoints: the edges lie half a width to either side', () => {
+test('treats fio bin keys as bin midpoints', () => {
   // 995328 is 2^19 .. 2^20: width 2^19 / 64 = 8192, so [991232, 999424); 2015232 has width 16384:
   // [2007040, 2023424). The recorded extremes cut the first to 992000 and the last to 2020000.
   const { profile } = profileOf([text('disk.json', fio({ sync: TWO_BINS }))]);
@@ -69,20 +69,20 @@ test('bins are named by their midpoints: the edges lie half a width to either si
   });
 });
 
-test('percentiles without bins give the recorded mean and say what is lost', () => {
+test('percentiles without bins give the recorded mean and a warning', () => {
   const { calibration, profile } = profileOf([testdata('fio-percentiles.json')]);
   assert.ok(idsOf(calibration).includes('percentiles-only'));
   assert.ok(Math.abs(mean(profile.fsync) - 155_430.554592) < 0.01);
-  // The 99th percentile of fio, 301056 ns, is an edge: exactly 1 % of 10029 lies above.
+  // fio's p99, 301056 ns, becomes a bucket boundary with exactly 1 % of the samples above it.
   assert.ok(Math.abs(quantile(profile.fsync, 0.99) - 301_056) < 100);
 });
 
-test('a RAM disk is told by its speed', () => {
+test('detects a RAM disk by its latency', () => {
   const { calibration } = profileOf([testdata('fio-tmpfs.json')]);
   assert.ok(idsOf(calibration).includes('no-device'));
 });
 
-test('µs of fio 2 and ms spelled out are read as what they are', () => {
+test('reads latencies in µs (fio 2) and in ms', () => {
   const stat = {
     min: 400,
     max: 900,
@@ -102,7 +102,7 @@ test('µs of fio 2 and ms spelled out are read as what they are', () => {
   assert.ok(Math.abs(mean(profileOf([text('ms.json', ms)]).profile.fsync) - 500e6) < 1);
 });
 
-test('jobs that synced are added up, bin by bin, and named as several', () => {
+test('merges the bins of several fio jobs unless one job is selected', () => {
   const second = { jobname: 'b', error: 0, sync: TWO_BINS, write: {} };
   const { calibration, profile } = profileOf([
     text('disk.json', fio({ sync: TWO_BINS }, [second])),
@@ -123,7 +123,7 @@ test('a run without sync measured the page cache: a warning, and no verdict', ()
   assert.is(calibration.verdict?.level, 'unknown');
 });
 
-test('options that etcd does not have are findings', () => {
+test('warns about fio options that differ from how etcd writes', () => {
   const cases: readonly (readonly [JobOptions, string])[] = [
     [{ rw: 'write', fdatasync: '1', bs: '64k' }, 'block-size'],
     [{ rw: 'randwrite', fdatasync: '1', bs: '2300' }, 'access-pattern'],
@@ -148,13 +148,13 @@ test('global options count for every job', () => {
   assert.equal(idsOf(calibration), ['block-size']);
 });
 
-test('warnings that fio prints before the JSON are passed over', () => {
+test('ignores warnings that fio prints before the JSON', () => {
   const warning = 'fio: this platform does not support process shared mutexes';
   const noisy = `${warning}\n${fio({ sync: TWO_BINS })}`;
   assert.is(profileOf([text('disk.json', noisy)]).calibration.summary?.count, 4000);
 });
 
-test('broken, foreign and empty runs are problems with codes', () => {
+test('malformed, empty and non-fio JSON gets error codes', () => {
   const whole = fio({ sync: TWO_BINS });
   const wrong = (change: object): string =>
     fio({ sync: { lat_ns: { ...TWO_BINS.lat_ns, ...change } } });

@@ -4,7 +4,7 @@ import { codesOf, example, idsOf, profileOf, testdata, text } from './support.ts
 
 const test = suite('calibrate: fio latency logs');
 
-/** Durable writes one after the other: completion time in ms, latency in ns. */
+/** Builds a fio log of back-to-back synced writes: completion time in ms, latency in ns. */
 function log(latenciesMs: readonly number[]): string {
   let now = 0;
   return latenciesMs
@@ -15,7 +15,7 @@ function log(latenciesMs: readonly number[]): string {
     .join('');
 }
 
-test('the six freezes of a real run are found at their times and lengths', () => {
+test('finds the start and length of six stalls in a real fio run', () => {
   // The file system was frozen for 0.35, 0.12, 0.8, 0.25, 1.3 and 0.18 s while fio wrote.
   const { calibration, profile } = profileOf([
     example('fio-stalls.json'),
@@ -33,7 +33,7 @@ test('the six freezes of a real run are found at their times and lengths', () =>
   );
   assert.is(stalls?.correlation, 0);
   assert.is(profile.stallsAssumed, false);
-  // 6 starts in 24.999 s less 3.2 s of stalls: 0.2752 a second.
+  // 6 stalls / (24.999 s - 3.2 s stalled) = 0.2752 stalls per second.
   if (profile.fsync.kind !== 'mixture') throw new Error('no stalls in the profile');
   assert.is(profile.fsync.stall.startPerSecond, 0.2752);
   const { body } = profile.fsync;
@@ -46,12 +46,12 @@ test('the six freezes of a real run are found at their times and lengths', () =>
   assert.ok(idsOf(calibration).includes('few-stalls'));
 });
 
-test('a log of its own gives the distribution too', () => {
+test('a latency log without the JSON also gives a distribution', () => {
   const latencies = [...Array(500).fill(1.5), 300, ...Array(499).fill(2.5)];
   const { calibration, profile } = profileOf([text('disk_clat.1.log', log(latencies))]);
   assert.is(calibration.format, 'fio-log');
   assert.is(calibration.summary?.count, 1000);
-  // Median 1.5 or 2.5 ms: ten of them are above 20 ms, so the threshold is 25 ms at the most.
+  // The stall threshold is 10 times the median (at most 2.5 ms), so it is at most 25 ms.
   assert.is(calibration.stalls?.stalledFsyncs, 1);
   assert.equal(profile.fsync.kind === 'mixture' && profile.fsync.stall.length, {
     kind: 'constant',
@@ -76,11 +76,11 @@ test('with --fdatasync=1 the log holds page-cache writes: stalls come from the g
   assert.is(profile.fsync.kind, 'mixture');
 });
 
-test('without the JSON it cannot be known whether such a log holds syncs', () => {
+test('rejects a log of page-cache writes that comes without its JSON', () => {
   assert.equal(codesOf([testdata('fio-gaps_clat.1.log')]), ['WT6042']);
 });
 
-test('a paced run has gaps that are not syncs: the log is left out', () => {
+test('ignores the log of a run with thinktime, because its gaps are not fsyncs', () => {
   const run = JSON.parse(testdata('fio-gaps.json').text);
   run.jobs[0]['job options'].thinktime = '5ms';
   const { calibration, profile } = profileOf([
@@ -92,7 +92,7 @@ test('a paced run has gaps that are not syncs: the log is left out', () => {
   assert.is(profile.stallsAssumed, true);
 });
 
-test('_lat beside _clat is the same I/Os and counts once', () => {
+test('counts I/Os once when both the _lat and _clat logs are given', () => {
   const content = log(Array(100).fill(2));
   const { calibration } = profileOf([
     text('disk_clat.1.log', content),
@@ -112,7 +112,7 @@ test('times of day (--log_unix_epoch) count from the first line', () => {
   assert.equal(a, b);
 });
 
-test('values of fio 2 are µs: as ns they would fill nothing of the run', () => {
+test('detects the µs unit of fio 2 logs from the run duration', () => {
   // 1000 writes of 1500 µs in 1.5 s.
   const lines = Array.from(
     { length: 1000 },
@@ -125,17 +125,17 @@ test('values of fio 2 are µs: as ns they would fill nothing of the run', () => 
   assert.is(forced.calibration.summary?.meanNs, 1_500_000);
 });
 
-test('a short series without a stall does not show that there are none; a long one does', () => {
+test('only a long log without stalls shows that the disk has none', () => {
   const short = profileOf([text('disk_clat.1.log', log(Array(1000).fill(2)))]);
   assert.is(short.profile.stallsAssumed, true);
   assert.ok(idsOf(short.calibration).includes('no-stall-seen'));
-  // 4000 syncs of 160 ms are 640 s; ten medians are 1.6 s.
+  // 4,000 fsyncs of 160 ms take 640 s. The stall threshold is 10 times the median, 1.6 s.
   const long = profileOf([text('disk_clat.1.log', log(Array(4000).fill(160)))]);
   assert.is(long.profile.stallsAssumed, false);
   assert.equal(long.profile.fsync, { kind: 'constant', value: 160e6 });
 });
 
-test('wrong kinds of logs are problems with codes', () => {
+test('malformed logs and logs of the wrong kind get error codes', () => {
   const good = log(Array(50).fill(2));
   const averaged = Array.from({ length: 30 }, (_, i) => `${(i + 1) * 1000}, 150000, 1, 0, 0`);
   const cases: readonly (readonly [string, string, string])[] = [
@@ -145,7 +145,7 @@ test('wrong kinds of logs are problems with codes', () => {
     ['disk_clat.1.log', `${good}100, 5000\n`, 'WT6041'],
     ['disk_clat.1.log', `${good}100, -5, 1, 2300, 0\n`, 'WT6041'],
     ['disk_clat.1.log', `${good}100, 1e999, 1, 2300, 0\n`, 'WT6041'],
-    // An hour and a nanosecond.
+    // This latency is 1 ns above the limit of one hour.
     ['disk_clat.1.log', `${good}100, 3600000000001, 1, 2300, 0\n`, 'WT6041'],
     ['disk_clat.1.log', good.replaceAll(', 1, 2300', ', 0, 2300'), 'WT6042'],
     ['disk_clat.1.log', averaged.join('\n'), 'WT6043'],
@@ -155,7 +155,7 @@ test('wrong kinds of logs are problems with codes', () => {
   }
 });
 
-test('the first twenty bad lines are told, and how many more there are', () => {
+test('reports the first 20 invalid lines and a count of the rest', () => {
   const bad = Array.from({ length: 50 }, () => '1, -1, 1, 2300, 0').join('\n');
   const codes = codesOf([text('disk_clat.1.log', bad)]);
   assert.equal(codes, Array(21).fill('WT6041'));

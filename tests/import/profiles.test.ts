@@ -14,19 +14,19 @@ const bodyOf = (name: string) => {
   return fsync.kind === 'mixture' ? fsync.body : fsync;
 };
 
-test('named profiles have names of their own, sources, and distributions that can be drawn', () => {
+test('built-in disk profiles have unique names, sources and valid distributions', () => {
   assert.is(new Set(namedProfiles.map((profile) => profile.name)).size, namedProfiles.length);
   for (const profile of namedProfiles) {
     assert.match(profile.name, /^[a-z0-9-]+$/);
     assert.is(checkDistribution(profile.fsync), null, profile.name);
     assert.ok(profile.source !== '' && profile.description !== '');
-    // A stall part without a series is assumed, and so is a production tail without one.
+    // No built-in profile comes from a time series, so its stalls are assumed.
     if (profile.name !== 'tmpfs') assert.is(profile.stallsAssumed, true);
     assert.is(profile.kind === 'response', !['mixture', 'lognormal'].includes(profile.fsync.kind));
   }
 });
 
-test('estimates have the mean and p99 that their sources give', () => {
+test('estimated disk profiles have the mean and p99 of their sources', () => {
   const expected: readonly (readonly [string, number, number])[] = [
     ['nvme-plp', 0.05, 0.15],
     ['local-ssd', 0.3, 1],
@@ -42,7 +42,7 @@ test('estimates have the mean and p99 that their sources give', () => {
   }
 });
 
-test('production histograms are what calibrate makes of the scrapes they come from', () => {
+test('production disk profiles match a calibration of their source scrapes', () => {
   for (const [name, input] of [
     ['production-vm-a', 'etcd-7312.txt'],
     ['production-vm-b', 'etcd-12405.txt'],
@@ -62,7 +62,7 @@ test('production histograms are what calibrate makes of the scrapes they come fr
 test('the IBM example has its printed percentiles and mean', () => {
   const body = bodyOf('ibm-ssd');
   assert.ok(Math.abs(mean(body) - 1_273_080) < 1);
-  // A percentile is an edge of the histogram, to one sample in 10029.
+  // Each percentile is a bucket boundary, accurate to one sample in 10,029.
   for (const [p, us] of [
     [0.5, 783],
     [0.9, 2180],
@@ -72,7 +72,7 @@ test('the IBM example has its printed percentiles and mean', () => {
   }
 });
 
-test('every named and calibrated profile survives its file, to the last digit', () => {
+test('built-in and calibrated profiles round-trip exactly through YAML', () => {
   const calibrated = [
     calibrate([example('fio-disk.json')]),
     calibrate([example('fio-stalls.json'), example('fio-stalls_clat.1.log')]),
@@ -93,7 +93,7 @@ test('every named and calibrated profile survives its file, to the last digit', 
   }
 });
 
-test('the file says what it is, in lines that fit', () => {
+test('a profile file has a descriptive header and lines of at most 100 columns', () => {
   const one = calibrate([testdata('etcd-12405.txt')]);
   if (one.profile === null) throw new Error('no profile');
   const yaml = profileYaml(one.profile, one);
@@ -106,7 +106,7 @@ test('the file says what it is, in lines that fit', () => {
     assert.ok(line.length <= 100, line);
 });
 
-test('comments cannot break out of the file, whatever the description holds', () => {
+test('YAML syntax in a profile name or description is escaped', () => {
   const { profile } = profileOf([example('fio-disk.json')], {
     name: 'x: y # z',
     description: 'two\nlines: [with, "marks"] # and more',
@@ -154,13 +154,13 @@ test('a histogram of known samples gives back the mean, and quantiles within a b
       const sorted = [...values].sort((a, b) => a - b);
       let sum = 0;
       for (const value of sorted) sum += value;
-      // The sum is kept to 1 ns wherever it lies inside the bins, else to half a bin of 1/64.
+      // The mean is exact to 1 ns if the histogram keeps its sum, otherwise to one bin (1/64).
       const exact =
         spec.kind === 'constant' || (spec.kind === 'histogram' && spec.sum !== undefined);
       const average = sum / values.length;
       const slack = exact ? 1e-9 * average + 1 : average / 64 + 1;
       assert.ok(Math.abs(mean(spec) - average) <= slack, `${mean(spec)} for ${average}`);
-      // The slow oracle: the sample of the rank, give or take the one beside it, and a bin.
+      // Compare with the sorted samples, allowing an error of one rank and one bin.
       const rank = p * values.length;
       const low = sorted[Math.max(0, Math.ceil(rank - 1e-9) - 2)];
       const high = sorted[Math.min(values.length - 1, Math.ceil(rank + 1e-9))];
@@ -170,7 +170,7 @@ test('a histogram of known samples gives back the mean, and quantiles within a b
   );
 });
 
-test('the interval of a quantile holds the quantile of the samples it was made of', () => {
+test('the confidence interval of a quantile contains the sample quantile', () => {
   fc.assert(
     fc.property(latencies, fc.constantFrom(0.5, 0.9), (values, p) => {
       const row = quantileRow(latenciesOfSamples(values), p);
@@ -186,7 +186,7 @@ test('the interval of a quantile holds the quantile of the samples it was made o
   );
 });
 
-test('etcd’s buckets of known samples: the mean exactly, quantiles within their bucket', () => {
+test('calibration from etcd buckets keeps the mean, and quantiles within their bucket', () => {
   const upTo8s = fc.array(fc.integer({ min: 1, max: 8_000_000_000 }), {
     minLength: 1,
     maxLength: 300,

@@ -23,7 +23,7 @@ function scenario(...texts: readonly string[]): string {
   return draft.text().replace(/^ *#.*\n/gm, '');
 }
 
-test('reviews are no load, and a replaced API server is one replica with the same load', () => {
+test('ignores auth reviews, and counts a replaced API server as one replica', () => {
   const yaml = scenario(RANGE);
   assert.not.match(yaml, /customresources/);
   assert.match(yaml, /replicas: 1\b/);
@@ -38,7 +38,7 @@ test('the second Prometheus of an HA pair changes nothing', () => {
   assert.is(scenario(replica('a'), replica('b')), scenario(RANGE));
 });
 
-test('prometheus-adapter is no API server, and a kubelet does not give the version', () => {
+test('ignores the API server metrics and version of prometheus-adapter', () => {
   const adapter = RANGE.replaceAll('127.0.0.1', '10.0.0.1')
     .replace(/"group":"[^"]*",|"resource":"\w+"/g, (label) =>
       label.startsWith('"group"') ? '' : '"group":"metrics.k8s.io","resource":"pods"',
@@ -54,7 +54,7 @@ test('objects that 1.34 reports twice count once, and built-in kinds are not cus
   assert.match(yaml, /kind: Deployment,?\s+name: web,?\s+copies: 2,?\s+replicas: 4\b/);
 });
 
-test('one scrape of etcd gives all its keys', () => {
+test('one etcd scrape gives the key count', () => {
   const etcd = capture('etcd.txt');
   const keys = /keys_total (\d+)/.exec(etcd)?.[1];
   assert.match(scenario(etcd), `keys: ${keys},`);
@@ -65,7 +65,7 @@ test('a step shorter than the scrape interval shows no incident in a quiet clust
   assert.is(findIncident(observedTimeline(observed(capture('quiet-step-2s.jsonl')))), null);
 });
 
-test('at any step, steady counters are quiet and a fivefold rate is found', () => {
+test('at any query step, a fivefold rate is an incident and a steady rate is not', () => {
   const incidentAt = (step: number, extra: (second: number) => number) => {
     const values = Array.from({ length: Math.floor(900 / step) }, (_, i) => {
       const scraped = Math.floor((i * step + 4) / 15) * 15;

@@ -27,7 +27,7 @@ function notesOf(inputs: readonly { name: string; text: string }[], options = {}
   return observe(inputs, options).notes.list.map(({ message }) => message);
 }
 
-/** One process, two scrapes 60 s apart, by Go's last garbage collection. */
+/** Builds a scrape taken `second` seconds after process start, dated by the last GC time. */
 const scrape = (second: number, lines: readonly string[], start = 1000): string =>
   [
     `process_start_time_seconds ${start}`,
@@ -37,7 +37,7 @@ const scrape = (second: number, lines: readonly string[], start = 1000): string 
     '',
   ].join('\n');
 
-test('etcd and API server together give a whole cluster', () => {
+test('etcd and API server scrapes together give a full cluster scenario', () => {
   const { scenario, text } = drafted([...ETCD, ...API]);
   const { kubernetes, etcd } = scenario;
   assert.equal(etcd.version, '3.5');
@@ -59,21 +59,21 @@ test('etcd and API server together give a whole cluster', () => {
   assert.match(text, /verb: list, resource: pods, rate: 1\.95\/s/);
 });
 
-test('what simulated components do by themselves is no load of the scenario', () => {
+test('requests that simulated components already make are not added as load', () => {
   const own = { ...NO_WORK, calls: new Map([['GET configmaps', 15]]) };
   const { text } = drafted([...ETCD, ...API], own);
   assert.doesNotMatch(text, /get-configmaps/);
   assert.match(text, /patch-configmaps/);
 });
 
-test('without etcd a store is fitted, and the scenario says what it cannot tell', () => {
+test('without etcd metrics, storage latency is fitted and the scenario states its limits', () => {
   const { scenario, text, notes } = drafted(API);
   assert.equal(scenario.etcd.members.length, 1);
   assert.match(text, /It[\s#]+cannot[\s#]+predict[\s#]+elections/);
   assert.ok(notes.some(({ message }) => message.includes('an opaque store is fitted')));
 });
 
-test('etcd alone gives its clients, sizes and disks', () => {
+test('etcd metrics alone give the put rate and value size', () => {
   const lines = (n: number): string[] => [
     'etcd_server_has_leader 1',
     `etcd_disk_wal_fsync_duration_seconds_bucket{le="0.001"} ${n}`,
@@ -92,17 +92,17 @@ test('etcd alone gives its clients, sizes and disks', () => {
   assert.deepEqual(puts.valueSize, { kind: 'constant', value: 500 });
 });
 
-test('where requests are not counted, proposals are the load', () => {
+test('without gRPC request counts, the load comes from Raft proposals', () => {
   const { scenario, notes } = drafted([file('incident.txt')]);
   const [puts, ...others] = scenario.workload;
   assert.deepEqual(others, []);
-  // 1,642 less 184 in eighty seconds.
+  // (1,642 - 184) proposals / 80 s.
   assert.equal(puts.ratePerSecond, 18.2);
   assert.match(notes.map(({ message }) => message).join(), /grpc_server_handled_total is missing/);
 });
 
-test('a restart is told, and nothing is counted backwards', () => {
-  // Unlike a text, a range has both lives of a process: 100 and 40 more, not 40 - 100.
+test('reports a restart and handles the counter reset', () => {
+  // A range query has samples on both sides of the reset: the increase is 100 + 40.
   const answer = {
     status: 'success',
     data: {
@@ -129,7 +129,7 @@ test('a restart is told, and nothing is counted backwards', () => {
   assert.match(notes.list[0].message, /a restarted/);
 });
 
-test('older names are read as the new ones, and in their unit', () => {
+test('converts legacy metric names and units', () => {
   const lines = (n: number): string[] => [
     `apiserver_request_count{verb="GET",resource="pods"} ${n}`,
     `apiserver_request_latencies_sum{verb="GET",resource="pods"} ${n * 3000}`,
@@ -144,7 +144,7 @@ test('older names are read as the new ones, and in their unit', () => {
   assert.equal(ask.level('apiserver_storage_objects'), 7);
 });
 
-test('texts of two members are two processes; those of one are its past', () => {
+test('groups scrape files by etcd member', () => {
   const lines = (id: string, n: number): string[] => [
     'etcd_server_has_leader 1',
     `etcd_server_id{server_id="${id}"} 1`,
@@ -167,7 +167,7 @@ test('texts of two members are two processes; those of one are its past', () => 
   );
 });
 
-test('a histogram that goes down, or has no end, is left out by name', () => {
+test('skips a histogram with decreasing buckets or no +Inf bucket, with a warning', () => {
   const name = 'etcd_disk_wal_fsync_duration_seconds';
   const range = (rows: readonly [string, number][]) => {
     const result = rows.map(([le, count]) => ({
@@ -196,7 +196,7 @@ test('a histogram that goes down, or has no end, is left out by name', () => {
   assert.match(cut.notes.list[0].message, /no \+Inf bucket/);
 });
 
-test('what cannot be read is refused with the reason', () => {
+test('reports why an input cannot be read', () => {
   const because = (text: string, options = {}) =>
     notesOf([{ name: 'x', text }], options).join('; ');
   assert.match(because(''), /empty/);

@@ -27,7 +27,7 @@ function run(...loads: object[]) {
 
 const drain = (name: string) => ({ kubectl: `drain ${name} --ignore-daemonsets` });
 
-test('left alone nothing comes or goes, and what was Pending stays so for its reason', () => {
+test('without load, no pods change and the Pending pod keeps its reason', () => {
   const { pods, calls } = run();
   const reason = "node(s) didn't find available persistent volumes to bind";
   assert.deepEqual(
@@ -39,16 +39,16 @@ test('left alone nothing comes or goes, and what was Pending stays so for its re
   assert.equal(calls({ verb: 'POST', resource: 'volumeattachments' }), 0);
 });
 
-test('a pod follows its disk within the zone, and starts when that is attached', () => {
+test('a drained pod moves within the zone of its volume and reattaches it', () => {
   const { podOf, counts, calls } = run(drain('node3'));
   assert.equal(podOf('db-0').nodeName, 'node2');
   assert.equal(podOf('db-0').last?.nodesFeasible, 1);
-  // The other one is of web, whose shared files need no attaching.
+  // The second started pod belongs to `web`, whose shared volume needs no attachment.
   assert.equal(counts.started, 2);
   assert.equal(calls({ verb: 'POST', resource: 'volumeattachments' }), 1);
 });
 
-test('a pod with a local disk can go nowhere else', () => {
+test('a drained pod with a local volume is unschedulable', () => {
   const { podOf } = run(drain('node0'));
   assert.deepEqual(
     podOf('log-0')
@@ -62,25 +62,25 @@ test('new claims get volumes of the default class, on bare metal too', () => {
   assert.equal(run({ scale: { target: 'shop/db', replicas: 3 } }).counts.started, 2);
 });
 
-test('the quota of 20 pods lets 9 come beside the 11', () => {
+test('a quota of 20 pods admits 9 more when 11 exist', () => {
   const { counts, calls } = run({ scale: { target: 'web', replicas: 30 } });
   assert.equal(counts.started, 9);
   assert.ok(calls({ resource: 'pods', code: '403' }) > 0);
 });
 
-test('a rollout replaces each pod, within the budget of the namespace', () => {
+test('a rollout replaces each pod within the namespace quota', () => {
   const { started, unscheduled } = run({ rollout: { target: 'web' } }).counts;
   assert.deepEqual([started, unscheduled], [4, 1]);
 });
 
-test('what has no model is said: a quota of services, an autoscaler by a queue', () => {
+test('reports a Service quota and a non-CPU HPA as not modelled', () => {
   assert.match(imported.notes[0].message, /requests are enforced: services/);
   assert.deepEqual(kindOf(imported, 'HorizontalPodAutoscaler')?.skipped, [
     { reason: 'it does not scale on CPU utilization', count: 1 },
   ]);
 });
 
-test('pods of a StatefulSet keep their numbers, in whatever order they are listed', () => {
+test('StatefulSet pods keep their ordinals regardless of dump order', () => {
   const spec = { containers: [container] };
   const ownerReferences = [{ kind: 'StatefulSet', name: 'db', controller: true }];
   const pods = Object.entries({ 'db-2': 'b', 'db-1': '', 'db-0': 'a' }).map(([name, nodeName]) => ({
@@ -99,7 +99,7 @@ test('pods of a StatefulSet keep their numbers, in whatever order they are liste
   assert.deepEqual(scheduled, ['default/db-1']);
 });
 
-test('a claim template takes the place of the volume of its name', () => {
+test('a volumeClaimTemplate overrides the pod volume with the same name', () => {
   const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
   const spec = {
     template: { spec: { containers: [container], volumes } },
@@ -111,7 +111,7 @@ test('a claim template takes the place of the volume of its name', () => {
   assert.equal(resultOf(yaml!, ['horizon=5s']).timeline?.counts.unscheduled, 0);
 });
 
-test('nodes that are smaller than what the pods of the dump ask of them are said', () => {
+test('warns if a node is resized below the requests of its imported pods', () => {
   const spec = { nodeName: 'n', containers: [container] };
   const pods = ['a', 'b'].map((name) => ({ kind: 'Pod', metadata: { name }, spec }));
   const yaml = importText(list([node('n'), ...pods])).yaml!;

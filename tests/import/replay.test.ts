@@ -20,7 +20,7 @@ function trace(text: string, options: Partial<TraceOptions> = {}, size = text.le
 const example = (name: string) => readFileSync(new URL(`examples/import/${name}`, root), 'utf8');
 const times = ({ pods }: Trace) => pods.map(({ atNs, name }) => `${name} ${atNs / 1e9}`);
 
-test('a CSV of our own becomes pods in the order of their times', () => {
+test('a CSV trace becomes pods sorted by arrival time', () => {
   const { pods, counts, format } = trace(example('arrivals.csv'), {}, 37);
   assert.is(format, 'csv');
   assert.equal(counts, { rows: 4, used: 4, skipped: [] });
@@ -47,7 +47,7 @@ test('a CSV of our own becomes pods in the order of their times', () => {
   assert.is(pods[5].template, pods[14].template, 'equal pods share one template');
 });
 
-test('windows, time scale and scale act on times, durations and numbers', () => {
+test('window, timeScale and scale change pod times, durations and counts', () => {
   const text = 'time,name,cpu,duration\n10,a,1,100\n20,b,1,\n30,c,1,\n';
   assert.equal(times(trace(text)), ['a 0', 'b 10', 'c 20']);
   assert.equal(times(trace(text, { timeScale: 10 })), ['a 0', 'b 1', 'c 2']);
@@ -60,11 +60,11 @@ test('windows, time scale and scale act on times, durations and numbers', () => 
     { reason: 'after the window', count: 1 },
   ]);
   assert.equal(times(trace(text, { scale: 2 })).slice(0, 3), ['a 0', 'a-1 0', 'b 10']);
-  // Half of three, one by one: owed 0.5, 1, 0.5.
+  // Each row adds 0.5 to an accumulator, which reaches 1 only at the second row.
   assert.equal(times(trace(text, { scale: 0.5 })), ['b 10']);
 });
 
-test('names that are made for replicas keep clear of names in the trace', () => {
+test('generated replica names do not collide with names in the trace', () => {
   const text = 'time,name,cpu,replicas\n0,web,1,3\n1,web-1,1,2\n';
   const { pods } = trace(text);
   assert.equal(
@@ -73,7 +73,7 @@ test('names that are made for replicas keep clear of names in the trace', () => 
   );
 });
 
-test('rows that cannot be read are named with their line, and the rest is used', () => {
+test('reports invalid rows by line and uses the rest', () => {
   const { pods, notes, counts } = trace(
     'time,kind,name,cpu,colour\n1,Pod,a,1,red\nx,Pod,b,1,\n2,Pod,c,1x,\n3,Deployment,d,1,\n4,,e,,\n',
   );
@@ -93,7 +93,7 @@ test('rows that cannot be read are named with their line, and the rest is used',
   assert.is(counts.used + counts.skipped.reduce((sum, { count }) => sum + count, 0), counts.rows);
 });
 
-test('what is no trace is told so', () => {
+test('reports an unknown trace format', () => {
   for (const text of ['', 'a,b,c\n1,2,3\n', 'hello\n']) {
     const { pods, loads, notes } = trace(text);
     assert.equal([pods.length, loads.length], [0, 0]);
@@ -104,13 +104,13 @@ test('what is no trace is told so', () => {
 const OPENB_HEAD =
   'name,cpu_milli,memory_mib,num_gpu,gpu_milli,gpu_spec,qos,pod_phase,creation_time,deletion_time,scheduled_time\n';
 
-test('openb: shares of cards are a resource, models of cards an affinity', () => {
+test('openb trace: GPU shares become an extended resource, and GPU models a node affinity', () => {
   const { pods, format } = trace(
     `${OPENB_HEAD}p0,12000,16384,1,460,,LS,Running,100,250,150\np1,1000,2048,2,1000,V100|T4,BE,Failed,200,300,\n`,
   );
   assert.is(format, 'openb');
   assert.equal(pods[0].template.spec.requests.extended, { 'alibabacloud.com/gpu-milli': 460 });
-  // From when it was scheduled there to when it was deleted.
+  // The run time is deletion_time - scheduled_time.
   assert.is(pods[0].runsForNs, 100e9);
   assert.equal(pods[1].template.spec.requests.extended, { 'alibabacloud.com/gpu-milli': 2000 });
   const [term] = pods[1].template.spec.affinity?.nodeRequired ?? [];
@@ -120,7 +120,7 @@ test('openb: shares of cards are a resource, models of cards an affinity', () =>
   assert.is(pods[1].atNs, 100e9);
 });
 
-test('openb: equal nodes are one group with their names', () => {
+test('openb trace: identical nodes form one group and keep their names', () => {
   const chunks = [
     'sn,cpu_milli,memory_mib,gpu,model\nn0,32000,262144,0,\nn1,96000,786432,8,T4\nn2,32000,262144,0,\nn3,,1,0,\n',
   ];
@@ -152,7 +152,7 @@ test('openb: equal nodes are one group with their names', () => {
   assert.is(notes[0].where, 'line 5');
 });
 
-test('Nodes of Kubernetes are read as import reads them', () => {
+test('reads the node list of a replay from a cluster dump', () => {
   const { groups } = nodeGroupsOf({ name: 'nodes', chunks: [example('cluster.json')] });
   assert.is(groups.length, 3);
 });
@@ -165,7 +165,7 @@ test('an audit log becomes requests by rate, with names hashed', () => {
   assert.equal(counts.skipped, [
     { reason: 'another stage of a request that is counted', count: 1 },
   ]);
-  // From 0 s to 19.5 s.
+  // The log's events span 0 s to 19.5 s.
   assert.is(spanNs, 19.5e9);
   const [list, get] = loads;
   if (list.kind !== 'requests' || get.kind !== 'requests') throw new Error('no requests');
@@ -184,7 +184,7 @@ test('an audit log becomes requests by rate, with names hashed', () => {
   assert.ok(list.user.groups.includes('system:serviceaccounts'));
 });
 
-/** One call at `second` of a minute. */
+/** Builds an audit log line for one call, `second` seconds after noon. */
 const call = (second: number, verb: string, username: string, objectRef: object) =>
   JSON.stringify({
     auditID: `${second}`,
@@ -195,7 +195,7 @@ const call = (second: number, verb: string, username: string, objectRef: object)
     requestReceivedTimestamp: `2026-03-01T12:00:${String(second).padStart(2, '0')}Z`,
   });
 
-test('what is never stored and what the cluster does itself are left out, and counted', () => {
+test('skips and counts non-persisted requests and those that simulated components make', () => {
   const review = { resource: 'tokenreviews', apiGroup: 'authentication.k8s.io' };
   const access = { resource: 'subjectaccessreviews', apiGroup: 'authorization.k8s.io' };
   const token = { resource: 'serviceaccounts', name: 'x', subresource: 'token' };
@@ -209,10 +209,10 @@ test('what is never stored and what the cluster does itself are left out, and co
     call(4, 'patch', 'system:node:n', node),
     call(5, 'update', 'system:kube-scheduler', lease),
     call(6, 'get', 'system:kube-controller-manager', lease),
-    // Of an operator, and for a pod: the simulated cluster has neither.
+    // These two calls are kept: the simulated cluster has neither this operator nor this pod.
     call(7, 'update', 'system:serviceaccount:shop:operator', lease),
     call(8, 'patch', 'system:node:n', { resource: 'pods', name: 'p', subresource: 'status' }),
-    // A resource that is only called so.
+    // A custom resource named `reviews` is stored, so this call is kept.
     call(10, 'create', 'alice', { resource: 'reviews', apiGroup: 'shop.example' }),
   ];
   const { loads, counts, spanNs } = trace(lines.join('\n'));
@@ -232,7 +232,7 @@ test('what is never stored and what the cluster does itself are left out, and co
   );
 });
 
-test('any text at all is a trace or is told not to be one', () => {
+test('every row of random input is counted as used or skipped', () => {
   const line = fc.stringMatching(/^[\w,.:;="{} -]{0,40}$/);
   const heads = fc.constantFrom('time,name,cpu,duration', OPENB_HEAD.trim(), '{', 'x');
   fc.assert(
@@ -246,11 +246,11 @@ test('any text at all is a trace or is told not to be one', () => {
   );
 });
 
-// The data set is not ours to ship: WAVETANK_OPENB names the folder of a copy.
+// The openb data set is not redistributed. Set WAVETANK_OPENB to the directory of a copy.
 const folder = process.env.WAVETANK_OPENB ?? '';
 const isThere = existsSync(join(folder, 'openb_pod_list_default.csv'));
 if (!isThere) {
-  // Not one of the programs that a machine can install: listed, and no skip that CI forbids.
+  // Only print a notice: CI forbids skipped tests, and it cannot install this data set.
   console.log('skipped: openb as it was published\n  WAVETANK_OPENB=DIR npm test');
 }
 const readsOpenb = (): void => {
@@ -262,7 +262,7 @@ const readsOpenb = (): void => {
   const count = groups.reduce<number>((sum, group) => sum + (group as { count: number }).count, 0);
   assert.is(count, 1523);
 };
-if (isThere) test('openb as it was published: every pod and node is read', readsOpenb);
+if (isThere) test('reads every pod and node of the published openb trace', readsOpenb);
 
 test('a CSV may have quotes, semicolons or tabs, and empty rows', () => {
   const plain = trace('time,name,cpu\n0,a,1\n10,b,2\n');
@@ -275,7 +275,7 @@ test('a CSV may have quotes, semicolons or tabs, and empty rows', () => {
   }
 });
 
-test('whole numbers may have a point, as pandas writes columns with gaps', () => {
+test('accepts integers with a decimal point, as pandas writes them', () => {
   const { pods } = trace('time,cpu,priority,replicas\n0.0,1.0,100.0,2.0\n');
   assert.equal(
     pods.map(({ template }) => template.spec.priority),
@@ -283,7 +283,7 @@ test('whole numbers may have a point, as pandas writes columns with gaps', () =>
   );
 });
 
-test('a broken row costs no other row, is counted, and has its line in the file', () => {
+test('a malformed row is reported by line and does not affect other rows', () => {
   const read = trace('time,name,cpu\n\n0,a,1\n\n1,"b,1\n2,c,1,more\n3,d,1\n');
   assert.equal(times(read), ['a 0', 'd 3']);
   assert.equal(read.counts.skipped, [{ reason: 'a malformed row', count: 2 }]);
@@ -293,7 +293,7 @@ test('a broken row costs no other row, is counted, and has its line in the file'
   );
 });
 
-test('selectors and resources of a row mean what they say, or the row is refused', () => {
+test('parses node selectors and extended resources, and rejects malformed selectors', () => {
   const { pods, notes } = trace(
     'time,cpu,duration_ms,node_selector,example.com/FPGA\n0,1,5,"a=b,c=d",1\n1,1,5,ssd,\n',
   );
@@ -305,7 +305,7 @@ test('selectors and resources of a row mean what they say, or the row is refused
   );
 });
 
-test('a torn line of an audit log costs no other line, at its start or in its middle', () => {
+test('a truncated audit log line does not affect other lines', () => {
   const lines = [0, 1, 2, 3, 4].map((i) => call(i, 'list', 'alice', { resource: 'pods' }));
   const torn = [lines[0].slice(20), lines[1], lines[2].slice(0, 30), lines[3], lines[4]];
   const { counts, notes } = trace(torn.join('\n'), {}, 50);
@@ -324,7 +324,7 @@ test('a torn line of an audit log costs no other line, at its start or in its mi
   assert.is(trace(`[\n${lines[0]}\n]`).counts.used, 1);
 });
 
-test('the user agent of a log tells who speaks JSON', () => {
+test('infers the response encoding from the user agent', () => {
   const encodingOf = (userAgent: string) => {
     const line = JSON.parse(call(0, 'list', 'alice', { resource: 'pods' }));
     const [load] = trace(JSON.stringify({ ...line, userAgent })).loads;
@@ -335,7 +335,7 @@ test('the user agent of a log tells who speaks JSON', () => {
   assert.is(encodingOf('kube-state-metrics/v2.13.0 (linux/amd64) kubernetes/'), 'protobuf');
 });
 
-test('calls of a log do not do to the cluster what they did not do there', () => {
+test('replay adds no side effects for denied, dry-run, non-core or deletecollection calls', () => {
   const and = (line: string, more: object) => JSON.stringify({ ...JSON.parse(line), ...more });
   const apply = call(1, 'patch', 'flux', { resource: 'deployments', apiGroup: 'apps', name: 'x' });
   const { loads, counts } = trace(
@@ -360,7 +360,7 @@ test('calls of a log do not do to the cluster what they did not do there', () =>
   );
 });
 
-test('lines may end with CR alone, and are counted alike wherever the text is cut', () => {
+test('CR and CRLF line endings give the same trace for any chunk size', () => {
   const text = 'time,name,cpu\n0,a,1\n\n1,b,much\n10,c,2\n';
   for (const end of ['\r', '\r\n']) {
     for (const size of [1, 2, 3, 100]) {
@@ -369,7 +369,7 @@ test('lines may end with CR alone, and are counted alike wherever the text is cu
   }
 });
 
-test('times may be those of ISO 8601, in any zone', () => {
+test('accepts ISO 8601 times in any time zone', () => {
   const read = trace(`time,name,cpu
 2026-03-01T00:00:10Z,b,1
 2026-02-28 23:59:59.5,a,1
@@ -381,7 +381,7 @@ test('times may be those of ISO 8601, in any zone', () => {
   assert.equal(read.counts.skipped, [{ reason: 'a time that cannot be read', count: 1 }]);
 });
 
-test('a last row that is cut off is not taken for a pod of other requests', () => {
+test('rejects a truncated last row', () => {
   const whole = 'time,cpu,memory\n0,1\n1,100m,1Gi';
   assert.is(trace(whole).pods.length, 2);
   const { pods, notes } = trace(whole.slice(0, -'m,1Gi'.length), {}, 3);
@@ -389,14 +389,14 @@ test('a last row that is cut off is not taken for a pod of other requests', () =
   assert.is(notes[0].message, 'a malformed row: the file ends in column 2 of 3');
 });
 
-test('between semicolons a comma is the decimal point', () => {
+test('semicolon-separated files may use decimal commas', () => {
   assert.equal(
     trace('time;cpu;memory\n0;0,5;1,5Gi\n2,5;1;\n'),
     trace('time,cpu,memory\n0,0.5,1.5Gi\n2.5,1,\n'),
   );
 });
 
-test('a name that stands twice is told, and a mistake once for all replicas of its row', () => {
+test('reports duplicate names, and reports an invalid row once for all its replicas', () => {
   const read = trace('time,name,cpu,replicas\n5,a,1,\n0,a,1,2\n6,b,-1,3\n');
   assert.equal(times(read), ['a 0', 'a-1 0', 'a-2 5']);
   assert.equal(
@@ -405,22 +405,22 @@ test('a name that stands twice is told, and a mistake once for all replicas of i
   );
 });
 
-test('rows that differ in names and durations alone have their spec read once', () => {
+test('rows that differ only in name and duration share their parsed requests', () => {
   const [a, b] = trace('time,name,cpu,duration\n0,a,1,5\n1,b,1,6\n').pods;
   assert.is(a.template.spec.requests, b.template.spec.requests);
 });
 
-test('the text that stands for a replay tells traces apart, and does not grow with them', () => {
+test('the canonical scenario text distinguishes traces and does not grow with them', () => {
   const textOf = (rows: string) => {
     const load = [{ kind: 'replay', pods: trace(`time,cpu\n${rows}`).pods }];
-    // Nothing else of it is looked into.
+    // The cast is safe: canonicalScenario needs no other fields.
     return canonicalScenario({ kubernetes: { nodeGroups: [], load } } as unknown as Scenario);
   };
   assert.is.not(textOf('0,1\n1,1\n'), textOf('0,2\n1,1\n'));
   assert.is(textOf('0,1\n'.repeat(100)).length, textOf('0,1\n').length);
 });
 
-test('a row is refused whose name or namespace the API would refuse', () => {
+test('rejects rows with an invalid Kubernetes name or namespace', () => {
   const rows = ['web.1,shop', 'Web_1,', 'a/b,', 'a..b,', `${'a'.repeat(254)},`, 'a,my.shop'];
   const read = trace(`time,cpu,name,namespace\n${rows.map((row) => `0,1,${row}\n`).join('')}`);
   assert.equal(times(read), ['web.1 0']);

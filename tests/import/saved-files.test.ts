@@ -35,7 +35,7 @@ test('every form of a CSV gives the same mean and a time series', () => {
   assert.is(meanUs(saved('one-column-decimal-comma.csv').text), 1843);
 });
 
-test('a file of samples that a scenario names is read the same way', () => {
+test('sample files referenced by a scenario accept the same CSV variants', () => {
   const scenario = `\`\`\`yaml\rapiVersion:\u00a0wavetank/v1alpha1\rkind: Scenario\rmetadata: { name: x }
 horizon: 10s\netcd: { disk: { fsync: { samples: { file: a.csv, unit: ms } } } }\n\`\`\`\n`;
   for (const content of VARIANTS) {
@@ -76,7 +76,7 @@ test('a fio run that synced without recording it is refused', () => {
   assert.equal(codesOf([text('x', JSON.stringify(json))]), ['WT6012']);
 });
 
-test('the outputs of other benchmarks are named', () => {
+test('identifies output of the etcd benchmark tool and etcdctl check perf', () => {
   assert.match(calibrate([saved('benchmark.txt')]).problems[0].message, /benchmark tool/);
   assert.match(calibrate([saved('check-perf.txt')]).problems[0].message, /check perf/);
 });

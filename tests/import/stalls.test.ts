@@ -7,7 +7,7 @@ import { fitStalls, type LatencySeries, stallThresholdNs } from '../../src/impor
 
 const test = suite('calibrate: stalls');
 
-/** Syncs one after the other, with the pause before each. */
+/** Builds a series of sequential fsyncs, each preceded by a pause of `pauseMs`. */
 function series(latenciesMs: readonly number[], pauseMs = 0): LatencySeries {
   const startsNs: number[] = [];
   let now = 0;
@@ -23,13 +23,13 @@ function series(latenciesMs: readonly number[], pauseMs = 0): LatencySeries {
   };
 }
 
-test('the threshold is ten medians, and 20 ms on fast disks', () => {
+test('the stall threshold is 10 times the median, and at least 20 ms', () => {
   assert.is(stallThresholdNs([series([1, 1, 1, 500])]), 20e6);
   assert.is(stallThresholdNs([series([25, 25, 25, 500])]), 250e6);
 });
 
-test('stalls in a row are one start, and each but the last is followed by another', () => {
-  // Two runs: 100 + 200 + 300 ms and 400 ms. Calm time 6 x 1 ms, so 2 starts in 0.006 s.
+test('consecutive stalled fsyncs form one episode and set the correlation', () => {
+  // Two episodes (100 + 200 + 300 ms, and 400 ms) start in 6 x 1 ms of unstalled time.
   const { fit, stall } = fitStalls([series([1, 1, 100, 200, 300, 1, 1, 400, 1, 1])]);
   assert.equal(
     fit.episodes.map((episode) => [episode.lengthNs / 1e6, episode.fsyncs]),
@@ -39,7 +39,7 @@ test('stalls in a row are one start, and each but the last is followed by anothe
     ],
   );
   assert.is(fit.stalledFsyncs, 4);
-  // Of 4 ends of stalls, 2 were followed by another.
+  // 2 of the 4 stalled fsyncs are followed by another stalled fsync.
   assert.is(fit.correlation, 0.5);
   assert.is(stall?.startPerSecond, 333.3);
   assert.is(stall?.correlation, 0.5);
@@ -52,8 +52,8 @@ test('a pause as long as the threshold ends a run of stalls', () => {
   assert.is(fit.correlation, 0);
 });
 
-test('the rate has a 95 % interval: k + 2 ± 2 sqrt(k + 1) starts in the calm time', () => {
-  // k = 3: 5 ± 4, so 1 to 9 starts; calm time 7 x 1 ms.
+test('the 95 % interval of the stall rate is k + 2 ± 2 sqrt(k + 1) per unstalled time', () => {
+  // k = 3 gives 5 ± 4, so 1 to 9 stalls in 7 x 1 ms of unstalled time.
   const { fit } = fitStalls([series([1, 50, 1, 1, 50, 1, 1, 50, 1, 1])]);
   assert.ok(Math.abs(fit.startPerSecondLow - 1 / 0.007) < 1e-6);
   assert.ok(Math.abs(fit.startPerSecondHigh - 9 / 0.007) < 1e-6);
@@ -64,14 +64,14 @@ test('the rate has a 95 % interval: k + 2 ± 2 sqrt(k + 1) starts in the calm ti
   assert.ok(Math.abs(none.fit.startPerSecondHigh - 4 / 0.002) < 1e-6);
 });
 
-test('several logs add up', () => {
+test('combines the stalls of several logs', () => {
   const one = fitStalls([series([1, 100, 1])]);
   const two = fitStalls([series([1, 100, 1]), series([1, 100, 1])]);
   assert.is(two.fit.episodes.length, 2);
   assert.ok(Math.abs(two.fit.startPerSecond - one.fit.startPerSecond) < 1e-9);
 });
 
-test('every fsync is either stalled or in the body, and the time of episodes is theirs', () => {
+test('every fsync counts once, as normal or as part of a stall episode', () => {
   fc.assert(
     fc.property(
       fc.array(fc.constantFrom(1, 2, 30, 100, 500), { minLength: 1, maxLength: 60 }),
@@ -89,9 +89,9 @@ test('every fsync is either stalled or in the body, and the time of episodes is 
   );
 });
 
-test('what the simulator draws from a fit is fitted again to the same figures', () => {
-  // Syncs back to back for 4000 s, 4 ms each, with 0.5 starts a second of 100 ms, 40 % followed by
-  // another: about 2000 runs, so 10 % is more than four standard errors of each figure.
+test('fitting simulated fsyncs recovers the stall parameters', () => {
+  // 4,000 s of back-to-back 4 ms fsyncs. Stalls of 100 ms start at 0.5/s, and 40 % repeat. That
+  // gives about 2,000 episodes, so 10 % is more than four standard errors.
   const spec: DistributionSpec = {
     kind: 'mixture',
     body: { kind: 'uniform', min: 3.2e6, max: 4.8e6 },

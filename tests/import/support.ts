@@ -12,7 +12,7 @@ import type { DiskProfile } from '../../src/scenario/index.ts';
 
 const root = new URL('../../', import.meta.url);
 
-/** A file of the repository under its base name, as a user would have it in the current folder. */
+/** Reads a repository file as a calibration input, named by its base name. */
 export function file(path: string): CalibrateInput {
   return { name: path.split('/').at(-1) ?? path, text: readFileSync(new URL(path, root), 'utf8') };
 }
@@ -24,7 +24,7 @@ export function text(name: string, value: string): CalibrateInput {
   return { name, text: value };
 }
 
-/** The profile, which there must be, and which the simulator must be able to draw from. */
+/** Calibrates, and asserts that the result is a profile with a valid distribution. */
 export function profileOf(
   inputs: readonly CalibrateInput[],
   options?: CalibrateOptions,
@@ -37,7 +37,7 @@ export function profileOf(
   return { calibration, profile };
 }
 
-/** Codes of the problems; there must be no profile beside them, and each must help. */
+/** Returns the error codes. Asserts that there is no profile and that each error has a hint. */
 export function codesOf(
   inputs: readonly CalibrateInput[],
   options?: CalibrateOptions,
@@ -72,7 +72,7 @@ export const BOUNDS: readonly string[] = [
   '+Inf',
 ];
 
-/** The text of a histogram with etcd's buckets; counts of each bucket, not cumulative. */
+/** Builds a Prometheus histogram with etcd's buckets. `counts` are not cumulative. */
 export function histogramText(
   name: string,
   counts: readonly number[],
