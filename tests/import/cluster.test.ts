@@ -171,7 +171,7 @@ test('reports invalid objects with their location and imports the rest', () => {
   assert.equal(
     notes.filter((note) => !note.includes('cycle')),
     [
-      'object 1 (Node empty): a node that is not ready starts as a healthy node',
+      'object 1 (Node empty): it has no CPU or memory capacity',
       'object 2 (Node bad): a malformed quantity: cpu: four',
       'object 8 (Deployment a/twice): a duplicate name: first in dump, object 7',
       'object 9 ((no kind) nothing): it has no kind',
@@ -199,7 +199,7 @@ test('keeps a node cordoned, and warns about a NotReady node', () => {
     [
       [
         'object 3 (Node dead)',
-        'a node that is not ready, and begins as a healthy one: Ready is Unknown',
+        'a node that is not ready starts as a healthy node: Ready is Unknown',
       ],
     ],
   );

@@ -72,7 +72,7 @@ export class NodeCollector {
     const cpuMilli = milliOf(capacity.nano.get('cpu') ?? 0n);
     const memoryBytes = unitsOf(capacity.nano.get('memory') ?? 0n);
     if (cpuMilli <= 0 || memoryBytes <= 0) {
-      const reason = 'a node that is not ready starts as a healthy node';
+      const reason = 'it has no CPU or memory capacity';
       this.#tally.refuse('Node', reason, place, name);
       return;
     }
@@ -160,7 +160,7 @@ export class NodeCollector {
     const ready = listOf(at(node, 'status', 'conditions')).find((c) => at(c, 'type') === 'Ready');
     const status = textOf(at(ready, 'status'), 'True');
     if (status === 'True') return;
-    const reason = 'a node that is not ready, and begins as a healthy one';
+    const reason = 'a node that is not ready starts as a healthy node';
     const hint = `To start without it: faults: [{ at: 0s, kill: node/${name} }]`;
     this.#tally.note('warning', place, `Node ${name}`, reason, `Ready is ${status}`, hint);
   }

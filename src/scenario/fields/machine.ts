@@ -273,7 +273,7 @@ export const pairFields = {
   }),
   loss: field.ratio({
     description: 'Probability that a segment is lost between them.',
-    defaultNote: "the network's bandwidth",
+    defaultNote: "the network's loss",
     min: '0',
     max: '90%',
     example: '0.1%',
