@@ -6,18 +6,24 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { suite } from 'uvu';
+import { apiReport } from '../../scripts/api-report.ts';
 import { declareTypes } from '../../scripts/build.mjs';
+import { matchesGolden } from '../support/golden.ts';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '../..');
 const test = suite('scripts: declarations');
 
-test('a strict project outside of the repository type-checks against the package', async () => {
+test('the package has the reported API, and a strict project type-checks against it', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'wavetank-types-'));
   try {
     const installed = join(folder, 'node_modules/wavetank');
     mkdirSync(installed, { recursive: true });
     copyFileSync(join(ROOT, 'package.json'), join(installed, 'package.json'));
     await declareTypes(join(installed, 'build/types'));
+    matchesGolden(
+      join(ROOT, 'tests/testdata/api-report.txt'),
+      apiReport(join(installed, 'build/types/src/index.d.ts')),
+    );
     const example = readFileSync(join(ROOT, 'tests/docs/library-example.ts'), 'utf8');
     const program = example.replace("'../../src/index.ts'", "'wavetank'");
     // The last line is an error, unless what is imported were `any`.

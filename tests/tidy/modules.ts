@@ -41,6 +41,24 @@ const COMPONENT = [
   'models/client-go',
 ];
 
+const LIBRARY: Module = {
+  what: 'the library, safe in a browser',
+  code: [
+    'engine/core',
+    'src/scenario',
+    'src/import',
+    'src/run',
+    'src/analyze',
+    'src/output',
+    'src/validation',
+    'src/study',
+    'src/host',
+    'spec/objects',
+    'models/client-go',
+  ],
+  types: ['engine/resource'],
+};
+
 export const MODULES: Readonly<Record<string, Module>> = {
   'engine/core': { what: 'time, events, random streams, digest, mathematics', code: [] },
   'engine/dist': { what: 'distributions and their samplers', code: ['engine/core'] },
@@ -193,23 +211,8 @@ export const MODULES: Readonly<Record<string, Module>> = {
     ],
     node: true,
   },
-  'src/index.ts': {
-    what: 'the library, safe in a browser',
-    code: [
-      'engine/core',
-      'src/scenario',
-      'src/import',
-      'src/run',
-      'src/analyze',
-      'src/output',
-      'src/validation',
-      'src/study',
-      'src/host',
-      'spec/objects',
-      'models/client-go',
-    ],
-    types: ['engine/resource'],
-  },
+  'src/compat': { ...LIBRARY, what: 'undocumented exports of the library' },
+  'src/index.ts': { ...LIBRARY, code: [...LIBRARY.code, 'src/compat'] },
 };
 
 /** Files of plain types, and two that the command needs before it loads the rest (cold start). */
