@@ -47,7 +47,7 @@ export class Chaos {
   }
 
   #cancel(): void {
-    // Half of the time a recent one, which is likely to be pending.
+    // Half of the time, cancel a recent event, which is likely to be pending.
     const recent = Math.min(this.#ids.length, 8);
     const back = this.#below(2) === 0 ? this.#below(recent) : this.#below(this.#ids.length);
     const cancelled = this.#host.cancel(this.#ids[this.#ids.length - 1 - back]);

@@ -14,7 +14,7 @@ const entry: ConstantEntry = {
   source: 'a test',
 };
 
-test('a constant has its own value, or that of an override', () => {
+test('an override replaces the default value of a constant', () => {
   assert.equal(new Constants([entry]).get(entry.name), 20_000);
   const constants = new Constants([entry], { [entry.name]: 50_000 });
   assert.equal(constants.get(entry.name), 50_000);

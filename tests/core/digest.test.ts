@@ -14,13 +14,13 @@ interface ReferenceOptions {
   readonly seed?: string;
   readonly queue?: QueueKind;
   readonly trace?: TraceOptions;
-  /** From this event on, payload b is one more: the smallest possible difference. */
+  /** From this event on, add 1 to payload b: the smallest possible difference. */
   readonly differAt?: number;
-  /** An extra event that changes nothing but the order of sequence numbers. */
+  /** Schedules and cancels an extra event, which only shifts the sequence numbers. */
   readonly extraCancelled?: boolean;
 }
 
-/** Three stations in a ring with jobs that move, think and set timeouts that they mostly cancel. */
+/** Builds a simulation of 64 jobs that reschedule themselves and usually cancel their timeouts. */
 function reference(options: ReferenceOptions = {}): Simulation {
   const { seed = 'reference', queue, trace, differAt = Number.POSITIVE_INFINITY } = options;
   const sim = new Simulation({ seed, horizonNs: 4e9, queue, trace });
@@ -56,7 +56,7 @@ test('the digest of the reference run has not changed', () => {
   ]);
 });
 
-test('the reference queue and odd slices give the same digest and the same checkpoints', () => {
+test('the digest and checkpoints do not depend on the event queue or step size', () => {
   const expected = finished(reference());
   const sim = reference({ queue: 'fast-priority-queue' });
   for (let slice = 1; !sim.finished; slice = (slice * 7 + 1) % 10_007) sim.advance(slice);
@@ -66,7 +66,7 @@ test('the reference queue and odd slices give the same digest and the same check
   assert.equal(expected.digestCheckpoints().length, Math.floor(sim.eventCount / CHECKPOINT_EVENTS));
 });
 
-test('an event that is cancelled before it runs leaves no mark on the digest', () => {
+test('a cancelled event does not affect the digest', () => {
   assert.equal(
     finished(reference({ extraCancelled: true })).digest(),
     finished(reference()).digest(),
@@ -103,7 +103,7 @@ test('the first difference names the event, its time, its type and its payloads'
   assert.equal(second.b, first.b + 1);
 });
 
-test('a run that ends early differs where the other goes on', () => {
+test('if one run ends early, the first difference is the next event of the other', () => {
   const make = (count: number) => (trace?: TraceOptions) => {
     const sim = new Simulation({ seed: 's', horizonNs: 1e9, trace });
     const type = sim.eventType('tick', () => {});
@@ -123,7 +123,7 @@ test('a run that ends early differs where the other goes on', () => {
   });
 });
 
-test('every bit of time, type and both payloads moves the digest', () => {
+test('every bit of the event time, type and payloads affects the digest', () => {
   const digestOf = (timeNs: number, type: number, a: number, b: number) => {
     const sim = new Simulation({ seed: 's', horizonNs: 100 * 86_400e9 });
     for (let i = 0; i < 300; i++) sim.eventType(`t${i}`, () => {});

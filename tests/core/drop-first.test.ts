@@ -5,7 +5,7 @@ import { dropFirst } from '../../engine/core/index.ts';
 
 const test = suite('dropFirst');
 
-test('What stays is what slice would leave, in the same array', () => {
+test('dropFirst is an in-place equivalent of slice', () => {
   fc.assert(
     fc.property(fc.array(fc.integer()), fc.nat(), (values, n) => {
       const count = n % (values.length + 1);

@@ -18,7 +18,7 @@ function limitOf(body: () => unknown): LimitError {
   assert.fail('nothing was thrown');
 }
 
-/** One event in four is an echo; the others call themselves again after `delayNs`. */
+/** `spin` events reschedule themselves after `delayNs`. Every third also schedules an `echo`. */
 function flooding(delayNs: number): Simulation {
   const sim = new Simulation({ seed: 's', horizonNs: 1e12, flood: LIMIT });
   let n = 0;
@@ -31,16 +31,16 @@ function flooding(delayNs: number): Simulation {
   return sim;
 }
 
-test('a livelock at one instant ends in a coded limit that names what was spinning', () => {
+test('a zero-delay livelock throws WT2003 and names the most frequent event types', () => {
   const error = limitOf(() => flooding(0).advance(10_000_000));
   assert.equal(error.code, 'WT2003');
-  // The first look is after 2^16 events, and there the clock had moved by less than the span.
+  // The count starts at 0 ns: at the first check (2^16 events), less than spanNs had passed.
   assert.match(error.message, /262144 events since 0 ns cover only 500 ns of simulated time/);
   assert.match(error.message, /Most were spin 75 %, echo 25 %/);
 });
 
-test('a flood that hardly moves the clock is the same limit', () => {
-  // 2^18 events of 1 ns each are 262 us, where 1 s is asked for.
+test('events that barely advance the clock also throw WT2003', () => {
+  // 2^18 events of 1 ns each cover 262 us, but the limit requires 1 s.
   const slow = new Simulation({
     seed: 's',
     horizonNs: 1e12,
@@ -51,7 +51,7 @@ test('a flood that hardly moves the clock is the same limit', () => {
   assert.equal(limitOf(() => slow.advance(10_000_000)).code, 'WT2003');
 });
 
-test('as many events that move the clock are no flood, and slices change nothing', () => {
+test('livelock detection allows an advancing clock and does not depend on the step size', () => {
   const sim = flooding(1);
   for (let i = 0; i < 100; i++) sim.advance(10_007);
   assert.equal(sim.eventCount, 1_000_700);
@@ -62,7 +62,7 @@ test('as many events that move the clock are no flood, and slices change nothing
   assert.equal(stuck.eventCount, LIMIT.events);
 });
 
-test('pending events are told by type, without those that ran or were cancelled', () => {
+test('liveByType counts pending events, excluding released and cancelled ones', () => {
   const store = new EventStore();
   for (const type of [2, 0, 2, 2, 0]) {
     const slot = store.allocate();

@@ -17,7 +17,7 @@ interface QueueOutcome {
 
 const SERVICE_NS = 1e6;
 
-/** M/M/c, first come first served, on the bare event loop. Times are told in mean service times. */
+/** Simulates a FIFO M/M/c queue on the event loop. Times are in units of the mean service time. */
 function simulateQueue(
   servers: number,
   load: number,
@@ -116,7 +116,7 @@ test("Little's law holds to rounding: number in system = arrival rate x sojourn"
   close(outcome.meanInSystem / (outcome.arrivalRate * outcome.meanSojourn), 1, 1e-12, 'ratio');
 });
 
-test('the reference queue simulates the same customers', () => {
+test('both event queues give the same M/M/4 digest', () => {
   const digest = simulateQueue(4, 0.8, 20_000).digest;
   assert.equal(simulateQueue(4, 0.8, 20_000, 'fast-priority-queue').digest, digest);
 });

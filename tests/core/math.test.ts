@@ -31,7 +31,7 @@ function ulps(x: number, y: number): number {
   return Number(distance < 0n ? -distance : distance);
 }
 
-/** The largest distance to the engine's function over many arguments. */
+/** Returns the largest error in ULPs against the built-in function, over random arguments. */
 function worst(
   ours: (x: number) => number,
   theirs: (x: number) => number,
@@ -51,7 +51,7 @@ function relative(actual: number, expected: number, tolerance: number): void {
   assert.ok(error <= tolerance, `${actual} is not ${expected}: relative error ${error}`);
 }
 
-test('log, log1p, exp and expm1 are within 1 unit in the last place of the engine', () => {
+test('log, log1p, exp, expm1 and cbrt are within 1 ULP of the Math built-ins', () => {
   assert.ok(worst(log, Math.log, (u) => Math.exp(u * 1400 - 700)) <= 1);
   assert.ok(worst(log, Math.log, (u) => 0.9 + 0.2 * u) <= 1);
   assert.ok(worst(log, Math.log, (u) => u * 2 ** -1040) <= 1);
@@ -66,7 +66,7 @@ test('log, log1p, exp and expm1 are within 1 unit in the last place of the engin
   assert.ok(worst(cbrt, Math.cbrt, (u) => u * 2 ** -1040) <= 1);
 });
 
-test('pow is within 2 units in the last place of the engine, whose pow varies', () => {
+test('pow is within 2 ULPs of the built-in ** operator', () => {
   const random = new Sfc32(4, 3, 2, 1);
   let most = 0;
   for (let i = 0; i < 60_000; i++) {
@@ -95,7 +95,7 @@ test('pow of small integers is exact', () => {
   for (let n = -1074; n <= 1023; n++) assert.equal(pow(2, n), 2 ** n, `2^${n}`);
 });
 
-test('special arguments give what the engine gives', () => {
+test('zeros, infinities, NaN and extreme arguments match the Math built-ins', () => {
   const specials = [0, -0, 1, -1, 0.5, -0.5, 2, -2, 3, -3, 1e300, -1e300, 5e-324, 2 ** 53, 2 ** 31];
   specials.push(Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY, Number.NaN, 709.8, -745.2, 710);
   const pairs: [(x: number) => number, (x: number) => number][] = [
@@ -115,7 +115,7 @@ test('special arguments give what the engine gives', () => {
   }
 });
 
-test('the bits of a long walk through all functions have not changed', () => {
+test('results for 20,000 random arguments are bit-for-bit unchanged', () => {
   const random = new Sfc32(5, 6, 7, 8);
   const words = new Int32Array(floats.buffer);
   let hash = 0x811c9dc5;
@@ -149,7 +149,7 @@ test('normal probabilities agree with published tables', () => {
     assert.ok(Math.abs(normalCdf(x) - p) < 6e-16, `${x}: ${normalCdf(x)}`);
     assert.ok(Math.abs(normalCdf(-x) - (1 - p)) < 6e-16, `${-x}`);
   }
-  // The far tails: 26.2, -log10 of Q(x): 5 is 6.54265, 10 is 23.11805, 20 is 88.56010.
+  // Table 26.2 gives the far tails as -log10 Q(x).
   for (const [x, digits] of [
     [5, 6.54265],
     [10, 23.11805],
@@ -184,19 +184,19 @@ test('normal quantiles agree with published values', () => {
   assert.ok(Number.isNaN(normalQuantile(-0.1)) && Number.isNaN(normalQuantile(Number.NaN)));
 });
 
-test('the normal quantile undoes the normal distribution function and is symmetric', () => {
+test('normalQuantile inverts normalCdf and is symmetric', () => {
   fc.assert(
     fc.property(fc.double({ min: -8, max: 8, noNaN: true }), (x) => {
       const p = normalCdf(x);
       const density = Math.exp(-0.5 * x * x) / Math.sqrt(2 * Math.PI);
-      // What is left is the rounding of p.
+      // The remaining error comes from rounding p.
       const tolerance = 4e-16 + 2 ** -53 * (p / density) + Math.abs(x) * 1e-15;
       assert.ok(Math.abs(normalQuantile(p) - x) <= tolerance, `${x}`);
     }),
     { seed: 4 },
   );
   for (let k = 1; k < 512; k++) {
-    // 1 - p is exact for these.
+    // 1 - p is exact for multiples of 1/1024.
     assert.equal(normalQuantile(k / 1024), -normalQuantile(1 - k / 1024));
   }
 });

@@ -61,7 +61,7 @@ function runChaosByOracle(seed: number, pendingMax: number, eventsMax: number): 
   return chaos.log;
 }
 
-test('every queue hands over the same events as a search through an array', () => {
+test('both event queues dispatch the same events as a simple array implementation', () => {
   fc.assert(
     fc.property(fc.integer(), fc.integer({ min: 1, max: 40 }), (seed, pendingMax) => {
       const expected = runChaosByOracle(seed, pendingMax, 300);
@@ -100,7 +100,7 @@ for (const queue of KINDS) {
       body(sim, seen, type);
     });
 
-  tell('events of one time come in the order of scheduling, however many', (sim, seen, type) => {
+  tell('simultaneous events run in scheduling order', (sim, seen, type) => {
     const count = 5000;
     for (let i = 0; i < count; i++) sim.schedule(7e9, type, i);
     sim.advance(1e9);
@@ -110,9 +110,9 @@ for (const queue of KINDS) {
     );
   });
 
-  tell('ties stay in order when they were scheduled from near and from far', (sim, seen, type) => {
-    // All are due at 100 s: the first from 100 s before, the second from 10 ms before, the third
-    // from the same bucket, the last two from that very moment.
+  tell('ties keep their order regardless of how far ahead they were set', (sim, seen, type) => {
+    // All events are due at 100 s. They are scheduled 100 s, 10 ms, 10 ns and (the last two) 0 ns
+    // ahead.
     const dueNs = 100e9;
     const then = sim.eventType('then', (delayNs, a) => sim.schedule(delayNs, type, a));
     const now = sim.eventType('now', () => {
@@ -127,7 +127,7 @@ for (const queue of KINDS) {
     assert.deepEqual(seen, [1, 2, 3, 4, 5]);
   });
 
-  tell('a cancelled event is never handed over, wherever it waits', (sim, seen, type) => {
+  tell('a cancelled event never runs, whatever its delay', (sim, seen, type) => {
     const delaysNs = [0, 1, 1000, 2 ** 20, 5e9, 60e9, 70e9, 1000e9, 86_400e9, 2 * HORIZON_NS];
     const ids = delaysNs.map((delayNs, i) => sim.schedule(delayNs, type, i));
     for (let i = 0; i < ids.length; i += 2) assert.equal(sim.cancel(ids[i]), true);
@@ -150,19 +150,16 @@ for (const queue of KINDS) {
     assert.deepEqual(seen, [2]);
   });
 
-  tell(
-    'the id of an event that ran cancels nothing, although its slot is used again',
-    (sim, seen, type) => {
-      const first = sim.schedule(1, type, 1);
-      sim.advance(1);
-      const second = sim.schedule(1, type, 2);
-      assert.notEqual(first, second);
-      assert.equal(sim.cancel(first), false);
-      assert.equal(sim.cancel(0), false);
-      sim.advance(1);
-      assert.deepEqual(seen, [1, 2]);
-    },
-  );
+  tell('a stale event id does not cancel the event that reuses its slot', (sim, seen, type) => {
+    const first = sim.schedule(1, type, 1);
+    sim.advance(1);
+    const second = sim.schedule(1, type, 2);
+    assert.notEqual(first, second);
+    assert.equal(sim.cancel(first), false);
+    assert.equal(sim.cancel(0), false);
+    sim.advance(1);
+    assert.deepEqual(seen, [1, 2]);
+  });
 
   tell(
     'events at the horizon and beyond it do not run, one nanosecond before it does',
@@ -179,12 +176,12 @@ for (const queue of KINDS) {
   );
 }
 
-/** One wheel bucket, ns; events of the bucket after the next are planned well before it begins. */
+/** Width of one timing-wheel bucket in ns. */
 const BUCKET_NS = 2 ** 20;
 
 /**
- * Events at these offsets from the start of a bucket, each of which plans another some ns later:
- * often within the same bucket, among those that wait there sorted.
+ * Schedules events at these offsets in one wheel bucket. Each schedules another `laterNs` later,
+ * often into the same, already sorted bucket.
  */
 function runBucket(queue: QueueKind, offsetsNs: readonly number[], laterNs: number): number[] {
   const sim = new Simulation({ seed: 'bucket', horizonNs: HORIZON_NS, queue });
@@ -200,7 +197,7 @@ function runBucket(queue: QueueKind, offsetsNs: readonly number[], laterNs: numb
   return seen;
 }
 
-test('the events of one bucket come in order, whether few, spread, crowded or tied', () => {
+test('events in one wheel bucket run in order, whether sparse, dense or tied', () => {
   const offset = fc.oneof(
     fc.integer({ min: 0, max: BUCKET_NS - 1 }),
     fc.integer({ min: 500_000, max: 500_100 }),
@@ -221,7 +218,7 @@ test('the events of one bucket come in order, whether few, spread, crowded or ti
   );
 });
 
-test('events that are forgotten leave gaps, which close before chunks grow', () => {
+test('SlotLists compacts removed events before it grows', () => {
   const store = new EventStore();
   const lists = new SlotLists(store, 100);
   for (let i = 0; i < 1_000_000; i++) {
@@ -232,7 +229,7 @@ test('events that are forgotten leave gaps, which close before chunks grow', () 
       store.release(slot);
     }
   }
-  // 2000 events remain, in the last two lists; without closing gaps it would be 2 million integers.
+  // 2,000 events remain in the last two lists. Without compaction, capacity would be 2 million.
   assert.equal(lists.capacity, 16 * 1024);
   assert.equal(lists.take(0), 0);
   for (const list of [98, 99]) {
@@ -243,9 +240,9 @@ test('events that are forgotten leave gaps, which close before chunks grow', () 
   }
 });
 
-test('gaps may close while the events of a distant minute are being dealt out', () => {
-  // 4200 of 4500 events far ahead are cancelled; 3000 others, 70 to 130 s ahead, then need more
-  // chunks than there are.
+test('compaction is safe while far-future events move into the timing wheel', () => {
+  // Cancel 4,200 of 4,500 far-future events. Another 3,000, due in 70 to 130 s, then need more
+  // chunks than are free.
   const run = (queue: QueueKind) => {
     const sim = new Simulation({ seed: 's', horizonNs: HORIZON_NS, queue });
     const seen: number[] = [];

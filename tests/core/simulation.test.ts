@@ -30,7 +30,7 @@ function violation(body: () => unknown): InvariantViolation {
   assert.fail('nothing was thrown');
 }
 
-test('a horizon of 100 days is accepted, one nanosecond more is a coded limit', () => {
+test('accepts a horizon of 100 days and throws WT2001 above it', () => {
   assert.equal(HORIZON_NS_MAX, 100 * NS_PER_DAY);
   assert.ok(HORIZON_NS_MAX < Number.MAX_SAFE_INTEGER);
   assert.equal(simulation(HORIZON_NS_MAX).horizonNs, HORIZON_NS_MAX);
@@ -53,7 +53,7 @@ test('an event at the last nanosecond of 100 days runs', () => {
   assert.equal(atNs, HORIZON_NS_MAX - 1);
 });
 
-test('more pending events than 2^24 are a coded limit, not a hang', () => {
+test('more than 2^24 pending events throw WT2002', () => {
   const store = new EventStore();
   for (let i = 0; i < PENDING_MAX; i++) assert.ok(store.allocate() === i);
   assert.equal(store.used, PENDING_MAX);
@@ -78,7 +78,7 @@ test('scheduling in the past names the event, the time and the seed', () => {
   assert.deepEqual(error.position, { seed: 'seed', nowNs: 5000, eventSequence: 1 });
 });
 
-test('times that are no integers, unknown types and payloads that are no int32 are refused', () => {
+test('rejects non-integer times, unknown event types and non-int32 payloads', () => {
   const sim = simulation();
   const type = sim.eventType('x', () => {});
   assert.match(violation(() => sim.schedule(0.5, type)).message, /not an integer/);
@@ -96,7 +96,7 @@ test('times that are no integers, unknown types and payloads that are no int32 a
   assert.equal(sim.advance(10), 1);
 });
 
-test('what a refused event leaves behind does not stop the run', () => {
+test('the simulation still works after schedule() rejects an event', () => {
   const sim = simulation();
   const type = sim.eventType('x', () => {});
   for (let i = 0; i < 10; i++) violation(() => sim.schedule(0, type, 0.5));
@@ -118,7 +118,7 @@ test('payloads and types arrive as they were sent', () => {
   assert.equal(sim.typeName(1), 'q');
 });
 
-test('advance hands over no more events than it was asked for', () => {
+test('advance runs at most the requested number of events', () => {
   const sim = simulation();
   const type = sim.eventType('tick', () => {
     sim.schedule(1, type);
@@ -140,7 +140,7 @@ test('a run with nothing left to do is finished at its horizon', () => {
   assert.equal(sim.nowNs, 1000);
 });
 
-test('an error of a handler that is no invariant violation passes through unchanged', () => {
+test('ordinary errors from an event handler propagate unchanged', () => {
   const sim = simulation();
   const type = sim.eventType('x', () => {
     throw new RangeError('as it was');
@@ -158,7 +158,7 @@ test('no event is ever NO_EVENT, and NO_EVENT can be cancelled without effect', 
   assert.equal(sim.advance(10), 1);
 });
 
-test('ids stay unique over the life of a slot', () => {
+test('event ids stay unique when a slot is reused', () => {
   const sim = simulation();
   const type = sim.eventType('x', () => {});
   const seen = new Set<number>();
@@ -171,7 +171,7 @@ test('ids stay unique over the life of a slot', () => {
   }
 });
 
-test('a process waits for delays and for what it yields, in the order of events', () => {
+test('a process waits for the delays and Waitables that it yields', () => {
   const sim = simulation();
   const seen: string[] = [];
   const door: Waitable & { open(): void } = {
@@ -224,7 +224,7 @@ test('a process that is woken after its end is an invariant violation', () => {
   assert.match(violation(() => sim.advance(100)).message, /process short is woken after its end/);
 });
 
-test('processes that ended make room for new ones', () => {
+test('1,000 short processes can be spawned one after another', () => {
   const sim = simulation();
   let ended = 0;
   function* one(): Generator<number, void, void> {

@@ -121,11 +121,11 @@ test('names and seeds that differ in one character give unrelated streams', () =
   }
 });
 
-test('a seed and a name cannot run into each other', () => {
+test('seed "a" with name "bc" differs from seed "ab" with name "c"', () => {
   assert.notEqual(simulation('a').stream('bc').u32(), simulation('ab').stream('c').u32());
 });
 
-test('the same name twice is an invariant violation', () => {
+test('requesting the same random stream twice throws', () => {
   const sim = simulation();
   sim.stream('x');
   assert.throws(() => sim.stream('x'), /random stream x is asked for twice/);
@@ -158,16 +158,16 @@ test('below(n) is uniform over 0 to n - 1 for sizes that do not divide 2^32', ()
   }
 });
 
-test('below(3 * 2^30) does not favour the lower part, as a remainder would', () => {
+test('below(3 * 2^30) has no modulo bias', () => {
   const stream = simulation().stream('below/large');
   let low = 0;
   const draws = 30_000;
   for (let i = 0; i < draws; i++) if (stream.below(3 * 2 ** 30) < 2 ** 30) low++;
-  // A third without bias, a half with it.
+  // The share is 1/3 without modulo bias and 1/2 with it.
   close(low / draws, 1 / 3, 0.012, 'share of the lowest third');
 });
 
-test('below refuses what is no integer from 1 to 2^32', () => {
+test('below accepts only integers from 1 to 2^32', () => {
   const stream = simulation().stream('below');
   for (const n of [0, -1, 1.5, Number.NaN, 2 ** 32 + 1]) assert.throws(() => stream.below(n));
   assert.ok(stream.below(2 ** 32) < 2 ** 32);
@@ -185,7 +185,7 @@ for (const method of EXPONENTIALS) {
     assert.ok(values.every((x) => x >= 0 && Number.isFinite(x)));
     let i = 0;
     const { mean, variance, third } = momentsOf(SAMPLES, () => values[i++]);
-    // Standard errors at 400,000 samples: 0.0016, 0.0045, 0.042; allowed are four.
+    // Standard errors at 400,000 samples are 0.0016, 0.0045 and 0.042. Allow four of each.
     close(mean, 1, 0.0064, 'mean');
     close(variance, 1, 0.018, 'variance');
     close(third, 6, 0.17, 'third moment');
@@ -211,7 +211,7 @@ for (const method of NORMALS) {
   });
 }
 
-test('inverted draws use one uniform each and rise in it', () => {
+test('inverse-transform draws consume one uniform each and increase with it', () => {
   for (const method of ['exponentialInverse', 'normalInverse'] as const) {
     const uniforms = simulation().stream('same');
     const variates = simulation().stream('same');
@@ -221,7 +221,7 @@ test('inverted draws use one uniform each and rise in it', () => {
   }
 });
 
-test('population draws are uniform over members and over counters', () => {
+test('mixUniform is uniform across members and across counters', () => {
   for (const state of [0, 1, 0x9e3779b9, 0xffffffff]) {
     const overMembers = Array.from({ length: 50_000 }, (_, i) => mixUniform(state, i, 0));
     const overCounters = Array.from({ length: 50_000 }, (_, i) => mixUniform(state, 3, i));
@@ -239,7 +239,7 @@ test('population draws are uniform over members and over counters', () => {
   }
 });
 
-test('population draws of one member do not depend on how many members there are', () => {
+test('mixUniform is deterministic and varies with member and counter', () => {
   fc.assert(
     fc.property(fc.nat(), fc.nat(), fc.nat(), (state, member, counter) => {
       const u = mixUniform(state, member, counter);
@@ -252,7 +252,7 @@ test('population draws of one member do not depend on how many members there are
   );
 });
 
-test('hashText gives 32 hex digits that every character moves', () => {
+test('hashText returns 32 hex digits that depend on every character', () => {
   assert.match(hashText(''), /^[0-9a-f]{32}$/);
   const texts = ['', '\u0000', 'a', 'b', 'aa', 'ab', 'ba', '\u00e4', '\u{1f30a}', 'a'.repeat(1000)];
   assert.equal(new Set(texts.map(hashText)).size, texts.length);
@@ -276,7 +276,7 @@ test('seeds of replications differ from each other and from those of other exper
   assert.equal(hashSeed('1', 0), hashSeed('1', 0));
 });
 
-test('twins draw u and 1 - u of load and faults, and the same of everything else', () => {
+test('antithetic runs draw u and 1 - u from input streams, and equal values from others', () => {
   const [first, second] = [simulation('seed'), simulation(twinOf('seed'))];
   const [load, mirrored] = [first.inputStream('load'), second.inputStream('load')];
   const [disk, same] = [first.stream('disk'), second.stream('disk')];

@@ -20,7 +20,7 @@ const MEASURED_S = 3;
 interface Setting {
   readonly op: string;
   readonly clients: number;
-  /** 0: a closed loop. */
+  /** Requests per second, or 0 for a closed loop. */
   readonly rate: number;
   readonly watchers: number;
   readonly bytes: number;
@@ -30,7 +30,7 @@ interface Setting {
 
 function settings(): Setting[] {
   const rows = measuredRows(new URL('data/requests.csv', FOLDER));
-  // Sizes of objects differ by the length of names.
+  // Round the size, because name lengths make it vary slightly between runs.
   const settingOf = (row: MeasuredRow) => {
     const size = Math.round(Number(row.object_bytes) / 500);
     return [row.op, row.clients, row.rate, row.watchers, size].join();
@@ -47,7 +47,7 @@ function settings(): Setting[] {
   }));
 }
 
-/** How the load of a scenario says it; what is not here was measured for another purpose. */
+/** The scenario load for each measured operation. Other operations are not compared. */
 const LOADS: Readonly<Record<string, string>> = {
   get: 'verb: get, resource: pods',
   get0: 'verb: get, resource: pods, consistency: any',
@@ -88,7 +88,7 @@ kubernetes:
   return resultOf(text);
 }
 
-/** CPU of API server and etcd for each request, and how long a client waits. */
+/** Returns API server plus etcd CPU time per request, and the median client latency. */
 function figures({ metrics }: RunResult): { readonly cpuUs: number; readonly p50Ms: number } {
   const cores = metrics.resources.find(({ name }) => name === 'control-plane/0/cpu')!;
   const asked = metrics.tallies.find(
@@ -106,7 +106,7 @@ function lineOf(setting: Setting, cpuUs: number, p50Ms: number): string {
   const { op, clients, rate, watchers, bytes } = setting;
   const load = rate > 0 ? `${rate}/s` : clients === 1 ? '1 client' : `${clients} clients`;
   const watched = watchers > 0 ? `, ${watchers} watchers` : '';
-  // Clients and server shared the cores: what many clients wait says more about them.
+  // Clients shared the server's cores, so latency with many clients mostly measures the clients.
   const isAlone = clients === 1 || rate > 0;
   const latency =
     isAlone && Number.isFinite(p50Ms)
@@ -116,7 +116,7 @@ function lineOf(setting: Setting, cpuUs: number, p50Ms: number): string {
   return `| ${op} | ${bytes} | ${load}${watched} | ${cpu} | ${latency} |`;
 }
 
-test('its CPU time for each request is predicted, and what a lone client waits', () => {
+test('CPU time per request is within tolerance of the measurements', () => {
   const compared = settings().filter(({ op }) => op in LOADS);
   assert.ok(compared.length >= 20);
   const lines: string[] = [];

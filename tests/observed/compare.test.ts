@@ -23,7 +23,7 @@ function simulated(seed: string, overrides: readonly string[] = []): RunResult {
   assert.deepEqual(problems, []);
   const run = startRun(planRuns([{ ...scenario!, replications: 1 }])[0]);
   while (!run.advance(1 << 20)) {
-    // To the horizon.
+    // Run until the end of the simulation.
   }
   return run.finish();
 }
@@ -31,7 +31,7 @@ function simulated(seed: string, overrides: readonly string[] = []): RunResult {
 const text = [...openMetrics(simulated('cluster'), { startSeconds: 1e9 })].join('');
 const { observation } = observe([{ name: 'observed.txt', text }]);
 
-test('the same cluster with another seed is close in every metric that counts', () => {
+test('the same cluster with another seed matches on every compared metric', () => {
   const against = compareAgainst([simulated('a'), simulated('b')], observation!);
   assert.equal(against.verdict, 'close', JSON.stringify(against.rows));
   assert.equal(against.close, against.counted);
@@ -39,12 +39,12 @@ test('the same cluster with another seed is close in every metric that counts', 
     ({ name, kind }) => name === 'etcd_disk_wal_fsync_duration_seconds' && kind === 'mean',
   );
   assert.ok(Math.abs((fsyncs?.ratio ?? 0) - 1) < 0.05);
-  // Members tell alike: the rate is that of one, 100 puts a second.
+  // Every member applies every proposal, so the rate is that of one member: 100 per second.
   const applied = against.rows.find(({ name }) => name === 'etcd_server_proposals_applied_total');
   assert.ok(Math.abs((applied?.observed ?? 0) - 100) < 10, JSON.stringify(applied));
 });
 
-test('a disk ten times as slow is not close, and the table says where', () => {
+test('a ten times slower disk is a mismatch, and the fsync metric is flagged', () => {
   const slow = simulated('a', ['etcd.disk.fsync={ lognormal: { p50: 10ms, p99: 40ms } }']);
   const against = compareAgainst([slow], observation!);
   assert.equal(against.verdict, 'not close');
@@ -52,7 +52,7 @@ test('a disk ten times as slow is not close, and the table says where', () => {
   assert.ok(far.some(({ name }) => name === 'etcd_disk_wal_fsync_duration_seconds'));
 });
 
-test('where replications differ, or too little can be compared, nothing is decided', () => {
+test('the verdict is undecided if replications disagree or too few metrics are available', () => {
   const slow = simulated('a', ['etcd.disk.fsync={ lognormal: { p50: 10ms, p99: 40ms } }']);
   const torn = compareAgainst([simulated('a'), simulated('b'), slow], observation!);
   assert.equal(torn.verdict, 'undecided');

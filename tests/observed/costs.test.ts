@@ -19,7 +19,7 @@ import { resultOf } from '../support/result-of.ts';
 const test = suite('encodings and custom resources of a real kube-apiserver');
 const FOLDER = new URL('../../validation/api-server/', import.meta.url);
 
-/** How the load of a scenario says it; what is not here was measured for one constant each. */
+/** The scenario load for each measured verb. Other verbs were measured only to fit a constant. */
 const LOADS: Readonly<Record<string, string>> = {
   get: 'verb: get',
   get0: 'verb: get, consistency: any',
@@ -55,7 +55,7 @@ function objectsOf({ kind, verb, objects, stored_bytes: bytes }: MeasuredRow): s
   const nodes = (count: string, more: string) =>
     `nodeGroups: [{ name: node, count: ${count}, cpu: "64", memory: 1TiB, ${more} }]`;
   if (kind === 'node') return nodes(objects, `objectSize: ${bytes}B`);
-  // Each real client had an object of its own; simulated ones draw theirs.
+  // Each real client wrote its own object. Simulated clients pick at random, so they need many.
   const copies = verb === 'update' || verb === 'patch' ? 5000 : objects;
   const size = `size: ${bytes}B`;
   const body = KINDS[kind] === 'Pod' ? `template: { cpu: 1m, memory: 1MiB, ${size} }` : size;
@@ -63,7 +63,7 @@ function objectsOf({ kind, verb, objects, stored_bytes: bytes }: MeasuredRow): s
   objects: [{ kind: ${KINDS[kind]}, name: base, copies: ${copies}, ${body} }]`;
 }
 
-/** With the load or without it. */
+/** Simulates a measured setting. With `isLoaded` false, it gives the idle baseline. */
 function simulate(row: MeasuredRow, seconds: number, isLoaded: boolean) {
   const { kind, verb, encoding, clients, watchers } = row;
   const resource = `${(KINDS[kind] ?? 'Node').toLowerCase()}s`;
@@ -100,9 +100,9 @@ kubernetes:
   };
 }
 
-/** CPU of one request, us: less what the cluster takes by itself, as the real one had no nodes. */
+/** CPU time per request in µs. Subtracts the idle baseline, as the real cluster had no nodes. */
 function predictedUs({ first, of }: Repeated): number {
-  // Long enough that one list more or less does not count.
+  // Aim for 50 requests, so that an unfinished one barely affects the mean.
   const seconds = Math.ceil(Math.min(10, 50 / of('per_s')));
   const { cpuNs, answers } = simulate(first, seconds, true);
   return (cpuNs - simulate(first, seconds, false).cpuNs) / answers / 1000;
@@ -115,7 +115,7 @@ function nameOf({ verb, encoding, gzip, clients, watchers, with: extra }: Measur
   return [verb, encoding, gzip === 'yes' && 'gzip', watched, extra].filter(Boolean).join(', ');
 }
 
-/** Writes the table of the rows of this use, and returns predicted / measured of each. */
+/** Checks the published table for `use` (fit or check), and returns predicted / measured ratios. */
 function compare(use: string): { readonly name: string; readonly ratio: number }[] {
   const rows = measuredRows(new URL('data/costs.csv', FOLDER));
   const settings = repeated(
@@ -137,11 +137,11 @@ function compare(use: string): { readonly name: string; readonly ratio: number }
   return compared;
 }
 
-/** Off three times or more; the page says why. */
+/** Settings that are off by a factor of 3 or more. costs.md explains why. */
 const FAR_OFF = { fit: [], check: ['node: list0, table', 'route: list0, table'] };
 
 for (const [use, farOff] of Object.entries(FAR_OFF)) {
-  test(`three in four settings to ${use} are close enough; those far off are known`, () => {
+  test(`75 % of the ${use} settings are within tolerance, with no new outliers`, () => {
     const all = compare(use);
     const close = all.filter(({ ratio }) => isClose(ratio)).length;
     assert.ok(all.length >= 60 && close >= 0.75 * all.length, `${close} of ${all.length}`);
@@ -153,13 +153,13 @@ for (const [use, farOff] of Object.entries(FAR_OFF)) {
   });
 }
 
-test('a server without a free core drops watchers where the real one does, and only there', () => {
+test('a CPU-saturated API server drops watchers in the same settings as a real one', () => {
   const rows = measuredRows(new URL('data/busy.csv', FOLDER));
   const lines = repeated(rows, nameOf).map(({ first, of }) => {
     const { answers, p50Ms, events, dropped } = simulate(first, 4, true);
     const [drops, reallyDrops] = [dropped, of('dropped')].map((n) => (n > 0 ? 'yes' : 'no'));
     assert.equal(drops, reallyDrops, nameOf(first));
-    // Nor do they fall behind.
+    // Watchers that are not dropped must also keep up.
     if (dropped === 0) assert.ok(events >= 0.9 * answers * of('watchers'), nameOf(first));
     const writes = `${(answers / 4).toFixed(0)} / ${of('per_s').toFixed(0)}`;
     const waits = `${p50Ms.toFixed(0)} / ${of('p50_ms').toFixed(0)}`;

@@ -26,7 +26,7 @@ test('resident memory is within 25 % of a real server, also for CRDs outside the
   const lines = measuredRows(new URL(DATA, import.meta.url)).map((row) => {
     const versions = Number(row.versions) || 1;
     const mean = (column: string) => Math.round(Number(row[column]) / versions);
-    // Two sets, as the mean number of versions need not be whole.
+    // Use two groups of CRDs, because the mean number of versions may be fractional.
     const each = Math.floor(versions / (Number(row.crds) || 1));
     const more = Number(row.versions) - each * Number(row.crds);
     const schema = `schemaSize: ${mean('schema_bytes')}, schemaFields: ${mean('schema_fields')}`;
@@ -56,14 +56,14 @@ test('125 CRDs of Azure Service Operator take about 2 GB, as reported', () => {
   assert.deepEqual(verdictsOf(reportScenario('installed-crds-memory')), ['pass', 'pass']);
 });
 
-test('a restarted server is ready only after its share of the CPU time for CRDs', () => {
+test('CRD start-up work delays the readiness of a restarted API server', () => {
   const crds = { count: 10, versions: 10, schemaBytes: 0, schemaFields: 0 };
   const constants = { ...freeServer, 'apiserver.crdStartNs': 2e9, 'apiserver.crdHookShare': 0.5 };
   const readyAt = (scenario: object) => {
     const t = new TestServers({ scenario, constants });
     const [server] = t.servers.replicas;
     server.kill();
-    // systemd starts it after 5 s.
+    // systemd restarts the server after 5 s.
     return [7, 14, 16].map((seconds) => {
       t.until(seconds * 1e9);
       return server.isReady;

@@ -13,21 +13,21 @@ import { isTableAsWritten } from '../support/page-part.ts';
 import { fault, MS, S, workload } from '../support/scenario.ts';
 import { compareWithTrials } from '../support/trials.ts';
 
-const test = suite('cuts between real members of etcd');
+const test = suite('partitions of a real etcd cluster');
 const FOLDER = new URL('../../validation/etcd/', import.meta.url);
 const TRIALS = 6;
-/** As the script asks; what it sends fills sockets, so rate and size count. */
+/** The probe rate of measure/cuts.sh. Rate and size matter because traffic fills socket buffers. */
 const PROBES_PER_S = 1 / 0.3;
 const PUT = { keyBytes: 1, valueSize: { kind: 'constant', value: 1 } } as const;
 
-/** etcd/0 leads. The first of the first group is asked. */
+/** Partition groups. etcd/0 is the leader. Probes go to the first member of the first group. */
 const GROUPS: Readonly<Record<string, string[][]>> = {
   follower: [['etcd/2'], ['etcd/0', 'etcd/1']],
   leader: [['etcd/0'], ['etcd/1', 'etcd/2']],
   all: [['etcd/0'], ['etcd/1'], ['etcd/2']],
 };
 
-/** From the end of the cut to the first put that is answered. */
+/** Returns the seconds from the end of the partition to the first successful put. */
 function backS({ version, who, cut_s }: MeasuredRow, trial: number): number {
   const groups = GROUPS[who];
   const [fromMs, forMs] = [5000 + 211 * trial, 1000 * Number(cut_s)];
@@ -53,7 +53,7 @@ function backS({ version, who, cut_s }: MeasuredRow, trial: number): number {
   return sum(Object.values(failed)) / PROBES_PER_S;
 }
 
-test('members that were cut off are back when real ones were', () => {
+test('recovery time after a partition matches real etcd members', () => {
   const rows = measuredRows(new URL('data/network/cuts.csv', FOLDER));
   const nameOf = ({ version, who }: MeasuredRow) => `${version}, ${who}`;
   const missed: string[] = [];
@@ -71,7 +71,7 @@ test('members that were cut off are back when real ones were', () => {
   const heads = [...new Set(rows.map(({ cut_s }) => `${cut_s} s`))];
   const table = [`| etcd, partitioned member | ${heads.join(' | ')} |`, ...lines];
   isTableAsWritten(new URL('README.md', FOLDER), 'cuts', 'tests/observed/cuts.test.ts', table);
-  // The README tells of them.
+  // The README explains these known mismatches.
   assertNoNewMiss(missed, [
     '3.5.21, all, 120 s',
     '3.5.21, follower, 60 s',

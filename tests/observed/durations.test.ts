@@ -11,7 +11,7 @@ import { isTableAsWritten } from '../support/page-part.ts';
 
 const test = suite('durations of a real cluster');
 const FOLDER = new URL('../../validation/control-plane/', import.meta.url);
-/** The simulated cluster has been running for so long when the first act begins. */
+/** Simulated seconds before the first operation starts. */
 const BEFORE_S = 20;
 const STEP_S = 0.25;
 const POD = hollowPod('cpu: 1m, memory: 1MiB');
@@ -22,7 +22,7 @@ const deployment = (name: string, replicas: number) =>
 const deletion = (target: string) => `name: ${target}-ends, delete: { target: ${target} }`;
 const JOB_POD = hollowPod('cpu: 1m, memory: 1MiB, runsFor: 1h');
 
-/** Acts and what they are in a scenario. */
+/** The scenario loads for each measured operation. */
 const ACTS: Readonly<Record<string, readonly string[]>> = {
   deploy: [deployment('web', 300)],
   'scale-down': ['name: less, scale: { target: web, replicas: 100 }'],
@@ -40,7 +40,7 @@ const ACTS: Readonly<Record<string, readonly string[]>> = {
   'update-daemonset': ['name: agent-again, rollout: { target: agent }'],
   'delete-daemonset': [deletion('agent')],
 };
-/** What the real cluster did for reasons that are not in the model; the README says which. */
+/** Requests excluded from the comparison because their causes are not modelled. See the README. */
 const LEFT_OUT = new Set([
   'daemonset PATCH pods/status',
   ...['POST pods', 'POST pods/binding', 'PATCH pods/status', 'DELETE pods'].map(
@@ -48,7 +48,7 @@ const LEFT_OUT = new Set([
   ),
 ]);
 
-/** A simulated cluster goes through the same acts. */
+/** Replays the measured operations on a simulated cluster. */
 function resultOf(rows: readonly MeasuredRow[], version = '1.34'): RunResult {
   const acts: Act[] = [];
   for (const { act, from_s } of rows) {
@@ -62,7 +62,7 @@ function resultOf(rows: readonly MeasuredRow[], version = '1.34'): RunResult {
   return hollowCluster(head, acts, 1, version);
 }
 
-/** Seconds from the begin of an act to the first step with half, and with all, of its requests. */
+/** Returns an operation's request count, and the seconds until half and all of them are done. */
 function simulated(counts: Float64Array, row: MeasuredRow) {
   const stepOf = (second: string) => Math.floor((BEFORE_S + Number(second)) / STEP_S);
   const [from, to] = [stepOf(row.from_s), stepOf(row.to_s)];
@@ -75,7 +75,7 @@ function simulated(counts: Float64Array, row: MeasuredRow) {
   return { made, medianS: reached(0.5), lastS: reached(1) };
 }
 
-/** The table `name` has the rows of data/NAME.csv; returns those that the model misses. */
+/** Checks the README table for data/NAME.csv and returns the rows outside tolerance. */
 function missedOf(name: string, version: string): string[] {
   const rows = measuredRows(new URL(`data/${name}.csv`, FOLDER));
   const counts = answeredCalls(resultOf(rows, version));
@@ -88,7 +88,7 @@ function missedOf(name: string, version: string): string[] {
       `| ${row.act} | ${row.request} | ${made} / ${row.count} | ${medianS.toFixed(1)} / ${realMedianS.toFixed(1)} ` +
       `| ${lastS.toFixed(1)} / ${realLastS.toFixed(1)} |`;
     lines.push(line);
-    // A relist of the kubelets (1 s) and the start of kubectl (0.2 to 0.5 s) are not in step.
+    // Allow for the phase of the PLEG relist (1 s) and kubectl start-up (0.2 to 0.5 s).
     const allowedS = Math.max(1.5, 0.25 * realLastS);
     const isJudged = !LEFT_OUT.has(`${row.act} ${row.request}`);
     if (isJudged && Math.abs(lastS - realLastS) > allowedS)
@@ -101,15 +101,15 @@ function missedOf(name: string, version: string): string[] {
   return missed;
 }
 
-test('acts on hundreds of pods take about as long', () => {
+test('operations on hundreds of pods take about as long as on a real 1.34 cluster', () => {
   assert.deepEqual(missedOf('durations', '1.34'), []);
 });
 
-test('so they do with 1.37, whose kubelets do not wait for a relist', () => {
+test('operation times also match 1.37, whose kubelets do not wait for a PLEG relist', () => {
   assert.deepEqual(missedOf('durations-1.37', '1.37'), []);
 });
 
-/** Columns of the measurement and processes of the simulation. */
+/** Maps each CSV column to its simulated process. */
 const PROCESSES: Readonly<Record<string, string>> = {
   controller_manager_ms: 'kube-controller-manager/0',
   scheduler_ms: 'kube-scheduler/0',
@@ -117,7 +117,7 @@ const PROCESSES: Readonly<Record<string, string>> = {
   etcd_ms: 'etcd/0',
 };
 
-test('components take about as much CPU time for them', () => {
+test('the CPU time of each component is close to the measurement', () => {
   const rows = measuredRows(new URL('data/cpu.csv', FOLDER));
   const { series } = resultOf(rows).metrics;
   const columns = Object.entries(PROCESSES).map(([column, process]) => {

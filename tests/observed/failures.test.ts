@@ -13,16 +13,16 @@ const test = suite('failures of a real cluster');
 const FOLDER = new URL('../../validation/control-plane/', import.meta.url);
 const TRIALS = 8;
 const STEP_S = 0.1;
-/** What dies is settled by then. */
+/** Earliest fault time. The cluster has reached a steady state by then. */
 const FROM_S = 30;
 const POD = hollowPod('cpu: 1m, memory: 1MiB');
 
 interface Failure {
   readonly fault: string;
   readonly replicas: number;
-  /** Looked at for so long. */
+  /** Seconds to simulate after the fault. */
   readonly forS: number;
-  /** A new Deployment shows whether somebody is there; a dead node needs none. */
+  /** Delay before a Deployment is created to detect recovery. Not needed for a node failure. */
   readonly askedAfterS?: number;
 }
 
@@ -48,7 +48,7 @@ const FAILURES: Readonly<Record<string, Failure>> = {
   'kubelet-dies': { fault: 'kill: node/node-0', replicas: 1, forS: 360 },
 };
 
-/** Seconds after the failure, by what was observed; `trial` moves it within all periods. */
+/** Returns the seconds from the fault to each kind of event. `trial` shifts the timer phases. */
 function simulated({ fault, ...o }: Failure, trial: number): Map<string, number> {
   const atS = FROM_S + 3.1 * trial;
   const acts = [
@@ -76,7 +76,7 @@ faults: [{ name: death, at: ${atS.toFixed(1)}s, ${fault} }]`;
   return after;
 }
 
-test('after a failure the work goes on as late as it did in a real cluster', () => {
+test('measured recovery times are within the simulated range', () => {
   const lines: string[] = [];
   const missed: string[] = [];
   const rows = measuredRows(new URL('data/failures.csv', FOLDER));

@@ -57,7 +57,7 @@ function beside(predicted: number, measured: number): string {
   return `${predicted.toFixed(0)} / ${measured.toFixed(0)} | ${ratioCell(predicted / measured)}`;
 }
 
-test('its CPU time is predicted; the page has durations as well', () => {
+test('CPU time per list is within tolerance of the measurements', () => {
   const settings = repeated(measuredRows(new URL('data/lists.csv', FOLDER)), (row) =>
     [row.resource, row.objects, row.selects].join(),
   );

@@ -12,7 +12,7 @@ const test = suite('a real etcd');
 const PROGRAMS = ['/usr/bin/etcd', '/usr/bin/etcdctl', '/usr/bin/prometheus'];
 const HOW_TO_INSTALL = 'apt-get install -y etcd-server etcd-client prometheus';
 const hasAll = PROGRAMS.every((program) => existsSync(program));
-/** `check perf` takes a minute; so much of it is enough. */
+/** How long to run `etcdctl check perf`. Its full minute is not needed. */
 const LOAD_MS = 6_000;
 const READY_MS_MAX = 15_000;
 
@@ -47,7 +47,7 @@ async function text(url: string): Promise<string> {
       const response = await fetch(url);
       if (response.ok) return await response.text();
     } catch {
-      // Not there yet.
+      // The server is not listening yet.
     }
     assert.ok(Date.now() < until, `${url} does not answer`);
     await pause(100);
@@ -92,12 +92,12 @@ async function observed(folder: string): Promise<void> {
   }
 }
 
-/** Two texts to a scenario, which is then close to what it was made from. */
+/** Calibrates a scenario from two scrapes and checks that its simulation matches them. */
 async function checkTexts(elapsed: string): Promise<void> {
   const sources = ['before.txt', 'after.txt', '--elapsed', elapsed];
   const made = await call(['calibrate', '--out', 'real.yaml', '--from-prometheus', ...sources]);
   assert.equal(made.code, 0, made.err);
-  // In this process: a worker takes longer to start than the run does.
+  // --jobs 1 runs in this process, because starting a worker takes longer than the run.
   const short = ['--replications', '1', '--jobs', '1', '-s', 'warmup=2s', '-s', 'horizon=12s'];
   const against = await call(['validate-against', 'real.yaml', ...sources, ...short, '--details']);
   console.log(against.out);

@@ -16,7 +16,7 @@ import { resultOf } from '../support/result-of.ts';
 const test = suite('a managed cluster');
 const { path: folder, remove } = temporaryFolder();
 
-/** Observed for 90 s: the means of half a minute are off by some percent themselves. */
+/** Observe for 90 s, because means over 30 s have a sampling error of several percent. */
 const [WARMUP_S, END_S] = [10, 100];
 
 const REAL = `apiVersion: wavetank/v1alpha1
@@ -34,7 +34,7 @@ kubernetes:
     - { name: get, requests: { verb: get, resource: configmaps, rate: 10/s } }
 `;
 
-/** What `kubectl get --raw /metrics` has: nothing of etcd itself. */
+/** Returns only what `kubectl get --raw /metrics` shows, without etcd's own metrics. */
 function seenFromOutside(run: RunResult): string {
   const lines = [...openMetrics(run, { startSeconds: 1e9 })].join('').split('\n');
   const kept = lines.filter((line) => /^(# \w+ )?(apiserver_|etcd_request_)/.test(line));
@@ -49,7 +49,7 @@ const times = (factor: number, ...names: string[]): string[] =>
 
 test.after(remove);
 
-test('fitted under one load, it predicts the latencies under six times as much', async () => {
+test('a calibrated scenario predicts latencies at six times the calibration load', async () => {
   const [metrics, file] = ['seen.txt', 'managed.yaml'].map((name) => join(folder, name));
   writeFileSync(metrics, seenFromOutside(resultOf(REAL)));
   const printed = await call(['calibrate', '--from-prometheus', metrics, '--out', file]);

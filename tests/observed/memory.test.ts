@@ -10,7 +10,7 @@ import { resultOf } from '../support/result-of.ts';
 
 const test = suite('memory of cached objects');
 const DATA = '../../validation/api-server/data/kinds-memory.csv';
-/** The heap doubles before it is collected. */
+/** With GOGC=100, the Go heap grows to twice its live size. */
 const HEAP_GROWTH = 2;
 
 function run(objects: string, rest = 'horizon: 1s', version = '1.34'): RunResult {
@@ -25,7 +25,7 @@ kubernetes:
   objects: [${objects}]`);
 }
 
-/** Resident at the end of a second in which nothing happens, by process. */
+/** Returns each process's resident bytes after one idle second. */
 function residentBytes(objects: string): Map<string, number> {
   const found = new Map<string, number>();
   for (const { name, labels, perSegment } of run(objects).metrics.levels) {
@@ -41,7 +41,7 @@ function grown(process: string, objects: string): number {
   return residentBytes(objects).get(process)! - empty.get(process)!;
 }
 
-test('objects take as much of an API server as they did of a real one, whatever they are', () => {
+test('API server memory for each object kind is within 35 % of a real server', () => {
   for (const row of measuredRows(new URL(DATA, import.meta.url))) {
     const { kind, objects, object_bytes } = row;
     const set = `{ kind: ${kind}, copies: ${objects}, size: ${object_bytes} }`;
@@ -51,29 +51,29 @@ test('objects take as much of an API server as they did of a real one, whatever 
   }
 });
 
-test('controllers know the metadata of custom resources, and whole objects of built-in kinds', () => {
+test('controllers cache only metadata of custom resources, but whole built-in objects', () => {
   const controllers = 'kube-controller-manager/0';
   const customMb = grown(controllers, '{ kind: CustomResource, copies: 500, size: 100kB }') / 1e6;
   const configMb = grown(controllers, '{ kind: ConfigMap, copies: 500, size: 100kB }') / 1e6;
-  // 500 x 500 bytes of fields, five bytes of memory for each; with 99,500 of text besides. A real
-  // one had 0.4 and 54 MB more alive.
+  // 500 objects x 500 bytes of fields x 5 bytes of memory per byte. Each ConfigMap adds 99,500
+  // bytes of data. A real controller manager's live heap grew by 0.4 and 54 MB.
   assert.equal(Math.round(100 * customMb), 125);
   assert.equal(Math.round(configMb), 51);
 });
 
-test('controllers that start anew list as little of custom resources', () => {
+test('restarted controllers list only the metadata of custom resources', () => {
   const { metrics } = run(
     '{ kind: CustomResource, copies: 500, size: 100kB }',
     `horizon: 40s
 faults: [{ name: death, at: 1s, kill: kube-controller-manager/0 }]`,
-    // The last one in which they ask for lists, not for streams.
+    // The last version in which controllers use LIST instead of streaming lists.
     '1.33',
   );
   const listed = metrics.tallies
     .filter(({ name, labels }) => name === 'apiserver_response_sizes' && labels.verb === 'LIST')
     .filter(({ labels }) => labels.resource === 'customresources')
     .flatMap(({ perSegment }) => perSegment.map(({ max }) => max));
-  // 500 objects of 500 bytes and 200 of the list, compressed to 15 %.
+  // 500 objects of 500 bytes plus 200 bytes of list overhead, compressed to 15 %.
   assert.deepEqual(listed, [37_530]);
 });
 

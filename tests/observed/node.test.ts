@@ -38,7 +38,7 @@ class Comparison {
     this.#lines.push(`| ${[...setting, ...cells].join(' | ')} |`);
   }
 
-  /** Checks the part `name` of the page; returns its ratios. */
+  /** Checks the README table `name` and returns the predicted / measured ratios. */
   ratios(name: string, heads: string): readonly number[] {
     const page = new URL('README.md', FOLDER);
     isTableAsWritten(page, name, 'tests/observed/node.test.ts', [heads, ...this.#lines]);
@@ -53,7 +53,7 @@ function assertWithin(ratios: readonly number[], bound: Bound): void {
   assert.ok(lowest >= bound.lowest && highest <= bound.highest, `${lowest} to ${highest}`);
 }
 
-test('pods come and go as fast, alone and by the hundred', () => {
+test('pod start and deletion times match a real node, singly and in batches', () => {
   const rows = measuredRows(new URL('data/pods.csv', FOLDER)).filter(({ kind }) => kind !== 'idle');
   const table = new Comparison();
   for (const { first, of } of repeated(rows, (r) => [r.cores, r.kind, r.pods, r.existing].join())) {
@@ -106,15 +106,15 @@ function assertSyncs(name: string, fitted: 'yes' | 'no', bound: Bound): void {
   assertWithin(table.ratios(name, heads), bound);
 }
 
-test('syncs of kube-proxy take as long as those that its costs were fitted to', () => {
+test('kube-proxy sync times match the measurements used for fitting', () => {
   assertSyncs('fitted', 'yes', { close: 94, lowest: 0.5, highest: 1.6 });
 });
 
-test('and as those that were measured afterwards', () => {
+test('kube-proxy sync times stay within bounds on held-out measurements', () => {
   assertSyncs('afterwards', 'no', { close: 42, lowest: 0.5, highest: 2.4 });
 });
 
-/** Issue of kubernetes, version, mode, services, endpoints, what is written, seconds. */
+/** Columns: Kubernetes issue, version, mode, services, endpoints, sync scope, seconds. */
 const PUBLISHED = [
   [130119, '1.33', 'iptables-nft', 10_000, 20_000, 'full', 40.1],
   [130119, '1.33', 'nftables', 10_000, 20_000, 'full', 194],
@@ -125,7 +125,7 @@ const PUBLISHED = [
   [126013, '1.31', 'nftables', 10_000, 20_000, 'one', 0.141],
 ] as const;
 
-test('of published syncs three are met, three take four times as long, and one far less', () => {
+test('at least three of seven published kube-proxy sync times are within tolerance', () => {
   const table = new Comparison();
   for (const [issue, version, mode, services, endpoints, written, s] of PUBLISHED) {
     const scope = written === 'full' ? written : { services: 1, endpoints: 2 };

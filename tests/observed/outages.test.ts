@@ -16,12 +16,12 @@ import { compareWithTrials } from '../support/trials.ts';
 const test = suite('outages of a real cluster');
 const FOLDER = new URL('../../validation/control-plane/', import.meta.url);
 const TRIALS = 8;
-/** As measure/outages.ts has it. */
+/** The observation window of measure/outages.ts. */
 const WINDOW_S = 130;
 const STREAMS = 'apiserver_watch_list_duration_seconds';
 const WATCH_GRACE = 'shutdown-watch-termination-grace-period';
 
-/** By the columns of data/outages.csv. */
+/** The table heading for each column of data/outages.csv. */
 const HEADS = {
   exits: 'component exits',
   controllers_exit_s: 'controllers exit, s',
@@ -77,7 +77,7 @@ kubernetes:
 `);
 }
 
-/** A row as measure/outages.ts makes it; undefined: it did not happen. */
+/** Simulates one row of data/outages.csv. A value is undefined if its event did not occur. */
 function simulated(row: MeasuredRow, trial: number): Record<Column, number | undefined> {
   const atS = 10 + 1.7 * trial;
   const { counters, events, tallies } = run(row, atS, trial + 1).metrics;
@@ -107,7 +107,7 @@ function simulated(row: MeasuredRow, trial: number): Record<Column, number | und
   };
 }
 
-test('an outage does to a cluster what it did to real ones', () => {
+test('the effects of each outage match real clusters', () => {
   const lines: string[] = [];
   const missed: string[] = [];
   const rows = measuredRows(new URL('data/outages.csv', FOLDER));

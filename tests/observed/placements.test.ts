@@ -16,9 +16,9 @@ import { resultOf } from '../support/result-of.ts';
 
 const test = suite('placements of a real kube-scheduler');
 const DATA = '../../validation/control-plane/data/placements.csv';
-/** Each seventh, so that topics take turns. WAVETANK_CLUSTERS=all takes some minutes. */
+/** Test every seventh cluster, which covers all topics. WAVETANK_CLUSTERS=all takes minutes. */
 const STRIDE = process.env.WAVETANK_CLUSTERS === 'all' ? 1 : 7;
-/** Long enough for one attempt, too short for a second. */
+/** The run is long enough for exactly one scheduling attempt. */
 const OVERRIDES = ['horizon=20ms', 'warmup=0s'];
 
 function attemptIn(objects: readonly Manifest[], version: string): SchedulingAttempt {
@@ -39,7 +39,7 @@ function isAsAnswered(attempt: SchedulingAttempt, real: MeasuredRow): void {
   else assert.deepEqual([attempt.nodeName, attempt.nodesFeasible], [real.node, 1]);
 }
 
-/** `real`: `node=score` of all feasible nodes. Of those with the same score one is drawn. */
+/** `real` lists `node=score` for all feasible nodes. Ties are broken at random. */
 function isScored({ top, nodesFeasible }: SchedulingAttempt, real: readonly string[]): void {
   assert.equal(nodesFeasible, real.length);
   const scores = real.map((text) => Number(text.split('=')[1])).sort((a, b) => b - a);
@@ -52,11 +52,11 @@ function isScored({ top, nodesFeasible }: SchedulingAttempt, real: readonly stri
 
 function isRefused(attempt: SchedulingAttempt, real: MeasuredRow): void {
   const { removed, nodesFeasible, nodesTotal, preemption } = attempt;
-  // What PreFilter says is of the pod, not of a number of nodes.
+  // PreFilter messages have no node counts.
   const isCounted = /available: \d/.test(real.message);
   const counts = new Map<string, number>();
   for (const { nodes, reason } of removed) {
-    // The real one keeps to itself which taint it was.
+    // The real scheduler does not name the taint.
     const text = reason.replace(/taint \{.*/, 'taint(s)');
     counts.set(text, nodes + (counts.get(text) ?? 0));
   }
@@ -65,13 +65,13 @@ function isRefused(attempt: SchedulingAttempt, real: MeasuredRow): void {
   assert.equal(message, real.message);
   if (real.nominated === '') assert.doesNotMatch(preemption, /nominated/);
   else {
-    // The real one does not say how many victims a budget would have kept.
+    // The real scheduler does not report how many victims violate a PDB.
     const said = preemption.replace(/ victims?(, \d+ against a budget)?$/, '');
     assert.equal(said, `nominated to ${real.nominated}, ${real.victims}`);
   }
 }
 
-test('feasible nodes, best scores, reasons and victims are the same', () => {
+test('feasible nodes, top scores, reasons and victims match a real kube-scheduler', () => {
   const differences: string[] = [];
   const answers = measuredRows(new URL(DATA, import.meta.url)).filter((_, i) => i % STRIDE === 0);
   assert.ok(answers.length >= 300);

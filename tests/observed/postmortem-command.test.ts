@@ -9,7 +9,7 @@ const test = suite('postmortem: command');
 
 const INCIDENT = join(ROOT, 'examples/prometheus/incident.txt');
 
-test('without a scenario the cluster is calibrated, and the fault is found in it', async () => {
+test('without a scenario, postmortem calibrates one and finds the fault', async () => {
   const { path, remove } = temporaryFolder();
   const file = join(path, 'incident.yaml');
   try {
@@ -29,7 +29,7 @@ test('without a scenario the cluster is calibrated, and the fault is found in it
   }
 });
 
-test('a fault that no candidate has is refused with those that there are', async () => {
+test('the error for an unknown --fault lists the valid faults', async () => {
   const scenario = join(ROOT, 'examples/prometheus/incident.yaml');
   const source = ['--from-prometheus', INCIDENT, '--fault', 'earthquake'];
   const { code, err } = await call(['postmortem', scenario, ...source]);

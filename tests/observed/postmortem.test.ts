@@ -29,10 +29,10 @@ etcd: { members: 3, disk: { fsync: { lognormal: { p50: 1ms, p99: 4ms } } } }
 workload: [{ name: puts, op: put, rate: 30/s }]
 `;
 
-/** Worse ones take longest to simulate, and are the answer nowhere here. */
+/** Larger fault magnitudes are slow to simulate, and no test here needs them. */
 const MAGNITUDE_MAX = 30;
 
-/** Two nodes; a policy sees every ConfigMap that is written. */
+/** A cluster with two nodes and an admission webhook on ConfigMap writes. */
 const KUBERNETES = `apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: cluster }
@@ -48,7 +48,7 @@ kubernetes:
   load: [{ name: writes, requests: { verb: create, resource: configmaps, rate: 10/s } }]
 `;
 
-/** Pods come and go, so that each component has its calls. */
+/** A cluster with pod churn, so that every component makes API calls. */
 const CHURN = `apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: cluster }
@@ -68,7 +68,7 @@ function scenarioOf(cluster: string, overrides: readonly string[], seed = 'run')
   return scenario!;
 }
 
-/** Candidates of one incident are those of another that was as long. */
+/** Caches runs, because incidents of equal length share their candidate simulations. */
 const known = new Map<string, RunResult>();
 
 function simulated(cluster: string, overrides: readonly string[], seed?: string): RunResult {
@@ -81,7 +81,7 @@ function simulated(cluster: string, overrides: readonly string[], seed?: string)
 function simulate(cluster: string, overrides: readonly string[], seed?: string): RunResult {
   const run = startRun(planRuns([scenarioOf(cluster, overrides, seed)])[0]);
   while (!run.advance(1 << 20)) {
-    // To the horizon.
+    // Run until the end of the simulation.
   }
   return run.finish();
 }
@@ -93,8 +93,8 @@ function observed(cluster: string, incident: string) {
 }
 
 /**
- * Ranks candidates whose names match, at their coarse magnitudes, then `finer` times closer. The
- * incident is found, or given.
+ * Ranks the candidate faults that match `names`, then refines their magnitudes `finer` times. The
+ * incident window is detected unless `given` is set.
  */
 function ranked(
   setting: string,
@@ -126,7 +126,7 @@ function ranked(
   return postmortem;
 }
 
-test('a slow disk of the leader is found, and how slow it was', () => {
+test('identifies a slow leader disk and its slowdown factor', () => {
   const fault = 'faults=[{ at: 25s, for: 15s, slowDisk: etcd/leader, factor: 12 }]';
   const { ranking, verdict } = ranked(fault, /^(slow|member down).*etcd\/(leader|1)$/);
   assert.equal(verdict, 'found');
@@ -134,23 +134,23 @@ test('a slow disk of the leader is found, and how slow it was', () => {
   assert.equal(ranking[0].magnitude, 10);
 });
 
-test('a leader that was down is found', () => {
+test('identifies an etcd leader outage', () => {
   const fault = 'faults=[{ at: 25s, for: 10s, kill: etcd/leader }]';
   const { ranking, verdict } = ranked(fault, /^(slow disk|member down).*etcd\/(leader|1)$/);
   assert.equal(verdict, 'found');
   assert.equal(ranking[0].candidate.name, 'member down: etcd/leader');
 });
 
-test('an overload of writes is found, and how large it was', () => {
+test('identifies a write overload and its size', () => {
   const more = '{ name: batch, op: put, rate: 270/s, start: 25s, stop: 40s }';
   const { ranking, verdict } = ranked(`workload.1=${more}`, /^(overload|slow disk of etcd\/all)/);
   assert.equal(verdict, 'found');
   assert.equal(ranking[0].candidate.name, 'overload: writes');
-  // Ten times the thirty puts a second that are usual.
+  // 300 puts per second is ten times the normal 30.
   assert.equal(ranking[0].magnitude, 10);
 });
 
-test('a webhook that was slow is found, and how slow it was', () => {
+test('identifies a slow webhook and its latency', () => {
   const fault = '{ at: 25s, for: 15s, webhook: policy, latency: { constant: 1200ms } }';
   const { ranking, verdict } = ranked(
     `faults=[${fault}]`,
@@ -162,7 +162,7 @@ test('a webhook that was slow is found, and how slow it was', () => {
   assert.equal(ranking[0].magnitude, 1);
 });
 
-test('an API server that was down is found', () => {
+test('identifies an API server outage', () => {
   const fault = '{ at: 25s, for: 15s, kill: kube-apiserver/all }';
   const { ranking, verdict } = ranked(
     `faults=[${fault}]`,
@@ -174,9 +174,9 @@ test('an API server that was down is found', () => {
   assert.equal(ranking[0].candidate.name, 'API server down: kube-apiserver/all');
 });
 
-test('scheduler, controller manager and nodes are told apart by who no longer calls', () => {
+test('distinguishes scheduler, controller manager and node outages by the missing calls', () => {
   const names = /^(scheduler|controller manager|nodes) down/;
-  // Who comes back waits for the lease of who was killed: 15 s.
+  // The window includes the 15 s that a restarted component waits for the old lease.
   const given = { from: 20, to: 45 };
   for (const [fault, found] of [
     ['for: 12s, kill: kube-scheduler/all', 'scheduler down: kube-scheduler/all'],
@@ -193,11 +193,11 @@ test('scheduler, controller manager and nodes are told apart by who no longer ca
   }
 });
 
-test('a quiet time has no incident', () => {
+test('finds no incident in a run without faults', () => {
   assert.equal(findIncident(observed(CLUSTER, 'faults=[]')), null);
 });
 
-test('none fits where the fault is not among the candidates', () => {
+test('reports `none fits` if the fault is not among the candidates', () => {
   const { verdict } = ranked('faults=[{ at: 25s, for: 10s, kill: etcd/leader }]', /^slow network/);
   assert.equal(verdict, 'none fits');
 });

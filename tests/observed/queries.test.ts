@@ -9,7 +9,7 @@ import { call } from '../cli/support.ts';
 const test = suite('prometheus queries');
 const NAMES = ['etcd_server_has_leader', 'kubelet_started_pods_total'];
 
-test('queries go by name with the tenant, are retried, and their warnings are shown', async () => {
+test('queries each metric with tenant headers, retries, and shows server warnings', async () => {
   const queries: string[] = [];
   const busy = [429, 503];
   const server = createServer(async (request, response) => {
@@ -40,7 +40,7 @@ test('queries go by name with the tenant, are retried, and their warnings are sh
   }
 });
 
-test('the summed rate of all kubelets becomes a counter again', () => {
+test('converts the summed rate of all kubelets back to a counter', () => {
   const values = [0, 30, 60].map((second) => [second, '2'] as const);
   const [series] = seriesOf(NAMES[1], [{ metric: {}, values }], 30);
   assert.equal(series.metric?.__name__, NAMES[1]);

@@ -10,11 +10,11 @@ import { isTableAsWritten } from '../support/page-part.ts';
 
 const test = suite('requests of a real cluster');
 const FOLDER = new URL('../../validation/control-plane/', import.meta.url);
-/** The simulated cluster has been running for so long when the first act begins. */
+/** Simulated seconds before the first operation starts. */
 const BEFORE_S = 10;
 const POD = hollowPod('cpu: 10m, memory: 10MiB');
 
-/** Acts and what they are in a scenario; those of users' namespaces have no counterpart. */
+/** The scenario loads for each measured operation. Namespace operations are not compared. */
 const ACTS: Readonly<Record<string, string | readonly string[]>> = {
   deploy: [
     `name: web, create: { kind: Deployment, replicas: 20, template: ${POD} }`,
@@ -39,7 +39,7 @@ const VERBS: Readonly<Record<string, string>> = {
   delete: 'DELETE',
   get: 'GET',
 };
-/** Hollow kubelets write no events; leases and nodes have their own rhythm. */
+/** Not compared: hollow kubelets write no Events, and Lease and Node writes are periodic. */
 const LEFT_OUT = ['events', 'leases', 'nodes'];
 
 type Counts = Map<string, number>;
@@ -59,7 +59,7 @@ function measured(rows: readonly MeasuredRow[], act: string): Counts {
   return counts;
 }
 
-/** All acts until this one; its requests are counted. */
+/** Simulates all operations up to `act` and counts the requests made during `act`. */
 function simulated(acts: readonly MeasuredRow[], act: MeasuredRow): Counts {
   const at = (second: string) => BEFORE_S + Number(second);
   const loads = acts
@@ -71,7 +71,7 @@ function simulated(acts: readonly MeasuredRow[], act: MeasuredRow): Counts {
   const { metrics } = hollowCluster(head, loads);
   const counts: Counts = new Map();
   for (const { labels, name, perSegment } of metrics.counters) {
-    // Those of kubectl are not counted.
+    // Subtract the load's own requests, as the measurement excludes kubectl.
     if (name === 'wavetank_load_requests')
       add(counts, VERBS[labels.verb], labels.resource, -perSegment[0]);
     if (name !== 'apiserver_request_total' || perSegment[0] === 0) continue;
@@ -84,7 +84,7 @@ function simulated(acts: readonly MeasuredRow[], act: MeasuredRow): Counts {
   return counts;
 }
 
-test('acts on a cluster make about as many requests of each kind', () => {
+test('each operation causes about as many API requests as in a real cluster', () => {
   const acts = measuredRows(new URL('data/acts.csv', FOLDER));
   const rows = measuredRows(new URL('data/requests.csv', FOLDER));
   const lines: string[] = [];

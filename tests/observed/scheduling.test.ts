@@ -21,13 +21,13 @@ interface Setting {
   readonly kind: string;
   readonly nodes: number;
   readonly existing: number;
-  /** Of bystanders.csv: 'other' where those that exist are not in the namespace of the new. */
+  /** bystanders.csv only: 'other' if existing and new pods are in different namespaces. */
   readonly namespace?: string;
   readonly budgets: number;
   readonly pods: number;
-  /** Pods a second; 0: as many as 16 clients could make. */
+  /** Pods per second. 0 means as fast as 16 clients can create them. */
   readonly rate: number;
-  /** Of heavy.csv and bystanders.csv: whether constants were taken from it. */
+  /** heavy.csv and bystanders.csv only: whether this row was used to fit constants. */
   readonly fitted: string;
   readonly cpuUs: number;
   readonly algorithmUs: number;
@@ -54,7 +54,7 @@ const SELF = 'labelSelector: { matchLabels: { app: x } }';
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const ZONE = 'topologyKey: topology.kubernetes.io/zone';
 const HOST = 'topologyKey: kubernetes.io/hostname';
-/** What pods of a kind ask for, in the syntax of Kubernetes. */
+/** The pod spec fragment with the scheduling constraints of each pod kind. */
 const ASKED: Readonly<Record<string, string>> = {
   plain: '',
   spread: `topologySpreadConstraints: [{ maxSkew: 5, ${ZONE}, whenUnsatisfiable: DoNotSchedule, ${SELF} }]`,
@@ -74,7 +74,7 @@ function templateOf(kind: string): string {
   return `{ size: 1500B, labels: { app: x }, spec: { ${asked}${container} } }`;
 }
 
-/** What is there, and what is asked for (measure/surroundings.go). */
+/** Returns the initial objects and the load of a setting, as in measure/surroundings.go. */
 function worldOf({ kind, nodes, existing, namespace, budgets, pods, rate }: Setting) {
   const stream = (template: string) => [
     `{ name: asked, start: ${START_S}s, rate: ${rate || 300}/s, create: { kind: Pod, copies: ${pods}, template: ${template} } }`,
@@ -108,8 +108,8 @@ function worldOf({ kind, nodes, existing, namespace, budgets, pods, rate }: Sett
 }
 
 /**
- * Nodes are objects alone, as in the measurement, and there are no controllers: kubelets and
- * controller manager die before it begins. Claims of devices need the latter.
+ * The measurement had Node objects but no kubelets or controllers, so faults kill both before the
+ * load starts. The controller manager stays up only for device claims, which need it.
  */
 function simulate(setting: Setting): RunResult {
   const { version, kind, nodes, pods, rate } = setting;
@@ -144,7 +144,7 @@ faults:
   return resultOf(text);
 }
 
-/** CPU time of the scheduler for a pod, and how long its algorithm takes. */
+/** Returns the scheduler's CPU time per pod and the mean scheduling algorithm duration. */
 function figures(
   { metrics }: RunResult,
   pods: number,
@@ -160,7 +160,7 @@ function figures(
   return [used!.perSegment[0] / pods / 1e3, meanOf(took!.perSegment[0]) / 1e3];
 }
 
-test('its CPU time for each pod is predicted, and how long it looks for a node', () => {
+test('scheduler CPU time per pod is within tolerance of the measurements', () => {
   const lines: string[] = [];
   const missed: string[] = [];
   const settingOf = ({ kind, nodes, rate }: MeasuredRow) => [kind, nodes, Number(rate) > 0].join();
@@ -169,7 +169,7 @@ test('its CPU time for each pod is predicted, and how long it looks for a node',
     const [cpu, algorithm] = figures(simulate(setting), setting.pods);
     const us = (value: number) => Math.round(value / 10) * 10;
     const load = rate > 0 ? `${rate}/s` : 'all at once';
-    // Where everything runs at once, the wait for a core says more than the algorithm.
+    // In a burst, waiting for a core dominates the algorithm duration, so it is not shown.
     const alone = rate > 0 ? `${us(algorithm)} / ${us(algorithmUs)} us` : '–';
     const ratio = cpu / cpuUs;
     const line = `| ${kind} | ${nodes} | ${load} | ${us(cpu)} / ${us(cpuUs)} us | ${ratio.toFixed(2)} | ${alone} |`;
@@ -192,7 +192,7 @@ const KNOWN_MISSES = [
   '1.34 | device | 1000 | 0 | 0',
 ];
 
-/** Writes the table of `NAME.csv`, a row for each setting of `keys`; returns those that miss. */
+/** Checks the README table for NAME.csv, grouped by `keys`. Returns rows outside tolerance. */
 function missesOf(name: string, keys: readonly (keyof Setting)[], heads: string): string[] {
   const settingOf = (row: Setting | MeasuredRow) => keys.map((key) => row[key]).join(' | ');
   const missed: string[] = [];
@@ -208,16 +208,16 @@ function missesOf(name: string, keys: readonly (keyof Setting)[], heads: string)
   return missed;
 }
 
-test('so it is for pods with volumes or devices, and for those that preempt', () => {
+test('scheduler CPU time matches for pods with volumes, devices or preemption', () => {
   const keys = ['version', 'kind', 'nodes', 'existing', 'budgets'] as const;
   const missed = missesOf('heavy', keys, 'version | pods | nodes | existing | budgets');
   assertNoNewMiss(missed, KNOWN_MISSES);
 });
 
-test('and for pods that look at all others, of which there are up to 150,000', () => {
+test('scheduler CPU time matches with up to 150,000 existing pods', () => {
   const keys = ['kind', 'nodes', 'existing', 'namespace'] as const;
   const missed = missesOf('bystanders', keys, 'pods | nodes | existing | their namespace');
-  // The README says what is known of it.
+  // The README discusses this known mismatch.
   assertNoNewMiss(missed, ['plain | 5000 | 150000 | same']);
 });
 

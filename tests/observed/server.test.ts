@@ -12,7 +12,7 @@ const TOKEN = 'right-token';
 const BASIC = `Basic ${Buffer.from('reader:p@ss/word').toString('base64')}`;
 const ALLOWED = [`Bearer ${TOKEN}`, BASIC];
 
-/** One member that applies ten proposals a second. */
+/** Metrics of one etcd member that applies ten proposals per second. */
 const SERIES = [
   ['etcd_server_has_leader', () => 1],
   ['etcd_server_proposals_applied_total', (second: number) => 10 * second],
@@ -41,7 +41,7 @@ interface Given {
 
 const NAMES = ['TOKEN', 'USER', 'PASSWORD'].map((name) => `WAVETANK_PROMETHEUS_${name}`);
 
-/** What `calibrate` prints when it reads the server so. */
+/** Runs `calibrate` against the fake server with these credentials and returns its output. */
 async function calibrated({ user = '', args = [], env = {} }: Given): Promise<Printed> {
   const server = createServer((request, response) => {
     const { status, body } = answer(request);
@@ -81,7 +81,7 @@ async function withTokenFile(text: string): Promise<Printed> {
   }
 }
 
-test('a token of a file or of the environment opens the server', async () => {
+test('authenticates with a token from a file or the environment', async () => {
   const file = await withTokenFile(`${TOKEN}\n`);
   assert.equal(file.code, 0, file.err);
   assert.match(file.out, /compare-cluster .* --last 3600s --token-file /);
@@ -89,7 +89,7 @@ test('a token of a file or of the environment opens the server', async () => {
   assert.equal(env.code, 0, env.err);
 });
 
-test('a user and a password of the environment or of the address open it, and are not shown', async () => {
+test('uses basic auth from the environment or the URL, and does not print the password', async () => {
   const [WAVETANK_PROMETHEUS_USER, WAVETANK_PROMETHEUS_PASSWORD] = ['reader', 'p@ss/word'];
   const env = await calibrated({ env: { WAVETANK_PROMETHEUS_USER, WAVETANK_PROMETHEUS_PASSWORD } });
   assert.equal(env.code, 0, env.err);
@@ -98,7 +98,7 @@ test('a user and a password of the environment or of the address open it, and ar
   assert.doesNotMatch(address.out + address.err, /p%40ss|p@ss/);
 });
 
-test('a wrong token is refused with what to do, and is not shown', async () => {
+test('a rejected token gives a hint and is not printed', async () => {
   const { code, err } = await withTokenFile('wrong-token');
   assert.equal(code, 2);
   assert.match(err, /WT8057 http:\/\/127\.0\.0\.1:\d+\/team returned 401/);
@@ -106,7 +106,7 @@ test('a wrong token is refused with what to do, and is not shown', async () => {
   assert.doesNotMatch(err, /wrong-token/);
 });
 
-test('what cannot be a token, or an address, is told without showing it', async () => {
+test('reports a malformed token or URL without printing the secret', async () => {
   const lines = await withTokenFile('secret-a\nsecret-b\n');
   assert.equal(lines.code, 2);
   assert.match(lines.err, /WT8059 .*token is not a valid token/);

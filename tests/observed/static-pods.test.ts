@@ -16,16 +16,16 @@ import { compareWithTrials, type Values } from '../support/trials.ts';
 const test = suite('static pods of a real control plane');
 const FOLDER = new URL('../../validation/control-plane/', import.meta.url);
 const TRIALS = 8;
-/** As measure/static-pods.sh has it. */
+/** Observation time after the outage, as in measure/static-pods.sh. */
 const AFTER_S = 240;
 
-/** Of one container on one host, seconds from the beginning of the outage. */
+/** Event times of one container on one host, in seconds since the outage began. */
 interface History {
   readonly sigtermS: Values;
   readonly endsS: Values;
-  /** When an API server is ready, or listens, for the last time. */
+  /** The last time that the API server became ready (measured) or began listening (simulated). */
   readonly backS: number | undefined;
-  /** When it has got its lease. */
+  /** The times at which the component acquired its leader lease. */
   readonly leadsS: readonly number[];
 }
 
@@ -46,7 +46,7 @@ const FROZEN: Readonly<Record<string, string>> = {
   'etcd-frozen': 'etcd',
 };
 
-/** `containers`: those that their probes can kill in it. */
+/** Describes an outage by its name. `containers` lists those that failed probes can kill. */
 function outageOf(name: string) {
   const lastsS = Number(/\d+/.exec(name) ?? 0);
   const one = { hosts: 1, lastsS, containers: ['kube-apiserver'] };
@@ -90,7 +90,7 @@ kubernetes:
     }));
 }
 
-/** Servers that are apart listen without being ready: they are not compared by that. */
+/** Reads measured histories. Omits recovery for partitions, where servers listen while unready. */
 function measured(rows: readonly MeasuredRow[], container: string): History[] {
   const { hosts } = outageOf(rows[0].outage);
   return Array.from({ length: hosts }, (_, host) => {
@@ -119,7 +119,7 @@ function isOnPage(part: string, table: readonly string[]): void {
   isTableAsWritten(new URL('README.md', FOLDER), part, 'tests/observed/static-pods.test.ts', table);
 }
 
-test('probes kill containers, and kubelets start them, when real ones did', () => {
+test('probe kills and container restarts happen at the measured times', () => {
   const lines: string[] = [];
   const missed: string[] = [];
   for (const { name, rows, trials } of outages) {
@@ -136,14 +136,14 @@ test('probes kill containers, and kubelets start them, when real ones did', () =
   }
   const heads = `| outage | component | ${Object.keys(COLUMNS).join(' | ')} |`;
   isOnPage('static pods', [heads, ...lines]);
-  // The README tells of both.
+  // The README explains both known mismatches.
   assertNoNewMiss(missed, [
     'apart-150s, 1.34, kube-apiserver: second exit, s',
     'apart-300s, 1.36, kube-apiserver: third exit, s',
   ]);
 });
 
-test('controllers and scheduler lead again when real ones did', () => {
+test('the controller manager and scheduler regain leadership at the measured times', () => {
   const missed: string[] = [];
   const lastLeadS = (histories: readonly History[]) =>
     histories

@@ -12,15 +12,15 @@ import { resultOf } from '../support/result-of.ts';
 const test = suite('streams of a real kube-apiserver to a slow client');
 const FOLDER = new URL('../../validation/api-server/', import.meta.url);
 
-/** Measured are bytes of an event, its object and so many. */
+/** Watch event overhead. The measured sizes include it on top of the object. */
 const FRAME_BYTES = 40;
 
-/** Seconds until the server has sent the list and the client has read it; NaN: it broke off. */
+/** Returns the seconds until the list is sent and until it is read, or NaN if it was aborted. */
 function simulate({ objects, bytes, read_mb_s, writes_s, synced_s }: MeasuredRow) {
-  // Whether a bookmark comes before the buffer is full is chance: as it fell in the measurement.
+  // Timer phase decides if a bookmark precedes the overflow. Pick the phase that was measured.
   const startS = synced_s === '' ? 20.05 : 20.75;
   const size = `size: ${Number(bytes) - FRAME_BYTES}B`;
-  // To a watch a new object is what an update is.
+  // Creates stand in for updates, because both produce one watch event.
   const writes = `{ verb: create, resource: configmaps, rate: ${writes_s}/s, ${size} }`;
   const made = `{ kind: ConfigMap, copies: ${objects}, ${size} }`;
   const { metrics } = resultOf(`apiVersion: wavetank/v1alpha1
@@ -51,12 +51,12 @@ kubernetes:
   const sentS = secondsOf('apiserver_watch_list_duration_seconds', 'resource', 'configmaps');
   const syncedS = secondsOf('wavetank_load_request_duration_seconds', 'load', 'slow');
   const isDropped = countOf(metrics.counters, 'apiserver_terminated_watchers_total') > 0;
-  // An informer asks again, and reads more than one list; the measured client did not.
+  // A simulated informer retries, but the measured client did not. Count only the first attempt.
   const isFirst = syncedS < (Number(objects) * Number(bytes)) / Number(read_mb_s) / 1e6 + 1;
   return isFirst ? { sentS, syncedS, isDropped } : { sentS: NaN, syncedS: NaN, isDropped };
 }
 
-test('the server is a window ahead of its client, and drops one whose buffer runs full', () => {
+test('streaming list times and dropped watchers match a real API server', () => {
   const rows = measuredRows(new URL('data/streams.csv', FOLDER));
   const compared = rows.map((row) => ({ row, ...simulate(row) }));
   const word = (isSo: boolean) => (isSo ? 'yes' : 'no');

@@ -17,9 +17,9 @@ import { resultOf } from '../support/result-of.ts';
 const test = suite('syncs of real controllers');
 const FOLDER = new URL('../../validation/control-plane/', import.meta.url);
 
-test('a sync takes as long as was measured', () => {
+test('controller sync times match the measurements', () => {
   const constants = new Constants(controllerConstants);
-  // Each came after a pause.
+  // Each measured sync followed an idle period, so add the cold-start cost.
   const fixedNs = constants.get('controllers.syncNs') + constants.get('controllers.coldNs');
   const lines = [
     '| version | queue | own pods | in the namespace | ms, predicted / measured | ratio |',
@@ -68,8 +68,8 @@ kubernetes:
   return (queue) => workOf(metrics, queue).perSegment.at(-1)!.min / 1e6;
 }
 
-// 4,000 x 0.7 us.
-test('pods of its namespace slow down the syncs of a service, and until 1.33 of a ReplicaSet', () => {
+// The 2.8 ms threshold is 4,000 pods x 0.7 us.
+test('other pods in the namespace slow EndpointSlice syncs, and ReplicaSet syncs up to 1.33', () => {
   const slowed = (version: string, namespace: string) => {
     const of = shortestMs(version, namespace);
     return ['endpointslice', 'replicaset'].filter((queue) => of(queue) > 2.8);
@@ -80,7 +80,7 @@ test('pods of its namespace slow down the syncs of a service, and until 1.33 of 
 });
 
 // A new leader would take 2,000 x 2,000 x 0.7 us: 2.8 s for each of two controllers.
-test('who has been leading does not begin with a walk for every service', () => {
+test('the initial leader does not scan all pods for every Service at the start of a run', () => {
   const { metrics } = resultOf(`apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: settled }

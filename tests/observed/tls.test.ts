@@ -14,7 +14,7 @@ test('TLS multiplies the CPU time of a put by as much as on a real etcd', () => 
   // The file has two runs of the same loads.
   const runs = [puts.slice(0, 4), puts.slice(4)];
   for (const [i, row] of runs[0].entries()) {
-    // A known miss, which the page reports, must not get worse.
+    // The lower bound of 0.55 covers a known mismatch that tls.md reports.
     const lowest = row.value_bytes === '256' && row.clients === '16' ? 0.55 : 0.66;
     const extra = runs.map((run) => Number(run[i].extra_us) / Number(run[i].plain_us));
     const [plain, tls] = [false, true].map((isOn) => {
@@ -29,19 +29,19 @@ workload: [{ name: w, op: put, clients: ${row.clients}, valueSize: ${row.value_b
   }
 });
 
-test('a follower pays for the bytes that it receives from the leader', () => {
+test('a follower spends TLS CPU time on each byte from the leader', () => {
   const followerNs = (byteNs: string) => {
     const result = runFields(`horizon: 1s
 constants: { etcd.tlsByteNs: ${byteNs} }
 workload: [{ name: w, op: put, rate: 50/s, arrivals: constant, valueSize: 100kB, target: leader }]`);
     return Math.min(...[0, 1, 2].map((i) => cpuNsOf(result, `etcd/${i}`)));
   };
-  // 49 puts of 100 kB at 10 ns.
+  // 49 puts x 100 kB x 10 ns per byte = 49 ms.
   const extraMs = (followerNs('10ns') - followerNs('0ns')) / 1e6;
   assert.ok(extraMs > 45 && extraMs < 55, `${extraMs}`);
 });
 
-test('a restarted member shakes hands with its peers and its clients', () => {
+test('a restarted member makes TLS handshakes with its peers and clients', () => {
   const cpuNs = (handshake: string) =>
     cpuNsOf(
       runFields(`horizon: 8s
@@ -50,11 +50,11 @@ workload: [{ name: w, op: put, rate: 1/s }]
 faults: [{ name: again, at: 1s, restart: etcd/2, graceful: false }]`),
       'etcd/2',
     );
-  // Four connections in each direction to each of two peers, and one of the clients.
+  // 4 connections x 2 directions x 2 peers, plus one client connection.
   assert.equal(Math.round((cpuNs('10ms') - cpuNs('0ms')) / 10e6), 17);
 });
 
-test('after a restart of the API server every agent pays for a handshake', () => {
+test('a restarted API server spends CPU time on one TLS handshake per agent', () => {
   const cpuNs = (handshake: string) =>
     cpuNsOf(
       runFields(`horizon: 60s

@@ -14,9 +14,9 @@ import { resultOf } from '../support/result-of.ts';
 
 const test = suite('waits at a real kube-apiserver');
 const FOLDER = new URL('../../validation/api-server/', import.meta.url);
-/** A simulated cluster has ConfigMaps of its own, which a load would ask for as well. */
+/** Simulate with Secrets, because a ConfigMap load would also hit the built-in ConfigMaps. */
 const SWAPPED: MeasuredRow = { configmaps: 'secrets', secrets: 'configmaps' };
-/** Beyond 0.66 to 1.5 times the measured; the README says what is known of each. */
+/** Predictions outside 0.66 to 1.5 times the measurement. The README discusses each. */
 const KNOWN_MISSES = [
   'one object validated; alice: patch, 4 at a time; wait',
   'a mouse beside an elephant; bob: get, 5/s; wait',
@@ -64,7 +64,7 @@ kubernetes:
 `);
 }
 
-/** Predicted and measured, by column. Refusals of all loads stand with the first. */
+/** Returns [predicted, measured] per column. The first load's row holds the 429s of all loads. */
 function figuresOf({ metrics }: RunResult, loads: readonly MeasuredRow[], i: number) {
   const { seconds, answered_per_s, mean_ms } = loads[i];
   const [waits] = metrics.tallies.find(({ labels }) => labels.load === `load${i}`)!.perSegment;
@@ -90,7 +90,7 @@ function nameOf({ user, verb, resource, clients, rate }: MeasuredRow): string {
 
 const rounded = (value: number) => Number(value.toPrecision(3));
 
-test('answers, mean waits and refusals are those measured', () => {
+test('throughput, mean latency and 429 rates match the measurements', () => {
   const rows = measuredRows(new URL('data/waits.csv', FOLDER));
   const lines: string[] = [];
   const missed: string[] = [];

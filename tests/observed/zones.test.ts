@@ -9,7 +9,7 @@ import { resultOf } from '../support/result-of.ts';
 const test = suite('zones of a real controller manager');
 const FOLDER = new URL('../../validation/control-plane/', import.meta.url);
 const DEATH_S = 20;
-/** Predicted and measured, of the zone that is all gone: see the README. */
+/** [predicted, measured] counts for the zone in which all nodes failed. See the README. */
 const KNOWN_MISSES = [
   [8, 6],
   [16, 14],
@@ -18,7 +18,7 @@ const KNOWN_MISSES = [
 const rows = measuredRows(new URL('data/zones.csv', FOLDER));
 const zones = rows.filter(({ after_s }) => after_s === rows[0].after_s);
 
-/** By zone. */
+/** Returns the number of tainted nodes per zone, `seconds` after the failure. */
 function taintedAfter(seconds: string): number[] {
   const groups = zones.map(({ nodes }, i) => `{ name: z${i}, count: ${nodes}, zones: [z${i}] }`);
   const faults = zones.flatMap(({ dead }, i) =>
@@ -38,7 +38,7 @@ faults: [${faults}]
   });
 }
 
-test('as many are tainted, give or take one', () => {
+test('tainted nodes per zone are within one of the measurement, except for known mismatches', () => {
   const times = [...new Set(rows.map(({ after_s }) => after_s))];
   const columns = times.map((seconds) => {
     const measured = rows.filter(({ after_s }) => after_s === seconds);

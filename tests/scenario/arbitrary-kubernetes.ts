@@ -11,7 +11,7 @@ import { latency } from './arbitrary.ts';
 
 type Plain = unknown;
 
-/** Where any value of the type would not do: what stands in the field `GROUP.FIELD`. */
+/** Generators for fields with constraints beyond their type, keyed by `GROUP.FIELD`. */
 const special: Readonly<Record<string, fc.Arbitrary<Plain> | null>> = {
   'kubernetes.version': fc.constantFrom('1.28', '1.31.2', 'v1.35', 1.37),
   'kubernetes.nodeGroups': fc.constant(null),
@@ -50,7 +50,7 @@ const special: Readonly<Record<string, fc.Arbitrary<Plain> | null>> = {
   'delete.target': fc.constant('set0'),
 };
 
-/** Not required by the table: an open loop has a rate instead; a plugin may use no memory. */
+/** Fields that are optional in the schema but that the generated combinations need. */
 const needed = ['requests.clients', 'networkPlugin.daemonSet'];
 
 export function fieldValue(field: Field, path: string): fc.Arbitrary<Plain> {
@@ -105,21 +105,21 @@ function groupValue(group: Group): fc.Arbitrary<Plain> {
   return fc.tuple(rest, chosen).map(([a, b]) => ({ ...(a as object), ...b }));
 }
 
-/** Fields of its kind; namespaces have labels of their own; an autoscaler something to scale. */
+/** Makes a random object set valid for its kind: drops other kinds' fields and sets HPA targets. */
 function fitForKind({ labels, ...all }: { kind?: string; labels?: Plain }): Plain {
   const { kind = 'Deployment' } = all;
   const set = Object.fromEntries(
     Object.entries(all).filter(([key]) => kindsOfField[key]?.includes(kind) ?? true),
   );
   if (set.strategy === (kind === 'Deployment' ? 'OnDelete' : 'Recreate')) delete set.strategy;
-  // One that surges has none unavailable.
+  // A DaemonSet cannot set both maxSurge and maxUnavailable.
   if (kind === 'DaemonSet' && 'maxSurge' in set) delete set.maxUnavailable;
   if (kind === 'Namespace') return { ...set, labels: labels ?? {} };
   if (kind !== 'HorizontalPodAutoscaler') return set;
   return { ...set, namespace: 'default', namespaces: 1, copies: 1, target: 'changing' };
 }
 
-/** What one field stands in place of is not given beside it. */
+/** Drops the fields that are mutually exclusive with the group's `instead` field. */
 function withoutRivals({ instead }: Group, values: fc.Arbitrary<Plain>): fc.Arbitrary<Plain> {
   if (instead === undefined) return values;
   const { field, beside } = instead;
@@ -146,7 +146,7 @@ interface WithWebhooks {
   readonly kubeAPIServer?: { readonly webhooks?: readonly unknown[] };
 }
 
-/** Two of one name are refused. */
+/** Gives the webhooks unique names, because duplicates are rejected. */
 function withWebhookNames(value: WithWebhooks): object {
   const { kubeAPIServer } = value;
   if (kubeAPIServer?.webhooks === undefined) return value;
@@ -154,7 +154,7 @@ function withWebhookNames(value: WithWebhooks): object {
   return { ...value, kubeAPIServer: { ...kubeAPIServer, webhooks } };
 }
 
-/** Groups `pool0`, ..., object sets `set0`, ... and `changing` that loads may name. */
+/** A random `kubernetes` section. Loads can refer to `pool0`, `set0` and `changing` by name. */
 export const kubernetesValue: fc.Arbitrary<Plain> = fc
   .tuple(
     groupValue(kubernetesGroup),
@@ -163,7 +163,7 @@ export const kubernetesValue: fc.Arbitrary<Plain> = fc
     named(load, 'load', 0),
   )
   .map(([value, groups, sets, loads]) => ({
-    // An autoscaler orders from a cloud.
+    // The cluster autoscaler requires a cloud provider.
     ...('clusterAutoscaler' in (value as object) ? { cloudControllerManager: {} } : {}),
     ...withWebhookNames(value as WithWebhooks),
     nodeGroups: groups,

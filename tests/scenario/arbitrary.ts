@@ -169,12 +169,12 @@ interface Shape {
   readonly faults?: readonly { readonly partition?: Plain }[];
 }
 
-/** `partition: etcd/0` cuts it off from all others; of one member that is a mistake (WT1006). */
+/** Partitioning the only etcd member from its peers is invalid (WT1006). */
 function cutsOffTheOnlyMember({ etcd, faults }: Shape): boolean {
   return etcd?.members === 1 && (faults ?? []).some((f) => f.partition === 'etcd/0');
 }
 
-/** Horizon 20 s, warm-up 2 s; from one to five members on hosts of their own or on one. */
+/** A random 20 s scenario with one to five etcd members, on separate hosts or a shared one. */
 export const scenarioValue: fc.Arbitrary<Plain> = some(
   {
     apiVersion: fc.constant('wavetank/v1alpha1'),

@@ -30,7 +30,7 @@ const verbs = [
   '{ at: 9s, fillQuota: 90%, superseded: true }',
 ];
 
-test('what is printed of them is read as the same', () => {
+test('disaster faults round-trip through printConfig', () => {
   const hosts = (parse('[]').scenario as Scenario).hosts.map(({ name }) => name);
   const faults = `[${verbs.join(', ').replaceAll('etcd-0', hosts[0])}]`;
   const { scenario, problems } = parse(faults);
@@ -41,7 +41,7 @@ test('what is printed of them is read as the same', () => {
   assert.deepEqual((again.scenario as Scenario).faults, (scenario as Scenario).faults);
 });
 
-test('a restore of some members, an unknown release and a neighbour that does nothing are refused', () => {
+test('rejects a partial restore, an unknown etcd version and an idle noisy neighbour', () => {
   const codes = (fault: string): string[] => parse(`[${fault}]`).problems.map(({ code }) => code);
   assert.deepEqual(codes('{ at: 1s, restoreSnapshot: etcd/leader }'), ['WT1006']);
   assert.deepEqual(codes('{ at: 1s, upgradeEtcd: latest }'), ['WT1006']);
@@ -50,7 +50,7 @@ test('a restore of some members, an unknown release and a neighbour that does no
   assert.deepEqual(codes(`{ at: 1s, noisyNeighbour: ${host}, cores: 1, disk: none }`), ['WT1006']);
 });
 
-test('a neighbour that writes wants a machine with a disk', () => {
+test('a noisy neighbour with disk load requires a host with a disk', () => {
   const text = (fault: string): string =>
     'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: a }\n' +
     `kubernetes: { controlPlane: { topology: external } }\nfaults: [${fault}]\n`;

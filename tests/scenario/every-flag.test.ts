@@ -59,7 +59,7 @@ test('a flag of etcd changes the built configuration, or is reported as without 
   assert.equal(silent, []);
 });
 
-test('every number of workers is stored under a name that a controller asks for', () => {
+test('every modelled --concurrent-* flag is read by a controller', () => {
   const folder = new URL('../../models/controllers/', import.meta.url);
   const asked = readdirSync(folder).flatMap((name) => {
     const source = name.endsWith('.ts') ? readFileSync(new URL(name, folder), 'utf8') : '';

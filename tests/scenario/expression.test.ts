@@ -17,7 +17,7 @@ function read<T>(parsed: Parsed<T>): T {
   return parsed.value;
 }
 
-test('Expectations are read as they are written.', () => {
+test('parses threshold expressions', () => {
   const cases: readonly (readonly [string, Omit<Expectation, 'text'>])[] = [
     [
       'p99 < 50ms',
@@ -49,7 +49,7 @@ test('Expectations are read as they are written.', () => {
   }
 });
 
-test('Every quantile between 0 and 100 is the double nearest to it.', () => {
+test('a percentile parses to the nearest double', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 99_999 }), (thousandths) => {
       const text = String(thousandths / 1000);
@@ -67,7 +67,7 @@ test('A duration in an expectation keeps its value.', () => {
   );
 });
 
-test('Metrics have names and labels as Prometheus writes them.', () => {
+test('parses Prometheus metric selectors', () => {
   const values = (text: string) => read(parseMetric(text)).matchers.map(({ value }) => value);
   assert.deepEqual(values('a_b:c{x="1", y_2 = "p q",}'), ['1', 'p q']);
   assert.deepEqual(values('m{x="a\\"b\\\\c}"}'), ['a"b\\c}']);
@@ -75,7 +75,7 @@ test('Metrics have names and labels as Prometheus writes them.', () => {
   assert.equal(read(parseMetric(' m ')).name, 'm');
 });
 
-test('Windows are read as they are written.', () => {
+test('parses time windows', () => {
   assert.deepEqual(read(parseWindow('all')), { kind: 'all' });
   assert.deepEqual(read(parseWindow('10s..1m')), { kind: 'range', fromNs: 10e9, toNs: 60e9 });
   assert.deepEqual(read(parseWindow('1.5s ..')), { kind: 'range', fromNs: 1.5e9, toNs: Infinity });
@@ -83,7 +83,7 @@ test('Windows are read as they are written.', () => {
   assert.deepEqual(read(parseWindow('before( a stall ) - 500ms')), before);
 });
 
-test('Whatever the text, a mistake lies inside it and is said in words.', () => {
+test('every parse error has a message and a position within the input', () => {
   const piece = fc.constantFrom(
     'p99',
     '<',

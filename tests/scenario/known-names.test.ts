@@ -12,17 +12,17 @@ import {
 
 const test = suite('names that scenarios know');
 
-test('The controllers are those of the controller manager.', () => {
+test('the scenario schema lists the same controllers as the controller manager model', () => {
   assert.deepEqual(Object.keys(controllerAliases), controllerNames());
 });
 
-test('The plugins are those of the scheduler.', () => {
+test('the scenario schema lists the same plugins as the scheduler model', () => {
   assert.deepEqual(scorePlugins, Object.keys(defaultWeights));
   const unknown = filterNames.filter((name) => !schedulerPlugins.includes(name));
   assert.deepEqual(unknown, ['', 'OwnPlugins']);
 });
 
-test('Flags that components have and no model reads are listed, and not refused.', () => {
+test('valid but unmodelled flags are accepted and listed', () => {
   const flags: readonly [ComponentName, string][] = [
     ['kube-apiserver', 'audit-webhook-truncate-enabled'],
     ['kube-apiserver', 'enable-logs-handler'],

@@ -9,7 +9,7 @@ import {
   renderProblem,
 } from '../../src/scenario/index.ts';
 
-const test = suite('scenario files that nobody meant');
+const test = suite('scenario: malformed and oversized files');
 const HEAD = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: x }\n';
 
 function problemsOf(text: string): readonly Problem[] {
@@ -29,7 +29,7 @@ test('A file of 100 MB is refused before it is parsed.', () => {
   assert.equal(problems[0].message, 'the file is too large: 100 MB');
 });
 
-test('A printed scenario is read however long it has become.', () => {
+test('the file size limit does not apply to printConfig output', () => {
   const text = `${HEAD}# ${'x'.repeat(17e6)}\n`;
   assert.deepEqual(codesOf(text), ['WT1013']);
   const { problems } = parseScenario(text, { file: 'x.yaml', printed: true });
@@ -39,11 +39,11 @@ test('A printed scenario is read however long it has become.', () => {
   );
 });
 
-test('Values that are written out do not count against the limit of aliases.', () => {
+test('literal values do not count towards the YAML alias expansion limit', () => {
   assert.ok(!codesOf(`${HEAD}a: [${'1,'.repeat(500_001)}]`).includes('WT1014'));
 });
 
-test('A long run has wider rows of time series, unless it says how wide.', () => {
+test('the default seriesInterval grows with the run length', () => {
   const read = (more: string) => {
     const text = `{ apiVersion: wavetank/v1alpha1, kind: Scenario, metadata: { name: a }, ${more} }`;
     const { scenario, problems } = parseScenario(text, { file: 'x.yaml' });
@@ -55,11 +55,11 @@ test('A long run has wider rows of time series, unless it says how wide.', () =>
     [1, 2, 5, 30, 3600],
   );
   assert.equal(read('horizon: 6h, seriesInterval: 1s'), 1);
-  // 172,800 rows: more than a run keeps.
+  // 172,800 samples per series exceed the limit.
   assert.equal(read('horizon: 2d, seriesInterval: 1s'), 'WT1007');
 });
 
-test('Aliases that multiply are stopped at the limit.', () => {
+test('rejects exponential YAML alias expansion', () => {
   const lines = ['a0: &a0 [x, x, x, x, x, x, x, x, x, x]'];
   for (let i = 1; i < 30; i++) {
     lines.push(
@@ -71,7 +71,7 @@ test('Aliases that multiply are stopped at the limit.', () => {
   assert.deepEqual(codesOf(HEAD + lines.join('\n')), ['WT1014']);
 });
 
-test('Merge keys that multiply are stopped at the limit.', () => {
+test('rejects exponential YAML merge key expansion', () => {
   const lines = ['a0: &a0 { k: [x, x, x, x, x, x, x, x] }'];
   for (let i = 1; i < 30; i++) {
     const keys = Array.from({ length: 9 }, (_, k) => `k${k}: *a${i - 1}`).join(', ');
@@ -80,7 +80,7 @@ test('Merge keys that multiply are stopped at the limit.', () => {
   assert.deepEqual(codesOf(HEAD + lines.join('\n')), ['WT1014']);
 });
 
-test('Lists and mappings nested without end are stopped, whatever their depth.', () => {
+test('rejects lists and mappings nested more than 100 deep', () => {
   for (const depth of [101, 150, 5000, 1_000_000]) {
     const flow = `${HEAD}a: ${'['.repeat(depth)}${']'.repeat(depth)}`;
     const flowMaps = `${HEAD}a: ${'{ a: '.repeat(depth)}`;
@@ -91,13 +91,13 @@ test('Lists and mappings nested without end are stopped, whatever their depth.',
   assert.deepEqual(codesOf(HEAD + steps.join('\n')), ['WT1014']);
 });
 
-test('Binary files and texts that are not UTF-8 are named as such.', () => {
+test('reports binary and non-UTF-8 files', () => {
   assert.deepEqual(codesOf(`${HEAD}\0`), ['WT1012']);
   assert.deepEqual(codesOf(`${HEAD}# caf\uFFFD`), ['WT1012']);
   assert.deepEqual(codesOf('k\0i\0n\0d\0'), ['WT1012']);
 });
 
-test('A byte order mark and CRLF change nothing but are counted in no column.', () => {
+test('a byte order mark and CRLF do not shift error positions', () => {
   const text = `${HEAD}horizon: 60\n`;
   const [plain] = problemsOf(text);
   const [marked] = problemsOf(`\uFEFF${text.replace(/\n/g, '\r\n')}`);
@@ -105,7 +105,7 @@ test('A byte order mark and CRLF change nothing but are counted in no column.', 
   assert.deepEqual([plain.line, plain.column], [4, 10]);
 });
 
-test('The first hundred mistakes are shown, and that there are more.', () => {
+test('reports the first 100 errors and a count of the rest', () => {
   const lines = Array.from({ length: 300 }, (_, i) => `field${i}: 1`);
   const problems = problemsOf(HEAD + lines.join('\n'));
   assert.equal(problems.length, 101);
@@ -113,7 +113,7 @@ test('The first hundred mistakes are shown, and that there are more.', () => {
   assert.equal(problems[100].message, '200 more errors are not shown');
 });
 
-test('Many keys in one mapping cost linear time.', () => {
+test('parses a mapping with 50,000 keys', () => {
   const lines = Array.from({ length: 50_000 }, (_, i) => `  k${i}: 1us`);
   assert.deepEqual(codesOf(`${HEAD}constants:\n${lines.join('\n')}`), []);
 });
@@ -123,7 +123,7 @@ test('Keys with the names of inherited properties are unknown like any other.', 
   assert.deepEqual(codes, ['WT1002', 'WT1002', 'WT1002']);
 });
 
-/** Whatever is wrong, it is said with a known code and a place inside the text. */
+/** Asserts that each error has a known code, a message and a position within the text. */
 function checkProblems(text: string, problems: readonly Problem[]): void {
   const lines = text.split('\n');
   for (const problem of problems) {
@@ -136,7 +136,7 @@ function checkProblems(text: string, problems: readonly Problem[]): void {
   }
 }
 
-test('A template that is cut off or changed anywhere is read or refused, never thrown at.', () => {
+test('parsing a truncated or corrupted init template never throws', () => {
   const template = initTemplate();
   const piece = fc.constantFrom(
     '',
@@ -165,7 +165,7 @@ test('A template that is cut off or changed anywhere is read or refused, never t
   );
 });
 
-test('A mapping of anything in place of any field is read or refused, and never throws.', () => {
+test('parsing arbitrary field values never throws', () => {
   const fields = [
     'horizon',
     'warmup',

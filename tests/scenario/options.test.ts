@@ -7,7 +7,7 @@ import {
   type Scenario,
 } from '../../src/scenario/index.ts';
 
-const test = suite('options of the reader');
+const test = suite('parseScenario options');
 const SCENARIO = `apiVersion: wavetank/v1alpha1
 kind: Scenario
 metadata: { name: one }
@@ -35,7 +35,7 @@ function codes(text: string, options: object = {}): string[] {
   return parseScenario(text, { file: 'a.yaml', ...options }).problems.map((p) => p.code);
 }
 
-test('Seed and replications of the options win over those of the file.', () => {
+test('the seed and replications options override the file', () => {
   const plain = read(SCENARIO);
   assert.deepEqual([plain.seed, plain.replications], ['file', 3]);
   const given = read(SCENARIO, { seed: 'mine', replications: 7 });
@@ -60,7 +60,7 @@ test('Constants are checked by name and unit where they are known.', () => {
   assert.deepEqual(codes(changed('anything: 20')), []);
 });
 
-test('Feature gates of the API server are read; those that no model knows are listed.', () => {
+test('reads API server feature gates and lists the unmodelled ones', () => {
   const withGates = (gates: string) =>
     SCENARIO.replace(/constants: .*\n/, '') +
     `kubernetes: { kubeAPIServer: { extraArgs: { feature-gates: "${gates}" } } }\n`;
@@ -70,7 +70,7 @@ test('Feature gates of the API server are read; those that no model knows are li
   assert.deepEqual(codes(withGates('APIResponseCompression')), ['WT1203']);
 });
 
-test('A negative --kube-api-qps is no limit, for which a million stands.', () => {
+test('a negative --kube-api-qps means unlimited, stored as 1,000,000', () => {
   const args = '{ extraArgs: { kube-api-qps: -1 } }';
   const parts = ['kubeScheduler', 'kubeControllerManager', 'cloudControllerManager'];
   const { kubernetes } = read(
@@ -83,7 +83,7 @@ test('A negative --kube-api-qps is no limit, for which a million stands.', () =>
   );
 });
 
-test('Points are numbered in their order, and carry their axes in the name.', () => {
+test('sweep points are numbered in order and named after their parameter values', () => {
   const { experiment } = parseScenario(EXPERIMENT, { file: 'a' });
   assert.ok(experiment !== null);
   assert.deepEqual(
@@ -96,7 +96,7 @@ test('Points are numbered in their order, and carry their axes in the name.', ()
   assert.deepEqual(experiment.axes, ['etcd.members']);
 });
 
-test('Axes that multiply beyond the limit are refused before a point is made.', () => {
+test('rejects a sweep with too many combinations before expanding it', () => {
   const values = Array.from({ length: 100 }, (_, i) => `${i + 1}ms`).join(', ');
   const axes = ['network.peerRtt', 'network.clientRtt', 'etcd.disk.fsync'];
   const lines = axes.map((path) => `  - { path: ${path}, values: [${values}] }`);
@@ -109,7 +109,7 @@ test('Axes that multiply beyond the limit are refused before a point is made.', 
   assert.equal(problems[0].message, 'the axes give 1000000 combinations');
 });
 
-test('A file that many points name is read once.', () => {
+test('a file shared by several sweep points is read once', () => {
   let reads = 0;
   const reader = () => {
     reads += 1;
@@ -124,7 +124,7 @@ test('A file that many points name is read once.', () => {
   assert.equal(reads, 1);
 });
 
-test('Where a file cannot be read, the reason is that of the reader.', () => {
+test('passes on the error for an unreadable referenced file', () => {
   const text = `${SCENARIO}etcd: { disk: { fsync: { profile: ./x.yaml } } }\n`;
   const reader = () => ({ error: 'permission denied' });
   const [problem] = parseScenario(text, { file: 'a', reader }).problems;
@@ -169,7 +169,7 @@ test('assumedStalls: false leaves the stalls of a profile out where they were as
     fsyncKind,
     name: 'guess, scaled, without stalls',
   });
-  // What was measured stays, whatever is said of what is assumed.
+  // assumedStalls: false does not remove measured stalls.
   assert.deepEqual(diskOf('{ fsync: { profile: series }, assumedStalls: false }'), {
     fsync: whole,
     fsyncKind,

@@ -3,7 +3,7 @@ import * as scenario from '../../src/scenario/index.ts';
 
 export type ParseResult = scenario.ParseResult;
 
-/** The objects as flow mappings, one a line, so that places can be told. */
+/** Parses a scenario with one object per line, so that error lines identify the object. */
 export function parseScenario(objects: readonly object[]): ParseResult {
   const lines = objects.map((object) => `    - ${JSON.stringify(object)}`);
   const text = `apiVersion: wavetank/v1alpha1

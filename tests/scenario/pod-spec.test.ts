@@ -44,7 +44,7 @@ test('requests are the sum of the containers, or the largest init container besi
     ],
     overhead: { cpu: '50m' },
   });
-  // late runs beside the sidecar: 2000 + 200, more than 300 + 400 + 200; and the overhead.
+  // `late` plus the sidecar (2000 + 200) exceeds 300 + 400 + 200. The overhead adds 50.
   assert.is(spec.requests.cpuMilli, 2250);
   assert.equal(
     spec.containers.map(({ name }) => name),
@@ -60,7 +60,7 @@ test('requests are the sum of the containers, or the largest init container besi
   );
 });
 
-test('sidecars of a Job serve for as long as its containers run', () => {
+test('runsFor of a Job does not apply to its sidecars', () => {
   const proxy = { name: 'proxy', image: 'a:1', restartPolicy: 'Always' };
   const spec = { initContainers: [proxy], containers: [app] };
   const result = parseScenario([{ kind: 'Job', name: 'train', template: { spec, runsFor: '5s' } }]);
@@ -72,7 +72,7 @@ test('sidecars of a Job serve for as long as its containers run', () => {
   );
 });
 
-test('a limit stands for the request that is not given', () => {
+test('a missing request defaults to the limit', () => {
   const limits = { memory: '1Gi', cpu: 1, 'example.com/card': 2 };
   const { requests } = specOf({
     containers: [{ ...app, resources: { limits, requests: { cpu: '250m' } } }],
@@ -82,7 +82,7 @@ test('a limit stands for the request that is not given', () => {
   assert.equal(requests.extended, { 'example.com/card': 2 });
 });
 
-test('what the pod itself requests counts in place of the sum', () => {
+test('pod-level requests override the sum of the containers', () => {
   const { requests } = specOf({
     containers: [{ ...app, resources: { requests: { cpu: '250m', memory: '1Gi' } } }],
     resources: { requests: { cpu: '2' } },
@@ -91,7 +91,7 @@ test('what the pod itself requests counts in place of the sum', () => {
   assert.is(requests.memoryBytes, GI);
 });
 
-test('priorities come from the number, the classes of the system, or those of the scenario', () => {
+test('priority comes from the field, a system PriorityClass or one in the scenario', () => {
   const priority = (more: object) => specOf({ containers: [app], ...more }).priority;
   assert.is(priority({}), 0);
   assert.is(priority({ priorityClassName: 'high' }), 1000);
@@ -168,7 +168,7 @@ test('affinity, tolerations, spread and gates are read with their defaults', () 
   ]);
 });
 
-test('Secrets and ConfigMaps that variables and pulls refer to are fetched once each', () => {
+test('Secrets and ConfigMaps in env and imagePullSecrets are fetched once each', () => {
   const spec = specOf({
     imagePullSecrets: [{ name: 'pull' }],
     volumes: [
@@ -195,7 +195,7 @@ test('Secrets and ConfigMaps that variables and pulls refer to are fetched once 
   ]);
 });
 
-test('a pod has a token unless it says that it wants none, and mounts none itself', () => {
+test('a pod has a service account token if it is automounted or projected explicitly', () => {
   const accountOf = (fields: object) =>
     specOf({ containers: [app], serviceAccountName: 'web', ...fields }).serviceAccount;
   const mounting = (source: object) => ({
@@ -207,7 +207,7 @@ test('a pod has a token unless it says that it wants none, and mounts none itsel
   assert.is(accountOf(mounting({ serviceAccountToken: {} })), 'web');
 });
 
-test("on the host's network every port of a container is a port of the host", () => {
+test('container ports become host ports with hostNetwork', () => {
   const ports = [{ containerPort: 80 }, { containerPort: 53, protocol: 'UDP' }];
   const { containers } = specOf({ hostNetwork: true, containers: [{ name: 'app', ports }] });
   assert.equal(containers[0].hostPorts, [
@@ -238,13 +238,13 @@ test('probes, host ports and pull policies have the defaults of Kubernetes', () 
   });
 });
 
-test('fields without effect are read over; others that are not known are mistakes', () => {
+test('ignores known fields without effect, and rejects unknown fields', () => {
   specOf({ containers: [{ ...app, command: ['x'] }], dnsPolicy: 'Default', hostIPC: null });
   assert.equal(codesOf({ containers: [app], dnsPolice: 'Default' }), ['WT1002 spec.dnsPolice']);
   assert.equal(codesOf({ containers: [app], nodeName: 'a' }), ['WT1018 spec.nodeName']);
 });
 
-test('every mistake is told at once, with its place', () => {
+test('reports all pod spec errors together, with their paths', () => {
   assert.equal(
     codesOf({
       containers: [
@@ -272,11 +272,11 @@ test('every mistake is told at once, with its place', () => {
   assert.equal(codesOf({ containers: [] }), ['WT1003 spec.containers']);
 });
 
-test('a field of the simple form beside spec is a contradiction', () => {
+test('rejects the `cpu` shorthand next to a full pod spec', () => {
   assert.equal(codesOf({ containers: [app] }, { cpu: '1', readyAfter: '5s' }), ['WT1009 cpu']);
 });
 
-test('images of spec have the sizes that stand beside it', () => {
+test('the `images` list sets the sizes of the images in the pod spec', () => {
   const { containers } = specOf(
     { containers: [app, { name: 'b', image: 'b:1' }] },
     { images: [{ name: 'app:3', size: '10MB', layers: 2 }], readyAfter: '3s' },

@@ -25,7 +25,7 @@ function read(text: string, given = profiles): Scenario {
   return scenario;
 }
 
-test('A printed scenario reads back to the same scenario, without any profile at hand.', () => {
+test('a printed scenario round-trips without access to its disk profiles', () => {
   fc.assert(
     fc.property(scenarioValue, (value) => {
       const scenario = read(stringify(value));
@@ -37,7 +37,7 @@ test('A printed scenario reads back to the same scenario, without any profile at
   );
 });
 
-test('A printed Kubernetes section reads back to the same cluster, every field of it.', () => {
+test('every field of the Kubernetes section round-trips through printConfig', () => {
   fc.assert(
     fc.property(kubernetesValue, fc.constantFrom(1, 3), (kubernetes, members) => {
       const metadata = { name: 'k' };
@@ -74,7 +74,7 @@ test('Long lists of node groups and object sets are printed without their defaul
   );
 });
 
-test('The canonical form does not grow with node groups times images, and tells them apart.', () => {
+test('the canonical form includes images without repeating them for each node group', () => {
   const of = (groups: number, image: string) => {
     const nodeGroups = Array.from({ length: groups }, (_, i) => ({ name: `g${i}`, count: 1 }));
     const objects = Array.from({ length: 300 }, (_, i) => ({
@@ -91,14 +91,14 @@ test('The canonical form does not grow with node groups times images, and tells 
   assert.notEqual(of(1, 'b'), one);
 });
 
-test('How a section is written is not in the canonical form; what it says is.', () => {
+test('equivalent spellings of a section have the same canonical form', () => {
   const of = (section: string) => canonicalScenario(read(`${TEXT}kubernetes: ${section}\n`));
   const plain = of('{ nodeGroups: [{ name: a, count: 3 }] }');
   assert.equal(of('{ version: 1.35.2, nodeGroups: [{ name: a, count: 3, cpu: 8000m }] }'), plain);
   assert.notEqual(of('{ version: 1.30, nodeGroups: [{ name: a, count: 3 }] }'), plain);
 });
 
-test('The order of keys in the file changes nothing of the canonical form.', () => {
+test('key order does not affect the canonical form', () => {
   const reversed = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(reversed);
     if (typeof value !== 'object' || value === null) return value;
@@ -176,7 +176,7 @@ const spec: fc.Arbitrary<DistributionSpec> = fc.oneof(
   })),
 );
 
-test('A printed disk profile reads back to the same profile, whatever its text.', () => {
+test('a disk profile round-trips with any description text', () => {
   const profile: fc.Arbitrary<DiskProfile> = fc.record(
     {
       name: fc.constantFrom('my-disk', 'a b', '12', 'null'),

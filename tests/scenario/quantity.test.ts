@@ -32,7 +32,7 @@ test('bytes take decimal and binary suffixes, and exponents', () => {
   assert.is(units('1e-2'), 1);
 });
 
-test('what is finer than a billionth is rounded up, what is too large is cut', () => {
+test('rounds up below one nano-unit and clamps values that are too large', () => {
   assert.is(parseQuantity('0.1n'), 1n);
   assert.is(parseQuantity('1e-99'), 1n);
   assert.is(parseQuantity('-1e-99'), -1n);
@@ -41,7 +41,7 @@ test('what is finer than a billionth is rounded up, what is too large is cut', (
   assert.is(parseQuantity('0e999'), 0n);
 });
 
-test('texts that Kubernetes refuses are refused', () => {
+test('rejects quantities that Kubernetes rejects', () => {
   for (const text of [
     '',
     '.',
@@ -65,7 +65,7 @@ test('texts that Kubernetes refuses are refused', () => {
   }
 });
 
-test('every quantity is what moving the point and doubling by hand gives', () => {
+test('parseQuantity agrees with a simple reference implementation', () => {
   const digits = fc.stringMatching(/^\d{1,25}$/);
   const suffix = fc.oneof(
     fc.constantFrom('', 'n', 'u', 'm', 'k', 'M', 'G', 'T', 'P', 'E'),
@@ -84,7 +84,7 @@ test('every quantity is what moving the point and doubling by hand gives', () =>
   );
 });
 
-test('any text at all is read or refused, never thrown at', () => {
+test('parseQuantity never throws', () => {
   fc.assert(
     fc.property(fc.oneof(fc.string(), fc.stringMatching(/^[\d.eEmMKi+-]{0,12}$/)), (text) => {
       const nano = parseQuantity(text);

@@ -25,7 +25,7 @@ import { profiles } from './story.ts';
 
 const test = suite('field table');
 
-/** Every group that there is, each once. */
+/** Returns every field group of the schema once. */
 function allGroups(): Group[] {
   const groups: Group[] = [];
   const visit = (group: Group) => {
@@ -51,7 +51,7 @@ test('The pages of docs/reference are as scripts/generate-reference.ts writes th
   }
 });
 
-/** Reads a text as the value of a field and gives the problems. */
+/** Parses `text` as the value of `field` and returns the errors. */
 function problemsOf(field: Field, text: string): string[] {
   const problems = new ProblemList();
   const reader = new Reader({
@@ -86,7 +86,7 @@ test('Every field is described in a sentence and has an example, a default or fi
   }
 });
 
-test('Groups have different names, and shorthands and choices name their own fields.', () => {
+test('field groups have unique names, and their shorthands and choices refer to existing fields', () => {
   const groups = allGroups();
   const names = groups.map((group) => group.name);
   assert.deepEqual(names, [...new Set(names)]);
@@ -97,7 +97,7 @@ test('Groups have different names, and shorthands and choices name their own fie
   }
 });
 
-test('Every path is explained, by itself and through lists and mappings.', () => {
+test('explain covers every field path, error code and etcd flag', () => {
   for (const group of fileGroups.slice(0, 2)) {
     const prefix = group.name === 'experiment' ? 'experiment.' : '';
     for (const { path, field } of allPaths(group)) {
@@ -113,7 +113,7 @@ test('Every path is explained, by itself and through lists and mappings.', () =>
   for (const flag of etcdFlags.keys()) assert.ok(explain(`etcd.extraArgs.${flag}`).found);
 });
 
-test('A path that is not there is told with the nearest one.', () => {
+test('explain suggests the nearest field for an unknown path', () => {
   assert.deepEqual(explain('etcd.membres'), {
     found: false,
     message: 'there is no field membres in etcd',
@@ -140,7 +140,7 @@ test('A path that is not there is told with the nearest one.', () => {
   }
 });
 
-test('Flags that are modelled or replaced are flags of etcd.', () => {
+test('all modelled and replaced flags exist in etcd', () => {
   for (const flag of Object.keys(modelledFlags)) assert.ok(etcdFlags.has(flag), flag);
   for (const flag of Object.keys(replacedFlags)) assert.ok(etcdFlags.has(flag), flag);
   assert.ok(etcdFlags.size > 130);
@@ -152,7 +152,7 @@ test('The scenario that `init` writes is valid and has no placeholder left.', ()
   assert.deepEqual(parseScenario(text, { file: 'x' }).problems, []);
 });
 
-test('The JSON Schema takes every scenario that the reader takes.', () => {
+test('the JSON Schema accepts valid scenarios', () => {
   const schema = jsonSchema();
   assert.deepEqual(schemaErrors(parse(initTemplate()), schema), []);
   fc.assert(
@@ -163,7 +163,7 @@ test('The JSON Schema takes every scenario that the reader takes.', () => {
   );
 });
 
-test('The JSON Schema refuses what the reader refuses by form.', () => {
+test('the JSON Schema rejects structurally invalid scenarios', () => {
   const schema = jsonSchema();
   const head = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'x' } };
   assert.deepEqual(schemaErrors(head, schema), []);
@@ -182,7 +182,7 @@ test('The JSON Schema refuses what the reader refuses by form.', () => {
   }
 });
 
-test('Every code is met in a story or is listed here with the test that meets it.', () => {
+test('every error code appears in a data-driven test or is listed as tested elsewhere', () => {
   const folder = new URL('../testdata/scenario/', import.meta.url);
   const stories = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), 'utf8'));
   const elsewhere = [

@@ -13,7 +13,7 @@ warmup: 10s
 slos: [sig-scalability]
 `;
 
-test('sig-scalability adds its thresholds behind those of the scenario, after warm-up.', () => {
+test('sig-scalability appends its thresholds to those of the scenario, excluding warm-up', () => {
   const own = 'thresholds: [{ metric: m, expect: count > 0 }]\n';
   const text = `${HEAD}kubernetes: { nodeGroups: [{ count: 1 }] }\n${own}`;
   const { scenario } = parseScenario(text, { file: 'a.yaml' });
@@ -39,7 +39,7 @@ test('sig-scalability adds its thresholds behind those of the scenario, after wa
   );
 });
 
-test('Each call belongs to one class of the profile: changes, reads of one object, lists.', () => {
+test('the API latency SLOs cover mutations, single-object reads and lists separately', () => {
   const text = `${HEAD}kubernetes: {}\n`;
   const { scenario } = parseScenario(text, { file: 'a.yaml' });
   const [changes, reads, lists] = scenario?.thresholds ?? [];
@@ -51,7 +51,7 @@ test('Each call belongs to one class of the profile: changes, reads of one objec
   assert.match(lists.metric, /scope=~"namespace\|cluster",verb="LIST"/);
 });
 
-test('Calls of custom resources and of an aggregated API have no service level.', () => {
+test('the API latency SLOs exclude custom resources and aggregated APIs', () => {
   const { scenario } = parseScenario(`${HEAD}kubernetes: {}\n`, { file: 'a.yaml' });
   const name = 'apiserver_request_sli_duration_seconds';
   const classesOf = (resource: string, subresource: string) =>
@@ -69,7 +69,7 @@ test('Calls of custom resources and of an aggregated API have no service level.'
   assert.deepEqual(classesOf('pods', 'metrics.k8s.io'), [-1, -1, -1]);
 });
 
-test('Service levels without a Kubernetes cluster, and labels that are none, are mistakes.', () => {
+test('rejects SLOs without a Kubernetes cluster, and invalid label names', () => {
   const { problems } = parseScenario(HEAD, { file: 'a.yaml' });
   assert.deepEqual(
     problems.map((p) => [p.code, p.path]),

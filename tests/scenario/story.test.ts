@@ -3,13 +3,13 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import { runStory } from './story.ts';
 
-const test = suite('scenario stories');
+const test = suite('scenario: data-driven tests');
 const folder = new URL('../testdata/scenario/', import.meta.url);
 const update = process.env.WAVETANK_UPDATE === '1';
 
 for (const file of readdirSync(folder).sort()) {
   if (!file.endsWith('.txt')) continue;
-  test(`The story ${file} is answered as written.`, () => {
+  test(`the cases in ${file} give their expected output`, () => {
     const path = new URL(file, folder);
     const text = readFileSync(path, 'utf8');
     const told = runStory(text);
@@ -18,7 +18,7 @@ for (const file of readdirSync(folder).sort()) {
   });
 }
 
-test('There are stories.', () => {
+test('finds the data-driven test files', () => {
   assert.ok(readdirSync(folder).length >= 10);
 });
 

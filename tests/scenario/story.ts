@@ -66,7 +66,7 @@ function casesOf(story: string): Case[] {
     });
 }
 
-/** The story with its answers as they are now. */
+/** Runs all cases of a test file and returns its text with the actual outputs. */
 export function runStory(story: string): string {
   const files = new Map<string, string>();
   return casesOf(story)
@@ -110,7 +110,7 @@ function show(value: unknown, paths: string): string {
     .split(/\s*,\s*/)
     .map((path) => {
       let at = value;
-      // Every step is into plain data.
+      // The cast is safe: a scenario contains only plain data.
       for (const key of path.split('/')) at = (at as Record<string, unknown>)?.[key];
       const plain = (_: string, x: unknown) =>
         typeof x === 'number' && !Number.isFinite(x) ? String(x) : x;

@@ -4,7 +4,7 @@ import { suite } from 'uvu';
 import { stringify } from 'yaml';
 import { parseScenario, printConfig, renderProblem } from '../../src/scenario/index.ts';
 
-const test = suite('scenario: surroundings');
+const test = suite('scenario: faults of external dependencies');
 
 const kubernetes = {
   controlPlane: { replicas: 3 },
@@ -39,7 +39,7 @@ for (const verb of [
   { uncordon: 'nodes/worker' },
   { drain: 'zone/b', parallel: 2, grace: '5s', force: false, disableEviction: true },
 ]) {
-  test(`${JSON.stringify(verb)} reads back as it was`, () => {
+  test(`${JSON.stringify(verb)} round-trips through printConfig`, () => {
     const value = {
       apiVersion: 'wavetank/v1alpha1',
       kind: 'Scenario',

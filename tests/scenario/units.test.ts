@@ -28,19 +28,19 @@ function amount(kind: UnitKind, text: string): number {
   return parsed.value;
 }
 
-test('Every finite number that is printed with a unit reads back to the very same number.', () => {
+test('every finite number round-trips through formatUnit and parseUnit', () => {
   const numbers = fc.oneof(
     fc.integer({ min: -1_000_000, max: 2_000_000_000 }),
     fc.maxSafeInteger(),
     fc.double({ noNaN: true, noDefaultInfinity: true }),
     fc.tuple(fc.integer({ min: 1, max: 999 }), fc.integer({ min: -9, max: 15 })).map(
-      // Decimal by text: pow would not give the nearest double.
+      // Parse a decimal string, because pow would not give the nearest double.
       ([digits, exponent]) => Number(`${digits}e${exponent}`),
     ),
   );
   fc.assert(
     fc.property(fc.constantFrom(...kinds), numbers, (kind, value) => {
-      // Minus zero is zero to every reader of the file.
+      // Adding 0 turns -0 into 0. The sign of zero does not matter in a scenario.
       assert.equal(amount(kind, formatUnit(kind, value)) + 0, value + 0);
     }),
     { numRuns: 2000 },
@@ -55,7 +55,7 @@ test('A decimal in a metric unit gives the double nearest to it.', () => {
   assert.equal(amount('ratio', '0.07%'), 0.0007);
 });
 
-test('Units are what they say.', () => {
+test('converts each unit to its base unit', () => {
   assert.equal(amount('duration', '1d'), 86_400e9);
   assert.equal(amount('duration', '1m30s'), 90e9);
   assert.equal(amount('duration', '1h0m1.5s'), 3_601_500_000_000);
@@ -67,7 +67,7 @@ test('Units are what they say.', () => {
   assert.equal(amount('duration', '0'), 0);
 });
 
-test('What is no number, has no unit or a wrong one is told apart.', () => {
+test('distinguishes invalid numbers, missing units and unknown units', () => {
   assert.deepEqual(parseUnit('duration', '25'), { error: 'missing-unit', unit: '' });
   assert.deepEqual(parseUnit('duration', '25sec'), { error: 'unknown-unit', unit: 'sec' });
   assert.deepEqual(parseUnit('duration', 'soon'), { error: 'unreadable', unit: '' });
@@ -77,7 +77,7 @@ test('What is no number, has no unit or a wrong one is told apart.', () => {
   assert.deepEqual(parseUnit('duration', '0x10ms'), { error: 'unknown-unit', unit: 'x10ms' });
 });
 
-test('No text makes the reading of a value throw.', () => {
+test('parseUnit never throws', () => {
   fc.assert(
     fc.property(fc.constantFrom(...kinds), fc.string({ unit: 'binary' }), (kind, text) => {
       const parsed = parseUnit(kind, text);
@@ -86,7 +86,7 @@ test('No text makes the reading of a value throw.', () => {
   );
 });
 
-test('Durations of Go read back, and a bare number is none.', () => {
+test('Go durations round-trip, and a bare number is invalid', () => {
   fc.assert(
     fc.property(fc.maxSafeInteger().map(Math.abs), (ns) => {
       assert.equal(parseGoDuration(formatGoDuration(ns)), ns);
@@ -98,7 +98,7 @@ test('Durations of Go read back, and a bare number is none.', () => {
   assert.equal(parseGoDuration('.5s'), 5e8);
 });
 
-test('The distance of two words is that of the slow oracle, up to the bound.', () => {
+test('editDistance agrees with a reference implementation up to its bound', () => {
   const word = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 8 });
   fc.assert(
     fc.property(word, word, fc.integer({ min: 0, max: 4 }), (a, b, bound) => {
@@ -108,7 +108,7 @@ test('The distance of two words is that of the slow oracle, up to the bound.', (
   );
 });
 
-test('The nearest name forgives case, dashes and slips, and does not guess.', () => {
+test('nearestName tolerates case, dashes and typos, but suggests nothing unrelated', () => {
   const names = ['heartbeat-interval', 'election-timeout', 'snapshot-count', 'members'];
   assert.equal(nearestName('heartbeatInterval', names), 'heartbeat-interval');
   assert.equal(nearestName('electoin-timeout', names), 'election-timeout');
