@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { type Browser, chromium } from 'playwright-core';
 
-/** Debian's package; CHROMIUM names another. */
+/** Defaults to Debian's binary. Set CHROMIUM to use another. */
 export const CHROMIUM = process.env.CHROMIUM ?? '/usr/bin/chromium';
 export const HOW_TO_INSTALL = 'apt-get install -y chromium';
 export const hasChromium = existsSync(CHROMIUM);
@@ -23,7 +23,7 @@ export function launch(): Promise<Browser> {
   return chromium.launch({ executablePath: CHROMIUM, args: ARGS });
 }
 
-/** A page at an address that does not exist: requests are answered from these files. */
+/** Opens a page at a fake origin whose requests are served from `files`. */
 export async function openPage(browser: Browser, files: Readonly<Record<string, string>>) {
   const page = await browser.newPage();
   const errors: string[] = [];

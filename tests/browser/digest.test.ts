@@ -20,7 +20,7 @@ const REFERENCES = ['everything', 'heavy', 'kubernetes', 'cohorts'];
 
 test.before(async (context) => {
   if (!hasChromium) return;
-  // From these sources and not from those of the last build.
+  // Bundle the current sources, because the last build may be stale.
   context.bundle = join(ROOT, 'build', `test-browser-${process.pid}`);
   await build({ outdir: context.bundle, only: 'browser' });
   context.browser = await launch();
@@ -43,7 +43,7 @@ for (const name of REFERENCES) {
       'browser.mjs': join(bundle, 'browser.mjs'),
       'simulate.mjs': join(ROOT, 'tests/browser/simulate.mjs'),
     });
-    // As text: a function would arrive as the loader of TypeScript has rewritten it.
+    // Pass a string, because the TypeScript loader would rewrite a function's source.
     const there = (await page.evaluate(`(async () => {
       const library = await import('/browser.mjs');
       const { simulate } = await import('/simulate.mjs');

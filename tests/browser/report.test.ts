@@ -69,7 +69,7 @@ async function open(browser: Browser, width: number) {
   return { page, said, asked };
 }
 
-/** Contrast by WCAG between the colours of text and of the page: 4.5 is what normal text needs. */
+/** Returns the lowest WCAG contrast ratio of text to background. Normal text needs 4.5. */
 async function contrast(page: Page): Promise<number> {
   const code = `(() => {
     const light = (text) => {
@@ -132,7 +132,7 @@ if (!hasChromium) {
     assert.ok((await contrast(page)) >= 4.5);
     await page.emulateMedia({ colorScheme: 'dark', media: 'print' });
     assert.equal(await ground(), 'rgb(255, 255, 255)');
-    // Tables that are wider than their picture would lie over the next one.
+    // Chart data tables are hidden in print, because wide ones would overlap the next chart.
     assert.ok(!(await page.locator('figure summary').first().isVisible()));
     await page.close();
   });
@@ -146,7 +146,7 @@ if (!hasChromium) {
     const pictures = await page.getByRole('img').count();
     assert.ok(pictures >= 5);
     assert.equal(await page.getByRole('img', { name: /\S/ }).count(), pictures);
-    // The numbers behind a picture open by the keyboard.
+    // A chart's data table can be opened with the keyboard.
     const numbers = page.locator('figure summary').first();
     await numbers.focus();
     await page.keyboard.press('Enter');

@@ -24,7 +24,7 @@ const file = join(folder.path, 'page.html');
 test.before(async (context) => {
   if (!hasChromium) return;
   await build({ outdir: join(folder.path, 'build'), only: 'browser' });
-  // Of the command's world, only where the build is.
+  // webCommand needs only `out` and the location of the build.
   const io = { out: () => undefined, packageRoot: folder.path } as unknown as Io;
   const own = join(folder.path, 'own.yaml');
   writeFileSync(own, OWN);
@@ -71,12 +71,12 @@ function digestHere(text: string): string {
   const [plan] = planRuns([scenario!]);
   const run = startRun(plan);
   while (!run.advance(1 << 20)) {
-    // To the horizon.
+    // Run until the end of the simulation.
   }
   return run.finish().digest;
 }
 
-// Little load: a few runs here, and one in Node.
+// A light load, because the tests run it several times in the browser and once in Node.
 const HASH = '#mode=etcd&rate=100&faults=disk-stalls';
 const OWN = `apiVersion: wavetank/v1alpha1
 kind: Scenario
@@ -105,7 +105,7 @@ if (!hasChromium) {
   });
 
   test(TITLES.live, async ({ browser }) => {
-    // Half a million events: many drawings.
+    // Half a million events take long enough for many chart updates.
     const { page } = await open(browser, '#mode=etcd&rate=1000');
     await page.locator('#curves svg').first().waitFor({ timeout: 60_000 });
     assert.equal(await page.locator('body').getAttribute('data-state'), 'running');
@@ -126,7 +126,7 @@ if (!hasChromium) {
     await done(page);
     assert.match(page.url(), /rtt=10&/);
     assert.notEqual(await page.locator('#digest').textContent(), before);
-    // The median is beyond the 10 ms that a follower's answer takes, and was some 4 ms.
+    // The median was about 4 ms. It now exceeds the 10 ms round trip to a follower.
     const tile = (await page.locator('.tile', { hasText: 'Request, median' }).textContent()) ?? '';
     assert.match(tile, /^Request, median1\d\.\d ms\d\.\d times as long, was [3-5]\.\d+ ms$/);
     const headline = (await page.locator('#headline').textContent()) ?? '';

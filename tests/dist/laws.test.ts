@@ -37,7 +37,7 @@ test('Exponential: the median is ln 2 and the p99 ln 100 times the mean.', () =>
   near(quantile(spec, 0.99), 4605.170185988091);
 });
 
-test('Lognormal by p50 and p99 has exactly these, and the mean p50 e^(sigma^2 / 2).', () => {
+test('a lognormal given by p50 and p99 has those quantiles and mean p50 e^(sigma^2 / 2)', () => {
   const spec: DistributionSpec = { kind: 'lognormal', p50: 1e6, p99: 4e6 };
   near(quantile(spec, 0.5), 1e6);
   near(quantile(spec, 0.99), 4e6);
@@ -45,7 +45,7 @@ test('Lognormal by p50 and p99 has exactly these, and the mean p50 e^(sigma^2 / 
   near(mean(spec), 1e6 * 1.194293, 1e-6);
 });
 
-test('Lognormal by mean and p99 has exactly these: the smaller of the two sigmas.', () => {
+test('a lognormal given by mean and p99 matches both, using the smaller sigma', () => {
   const ratio = fc.double({ min: 1.0001, max: 14.9, noNaN: true });
   fc.assert(
     fc.property(ratio, (times) => {
@@ -58,7 +58,7 @@ test('Lognormal by mean and p99 has exactly these: the smaller of the two sigmas
   );
 });
 
-test('A p99 of 15 times the mean, or below it, belongs to no lognormal: a coded error.', () => {
+test('rejects a lognormal whose p99 is below its mean or at least 14.97 times it', () => {
   // e^(2.3263478740408408^2 / 2) = 14.968.
   for (const times of [14.97, 15, 0.99]) {
     const spec: DistributionSpec = { kind: 'lognormal', mean: 1e6, p99: times * 1e6 };
@@ -104,7 +104,7 @@ test('Pareto bounded at 40, shape 2: mean 2 x 10 (1 - 1/4) / (1 - 1/16) = 16.', 
   near(mean({ kind: 'pareto', scale: 10, shape: 2, max: 40 }), 16);
 });
 
-test('Samples 1, 2, 4: quantiles are interpolated; the mean is of the line through them.', () => {
+test('an empirical distribution interpolates linearly between its samples', () => {
   const spec: DistributionSpec = { kind: 'samples', values: [4, 1, 2] };
   assert.deepEqual(
     [0.25, 0.5, 0.75].map((p) => quantile(spec, p)),
@@ -125,7 +125,7 @@ test('Histogram without a sum: linear inside the buckets.', () => {
   );
 });
 
-test('A histogram keeps its recorded sum, and each bucket its share.', () => {
+test('a histogram distribution keeps the recorded sum and the share of each bucket', () => {
   const counts = fc.array(fc.integer({ min: 0, max: 1000 }), { minLength: 5, maxLength: 5 });
   const position = fc.double({ min: 0.05, max: 0.95, noNaN: true });
   fc.assert(
@@ -149,14 +149,14 @@ test('A histogram keeps its recorded sum, and each bucket its share.', () => {
   );
 });
 
-/** The bound at which the counts up to bucket i end: that of the last bucket that is not empty. */
+/** Returns the upper bound of the last non-empty bucket at or before bucket i. */
 function boundOf(bounds: readonly number[], counts: readonly number[], i: number): number {
   let last = i;
   while (counts[last] === 0) last -= 1;
   return bounds[last];
 }
 
-test('An open last bucket ends at twice its lower edge where the sum allows it.', () => {
+test('a +Inf bucket ends at twice its lower bound if the sum allows it', () => {
   const open = { bounds: [10, 20, Number.POSITIVE_INFINITY], counts: [0, 1, 1] };
   assert.equal(mean({ kind: 'histogram', ...open }), (15 + 30) / 2);
   // Lower edges 10 + 20, widths 10 + 20; 39 = 30 + 0.3 x 30.
@@ -165,24 +165,24 @@ test('An open last bucket ends at twice its lower edge where the sum allows it.'
   assert.ok(quantile(spec, 0.999999) < 40);
 });
 
-test('An open last bucket has an exponential tail where the sum lies beyond that.', () => {
+test('a +Inf bucket gets an exponential tail if the sum is large', () => {
   const bounds = [10, 20, Number.POSITIVE_INFINITY];
   const spec: DistributionSpec = { kind: 'histogram', bounds, counts: [0, 1, 1], sum: 115 };
-  // 15 in the closed bucket, so 100 = 20 + 80 in the open one; its median is 20 + 80 ln 2.
+  // The finite bucket contributes 15, leaving 100 = 20 + 80 for +Inf. Its median is 20 + 80 ln 2.
   near(mean(spec), 57.5);
   near(quantile(spec, 0.75), 20 + 80 * Math.LN2);
 });
 
-test('A sum that no values in the buckets have is a coded error.', () => {
+test('rejects a histogram sum that is impossible for its buckets', () => {
   const closed = { kind: 'histogram', bounds: [10, 20], counts: [1, 1] } as const;
-  // The least is 0 + 10, the most 10 + 20.
+  // The sum must lie strictly between 0 + 10 and 10 + 20.
   for (const sum of [10, 9, 30, 31]) {
     assert.equal(checkDistribution({ ...closed, sum })?.code, 'WT2103');
   }
   assert.equal(checkDistribution({ ...closed, sum: 29.9 }), null);
 });
 
-test('Scaled and shifted move mean and quantiles; a shift below zero stops there.', () => {
+test('scaling and shifting change the mean and quantiles, clamped at zero', () => {
   const of: DistributionSpec = { kind: 'uniform', min: 10, max: 30 };
   assert.equal(mean({ kind: 'scaled', by: 3, of }), 60);
   assert.equal(quantile({ kind: 'shifted', by: 5, of }, 0.25), 20);
@@ -191,7 +191,7 @@ test('Scaled and shifted move mean and quantiles; a shift below zero stops there
   assert.equal(isRandom({ kind: 'scaled', by: 0, of }), false);
 });
 
-test('Quantiles rise with p, and stay what they are under nesting.', () => {
+test('quantiles increase with p and scale with the distribution', () => {
   const specs: DistributionSpec[] = [
     { kind: 'lognormal', mean: 1e6, p99: 3e6 },
     { kind: 'gamma', mean: 1e6, shape: 0.3 },
@@ -215,7 +215,7 @@ test('Quantiles rise with p, and stay what they are under nesting.', () => {
   );
 });
 
-test('What is no distribution is told with code, place and hint.', () => {
+test('an invalid distribution is reported with a code, path and hint', () => {
   const body: DistributionSpec = { kind: 'constant', value: 1 };
   const stall = { startPerSecond: 1, length: body };
   const mistakes: [DistributionSpec, string, string][] = [
@@ -245,7 +245,7 @@ test('What is no distribution is told with code, place and hint.', () => {
   }
 });
 
-test('A description names kind and parameters in the unit of the caller.', () => {
+test('describe prints the kind and parameters in the given unit', () => {
   const ms = (ns: number) => `${ns / 1e6}ms`;
   const body: DistributionSpec = { kind: 'lognormal', p50: 1e6, p99: 4e6 };
   assert.equal(describe(body, ms), 'lognormal p50 1ms, p99 4ms');
@@ -263,9 +263,9 @@ test('A description names kind and parameters in the unit of the caller.', () =>
 });
 
 test('Quantiles of a mixture follow its closed form, with stalls whose lengths are exponential.', () => {
-  // Stalls of mean m with gaps of 1 / rate: a share pi = m / (1 / rate + m) of the draws meets one,
-  // and waits for its residual, which is exponential with mean m too. So P(X > x) = pi e^(-x / m),
-  // and the p-quantile is m ln(pi / (1 - p)) where p > 1 - pi.
+  // With stalls of mean m and gaps of 1 / rate, a share pi = m / (1 / rate + m) of the draws hits a
+  // stall. The residual is also exponential with mean m, so P(X > x) = pi e^(-x / m). For p > 1 -
+  // pi, the p-quantile is m ln(pi / (1 - p)).
   const spec: DistributionSpec = {
     kind: 'mixture',
     body: { kind: 'constant', value: 1000 },
@@ -278,7 +278,7 @@ test('Quantiles of a mixture follow its closed form, with stalls whose lengths a
   assert.equal(quantile(spec, 0.5), 1000);
 });
 
-test('E[min(X, x)] asks for the quantiles once, however often it is asked.', () => {
+test('limitedMeanOf computes E[min(X, x)] from quantiles that it evaluates only once', () => {
   let asked = 0;
   const uniform: Law = {
     random: true,

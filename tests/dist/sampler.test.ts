@@ -70,7 +70,7 @@ for (const [name, spec] of Object.entries(SPECS)) {
       assert.ok(distance < 0.0138, `distance ${distance}`);
     });
 
-    test(`The mean of draws of ${name} ${how} is its mean.`, () => {
+    test(`the sample mean of ${name} drawn ${how} matches the exact mean`, () => {
       const sampler = createSampler(spec, stream(`mean ${name}`), { inversion });
       const n = 20_000;
       let sum = 0;
@@ -128,7 +128,7 @@ class CountingStream implements Stream {
   }
 }
 
-test('Inversion takes one uniform a draw and rises with it.', () => {
+test('inverse-transform sampling uses one uniform per draw and increases with it', () => {
   for (const [name, spec] of Object.entries(SPECS)) {
     const counting = new CountingStream(stream('inversion'));
     const sampler = createSampler(spec, counting, { inversion: true });
@@ -140,7 +140,7 @@ test('Inversion takes one uniform a draw and rises with it.', () => {
   }
 });
 
-test('Draws are rounded once: 2.4 + 2.4 shifted and scaled is 5, not 4.', () => {
+test('draws are rounded only once: 2.4 shifted by 2.4 is 5, not 4', () => {
   const of: DistributionSpec = { kind: 'shifted', by: 2.4, of: { kind: 'constant', value: 2.4 } };
   assert.equal(createSampler(of, stream('r')).next(0), 5);
   const rounded = (value: number) =>
@@ -156,7 +156,7 @@ test('The same seed and name give the same draws.', () => {
   assert.deepEqual(draws(), draws());
 });
 
-test('A tail that would leave the range of simulated time ends at the limit.', () => {
+test('heavy-tailed draws are capped at 2^52 ns', () => {
   const sampler = createSampler({ kind: 'pareto', scale: 1e6, shape: 0.05 }, stream('tail'));
   const draws = Array.from({ length: 1000 }, () => sampler.next(0));
   assert.equal(Math.max(...draws), 2 ** 52);

@@ -23,13 +23,13 @@ function mixture(stall: StallSpec, body = BODY): MixtureSpec {
   return { kind: 'mixture', body, stall };
 }
 
-/** Draws at fixed instants, as of many independent callers. */
+/** Draws at fixed intervals, like many independent callers. */
 function drawsEvery(spec: DistributionSpec, everyNs: number, n: number, name: string): number[] {
   const sampler = createSampler(spec, stream(name), { inversion: true });
   return Array.from({ length: n }, (_, i) => sampler.next(i * everyNs));
 }
 
-/** Draws one after the other, as of a loop that syncs without pause. */
+/** Draws back to back, like a loop that calls fsync without pausing. */
 function drawsInSequence(spec: DistributionSpec, n: number, name: string): number[] {
   const sampler = createSampler(spec, stream(name), { inversion: true });
   let nowNs = 0;
@@ -40,7 +40,7 @@ function drawsInSequence(spec: DistributionSpec, n: number, name: string): numbe
   });
 }
 
-test('All draws that overlap a stall end with it, and the others do not notice.', () => {
+test('operations that overlap a stall end when it ends, and others are unaffected', () => {
   const spec = mixture({ startPerSecond: 0.5, length: { kind: 'constant', value: 500 * MS } });
   const draws = drawsEvery(spec, MS / 4, 80_000, 'ends');
   const ends = new Map<number, number>();
@@ -50,8 +50,8 @@ test('All draws that overlap a stall end with it, and the others do not notice.'
     const end = i * (MS / 4) + draw;
     ends.set(end, (ends.get(end) ?? 0) + 1);
   });
-  // 4 draws run into a stall; those that begin in its first 499 ms, 1996, wait for its end; the
-  // last 4 end after it by themselves. The last stall may be cut off.
+  // Per stall, 4 draws are in progress and 1,996 start in its first 499 ms. All 2,000 end with it.
+  // The 4 that start in its last 1 ms end later. The last stall may be truncated.
   const sizes = [...ends.values()];
   assert.ok(sizes.length >= 4 && sizes.length <= 16, `${sizes.length} stalls in 20 s`);
   for (const size of sizes.slice(0, -1)) assert.ok(size >= 1999 && size <= 2001, `${size}`);
@@ -62,7 +62,7 @@ test('The share of time in stalls is rate x length / (1 + rate x length).', () =
   const spec = mixture({ startPerSecond: 1, length: { kind: 'constant', value: 250 * MS } });
   const draws = drawsEvery(spec, 10 * MS, 40_000, 'share');
   const stalled = draws.filter((draw) => draw > MS).length / draws.length;
-  // A draw also meets the stalls that begin within its 1 ms: 0.2 + 0.8 x 0.001.
+  // A draw is also hit by stalls that begin during its 1 ms: 0.2 + 0.8 x 0.001.
   assert.ok(Math.abs(stalled - 0.2008) < 0.025, `${stalled}`);
 });
 
@@ -88,10 +88,10 @@ function autocorrelation(values: readonly number[], lag: number): number {
   return top / bottom;
 }
 
-test('A loop that syncs without pause meets every stall once, for its whole length.', () => {
+test('a back-to-back fsync loop waits for the full length of each stall', () => {
   const spec = mixture({ startPerSecond: 1, length: { kind: 'constant', value: 250 * MS } });
   const draws = drawsInSequence(spec, 200_000, 'loop').filter((draw) => draw > MS);
-  // A sync that is cut into lasts from its start to the end of the stall: 250 ms and up to 1 ms.
+  // An interrupted fsync takes the 250 ms stall plus up to 1 ms before it.
   assert.ok(draws.length > 100);
   for (const draw of draws) assert.ok(draw > 250 * MS && draw <= 251 * MS, `${draw}`);
 });
@@ -107,14 +107,14 @@ test('The mean of draws at random instants is the mean of the mixture.', () => {
   assert.ok(Math.abs(average / mean(spec) - 1) < 0.06, `${average} for ${mean(spec)}`);
 });
 
-test('The quantiles of a mixture jump to the stalls at their share.', () => {
+test('with 20 % of the time stalled, only quantiles above p80 show the stalls', () => {
   const spec = mixture({ startPerSecond: 1, length: { kind: 'constant', value: 250 * MS } });
   assert.ok(Math.abs(quantile(spec, 0.7) - MS) < 1);
-  // 80 % are body; the residual of a constant length is uniform: p90 lies at half of 250 ms.
+  // 80 % of draws are not stalled. The remaining stall time is uniform, so p90 is 250 / 2 ms.
   assert.ok(Math.abs(quantile(spec, 0.9) - 125 * MS) < MS);
 });
 
-test('Stalls by draw begin with their probability and hold whoever comes before they end.', () => {
+test('startProbability starts stalls per draw, and they block concurrent draws', () => {
   const spec = mixture({ startProbability: 0.01, length: { kind: 'constant', value: 100 * MS } });
   const draws = drawsInSequence(spec, 50_000, 'by draw');
   const stalled = draws.filter((draw) => draw > MS);
@@ -125,11 +125,11 @@ test('Stalls by draw begin with their probability and hold whoever comes before 
   const parallel = createSampler(spec, stream('parallel'), { inversion: true });
   let nowNs = 0;
   while (parallel.next(nowNs) === MS) nowNs += MS;
-  // 40 ms later the stall has 60 ms left; at its end a draw takes 1 ms again, or stalls anew.
+  // A draw that starts 40 ms into the stall waits for the remaining 60 ms.
   assert.equal(parallel.next(nowNs + 40 * MS), 60 * MS);
 });
 
-test('Correlated stalls come in trains: one follows another with that probability.', () => {
+test('correlation is the probability that one stall follows another', () => {
   const length: DistributionSpec = { kind: 'constant', value: 100 * MS };
   const spec = mixture({ startProbability: 0.01, length, correlation: 0.75 });
   const stalled = drawsInSequence(spec, 100_000, 'train').map((draw) => (draw > MS ? 1 : 0));
@@ -146,16 +146,16 @@ test('Correlated stalls come in trains: one follows another with that probabilit
   assert.ok(Math.abs(mean(spec) - (1 + 99 * 0.0388349) * MS) < MS / 1000);
 });
 
-test('Trains of stalls by rate are longer by 1 / (1 - correlation).', () => {
+test('with startPerSecond, correlation lengthens stall episodes by 1 / (1 - correlation)', () => {
   const length: DistributionSpec = { kind: 'constant', value: 50 * MS };
   const spec = mixture({ startPerSecond: 1, length, correlation: 0.8 });
-  // Trains of 250 ms on average in gaps of 1 s: a fifth of the time again.
+  // Episodes average 250 ms with gaps of 1 s, so 20 % of the time is stalled.
   const draws = drawsEvery(spec, 10 * MS, 60_000, 'trains');
   const stalled = draws.filter((draw) => draw > MS).length / draws.length;
   assert.ok(Math.abs(stalled - 0.2) < 0.04, `${stalled}`);
 });
 
-test('A stream of their own keeps stalls from moving the draws of the body.', () => {
+test('with a separate random stream, stalls do not change the unstalled draws', () => {
   const body: DistributionSpec = { kind: 'exponential', mean: MS };
   const stall: StallSpec = { startProbability: 0.05, length: { kind: 'constant', value: 20 * MS } };
   const plain = createSampler(body, stream('body'), { inversion: true });
@@ -174,7 +174,7 @@ test('A stream of their own keeps stalls from moving the draws of the body.', ()
   assert.ok(stalled > 50 && stalled < 150);
 });
 
-test('Scaling a mixture scales body and stalls; a stall still ends for all at once.', () => {
+test('scaling a mixture lengthens its stalls, but shifting does not', () => {
   const stall: StallSpec = { startProbability: 1, length: { kind: 'constant', value: 100 * MS } };
   const of = mixture(stall);
   const sampler = createSampler({ kind: 'scaled', by: 3, of }, stream('scaled'));
@@ -185,7 +185,7 @@ test('Scaling a mixture scales body and stalls; a stall still ends for all at on
   assert.equal(shifted.next(99 * MS), 8 * MS);
 });
 
-test('Without stalls a mixture is its body.', () => {
+test('a mixture with a stall rate of zero equals its base distribution', () => {
   const length: DistributionSpec = { kind: 'constant', value: 100 * MS };
   for (const stall of [
     { startPerSecond: 0, length },

@@ -1,6 +1,6 @@
 /**
- * Pastes every `npx wavetank` line of the documentation, page by page, each page into a folder of
- * its own that looks like a fresh clone. What a command should end with stands behind it.
+ * Runs every `npx wavetank` command in the docs, each page in its own copy of the examples. A
+ * trailing `# exit code N` comment gives the expected exit code.
  */
 import * as assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -12,7 +12,7 @@ import { type Block, blocks, type Command, commands, type Page, pages, words } f
 
 const test = suite('docs: commands');
 
-/** Names that stand for files of the reader. */
+/** Maps the placeholder file names in the docs to example files. */
 const STAND_INS: Readonly<Record<string, string>> = {
   'disk.json': 'examples/calibrate/fio-stalls.json',
   'disk_clat.1.log': 'examples/calibrate/fio-stalls_clat.1.log',
@@ -21,8 +21,8 @@ const STAND_INS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Too long for here. `.ci/run` runs them: the experiments by golden.ts, the validation as it is.
- * What needs a Redis is run by tests/executor/redis.test.ts.
+ * True for commands that are tested elsewhere. `.ci/run` runs the slow experiments and validation,
+ * and tests/executor/redis.test.ts runs those that need Redis.
  */
 function runsElsewhere(argv: readonly string[]): boolean {
   if (argv.some((word) => word.startsWith('redis:'))) return true;
@@ -49,7 +49,7 @@ function enter(): () => void {
   };
 }
 
-/** What has been run, with what it printed: an output that is shown need not be run again. */
+/** Runs a documented command, checks its exit code, and returns its output. */
 async function paste({ path, line, argv, exitCode }: Command): Promise<Printed> {
   const short = runsElsewhere(argv);
   if (short && argv[0] !== 'run') return { code: 0, out: '', err: '' };
@@ -65,7 +65,7 @@ async function paste({ path, line, argv, exitCode }: Command): Promise<Printed> 
 
 const OUTPUT = /^output of (?:npx )?wavetank (.*?)(?:, from (.*?))?(?:, until (.*))?$/;
 
-/** The output as the page should show it: from the line that begins with one text until another. */
+/** Returns the output from the line that starts with `from` to the one that starts with `until`. */
 function excerpt(out: string, from: string | undefined, until: string | undefined): string {
   const start = from === undefined ? 0 : out.indexOf(`\n${from}`) + 1;
   const end = until === undefined ? -1 : out.indexOf(`\n${until}`, start);
@@ -110,7 +110,7 @@ for (const page of pages()) {
   });
 }
 
-test('a command that fails, or ends otherwise than its page says, is found', async () => {
+test('detects a documented command with an unexpected exit code', async () => {
   const page = (line: string) => ({ path: 'docs/x.md', text: `    ${line}\n` });
   await checkPage(page('npx wavetank run gone.yaml # exit code 2'));
   await assert.rejects(checkPage(page('npx wavetank run gone.yaml')), /docs\/x.md:1/);

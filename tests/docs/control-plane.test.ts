@@ -36,7 +36,7 @@ const VERSIONS = Array.from({ length: 10 }, (_, i) => `1.${28 + i}`);
 
 const SWITCH = /^(?:export )?const (\w+_(?:MINOR|SINCE)) = (\d+);$/gm;
 
-/** Constants of the code that name the minor version from which on something holds. */
+/** Finds the *_MINOR and *_SINCE constants, which hold the first minor version of a behaviour. */
 function switches(): Map<string, number> {
   const found = new Map<string, number>();
   for (const module of MODULES) {
@@ -52,7 +52,7 @@ function switches(): Map<string, number> {
   return found;
 }
 
-/** What a switch, or a feature, does. */
+/** The description of each version-dependent constant or feature. */
 const described: Readonly<Record<string, string>> = {
   consistentListFromCache:
     'kube-apiserver: lists without a resourceVersion come from the watch cache (ConsistentListFromCache)',
@@ -128,7 +128,7 @@ function scenarioOf(version: string): KubernetesScenario {
   return kubernetes;
 }
 
-/** Defaults of flags and configuration that follow the version. */
+/** Flag and configuration defaults that depend on the Kubernetes version. */
 const defaults: readonly (readonly [string, (scenario: KubernetesScenario) => string])[] = [
   [
     'kube-controller-manager: `--node-monitor-grace-period`',
@@ -229,11 +229,11 @@ function isOnPage(page: string, name: string, expected: string): void {
   isAsWritten(path, name, 'tests/docs/control-plane.test.ts', `${expected}\n`);
 }
 
-test('The table of versions is what the code does.', () => {
+test('the version table in the docs matches the code', () => {
   isOnPage('versions.md', 'versions', versionsTable());
 });
 
-test('Every switch of the code that two versions differ in stands in the table.', () => {
+test('the version table lists every version-dependent behaviour', () => {
   const names = new Set(switches().keys());
   for (const features of [apiServerFeatures, schedulerFeatures]) {
     const [first, last]: Readonly<Record<string, boolean>>[] = [
@@ -243,13 +243,13 @@ test('Every switch of the code that two versions differ in stands in the table.'
     for (const name of Object.keys(first)) if (first[name] !== last[name]) names.add(name);
   }
   assert.deepEqual([...names].sort(), Object.keys(described).sort());
-  // Written twice in the code, once in the table.
+  // These two constants share one table row, so they must be equal.
   assert.equal(switches().get('CONSISTENT_MINOR'), switches().get('CONSISTENT_LIST_MINOR'));
   assert.equal(apiServerFeatures('1.31').consistentListFromCache, true);
   assert.equal(apiServerFeatures('1.30').consistentListFromCache, false);
 });
 
-test('The page of constants lists each with its value, range, mark and source.', () => {
+test('the constants page matches the model constants', () => {
   isOnPage('control-plane-costs.md', 'constants', constantsTables());
 });
 

@@ -34,14 +34,14 @@ test('every file that a page names or links to exists, and so do the headings', 
   assertNone(all.flatMap(missing));
 });
 
-test('a dead link, a dead anchor and a file that is gone are found', () => {
+test('detects dead links, dead anchors and missing files', () => {
   assert.equal(missing(page('See [x](gone.md).')).length, 1);
   assert.equal(missing(page('See [x](../docs/dev/architecture.md#gone-with-the-wind).')).length, 1);
   assert.equal(missing(page('See `engine/core/gone.ts`.')).length, 1);
   assert.deepEqual(missing(page('[x](https://a.b/c), [y](speed.md), `engine/core`')), []);
 });
 
-test('every script that a page tells to run is in package.json', () => {
+test('every npm script in the docs exists in package.json', () => {
   const { scripts } = JSON.parse(read('package.json'));
   const gone = all.flatMap(({ path, text }) =>
     [...text.matchAll(/npm (?:run )?(start|test|(?<=run )[\w:-]+)/g)]

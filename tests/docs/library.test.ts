@@ -9,7 +9,7 @@ const test = suite('docs: library');
 const page = { path: 'docs/guide/library.md', text: read('docs/guide/library.md') };
 const EXAMPLE = 'tests/docs/library-example.ts';
 
-test('the page shows the example as it is run', () => {
+test('the library guide shows the same code as the tested example', () => {
   const [shown] = blocks(page).filter(({ language }) => language === 'ts');
   assert.equal(shown.text, read(EXAMPLE).replace("'../../src/index.ts'", "'wavetank'"));
 });

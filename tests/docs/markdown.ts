@@ -13,7 +13,7 @@ export interface Block {
   readonly line: number;
   /** 'sh', 'yaml', ...; '' where none is named or the block is indented. */
   readonly language: string;
-  /** What stands in a comment right above, e.g. 'output of npx wavetank list, until Faults'. */
+  /** The HTML comment right above the block, e.g. 'output of npx wavetank list, until Faults'. */
   readonly comment: string;
   readonly text: string;
 }
@@ -23,11 +23,11 @@ export interface Command {
   readonly line: number;
   /** Words after `wavetank`. */
   readonly argv: readonly string[];
-  /** From a trailing `# exit code 99`; 0 without. */
+  /** The expected exit code, from a trailing `# exit code 99`. Defaults to 0. */
   readonly exitCode: number;
 }
 
-/** Pages that people read; generated ones too. */
+/** Returns all Markdown pages outside tests/, including generated ones. */
 export function pages(): Page[] {
   return paths()
     .filter((path) => path.endsWith('.md') && !path.startsWith('tests/'))
@@ -56,7 +56,7 @@ export function blocks({ path, text }: Page): Block[] {
   return found;
 }
 
-/** Words of a shell line: quotes kept together, comments left out. Nothing else of a shell. */
+/** Splits a shell line into words. Handles only quotes and comments. */
 export function words(line: string): string[] {
   const found: string[] = [];
   for (const match of line.matchAll(/#.*$|((?:'[^']*'|"[^"]*"|[^\s'"#]|(?<=\S)#)+)/g)) {
@@ -130,10 +130,7 @@ export function anchors(text: string): Set<string> {
   return found;
 }
 
-/**
- * Files of the project named in `code`, without placeholders; 'engine/core' as well as
- * 'engine/core/math.ts'.
- */
+/** Finds project paths in inline code, such as 'engine/core' or 'engine/core/math.ts'. */
 export function namedFiles({ path, text }: Page): Link[] {
   const found: Link[] = [];
   const pattern =

@@ -25,7 +25,7 @@ const test = suite<Context>('executor');
 const NS_PER_S = 1_000_000_000;
 
 test.before(async (context) => {
-  // The worker of these sources, not of the last build.
+  // Bundle the worker from the current sources, because the last build may be stale.
   const folder = mkdtempSync(join(tmpdir(), 'wavetank-executor-'));
   const outfile = join(folder, 'worker.mjs');
   await build({
@@ -42,7 +42,7 @@ test.before(async (context) => {
 });
 test.after(({ folder }) => rmSync(folder, { recursive: true, force: true }));
 
-/** Longer points first, so that later ones finish before them. */
+/** Puts long runs before short ones, so that parallel runs finish out of order. */
 function plans(): RunPlan[] {
   return planRuns(
     [12, 1, 6, 1].map((seconds) =>
@@ -51,7 +51,7 @@ function plans(): RunPlan[] {
   );
 }
 
-/** A listener to which only some things matter. */
+/** Builds a listener that, by default, ignores events and throws on failures. */
 function listen(some: Partial<RunListener>): RunListener {
   const nothing = () => undefined;
   const failed = (_index: number, failure: RunFailure) => {
@@ -61,7 +61,7 @@ function listen(some: Partial<RunListener>): RunListener {
 }
 
 interface Collected {
-  /** By the place of the plan. */
+  /** Indexed by the position of the run's plan. */
   readonly results: readonly RunResult[];
   readonly failures: readonly RunFailure[];
 }
@@ -126,9 +126,7 @@ test('progress of every run comes before its result and ends at the horizon', as
   }
 });
 
-test('an abort keeps what is running, marked interrupted, and starts nothing else', async ({
-  worker,
-}) => {
+test('an abort returns the current run as interrupted and starts no more', async ({ worker }) => {
   const long = makeScenario({ horizonNs: 8_000_000 * NS_PER_S, seriesIntervalNs: 1e6 * NS_PER_S });
   const list = planRuns([makeScenario(), long, makeScenario(), makeScenario()]);
   for (const executor of [new InProcessExecutor(), new ThreadExecutor({ jobs: 1, worker })]) {
@@ -164,10 +162,8 @@ test('an abort before the start runs nothing', async ({ worker }) => {
   }
 });
 
-test('a run that dies tells where, from a thread too, and costs only itself', async ({
-  worker,
-}) => {
-  // An override of a constant that no model has is refused by the registry: an invariant.
+test('a failed run reports its point and seed, and other runs continue', async ({ worker }) => {
+  // Overriding an unknown constant causes an invariant violation.
   const bad = makeScenario({ constants: { 'no.such': 1 } });
   const list = planRuns([makeScenario(), bad, makeScenario()]);
   for (const executor of [new InProcessExecutor(), new ThreadExecutor({ jobs: 1, worker })]) {
@@ -182,7 +178,7 @@ test('a run that dies tells where, from a thread too, and costs only itself', as
   }
 });
 
-test('short work stays in this process; else threads take what is left, each run once', async ({
+test('GrowingExecutor runs short work in process and moves the rest to threads', async ({
   worker,
 }) => {
   const alone = await collect(new InProcessExecutor(), plans());
@@ -195,9 +191,7 @@ test('short work stays in this process; else threads take what is left, each run
   assert.strictEqual(long.name, 'threads');
 });
 
-test('a horizon over the limit is the fault of the scenario and not of a run', async ({
-  worker,
-}) => {
+test('a horizon over the limit is reported as limit error WT2001', async ({ worker }) => {
   const list = planRuns([makeScenario({ horizonNs: 200 * 86_400 * NS_PER_S })]);
   for (const executor of [new InProcessExecutor(), new ThreadExecutor({ jobs: 1, worker })]) {
     const [failure] = (await collect(executor, list)).failures;
@@ -205,7 +199,7 @@ test('a horizon over the limit is the fault of the scenario and not of a run', a
   }
 });
 
-test('a thread that crashes costs only its run, and is replaced', async ({ folder, worker }) => {
+test('a crashed thread fails only its own run and is replaced', async ({ folder, worker }) => {
   const fragile = join(folder, 'fragile.mjs');
   writeFileSync(
     fragile,
@@ -225,9 +219,9 @@ test('a thread that crashes costs only its run, and is replaced', async ({ folde
   );
 });
 
-test('however many runs there are, a thread is given one at a time', async ({ worker }) => {
+test('each thread receives one run at a time', async ({ worker }) => {
   const read: number[] = [];
-  // Reading the scenario of a plan is what hands it over.
+  // The getter records when a plan is sent to a thread.
   const list = planRuns([makeScenario({ replications: 12, horizonNs: NS_PER_S })]).map((plan) => ({
     ...plan,
     get scenario() {

@@ -8,7 +8,7 @@ const test = suite('executor/heap-guard');
 const PROGRESS = { nowNs: 5e9, horizonNs: 1e10, eventCount: 7 };
 const MIB = 1024 * 1024;
 
-test('memory near its limit stops the run with a code, once the collector had its turn', () => {
+test('throws WT2004 if the heap stays near its limit for several consecutive checks', () => {
   const looks = [99, 50, ...Array(HEAP_LOOKS).fill(95)];
   const guard = new HeapGuard(() => ({
     used_heap_size: looks.shift() * MIB,
@@ -24,7 +24,7 @@ test('memory near its limit stops the run with a code, once the collector had it
   );
 });
 
-test('the heap of this process is looked at where nothing else is given', () => {
+test('HeapGuard checks the heap of this process by default', () => {
   const guard = new HeapGuard();
   assert.doesNotThrow(() => {
     for (let look = 0; look < 2 * HEAP_LOOKS; look++) guard.check(PROGRESS);

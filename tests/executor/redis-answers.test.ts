@@ -40,7 +40,7 @@ async function simulated(): Promise<Listener> {
   return listener;
 }
 
-/** A sweep whose jobs are processed here. */
+/** Runs a sweep with `process` as a fake worker. */
 async function sweep(
   { url, port }: RedisServer,
   process: (job: Job, redis: Redis) => Promise<void>,
@@ -61,23 +61,20 @@ async function sweep(
   }
 }
 
-redisTest(
-  'a run that is answered twice counts once, and equals that of one process',
-  async (redis) => {
-    const { results } = await simulated();
-    const listener = await sweep(redis, async (job, client) => {
-      const { sweep: id, runs } = unpackParcel(job.data);
-      for (const { key, plan } of runs) {
-        const answer = (worker: string) => packAnswer(key, worker, results[plan.replication]);
-        await client.rpush(inboxOf(id), answer('a'), 'no answer at all', answer('b'));
-      }
-    });
-    assert.deepStrictEqual(listener.failures, []);
-    assert.deepStrictEqual(listener.results, results);
-  },
-);
+redisTest('a duplicate result counts once and equals the in-process result', async (redis) => {
+  const { results } = await simulated();
+  const listener = await sweep(redis, async (job, client) => {
+    const { sweep: id, runs } = unpackParcel(job.data);
+    for (const { key, plan } of runs) {
+      const answer = (worker: string) => packAnswer(key, worker, results[plan.replication]);
+      await client.rpush(inboxOf(id), answer('a'), 'no answer at all', answer('b'));
+    }
+  });
+  assert.deepStrictEqual(listener.failures, []);
+  assert.deepStrictEqual(listener.results, results);
+});
 
-redisTest('two answers with other bytes end the sweep: one machine is wrong', async (redis) => {
+redisTest('two different results for one run abort the sweep', async (redis) => {
   const { results } = await simulated();
   const wrong = sweep(redis, async (job, client) => {
     const { sweep: id, runs } = unpackParcel(job.data);
@@ -90,7 +87,7 @@ redisTest('two answers with other bytes end the sweep: one machine is wrong', as
   await assert.rejects(wrong, /^UserError: a and b returned different results for run/);
 });
 
-redisTest('a run that no worker can finish is given up, with the reason', async (redis) => {
+redisTest('a run that no worker can finish fails with the reason', async (redis) => {
   const { results, failures } = await sweep(redis, () => {
     throw new UnrecoverableError('the machine is on fire');
   });

@@ -8,13 +8,13 @@ import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import type { Test } from 'uvu';
 
-/** REDIS_SERVER names another. */
+/** Set REDIS_SERVER to use another binary. */
 const REDIS_SERVER = process.env.REDIS_SERVER ?? '/usr/bin/redis-server';
 const OPENSSL = '/usr/bin/openssl';
 const HOW_TO_INSTALL = 'apt-get install -y redis-server openssl';
 export const hasRedis = existsSync(REDIS_SERVER) && existsSync(OPENSSL);
 
-/** A certificate for this machine that vouches for itself: `cert.pem` and `key.pem`. */
+/** Writes a self-signed certificate for localhost to `cert.pem` and `key.pem`. */
 export function makeCertificate(folder: string): void {
   const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes'];
   const names = ['-subj', '/CN=localhost', '-addext', 'subjectAltName=IP:127.0.0.1'];
@@ -37,7 +37,7 @@ async function freePort(): Promise<number> {
 
 type Body = (redis: RedisServer) => Promise<void>;
 
-/** Tests with a Redis of their own, which keeps nothing unless options say otherwise. */
+/** Returns a function that defines a test with its own Redis server, non-persistent by default. */
 export function redisTests(test: Test, folder: string) {
   return (title: string, body: Body, ...options: string[]): void => {
     if (!hasRedis) {
@@ -68,7 +68,7 @@ export class RedisServer {
     this.#options = options;
   }
 
-  /** Keeps nothing on the disk but with `--appendonly yes`. PORT among options is its port. */
+  /** Persists data only with `--appendonly yes`. The option `PORT` is replaced by the port. */
   static async start(folder: string, ...options: string[]): Promise<RedisServer> {
     const server = new RedisServer(folder, await freePort(), options);
     await server.start();
@@ -90,7 +90,7 @@ export class RedisServer {
     throw new Error(`${REDIS_SERVER} ended at once`);
   }
 
-  /** As a machine that loses its power. */
+  /** Kills the server without a clean shutdown. */
   async kill(): Promise<void> {
     const running = this.#process;
     this.#process = null;
@@ -104,7 +104,7 @@ export class RedisServer {
     rmSync(join(this.#folder, 'appendonlydir'), { recursive: true, force: true });
   }
 
-  /** Everything that is kept, by name. */
+  /** Returns all keys, sorted. */
   async keys(): Promise<string[]> {
     const redis = new Redis(this.port, '127.0.0.1');
     const keys = await redis.keys('*');

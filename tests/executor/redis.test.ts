@@ -20,13 +20,13 @@ const at = (...names: string[]) => join(folder, ...names);
 const bundle = join(ROOT, 'build', `redis-${process.pid}`);
 const cli = join(bundle, 'cli.mjs');
 
-/** Waits are for something to happen; only a test that hangs ever sees their end. */
+/** Timeout for polling a condition. Only a hung test reaches it. */
 const PATIENCE_MS = 120_000;
 
 const ARGV = ['sweep', at('small.yaml'), '-s', 'etcd.members=1,3', '--seeds', '4'];
 const RUNS = 8;
 
-/** Silence of a worker after which its runs go to another; short, so that tests are. */
+/** Seconds before a silent worker's runs are reassigned. Kept short to speed up the tests. */
 process.env.WAVETANK_WORKER_TIMEOUT = '3';
 
 interface Started {
@@ -100,7 +100,7 @@ test.after(() => {
 const redisTest = redisTests(test, folder);
 
 redisTest(
-  'two sweeps at once, and a worker that is killed in the middle: the bytes of one process',
+  'two concurrent sweeps match the single-process output even if a worker is killed',
   async (redis) => {
     const first = await worker(redis.url);
     await worker(redis.url);
@@ -112,12 +112,12 @@ redisTest(
     assertWhole(b, 'b');
     const left = async (names: RegExp) => (await redis.keys()).filter((key) => names.test(key));
     assert.deepEqual(await left(/inbox|sweeps/), [], "nobody's results are left behind");
-    // Whoever still simulates what the killed worker had begun lets go of it.
+    // The other worker may still hold a job that the killed worker had started.
     await until('the queue is empty', async () => (await left(/:[\da-f-]{36}-/)).length === 0);
   },
 );
 
-redisTest('a Redis that restarts in the middle and has forgotten everything', async (redis) => {
+redisTest('a sweep survives a Redis restart that loses all data', async (redis) => {
   await worker(redis.url);
   const running = sweep('c', '--executor', redis.url);
   await until('some runs are done', () => finished('c') >= 2);
@@ -127,7 +127,7 @@ redisTest('a Redis that restarts in the middle and has forgotten everything', as
 });
 
 redisTest(
-  'a Redis that restarts in the middle and remembers',
+  'a sweep survives a Redis restart with persistence',
   async (redis) => {
     await worker(redis.url);
     const running = sweep('d', '--executor', redis.url);
@@ -141,7 +141,7 @@ redisTest(
 );
 
 redisTest(
-  'a Redis that goes away for good: what was finished is kept, and goes on anywhere',
+  'after Redis is lost, a sweep keeps finished runs and can resume locally',
   async (redis) => {
     process.env.WAVETANK_REDIS_TIMEOUT = '1';
     try {
@@ -166,7 +166,7 @@ redisTest(
 );
 
 redisTest(
-  'Ctrl-C at a worker gives its runs to others, at a sweep it keeps what is done',
+  'Ctrl-C reassigns the runs of a worker, and keeps the finished runs of a sweep',
   async (redis) => {
     const first = await worker(redis.url);
     const interruptWhen = () => finished('f') >= 3;
@@ -199,7 +199,7 @@ redisTest('a worker of another version is refused and takes no runs', async (red
     );
   }
   const argv = ['worker', '--executor', redis.url, '--jobs', '1'];
-  // One that was there before is told, and the sweep says so as well.
+  // A mismatched worker that started before the sweep logs a warning, as does the sweep.
   const early = command(argv, join(other, 'cli.mjs'));
   await until('the other waits', () => early.err.includes('is waiting for runs'));
   const running = sweep('g', '--executor', redis.url);
@@ -222,7 +222,7 @@ const TLS = ['--port', '0', '--tls-port', 'PORT', '--tls-auth-clients', 'no'];
 const FILES = ['--tls-cert-file', 'cert.pem', '--tls-key-file', 'key.pem'];
 
 redisTest(
-  'TLS and a password, which no message shows',
+  'connects with TLS and a password, and reports certificate and password errors',
   async (redis) => {
     const url = redis.url.replace('redis:', 'rediss:');
     assert.match((await sweep('h', '--executor', url)).err, /WT8071 .*self.signed certificate/);
@@ -250,7 +250,7 @@ redisTest(
   'right',
 );
 
-redisTest('what is no scenario is refused by the worker, who goes on', async (redis) => {
+redisTest('a worker rejects invalid jobs and keeps running', async (redis) => {
   await worker(redis.url);
   const connection = { host: '127.0.0.1', port: redis.port };
   const queue = new Queue(QUEUE, { prefix: 'wavetank', connection });
@@ -272,7 +272,7 @@ redisTest('what is no scenario is refused by the worker, who goes on', async (re
   await queue.close();
 });
 
-redisTest('the commands of the page about many machines', async (redis) => {
+redisTest('the commands in many-machines.md work', async (redis) => {
   const path = 'docs/guide/many-machines.md';
   const lines = commands({ path, text: readFileSync(join(ROOT, path), 'utf8') });
   const here = lines

@@ -81,7 +81,7 @@ test('a file of exactly the limit is read, without its byte order mark', ({ fold
   assert.strictEqual(readTextFile(join(folder, 'a.yaml'), SCENARIO), 'x'.repeat(997));
 });
 
-test('several files are written whole and leave nothing beside them', ({ folder }) => {
+test('an atomic write of several files leaves no temporary files', ({ folder }) => {
   const out = join(folder, 'deep', 'out');
   writeFilesAtomically(out, [
     { name: 'a.csv', text: ['x,y\n', '1,2\n'] },
@@ -91,7 +91,7 @@ test('several files are written whole and leave nothing beside them', ({ folder 
   assert.strictEqual(readFileSync(join(out, 'a.csv'), 'utf8'), 'x,y\n1,2\n');
 });
 
-test('when one of several files cannot be made, the old ones stay and no part is left', ({
+test('if one of several writes fails, the old files stay and no partial file is left', ({
   folder,
 }) => {
   writeFilesAtomically(folder, [
@@ -113,7 +113,7 @@ test('when one of several files cannot be made, the old ones stay and no part is
   assert.strictEqual(readFileSync(join(folder, 'a.csv'), 'utf8'), 'old');
 });
 
-test('a mistake in making a text is not blamed on the directory', ({ folder }) => {
+test('an error from the content generator is not reported as a file system error', ({ folder }) => {
   function* broken(): Generator<string> {
     yield 'half of a ';
     throw new TypeError('ours');
@@ -146,7 +146,7 @@ test('a directory that cannot be made or written to is refused before the run', 
   );
   mkdirSync(join(folder, 'locked'));
   chmodSync(join(folder, 'locked'), 0o500);
-  // Root may write anywhere; only others can see the refusal.
+  // Root ignores directory permissions.
   if (process.getuid?.() !== 0) {
     assert.strictEqual(
       codeOf(() => checkWritable(join(folder, 'locked'))),
@@ -157,8 +157,8 @@ test('a directory that cannot be made or written to is refused before the run', 
   assert.deepStrictEqual(readdirSync(join(folder, 'new', 'out')), []);
 });
 
-test('a directory that the system refuses to make with ENOENT is refused, not tried for ever', () => {
-  // The parent is there; Node's recursive mkdir loops on this.
+test('reports ENOENT from mkdir instead of retrying forever', () => {
+  // Node's recursive mkdir loops forever if the parent exists but mkdir returns ENOENT.
   if (!existsSync('/proc/self')) return;
   assert.equal(
     codeOf(() => checkWritable('/proc/wavetank')),
@@ -176,9 +176,9 @@ test('creating a file never overwrites one', ({ folder }) => {
   assert.strictEqual(readFileSync(path, 'utf8'), 'first');
 });
 
-test('a file that is read piece by piece is the file, letters on the seams too', ({ folder }) => {
+test('readTextChunks keeps multi-byte characters that span chunks', ({ folder }) => {
   const path = join(folder, 'dump');
-  // 3 bytes each: a piece of 1 MiB ends inside of one.
+  // Each character has 3 bytes, so a 1 MiB chunk ends in the middle of one.
   const text = '€'.repeat(800_000);
   writeFileSync(path, text);
   const chunks = [...readTextChunks(path, 'dump')];
@@ -186,7 +186,7 @@ test('a file that is read piece by piece is the file, letters on the seams too',
   assert.strictEqual(chunks.join(''), text);
 });
 
-test('pieces of what is not there, or is a directory, are refused as whole files are', ({
+test('readTextChunks rejects missing files and directories with the usual error codes', ({
   folder,
 }) => {
   assert.strictEqual(
@@ -199,7 +199,7 @@ test('pieces of what is not there, or is a directory, are refused as whole files
   );
 });
 
-test('pieces of UTF-16, as PowerShell writes it, are the same text', ({ folder }) => {
+test('readTextChunks decodes UTF-16, as written by PowerShell', ({ folder }) => {
   const path = join(folder, 'dump.json');
   const bytes = Buffer.from('\uFEFF{"a":"ä"}', 'utf16le');
   for (const written of [bytes, Buffer.from(bytes).swap16()]) {

@@ -5,10 +5,10 @@ import { watchInterrupts } from '../../src/host/index.ts';
 const test = suite('host/signals');
 const EXIT_CODE = 105;
 
-/** Stands for the end of the process. */
+/** Thrown by the mocked process.exit. */
 class Exit extends Error {}
 
-/** Presses keys at these times, ms; tells after each whether the signal is aborted, and exits. */
+/** Emits SIGINT at these times. After each, records the abort state and the number of exits. */
 function press(timesMs: readonly number[]) {
   const { exit } = process;
   const seen: [aborted: boolean, exits: number][] = [];
@@ -51,7 +51,7 @@ test('the first Ctrl-C asks to stop, the second ends the process at once', () =>
   assert.strictEqual(firsts, 1);
 });
 
-test('one keystroke that arrives twice, as under npm start, is one', () => {
+test('a duplicate SIGINT, as sent under npm start, counts once', () => {
   const { seen, firsts } = press([1_000, 1_005, 2_000]);
   assert.deepStrictEqual(seen, [
     [true, 0],
@@ -61,7 +61,7 @@ test('one keystroke that arrives twice, as under npm start, is one', () => {
   assert.strictEqual(firsts, 1);
 });
 
-test('after dispose nothing listens any more', () => {
+test('dispose removes the SIGINT listener', () => {
   const before = process.listenerCount('SIGINT');
   watchInterrupts({ onFirst: () => undefined, exitCode: EXIT_CODE }).dispose();
   assert.strictEqual(process.listenerCount('SIGINT'), before);

@@ -37,7 +37,7 @@ test('Values below 256 have a bin of their own.', () => {
   }
 });
 
-test('An octave has 128 bins: 1000 lies in a bin of width 4, 1 ms of width 4096.', () => {
+test('each power of two has 128 bins: width 4 at 1,000 and width 4,096 at 1,000,000', () => {
   // 512 <= 1000 < 1024: width 512 / 128 = 4, 1000 = 250 x 4. 2^19 <= 10^6 < 2^20: width 2^12.
   assert.deepEqual(binEdges(binIndex(1000)), { lower: 1000, upper: 1004 });
   assert.deepEqual(binEdges(binIndex(1_000_000)), { lower: 999_424, upper: 1_003_520 });
@@ -147,7 +147,7 @@ test('A quantile is within one bin of the sample of its rank, and exact below 25
   );
 });
 
-test('Samples of one bin are spread over it: rank 63 of 100 in [1024, 1032) is 1024 + 5.', () => {
+test('quantiles interpolate within a bin: rank 63 of 100 in [1024, 1032) is 1029', () => {
   // floor((63 - 1/2) x 8 / 100) = 5.
   const values = Array.from({ length: 100 }, (_, i) => (i < 50 ? 1024 : 1031));
   assert.equal(quantileOf(filled(values), 0.63), 1029);
@@ -184,18 +184,18 @@ test('The count below a value is exact at the edges of bins.', () => {
   );
 });
 
-test('The mean of 1, 2 and 6 is 3, and of nothing NaN.', () => {
+test('the mean of 1, 2 and 6 is 3, and that of an empty histogram is NaN', () => {
   assert.equal(meanOf(filled([1, 2, 6])), 3);
   assert.ok(Number.isNaN(meanOf(filled([]))));
 });
 
-test('A value that is no integer from 0 to 2^53 - 1 is an invariant violation.', () => {
+test('record accepts only integers from 0 to 2^53 - 1', () => {
   for (const value of [-1, 0.5, 4294967296.5, Number.NaN, Number.POSITIVE_INFINITY, 2 ** 53]) {
     assert.throws(() => new Histogram().record(value), InvariantViolation);
   }
 });
 
-test('A cleared histogram is as new.', () => {
+test('clear resets a histogram completely', () => {
   const histogram = new Histogram();
   for (const value of [0, 77, 1e9, VALUE_MAX]) histogram.record(value);
   histogram.clear();

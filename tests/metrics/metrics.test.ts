@@ -14,7 +14,7 @@ import { SortedSamples } from '../oracles/sorted-samples.ts';
 
 const test = suite('metrics/metrics');
 
-/** 10 s of warm-up, 100 s in all, cuts at 40 and 70 s, rows of 10 s; times in whole "ns". */
+/** A 100 ns run with 10 ns of warm-up, segment boundaries at 40 and 70, and a sample every 10. */
 const OPTIONS: MetricsOptions = {
   warmupNs: 10,
   horizonNs: 100,
@@ -22,7 +22,7 @@ const OPTIONS: MetricsOptions = {
   seriesIntervalNs: 10,
 };
 
-/** Calls `at(now)` at every instant 0..horizon - 1, with the cuts between, as a run does. */
+/** Calls `at` for each ns of the run, and `metrics.cut` whenever it is due. */
 function drive(metrics: Metrics, horizonNs: number, at: (nowNs: number) => void): MetricsResult {
   for (let nowNs = 0; nowNs < horizonNs; nowNs += 1) {
     if (metrics.nextCutNs() <= nowNs) metrics.cut(nowNs);
@@ -37,7 +37,7 @@ function column(result: MetricsResult, name: string, field: SeriesResult['field'
   return [...found.values];
 }
 
-test('Segments begin at the end of warm-up and at cuts; cuts outside have no effect.', () => {
+test('segments start after warm-up and at each cutsNs value within the measured period', () => {
   const result = drive(new Metrics(OPTIONS), 100, () => {});
   assert.deepEqual(result.segments, [
     { fromNs: 10, toNs: 40 },
@@ -59,12 +59,12 @@ test('A counter that grows by 2 each ns has 60 in each segment of 30 ns.', () =>
   const counter = metrics.counter('a_total');
   const result = drive(metrics, 100, () => counter.add(2));
   assert.deepEqual(result.counters[0].perSegment, [60, 60, 60]);
-  // 20 in 10 ns are 2e9 a second; the value is what a scrape at the end of the row would show.
+  // 20 per 10 ns is 2e9 per second. `value` is the counter at the end of each interval.
   assert.deepEqual(column(result, 'a_total', 'rate'), new Array(10).fill(2e9));
   assert.deepEqual(column(result, 'a_total', 'value').slice(0, 3), [20, 40, 60]);
 });
 
-test('A tally keeps every segment apart, and the segments of a run merge to the whole.', () => {
+test('a histogram is recorded per time segment, and the segments merge to the total', () => {
   const metrics = new Metrics(OPTIONS);
   const tally = metrics.tally('wait_seconds');
   const result = drive(metrics, 100, (nowNs) => tally.record(nowNs));
@@ -77,9 +77,9 @@ test('A tally keeps every segment apart, and the segments of a run merge to the 
   assert.equal(whole.sumHigh * 2 ** 32 + whole.sumLow, 4905);
 });
 
-test('Wherever warm-up, cuts and rows lie, a value is in the segment and row of its time.', () => {
+test('each value is counted in the segment and series interval that contain its time', () => {
   const time = fc.integer({ min: 0, max: 119 });
-  // Half of them within 200 of the bound of the bucket, where a bin is divided.
+  // Half of the values are near the Prometheus bucket bound, which splits an internal bin.
   const value = fc.oneof(
     fc.integer({ min: 0, max: 100_000 }),
     fc.integer({ min: 49_800, max: 50_200 }),
@@ -136,7 +136,7 @@ test('Wherever warm-up, cuts and rows lie, a value is in the segment and row of 
   );
 });
 
-test('A row of the time series counts each value once, also across a cut inside it.', () => {
+test('a series interval that spans a segment boundary counts each value once', () => {
   const metrics = new Metrics({ warmupNs: 15, horizonNs: 100, cutsNs: [44], seriesIntervalNs: 20 });
   const tally = metrics.tally('size_bytes');
   const result = drive(metrics, 100, (nowNs) => tally.record(nowNs));
@@ -153,7 +153,7 @@ test('A row of the time series counts each value once, also across a cut inside 
   );
 });
 
-test('A level is weighed by time: 3 for 10 ns and 0 for 20 ns has the integral 30.', () => {
+test('gauge statistics are time-weighted', () => {
   const metrics = new Metrics(OPTIONS);
   const level = metrics.level('queue');
   const result = drive(metrics, 100, (nowNs) => {
@@ -168,20 +168,20 @@ test('A level is weighed by time: 3 for 10 ns and 0 for 20 ns has the integral 3
     { integral: 0, min: 0, max: 0, last: 0 },
     { integral: -10, min: -2, max: 0, last: -2 },
   ]);
-  // The first row: 0 for 5 ns, 7 for 5 ns.
+  // In the first interval, the gauge is 0 for 5 ns and 7 for 5 ns.
   assert.deepEqual(column(result, 'queue', 'mean').slice(0, 4), [3.5, 7, 3, 0]);
   assert.deepEqual(column(result, 'queue', 'max').slice(0, 4), [7, 7, 7, 3]);
   assert.equal(column(result, 'queue', 'value')[9], -2);
 });
 
-test('A level agrees with its value at every instant.', () => {
+test('gauge statistics agree with a brute-force calculation', () => {
   const time = fc.integer({ min: 0, max: 119 });
   const sets = fc.array(fc.tuple(time, fc.integer({ min: -5, max: 50 })), { maxLength: 20 });
   fc.assert(
     fc.property(sets, fc.array(time, { maxLength: 3 }), (list, cutsNs) => {
       const metrics = new Metrics({ warmupNs: 0, horizonNs: 120, cutsNs, seriesIntervalNs: 40 });
       const level = metrics.level('queue');
-      // What stands at an instant, and everything that it was during it.
+      // For each instant, `held` has the final value and `touched` has all values taken.
       const held: number[] = [];
       const touched: number[][] = [];
       let value = 0;
@@ -212,13 +212,13 @@ test('A level agrees with its value at every instant.', () => {
   );
 });
 
-test('A level that is set in the past is an invariant violation.', () => {
+test('setting a gauge in the past throws', () => {
   const level = new Metrics(OPTIONS).level('queue');
   level.set(8, 1);
   assert.throws(() => level.set(7, 1), /before 8 ns/);
 });
 
-test('A metric that is registered late has empty segments and rows before.', () => {
+test('a metric registered late is empty for earlier segments and intervals', () => {
   const metrics = new Metrics(OPTIONS);
   const result = drive(metrics, 100, (nowNs) => {
     if (nowNs < 50) return;
@@ -241,17 +241,17 @@ test('A metric that is registered late has empty segments and rows before.', () 
   assert.deepEqual(column(result, 'late_total', 'rate').slice(3, 6), [0, 0, 1e9]);
 });
 
-test('A run that is interrupted has a shorter last segment and a shorter last row.', () => {
+test('an interrupted run has a shorter last segment and series interval', () => {
   const metrics = new Metrics(OPTIONS);
   const counter = metrics.counter('a_total');
   const result = drive(metrics, 54, () => counter.add());
   assert.deepEqual(result.segments.at(-1), { fromNs: 40, toNs: 54 });
   assert.deepEqual(result.counters[0].perSegment, [30, 14]);
-  // Row 6 is 4 ns long: 4 in 4 ns are 1e9 a second.
+  // The sixth interval is 4 ns long, and 4 per 4 ns is 1e9 per second.
   assert.deepEqual(column(result, 'a_total', 'rate'), new Array(6).fill(1e9));
 });
 
-test('A run that is interrupted at a cut has no empty segment.', () => {
+test('a run interrupted on a segment boundary has no empty segment', () => {
   const result = drive(new Metrics(OPTIONS), 40, () => {});
   assert.deepEqual(result.segments, [{ fromNs: 10, toNs: 40 }]);
 });
@@ -264,7 +264,7 @@ test('A run that ends in warm-up has no segment.', () => {
   assert.deepEqual(result.counters[0].perSegment, []);
 });
 
-test('Prometheus buckets count exactly, bounds inclusive, whatever the fine bins are.', () => {
+test('Prometheus buckets are exact and inclusive, regardless of the internal bins', () => {
   const bound = fc.integer({ min: 1, max: 3_000_000 });
   const bounds = fc
     .uniqueArray(bound, { minLength: 1, maxLength: 20 })
@@ -302,7 +302,7 @@ test('The same name and labels are the same metric, in whatever order the labels
   assert.throws(() => metrics.level('a_total', { x: '1', y: '2' }), /is not a level/);
 });
 
-test('One label set more than the limit is a coded error.', () => {
+test('exceeding the label set limit throws WT2202', () => {
   const metrics = new Metrics({ ...OPTIONS, seriesIntervalNs: 0 });
   for (let i = 0; i < METRICS_MAX; i += 1) metrics.counter('a_total', { pod: String(i) });
   metrics.counter('a_total', { pod: '7' });
@@ -312,18 +312,18 @@ test('One label set more than the limit is a coded error.', () => {
   );
 });
 
-test('More rows of time series than the limit are a coded error.', () => {
+test('exceeding the time series size limits throws', () => {
   assert.throws(
     () => new Metrics({ ...OPTIONS, horizonNs: 1e9, seriesIntervalNs: 1 }),
     (error) => error instanceof MetricsLimitError && error.code === 'WT2201',
   );
   const metrics = new Metrics({ ...OPTIONS, horizonNs: 100_000, seriesIntervalNs: 1 });
-  // 32e6 numbers hold 64 tallies of 5 columns and 100,000 rows.
+  // The limit of 32e6 values fits 64 histograms x 5 columns x 100,000 rows.
   for (let i = 0; i < 64; i += 1) metrics.tally('t', { i: String(i) });
   assert.throws(() => metrics.tally('t', { i: 'x' }), MetricsLimitError);
 });
 
-test('Events come out in the order in which they were told.', () => {
+test('events are returned in the order they were recorded', () => {
   const metrics = new Metrics(OPTIONS);
   metrics.event(3, 'fault', 'etcd/0', 'stallDisk');
   metrics.event(4, 'leaderLost', 'etcd/0', '');
@@ -336,7 +336,7 @@ test('Events come out in the order in which they were told.', () => {
   );
 });
 
-test('A probe reports arrivals, waiting and utilization of the measured time only.', () => {
+test('resource arrivals, waits and utilization exclude warm-up', () => {
   const metrics = new Metrics({ ...OPTIONS, cutsNs: [50] });
   const probe = metrics.resource('disk', 'server-pool', 2);
   const result = drive(metrics, 100, (nowNs) => {
@@ -351,7 +351,7 @@ test('A probe reports arrivals, waiting and utilization of the measured time onl
   // Arrivals at 5, 15, ..., 95; the first is in warm-up. Queue and busy are 1 from 5 on.
   assert.equal(resource.arrivals, 9);
   assert.equal(resource.utilization, 0.5);
-  // 85 ns of 1 and 5 ns of 4, over 90 ns.
+  // The queue length is 1 for 85 ns and 4 for 5 ns.
   assert.equal(resource.queueMean, 105 / 90);
   assert.equal(resource.queueMax, 4);
   assert.deepEqual([resource.waitNsMean, resource.waitNsMax, resource.waitNsTotal], [55, 95, 495]);
@@ -359,7 +359,7 @@ test('A probe reports arrivals, waiting and utilization of the measured time onl
   assert.deepEqual(resource.queueAtQuarters, [1, 1, 1, 4]);
 });
 
-test('Results are plain data that a worker can hand over.', () => {
+test('results survive structuredClone, so that a worker can return them', () => {
   const metrics = new Metrics(OPTIONS);
   metrics.tally('t_seconds', { a: 'b' }, { buckets: [0.1] }).record(5);
   metrics.resource('lock', 'lock', 1);

@@ -26,7 +26,7 @@ test('Regular expressions match the whole value.', () => {
   assert.ok(parseSelector('requests{op!~"range|txn"}').matches(PUT));
 });
 
-test('A mistake names its place and what was expected.', () => {
+test('a selector error reports its position and the expected token', () => {
   const mistakes: [text: string, position: number, expected: string][] = [
     ['', 0, 'a metric name'],
     ['1a', 0, 'a metric name'],

@@ -15,7 +15,7 @@ export function testBed(horizonNs: number, seed = 'resource', warmupNs = 0): Mod
   };
 }
 
-/** Runs to the horizon, cutting where the metrics ask for it. */
+/** Runs to the end of the simulation, calling `metrics.cut` whenever it is due. */
 export function runToEnd({ sim, metrics }: ModelContext): MetricsResult {
   const cutType = sim.eventType('test/cut', () => {
     metrics.cut(sim.nowNs);

@@ -25,9 +25,7 @@ const jobs = fc
 /** Long enough for every job to be done. */
 const HORIZON_NS = 10 * MS;
 
-/**
- * Builds a station in a fresh bed, gives it the jobs, and returns finish times and measurements.
- */
+/** Runs the jobs through a new resource and returns their finish times and its metrics. */
 function serve(
   list: readonly Job[],
   build: (ctx: ModelContext) => (serviceNs: number, doneType: number, i: number) => void,
@@ -48,7 +46,7 @@ function serve(
   return { doneNs, resource: result.resources[0], result };
 }
 
-/** Integral of the queue length = sum of the waits: Little's law without a margin. */
+/** Asserts Little's law exactly: the integral of the queue length equals the sum of the waits. */
 function assertLittle(resource: { queueMean: number; waitNsTotal: number }): void {
   assert.ok(Math.abs(resource.queueMean * HORIZON_NS - resource.waitNsTotal) < 1e-6);
 }

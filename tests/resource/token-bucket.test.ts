@@ -7,7 +7,7 @@ import { MS, runToEnd, S, testBed } from './bed.ts';
 
 const test = suite('resource/token-bucket');
 
-/** When each take is granted; NaN: not before the horizon. */
+/** Returns the time at which each request gets its tokens, or NaN if the run ends first. */
 function grants(options: TokenBucketOptions, takes: readonly Take[], horizonNs: number): number[] {
   const ctx = testBed(horizonNs);
   const { sim } = ctx;
@@ -27,14 +27,14 @@ function grants(options: TokenBucketOptions, takes: readonly Take[], horizonNs: 
   return granted;
 }
 
-/** Rates of about a token a ns, so that the oracle can look at every ns. */
+/** Rates near one token per ns, so that the reference implementation can step through every ns. */
 const anyRate = fc.oneof(
   fc.integer({ min: 1e7, max: 2e9 }),
   fc.integer({ min: 1e8, max: 9e9 }).map((tenths) => tenths / 10),
   fc.constantFrom(1e9, 5e8, 1e9 / 8, 3e8, 2.5e9),
 );
 
-test('Takes are granted at the very ns at which a bucket by brute force grants them.', () => {
+test('grant times match a brute-force token bucket to the nanosecond', () => {
   const takes = fc.array(
     fc.tuple(fc.integer({ min: 0, max: 300 }), fc.integer({ min: 0, max: 40 })),
     {
@@ -71,7 +71,7 @@ test('In no window are more tokens granted than burst + rate x window.', () => {
           let tokens = 0;
           for (let j = i; j < takes.length; j += 1) {
             tokens += takes[j].tokens;
-            // The first of the window may be late by a fraction of a ns that is not lost.
+            // Add 1 ns, because the time of the window's first grant may have been rounded up.
             const windowNs = at[j] - at[i] + 1;
             assert.ok(tokens * S <= 5 * S + rate * windowNs, `${tokens} in ${windowNs} ns`);
           }
@@ -82,7 +82,7 @@ test('In no window are more tokens granted than burst + rate x window.', () => {
   );
 });
 
-test('Three tokens a second do not drift: the k-th comes at k / 3 s, up to k = 1000.', () => {
+test('a rate of 3 tokens per second does not drift over 1,000 tokens', () => {
   const takes = Array.from({ length: 1000 }, () => ({ atNs: 0, tokens: 1 }));
   const at = grants({ ratePerSecond: 3, burst: 1, initial: 0 }, takes, 400 * S);
   // Rounded up to a whole ns.
@@ -91,19 +91,18 @@ test('Three tokens a second do not drift: the k-th comes at k / 3 s, up to k = 1
   });
 });
 
-test('A rate with decimals is exact: 16.67 a second is a token each 1/16.67 s.', () => {
+test('a fractional rate is exact: 1,667 tokens at 16.67 per second take 100 s', () => {
   const takes = Array.from({ length: 1667 }, () => ({ atNs: 0, tokens: 1 }));
   const at = grants({ ratePerSecond: 16.67, burst: 1, initial: 0 }, takes, 101 * S);
   assert.equal(at[1666], 100 * S);
 });
 
-test('Takes beyond the burst wait for a full bucket and are paid back at the rate.', () => {
-  // 123,456,789 bytes a second with a burst of 16 MiB.
+test('a request larger than the burst waits for a full bucket and leaves a debt', () => {
+  // 123,456,789 bytes per second with a burst of 16 MiB.
   const takes = Array.from({ length: 1000 }, () => ({ atNs: 0, tokens: 123_456_789 }));
   const options = { ratePerSecond: 123_456_789, burst: 16_777_216, initial: 0 };
   const at = grants(options, takes, 1001 * S);
-  // A take beyond the burst is granted when the bucket is full: the last lacks all but 16 MiB of
-  // 1000 s.
+  // The first 999 requests take 1 s each to repay. The last then waits for the bucket to fill.
   const expected = 999 * S + (16_777_216 / 123_456_789) * S;
   assert.ok(Math.abs(at[999] - expected) < 1, `${at[999]} for ${expected}`);
 });
@@ -118,7 +117,7 @@ test('A long pause fills the bucket to its burst, not beyond.', () => {
   );
 });
 
-test('A small take does not overtake a large one that waits.', () => {
+test('a small request does not overtake a large waiting one', () => {
   const takes = [
     { atNs: 0, tokens: 10 },
     { atNs: 1, tokens: 1 },
@@ -129,7 +128,7 @@ test('A small take does not overtake a large one that waits.', () => {
   ]);
 });
 
-test('tryTake neither overtakes nor waits, and tokens tells what is there.', () => {
+test('tryTake fails if tokens are short or other requests are waiting', () => {
   const ctx = testBed(S);
   const bucket = new TokenBucket(ctx, 'bucket', { ratePerSecond: 10, burst: 3 });
   const noted = ctx.sim.eventType('test/noted', () => {});
@@ -142,7 +141,7 @@ test('tryTake neither overtakes nor waits, and tokens tells what is there.', () 
   assert.throws(() => bucket.take(0.5, noted, 0, 0), /whole/);
 });
 
-test('Utilization is the share of the rate that is taken: 60 of 100 a second is 0.6.', () => {
+test('utilization is the consumed share of the token rate', () => {
   const takes = Array.from({ length: 600 }, (_, i) => ({ atNs: i * 16 * MS, tokens: 1 }));
   const ctx = testBed(10 * S);
   const bucket = new TokenBucket(ctx, 'bucket', { ratePerSecond: 100, burst: 5 });

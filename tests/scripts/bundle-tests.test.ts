@@ -8,7 +8,7 @@ import { temporaryFolder } from '../cli/support.ts';
 
 const test = suite('scripts/bundle-tests');
 
-test('a compiled file knows where its source is, and a stack names the line there', async () => {
+test('bundled tests keep their source import.meta.url and stack trace lines', async () => {
   const { path, remove } = temporaryFolder();
   try {
     mkdirSync(join(path, 'deep'));

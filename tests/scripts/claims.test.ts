@@ -39,13 +39,13 @@ const row = {
   verdict: 'pass',
 };
 
-test('A claim has the points at which its thresholds are judged.', () => {
+test('a claim records the sweep points that its thresholds apply to', () => {
   const { claims, codes } = claimsOf(FILE);
   assert.deepEqual(codes, []);
   assert.deepEqual(claims[0].figures[0].points, [1]);
 });
 
-test('A verdict stands while its figures hold, and falls with one of them.', () => {
+test('the verdict on a claim is shown only if its thresholds pass', () => {
   const [claim] = claimsOf(FILE).claims;
   const good = judgeClaim(claim, [{ ...row, point: '0', value: '7', verdict: 'fail' }, row]);
   assert.equal(good.verdict, '**false**');
@@ -56,7 +56,7 @@ test('A verdict stands while its figures hold, and falls with one of them.', () 
   assert.match(judgeClaim(claim, []).verdict, /not shown/);
 });
 
-test('A claim without thresholds, an unknown claim and a missing condition are mistakes.', () => {
+test('rejects a claim without thresholds, an unknown claim and a missing condition', () => {
   assert.deepEqual(claimsOf(FILE.replace('claim: storm', 'claim: strom')).codes.sort(), [
     'WT1605',
     'WT1606',

@@ -26,7 +26,7 @@ test('the package has the reported API, and a strict project type-checks against
     );
     const example = readFileSync(join(ROOT, 'tests/docs/library-example.ts'), 'utf8');
     const program = example.replace("'../../src/index.ts'", "'wavetank'");
-    // The last line is an error, unless what is imported were `any`.
+    // The last line is a deliberate type error. It would pass if the imports resolved to `any`.
     writeFileSync(
       join(folder, 'program.ts'),
       `${program}\nexport const revision: string = (await import('wavetank')).MODEL_REVISION;\n`,

@@ -8,10 +8,10 @@ import { faultVerbs } from '../../src/scenario/fields/faults.ts';
 
 const test = suite('scripts: fuzz');
 
-/** Kept low here; `npm run fuzz` goes on. */
+/** Kept low for speed. `npm run fuzz` runs more scenarios. */
 const SCENARIOS = 6;
 
-test('scenarios of fixed seeds, with their faults, end without a broken invariant', () => {
+test('fuzzed scenarios with fixed seeds violate no invariant', () => {
   const totals = fuzz({ seed: 'ci', more: (i) => i < SCENARIOS });
   assert.deepEqual(
     totals.failures.map(({ seed, message }) => `${seed}: ${message}`),
@@ -21,26 +21,26 @@ test('scenarios of fixed seeds, with their faults, end without a broken invarian
   assert.ok(totals.simulatedNs >= SCENARIOS * 20e9, `${totals.simulatedNs}`);
 });
 
-test('long after their faults, clusters of fixed seeds have nothing left undone', () => {
+test('fuzzed clusters recover fully after their faults end', () => {
   const totals = fuzz({ seed: 'ci', recovery: true, more: (i) => i < 3 });
   assert.deepEqual(totals.failures, []);
   assert.equal(totals.scenarios, 3);
 });
 
-test('a node that stays dead is found, with its pods', () => {
+test('the recovery check reports a permanently failed node and its pods', () => {
   const faults = [{ at: '5s', kill: 'nodes/worker' }];
-  // A seed without a cloud, which would delete the nodes.
+  // This seed has no cloud provider, which would delete the failed nodes.
   const scenario = parsed({ ...drawRecovery('metal'), horizon: '200s', faults });
   assert.throws(() => checkRecovery(scenario!), /not ready: nodes worker-0\n.*not ready: pods/s);
 });
 
-test('a seed draws one scenario, which is valid', () => {
+test('each seed deterministically generates a valid scenario', () => {
   assert.deepEqual(drawScenario('s'), drawScenario('s'));
   assert.notDeepEqual(drawScenario('s'), drawScenario('t'));
   for (let i = 0; i < 10; i++) assert.notEqual(parsed(drawScenario(`valid-${i}`)), null);
 });
 
-test('nearly every verb of the table is drawn', () => {
+test('the fuzzer generates nearly every fault type', () => {
   const drawn = new Set<string>();
   for (let i = 0; i < 150; i++) {
     const { faults, randomFaults } = drawScenario(`verbs-${i}`);
@@ -49,11 +49,11 @@ test('nearly every verb of the table is drawn', () => {
     }
   }
   const missing = Object.keys(faultVerbs).filter((verb) => !drawn.has(verb));
-  // Verbs of volumes or clouds that no drawn cluster has.
+  // Some faults need volumes or cloud features that no generated cluster has.
   assert.ok(missing.length <= 6, missing.join(', '));
 });
 
-test('minimising leaves just what fails', () => {
+test('minimise keeps only the fields needed to reproduce a failure', () => {
   const value = {
     seed: 'x',
     faults: [{ kill: 'a', at: 1 }, { pause: 'b', at: 2, for: 3 }, { kill: 'c' }],
@@ -64,7 +64,7 @@ test('minimising leaves just what fails', () => {
   assert.deepEqual(minimise(value, fails), { seed: 'x', faults: [{ pause: 'b' }] });
 });
 
-test('fewer events are whole faults and loads less', () => {
+test('fewerEvents removes whole faults and loads that a failure does not need', () => {
   const value = {
     faults: [{ kill: 'a' }, { pause: 'b', for: 3 }, { kill: 'c' }],
     kubernetes: { load: [{ name: 'x' }], version: '1.35' },

@@ -30,7 +30,7 @@ test.before.each((context) => {
 });
 test.after.each(({ remove }) => remove());
 
-test('the first line that differs is named, and a shorter text ends there', () => {
+test('firstDifference reports the first differing line or an early end of file', () => {
   assert.equal(firstDifference('x\ny\n', 'x\ny\n'), null);
   assert.deepEqual(firstDifference('x\ny\n', 'x\nz\n'), { line: 2, golden: 'y', now: 'z' });
   assert.equal(firstDifference('x\ny', 'x')?.now, '(end of file)');
@@ -85,7 +85,7 @@ test('a result table has a row for each point with a value', ({ path }) => {
   );
 });
 
-test('every experiment has results of the current model revision, and nothing else has', () => {
+test('golden results exist for exactly the current experiments and model revision', () => {
   const names = experimentNames(ROOT);
   const golden = join(ROOT, 'results/golden');
   assert.deepEqual(

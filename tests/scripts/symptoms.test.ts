@@ -49,7 +49,7 @@ const row = {
   verdict: 'pass',
 };
 
-test('A symptom has causes in the order of the thresholds, each with its figures and points.', () => {
+test('groups the thresholds of a symptom by cause, in their original order', () => {
   const { symptoms, codes } = symptomsOf(FILE);
   assert.deepEqual(codes, []);
   assert.deepEqual(
@@ -61,7 +61,7 @@ test('A symptom has causes in the order of the thresholds, each with its figures
   );
 });
 
-test('A section shows the figures of a cause, and what was not run or was missed.', () => {
+test('a symptom section shows each value and marks failed and missing thresholds', () => {
   const [symptom] = symptomsOf(FILE).symptoms;
   const section = symptomSection(symptom, [row], 'lost');
   assert.match(section, /^\n## The leader is lost\.\n/);
@@ -70,7 +70,7 @@ test('A section shows the figures of a cause, and what was not run or was missed
   assert.match(missed, /leader changes: 0 \(missed count > 0\)/);
 });
 
-test('An unknown symptom, and one without a cause, are mistakes.', () => {
+test('rejects an unknown symptom and a symptom without a cause', () => {
   const unknown = FILE.replace('name: lost, symptom', 'name: last, symptom');
   assert.deepEqual(symptomsOf(unknown).codes, ['WT1606', 'WT1605', 'WT1605', 'WT1605']);
 });

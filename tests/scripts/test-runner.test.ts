@@ -4,13 +4,13 @@ import { forgottenRuns, isSelected, judge, slowPaths } from '../../scripts/test.
 import { paths } from '../tidy/sources.ts';
 
 const test = suite('scripts/test');
-// Assembled, so that this file does not seem to have suites of its own that are never run.
+// Built from parts, so that the runner does not count this string as a suite that never runs.
 const SUITE = `const test = ${'suite'}('x');\n`;
 const RUN = 'test.run();\n';
 const report = (total: number, passed: number) =>
   ` x  • • •   (${passed} / ${total})\n\n  Total:     ${total}\n  Passed:    ${passed}\n  Skipped:   0\n`;
 
-test('a suite whose run was forgotten is a failure', () => {
+test('a suite without a run() call is a failure', () => {
   assert.strictEqual(forgottenRuns(SUITE), 1);
   assert.strictEqual(forgottenRuns(SUITE + RUN), 0);
   assert.strictEqual(forgottenRuns(SUITE + SUITE + RUN), 1);
@@ -18,17 +18,17 @@ test('a suite whose run was forgotten is a failure', () => {
   assert.match(judge(report(3, 3), 0, SUITE).problem, /without \.run/);
 });
 
-test('a green file has its counts and no problem', () => {
+test('counts the tests of a passing file', () => {
   const green = judge(`\u001b[32m${report(3, 3)}\u001b[39m${report(2, 2)}`, 0, SUITE + RUN);
   assert.deepStrictEqual(green, { passed: 5, failed: 0, skipped: 0, problem: '' });
 });
 
-test('a red file counts its failures', () => {
+test('counts the failures of a failing file', () => {
   const red = judge(report(3, 1), 1, SUITE + RUN);
   assert.deepStrictEqual(red, { passed: 1, failed: 2, skipped: 0, problem: '' });
 });
 
-test('a skipped test is counted, and a failure where nothing may be skipped', () => {
+test('counts skipped tests, and fails if skipping is forbidden', () => {
   const text = report(1, 1).replace('Skipped:   0', 'Skipped:   2');
   const skipped = { passed: 1, failed: 0, skipped: 2, problem: '' };
   assert.deepStrictEqual(judge(text, 0, SUITE + RUN), skipped);
@@ -45,7 +45,7 @@ test('an empty run, a crash and a hang are problems', () => {
   assert.match(judge(report(3, 3), null, SUITE + RUN).problem, /hangs/);
 });
 
-test('each file is in the fast or the slow suite, and a word finds it in either', () => {
+test('selects the fast or slow tests, and a name filter searches both', () => {
   const slow = ['tests/observed/', 'tests/run/big.test.ts'];
   const files = ['tests/observed/a.test.ts', 'tests/run/big.test.ts', 'tests/run/small.test.ts'];
   const selected = (...argv: string[]) => files.filter((file) => isSelected(file, argv, slow));

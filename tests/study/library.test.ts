@@ -53,7 +53,7 @@ test('sizeControlPlane needs three hosts for a small load', async () => {
   assert.deepEqual([verdict, size.hosts], ['good', 3]);
 });
 
-test('an invalid scenario is rejected with its place', async () => {
+test('the error for an invalid scenario includes the line number', async () => {
   await assert.rejects(
     reviewScenario(scenario('fast')),
     (error) => error instanceof UserError && /scenario:8/.test(error.message),

@@ -10,13 +10,13 @@ function messages(text: string): string[] {
   return checkBans(parse('engine/core/bad.ts', text)).map((f) => f.message);
 }
 
-test('nothing of the machine gets into what is simulated, analysed or written', () => {
+test('simulation, analysis and output code use no machine-dependent APIs', () => {
   const bound = sources(...LAYERS).filter((file) => !FREE_MODULES.includes(moduleOf(file.path)));
   assert.ok(bound.length > 100);
   assertNone(bound.flatMap(checkBans));
 });
 
-test('every banned thing is found, and the message names what to use', () => {
+test('detects each banned API and suggests a replacement', () => {
   const bad = [
     'const t = Date.now();',
     'const t = new Date();',
@@ -51,7 +51,7 @@ test('every banned thing is found, and the message names what to use', () => {
   }
 });
 
-test('what only looks banned is let through', () => {
+test('allows code that only resembles a banned API', () => {
   const good = [
     'const x = 2 ** 53 + 2 ** -30;',
     'const x = Math.sqrt(Math.imul(1, 2)) * Math.PI;',

@@ -10,7 +10,7 @@ interface Ban {
   readonly instead: string;
 }
 
-/** Globals by name, wherever they are referred to. */
+/** Banned global identifiers. */
 const GLOBALS: readonly Ban[] = [
   { names: ['Date', 'performance'], instead: 'sim.nowNs; wall clocks belong to src/cli' },
   {
@@ -43,7 +43,7 @@ const GLOBALS: readonly Ban[] = [
   { names: ['eval', 'Function'], instead: 'plain code' },
 ];
 
-/** Methods by name, on whatever. */
+/** Methods that are banned on any receiver. */
 const METHODS: readonly Ban[] = [
   { names: ['localeCompare'], instead: 'a < b ? -1 : a > b ? 1 : 0' },
   {
@@ -74,7 +74,7 @@ const MATH_SAFE = new Set([
   'fround',
 ]);
 
-/** Modules that talk to the machine. Everything else of src/ and models/ is bound by all bans. */
+/** Modules that are exempt from the bans because they interact with the host. */
 export const FREE_MODULES = ['src/cli', 'src/executor', 'src/host', 'src/study'];
 
 function isReference(node: ts.Identifier): boolean {
@@ -107,7 +107,7 @@ function declares(statement: ts.Node, text: string): boolean {
   return false;
 }
 
-/** True where the name is one of ours: a parameter or variable of a scope around it. */
+/** True if a parameter or declaration in an enclosing scope shadows the global. */
 function isOurs(node: ts.Identifier): boolean {
   for (let scope: ts.Node = node.parent; scope !== undefined; scope = scope.parent) {
     if (ts.isFunctionLike(scope) && scope.parameters.some((p) => bindsName(p.name, node.text)))
@@ -141,7 +141,7 @@ function checkProperty(file: SourceFile, node: ts.PropertyAccessExpression): Fin
   return [finding(file, node, `Math.${name} differs between engines: use engine/core/math.ts`)];
 }
 
-/** `2 ** 53` and `2 ** -30` are exact everywhere and say what they mean. */
+/** Literal powers of two, such as `2 ** 53`, are allowed: they are exact on every engine. */
 function isPowerOfTwo(node: ts.Node): boolean {
   if (!ts.isBinaryExpression(node) || node.left.getText() !== '2') return false;
   return /^-?\d+$/.test(node.right.getText());
@@ -164,7 +164,7 @@ function checkNode(file: SourceFile, node: ts.Node): Finding[] {
   return [];
 }
 
-/** Everything of the machine in one file. */
+/** Finds all uses of banned APIs in a file. */
 export function checkBans(file: SourceFile): Finding[] {
   const found: Finding[] = [];
   for (const node of nodes(file.tree)) found.push(...checkNode(file, node));

@@ -9,11 +9,11 @@ function messages(path: string, text: string): string[] {
   return checkImports(parse(path, text)).map((f) => f.message);
 }
 
-test('every import keeps to the table of modules', () => {
+test('every import is allowed by the MODULES table', () => {
   assertNone(sources(...LAYERS).flatMap(checkImports));
 });
 
-test('an import against the table is found, whatever its form', () => {
+test('detects forbidden imports in every syntax', () => {
   const bad = [
     "import { x } from '../dist/index.ts';",
     "import type { X } from '../dist/index.ts';",
@@ -29,7 +29,7 @@ test('an import against the table is found, whatever its form', () => {
   for (const text of bad) assert.equal(messages('engine/core/bad.ts', text).length, 1, text);
 });
 
-test('a module is entered through its index.ts, its types as types', () => {
+test('imports must use index.ts, and type-only dependencies must use `import type`', () => {
   const say = (text: string) => messages('models/network/bad.ts', text).join();
   assert.equal(say("import { Host } from '../machine/index.ts';"), '');
   assert.match(say("import { Host } from '../machine/host.ts';"), /models\/machine\/index\.ts/);
@@ -37,16 +37,16 @@ test('a module is entered through its index.ts, its types as types', () => {
   assert.match(say("import { x } from '../../spec/scenario/index.ts';"), /but for types/);
 });
 
-test('a directory that is no module is found', () => {
+test('detects a directory that is missing from MODULES', () => {
   assert.match(messages('src/misc/x.ts', '').join(), /no module/);
 });
 
-test('the table has the modules that exist and no others', () => {
+test('MODULES lists exactly the existing modules', () => {
   const there = new Set(LAYERS.flatMap((layer) => paths(layer)).map(moduleOf));
   assert.deepEqual([...there].sort(), Object.keys(MODULES).sort());
 });
 
-test('every package that ships is used, wrapped where the table says', () => {
+test('every runtime dependency is used by the files listed in PACKAGES', () => {
   const { dependencies, peerDependencies } = JSON.parse(read('package.json'));
   const shipped = Object.keys({ ...dependencies, ...peerDependencies });
   assert.deepEqual(shipped.sort(), Object.keys(PACKAGES).sort());
@@ -58,14 +58,14 @@ test('every package that ships is used, wrapped where the table says', () => {
       const imported = imports(file).some(({ specifier }) =>
         `${specifier}/`.startsWith(`${name}/`),
       );
-      // A font is no module: it is found by its name.
+      // Font packages are resolved by name instead of imported.
       const used = imported || file.text.includes(`'${name}'`);
       assert.ok(used, `${path} does not import ${name}`);
     }
   }
 });
 
-test('nothing that ships imports tests or bench', () => {
+test('production code does not import tests or benchmarks', () => {
   const outside = sources(...LAYERS, 'scripts').filter((file) =>
     imports(file).some(({ specifier }) => /\/(tests|bench)\//.test(specifier)),
   );

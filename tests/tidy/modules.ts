@@ -10,9 +10,9 @@ export interface Module {
   readonly what: string;
   /** Modules whose code and types it may import, through their index.ts. */
   readonly code: readonly string[];
-  /** Modules of which it may import types alone. */
+  /** Modules from which it may import only types. */
   readonly types?: readonly string[];
-  /** May import node:*; false everywhere else. */
+  /** Whether it may import node:* modules. Defaults to false. */
   readonly node?: boolean;
 }
 
@@ -32,7 +32,7 @@ const MODELS = [
   'models/node',
   'models/workload',
 ];
-/** What a component of the control plane may use: the API, through its client, and its machine. */
+/** Modules that a Kubernetes component may import. It reaches the API only through client-go. */
 const COMPONENT = [
   ...BELOW_MODELS,
   'models/machine',
@@ -215,7 +215,7 @@ export const MODULES: Readonly<Record<string, Module>> = {
   'src/index.ts': { ...LIBRARY, code: [...LIBRARY.code, 'src/compat'] },
 };
 
-/** Files of plain types, and two that the command needs before it loads the rest (cold start). */
+/** Files that may be imported directly instead of through index.ts, each with its reason. */
 export const OPEN_FILES: Readonly<Record<string, string>> = {
   'src/run/result.ts': 'plain data, types alone',
   'src/host/user-error.ts': 'one class, safe in a browser',
@@ -224,7 +224,7 @@ export const OPEN_FILES: Readonly<Record<string, string>> = {
   'src/run/failure.ts': 'one class: the error handler must not load the models',
 };
 
-/** Every package that ships, and the files that wrap it. */
+/** Each runtime dependency and the files that may import it. */
 export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   '@expo-google-fonts/inter': ['src/cli/png.ts'],
   '@resvg/resvg-wasm': ['src/cli/png.ts'],

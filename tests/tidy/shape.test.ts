@@ -35,12 +35,12 @@ test('no function is longer than 70 lines', () => {
   }
 });
 
-test('every file that ships begins by saying what it is', () => {
+test('every production file has a header comment', () => {
   assertNone(shipped.flatMap(shape.checkHeader));
   assert.equal(count(shape.checkHeader, "import x from 'y';\n/** Late. */"), 1);
 });
 
-test('types are checked by TypeScript alone and vanish without a trace', () => {
+test('code has no `any`, suppressed type checks or non-erasable TypeScript syntax', () => {
   assertNone(all.flatMap(shape.checkTypes));
   for (const text of [
     'let x: any;',
@@ -53,7 +53,7 @@ test('types are checked by TypeScript alone and vanish without a trace', () => {
     assert.equal(count(shape.checkTypes, text), 1, text);
 });
 
-test('nothing in module scope changes', () => {
+test('production code has no mutable module-level state', () => {
   assertNone(shipped.flatMap(shape.checkState));
   for (const text of ['let x = 1;', 'export let x;', 'const m = new Map();', 'const a: X[] = [];'])
     assert.equal(count(shape.checkState, text), 1, text);

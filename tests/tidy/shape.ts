@@ -5,7 +5,7 @@ import { type Finding, finding, nodes, type SourceFile } from './sources.ts';
 export const FUNCTION_LINES_MAX = 70;
 export const LINE_COLUMNS_MAX = 100;
 
-/** Lines within a template of several lines: text, not code. */
+/** Returns the numbers of the lines that contain template literals. */
 function linesOfTemplates(file: SourceFile): Set<number> {
   const lines = new Set<number>();
   for (const node of nodes(file.tree)) {
@@ -17,7 +17,7 @@ function linesOfTemplates(file: SourceFile): Set<number> {
   return lines;
 }
 
-/** A line may be longer where it holds what does not break: a text, an expression, an address. */
+/** A line may exceed the limit if it has a string, regular expression or URL. */
 function mayBeLong(line: string): boolean {
   return /^\s*(\/\/|\/?\*)/.test(line) ? line.includes('://') : /['"`/]/.test(line);
 }
@@ -52,13 +52,13 @@ export function checkFunctionLength(file: SourceFile): Finding[] {
   return found;
 }
 
-/** The first thing in a file says what it is. */
+/** Requires a header comment at the start of the file. */
 export function checkHeader({ path, text }: SourceFile): Finding[] {
   if (/^(#!.*\n)?\s*(\/\*\*|\/\/)/.test(text)) return [];
   return [{ path, line: 1, message: 'no header comment: state what this file does' }];
 }
 
-/** What TypeScript would have to translate, and what switches its checks off. */
+/** Finds non-erasable TypeScript syntax and constructs that disable type checking. */
 export function checkTypes(file: SourceFile): Finding[] {
   const found: Finding[] = [];
   for (const node of nodes(file.tree)) {
@@ -89,7 +89,7 @@ function isEmptyContainer(node: ts.Expression): boolean {
   return /^(Weak)?(Map|Set)$/.test(name) && (node.arguments?.length ?? 0) === 0;
 }
 
-/** Two runs in one process must not see each other: nothing at the top of a file may change. */
+/** Finds mutable module-level state, which could leak between runs in one process. */
 export function checkState(file: SourceFile): Finding[] {
   const found: Finding[] = [];
   for (const statement of file.tree.statements) {
@@ -100,7 +100,7 @@ export function checkState(file: SourceFile): Finding[] {
         finding(file, statement, 'state in module scope: put it into an object of the run'),
       );
     for (const declaration of declarationList.declarations) {
-      // Its type lets nothing in.
+      // An array of this type always stays empty.
       if (declaration.type?.getText() === 'readonly never[]') continue;
       if (declaration.initializer !== undefined && isEmptyContainer(declaration.initializer))
         found.push(finding(file, declaration, 'a container in module scope is state: move it'));

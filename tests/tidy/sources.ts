@@ -7,7 +7,7 @@ import ts from 'typescript';
 
 export const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
-/** Not ours, or not committed. results/golden holds data that a command wrote. */
+/** Third-party, uncommitted and generated paths. */
 const SKIPPED = ['node_modules', '.git', 'build', 'coverage', 'results', 'LICENSE'];
 /** The layers of the product, lowest first. */
 export const LAYERS = ['engine', 'spec', 'models', 'src'];
@@ -20,7 +20,7 @@ export interface SourceFile {
   readonly tree: ts.SourceFile;
 }
 
-/** Something that a check minds: where, and what to do instead. */
+/** A rule violation, with its location and a suggested fix. */
 export interface Finding {
   readonly path: string;
   /** 1-based. */
@@ -47,7 +47,7 @@ export function parse(path: string, text: string): SourceFile {
   return { path, text, tree: ts.createSourceFile(path, text, ts.ScriptTarget.ES2022, true) };
 }
 
-/** Every file of code below these folders (all without an argument). */
+/** Parses all source files in these directories, or in the whole project by default. */
 export function sources(...folders: string[]): SourceFile[] {
   return (folders.length > 0 ? folders : CODE_FOLDERS)
     .filter((folder) => existsSync(join(ROOT, folder)))
@@ -61,7 +61,7 @@ export function finding(file: SourceFile, node: ts.Node, message: string): Findi
   return { path: file.path, line: line + 1, message };
 }
 
-/** Every node below one and itself, parents before children. */
+/** Returns a syntax node and all its descendants in pre-order. */
 export function nodes(node: ts.Node): readonly ts.Node[] {
   const found: ts.Node[] = [];
   const visit = (next: ts.Node): void => {

@@ -30,7 +30,7 @@ test('every test asserts something', () => {
   assert.equal(checkAsserts(sample('const x = 1;')).length, 1);
 });
 
-test('no test sleeps, asks a clock or the network, or hides the others', () => {
+test('tests use no timers, clocks, fetch, Math.random or test.only', () => {
   assertNone(all.flatMap(checkVarying));
   for (const text of [
     'setTimeout(f, 10);',

@@ -4,9 +4,9 @@ import ts from 'typescript';
 import { imports } from './modules.ts';
 import { type Finding, finding, nodes, type SourceFile } from './sources.ts';
 
-/** Words by which tests are kept from passing everywhere, every time. */
+/** Globals that make tests flaky. */
 const CLOCKS = ['setTimeout', 'setInterval', 'setImmediate', 'Date', 'performance', 'fetch'];
-/** These drive real processes or threads and need a real clock to give up by. */
+/** Tests that may use timers and fetch, because they drive real processes or threads. */
 const MAY_WAIT: Readonly<Record<string, string>> = {
   'tests/executor/executors.test.ts': 'waits for threads',
   'tests/cli/web.test.ts': 'asks the page that it serves to this machine',
@@ -66,9 +66,7 @@ export function assertingHelpers(
   return helpers;
 }
 
-/**
- * `test('name', body)`, or a function of the file that makes such tests out of what it is given.
- */
+/** Finds the calls that define tests, directly or through a wrapper in the same file. */
 function testsOf(file: SourceFile): ts.CallExpression[] {
   const isTest = (node: ts.Node, makers: readonly string[]): node is ts.CallExpression => {
     if (!ts.isCallExpression(node) || node.arguments.length < 2) return false;
@@ -92,7 +90,7 @@ function testsOf(file: SourceFile): ts.CallExpression[] {
   );
 }
 
-/** The last thing a test file does is to run its suites; uvu is silent where it does not. */
+/** Requires a final run() call. Without it, uvu silently skips the suite. */
 export function checkRuns(file: SourceFile): Finding[] {
   const last = file.tree.statements.at(-1);
   if (last !== undefined && /^\w+\.run\(\);$/.test(last.getText(file.tree))) return [];

@@ -1,7 +1,7 @@
 /** Checks committed text for forbidden content, and the lockfile for required content. */
 import type { Finding } from './sources.ts';
 
-/** Written in pieces, so that this file does not find itself. */
+/** Banned words are built from parts, so that this file passes its own check. */
 const word = (...parts: string[]) => parts.join('');
 
 interface BannedText {
@@ -68,7 +68,7 @@ interface LockEntry {
   readonly dependencies?: Readonly<Record<string, string>>;
 }
 
-/** The lockfile works with every registry, and with the real package of the queue. */
+/** Checks that the lockfile has hashes, no registry URLs, and the fast-priority-queue alias. */
 export function checkLockfile(text: string): string[] {
   const { packages } = JSON.parse(text) as { packages: Readonly<Record<string, LockEntry>> };
   const found: string[] = [];

@@ -11,14 +11,14 @@ import { defaultSetup } from '../../src/validation/scenario.ts';
 const test = suite('validation/events');
 const PAUSES = new URL('../../validation/etcd/data/pauses.csv', import.meta.url);
 
-test('a member that was stopped for 3 s answers as soon afterwards as a real one', () => {
+test('a member paused for 3 s catches up as fast as a real one', () => {
   const rows = parseRows(readFileSync(PAUSES, 'utf8')).filter(
     (row) => row.members === '1' && numberOf(row, 'param') >= 3000,
   );
   const [group] = eventGroups('pauses', rows).groups;
   const [{ measured, simulated }] = compareEvents(group, defaultSetup, {});
   const pauseMs = median(rows.map((row) => numberOf(row, 'param')));
-  // 150 puts have waited: 4 ms. Were each of them to find the process cold, 21 ms.
+  // The 150 queued puts take 4 ms. Charging each the cold-start cost would give 21 ms.
   const ratio = (median(simulated) - pauseMs) / (median(measured) - pauseMs);
   assert.ok(isClose(ratio), `simulated / measured is ${ratio}`);
 });

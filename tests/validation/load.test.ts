@@ -26,14 +26,14 @@ function row(fields: Record<string, string>): Row {
 const scenarioOf = (fields: Record<string, string>) =>
   loadScenario(row(fields), defaultSetup, {}, 'seed');
 
-test('an empty cell of the followers means the sync of the leader', () => {
+test('an empty fsync_ms_followers defaults to the fsync time of the leader', () => {
   const { hosts } = scenarioOf({});
   const syncs = hosts[0].disks.filter((d) => d.name.startsWith('wal')).map((d) => d.fsync);
   assert.deepEqual(syncs[1], syncs[0]);
   assert.deepEqual(syncs[2], syncs[0]);
 });
 
-test('a row that names its release was measured with that one, any other with the default', () => {
+test('the version column selects the etcd version, and is optional', () => {
   const { etcd } = scenarioOf({ version: '3.6.4' });
   assert.deepEqual([etcd.version, etcd.preVote, etcd.snapshotCount], ['3.6.4', true, 10_000]);
   assert.equal(scenarioOf({}).etcd.version, defaultSetup.version);
@@ -50,7 +50,7 @@ test("'10/0' gives one follower the slow disk and the other the fast one", () =>
   assert.deepEqual([by('wal0'), by('wal1'), by('wal2')], [0, 10_000_000, 0]);
 });
 
-test('a slow follower in the name does not send the puts through a follower', () => {
+test('`slow_follower` in the experiment name does not make a follower the target', () => {
   const { workload } = scenarioOf({
     experiment: 'asym_slow_follower',
     notes: 'only one follower disk is slow',
@@ -73,7 +73,7 @@ test('a far leader has the long round trip to every follower, the followers a sh
   assert.equal(rtt('etcd/1', 'etcd/2'), realRttMs(1, defaultSetup));
 });
 
-test('round trips of a far member are read in any order, or off the notes', () => {
+test('the RTT of a distant member is read from rtt_ms in either order, or from the notes', () => {
   const pairs = (fields: Record<string, string>) =>
     scenarioOf({ experiment: 'asym_far_follower', ...fields }).network.pairs.map((p) => p.rtt);
   const listed = pairs({ rtt_ms: '20/1' });
@@ -83,7 +83,7 @@ test('round trips of a far member are read in any order, or off the notes', () =
   assert.deepEqual(pairs({ rtt_ms: '20', notes: 'one follower 20 ms away' }), alone);
 });
 
-test('a client of a follower is known by the operation or by the notes', () => {
+test('infers a follower target from the op, experiment name or notes', () => {
   const target = (fields: Record<string, string>) => scenarioOf(fields).workload[0].target;
   assert.equal(target({ op: 'getl_follower' }), 'etcd/1');
   assert.equal(target({ notes: 'client connected to a follower' }), 'etcd/1');
@@ -93,7 +93,7 @@ test('a client of a follower is known by the operation or by the notes', () => {
   assert.equal(target({ notes: 'client connected to the slow follower' }), 'etcd/1');
 });
 
-test('workers that mix puts and gets draw each time what they ask', () => {
+test('closed-loop mix50 clients choose between put and get for each request', () => {
   const { workload } = scenarioOf({ op: 'mix50', concurrency: '16' });
   assert.deepEqual(
     workload.map((w) => [w.clients, w.clientsOf, w.share]),
@@ -104,7 +104,7 @@ test('workers that mix puts and gets draw each time what they ask', () => {
   );
 });
 
-test('only WAL syncs or only bbolt syncs can be slow', () => {
+test('the fsync delay can apply to the WAL alone or to bbolt alone', () => {
   const wal = scenarioOf({ experiment: 'a_dbfast', members: '1' }).hosts[0].disks;
   const backend = scenarioOf({
     experiment: 'a_dbslow',
@@ -119,7 +119,7 @@ test('only WAL syncs or only bbolt syncs can be slow', () => {
   assert.deepEqual([by(backend, 'wal0'), by(backend, 'backend0')], [0, 10_000_000]);
 });
 
-test('a serialised disk is one device for both files, one sync at a time', () => {
+test('serial_disk puts the WAL and backend on one disk with queue depth 1', () => {
   const { etcd, hosts } = scenarioOf({ experiment: 'serial_disk', members: '1' });
   assert.equal(etcd.members[0].walDisk, etcd.members[0].backendDisk);
   assert.equal(hosts[0].disks.find((d) => d.name === etcd.members[0].walDisk)?.queueDepth, 1);
@@ -166,7 +166,7 @@ test('rows that cannot be simulated are listed with their line and reason', () =
   );
 });
 
-test('numbers that no cluster can have are listed with the column, not simulated', () => {
+test('reports out-of-range values with their column', () => {
   const wrong: Record<string, string>[] = [
     { value_bytes: '-5' },
     { fsync_ms_followers: '10/x' },
@@ -203,7 +203,7 @@ test('events of one setting are one group; pauses are grouped by their rounded l
   assert.equal(problems[0].line, 5);
 });
 
-test('events of other releases are groups of their own', () => {
+test('groups events by etcd version', () => {
   const text =
     'experiment,version,members,fsync_ms,rtt_ms,action\ne_kill,3.6.4,3,0,1,SIGKILL leader\n' +
     'e_kill,,3,0,1,SIGKILL leader\ne_kill,next,3,0,1,SIGKILL leader\n';
@@ -215,7 +215,7 @@ test('events of other releases are groups of their own', () => {
   assert.match(problems[0].reason, /version is 'next'/);
 });
 
-test('members on machines of their own keep their disks', () => {
+test('onOwnHosts moves each member to its own host together with its disks', () => {
   const { etcd, hosts } = onOwnHosts(scenarioOf({}));
   assert.deepEqual(
     hosts.map((host) => host.name),

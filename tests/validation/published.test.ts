@@ -27,7 +27,7 @@ const named = (name: string) => {
   return setting;
 };
 
-test('Every row names its source and hardware, and what keeps it from being compared.', () => {
+test('every benchmark has a source, hardware, and a reason if it is not simulated', () => {
   assert.equal(new Set(settings.map((s) => s.name)).size, settings.length);
   for (const s of settings) {
     assert.match(s.source, /^https:/);
@@ -41,13 +41,13 @@ test('Every row names its source and hardware, and what keeps it from being comp
   assert.ok(settings.filter((s) => s.comparable === true).length >= 8);
 });
 
-test('Costs of other hardware override constants that exist; nobody else uses them.', () => {
+test('published benchmarks use the gce2017 overrides, which all name existing constants', () => {
   const known = new Map(allConstants().map((c) => [c.name, c.value]));
   for (const name of Object.keys(gce2017.values)) assert.ok(known.has(name), name);
   for (const { scenario } of settings) {
     if (scenario !== null) assert.equal(scenario.constants, gce2017.values);
   }
-  // What a row sets is no check of the model.
+  // Benchmarks used to fit constants must not count as validation.
   for (const s of settings.filter((s) => s.name.startsWith('etcd#7156'))) {
     assert.match(String(s.comparable), /^sets /);
   }
@@ -66,7 +66,7 @@ test('A row that cannot be simulated is listed with its figures and the reason.'
 });
 
 // SIG Scalability calls 0.66 to 1.5 close enough.
-test('Puts of one client and of a thousand come out as published.', () => {
+test('put results for 1 and 1,000 clients match published benchmarks', () => {
   for (const name of [
     'performance.md put, 1 client',
     'dbtester 2018Q1-04, put, 1 client, 3.3.0',
@@ -80,7 +80,7 @@ test('Puts of one client and of a thousand come out as published.', () => {
   }
 });
 
-test('The quick steps cover rows, events and one table of elections.', () => {
+test('quick validation includes a benchmark, a disk stall and elections', () => {
   const quick = publishedSteps(benchmarks).filter((s) => s.quick);
   for (const part of ['performance.md put, 1 client', 'a disk that stalls', 'elections of 3']) {
     assert.ok(
@@ -90,7 +90,7 @@ test('The quick steps cover rows, events and one table of elections.', () => {
   }
 });
 
-test('The report holds published means to the rule, and shows what is missed with its reason.', () => {
+test('the report checks published means against the tolerance and explains mismatches', () => {
   const figure = (column: string, ratio: number, counted = true): PublishedFigure => ({
     file: 'published',
     experiment: 'others',
@@ -105,7 +105,7 @@ test('The report holds published means to the rule, and shows what is missed wit
     source: 'https://example.org',
     likely: counted && ratio < 0.66 ? 'no garbage collector' : '',
   });
-  // Of three means that count two are close; a tail and what does not count decide nothing.
+  // Two of the three counted means are within tolerance. The p99 and the uncounted row are ignored.
   const published = [
     figure('throughput_ops', 1.1),
     figure('mean_ms', 0.7),
@@ -148,7 +148,7 @@ test('The report holds published means to the rule, and shows what is missed wit
   assert.match(validationMarkdown(report, [], ''), /\| 0\.50 \| yes \| \*\*no\*\* \|/);
 });
 
-test('Asked for, published results come after the measurements and need none of them.', () => {
+test('published benchmarks are optional and can run without measurement files', () => {
   const options = { setup: defaultSetup, constants: {}, quick: true };
   const withOut = validateAgainst([], { ...options, published: null }).next();
   assert.ok(withOut.done && withOut.value.published.length === 0);

@@ -10,7 +10,7 @@ function figure(value: number, text: string, better: HeadFigure['better']): Head
   return { name: '', value, text, better, of: '' };
 }
 
-test('times are longer, rates are more, shares differ by points', () => {
+test('describes changes in durations, rates and percentages with suitable words', () => {
   const words = (now: HeadFigure, before: HeadFigure) => {
     const { words: said, tone } = differenceOf(now, before) ?? {};
     return `${said}, ${tone}`;

@@ -33,13 +33,13 @@ test('every value of every control makes a valid scenario, with every fault', ()
   }
 });
 
-test('the median of a disk pushes its slowest 1 % before it, and the other way round', () => {
+test('moving the fsync p50 or p99 slider keeps p50 below p99', () => {
   assert.equal(turn(INITIAL, 'p50', '20').values.p99, '50');
   assert.equal(turn(INITIAL, 'p99', '0.5').values.p50, '0.2');
   assert.equal(turn(INITIAL, 'p50', '2').values.p99, '5');
 });
 
-test('the address holds the state and its baseline, and nothing that is no value gets in', () => {
+test('the URL round-trips the state and baseline, and ignores invalid values', () => {
   const now = { ...turn(INITIAL, 'members', '5'), faults: ['disk-stalls'] };
   const baseline = turn(INITIAL, 'rtt', '5');
   assert.equal(writeAddress(now, baseline), '#members=5&faults=disk-stalls&vs=rtt%3D5');
@@ -50,12 +50,12 @@ test('the address holds the state and its baseline, and nothing that is no value
   });
 });
 
-test('a cluster is not compared with etcd alone', () => {
+test('the default baseline uses the same mode as the state', () => {
   const { baseline } = readAddress('#mode=etcd&p99=50');
   assert.deepEqual(baseline, { ...INITIAL, mode: 'etcd' });
 });
 
-test('what was changed is said in words; what has no effect is not', () => {
+test('lists the changed settings, except those without effect in the current mode', () => {
   const now = { ...turn(turn(INITIAL, 'p99', '50'), 'rate', '10'), faults: ['leader-dies'] };
   assert.deepEqual(changes(now, INITIAL), [
     { what: 'fsync, p99', before: '5 ms', now: '50 ms' },
