@@ -156,7 +156,7 @@ test('FlowSchemas match the hashed user and group names of an audit log', () => 
   assert.is(schemaOf(['alice'], [])?.matchesUser(ofScenario), true);
 });
 
-test('an impersonated call has the target identity and the authentication method of the caller', () => {
+test('impersonation changes the user but keeps the authentication method of the caller', () => {
   const user = { username: 'system:serviceaccount:kube-system:portal', groups: ['system:masters'] };
   const impersonatedUser = { username: 'system:bob', groups: ['system:authenticated'] };
   const [load] = trace(lines([{ ...events[0], user, impersonatedUser }])).loads;

@@ -138,7 +138,7 @@ test('repeated list-valued flags are merged', () => {
   }
 });
 
-test('a cluster without kube-proxy uses eBPF mode, and per-node kubelet flags cause a warning', () => {
+test('uses eBPF mode without kube-proxy, and warns about per-node kubelet flags', () => {
   const nodeRegistration = { kubeletExtraArgs: { 'max-pods': '250', 'node-ip': '10.0.0.1' } };
   const init = { kind: 'InitConfiguration', nodeRegistration, skipPhases: ['addon/kube-proxy'] };
   for (const item of [init, { kind: 'ClusterConfiguration', proxy: { disabled: true } }]) {

@@ -89,7 +89,7 @@ test('authenticates with a token from a file or the environment', async () => {
   assert.equal(env.code, 0, env.err);
 });
 
-test('uses basic auth from the environment or the URL, and does not print the password', async () => {
+test('uses basic auth from the environment or the URL, and hides the password', async () => {
   const [WAVETANK_PROMETHEUS_USER, WAVETANK_PROMETHEUS_PASSWORD] = ['reader', 'p@ss/word'];
   const env = await calibrated({ env: { WAVETANK_PROMETHEUS_USER, WAVETANK_PROMETHEUS_PASSWORD } });
   assert.equal(env.code, 0, env.err);

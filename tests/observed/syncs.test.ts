@@ -69,7 +69,7 @@ kubernetes:
 }
 
 // The 2.8 ms threshold is 4,000 pods x 0.7 us.
-test('other pods in the namespace slow EndpointSlice syncs, and ReplicaSet syncs up to 1.33', () => {
+test('pods in the namespace slow EndpointSlice syncs, and ReplicaSet syncs up to 1.33', () => {
   const slowed = (version: string, namespace: string) => {
     const of = shortestMs(version, namespace);
     return ['endpointslice', 'replicaset'].filter((queue) => of(queue) > 2.8);

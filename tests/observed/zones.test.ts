@@ -38,7 +38,7 @@ faults: [${faults}]
   });
 }
 
-test('tainted nodes per zone are within one of the measurement, except for known mismatches', () => {
+test('tainted nodes per zone are within one of the measurement, except in known cases', () => {
   const times = [...new Set(rows.map(({ after_s }) => after_s))];
   const columns = times.map((seconds) => {
     const measured = rows.filter(({ after_s }) => after_s === seconds);

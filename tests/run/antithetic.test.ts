@@ -27,7 +27,7 @@ function answered(runs: readonly RunResult[]): readonly (number | null)[] {
   return figureValues('wavetank_client_requests{outcome="ok"}', 'count', runs).values;
 }
 
-test('an antithetic pair is an ordinary replication and a different run derived from its seed', () => {
+test('an antithetic pair is an ordinary replication and a run derived from its seed', () => {
   for (let pair = 0; pair < REPLICATIONS / 2; pair++) {
     const [first, second] = [twins[2 * pair], twins[2 * pair + 1]];
     assert.deepEqual({ ...first, replication: pair }, plain[pair]);

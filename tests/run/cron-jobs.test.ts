@@ -11,7 +11,7 @@ for (const [concurrencyPolicy, dueS] of [
   ['Forbid', [20]],
   ['Replace', [60]],
 ] as const) {
-  test(`concurrencyPolicy ${concurrencyPolicy} leaves the Jobs created at ${dueS.join(', ')} s`, () => {
+  test(`policy ${concurrencyPolicy} leaves the Jobs created at ${dueS.join(', ')} s`, () => {
     const template = { runsFor: '10m' };
     const objects = [{ kind: 'CronJob', name: 'tick', every: '20s', concurrencyPolicy, template }];
     const ended = simulate(clusterOf({ objects }, { horizon: '70s' }));

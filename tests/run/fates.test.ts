@@ -159,7 +159,7 @@ test('pods become endpoints again when their NotReady node recovers', () => {
   }
 });
 
-test('node groups after the first 30 share resource metrics, unless a threshold selects them', () => {
+test('node groups after the first 30 share metrics, unless a threshold selects them', () => {
   const nodeGroups = Array.from({ length: 40 }, (_, i) => ({ name: `g${i}`, count: 1 }));
   const metric = 'wavetank_resource_queue_length{resource=~"nodes/g3[5]/.*"}';
   const thresholds = [{ metric, expect: 'max == 0' }];

@@ -17,7 +17,7 @@ function cluster(count: number, rest: Value = {}, kubernetes: Value = {}) {
 const cohortOf = (...args: Parameters<typeof cluster>) =>
   cluster(...args).kubernetes?.heartbeatCohort ?? 1;
 
-test('heartbeats are batched from 3,000 nodes with auto fidelity, and above 10,000 with exact', () => {
+test('auto fidelity batches heartbeats from 3,000 nodes, and exact above 10,000', () => {
   const sizes = [2999, 3000, 5000, 10_000, 10_001];
   assert.deepEqual(
     sizes.map((nodes) => cohortOf(nodes)),

@@ -114,7 +114,7 @@ test('batching preserves the number of token renewals', () => {
   }
 });
 
-test('exact fidelity batches heartbeats only above 10,000 nodes, and the summary reports it', () => {
+test('exact fidelity batches heartbeats only above 10,000 nodes, and reports it', () => {
   const sizeOf = (count: number, more: Value = {}) => {
     const scenario = clusterOf(
       { nodeGroups: [{ name: 'worker', count }], ...more },

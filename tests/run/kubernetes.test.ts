@@ -81,7 +81,7 @@ for (const [title, kubeAPIServer] of Object.entries(apiServers)) {
 }
 
 for (const version of ['1.30', '1.35']) {
-  test(`without a watch cache, a ${version} scheduler sees all nodes before and after a restart`, () => {
+  test(`without a watch cache, a ${version} scheduler sees all nodes after a restart`, () => {
     const kubeAPIServer = { extraArgs: { 'watch-cache': 'false' } };
     // Anti-affinity puts one pod on each of the four nodes.
     const late = { ...web, name: 'late', template: { antiAffinity: 'hostname' } };
@@ -229,7 +229,7 @@ test('request loads send watches, updates, no-op applies and filtered lists', ()
   assert.ok(all.bytes > 9 * tenth.bytes);
 });
 
-test('client certificates are verified on every request, but webhook token reviews are cached', () => {
+test('client certificates are verified per request, but webhook token reviews are cached', () => {
   const authn = (authentication: string) => {
     const requests = { verb: 'list', resource: 'limitranges', rate: '10/s' };
     const load = [{ name: 'ask', start: '2s', user: 'somebody', authentication, requests }];
@@ -323,7 +323,7 @@ function arbitraryScenario(c: Cluster) {
   return clusterOf(kubernetes, rest);
 }
 
-test('random small clusters run without errors, identically for any event queue and step size', () => {
+test('random clusters run without errors, identically for any event queue and step size', () => {
   const slices = fc.constantFrom(1, 7, 1000);
   fc.assert(
     fc.property(cluster, slices, (c, slice) => {

@@ -23,7 +23,7 @@ const withDisks = (name: string, replicas: number) => ({
   claims: [{ name: 'data' }],
 });
 
-test('with an anti-affine pod on every node, a rollout needs pod-template-hash in matchLabelKeys', () => {
+test('pod-template-hash in matchLabelKeys keeps anti-affinity from blocking a rollout', () => {
   const nodesOfNew = (matchLabelKeys: string[]) => {
     const labelSelector = { matchLabels: { app: 'web' } };
     const term = { topologyKey: 'kubernetes.io/hostname', labelSelector, matchLabelKeys };

@@ -26,7 +26,7 @@ function run(template: Value) {
   return { high, text: renderText(summarize([result], [{ scenario }], options)) };
 }
 
-test('the summary counts victims, and the preemptor keeps its preemption details once bound', () => {
+test('the summary counts victims, and a bound preemptor keeps its preemption details', () => {
   const { high, text } = run({ cpu: '2', priority: 100 });
   assert.match(text, /Preemption: 2 victims, triggered 1 time\./);
   assert.equal(high?.last?.nodeName, 'worker-0');

@@ -66,7 +66,7 @@ test('informers on 1.33 list once, and receive no events after their load stops'
   assert.ok(missed > 240 && missed < 360, `${missed}`);
 });
 
-test('a paused client loses its watch once the flow-control window and watch buffer are full', () => {
+test('a paused client loses its watch once the flow-control window and buffer are full', () => {
   const dropped = (pause: string) => {
     const faults = [{ at: '2s', pause: 'kube-controller-manager/0', for: pause }];
     const run = simulate(clusterOf({ objects, load: [writes] }, { horizon: '8s', faults }));

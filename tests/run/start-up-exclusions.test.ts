@@ -86,7 +86,7 @@ test('the kubelet SLI excludes each pull from 1.36, and the span of all pulls be
   assert.equal(exact.offKubeletMs, exact.pullsMs);
 });
 
-test('from 1.36, the kubelet SLI omits pods with a PVC, but not pods that waited for a node', () => {
+test('from 1.36, the kubelet SLI omits pods with a PVC, but not those waiting for a node', () => {
   const set = { kind: 'StatefulSet', claims: [{ name: 'data' }] };
   const objects = [{ kind: 'StorageClass', name: 'standard' }];
   assert.deepEqual(offKubeletMs(set, { objects }), [0, null]);

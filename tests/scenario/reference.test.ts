@@ -86,7 +86,7 @@ test('Every field is described in a sentence and has an example, a default or fi
   }
 });
 
-test('field groups have unique names, and their shorthands and choices refer to existing fields', () => {
+test('field groups have unique names, and shorthands and choices name existing fields', () => {
   const groups = allGroups();
   const names = groups.map((group) => group.name);
   assert.deepEqual(names, [...new Set(names)]);
