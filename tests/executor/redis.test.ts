@@ -231,7 +231,7 @@ redisTest(
       const wrong = await sweep('h', '--executor', url.replace('//', '//:mistake@'));
       assert.equal(wrong.code, 2);
       assert.match(wrong.err, /WT8071 .*WRONGPASS/);
-      assert.ok(!wrong.err.includes('nothing was run'));
+      assert.ok(!wrong.err.includes('mistake'));
       const without = await call(['worker', '--executor', url]);
       assert.match(without.err, /WT8071 .*NOAUTH.*\n.*WAVETANK_REDIS_PASSWORD/);
       process.env.WAVETANK_REDIS_PASSWORD = 'right';
