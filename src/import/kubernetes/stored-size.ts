@@ -2,7 +2,7 @@
  * Estimates the bytes that etcd stores for a dumped object. Custom resources are stored as JSON.
  * Built-in objects are protobuf, without field names, except in their managedFields.
  */
-import { at, isMap, type Json, type JsonMap, jsonBytes } from './json.ts';
+import { at, type Json, type JsonMap, jsonBytes, listOf, mapOf, textOf } from './json.ts';
 import { groupOf, isBuiltInGroup } from './kinds.ts';
 
 /** A tag and a length, and a share of the empty fields, which Kubernetes also encodes. */
@@ -11,6 +11,8 @@ const FIELD_BYTES = 4;
 const MAPS = /^(labels|annotations|data|binaryData|fieldsV1)$/;
 /** The manager, operation, time and version of one managedFields entry. */
 const ENTRY_BYTES = 130;
+/** The key of a list item in managedFields, without its name. */
+const ITEM_BYTES = 30;
 
 function protobufBytes(value: Json | undefined): number {
   let bytes = FIELD_BYTES;
@@ -22,23 +24,29 @@ function protobufBytes(value: Json | undefined): number {
   return bytes;
 }
 
-/** managedFields repeat each key as `"f:KEY":{},`. Lists count as one field. */
-function fieldSetBytes(value: Json | undefined): number {
-  if (!isMap(value)) return 0;
-  return Object.entries(value).reduce(
-    (sum, [key, inner]) => sum + key.length + 8 + fieldSetBytes(inner),
-    0,
-  );
+/** managedFields repeat each key as `"f:KEY":{},`, and each named item of a built-in list. */
+function fieldSetBytes(value: Json | undefined, isBuiltIn: boolean): number {
+  let bytes = 0;
+  for (const [key, inner] of Object.entries(mapOf(value)))
+    bytes += key.length + 8 + fieldSetBytes(inner, isBuiltIn);
+  for (const item of isBuiltIn ? listOf(value) : []) {
+    const name = textOf(at(item, 'name') ?? at(item, 'type'));
+    if (name !== '') bytes += name.length + ITEM_BYTES + fieldSetBytes(item, true);
+  }
+  return bytes;
 }
 
 /**
- * kubectl hides managedFields unless it gets --show-managed-fields. Without them, the JSON of a
- * built-in object is about as large as the stored form with them.
+ * kubectl hides managedFields unless it gets --show-managed-fields, so they are estimated. A
+ * built-in object that was never stored also lacks its defaults, and counts as its JSON.
  */
 export function storedBytes(object: JsonMap): number {
-  const hasManagedFields = at(object, 'metadata', 'managedFields') !== undefined;
-  if (isBuiltInGroup(groupOf(object)))
-    return hasManagedFields ? protobufBytes(object) : jsonBytes(object);
-  const { apiVersion: _, kind: __, metadata: ___, ...content } = object;
-  return jsonBytes(object) + (hasManagedFields ? 0 : ENTRY_BYTES + fieldSetBytes(content));
+  const { apiVersion: _, kind: __, metadata, ...content } = object;
+  const isBuiltIn = isBuiltInGroup(groupOf(object));
+  if (isBuiltIn && at(metadata, 'resourceVersion') === undefined) return jsonBytes(object);
+  const hidden =
+    at(metadata, 'managedFields') === undefined
+      ? ENTRY_BYTES + fieldSetBytes(content, isBuiltIn)
+      : 0;
+  return hidden + (isBuiltIn ? protobufBytes(object) : jsonBytes(object));
 }
