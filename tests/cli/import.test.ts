@@ -17,6 +17,8 @@ test('import writes a valid scenario and counts used and skipped objects', async
     assert.match(imported.out, /^20 objects read, 18 used, 2 skipped\n/);
     assert.match(imported.out, /object 16 \(Voucher\): unknown kind/);
     assert.equal((await call(['validate', out])).code, 0);
+    const run = await call(['run', out, '--out', join(path, 'results')]);
+    assert.equal(run.code, 0, 'the SLOs of an idle cluster can be decided');
     const again = await call(['import', ...files, '--out', out]);
     assert.equal(again.code, 0, 'a scenario may replace a scenario');
     const stdout = await call(['import', ...files, '--out', '-', '--name', 'cluster']);

@@ -2,7 +2,8 @@
  * Joins a dump and metrics, or either one, into a scenario. What depends on the simulated
  * components is fitted in steps, each after one run of the draft so far.
  */
-import { ALL_WORK_DONE, type YamlValue } from '../../scenario/index.ts';
+
+import type { YamlValue } from '../../scenario/index.ts';
 import type { ClusterImport } from '../kubernetes/index.ts';
 import { numberOf } from '../kubernetes/json.ts';
 import { addCalibration } from './calibration.ts';
@@ -19,6 +20,7 @@ import { Questions } from './questions.ts';
 import { addRequests } from './request-load.ts';
 import type { Observation } from './series.ts';
 import { nodesOf } from './sets.ts';
+import { addThresholds } from './thresholds.ts';
 import { addWatches } from './watch-load.ts';
 
 export interface ClusterOptions {
@@ -37,13 +39,6 @@ const NOTHING: Observation = { series: [], from: 0, to: 0, source: '', notes: []
 /** The value of a key that stands for Events and old revisions. */
 const FILLER_BYTES = 1900;
 const DEFAULT_QUOTA_BYTES = 2 * 1024 * 1024 * 1024;
-/** SIG Scalability's limits, with statistics that the samples of a short run can decide. */
-const THRESHOLDS = [
-  { metric: 'apiserver_request_sli_duration_seconds{verb!="LIST"}', expect: 'p99 <= 1s' },
-  { metric: 'apiserver_request_sli_duration_seconds', expect: 'max <= 30s' },
-  { metric: 'wavetank_schedulable_pod_startup_duration_seconds', expect: 'p50 <= 5s' },
-  ALL_WORK_DONE,
-];
 
 export class ClusterDraft {
   readonly #draft: Draft;
@@ -86,11 +81,7 @@ export class ClusterDraft {
         draft.put('etcd.disk', {}, 'Assumed: a fast SSD. Measure yours with `wavetank calibrate`.');
     }
     addRolloutHistory(draft, ask, dump?.kinds ?? []);
-    draft.put(
-      'thresholds',
-      THRESHOLDS,
-      'SLOs. The cluster is within its capacity while they pass.',
-    );
+    addThresholds(draft);
   }
 
   get notes(): readonly ObservedNote[] {
