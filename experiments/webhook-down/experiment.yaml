@@ -7,7 +7,7 @@ question: >-
   What does an admission webhook outage block, depending on its failure policy and match rules?
 
 base:
-  horizon: 85s
+  horizon: 91s
   warmup: 10s
   seriesInterval: 10s
   etcd: { version: "3.6", members: 1, disk: { fsync: { lognormal: { p50: 0.5ms, p99: 2ms } } } }
@@ -110,9 +110,9 @@ thresholds:
     claim: ignore
     shows: mean latency of matching writes if calls time out, 10/s
     where: { webhook: 'timeout, Ignore', matches: all but leases }
+  # Over the whole run, which lasts until the last of these writes has passed the 10 s timeout.
   - metric: 'wavetank_load_requests{load="writes"}'
     expect: availability > 99.9%
-    window: during(away)+1s
     claim: ignore
     shows: availability of those writes
     where: { webhook: 'timeout, Ignore', matches: all but leases }

@@ -55,5 +55,5 @@ export function digestsWith(rows: readonly Row[], row: Row): string {
   const keyOf = ({ experiment, size }: Row): string => `${experiment} ${size}`;
   const byKey = new Map([...rows, row].map((each) => [keyOf(each), each]));
   const sorted = [...byKey.keys()].sort().map((key) => byKey.get(key));
-  return stringify(sorted, { header: true });
+  return stringify(sorted, { header: true, columns: Object.keys(row) });
 }
