@@ -9,7 +9,7 @@ const PATH = 'kubernetes.calibration';
 /** The limits of the field. */
 const FACTOR_MIN = 0.01;
 const FACTOR_MAX = 100;
-/** Resident memory of an empty cluster beyond the model's (validation/own-cluster/unit-costs.md). */
+/** Memory of an empty cluster beyond the model's (validation/own-cluster/unit-costs.md). */
 const IDLE_BYTES: Readonly<Record<string, number>> = {
   etcd: 36e6,
   'kube-controller-manager': 23e6,
