@@ -3,7 +3,7 @@ import { DATA_BYTES_MAX, filesBelow, readTextChunks, UserError } from '../../hos
 import type { ImportInput, TextInput } from '../../import/index.ts';
 
 /** Unindented, so that a ConfigMap with metrics in it does not match. */
-const SCRAPE = /^(# (HELP|TYPE) [a-z]+_\w+ |[a-z]+_\w+(\{.*\})? [-+\d.e]+( [\d.]+)?\r?$)/m;
+const SCRAPE = /^(# (HELP|TYPE) [a-z]+_\w+ |[a-z]+_\w+(\{.*\})? [-+\d.e]+( [\d.]+)?[ \t\r]*$)/m;
 const QUERY_RESPONSE = /^[\s[]*\{[^[]{0,200}"resultType"\s*:/;
 const HEAD_CHARS = 8192;
 
