@@ -52,7 +52,7 @@ function wrap(text: string, prefix: string): string[] {
 }
 
 /** Rewrites long block lists (`- a`) as `[ a, b ]`, so that buckets do not dominate the file. */
-export function wrapLists(yaml: string): string {
+function wrapLists(yaml: string): string {
   return yaml.replace(
     /^( *)(\w+):\n((?: *- [^\s{[]+\n){9,})/gm,
     (_, indent, key, items: string) => {

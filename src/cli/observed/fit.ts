@@ -4,7 +4,6 @@ import {
   type ClusterOptions,
   type Observation,
   profilesByName,
-  Questions,
 } from '../../import/index.ts';
 import { type KeyFigure, keyFigures, ownWork } from '../../observed/index.ts';
 import { knownConstants, planRuns } from '../../run/index.ts';
@@ -72,7 +71,7 @@ export async function fitCluster(
       constants: knownConstants(),
       overrides: FITTING,
     });
-    if (scenario === null || observation === null) {
+    if (scenario === null) {
       printNotes(problems.map(noteOf), io);
       return null;
     }
@@ -86,7 +85,7 @@ export async function fitCluster(
     );
     if (interrupted) return null;
     step.apply(ownWork(results[0]));
-    figures = keyFigures(results, new Questions(observation)).map((now) => {
+    figures = keyFigures(results, draft.metrics).map((now) => {
       const before = figures.find(
         ({ component, figure }) => component === now.component && figure === now.figure,
       );

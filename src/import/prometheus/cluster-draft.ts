@@ -84,6 +84,10 @@ export class ClusterDraft {
     addThresholds(draft);
   }
 
+  get metrics(): Questions {
+    return this.#ask;
+  }
+
   get notes(): readonly ObservedNote[] {
     return this.#notes.list;
   }

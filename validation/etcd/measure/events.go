@@ -172,7 +172,7 @@ func (c *cluster) happen(e event) map[string]string {
 	row["elections_won"] = number(won)
 	row["leader_moved"] = strconv.Itoa(min(1, int(won)))
 	row["answered"] = strconv.Itoa(p.answeredFrom(began))
-	c.mend(e, leader)
+	c.undoFault(e, leader)
 
 	row["version"], row["members"] = c.version, strconv.Itoa(len(c.members))
 	row["fsync_ms"], row["rtt_ms"] = number(c.leader), number(c.rtt)
@@ -214,8 +214,8 @@ func (c *cluster) act(e event, leader int) map[string]string {
 	panic("unknown event " + e.verb)
 }
 
-// mend restarts a killed member and restores the normal fsync delays.
-func (c *cluster) mend(e event, leader int) {
+// undoFault restarts a killed member and restores the normal fsync delays.
+func (c *cluster) undoFault(e event, leader int) {
 	if e.verb == "kill" {
 		c.kill(leader)
 		c.boot(leader)
