@@ -11,7 +11,7 @@ import {
   SATURATED,
   type ThresholdResult,
 } from '../analyze/index.ts';
-import { GROW_PATH } from '../scenario/index.ts';
+import { GROW_PATH, sloTitle } from '../scenario/index.ts';
 import { measurement } from './advice.ts';
 import {
   closingSection,
@@ -184,7 +184,11 @@ function answerLines(answer: CapacityAnswer, findings: CapacityFindings): Block 
 function marginsOf(margins: readonly ThresholdResult[]): Block {
   const rows = margins.map(({ metric, expect, value, limit, unit }) => {
     const margin = value === null || limit === 0 ? null : Math.abs(limit - value) / limit;
-    return [`${metric} ${expect}`, formatValue(value, unit), formatValue(margin, 'ratio')];
+    return [
+      `${sloTitle(metric)} ${expect}`,
+      formatValue(value, unit),
+      formatValue(margin, 'ratio'),
+    ];
   });
   return table([left('threshold'), right('value'), right('margin')], rows.map(plain));
 }
@@ -200,7 +204,8 @@ export function headroomTable(headroom: readonly Headroom[]): Block {
   const rows = shown.map(({ kind, name, used, atMost }) => [
     kind,
     name,
-    `${atMost ? '≤ ' : ''}${formatShare(used)}`,
+    // An upper bound above 100 % says no more than 100 %.
+    atMost ? `≤ ${formatShare(Math.min(1, used))}` : formatShare(used),
     formatShare(Math.max(0, 1 - used)),
   ]);
   return table([left('resource'), left(''), right('used'), right('headroom')], rows.map(plain));
