@@ -60,6 +60,9 @@ export {
   findDecidingConstant,
   sampleConstants,
 } from './constant-samples.ts';
+export type { Cause, Remedy } from './diagnosis/cause.ts';
+export type { HealthKind, HealthSignal, HealthState } from './diagnosis/health-signal.ts';
+export type { Diagnosis } from './diagnosis/types.ts';
 export {
   type Comparison,
   type ErrorRow,
@@ -231,6 +234,7 @@ export {
   type ThresholdResult,
   type Verdict,
 } from './verdicts/thresholds.ts';
+export { VERDICT_ORDER, worstFirst } from './verdicts/verdict-order.ts';
 export { selectSegments, WHOLE_RUN, type WindowSelection } from './verdicts/window.ts';
 export { lostShare, lostWorkText, type WorkSummary, workName } from './verdicts/work.ts';
 export { newLosses, type WorkChange, workChanges } from './verdicts/work-changes.ts';

@@ -7,6 +7,8 @@ import type { DiskProfile, Scenario } from '../scenario/index.ts';
 import { partTimeRates } from './active-rate.ts';
 import { type Bottlenecks, rankBottlenecks } from './bottlenecks.ts';
 import { conditionsOf } from './conditions.ts';
+import { diagnose } from './diagnosis/diagnose.ts';
+import type { Diagnosis } from './diagnosis/types.ts';
 import { labelText } from './labels.ts';
 import {
   compareRows,
@@ -123,6 +125,8 @@ export interface PointSummary {
   readonly causes?: readonly ComponentCauses[];
   /** Outcomes of the requested work, worst first; absent if there was none. */
   readonly work?: readonly WorkSummary[];
+  /** What broke, why, and what to change; absent in summaries of earlier versions. */
+  readonly diagnosis?: Diagnosis;
 }
 
 export interface Summary {
@@ -205,7 +209,7 @@ function summarizePoint(
   const pods = podsOf(runs);
   const work = workOf(runs);
   const partTime = partTimeRates(point.scenario, runs);
-  return {
+  const summary: PointSummary = {
     point: index,
     axes: point.axes ?? {},
     runs: runs.map((run) => ({
@@ -232,6 +236,7 @@ function summarizePoint(
     ...(runs.some(({ demand }) => demand) && { causes: componentCauses(runs) }),
     ...(work.length === 0 ? {} : { work }),
   };
+  return { ...summary, diagnosis: diagnose(summary, point.scenario, runs) };
 }
 
 function electionsOf(runs: readonly RunResult[], fromNs: number): number {

@@ -10,6 +10,7 @@ import {
   REQUEST_METRIC,
   REQUESTS_METRIC,
   type Summary,
+  worstFirst,
 } from '../analyze/index.ts';
 import { sloTitle } from '../scenario/index.ts';
 import {
@@ -20,7 +21,6 @@ import {
   type Paragraphs,
   paragraphs,
   verdictParagraph,
-  worstFirst,
 } from './brief.ts';
 import { requestKinds, warningText } from './build-report.ts';
 import {

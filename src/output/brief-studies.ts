@@ -6,6 +6,7 @@ import {
   type GoalAdvice,
   POD_STARTUP_METRIC,
   REQUEST_METRIC,
+  worstFirst,
 } from '../analyze/index.ts';
 import {
   type Advice,
@@ -22,7 +23,6 @@ import {
   firstOf,
   paragraphs,
   verdictParagraph,
-  worstFirst,
 } from './brief.ts';
 import { hiddenRows } from './brief-run.ts';
 import { type CheckReport, thresholdName } from './ci.ts';

@@ -1,5 +1,5 @@
 /** The one-screen answer of a command: labelled paragraphs and small tables, verdict first. */
-import type { Verdict } from '../analyze/index.ts';
+import { VERDICT_ORDER, type Verdict } from '../analyze/index.ts';
 import type { Colors } from './colors.ts';
 import { type Block, type Span, span, type Tone } from './report.ts';
 import { blockLines, paintOf } from './text.ts';
@@ -39,14 +39,6 @@ export function counted(count: number, noun: string): string {
 export function firstOf(texts: readonly string[], items: number): string[] {
   if (texts.length <= items) return [...texts];
   return [...texts.slice(0, items - 1), `${texts[items - 1]} (+${texts.length - items} more)`];
-}
-
-/** Verdicts from worst to best. */
-const VERDICT_ORDER: readonly Verdict[] = ['fail', 'overloaded', 'no-data', 'inconclusive', 'pass'];
-
-export function worstFirst<T extends { readonly verdict: Verdict }>(all: readonly T[]): T[] {
-  const rank = ({ verdict }: T): number => VERDICT_ORDER.indexOf(verdict);
-  return [...all].sort((a, b) => rank(a) - rank(b));
 }
 
 /** The overall verdict of several checks, with the exit code that it causes. */

@@ -1,9 +1,9 @@
 /** Judges a run for the what-if view. A pass that has cautions is not shown as a plain pass. */
-import { runCautionsOf, type Summary } from '../../analyze/index.ts';
+import { runCautionsOf, type Summary, worstFirst } from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
 import { thresholdText } from '../answer-lines.ts';
-import { counted, verdictParagraph, worstFirst } from '../brief.ts';
+import { counted, verdictParagraph } from '../brief.ts';
 import { warningText } from '../build-report.ts';
 import type { Tone } from '../report.ts';
 import { lostWorkTexts } from '../work.ts';
