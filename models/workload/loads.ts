@@ -64,6 +64,7 @@ export interface LoadWorld {
   readonly initialSets: readonly ObjectSetScenario[];
   /** Returns the paths of a resource's initial objects. */
   pathsOf(resource: ResourceName): string[];
+  objectsOf(resource: ResourceName): readonly KubeObject[];
   /** Paths of the objects created by `requests` loads, by resource. */
   readonly created: Map<ResourceName, string[]>;
   readonly library: Pick<ClientLibrary, 'client' | 'cohort' | 'reflector'>;

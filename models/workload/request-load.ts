@@ -1,10 +1,10 @@
 /**
  * Generates plain API requests: an open loop from a rate or a trace, or a closed loop of clients.
  *
- * Get, update, patch, apply and delete target initial objects (chosen uniformly) or, if there are
- * none, objects that this load creates. Objects that would trigger controllers, such as pods, are
- * replaced by ConfigMaps of the same size. If a load creates objects of a resource, its deletes
- * take those instead of the initial ones.
+ * A call picks uniformly among the objects that request-targets.ts allows or, if there are none,
+ * among objects that this load creates. New objects that would trigger controllers are replaced by
+ * ConfigMaps of the same size, except the pods that a load creates in order to delete them. If a
+ * load creates objects of a resource, deletes take those instead of the initial ones.
  */
 import { expm1, type Stream } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
@@ -14,39 +14,19 @@ import {
   type KubeObject,
   metaOf,
   type OpaqueObject,
+  type Pod,
+  pendingPod,
   type ResourceName,
 } from '../../spec/objects/index.ts';
-import type { LoadScenario, RateInterval } from '../../spec/scenario/index.ts';
+import type { RateInterval } from '../../spec/scenario/index.ts';
 import { type ApiClient, type InformerOptions, isSuccess } from '../client-go/index.ts';
 import type { LoadMeter, LoadWorld } from './loads.ts';
+import { ACTED_ON, type Requests, type RequestTargets, requestTargets } from './request-targets.ts';
 
-export type Requests = Extract<LoadScenario, { readonly kind: 'requests' }>;
-
-/** Resources whose content controllers and schedulers act on. */
-const ACTED_ON: ReadonlySet<ResourceName> = new Set<ResourceName>([
-  'pods',
-  'nodes',
-  'namespaces',
-  'services',
-  'endpointslices',
-  'deployments',
-  'replicasets',
-  'replicationcontrollers',
-  'statefulsets',
-  'daemonsets',
-  'jobs',
-  'cronjobs',
-  'horizontalpodautoscalers',
-  'poddisruptionbudgets',
-  'persistentvolumes',
-  'persistentvolumeclaims',
-  'storageclasses',
-  'volumeattachments',
-  'resourceclaims',
-  'resourcequotas',
-]);
 /** Delay after an error, so that a closed-loop client does not spin. */
 const PAUSE_AFTER_ERROR_NS = 10e6;
+/** Keeps the pods that a load creates and deletes away from the nodes. */
+const GATES = ['wavetank/load'];
 
 export class RequestLoad {
   readonly #ctx: ModelContext;
@@ -58,7 +38,10 @@ export class RequestLoad {
   readonly #targets: Stream;
   readonly #arriveType: number;
   readonly #issueType: number;
+  readonly #allowed: RequestTargets;
   readonly #paths: string[];
+  /** The objects that a delete load has created for itself, if it may delete no initial one. */
+  readonly #own: string[] | undefined;
   #made = 0;
   /** Trace replay position: the current interval and the next call within it. */
   #stretch = 0;
@@ -81,9 +64,11 @@ export class RequestLoad {
     this.#targets = ctx.sim.stream(`${name}/target`);
     this.#arriveType = ctx.sim.eventType(`${name}/request`, () => this.#onArrival());
     this.#issueType = ctx.sim.eventType(`${name}/issue`, () => this.#issue());
-    const paths = world.pathsOf(load.resource);
-    const { prefix } = load;
-    this.#paths = prefix === undefined ? paths : paths.filter((path) => path.startsWith(prefix));
+    this.#allowed = requestTargets(load, world);
+    this.#paths = this.#allowed.paths;
+    if (load.verb === 'delete' && this.#paths.length === 0 && this.#allowed.reserved > 0) {
+      this.#own = [];
+    }
     if (load.verb === 'create') world.created.set(load.resource, []);
   }
 
@@ -129,25 +114,32 @@ export class RequestLoad {
     const { sim } = this.#ctx;
     if (sim.nowNs >= this.#load.stopNs) return;
     this.#planAfter(sim.nowNs);
-    this.#meter.send(this.#client, this.#call(), sim.nowNs, this.#onAnswer);
+    const call = this.#call();
+    this.#meter.send(this.#client, call, sim.nowNs, (result) => this.#onAnswer(call, result));
   }
 
   #issue(): void {
     const { sim } = this.#ctx;
     if (sim.nowNs >= this.#load.stopNs) return;
-    this.#meter.send(this.#client, this.#call(), sim.nowNs, (result) => {
-      this.#onAnswer(result);
+    const call = this.#call();
+    this.#meter.send(this.#client, call, sim.nowNs, (result) => {
+      this.#onAnswer(call, result);
       const good = isSuccess(result);
       sim.schedule(good ? 0 : PAUSE_AFTER_ERROR_NS, this.#issueType);
     });
   }
 
-  /** Records created objects as targets for deletes, except those created by update loads. */
-  readonly #onAnswer = ({ code, object }: ApiResult): void => {
+  /** Records a new object as a target for deletes, or forgets one that could not be created. */
+  #onAnswer(call: ApiCall, { code }: ApiResult): void {
+    if (call.verb !== 'create' || call.object === undefined) return;
     const { verb, resource } = this.#load;
-    if (code !== 201 || object === null || (verb !== 'create' && verb !== 'delete')) return;
-    this.#world.created.get(resource)?.push(object.meta.path);
-  };
+    const { path } = call.object.meta;
+    if (verb === 'create' || verb === 'delete') {
+      if (code === 201) (this.#world.created.get(resource) ?? this.#own)?.push(path);
+    } else if (code !== 201 && this.#paths.includes(path)) {
+      this.#paths.splice(this.#paths.indexOf(path), 1);
+    }
+  }
 
   #call(): ApiCall {
     const { clients, encoding, verb } = this.#load;
@@ -163,7 +155,8 @@ export class RequestLoad {
       case 'deletecollection': {
         const part = selects < 1 ? { selects } : {};
         const what = scopeAround(this.#target(), this.#load.scope);
-        return { verb, resource, ...what, consistency, limit, wantItems: false, ...part };
+        const call = { verb, resource, ...what, consistency, limit, wantItems: false, ...part };
+        return verb === 'list' ? call : { ...call, selectsPath: this.#deletable() };
       }
       case 'get':
         return { verb, resource, path: this.#target(), consistency };
@@ -172,8 +165,8 @@ export class RequestLoad {
       case 'delete':
         return this.#delete();
       default: {
+        if (this.#paths.length < this.#allowed.toCreate) return this.#createTarget();
         const path = this.#target();
-        if (path === '') return this.#create();
         const mutate = verb === 'apply' ? keep : touch;
         return { verb, resource, subresource, path, mutate, bodyBytes: bytes };
       }
@@ -186,13 +179,28 @@ export class RequestLoad {
     return length === 0 ? '' : this.#paths[this.#targets.below(length)];
   }
 
+  /** Returns the selector of a deletecollection. */
+  #deletable(): (path: string) => boolean {
+    const { created } = this.#world;
+    let ofLoads: ReadonlySet<string> | undefined;
+    return (path) => {
+      ofLoads ??= new Set(created.get(this.#load.resource));
+      return this.#allowed.allows(path) || (this.#load.prefix === undefined && ofLoads.has(path));
+    };
+  }
+
   /**
    * Deletes the newest object of a create load, or creates one if none exists. Without a create
-   * load, deletes a random initial object.
+   * load, deletes a random initial object, or else creates and deletes objects in turn.
    */
   #delete(): ApiCall {
     const { resource } = this.#load;
-    const created = this.#world.created.get(resource);
+    const ofLoads = this.#world.created.get(resource);
+    if (ofLoads === undefined && this.#own !== undefined && resource === 'pods') {
+      const path = this.#own.pop();
+      return path === undefined ? this.#createGatedPod() : { verb: 'delete', resource, path };
+    }
+    const created = ofLoads ?? this.#own;
     if (created !== undefined) {
       const path = created.pop();
       return path === undefined
@@ -204,16 +212,33 @@ export class RequestLoad {
     return { verb: 'delete', resource, path };
   }
 
-  #create(): ApiCall {
-    const { name, bytes } = this.#load;
+  #createTarget(): ApiCall {
+    const call = this.#create();
+    if (call.resource === this.#load.resource) this.#paths.push(call.object.meta.path);
+    return call;
+  }
+
+  #create(): ApiCall & { readonly object: KubeObject } {
+    const { bytes } = this.#load;
     const resource = storedAs(this.#load.resource);
-    const meta = metaOf(this.#world.uids, this.#ctx.sim.nowNs, {
-      name: `${name}-${this.#made++}`,
-      namespace: 'default',
-    });
+    const meta = this.#newMeta();
     const object: OpaqueObject = { resource, meta, bytes, resourceVersion: 0, data: {} };
-    if (resource === this.#load.resource) this.#paths.push(meta.path);
     return { verb: 'create', resource, namespace: 'default', object };
+  }
+
+  /** Creates a pod like the cluster's first one. */
+  #createGatedPod(): ApiCall {
+    const [{ spec, bytes }] = this.#world.objectsOf('pods') as readonly Pod[];
+    const object = pendingPod(this.#newMeta(), {
+      spec: { ...spec, schedulingGates: GATES },
+      bytes,
+    });
+    return { verb: 'create', resource: 'pods', namespace: 'default', object };
+  }
+
+  #newMeta(): KubeObject['meta'] {
+    const name = `${this.#load.name}-${this.#made++}`;
+    return metaOf(this.#world.uids, this.#ctx.sim.nowNs, { name, namespace: 'default' });
   }
 }
 

@@ -20,7 +20,8 @@ import {
 } from '../client-go/index.ts';
 import { accountForWatches } from './accounts/watches.ts';
 import type { LoadMeter, LoadWorld } from './loads.ts';
-import { type Requests, scopeAround } from './request-load.ts';
+import { scopeAround } from './request-load.ts';
+import type { Requests } from './request-targets.ts';
 
 /** Mean time of an informer's watch (client-go tools/cache/reflector.go `minWatchTimeout`). */
 const WATCH_S = 450;

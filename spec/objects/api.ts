@@ -93,6 +93,8 @@ export interface ApiCall {
   readonly fieldSelector?: FieldSelector;
   /** list: the fraction of objects that a selector matches, regardless of which; absent = all. */
   readonly selects?: number;
+  /** deletecollection: stands for a label selector that matches the caller's own objects. */
+  readonly selectsPath?: (path: string) => boolean;
   /** list: page size; absent or 0 = everything. */
   readonly limit?: number;
   /** list: continues a paginated list after this position. */

@@ -230,7 +230,9 @@ export class Registry {
       return;
     }
     request.answer = result;
-    request.rest = result.items ?? [];
+    const { selectsPath } = request.call;
+    const items = result.items ?? [];
+    request.rest = selectsPath ? items.filter(({ meta }) => selectsPath(meta.path)) : items;
     request.next = 0;
     this.#nextOfCollection(request);
   }

@@ -455,6 +455,7 @@ class Base {
       initialSets: this.kubernetes.objects,
       created: new Map(),
       pathsOf: (resource: ResourceName) => [...(this.#preloaded.get(resource)?.keys ?? [])],
+      objectsOf: (resource: ResourceName) => this.#preloaded.get(resource)?.items ?? [],
       library: this.library,
     };
     return load.map((entry) => {

@@ -65,8 +65,10 @@ const requestFields = {
   }),
   limit: field.integer({ description: 'Page size. 0: no paging.', default: '0', min: '0' }),
   prefix: field.string({
-    description: 'Picks only the objects, or their namespaces, whose `namespace/name` starts so.',
-    defaultNote: 'all objects',
+    description:
+      'Picks only the objects, or their namespaces, whose `namespace/name` starts so. The load ' +
+      'then also writes objects that belong to a component, such as Leases.',
+    defaultNote: "all objects for reads, the scenario's own for writes",
     example: 'shop',
   }),
   selects: field.ratio({

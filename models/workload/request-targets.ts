@@ -1,0 +1,77 @@
+/**
+ * Decides which objects a `requests` load may use.
+ *
+ * A load reads any object. It writes only the objects that the scenario lists and those that loads
+ * create, because the others belong to a component: a write to a leader's Lease counts as a
+ * renewal, and a deleted Node takes its pods with it. There are two exceptions. A `prefix` names
+ * its targets. And a load may annotate the pods, Nodes and other objects that controllers act on,
+ * which takes nothing from their owners.
+ */
+import type { ResourceName } from '../../spec/objects/index.ts';
+import type { LoadScenario } from '../../spec/scenario/index.ts';
+import type { LoadWorld } from './loads.ts';
+import { copyPath, resourceOf } from './objects.ts';
+
+export type Requests = Extract<LoadScenario, { readonly kind: 'requests' }>;
+
+/** Resources whose content controllers and schedulers act on. */
+export const ACTED_ON: ReadonlySet<ResourceName> = new Set<ResourceName>([
+  'pods',
+  'nodes',
+  'namespaces',
+  'services',
+  'endpointslices',
+  'deployments',
+  'replicasets',
+  'replicationcontrollers',
+  'statefulsets',
+  'daemonsets',
+  'jobs',
+  'cronjobs',
+  'horizontalpodautoscalers',
+  'poddisruptionbudgets',
+  'persistentvolumes',
+  'persistentvolumeclaims',
+  'storageclasses',
+  'volumeattachments',
+  'resourceclaims',
+  'resourcequotas',
+]);
+
+/** Time between two writes to one of a load's own objects: client-go's leader election period. */
+const REWRITE_S = 2;
+
+export interface RequestTargets {
+  /** The initial objects that the load may use. */
+  readonly paths: string[];
+  /** Number of initial objects that it leaves to their components. */
+  readonly reserved: number;
+  /** Number of objects that it creates before it rewrites any. */
+  readonly toCreate: number;
+  /** Whether it may use an object that no `requests` load created. */
+  allows(path: string): boolean;
+}
+
+export function requestTargets(load: Requests, world: LoadWorld): RequestTargets {
+  const all = world.pathsOf(load.resource);
+  const allows = ruleOf(load, world);
+  const paths = all.filter(allows);
+  const reserved = load.prefix === undefined ? all.length - paths.length : 0;
+  // Writes to a single object would conflict, so the load's objects stand in for the reserved ones.
+  const wanted = Math.max(load.clients, Math.ceil(load.ratePerSecond * REWRITE_S));
+  const toCreate = paths.length > 0 ? 0 : Math.max(1, Math.min(reserved, wanted));
+  return { paths, reserved, toCreate, allows };
+}
+
+function ruleOf({ verb, resource, prefix }: Requests, world: LoadWorld): (path: string) => boolean {
+  if (prefix !== undefined) return (path) => path.startsWith(prefix);
+  const isRead = verb === 'get' || verb === 'list';
+  const isDelete = verb === 'delete' || verb === 'deletecollection';
+  if (isRead || (!isDelete && ACTED_ON.has(resource))) return () => true;
+  const listed = new Set<string>();
+  for (const set of new Set([...world.initialSets, ...world.sets.values()])) {
+    if (resourceOf(set).name !== resource) continue;
+    for (let copy = 0; copy < set.copies; copy++) listed.add(copyPath(set, copy));
+  }
+  return (path) => listed.has(path);
+}
