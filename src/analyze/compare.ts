@@ -21,7 +21,7 @@ import { type Estimate, estimate } from './statistics/estimate.ts';
 import { comparePaired, type PairedComparison } from './statistics/paired.ts';
 import { isUpper, judge, readExpectation } from './verdicts/expectation.ts';
 import { match, valuesIn } from './verdicts/matched-series.ts';
-import { type ThresholdResult, unitOf, type Verdict } from './verdicts/thresholds.ts';
+import { MORE_SEEDS, type ThresholdResult, unitOf, type Verdict } from './verdicts/thresholds.ts';
 import { selectSegments } from './verdicts/window.ts';
 import { LOST_SHARE_MAX, lostShare, lostWorkText, workOf } from './verdicts/work.ts';
 
@@ -224,6 +224,7 @@ export function evaluateGate(
   gate: Gate,
   pairs: readonly RunPair[],
   windows: Windows = {},
+  moreRuns = MORE_SEEDS,
 ): GateResult {
   const { before, after, unit } = sidesOf(gate, pairs, windows);
   const differences: number[] = [];
@@ -257,7 +258,7 @@ export function evaluateGate(
   const notes = {
     pass: e.low === null ? 'one seed gives no interval' : '',
     fail: e.low === null ? 'one seed gives no interval' : '',
-    inconclusive: 'the interval includes the limit; add runs with --seeds',
+    inconclusive: `the interval includes the limit; ${moreRuns}`,
   };
   return { ...result, verdict, note: notes[verdict] };
 }

@@ -17,7 +17,11 @@ export interface GrowthCurve {
     readonly peakMemory: number;
   }[];
   /** Node counts to mark, such as the limit. */
-  readonly marks: readonly { readonly label: string; readonly nodes: number }[];
+  readonly marks: readonly {
+    readonly label: string;
+    readonly nodes: number;
+    readonly isLimit?: boolean;
+  }[];
 }
 
 const POINTS = 24;

@@ -30,6 +30,6 @@ export function sizeCurve(model: SizingModel, nodes: number, size: HostSize): Gr
   const servers = Math.max(1, size.hosts - 1);
   return growthCurve(model, { servers, cores: size.cores, memoryBytes: size.memoryGiB * GIB }, [
     { label: 'this cluster', nodes },
-    { label: 'limit with margin', nodes: limit },
+    { label: 'limit with margin', nodes: limit, isLimit: true },
   ]);
 }

@@ -1,8 +1,8 @@
 /** The labelled lines in which `capacity` and `size` print their answer. */
 
 import type { Headroom, HeadroomKind, ThresholdResult } from '../analyze/index.ts';
-import { losesWork } from './figures.ts';
-import { formatSeconds, formatShare, formatValue } from './format.ts';
+import { thresholdValue } from './figures.ts';
+import { formatSeconds, formatShare } from './format.ts';
 import { type Block, lines, type Section, span } from './report.ts';
 
 const LABEL_WIDTH = 12;
@@ -35,15 +35,28 @@ export function resourceText({ kind, name, used }: Headroom): string {
   return `${KINDS[kind]} ${name}, ${formatShare(used)} used`;
 }
 
+/** A few words in place of a value that does not explain the verdict. */
+function reasonText(threshold: ThresholdResult): string {
+  const { reason, statistic, sparse, note, verdict } = threshold;
+  switch (reason) {
+    case 'few-samples':
+      return `${sparse?.samples} samples are too few for ${statistic} in each replication`;
+    case 'near-limit':
+      return 'the interval includes the limit';
+    case 'bimodal':
+      return 'some runs pass and others fail';
+    default:
+      return note || verdict;
+  }
+}
+
 /** Describes a threshold that does not pass, omitting a long label selector. */
 export function thresholdText(threshold: ThresholdResult): string {
-  const { metric, expect, value, unit, verdict, note } = threshold;
+  const { metric, expect, value, sparse, verdict, reason } = threshold;
   const name = metric.replace(/\{.{40,}/, '');
-  const found =
-    value === null || verdict !== 'fail' || losesWork(threshold)
-      ? note.split(/[:;]/)[0]
-      : formatValue(value, unit);
-  return `${name} ${verdict === 'fail' || verdict === 'overloaded' ? 'misses' : 'needs'} ${expect}: ${found || verdict}.`;
+  const hasValue = verdict === 'fail' && reason !== 'lost-work' && (value ?? sparse) !== undefined;
+  const found = hasValue ? thresholdValue(threshold) : reasonText(threshold);
+  return `${name} ${verdict === 'fail' || verdict === 'overloaded' ? 'misses' : 'needs'} ${expect}: ${found}.`;
 }
 
 export function runsText(seeds: number, seconds: number): string {

@@ -11,6 +11,7 @@ import {
   type Summary,
   type ThresholdResult,
   VALIDATED_CONDITIONS,
+  worstFirst,
 } from '../analyze/index.ts';
 import { sloTitle } from '../scenario/index.ts';
 import { causesSection } from './causes.ts';
@@ -156,8 +157,7 @@ function spansOfRequest(point: PointSummary, kind: MetricSummary): Span[] {
 
 function lastSpans(point: PointSummary): Span[] {
   const [first] = point.bottlenecks.ranking;
-  const order = ['fail', 'overloaded', 'no-data', 'inconclusive', 'pass'] as const;
-  const worst = order.find((verdict) => point.thresholds.some((t) => t.verdict === verdict));
+  const worst = worstFirst(point.thresholds)[0]?.verdict;
   return [
     span(first?.name ?? NONE),
     span(first === undefined ? NONE : formatShare(first.utilization.mean)),

@@ -1,5 +1,4 @@
 /** Formats a statistic and its uncertainty as text spans. */
-import { WORK_METRIC } from '../../engine/metrics/index.ts';
 import {
   type Estimate,
   type FigureName,
@@ -76,11 +75,6 @@ export function relativeSpread(
 /** Whether a threshold passed only because its metric had no samples. */
 export function isUntested({ value, sparse, verdict }: ThresholdResult): boolean {
   return verdict === 'pass' && value === null && sparse === undefined;
-}
-
-/** Whether a threshold's note describes lost work, which its value does not explain. */
-export function losesWork({ metric, unfinished, note }: ThresholdResult): boolean {
-  return note !== '' && (unfinished !== undefined || metric.startsWith(WORK_METRIC));
 }
 
 /** Formats a threshold's value. '≈' marks a percentile from few samples. */

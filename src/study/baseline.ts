@@ -20,9 +20,7 @@ import {
 import type { ResultSet } from './result-set.ts';
 
 /** `--seeds` is a flag of `run`, not of `gate`. */
-function forGate(note: string): string {
-  return note.replace('add runs with --seeds', 'raise `replications` in the scenario');
-}
+const MORE_RUNS = 'raise `replications` in the scenario';
 
 export function checkedThresholds(
   set: ResultSet,
@@ -31,8 +29,10 @@ export function checkedThresholds(
   return set.points.flatMap(({ axes, scenario, runs }) => {
     const overload = findOverload(runs);
     return (given ?? scenario.thresholds).map((threshold) => {
-      const result = evaluateThreshold(threshold, runs, overload);
-      return { axes: logfmt(axes), threshold: { ...result, note: forGate(result.note) } };
+      return {
+        axes: logfmt(axes),
+        threshold: evaluateThreshold(threshold, runs, overload, MORE_RUNS),
+      };
     });
   });
 }
@@ -66,8 +66,13 @@ export function baselineChanges(
       const earlier = other === undefined ? undefined : windowIn(other.scenario, window);
       const comparable = earlier === undefined ? [] : pairs;
       const windows = { before: earlier, after: window };
-      const { verdict, before, after, unit, note } = evaluateGate(gate, comparable, windows);
-      let why = forGate(note);
+      const { verdict, before, after, unit, note } = evaluateGate(
+        gate,
+        comparable,
+        windows,
+        MORE_RUNS,
+      );
+      let why = note;
       if (pairs.length === 0) why = 'the baseline has no run with this point and seed';
       else if (earlier === undefined) why = 'no baseline threshold uses this window';
       return [{ axes: text, text: name, verdict, before, after, unit, note: why }];

@@ -189,10 +189,11 @@ export class CapacityEstimate {
     const { scenario, nodesAt } = this.#model;
     const servers = replicasOf(scenario, 'kube-apiserver');
     const host = scenario.hosts.find(({ name }) => name === servers[0].host) ?? scenario.hosts[0];
-    const label = limit < this.#question.range.high ? 'limit' : 'end of the range';
+    const isLimit = limit < this.#question.range.high;
+    const label = isLimit ? 'limit' : 'end of the range';
     return growthCurve(this.#model, { ...host, servers: servers.length }, [
       ...(plan === null ? [] : [{ label: 'plan for', nodes: Math.round(nodesAt(plan)) }]),
-      { label, nodes: Math.round(nodesAt(limit)) },
+      { label, nodes: Math.round(nodesAt(limit)), isLimit },
     ]);
   }
 

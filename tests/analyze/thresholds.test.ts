@@ -133,6 +133,27 @@ test('with too few samples, a p99 threshold uses the share of samples below the 
   assert.equal(evaluate(threshold(LATENCY, 'p99 > 50ms'), 3, tenth).verdict, 'pass');
 });
 
+test('a percentile from few samples fails if none of them meets the limit', () => {
+  // 3 x 90 samples of 1 ms. Their Wilson interval alone decides neither p99 nor p1.
+  const few = requests(() => MS, 10);
+  const judged = (expect: string) => evaluate(threshold(LATENCY, expect), 3, few);
+  for (const expect of [
+    'p99 > 890ms',
+    'p99 >= 890ms',
+    'p99 == 890ms',
+    'p99.9 > 1ms',
+    'p1 < 0.5ms',
+  ]) {
+    assert.equal(judged(expect).verdict, 'fail', expect);
+  }
+  assert.equal(judged('p99 != 890ms').verdict, 'pass');
+  assert.equal(judged('p99 > 0.5ms').verdict, 'pass');
+  assert.equal(judged('p99 < 890ms').reason, 'few-samples');
+  // One slow sample in each run leaves it open.
+  const rare = requests((i) => (i === 50 ? 900 * MS : MS), 10);
+  assert.equal(evaluate(threshold(LATENCY, 'p99 > 890ms'), 3, rare).verdict, 'inconclusive');
+});
+
 /** Records 1000 requests, of which 1 % have the given outcome and the rest are 'ok'. */
 const outcomes = (outcome: string) => (): Script => (m, advanceTo) => {
   const counters = ['ok', outcome].map((name) =>

@@ -84,8 +84,8 @@ export function isOverloaded({ thresholds }: PointSummary): boolean {
 /** True if a threshold is inconclusive because its percentile has too few samples. */
 export function lacksSamples({ thresholds }: PointSummary): boolean {
   return thresholds.some(
-    ({ verdict, note }) =>
-      verdict !== 'pass' && /samples are too few|no samples|no value of/.test(note),
+    ({ verdict, reason }) =>
+      verdict !== 'pass' && (reason === 'few-samples' || reason === 'no-samples'),
   );
 }
 

@@ -18,6 +18,7 @@ import { logfmt } from '../labels.ts';
 import { isWorseFigure } from './expectation.ts';
 import type { SeriesFilter } from './matched-series.ts';
 import type { ThresholdResult, Verdict } from './thresholds.ts';
+import { VERDICT_ORDER } from './verdict-order.ts';
 
 interface Series {
   readonly name: string;
@@ -71,8 +72,6 @@ export interface JudgedSeries {
   readonly thin: boolean;
 }
 
-const ORDER: readonly Verdict[] = ['fail', 'overloaded', 'inconclusive', 'pass', 'no-data'];
-
 /** Returns the result of the worst series that has data; null if none has data. */
 export function worstSeries(judged: readonly JudgedSeries[]): ThresholdResult | null {
   const known = judged.filter(({ result }) => result.verdict !== 'no-data');
@@ -97,7 +96,7 @@ function verdictOf({ result, thin }: JudgedSeries): Verdict {
 }
 
 function isWorse(a: JudgedSeries, b: JudgedSeries): boolean {
-  const byVerdict = ORDER.indexOf(verdictOf(a)) - ORDER.indexOf(verdictOf(b));
+  const byVerdict = VERDICT_ORDER.indexOf(verdictOf(a)) - VERDICT_ORDER.indexOf(verdictOf(b));
   if (byVerdict !== 0) return byVerdict < 0;
   const { value, operator, limit } = a.result;
   const other = b.result.value;

@@ -45,6 +45,22 @@ import { judgeCompletion, withLostWork, withoutSamples } from './work-verdict.ts
 
 export type Verdict = 'pass' | 'fail' | 'inconclusive' | 'no-data' | 'overloaded';
 
+/** Why a threshold has its verdict, where the value and the limit do not show it. */
+export type VerdictReason =
+  /** A percentile is judged by the share of samples beyond the limit. */
+  | 'few-samples'
+  | 'no-samples'
+  /** The threshold names a metric, label or window that the runs do not have. */
+  | 'not-measured'
+  /** The confidence interval includes the limit. */
+  | 'near-limit'
+  | 'bimodal'
+  | 'growing'
+  | 'lost-work';
+
+/** How a user of `run` adds replications. */
+export const MORE_SEEDS = 'add runs with --seeds';
+
 export interface ThresholdResult {
   readonly metric: string;
   readonly expect: string;
@@ -66,6 +82,8 @@ export interface ThresholdResult {
   readonly replications: number;
   /** The reason for the verdict if the numbers do not make it obvious; otherwise ''. */
   readonly note: string;
+  /** The same for programs. It is absent if there is none, and in results of earlier versions. */
+  readonly reason?: VerdictReason;
   /** Interval of a single replication, from its own samples. */
   readonly ofOneRun?: OneRunInterval;
   /** The estimate of a percentile that has too few samples for `value`. */
@@ -76,40 +94,43 @@ export interface ThresholdResult {
   readonly growing?: true;
 }
 
-/** Judges one threshold over the replications of one point. */
+/** Judges one threshold over the replications of one point. `moreRuns` is advice for notes. */
 export function evaluateThreshold(
   threshold: ThresholdScenario,
   runs: readonly RunResult[],
   overload: Overload,
+  moreRuns = MORE_SEEDS,
 ): ThresholdResult {
   const selector = parseSelector(threshold.metric);
   const independent = independentOf(runs);
   const judgeSeries = (belongs: SeriesFilter, labels: string): JudgedSeries => {
     const matched = runs.map((run) => match(run.metrics, belongs, threshold.window));
-    const judged = evaluateMatched(threshold, selector, matched, overload, independent);
+    const judged = evaluateMatched(threshold, selector, matched, overload, independent, moreRuns);
     const alone = runs.length === 1 && judged.value !== null;
     const own = alone ? intervalOfOneRun(runs[0].metrics, belongs, threshold) : null;
-    const ofSamples = own === null ? withAdvice(judged, runs) : judgedAlone(judged, own);
+    const ofSamples = own === null ? withAdvice(judged, runs) : judgedAlone(judged, own, moreRuns);
     const thin = isThin(matched, readExpectation(threshold.expect), ofSamples);
     const result = withLostWork(ofSamples, runs, belongs, matched);
     return { labels, result, thin: thin && result.unfinished === undefined };
   };
   const each = threshold.each === undefined ? '' : ` each(${threshold.each.join(', ')})`;
   const metric = `${threshold.metric}${each}`;
-  const undecided = (note: string): ThresholdResult => {
+  const undecided = (): ThresholdResult => {
     const {
       ofOneRun: _,
       sparse: __,
       unfinished: ___,
+      reason: ____,
       ...result
     } = judgeSeries(selector.matches, '').result;
-    return { ...result, ...NO_DATA, metric, note };
+    return { ...result, ...NO_DATA, metric };
   };
+  const unmeasured = (note: string): ThresholdResult => ({ ...undecided(), ...notMeasured(note) });
   const { fromNs, toNs } = threshold.window;
   const measured = runs.some(({ metrics }) => isMeasured(metrics.segments, fromNs, toNs));
-  if (!measured) return undecided('the runs have no separate data for this window');
+  if (!measured) return unmeasured('the runs have no separate data for this window');
   if (selector.name === WORK_METRIC && readExpectation(threshold.expect).word === 'availability') {
-    return judgeCompletion(undecided(''), runs, selector.matches);
+    return judgeCompletion(undecided(), runs, selector.matches);
   }
   const nothing = runs.every((run) =>
     isEmpty(match(run.metrics, selector.matches, threshold.window)),
@@ -119,14 +140,20 @@ export function evaluateThreshold(
   if (threshold.each === undefined) return judgeSeries(selector.matches, '').result;
   const groups = seriesByLabels(runs, selector, threshold.each);
   const labels = labelsOf(runs, selector.name);
-  if (labels === null) return undecided('no metric matches');
+  if (labels === null) return unmeasured('no metric matches');
   const selected = groups.length === 0 ? selector.matchers.map(({ label }) => label) : [];
   const unknown = [...threshold.each, ...selected].find((label) => !labels.has(label));
-  if (unknown !== undefined) return undecided(`${selector.name} has no label ${unknown}`);
+  if (unknown !== undefined) return unmeasured(`${selector.name} has no label ${unknown}`);
   const judged = groups.map(([text, belongs]) => judgeSeries(belongs, text));
   const result = worstSeries(judged) ?? judgeSeries(selector.matches, '').result;
   if (!nothing || result.verdict !== 'no-data') return { ...result, metric };
-  return { ...result, metric, verdict: 'pass', note: 'no such event occurred' };
+  return {
+    ...result,
+    metric,
+    verdict: 'pass',
+    note: 'no such event occurred',
+    reason: 'no-samples',
+  };
 }
 
 function withAdvice(result: ThresholdResult, runs: readonly RunResult[]): ThresholdResult {
@@ -136,12 +163,16 @@ function withAdvice(result: ThresholdResult, runs: readonly RunResult[]): Thresh
   return { ...result, note: `${result.note}; ${advice}` };
 }
 
-function judgedAlone(result: ThresholdResult, ofOneRun: OneRunInterval): ThresholdResult {
+function judgedAlone(
+  result: ThresholdResult,
+  ofOneRun: OneRunInterval,
+  moreRuns: string,
+): ThresholdResult {
   const { operator, limit } = result;
   const open = judge(ofOneRun.low, ofOneRun.high, operator, limit) === 'inconclusive';
   if (!open || operator === '==' || operator === '!=') return { ...result, ofOneRun };
-  const note = 'the interval from this single run includes the limit; add runs with --seeds';
-  return { ...result, verdict: 'inconclusive', note, ofOneRun };
+  const note = `the interval from this single run includes the limit; ${moreRuns}`;
+  return { ...result, verdict: 'inconclusive', note, reason: 'near-limit', ofOneRun };
 }
 
 export interface FigureValues {
@@ -181,25 +212,26 @@ function evaluateMatched(
   matched: readonly Matched[],
   overload: Overload,
   independent: Independent,
+  moreRuns: string,
 ): ThresholdResult {
   const expectation = readExpectation(threshold.expect);
   const unit = unitOf(expectation, matched, selector);
   const base = expectedOf(threshold, expectation, unit);
   if (matched.every((m) => m.kind === 'none')) {
-    return { ...base, ...NO_DATA, note: 'no metric matches' };
+    return { ...base, ...notMeasured('no metric matches') };
   }
   if (expectation.duration && unit !== 's') {
-    return { ...base, ...NO_DATA, note: `${selector.name} is not a duration` };
+    return { ...base, ...notMeasured(`${selector.name} is not a duration`) };
   }
   if (isLatency(matched, expectation) && base.toNs > overloadSince(matched, overload)) {
     const note = `${overload.growing[0].name} is still growing`;
-    return { ...base, ...NO_DATA, verdict: 'overloaded', note, growing: true };
+    return { ...base, ...NO_DATA, verdict: 'overloaded', note, reason: 'growing', growing: true };
   }
   const values = valuesIn(matched, expectation);
   if (expectation.quantile !== null && values.some((value) => value === null)) {
     return { ...base, ...judgeByShare(matched, expectation) };
   }
-  const judged = judgeByValues(independent(values), expectation, base.limit);
+  const judged = judgeByValues(independent(values), expectation, base.limit, moreRuns);
   return { ...base, ...judged, replications: countKnown(values) };
 }
 
@@ -230,7 +262,7 @@ export function expectedOf(
 
 type Judgement = Pick<
   ThresholdResult,
-  'verdict' | 'value' | 'low' | 'high' | 'replications' | 'note' | 'sparse'
+  'verdict' | 'value' | 'low' | 'high' | 'replications' | 'note' | 'reason' | 'sparse'
 >;
 
 export const NO_DATA: Judgement = {
@@ -241,6 +273,10 @@ export const NO_DATA: Judgement = {
   replications: 0,
   note: '',
 };
+
+function notMeasured(note: string): Judgement {
+  return { ...NO_DATA, note, reason: 'not-measured' };
+}
 
 export function unitOf(
   expectation: Expectation,
@@ -277,18 +313,33 @@ export function judgeByValues(
   values: readonly (number | null)[],
   expectation: Expectation,
   limit: number,
+  moreRuns = MORE_SEEDS,
 ): Judgement {
   const e = estimate(values);
   if (e === null) {
-    return { ...NO_DATA, note: `no value of ${expectation.word} in the window` };
+    return {
+      ...NO_DATA,
+      note: `no value of ${expectation.word} in the window`,
+      reason: 'no-samples',
+    };
   }
   const { mean, low, high, n } = e;
   const verdict = judge(low ?? mean, high ?? mean, expectation.operator, limit);
   const notes: string[] = [];
-  if (verdict === 'inconclusive') notes.push(whyInconclusive(values, expectation.operator, limit));
+  const why =
+    verdict === 'inconclusive' && whyInconclusive(values, expectation.operator, limit, moreRuns);
+  if (why) notes.push(why.note);
   if (n < values.length) notes.push(`${values.length - n} replications without a value`);
   const note = notes.join('; ');
-  return { verdict, value: mean, low, high, replications: n, note };
+  return {
+    verdict,
+    value: mean,
+    low,
+    high,
+    replications: n,
+    note,
+    ...(why && { reason: why.reason }),
+  };
 }
 
 /** Results are bimodal if the gap between two groups exceeds this multiple of either's width. */
@@ -302,7 +353,8 @@ function whyInconclusive(
   values: readonly (number | null)[],
   operator: Operator,
   limit: number,
-): string {
+  moreRuns: string,
+): { readonly reason: VerdictReason; readonly note: string } {
   const good: number[] = [];
   const bad: number[] = [];
   for (const value of values) {
@@ -316,50 +368,56 @@ function whyInconclusive(
     );
     const width = (of: readonly number[]) => Math.max(...of) - Math.min(...of);
     if (gap > GROUP_GAP_MIN * Math.max(width(good), width(bad))) {
-      return (
-        `bimodal: ${good.length} runs pass and ${bad.length} fail; add runs with --seeds to ` +
-        'estimate how often'
-      );
+      const counts = `${good.length} runs pass and ${bad.length} fail`;
+      return { reason: 'bimodal', note: `bimodal: ${counts}; ${moreRuns} to estimate how often` };
     }
   }
-  return 'the interval includes the limit; add runs with --seeds';
+  return { reason: 'near-limit', note: `the interval includes the limit; ${moreRuns}` };
 }
 
 /**
  * A quantile that some replication has too few samples for is judged by the share of samples below
  * the limit, all replications together: p99 < 50 ms is the same as "at least 99 % are below 50 ms".
  * Wilson's score interval of that share; it takes samples as independent, and says so in the note.
+ *
+ * `p99 > 890ms` claims that slow samples occur, and `p1 < 1ms` that fast ones do. Such a threshold
+ * fails if there is none, although the interval would leave it open for a few hundred samples.
  */
 function judgeByShare(matched: readonly Matched[], expectation: Expectation): Judgement {
   const parts: HistogramData[] = [];
   let scale = 1;
-  const comparable = expectation.operator !== '==' && expectation.operator !== '!=';
   for (const m of matched) {
-    if (m.kind !== 'tally' || !comparable) continue;
+    if (m.kind !== 'tally') continue;
     parts.push(m.data);
     scale = scaleOf(m.unit);
   }
   const data = mergeHistograms(parts);
   const p = expectation.quantile;
-  if (data.total === 0 || p === null) return { ...NO_DATA, note: 'no samples in the window' };
+  if (data.total === 0 || p === null) {
+    return { ...NO_DATA, note: 'no samples in the window', reason: 'no-samples' };
+  }
+  const { operator, word } = expectation;
   const n = data.total;
   // Samples are integers, so "at most `limit`" is the same as "below floor(limit) + 1".
-  const inclusive = expectation.operator === '<=' || expectation.operator === '>';
+  const inclusive = operator === '<=' || operator === '>';
   const limit = expectation.duration ? expectation.limit : expectation.limit * scale;
   const below = countBelow(data, inclusive ? Math.floor(limit) + 1 : Math.ceil(limit)) / n;
   const { low, high } = wilsonInterval(below, n);
-  const upper = isUpper(expectation.operator);
-  const share = judge(low, high, upper ? '>=' : '<', p);
+  const ofAll = judge(data.min, data.max, operator, limit);
+  const isUnseen = ofAll === 'fail' && (!isUpper(operator) || p < 0.5);
+  const isByRange = isUnseen || operator === '==' || operator === '!=';
+  const verdict = isByRange ? ofAll : judge(low, high, isUpper(operator) ? '>=' : '<', p);
   const pooled = quantileOf(data, p);
   return {
     ...NO_DATA,
-    verdict: share,
+    verdict,
     value: pooled === null ? null : pooled / scale,
     replications: parts.length,
     sparse: sparseQuantile(data, p, below, scale),
+    reason: 'few-samples',
     note:
-      `${n} samples are too few for ${expectation.word} in each replication: using the share ` +
-      'of samples below the limit',
+      `${n} samples are too few for ${word} in each replication: ` +
+      (isUnseen ? 'none of them meets the limit' : 'using the share of samples below the limit'),
   };
 }
 

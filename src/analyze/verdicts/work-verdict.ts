@@ -40,15 +40,19 @@ export function judgeCompletion(
 ): ThresholdResult {
   const accounts = runs.flatMap(({ metrics }) => metrics.work ?? []);
   if (runs.some(({ metrics }) => metrics.work === undefined)) {
-    return { ...empty, note: 'these results are from an earlier version; run the scenario again' };
+    const note = 'these results are from an earlier version; run the scenario again';
+    return { ...empty, note, reason: 'not-measured' };
   }
   const isKnown = accounts.some(({ labels }) => belongs({ name: WORK_METRIC, labels }));
-  if (!isKnown && empty.metric.includes('{')) return { ...empty, note: 'no metric matches' };
+  if (!isKnown && empty.metric.includes('{')) {
+    return { ...empty, note: 'no metric matches', reason: 'not-measured' };
+  }
   const work = workOf(runs, { window: empty, belongs });
   const value = work.length === 0 ? 1 : 1 - lostShare(work[0]);
   const verdict = judge(value, value, empty.operator, empty.limit);
   if (work.length === 0) return { ...empty, verdict, note: 'no work was offered' };
-  return { ...empty, verdict, value, replications: runs.length, note: reasonOf(work) };
+  const result = { ...empty, verdict, value, replications: runs.length };
+  return value === 1 ? result : { ...result, note: reasonOf(work), reason: 'lost-work' };
 }
 
 /** Counts failed and unfinished work against a latency or availability threshold. */
@@ -72,7 +76,7 @@ export function withLostWork(
   if (verdict === 'pass' || (verdict === 'inconclusive' && result.verdict !== 'pass'))
     return counted;
   const growing = result.verdict === 'overloaded' ? `; ${result.note}` : '';
-  return { ...counted, verdict, note: `${reasonOf(work)}${growing}` };
+  return { ...counted, verdict, note: `${reasonOf(work)}${growing}`, reason: 'lost-work' };
 }
 
 function latencyVerdict(
@@ -121,5 +125,5 @@ export function withoutSamples(
   const [, kinds = []] = COMPONENT_WORK.find(([name]) => name.test(result.metric)) ?? [];
   const work = workOf(runs, { window: result }).filter(({ kind }) => kinds.includes(kind));
   if (lostShare(...work) < 1) return result;
-  return { ...result, verdict: 'fail', unfinished: 1, note: reasonOf(work) };
+  return { ...result, verdict: 'fail', unfinished: 1, note: reasonOf(work), reason: 'lost-work' };
 }

@@ -8,6 +8,7 @@ import {
   type PointSummary,
   type Summary,
   summarize,
+  worstFirst,
 } from '../../analyze/index.ts';
 import {
   briefText,
@@ -306,9 +307,5 @@ function unitOf({ metric, word }: Figure): 's' | 'bytes' | '1' | '1/s' | 'ratio'
 }
 
 function verdictOf({ thresholds }: PointSummary): string {
-  const verdicts = thresholds.map(({ verdict }) => verdict);
-  const [worst] = ['fail', 'overloaded', 'no-data', 'inconclusive'].filter((v) =>
-    verdicts.some((verdict) => verdict === v),
-  );
-  return worst ?? (verdicts.length === 0 ? '' : 'pass');
+  return worstFirst(thresholds)[0]?.verdict ?? '';
 }

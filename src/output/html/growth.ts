@@ -31,7 +31,7 @@ function growthPicture(curve: GrowthCurve, id: string, title: string): Picture {
     marks: marks.map((mark) => ({
       label: markText(mark),
       x: mark.nodes,
-      isLimit: mark.label.startsWith('limit'),
+      isLimit: mark.isLimit === true,
     })),
   });
   return { ...chart, plot: growthPlot(curve) };
