@@ -4,6 +4,18 @@ export { CardinalityLimit, type Judged, OTHERS } from './cardinality-limit.ts';
 export type { Counter } from './counter.ts';
 export { countOf } from './counts.ts';
 export { MetricsLimitError } from './errors.ts';
+export { worstHealthFirst } from './health/order.ts';
+export type { RequestHealth } from './health/requests.ts';
+export {
+  type HealthKind,
+  type HealthReading,
+  type HealthReason,
+  type HealthRecord,
+  type HealthState,
+  type HealthTime,
+  HealthTrack,
+  type HealthWindow,
+} from './health/track.ts';
 export {
   BINS_PER_OCTAVE,
   binEdges,
@@ -45,6 +57,7 @@ export {
 } from './selector.ts';
 export type { Tally, TallyUnit } from './tally.ts';
 export {
+  LOST_SHARE_MAX,
   WORK_DEADLINE_NS,
   WORK_METRIC,
   type WorkAccount,

@@ -11,6 +11,7 @@ import { assert } from '../core/index.ts';
 import { BucketTable } from './buckets.ts';
 import { Counter } from './counter.ts';
 import { MetricsLimitError } from './errors.ts';
+import { HealthLog } from './health/log.ts';
 import { Level } from './level.ts';
 import { type ResourceKind, ResourceProbe, type ResourceShare } from './probe.ts';
 import type { EventRow, Labels, MetricsResult, Segment, SeriesResult } from './result.ts';
@@ -36,6 +37,8 @@ export interface MetricsOptions {
   readonly cutsNs: readonly number[];
   /** Width of a row of the time series; 0 = no time series. */
   readonly seriesIntervalNs: number;
+  /** When work is late for its health signal. By default, after the account's own deadline. */
+  readonly deadlineOf?: (work: WorkIdentity) => number;
 }
 
 export interface MetricHelp {
@@ -63,6 +66,7 @@ const SERIES_COLUMNS = { counter: 2, level: 3, tally: 5 } as const;
 
 export class Metrics {
   readonly options: MetricsOptions;
+  readonly health: HealthLog;
   readonly #samples = new SampleBuffer();
   readonly #byText = new Map<string, Metric>();
   readonly #counters: Counter[] = [];
@@ -97,6 +101,7 @@ export class Metrics {
     }
     assert(horizonNs > 0, 'the horizon must be positive');
     this.options = options;
+    this.health = new HealthLog(options.deadlineOf);
     const cuts = cutsNs.filter((cut) => cut > warmupNs && cut < horizonNs);
     this.#boundariesNs = [...new Set([warmupNs, ...cuts])].sort((a, b) => a - b);
     const measuredNs = Math.max(0, horizonNs - warmupNs);
@@ -189,8 +194,9 @@ export class Metrics {
     return (known ?? this.resource(name, 'server-pool', servers)).share();
   }
 
-  /** Appends a row to events.csv. */
+  /** Appends a row to events.csv. Health is checked, because such events tend to change it. */
   event(nowNs: number, kind: string, subject: string, detail: string): void {
+    this.health.check(nowNs);
     if (this.#events.length >= EVENT_ROWS_MAX) {
       this.#eventsDropped += 1;
       return;
@@ -323,6 +329,7 @@ export class Metrics {
     for (const counter of this.#counters) counter.tick(slot, durationNs);
     for (const level of this.#levels) level.tick(slot, this.#nowNs, durationNs);
     for (const tally of this.#tallies) tally.tick(slot);
+    this.health.row(this.#nowNs);
     this.#rowsClosed += 1;
   }
 

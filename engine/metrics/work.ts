@@ -10,6 +10,8 @@ import type { HistogramData, Labels } from './result.ts';
 export const WORK_METRIC = 'wavetank_offered_work';
 /** The default deadline: the SIG Scalability limit for pod start-up. */
 export const WORK_DEADLINE_NS = 5e9;
+/** Default limit on the share of each kind of work that may fail or be overdue. */
+export const LOST_SHARE_MAX = 0.01;
 const RECORDED_AT_ONCE_MAX = 2 ** 20;
 
 export type WorkState =
@@ -132,7 +134,7 @@ export class WorkAccount {
    */
   requestFailed(error: string, tookNs: number, pauseNs = Infinity): void {
     this.ended.add('failed', `failed (${error})`, tookNs);
-    this.ended.add('skipped', STUCK_CLIENT, tookNs, this.#requestsIn(tookNs, pauseNs) - 1);
+    this.ended.add('skipped', STUCK_CLIENT, tookNs, this.skippedIn(tookNs, pauseNs));
   }
 
   /** Reports an unfinished request. It cannot be overdue before it has waited `excusedNs`. */
@@ -140,13 +142,13 @@ export class WorkAccount {
     const isExcused = waitedNs < excusedNs;
     this.open.add(isExcused ? 'excused' : 'waiting', 'without a response', waitedNs);
     if (isExcused || waitedNs <= this.#identity.deadlineNs) return;
-    this.open.add('blocked', STUCK_CLIENT, waitedNs, this.#requestsIn(waitedNs, pauseNs) - 1);
+    this.open.add('blocked', STUCK_CLIENT, waitedNs, this.skippedIn(waitedNs, pauseNs));
   }
 
-  /** The requests that a client makes in this time at its mean pace so far. */
-  #requestsIn(durationNs: number, pauseNs: number): number {
+  /** The further requests that a client would make in this time, at its mean pace so far. */
+  skippedIn(durationNs: number, pauseNs: number): number {
     const cycleNs = pauseNs + this.#durationsNs / Math.max(1, this.#succeeded);
-    return cycleNs > 0 ? Math.floor(durationNs / cycleNs) : 0;
+    return cycleNs > 0 ? Math.max(0, Math.floor(durationNs / cycleNs) - 1) : 0;
   }
 
   /** @internal */

@@ -15,7 +15,7 @@
 
 import type { EventId, Stream } from '../../engine/core/index.ts';
 import { createSampler, type Sampler } from '../../engine/dist/index.ts';
-import type { Counter, Level, Tally, WorkAccount } from '../../engine/metrics/index.ts';
+import type { Counter, Level, Tally } from '../../engine/metrics/index.ts';
 import type { WorkloadScenario } from '../../spec/scenario/index.ts';
 import {
   type ClientPort,
@@ -33,7 +33,7 @@ import {
 import { LeaseHolders } from './lease-holders.ts';
 import { StageRecorder } from './stages.ts';
 import { Targets } from './targets.ts';
-import { pauseOf, requestAccount } from './work.ts';
+import { pauseOf, RequestWork } from './work.ts';
 
 /** Cap on sampled value sizes, which keeps them within a gRPC message. */
 const VALUE_BYTES_MAX = 2 ** 30;
@@ -89,8 +89,7 @@ export class EtcdClients {
   readonly #latency: Tally;
   readonly #outcomes: Counter[];
   readonly #inFlightLevel: Level;
-  readonly #work: WorkAccount;
-  readonly #pauseNs: number;
+  readonly #work: RequestWork;
   readonly #stages: StageRecorder;
   /** The workload whose clients issue this workload's requests; itself by default. */
   #lender: EtcdClients = this;
@@ -169,8 +168,7 @@ export class EtcdClients {
     this.#inFlightLevel = metrics.level('wavetank_client_requests_in_flight', labels, {
       help: 'Requests in flight, including those waiting to be sent.',
     });
-    this.#pauseNs = pauseOf(workload);
-    this.#work = requestAccount(cluster, index, labels, this.#pauseNs);
+    this.#work = new RequestWork(cluster, index, labels, pauseOf(workload));
     this.#stages = new StageRecorder(cluster, this.#op);
   }
 
@@ -215,7 +213,7 @@ export class EtcdClients {
     sim.schedule(this.#gapNs(), this.#arrivalType);
     if (this.inFlight >= w.maxInFlight) {
       this.#outcomes[Outcome.dropped].add();
-      this.#work.ended.add('skipped', 'dropped at maxInFlight', 0);
+      this.#work.dropped(this.#cluster.shared.sim.nowNs);
       this.#observer.onAnswer(Outcome.dropped, false, sim.nowNs, sim.nowNs);
       return;
     }
@@ -377,8 +375,8 @@ export class EtcdClients {
       if (this.#lastAckNs >= 0)
         this.longestGapNs = Math.max(this.longestGapNs, now - this.#lastAckNs);
       this.#lastAckNs = now;
-      this.#work.succeeded(1, now - r.planned[slot]);
-    } else this.#work.requestFailed(outcomeNames[outcome], now - r.planned[slot], this.#pauseNs);
+      this.#work.succeeded(now, now - r.planned[slot]);
+    } else this.#work.failed(outcomeNames[outcome], now, now - r.planned[slot]);
     this.#leases.onDone(this.workload, this.#op, this.#holder(slot), outcome, r.lease[slot]);
     const client = r.client[slot];
     this.#inFlightLevel.set(now, --this.inFlight);
@@ -426,7 +424,7 @@ export class EtcdClients {
       return;
     }
     const client = r.client[slot];
-    this.#work.requestFailed(outcomeNames[outcome], sim.nowNs - r.planned[slot], this.#pauseNs);
+    this.#work.failed(outcomeNames[outcome], sim.nowNs, sim.nowNs - r.planned[slot]);
     this.#inFlightLevel.set(sim.nowNs, --this.inFlight);
     r.release(slot);
     if (client < 0) return;

@@ -1,6 +1,6 @@
 /** Accounts for the work that etcd's clients offer: requests, and events owed to watchers. */
 import { mean } from '../../engine/dist/index.ts';
-import type { Labels, WorkAccount } from '../../engine/metrics/index.ts';
+import type { Labels, RequestHealth, WorkAccount } from '../../engine/metrics/index.ts';
 import type { WorkloadScenario } from '../../spec/scenario/index.ts';
 import type { Cohort, EtcdCluster, WatchHistory } from '../etcd/index.ts';
 
@@ -12,25 +12,59 @@ export function pauseOf({ ratePerSecond, thinkTime }: WorkloadScenario): number 
   return ratePerSecond > 0 ? Infinity : mean(thinkTime);
 }
 
-export function requestAccount(
-  { shared: { metrics, requests } }: EtcdCluster,
-  index: number,
-  labels: Labels,
-  pauseNs: number,
-): WorkAccount {
-  const names = ['wavetank_client_request_duration_seconds', 'wavetank_client_requests'];
-  const account = metrics.work({
-    labels: { kind: 'requests', load: labels.workload },
-    deadlineNs: DEADLINE_NS,
-    series: names.map((name) => ({ name, labels })),
-  });
-  metrics.onOpenWork((nowNs) => {
-    for (let slot = 0; slot < requests.capacity; slot++) {
-      if (requests.inUse[slot] === 0 || requests.workload[slot] !== index) continue;
-      account.requestWaits(nowNs - requests.planned[slot], pauseNs);
-    }
-  });
-  return account;
+/** Accounts for the requests of one workload, and records their health. */
+export class RequestWork {
+  readonly #account: WorkAccount;
+  readonly #health: RequestHealth;
+  readonly #pauseNs: number;
+  readonly #lateNs: number;
+
+  constructor(
+    { shared: { metrics, requests } }: EtcdCluster,
+    index: number,
+    labels: Labels,
+    pauseNs: number,
+  ) {
+    const names = ['wavetank_client_request_duration_seconds', 'wavetank_client_requests'];
+    const work = {
+      labels: { kind: 'requests', load: labels.workload },
+      deadlineNs: DEADLINE_NS,
+      series: names.map((name) => ({ name, labels })),
+    };
+    const account = metrics.work(work);
+    this.#account = account;
+    this.#health = metrics.health.requests(work);
+    this.#pauseNs = pauseNs;
+    this.#lateNs = metrics.health.deadlineOf(work);
+    const eachOpen = (nowNs: number, report: (waitedNs: number) => void): void => {
+      for (let slot = 0; slot < requests.capacity; slot++) {
+        if (requests.inUse[slot] === 0 || requests.workload[slot] !== index) continue;
+        report(nowNs - requests.planned[slot]);
+      }
+    };
+    metrics.onOpenWork((nowNs) => eachOpen(nowNs, (ns) => account.requestWaits(ns, pauseNs)));
+    metrics.health.onEnd((nowNs) =>
+      eachOpen(nowNs, (ns) => {
+        if (ns > this.#lateNs) this.#health.lost(nowNs, ns, account.skippedIn(ns, pauseNs));
+      }),
+    );
+  }
+
+  succeeded(nowNs: number, tookNs: number): void {
+    this.#account.succeeded(1, tookNs);
+    this.#health.succeeded(nowNs, tookNs, this.#lateNs);
+  }
+
+  /** Counts a request that was not sent, because too many were in flight. */
+  dropped(nowNs: number): void {
+    this.#account.ended.add('skipped', 'dropped at maxInFlight', 0);
+    this.#health.lost(nowNs, 0);
+  }
+
+  failed(error: string, nowNs: number, tookNs: number): void {
+    this.#account.requestFailed(error, tookNs, this.#pauseNs);
+    this.#health.failed(nowNs, tookNs, this.#account.skippedIn(tookNs, this.#pauseNs));
+  }
 }
 
 interface Watching {

@@ -315,7 +315,7 @@ export class Admission {
   /** Creates a proposal whose result this request waits for. */
   #createAwaited(kind: KindCode, slot: number, generation: number): number {
     const { proposals } = this.#shared;
-    const id = proposals.create(kind, this.#member.index);
+    const id = proposals.create(kind, this.#member.index, this.#shared.sim.nowNs);
     const row = proposals.row(id);
     proposals.request[row] = slot;
     proposals.generation[row] = generation;
@@ -356,7 +356,7 @@ export class Admission {
     const { applyGap, index, process, raft } = this.#member;
     if (applyGap > APPLY_GAP_MAX) return false;
     if (raft.lead === 0) return null;
-    const id = proposals.create(Kind.leaseRevoke, index);
+    const id = proposals.create(Kind.leaseRevoke, index, this.#shared.sim.nowNs);
     const row = proposals.row(id);
     proposals.incarnation[row] = process.incarnation;
     proposals.lease[row] = lease;

@@ -11,6 +11,7 @@ import type { Scenario } from '../../spec/scenario/index.ts';
 import type { Credentials, Host } from '../machine/index.ts';
 import type { Network } from '../network/index.ts';
 import { ClientPort, type ClientPortOptions, clientNodeName } from './client-port.ts';
+import { EtcdHealth } from './health.ts';
 import { LeaseTable } from './lease/lease-table.ts';
 import { Membership } from './lifecycle/membership.ts';
 import { Recovery } from './lifecycle/recovery.ts';
@@ -58,6 +59,7 @@ export class EtcdCluster {
   readonly shared: EtcdShared;
   readonly members: EtcdMember[];
   readonly ports = new Map<string, ClientPort>();
+  readonly health: EtcdHealth;
   readonly #peers: Peers;
   readonly #membership: Membership;
   /** Snapshot backup and restore. */
@@ -113,6 +115,7 @@ export class EtcdCluster {
       requests: new RequestTable(),
       requestTimeoutNs: 5e9 + 2 * etcd.electionTimeoutNs,
       progressNotifyNs: options.progressNotifyNs ?? PROGRESS_NS,
+      onApplied: (proposedNs) => this.health.applied(proposedNs),
     };
     this.shared = shared;
     this.#bootType = ctx.sim.eventType(`${this.name}/boot`, (index) => this.boot(index));
@@ -127,6 +130,7 @@ export class EtcdCluster {
     this.members = [...etcd.members, ...etcd.joining].map(
       (m, i) => new EtcdMember(shared, links, pool, i, voters, learners, m),
     );
+    this.health = new EtcdHealth(shared, this.name, this.members);
     shared.requests.onGivenUp = (slot) =>
       this.members[shared.requests.member[slot]].admission.forget(slot);
     this.#peers = new Peers(shared, this.members, pool);
@@ -440,7 +444,7 @@ export class EtcdCluster {
     const leader = this.members[this.leaderIndex];
     if (!leader.isLeader) return;
     const { proposals } = this.shared;
-    const id = proposals.create(kind as 5, leader.index);
+    const id = proposals.create(kind as 5, leader.index, this.shared.sim.nowNs);
     proposals.count[proposals.row(id)] = count;
     leader.raft.propose(id, 64);
     leader.kick();
@@ -452,6 +456,7 @@ export class EtcdCluster {
     this.#bootedNs[member] = this.shared.sim.nowNs;
     this.#peers.onUp(member);
     this.#membership.onBooted(member);
+    this.shared.metrics.health.check(this.shared.sim.nowNs);
   }
 
   #respond(member: number, slot: number, generation: number): void {
@@ -461,6 +466,7 @@ export class EtcdCluster {
   #onLeaderSeen(from: number, lead: number): void {
     const member = this.members[from];
     this.#observeCampaign(from);
+    this.shared.metrics.health.check(this.shared.sim.nowNs);
     if (lead !== from + 1 || member.raft.state !== 'leader') return;
     const { term } = member.raft;
     const known = this.#leaderOfTerm.get(term);

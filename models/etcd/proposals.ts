@@ -60,6 +60,7 @@ export class ProposalTable {
   result = new Uint8Array(ROWS_AT_START);
   /** The store's revision after the proposal was applied. */
   revision = new Float64Array(ROWS_AT_START);
+  proposedNs = new Float64Array(ROWS_AT_START);
   next = 1;
   /** Whether any proposal has represented several identical writes. */
   hasCopies = false;
@@ -70,13 +71,14 @@ export class ProposalTable {
   }
 
   /** A new row; the caller fills it. Returns the proposal's number. */
-  create(kind: KindCode, origin: number): number {
+  create(kind: KindCode, origin: number, nowNs = 0): number {
     const id = this.next++;
     if (id === this.#id.length && id < this.#window) this.#grow();
     const row = id & this.#mask;
     this.#id[row] = id;
     this.kind[row] = kind;
     this.origin[row] = origin;
+    this.proposedNs[row] = nowNs;
     this.request[row] = -1;
     this.generation[row] = 0;
     this.incarnation[row] = 0;
@@ -124,6 +126,7 @@ export class ProposalTable {
     this.incarnation = grown(this.incarnation);
     this.result = grown(this.result);
     this.revision = grown(this.revision);
+    this.proposedNs = grown(this.proposedNs);
     this.#mask = this.#id.length - 1;
   }
 }

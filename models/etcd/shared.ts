@@ -34,6 +34,8 @@ export interface EtcdShared extends ModelContext {
   readonly requestTimeoutNs: number;
   /** --watch-progress-notify-interval. */
   readonly progressNotifyNs: number;
+  /** Called when the first member applies a proposal. */
+  readonly onApplied: (proposedNs: number) => void;
 }
 
 /**

@@ -48,12 +48,14 @@ export function evaluate(shared: EtcdShared, row: number, index: number): void {
       keys.alarmNoSpace = proposals.count[row] > 0;
       if (keys.alarmNoSpace && Number.isNaN(keys.outOfSpaceNs))
         keys.outOfSpaceNs = shared.sim.nowNs;
+      shared.metrics.health.check(shared.sim.nowNs);
       // The request that waits for an alarm is the write that exceeded the quota.
       if (keys.alarmNoSpace) result = Result.noSpace;
       break;
     default:
       break;
   }
+  shared.onApplied(proposals.proposedNs[row]);
   proposals.result[row] = result;
   proposals.revision[row] = keys.revision;
 }

@@ -58,6 +58,7 @@ export class FaultDriver {
       this.#undo.push(undo);
       this.#sim.schedule(fault.forNs, this.#endType, index, this.#undo.length - 1);
     }
+    world.ctx.metrics.health.check(this.#sim.nowNs);
     const more = fault.everyNs > 0 && occurrence < Math.min(fault.times, OCCURRENCES_MAX);
     if (more) this.#sim.schedule(fault.everyNs, this.#beginType, index, occurrence + 1);
   }
@@ -66,6 +67,7 @@ export class FaultDriver {
     const fault = this.#faults[index];
     this.world.event('fault over', fault.name, fault.action.kind);
     this.#undo[undo]();
+    this.world.ctx.metrics.health.check(this.#sim.nowNs);
   }
 
   #worldOf(parts: WorldParts): FaultWorld {
@@ -87,7 +89,10 @@ export class FaultDriver {
 
   #after(delayNs: number, act: () => void): void {
     if (this.#laterType < 0) {
-      this.#laterType = this.#sim.eventType('faults/later', (i) => this.#later[i]());
+      this.#laterType = this.#sim.eventType('faults/later', (i) => {
+        this.#later[i]();
+        this.world.ctx.metrics.health.check(this.#sim.nowNs);
+      });
     }
     this.#later.push(act);
     this.#sim.schedule(delayNs, this.#laterType, this.#later.length - 1, 0);

@@ -125,6 +125,12 @@ export class Network {
     return this.path(from, to).rttNs;
   }
 
+  /** Whether no partition separates two hosts that have connections to each other. */
+  isOpen(a: string, b: string): boolean {
+    if (this.disturbances.length === 0) return true;
+    return this.paths.get(this.host(a) * this.hosts.length + this.host(b))?.open ?? true;
+  }
+
   /** Returns the lane that lightweight client streams share from one host to another. */
   lane(from: HostId, to: HostId): Lane {
     const path = this.path(from, to);

@@ -2,6 +2,7 @@
 
 export { ObjectWork } from './accounts/object-work.ts';
 export { Agent } from './agents.ts';
+export { ClusterHealth } from './health/cluster-health.ts';
 export { InitialState, namespacesOf, type Settle } from './initial.ts';
 export { LifecycleLog } from './lifecycle-log.ts';
 export { Load, type LoadWorld } from './loads.ts';

@@ -27,6 +27,7 @@ import {
   type Pod,
   UidMap,
 } from '../../spec/objects/index.ts';
+import type { ClusterHealth } from './health/cluster-health.ts';
 
 /** Bucket bounds in seconds, dense around the node grace period and the 300 s toleration. */
 const OUTAGE_BUCKETS = [
@@ -52,6 +53,7 @@ interface Replacement {
 
 export class LifecycleLog implements ClusterWitness {
   readonly #ctx: ModelContext;
+  readonly #health: ClusterHealth;
   readonly #serving = new UidMap<Pod>();
   /** Serving pods by node. Arrays, because maps this small take five times the memory. */
   readonly #servingOn = new Map<string, Pod[]>();
@@ -69,8 +71,9 @@ export class LifecycleLog implements ClusterWitness {
   readonly #endpoints: { readonly serving: Level; readonly gone: Level };
   #namespaceDeletions: Tally | null = null;
 
-  constructor(ctx: ModelContext, thresholds: readonly Judged[]) {
+  constructor(ctx: ModelContext, thresholds: readonly Judged[], health: ClusterHealth) {
     this.#ctx = ctx;
+    this.#health = health;
     this.#apart = new CardinalityLimit(SERVING, 'app', thresholds);
     const endpoints = (state: string): Level =>
       ctx.metrics.level(
@@ -87,6 +90,7 @@ export class LifecycleLog implements ClusterWitness {
 
   nodeLives(node: string, lives: boolean): void {
     const { nowNs } = this.#ctx.sim;
+    this.#health.nodes.lives(node, lives);
     if (lives) {
       this.#deadSinceNs.delete(node);
       return;
@@ -108,7 +112,9 @@ export class LifecycleLog implements ClusterWitness {
     if (count === 0) this.#entries.delete(podUid);
     else this.#entries.set(podUid, count);
     const { serving, gone } = this.#endpoints;
-    (this.#serving.has(podUid) ? serving : gone).add(nowNs, nodes);
+    const pod = this.#serving.get(podUid);
+    (pod === undefined ? gone : serving).add(nowNs, nodes);
+    this.#health.endpoint(podUid, pod, nodes, count);
   }
 
   #starts(pod: Pod): void {
@@ -119,7 +125,7 @@ export class LifecycleLog implements ClusterWitness {
     if (known === undefined) this.#servingOn.set(pod.nodeName, [pod]);
     else known.push(pod);
     this.#appOf(pod).add(nowNs, 1);
-    this.#moveEntries(uid, 1);
+    this.#health.starts(pod, this.#moveEntries(uid, 1));
     const lost = this.#lost.get(uid);
     if (lost === undefined) return;
     this.#lost.delete(uid);
@@ -135,7 +141,7 @@ export class LifecycleLog implements ClusterWitness {
     const onNode = this.#servingOn.get(serving.nodeName);
     onNode?.splice(onNode.indexOf(serving), 1);
     this.#appOf(serving).add(nowNs, -1);
-    this.#moveEntries(uid, -1);
+    this.#health.stops(serving, pod, byNode, this.#moveEntries(uid, -1));
     // A pod that stops because it was deleted is not an outage.
     if (isBeingDeleted(pod)) return;
     const owner = controllerOf(pod);
@@ -143,12 +149,14 @@ export class LifecycleLog implements ClusterWitness {
     this.#lost.set(uid, { kind, owner: owner?.uid ?? 0, sinceNs: nowNs, byNode });
   }
 
-  #moveEntries(uid: number, sign: 1 | -1): void {
+  /** Returns the number of nodes that have the pod as an endpoint. */
+  #moveEntries(uid: number, sign: 1 | -1): number {
     const count = this.#entries.get(uid);
-    if (count === undefined) return;
+    if (count === undefined) return 0;
     const { nowNs } = this.#ctx.sim;
     this.#endpoints.serving.add(nowNs, sign * count);
     this.#endpoints.gone.add(nowNs, -sign * count);
+    return count;
   }
 
   // --- State in the API ---
@@ -172,6 +180,7 @@ export class LifecycleLog implements ClusterWitness {
   }
 
   #node(before: Node | null, after: Node | null): void {
+    this.#health.nodes.changed((after ?? before)?.meta.name ?? '', after);
     if (before === null || after === null || this.#deadSinceNs.size === 0) return;
     const deadNs = this.#deadSinceNs.get(after.meta.name);
     if (deadNs === undefined) return;

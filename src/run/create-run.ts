@@ -17,7 +17,7 @@ import { buildKubernetes } from './setup/build-kubernetes.ts';
 import type { Cluster, ClusterBuilder } from './setup/cluster.ts';
 import type { OwnComponent } from './setup/custom-components.ts';
 import type { SnapshotCache } from './setup/snapshot.ts';
-import { withWorkDeadlines } from './setup/work-deadlines.ts';
+import { withWorkDeadlines, workDeadlines } from './setup/work-deadlines.ts';
 import { MODEL_REVISION, VERSION } from './version.ts';
 import { clockWarnings } from './warnings/clock-warning.ts';
 
@@ -138,6 +138,7 @@ class ClusterRun implements Run {
       horizonNs: scenario.horizonNs,
       cutsNs,
       seriesIntervalNs: scenario.seriesIntervalNs,
+      deadlineOf: workDeadlines(scenario.thresholds),
     });
     // Scheduled first, so that a metric segment closes before model events at the same time.
     const cut = this.sim.eventType('metrics/cut', () => this.#metrics.cut(this.sim.nowNs));
@@ -185,6 +186,7 @@ class ClusterRun implements Run {
       simulatedNs: endNs,
       interrupted,
       metrics: withWorkDeadlines(this.#metrics.finish(endNs), this.#scenario.thresholds),
+      health: this.#metrics.health.records({ fromNs: this.#scenario.warmupNs, toNs: endNs }),
       outages: end.outages,
       timeline: end.timeline ?? null,
       demand: end.demand ?? [],

@@ -261,6 +261,7 @@ export class LeaderElector {
     }
     this.isLeader = leads;
     this.#status.set(nowNs, leads ? 1 : 0);
+    this.#library.ctx.metrics.health.check(nowNs);
   }
 
   #sleepNs(localNs: number): number {

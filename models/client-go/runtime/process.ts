@@ -264,6 +264,7 @@ export class ComponentProcess {
     this.#probes?.stop();
     for (const listener of this.#stopListeners) listener(reason);
     for (const gauge of this.#gauges) gauge.set(this.#ctx.sim.nowNs, 0);
+    this.#ctx.metrics.health.check(this.#ctx.sim.nowNs);
   }
 
   #startLater(delayNs: number): void {

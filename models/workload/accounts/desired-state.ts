@@ -1,6 +1,7 @@
 /** Reads from a workload object what it wants, and whether its controller has delivered it. */
 import {
   type CronJob,
+  controllerOf,
   type DaemonSet,
   type Deployment,
   isBeingDeleted,
@@ -27,6 +28,11 @@ const JOB_DOUBLINGS_MAX = 6;
 
 export function isWorkload(object: KubeObject): object is Workload {
   return WORKLOADS.has(object.resource);
+}
+
+/** Whether a built-in workload controls the pod. */
+export function hasWorkload(pod: KubeObject): boolean {
+  return WORKLOADS.has(controllerOf(pod)?.resource ?? '');
 }
 
 /** The pods that should be active. `completed` counts the pods of a Job that have succeeded. */

@@ -6,6 +6,11 @@ function isUsable({ spec, status }: Node): boolean {
   return status.conditions.ready === 'True' && !spec.unschedulable && !hasCondition;
 }
 
+/** Whether the cluster autoscaler is removing the node. */
+export function isRetired({ spec }: Node): boolean {
+  return spec.taints.some(({ key }) => key === 'ToBeDeletedByClusterAutoscaler');
+}
+
 export class LostNodes {
   /** The last usable version of each node. */
   readonly #nodes = new Map<string, Node>();
@@ -13,10 +18,7 @@ export class LostNodes {
   changed(before: Node | null, after: Node | null): void {
     if (before === null) return;
     const { name } = before.meta;
-    const isRetired = after?.spec.taints.some(
-      ({ key }) => key === 'ToBeDeletedByClusterAutoscaler',
-    );
-    if (after !== null && (isRetired || isUsable(after))) this.#nodes.delete(name);
+    if (after !== null && (isRetired(after) || isUsable(after))) this.#nodes.delete(name);
     else if (after !== null && isUsable(before)) this.#nodes.set(name, before);
   }
 

@@ -18,9 +18,11 @@ import {
   type Service,
 } from '../../../spec/objects/index.ts';
 import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
+import { BarePods } from '../health/bare-pods.ts';
+import { type PodGroup, PodHealth, type PodOwner } from '../health/pod-health.ts';
 import type { Timeline } from '../timeline.ts';
 import { ObjectAccounts, stateAfter } from './accounts.ts';
-import { isWorkload, missedSchedulesNs, type Workload } from './desired-state.ts';
+import { hasWorkload, isWorkload, missedSchedulesNs, type Workload } from './desired-state.ts';
 import { LoadBalancers } from './load-balancers.ts';
 import { LostNodes } from './lost-nodes.ts';
 import { PodStarts } from './pod-starts.ts';
@@ -28,6 +30,8 @@ import { NEVER_CREATED, WorkloadProgress } from './workload-progress.ts';
 
 /** The namespace controller waits 5 s, and then polls until the pods' grace periods are over. */
 const NAMESPACE_DELETION_NS = 60e9;
+/** The cluster autoscaler's --max-node-provision-time. */
+const PROVISION_NS = 900e9;
 
 interface Deletion {
   readonly object: KubeObject;
@@ -36,7 +40,9 @@ interface Deletion {
 }
 
 export class ObjectWork {
+  readonly health: PodHealth;
   readonly #ctx: ModelContext;
+  readonly #bare = new BarePods();
   readonly #accounts: ObjectAccounts;
   readonly #lostNodes = new LostNodes();
   readonly #balancers: LoadBalancers | null;
@@ -49,13 +55,39 @@ export class ObjectWork {
   readonly #sentPods = new Map<number, Pod>();
   #hasStarted = false;
 
-  constructor(ctx: ModelContext, timeline: Timeline, { scheduler, cloud }: KubernetesScenario) {
+  constructor(ctx: ModelContext, timeline: Timeline, kubernetes: KubernetesScenario) {
+    const { scheduler, cloud, autoscaler } = kubernetes;
     const schedulers = scheduler.profiles.map(({ schedulerName }) => schedulerName);
     this.#ctx = ctx;
     this.#accounts = new ObjectAccounts(ctx.metrics);
     this.#starts = new PodStarts(this.#accounts, timeline, this.#lostNodes, schedulers);
     this.#balancers = cloud && new LoadBalancers(ctx.metrics, cloud.loadBalancerLatency);
     ctx.metrics.onOpenWork((nowNs) => this.#report(nowNs));
+    const unfitNs = autoscaler === null ? WORK_DEADLINE_NS : PROVISION_NS;
+    this.health = new PodHealth(ctx, (nowNs) => this.#overdueOwners(nowNs, unfitNs));
+  }
+
+  /** The pods whose health is judged with this one; undefined once its workload is gone. */
+  groupOf(pod: Pod): PodGroup | undefined {
+    const owner = this.#podOwnerOf(pod);
+    return owner && this.health.groupOf(owner);
+  }
+
+  #podOwnerOf(pod: Pod): PodOwner | undefined {
+    return this.#ownerOf(pod) ?? (hasWorkload(pod) ? undefined : this.#bare);
+  }
+
+  #overdueOwners(nowNs: number, unfitNs: number): Set<PodOwner | undefined> {
+    const owners = new Set<PodOwner | undefined>();
+    this.#starts.eachOverdue(nowNs, unfitNs, (pod, fits) => {
+      // Batch pods may queue for room.
+      if (fits || pod.spec.restartPolicy === 'Always') owners.add(this.#podOwnerOf(pod));
+    });
+    return owners;
+  }
+
+  #countBare(pod: Pod | null, sign: 1 | -1): void {
+    if (pod !== null && !hasWorkload(pod)) this.#bare.count(pod, sign);
   }
 
   /** Takes the objects that exist when the run begins, in any order. */
@@ -69,9 +101,14 @@ export class ObjectWork {
       if (object.resource !== 'pods') continue;
       const pod = object as Pod;
       this.#ownerOf(pod)?.count(pod, 1);
+      this.#countBare(pod, 1);
       if (pod.nodeName === '') this.#starts.begin(pod, 0, true);
     }
-    for (const workload of new Set(this.#workloads.values())) workload.settle();
+    for (const workload of new Set(this.#workloads.values())) {
+      workload.settle();
+      this.health.changed(workload);
+    }
+    this.health.changed(this.#bare);
   }
 
   /** A load sends this object. Its pods are wanted from now on, even if the request fails. */
@@ -88,8 +125,10 @@ export class ObjectWork {
     if (resource === 'pods') this.#podChanged(meta.uid, before as Pod | null, after as Pod | null);
     else if (resource === 'nodes')
       this.#lostNodes.changed(before as Node | null, after as Node | null);
-    else if (resource === 'namespaces') this.#trackDeletion(before, after, NAMESPACE_DELETION_NS);
-    else if (resource === 'services') {
+    else if (resource === 'namespaces') {
+      this.#trackDeletion(before, after, NAMESPACE_DELETION_NS);
+      this.health.namespaceEnds(meta.name, after !== null && isBeingDeleted(after));
+    } else if (resource === 'services') {
       this.#balancers?.changed(meta.uid, after as Service | null, this.#ctx.sim.nowNs);
     } else if (resource === 'cronjobs') {
       if (after === null) this.#cronJobs.delete(meta.uid);
@@ -98,6 +137,7 @@ export class ObjectWork {
       const workload = this.#workloads.get(meta.uid) ?? this.#register(object);
       if (workload === undefined || isPartOfDeployment(object)) return;
       workload.changed(after === null ? null : object, this.#ctx.sim.nowNs);
+      this.health.changed(workload);
       this.#forgetIfGone(workload);
     }
   }
@@ -131,6 +171,9 @@ export class ObjectWork {
     const owner = this.#ownerOf(after);
     if (earlier !== owner) earlier?.podChanged(before, null, nowNs);
     owner?.podChanged(earlier === owner ? before : null, after, nowNs);
+    if (earlier === undefined) this.#countBare(before, -1);
+    if (owner === undefined) this.#countBare(after, 1);
+    this.health.changed(owner ?? earlier ?? this.#bare);
     this.#forgetIfGone(earlier);
     if (after === null) this.#trackDeletion(before, null, 0);
     else if (isBeingDeleted(after)) {

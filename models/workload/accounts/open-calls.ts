@@ -1,6 +1,7 @@
 /** Accounts for the calls or commands of one load that have begun and not yet ended. */
 import {
   type Metrics,
+  type RequestHealth,
   WORK_DEADLINE_NS,
   type WorkAccount,
   type WorkIdentity,
@@ -26,19 +27,34 @@ export class OpenCalls {
   readonly account: WorkAccount;
   readonly #open = new Set<OpenCall>();
   readonly #pauseNs: number;
+  /** null for probes, which are no user's requests. */
+  readonly #health: RequestHealth | null;
+  readonly #lateNs: number;
 
   constructor(
     metrics: Metrics,
     identity: Omit<WorkIdentity, 'deadlineNs'>,
     { pauseNs, slowNs = 0 }: CallPace,
   ) {
-    const account = metrics.work({ ...identity, deadlineNs: WORK_DEADLINE_NS });
+    const work = { ...identity, deadlineNs: WORK_DEADLINE_NS };
+    const account = metrics.work(work);
+    const { health } = metrics;
+    const deadlineNs = health.deadlineOf(work);
     this.account = account;
     this.#pauseNs = pauseNs;
+    this.#health = identity.labels.kind === 'polls' ? null : health.requests(work);
+    this.#lateNs = Math.max(deadlineNs, slowNs);
+    const excusedNs = (): number => Math.min(slowNs, STUCK_FACTOR * account.longestNs || Infinity);
     metrics.onOpenWork((nowNs) => {
-      const excusedNs = Math.min(slowNs, STUCK_FACTOR * account.longestNs || Infinity);
       for (const { sinceNs } of this.#open)
-        account.requestWaits(nowNs - sinceNs, pauseNs, excusedNs);
+        account.requestWaits(nowNs - sinceNs, pauseNs, excusedNs());
+    });
+    health.onEnd((nowNs) => {
+      for (const { sinceNs } of this.#open) {
+        const waitedNs = nowNs - sinceNs;
+        if (waitedNs > Math.max(deadlineNs, excusedNs()))
+          this.#health?.lost(nowNs, waitedNs, account.skippedIn(waitedNs, pauseNs));
+      }
     });
   }
 
@@ -51,7 +67,13 @@ export class OpenCalls {
   /** `error` is '' for a success. */
   end(call: OpenCall, nowNs: number, error: string): void {
     this.#open.delete(call);
-    if (error === '') this.account.succeeded(1, nowNs - call.sinceNs);
-    else this.account.requestFailed(error, nowNs - call.sinceNs, this.#pauseNs);
+    const tookNs = nowNs - call.sinceNs;
+    if (error === '') {
+      this.account.succeeded(1, tookNs);
+      this.#health?.succeeded(nowNs, tookNs, this.#lateNs);
+    } else {
+      this.account.requestFailed(error, tookNs, this.#pauseNs);
+      this.#health?.failed(nowNs, tookNs, this.account.skippedIn(tookNs, this.#pauseNs));
+    }
   }
 }

@@ -105,6 +105,19 @@ export class PodStarts {
     return overdue;
   }
 
+  /** Calls `found` for each overdue pod, and for each that has fitted nowhere for `unfitNs`. */
+  eachOverdue(nowNs: number, unfitNs: number, found: (pod: Pod, fits: boolean) => void): void {
+    for (const start of this.#starts.values()) {
+      const waitedNs = nowNs - start.sinceNs;
+      if (waitedNs <= WORK_DEADLINE_NS) return;
+      const [state] = this.#stateOf(start, waitedNs);
+      if (state === 'waiting') found(start.pod, true);
+      else if (state === 'unschedulable' && !start.isInitial && waitedNs > unfitNs) {
+        if (start.pod.status.scheduled === 'Unschedulable') found(start.pod, false);
+      }
+    }
+  }
+
   #accountOf({ pod, isInitial }: Start): WorkAccount {
     return isInitial ? this.#accounts.pendingPods : this.#accounts.pods(pod.spec);
   }

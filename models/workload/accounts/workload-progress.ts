@@ -2,7 +2,9 @@
  * Compares one workload's desired state with its pods. The difference is work that a controller
  * still owes: pods to create or delete, a rollout, or the end of a Job.
  */
+import { WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
 import { isBeingDeleted, isTerminal, type Pod } from '../../../spec/objects/index.ts';
+import type { PodOwner } from '../health/pod-health.ts';
 import { type ObjectAccounts, stateAfter } from './accounts.ts';
 import { isPaced, isRolledOut, pauseNs, type Workload, wantedPods } from './desired-state.ts';
 
@@ -10,7 +12,7 @@ export const NEVER_CREATED = 'never created';
 /** The default of progressDeadlineSeconds. */
 const PROGRESS_DEADLINE_NS = 600e9;
 
-export class WorkloadProgress {
+export class WorkloadProgress implements PodOwner {
   /** Owner uids of the workload's pods: its own uid and those of its ReplicaSets. */
   uids: readonly number[] = [];
   readonly #accounts: ObjectAccounts;
@@ -41,9 +43,39 @@ export class WorkloadProgress {
     return this.#isRemoved && this.#active + this.#terminating === 0;
   }
 
+  get namespace(): string {
+    return this.#object.meta.namespace;
+  }
+
+  get name(): string {
+    const { name, namespace } = this.#object.meta;
+    return namespace === 'default' ? name : `${namespace}/${name}`;
+  }
+
+  get wanted(): number {
+    return this.#isRemoved ? 0 : wantedPods(this.#object, this.#completed);
+  }
+
+  get ready(): number {
+    return this.#active - this.#unready;
+  }
+
+  get isRolling(): boolean {
+    return this.#rollouts > 0;
+  }
+
+  get isBatch(): boolean {
+    return this.#object.resource === 'jobs';
+  }
+
+  owesOverduePods(nowNs: number): boolean {
+    const [oldest] = this.#owed;
+    return oldest !== undefined && this.#owedForNs(oldest.sinceNs, nowNs, false) > WORK_DEADLINE_NS;
+  }
+
   /** Wanted minus active pods; negative if there are too many. */
   get missing(): number {
-    return (this.#isRemoved ? 0 : wantedPods(this.#object, this.#completed)) - this.#active;
+    return this.wanted - this.#active;
   }
 
   /** Called once the initial pods are counted. */

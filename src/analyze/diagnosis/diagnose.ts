@@ -4,14 +4,15 @@ import type { Scenario } from '../../scenario/index.ts';
 import { bottlenecksOf } from '../planning/headroom.ts';
 import type { PointSummary } from '../summary.ts';
 import { worstFirst } from '../verdicts/verdict-order.ts';
+import { healthOf } from './health.ts';
 import type { Diagnosis } from './types.ts';
 
 export function diagnose(
   summary: PointSummary,
   scenario: Scenario,
-  _runs: readonly RunResult[],
+  runs: readonly RunResult[],
 ): Diagnosis {
   const verdict = worstFirst(summary.thresholds)[0]?.verdict ?? null;
   const room = verdict === 'fail' ? null : (bottlenecksOf(summary, scenario)[0] ?? null);
-  return { verdict, health: [], causes: [], room };
+  return { verdict, health: healthOf(runs), causes: [], room };
 }

@@ -10,8 +10,8 @@ import {
 import type { SeriesFilter } from './matched-series.ts';
 import { selectSegments } from './window.ts';
 
-/** Default limit on the share of each kind of work that may fail or be overdue. */
-export const LOST_SHARE_MAX = 0.01;
+export { LOST_SHARE_MAX } from '../../../engine/metrics/index.ts';
+
 const CAUSES_MAX = 3;
 
 /** What became of one kind of work. The six counts are disjoint, and are means per run. */

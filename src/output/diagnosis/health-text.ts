@@ -1,17 +1,148 @@
 /** Turns health signals into text. */
-import type { HealthSignal } from '../../analyze/index.ts';
+import type { HealthKind, HealthSignal } from '../../analyze/index.ts';
+import { formatCount, formatSeconds } from '../format.ts';
+
+type Time = Pick<HealthSignal, 'sinceNs' | 'durationNs' | 'recovered' | 'periods'>;
+
+const NAMES: Readonly<Record<HealthKind, string>> = {
+  requests: 'requests served',
+  pods: 'pods serving',
+  endpoints: 'Service endpoints',
+  nodes: 'nodes Ready',
+  etcd: 'etcd writable',
+  processes: 'replicas up',
+  leaders: 'leader',
+  redundancy: 'failures tolerated',
+};
+
+const ETCD_REASONS: Readonly<Record<string, string>> = {
+  noSpace: 'NOSPACE',
+  noQuorum: 'no quorum',
+  noLeader: 'no leader',
+};
+
+function seconds(ns: number | null | undefined): string {
+  return formatSeconds((ns ?? 0) / 1e9);
+}
+
+function counted(count: number, one: string, many = `${one}s`): string {
+  return `${formatCount(count)} ${count === 1 ? one : many}`;
+}
+
+function ofWanted(count: number, { wanted }: HealthSignal): string {
+  return `${formatCount(count)} of ${formatCount(wanted)}`;
+}
 
 /** The name in a table: 'pods serving (web)'. */
 export function healthName({ kind, subject }: HealthSignal): string {
-  return subject === '' ? kind : `${kind} (${subject})`;
+  return subject === '' ? NAMES[kind] : `${NAMES[kind]} (${subject})`;
 }
 
 /** The worst value in a table: '0 of 32'. */
-export function healthValue({ worst, wanted }: HealthSignal): string {
-  return `${worst} of ${wanted}`;
+export function healthValue(signal: HealthSignal): string {
+  const { kind, state, worst, durationNs } = signal;
+  if (kind === 'etcd') return state === 'healthy' ? 'yes' : `not for ${seconds(durationNs)}`;
+  if (kind === 'leaders') return state === 'healthy' ? 'yes' : `none for ${seconds(durationNs)}`;
+  if (kind === 'redundancy' && state === 'healthy') return formatCount(worst);
+  return ofWanted(worst, signal);
 }
+
+/** 'for 20.0 s from 6.00 s', with the number of periods if there are several. */
+function during({ sinceNs, durationNs, recovered, periods = 1 }: Time): string {
+  const parts = periods > 1 ? ` in ${periods} periods` : '';
+  const end = recovered ? '' : ' and did not recover';
+  return `for ${seconds(durationNs)}${parts} from ${seconds(sinceNs)} on${end}`;
+}
+
+/** Uses `present` for one period that lasts until the end of the run, and otherwise `past`. */
+function timed(time: Time, present: string, past: string): string {
+  if (time.recovered || (time.periods ?? 1) > 1) return `${past} ${during(time)}`;
+  return `${present} since ${seconds(time.sinceNs)} and did not recover`;
+}
+
+function requestsClause(signal: HealthSignal): string {
+  const { subject, worst, wanted, outage, longestNs = 0 } = signal;
+  const lost = wanted - worst;
+  const hung = longestNs >= 1e9 ? ` (the slowest took ${seconds(longestNs)})` : '';
+  if (outage !== undefined) {
+    return `no request of "${subject}" succeeded ${during(outage)}${hung}`;
+  }
+  const what = `${ofWanted(lost, signal)} requests of "${subject}" failed or were late`;
+  return signal.durationNs < 1e9
+    ? `${what} at ${seconds(signal.sinceNs)}`
+    : `${what} ${during(signal)}${hung}`;
+}
+
+function podsClause(signal: HealthSignal): string {
+  const { subject, worst, outage, affected = 1, reason } = signal;
+  const name = subject === '' ? counted(affected, 'workload') : subject;
+  const [has, was] = subject === '' && affected > 1 ? ['have', 'were'] : ['has', 'was'];
+  if (outage !== undefined) return timed(outage, `${name} ${has} been down`, `${name} ${was} down`);
+  const pods = `${ofWanted(worst, signal)} pods serving`;
+  if (subject === '') return `${name} lacked pods ${during(signal)} (${pods})`;
+  if (reason === 'notStarted') return `pods of ${name} were overdue ${during(signal)} (${pods})`;
+  return `${name} fell to ${pods} ${during(signal)}`;
+}
+
+function endpointsClause(signal: HealthSignal): string {
+  const { worst, wanted, outage, affected = 0 } = signal;
+  const isOver = outage?.recovered ?? signal.recovered;
+  const gone = counted(wanted - worst, 'endpoint that is gone', 'endpoints that are gone');
+  const routes = `the nodes ${isOver ? 'routed' : 'route'} to ${gone}`;
+  const when = isOver ? ` ${during(outage ?? signal)}` : '';
+  if (worst === 0) return `${routes}, and to none that serves${when && `,${when}`}`;
+  if (outage === undefined) return `${routes}${when || ` since ${seconds(signal.sinceNs)}`}`;
+  return `${routes}, and to no serving pod of ${counted(affected, 'workload')}${when && `,${when}`}`;
+}
+
+function nodesClause(signal: HealthSignal): string {
+  const down = signal.wanted - signal.worst;
+  const nodes = `${ofWanted(down, signal)} nodes`;
+  const state = signal.reason === 'dead' ? 'dead' : 'NotReady';
+  const [has, was] = down === 1 ? ['has', 'was'] : ['have', 'were'];
+  return timed(signal, `${nodes} ${has} been ${state}`, `${nodes} ${was} ${state}`);
+}
+
+function etcdClause(signal: HealthSignal): string {
+  const why = ETCD_REASONS[signal.reason ?? ''] ?? 'stalled';
+  return `${signal.subject || 'etcd'} accepted no writes ${during(signal)} (${why})`;
+}
+
+function processesClause(signal: HealthSignal): string {
+  const { subject, worst, wanted, outage } = signal;
+  if (worst === 0)
+    return timed(outage ?? signal, `${subject} has been down`, `${subject} was down`);
+  const [has, was] = wanted - worst === 1 ? ['has', 'was'] : ['have', 'were'];
+  const isEtcd = subject.startsWith('etcd');
+  const what = `${ofWanted(wanted - worst, signal)} ${subject} ${isEtcd ? 'members' : 'replicas'}`;
+  const state = isEtcd ? 'down or cut off' : 'down';
+  return timed(signal, `${what} ${has} been ${state}`, `${what} ${was} ${state}`);
+}
+
+function leadersClause(signal: HealthSignal): string {
+  const { subject } = signal;
+  return timed(signal, `${subject} has had no leader`, `${subject} had no leader`);
+}
+
+function redundancyClause(signal: HealthSignal): string {
+  const { subject, worst, wanted } = signal;
+  const spare = worst === 0 ? 'no' : `only ${worst} instead of ${wanted}`;
+  return `the cluster had ${spare} ${subject} to spare ${during(signal)}`;
+}
+
+const CLAUSES: Readonly<Record<HealthKind, (signal: HealthSignal) => string>> = {
+  requests: requestsClause,
+  pods: podsClause,
+  endpoints: endpointsClause,
+  nodes: nodesClause,
+  etcd: etcdClause,
+  processes: processesClause,
+  leaders: leadersClause,
+  redundancy: redundancyClause,
+};
 
 /** A clause for the first line, without a capital or a full stop. */
 export function healthClause(signal: HealthSignal): string {
-  return `${healthName(signal)} fell to ${healthValue(signal)}`;
+  if (signal.state === 'healthy') return `${healthName(signal)}: ${healthValue(signal)}`;
+  return CLAUSES[signal.kind](signal);
 }

@@ -26,6 +26,7 @@ import { Nodes } from '../../../models/node/index.ts';
 import { Scheduler, type SchedulerPlugin } from '../../../models/scheduler/index.ts';
 import {
   Agent,
+  ClusterHealth,
   LifecycleLog,
   Load,
   loadHost,
@@ -39,6 +40,7 @@ import {
   type Lease,
   minorVersion,
   NO_OBJECTS,
+  type Node,
   type ObjectTable,
   type ResourceName,
   setsByTarget,
@@ -57,6 +59,7 @@ import { ineffectiveSettings } from '../warnings/ineffective-settings.ts';
 import { overfullWarning, unplacedWarning } from '../warnings/start-warnings.ts';
 import { podsNotCreated, unfinishedWarnings } from '../warnings/unfinished.ts';
 import type { Cluster } from './cluster.ts';
+import { watchControlPlane } from './control-plane-health.ts';
 import {
   clusterAccess,
   created,
@@ -113,6 +116,7 @@ export function buildKubernetes(
   const added = createOwn(ctx, scenario, base, own);
   const parts = base.faultParts(scenario, { nodes, components, cloud: cloud.cloud });
   const faults = new FaultDriver(parts, base.faults);
+  watchControlPlane(ctx.metrics, [etcd, base.eventsEtcd ?? []].flat(), servers, components);
   return {
     etcd,
     servers,
@@ -284,6 +288,7 @@ class Base {
   readonly timeline: Timeline;
   readonly outages: OutageTracker;
   readonly invariants: Invariants;
+  readonly health: ClusterHealth;
   /** Tracks node and pod outages. */
   readonly lifecycleLog: LifecycleLog;
   /** API addresses that nodes and users connect to. */
@@ -323,7 +328,8 @@ class Base {
     this.#etcdPods = createEtcdPods(ctx, this.etcd, kubernetes);
     this.timeline = new Timeline(ctx);
     this.#work = new ObjectWork(ctx, this.timeline, kubernetes);
-    this.lifecycleLog = new LifecycleLog(ctx, scenario.thresholds);
+    this.health = new ClusterHealth(ctx, this.#work);
+    this.lifecycleLog = new LifecycleLog(ctx, scenario.thresholds, this.health);
     this.#thresholds = scenario.thresholds;
     this.outages = new OutageTracker(ctx.sim, () => this.library.transport.waitingSinceNs());
     this.etcd.onCampaign(() => this.outages.onCampaign());
@@ -497,6 +503,8 @@ class Base {
     this.invariants.start();
     const lists = [...this.#preloaded.values()].map(({ items }) => items);
     this.#work.start(([] as KubeObject[]).concat(...lists));
+    for (const node of this.#preloaded.get('nodes')?.items ?? [])
+      this.health.nodes.changed(node.meta.name, node as Node);
     this.etcd.start();
     this.eventsEtcd?.start();
     for (const pod of this.#etcdPods) pod.start();

@@ -14,6 +14,7 @@ import { Network } from '../../../models/network/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { etcdWarnings } from '../warnings/etcd-warnings.ts';
 import type { Cluster } from './cluster.ts';
+import { watchControlPlane } from './control-plane-health.ts';
 import { keyRanges, watchedRanges } from './key-ranges.ts';
 import { machineInterfaces, networkHosts } from './network-hosts.ts';
 
@@ -51,6 +52,7 @@ export function buildCluster(ctx: ModelContext, scenario: Scenario): EtcdRunClus
     kubernetes: null,
   };
   const faults = new FaultDriver(world, faultsOfRun(scenario, ctx.sim));
+  watchControlPlane(ctx.metrics, [etcd]);
   return {
     network,
     etcd,

@@ -1,21 +1,32 @@
 /** Extends the deadlines of offered work to the latency limits that a scenario sets for it. */
-import { type MetricsResult, parseSelector } from '../../../engine/metrics/index.ts';
+import {
+  type MetricsResult,
+  parseSelector,
+  type WorkIdentity,
+} from '../../../engine/metrics/index.ts';
 import { parseExpectation, type ThresholdScenario } from '../../scenario/index.ts';
 
-export function withWorkDeadlines(
-  metrics: MetricsResult,
+export function workDeadlines(
   thresholds: readonly ThresholdScenario[],
-): MetricsResult {
-  if (metrics.work === undefined) return metrics;
+): (work: WorkIdentity) => number {
   const limits = thresholds.flatMap(({ metric, expect }) => {
     const parsed = parseExpectation(expect);
     if (!('value' in parsed)) return [];
     const { unit, operator, value } = parsed.value;
     return unit === 'ns' && operator.startsWith('<') ? [{ metric, value }] : [];
   });
-  const work = metrics.work.map((account) => {
-    const own = limits.filter(({ metric }) => account.series.some(parseSelector(metric).matches));
-    return { ...account, deadlineNs: Math.max(account.deadlineNs, ...own.map((l) => l.value)) };
-  });
+  return ({ series, deadlineNs }) => {
+    const own = limits.filter(({ metric }) => series.some(parseSelector(metric).matches));
+    return Math.max(deadlineNs, ...own.map((l) => l.value));
+  };
+}
+
+export function withWorkDeadlines(
+  metrics: MetricsResult,
+  thresholds: readonly ThresholdScenario[],
+): MetricsResult {
+  if (metrics.work === undefined) return metrics;
+  const deadlineOf = workDeadlines(thresholds);
+  const work = metrics.work.map((account) => ({ ...account, deadlineNs: deadlineOf(account) }));
   return { ...metrics, work };
 }

@@ -20,7 +20,7 @@ function columnsOf(table: ProposalTable): Float64Array[] {
 
 test('the proposal table keeps all values when it grows', () => {
   const table = filled(1 << 20, 5000);
-  assert.equal(columnsOf(table).length, 14);
+  assert.equal(columnsOf(table).length, 15);
   for (const column of columnsOf(table)) {
     assert.equal(column.length, 8192);
     for (let id = 1; id <= 5000; id++) assert.equal(column[table.row(id)], id % 251);

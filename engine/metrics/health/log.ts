@@ -1,0 +1,73 @@
+/**
+ * Collects the health signals of one run: what a cluster's users depend on. It adds no events.
+ * Signals are updated by the models, or read when `check` is called and when a row of the time
+ * series ends.
+ */
+import type { WorkIdentity } from '../work.ts';
+import { RequestHealth } from './requests.ts';
+import type { HealthRecord, HealthWindow } from './track.ts';
+
+type Reader = (nowNs: number) => void;
+type Source = (window: HealthWindow) => HealthRecord | readonly HealthRecord[];
+
+export class HealthLog {
+  /** The time after which such work is late. A scenario's latency limits can extend it. */
+  readonly deadlineOf: (work: WorkIdentity) => number;
+  readonly #onCheck: Reader[] = [];
+  readonly #onRow: Reader[] = [];
+  readonly #onEnd: Reader[] = [];
+  readonly #sources: Source[] = [];
+  readonly #loads = new Map<string, RequestHealth>();
+
+  constructor(deadlineOf = ({ deadlineNs }: WorkIdentity): number => deadlineNs) {
+    this.deadlineOf = deadlineOf;
+  }
+
+  /** Registers signals, which are summed up at the end of the run. */
+  add(source: Source): void {
+    this.#sources.push(source);
+  }
+
+  /** The signal of a load's requests, which all its accounts share. */
+  requests(work: WorkIdentity): RequestHealth {
+    const { load } = work.labels;
+    const known = this.#loads.get(load);
+    if (known !== undefined) return known;
+    const health = new RequestHealth(load, this.deadlineOf(work));
+    this.#loads.set(load, health);
+    this.add((window) => health.record(window));
+    return health;
+  }
+
+  /** Calls `read`, which must be cheap, at every check and row. */
+  onCheck(read: Reader): void {
+    this.#onCheck.push(read);
+  }
+
+  /** Calls `read` at the end of each row of the time series, to find what has become overdue. */
+  onRow(read: Reader): void {
+    this.#onRow.push(read);
+  }
+
+  /** Calls `read` once, before the signals are summed up. */
+  onEnd(read: Reader): void {
+    this.#onEnd.push(read);
+  }
+
+  /** Called after a process, a leader, an alarm or a fault has changed. */
+  check(nowNs: number): void {
+    for (const read of this.#onCheck) read(nowNs);
+  }
+
+  /** @internal */
+  row(nowNs: number): void {
+    this.check(nowNs);
+    for (const read of this.#onRow) read(nowNs);
+  }
+
+  /** Call it once, at the end of the run. */
+  records(window: HealthWindow): HealthRecord[] {
+    for (const read of this.#onEnd) read(window.toNs);
+    return this.#sources.flatMap((source) => source(window));
+  }
+}

@@ -1,0 +1,35 @@
+/** The one order of health signals: worst first. */
+import { compareText } from '../../core/index.ts';
+import { type HealthKind, type HealthRecord, type HealthState, share } from './track.ts';
+
+const STATES: readonly HealthState[] = ['outage', 'degraded', 'healthy'];
+/** What explains other signals, or matters more to users, comes first. */
+const KINDS: readonly HealthKind[] = [
+  'etcd',
+  'pods',
+  'requests',
+  'nodes',
+  'endpoints',
+  'leaders',
+  'processes',
+  'redundancy',
+];
+
+export function worstHealthFirst(a: HealthRecord, b: HealthRecord): number {
+  const shareOf = ({ worst, wanted }: HealthRecord): number => share({ value: worst, wanted });
+  const isOver = ({ outage, recovered }: HealthRecord): number =>
+    Number(outage?.recovered ?? recovered);
+  const lastedNs = ({ outage, durationNs }: HealthRecord): number =>
+    outage?.durationNs ?? durationNs;
+  return (
+    STATES.indexOf(a.state) - STATES.indexOf(b.state) ||
+    (a.state === 'outage' ? isOver(a) - isOver(b) : 0) ||
+    KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) ||
+    Number(b.subject === '') - Number(a.subject === '') ||
+    isOver(a) - isOver(b) ||
+    (a.state === 'outage' ? 0 : shareOf(a) - shareOf(b)) ||
+    lastedNs(b) - lastedNs(a) ||
+    (a.state === 'healthy' ? 0 : b.wanted - a.wanted) ||
+    compareText(a.subject, b.subject)
+  );
+}

@@ -1,0 +1,149 @@
+/**
+ * Finds the periods in which a load's requests failed or were late. A request is ill from when it
+ * was due until it ended, which is known only afterwards, so the periods are judged at the end.
+ */
+import { NS_PER_S } from '../../core/index.ts';
+import { LOST_SHARE_MAX } from '../work.ts';
+import { type HealthRecord, HealthTrack, type HealthWindow } from './track.ts';
+
+/** Fewer failures in a row can be chance. */
+const FAILURES_MIN = 3;
+
+/** Failed and late requests that overlap, or follow each other closely. */
+interface Trouble {
+  fromNs: number;
+  toNs: number;
+  lost: number;
+  /** Requests that closed-loop clients would have sent while they waited. */
+  skipped: number;
+  longestNs: number;
+}
+
+/** A second or more without a success. */
+interface Gap extends HealthWindow {
+  readonly failures: number;
+}
+
+export class RequestHealth {
+  readonly #load: string;
+  readonly #deadlineNs: number;
+  readonly #troubles: Trouble[] = [];
+  readonly #gaps: Gap[] = [];
+  /** At most once a second: a time, and the requests that were served in time before it. */
+  readonly #marksNs: number[] = [];
+  readonly #servedAtMark: number[] = [];
+  #nextMarkNs = 0;
+  #served = 0;
+  #successNs = 0;
+  #failuresSinceSuccess = 0;
+
+  /** Requests that hang for `deadlineNs` while none succeeds are an outage. */
+  constructor(load: string, deadlineNs: number) {
+    this.#load = load;
+    this.#deadlineNs = deadlineNs;
+  }
+
+  succeeded(nowNs: number, tookNs: number, limitNs: number): void {
+    if (nowNs >= this.#nextMarkNs) this.#mark(nowNs);
+    if (tookNs <= limitNs) this.#served++;
+    else this.lost(nowNs, tookNs);
+    this.#successNs = nowNs;
+    this.#failuresSinceSuccess = 0;
+  }
+
+  failed(nowNs: number, tookNs: number, skipped: number): void {
+    this.#failuresSinceSuccess++;
+    this.lost(nowNs, tookNs, skipped);
+  }
+
+  /** Counts a request that failed, was late, or is overdue at the end of the run. */
+  lost(nowNs: number, tookNs: number, skipped = 0): void {
+    const trouble = { fromNs: nowNs - tookNs, toNs: nowNs, lost: 1, skipped, longestNs: tookNs };
+    for (let last = this.#troubles.at(-1); last !== undefined; last = this.#troubles.at(-1)) {
+      const isApart = trouble.fromNs > last.toNs + NS_PER_S && this.#successNs > last.toNs;
+      if (isApart) break;
+      this.#troubles.pop();
+      trouble.fromNs = Math.min(trouble.fromNs, last.fromNs);
+      trouble.lost += last.lost;
+      trouble.skipped += last.skipped;
+      trouble.longestNs = Math.max(trouble.longestNs, last.longestNs);
+    }
+    this.#troubles.push(trouble);
+  }
+
+  #mark(nowNs: number): void {
+    if (nowNs - this.#successNs >= NS_PER_S) {
+      const failures = this.#failuresSinceSuccess;
+      this.#gaps.push({ fromNs: this.#successNs, toNs: nowNs, failures });
+    }
+    this.#marksNs.push(nowNs);
+    this.#servedAtMark.push(this.#served);
+    this.#nextMarkNs = nowNs + NS_PER_S;
+  }
+
+  /** The requests served in time before the first mark at or after `atNs`. */
+  #servedBefore(atNs: number): number {
+    let [low, high] = [0, this.#marksNs.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if (this.#marksNs[middle] < atNs) low = middle + 1;
+      else high = middle;
+    }
+    return this.#servedAtMark[low] ?? this.#served;
+  }
+
+  /** The requests served in time during a period, which is widened to at least a second. */
+  #servedIn({ fromNs, toNs }: HealthWindow): number {
+    return this.#servedBefore(toNs) - this.#servedBefore(Math.min(fromNs, toNs - NS_PER_S));
+  }
+
+  #addOutages(track: HealthTrack, troubles: readonly Trouble[]): void {
+    let first = 0;
+    for (const gap of this.#gaps) {
+      while (first < troubles.length && troubles[first].toNs <= gap.fromNs) first++;
+      for (let i = first; i < troubles.length && troubles[i].fromNs < gap.toNs; i++) {
+        const fromNs = Math.max(gap.fromNs, troubles[i].fromNs);
+        const toNs = Math.min(gap.toNs, troubles[i].toNs);
+        const leastNs = gap.failures >= FAILURES_MIN ? NS_PER_S : this.#deadlineNs;
+        if (toNs - fromNs >= leastNs)
+          track.add({ state: 'outage', value: 0, wanted: 1, fromNs, toNs });
+      }
+    }
+  }
+
+  /** `worst` of `wanted` requests were served in time while the load was ill. */
+  record(window: HealthWindow): HealthRecord {
+    this.#mark(window.toNs);
+    const sum = (of: readonly Trouble[], part: (one: Trouble) => number): number =>
+      of.reduce((total, one) => total + part(one), 0);
+    const isMany = (lost: number, served: number) => lost > LOST_SHARE_MAX * (lost + served);
+    const measured = this.#troubles.filter(({ toNs }) => toNs > window.fromNs);
+    const served = this.#servedIn(window);
+    const weight = ({ lost, skipped }: Trouble): number => lost + skipped;
+    const allCount = isMany(sum(measured, weight), served);
+    const ill = measured.filter(
+      (one) =>
+        allCount ||
+        ((one.lost >= FAILURES_MIN || one.longestNs > this.#deadlineNs) &&
+          isMany(weight(one), this.#servedIn(one))),
+    );
+    const last = ill.at(-1);
+    if (last !== undefined && last.toNs > window.toNs - NS_PER_S && last.toNs >= this.#successNs) {
+      last.toNs = window.toNs;
+    }
+    const track = new HealthTrack('requests', this.#load);
+    for (const { fromNs, toNs } of ill)
+      track.add({ state: 'degraded', value: 0, wanted: 1, fromNs, toNs });
+    this.#addOutages(track, ill);
+    const record = track.record(window);
+    if (last === undefined) return { ...record, worst: served, wanted: served };
+    const worst = sum(ill, (one) => this.#servedIn(one));
+    return {
+      ...record,
+      worst,
+      wanted: worst + sum(ill, ({ lost }) => lost),
+      recovered: last.toNs < this.#successNs && last.toNs <= window.toNs - NS_PER_S,
+      longestNs: ill.reduce((most, { longestNs }) => Math.max(most, longestNs), 0),
+    };
+  }
+}

@@ -1,0 +1,196 @@
+/** Records when one health signal was ill, and sums that up at the end of the run. */
+
+export type HealthKind =
+  | 'requests'
+  | 'pods'
+  | 'endpoints'
+  | 'nodes'
+  | 'etcd'
+  | 'processes'
+  | 'leaders'
+  | 'redundancy';
+
+/** In an outage, users are not served. A degraded service works with less than it should have. */
+export type HealthState = 'healthy' | 'degraded' | 'outage';
+
+export type HealthReason =
+  /** etcd accepts no writes. Without a reason, it has a leader and applies nothing. */
+  | 'noSpace'
+  | 'noQuorum'
+  | 'noLeader'
+  /** Pods that served have stopped, or pods have not started in time. */
+  | 'stopped'
+  | 'notStarted'
+  /** Machines are down, or they run and the API reports them NotReady. */
+  | 'dead'
+  | 'notReady';
+
+export interface HealthReading {
+  readonly state: HealthState;
+  readonly value: number;
+  readonly wanted: number;
+  readonly reason?: HealthReason;
+  /** The workloads or Services in this state, for a signal that covers many. */
+  readonly affected?: number;
+}
+
+export interface HealthSpan extends HealthReading {
+  readonly fromNs: number;
+  readonly toNs: number;
+}
+
+/** The time that a signal spent in some state. */
+export interface HealthTime {
+  readonly sinceNs: number;
+  /** The sum of all periods. */
+  readonly durationNs: number;
+  readonly periods: number;
+  /** Whether the last period ended before the run did. */
+  readonly recovered: boolean;
+}
+
+/** How one signal fared in one run. */
+export interface HealthRecord {
+  readonly kind: HealthKind;
+  /** The load, workload or component; '' for the whole cluster. */
+  readonly subject: string;
+  readonly state: HealthState;
+  /** The lowest value, such as the pods that served. */
+  readonly worst: number;
+  /** The value in good health at that time, such as the desired pods. */
+  readonly wanted: number;
+  /** When ill health began; null if the signal is healthy. */
+  readonly sinceNs: number | null;
+  /** Total time in ill health. */
+  readonly durationNs: number;
+  /** Whether it was healthy at the end of the run. */
+  readonly recovered: boolean;
+  /** The number of separate periods of ill health; absent if healthy. */
+  readonly periods?: number;
+  /** The part of the ill health that was an outage. */
+  readonly outage?: HealthTime;
+  readonly reason?: HealthReason;
+  /** The workloads or Services in this state, for a signal that covers many. */
+  readonly affected?: number;
+  /** Requests only: the longest time that a failed or late request took. */
+  readonly longestNs?: number;
+}
+
+/** The measured time. Ill health that ends before it does not count. */
+export interface HealthWindow {
+  readonly fromNs: number;
+  readonly toNs: number;
+}
+
+export function share({ value, wanted }: Pick<HealthReading, 'value' | 'wanted'>): number {
+  return wanted > 0 ? value / wanted : 1;
+}
+
+function worse<Reading extends HealthReading>(a: Reading, b: Reading): Reading {
+  if (a.state !== b.state) return a.state === 'outage' ? a : b;
+  return (share(a) - share(b) || b.wanted - a.wanted) <= 0 ? a : b;
+}
+
+/** Joins spans that touch or overlap. `spans` is sorted by start. */
+function periodsOf(spans: readonly HealthSpan[]): { fromNs: number; toNs: number }[] {
+  const periods: { fromNs: number; toNs: number }[] = [];
+  for (const { fromNs, toNs } of spans) {
+    const last = periods.at(-1);
+    if (last !== undefined && fromNs <= last.toNs) last.toNs = Math.max(last.toNs, toNs);
+    else periods.push({ fromNs, toNs });
+  }
+  return periods;
+}
+
+function timeOf(periods: readonly HealthWindow[], endNs: number): HealthTime {
+  return {
+    sinceNs: periods[0].fromNs,
+    durationNs: periods.reduce((sum, { fromNs, toNs }) => sum + toNs - fromNs, 0),
+    periods: periods.length,
+    recovered: periods[periods.length - 1].toNs < endNs,
+  };
+}
+
+/** The reason that applied for the longest time; undefined if none is known for most of it. */
+function mainReason(spans: readonly HealthSpan[]): HealthReason | undefined {
+  const times = new Map<HealthReason | undefined, number>();
+  for (const { reason, fromNs, toNs } of spans) {
+    times.set(reason, (times.get(reason) ?? 0) + toNs - fromNs);
+  }
+  // Spans without a reason may overlap the others, so they need twice the time.
+  times.set(undefined, (times.get(undefined) ?? 0) / 2);
+  return [...times].reduce((a, b) => (b[1] > a[1] ? b : a))[0];
+}
+
+export class HealthTrack {
+  readonly #kind: HealthKind;
+  readonly #subject: string;
+  readonly #briefNs: number;
+  readonly #spans: HealthSpan[] = [];
+  #reading: HealthReading = { state: 'healthy', value: 0, wanted: 0 };
+  #sinceNs = 0;
+
+  /** Periods shorter than `briefNs` are part of ordinary operation. */
+  constructor(kind: HealthKind, subject: string, briefNs = 0) {
+    this.#kind = kind;
+    this.#subject = subject;
+    this.#briefNs = briefNs;
+  }
+
+  get state(): HealthState {
+    return this.#reading.state;
+  }
+
+  /** Sets the reading from `fromNs` on. A reading that is replaced at once leaves no trace. */
+  set(fromNs: number, reading: HealthReading): void {
+    if (this.state !== 'healthy' && fromNs > this.#sinceNs) {
+      this.add({ ...this.#reading, fromNs: this.#sinceNs, toNs: fromNs });
+    }
+    this.#reading = reading;
+    this.#sinceNs = fromNs;
+  }
+
+  /** Adds ill health that is known only afterwards. It may overlap other spans. */
+  add(span: HealthSpan): void {
+    const last = this.#spans.at(-1);
+    if (last?.toNs === span.fromNs && last.state === span.state && last.reason === span.reason) {
+      this.#spans[this.#spans.length - 1] = {
+        ...worse(last, span),
+        fromNs: last.fromNs,
+        toNs: span.toNs,
+      };
+    } else this.#spans.push(span);
+  }
+
+  record(window: HealthWindow): HealthRecord {
+    this.set(window.toNs, this.#reading);
+    const identity = { kind: this.#kind, subject: this.#subject };
+    const measured = this.#spans
+      .filter(({ toNs }) => toNs > window.fromNs)
+      .sort((a, b) => a.fromNs - b.fromNs);
+    const periods = periodsOf(measured).filter((one) => one.toNs - one.fromNs >= this.#briefNs);
+    if (periods.length === 0) {
+      const { wanted } = this.#reading;
+      const time = { sinceNs: null, durationNs: 0, recovered: true };
+      return { ...identity, state: 'healthy', worst: wanted, wanted, ...time };
+    }
+    let at = 0;
+    const spans = measured.filter(({ fromNs }) => {
+      while (at + 1 < periods.length && periods[at].toNs < fromNs) at++;
+      return periods[at].fromNs <= fromNs && fromNs <= periods[at].toNs;
+    });
+    const { state, value, wanted, affected } = spans.reduce(worse);
+    const worst = spans.filter((span) => span.state === state);
+    const reason = mainReason(worst);
+    return {
+      ...identity,
+      state,
+      worst: value,
+      wanted,
+      ...timeOf(periods, window.toNs),
+      ...(state === 'outage' && { outage: timeOf(periodsOf(worst), window.toNs) }),
+      ...(reason !== undefined && { reason }),
+      ...(affected !== undefined && { affected }),
+    };
+  }
+}

@@ -1,0 +1,98 @@
+/**
+ * Records whether etcd accepts writes: it needs a leader that reaches a quorum, no NOSPACE alarm,
+ * and progress. It does not affect the simulation.
+ */
+import { type HealthReason, HealthTrack } from '../../engine/metrics/index.ts';
+import type { EtcdMember } from './member.ts';
+import type { EtcdShared } from './shared.ts';
+
+/** A planned transfer of leadership takes less. */
+const HAND_OVER_NS = 100e6;
+/** The SIG Scalability limit for a whole API call. */
+const STALL_NS = 1e9;
+const UNWRITABLE = { state: 'outage', value: 0, wanted: 1 } as const;
+const WRITABLE = { state: 'healthy', value: 1, wanted: 1 } as const;
+
+export class EtcdHealth {
+  /** The voters as the latest leader knows them, whether they run or not. */
+  voters: readonly EtcdMember[];
+  readonly #shared: EtcdShared;
+  readonly #members: readonly EtcdMember[];
+  readonly #track: HealthTrack;
+  #hasLed = false;
+  #appliedNs = 0;
+
+  constructor(shared: EtcdShared, name: string, members: readonly EtcdMember[]) {
+    this.#shared = shared;
+    this.#members = members;
+    this.voters = members.filter((_, i) => shared.scenario.members[i]?.learner === false);
+    this.#track = new HealthTrack('etcd', name === 'etcd' ? '' : name, HAND_OVER_NS);
+    const { health } = shared.metrics;
+    health.onCheck((nowNs) => this.#check(nowNs));
+    health.onEnd((nowNs) => this.#addOpenStall(nowNs));
+    health.add((window) => this.#track.record(window));
+  }
+
+  /** The largest group of running voters that one of them reaches. */
+  get connected(): EtcdMember[] {
+    const groups = this.voters.filter(runs).map((member) => this.#reachedBy(member));
+    return groups.reduce((a, b) => (b.length > a.length ? b : a), []);
+  }
+
+  /** Called when the first member applies a proposal that was made at `proposedNs`. */
+  applied(proposedNs: number): void {
+    const { nowNs } = this.#shared.sim;
+    if (nowNs - this.#appliedNs >= STALL_NS) this.#addStall(proposedNs, nowNs);
+    this.#appliedNs = nowNs;
+  }
+
+  #addStall(proposedNs: number, toNs: number): void {
+    const fromNs = Math.max(proposedNs, this.#appliedNs);
+    if (toNs - fromNs >= STALL_NS) this.#track.add({ ...UNWRITABLE, fromNs, toNs });
+  }
+
+  #addOpenStall(nowNs: number): void {
+    const { keys, proposals } = this.#shared;
+    const log = this.#leader()?.raft.log;
+    if (log === undefined) return;
+    for (
+      let index = Math.max(keys.appliedMax + 1, log.firstIndex);
+      index <= log.lastIndex;
+      index++
+    ) {
+      const id = log.proposal(index);
+      if (id <= 0) continue;
+      this.#addStall(proposals.proposedNs[proposals.row(id)], nowNs);
+      return;
+    }
+  }
+
+  #reachedBy(member: EtcdMember): EtcdMember[] {
+    const { network } = this.#shared;
+    return this.voters.filter((other) => runs(other) && network.isOpen(member.name, other.name));
+  }
+
+  #leader(): EtcdMember | undefined {
+    const half = this.voters.length / 2;
+    return this.#members.find((m) => m.isLeader && runs(m) && this.#reachedBy(m).length > half);
+  }
+
+  #check(nowNs: number): void {
+    const leaders = this.#members.filter(({ isLeader }) => isLeader);
+    const [latest] = leaders.sort((a, b) => b.raft.term - a.raft.term);
+    if (latest !== undefined)
+      this.voters = latest.raft.voterIds().map((id) => this.#members[id - 1]);
+    const isLed = this.#leader() !== undefined;
+    // The first election stands for one before the run.
+    this.#hasLed ||= isLed || nowNs >= STALL_NS;
+    let reason: HealthReason | null = this.#shared.keys.alarmNoSpace ? 'noSpace' : null;
+    if (!isLed && this.#hasLed) {
+      reason = this.connected.length > this.voters.length / 2 ? 'noLeader' : 'noQuorum';
+    }
+    this.#track.set(nowNs, reason === null ? WRITABLE : { ...UNWRITABLE, reason });
+  }
+}
+
+function runs({ isListening, process, host }: EtcdMember): boolean {
+  return isListening && process.state === 'up' && host.state === 'up';
+}
