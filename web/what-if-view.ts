@@ -158,7 +158,8 @@ export class WhatIfView {
         this.#showAnswer(message.figures, message.before);
         byId('verdict').textContent = message.verdict.text;
         byId('verdict').className = message.verdict.tone;
-        showMarkup(byId('cautions'), message.verdict.html);
+        showMarkup(byId('diagnosis'), message.verdict.diagnosisHtml);
+        showMarkup(byId('cautions'), message.verdict.notesHtml);
         this.#offerSizing();
         draw(byId('closer'), message.closer);
         byId('digest').textContent = message.digest;
@@ -180,7 +181,7 @@ export class WhatIfView {
     const problem = byId('problem');
     byId(this.#asked.now.own === null ? 'progress' : 'yaml').after(problem);
     problem.textContent = text;
-    for (const id of ['headline', 'verdict', 'cautions']) byId(id).replaceChildren();
+    for (const id of ['headline', 'verdict', 'diagnosis', 'cautions']) byId(id).replaceChildren();
     document.body.dataset.state = 'problem';
   }
 

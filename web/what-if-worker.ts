@@ -80,7 +80,7 @@ async function simulate(text: string, baseline: Answer | null): Promise<Answer |
     scenario,
     result,
     summary: summary.points[0],
-    verdict: runVerdict(result, summary, scenario),
+    verdict: runVerdict(summary, scenario),
   };
   kept.set(text, answer);
   for (const old of [...kept.keys()].slice(0, -KEPT_MAX)) kept.delete(old);

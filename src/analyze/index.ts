@@ -53,7 +53,6 @@ export {
   type RunPair,
   type StageComparison,
 } from './compare.ts';
-export { conditionsOf, VALIDATED_CONDITIONS } from './conditions.ts';
 export {
   type ConstantValues,
   type DecidingConstant,
@@ -91,6 +90,14 @@ export {
   scaleOf,
   unitOfName,
 } from './metric-row.ts';
+export { conditionsOf, NODES_WITHOUT_LOAD, VALIDATED_CONDITIONS } from './notes/model-notes.ts';
+export { hasCode, type Note, type NoteCode } from './notes/note.ts';
+export { joinedNoteLists, notesOf, type SummaryWarning } from './notes/notes.ts';
+export {
+  MISSING_PODS_MAX,
+  QUEUE_MEAN_MIN,
+  UTILIZATION_HIGH,
+} from './notes/run-notes.ts';
 export { isAvailable, isSuccess, REQUEST_METRIC, REQUESTS_METRIC } from './outcome.ts';
 export { findOverload, type Overload, overloadedSince } from './overload.ts';
 export {
@@ -100,7 +107,7 @@ export {
   searchCapacity,
 } from './planning/capacity.ts';
 export { type ComponentCauses, componentCauses, type RankedCauses } from './planning/causes.ts';
-export { cautionsOf, NODES_WITHOUT_LOAD, runCautionsOf } from './planning/cautions.ts';
+export { cautionsOf, cautionsWithout } from './planning/cautions.ts';
 export { type ClusterSize, clusterSize } from './planning/cluster-size.ts';
 export { type ComponentUse, componentUse, type ReplicaUse } from './planning/component-use.ts';
 export {
@@ -236,12 +243,12 @@ export {
 } from './verdicts/thresholds.ts';
 export { VERDICT_ORDER, worstFirst } from './verdicts/verdict-order.ts';
 export { selectSegments, WHOLE_RUN, type WindowSelection } from './verdicts/window.ts';
-export { lostShare, lostWorkText, type WorkSummary, workName } from './verdicts/work.ts';
-export { newLosses, type WorkChange, workChanges } from './verdicts/work-changes.ts';
 export {
-  MISSING_PODS_MAX,
-  QUEUE_MEAN_MIN,
-  type SummaryWarning,
-  UTILIZATION_HIGH,
-} from './warnings.ts';
+  LOST_SHARE_MAX,
+  lostShare,
+  lostWorkText,
+  type WorkSummary,
+  workName,
+} from './verdicts/work.ts';
+export { newLosses, type WorkChange, workChanges } from './verdicts/work-changes.ts';
 export { standardWhatIfs, type WhatIf } from './what-ifs.ts';

@@ -6,7 +6,6 @@ import type { OutageResult, RunResult } from '../run/index.ts';
 import type { DiskProfile, Scenario } from '../scenario/index.ts';
 import { partTimeRates } from './active-rate.ts';
 import { type Bottlenecks, rankBottlenecks } from './bottlenecks.ts';
-import { conditionsOf } from './conditions.ts';
 import { diagnose } from './diagnosis/diagnose.ts';
 import type { Diagnosis } from './diagnosis/types.ts';
 import { labelText } from './labels.ts';
@@ -23,6 +22,8 @@ import {
   NO_FIGURES,
   scaleOf,
 } from './metric-row.ts';
+import type { Note } from './notes/note.ts';
+import { noteLists, type SummaryWarning } from './notes/notes.ts';
 import { REQUEST_METRIC } from './outcome.ts';
 import { findOverload, type Overload } from './overload.ts';
 import { type ComponentCauses, componentCauses } from './planning/causes.ts';
@@ -40,7 +41,6 @@ import {
 } from './verdicts/thresholds.ts';
 import { selectSegments } from './verdicts/window.ts';
 import { type WorkSummary, workOf } from './verdicts/work.ts';
-import { type SummaryWarning, warningsOf } from './warnings.ts';
 
 /** Value of each axis at a point. */
 export type Axes = Readonly<Record<string, string | number>>;
@@ -144,9 +144,12 @@ export interface Summary {
   /** Names of the axes in their order; empty for a single scenario. */
   readonly axes: readonly string[];
   readonly points: readonly PointSummary[];
+  /** The notes about the file and the run. */
   readonly warnings: readonly SummaryWarning[];
   /** Differences from the conditions under which the models were validated, one sentence each. */
   readonly conditions: readonly string[];
+  /** All warnings and conditions, typed and ranked; absent in summaries of earlier versions. */
+  readonly notes?: readonly Note[];
   readonly exitStatus: ExitStatus;
 }
 
@@ -182,8 +185,7 @@ export function summarize(
     interrupted: ordered.some((run) => run.interrupted),
     axes: axisNames(points),
     points: summaries,
-    warnings: warningsOf(summaries, points, ordered, options.profiles ?? []),
-    conditions: conditionsOf(points.map((point) => point.scenario)),
+    ...noteLists(summaries, points, ordered, options.profiles ?? []),
     exitStatus: exitStatusOf(verdicts),
   };
 }

@@ -3,13 +3,7 @@ import { createHash } from 'node:crypto';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { assert } from '../../engine/core/index.ts';
-import {
-  clusterSize,
-  isNodeCount,
-  NODES_WITHOUT_LOAD,
-  runCautionsOf,
-  type Summary,
-} from '../analyze/index.ts';
+import { clusterSize, type Summary } from '../analyze/index.ts';
 import type { OutputFile } from '../host/index.ts';
 import {
   briefText,
@@ -27,7 +21,7 @@ import {
   sequenceDiagram,
 } from '../output/index.ts';
 import { knownConstants } from '../run/index.ts';
-import { hasProduction, printConfig } from '../scenario/index.ts';
+import { printConfig } from '../scenario/index.ts';
 import { quoteCommand } from './errors.ts';
 import type { Executed } from './execute.ts';
 import { EXIT } from './exit-codes.ts';
@@ -141,19 +135,8 @@ export function render(
 }
 
 /** What the one-screen summaries of `run` and `sweep` need besides the results. */
-export function briefOptions(
-  loaded: Loaded,
-  folder: string,
-): { report: string; optimistic: string[] } {
-  const addsEmptyNodes = loaded.points.some(
-    ({ axes = {}, scenario }) =>
-      Object.keys(axes).some(isNodeCount) && !hasProduction(scenario.kubernetes),
-  );
-  const optimistic = new Set([
-    ...(addsEmptyNodes ? [NODES_WITHOUT_LOAD] : []),
-    ...loaded.points.flatMap(({ scenario }) => runCautionsOf(scenario)),
-  ]);
-  return { report: quoteCommand(['report', folder]), optimistic: [...optimistic] };
+export function briefOptions(folder: string): { report: string; folder: string } {
+  return { report: quoteCommand(['report', folder]), folder };
 }
 
 /** The one-screen summary of a run. */
@@ -166,11 +149,9 @@ export function renderBrief(
 ): string {
   const conclusion = verdictLine(summary, loaded).trim();
   const size = loaded.points.length === 1 ? clusterSize(loaded.points[0].scenario) : undefined;
-  const name = size && size.grow !== 1 ? `${summary.name}, ${clusterText(size)}` : summary.name;
-  return briefText(
-    runBrief({ ...summary, name }, { ...briefOptions(loaded, folder), conclusion, leaders }),
-    io.outColors,
-  );
+  const cluster = size && size.grow !== 1 ? clusterText(size) : undefined;
+  const options = { ...briefOptions(folder), conclusion, leaders, cluster };
+  return briefText(runBrief(summary, options), io.outColors);
 }
 
 /** Returns the conclusion that the experiment file gives for this verdict; '' if there is none. */

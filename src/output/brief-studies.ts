@@ -21,10 +21,10 @@ import {
   type BriefOf,
   counted,
   firstOf,
+  hiddenRows,
   paragraphs,
   verdictParagraph,
 } from './brief.ts';
-import { hiddenRows } from './brief-run.ts';
 import { type CheckReport, thresholdName } from './ci.ts';
 import {
   type ComparisonFindings,

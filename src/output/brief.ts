@@ -1,18 +1,17 @@
 /** The one-screen answer of a command: labelled paragraphs and small tables, verdict first. */
 import { VERDICT_ORDER, type Verdict } from '../analyze/index.ts';
+import { briefLines } from './brief-text.ts';
 import type { Colors } from './colors.ts';
-import { type Block, type Span, span, type Tone } from './report.ts';
-import { blockLines, paintOf } from './text.ts';
+import { type Block, lines, span, type Tone } from './report.ts';
 
-const SCREEN_COLUMNS = 100;
 const SCREEN_LINES = 24;
-const LABEL_WIDTH = 12;
-/** A column is not clipped below this width. */
-const CELL_WIDTH_MIN = 12;
+/** The length of a brief that leads with its answer. */
+const ANSWER_LINES = 17;
 const ITEMS_MAX = 12;
 
 export interface Paragraphs {
   readonly kind: 'paragraphs';
+  /** '' for a closing line. */
   readonly label: string;
   /** Each text starts on a new line. */
   readonly texts: readonly string[];
@@ -21,6 +20,8 @@ export interface Paragraphs {
 
 export interface Brief {
   readonly title: string;
+  /** If set, the title is the answer itself, and the parts are indented below it. */
+  readonly tone?: Tone;
   readonly parts: readonly (Paragraphs | Block)[];
 }
 
@@ -59,65 +60,17 @@ export function verdictParagraph(verdicts: readonly Verdict[], noun: string): Pa
     : paragraphs('Verdict', [`Inconclusive (exit 98): ${counts}`], 'warn');
 }
 
+export function hiddenRows(count: number, noun: string): Block[] {
+  return count > 0 ? [lines([span(`and ${counted(count, `more ${noun}`)}`, 'dim')])] : [];
+}
+
 /** Shortens the lists until the answer fits the screen. */
 export function briefText(briefOf: BriefOf, colors: Colors): string {
   let out: string[] = [];
   for (let items = ITEMS_MAX; items >= 1; items--) {
-    const { title, parts } = briefOf(items);
-    out = [
-      ...wrapped(title, SCREEN_COLUMNS).map((line) => colors.bold(line)),
-      ...parts.flatMap((part) =>
-        part.kind === 'paragraphs' ? paragraphLines(part, colors) : blockLines(fit(part), colors),
-      ),
-    ];
-    if (out.length <= SCREEN_LINES) break;
+    const brief = briefOf(items);
+    out = briefLines(brief, colors);
+    if (out.length <= (brief.tone === undefined ? SCREEN_LINES : ANSWER_LINES)) break;
   }
   return `${out.join('\n')}\n`;
-}
-
-function paragraphLines({ label, texts, tone }: Paragraphs, colors: Colors): string[] {
-  const paint = paintOf(tone, colors);
-  // A command stays on one line, so that it can be copied.
-  const linesOf = (text: string): string[] =>
-    text.startsWith('npx ') ? [text] : wrapped(text, SCREEN_COLUMNS - LABEL_WIDTH);
-  return texts.flatMap(linesOf).map((line, i) => {
-    return (i === 0 ? `${label}:` : '').padEnd(LABEL_WIDTH) + paint(line);
-  });
-}
-
-/** Wraps text at spaces, but not between a number and its unit. */
-function wrapped(text: string, width: number): string[] {
-  const out: string[] = [];
-  for (const word of text.trim().split(/\s+(?!(?:%|[µmn]?s|min|[KMG]iB)(?:[\s.,;:)]|$))/)) {
-    const last = out.length - 1;
-    if (last >= 0 && out[last].length + 1 + word.length <= width) out[last] += ` ${word}`;
-    else out.push(word);
-  }
-  return out;
-}
-
-/** Truncates text in the middle, because metric and field names often differ only at the end. */
-function clipped(text: string, width: number): string {
-  const letters = [...text];
-  if (letters.length <= width) return text;
-  const head = Math.floor((width - 1) / 2);
-  return [...letters.slice(0, head), '…', ...letters.slice(head + 1 - width)].join('');
-}
-
-/** Clips the widest columns of a table until it fits the screen. */
-function fit(block: Block): Block {
-  if (block.kind !== 'table') return block;
-  const widths = block.columns.map(({ head }, i) =>
-    Math.max(head.length, ...block.rows.map((row) => row[i].text.length)),
-  );
-  let excess = widths.reduce((sum, width) => sum + width + 2, 0) - SCREEN_COLUMNS;
-  for (; excess > 0 && Math.max(...widths) > CELL_WIDTH_MIN; excess--) {
-    widths[widths.indexOf(Math.max(...widths))]--;
-  }
-  const cell = ({ text, tone }: Span, i: number): Span => span(clipped(text, widths[i]), tone);
-  return {
-    kind: 'table',
-    columns: block.columns.map(({ head, align }, i) => ({ head: clipped(head, widths[i]), align })),
-    rows: block.rows.map((row) => row.map(cell)),
-  };
 }

@@ -10,12 +10,13 @@ import {
   REQUESTS_METRIC,
   type Summary,
   type ThresholdResult,
-  VALIDATED_CONDITIONS,
-  worstFirst,
 } from '../analyze/index.ts';
-import { sloTitle } from '../scenario/index.ts';
 import { causesSection } from './causes.ts';
-import { availabilityOf, figureValue, metricsNamed, p99Spread, requestSpan } from './figures.ts';
+import { leadOf } from './diagnosis/answer.ts';
+import { healthSection } from './diagnosis/check-rows.ts';
+import { notesSections } from './diagnosis/note-text.ts';
+import { metricLabel } from './diagnosis/threshold-label.ts';
+import { availabilityOf, figureValue, p99Spread, requestKinds, requestSpan } from './figures.ts';
 import { formatCount, formatPercent, formatSeconds, formatShare, NONE } from './format.ts';
 import { kubernetesSections, POD_HEADS, podSpans } from './kubernetes-sections.ts';
 import { plot } from './plot.ts';
@@ -32,14 +33,14 @@ import {
   table,
 } from './report.ts';
 import {
-  bottlenecksSection,
   componentsSection,
   faultsSection,
+  pointVerdict,
   requestName,
   requestsSection,
   stagesSection,
   thresholdsSection,
-  verdictSpan,
+  utilizationSection,
 } from './sections.ts';
 import { workSection } from './work.ts';
 
@@ -56,6 +57,7 @@ export function buildReport(summary: Summary, options: ReportOptions = {}): Repo
   const body = summary.points.length === 1 ? pointSections(summary.points[0]) : experiment(summary);
   return {
     title: summary.name,
+    lead: leadOf(summary),
     facts: [...(summary.description === '' ? [] : [summary.description]), factsOf(summary)],
     sections: [...body, ...notesSections(summary), ...filesSection(summary, options)],
   };
@@ -84,11 +86,12 @@ function replicationsOf({ replications, points }: Summary): string {
 function pointSections(point: PointSummary): Section[] {
   return [
     ...thresholdsSection(point.thresholds),
+    ...healthSection(point),
     ...workSection([point]),
     ...kubernetesSections(point),
     ...requestsSection(point),
     ...stagesSection(point),
-    ...bottlenecksSection(point),
+    ...utilizationSection(point),
     ...causesSection(point.causes),
     ...faultsSection(point),
     ...componentsSection(point),
@@ -102,19 +105,6 @@ function experiment(summary: Summary): Section[] {
     ...experimentThresholds(summary),
     ...workSection(summary.points),
   ];
-}
-
-/** Returns the request kinds that have samples at any point, in order of first appearance. */
-export function requestKinds(summary: Summary): MetricSummary[] {
-  const kinds = new Map<string, MetricSummary>();
-  for (const point of summary.points) {
-    for (const metric of metricsNamed(point, REQUEST_METRIC)) {
-      if ((metric.pooled.count ?? 0) > 0 && !kinds.has(metric.labelText)) {
-        kinds.set(metric.labelText, metric);
-      }
-    }
-  }
-  return [...kinds.values()];
 }
 
 function pointsSection(summary: Summary): Section[] {
@@ -157,15 +147,10 @@ function spansOfRequest(point: PointSummary, kind: MetricSummary): Span[] {
 
 function lastSpans(point: PointSummary): Span[] {
   const [first] = point.bottlenecks.ranking;
-  const worst = worstFirst(point.thresholds)[0]?.verdict;
   return [
     span(first?.name ?? NONE),
     span(first === undefined ? NONE : formatShare(first.utilization.mean)),
-    point.overload.overloaded && worst !== 'fail'
-      ? verdictSpan('overloaded')
-      : worst === undefined
-        ? span(NONE, 'dim')
-        : verdictSpan(worst),
+    pointVerdict(point),
   ];
 }
 
@@ -214,61 +199,12 @@ function experimentThresholds(summary: Summary): Section[] {
       span(`${passed} of ${group.length}`, passed === group.length ? 'good' : 'bad'),
       span(threshold.expect, 'strong'),
       span(threshold.window),
-      span(sloTitle(threshold.metric), 'dim'),
+      span(metricLabel(threshold.metric), 'dim'),
       span(broken === undefined ? '' : logfmt(broken.point.axes)),
     ];
   });
   const columns = ['passes at', 'expected', 'window', 'metric', 'first miss'].map(left);
   return [{ title: 'Thresholds', blocks: [table(columns, rows)] }];
-}
-
-/** Warnings, and how the scenario differs from what was validated. */
-export function notesSections(summary: Summary): Section[] {
-  return [...warningsSection(summary), ...conditionsSection(summary)];
-}
-
-function warningsSection(summary: Summary): Section[] {
-  if (summary.warnings.length === 0) return [];
-  const rows = summary.warnings.flatMap((warning) => [
-    [span('! ', 'warn'), span(warningText(summary, warning))],
-    [span(`  ${warning.hint}`, 'dim')],
-  ]);
-  return [{ title: 'Warnings', blocks: [lines(...rows)] }];
-}
-
-/** The message, and the points that it applies to unless it applies to all. */
-export function warningText(summary: Summary, warning: Summary['warnings'][number]): string {
-  const all = warning.points.length === summary.points.length;
-  return all ? warning.message : `${warning.message} (${placesText(summary, warning.points)})`;
-}
-
-const VALUES_LISTED = 4;
-
-/**
- * Describes sweep points by axis values (`disk=hdd`) if exact, or else by count and first point.
- */
-function placesText({ axes, points }: Summary, indexes: readonly number[]): string {
-  const here = points.filter(({ point }) => indexes.includes(point));
-  const valuesOf = (some: readonly PointSummary[], axis: string) => [
-    ...new Set(some.map((point) => point.axes[axis])),
-  ];
-  const limits = axes
-    .map((axis) => ({ axis, values: valuesOf(here, axis), all: valuesOf(points, axis).length }))
-    .filter(({ values, all }) => values.length < all);
-  const meant = points.filter((point) =>
-    limits.every(({ axis, values }) => values.includes(point.axes[axis])),
-  );
-  const isShort = limits.every(({ values }) => values.length <= VALUES_LISTED);
-  if (meant.length === here.length && isShort) {
-    return limits.map(({ axis, values }) => `${axis}=${values.join(',')}`).join(' ');
-  }
-  return `${here.length} points, first ${logfmt(here[0].axes)}`;
-}
-
-function conditionsSection(summary: Summary): Section[] {
-  const rows = summary.conditions.map((condition) => [span(`- ${condition}`, 'dim')]);
-  const head = [span(`Validated against: ${VALIDATED_CONDITIONS}.`, 'dim')];
-  return [{ title: 'Outside the validated range', blocks: [lines(head, ...rows)] }];
 }
 
 function filesSection(summary: Summary, options: ReportOptions): Section[] {

@@ -6,6 +6,8 @@ import {
   type MetricSummary,
   overloadedSince,
   type PointSummary,
+  REQUEST_METRIC,
+  type Summary,
   type ThresholdResult,
 } from '../analyze/index.ts';
 import { type FormatUnit, formatShare, formatValue, NONE } from './format.ts';
@@ -123,4 +125,17 @@ export function availabilityOf(
     if (isSuccess(metric.labels)) good += count;
   }
   return total === 0 ? null : good / total;
+}
+
+/** Returns the request kinds that have samples at any point, in order of first appearance. */
+export function requestKinds(summary: Summary): MetricSummary[] {
+  const kinds = new Map<string, MetricSummary>();
+  for (const point of summary.points) {
+    for (const metric of metricsNamed(point, REQUEST_METRIC)) {
+      if ((metric.pooled.count ?? 0) > 0 && !kinds.has(metric.labelText)) {
+        kinds.set(metric.labelText, metric);
+      }
+    }
+  }
+  return [...kinds.values()];
 }

@@ -35,6 +35,8 @@ export {
 } from './comparison.ts';
 export { type CellTable, csvOf } from './csv.ts';
 export { type CsvFile, csvFiles, csvText, runsCsv, tables } from './csv-files.ts';
+export { validationBrief } from './diagnosis/note-text.ts';
+export { figureLabel } from './diagnosis/threshold-label.ts';
 export { type OpenMetricsOptions, openMetrics } from './export/open-metrics.ts';
 export { perfettoTrace } from './export/perfetto.ts';
 export { thresholdValue } from './figures.ts';
@@ -71,5 +73,5 @@ export { streamedRuns } from './tables/runs.ts';
 export { type SensitivityRow, sensitivityCsv, sensitivityTable } from './tables/sensitivity.ts';
 export type { OutputInput } from './tables/shared.ts';
 export type { SizeRow } from './tables/size.ts';
-export { notesText, renderText, type TextOptions } from './text.ts';
+export { leadText, notesText, renderText, type TextOptions } from './text.ts';
 export { columnsOf, textTable } from './text-table.ts';

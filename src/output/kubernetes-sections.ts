@@ -238,13 +238,6 @@ function throttledClients(point: PointSummary): MetricSummary[] {
     .slice(0, LIMITER_ROWS);
 }
 
-export function limiterTexts(point: PointSummary): string[] {
-  return throttledClients(point).map(
-    ({ labels, pooled }) =>
-      `${labels.component} waits ${formatValue(pooled.mean, 's')} per ${labels.verb} for its QPS limit.`,
-  );
-}
-
 function limitersSection(point: PointSummary): Section[] {
   const runs = point.runs.length;
   const slow = throttledClients(point);

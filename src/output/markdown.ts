@@ -1,8 +1,9 @@
 /** The summary as Markdown: for a pull request, a wiki, a job summary. */
 import type { Summary } from '../analyze/index.ts';
+import type { Brief } from './brief.ts';
 import { buildReport, type ReportOptions } from './build-report.ts';
 import { markdownTable } from './markdown-table.ts';
-import type { Block, Report, Span } from './report.ts';
+import { type Block, lines, type Report, type Span, span } from './report.ts';
 
 export function renderMarkdown(summary: Summary, options: ReportOptions = {}): string {
   return reportMarkdown(buildReport(summary, options));
@@ -10,6 +11,7 @@ export function renderMarkdown(summary: Summary, options: ReportOptions = {}): s
 
 export function reportMarkdown(report: Report): string {
   const out = [`## ${escaped(report.title)}`, ''];
+  if (report.lead !== undefined) out.push(...briefMarkdown(report.lead));
   for (const fact of report.facts) out.push(escaped(fact), '');
   for (const section of report.sections) {
     out.push(`### ${escaped(section.title)}`, '');
@@ -17,6 +19,26 @@ export function reportMarkdown(report: Report): string {
   }
   while (out[out.length - 1] === '') out.pop();
   return `${out.join('\n')}\n`;
+}
+
+/** A Markdown table needs headings, so a table without any becomes a list. */
+function asList(block: Block): Block {
+  if (block.kind !== 'table' || block.columns.some(({ head }) => head !== '')) return block;
+  const line = (row: readonly Span[]): Span[] => {
+    const [mark, ...cells] = row.map(({ text }) => text).filter((text) => text !== '');
+    return [span(`${mark} ${cells.join(' · ')}`)];
+  };
+  return lines(...block.rows.map(line));
+}
+
+/** The lines of a brief that leads with its answer. They end with an empty line. */
+export function briefMarkdown({ title, parts }: Brief): string[] {
+  const body = parts.flatMap((part) => {
+    if (part.kind !== 'paragraphs') return [...blockLines(asList(part)), ''];
+    const label = part.label === '' ? '' : `**${escaped(part.label)}:** `;
+    return part.texts.flatMap((text) => [`${label}${escaped(text)}`, '']);
+  });
+  return [`**${escaped(title)}**`, '', ...body];
 }
 
 function blockLines(block: Block): string[] {

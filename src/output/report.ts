@@ -1,5 +1,7 @@
 /** Defines the format-independent report that is rendered as console text or Markdown. */
 
+import type { Brief } from './brief.ts';
+
 export type Tone = 'plain' | 'strong' | 'good' | 'bad' | 'warn' | 'dim';
 
 export interface Span {
@@ -29,6 +31,8 @@ export interface Section {
 
 export interface Report {
   readonly title: string;
+  /** The answer, which comes before everything else. */
+  readonly lead?: Brief;
   /** Lines below the title that describe what was run. */
   readonly facts: readonly string[];
   readonly sections: readonly Section[];

@@ -16,8 +16,9 @@ import {
   type ThresholdResult,
   UTILIZATION_HIGH,
   type Verdict,
+  worstFirst,
 } from '../analyze/index.ts';
-import { sloTitle } from '../scenario/index.ts';
+import { metricLabel } from './diagnosis/threshold-label.ts';
 import {
   availabilityOf,
   figureSpan,
@@ -50,7 +51,7 @@ import {
   table,
 } from './report.ts';
 
-/** Number of resources shown in the bottleneck ranking. resources.csv has all of them. */
+/** Number of resources shown in the utilization ranking. resources.csv has all of them. */
 const RANKING_ROWS = 5;
 const STAGE_SHARE_MIN = 0.01;
 const EXCESS_SHARE_MIN = 0.05;
@@ -68,18 +69,25 @@ export function verdictSpan(verdict: Verdict): Span {
   return span(text, tone);
 }
 
+/** The worst verdict of a point. Overload is shown even if no threshold judges a latency. */
+export function pointVerdict({ thresholds, overload }: PointSummary): Span {
+  const verdict = worstFirst(thresholds)[0]?.verdict;
+  if (overload.overloaded && verdict !== 'fail') return verdictSpan('overloaded');
+  return verdict === undefined ? span(NONE, 'dim') : verdictSpan(verdict);
+}
+
 /** Column header for intervals computed from the samples of a single replication. */
 const ONE_RUN = '95 % CI (one run)';
 
 export function thresholdsSection(thresholds: readonly ThresholdResult[]): Section[] {
   if (thresholds.length === 0) return [];
-  const rows = thresholds.map((t) => [
+  const rows = worstFirst(thresholds).map((t) => [
     verdictSpan(t.verdict),
     span(t.expect, 'strong'),
     span(thresholdValue(t), t.value === null ? 'dim' : 'plain'),
     span(thresholdInterval(t), 'dim'),
     span(t.window),
-    span(sloTitle(t.metric), 'dim'),
+    span(metricLabel(t.metric), 'dim'),
   ]);
   const interval = thresholds.some((t) => t.ofOneRun !== undefined) ? ONE_RUN : '95 % CI';
   const columns = [
@@ -222,7 +230,7 @@ export function stagesSection(point: PointSummary): Section[] {
   return blocks.length === 0 ? [] : [{ title: 'Latency by stage', blocks }];
 }
 
-export function bottlenecksSection(point: PointSummary): Section[] {
+export function utilizationSection(point: PointSummary): Section[] {
   const { ranking, busiest, nextBusiest, mostWaiting } = point.bottlenecks;
   if (ranking.length === 0) return [];
   const rows = ranking.slice(0, RANKING_ROWS).map((rank) => {
@@ -244,7 +252,7 @@ export function bottlenecksSection(point: PointSummary): Section[] {
   const most = mostWaiting === '' ? 'No significant queueing.' : `Most queueing: ${mostWaiting}.`;
   return [
     {
-      title: 'Bottlenecks',
+      title: 'Utilization',
       blocks: [
         table([left('resource'), ...heads.map(right)], rows),
         lines([span(`Busiest: ${busiest}${next}. ${most}`)]),

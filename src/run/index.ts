@@ -48,3 +48,4 @@ export { SnapshotCache } from './setup/snapshot.ts';
 export { runStarter, startRun } from './start-run.ts';
 export { MODEL_REVISION, VERSION } from './version.ts';
 export { clockWarnings } from './warnings/clock-warning.ts';
+export { ineffectiveSettings } from './warnings/ineffective-settings.ts';

@@ -19,6 +19,10 @@ export interface RunWarning {
   readonly code: string;
   readonly message: string;
   readonly hint: string;
+  /** A short form, if the warning belongs in the first line of an answer. */
+  readonly clause?: string;
+  /** The flow schemas that cannot match any request, if the warning is about those. */
+  readonly flowSchemas?: readonly string[];
 }
 
 export interface RunResult {

@@ -1,10 +1,9 @@
 /** Estimates the limit of a growing cluster from its scale model. */
 import {
   type Capacity,
-  cautionsOf,
+  cautionsWithout,
   fleetMarginOf,
   isNodeCount,
-  NODES_WITHOUT_LOAD,
   nodeCount,
   SATURATED,
   type SearchHint,
@@ -201,10 +200,7 @@ export class CapacityEstimate {
     const { path, scaleWorkload, scenarioAt } = this.#question;
     const scenario = scenarioAt(value);
     const grows = path === GROW_PATH || scaleWorkload || hasProduction(scenario.kubernetes);
-    return [
-      ...(grows ? [] : [FIXED_LOAD]),
-      ...cautionsOf(scenario).filter((text) => text !== NODES_WITHOUT_LOAD),
-    ];
+    return [...(grows ? [] : [FIXED_LOAD]), ...cautionsWithout(scenario, ['nodes-without-load'])];
   }
 
   answer(): CapacityAnswer {

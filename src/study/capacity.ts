@@ -5,14 +5,13 @@ import {
   type Axes,
   bottlenecksOf,
   type CapacityRange,
-  cautionsOf,
+  cautionsWithout,
   clusterSize,
   forecastOf,
   type Headroom,
   headroomOf,
   isNodeCount,
   missingPods,
-  NODES_WITHOUT_LOAD,
   type SearchHint,
   searchByPrediction,
   searchCapacity,
@@ -190,8 +189,9 @@ function cautionsAt(question: Question, searched: Searched, sampled: boolean): s
   const { good, descending } = searched.capacity;
   const atGood = searched.judged.get(good ?? Number.NaN);
   if (good === null || atGood === undefined) return [];
-  const cautions = cautionsOf(atGood.scenario).filter(
-    (text) => text !== NODES_WITHOUT_LOAD || !isNodeCount(path),
+  const cautions = cautionsWithout(
+    atGood.scenario,
+    isNodeCount(path) ? ['nodes-without-load'] : [],
   );
   const grows = scaleWorkload || hasProduction(atGood.scenario.kubernetes);
   if (isNodeCount(path) && !grows) {

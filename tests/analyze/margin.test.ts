@@ -1,7 +1,10 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { conditionsOf } from '../../src/analyze/conditions.ts';
-import { cautionsOf, runCautionsOf, valueWithMargin } from '../../src/analyze/index.ts';
+import {
+  cautionsOf,
+  conditionsOf,
+  valueWithMargin,
+} from '../../src/analyze/index.ts';
 import { initTemplate } from '../../src/scenario/index.ts';
 import { scenarioOf } from '../support/reports.ts';
 
@@ -46,9 +49,8 @@ test('warns about nodes without DaemonSets, but not for the capacity template', 
 
 test('a run of a production profile warns that it has no margin, and a plan does not', () => {
   assert.ok(mentions(conditionsOf([cluster()]), 'add a margin'));
-  assert.ok(mentions(runCautionsOf(cluster()), 'add a margin'));
   assert.ok(!mentions(cautionsOf(cluster()), 'add a margin'));
-  assert.ok(!mentions(runCautionsOf(cluster('kubernetes.production=false')), 'add a margin'));
+  assert.ok(!mentions(conditionsOf([cluster('kubernetes.production=false')]), 'add a margin'));
 });
 
 test('results of k3s and RKE2 state that kine is not modelled', () => {

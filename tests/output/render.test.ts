@@ -97,7 +97,7 @@ test('coloured output equals plain output apart from escape codes', () => {
 test('renders a summary without runs, with no undefined or NaN', () => {
   const scenario = stallScenario();
   const summary = summarize([], [{ scenario }], OPTIONS);
-  assert.match(renderText(summary), /^stall\n/);
+  assert.match(renderText(summary), /^Interrupted: no verdict.*\n\nstall\n/);
   assert.doesNotMatch(renderText(summary), /undefined|NaN/);
 });
 
@@ -128,7 +128,8 @@ test('a warning names the axis values of the sweep points that it applies to', (
   const placeOf = (...indexes: number[]) => {
     const warning = { code: 'x', subject: '', message: 'Look', hint: '', points: indexes };
     const axes = ['disk', 'rate'];
-    return /Look ?(.*)\n/.exec(renderText({ ...whole, axes, points, warnings: [warning] }))?.[1];
+    const { notes: _, ...earlier } = { ...whole, axes, points, warnings: [warning] };
+    return /Look ?(.*)\.\n/.exec(renderText(earlier))?.[1];
   };
   assert.equal(placeOf(0, 1), '(disk=a)');
   assert.equal(placeOf(1), '(disk=a rate=2)');

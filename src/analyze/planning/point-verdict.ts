@@ -3,11 +3,11 @@
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import { ALL_WORK_DONE, type Scenario } from '../../scenario/index.ts';
+import { MISSING_PODS_MAX } from '../notes/run-notes.ts';
 import type { PointSummary } from '../summary.ts';
 import { evaluateThreshold } from '../verdicts/thresholds.ts';
 import { WHOLE_RUN } from '../verdicts/window.ts';
 import { offeredWork, type WorkSummary } from '../verdicts/work.ts';
-import { MISSING_PODS_MAX } from '../warnings.ts';
 import type { CapacityVerdict } from './capacity.ts';
 
 /** A cluster's slowest regular traffic, the node lease renewal, has a period of 10 s. */

@@ -1,6 +1,13 @@
 /** `wavetank validate`: reports all errors in all given files at once. */
 import { UserError } from '../../host/index.ts';
-import { expandExperiment, type ParseResult, type Problem } from '../../scenario/index.ts';
+import { briefText, validationBrief } from '../../output/index.ts';
+import { ineffectiveSettings, type RunWarning } from '../../run/index.ts';
+import {
+  expandExperiment,
+  type ParseResult,
+  type Problem,
+  type Scenario,
+} from '../../scenario/index.ts';
 import { reportError } from '../errors.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
@@ -14,10 +21,26 @@ export interface ValidateCommandOptions {
 
 type Catalog = () => readonly CatalogEntry[];
 
+function scenariosOf({ scenario, experiment }: ParseResult): Scenario[] {
+  if (scenario !== null) return [scenario];
+  return experiment === null ? [] : expandExperiment(experiment).map((point) => point.scenario);
+}
+
+/** The settings that are valid but can have no effect, each once. */
+function withoutEffect(scenarios: readonly Scenario[]): RunWarning[] {
+  const all = scenarios.flatMap(({ kubernetes, horizonNs }) =>
+    kubernetes === null ? [] : ineffectiveSettings(kubernetes, horizonNs),
+  );
+  return [...new Map(all.map((warning) => [warning.message, warning])).values()];
+}
+
 /** Runs the plausibility checks, reporting each finding once for all points of an experiment. */
-function implausible(read: ParseResult & Source, file: string, catalog: Catalog): Problem[] {
-  const points = read.experiment === null ? [] : expandExperiment(read.experiment);
-  const scenarios = read.scenario === null ? points.map((p) => p.scenario) : [read.scenario];
+function implausible(
+  scenarios: readonly Scenario[],
+  read: Source,
+  file: string,
+  catalog: Catalog,
+): Problem[] {
   const findings = scenarios.flatMap((s) => [
     ...unknownMetrics(s, catalog),
     ...podsThatDoNotFit(s),
@@ -35,10 +58,11 @@ function validateFile(file: string, set: readonly string[], catalog: Catalog, io
     // Also parse an experiment's --quick version, which can have errors of its own.
     const full = parseFile(file, { set });
     const quick = full.experiment === null ? null : parseFile(file, { set, quick: true });
+    const scenarios = scenariosOf(full);
     const problems = [
       ...full.problems,
       ...(quick?.problems ?? []),
-      ...implausible(full, file, catalog),
+      ...implausible(scenarios, full, file, catalog),
     ];
     if (problems.length > 0) {
       printProblems(problems, io);
@@ -46,9 +70,10 @@ function validateFile(file: string, set: readonly string[], catalog: Catalog, io
       return EXIT.invalidScenario;
     }
     const points = full.experiment?.points.length;
-    io.out(
-      `${file}: valid ${points === undefined ? 'scenario' : `experiment with ${points} points`}\n`,
-    );
+    const valid = `valid ${points === undefined ? 'scenario' : `experiment with ${points} points`}`;
+    const warnings = withoutEffect(scenarios);
+    if (warnings.length === 0) io.out(`${file}: ${valid}\n`);
+    else io.out(briefText(validationBrief(file, valid, warnings), io.outColors));
     return EXIT.good;
   } catch (error) {
     if (!(error instanceof UserError)) throw error;

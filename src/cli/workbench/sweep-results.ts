@@ -5,6 +5,9 @@
 import {
   axisNames,
   exitStatusOf,
+  joinedNoteLists,
+  type Note,
+  notesOf,
   type PointSummary,
   type Summary,
   summarize,
@@ -14,7 +17,9 @@ import {
   briefText,
   columnsOf,
   csvFiles,
+  figureLabel,
   formatValue,
+  leadText,
   notesText,
   type SensitivityRow,
   sensitivityCsv,
@@ -86,7 +91,8 @@ class StoredPoints {
   }
 }
 
-interface Digest extends Pick<Summary, 'warnings' | 'conditions'> {
+interface Digest {
+  readonly notes: readonly Note[];
   readonly summary: PointSummary;
   readonly figures: PointFigures;
   /** The point's statistics, formatted for display. */
@@ -98,7 +104,7 @@ function figureText(figure: Figure, value: number | null, runs: readonly RunResu
   return `${estimate === null ? '' : '≈ '}${formatValue(value ?? estimate, unitOf(figure))}`;
 }
 
-/** The summary of one point, with its warnings and cautions. */
+/** The summary of one point, with its notes. */
 function summaryOf({ loaded }: FinishedSweep, point: number, runs: readonly RunResult[]): Summary {
   const summary = summarize(
     runs.map((run) => ({ ...run, point: 0 })),
@@ -154,11 +160,8 @@ export function finishSweep(given: FinishedSweep, io: Io): number {
   for (const index of loaded.points.keys()) {
     const runs = points.runs(index);
     if (runs.length === 0) continue;
-    const {
-      points: [summary],
-      warnings,
-      conditions,
-    } = summaryOf(given, index, runs);
+    const whole = summaryOf(given, index, runs);
+    const [summary] = whole.points;
     warmUps.add(loaded.points[index].scenario, runs);
     const values = figures.map((figure) => meanFigure(figure, runs));
     digests.push({
@@ -166,8 +169,7 @@ export function finishSweep(given: FinishedSweep, io: Io): number {
       summary: { ...summary, metrics: [], outages: [] },
       figures: { axes: summary.axes, values },
       texts: figures.map((figure, i) => figureText(figure, values[i], runs)),
-      warnings,
-      conditions,
+      notes: notesOf(whole),
     });
   }
   const axes = axisNames(loaded.points);
@@ -189,14 +191,15 @@ export function finishSweep(given: FinishedSweep, io: Io): number {
   replaceResults(folder, withManifest(files, summary, loaded, volatile));
   io.err(warmUps.text());
   if (given.details) {
+    io.out(`${leadText(summary, io.outColors)}\n`);
     io.out(screen(axes, figures, digests, rows, io) + notesText(summary, io.outColors));
     io.out(`\n${files.length + 1} files in ${folder}\n`);
   } else {
     const columns = figures.map((figure, i) => ({
-      name: `${figure.word} of ${figure.metric}`,
+      name: figureLabel(figure.metric, figure.word),
       texts: digests.map((digest) => digest.texts[i]),
     }));
-    io.out(briefText(sweepBrief(summary, columns, briefOptions(loaded, folder)), io.outColors));
+    io.out(briefText(sweepBrief(summary, columns, briefOptions(folder)), io.outColors));
   }
   return summary.exitStatus;
 }
@@ -226,24 +229,9 @@ function wholeSummary(
     interrupted: given.interrupted,
     axes,
     points,
-    warnings: mergedWarnings(digests),
-    conditions: [...new Set(digests.flatMap(({ conditions }) => conditions))],
+    ...joinedNoteLists(digests.map(({ summary: { point }, notes }) => ({ point, notes }))),
     exitStatus: exitStatusOf(verdicts),
   };
-}
-
-/** Each warning once, with the message of the first point that has it. */
-function mergedWarnings(digests: readonly Digest[]): Summary['warnings'] {
-  const merged = new Map<string, Summary['warnings'][number] & { points: number[] }>();
-  for (const { summary, warnings } of digests) {
-    for (const warning of warnings) {
-      const key = `${warning.code} ${warning.subject}`;
-      const known = merged.get(key) ?? { ...warning, points: [] };
-      known.points.push(summary.point);
-      merged.set(key, known);
-    }
-  }
-  return [...merged.values()];
 }
 
 function screen(
@@ -265,7 +253,7 @@ function screen(
       .map(({ summary, texts }) => [
         ...axes.map((axis) => String(summary.axes[axis] ?? '')),
         ...texts,
-        verdictOf(summary),
+        worstFirst(summary.thresholds)[0]?.verdict ?? '',
       ]),
     dim,
   );
@@ -304,8 +292,4 @@ function unitOf({ metric, word }: Figure): 's' | 'bytes' | '1' | '1/s' | 'ratio'
   if (word === 'count') return '1';
   if (/_seconds(_total)?(\{|$)/.test(metric)) return 's';
   return /_bytes(_total)?(\{|$)/.test(metric) ? 'bytes' : '1';
-}
-
-function verdictOf({ thresholds }: PointSummary): string {
-  return worstFirst(thresholds)[0]?.verdict ?? '';
 }

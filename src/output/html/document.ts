@@ -2,9 +2,11 @@
  * Renders the report as one self-contained HTML file. Its content security policy forbids scripts
  * and network access, and all scenario content is treated as text.
  */
-import { type ExitStatus, exitStatusOf } from '../../analyze/index.ts';
+import type { Brief } from '../brief.ts';
 import { buildReport } from '../build-report.ts';
+import { NOTE_TITLES } from '../diagnosis/note-text.ts';
 import type { Block, ReportColumn, Section, Span } from '../report.ts';
+import { partsMarkup } from './brief-markup.ts';
 import {
   axesName,
   type Findings,
@@ -21,12 +23,6 @@ import { PAGE_STYLE } from './style.ts';
 
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'";
 
-const VERDICTS: Readonly<Record<ExitStatus, readonly [text: string, tone: string]>> = {
-  0: ['✓ all thresholds pass', 'good'],
-  98: ['? undecided', 'warn'],
-  99: ['✗ a threshold fails', 'bad'],
-};
-
 /** Renders the complete HTML report. */
 export function reportHtml(input: ReportInput): string {
   const points = reportPoints(input);
@@ -40,7 +36,7 @@ export function reportHtml(input: ReportInput): string {
     sourceSection(input, points),
   ];
   const facts = isUniform(input) ? report.facts : [unequalFacts(input)];
-  return documentOf(titleOf(input), header(input, facts), sections);
+  return documentOf(titleOf(input), header(input, facts, report.lead), sections);
 }
 
 /** Renders the report of a study without the results of its runs. */
@@ -89,29 +85,24 @@ function unequalFacts({ summary: { version, seed, points }, results }: ReportInp
 /**
  * Renders the page header. A study shows no overall verdict, as it tries failing cases by design.
  */
-function header(input: ReportInput, facts: readonly string[]): Markup {
+function header(input: ReportInput, facts: readonly string[], lead?: Brief): Markup {
   const all = [...(input.findings?.report.facts ?? []), ...facts];
   return el(
     'header',
     {},
     el('h1', {}, titleOf(input)),
-    all.map((fact) => el('p', { class: 'soft' }, fact)),
     input.incomplete ? el('p', {}, el('strong', {}, `Incomplete: ${input.incomplete}`)) : null,
-    input.findings === undefined && !input.incomplete ? verdictLine(input) : null,
+    lead && input.findings === undefined && !input.incomplete ? answerMarkup(lead) : null,
+    all.map((fact) => el('p', { class: 'soft' }, fact)),
   );
 }
 
-function verdictLine({ summary }: ReportInput): Markup {
-  const verdicts = summary.points.flatMap((point) => point.thresholds.map((t) => t.verdict));
-  const [text, tone] =
-    verdicts.length === 0 ? ['no thresholds', 'dim'] : VERDICTS[exitStatusOf(verdicts)];
-  const passed = verdicts.filter((verdict) => verdict === 'pass').length;
-  const count = verdicts.length === 0 ? '' : ` · ${passed} of ${verdicts.length} pass`;
+function answerMarkup({ title, tone, parts }: Brief): Markup {
   return el(
-    'p',
-    {},
-    el('span', { class: `verdict ${tone}` }, text),
-    el('span', { class: 'soft' }, count),
+    'div',
+    { class: 'diagnosis' },
+    el('p', { class: `verdict ${tone}` }, title),
+    partsMarkup(parts),
   );
 }
 
@@ -156,7 +147,8 @@ function opening(sections: readonly Section[], groups: readonly PictureGroup[]):
   return [...all.slice(0, 1), ...more, ...all.slice(1)];
 }
 
-const LAST = ['Warnings', 'Outside the validated range', 'Files and command'];
+const NOTES: readonly string[] = Object.values(NOTE_TITLES);
+const LAST = [...NOTES, 'Files and command'];
 
 function findingSections(findings: Findings | undefined): PageSection[] {
   if (findings === undefined) return [];
@@ -168,7 +160,7 @@ function findingSections(findings: Findings | undefined): PageSection[] {
 
 function closing(sections: readonly Section[]): PageSection[] {
   return sections
-    .filter(({ title }) => LAST.slice(0, 2).includes(title))
+    .filter(({ title }) => NOTES.includes(title))
     .map(({ title, blocks }) => section(title, blocks.map(blockMarkup)));
 }
 

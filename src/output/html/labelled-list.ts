@@ -25,7 +25,7 @@ export function labelledTexts(block: Block): LabelledTexts[] {
   return groups;
 }
 
-function sentence(text: string): Markup {
+export function sentence(text: string): Markup {
   const parts = text.split(/`([^`]+)`/).map((part, i) => (i % 2 ? el('code', {}, part) : part));
   return el('p', { class: hasColumns(text) ? 'columns' : undefined }, parts);
 }
@@ -34,7 +34,7 @@ export function labelledList(groups: readonly LabelledTexts[]): Markup {
   const items = groups
     .filter(({ texts }) => texts.length > 0)
     .map(({ label, texts }) => [
-      el('dt', { class: /^(Caution|Warning|Change)$/.test(label) ? 'warn' : undefined }, label),
+      el('dt', { class: /^(Caution|Note|Change)$/.test(label) ? 'warn' : undefined }, label),
       el('dd', {}, texts.map(sentence)),
     ]);
   return el('dl', { class: 'labelled' }, items);

@@ -28,7 +28,7 @@ function pictureGroups({ summary }: ReportInput, points: readonly ReportPoint[])
     { title: `Over time${replications}`, pictures: single ? timeLines(first, '') : [] },
     { title: 'Percentiles', pictures: spectra(points) },
     { title: 'Stages', beside: 'Latency by stage', pictures: stageBars(points) },
-    { title: 'Resources', beside: 'Bottlenecks', pictures: single ? busyBars(first, '') : [] },
+    { title: 'Resources', beside: 'Utilization', pictures: single ? busyBars(first, '') : [] },
   ];
   return groups.filter(({ pictures }) => pictures.length > 0);
 }

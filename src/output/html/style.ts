@@ -88,6 +88,8 @@ h1,h2,h3,p,figcaption,code,td.wide{overflow-wrap:anywhere}
 .soft,.dim{color:var(--soft)}.good{color:var(--good)}.bad{color:var(--bad)}.warn{color:var(--warn)}
 .good,.bad,.warn,.strong{font-weight:600}
 .verdict{display:inline-block;border:2px solid currentColor;border-radius:.4rem;padding:.15rem .7rem;font-size:1.1rem}
+.diagnosis .labelled{grid-template-columns:auto minmax(0,1fr);margin:.4rem 0}
+.checks,.more{list-style:none;padding:0;margin:.4rem 0;overflow-wrap:anywhere}.checks li>span{margin-right:.4rem}
 nav ul{display:flex;flex-wrap:wrap;gap:.2rem 1rem;list-style:none;padding:0;margin:.6rem 0}
 a{color:var(--s0)}a:focus-visible,summary:focus-visible,.scroll:focus-visible{outline:3px solid var(--s1);outline-offset:2px}
 .pictures{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(100%,470px),1fr));gap:1rem}

@@ -101,6 +101,7 @@ function answer(): Markup {
     'section',
     { id: 'answer', 'aria-label': 'Answer', tabindex: -1 },
     el('p', { id: 'verdict', role: 'status' }),
+    el('div', { id: 'diagnosis', class: 'diagnosis' }),
     el('p', { id: 'headline', role: 'status' }, 'Simulating …'),
     el('dl', { id: 'figures' }),
     el('progress', { id: 'progress', max: 1, value: 0, 'aria-label': 'simulated so far' }),

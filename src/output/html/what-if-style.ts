@@ -54,8 +54,8 @@ body:not([data-state=running]) #progress{visibility:hidden}
 #problem{display:none;white-space:pre-wrap;border-color:var(--bad)}body[data-state=problem] #problem{display:block}
 #source #problem{position:sticky;bottom:0;max-height:40vh;overflow:auto;background:var(--panel)}
 body[data-state=problem] :is(#pictures .pictures,#figures),.stale,
-body[data-state=running] :is(#verdict,#headline,#figures,#cautions,#closer){opacity:.35}
-#verdict{font-size:1.2rem;margin:0 0 .2rem}
+body[data-state=running] :is(#verdict,#diagnosis,#headline,#figures,#cautions,#closer){opacity:.35}
+#diagnosis{font-size:.95rem}#verdict{font-size:1.2rem;margin:0 0 .2rem}
 .actions{display:flex;flex-wrap:wrap;gap:.5rem;align-items:center}
 .key{margin:0 0 .4rem;font-size:.85rem}.key span{display:inline-block;width:1.8rem;vertical-align:middle;margin:0 .4rem 0 0;border-top:2px solid var(--s0)}
 .key .before-line{border-top:2px dashed var(--soft);margin-left:1.2rem}
@@ -81,6 +81,8 @@ const PHONE = `@media(max-width:860px){main{grid-template-columns:minmax(0,1fr);
 #answer,#size-answer{position:sticky;top:0;z-index:1;background:var(--paper);padding:.4rem 0;border-bottom:1px solid var(--rule)}
 #headline{font-size:.95rem;margin-bottom:.4rem;line-height:1.4;max-height:7rem;overflow-y:auto}#headline strong{display:block}
 .chip{font-size:.82rem;padding:0 .5rem;margin-right:.3rem}
+#diagnosis{font-size:.8rem;line-height:1.3;max-height:5.4rem;overflow-y:auto}#diagnosis .labelled{display:grid}#diagnosis dd{margin:0}
+#diagnosis :is(.checks,.more){display:none}
 #verdict{font-size:.9rem;line-height:1.3}#size-headline{font-size:1.05rem;min-height:3.9em}#size-settings{position:static;max-height:none}
 #figures{gap:.35rem;grid-template-columns:none;grid-auto-flow:column;grid-auto-columns:29%;overflow-x:auto}.tile{padding:.3rem .4rem}.tile dt{font-size:.66rem;line-height:1.2}
 .tile .value{font-size:.95rem;white-space:nowrap}figure.wide{overflow-x:auto}figure.wide svg{min-width:560px}

@@ -1,43 +1,39 @@
-/** Judges a run for the what-if view. A pass that has cautions is not shown as a plain pass. */
-import { runCautionsOf, type Summary, worstFirst } from '../../analyze/index.ts';
-import type { RunResult } from '../../run/index.ts';
+/** The answer of the what-if view. A pass that has cautions is not shown as a plain pass. */
+import { cautionsOf, type Summary } from '../../analyze/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
-import { thresholdText } from '../answer-lines.ts';
-import { counted, verdictParagraph } from '../brief.ts';
-import { warningText } from '../build-report.ts';
+import { counted, paragraphs } from '../brief.ts';
+import { firstRows, opening } from '../diagnosis/answer.ts';
+import { checkRows, isGood } from '../diagnosis/check-rows.ts';
+import { noteParagraph, prominentNotes } from '../diagnosis/note-text.ts';
 import type { Tone } from '../report.ts';
-import { lostWorkTexts } from '../work.ts';
-import { labelledList } from './labelled-list.ts';
+import { partsMarkup } from './brief-markup.ts';
 
 export interface RunVerdict {
   readonly text: string;
   readonly tone: Tone;
-  /** The reasons, warnings and cautions. */
-  readonly html: string;
+  /** The cause, the remedy, and the checks that do not pass. */
+  readonly diagnosisHtml: string;
+  readonly notesHtml: string;
 }
 
-export function runVerdict(run: RunResult, summary: Summary, scenario: Scenario): RunVerdict {
-  const [{ thresholds }] = summary.points;
-  const verdicts = thresholds.map(({ verdict }) => verdict);
-  const { texts, tone } = verdictParagraph(verdicts, 'threshold');
-  const missed = worstFirst(thresholds).filter(({ verdict }) => verdict !== 'pass');
-  const kills = run.metrics.events.filter(({ kind }) => kind === 'oomKill');
-  const doubts = [
-    {
-      label: 'Memory',
-      texts: [...new Set(kills.map(({ subject }) => `${subject} is OOM-killed.`))],
-    },
-    { label: 'Not done', texts: lostWorkTexts(summary.points) },
-    { label: 'Warning', texts: summary.warnings.map((one) => warningText(summary, one)) },
-    { label: 'Caution', texts: runCautionsOf(scenario) },
+/** More rows would push the charts off the screen. */
+const ROWS_MAX = 4;
+
+export function runVerdict(summary: Summary, scenario: Scenario): RunVerdict {
+  const { title, tone, parts } = opening(summary, { exitCode: false });
+  const missed = checkRows(summary.points[0]).filter((row) => !isGood(row));
+  const prominent = prominentNotes(summary);
+  // Readers size real clusters by this page, so it also has the cautions of a plan.
+  const ofPlan = cautionsOf(scenario).filter((text) => !summary.conditions.includes(text));
+  const notes = [
+    ...prominent.map((note) => noteParagraph(summary, note)),
+    ...ofPlan.map((text) => paragraphs('Caution', [text])),
   ];
-  const count = doubts.flatMap((group) => group.texts).length;
-  const html = labelledList([
-    { label: 'Reason', texts: missed.map(thresholdText) },
-    ...doubts,
-  ]).markup;
-  const text = texts[0].replace(/ \(exit \d+\)/, '').replace(/^None/, 'No verdict');
-  if (tone !== 'good' || count === 0) return { text, tone, html };
-  const qualified = text.replace(':', `, with ${counted(count, 'caution')}:`);
-  return { text: `${qualified} A real cluster can do worse.`, tone: 'warn', html };
+  const html = {
+    diagnosisHtml: partsMarkup([...parts, ...firstRows(missed, ROWS_MAX)]).markup,
+    notesHtml: partsMarkup(notes).markup,
+  };
+  if (tone !== 'good' || notes.length === 0) return { text: title, tone, ...html };
+  const text = `${title} A real cluster can do worse: see ${counted(notes.length, 'caution')} below.`;
+  return { text, tone: 'warn', ...html };
 }

@@ -1,5 +1,6 @@
 /** Finds settings that are accepted but have no effect, here or in a real cluster. */
 import { priorityLevels } from '../../../models/apiserver/index.ts';
+import type { FlowSchemaScenario } from '../../../spec/scenario/index.ts';
 import type { KubernetesScenario, PodTemplateScenario } from '../../scenario/index.ts';
 import type { RunWarning } from '../result.ts';
 import { listWarning } from './list-warning.ts';
@@ -8,8 +9,7 @@ export function ineffectiveSettings(
   kubernetes: KubernetesScenario,
   horizonNs: number,
 ): RunWarning[] {
-  const { apiServer, objects, load } = kubernetes;
-  const levels = priorityLevels(apiServer.priorityLevels).map(({ name }) => name);
+  const { objects, load } = kubernetes;
   const sets = [...objects, ...load.flatMap((one) => (one.kind === 'create' ? [one.set] : []))];
   const withPods = [...sets, ...load.flatMap((one) => ('template' in one ? [one] : []))];
   const classes = new Set(
@@ -19,19 +19,7 @@ export function ineffectiveSettings(
     }),
   );
   return [
-    ...warning(
-      'These flow schemas match no requests because their priority level does not exist',
-      apiServer.flowSchemas.filter(({ priorityLevel }) => !levels.includes(priorityLevel)),
-      `Existing priority levels: ${levels.join(', ')}.`,
-    ),
-    ...warning(
-      'These flow schemas match no requests because they lack a subject, verb or resource',
-      apiServer.flowSchemas.filter(
-        ({ users, groups, verbs, resources }) =>
-          users.length + groups.length === 0 || verbs.length === 0 || resources.length === 0,
-      ),
-      'Each needs users or groups, verbs and resources; ["*"] matches all.',
-    ),
+    ...schemaWarnings(kubernetes),
     ...warning(
       'readyAfter has no effect on pods without a readiness probe',
       withPods.filter(({ template }) => isNeverAsked(template)),
@@ -59,6 +47,34 @@ export function ineffectiveSettings(
       'Add it to the objects: { kind: StorageClass, name: NAME }.',
     ),
   ];
+}
+
+function isIncomplete({ users, groups, verbs, resources }: FlowSchemaScenario): boolean {
+  return users.length + groups.length === 0 || verbs.length === 0 || resources.length === 0;
+}
+
+/** Warns of the flow schemas that no request can match, whatever the load. */
+function schemaWarnings({ apiServer }: KubernetesScenario): RunWarning[] {
+  const levels = priorityLevels(apiServer.priorityLevels).map(({ name }) => name);
+  const schemas = apiServer.flowSchemas.filter(
+    (schema) => isIncomplete(schema) || !levels.includes(schema.priorityLevel),
+  );
+  const clause =
+    schemas.length === 1
+      ? `the flow schema "${schemas[0].name}" matches nothing`
+      : `${schemas.length} flow schemas match nothing`;
+  return [
+    ...warning(
+      'These flow schemas match no requests because their priority level does not exist',
+      schemas.filter(({ priorityLevel }) => !levels.includes(priorityLevel)),
+      `Existing priority levels: ${levels.join(', ')}.`,
+    ),
+    ...warning(
+      'These flow schemas match no requests because they lack a subject, verb or resource',
+      schemas.filter(isIncomplete),
+      'Each needs users or groups, verbs and resources; ["*"] matches all.',
+    ),
+  ].map((one) => ({ ...one, clause, flowSchemas: schemas.map(({ name }) => name) }));
 }
 
 /** Whether the template sets readyAfter but has no probes. */

@@ -1,83 +1,96 @@
 /** Lists what a Kubernetes scenario depends on that is not modelled or not validated. */
-import type { KubernetesScenario } from '../../spec/scenario/index.ts';
-import { hasProduction, type Scenario } from '../scenario/index.ts';
-import type { Condition } from './conditions.ts';
-import { nodeCount } from './planning/scale-load.ts';
-import { LIMITS } from './supported-limits.ts';
+import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
+import { hasProduction, type Scenario } from '../../scenario/index.ts';
+import { nodeCount } from '../planning/scale-load.ts';
+import { LIMITS } from '../supported-limits.ts';
+import type { Condition, ScenarioUse } from './model-notes.ts';
 
 /** From this node count on, a scenario is assumed to plan a real cluster, which has add-ons. */
 const PLANNED_NODES = 50;
 /** Above its default rate limit, or from this cluster size on, CPU can limit the scheduler. */
 const SCHEDULER_LIMITED = { qps: 50, nodes: 1000 } as const;
 
-export const BARE_NODES =
+const BARE_NODES =
   'The nodes run no DaemonSets or agents (CNI, logging). Real nodes cost several times more: set `kubernetes.production: true`.';
 
 /** The evidence is in validation/fleet. */
-export const NO_MARGIN =
+const NO_MARGIN =
   'Real API servers often use several times the CPU and memory of `production`. Only `size` and `capacity` add a margin for that.';
 
-export function hasBareNodes({ objects, agents, calibration }: KubernetesScenario): boolean {
+function hasBareNodes({ objects, agents, calibration }: KubernetesScenario): boolean {
   // A calibration covers whatever runs on the real nodes.
   if (calibration !== undefined) return false;
   const hasDaemonSets = objects.some(({ kind }) => kind === 'DaemonSet');
   return !hasDaemonSets && !agents.some(({ kind }) => kind === 'daemon');
 }
 
-export function kubernetesConditions(scenario: Scenario): Condition[] {
+export function kubernetesConditions(scenario: Scenario, use: ScenarioUse): Condition[] {
   const { kubernetes } = scenario;
   if (kubernetes === null) return [];
   return [
-    ...clusterConditions(kubernetes, nodeCount(scenario)),
+    ...clusterConditions(kubernetes, nodeCount(scenario), use),
     ...distributionConditions(kubernetes),
     ...addOnConditions(kubernetes),
   ];
 }
 
-function clusterConditions(kubernetes: KubernetesScenario, nodes: number): Condition[] {
+function clusterConditions(
+  kubernetes: KubernetesScenario,
+  nodes: number,
+  { isPlan = false }: ScenarioUse,
+): Condition[] {
   const { version, heartbeatCohort, apiServer, scheduler } = kubernetes;
   return [
     {
-      applies: nodes >= PLANNED_NODES && hasBareNodes(kubernetes),
+      code: 'bare-nodes',
+      applies: (isPlan || nodes >= PLANNED_NODES) && hasBareNodes(kubernetes),
       bias: 'optimistic',
       text: BARE_NODES,
     },
     {
+      code: 'no-margin',
       applies: hasProduction(kubernetes) && kubernetes.calibration === undefined,
       bias: 'optimistic',
       text: NO_MARGIN,
     },
     {
+      code: 'kubernetes-costs',
       applies: true,
       bias: 'unknown',
       text: `Kubernetes ${version}: CPU costs were measured on 1.34, or are estimates (constants.csv). Real costs can be higher or lower.`,
     },
     {
+      code: 'runtime-times',
       applies: nodes > 0,
       bias: 'unknown',
       text: 'Container runtime times are inputs, and decide most of pod startup. A busy real node is slower.',
     },
     {
+      code: 'many-nodes',
       applies: nodes > LIMITS.nodes,
       bias: 'optimistic',
       text: 'Kubernetes supports up to 5,000 nodes. A larger real cluster can hit limits that are not modelled.',
     },
     {
+      code: 'heartbeat-cohorts',
       applies: heartbeatCohort !== undefined,
       bias: 'pessimistic',
       text: `Heartbeats are simulated in groups of ${heartbeatCohort} nodes (kubernetes.heartbeatCohort). Real heartbeat latency is lower, most of all below 8 cores.`,
     },
     {
+      code: 'api-without-tls',
       applies: !apiServer.tls,
       bias: 'optimistic',
       text: 'TLS is off. Real CPU use will be higher.',
     },
     {
+      code: 'go-memory',
       applies: apiServer.gc !== undefined,
       bias: 'optimistic',
       text: 'gogc and goMemLimit change memory only. With less headroom, real CPU use will be higher.',
     },
     {
+      code: 'scheduler-throughput',
       applies: scheduler.qps > SCHEDULER_LIMITED.qps || nodes >= SCHEDULER_LIMITED.nodes,
       bias: 'optimistic',
       text: 'Peak scheduler throughput can be too high. On scheduler_perf, a real scheduler reached about half of it.',
@@ -88,16 +101,19 @@ function clusterConditions(kubernetes: KubernetesScenario, nodes: number): Condi
 function distributionConditions({ distribution }: KubernetesScenario): Condition[] {
   return [
     {
+      code: 'kine',
       applies: distribution !== undefined,
       bias: 'optimistic',
       text: `${distribution} is simulated on etcd. kine (SQLite, MySQL, PostgreSQL) is not modelled: expect it to be slower under load.`,
     },
     {
+      code: 'distribution-processes',
       applies: distribution !== undefined,
       bias: 'optimistic',
       text: `The supervisor, tunnels and packaged controllers of ${distribution} are not modelled. Real CPU and memory use will be higher.`,
     },
     {
+      code: 'k3s-defrag',
       applies: distribution === 'k3s',
       bias: 'optimistic',
       text: 'k3s defragments etcd when it starts. Real restarts take longer.',
@@ -109,31 +125,37 @@ function addOnConditions(kubernetes: KubernetesScenario): Condition[] {
   const { apiServer, nodeGroups, agents, cloud } = kubernetes;
   return [
     {
+      code: 'crd-costs',
       applies: apiServer.crds !== undefined,
       bias: 'optimistic',
       text: 'CRD costs were measured at rest. Real memory peaks higher while CRDs are installed.',
     },
     {
+      code: 'agent-rates',
       applies: agents.length > 0,
       bias: 'optimistic',
       text: 'Agents were not measured; their request rates are inputs. A real agent in a reconcile loop sends more.',
     },
     {
+      code: 'agent-memory',
       applies: agents.some(({ process }) => (process?.memoryLimitBytes ?? Infinity) < Infinity),
       bias: 'optimistic',
       text: "An agent's memory counts only its caches. A real agent peaks higher while it lists.",
     },
     {
+      code: 'network-plugin',
       applies: nodeGroups.some(({ networkPlugin }) => networkPlugin !== undefined),
       bias: 'optimistic',
       text: 'Network plugin times are inputs and do not grow with load. A real burst of pods can take longer.',
     },
     {
+      code: 'webhook-latency',
       applies: apiServer.webhooks.length > 0,
       bias: 'optimistic',
       text: 'Webhook latency is an input and does not grow with load. A real webhook slows down in a burst.',
     },
     {
+      code: 'cloud-times',
       applies: cloud !== null,
       bias: 'unknown',
       text: 'Cloud API times are inputs. A real provider can be slower, most of all during an outage.',

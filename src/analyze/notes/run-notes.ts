@@ -1,32 +1,18 @@
-/** Produces warnings about the reliability of results, each with a suggested action. */
-import { compareText, NS_PER_S } from '../../engine/core/index.ts';
-import { SAMPLES_BEYOND_MIN } from '../../engine/metrics/index.ts';
-import type { RunResult } from '../run/index.ts';
+/** Finds what makes the results of a run less reliable, each with a suggested action. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import { SAMPLES_BEYOND_MIN } from '../../../engine/metrics/index.ts';
+import type { RunResult } from '../../run/index.ts';
 import {
   type DiskProfile,
   type Scenario,
   WITHOUT_STALLS,
   type WorkloadScenario,
-} from '../scenario/index.ts';
-import { REQUEST_METRIC } from './outcome.ts';
-import { unsettledSeries } from './statistics/warm-up.ts';
-import type { PointSummary, ScenarioPoint } from './summary.ts';
-import { exceededLimits } from './supported-limits.ts';
-
-export interface SummaryWarning {
-  /**
-   * Closed set: few-samples, coordinated-omission, breakdown, overload, missing-pods, dropped,
-   * utilization, warm-up, response-disk, stalls-assumed, interrupted, flags-without-effect,
-   * supported-limit, and the codes of models.
-   */
-  readonly code: string;
-  /** The affected resource or workload. Together with `code`, it identifies the warning. */
-  readonly subject: string;
-  readonly message: string;
-  readonly hint: string;
-  /** The affected points, ascending. The message describes the worst one. */
-  readonly points: readonly number[];
-}
+} from '../../scenario/index.ts';
+import { REQUEST_METRIC } from '../outcome.ts';
+import { unsettledSeries } from '../statistics/warm-up.ts';
+import type { PointSummary } from '../summary.ts';
+import { exceededLimits } from '../supported-limits.ts';
+import type { Finding } from './note.ts';
 
 export const UTILIZATION_HIGH = 0.9;
 /**
@@ -40,92 +26,26 @@ const FSYNC_METRIC = 'etcd_disk_wal_fsync_duration_seconds';
 /** Counts fsyncs that would have queued on a disk whose profile already includes queueing. */
 const CONTENDED_METRIC = 'wavetank_disk_beyond_observed_total';
 
-interface Finding {
-  readonly code: string;
-  readonly subject: string;
-  readonly message: string;
-  readonly hint: string;
-  readonly point: number;
-  /** Severity. When findings are merged, the message with the largest weight is shown. */
-  readonly weight: number;
-}
-
-/** Returns the warnings, sorted by the importance of their code and then by subject. */
-export function warningsOf(
-  summaries: readonly PointSummary[],
-  points: readonly ScenarioPoint[],
+export function runFindings(
+  summary: PointSummary,
+  scenario: Scenario,
   runs: readonly RunResult[],
   profiles: readonly DiskProfile[],
-): SummaryWarning[] {
-  const findings: Finding[] = [];
-  for (const summary of summaries) {
-    const { scenario } = points[summary.point];
-    const own = runs.filter((run) => run.point === summary.point);
-    findings.push(
-      ...interrupted(summary),
-      ...breakdowns(summary, scenario, own),
-      ...overload(summary),
-      ...missingPods(summary),
-      ...utilization(summary),
-      ...omission(summary, scenario),
-      ...fewSamples(summary, scenario),
-      ...disks(summary, scenario, profiles),
-      ...flags(summary, scenario),
-      ...limits(summary, scenario),
-      ...warmUp(summary, scenario, own),
-      ...ofModels(summary, own),
-    );
-  }
-  return merge(findings);
-}
-
-function merge(findings: readonly Finding[]): SummaryWarning[] {
-  const groups = new Map<string, Finding[]>();
-  for (const finding of findings) {
-    const key = `${finding.code} ${finding.subject}`;
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [finding]);
-    else group.push(finding);
-  }
-  const order = [...new Set(findings.map((finding) => finding.code))].sort(
-    (a, b) => rankOf(a) - rankOf(b) || compareText(a, b),
-  );
-  return [...groups.values()]
-    .map((group) => {
-      let worst = group[0];
-      for (const finding of group) if (finding.weight > worst.weight) worst = finding;
-      const { code, subject, message, hint } = worst;
-      const at = [...new Set(group.map((finding) => finding.point))].sort((a, b) => a - b);
-      return { code, subject, message, hint, points: at };
-    })
-    .sort(
-      (a, b) => order.indexOf(a.code) - order.indexOf(b.code) || compareText(a.subject, b.subject),
-    );
-}
-
-const IMPORTANCE = [
-  'interrupted',
-  'no-space',
-  'message-too-large',
-  'breakdown',
-  'overload',
-  'missing-pods',
-  'dropped',
-  'coordinated-omission',
-  'utilization',
-  'burst-credits',
-  'etcd-memory',
-  'warm-up',
-  'few-samples',
-  'response-disk',
-  'stalls-assumed',
-  'flags-without-effect',
-  'supported-limit',
-];
-
-function rankOf(code: string): number {
-  const rank = IMPORTANCE.indexOf(code);
-  return rank < 0 ? IMPORTANCE.length : rank;
+): Finding[] {
+  return [
+    ...interrupted(summary),
+    ...breakdowns(summary, scenario, runs),
+    ...overload(summary),
+    ...missingPods(summary),
+    ...utilization(summary),
+    ...omission(summary, scenario),
+    ...fewSamples(summary, scenario),
+    ...disks(summary, scenario, profiles),
+    ...flags(summary, scenario),
+    ...limits(summary, scenario),
+    ...warmUp(summary, scenario, runs),
+    ...ofModels(summary, runs),
+  ];
 }
 
 /** The event kinds in events.csv that mean a component failed, with the text of each warning. */
@@ -431,11 +351,9 @@ function limits(summary: PointSummary, scenario: Scenario): Finding[] {
 
 function ofModels(summary: PointSummary, runs: readonly RunResult[]): Finding[] {
   return runs.flatMap((run) =>
-    run.warnings.map(({ code, message, hint }) => ({
-      code,
-      subject: message,
-      message,
-      hint,
+    run.warnings.map(({ flowSchemas: _, ...warning }) => ({
+      ...warning,
+      subject: warning.message,
       point: summary.point,
       weight: 0,
     })),

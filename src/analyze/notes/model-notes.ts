@@ -2,20 +2,36 @@
  * Lists what a scenario depends on that is not modelled or is outside the validated range. Each
  * note names the direction in which a real cluster will differ.
  */
-import { quantile } from '../../engine/dist/index.ts';
-import type { Scenario } from '../scenario/index.ts';
-import { kubernetesConditions } from './kubernetes-conditions.ts';
+import { quantile } from '../../../engine/dist/index.ts';
+import { hasProduction, type Scenario } from '../../scenario/index.ts';
+import { timesObservedSize } from '../planning/forecast.ts';
+import { isNodeCount } from '../planning/scale-load.ts';
+import type { ScenarioPoint } from '../summary.ts';
+import { kubernetesConditions } from './kubernetes-notes.ts';
+import type { Bias, Finding, NoteCode } from './note.ts';
 
 /** Printed in every summary. */
 export const VALIDATED_CONDITIONS =
   'etcd 3.4.23 (puts and reads also 3.5.21 and 3.6.4), 1 or 3 members, constant fsync delays up to 20 ms, round trips up to 20 ms, 2 shared cores';
 
 export interface Condition {
+  readonly code: NoteCode<'model'>;
   readonly applies: boolean;
-  /** `optimistic`: a real cluster does worse, so `capacity` and `size` print the note too. */
-  readonly bias: 'optimistic' | 'pessimistic' | 'unknown';
+  readonly bias: Bias;
   readonly text: string;
 }
+
+export interface ScenarioUse {
+  /** The scenario sizes a real cluster, however small it is. */
+  readonly isPlan?: boolean;
+  /** A sweep varies the number of nodes. */
+  readonly variesNodes?: boolean;
+}
+
+export const NODES_WITHOUT_LOAD =
+  'Pods and load do not grow with the added nodes. Use --grow or kubernetes.grow for that.';
+/** Beyond this multiple of the observed size, a calibration is weak evidence. */
+const EXTRAPOLATION_MAX = 5;
 
 const MS = 1e6;
 /** The settings that the measurements in validation/etcd cover. */
@@ -34,18 +50,57 @@ const VALIDATED = {
 /** Loads from which the model underestimates the cost of TLS: validation/etcd/tls.md. */
 const BUSY = { clients: 16, ratePerSecond: 2000 } as const;
 
-export function conditionsFor(scenario: Scenario): Condition[] {
+export function conditionsFor(scenario: Scenario, use: ScenarioUse = {}): Condition[] {
   return [
+    ...scaleConditions(scenario, use),
     ...etcdConditions(scenario),
     ...hardwareConditions(scenario),
     ...loadConditions(scenario),
-    ...kubernetesConditions(scenario),
+    ...kubernetesConditions(scenario, use),
   ].filter(({ applies }) => applies);
 }
 
 /** The notes of all scenarios, in a fixed order and without repeats. */
 export function conditionsOf(scenarios: readonly Scenario[]): string[] {
-  return [...new Set(scenarios.flatMap(conditionsFor).map(({ text }) => text))];
+  return [...new Set(scenarios.flatMap((one) => conditionsFor(one)).map(({ text }) => text))];
+}
+
+export function modelFindings({ scenario, axes = {} }: ScenarioPoint, point: number): Finding[] {
+  const variesNodes = Object.keys(axes).some(isNodeCount);
+  return conditionsFor(scenario, { variesNodes }).map(({ code, bias, text }) => {
+    return { code, subject: text, message: text, hint: '', bias, point, weight: 0 };
+  });
+}
+
+function scaleConditions(
+  scenario: Scenario,
+  { isPlan = false, variesNodes }: ScenarioUse,
+): Condition[] {
+  const { kubernetes, workload } = scenario;
+  if (kubernetes === null) return [];
+  const times = timesObservedSize(scenario);
+  return [
+    {
+      code: 'nodes-without-load',
+      applies: Boolean(
+        kubernetes.hasNodesWithoutLoad || (variesNodes && !hasProduction(kubernetes)),
+      ),
+      bias: 'optimistic',
+      text: NODES_WITHOUT_LOAD,
+    },
+    {
+      code: 'extrapolation',
+      applies: times > EXTRAPOLATION_MAX,
+      bias: 'optimistic',
+      text: `This is ${times.toFixed(1)}x the observed size, so real use can exceed the forecast. Import again as you grow.`,
+    },
+    {
+      code: 'idle-cluster',
+      applies: isPlan && kubernetes.load.length === 0 && workload.length === 0,
+      bias: 'optimistic',
+      text: 'The scenario has no `kubernetes.load`. A cluster that is not idle costs more.',
+    },
+  ];
 }
 
 function votersOf({ etcd }: Scenario): number {
@@ -57,22 +112,26 @@ function etcdConditions(scenario: Scenario): Condition[] {
   const voters = votersOf(scenario);
   return [
     {
+      code: 'etcd-version',
       applies: !VALIDATED.version.test(version),
       bias: 'unknown',
       text: `etcd ${version} was not measured (3.4 to 3.6 were). Real CPU use can be higher or lower.`,
     },
     {
+      code: 'etcd-members',
       applies: !VALIDATED.members.some((members) => members === voters),
       bias: 'unknown',
       text: `${voters} voting members: most validation used 1 or 3. Real latency can be higher or lower.`,
     },
     {
+      code: 'etcd-timers',
       applies:
         heartbeatIntervalNs !== VALIDATED.heartbeatNs || electionTimeoutNs !== VALIDATED.electionNs,
       bias: 'unknown',
       text: 'Validation used a 100 ms heartbeat and a 1 s election timeout. Real failovers can be longer or shorter.',
     },
     {
+      code: 'etcd-pre-vote',
       applies: preVote && version.startsWith('3.4'),
       bias: 'unknown',
       text: 'etcd 3.4 was validated without pre-vote. Real elections can be longer or shorter.',
@@ -86,42 +145,50 @@ function hardwareConditions(scenario: Scenario): Condition[] {
   const rtts = [network.peerRtt, ...network.pairs.map((pair) => pair.rtt)];
   return [
     {
+      code: 'cpu-speed',
       applies: hosts.some(({ cpuSpeed = 1 }) => cpuSpeed !== 1),
       bias: 'unknown',
       text: 'cpuSpeed scales all CPU costs by one estimated factor. Real costs can be higher or lower.',
     },
     {
+      code: 'etcd-without-tls',
       applies: scenario.etcd.tls === false,
       bias: 'optimistic',
       text: 'etcd.tls is off. With TLS, real etcd needs up to twice the CPU time per request.',
     },
     {
+      code: 'slow-fsync',
       applies: disks.some((disk) => quantile(disk.fsync, 0.5) > VALIDATED.fsyncNs),
       bias: 'optimistic',
       text: 'The median fsync is above the validated 20 ms. Real tail latency can be higher.',
     },
     {
+      code: 'variable-fsync',
       applies: disks.some((disk) => disk.fsync.kind !== 'constant'),
       bias: 'unknown',
       text: 'Validation used constant fsync delays. Real slow fsyncs come in bursts, so the tail can be higher.',
     },
     {
+      code: 'disk-queue',
       applies: disks.some((disk) => disk.queueDepth !== Infinity),
       bias: 'unknown',
       text: 'A disk with a limited queue depth was not validated. Real latency can be higher or lower.',
     },
     {
+      code: 'full-credits',
       applies: disks.some((disk) => disk.iopsPeak !== undefined),
       bias: 'optimistic',
       text: 'The disk starts with full burst credits. A real disk that has spent them is slower.',
     },
     {
+      code: 'distant-members',
       applies:
         votersOf(scenario) > 1 && rtts.some((rtt) => quantile(rtt, 0.5) > VALIDATED.peerRttNs),
       bias: 'optimistic',
       text: 'A round trip between members is above the validated 20 ms. Real large transfers can be slower.',
     },
     {
+      code: 'packet-loss',
       applies: [network, ...network.pairs].some(({ lossProbability }) => lossProbability > 0),
       bias: 'optimistic',
       text: 'Packet loss was not validated. Real losses come in bursts, so stalls can be longer.',
@@ -135,21 +202,25 @@ function loadConditions({ workload, etcd }: Scenario): Condition[] {
     const most = op === 'watch' ? VALIDATED.watchers : VALIDATED.clients;
     return [
       {
+        code: 'large-values',
         applies: op === 'put' && quantile(valueSize, 0.5) > VALIDATED.valueBytes,
         bias: 'optimistic',
         text: 'Most validation used values of up to 1 KiB. Real latency of larger values can be higher.',
       },
       {
+        code: 'busy-tls',
         applies: op === 'put' && isBusy && etcd.tls !== false,
         bias: 'optimistic',
         text: 'With TLS, a busy real etcd needed about 1.6 times the simulated CPU time per small put.',
       },
       {
+        code: 'many-clients',
         applies: clients > most,
         bias: 'optimistic',
         text: `Validation used up to ${most} ${op} clients. Real CPU use of more clients can be higher.`,
       },
       {
+        code: 'etcd-operation',
         applies: op === 'txn' || op === 'delete',
         bias: 'unknown',
         text: `${op} requests were not validated. Their real CPU time can be higher or lower.`,

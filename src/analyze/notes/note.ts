@@ -1,0 +1,146 @@
+/** A note is what a reader should know besides the diagnosis. This file types and ranks them. */
+import { compareText } from '../../../engine/core/index.ts';
+
+/** What a note is about: the user's file, this run, or the model. They are ranked in this order. */
+export type NoteScope = 'file' | 'run' | 'model';
+
+/** `optimistic`: a real cluster does worse than the result. */
+export type Bias = 'optimistic' | 'pessimistic' | 'unknown';
+
+export interface Note {
+  /** A `NoteCode`, or the code of a custom component's warning. */
+  readonly code: string;
+  /** The affected resource or workload. Together with `code`, it identifies the note. */
+  readonly subject: string;
+  readonly scope: NoteScope;
+  /** A lower rank is more important. */
+  readonly rank: number;
+  readonly message: string;
+  /** What to do; '' if the message says it. */
+  readonly hint: string;
+  /** The direction of the model's error, in a note about the model. */
+  readonly bias?: Bias;
+  /** A short form, if the note belongs in the first line of an answer. */
+  readonly clause?: string;
+  /** The affected points, ascending. The message describes the worst one. */
+  readonly points: readonly number[];
+}
+
+/** A note about one point, before it is ranked. */
+export interface Finding extends Omit<Note, 'scope' | 'rank' | 'points'> {
+  readonly point: number;
+  /** Severity. When findings are merged, the message with the largest weight is shown. */
+  readonly weight: number;
+}
+
+/** The codes of each scope, most important first. */
+const CODES = {
+  file: [
+    'idle-setting',
+    'unused-flow-schema',
+    'unused-webhook',
+    'unplaced',
+    'overfull',
+    'leader-placement',
+    'clock-offset',
+    'flags-without-effect',
+    'supported-limit',
+  ],
+  run: [
+    'interrupted',
+    'no-space',
+    'message-too-large',
+    'breakdown',
+    'overload',
+    'missing-pods',
+    'dropped',
+    'coordinated-omission',
+    'utilization',
+    'burst-credits',
+    'etcd-memory',
+    // Every code that is not listed, such as those of unfinished work.
+    'other',
+    'warm-up',
+    'response-disk',
+    'few-samples',
+    'stalls-assumed',
+  ],
+  model: [
+    'nodes-without-load',
+    'extrapolation',
+    'idle-cluster',
+    'etcd-version',
+    'etcd-members',
+    'etcd-timers',
+    'etcd-pre-vote',
+    'cpu-speed',
+    'etcd-without-tls',
+    'slow-fsync',
+    'variable-fsync',
+    'disk-queue',
+    'full-credits',
+    'distant-members',
+    'packet-loss',
+    'large-values',
+    'busy-tls',
+    'many-clients',
+    'etcd-operation',
+    'bare-nodes',
+    'no-margin',
+    'kubernetes-costs',
+    'runtime-times',
+    'many-nodes',
+    'heartbeat-cohorts',
+    'api-without-tls',
+    'go-memory',
+    'scheduler-throughput',
+    'kine',
+    'distribution-processes',
+    'k3s-defrag',
+    'crd-costs',
+    'agent-rates',
+    'agent-memory',
+    'network-plugin',
+    'webhook-latency',
+    'cloud-times',
+  ],
+} as const;
+
+export type NoteCode<Scope extends NoteScope = NoteScope> = (typeof CODES)[Scope][number];
+
+const RANKED = (['file', 'run', 'model'] as const).flatMap((scope) =>
+  CODES[scope].map((code: string) => ({ code, scope })),
+);
+
+export function placeOfCode(code: string): Pick<Note, 'scope' | 'rank'> {
+  const rank = RANKED.findIndex((known) => known.code === code);
+  return rank < 0 ? placeOfCode('other') : { scope: RANKED[rank].scope, rank };
+}
+
+export function hasCode(note: Pick<Note, 'code'>, ...codes: readonly NoteCode[]): boolean {
+  return codes.some((code) => code === note.code);
+}
+
+/** Merges the findings that have the same code and subject, and sorts them by rank. */
+export function rankedNotes(findings: readonly Finding[]): Note[] {
+  const groups = new Map<string, Finding[]>();
+  for (const finding of findings) {
+    const key = `${finding.code} ${finding.subject}`;
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [finding]);
+    else group.push(finding);
+  }
+  return [...groups.values()]
+    .map((group): Note => {
+      const {
+        point: _,
+        weight: __,
+        ...worst
+      } = group.reduce((a, b) => (b.weight > a.weight ? b : a));
+      const points = [...new Set(group.map(({ point }) => point))].sort((a, b) => a - b);
+      return { ...worst, ...placeOfCode(worst.code), points };
+    })
+    .sort(
+      (a, b) => a.rank - b.rank || compareText(a.code, b.code) || compareText(a.subject, b.subject),
+    );
+}

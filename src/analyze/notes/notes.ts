@@ -1,0 +1,76 @@
+/** Collects the notes of a summary, and derives the lists that earlier versions had instead. */
+import type { RunResult } from '../../run/index.ts';
+import type { DiskProfile } from '../../scenario/index.ts';
+import type { PointSummary, ScenarioPoint, Summary } from '../summary.ts';
+import { modelFindings } from './model-notes.ts';
+import { type Finding, type Note, placeOfCode, rankedNotes } from './note.ts';
+import { runFindings } from './run-notes.ts';
+import { unusedSettings } from './unused-settings.ts';
+
+/** A note about the file or the run, in the form of `Summary.warnings`. */
+export interface SummaryWarning {
+  /** Closed set: the codes in notes/note.ts, and the codes of models. */
+  readonly code: string;
+  /** The affected resource or workload. Together with `code`, it identifies the warning. */
+  readonly subject: string;
+  readonly message: string;
+  readonly hint: string;
+  /** The affected points, ascending. The message describes the worst one. */
+  readonly points: readonly number[];
+}
+
+export type NoteLists = Required<Pick<Summary, 'warnings' | 'conditions' | 'notes'>>;
+
+function listsOf(findings: readonly Finding[]): NoteLists {
+  const notes = rankedNotes(findings);
+  return {
+    warnings: notes
+      .filter(({ scope }) => scope !== 'model')
+      .map(({ code, subject, message, hint, points }) => ({
+        code,
+        subject,
+        message,
+        hint,
+        points,
+      })),
+    conditions: notes.filter(({ scope }) => scope === 'model').map(({ message }) => message),
+    notes,
+  };
+}
+
+export function noteLists(
+  summaries: readonly PointSummary[],
+  points: readonly ScenarioPoint[],
+  runs: readonly RunResult[],
+  profiles: readonly DiskProfile[],
+): NoteLists {
+  const ofRuns = summaries.flatMap((summary) => {
+    const { scenario } = points[summary.point];
+    const own = runs.filter((run) => run.point === summary.point);
+    return [
+      ...unusedSettings(summary, scenario, own),
+      ...runFindings(summary, scenario, own, profiles),
+    ];
+  });
+  return listsOf([...ofRuns, ...points.flatMap(modelFindings)]);
+}
+
+/** Joins the notes of points that were summarized one by one. The first message of each is kept. */
+export function joinedNoteLists(
+  parts: readonly { readonly point: number; readonly notes: readonly Note[] }[],
+): NoteLists {
+  return listsOf(
+    parts.flatMap(({ point, notes }) => notes.map((note) => ({ ...note, point, weight: 0 }))),
+  );
+}
+
+/** The notes by rank. A summary of an earlier version has only warnings and conditions. */
+export function notesOf({ notes, warnings, conditions, points }: Summary): readonly Note[] {
+  if (notes !== undefined) return notes;
+  const all = points.map(({ point }) => point);
+  const ofModel = { code: 'condition', scope: 'model', hint: '', points: all } as const;
+  return [
+    ...warnings.map((warning) => ({ ...warning, ...placeOfCode(warning.code) })),
+    ...conditions.map((message) => ({ ...ofModel, subject: message, message, rank: Infinity })),
+  ];
+}

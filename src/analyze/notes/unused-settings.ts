@@ -1,0 +1,73 @@
+/** Finds the parts of a scenario that no request reached, so that the run did not test them. */
+import type { RunResult, RunWarning } from '../../run/index.ts';
+import type { Scenario } from '../../scenario/index.ts';
+import type { PointSummary } from '../summary.ts';
+import type { Finding } from './note.ts';
+
+const WEBHOOK_METRIC = 'apiserver_admission_webhook_admission_duration_seconds';
+/** It has a sample for each request that was dispatched or rejected. */
+const SCHEMA_METRIC = 'apiserver_flowcontrol_request_wait_duration_seconds';
+const DISPATCHED_METRIC = 'apiserver_flowcontrol_dispatched_requests_total';
+const NAMES_MAX = 5;
+
+/** The values of `label` in the series of these metrics that counted anything. */
+function seen({ metrics }: PointSummary, label: string, ...names: readonly string[]): Set<string> {
+  const used = metrics.filter(
+    ({ name, estimates }) => names.includes(name) && (estimates.count?.mean ?? 0) > 0,
+  );
+  return new Set(used.map(({ labels }) => labels[label]));
+}
+
+function listed(names: readonly string[]): string {
+  const more = names.length > NAMES_MAX ? ` and ${names.length - NAMES_MAX} more` : '';
+  return `${names.slice(0, NAMES_MAX).join(', ')}${more}`;
+}
+
+// Only a single unused setting gets a clause: an imported cluster has many that no load reaches.
+
+function webhookWarning(names: readonly string[]): RunWarning {
+  const hint = 'Add a load that sends the verbs and resources in the rules of the webhook.';
+  if (names.length > 1) {
+    return {
+      code: 'unused-webhook',
+      message: `These webhooks were never called: ${listed(names)}.`,
+      hint,
+    };
+  }
+  const clause = `the webhook "${names[0]}" was never called`;
+  const message = `The webhook "${names[0]}" was never called, so this run does not test it.`;
+  return { code: 'unused-webhook', message, hint, clause };
+}
+
+function schemaWarning(names: readonly string[]): RunWarning {
+  const hint =
+    'Compare its subjects, verbs and resources with the loads. A schema with a lower ' +
+    '`precedence` takes the requests first.';
+  if (names.length > 1) {
+    const message = `These flow schemas matched no request: ${listed(names)}.`;
+    return { code: 'unused-flow-schema', message, hint };
+  }
+  const clause = `the flow schema "${names[0]}" matched nothing`;
+  const message = `The flow schema "${names[0]}" matched no request in this run.`;
+  return { code: 'unused-flow-schema', message, hint, clause };
+}
+
+export function unusedSettings(
+  summary: PointSummary,
+  { kubernetes }: Scenario,
+  runs: readonly RunResult[],
+): Finding[] {
+  if (kubernetes === null || runs.some(({ interrupted }) => interrupted)) return [];
+  const unused = (all: readonly { name: string }[], used: ReadonlySet<string>): string[] => [
+    ...new Set(all.map(({ name }) => name).filter((name) => !used.has(name))),
+  ];
+  // A schema that cannot match any request already has a warning that says why.
+  const reported = runs[0].warnings.flatMap(({ flowSchemas = [] }) => flowSchemas);
+  const matched = seen(summary, 'flow_schema', SCHEMA_METRIC, DISPATCHED_METRIC);
+  const schemas = unused(kubernetes.apiServer.flowSchemas, new Set([...matched, ...reported]));
+  const webhooks = unused(kubernetes.apiServer.webhooks, seen(summary, 'name', WEBHOOK_METRIC));
+  return [
+    ...(schemas.length > 0 ? [schemaWarning(schemas)] : []),
+    ...(webhooks.length > 0 ? [webhookWarning(webhooks)] : []),
+  ].map((warning) => ({ ...warning, subject: warning.message, point: summary.point, weight: 0 }));
+}

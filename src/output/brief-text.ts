@@ -1,0 +1,110 @@
+/** Lays out a brief in 100 columns. Text that is too long wraps; it is never cut. */
+import { printable } from '../scenario/index.ts';
+import type { Brief, Paragraphs } from './brief.ts';
+import type { Colors } from './colors.ts';
+import { type Block, type Span, span } from './report.ts';
+import { blockLines, paintOf } from './text-blocks.ts';
+
+const SCREEN_COLUMNS = 100;
+const LABEL_WIDTH = 12;
+/** The width of 'Cause: ', to which shorter labels below an answer are padded. */
+const ANSWER_LABEL_WIDTH = 7;
+/** A column is not narrowed below this width. */
+const CELL_WIDTH_MIN = 8;
+
+export function briefLines({ title, tone, parts }: Brief, colors: Colors): string[] {
+  const paint = paintOf(tone ?? 'plain', colors);
+  const out = wrapped(title, SCREEN_COLUMNS).map((line) => colors.bold(paint(line)));
+  const isAnswer = tone !== undefined;
+  let inTable = false;
+  for (const part of parts) {
+    const own =
+      part.kind === 'paragraphs'
+        ? paragraphLines(part, isAnswer, colors)
+        : blockLines(fit(part), colors);
+    if (own.length === 0) continue;
+    // Below an answer, empty lines set a table apart from the text.
+    if (isAnswer && (part.kind === 'table' || (inTable && part.kind === 'paragraphs')))
+      out.push('');
+    if (part.kind !== 'lines') inTable = part.kind === 'table';
+    out.push(...own);
+  }
+  return out;
+}
+
+function paragraphLines({ label, texts, tone }: Paragraphs, isAnswer: boolean, colors: Colors) {
+  const paint = paintOf(tone, colors);
+  const indented = label === '' ? '  ' : `  ${`${label}: `.padEnd(ANSWER_LABEL_WIDTH)}`;
+  const head = isAnswer ? indented : `${label}:`.padEnd(LABEL_WIDTH);
+  // A command stays on one line, so that it can be copied.
+  const linesOf = (text: string): string[] =>
+    text.startsWith('npx ') ? [text] : wrapped(text, SCREEN_COLUMNS - head.length);
+  return texts
+    .flatMap(linesOf)
+    .map((line, i) => (i === 0 ? head : ' '.repeat(head.length)) + paint(line));
+}
+
+/** Wraps text at spaces, but not between a number and its unit. */
+function wrapped(text: string, width: number): string[] {
+  const words = text.trim().split(/\s+(?!(?:%|[µmn]?s|min|[KMG]iB)(?:[\s.,;:)]|$))/);
+  const out: string[] = [];
+  for (const word of words.map(printable)) {
+    const last = out.length - 1;
+    if (last >= 0 && out[last].length + 1 + word.length <= width) out[last] += ` ${word}`;
+    else out.push(word);
+  }
+  return out;
+}
+
+/** Wraps a cell. A selector or field path that is too long breaks after its punctuation. */
+function cellLines(text: string, width: number): string[] {
+  if (text.length <= width) return [printable(text)];
+  return wrapped(text, width).flatMap((line) => {
+    const out = [''];
+    const pieces = line.split(/(?<=[,{|/_]|\.(?!\d))/);
+    for (const piece of pieces.flatMap(
+      (one) => one.match(new RegExp(`.{1,${width}}`, 'gu')) ?? [],
+    )) {
+      if (out[out.length - 1].length + piece.length <= width) out[out.length - 1] += piece;
+      else out.push(piece);
+    }
+    return out;
+  });
+}
+
+/** Narrows the columns until they fit: first to the width of their cells, then the widest. */
+function widthsOf(heads: readonly string[], rows: readonly (readonly Span[])[]): number[] {
+  const cells = heads.map((_, i) => Math.max(0, ...rows.map((row) => row[i].text.length)));
+  const widths = heads.map((head, i) => Math.max(head.length, cells[i]));
+  const excess = (): number => widths.reduce((sum, width) => sum + width + 2, 0) - SCREEN_COLUMNS;
+  for (const floors of [cells, cells.map(() => 0)]) {
+    while (excess() > 0) {
+      const open = widths.map((width, i) =>
+        width > Math.max(floors[i], CELL_WIDTH_MIN) ? width : 0,
+      );
+      if (Math.max(...open) === 0) break;
+      widths[open.indexOf(Math.max(...open))]--;
+    }
+  }
+  return widths;
+}
+
+/** Continues the cells that are too wide, and their headings, on further rows. */
+function fit(block: Block): Block {
+  if (block.kind !== 'table') return block;
+  const heads = block.columns.map(({ head }) => head);
+  const widths = widthsOf(heads, block.rows);
+  const folded = (row: readonly Span[]): Span[][] => {
+    const cells = row.map(({ text }, i) => cellLines(text, widths[i]));
+    const height = Math.max(...cells.map(({ length }) => length));
+    return Array.from({ length: height }, (_, line) =>
+      cells.map((cell, i) => span(cell[line] ?? '', row[i].tone)),
+    );
+  };
+  const [first, ...more] = folded(heads.map((head) => span(head, 'dim')));
+  return {
+    kind: 'table',
+    columns: block.columns.map(({ align }, i) => ({ head: first[i].text, align })),
+    rows: [...more, ...block.rows.flatMap(folded)],
+  };
+}

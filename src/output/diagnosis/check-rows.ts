@@ -1,0 +1,98 @@
+/** The table of an answer: ill health and thresholds that miss, then those that pass. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import type {
+  HealthSignal,
+  HealthState,
+  PointSummary,
+  ThresholdResult,
+  Verdict,
+} from '../../analyze/index.ts';
+import { thresholdValue } from '../figures.ts';
+import { formatSeconds } from '../format.ts';
+import { type Block, left, type Section, type Span, span, type Tone, table } from '../report.ts';
+import { diagnosisOf, illHealth, missedThresholds } from './headline.ts';
+import { healthName, healthValue } from './health-text.ts';
+import { thresholdLabel, thresholdLimit } from './threshold-label.ts';
+
+export interface CheckRow {
+  /** Null for a value that nothing judges. */
+  readonly state: Verdict | HealthState | null;
+  readonly name: string;
+  readonly value: string;
+  /** The limit, or when the ill health occurred. */
+  readonly remark: string;
+}
+
+const MARKS: Readonly<Record<Verdict | HealthState, readonly [string, Tone]>> = {
+  fail: ['✗', 'bad'],
+  outage: ['✗', 'bad'],
+  overloaded: ['!', 'bad'],
+  degraded: ['!', 'warn'],
+  'no-data': ['?', 'warn'],
+  inconclusive: ['?', 'warn'],
+  pass: ['✓', 'good'],
+  healthy: ['✓', 'good'],
+};
+
+export function markOf(state: CheckRow['state']): Span {
+  return state === null ? span('·', 'dim') : span(...MARKS[state]);
+}
+
+export function isGood({ state }: Pick<CheckRow, 'state'>): boolean {
+  return state === null || state === 'pass' || state === 'healthy';
+}
+
+export function thresholdRow(threshold: ThresholdResult): CheckRow {
+  return {
+    state: threshold.verdict,
+    name: thresholdLabel(threshold),
+    value: thresholdValue(threshold),
+    remark: thresholdLimit(threshold),
+  };
+}
+
+function whenText({ sinceNs, durationNs, recovered, runsAffected }: HealthSignal, runs: number) {
+  if (sinceNs === null) return '';
+  const [since, length] = [sinceNs, durationNs].map((ns) => formatSeconds(ns / NS_PER_S));
+  const share = runs > 1 ? `, in ${runsAffected} of ${runs} runs` : '';
+  return `${recovered ? `for ${length} from ${since}` : `from ${since}, not recovered`}${share}`;
+}
+
+export function healthRow(signal: HealthSignal, runs: number): CheckRow {
+  const [name, value] = [healthName(signal), healthValue(signal)];
+  return { state: signal.state, name, value, remark: whenText(signal, runs) };
+}
+
+/** Outages, then the thresholds that miss, degraded health, and the thresholds that pass. */
+export function checkRows(point: PointSummary): CheckRow[] {
+  const ill = illHealth(point).map((signal) => healthRow(signal, point.runs.length));
+  return [
+    ...ill.filter(({ state }) => state === 'outage'),
+    ...missedThresholds(point).map(thresholdRow),
+    ...ill.filter(({ state }) => state !== 'outage'),
+    ...point.thresholds.filter(({ verdict }) => verdict === 'pass').map(thresholdRow),
+  ];
+}
+
+export function checkCells(row: CheckRow): Span[] {
+  const { state, name, value, remark } = row;
+  return [
+    markOf(state),
+    span(name),
+    span(value, isGood(row) ? 'plain' : 'strong'),
+    span(remark, 'dim'),
+  ];
+}
+
+/** A table without headings; none if there are no rows. */
+export function checkTable(rows: readonly CheckRow[]): Block[] {
+  return rows.length === 0 ? [] : [table(['', '', '', ''].map(left), rows.map(checkCells))];
+}
+
+/** Every health signal, including those that stayed healthy. */
+export function healthSection(point: PointSummary): Section[] {
+  const rows = diagnosisOf(point).health.map((signal) => healthRow(signal, point.runs.length));
+  if (rows.length === 0) return [];
+  const columns = ['', 'signal', 'worst value', 'when'].map(left);
+  return [{ title: 'Health', blocks: [table(columns, rows.map(checkCells))] }];
+}

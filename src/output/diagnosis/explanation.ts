@@ -1,0 +1,55 @@
+/** What follows the first line of an answer: the cause and the remedy, or the room that is left. */
+import {
+  type Headroom,
+  type PointSummary,
+  QUEUE_MEAN_MIN,
+  UTILIZATION_HIGH,
+} from '../../analyze/index.ts';
+import { resourceText } from '../answer-lines.ts';
+import { type Paragraphs, paragraphs } from '../brief.ts';
+import { formatShare } from '../format.ts';
+import { causeText, remedyText } from './cause-text.ts';
+import {
+  diagnosisOf,
+  illHealth,
+  isAllWork,
+  leadingMiss,
+  leadingPoint,
+  lostClause,
+  placeOf,
+} from './headline.ts';
+
+/** A disk under group commit is always busy, so it limits only if work queues for it. */
+function isBottleneck({ kind, name, used }: Headroom, { bottlenecks }: PointSummary): boolean {
+  if (used <= UTILIZATION_HIGH) return false;
+  if (kind !== 'disk') return true;
+  const disk = bottlenecks.ranking.find((rank) => rank.name.replace('/disk/', '/') === name);
+  return (disk?.queueMean ?? 0) >= QUEUE_MEAN_MIN;
+}
+
+function roomParagraphs(point: PointSummary, place: string): Paragraphs[] {
+  const { room, causes, verdict } = diagnosisOf(point);
+  const isWell = causes.length + illHealth(point).length === 0 && lostClause([point]) === '';
+  if (room === null || !isWell || (verdict ?? 'pass') !== 'pass') return [];
+  const text = `${resourceText(room)}${place}.`;
+  if (isBottleneck(room, point)) return [paragraphs('Bottleneck', [text], 'warn')];
+  if (room.used > UTILIZATION_HIGH) {
+    return [paragraphs('Fullest', [`${text} Writes are batched, and none queue.`])];
+  }
+  return [paragraphs('Headroom', [`${formatShare(1 - room.used)}. Fullest: ${text}`])];
+}
+
+/** Explains one point, or the point of a sweep that its first line names. */
+export function explanation(points: readonly PointSummary[]): Paragraphs[] {
+  if (points.length === 0) return [];
+  const point = leadingPoint(points);
+  const diagnosis = diagnosisOf(point);
+  const miss = leadingMiss(point);
+  const reason = miss === undefined || isAllWork(miss, point) ? '' : miss.note;
+  return [
+    paragraphs('Cause', [causeText(diagnosis)]),
+    paragraphs('Try', [remedyText(diagnosis)]),
+    paragraphs('Detail', [reason && `${reason}.`]),
+    ...roomParagraphs(point, placeOf(point, points)),
+  ].filter(({ texts }) => texts[0] !== '');
+}

@@ -1,0 +1,166 @@
+/** The first line of every answer: the verdict, what missed, and any outage. */
+import { WORK_METRIC } from '../../../engine/metrics/index.ts';
+import {
+  type Diagnosis,
+  exitStatusOf,
+  type HealthSignal,
+  LOST_SHARE_MAX,
+  logfmt,
+  lostShare,
+  lostWorkText,
+  type PointSummary,
+  type ThresholdResult,
+  worstFirst,
+} from '../../analyze/index.ts';
+import { counted } from '../brief.ts';
+import { thresholdValue } from '../figures.ts';
+import type { Tone } from '../report.ts';
+import { healthClause } from './health-text.ts';
+import { thresholdLimit, thresholdSubject } from './threshold-label.ts';
+
+export interface Headline {
+  readonly text: string;
+  readonly tone: Tone;
+}
+
+export interface HeadlineOptions {
+  readonly interrupted?: boolean;
+  /** False where no process exits, as on the what-if page. */
+  readonly exitCode?: boolean;
+  /** A clause about a part of the user's file that had no effect. */
+  readonly unused?: string;
+}
+
+/** A summary of an earlier version has no diagnosis, so only its verdict is known. */
+export function diagnosisOf({ diagnosis, thresholds }: PointSummary): Diagnosis {
+  const verdict = worstFirst(thresholds)[0]?.verdict ?? null;
+  return diagnosis ?? { verdict, health: [], causes: [], room: null };
+}
+
+/** The signals that are not healthy, worst first. */
+export function illHealth(point: PointSummary): HealthSignal[] {
+  return diagnosisOf(point).health.filter(({ state }) => state !== 'healthy');
+}
+
+/** The thresholds that do not pass, worst first. */
+export function missedThresholds({ thresholds }: PointSummary): ThresholdResult[] {
+  return worstFirst(thresholds).filter(({ verdict }) => verdict !== 'pass');
+}
+
+/** The first point with an outage, or else the first with any ill health. */
+function illPoint(points: readonly PointSummary[]): PointSummary | undefined {
+  const withState = (state: string) => points.find((one) => illHealth(one)[0]?.state === state);
+  return withState('outage') ?? withState('degraded');
+}
+
+/** The point that an answer explains: the first that is worst, or the one with the least room. */
+export function leadingPoint(points: readonly PointSummary[]): PointSummary {
+  const [missed] = worstFirst(
+    points.flatMap((point) => missedThresholds(point).map(({ verdict }) => ({ verdict, point }))),
+  );
+  const used = (point: PointSummary): number => diagnosisOf(point).room?.used ?? 0;
+  return missed?.point ?? illPoint(points) ?? points.reduce((a, b) => (used(b) > used(a) ? b : a));
+}
+
+/** ' at disk=hdd' for one of several points. */
+export function placeOf(point: PointSummary, points: readonly PointSummary[]): string {
+  return points.length > 1 ? ` at ${logfmt(point.axes)}` : '';
+}
+
+/** The threshold that the first line names. Lost work tells more than the latency of the rest. */
+export function leadingMiss(point: PointSummary): ThresholdResult | undefined {
+  const missed = missedThresholds(point);
+  const worst = missed.filter(({ verdict }) => verdict === missed[0].verdict);
+  return worst.find((one) => isAllWork(one, point)) ?? worst[0];
+}
+
+/** Whether the threshold judges the work that `point.work` accounts for, and some is lost. */
+export function isAllWork({ metric, window }: ThresholdResult, { work }: PointSummary): boolean {
+  return metric === WORK_METRIC && window === 'all' && lostShare(...(work ?? [])) > 0;
+}
+
+/** What a threshold that does not pass found, without a capital or a full stop. */
+export function missClause(threshold: ThresholdResult, point: PointSummary): string {
+  const [work] = point.work ?? [];
+  if (isAllWork(threshold, point)) return lostWorkText(work);
+  const label = thresholdSubject(threshold);
+  const limit = thresholdLimit(threshold);
+  switch (threshold.verdict) {
+    case 'no-data':
+      return `there is no data for ${label}`;
+    case 'overloaded':
+      return `the load is too high for a steady value of ${label}`;
+    case 'inconclusive':
+      return `${label} is ${thresholdValue(threshold)}, not certainly ${limit}`;
+    default:
+      return `${label} is ${thresholdValue(threshold)} (expected ${limit})`;
+  }
+}
+
+function illClause(points: readonly PointSummary[]): string {
+  const point = illPoint(points);
+  if (point === undefined) return '';
+  return `${healthClause(illHealth(point)[0])}${placeOf(point, points)}`;
+}
+
+function hasOutage(points: readonly PointSummary[]): boolean {
+  return points.some((point) => illHealth(point)[0]?.state === 'outage');
+}
+
+function missedHeadline(points: readonly PointSummary[], options: HeadlineOptions): Headline {
+  const point = leadingPoint(points);
+  const miss = leadingMiss(point)!;
+  const status = exitStatusOf([miss.verdict]);
+  const word = miss.verdict === 'fail' ? 'Fail' : 'Inconclusive';
+  const code = options.exitCode === false ? '' : ` (exit ${status})`;
+  const alike = points.filter((one) => missedThresholds(one)[0]?.verdict === miss.verdict);
+  const share = points.length > 1 ? ` at ${alike.length} of ${points.length} points` : '';
+  const found = `${missClause(miss, point)}${placeOf(point, points)}`;
+  const isBad = miss.verdict === 'fail' || hasOutage(points);
+  // Before a failure, an unused setting would read as its cause.
+  const first = hasOutage(points) ? illClause(points) : isBad ? '' : options.unused;
+  const clauses = first ? [first, found] : [found];
+  const unused = isBad && options.unused ? ` Also, ${options.unused}.` : '';
+  return {
+    text: `${word}${code}${share}: ${clauses.join('; ')}.${unused}`,
+    tone: isBad ? 'bad' : 'warn',
+  };
+}
+
+/** Work that was lost although no threshold judges it. */
+export function lostClause(points: readonly PointSummary[]): string {
+  const [worst] = points
+    .flatMap((point) => (point.work ?? []).slice(0, 1).map((work) => ({ point, work })))
+    .sort((a, b) => lostShare(b.work) - lostShare(a.work));
+  if (worst === undefined || lostShare(worst.work) <= LOST_SHARE_MAX) return '';
+  return `${lostWorkText(worst.work)}${placeOf(worst.point, points)}`;
+}
+
+function passedHeadline(points: readonly PointSummary[], { unused }: HeadlineOptions): Headline {
+  const count = points.flatMap(({ thresholds }) => thresholds).length;
+  const where = points.length > 1 ? ` at ${points.length} points` : '';
+  const doubts = [illClause(points) || lostClause(points), unused ?? ''].filter(Boolean);
+  if (doubts.length > 0) {
+    const start = count === 0 ? 'No thresholds are set' : `Thresholds pass (${count} of ${count})`;
+    const tone = hasOutage(points) ? 'bad' : 'warn';
+    return { text: `${start}, but ${doubts.join(', and ')}.`, tone };
+  }
+  const isKnown = points.every((point) => diagnosisOf(point).health.length > 0);
+  const health = isKnown ? ', and the cluster stayed healthy' : '';
+  if (count === 0) return { text: `No thresholds are set${health}.`, tone: 'plain' };
+  const passed = `${count} of ${counted(count, 'threshold')} passed`;
+  return { text: `Pass: ${passed}${where}${health}.`, tone: 'good' };
+}
+
+/** The answer for one point, or for all points of a sweep. */
+export function headline(points: readonly PointSummary[], options: HeadlineOptions = {}): Headline {
+  if (options.interrupted || points.length === 0) {
+    const outage = hasOutage(points) ? ` So far, ${illClause(points)}.` : '';
+    return {
+      text: `Interrupted: no verdict, as the results are incomplete.${outage}`,
+      tone: 'warn',
+    };
+  }
+  const misses = points.some((point) => missedThresholds(point).length > 0);
+  return misses ? missedHeadline(points, options) : passedHeadline(points, options);
+}
