@@ -38,11 +38,14 @@ function tableParts(summary: Summary, { columns }: RunBriefOptions, items: numbe
   return firstRows([...checkRows(point), ...measuredRows(point)], count);
 }
 
-function closingLine(summary: Summary, { folder, report }: RunBriefOptions, shown: number): string {
+function closingLine(summary: Summary, options: RunBriefOptions, shown: number): string {
+  const { folder, report, conclusion } = options;
+  // An experiment harms its cluster on purpose.
+  const hint = conclusion ? '' : healthHint(summary.points);
   const hidden = notesOf(summary).length - shown;
   const notes = hidden === 0 ? 'More' : counted(hidden, shown > 0 ? 'more note' : 'note');
   const results = folder === undefined ? `Report: ${report}.` : `Results: ${folder}.`;
-  return `${healthHint(summary.points)} ${results} ${notes}: --details`;
+  return `${hint} ${results} ${notes}: --details`;
 }
 
 export function runBrief(summary: Summary, options: RunBriefOptions): BriefOf {

@@ -5,7 +5,7 @@ import type { Colors } from './colors.ts';
 import { type Block, type Span, span } from './report.ts';
 import { blockLines, paintOf } from './text-blocks.ts';
 
-const SCREEN_COLUMNS = 100;
+export const SCREEN_COLUMNS = 100;
 const LABEL_WIDTH = 12;
 /** The width of 'Cause: ', to which shorter labels below an answer are padded. */
 const ANSWER_LABEL_WIDTH = 7;

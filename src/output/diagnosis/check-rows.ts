@@ -51,11 +51,15 @@ export function thresholdRow(threshold: ThresholdResult): CheckRow {
   };
 }
 
-function whenText({ sinceNs, durationNs, recovered, runsAffected }: HealthSignal, runs: number) {
+function whenText(signal: HealthSignal, runs: number): string {
+  const { sinceNs, durationNs, recovered } = signal.outage ?? signal;
   if (sinceNs === null) return '';
   const [since, length] = [sinceNs, durationNs].map((ns) => formatSeconds(ns / NS_PER_S));
-  const share = runs > 1 ? `, in ${runsAffected} of ${runs} runs` : '';
-  return `${recovered ? `for ${length} from ${since}` : `from ${since}, not recovered`}${share}`;
+  const share = runs > 1 ? `, in ${signal.runsAffected} of ${runs} runs` : '';
+  if (!recovered) return `from ${since}, not recovered${share}`;
+  // The value of these signals is their duration.
+  const hasLength = signal.kind === 'etcd' || signal.kind === 'leaders';
+  return `${hasLength ? '' : `for ${length} `}from ${since}${share}`;
 }
 
 export function healthRow(signal: HealthSignal, runs: number): CheckRow {

@@ -13,10 +13,11 @@ import {
   worstFirst,
 } from '../../analyze/index.ts';
 import { counted } from '../brief.ts';
+import { SCREEN_COLUMNS } from '../brief-text.ts';
 import { thresholdValue } from '../figures.ts';
 import type { Tone } from '../report.ts';
 import { healthClause } from './health-text.ts';
-import { thresholdLimit, thresholdSubject } from './threshold-label.ts';
+import { thresholdLabel, thresholdLimit, thresholdSubject } from './threshold-label.ts';
 
 export interface Headline {
   readonly text: string;
@@ -87,7 +88,7 @@ export function missClause(threshold: ThresholdResult, point: PointSummary): str
   const limit = thresholdLimit(threshold);
   switch (threshold.verdict) {
     case 'no-data':
-      return `there is no data for ${label}`;
+      return `there is no data for ${thresholdLabel(threshold)}`;
     case 'overloaded':
       return `the load is too high for a steady value of ${label}`;
     case 'inconclusive':
@@ -141,9 +142,13 @@ function passedHeadline(points: readonly PointSummary[], { unused }: HeadlineOpt
   const where = points.length > 1 ? ` at ${points.length} points` : '';
   const doubts = [illClause(points) || lostClause(points), unused ?? ''].filter(Boolean);
   if (doubts.length > 0) {
-    const start = count === 0 ? 'No thresholds are set' : `Thresholds pass (${count} of ${count})`;
-    const tone = hasOutage(points) ? 'bad' : 'warn';
-    return { text: `${start}, but ${doubts.join(', and ')}.`, tone };
+    const starts =
+      count === 0
+        ? ['No thresholds are set']
+        : [`Thresholds pass (${count} of ${count})`, 'Thresholds pass'];
+    const texts = starts.map((start) => `${start}, but ${doubts.join(', and ')}.`);
+    const text = texts.find(({ length }) => length <= SCREEN_COLUMNS) ?? texts[0];
+    return { text, tone: hasOutage(points) ? 'bad' : 'warn' };
   }
   const isKnown = points.every((point) => diagnosisOf(point).health.length > 0);
   const health = isKnown ? ', and the cluster stayed healthy' : '';

@@ -64,12 +64,18 @@ const METRIC_NAMES = new Map(
 const PLAIN_LABELS =
   /^(verb|op|workload|load|resource|name|component|process|instance|kind|service|priority_level)$/;
 
+/** A real component's metric keeps the name that its dashboards use, unless the table has one. */
+function metricName(metric: string): string | undefined {
+  const own = /^wavetank_(\w+?)(?:_duration)?(?:_seconds|_bytes)?(?:_total)?$/.exec(metric)?.[1];
+  return METRIC_NAMES.get(metric) ?? own?.replaceAll('_', ' ');
+}
+
 /** The name of a known metric with the values that select it, or else the selector as written. */
 export function metricLabel(metric: string): string {
   const title = sloTitle(metric);
   if (title !== metric) return title.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase());
   const [, text, each] = /^(.*?)(?: each\((.*)\))?$/s.exec(metric) ?? [];
-  const name = METRIC_NAMES.get(text.split('{')[0].trim());
+  const name = metricName(text.split('{')[0].trim());
   if (name === undefined) return metric;
   const parts = parseSelector(text).matchers.map(({ label, operator, value }) => {
     if (!PLAIN_LABELS.test(label) || value === '') return `${label}${operator}${value || '""'}`;
@@ -86,7 +92,10 @@ export function figureLabel(metric: string, statistic: string): string {
   return sloTitle(metric) === metric ? `${label}, succeeded` : label;
 }
 
-export function thresholdLabel({ metric, statistic, window }: ThresholdResult): string {
+/** A selector that matches nothing stays as written, because it may have a typing error. */
+export function thresholdLabel({ metric, statistic, window, reason }: ThresholdResult): string {
+  if (reason === 'not-measured' && sloTitle(metric) === metric)
+    return `${metric}, ${statistic}${inWindow(window)}`;
   return `${figureLabel(metric, statistic)}${inWindow(window)}`;
 }
 

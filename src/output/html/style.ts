@@ -44,6 +44,7 @@ svg .fault{fill:var(--fault);opacity:.16}svg .fault-line{stroke:var(--fault);str
 svg .fault-text{fill:var(--mark)}
 svg .event{stroke:var(--soft);stroke-width:1;stroke-dasharray:2 3}
 svg .box{fill:none;stroke:var(--rule)}svg .panel{fill:var(--panel);stroke:var(--rule)}
+svg .down{fill:var(--h4);stroke:var(--bad);stroke-width:2;stroke-dasharray:5 3}
 svg .hatch{opacity:.6}
 ${SERIES}${HEAT}`;
 

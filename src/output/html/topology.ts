@@ -1,28 +1,36 @@
 /**
  * Draws the cluster topology: hosts by zone with their processes, and node groups. Each box shows
- * its utilization as a colour and a number.
+ * its utilization as a colour and a number, unless it is down at the end of the run.
  */
 
+import type { NodeGroupScenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { HostScenario, Scenario } from '../../scenario/index.ts';
 import { formatShare } from '../format.ts';
+import { type Downtime, downtimes, nodesDown } from './down-parts.ts';
 import type { ReportPoint } from './inputs.ts';
 import { shorten } from './marks.ts';
 import { type Child, el, fragment, type Markup } from './markup.ts';
 import { type Picture, slug } from './picture.ts';
 import { HEAT_STEPS } from './style.ts';
 
-interface Chip {
-  readonly text: string;
+interface State {
   /** Utilization, 0..1; null if unknown. */
   readonly busy: number | null;
+  /** What is down at the end of the run. It is shown instead of the utilization. */
+  readonly down?: string;
 }
 
-interface Box {
+interface Chip extends State {
+  readonly text: string;
+}
+
+type Downtimes = ReadonlyMap<string, Downtime>;
+
+interface Box extends State {
   readonly title: string;
   readonly zone: string;
   readonly facts: string;
-  readonly busy: number | null;
   readonly chips: readonly Chip[];
 }
 
@@ -39,33 +47,61 @@ export function topology(point: ReportPoint, prefix: string): Picture[] {
   const run = point.runs[0];
   if (run === undefined) return [];
   const { scenario } = point;
-  const hosts = scenario.hosts.map((host) => hostBox(host, scenario, point));
-  const nodes = (scenario.kubernetes?.nodeGroups ?? []).map((group) => ({
-    title: `node group ${group.name}`,
-    zone: group.zones.join(', '),
-    facts: `${group.count + group.joining} nodes`,
-    busy: busiest(run, (name) => name.startsWith(`nodes/${group.name}/`)),
-    chips: resourceChips(run, `nodes/${group.name}/`),
-  }));
+  const nodeHealth = point.summary.diagnosis?.health.find(({ kind }) => kind === 'nodes');
+  const failed = downtimes(run, nodeHealth?.recovered ?? false);
+  const hosts = scenario.hosts.map((host) => hostBox(host, point, failed));
+  const nodes = (scenario.kubernetes?.nodeGroups ?? []).map((group) =>
+    groupBox(group, run, failed),
+  );
   const boxes = [...hosts.filter(({ chips }) => chips.length > 0), ...nodes];
   if (boxes.length === 0) return [];
   return [drawBoxes(boxes, prefix)];
 }
 
-function hostBox(host: HostScenario, scenario: Scenario, point: ReportPoint): Box {
-  const [run] = point.runs;
+function groupBox(group: NodeGroupScenario, run: RunResult, failed: Downtimes): Box {
+  const [dead, earlier] = [nodesDown(group, failed, 'down'), nodesDown(group, failed, 'was down')];
+  const count = group.count + group.joining;
+  const down = dead > 0 ? `${dead} down` : undefined;
+  const chips = resourceChips(run, `nodes/${group.name}/`);
+  return {
+    title: `node group ${group.name}`,
+    zone: group.zones.join(', '),
+    facts: `${count} nodes${earlier > 0 ? `, ${earlier} down for a time` : ''}`,
+    busy: busiest(run, (name) => name.startsWith(`nodes/${group.name}/`)),
+    down,
+    chips: dead < count ? chips : chips.map((chip) => ({ ...chip, down: 'down' })),
+  };
+}
+
+function hostBox(
+  host: HostScenario,
+  { scenario, runs: [run] }: ReportPoint,
+  failed: Downtimes,
+): Box {
   const leader = lastLeader(run);
-  const chips = componentsOn(host.name, scenario).map((name) => ({
-    text: name === leader ? `${name} (leader)` : name,
-    busy: cpuShare(run, name, host),
-  }));
-  const disks = resourceChips(run, `${host.name}/disk/`);
+  const downOf = (name: string) => (failed.get(name) === 'down' ? 'down' : undefined);
+  const down = downOf(host.name);
+  const chips = componentsOn(host.name, scenario).map((name): Chip => {
+    const own = down ?? downOf(name);
+    const remarks = [
+      name === leader && !own && 'leader',
+      failed.get(name) === 'was down' && 'restarted',
+    ];
+    const remark = remarks.filter(Boolean).join(', ');
+    return {
+      text: remark ? `${name} (${remark})` : name,
+      busy: cpuShare(run, name, host),
+      down: own,
+    };
+  });
+  const resources = ['cpu', 'disk/'].flatMap((kind) => resourceChips(run, `${host.name}/${kind}`));
   return {
     title: host.name,
     zone: host.zone,
-    facts: `${host.cores} cores`,
+    facts: `${host.cores} cores${failed.get(host.name) === 'was down' ? ', down for a time' : ''}`,
     busy: busiest(run, (name) => name.startsWith(`${host.name}/`)),
-    chips: [...chips, ...resourceChips(run, `${host.name}/cpu`), ...disks],
+    down,
+    chips: [...chips, ...resources.map((chip) => ({ ...chip, down }))],
   };
 }
 
@@ -119,7 +155,8 @@ function resourceChips(run: RunResult, prefix: string): Chip[] {
     }));
 }
 
-function heat(busy: number | null): string {
+function heat({ busy, down }: State): string {
+  if (down !== undefined) return 'down';
   if (busy === null) return 'box';
   const step = HEAT_STEPS.filter((limit) => busy >= limit).length;
   return `h${step}`;
@@ -140,11 +177,12 @@ function drawBoxes(all: readonly Box[], prefix: string): Picture {
     drawn.push(...row.map((box, i) => drawBox(box, GAP + i * (BOX_WIDTH + GAP), top, height)));
     y += height + GAP;
   }
-  const share = (busy: number | null): string => (busy === null ? '–' : formatShare(busy));
+  const share = ({ busy, down }: State): string =>
+    down ?? (busy === null ? '–' : formatShare(busy));
   const left = all.length - boxes.length;
   const words = boxes.map((box) => {
-    const on = box.chips.map((chip) => `${chip.text} ${share(chip.busy)}`).join(', ');
-    return `${box.title} (${share(box.busy)}): ${on}`;
+    const on = box.chips.map((chip) => `${chip.text} ${share(chip)}`).join(', ');
+    return `${box.title} (${share(box)}): ${on}`;
   });
   return {
     id: slug(`topology ${prefix}`),
@@ -161,8 +199,8 @@ function drawBoxes(all: readonly Box[], prefix: string): Picture {
       rows: all.map((box) => [
         `${box.title}, ${box.facts}`,
         box.zone,
-        share(box.busy),
-        box.chips.map((chip) => `${chip.text} ${share(chip.busy)}`).join(', '),
+        share(box),
+        box.chips.map((chip) => `${chip.text} ${share(chip)}`).join(', '),
       ]),
     },
     wide: true,
@@ -173,12 +211,13 @@ function drawBoxes(all: readonly Box[], prefix: string): Picture {
 /** Draws the legend of the utilization colours, above the boxes. */
 function key(): Markup {
   const names = [...HEAT_STEPS.map((limit) => `below ${figureOf(limit)}`), 'above'];
+  const keys = [...names.map((name, i) => [name, `h${i}`]), ['down at the end', 'down']];
   return fragment(
     el('text', { class: 'soft', x: GAP, y: 17 }, 'busy:'),
-    names.map((name, i) => {
+    keys.map(([name, style], i) => {
       const x = GAP + 42 + i * 108;
       return fragment(
-        el('rect', { class: `h${i}`, x, y: 6, width: 14, height: 14, rx: 3 }),
+        el('rect', { class: style, x, y: 6, width: 14, height: 14, rx: 3 }),
         el('text', { class: 'soft', x: x + 19, y: 17 }, name),
       );
     }),
@@ -189,7 +228,7 @@ function drawBox(box: Box, x: number, y: number, height: number): Markup {
   const parts: Child[] = [
     el('rect', { class: 'panel', x, y, width: BOX_WIDTH, height, rx: 8 }),
     el('rect', {
-      class: heat(box.busy),
+      class: heat(box),
       x: x + 1,
       y: y + 1,
       width: BOX_WIDTH - 2,
@@ -197,7 +236,11 @@ function drawBox(box: Box, x: number, y: number, height: number): Markup {
       rx: 7,
     }),
     el('text', { class: 'strong', x: x + 10, y: y + 17 }, shorten(box.title, 26)),
-    el('text', { class: 'end strong', x: x + BOX_WIDTH - 10, y: y + 17 }, figureOf(box.busy)),
+    el(
+      'text',
+      { class: 'end strong', x: x + BOX_WIDTH - 10, y: y + 17 },
+      box.down ?? figureOf(box.busy),
+    ),
     el('text', { class: 'small', x: x + 10, y: y + 31 }, shorten(factsOf(box), 36)),
   ];
   box.chips.slice(0, CHIPS_MAX).forEach((chip, i) => {
@@ -205,9 +248,13 @@ function drawBox(box: Box, x: number, y: number, height: number): Markup {
     const width = BOX_WIDTH - 16;
     const place = { x: x + 8, y: top, width, height: CHIP_HEIGHT, rx: 4 };
     parts.push(
-      el('rect', { class: heat(chip.busy), ...place }),
+      el('rect', { class: heat(chip), ...place }),
       el('text', { class: 'small', x: x + 14, y: top + 14 }, shorten(chip.text, 27)),
-      el('text', { class: 'end small', x: x + BOX_WIDTH - 13, y: top + 14 }, figureOf(chip.busy)),
+      el(
+        'text',
+        { class: 'end small', x: x + BOX_WIDTH - 13, y: top + 14 },
+        chip.down ?? figureOf(chip.busy),
+      ),
     );
   });
   const left = box.chips.length - CHIPS_MAX;
