@@ -1,5 +1,4 @@
 /** Runs the what-if view: each change of a control starts a simulation in the worker. */
-import type { HeadFigure } from '../src/index.ts';
 import { figureTiles, headline } from './answer.ts';
 import { ControlPanel } from './control-panel.ts';
 import { byId, make, showMarkup } from './dom.ts';
@@ -155,7 +154,7 @@ export class WhatIfView {
         this.#showProblem(message.text);
         return;
       case 'done':
-        this.#showAnswer(message.figures, message.before);
+        this.#showAnswer(message);
         byId('verdict').textContent = message.verdict.text;
         byId('verdict').className = message.verdict.tone;
         showMarkup(byId('diagnosis'), message.verdict.diagnosisHtml);
@@ -185,10 +184,12 @@ export class WhatIfView {
     document.body.dataset.state = 'problem';
   }
 
-  #showAnswer(figures: readonly HeadFigure[], before: readonly HeadFigure[]): void {
+  #showAnswer({ figures, before, verdict }: Extract<Content, { kind: 'done' }>): void {
     const changed = changes(this.#asked.now, this.#asked.baseline);
     byId('figures').replaceChildren(...figureTiles(figures, before));
-    byId('headline').replaceChildren(...headline(changed, figures, before));
+    // Beside an outage, a small change of a percentile would mislead.
+    const compared = verdict.hasOutage ? [] : figures;
+    byId('headline').replaceChildren(...headline(changed, compared, before));
     byId<HTMLButtonElement>('pin').disabled = changed.length === 0;
   }
 

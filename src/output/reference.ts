@@ -38,8 +38,9 @@ const TAIL =
   'It keeps files that you changed or added.\n\n## Standard output\n\n- `-o text`: a ' +
   'one-screen summary. Add `--details` for all tables.\n- `-o markdown`: all tables, for a ' +
   'pull request.\n- `-o csv`: the contents of `runs.csv`.\n- `-o json`: means and 95 % ' +
-  'Student intervals over replications, pooled percentiles, verdicts, stages, bottlenecks, ' +
-  'outages and warnings.\n';
+  'Student intervals over replications, pooled percentiles, verdicts, stages, utilization, ' +
+  'outages, the `diagnosis` of each point, and `notes`. `warnings` and `conditions` list the ' +
+  'same notes in an older form.\n';
 
 export function outputsReference(): string {
   const parts = [HEAD];

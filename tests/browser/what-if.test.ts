@@ -34,6 +34,7 @@ const TITLES = {
   keyboard: 'sliders, faults and the baseline work by keyboard, and update the URL',
   own: "a user's scenario is embedded in the page, runs, and has its markup escaped",
   verdict: 'empty nodes pass only with cautions, and stale figures are dimmed',
+  outage: 'killing the etcd leader shows the outage and its length first',
   width: 'the page fits phone and desktop screens',
 };
 
@@ -90,7 +91,7 @@ if (!hasChromium) {
     assert.equal(yaml, scenarioText(readState(HASH)));
     assert.equal(await page.locator('#digest').textContent(), digestHere(yaml));
     assert.match(await page.innerText('#verdict'), /^Fail: /);
-    assert.match(await page.innerText('#cautions'), /misses p99 < 100ms/);
+    assert.match(await page.innerText('#diagnosis'), /etcd latency, p99\s+[\d.]+ m?s\s+< 100 ms/);
     assert.deepEqual(said, []);
     const outside = asked.filter((url) => url !== `file://${file}` && !url.startsWith('blob:'));
     assert.deepEqual(outside, []);
@@ -150,10 +151,20 @@ if (!hasChromium) {
     await page.close();
   });
 
+  test(TITLES.outage, async ({ browser }) => {
+    const { page } = await openDone(browser, '#mode=cluster&nodes=10&faults=leader-dies');
+    const outage = /^\w[^.]*etcd accepted no writes for [\d.]+ s from 8(.00)? s/;
+    assert.match(await page.innerText('#verdict'), outage);
+    assert.equal(await page.getAttribute('#verdict', 'class'), 'bad');
+    assert.match(await page.innerText('#diagnosis'), /etcd writable\s+not for [\d.]+ s/);
+    assert.equal(await page.locator('#headline strong').count(), 0);
+    await page.close();
+  });
+
   test(TITLES.verdict, async ({ browser }) => {
     const { page } = await openDone(browser, '#nodes=1000&cores=1&vs=nodes%3D1000%26cores%3D1');
     assert.notEqual(await page.getAttribute('#verdict', 'class'), 'good');
-    assert.match(await page.innerText('#verdict'), /^(Pass, with \d+ caution|Fail)/);
+    assert.match(await page.innerText('#verdict'), /A real cluster can do worse|^Fail/);
     assert.match(await page.innerText('#cautions'), /no DaemonSets.*1000 production nodes/s);
     assert.match(await page.innerText('#figures'), /Host memory, peak\s+[\d.]+ [MG]iB/);
     const opacity = "['figures', 'verdict'].map((id) => getComputedStyle(window[id]).opacity < 1)";

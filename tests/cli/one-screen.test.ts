@@ -19,45 +19,45 @@ function simulate(command: string, text: string, ...more: string[]) {
 
 function assertOneScreen(out: string): void {
   const lines = out.trimEnd().split('\n');
-  assert.ok(lines.length <= 24, out);
+  assert.ok(lines.length <= 17, out);
   for (const line of lines) assert.ok([...line].length <= 100, line);
 }
 
-test('run prints the verdict, the bottleneck and the failed threshold first', async () => {
+test('run prints the verdict and the failed threshold first', async () => {
   const limits = [...Array.from({ length: 30 }, (_, i) => `${i + 1}s`), '1us'];
   const rows = limits.map((limit) => `  - { metric: ${PUT}, expect: mean < ${limit} }\n`);
   const text = `${GOOD}thresholds:\n${rows.join('')}`;
   const { code, out } = await simulate('run', text);
   assert.equal(code, 99);
   assertOneScreen(out);
-  const [, verdict, bottleneck, , first] = out.split('\n');
-  assert.equal(verdict, 'Verdict:    Fail (exit 99): 30 of 31 thresholds passed, 1 failed.');
-  assert.match(bottleneck, /^Bottleneck: etcd\/\d\/disk/);
-  assert.match(first, /fail +mean < 1us/);
-  assert.match(out, /and \d+ more thresholds/);
-  assert.match(out, /^Warning: +Only \d+ requests/m);
-  assert.match(out, /^Caution: /m);
+  assert.match(
+    out,
+    /^Fail \(exit 99\): mean of etcd latency \(put\) is [\d.]+ ms \(expected < 1 us\)/,
+  );
+  assert.match(out, /\n\n +✗ +etcd latency \(put\), mean +[\d.]+ ms +< 1 us\n/);
+  assert.match(out, /and \d+ more passing thresholds/);
+  assert.match(out, /\d notes: --details\n$/);
+  assert.doesNotMatch(out, /Bottleneck/);
   const full = await simulate('run', text, '--details');
   assert.equal(full.out.match(/✓ pass/g)?.length, 30);
   assert.match(full.out, /^Latency by stage$/m);
+  assert.match(full.out, /^Notes on this run\n +! Only \d+ requests/m);
 });
 
-test('a long sweep shows a sample of its points, one that fails, and its cautions', async () => {
+test('a long sweep shows a sample of its points, and one that fails', async () => {
   const axis = ['-s', 'network.clientRtt=lin(1ms,30ms,30)'];
   const text = withThreshold('mean < 20ms').replace('members: 3', 'members: 1');
   const { code, out } = await simulate('sweep', text, ...axis, '--seeds', '1');
   assert.equal(code, 99);
   assertOneScreen(out);
-  assert.match(out, /^Verdict: +Fail \(exit 99\): \d+ of 30 points passed/m);
+  assert.match(out, /^Fail \(exit 99\) at \d+ of 30 points: /);
   assert.match(out, /✓ pass[\s\S]*✗ fail[\s\S]*and \d+ more points/);
-  assert.match(out, /^Caution: /m);
 });
 
 test('SLOs have titles, and one that passes without samples is reported', async () => {
   const short = ['-s', 'horizon=15s', '--out', join(folder, 'slos')];
   const { out } = await call(['run', 'first-cluster', ...short]);
-  assert.match(out, /no samples +API latency: lists$/m);
-  assert.match(out, /^Untested: +1 threshold passed without samples/m);
+  assert.match(out, /✓ +API latency: lists, p99 +no samples +<= 30 s$/m);
 });
 
 test('help groups the commands, and the earlier names still work', async () => {

@@ -63,18 +63,19 @@ test('the HTML report of a run has every section', async () => {
     'The cluster',
     'Over time (first replication)',
     'Percentiles',
+    'Health',
     'Offered work',
     'Requests',
     'Latency by stage',
-    'Bottlenecks',
+    'Utilization',
     'CPU and peak memory by cause',
     'Faults',
     'Components',
-    'Warnings',
+    'Notes on this run',
     'Outside the validated range',
     'Scenario and command',
   ]);
-  assert.match(html, /<span class="verdict good">✓ all thresholds pass<\/span>/);
+  assert.match(html, /<\/h1><div class="diagnosis"><p class="verdict \w+">(Pass|Thresholds pass)/);
   assert.match(html, /npx wavetank run [^<]*s\.yaml/);
   // The fault lasted from 2 s to 2.5 s of 4 s: an eighth of the 398 units of the axis, 49.75.
   assert.match(html, /<rect class="fault" x="261" y="26" width="49\.75"/);

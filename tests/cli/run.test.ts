@@ -55,8 +55,8 @@ test('a run writes every CSV, its runs and the manifest, and nothing else', asyn
     'timeseries.csv',
     'workloads.csv',
   ]);
-  assert.match(printed, /^small: 2 runs of .*\nVerdict: /);
-  assert.ok(printed.includes(`npx wavetank report ${out}`), 'the command for the report');
+  assert.match(printed, /^No thresholds are set, and the cluster stayed healthy\.\n +Headroom: /);
+  assert.ok(printed.includes(`Results: ${out}.`), 'the directory of the results');
   const manifest = JSON.parse(readFileSync(join(out, 'manifest.json'), 'utf8'));
   assert.strictEqual(manifest.runs.length, 2);
   assert.strictEqual(manifest.files.length, 14);

@@ -39,13 +39,22 @@ function roomParagraphs(point: PointSummary, place: string): Paragraphs[] {
   return [paragraphs('Headroom', [`${formatShare(1 - room.used)}. Fullest: ${text}`])];
 }
 
+/** The note of the threshold that the first line names, unless it adds nothing to that line. */
+function detailOf(point: PointSummary): string {
+  const miss = leadingMiss(point);
+  if (miss === undefined || isAllWork(miss, point)) return '';
+  if (illHealth(point)[0]?.state === 'outage') return '';
+  // The note of a threshold with `each` names the worst series.
+  const isClear = miss.reason === 'few-samples' && !miss.metric.includes(' each(');
+  return miss.verdict === 'fail' && isClear ? '' : miss.note;
+}
+
 /** Explains one point, or the point of a sweep that its first line names. */
 export function explanation(points: readonly PointSummary[]): Paragraphs[] {
   if (points.length === 0) return [];
   const point = leadingPoint(points);
   const diagnosis = diagnosisOf(point);
-  const miss = leadingMiss(point);
-  const reason = miss === undefined || isAllWork(miss, point) ? '' : miss.note;
+  const reason = detailOf(point);
   return [
     paragraphs('Cause', [causeText(diagnosis)]),
     paragraphs('Try', [remedyText(diagnosis)]),

@@ -92,7 +92,7 @@ export function missClause(threshold: ThresholdResult, point: PointSummary): str
     case 'overloaded':
       return `the load is too high for a steady value of ${label}`;
     case 'inconclusive':
-      return `${label} is ${thresholdValue(threshold)}, not certainly ${limit}`;
+      return `${label} is ${thresholdValue(threshold)}, and may miss the limit (${limit})`;
     default:
       return `${label} is ${thresholdValue(threshold)} (expected ${limit})`;
   }

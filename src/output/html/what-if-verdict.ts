@@ -14,6 +14,7 @@ export interface RunVerdict {
   /** The cause, the remedy, and the checks that do not pass. */
   readonly diagnosisHtml: string;
   readonly notesHtml: string;
+  readonly hasOutage: boolean;
 }
 
 /** More rows would push the charts off the screen. */
@@ -29,11 +30,12 @@ export function runVerdict(summary: Summary, scenario: Scenario): RunVerdict {
     ...prominent.map((note) => noteParagraph(summary, note)),
     ...ofPlan.map((text) => paragraphs('Caution', [text])),
   ];
-  const html = {
+  const rest = {
+    hasOutage: missed.some(({ state }) => state === 'outage'),
     diagnosisHtml: partsMarkup([...parts, ...firstRows(missed, ROWS_MAX)]).markup,
     notesHtml: partsMarkup(notes).markup,
   };
-  if (tone !== 'good' || notes.length === 0) return { text: title, tone, ...html };
+  if (tone !== 'good' || notes.length === 0) return { text: title, tone, ...rest };
   const text = `${title} A real cluster can do worse: see ${counted(notes.length, 'caution')} below.`;
-  return { text, tone: 'warn', ...html };
+  return { text, tone: 'warn', ...rest };
 }

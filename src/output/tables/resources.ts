@@ -12,8 +12,8 @@ interface Row extends RunRowKey {
 export const resourcesTable: Table<Row> = {
   file: 'resources.csv',
   description:
-    'Utilization and queueing of every resource over the measured time. The resource with ' +
-    'the highest utilization is the bottleneck.',
+    'Utilization and queueing of every resource over the measured time. The busiest one ' +
+    'limits the cluster only if work waits for it.',
   order: 'point, replication, resource',
   columns: [
     ...runColumns<Row>(),

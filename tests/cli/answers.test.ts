@@ -1,0 +1,200 @@
+/** Tests the first lines of real runs, the notes, and results of releases without a diagnosis. */
+import * as assert from 'node:assert/strict';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { suite } from 'uvu';
+import type { Summary } from '../../src/analyze/index.ts';
+import { renderMarkdown, renderText } from '../../src/output/index.ts';
+import { call, ROOT, temporaryFolder } from './support.ts';
+
+const test = suite('cli: answers');
+const folder = temporaryFolder();
+const at = (name: string): string => join(folder.path, name);
+const RELEASED = join(ROOT, 'tests/testdata/released');
+test.after(folder.remove);
+
+const WORK_DONE = 'thresholds: [{ metric: wavetank_offered_work, expect: availability >= 99% }]';
+
+/** Writes a small cluster. `kubernetes` holds indented lines of that section. */
+function cluster(name: string, horizon: string, kubernetes: string, rest = ''): string {
+  const text = `apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: ${name} }
+horizon: ${horizon}
+warmup: 1s
+replications: 1
+etcd: { members: 1, disk: { fsync: 1ms } }
+kubernetes:
+  controlPlane: { replicas: 1 }
+${kubernetes}
+${WORK_DONE}
+${rest}`;
+  writeFileSync(at(`${name}.yaml`), text);
+  return at(`${name}.yaml`);
+}
+
+function run(file: string, ...more: string[]) {
+  return call(['run', file, '--out', at('out'), '--jobs', '1', ...more]);
+}
+
+function withApiServer(settings: string): string {
+  const kubernetes = `  nodeGroups: [{ name: worker, count: 1 }]
+  kubeAPIServer: { ${settings} }
+  load: [{ name: reader, user: reader, requests: { verb: get, resource: pods, rate: 5/s } }]`;
+  return cluster('settings', '3s', kubernetes);
+}
+
+const schema = (rules: string): string =>
+  withApiServer(`flowSchemas: [{ name: tenants, priorityLevel: workload-low, ${rules} }]`);
+const ALL = 'verbs: ["*"], resources: ["*"]';
+
+test('validate and run say first that a flow schema without rules matches nothing', async () => {
+  const file = schema('users: [reader]');
+  const validated = await call(['validate', file]);
+  assert.equal(validated.code, 0);
+  assert.match(
+    validated.out.replace(/\s+/g, ' '),
+    /^\S+: the flow schema "tenants" matches nothing; /,
+  );
+  const { code, out } = await run(file);
+  assert.equal(code, 0);
+  assert.match(
+    out,
+    /^Thresholds pass \(1 of 1\), but the flow schema "tenants" matches nothing\.\n/,
+  );
+  assert.equal(out.match(/Note: /g)?.length, 1, out);
+});
+
+test('a run reports a flow schema that no request reached, and not one that matched', async () => {
+  const misspelled = await run(schema(`users: [raeder], ${ALL}`));
+  assert.match(
+    misspelled.out,
+    /^Thresholds pass .*, but the flow schema "tenants" matched nothing/,
+  );
+  assert.match((await run(schema(`users: [reader], ${ALL}`))).out, /^Pass: /);
+});
+
+test('a webhook that was never called is reported before the notes about the model', async () => {
+  const hook = (resource: string, verb: string) =>
+    withApiServer(
+      `webhooks: [{ name: policy, resources: [${resource}], verbs: [${verb}], latency: 1ms }]`,
+    );
+  const { out } = await run(hook('pods', 'delete'));
+  assert.match(out, /^Thresholds pass \(1 of 1\), but the webhook "policy" was never called\.\n/);
+  assert.match(out, /Note: +The webhook "policy".*Caution: Webhook latency is an input/s);
+  assert.doesNotMatch(out, /CPU costs were measured/, 'every cluster has this note');
+  const details = await run(hook('pods', 'delete'), '--details');
+  assert.match(details.out, /^Notes on your file$.*CPU costs were measured/ms);
+  // The scheduler and the controller manager renew their leases.
+  assert.match((await run(hook('leases', 'update'))).out, /^Pass: /);
+});
+
+test('JSON has the diagnosis and ranked notes, from which the earlier lists derive', async () => {
+  const summary = JSON.parse((await run(schema('users: [reader]'), '-o', 'json')).out) as Summary;
+  const { notes = [], warnings, conditions, points } = summary;
+  assert.equal(points[0].diagnosis?.verdict, 'pass');
+  assert.deepEqual([notes[0].scope, notes.at(-1)?.scope], ['file', 'model']);
+  assert.deepEqual(
+    notes.map(({ message }) => message),
+    [...warnings.map(({ message }) => message), ...conditions],
+  );
+  assert.deepEqual(Object.keys(warnings[0]), ['code', 'subject', 'message', 'hint', 'points']);
+});
+
+test('a dead node pool is in the first line, and the report draws it as down', async () => {
+  const kubernetes = `  nodeGroups:
+    - { name: app, count: 2, labels: { pool: app } }
+    - { name: ci, count: 1 }
+  objects: [{ kind: Deployment, name: web, replicas: 4, template: { nodeSelector: { pool: app } } }]`;
+  const file = cluster(
+    'pool',
+    '15s',
+    kubernetes,
+    'faults: [{ name: cut, at: 2s, kill: nodes/app }]',
+  );
+  const { code, out } = await run(file, '--out', 'report');
+  assert.equal(code, 0);
+  assert.match(
+    out,
+    /^Thresholds pass \(1 of 1\), but web has been down since 2(.00)? s and did not/,
+  );
+  assert.match(out, /✗ +pods serving \(web\) +0 of 4 .*\n +! +nodes Ready +1 of 3 /);
+  assert.doesNotMatch(out, /Bottleneck|without a success/);
+  const html = readFileSync(at('out/report.html'), 'utf8');
+  assert.match(html, /<p class="verdict bad">Thresholds pass \(1 of 1\), but web has been down/);
+  assert.match(
+    html,
+    /<rect class="down"[^>]*><\/rect><text[^>]*>node group app<\/text><text[^>]*>2 down</,
+  );
+  assert.match(html, /<rect class="(h0|box)"[^>]*><\/rect><text[^>]*>node group ci</);
+});
+
+test('endpoints that are gone are in the first line', async () => {
+  const kubernetes = `  nodeGroups: [{ name: worker, count: 2 }]
+  kubeControllerManager: { extraArgs: { endpointslice-updates-batch-period: 3m } }
+  objects: [{ kind: Deployment, name: web, replicas: 2, service: ClusterIP }]
+  load: [{ name: deploys, rollouts: { pods: 1/s } }]`;
+  const { out } = await run(cluster('lag', '40s', kubernetes));
+  // Each of 2 nodes still has both of the first pods.
+  assert.match(
+    out,
+    /^Thresholds pass.*, but the nodes route to 4 endpoints that are gone, and to none that serves\.\n/,
+  );
+});
+
+function experiment(thresholds: readonly string[]): string {
+  const text = `apiVersion: wavetank/v1alpha1
+kind: Experiment
+metadata: { name: sizes }
+question: What do more nodes cost?
+base:
+  horizon: 3s
+  warmup: 1s
+  etcd: { members: 1 }
+  kubernetes: { controlPlane: { replicas: 1 }, nodeGroups: [{ name: worker, count: 1 }] }
+sweep: [{ name: fsync, path: etcd.disk.fsync, values: [1ms, 8ms] }]
+seeds: 1
+thresholds:
+${thresholds.map((expect) => `  - { metric: etcd_disk_wal_fsync_duration_seconds, expect: ${expect} }`).join('\n')}
+`;
+  writeFileSync(at('experiment.yaml'), text);
+  return at('experiment.yaml');
+}
+
+test('an experiment that passes prints its values, in columns or in rows', async () => {
+  const few = await run(experiment(['min < 1s']));
+  assert.equal(few.code, 0, few.out);
+  assert.match(
+    few.out,
+    /etcd WAL fsync, min +verdict\n +1ms +1.0\d ms +✓ pass\n +8ms +8.0\d ms +✓ pass/,
+  );
+  const many = await run(
+    experiment(['min < 1s', 'mean < 1s', 'max < 1s', 'count > 0', 'sum < 9s']),
+  );
+  assert.equal(many.code, 0, many.out);
+  assert.match(many.out, /✓ +8ms +etcd WAL fsync, min +8.0\d ms +< 1 s/);
+});
+
+test('results of a release without diagnoses open in a report and can be exported', async () => {
+  for (const name of ['run', 'run-9f8dd15', 'run-377cc66']) {
+    cpSync(join(RELEASED, name), at(name), { recursive: true });
+    assert.equal((await call(['report', at(name)])).code, 0);
+    const html = readFileSync(at(`${name}/report.html`), 'utf8');
+    assert.match(html, /<p class="verdict \w+">(Pass|Thresholds pass)/);
+    assert.doesNotMatch(html, /stayed healthy/, 'these runs did not record health');
+  }
+  assert.match(readFileSync(at('run-377cc66/report.html'), 'utf8'), />2 down</);
+  const kinds = ['parquet', 'openmetrics'].flatMap((kind) => ['--out', kind]);
+  const { code, err } = await call(['export', at('run-377cc66'), ...kinds]);
+  assert.equal(code, 0, err);
+});
+
+test('a JSON summary of a release without diagnoses and notes is rendered', () => {
+  const text = gunzipSync(readFileSync(join(RELEASED, 'tiny-summary.json.gz'))).toString();
+  const summary = JSON.parse(text) as Summary;
+  assert.match(renderText(summary), /^Pass: 1 of 1 threshold passed\.\n/);
+  assert.ok(renderMarkdown(summary).includes(summary.warnings[0].hint));
+});
+
+test.run();

@@ -1,0 +1,163 @@
+/** Tests the answer that every format leads with, on constructed diagnoses. */
+import * as assert from 'node:assert/strict';
+import { suite } from 'uvu';
+import {
+  type Diagnosis,
+  type Headroom,
+  type HealthSignal,
+  type Summary,
+  summarize,
+  type ThresholdResult,
+} from '../../src/analyze/index.ts';
+import { metricLabel, thresholdLimit } from '../../src/output/diagnosis/threshold-label.ts';
+import {
+  briefText,
+  noColors,
+  renderMarkdown,
+  renderText,
+  runBrief,
+} from '../../src/output/index.ts';
+import { S, stallRun, stallScenario } from '../support/run-result.ts';
+
+const test = suite('the answer');
+
+const scenario = stallScenario();
+const BASE = summarize([stallRun(scenario, 0)], [{ scenario }], { version: '0', modelRevision: 1 });
+
+function threshold(more: Partial<ThresholdResult> = {}): ThresholdResult {
+  return {
+    metric: 'wavetank_pod_startup_duration_seconds',
+    expect: 'p50 < 5s',
+    window: 'all',
+    fromNs: 0,
+    toNs: 10 * S,
+    statistic: 'p50',
+    operator: '<',
+    unit: 's',
+    limit: 5,
+    verdict: 'pass',
+    value: 1.36,
+    low: null,
+    high: null,
+    replications: 1,
+    note: '',
+    ...more,
+  };
+}
+
+const FAILS = threshold({ verdict: 'fail', value: 7 });
+const TIME = { sinceNs: 6 * S, durationNs: 4 * S, recovered: false, periods: 1 };
+const WEB_DOWN: HealthSignal = {
+  ...TIME,
+  kind: 'pods',
+  subject: 'web',
+  state: 'outage',
+  worst: 0,
+  wanted: 32,
+  outage: TIME,
+  runsAffected: 1,
+};
+
+function summaryOf(
+  thresholds: readonly ThresholdResult[],
+  found: Partial<Diagnosis> = {},
+): Summary {
+  const verdict = thresholds.find((one) => one.verdict !== 'pass')?.verdict ?? 'pass';
+  const diagnosis = { verdict, health: [], causes: [], room: null, ...found };
+  const point = { ...BASE.points[0], thresholds, diagnosis, metrics: [], work: [] };
+  return { ...BASE, points: [point], warnings: [], conditions: [], notes: [] };
+}
+
+function screen(summary: Summary): string {
+  const text = briefText(runBrief(summary, { report: '', folder: 'out' }), noColors);
+  for (const line of text.split('\n')) assert.ok([...line].length <= 100, line);
+  return text;
+}
+
+function room(kind: Headroom['kind'], used: number, name = 'host/0'): Partial<Diagnosis> {
+  return { room: { kind, name, used, atMost: false } };
+}
+
+test('an outage is in the first line although all thresholds pass, and first in the table', () => {
+  const lines = screen(summaryOf([threshold()], { health: [WEB_DOWN] })).split('\n');
+  assert.match(lines[0], /^Thresholds pass \(1 of 1\), but web has been down since 6(.00)? s/);
+  assert.match(lines[2], /✗ +pods serving \(web\) +0 of 32 +from 6.00 s, not recovered$/);
+  assert.match(lines[3], /✓ +pod start-up, p50 +1.36 s +< 5 s$/);
+  assert.match(lines[5], /^ {2}To fail on this, add `slos: \[healthy\]`\. Results: out\./);
+});
+
+test('a failure names its exit code and the threshold, after any outage', () => {
+  assert.match(
+    screen(summaryOf([threshold(), FAILS])),
+    /^Fail \(exit 99\): p50 of pod start-up is 7.00 s \(expected < 5 s\)\.\n\n +✗/,
+  );
+  const both = screen(summaryOf([FAILS], { health: [WEB_DOWN] }));
+  assert.match(both, /^Fail \(exit 99\): web has been down .*; p50 of pod start-up/);
+  assert.doesNotMatch(both, /slos: \[healthy\]/);
+});
+
+test('an inconclusive threshold gives exit code 98 and the way to decide it', () => {
+  const open = threshold({ verdict: 'inconclusive', value: 4.9, note: 'add runs with --seeds' });
+  assert.match(screen(summaryOf([open])), /^Inconclusive \(exit 98\): .*\n +Detail: add runs with/);
+});
+
+test('only a resource that is nearly full is called a bottleneck', () => {
+  assert.match(
+    screen(summaryOf([threshold()], room('cpu', 0.1))),
+    /Headroom: 90.0 %\. Fullest: CPU/,
+  );
+  assert.match(screen(summaryOf([threshold()], room('cpu', 0.95))), /Bottleneck: CPU of host\/0/);
+  // Group commit keeps a disk busy although no write queues for it.
+  assert.doesNotMatch(screen(summaryOf([threshold()], room('disk', 0.99))), /Bottleneck/);
+  assert.doesNotMatch(screen(summaryOf([FAILS], room('cpu', 0.1))), /Bottleneck|Headroom/);
+});
+
+test('the screen, the details and Markdown lead with the same line', () => {
+  const summary = summaryOf([FAILS]);
+  const [first] = screen(summary).split('\n');
+  assert.equal(renderText(summary).split('\n')[0], first);
+  assert.equal(renderMarkdown(summary).split('\n')[2], `**${first.replace('<', '\\<')}**`);
+});
+
+test('a long selector wraps in its cell, and no part of it is lost', () => {
+  const labels = Array.from({ length: 9 }, (_, i) => `label_${i}="value-${i}"`);
+  const metric = `some_other_metric{${labels.join(',')}}`;
+  const text = screen(summaryOf([threshold({ metric })]));
+  for (const label of labels)
+    assert.ok(text.replace(/1.36 s +< 5 s|\s/g, '').includes(label), text);
+  assert.doesNotMatch(text, /…/);
+});
+
+test('control characters in a name do not reach the terminal', () => {
+  const health = [{ ...WEB_DOWN, subject: 'w\u001b[2Jeb' }];
+  assert.ok(!screen(summaryOf([], { health })).includes('\u001b'));
+});
+
+test('a sweep names the first point that fails, and an outage at any point', () => {
+  const parts = [summaryOf([threshold()], { health: [WEB_DOWN] }), summaryOf([FAILS])];
+  const points = parts.map(({ points: [one] }, i) => ({ ...one, point: i, axes: { n: i + 1 } }));
+  const text = screen({ ...parts[0], axes: ['n'], points }).replace(/\s+/g, ' ');
+  assert.match(
+    text,
+    /^Fail \(exit 99\) at 1 of 2 points: web has been down .* at n=1; p50 .* at n=2\./,
+  );
+  assert.match(text, /1 1.36 s ✓ pass ✗ pods serving \(web\) 2 7.00 s ✗ fail/);
+});
+
+test('labels keep what selects the series, and limits keep their digits', () => {
+  const api = 'apiserver_request_sli_duration_seconds';
+  assert.equal(metricLabel(`${api}{verb!="LIST"}`), 'API latency (not LIST)');
+  assert.equal(
+    metricLabel(`${api}{scope="cluster"} each(verb)`),
+    'API latency (scope=cluster, worst verb)',
+  );
+  assert.equal(metricLabel('wavetank_restore_duration_seconds'), 'restore');
+  assert.equal(
+    metricLabel('etcd_server_has_leader{member="a"}'),
+    'etcd_server_has_leader{member="a"}',
+  );
+  assert.equal(thresholdLimit(threshold({ expect: 'p50 < 1234.5ms' })), '< 1234.5 ms');
+  assert.equal(thresholdLimit(threshold({ expect: 'p50 < 0.05', limit: 0.05 })), '< 50.0 ms');
+});
+
+test.run();
