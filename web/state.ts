@@ -144,6 +144,7 @@ export function scenarioText(state: State): string {
     `network: { peerRtt: ${values.rtt}ms, clientRtt: 0.2ms }`,
     ...(cluster ? controlPlane(values) : requests(values)),
     ...(chosen.length > 0 ? ['faults:', ...chosen.map(({ yaml }) => `  - ${yaml}`)] : []),
+    'slos: [healthy]',
     'thresholds:',
     ...THRESHOLDS[mode].map((threshold) => `  - { ${threshold} }`),
     '',

@@ -7,6 +7,8 @@ export { MetricsLimitError } from './errors.ts';
 export { worstHealthFirst } from './health/order.ts';
 export type { RequestHealth } from './health/requests.ts';
 export {
+  HEALTH_KINDS,
+  HEALTH_METRIC,
   type HealthKind,
   type HealthReading,
   type HealthReason,
@@ -15,6 +17,7 @@ export {
   type HealthTime,
   HealthTrack,
   type HealthWindow,
+  type RunHealth,
 } from './health/track.ts';
 export {
   BINS_PER_OCTAVE,
@@ -24,6 +27,7 @@ export {
   Histogram,
   VALUE_MAX,
 } from './histogram.ts';
+export type { PoolDefinition } from './intervals.ts';
 export type { Level } from './level.ts';
 export {
   EVENT_ROWS_MAX,

@@ -12,6 +12,7 @@ import { BucketTable } from './buckets.ts';
 import { Counter } from './counter.ts';
 import { MetricsLimitError } from './errors.ts';
 import { HealthLog } from './health/log.ts';
+import { Intervals, type PoolDefinition } from './intervals.ts';
 import { Level } from './level.ts';
 import { type ResourceKind, ResourceProbe, type ResourceShare } from './probe.ts';
 import type { EventRow, Labels, MetricsResult, Segment, SeriesResult } from './result.ts';
@@ -37,6 +38,7 @@ export interface MetricsOptions {
   readonly cutsNs: readonly number[];
   /** Width of a row of the time series; 0 = no time series. */
   readonly seriesIntervalNs: number;
+  readonly pools?: readonly PoolDefinition[];
   /** When work is late for its health signal. By default, after the account's own deadline. */
   readonly deadlineOf?: (work: WorkIdentity) => number;
 }
@@ -67,6 +69,7 @@ const SERIES_COLUMNS = { counter: 2, level: 3, tally: 5 } as const;
 export class Metrics {
   readonly options: MetricsOptions;
   readonly health: HealthLog;
+  readonly intervals: Intervals;
   readonly #samples = new SampleBuffer();
   readonly #byText = new Map<string, Metric>();
   readonly #counters: Counter[] = [];
@@ -101,6 +104,7 @@ export class Metrics {
     }
     assert(horizonNs > 0, 'the horizon must be positive');
     this.options = options;
+    this.intervals = new Intervals(options.pools ?? []);
     this.health = new HealthLog(options.deadlineOf);
     const cuts = cutsNs.filter((cut) => cut > warmupNs && cut < horizonNs);
     this.#boundariesNs = [...new Set([warmupNs, ...cuts])].sort((a, b) => a - b);
@@ -152,6 +156,7 @@ export class Metrics {
       const table = this.#table(help.buckets ?? [], unit === 'ns' ? 1e9 : 1);
       const identity = { name, labels, help: help.help ?? '', unit };
       const tally = new Tally(identity, table, this.#samples, this.#context(), help.series ?? true);
+      tally.pool = this.intervals.poolOf(identity);
       this.#tallies.push(tally);
       return tally;
     });
@@ -265,6 +270,7 @@ export class Metrics {
       series: [...this.#byText.values()].flatMap((metric) => metric.series(this.#rowsClosed)),
       resources: [...this.#probes.values()].map((probe) => probe.result(this.#segments)),
       events: this.#events,
+      intervals: this.intervals.result(this.#rowsClosed),
       work: this.#accounts.map((account) => account.result()),
     };
   }
@@ -329,6 +335,7 @@ export class Metrics {
     for (const counter of this.#counters) counter.tick(slot, durationNs);
     for (const level of this.#levels) level.tick(slot, this.#nowNs, durationNs);
     for (const tally of this.#tallies) tally.tick(slot);
+    this.intervals.tick(slot);
     this.health.row(this.#nowNs);
     this.#rowsClosed += 1;
   }

@@ -3,6 +3,7 @@
  * integer counts that merge by addition.
  */
 
+import type { IntervalColumns } from './intervals.ts';
 import type { WorkResult } from './work.ts';
 
 export type Labels = Readonly<Record<string, string>>;
@@ -113,6 +114,8 @@ export interface MetricsResult {
   readonly series: readonly SeriesResult[];
   readonly resources: readonly ResourceResult[];
   readonly events: readonly EventRow[];
+  /** Figures for each row of the time series; absent in the results of earlier versions. */
+  readonly intervals?: IntervalColumns;
   /** Accounts of offered work; absent in the results of earlier versions. */
   readonly work?: readonly WorkResult[];
 }

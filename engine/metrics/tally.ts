@@ -15,6 +15,8 @@ export class Tally {
   readonly labels: Labels;
   readonly help: string;
   readonly unit: TallyUnit;
+  /** @internal Also receives the samples of each row. */
+  pool: Histogram | null = null;
 
   readonly #samples: SampleBuffer;
   readonly #id: number;
@@ -94,6 +96,7 @@ export class Tally {
     this.#isStill = row.empty;
     if (row !== current) row.add(current);
     if (this.#series.length > 0) this.#writeRow(slot, row);
+    this.pool?.add(row);
     this.#segment.add(current);
     current.clear();
     this.#tick.clear();

@@ -4,7 +4,7 @@
  */
 import { WORK_METRIC } from '../../engine/metrics/index.ts';
 import type { RunResult } from '../run/index.ts';
-import type { Scenario, ThresholdScenario } from '../scenario/index.ts';
+import { isHealthThreshold, type Scenario, type ThresholdScenario } from '../scenario/index.ts';
 import { pairBySeed } from './compare.ts';
 import type { DecidingConstant } from './constant-samples.ts';
 import { REQUEST_METRIC } from './outcome.ts';
@@ -45,10 +45,13 @@ function figuresWithoutThresholds({ kubernetes }: Scenario): string[] {
  */
 export function goalsOf(scenario: Scenario, runs: readonly RunResult[]): Goal[] {
   const window = { text: WHOLE_RUN, fromNs: 0, toNs: Infinity };
-  const thresholds =
-    scenario.thresholds.length > 0
-      ? scenario.thresholds.map(({ metric, expect, window }) => ({ metric, expect, window }))
-      : figuresWithoutThresholds(scenario).map((metric) => ({ metric, expect: 'p99 < 0', window }));
+  const usual = scenario.thresholds.every(isHealthThreshold)
+    ? figuresWithoutThresholds(scenario)
+    : [];
+  const thresholds = [
+    ...scenario.thresholds.map(({ metric, expect, window }) => ({ metric, expect, window })),
+    ...usual.map((metric) => ({ metric, expect: 'p99 < 0', window })),
+  ];
   const goals = new Map<string, Goal>();
   for (const threshold of thresholds) {
     const { word, operator, quantile } = readExpectation(threshold.expect);
@@ -57,6 +60,7 @@ export function goalsOf(scenario: Scenario, runs: readonly RunResult[]): Goal[] 
     const used = { ...threshold, expect };
     const { unit, value } = evaluateThreshold(used, runs, NO_OVERLOAD);
     if (value === null || (used.metric === WORK_METRIC && value === 1)) continue;
+    if (isHealthThreshold(used) && value === 0) continue;
     const goal = {
       threshold: used,
       word: few ? 'mean' : word,

@@ -1,7 +1,7 @@
 /** Every metric that a run can have, for `list metrics` and `validate`. */
 
 import { compareText } from '../../engine/core/index.ts';
-import { WORK_METRIC } from '../../engine/metrics/index.ts';
+import { HEALTH_METRIC, WORK_METRIC } from '../../engine/metrics/index.ts';
 import { createRun } from '../run/index.ts';
 import { parseScenario } from '../scenario/index.ts';
 import { everythingScenario } from './library.ts';
@@ -70,6 +70,11 @@ export function metricCatalog(): CatalogEntry[] {
     name: WORK_METRIC,
     text: 'For thresholds: `availability` is the share of offered work that got done.',
     labels: new Set(['kind', 'load']),
+  });
+  found.set(HEALTH_METRIC, {
+    name: HEALTH_METRIC,
+    text: 'For thresholds: `max` is the longest time that a health signal was degraded or down.',
+    labels: new Set(['kind', 'state']),
   });
   for (const [needs, names] of Object.entries(OCCASIONAL)) {
     for (const name of names.split(' ')) {

@@ -1,6 +1,11 @@
 /** Mistakes that leave a scenario runnable but make its result useless. `validate` reports them. */
 
-import { parseSelector, type Selector } from '../../engine/metrics/index.ts';
+import {
+  HEALTH_KINDS,
+  HEALTH_METRIC,
+  parseSelector,
+  type Selector,
+} from '../../engine/metrics/index.ts';
 import {
   nearestName,
   type Problem,
@@ -56,6 +61,7 @@ const API_VERBS = ['GET', 'LIST', 'WATCH', 'POST', 'PUT', 'PATCH', 'APPLY', 'DEL
 /** Every value that a label can have; null if only a run shows them. */
 function valuesOf(metric: string, label: string, scenario: Scenario): readonly string[] | null {
   const { workload, kubernetes } = scenario;
+  if (metric === HEALTH_METRIC) return label === 'kind' ? HEALTH_KINDS : ['degraded', 'outage'];
   if (metric.startsWith('wavetank_client_request')) {
     if (label === 'workload') return workload.map(({ name }) => name);
     if (label === 'op') return workload.map(({ op }) => op);

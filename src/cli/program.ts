@@ -43,7 +43,7 @@ function withRunOptions(command: Command): Command {
       integerBetween(1, REPLICATIONS_MAX),
     )
     .option('--files <names>', 'CSV files to write, e.g. runs,metrics (default: all)', fileNames)
-    .option('--minimal', 'write only the summary, thresholds and what gate and report need')
+    .option('--minimal', 'write only summary, thresholds, timeline and what gate and report need')
     .addOption(
       new Option('-o, --output <format>', 'output format')
         .choices(['text', 'json', 'csv', 'markdown'])

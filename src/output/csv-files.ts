@@ -19,6 +19,7 @@ import type { OutputInput } from './tables/shared.ts';
 import { stagesRows, stagesTable } from './tables/stages.ts';
 import { summaryTable, summaryTableOf } from './tables/summary.ts';
 import { thresholdsRows, thresholdsTable } from './tables/thresholds.ts';
+import { timelineRows, timelineTable, timelineTableOf } from './tables/timeline.ts';
 import { timeseriesRows, timeseriesTable } from './tables/timeseries.ts';
 import { workloadsRows, workloadsTable } from './tables/workloads.ts';
 
@@ -50,6 +51,7 @@ export const tables: readonly TableShape[] = [
   summaryTable,
   workloadsTable,
   demandTable,
+  timelineTable,
   availabilityEstimatesTable,
   availabilityTable,
   windowsTable,
@@ -77,6 +79,7 @@ export function csvFiles(input: OutputInput): CsvFile[] {
     csvFile(summaryTableOf(input), () => input.results),
     csvFile(workloadsTable, () => workloadsRows(input)),
     csvFile(demandTable, () => demandRows(input)),
+    csvFile(timelineTableOf(input), () => timelineRows(input)),
   ];
 }
 

@@ -7,7 +7,7 @@
 import { Constants, hashText, Simulation, type TraceOptions } from '../../engine/core/index.ts';
 import { Metrics, type MetricsResult } from '../../engine/metrics/index.ts';
 import type { SchedulerPlugin } from '../../models/scheduler/index.ts';
-import { canonicalScenario, type Scenario } from '../scenario/index.ts';
+import { canonicalScenario, OPERATION_POOLS, type Scenario } from '../scenario/index.ts';
 import { constantsOf } from './constants.ts';
 import { leaderWarnings } from './leader-placements.ts';
 import type { QueueName } from './plan.ts';
@@ -138,6 +138,7 @@ class ClusterRun implements Run {
       horizonNs: scenario.horizonNs,
       cutsNs,
       seriesIntervalNs: scenario.seriesIntervalNs,
+      pools: OPERATION_POOLS,
       deadlineOf: workDeadlines(scenario.thresholds),
     });
     // Scheduled first, so that a metric segment closes before model events at the same time.

@@ -1,7 +1,7 @@
 /** Defines the plain-data result of one run (one replication of one point). */
 
 import type { ConstantEntry } from '../../engine/core/index.ts';
-import type { HealthRecord, MetricsResult } from '../../engine/metrics/index.ts';
+import type { MetricsResult, RunHealth } from '../../engine/metrics/index.ts';
 import type { OutageResult } from '../../models/faults/index.ts';
 import type { ReplicaDemand } from '../../models/machine/index.ts';
 import type { TimelineReport } from '../../models/workload/index.ts';
@@ -39,7 +39,7 @@ export interface RunResult {
   readonly interrupted: boolean;
   readonly metrics: MetricsResult;
   /** How each health signal fared. Results of earlier versions do not have it. */
-  readonly health?: readonly HealthRecord[];
+  readonly health?: readonly RunHealth[];
   readonly outages: readonly OutageResult[];
   /** Per-pod and per-message records; null if the scenario has no Kubernetes. */
   readonly timeline: TimelineReport | null;

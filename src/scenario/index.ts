@@ -19,7 +19,7 @@ import { parseSweep, type SweepOptions } from './sweep-file.ts';
 
 export { IDEAL_CLOCK } from './build.ts';
 export { hasProduction } from './kubernetes/added-nodes.ts';
-export { ALL_WORK_DONE, sloTitle } from './slos.ts';
+export { ALL_WORK_DONE, HEALTHY, isHealthThreshold, sloTitle } from './slos.ts';
 export interface ParseOptions {
   /** Name of the file, for messages. */
   readonly file: string;
@@ -218,6 +218,7 @@ export { containerFields, podFields, sleepSecondsOf } from './kubernetes/pod-spe
 export { type ReadPodSpec, readPodSpec } from './kubernetes/pod-spec-value.ts';
 export { milliOf, parseQuantity, QUANTITY_MAX, unitsOf } from './kubernetes/quantity.ts';
 export { nearestName } from './nearest.ts';
+export { OPERATION_POOLS, OPERATIONS, type Operation } from './operations.ts';
 export { printConfig } from './print-config.ts';
 export { distributionNode } from './print-distribution.ts';
 export { printYaml, type YamlValue } from './print-yaml.ts';

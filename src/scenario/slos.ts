@@ -10,9 +10,11 @@
  *
  * Availability is not an official SLO. It follows the same load test: the share of /readyz polls
  * that return 200 (models/workload/readyz-poller.ts).
+ *
+ * healthy allows no ill health of any kind (docs/guide/health.md).
  */
 
-import { WORK_METRIC } from '../../engine/metrics/index.ts';
+import { HEALTH_METRIC, WORK_METRIC } from '../../engine/metrics/index.ts';
 import type { ThresholdScenario } from '../../spec/scenario/index.ts';
 import type { Checker } from './checker.ts';
 import type { BaseValue } from './fields/scenario.ts';
@@ -31,6 +33,9 @@ interface Slo extends Omit<ThresholdScenario, 'window'> {
 
 /** Requires that each kind of offered work gets done. */
 export const ALL_WORK_DONE = { metric: WORK_METRIC, expect: 'availability >= 99%' } as const;
+
+/** Allows no ill health. */
+export const HEALTHY = { metric: HEALTH_METRIC, expect: 'max <= 0s' } as const;
 
 const sigScalability: readonly Slo[] = [
   {
@@ -66,24 +71,40 @@ const sigScalability: readonly Slo[] = [
   { title: 'Offered work done', ...ALL_WORK_DONE },
 ];
 
+const PROFILES: Readonly<Record<BaseValue['slos'][number], readonly Slo[]>> = {
+  'sig-scalability': sigScalability,
+  healthy: [{ title: 'Time in ill health', ...HEALTHY }],
+};
+
+/** Whether the threshold limits ill health, and not a figure of the cluster's performance. */
+export function isHealthThreshold({ metric }: { readonly metric: string }): boolean {
+  return metric.split('{')[0].trim() === HEALTH_METRIC;
+}
+
 /** The title of the SLO whose result has this `metric`, or else `metric` itself. */
 export function sloTitle(metric: string): string {
-  return sigScalability.find((slo) => metric.split(' each(')[0] === slo.metric)?.title ?? metric;
+  const slos = Object.values(PROFILES).flat();
+  return slos.find((slo) => metric.split(' each(')[0] === slo.metric)?.title ?? metric;
 }
 
 export function sloThresholds(
-  { slos, kubernetes }: BaseValue,
+  { slos, kubernetes, availability }: BaseValue,
   times: RunTimes,
   checker: Checker,
 ): ThresholdScenario[] {
-  if (slos.length === 0) return [];
-  if (kubernetes === undefined) {
-    checker.at('slos', 'WT1109', '`slos` needs a Kubernetes cluster', {
+  if (slos.includes('sig-scalability') && kubernetes === undefined) {
+    checker.at('slos', 'WT1109', '`sig-scalability` needs a Kubernetes cluster', {
       expected: 'a `kubernetes` section',
-      hint: 'for etcd alone, use `thresholds`',
+      hint: 'for etcd alone, use `thresholds` or `slos: [healthy]`',
+    });
+  }
+  if (slos.includes('healthy') && availability !== undefined) {
+    checker.at('slos', 'WT1109', '`healthy` cannot judge a study of `availability`', {
+      hint: 'set a threshold on wavetank_service_up_ratio',
     });
   }
   const window = { text: 'all', fromNs: times.warmupNs, toNs: times.horizonNs };
-  // There is only one profile. Its thresholds are added once, even if it is listed twice.
-  return sigScalability.map(({ title: _, ...threshold }) => ({ ...threshold, window }));
+  return [...new Set(slos)]
+    .flatMap((profile) => PROFILES[profile] ?? [])
+    .map(({ title: _, ...threshold }) => ({ ...threshold, window }));
 }

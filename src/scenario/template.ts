@@ -27,7 +27,9 @@ const etcd =
   'before(stall)\n  - metric: wavetank_client_request_duration_seconds{op="put"}\n    ' +
   'expect: p99 < 50ms\n    window: after(stall)+10s\n' +
   '  # Failed and stuck requests count against this one.\n  - metric: wavetank_offered_work\n' +
-  '    expect: availability >= 99%\n    window: after(stall)+10s\n';
+  '    expect: availability >= 99%\n    window: after(stall)+10s\n' +
+  '  # No outage and nothing degraded. `slos: [healthy]` requires this of the whole run.\n' +
+  '  - metric: wavetank_ill_health_seconds\n    expect: max <= 0s\n    window: after(stall)+10s\n';
 
 const capacity = `# How many nodes can this control plane handle? Set the hosts, nodes and pods to yours, then:
 #   wavetank run FILE
@@ -59,7 +61,8 @@ kubernetes:
   load:
     - { name: churn, churn: { pods: 2/s, replicas: 2, lifetime: 10s } }
 
-# The cluster is within its capacity while these thresholds pass.
+# The cluster is within its capacity while it stays healthy and these thresholds pass.
+slos: [healthy]
 thresholds:
   - { metric: 'apiserver_request_sli_duration_seconds{verb!="LIST"}', expect: p99 < 1s }
   - { metric: wavetank_pod_startup_duration_seconds, expect: p50 < 5s }
@@ -92,6 +95,8 @@ kubernetes:
     - { name: worker, count: 10, cpu: 8, memory: 32Gi }
   load:
     - { name: churn, churn: { pods: 5/s, replicas: 5, lifetime: 60s } }
+
+slos: [healthy]
 
 # A comparison with a baseline needs 60 samples per run for a p50, and 3,000 for a p99.
 thresholds:

@@ -17,6 +17,7 @@ import {
 import { lastingVerbs } from './fields/faults.ts';
 import type { ThresholdValue } from './fields/scenario.ts';
 import { nearestName } from './nearest.ts';
+import { isHealthThreshold } from './slos.ts';
 import { formatUnit } from './units.ts';
 
 export interface RunTimes {
@@ -41,7 +42,9 @@ export function thresholdsOf(
     const expectation = parseExpectation(threshold.expect);
     if ('error' in expectation && threshold.expect !== '') report('expect', expectation.error);
     if ('value' in metric && 'value' in expectation) {
-      const error = wrongUnit(metric.value.name, expectation.value, threshold.expect);
+      const error =
+        wrongUnit(metric.value.name, expectation.value, threshold.expect) ??
+        wrongHealthStatistic(metric.value.name, threshold.expect);
       if (error !== null) report('expect', error);
     }
     const window = parseWindow(threshold.window);
@@ -61,6 +64,14 @@ export function thresholdsOf(
           : whole,
     };
   });
+}
+
+/** A run has one time in ill health per signal, and no distribution of it. */
+function wrongHealthStatistic(name: string, text: string): ExpressionError | null {
+  if (!isHealthThreshold({ metric: name }) || /^\s*max\b/.test(text)) return null;
+  const message = `${name} has only a maximum`;
+  const end = text.trimEnd().length;
+  return { code: 'WT1302', message, expected: 'max <= 5s', nearest: '', start: 0, end };
 }
 
 /** Requires a unit on time and size limits. A bare 50 would mean 50 s and always pass. */

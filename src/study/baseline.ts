@@ -12,6 +12,7 @@ import {
 import { type Checked, type CheckedChange, inWindow } from '../output/index.ts';
 import {
   ALL_WORK_DONE,
+  isHealthThreshold,
   type Scenario,
   sloTitle,
   type ThresholdScenario,
@@ -56,6 +57,7 @@ export function baselineChanges(
     const pairs = pairBySeed(other?.runs ?? [], runs);
     const work = workChanges(pairs, maxChange).map((change) => ({ axes: text, ...change }));
     const figures = scenario.thresholds.flatMap(({ metric, expect, window }) => {
+      if (isHealthThreshold({ metric })) return [];
       const [, word, operator] = /^\s*([\w.]+)\s*([<>]=?)/.exec(expect) ?? [];
       if (operator === undefined || (metric.startsWith(ALL_WORK_DONE.metric) && pairs.length > 0))
         return [];

@@ -10,7 +10,7 @@ import {
   valueText,
 } from '../scenario/index.ts';
 import type { Question } from './capacity.ts';
-import { IMPLIED_SLOS, withDecidableStartup } from './implied-slos.ts';
+import { impliedSlos, withDecidableStartup } from './implied-slos.ts';
 import { forPlanning } from './shrunk-runs.ts';
 import type { ReadScenario } from './study.ts';
 import { checkThresholds } from './trials.ts';
@@ -100,7 +100,8 @@ export function capacityQuestions(query: CapacityQuery, written: ReadScenario): 
   const { uncertainty, search: method, scaleWorkload } = query;
   const { path, range } = varied(query.vary);
   const tolerance = query.tolerance / 100;
-  const slos = path === GROW_PATH && read([]).thresholds.length === 0 ? [IMPLIED_SLOS] : [];
+  const given = read([]);
+  const slos = path === GROW_PATH || given.thresholds.length > 0 ? impliedSlos(given) : [];
   return alsoValues(query.varyAlso).map((also) => {
     const second = also === '' ? [] : [also];
     const base = scaleWorkload ? scaledFrom(read(second), path) : null;

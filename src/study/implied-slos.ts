@@ -1,13 +1,27 @@
 /** Adapts the SLOs that apply to a scenario without thresholds, so that a run can decide them. */
 import { NS_PER_S } from '../../engine/core/index.ts';
-import { isStationary } from '../analyze/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+import { isStationary, WHOLE_RUN } from '../analyze/index.ts';
+import { HEALTHY, isHealthThreshold, type Scenario } from '../scenario/index.ts';
 
-export const IMPLIED_SLOS = 'slos=[sig-scalability]';
 const POD_STARTUP = 'wavetank_schedulable_pod_startup_duration_seconds';
 /** The pod starts per run from which a few runs decide a p99, or a median. */
 const P99_PODS_MIN = 200;
 const MEDIAN_PODS_MIN = 20;
+
+/** Whether no threshold limits the cluster's performance. Health alone would allow a slow one. */
+export function lacksLimits({ thresholds }: Scenario): boolean {
+  return thresholds.every(isHealthThreshold);
+}
+
+/** The settings that add the Kubernetes SLOs to a cluster without limits; empty for any other. */
+export function impliedSlos(scenario: Scenario): string[] {
+  if (scenario.kubernetes === null || !lacksLimits(scenario)) return [];
+  const hasPreset = scenario.thresholds.some(
+    ({ metric, expect, window }) =>
+      metric === HEALTHY.metric && expect === HEALTHY.expect && window.text === WHOLE_RUN,
+  );
+  return [`slos=[sig-scalability${hasPreset ? ', healthy' : ''}]`];
+}
 
 /** Judges few pod starts by their median, and very few only by the SLO on offered work. */
 export function withDecidableStartup(scenario: Scenario): Scenario {

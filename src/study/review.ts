@@ -18,6 +18,7 @@ import {
 } from '../analyze/index.ts';
 import type { RunResult } from '../run/index.ts';
 import type { Scenario, ThresholdScenario } from '../scenario/index.ts';
+import { lacksLimits } from './implied-slos.ts';
 import type { Study } from './study.ts';
 import { judgeRuns } from './trials.ts';
 
@@ -195,7 +196,11 @@ async function withoutOne(
     window,
   };
   const implied = smaller.thresholds.length > 0 ? smaller.thresholds : [answered];
-  const judged = { ...smaller, thresholds: given.length > 0 ? given : implied, replications: 1 };
+  const judged = {
+    ...smaller,
+    thresholds: lacksLimits(scenario) ? [...implied, ...given] : given,
+    replications: 1,
+  };
   const steps: FewerMachines['steps'][number][] = [];
   let headroom: readonly Headroom[] = [];
   for (const factor of LOAD_FACTORS) {

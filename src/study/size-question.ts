@@ -2,7 +2,7 @@
 import { HOST_SIZES, type HostSize, nodeCount } from '../analyze/index.ts';
 import { GIB, type HostChoices, type SizingModel, walFsyncSeconds } from '../estimate/index.ts';
 import { GROW_PATH, type Scenario } from '../scenario/index.ts';
-import { IMPLIED_SLOS, withDecidableStartup } from './implied-slos.ts';
+import { impliedSlos, withDecidableStartup } from './implied-slos.ts';
 import {
   forPlanning,
   LARGE_NODES,
@@ -31,8 +31,8 @@ function goalOf(read: ReadScenario): Scenario {
     thresholds: scenario.thresholds.filter(({ window }) => !window.text.includes('(')),
   });
   const written = whole(read([]));
-  const implied = written.thresholds.length === 0 && written.kubernetes !== null;
-  const goal = implied ? withDecidableStartup(whole(read([IMPLIED_SLOS]))) : written;
+  const implied = impliedSlos(written);
+  const goal = implied.length > 0 ? withDecidableStartup(whole(read(implied))) : written;
   checkThresholds(goal, 'size');
   return goal;
 }

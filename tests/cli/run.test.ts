@@ -52,6 +52,7 @@ test('a run writes every CSV, its runs and the manifest, and nothing else', asyn
     'stages.csv',
     'summary.csv',
     'thresholds.csv',
+    'timeline.csv',
     'timeseries.csv',
     'workloads.csv',
   ]);

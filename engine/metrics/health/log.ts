@@ -5,10 +5,10 @@
  */
 import type { WorkIdentity } from '../work.ts';
 import { RequestHealth } from './requests.ts';
-import type { HealthRecord, HealthWindow } from './track.ts';
+import type { HealthWindow, RunHealth } from './track.ts';
 
 type Reader = (nowNs: number) => void;
-type Source = (window: HealthWindow) => HealthRecord | readonly HealthRecord[];
+type Source = (window: HealthWindow) => RunHealth | readonly RunHealth[];
 
 export class HealthLog {
   /** The time after which such work is late. A scenario's latency limits can extend it. */
@@ -66,7 +66,7 @@ export class HealthLog {
   }
 
   /** Call it once, at the end of the run. */
-  records(window: HealthWindow): HealthRecord[] {
+  records(window: HealthWindow): RunHealth[] {
     for (const read of this.#onEnd) read(window.toNs);
     return this.#sources.flatMap((source) => source(window));
   }

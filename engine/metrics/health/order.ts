@@ -1,19 +1,8 @@
 /** The one order of health signals: worst first. */
 import { compareText } from '../../core/index.ts';
-import { type HealthKind, type HealthRecord, type HealthState, share } from './track.ts';
+import { HEALTH_KINDS, type HealthRecord, type HealthState, share } from './track.ts';
 
 const STATES: readonly HealthState[] = ['outage', 'degraded', 'healthy'];
-/** What explains other signals, or matters more to users, comes first. */
-const KINDS: readonly HealthKind[] = [
-  'etcd',
-  'pods',
-  'requests',
-  'nodes',
-  'endpoints',
-  'leaders',
-  'processes',
-  'redundancy',
-];
 
 export function worstHealthFirst(a: HealthRecord, b: HealthRecord): number {
   const shareOf = ({ worst, wanted }: HealthRecord): number => share({ value: worst, wanted });
@@ -24,7 +13,7 @@ export function worstHealthFirst(a: HealthRecord, b: HealthRecord): number {
   return (
     STATES.indexOf(a.state) - STATES.indexOf(b.state) ||
     (a.state === 'outage' ? isOver(a) - isOver(b) : 0) ||
-    KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) ||
+    HEALTH_KINDS.indexOf(a.kind) - HEALTH_KINDS.indexOf(b.kind) ||
     Number(b.subject === '') - Number(a.subject === '') ||
     isOver(a) - isOver(b) ||
     (a.state === 'outage' ? 0 : shareOf(a) - shareOf(b)) ||

@@ -4,7 +4,7 @@
  */
 import { NS_PER_S } from '../../core/index.ts';
 import { LOST_SHARE_MAX } from '../work.ts';
-import { type HealthRecord, HealthTrack, type HealthWindow } from './track.ts';
+import { HealthTrack, type HealthWindow, type RunHealth } from './track.ts';
 
 /** Fewer failures in a row can be chance. */
 const FAILURES_MIN = 3;
@@ -112,7 +112,7 @@ export class RequestHealth {
   }
 
   /** `worst` of `wanted` requests were served in time while the load was ill. */
-  record(window: HealthWindow): HealthRecord {
+  record(window: HealthWindow): RunHealth {
     this.#mark(window.toNs);
     const sum = (of: readonly Trouble[], part: (one: Trouble) => number): number =>
       of.reduce((total, one) => total + part(one), 0);

@@ -1,14 +1,21 @@
 /** Records when one health signal was ill, and sums that up at the end of the run. */
 
-export type HealthKind =
-  | 'requests'
-  | 'pods'
-  | 'endpoints'
-  | 'nodes'
-  | 'etcd'
-  | 'processes'
-  | 'leaders'
-  | 'redundancy';
+/** The metric name that thresholds use to limit the time in ill health. */
+export const HEALTH_METRIC = 'wavetank_ill_health_seconds';
+
+/** What explains other signals, or matters more to users, comes first. */
+export const HEALTH_KINDS = [
+  'etcd',
+  'pods',
+  'requests',
+  'nodes',
+  'endpoints',
+  'leaders',
+  'processes',
+  'redundancy',
+] as const;
+
+export type HealthKind = (typeof HEALTH_KINDS)[number];
 
 /** In an outage, users are not served. A degraded service works with less than it should have. */
 export type HealthState = 'healthy' | 'degraded' | 'outage';
@@ -23,7 +30,9 @@ export type HealthReason =
   | 'notStarted'
   /** Machines are down, or they run and the API reports them NotReady. */
   | 'dead'
-  | 'notReady';
+  | 'notReady'
+  /** A load's watches are not open. */
+  | 'noWatch';
 
 export interface HealthReading {
   readonly state: HealthState;
@@ -74,6 +83,12 @@ export interface HealthRecord {
   readonly affected?: number;
   /** Requests only: the longest time that a failed or late request took. */
   readonly longestNs?: number;
+}
+
+/** A run also keeps the start and the end of each period, for thresholds with a window. */
+export interface RunHealth extends HealthRecord {
+  readonly illNs?: readonly number[];
+  readonly outageNs?: readonly number[];
 }
 
 /** The measured time. Ill health that ends before it does not count. */
@@ -162,7 +177,7 @@ export class HealthTrack {
     } else this.#spans.push(span);
   }
 
-  record(window: HealthWindow): HealthRecord {
+  record(window: HealthWindow): RunHealth {
     this.set(window.toNs, this.#reading);
     const identity = { kind: this.#kind, subject: this.#subject };
     const measured = this.#spans
@@ -182,15 +197,18 @@ export class HealthTrack {
     const { state, value, wanted, affected } = spans.reduce(worse);
     const worst = spans.filter((span) => span.state === state);
     const reason = mainReason(worst);
+    const outages = state === 'outage' ? periodsOf(worst) : [];
     return {
       ...identity,
       state,
       worst: value,
       wanted,
       ...timeOf(periods, window.toNs),
-      ...(state === 'outage' && { outage: timeOf(periodsOf(worst), window.toNs) }),
+      ...(state === 'outage' && { outage: timeOf(outages, window.toNs) }),
       ...(reason !== undefined && { reason }),
       ...(affected !== undefined && { affected }),
+      illNs: periods.flatMap(({ fromNs, toNs }) => [fromNs, toNs]),
+      outageNs: outages.flatMap(({ fromNs, toNs }) => [fromNs, toNs]),
     };
   }
 }

@@ -398,6 +398,8 @@ export class EtcdClient implements PortClients {
     this.inFlight--;
     const { requests } = this;
     requests.outcome[slot] = outcome;
+    if (outcome !== Outcome.ok && outcome !== Outcome.notFound)
+      this.#ctx.metrics.intervals.count('etcd_request_errors');
     call.onAnswer(outcome, slot);
     requests.value[slot] = null;
     requests.groupRead[slot] = null;

@@ -166,7 +166,8 @@ export class ObjectWork {
       this.#sentPods.delete(uid);
       this.#starts.begin(after, nowNs, false);
     }
-    this.#starts.changed(uid, after, nowNs);
+    const hasFailed = this.#starts.changed(uid, after, nowNs);
+    if (hasFailed) this.#ctx.metrics.intervals.count('pod_startup_errors');
     const earlier = this.#ownerOf(before);
     const owner = this.#ownerOf(after);
     if (earlier !== owner) earlier?.podChanged(before, null, nowNs);

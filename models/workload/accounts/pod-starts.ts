@@ -67,10 +67,10 @@ export class PodStarts {
     this.#starts.set(pod.meta.uid, { pod, sinceNs, isInitial, neverFitted: false });
   }
 
-  /** `pod` is null once it is removed. */
-  changed(uid: number, pod: Pod | null, nowNs: number): void {
+  /** `pod` is null once it is removed. Returns true if it has failed to start. */
+  changed(uid: number, pod: Pod | null, nowNs: number): boolean {
     const start = this.#starts.get(uid);
-    if (start === undefined) return;
+    if (start === undefined) return false;
     const account = this.#accountOf(start);
     const waitedNs = nowNs - start.sinceNs;
     if (pod === null || isBeingDeleted(pod)) {
@@ -86,9 +86,10 @@ export class PodStarts {
       start.pod = pod;
       start.neverFitted ||=
         pod.status.scheduled === 'Unschedulable' && !this.#lostNodes.couldRun(pod.spec);
-      return;
+      return false;
     }
     this.#starts.delete(uid);
+    return pod?.status.phase === 'Failed' && pod.status.reason !== '';
   }
 
   /** Reports the pods that are still starting, and returns those that are overdue. */

@@ -1,5 +1,10 @@
 /** Tracks whether each watch of a load is open or still waiting for a connection. */
-import { type Metrics, WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
+import {
+  HealthTrack,
+  LOST_SHARE_MAX,
+  type Metrics,
+  WORK_DEADLINE_NS,
+} from '../../../engine/metrics/index.ts';
 import type { Reflector } from '../../client-go/index.ts';
 import { LIST_NS_MAX } from './open-calls.ts';
 
@@ -7,6 +12,31 @@ export interface CountedWatch {
   readonly reflector: Reflector;
   /** The number of watches that the reflector stands for. */
   readonly members: number;
+}
+
+/** Whether a reflector without a watch is still within the time for a list. */
+function isListing(gap: NonNullable<Reflector['gap']>, nowNs: number): boolean {
+  return !gap.hasFailed && nowNs - gap.sinceNs < LIST_NS_MAX;
+}
+
+/** A load's watches are ill while some have been without a connection for too long. */
+function recordHealth({ health }: Metrics, load: string, watches: readonly CountedWatch[]): void {
+  const track = new HealthTrack('requests', load);
+  health.onRow((nowNs) => {
+    let [value, wanted, sinceNs] = [0, 0, nowNs];
+    for (const { reflector, members } of watches) {
+      const { gap = null } = reflector;
+      wanted += members;
+      if (gap === null || isListing(gap, nowNs) || nowNs - gap.sinceNs <= WORK_DEADLINE_NS) {
+        value += members;
+      } else sinceNs = Math.min(sinceNs, gap.sinceNs);
+    }
+    const ill = value === 0 ? 'outage' : 'degraded';
+    const state = value < (1 - LOST_SHARE_MAX) * wanted ? ill : 'healthy';
+    const fromNs = track.state === 'healthy' ? sinceNs : nowNs;
+    track.set(fromNs, { state, value, wanted, reason: 'noWatch' });
+  });
+  health.add((window) => track.record(window));
 }
 
 export function accountForWatches(
@@ -21,6 +51,7 @@ export function accountForWatches(
     deadlineNs: WORK_DEADLINE_NS,
     series: [{ name, labels: { load, verb: 'watch', resource }, countsAll: true }],
   });
+  recordHealth(metrics, load, watches);
   metrics.onOpenWork((nowNs) => {
     for (const { reflector, members } of watches) {
       const { gap = null, hasSynced } = reflector;
@@ -29,9 +60,8 @@ export function accountForWatches(
         continue;
       }
       const waitedNs = nowNs - gap.sinceNs;
-      const isListing = !gap.hasFailed && waitedNs < LIST_NS_MAX;
       const cause = hasSynced ? 'disconnected' : 'not synced';
-      open.add(isListing ? 'excused' : 'waiting', cause, waitedNs, members);
+      open.add(isListing(gap, nowNs) ? 'excused' : 'waiting', cause, waitedNs, members);
     }
   });
 }

@@ -23,6 +23,7 @@ export class NodeHealth {
 
   constructor({ sim, metrics }: ModelContext) {
     this.#sim = sim;
+    metrics.intervals.gauge('nodes_ready', () => this.ready);
     metrics.health.add((window) => this.#track.record(window));
   }
 

@@ -5,10 +5,10 @@
  */
 import {
   type HealthReading,
-  type HealthRecord,
   HealthTrack,
   type HealthWindow,
   LOST_SHARE_MAX,
+  type RunHealth,
   WORK_DEADLINE_NS,
   worstHealthFirst,
 } from '../../../engine/metrics/index.ts';
@@ -183,8 +183,8 @@ export class PodHealth {
     }
   }
 
-  #records(window: HealthWindow): HealthRecord[] {
-    const ill: HealthRecord[] = [];
+  #records(window: HealthWindow): RunHealth[] {
+    const ill: RunHealth[] = [];
     let lacked = 0;
     for (const { track, lackingMax } of this.#everIll) {
       const record = track?.record(window);
@@ -192,7 +192,7 @@ export class PodHealth {
       ill.push(record);
       lacked += lackingMax;
     }
-    const isTail = ({ state, reason, durationNs }: HealthRecord): boolean =>
+    const isTail = ({ state, reason, durationNs }: RunHealth): boolean =>
       state === 'degraded' && reason === 'notStarted' && durationNs < TAIL_NS;
     if (lacked <= LOST_SHARE_MAX * this.#starts && ill.every(isTail)) {
       const all = new HealthTrack('pods', '');

@@ -14,7 +14,7 @@ function isIll({ state }: HealthRecord): boolean {
 export function healthOf(runs: readonly Pick<RunResult, 'health'>[]): HealthSignal[] {
   if (runs.some(({ health }) => health === undefined)) return [];
   const bySignal = new Map<string, HealthSignal>();
-  for (const record of runs.flatMap(({ health = [] }) => health)) {
+  for (const { illNs: _, outageNs: __, ...record } of runs.flatMap(({ health = [] }) => health)) {
     const key = `${record.kind} ${record.subject}`;
     const known = bySignal.get(key);
     const worst = known !== undefined && worstHealthFirst(known, record) <= 0 ? known : record;

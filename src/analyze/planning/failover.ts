@@ -4,6 +4,7 @@ import type { RunResult } from '../../run/index.ts';
 import {
   ALL_WORK_DONE,
   componentOfProcess,
+  isHealthThreshold,
   type Scenario,
   sloTitle,
   type ThresholdScenario,
@@ -29,9 +30,9 @@ const EXITS_MAX = 3;
 const NO_OVERLOAD = { overloaded: false, sinceNs: Infinity, growing: [], kinds: [], dropped: 0 };
 const API_CALLS = { metric: 'rest_client_requests_total', expect: 'availability >= 90%' };
 
-export function isLatencyLimit({ expect }: ThresholdScenario): boolean {
-  const { duration, operator } = readExpectation(expect);
-  return duration && isUpper(operator);
+export function isLatencyLimit(threshold: ThresholdScenario): boolean {
+  const { duration, operator } = readExpectation(threshold.expect);
+  return duration && isUpper(operator) && !isHealthThreshold(threshold);
 }
 
 /** The latency and availability thresholds, and the offered work, in consecutive windows. */

@@ -10,6 +10,7 @@
 
 import {
   countBelow,
+  HEALTH_METRIC,
   type HistogramData,
   mergeHistograms,
   parseSelector,
@@ -19,6 +20,7 @@ import {
 } from '../../../engine/metrics/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { ThresholdScenario } from '../../scenario/index.ts';
+import { judgeHealth } from '../diagnosis/health-threshold.ts';
 import { type ExportedUnit, scaleOf, unitOfName } from '../metric-row.ts';
 import { type Overload, overloadedSince } from '../overload.ts';
 import { type Independent, independentOf } from '../statistics/antithetic-pairs.ts';
@@ -127,6 +129,10 @@ export function evaluateThreshold(
   };
   const unmeasured = (note: string): ThresholdResult => ({ ...undecided(), ...notMeasured(note) });
   const { fromNs, toNs } = threshold.window;
+  if (selector.name === HEALTH_METRIC) {
+    const expected = expectedOf(threshold, readExpectation(threshold.expect), 's');
+    return judgeHealth({ ...expected, ...NO_DATA }, runs, selector);
+  }
   const measured = runs.some(({ metrics }) => isMeasured(metrics.segments, fromNs, toNs));
   if (!measured) return unmeasured('the runs have no separate data for this window');
   if (selector.name === WORK_METRIC && readExpectation(threshold.expect).word === 'availability') {

@@ -27,7 +27,7 @@ import { type UntilOptions, untilArguments, untilDecided } from '../workbench/st
 /** After a run of this wall time, writing the results takes seconds, so a message is printed. */
 const LONG_RUN_MS = 10_000;
 
-const MINIMAL_FILES = ['summary', 'thresholds'];
+const MINIMAL_FILES = ['summary', 'thresholds', 'timeline'];
 
 export interface RunCommandOptions extends UntilOptions, ExtraOutputs {
   readonly set: readonly string[];

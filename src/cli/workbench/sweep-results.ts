@@ -60,7 +60,15 @@ export interface FinishedSweep {
   readonly details: boolean;
 }
 
-const DEFAULT_FILES = ['runs', 'metrics', 'thresholds', 'stages', 'resources', 'summary'];
+const DEFAULT_FILES = [
+  'runs',
+  'metrics',
+  'thresholds',
+  'stages',
+  'resources',
+  'summary',
+  'timeline',
+];
 const POINTS_SHOWN = 30;
 
 /** Loads each sweep point's runs from the store, skipping missing runs. */

@@ -88,6 +88,7 @@ export function scenarioOf(collector: Collector, options: ScenarioOptions): Vali
     kind: 'Scenario',
     metadata: compact({ name: options.name, description: options.description }),
     horizon: '5m',
+    slos: ['healthy'],
     etcd: etcdOf(collector, nodes.controlPlane.length),
     kubernetes,
   };

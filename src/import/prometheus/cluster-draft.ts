@@ -61,6 +61,7 @@ export class ClusterDraft {
     draft.putIfAbsent('metadata', { name });
     draft.put('horizon', isKubernetes ? '80s' : '90s');
     if (ask.has(REQUESTS)) draft.put('warmup', LIFETIME);
+    draft.put('slos', ['healthy'], 'Fails on an outage, or if anything is degraded.');
     if (hasEtcd(ask)) addEtcd(draft, ask, notes);
     if (!isKubernetes) {
       this.#addEtcdAlone();

@@ -63,6 +63,9 @@ function timed(time: Time, present: string, past: string): string {
 function requestsClause(signal: HealthSignal): string {
   const { subject, worst, wanted, outage, longestNs = 0 } = signal;
   const lost = wanted - worst;
+  if (signal.reason === 'noWatch') {
+    return `${ofWanted(lost, signal)} watches of "${subject}" were not open ${during(signal)}`;
+  }
   const hung = longestNs >= 1e9 ? ` (the slowest took ${seconds(longestNs)})` : '';
   if (outage !== undefined) {
     return `no request of "${subject}" succeeded ${during(outage)}${hung}`;

@@ -1,7 +1,9 @@
 /** Types and helpers that all tables share. */
+import { compareText } from '../../../engine/core/index.ts';
 import type { Axes, ScenarioPoint, Summary } from '../../analyze/index.ts';
 import { logfmt } from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';
+import type { ControlPlaneComponent } from '../../scenario/index.ts';
 import { type Column, column } from '../csv.ts';
 
 export interface OutputInput {
@@ -55,6 +57,21 @@ export function pointColumns<Row extends PointRowKey>(): Column<Row>[] {
       (r) => r.axes,
     ),
   ];
+}
+
+/** Returns one column for each axis of a sweep. */
+export function axisColumns<Row extends RunRowKey>({
+  summary,
+  points,
+}: OutputInput): Column<Row>[] {
+  return [...summary.axes]
+    .sort(compareText)
+    .map((axis) => column<Row>(axis, '', '', (row) => points[row.point].axes?.[axis] ?? null));
+}
+
+/** A component in the name of a column: 'controller_manager'. */
+export function componentWord(component: ControlPlaneComponent): string {
+  return component.replace('kube-', '').replace('-', '_');
 }
 
 export function axesText(axes: Axes): string {

@@ -1,11 +1,10 @@
 /** summary.csv: one row per run with the headline figures, for spreadsheets. */
 
-import { compareText } from '../../../engine/core/index.ts';
 import { componentCauses, figureValues } from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import { COMPONENTS, type ControlPlaneComponent } from '../../scenario/index.ts';
 import { type Column, column, type Table } from '../csv.ts';
-import { type OutputInput, runColumns } from './shared.ts';
+import { axisColumns, componentWord, type OutputInput, runColumns } from './shared.ts';
 
 const UNITS: Readonly<Record<string, readonly [unit: string, factor: number]>> = {
   ms: ['ms', 1e3],
@@ -31,7 +30,7 @@ function latency(name: string, unit: 'ms' | 's', metric: string): Column<RunResu
 }
 
 function useColumns(component: ControlPlaneComponent): Column<RunResult>[] {
-  const name = component.replace('kube-', '').replace('-', '_');
+  const name = componentWord(component);
   const total =
     (resource: 'cpu' | 'memory', factor: number) =>
     (run: RunResult): number | null => {
@@ -91,11 +90,7 @@ export const summaryTable: Table<RunResult> = {
   columns: [...keyColumns, ...figureColumns],
 };
 
-export function summaryTableOf({ summary, points }: OutputInput): Table<RunResult> {
-  const axes = [...summary.axes]
-    .sort(compareText)
-    .map((axis) =>
-      column<RunResult>(axis, '', '', (run) => points[run.point].axes?.[axis] ?? null),
-    );
+export function summaryTableOf(input: OutputInput): Table<RunResult> {
+  const axes = axisColumns<RunResult>(input);
   return { ...summaryTable, columns: [...keyColumns, ...axes, ...figureColumns] };
 }

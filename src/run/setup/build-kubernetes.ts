@@ -312,17 +312,13 @@ class Base {
     this.faults = faultsOfRun(scenario, ctx.sim);
     this.interfaces = new NodeInterfaces(scenario, this.faults);
     this.network = new Network(ctx, scenario.network, networkHosts(scenario, this.interfaces.all));
-    const progressNotifyNs = PROGRESS_NOTIFY_NS;
     const { credentials } = this;
-    this.etcd = new EtcdCluster(ctx, scenario, this.hosts, this.network, {
-      progressNotifyNs,
-      credentials,
-    });
+    const shared = { progressNotifyNs: PROGRESS_NOTIFY_NS, credentials };
+    this.etcd = new EtcdCluster(ctx, scenario, this.hosts, this.network, shared);
     this.eventsEtcd = apiServer.eventsEtcd
       ? new EtcdCluster(ctx, eventsScenario(scenario), this.hosts, this.network, {
           name: 'etcd-events',
-          progressNotifyNs,
-          credentials,
+          ...shared,
         })
       : null;
     this.#etcdPods = createEtcdPods(ctx, this.etcd, kubernetes);

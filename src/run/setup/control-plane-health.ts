@@ -1,9 +1,9 @@
 /** Records whether the control plane's processes run and lead, and what more it could lose. */
 import {
-  type HealthRecord,
   type HealthState,
   HealthTrack,
   type Metrics,
+  type RunHealth,
 } from '../../../engine/metrics/index.ts';
 import type { ApiServers } from '../../../models/apiserver/index.ts';
 import type { EtcdCluster } from '../../../models/etcd/index.ts';
@@ -98,12 +98,12 @@ function watchLeader({ health }: Metrics, name: string, members: readonly FaultC
     const value = members.some((member) => member.isLeader && runs(member)) ? 1 : 0;
     track.set(nowNs, { state: value === 1 ? 'healthy' : 'outage', value, wanted: 1 });
   });
-  health.add((window): HealthRecord => {
+  health.add((window): RunHealth => {
     const { outage, ...record } = track.record(window);
     if (outage === undefined) return record;
     const canElect = outage.recovered || members.some(runs);
     const isFailover = canElect && outage.durationNs <= FAILOVER_NS * outage.periods;
-    return isFailover ? { ...record, state: 'degraded' } : { ...record, outage };
+    return isFailover ? { ...record, state: 'degraded', outageNs: [] } : { ...record, outage };
   });
 }
 

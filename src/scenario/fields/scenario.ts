@@ -9,7 +9,7 @@ import { hostGroup, networkGroup } from './machine.ts';
 import { availabilityGroup, randomFaultGroup } from './random-faults.ts';
 import { workloadGroup } from './workload.ts';
 
-export const sloProfiles = ['sig-scalability'] as const;
+export const sloProfiles = ['sig-scalability', 'healthy'] as const;
 
 export const API_VERSION = 'wavetank/v1alpha1';
 
@@ -88,7 +88,7 @@ export const baseFields = {
     example: '5',
   }),
   seriesInterval: field.duration({
-    description: 'Time step of timeseries.csv.',
+    description: 'Time step of timeline.csv and timeseries.csv.',
     defaultNote: '1s; for horizons over 20m, a round step that gives at most 1,200 rows',
     min: '1ms',
     example: '100ms',
@@ -138,9 +138,10 @@ export const baseFields = {
   ),
   slos: field.list(field.choice(sloProfiles, { description: 'A profile.' }), {
     description:
-      'Built-in threshold sets for Kubernetes. sig-scalability: the SIG Scalability SLOs for ' +
-      'API calls, pod start-up and availability, and that 99 % of the offered work gets done.',
-    example: '[sig-scalability]',
+      'Built-in threshold sets. sig-scalability (Kubernetes only): the SIG Scalability SLOs for ' +
+      'API calls, pod start-up and availability, and that 99 % of the offered work gets done. ' +
+      'healthy: no outage and nothing degraded, such as pods, nodes, requests or etcd.',
+    example: '[sig-scalability, healthy]',
   }),
   fidelity: field.choice(['auto', 'exact'], {
     description:

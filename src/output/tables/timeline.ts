@@ -1,0 +1,200 @@
+/** timeline.csv: the headline figures of each interval, in a wide table that is ready to plot. */
+
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import { parseSelector, type SeriesResult } from '../../../engine/metrics/index.ts';
+import type { RunResult } from '../../run/index.ts';
+import {
+  COMPONENTS,
+  type ControlPlaneComponent,
+  OPERATIONS,
+  type Operation,
+} from '../../scenario/index.ts';
+import { type Column, column, type Table } from '../csv.ts';
+import {
+  axisColumns,
+  componentWord,
+  type OutputInput,
+  type RunRowKey,
+  runColumns,
+} from './shared.ts';
+
+/** One value per interval; null if the run does not have the figure. */
+type Values = Float64Array | null;
+
+interface Figure {
+  readonly name: string;
+  readonly unit: string;
+  readonly description: string;
+  of(run: RunResult): Values;
+}
+
+interface Row extends RunRowKey {
+  readonly index: number;
+  readonly endNs: number;
+  readonly isWarmup: boolean;
+  /** In the order of `FIGURES`. */
+  readonly figures: readonly Values[];
+}
+
+const MIB = 1024 * 1024;
+const NS_PER = { ms: 1e6, s: 1e9 };
+
+function rowsOf({ simulatedNs, metrics: { seriesIntervalNs } }: RunResult): number {
+  return seriesIntervalNs > 0 ? Math.ceil(simulatedNs / seriesIntervalNs) : 0;
+}
+
+function endNsOf({ simulatedNs, metrics }: RunResult, row: number): number {
+  return Math.min(simulatedNs, (row + 1) * metrics.seriesIntervalNs);
+}
+
+function secondsOf(run: RunResult, row: number): number {
+  return (endNsOf(run, row) - row * run.metrics.seriesIntervalNs) / NS_PER_S;
+}
+
+/** The sum or the maximum, in each interval, of the series that have a value there. */
+function combined(
+  run: RunResult,
+  selectors: readonly string[],
+  field: SeriesResult['field'],
+  how: 'sum' | 'max',
+): Values {
+  const parsed = selectors.map(parseSelector);
+  const found = run.metrics.series.filter(
+    (series) => series.field === field && parsed.some(({ matches }) => matches(series)),
+  );
+  if (found.length === 0) return null;
+  const all = new Float64Array(rowsOf(run)).fill(how === 'sum' ? 0 : Number.NaN);
+  for (const { values } of found) {
+    values.forEach((value, row) => {
+      if (Number.isNaN(value)) return;
+      if (how === 'sum') all[row] += value;
+      else if (!(all[row] >= value)) all[row] = value;
+    });
+  }
+  return all;
+}
+
+function scaled(values: Values | undefined, divisor: number): Values {
+  return values?.map((value) => value / divisor) ?? null;
+}
+
+function errorsOf(run: RunResult, { name, errors }: Operation): Float64Array {
+  const rates = combined(run, errors, 'rate', 'sum');
+  const counted = run.metrics.intervals?.[`${name}_errors`];
+  return Float64Array.from(
+    { length: rowsOf(run) },
+    (_, row) => Math.round((rates?.[row] ?? 0) * secondsOf(run, row)) + (counted?.[row] ?? 0),
+  );
+}
+
+function operationFigures(operation: Operation): Figure[] {
+  const { name, what, unit, latencies, errorsAre } = operation;
+  const count = (run: RunResult): Values => combined(run, latencies, 'count', 'sum');
+  const percentile = (word: string): Figure => ({
+    name: `${name}_${word}_${unit}`,
+    unit,
+    description: `The ${word} of their latency.`,
+    of: (run) => scaled(run.metrics.intervals?.[`${name}_${word}`], NS_PER[unit]),
+  });
+  return [
+    { name: `${name}_count`, unit: '', description: `Samples: ${what}.`, of: count },
+    {
+      name: `${name}_per_second`,
+      unit: '1/s',
+      description: 'Their rate.',
+      of: (run) => count(run)?.map((n, row) => n / secondsOf(run, row)) ?? null,
+    },
+    {
+      name: `${name}_errors`,
+      unit: '',
+      description: `${errorsAre}.`,
+      of: (run) => count(run) && errorsOf(run, operation),
+    },
+    percentile('p50'),
+    percentile('p99'),
+    {
+      name: `${name}_max_${unit}`,
+      unit,
+      description: 'Their longest latency.',
+      of: (run) => scaled(combined(run, latencies, 'max', 'max'), NS_PER[unit]),
+    },
+  ];
+}
+
+function useFigures(component: ControlPlaneComponent): Figure[] {
+  const of = (metric: string): string[] => [`${metric}{component="${component}"}`];
+  return [
+    {
+      name: `${componentWord(component)}_cpu_cores`,
+      unit: 'cores',
+      description: `Mean CPU use of the busiest ${component}.`,
+      of: (run) => combined(run, of('process_cpu_seconds_total'), 'rate', 'max'),
+    },
+    {
+      name: `${componentWord(component)}_memory_mib`,
+      unit: 'MiB',
+      description: `Peak resident memory of the largest ${component}.`,
+      of: (run) => scaled(combined(run, of('process_resident_memory_bytes'), 'max', 'max'), MIB),
+    },
+  ];
+}
+
+const FIGURES: readonly Figure[] = [
+  ...OPERATIONS.flatMap(operationFigures),
+  ...COMPONENTS.flatMap(useFigures),
+  {
+    name: 'pods_serving',
+    unit: '',
+    description: 'Pods that really run and are ready at the end of the interval.',
+    of: (run) =>
+      combined(run, ['wavetank_pods_serving'], 'value', 'sum') ??
+      (run.timeline && new Float64Array(rowsOf(run))),
+  },
+  {
+    name: 'nodes_ready',
+    unit: '',
+    description: 'Nodes that run and are Ready at the end of the interval.',
+    of: (run) => run.metrics.intervals?.nodes_ready ?? null,
+  },
+];
+
+const figureColumns: Column<Row>[] = [
+  column('time_s', 's', 'End of the interval, from the start of the run.', (r) => r.endNs / 1e9),
+  column('warmup', '', '`true` if the interval begins in the warm-up.', (r) => r.isWarmup),
+  ...FIGURES.map(({ name, unit, description }, i) =>
+    column<Row>(name, unit, description, ({ figures, index }) => {
+      const value = figures[i]?.[index] ?? Number.NaN;
+      if (Number.isNaN(value)) return null;
+      return Number.isInteger(value) ? value : Number(value.toPrecision(4));
+    }),
+  ),
+];
+
+export const timelineTable: Table<Row> = {
+  file: 'timeline.csv',
+  description:
+    'One row per run and `seriesInterval`, ready to plot, with one column for each axis of a ' +
+    'sweep. Latencies are pooled over all replicas and label sets. API latency includes the ' +
+    'time in priority queues and webhooks. An interval with any sample has percentiles, so ' +
+    'check its `_count`: the p99 of fewer than 100 samples is their maximum, and a steady p99 ' +
+    'needs about 3,000. A cell is empty if the interval has no sample or the scenario lacks the ' +
+    'component. Runs that an earlier version stored have no percentiles and no `nodes_ready`.',
+  order: 'point, replication, time',
+  columns: [...runColumns<Row>(), ...figureColumns],
+};
+
+export function timelineTableOf(input: OutputInput): Table<Row> {
+  const columns = [...runColumns<Row>(), ...axisColumns<Row>(input), ...figureColumns];
+  return { ...timelineTable, columns };
+}
+
+export function* timelineRows({ results, points }: OutputInput): Generator<Row> {
+  for (const run of results) {
+    const { point, replication, metrics } = run;
+    const figures = FIGURES.map((figure) => figure.of(run));
+    for (let index = 0; index < rowsOf(run); index++) {
+      const isWarmup = index * metrics.seriesIntervalNs < points[point].scenario.warmupNs;
+      yield { point, replication, index, endNs: endNsOf(run, index), isWarmup, figures };
+    }
+  }
+}
