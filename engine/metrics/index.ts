@@ -61,6 +61,17 @@ export {
 } from './selector.ts';
 export type { Tally, TallyUnit } from './tally.ts';
 export {
+  NO_PLACE,
+  type Stop,
+  type WaitPlace,
+  type WaitProfile,
+  type WaitProfileResult,
+  type WaitRow,
+  type Waits,
+  type WaitsResult,
+  WaitTrail,
+} from './waits.ts';
+export {
   LOST_SHARE_MAX,
   WORK_DEADLINE_NS,
   WORK_METRIC,

@@ -20,6 +20,7 @@ import { SampleBuffer } from './sample-buffer.ts';
 import { metricText } from './selector.ts';
 import type { TickContext } from './series.ts';
 import { Tally, type TallyUnit } from './tally.ts';
+import { type WaitPlace, Waits } from './waits.ts';
 import { WorkAccount, type WorkIdentity } from './work.ts';
 
 /** Maximum number of label sets in one run, over all metrics. */
@@ -68,6 +69,7 @@ const SERIES_COLUMNS = { counter: 2, level: 3, tally: 5 } as const;
 
 export class Metrics {
   readonly options: MetricsOptions;
+  readonly waits = new Waits();
   readonly health: HealthLog;
   readonly intervals: Intervals;
   readonly #samples = new SampleBuffer();
@@ -120,6 +122,7 @@ export class Metrics {
     }
     this.#measuring = warmupNs === 0;
     this.#boundariesPassed = this.#measuring ? 1 : 0;
+    if (this.#measuring) this.waits.startPeriod(0);
     this.#plan();
   }
 
@@ -174,8 +177,11 @@ export class Metrics {
     this.#workReporters.push(report);
   }
 
-  /** Registers the metrics of a queueing resource. The name must be unique. */
-  resource(name: string, kind: ResourceKind, servers: number): ResourceProbe {
+  /**
+   * Registers the metrics of a queueing resource. The name must be unique. `limit` tells the
+   * diagnosis which declared limit it is; every built-in resource has one.
+   */
+  resource(name: string, kind: ResourceKind, servers: number, limit?: WaitPlace): ResourceProbe {
     assert(!this.#probes.has(name), `resource ${name} is registered twice`);
     assert(servers > 0, `resource ${name} needs servers`);
     const labels = { resource: name };
@@ -186,6 +192,7 @@ export class Metrics {
       busy: this.level('wavetank_resource_busy_servers', labels),
       wait: this.tally('wavetank_resource_wait_seconds', labels),
       service: this.tally('wavetank_resource_service_seconds', labels),
+      limit,
     });
     for (let i = 0; i < this.#quartersPassed; i += 1) probe.quarter();
     this.#probes.set(name, probe);
@@ -193,10 +200,10 @@ export class Metrics {
   }
 
   /** Registers a server pool. Pools with the same name are measured as one resource. */
-  resourceShare(name: string, servers: number): ResourceShare {
+  resourceShare(name: string, servers: number, limit?: WaitPlace): ResourceShare {
     const known = this.#probes.get(name);
     if (known !== undefined) known.servers += servers;
-    return (known ?? this.resource(name, 'server-pool', servers)).share();
+    return (known ?? this.resource(name, 'server-pool', servers, limit)).share();
   }
 
   /** Appends a row to events.csv. Health is checked, because such events tend to change it. */
@@ -272,6 +279,7 @@ export class Metrics {
       events: this.#events,
       intervals: this.intervals.result(this.#rowsClosed),
       work: this.#accounts.map((account) => account.result()),
+      waits: this.waits.finish(nowNs),
     };
   }
 
@@ -343,6 +351,7 @@ export class Metrics {
   #openSegment(): void {
     this.#measuring = true;
     this.#segmentFromNs = this.#nowNs;
+    this.waits.startPeriod(this.#nowNs);
     for (const counter of this.#counters) counter.segmentStart();
     for (const level of this.#levels) level.segmentStart(this.#nowNs);
     for (const tally of this.#tallies) tally.segmentStart();

@@ -8,6 +8,7 @@ import type { Level } from './level.ts';
 import { meanOf, mergeHistograms, sumOf } from './quantiles.ts';
 import type { LevelSegment, ResourceResult, Segment } from './result.ts';
 import type { Tally } from './tally.ts';
+import type { WaitPlace } from './waits.ts';
 
 export type ResourceKind = ResourceResult['kind'];
 
@@ -18,6 +19,7 @@ export interface ProbeParts {
   readonly busy: Level;
   readonly wait: Tally;
   readonly service: Tally;
+  readonly limit?: WaitPlace;
 }
 
 export class ResourceProbe {
@@ -82,7 +84,7 @@ export class ResourceProbe {
 
   /** @internal */
   result(segments: readonly Segment[]): ResourceResult {
-    const { arrivals, queue, busy, wait, service } = this.#parts;
+    const { arrivals, queue, busy, wait, service, limit } = this.#parts;
     const queued = overSegments(queue.result().perSegment, segments);
     const used = overSegments(busy.result().perSegment, segments);
     const waits = mergeHistograms(wait.result().perSegment);
@@ -102,6 +104,7 @@ export class ResourceProbe {
       serviceNsMean: services.total === 0 ? 0 : meanOf(services),
       waitNsTotal: sumOf(waits),
       queueAtQuarters: this.#queueAtQuarters.slice(),
+      ...(limit && { limit }),
     };
   }
 }

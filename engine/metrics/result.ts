@@ -4,6 +4,7 @@
  */
 
 import type { IntervalColumns } from './intervals.ts';
+import type { WaitPlace, WaitsResult } from './waits.ts';
 import type { WorkResult } from './work.ts';
 
 export type Labels = Readonly<Record<string, string>>;
@@ -96,6 +97,8 @@ export interface ResourceResult {
   readonly waitNsTotal: number;
   /** Queue length at the end of each quarter of the measured time, to detect a growing queue. */
   readonly queueAtQuarters: readonly number[];
+  /** The limit that the resource is to the diagnosis; absent in the results of earlier versions. */
+  readonly limit?: WaitPlace;
 }
 
 export interface EventRow {
@@ -118,4 +121,6 @@ export interface MetricsResult {
   readonly intervals?: IntervalColumns;
   /** Accounts of offered work; absent in the results of earlier versions. */
   readonly work?: readonly WorkResult[];
+  /** Where work waited; absent in the results of earlier versions. */
+  readonly waits?: WaitsResult;
 }

@@ -7,7 +7,7 @@
  * refilled first. The measured service time is the time needed to refill the tokens taken.
  */
 import { assert, NS_PER_S, type Simulation, type Waitable } from '../core/index.ts';
-import type { ResourceProbe } from '../metrics/index.ts';
+import type { ResourceProbe, WaitPlace } from '../metrics/index.ts';
 import type { ModelContext } from './context.ts';
 import { JobRing, QUEUE_LIMIT_DEFAULT } from './job-ring.ts';
 
@@ -18,6 +18,7 @@ export interface TokenBucketOptions {
   readonly burst: number;
   /** Tokens at the start, an integer; `burst` by default. */
   readonly initial?: number;
+  readonly limit?: WaitPlace;
 }
 
 /** Relative tolerance for rounding a quotient to an integer: a few units in the last place. */
@@ -52,7 +53,7 @@ export class TokenBucket {
     this.name = name;
     this.burst = burst;
     this.#sim = ctx.sim;
-    this.#probe = ctx.metrics.resource(name, 'token-bucket', 1);
+    this.#probe = ctx.metrics.resource(name, 'token-bucket', 1, options.limit);
     this.#ratePerSecond = ratePerSecond;
     this.#startTokens = initial;
     this.#startNs = ctx.sim.nowNs;

@@ -6,6 +6,7 @@ export { KUBECTL_USER, type KubectlOutcome, kubectl, kubectlClient } from './cli
 export { clientGoConstants } from './constants.ts';
 export { NO_SINK } from './informers/reflector.ts';
 export { ClientLibrary, type LibraryOptions } from './library.ts';
+export { clientLimits } from './limits.ts';
 export {
   electorTimeoutNs,
   LeaderElector,

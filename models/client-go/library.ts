@@ -31,6 +31,7 @@ import { LeaderElector, type LeaderElectorOptions } from './runtime/leader-elect
 import { Leadership } from './runtime/leadership.ts';
 import { ComponentProcess } from './runtime/process.ts';
 import { ItemQueue, type ItemQueueOptions } from './runtime/work-queue.ts';
+import { CallWaits } from './transport/call-waits.ts';
 import type { Dialer } from './transport/dialer.ts';
 import type { LoadBalancerOptions } from './transport/load-balancer.ts';
 import { type ResultListener, Transport } from './transport/transport.ts';
@@ -197,6 +198,7 @@ export class ClientLibrary {
       timeoutNs: o.timeoutNs,
       process,
       metrics: this.#metricsOf(component),
+      waits: new CallWaits(this.ctx.metrics.waits, o.name, process?.name),
       nameOf: () => o.name,
       onResult: () => {},
     };
@@ -217,6 +219,7 @@ export class ClientLibrary {
       timeoutNs: o.timeoutNs,
       process: null,
       metrics: this.#metricsOf(o.component),
+      waits: new CallWaits(this.ctx.metrics.waits, o.component),
       nameOf: (member) => `${o.component}/${first + member}`,
       onResult: (member, tag, result) => o.onResult(member, tag, result),
     };

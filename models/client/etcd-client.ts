@@ -20,6 +20,7 @@ import type { WorkloadScenario } from '../../spec/scenario/index.ts';
 import {
   type ClientPort,
   type EtcdCluster,
+  EtcdWaits,
   isAmbiguous,
   Op,
   Outcome,
@@ -91,6 +92,7 @@ export class EtcdClients {
   readonly #inFlightLevel: Level;
   readonly #work: RequestWork;
   readonly #stages: StageRecorder;
+  readonly #waits: EtcdWaits;
   /** The workload whose clients issue this workload's requests; itself by default. */
   #lender: EtcdClients = this;
   /** Other workloads that share these clients, each with its fraction of the requests. */
@@ -170,6 +172,7 @@ export class EtcdClients {
     });
     this.#work = new RequestWork(cluster, index, labels, pauseOf(workload));
     this.#stages = new StageRecorder(cluster, this.#op);
+    this.#waits = new EtcdWaits(cluster, port, workload.name, port.name);
   }
 
   /**
@@ -369,9 +372,10 @@ export class EtcdClients {
     }
     const now = this.#cluster.shared.sim.nowNs;
     this.#outcomes[outcome].add();
+    this.#waits.record(slot, outcome);
     if (outcome === Outcome.ok || outcome === Outcome.notFound) {
       this.#latency.record(now - r.planned[slot]);
-      this.#stages.record(slot, now);
+      this.#stages.record(slot, now, this.#waits.stages.lengths);
       if (this.#lastAckNs >= 0)
         this.longestGapNs = Math.max(this.longestGapNs, now - this.#lastAckNs);
       this.#lastAckNs = now;

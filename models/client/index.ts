@@ -1,5 +1,4 @@
 /** Models etcd clients: workloads, their latency by stage, and watchers. */
 export { type ClientObserver, EtcdClients } from './etcd-client.ts';
 export { LeaseHolders } from './lease-holders.ts';
-export { stageNames } from './stages.ts';
 export { EtcdWatchers } from './watchers.ts';

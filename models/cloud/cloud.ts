@@ -78,11 +78,13 @@ export class Cloud {
     };
     // One limit for attaching and detaching (attachQps).
     const attaching = new TokenBucket(ctx, 'cloud/attachVolume', {
+      limit: { kind: 'cloud-rate-limit', name: 'attachVolume' },
       ratePerSecond: scenario.volumeAttachQps,
       burst: Math.max(1, Math.floor(scenario.volumeAttachQps)),
     });
     const bucketOf = (call: CloudCall) =>
       new TokenBucket(ctx, `cloud/${call}`, {
+        limit: { kind: 'cloud-rate-limit', name: call },
         ratePerSecond: scenario.apiQps,
         burst: scenario.apiBurst,
       });

@@ -65,6 +65,8 @@ interface MemberConnection {
 }
 
 export class ClientPort {
+  readonly name: string;
+  readonly networkHost: string;
   readonly #process: EtcdProcess | null;
   /** Called when the process runs for a reason other than a timer. */
   readonly #wakers: (() => void)[] = [];
@@ -90,12 +92,14 @@ export class ClientPort {
     this.#shared = shared;
     this.#members = members;
     const { name } = o;
+    this.name = name;
     this.#own = { host: o.hostName, certificate: `${name.split('/', 2).join('/')}/etcd` };
     this.#process = o.cpu === null ? ownProcess(shared, name, o.hostName) : null;
     const cpu = o.cpu ?? this.process;
     const { sim, network } = shared;
     this.#jitter = sim.stream(`${name}/backoff`);
     const own = network.host(o.networkHost);
+    this.networkHost = o.networkHost;
     this.#connections = members.map((member, index) => {
       const there = network.host(member.name);
       const options = {

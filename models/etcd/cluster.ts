@@ -478,6 +478,7 @@ export class EtcdCluster {
     if (term <= this.leaderTerm) return;
     if (this.leaderTerm > 0) {
       this.elections++;
+      this.shared.metrics.waits.stop('election-timeout', this.name, this.shared.sim.nowNs);
       this.event('elected', member.name, `term ${term}`);
     }
     this.leaderTerm = term;

@@ -15,10 +15,13 @@ export {
   type StoreSnapshot,
 } from './lifecycle/recovery.ts';
 export { StaticPod, type StaticPodOptions } from './lifecycle/static-pod.ts';
+export { etcdLimits } from './limits.ts';
 export type { EtcdMember } from './member.ts';
 export { logEntriesMax, residentBytes } from './memory.ts';
 export { CLIENT_SEND_BYTES_MAX, errorOf, type SizeLimit } from './message-limits.ts';
 export { EtcdProcess } from './process.ts';
+export { stageNames, stagesOf } from './request-stages.ts';
+export { EtcdWaits } from './request-waits.ts';
 export {
   isAmbiguous,
   Op,

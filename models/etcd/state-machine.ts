@@ -46,8 +46,10 @@ export function evaluate(shared: EtcdShared, row: number, index: number): void {
       break;
     case Kind.alarm:
       keys.alarmNoSpace = proposals.count[row] > 0;
-      if (keys.alarmNoSpace && Number.isNaN(keys.outOfSpaceNs))
+      if (keys.alarmNoSpace && Number.isNaN(keys.outOfSpaceNs)) {
         keys.outOfSpaceNs = shared.sim.nowNs;
+        shared.metrics.waits.stop('etcd-quota', '', shared.sim.nowNs);
+      }
       shared.metrics.health.check(shared.sim.nowNs);
       // The request that waits for an alarm is the write that exceeded the quota.
       if (keys.alarmNoSpace) result = Result.noSpace;

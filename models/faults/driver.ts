@@ -52,6 +52,7 @@ export class FaultDriver {
     const fault = this.#faults[index];
     const { world } = this;
     world.event('fault', fault.name, fault.action.kind);
+    world.ctx.metrics.waits.faultBegins(this.#sim.nowNs);
     world.outages.begin(fault.name);
     const undo = handlerOf(fault.action)(fault.action, world, fault.forNs);
     if (undo !== null && fault.forNs < Infinity) {

@@ -168,6 +168,7 @@ export class ContainerProbes {
   #kill(reason: string): void {
     const { name } = this.#probed;
     this.#ctx.metrics.event(this.#sim.nowNs, 'unhealthy', name, reason);
+    this.#ctx.metrics.waits.stop('probe', name, this.#sim.nowNs);
     this.#kills.add();
     this.hasKilled = true;
     this.stop();

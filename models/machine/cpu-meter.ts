@@ -33,7 +33,7 @@ export class CpuMeter {
   constructor(ctx: ModelContext, name: string, cores: number, flush: () => void) {
     this.ctx = ctx;
     this.name = name;
-    this.probe = ctx.metrics.resource(name, 'processor-sharing', cores);
+    this.probe = ctx.metrics.resource(name, 'processor-sharing', cores, { kind: 'cpu', name });
     beforeMetricFlush(ctx, name, flush);
   }
 

@@ -45,7 +45,10 @@ export class DiskPlan {
     this.slots = slots;
     this.slotFreeNs = new Float64Array(slots === Infinity ? 0 : slots);
     // With an unlimited queue depth, utilization is the share of time with any active request.
-    this.probe = ctx.metrics.resource(name, 'disk', slots === Infinity ? 1 : slots);
+    this.probe = ctx.metrics.resource(name, 'disk', slots === Infinity ? 1 : slots, {
+      kind: 'fsync',
+      name,
+    });
     beforeMetricFlush(ctx, name, () => {
       this.settle();
       beforeCut(ctx.sim.nowNs);

@@ -76,8 +76,11 @@ export class Disk {
     this.readNs = ctx.constants.get('machine.diskReadNs');
     const queueBytes = ctx.constants.get('machine.diskQueueBytes');
     const bucket = (limit: string, rate: number, burst: number, queue: number) => {
+      const kind = limit.startsWith('iops') ? 'disk-iops' : 'disk-bandwidth';
       const isMeasured = rate !== Infinity && !this.response;
-      const probe = isMeasured ? ctx.metrics.resource(`${name}/${limit}`, 'disk', 1) : null;
+      const probe = isMeasured
+        ? ctx.metrics.resource(`${name}/${limit}`, 'disk', 1, { kind, name })
+        : null;
       return new RateBucket(rate, burst, queue, probe);
     };
     const { bandwidthBytesPerSecond, bandwidthBurstBytes, iops, iopsBurst } = o;

@@ -121,8 +121,8 @@ export class Memory {
     assert(bytes >= 0, 'resident bytes must be >= 0');
     const process = this.processes[id];
     this.hold(process, bytes, fileBytes);
-    if (process.residentBytes > process.limitBytes) this.kill(process);
-    while (this.usedBytes > this.capacityBytes) this.kill(this.largest());
+    if (process.residentBytes > process.limitBytes) this.kill(process, 'memory-limit');
+    while (this.usedBytes > this.capacityBytes) this.kill(this.largest(), 'host-memory');
   }
 
   add(id: MemoryId, deltaBytes: number): void {
@@ -163,11 +163,12 @@ export class Memory {
     process.demand?.onMemory(modelledBytes, bytes - modelledBytes, mappedBytes);
   }
 
-  private kill(process: MemoryProcess): void {
+  private kill(process: MemoryProcess, limit: 'memory-limit' | 'host-memory'): void {
     const detail = `${process.residentBytes} bytes`;
     this.hold(process, 0);
     this.kills.add(1);
     this.ctx.metrics.event(this.sim.nowNs, 'oomKill', process.name, detail);
+    this.ctx.metrics.waits.stop(limit, process.name, this.sim.nowNs);
     process.onOomKill();
   }
 

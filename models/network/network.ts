@@ -285,7 +285,8 @@ export class Network {
   private link(name: string, bytesPerSecond: number): Link {
     const queueBytes = this.ctx.constants.get('network.queueBytes');
     const measured = bytesPerSecond !== Infinity;
-    const probe = measured ? this.ctx.metrics.resource(name, 'server-pool', 1) : null;
+    const limit = { kind: 'network-bandwidth', name };
+    const probe = measured ? this.ctx.metrics.resource(name, 'server-pool', 1, limit) : null;
     return new Link(bytesPerSecond, queueBytes, probe);
   }
 

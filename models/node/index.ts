@@ -1,6 +1,7 @@
 /** Models nodes: kubelets, container runtimes, image pulls and kube-proxies. */
 export type { NodesOptions } from './api.ts';
 export { nodeConstants } from './constants.ts';
+export { nodeLimits } from './limits.ts';
 export type { NodeState } from './node-pool.ts';
 export { Nodes } from './nodes.ts';
 export { type PressureSignal, pressureSignals } from './pods/evictions.ts';

@@ -3,5 +3,6 @@ export { schedulerConstants } from './constants.ts';
 export { nodesToFind } from './framework/algorithm.ts';
 export type { SchedulerPlugin } from './framework/custom-plugins.ts';
 export { defaultProfile } from './framework/profile.ts';
+export { schedulerLimits } from './limits.ts';
 export { Scheduler, type SchedulerOptions } from './scheduler.ts';
 export { SchedulingSimulation } from './simulation.ts';

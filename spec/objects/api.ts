@@ -214,6 +214,17 @@ export interface ServerRequest {
   respond(result: ApiResult): void;
   /** Set after `respond`: the time until all but one window of the response reaches the client. */
   readonly blockedNs?: number;
+  /** Records where the call waits. It is null once the client no longer waits for this attempt. */
+  readonly trail?: CallTrail | null;
+  /** The client's place in the wait profiles. */
+  readonly caller?: number;
+}
+
+/** The part of a call's `WaitTrail` (engine/metrics) that a server writes. */
+export interface CallTrail {
+  place: number;
+  refusedBy: number;
+  enter(place: number, nowNs: number): void;
 }
 
 /** A watch that a replica serves. Call `stop` when the client disconnects. */

@@ -59,8 +59,18 @@ export {
   findDecidingConstant,
   sampleConstants,
 } from './constant-samples.ts';
-export type { Cause, Remedy } from './diagnosis/cause.ts';
+export type {
+  BindingLimit,
+  Cause,
+  Consumer,
+  FaultCause,
+  LimitCause,
+  Remedy,
+} from './diagnosis/cause.ts';
+export { causesOfChange } from './diagnosis/change-causes.ts';
 export type { HealthKind, HealthSignal, HealthState } from './diagnosis/health-signal.ts';
+export { LIMITS, type LimitKind } from './diagnosis/limits.ts';
+export { remediesOf } from './diagnosis/remedies.ts';
 export type { Diagnosis } from './diagnosis/types.ts';
 export {
   type Comparison,

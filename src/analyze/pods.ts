@@ -130,15 +130,19 @@ function isRefusedPod({ name, labels }: CounterResult): boolean {
   );
 }
 
-/** Counts unscheduled pods by the scheduler filter reason that rejected the most nodes. */
+/** `PLUGIN: REASON` of the filter that rejected most nodes in a pod's last attempt; '' if none. */
+export function filterReason({ last }: PodReport): string {
+  if (last === null || last.removed.length === 0) return '';
+  const worst = last.removed.reduce((a, b) => (b.nodes > a.nodes ? b : a));
+  return `${worst.plugin}: ${worst.reason}`;
+}
+
+/** Counts unscheduled pods by their filter reason. */
 function reasonsOf(pods: readonly PodReport[], replications: number) {
   const counts = new Map<string, number>();
-  for (const { last, nodeName, deletedNs } of pods) {
-    if (last === null || nodeName !== '' || deletedNs !== null) continue;
-    if (last.removed.length === 0) continue;
-    let worst = last.removed[0];
-    for (const part of last.removed) if (part.nodes > worst.nodes) worst = part;
-    const reason = `${worst.plugin}: ${worst.reason}`;
+  for (const pod of pods) {
+    const reason = pod.nodeName === '' && pod.deletedNs === null ? filterReason(pod) : '';
+    if (reason === '') continue;
     counts.set(reason, (counts.get(reason) ?? 0) + 1);
   }
   return mostFirst(counts).map(([reason, count]) => ({ reason, pods: count / replications }));

@@ -153,7 +153,10 @@ function withEntry(map: MapNode, key: string, value: Node, target: Target): MapN
   return { ...map, entries };
 }
 
-/** Sets a value in the list item with this name or index. The index after the last one appends. */
+/**
+ * Sets a value in the list item with this name or index. The index after the last one appends, and
+ * `+NAME` appends an item with that name unless the list has one.
+ */
 function setInList(
   node: Node | undefined,
   field: Field,
@@ -167,6 +170,15 @@ function setInList(
   let index = names.indexOf(step.name);
   if (index < 0 && /^\d{1,6}$/.test(step.name) && Number(step.name) <= names.length) {
     index = Number(step.name);
+  }
+  if (index < 0 && step.name.startsWith('+')) {
+    const name = step.name.slice(1);
+    const { span } = target;
+    const value = { kind: 'scalar', text: name, quoted: true, isNull: false, span } as const;
+    const entry = { key: 'name', keySpan: span, value };
+    const added: Node[] = names.includes(name) ? [] : [{ kind: 'map', entries: [entry], span }];
+    const longer = { ...list, items: [...list.items, ...added] };
+    return setInList(longer, field, [{ ...step, name }, ...rest], target);
   }
   if (index < 0) {
     const known = names.filter((name) => name !== '');

@@ -123,7 +123,8 @@ const paths =
   'paths. Select a list\nitem by name or index: `workload.writers.rate` or ' +
   '`workload[0].rate`. Put names that contain dots\nin brackets: ' +
   '`hosts["a.example.com"].cores`. The value is YAML:\n`-s etcd.disk.fsync.constant=25ms`, ' +
-  "`-s 'faults=[]'`. Setting one of several alternative fields\nremoves the others.";
+  "`-s 'faults=[]'`. Setting one of several alternative fields\nremoves the others. " +
+  '`hosts.+etcd/0.cores=8` adds the item `etcd/0` if the list does not have it.';
 
 function valueSection(): string {
   const kinds: readonly UnitKind[] = [

@@ -16,7 +16,13 @@ export interface Module {
   readonly node?: boolean;
 }
 
-const BELOW_MODELS = ['engine/core', 'engine/dist', 'engine/metrics', 'engine/resource'];
+const BELOW_MODELS = [
+  'engine/core',
+  'engine/dist',
+  'engine/metrics',
+  'engine/resource',
+  'spec/limits',
+];
 const MODELS = [
   'models/machine',
   'models/network',
@@ -72,6 +78,7 @@ export const MODULES: Readonly<Record<string, Module>> = {
     code: [],
     types: ['engine/dist', 'spec/objects'],
   },
+  'spec/limits': { what: 'how models declare their limits', code: [], types: ['spec/scenario'] },
   'models/machine': {
     what: 'hosts: cores, memory, disks, clocks',
     code: [...BELOW_MODELS, 'spec/scenario'],
@@ -148,7 +155,7 @@ export const MODULES: Readonly<Record<string, Module>> = {
   },
   'src/scenario': {
     what: 'texts to validated plain data',
-    code: ['engine/core', 'engine/dist', 'engine/metrics', 'spec/objects'],
+    code: ['engine/core', 'engine/dist', 'engine/metrics', 'spec/objects', 'spec/limits'],
   },
   'src/import': {
     what: 'measurements, dumps and traces to profiles and scenarios',
@@ -165,7 +172,16 @@ export const MODULES: Readonly<Record<string, Module>> = {
   },
   'src/analyze': {
     what: 'replications to verdicts',
-    code: ['engine/core', 'engine/dist', 'engine/metrics', 'src/scenario', 'spec/objects'],
+    // From the models, it takes the declarations of their limits.
+    code: [
+      'engine/core',
+      'engine/dist',
+      'engine/metrics',
+      'src/scenario',
+      'spec/scenario',
+      'spec/limits',
+      ...MODELS,
+    ],
     types: ['src/run'],
   },
   'src/estimate': {

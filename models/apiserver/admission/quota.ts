@@ -12,6 +12,7 @@ import type { KubeObject } from '../../../spec/objects/index.ts';
 import { addResources, type Pod, type ResourceQuota } from '../../../spec/objects/index.ts';
 import type { Cacher } from '../cacher/types.ts';
 import type { Request } from '../request/request.ts';
+import { refuse } from '../request/request-waits.ts';
 import type { CpuTasks } from '../storage/cpu-tasks.ts';
 import type { ReplicaStorage, StoreCode, StoreOptions } from '../storage/types.ts';
 
@@ -139,7 +140,10 @@ export class QuotaAdmission {
       evaluation.checking = [];
       for (const waiter of all) {
         const quota = refusedBy.get(waiter);
-        if (quota !== undefined && waiter.request !== null) this.#refusalsOf(quota).add();
+        if (quota !== undefined && waiter.request !== null) {
+          this.#refusalsOf(quota).add();
+          refuse(waiter.request, this.#o.metrics.waits.place('resource-quota', quota));
+        }
         this.#decide(waiter, quota === undefined ? code : 'refused');
       }
       if (evaluation.waiting.length > 0) this.#evaluate(namespace, evaluation);

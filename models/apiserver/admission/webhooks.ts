@@ -14,7 +14,7 @@
  */
 import { compareText, type Stream } from '../../../engine/core/index.ts';
 import { createSampler, type DistributionSpec, type Sampler } from '../../../engine/dist/index.ts';
-import type { Counter, Tally } from '../../../engine/metrics/index.ts';
+import { type Counter, NO_PLACE, type Tally } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { ApiServerScenario, WebhookScenario } from '../../../spec/scenario/index.ts';
 import type { Request } from '../request/request.ts';
@@ -41,6 +41,8 @@ const PLUGINS = {
 
 export class Webhook {
   readonly options: WebhookScenario;
+  /** Its place in the wait profiles. */
+  readonly place: number;
   outage: WebhookOutage = 'none';
   readonly #stream: Stream;
   #latency: Sampler;
@@ -53,6 +55,7 @@ export class Webhook {
     this.options = options;
     const { name, kind } = options;
     const type = KINDS[kind];
+    this.place = ctx.metrics.waits.place('webhook', name);
     const tally = (rejected: string) =>
       ctx.metrics.tally(
         'apiserver_admission_webhook_admission_duration_seconds',
@@ -136,6 +139,9 @@ export interface Admission {
   ns: number;
   /** '' = admitted; else the name of the webhook that failed. */
   failed: string;
+  /** The place of the webhook that failed, or else of the slowest one, and that one's latency. */
+  place: number;
+  slowestNs: number;
 }
 
 /** The webhooks of one server. */
@@ -143,7 +149,7 @@ export class WebhookTable {
   readonly all: readonly Webhook[];
   readonly #conversions: number;
   readonly #byKind = new Map<RequestKind, Matching>();
-  readonly #admission: Admission = { ns: 0, failed: '' };
+  readonly #admission: Admission = { ns: 0, failed: '', place: NO_PLACE, slowestNs: 0 };
 
   constructor(ctx: ModelContext, instance: string, scenarios: readonly WebhookScenario[]) {
     const sorted = [...scenarios].sort((a, b) => compareText(a.name, b.name));
@@ -175,14 +181,13 @@ export class WebhookTable {
     const admission = this.#admission;
     admission.ns = 0;
     admission.failed = '';
+    admission.slowestNs = -1;
     this.#serial(mutating, nowNs);
     if (admission.failed === '') this.#serial(again, nowNs);
     if (admission.failed !== '') return admission;
     let longest = 0;
     for (const webhook of validating) {
-      const took = webhook.call(nowNs + admission.ns);
-      if (took < 0) admission.failed = webhook.options.name;
-      longest = Math.max(longest, took < 0 ? -took - 1 : took);
+      longest = Math.max(longest, this.#call(webhook, nowNs));
     }
     admission.ns += longest;
     if (admission.failed === '') this.#serial(converting, nowNs);
@@ -192,12 +197,21 @@ export class WebhookTable {
   #serial(webhooks: readonly Webhook[], nowNs: number): void {
     const admission = this.#admission;
     for (const webhook of webhooks) {
-      const took = webhook.call(nowNs + admission.ns);
-      admission.ns += took < 0 ? -took - 1 : took;
-      if (took >= 0) continue;
-      admission.failed = webhook.options.name;
-      return;
+      admission.ns += this.#call(webhook, nowNs);
+      if (admission.failed !== '') return;
     }
+  }
+
+  /** Calls one webhook after those so far, notes its outcome, and returns its latency. */
+  #call(webhook: Webhook, nowNs: number): number {
+    const admission = this.#admission;
+    const took = webhook.call(nowNs + admission.ns);
+    if (took < 0) admission.failed = webhook.options.name;
+    if (took < 0 || took > admission.slowestNs) {
+      admission.place = webhook.place;
+      admission.slowestNs = took < 0 ? Infinity : took;
+    }
+    return took < 0 ? -took - 1 : took;
   }
 
   #matching(kind: RequestKind): Matching {

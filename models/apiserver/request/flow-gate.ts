@@ -13,6 +13,7 @@ import type { Ticket } from '../flow-control/ticket.ts';
 import { listSeats, setMutatingSeats } from '../flow-control/width.ts';
 import type { ReplicaStorage } from '../storage/types.ts';
 import type { Request } from './request.ts';
+import { SeatWaits } from './request-waits.ts';
 
 /**
  * A request queues for at most a quarter of its remaining timeout, up to one minute. A watch uses a
@@ -37,6 +38,8 @@ export class Gate {
   readonly #requestTimeoutNs: number;
   /** The flow that `prepare` found, for the following `ask`. */
   #flow: Flow | null = null;
+  /** By priority level, or the read-only and then the mutating limit. */
+  readonly #seatWaits: readonly SeatWaits[];
 
   constructor(
     ctx: ModelContext,
@@ -52,12 +55,17 @@ export class Gate {
     this.#requestTimeoutNs = scenario.requestTimeoutNs;
     const { maxRequestsInFlight, maxMutatingRequestsInFlight } = scenario;
     this.#inFlight = new MaxInFlight(maxRequestsInFlight, maxMutatingRequestsInFlight);
+    const levels = priorityLevels(scenario.priorityLevels);
+    const { waits } = ctx.metrics;
+    this.#seatWaits = scenario.priorityAndFairness
+      ? levels.map(({ name }) => new SeatWaits(waits, 'priority-level', name))
+      : ['read-only', 'mutating'].map((name) => new SeatWaits(waits, 'max-in-flight', name));
     this.flowControl = scenario.priorityAndFairness
       ? new FlowControl(
           ctx,
           instance,
           {
-            levels: priorityLevels(scenario.priorityLevels),
+            levels,
             schemas: flowSchemas(scenario.flowSchemas, features),
             seats: maxRequestsInFlight + maxMutatingRequestsInFlight,
           },
@@ -108,10 +116,17 @@ export class Gate {
     return this.#rejected(request, this.retryAfterS(request));
   }
 
+  /** The seats that a request has asked for. */
+  seatsOf({ ticket, kind }: Request): SeatWaits {
+    return this.#seatWaits[this.flowControl === null ? Number(kind.mutating) : ticket.level];
+  }
+
   /** Releases the request's seats. */
   leave(request: Request): void {
     if (!request.holdsSeat) return;
     request.holdsSeat = false;
+    const heldNs = this.#ctx.sim.nowNs - request.arrivalNs - request.apfNs;
+    this.seatsOf(request).held(request, request.ticket.seats, heldNs);
     if (this.flowControl !== null) this.flowControl.finish(request.ticket);
     else this.#inFlight.give(request.kind.mutating);
   }

@@ -27,6 +27,7 @@ import type { Gate } from './flow-gate.ts';
 import type { MetricsServer } from './metrics-server.ts';
 import { NO_GENERATION, type Request, type RequestDriver, RequestPool } from './request.ts';
 import type { RequestKinds } from './request-kinds.ts';
+import { RequestWaits, refuse } from './request-waits.ts';
 import { Responses } from './responses.ts';
 
 const WATCH_HEADER_BYTES = 200;
@@ -77,6 +78,7 @@ export class RequestPath implements RequestDriver {
   readonly #waitType: number;
   readonly #aggregatedType: number;
   readonly #responses: Responses;
+  readonly #waits: RequestWaits;
   /** Time in the priority and fairness filter. The other filters only use CPU, charged together. */
   readonly #fairness: Tally;
   #life = 0;
@@ -96,7 +98,8 @@ export class RequestPath implements RequestDriver {
     this.#admitType = type('admit', (request) => this.#admitted(request));
     this.#waitType = type('webhooks', (request) => this.#webhooksDone(request));
     this.#aggregatedType = type('aggregated', (request) => this.#aggregated(request));
-    this.#responses = new Responses(ctx, instance, links);
+    this.#waits = new RequestWaits(ctx, instance);
+    this.#responses = new Responses(ctx, instance, links, this.#waits);
     this.#fairness = ctx.metrics.tally(
       'apiserver_request_filter_duration_seconds',
       { filter: 'priorityandfairness' },
@@ -141,6 +144,10 @@ export class RequestPath implements RequestDriver {
       this.#runBeside(request, onceNs);
       links.process.omitWakeUps(request.abreast - 1);
     }
+    this.#waits.enter(
+      request,
+      authentication.waitNs > 0 ? this.#waits.external : this.#waits.process,
+    );
     if (authentication.waitNs > 0) {
       this.#sim.schedule(authentication.waitNs, this.#authnWaitType, request.slot, this.#life);
       request.authnNs = authnNs;
@@ -261,8 +268,10 @@ export class RequestPath implements RequestDriver {
 
   onStored(request: Request, result: StoreResult): void {
     const spentNs = this.#sim.nowNs - request.stepNs;
-    if (result.fromCache) request.cacheNs += spentNs;
-    else request.etcdNs += spentNs;
+    if (result.fromCache) {
+      request.cacheNs += spentNs;
+      this.#waits.wasAt(request, this.#waits.cache);
+    } else request.etcdNs += spentNs;
     request.stepNs = this.#sim.nowNs;
     if (result.reason === NOT_REVIEWED) this.#callWebhooks(request);
     else this.#links().registry.stored(request, result);
@@ -331,6 +340,7 @@ export class RequestPath implements RequestDriver {
 
   #reviewed(request: Request): void {
     const workNs = request.authnNs;
+    this.#waits.enter(request, this.#waits.process);
     this.#links().process.execute(
       workNs,
       this.#authnType,
@@ -359,6 +369,7 @@ export class RequestPath implements RequestDriver {
         return true;
       case 'wait':
         request.phase = 'queued';
+        this.#waits.enter(request, gate.seatsOf(request).place);
         return false;
       case 'reject':
         this.#tooMany(request, request.retryAfterS);
@@ -369,6 +380,7 @@ export class RequestPath implements RequestDriver {
   #tooMany(request: Request, retryAfterS: number): void {
     request.retryAfterS = retryAfterS;
     request.isDropped = true;
+    refuse(request, this.#links().gate.seatsOf(request).place);
     this.#respond(request, 429, 'TooManyRequests', null);
   }
 
@@ -379,6 +391,7 @@ export class RequestPath implements RequestDriver {
     const inTurn = members / abreast;
     this.#fairness.recordMany(request.apfNs, members);
     request.phase = 'admitting';
+    this.#waits.enter(request, this.#waits.process);
     request.stepNs = this.#sim.nowNs;
     const authzNs = inTurn * costs.authzNs(request);
     const objectBytes = request.kind.mutating ? registry.bytesOf(request) : 0;
@@ -460,6 +473,7 @@ export class RequestPath implements RequestDriver {
       return;
     }
     request.phase = 'waiting';
+    this.#waits.enter(request, this.#waits.external);
     this.#sim.schedule(waitNs, this.#aggregatedType, request.slot, this.#life);
   }
 
@@ -473,7 +487,9 @@ export class RequestPath implements RequestDriver {
     const { webhooks, registry } = this.#links();
     request.reviewed ??= registry.cachedFor(request);
     const nowNs = this.#sim.nowNs;
-    const { ns, failed } = webhooks.admit(request.kind, nowNs);
+    const { ns, failed, place } = webhooks.admit(request.kind, nowNs);
+    this.#waits.enter(request, place);
+    if (failed !== '') refuse(request, place);
     const leftNs = Math.max(0, request.deadlineNs - nowNs);
     request.phase = 'waiting';
     request.reason = failed;
@@ -490,6 +506,7 @@ export class RequestPath implements RequestDriver {
   }
 
   #checkQuota(request: Request): void {
+    this.#waits.enter(request, this.#waits.etcd);
     request.phase = 'waiting';
     if (!this.#links().quota.check(request)) this.#store(request);
   }

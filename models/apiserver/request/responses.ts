@@ -9,6 +9,7 @@ import type { Webhook } from '../admission/webhooks.ts';
 import type { StoreResult } from '../storage/types.ts';
 import { NO_GENERATION, type Request, type RequestPool } from './request.ts';
 import type { PathLinks } from './request-path.ts';
+import { type RequestWaits, refuse } from './request-waits.ts';
 
 const STAGE = {
   authn: 0,
@@ -25,6 +26,7 @@ const STAGE = {
 export class Responses {
   readonly #sim: Simulation;
   readonly #links: () => PathLinks;
+  readonly #waits: RequestWaits;
   readonly #encodeType: number;
   readonly #convertedType: number;
   readonly #auditType: number;
@@ -36,10 +38,11 @@ export class Responses {
   #pool: RequestPool | null = null;
   #life = 0;
 
-  constructor(ctx: ModelContext, instance: string, links: () => PathLinks) {
+  constructor(ctx: ModelContext, instance: string, links: () => PathLinks, waits: RequestWaits) {
     const { sim, metrics } = ctx;
     this.#sim = sim;
     this.#links = links;
+    this.#waits = waits;
     const type = (name: string, handle: (request: Request) => void) =>
       sim.eventType(`${instance}/${name}`, (slot, life) => {
         if (life === links().process.life) handle(this.#pool!.at(slot));
@@ -86,11 +89,13 @@ export class Responses {
     const { nowNs } = this.#sim;
     const leftNs = Math.max(0, request.deadlineNs - nowNs);
     let waitNs = 0;
+    this.#waits.enter(request, webhook.place);
     while (request.conversions < objects && request.code < 300) {
       const took = webhook.call(nowNs + waitNs);
       request.conversions++;
       waitNs += took < 0 ? -took - 1 : took;
       if (took >= 0 && waitNs <= leftNs) continue;
+      refuse(request, webhook.place);
       request.code = waitNs > leftNs ? 504 : 500;
       request.reason = waitNs > leftNs ? 'Timeout' : 'InternalError';
     }
@@ -100,6 +105,7 @@ export class Responses {
   #encode(request: Request): void {
     const { costs, process } = this.#links();
     const result = request.answer;
+    this.#waits.enter(request, this.#waits.process);
     const { members, abreast } = request;
     const workNs = (members / abreast) * costs.responseNs(request, result);
     if (request.kind.verb === 'list' && result !== null) {
@@ -122,8 +128,10 @@ export class Responses {
       request.heldKilobytes = 0;
     }
     const waitNs = this.#links().audit.log(request.members);
-    if (waitNs > 0) this.#sim.schedule(waitNs, this.#auditType, request.slot, this.#life);
-    else this.#answer(request);
+    if (waitNs > 0) {
+      this.#waits.enter(request, this.#waits.audit);
+      this.#sim.schedule(waitNs, this.#auditType, request.slot, this.#life);
+    } else this.#answer(request);
   }
 
   #answer(request: Request): void {

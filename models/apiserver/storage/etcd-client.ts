@@ -15,6 +15,7 @@ import {
   CLIENT_SEND_BYTES_MAX,
   type ClientPort,
   type EtcdCluster,
+  EtcdWaits,
   type GroupRead,
   Op,
   type OpCode,
@@ -80,6 +81,7 @@ export class EtcdClient implements PortClients {
   readonly #deadlineType: number;
   readonly #besideType: number;
   readonly #deadlines: TimeoutRing;
+  readonly #waits: EtcdWaits;
   /** Calls that wait for a connection, and their generations. */
   #waiting: (readonly [number, number])[] = [];
   #turn = 0;
@@ -100,6 +102,8 @@ export class EtcdClient implements PortClients {
       cpu: o.cpu,
       idleTimeoutNs: IDLE_NS,
     });
+    const server = o.name.slice(0, o.name.lastIndexOf('/'));
+    this.#waits = new EtcdWaits(cluster, this.port, '', server);
     this.#client = cluster.nextClient();
     cluster.registerWorkload(this.#client, this.port);
     this.port.register(this.#client, this, () => {});
@@ -391,6 +395,14 @@ export class EtcdClient implements PortClients {
     this.#ctx.sim.schedule(RETRY_NS, this.#retryType, slot, requests.generation[slot]);
   }
 
+  /** The time that a call has waited for the KMS plugin. */
+  #kmsNs(slot: number): number {
+    const transformer = this.#transformer;
+    if (transformer === null) return 0;
+    const isPut = this.requests.op[slot] === Op.txn && this.requests.value[slot] !== null;
+    return isPut ? transformer.writeWaitNs() : transformer.readWaitNs(this.#objectsIn(slot));
+  }
+
   #finish(slot: number, outcome: OutcomeCode): void {
     const call = this.#calls[slot];
     if (call === null || call === undefined) return;
@@ -400,6 +412,7 @@ export class EtcdClient implements PortClients {
     requests.outcome[slot] = outcome;
     if (outcome !== Outcome.ok && outcome !== Outcome.notFound)
       this.#ctx.metrics.intervals.count('etcd_request_errors');
+    this.#waits.record(slot, outcome, this.#kmsNs(slot));
     call.onAnswer(outcome, slot);
     requests.value[slot] = null;
     requests.groupRead[slot] = null;

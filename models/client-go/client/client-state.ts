@@ -8,6 +8,7 @@
  */
 import type { ApiResult, User } from '../../../spec/objects/index.ts';
 import type { ComponentProcess } from '../runtime/process.ts';
+import type { CallWaits } from '../transport/call-waits.ts';
 import type { Dialer } from '../transport/dialer.ts';
 import type { ClientMetrics } from './client-metrics.ts';
 
@@ -21,6 +22,7 @@ export interface ClientKind {
   /** The process charged for decoding; null if the client's CPU is not modelled. */
   readonly process: ComponentProcess | null;
   readonly metrics: ClientMetrics;
+  readonly waits: CallWaits;
   nameOf(member: number): string;
   /** Receives the results of calls that have no callback. */
   onResult(member: number, tag: number, result: ApiResult): void;

@@ -117,6 +117,8 @@ export class LeaderElector {
     if (election.releaseOnExit) yield* this.#release();
     this.#setLeader(false);
     this.#lost.add(1);
+    const { metrics, sim } = this.#library.ctx;
+    metrics.waits.stop('leader-lease', this.#options.process.name, sim.nowNs);
     this.#options.onStoppedLeading?.();
     process.exit('leader election lost');
   }

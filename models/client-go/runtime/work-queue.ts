@@ -7,7 +7,14 @@
  *
  * Sources: client-go util/workqueue/queue.go, delaying_queue.go, default_rate_limiters.go.
  */
-import type { Counter, Labels, Level, Metrics, Tally } from '../../../engine/metrics/index.ts';
+import type {
+  Counter,
+  Labels,
+  Level,
+  Metrics,
+  Tally,
+  WaitProfile,
+} from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { WorkQueue } from '../types.ts';
 import type { ComponentProcess } from './process.ts';
@@ -36,6 +43,8 @@ export class ItemQueue implements WorkQueue {
   readonly #dirty = new Map<string, number>();
   /** Keys being processed, and when each was taken. */
   readonly #processing = new Map<string, number>();
+  /** When a key that was added during its own sync began to wait for a worker. */
+  readonly #requeuedNs = new Map<string, number>();
   /** Keys in order; the first `#head` have been taken. */
   #queue: string[] = [];
   #head = 0;
@@ -57,6 +66,10 @@ export class ItemQueue implements WorkQueue {
   /** Labels of the unfinished-work gauges, created on the first `take`, so standbys have none. */
   readonly #labels: Labels;
   #isRead = false;
+  /** Set by the queue's workers. */
+  workers = 1;
+  /** The time of each key in the queue and in a sync, by place; null before the first key. */
+  #waits: { profile: WaitProfile; queued: number; syncing: number } | null = null;
 
   constructor(ctx: ModelContext, o: ItemQueueOptions) {
     this.name = o.name;
@@ -77,6 +90,28 @@ export class ItemQueue implements WorkQueue {
       this.#ready(slot, life),
     );
     process?.onStop(() => this.clear());
+    metrics.waits.onFinish((nowNs) => {
+      // The queue of a standby replica has never had a worker.
+      if (!this.#isRead) return;
+      for (const key of this.#queue.slice(this.#head)) this.#waitedForWorker(key, nowNs);
+      for (const sinceNs of this.#processing.values()) this.#waited('syncing', nowNs - sinceNs);
+    });
+  }
+
+  #waitedForWorker(key: string, nowNs: number): void {
+    this.#waited('queued', nowNs - (this.#requeuedNs.get(key) ?? this.#dirty.get(key) ?? nowNs));
+    this.#requeuedNs.delete(key);
+  }
+
+  #waited(where: 'queued' | 'syncing', ns: number): void {
+    if (ns === 0) return;
+    const { waits } = this.#metrics;
+    this.#waits ??= {
+      profile: waits.profile('keys', { ...this.#labels, workers: `${this.workers}` }),
+      queued: waits.place('workers', this.name),
+      syncing: waits.place('sync', this.name),
+    };
+    this.#waits.profile.recordAt(this.#waits[where], ns);
   }
 
   get length(): number {
@@ -145,6 +180,7 @@ export class ItemQueue implements WorkQueue {
     }
     const { nowNs } = this.#sim;
     this.#queued.record(nowNs - (this.#dirty.get(key) ?? nowNs));
+    this.#waitedForWorker(key, nowNs);
     this.#dirty.delete(key);
     this.#processing.set(key, nowNs);
     this.#depth.set(nowNs, this.length);
@@ -180,14 +216,18 @@ export class ItemQueue implements WorkQueue {
     const startNs = this.#processing.get(key);
     if (startNs === undefined) return;
     this.#worked.record(nowNs - startNs);
+    this.#waited('syncing', nowNs - startNs);
     this.#processing.delete(key);
-    if (this.#dirty.has(key)) this.#push(key);
+    if (!this.#dirty.has(key)) return;
+    this.#requeuedNs.set(key, nowNs);
+    this.#push(key);
   }
 
   /** Drops all keys and back-offs, as when the process exits. */
   clear(): void {
     this.#dirty.clear();
     this.#processing.clear();
+    this.#requeuedNs.clear();
     this.#failures.clear();
     for (const { slot } of this.#waiting.values()) this.#release(slot);
     this.#waiting.clear();

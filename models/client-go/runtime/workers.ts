@@ -33,6 +33,7 @@ export class Workers {
     const usualNs = ctx.constants.get('clientGo.syncNs');
     this.#costNs = o.costNs ?? (() => usualNs);
     this.#free = o.count;
+    o.queue.workers = o.count;
     o.queue.onItem(() => this.#take());
     o.process.onStop(() => this.stop());
   }

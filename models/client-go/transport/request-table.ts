@@ -1,4 +1,5 @@
 /** Holds the open requests of all clients. An event identifies a request by slot and generation. */
+import { WaitTrail } from '../../../engine/metrics/index.ts';
 import { nonResourcePathOf } from '../../../spec/objects/index.ts';
 import type { ApiRequest } from './request.ts';
 import { RequestCounts, type RequestEnd } from './request-counts.ts';
@@ -8,6 +9,7 @@ export class RequestTable {
   readonly #requests: (ApiRequest | null)[] = [];
   readonly #generations: number[] = [];
   readonly #free: number[] = [];
+  readonly #spareTrails: WaitTrail[] = [];
 
   /** Requests that have not ended, watches included. */
   get size(): number {
@@ -32,7 +34,24 @@ export class RequestTable {
     }
   }
 
+  /** Records where a call waited, and takes its trail back. */
+  closeTrail(r: ApiRequest, nowNs: number): void {
+    if (r.waited === null) return;
+    r.client.kind.waits.record(r.call, r.waited, nowNs);
+    r.waited.reset();
+    this.#spareTrails.push(r.waited);
+    r.waited = null;
+  }
+
+  /** Records the waits of the calls that are open at the end of the run. */
+  closeTrails(nowNs: number): void {
+    for (const r of this.#requests) {
+      if (r !== null && r.life === r.client.life) this.closeTrail(r, nowNs);
+    }
+  }
+
   admit(r: ApiRequest): void {
+    if (r.watch === null) r.waited ??= this.#spareTrails.pop() ?? new WaitTrail();
     this.ledger.sent++;
     r.slot = this.#free.pop() ?? this.#requests.length;
     this.#generations[r.slot] ??= 0;

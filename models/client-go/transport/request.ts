@@ -3,6 +3,7 @@
  *
  * Events carry a slot and a generation. The server responds to the request object itself.
  */
+import type { WaitTrail } from '../../../engine/metrics/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -87,6 +88,8 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
   version: number;
   /** The watch was already open when the run started (`ServerRequest.preloaded`). */
   preloaded = false;
+  /** Where the call has waited over all attempts; null for a watch and after the end. */
+  waited: WaitTrail | null = null;
   readonly #transport: Transport;
 
   constructor(
@@ -127,6 +130,14 @@ export class ApiRequest implements ServerRequest, WatchSink, ResponseBody {
     return this.#transport.connections.credentials?.isUsed === true
       ? credentialOf(this.client)
       : '';
+  }
+
+  get trail(): WaitTrail | null {
+    return this.state === 'sent' && this.result === null ? this.waited : null;
+  }
+
+  get caller(): number {
+    return this.client.kind.waits.client;
   }
 
   get sink(): WatchSink | null {

@@ -10,6 +10,7 @@
  *
  * Sources: client-go rest/request.go, rest/with_retry.go.
  */
+import { NO_PLACE } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import {
   type ApiCall,
@@ -85,6 +86,9 @@ export class Transport extends DeprecatedTransport implements RequestPath {
   readonly #retryType: number;
   readonly #lateType: number;
   readonly #timeoutType: number;
+  /** Places of the wait profiles: on the way, and without a server that can serve the call. */
+  readonly #network: number;
+  readonly #unavailable: number;
 
   constructor(ctx: ModelContext, o: TransportOptions) {
     super();
@@ -116,6 +120,10 @@ export class Transport extends DeprecatedTransport implements RequestPath {
     this.windowType = request('window', (r) => r.served?.resume());
     this.connections = new Connections(ctx, { ...o, ports, balancer }, this);
     this.#timeoutType = sim.eventType('client-go/timeout', (i) => this.#expire(i));
+    const { waits } = ctx.metrics;
+    this.#network = waits.place('network');
+    this.#unavailable = waits.place('unavailable');
+    waits.onFinish((nowNs) => this.#requests.closeTrails(nowNs));
   }
 
   /** Requests that have not ended, watches included. */
@@ -175,6 +183,7 @@ export class Transport extends DeprecatedTransport implements RequestPath {
     const connection = r.http;
     if (r.state !== 'sent' || r.result !== null || connection === null) return;
     r.result = result;
+    r.waited?.enter(this.#network, this.sim.nowNs);
     if (r.preloaded) {
       this.#answered(r);
       return;
@@ -202,6 +211,7 @@ export class Transport extends DeprecatedTransport implements RequestPath {
     r.connection = connection.index;
     r.sentNs = this.sim.nowNs;
     r.state = 'sent';
+    r.waited?.enter(this.#network, r.sentNs);
     const body = call.bodyBytes ?? call.object?.bytes ?? 0;
     const bytes = (this.#requestBytes + body) * (call.members ?? 1);
     connection.toServer(bytes, this.#arriveType, r.slot, r.generation);
@@ -243,8 +253,10 @@ export class Transport extends DeprecatedTransport implements RequestPath {
     const readyNs = r.client.reserve(nowNs);
     r.client.kind.process?.demand.onLimitedCall(r.client.name, r.client.kind.tokenNs, r.call);
     r.client.kind.metrics.limited(r.call.verb, readyNs - nowNs, r.call.members ?? 1);
-    if (readyNs > nowNs) this.sim.scheduleAt(readyNs, this.#tokenType, r.slot, r.generation);
-    else this.#connect(r);
+    if (readyNs > nowNs) {
+      r.waited?.enter(r.client.kind.waits.rateLimit, nowNs);
+      this.sim.scheduleAt(readyNs, this.#tokenType, r.slot, r.generation);
+    } else this.#connect(r);
   }
 
   #connect(r: ApiRequest): void {
@@ -253,6 +265,7 @@ export class Transport extends DeprecatedTransport implements RequestPath {
       r.deadlineNs = this.#timeoutsOf(timeoutNs).set(r.slot, r.generation);
     }
     r.sentNs = this.sim.nowNs;
+    r.waited?.enter(this.#unavailable, r.sentNs);
     r.client.dialer.request(r);
   }
 
@@ -286,6 +299,7 @@ export class Transport extends DeprecatedTransport implements RequestPath {
     else if (client.kind.process === null) this.#finish(r, result);
     else {
       r.state = 'answered';
+      r.waited?.enter(client.kind.waits.process, this.sim.nowNs);
       const workNs = this.#resultNs + result.bytes * this.#byteNs;
       client.kind.process.execute(workNs, this.#deliverType, r.slot, r.generation);
     }
@@ -313,6 +327,12 @@ export class Transport extends DeprecatedTransport implements RequestPath {
 
   #sleep(r: ApiRequest, seconds: number): void {
     r.state = 'sleeping';
+    if (r.waited !== null) {
+      // The pause counts as a wait for whatever refused the attempt.
+      const { refusedBy } = r.waited;
+      r.waited.enter(refusedBy === NO_PLACE ? this.#unavailable : refusedBy, this.sim.nowNs);
+      r.waited.refusedBy = NO_PLACE;
+    }
     const delayNs = Math.round(seconds * 1e9);
     this.sim.schedule(delayNs, this.#retryType, r.slot, r.generation);
   }
@@ -327,6 +347,8 @@ export class Transport extends DeprecatedTransport implements RequestPath {
     next.attempts = r.attempts + 1;
     next.deadlineNs = r.deadlineNs;
     next.sentNs = r.sentNs;
+    next.waited = r.waited;
+    r.waited = null;
     r.successor = next;
     this.#throttle(next);
     if (next.deadlineNs === Infinity) return;
@@ -343,6 +365,7 @@ export class Transport extends DeprecatedTransport implements RequestPath {
 
   #finish(r: ApiRequest, result: ApiResult): void {
     const { watch, done } = r;
+    this.#requests.closeTrail(r, this.sim.nowNs);
     this.#onResult?.(r.call, result, r.sentNs, r.startNs);
     this.#requests.leave(r, result.code === 0 ? 'failed' : 'answered', result.code);
     if (watch !== null) watch.onOpen(result);

@@ -89,7 +89,9 @@ export class DownloadShares {
     this.#limits = limits;
     this.#registryRate = registryBytesPerSecond / NS_PER_S;
     const isLimited = registryBytesPerSecond < Number.POSITIVE_INFINITY;
-    this.#probe = isLimited ? metrics.resource(name, 'processor-sharing', 1) : null;
+    this.#probe = isLimited
+      ? metrics.resource(name, 'processor-sharing', 1, { kind: 'registry', name: '' })
+      : null;
     this.#type = sim.eventType(`${name}/done`, () => this.#complete());
   }
 

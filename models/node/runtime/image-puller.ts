@@ -15,10 +15,11 @@
 import type { Stream } from '../../../engine/core/index.ts';
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { createSampler, type Sampler } from '../../../engine/dist/index.ts';
-import type { ResourceShare, Tally } from '../../../engine/metrics/index.ts';
+import type { ResourceShare, Tally, WaitPlace, Waits } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { ContainerImage } from '../../../spec/objects/index.ts';
 import type { KubeletScenario, RuntimeScenario } from '../../../spec/scenario/index.ts';
+import { nodeLimit } from '../limits.ts';
 import type { DownloadShares } from './download-shares.ts';
 import { bytesOf, type ImageStore } from './image-store.ts';
 
@@ -89,6 +90,8 @@ export class ImagePuller {
   readonly #parallel: number;
   readonly #duration: Tally;
   readonly #probe: ResourceShare;
+  readonly #waits: Waits;
+  readonly #rateLimit: WaitPlace;
   #waiting = 0;
   #pulling = 0;
   /** Pulls beyond a node's measured slots. They share its bandwidth, so they count as queued. */
@@ -108,7 +111,10 @@ export class ImagePuller {
     const { serializeImagePulls, maxParallelImagePulls } = options.kubelet;
     this.#parallel = serializeImagePulls ? 1 : maxParallelImagePulls || Number.POSITIVE_INFINITY;
     const servers = Math.max(1, options.nodes) * Math.min(this.#parallel, UNLIMITED_PULLS);
-    this.#probe = ctx.metrics.resourceShare(options.resource ?? options.name, servers);
+    const resource = options.resource ?? options.name;
+    this.#probe = ctx.metrics.resourceShare(resource, servers, nodeLimit('image-pulls', resource));
+    this.#waits = ctx.metrics.waits;
+    this.#rateLimit = nodeLimit('pull-rate-limit', resource);
     this.#duration = ctx.metrics.tally('kubelet_image_pull_duration_seconds');
     const { name } = options;
     this.#stepType = ctx.sim.eventType(`${name}/step`, (slot, layer) => this.#step(slot, layer));
@@ -190,6 +196,7 @@ export class ImagePuller {
       this.#pulls[slot] = pull;
       // Fetch the manifest and config, or fail at once if the kubelet's rate limit is exceeded.
       const refused = !this.#takeToken(images);
+      if (refused) this.#waits.stop(this.#rateLimit.kind, this.#rateLimit.name, this.#sim.nowNs);
       const delayNs = refused ? 0 : this.#latency.next(this.#sim.nowNs);
       this.#sim.schedule(delayNs, this.#stepType, slot, refused ? -2 : -1);
     }

@@ -8,7 +8,7 @@
  */
 import type { EventId } from '../../../engine/core/index.ts';
 import { createSampler, type Sampler } from '../../../engine/dist/index.ts';
-import type { Counter } from '../../../engine/metrics/index.ts';
+import type { Counter, WaitProfile } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import type { NetworkPluginScenario } from '../../../spec/scenario/index.ts';
 import type { PodWorker } from '../pods/pod-worker.ts';
@@ -52,6 +52,9 @@ export class NetworkPlugin {
   readonly #refillType: number;
   readonly #outcomes: ReadonlyMap<Outcome, Counter>;
   readonly #kills: Counter;
+  /** The time of each stage of a request, and the place that each stage waits for. */
+  readonly #waits: WaitProfile;
+  readonly #places: Readonly<Record<Stage, number>>;
   readonly #nodes = new Map<number, PluginNode>();
   readonly #requests = new Map<number, CniRequest>();
 
@@ -73,6 +76,20 @@ export class NetworkPlugin {
     this.#outcomes = new Map(OUTCOMES.map((outcome) => [outcome, counter(outcome)]));
     const memory = `nodes/${group.name}/network-plugin`;
     this.#kills = metrics.counter('wavetank_memory_oom_kills_total', { memory });
+    this.#waits = metrics.waits.profile('sandbox networks', {});
+    const place = (kind: string): number => metrics.waits.place(kind, group.name);
+    const [limited, working] = [place('cni-rate-limit'), place('runtime-latency')];
+    this.#places = {
+      daemon: place('cni daemon'),
+      address: place('cni-addresses'),
+      slot: limited,
+      token: limited,
+      processing: working,
+      runtime: working,
+    };
+    metrics.waits.onFinish(() => {
+      for (const request of this.#requests.values()) this.#leaveStage(request);
+    });
   }
 
   /** The plugin's own pod and pods on the host network do not need it. */
@@ -85,7 +102,8 @@ export class NetworkPlugin {
     const node = this.#nodeOf(worker.member);
     const { step } = worker;
     const id = this.#pods.nextSerial();
-    const request: CniRequest = { id, worker, step, node, stage: 'daemon', sinceNs: 0, timer: 0 };
+    const sinceNs = this.#ctx.sim.nowNs;
+    const request: CniRequest = { id, worker, step, node, stage: 'daemon', sinceNs, timer: 0 };
     this.#requests.set(id, request);
     node.requests.add(request);
     this.#enter(request, 'daemon', this.#plugin.connectTimeoutNs);
@@ -158,8 +176,11 @@ export class NetworkPlugin {
       if (request.stage !== 'slot' || slots <= 0) continue;
       const { nowNs } = this.#ctx.sim;
       const waitNs = node.limiter.reserve(nowNs, request.sinceNs + maxWaitNs - nowNs);
-      if (waitNs === null) this.#end(request, 'rateLimited');
-      else {
+      if (waitNs === null) {
+        // The refusal stands for a wait beyond `maxWait`, which the kubelet spends in back-off.
+        this.#waits.recordAt(this.#places.token, maxWaitNs);
+        this.#end(request, 'rateLimited');
+      } else {
         slots--;
         this.#enter(request, 'token', waitNs);
       }
@@ -197,6 +218,7 @@ export class NetworkPlugin {
     this.#kills.add();
     const subject = `${daemonSet} on ${daemon.worker.pod.nodeName}`;
     metrics.event(sim.nowNs, 'oomKill', subject, `${bytes} bytes`);
+    metrics.waits.stop('cni-memory', this.#pods.links.group.name, sim.nowNs);
     this.#pods.exited(daemon.worker, daemon.run, 137);
     this.#pods.links.pleg.changed(node.member, daemon.worker.slot);
     node.limiter = new CniLimiter(this.#plugin);
@@ -206,9 +228,15 @@ export class NetworkPlugin {
   #enter(request: CniRequest, stage: Stage, forNs: number): void {
     const { sim } = this.#ctx;
     if (request.timer !== 0) sim.cancel(request.timer);
+    this.#leaveStage(request);
     request.stage = stage;
     request.sinceNs = sim.nowNs;
     request.timer = sim.schedule(forNs, this.#timerType, request.id);
+  }
+
+  #leaveStage({ stage, sinceNs }: CniRequest): void {
+    const tookNs = this.#ctx.sim.nowNs - sinceNs;
+    if (tookNs > 0) this.#waits.recordAt(this.#places[stage], tookNs);
   }
 
   #stageEnded(id: number): void {
@@ -240,6 +268,7 @@ export class NetworkPlugin {
   #drop(request: CniRequest, keepsAddress: boolean): void {
     const { node, stage, timer } = request;
     if (timer !== 0) this.#ctx.sim.cancel(timer);
+    this.#leaveStage(request);
     this.#requests.delete(request.id);
     node.requests.delete(request);
     if (!keepsAddress && stage !== 'daemon' && stage !== 'address') node.freeAddresses++;

@@ -26,6 +26,7 @@
 import { assert, type EventId } from '../../../engine/core/index.ts';
 import type { ResourceShare } from '../../../engine/metrics/index.ts';
 import type { ModelContext } from '../../../engine/resource/index.ts';
+import { nodeLimit } from '../limits.ts';
 import type { CpuContention } from '../proxy/cpu-contention.ts';
 
 /** Sanity limit on a node's queue, above any possible number of pods and containers. */
@@ -105,7 +106,9 @@ export class RuntimeServers {
     // For utilization, capacity is the number of operations that can run at full speed.
     const atOnce = Math.max(1, Math.min(parallelism, Math.floor(this.#fullSpeed(cores))));
     this.#atOnce = atOnce;
-    this.#probe = ctx.metrics.resourceShare(options.resource ?? name, Math.max(1, nodes * atOnce));
+    const resource = options.resource ?? name;
+    const limit = nodeLimit('runtime-slots', resource);
+    this.#probe = ctx.metrics.resourceShare(resource, Math.max(1, nodes * atOnce), limit);
     this.#endType = ctx.sim.eventType(`${name}/end`, (node) => this.#end(node));
     options.neighbours.onChange((first, end) => this.#replan(first, end));
   }

@@ -1,15 +1,81 @@
 /** Why work missed, and the setting that lifts it. */
+import type { Remedy } from '../../../spec/limits/index.ts';
+import type { FaultAction } from '../../../spec/scenario/index.ts';
+import type { LimitKind } from './limits.ts';
 
-export interface Remedy {
-  /** The real flag or field, such as `--concurrent-job-syncs`. */
-  readonly setting: string;
-  /** `path=value` assignments that apply it to the scenario, as `--set` takes them. */
-  readonly set: readonly string[];
+export type { Remedy } from '../../../spec/limits/index.ts';
+
+/** The largest user of a resource. */
+export interface Consumer {
+  /** A client, such as 'load/noisy' or 'kube-controller-manager/job'; '' if none stands out. */
+  readonly client: string;
+  /** A cause of CPU or memory use, such as 'lists'; '' for seats. */
+  readonly use: string;
 }
 
-export interface Cause {
-  readonly kind: string;
-  /** The priority level, webhook, host, fault, ... */
+/** A limit that binds. */
+export interface BindingLimit {
+  readonly kind: LimitKind;
+  /** The priority level, work queue, client, webhook, process, disk, host or node group. */
   readonly name: string;
+  /** The number of instances that bind about as much. `name` is the worst. */
+  readonly instances: number;
+  readonly effect: 'wait' | 'refusal' | 'stop';
+  /** The mean wait of the work that missed; 0 for other effects. */
+  readonly seconds: number;
+  /** Refusals or stops per run; 0 for waits. */
+  readonly count: number;
+  /** When the first stop happened; null for other effects. */
+  readonly atNs: number | null;
+  readonly consumer: Consumer | null;
   readonly remedy: Remedy | null;
 }
+
+/** Work, named as in `WorkSummary`. */
+export interface MissedWork {
+  readonly kind: string;
+  readonly load: string;
+}
+
+export interface LimitCause extends BindingLimit {
+  /** null if the limit stopped a process or etcd, and so all work. */
+  readonly work: MissedWork | null;
+  /** This limit's share of the time of the work that missed, 0..1. */
+  readonly share: number;
+  /** Where the work waited, then what that waited for, and so on. It includes this limit. */
+  readonly path: readonly BindingLimit[];
+}
+
+export interface FaultCause {
+  readonly kind: 'fault';
+  readonly name: string;
+  readonly action: FaultAction['kind'];
+  /** As written in the scenario; '' if the fault has none, or was drawn at random. */
+  readonly target: string;
+  readonly atNs: number;
+  /** The nodes that it killed, and the nodes of the cluster; null if it killed none. */
+  readonly nodes: { readonly killed: number; readonly of: number } | null;
+  readonly remedy: null;
+}
+
+/** A component uses more CPU or memory than a threshold allows. */
+export interface UseCause {
+  readonly kind: 'use';
+  /** The component. */
+  readonly name: string;
+  readonly resource: 'cpu' | 'memory';
+  readonly consumer: Consumer;
+  /** The consumer's share of the use, 0..1. */
+  readonly share: number;
+  readonly remedy: null;
+}
+
+/** Pods wait for their own init containers or probes, not for the cluster. */
+export interface ApplicationCause {
+  readonly kind: 'application';
+  readonly name: '';
+  readonly seconds: number;
+  readonly remedy: null;
+}
+
+export type Cause = LimitCause | FaultCause | UseCause | ApplicationCause;

@@ -4,6 +4,7 @@ import type { Scenario } from '../../scenario/index.ts';
 import { bottlenecksOf } from '../planning/headroom.ts';
 import type { PointSummary } from '../summary.ts';
 import { worstFirst } from '../verdicts/verdict-order.ts';
+import { causesOf } from './causes.ts';
 import { healthOf } from './health.ts';
 import type { Diagnosis } from './types.ts';
 
@@ -13,6 +14,9 @@ export function diagnose(
   runs: readonly RunResult[],
 ): Diagnosis {
   const verdict = worstFirst(summary.thresholds)[0]?.verdict ?? null;
-  const room = verdict === 'fail' ? null : (bottlenecksOf(summary, scenario)[0] ?? null);
-  return { verdict, health: healthOf(runs), causes: [], room };
+  const health = healthOf(runs);
+  const causes = causesOf(summary, health, scenario, runs);
+  const hasMissed = verdict === 'fail' || causes.length > 0;
+  const room = hasMissed ? null : (bottlenecksOf(summary, scenario)[0] ?? null);
+  return { verdict, health, causes, room };
 }

@@ -1,12 +1,127 @@
 /** Turns the causes of a diagnosis into text. */
-import type { Diagnosis } from '../../analyze/index.ts';
+import {
+  type BindingLimit,
+  type Cause,
+  type Diagnosis,
+  type LimitCause,
+  type Remedy,
+  remediesOf,
+  workName,
+} from '../../analyze/index.ts';
+import { formatBytes, formatSeconds, formatShare } from '../format.ts';
+import { faultText } from './fault-text.ts';
+import { clientName, consumerText, limitText, stopText } from './limit-text.ts';
+
+const REMEDIES_MAX = 2;
+/** Longer assignments would fill the screen. The JSON output has them, and `advise` tries them. */
+const ASSIGNMENTS_LENGTH_MAX = 90;
+
+function capitalized(text: string): string {
+  // Names of programs keep their spelling.
+  return /^(etcd|kube-|cloud-controller|k3s)/.test(text)
+    ? text
+    : text[0].toUpperCase() + text.slice(1);
+}
+
+function effectText(limit: BindingLimit, isPlural: boolean): string {
+  const s = isPlural ? '' : 's';
+  return limit.effect === 'refusal'
+    ? `${isPlural ? 'are' : 'is'} refused by ${limitText(limit, true)}`
+    : `wait${s} ${formatSeconds(limit.seconds)} for ${limitText(limit, false)}`;
+}
+
+/** What the occupants of `queue` wait for. */
+function behindText(queue: BindingLimit, next: BindingLimit | undefined): string {
+  const holder =
+    queue.consumer?.use === '' ? `${clientName(queue.consumer.client)} holds the seats` : '';
+  if (next === undefined) {
+    return (
+      holder ||
+      (queue.consumer === null ? '' : `its largest use is ${consumerText(queue.consumer)}`)
+    );
+  }
+  if (holder !== '') return `${holder} while it ${effectText(next, false)}`;
+  const subject = { workers: 'their calls', 'image-pulls': 'the pulls' }[queue.kind as string];
+  return subject === undefined
+    ? `each cycle ${effectText(next, false)}`
+    : `${subject} ${effectText(next, true)}`;
+}
+
+function limitSentences({ path, work }: LimitCause): string[] {
+  const stops = path.filter(({ effect }) => effect === 'stop').map(stopText);
+  const waits = path.filter(({ effect }) => effect !== 'stop');
+  if (waits.length === 0 || work === null) return stops;
+  const who = workName({ kind: work.kind, load: work.load && `"${work.load}"` });
+  const behind = waits.map((limit, i) => behindText(limit, waits[i + 1])).filter(Boolean);
+  return [...stops, `${who} ${effectText(waits[0], true)}`, ...behind];
+}
+
+function sentencesOf(cause: Cause): string[] {
+  switch (cause.kind) {
+    case 'fault':
+      return [faultText(cause)];
+    case 'application':
+      return [`pods spend ${formatSeconds(cause.seconds)} in their own init containers and probes`];
+    case 'use': {
+      const resource = cause.resource === 'cpu' ? 'CPU time' : 'memory';
+      return [
+        `${formatShare(cause.share)} of the ${resource} of ${cause.name} is for ${consumerText(cause.consumer)}`,
+      ];
+    }
+    default:
+      return limitSentences(cause);
+  }
+}
+
+/** Limits that share the time of the same work, so that neither alone is the cause. */
+function mixed(causes: readonly Cause[]): LimitCause[] {
+  const limits = causes.filter((cause) => 'path' in cause);
+  const alike = limits.filter(
+    ({ work }) => work !== null && workName(work) === workName(limits[0].work ?? work),
+  );
+  return alike.length > 1 && alike.every(({ share }) => share < 1) ? alike : [];
+}
 
 /** The text after "Cause:"; '' if there is no cause. */
-export function causeText({ causes }: Diagnosis): string {
-  return causes.map(({ kind, name }) => `${kind} ${name}.`).join(' ');
+export function causeText({ causes }: Pick<Diagnosis, 'causes'>): string {
+  const shared = mixed(causes);
+  const sentences = causes.flatMap((cause) => {
+    const part = shared.find((one) => one === cause);
+    if (part === undefined) return sentencesOf(cause);
+    if (part !== shared[0]) return [];
+    const parts = shared.map((one) => `${limitText(one, false)} (${formatShare(one.share)})`);
+    return [
+      `the evidence is mixed: ${workName(part.work!)} spend their time waiting for ${parts.join(' and for ')}`,
+    ];
+  });
+  return sentences.map((text, i) => `${i === 0 ? text : capitalized(text)}.`).join(' ');
+}
+
+function valueText(value: number | string, unit: Remedy['unit']): string {
+  if (typeof value === 'string') return value;
+  if (unit === 's') return formatSeconds(value);
+  if (unit === 'bytes') return formatBytes(value);
+  const short = (number: number): number =>
+    Number.isInteger(number) ? number : Number(number.toPrecision(3));
+  if (unit === 'bytes/s') return `${short(value / 1e6)} MB/s`;
+  return `${short(value)}${unit === '1/s' ? '/s' : ''}`;
+}
+
+/** 'raise etcd --quota-backend-bytes from 2 GiB to 4 GiB'. */
+export function changeText({ setting, from, to, unit }: Remedy): string {
+  const isNumeric = typeof from === 'number' && typeof to === 'number';
+  const verb = !isNumeric ? 'change' : to > from ? 'raise' : 'lower';
+  return `${verb} ${setting}${from === null ? '' : ` from ${valueText(from, unit)}`} to ${valueText(to, unit)}`;
 }
 
 /** The text after "Try:"; '' if no setting helps. */
-export function remedyText({ causes }: Diagnosis): string {
-  return causes.flatMap(({ remedy }) => remedy?.setting ?? []).join(', ');
+export function remedyText({ causes }: Pick<Diagnosis, 'causes'>): string {
+  const remedies = remediesOf(causes).slice(0, REMEDIES_MAX);
+  if (remedies.length === 0) return '';
+  const quoted = (text: string): string =>
+    /^[\w./=+%-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+  const flags = remedies[0].set.map((text) => `-s ${quoted(text)}`).join(' ');
+  const [first, ...rest] = remedies.map(changeText);
+  const how = flags.length <= ASSIGNMENTS_LENGTH_MAX ? ` (${flags})` : '';
+  return `${[`${first}${how}`, ...rest].join(', or ')}.`;
 }

@@ -1,5 +1,6 @@
 /** Converts the parsed Kubernetes part of a scenario to model input. */
 
+import { SYNC_FLAGS } from '../../../spec/limits/index.ts';
 import { type ContainerImage, minorVersion } from '../../../spec/objects/index.ts';
 import type {
   ApiServerGate,
@@ -441,25 +442,6 @@ function leaderElectionOf(flags: FlagReader): LeaderElectionScenario {
   }
   return election;
 }
-
-/** Maps each controller to the flag that sets its number of workers. */
-const SYNC_FLAGS: Readonly<Record<string, string>> = {
-  deployment: 'concurrent-deployment-syncs',
-  replicaset: 'concurrent-replicaset-syncs',
-  replicationcontroller: 'concurrent-rc-syncs',
-  statefulset: 'concurrent-statefulset-syncs',
-  daemonset: 'concurrent-daemonset-syncs',
-  job: 'concurrent-job-syncs',
-  cronjob: 'concurrent-cron-job-syncs',
-  endpointslice: 'concurrent-service-endpoint-syncs',
-  endpoint: 'concurrent-endpoint-syncs',
-  namespace: 'concurrent-namespace-syncs',
-  gc: 'concurrent-gc-syncs',
-  'horizontal-pod-autoscaler': 'concurrent-horizontal-pod-autoscaler-syncs',
-  resourcequota: 'concurrent-resource-quota-syncs',
-  'resource-claim': 'concurrent-resourceclaim-syncs',
-  'ttl-after-finished': 'concurrent-ttl-after-finished-syncs',
-};
 
 function concurrentSyncs(flags: FlagReader): Record<string, number> {
   const syncs: Record<string, number> = {};

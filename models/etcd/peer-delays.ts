@@ -1,5 +1,5 @@
 /** Reads the current round-trip times between etcd members, to attribute latency to distance. */
-import type { EtcdCluster } from '../etcd/index.ts';
+import type { EtcdCluster } from './cluster.ts';
 
 /** Round trips change only with faults and elections, so they are not read for every request. */
 const REFRESH_NS = 100e6;

@@ -1,0 +1,136 @@
+/** The limits of kube-apiserver: seats, admission, audit and encryption. */
+import { quantile } from '../../engine/dist/index.ts';
+import {
+  type Binding,
+  flagRemedy,
+  generous,
+  type Limit,
+  pathStep,
+  type Remedy,
+} from '../../spec/limits/index.ts';
+import type { ApiServerScenario } from '../../spec/scenario/index.ts';
+
+const SECTION = 'kubernetes.kubeAPIServer';
+/** The defaults of --max-requests-inflight and --max-mutating-requests-inflight. */
+const READ_ONLY = 400;
+const MUTATING = 200;
+/** The default shares of a priority level. */
+const SHARES = 30;
+/** A webhook that takes longer than the SLO of a whole call is itself the problem. */
+const WEBHOOK_USUAL_NS = 1e9;
+const FAST_WEBHOOK_MS = 10;
+
+function apiServerOf({ scenario }: Binding): ApiServerScenario {
+  return scenario.kubernetes!.apiServer;
+}
+
+/** More seats for all levels. Priority and fairness divides the sum of both flags. */
+function moreSeats(server: ApiServerScenario, factor: number): Remedy {
+  const { maxRequestsInFlight: from, maxMutatingRequestsInFlight } = server;
+  return flagRemedy('kube-apiserver', from, {
+    'max-requests-inflight': Math.max(READ_ONLY, from * factor),
+    'max-mutating-requests-inflight': Math.max(MUTATING, maxMutatingRequestsInFlight * factor),
+  });
+}
+
+function fasterWebhook(binding: Binding): Remedy | null {
+  const { webhooks } = apiServerOf(binding);
+  const slow = binding.names.flatMap((name) => webhooks.find((one) => one.name === name) ?? []);
+  const fromNs = slow.length === 0 ? 0 : quantile(slow[0].latency, 0.99);
+  if (fromNs <= FAST_WEBHOOK_MS * 1e6) return null;
+  return {
+    setting: `the p99 latency of the webhook "${slow[0].name}"`,
+    from: fromNs / 1e9,
+    to: FAST_WEBHOOK_MS / 1e3,
+    unit: 's',
+    set: slow.map(
+      ({ name }) => `${SECTION}.webhooks${pathStep(name)}.latency=${FAST_WEBHOOK_MS}ms`,
+    ),
+  };
+}
+
+/** `names` has the quota's `namespace/name`. */
+function largerQuota({ scenario, names: [path], factor }: Binding): Remedy | null {
+  const name = path.slice(path.indexOf('/') + 1);
+  const sets = scenario.kubernetes!.objects;
+  const index = sets.findIndex(
+    (set) => set.kind === 'ResourceQuota' && (name === set.name || name.startsWith(`${set.name}-`)),
+  );
+  if (index < 0) return null;
+  const { pods, cpuMilli, memoryBytes } = sets[index].hard;
+  const limits = [
+    { field: 'pods', from: pods, suffix: '', unit: '1' },
+    { field: 'cpu', from: cpuMilli / 1000, suffix: '', unit: '1' },
+    { field: 'memory', from: memoryBytes, suffix: 'B', unit: 'bytes' },
+  ] as const;
+  const finite = limits.filter(({ from }) => from < Infinity);
+  const raised = (from: number): number => Math.max(1, generous(from, factor));
+  const [{ field, from, unit }] = finite;
+  const set = finite.map(
+    (one) => `kubernetes.objects.${index}.hard.${one.field}=${raised(one.from)}${one.suffix}`,
+  );
+  return {
+    setting: `hard.${field} of the ResourceQuota "${path}"`,
+    from,
+    to: raised(from),
+    unit,
+    set,
+  };
+}
+
+export const apiServerLimits = {
+  'priority-level': {
+    nature: 'queue',
+    lift: (binding) => {
+      const server = apiServerOf(binding);
+      const [name] = binding.names;
+      const level = server.priorityLevels.find((one) => one.name === name);
+      const seats = server.maxRequestsInFlight + server.maxMutatingRequestsInFlight;
+      // The server restores the shares of a built-in level, and shares cannot add seats.
+      if (level === undefined || seats < READ_ONLY + MUTATING)
+        return moreSeats(server, binding.factor);
+      const to = Math.max(SHARES, generous(level.shares, binding.factor));
+      const setting = `nominalConcurrencyShares of "${name}"`;
+      const set = [`${SECTION}.priorityLevels${pathStep(name)}.shares=${to}`];
+      return { setting, from: level.shares, to, unit: '1', set };
+    },
+  },
+  'max-in-flight': {
+    nature: 'queue',
+    lift: (binding) => {
+      const server = apiServerOf(binding);
+      const [flag, from, usual] =
+        binding.names[0] === 'mutating'
+          ? ([
+              'max-mutating-requests-inflight',
+              server.maxMutatingRequestsInFlight,
+              MUTATING,
+            ] as const)
+          : (['max-requests-inflight', server.maxRequestsInFlight, READ_ONLY] as const);
+      return flagRemedy('kube-apiserver', from, { [flag]: Math.max(usual, from * binding.factor) });
+    },
+  },
+  webhook: { nature: 'delay', usualNs: WEBHOOK_USUAL_NS, lift: fasterWebhook },
+  'resource-quota': { nature: 'stop', lift: largerQuota },
+  'audit-log': {
+    nature: 'queue',
+    lift: () => {
+      const set = [`${SECTION}.audit=log-batch`];
+      return {
+        setting: 'kube-apiserver --audit-log-mode',
+        from: 'blocking',
+        to: 'batch',
+        unit: '1',
+        set,
+      };
+    },
+  },
+  kms: {
+    nature: 'delay',
+    usualNs: 10e6,
+    lift: () => {
+      const set = [`${SECTION}.encryption=kmsv2`];
+      return { setting: 'the encryption provider', from: 'KMS v1', to: 'KMS v2', unit: '1', set };
+    },
+  },
+} as const satisfies Record<string, Limit>;

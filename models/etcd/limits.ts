@@ -1,0 +1,35 @@
+/** The limits that etcd's flags set. */
+import { flagRemedy, type Limit } from '../../spec/limits/index.ts';
+
+const MIB = 1024 * 1024;
+/** etcd refuses to start with a longer election timeout (embed/config.go `maxElectionMs`). */
+const ELECTION_MS_MAX = 50_000;
+
+export const etcdLimits = {
+  'etcd-quota': {
+    nature: 'stop',
+    lift: ({ scenario: { etcd } }) => {
+      const from = etcd.quotaBackendBytes;
+      const to = Math.max(2 * from, 2048 * MIB);
+      return flagRemedy('etcd', from, { 'quota-backend-bytes': to }, 'bytes');
+    },
+  },
+  'etcd-request-size': {
+    nature: 'stop',
+    lift: ({ scenario: { etcd } }) => {
+      // The size that etcd recommends at most (etcdserver/server.go `recommendedMaxRequestBytes`).
+      const [from, to] = [etcd.maxRequestBytes, 10 * MIB];
+      return from >= to ? null : flagRemedy('etcd', from, { 'max-request-bytes': to }, 'bytes');
+    },
+  },
+  /** A follower that hears nothing from a running leader for this long starts an election. */
+  'election-timeout': {
+    nature: 'stop',
+    lift: ({ scenario: { etcd } }) => {
+      const from = Math.round(etcd.electionTimeoutNs / 1e6);
+      const to = Math.min(ELECTION_MS_MAX, Math.max(1000, 5 * from));
+      const flags = { 'election-timeout': to, 'heartbeat-interval': Math.floor(to / 10) };
+      return from === to ? null : flagRemedy('etcd', from, flags);
+    },
+  },
+} as const satisfies Record<string, Limit>;

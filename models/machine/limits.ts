@@ -1,0 +1,264 @@
+/** The limits of a host: cores, memory and disks, and those of a process on it. */
+import { quantile } from '../../engine/dist/index.ts';
+import {
+  type Binding,
+  bytesValue,
+  flagOwnerOf,
+  type Limit,
+  nextSize,
+  pathStep,
+  type Remedy,
+  sectionOf,
+} from '../../spec/limits/index.ts';
+import type { DiskScenario, HostScenario, Scenario } from '../../spec/scenario/index.ts';
+
+/** etcd's FAQ asks for a p99 of WAL fsyncs below 10 ms, and a write waits for up to three. */
+const FSYNC_USUAL_NS = 30e6;
+/** How long kubeadm's liveness probes wait: 8 periods of 10 s. */
+const PROBE_PATIENCE_NS = 80e9;
+const FAST_DISK = 'nvme-plp';
+const CONTROL_PLANE = 'control-plane/';
+
+interface Process {
+  readonly name: string;
+  readonly host: string;
+  readonly cpuQuotaCores: number;
+  readonly memoryLimitBytes?: number;
+}
+
+/** Finds a control-plane process by name. A member of the etcd for events is like its twin. */
+export function processOf({ etcd, kubernetes }: Scenario, name: string): Process | undefined {
+  const parts = [kubernetes?.apiServer, kubernetes?.controllerManager, kubernetes?.scheduler];
+  const replicas = [...parts, kubernetes?.cloud].flatMap(
+    (part): readonly Process[] => part?.replicas ?? [],
+  );
+  const wanted = name.replace(/^etcd-events/, 'etcd');
+  return [...etcd.members, ...etcd.joining, ...replicas].find((one) => one.name === wanted);
+}
+
+/** `names` are hosts or processes. Hosts that are alike get the same change. */
+function hostRemedy(
+  { scenario, names }: Binding,
+  field: 'cores' | 'memory' | 'cpuSpeed',
+  sizeOf: (host: HostScenario) => number,
+  raise: (value: number) => number,
+): Remedy | null {
+  const { hosts, etcd } = scenario;
+  const name = processOf(scenario, names[0])?.host ?? names[0];
+  const host = hosts.find((one) => one.name === name);
+  if (host === undefined) return null;
+  const [from, to] = [sizeOf(host), raise(sizeOf(host))];
+  const text = field === 'memory' ? bytesValue(to) : `${to}`;
+  const members = etcd.members.map((member) => member.host);
+  const alike = hosts.filter(
+    (one) =>
+      one === host ||
+      (members.includes(name) && members.includes(one.name) && sizeOf(one) === from),
+  );
+  const planes = hosts.filter((one) => one.name.startsWith(CONTROL_PLANE));
+  const isPlane = planes.includes(host) && planes.every((one) => sizeOf(one) === from);
+  const set = isPlane
+    ? [`kubernetes.controlPlane.${field}=${text}`]
+    : alike.map((one) => `hosts${pathStep(`+${one.name}`)}.${field}=${text}`);
+  const what = { cores: 'cores', memory: 'memory', cpuSpeed: 'CPU speed' }[field];
+  const setting = `the ${what} of ${isPlane ? 'the control-plane hosts' : alike.length > 1 ? "etcd's hosts" : name}`;
+  return { setting, from, to, unit: field === 'memory' ? 'bytes' : '1', set };
+}
+
+/** Changes a resource limit of a component's containers. */
+function containerRemedy(
+  { scenario, names }: Binding,
+  field: 'cpuQuota' | 'memoryLimit',
+  factor: number,
+): Remedy | null {
+  const sizeOf = (process: Process | undefined): number =>
+    (field === 'cpuQuota' ? process?.cpuQuotaCores : process?.memoryLimitBytes) ?? Infinity;
+  const owner = flagOwnerOf(names[0]);
+  const from = sizeOf(processOf(scenario, names[0]));
+  if (from === Infinity || (owner !== 'etcd' && owner !== 'kube-apiserver')) return null;
+  const to = from * factor;
+  const limited = scenario.etcd.members.filter((member) => sizeOf(member) === from);
+  const sections =
+    owner === 'etcd' && limited.length < scenario.etcd.members.length
+      ? limited.map(({ name }) => `etcd.overrides.${name}`)
+      : [sectionOf(owner)];
+  const isCpu = field === 'cpuQuota';
+  return {
+    setting: `resources.limits.${isCpu ? 'cpu' : 'memory'} of ${owner}`,
+    from,
+    to,
+    unit: isCpu ? '1' : 'bytes',
+    set: sections.map((section) => `${section}.${field}=${isCpu ? to : bytesValue(to)}`),
+  };
+}
+
+/** The disk `HOST/disk/NAME`, and the paths of all of etcd's disks that are like it. */
+function disksLike(
+  { hosts, etcd }: Scenario,
+  resource: string,
+): { disk: DiskScenario; paths: string[] } | null {
+  const used = etcd.members.flatMap((member) => {
+    const host = hosts.find(({ name }) => name === member.host);
+    const disks = host?.disks.filter(
+      ({ name }) => name === member.walDisk || name === member.backendDisk,
+    );
+    return (disks ?? []).map((disk) => ({
+      member,
+      disk,
+      part: disk.name.replace(`${member.name}/`, ''),
+    }));
+  });
+  const found = used.find(({ member, disk }) => `${member.host}/disk/${disk.name}` === resource);
+  if (found === undefined) return null;
+  const settings = ({ name: _, ...rest }: DiskScenario): string => JSON.stringify(rest);
+  const alike = used.filter(
+    ({ disk, part }) => part === found.part && settings(disk) === settings(found.disk),
+  );
+  const field = { disk: 'disk', wal: 'walDisk', backend: 'backendDisk' }[found.part];
+  const paths =
+    field === undefined
+      ? alike.map(({ member, disk }) => `hosts${pathStep(member.host)}.disks${pathStep(disk.name)}`)
+      : alike.length === etcd.members.length
+        ? [`etcd.${field}`]
+        : alike.map(({ member }) => `etcd.overrides.${member.name}.${field}`);
+  return { disk: found.disk, paths: [...new Set(paths)] };
+}
+
+function diskRemedy(
+  { scenario, names }: Binding,
+  change: (
+    disk: DiskScenario,
+  ) => (Omit<Remedy, 'set'> & { readonly fields: readonly string[] }) | null,
+): Remedy | null {
+  const changes = names.flatMap((name) => {
+    const found = disksLike(scenario, name);
+    const changed = found && change(found.disk);
+    return changed === null || found === null ? [] : [{ ...changed, paths: found.paths }];
+  });
+  if (changes.length === 0) return null;
+  const set = changes.flatMap(({ paths, fields }) =>
+    paths.flatMap((path) => fields.map((field) => `${path}.${field}`)),
+  );
+  const { setting, from, to, unit } = changes[0];
+  return { setting, from, to, unit, set: [...new Set(set)] };
+}
+
+function fasterDisk(disk: DiskScenario): ReturnType<Parameters<typeof diskRemedy>[1]> {
+  if (disk.profile.startsWith(FAST_DISK)) return null;
+  const from =
+    disk.profile ||
+    `a p99 fsync of ${Number((quantile(disk.fsync, 0.99) / 1e6).toPrecision(3))} ms`;
+  const fields = [
+    `fsync=${FAST_DISK}`,
+    ...(disk.queueDepth === Infinity ? [] : ['queueDepth=unlimited']),
+  ];
+  return { setting: "etcd's disk", from, to: 'local NVMe', unit: '1', fields };
+}
+
+export const machineLimits = {
+  cpu: {
+    nature: 'queue',
+    lift: (binding) =>
+      hostRemedy(
+        binding,
+        'cores',
+        ({ cores }) => cores,
+        (cores) => nextSize(Math.ceil(cores), binding.factor),
+      ),
+  },
+  'cpu-quota': {
+    nature: 'queue',
+    lift: (binding) => containerRemedy(binding, 'cpuQuota', Math.max(4, binding.factor)),
+  },
+  /** Work that takes this long although it has a core to itself. */
+  'cpu-speed': {
+    nature: 'delay',
+    usualNs: 1e9,
+    lift: (binding) =>
+      hostRemedy(
+        binding,
+        'cpuSpeed',
+        ({ cpuSpeed = 1 }) => cpuSpeed,
+        (speed) => Math.max(1, 2 * speed),
+      ),
+  },
+  'host-memory': {
+    nature: 'stop',
+    lift: (binding) =>
+      hostRemedy(
+        binding,
+        'memory',
+        ({ memoryBytes }) => memoryBytes,
+        (bytes) => nextSize(bytes, binding.factor),
+      ),
+  },
+  'memory-limit': {
+    nature: 'stop',
+    lift: (binding) => containerRemedy(binding, 'memoryLimit', nextSize(1, binding.factor)),
+  },
+  /** The kubelet kills a process whose start-up or liveness probe fails. */
+  probe: {
+    nature: 'stop',
+    lift: ({ scenario: { kubernetes }, names }) => {
+      const owner = flagOwnerOf(names[0]);
+      if (owner === undefined || kubernetes === null) return null;
+      const { apiServer, controllerManager, scheduler, cloud, etcdProbes } = kubernetes;
+      const replica = [apiServer, controllerManager, scheduler, cloud]
+        .flatMap((part) => part?.replicas ?? [])
+        .find(({ name }) => name === names[0]);
+      const probes = replica?.probes ?? etcdProbes;
+      const section = owner === 'etcd' ? 'kubernetes.etcdPod' : sectionOf(owner);
+      // The probe that gives up first is the one that killed the process.
+      const [first] = (['liveness', 'startup'] as const)
+        .flatMap((kind) =>
+          probes[kind] ? { ...probes[kind], field: `${kind}Probe.failureThreshold` } : [],
+        )
+        .sort((a, b) => a.periodNs * a.failureThreshold - b.periodNs * b.failureThreshold);
+      if (first === undefined) return null;
+      const { field, failureThreshold: from, periodNs } = first;
+      const to = Math.max(4 * from, Math.ceil(PROBE_PATIENCE_NS / periodNs));
+      return {
+        setting: `${field} of ${owner}`,
+        from,
+        to,
+        unit: '1',
+        set: [`${section}.${field}=${to}`],
+      };
+    },
+  },
+  fsync: {
+    nature: 'delay',
+    usualNs: FSYNC_USUAL_NS,
+    lift: (binding) => diskRemedy(binding, fasterDisk),
+  },
+  'disk-iops': {
+    nature: 'queue',
+    lift: (binding) =>
+      diskRemedy(binding, ({ iops: from, iopsPeak }) => {
+        const to = Math.max(3000, Math.ceil(from * binding.factor));
+        const peak = iopsPeak === undefined || iopsPeak >= to ? [] : [`iopsPeak=${to}/s`];
+        return {
+          setting: "the IOPS of etcd's disk",
+          from,
+          to,
+          unit: '1',
+          fields: [`iops=${to}/s`, ...peak],
+        };
+      }),
+  },
+  'disk-bandwidth': {
+    nature: 'queue',
+    lift: (binding) =>
+      diskRemedy(
+        binding,
+        ({ bandwidthBytesPerSecond: from, bandwidthPeakBytesPerSecond: peak }) => {
+          const to = Math.ceil(from * binding.factor);
+          const fields = [
+            `bandwidth=${bytesValue(to)}/s`,
+            ...(peak === undefined || peak >= to ? [] : [`bandwidthPeak=${bytesValue(to)}/s`]),
+          ];
+          return { setting: "the bandwidth of etcd's disk", from, to, unit: 'bytes/s', fields };
+        },
+      ),
+  },
+} as const satisfies Record<string, Limit>;

@@ -1,0 +1,94 @@
+/**
+ * How a model declares something that can limit a cluster, and the setting that lifts it. Each
+ * model lists its limits in its own `limits.ts`, and the diagnosis names only declared limits.
+ */
+import type { Scenario } from '../scenario/index.ts';
+
+export interface Remedy {
+  /** The real flag or field, such as 'kube-controller-manager --concurrent-job-syncs'. */
+  readonly setting: string;
+  /** The value now, and the proposed one. Numbers are in `unit`; `from` is null if it varies. */
+  readonly from: number | string | null;
+  readonly to: number | string;
+  readonly unit: '1' | 's' | 'bytes' | '1/s' | 'bytes/s';
+  /** `path=value` assignments that apply it to the scenario, as `--set` takes them. */
+  readonly set: readonly string[];
+}
+
+/** What the diagnosis knows about a limit that binds. */
+export interface Binding {
+  readonly scenario: Scenario;
+  /** The instances that bind, worst first: hosts, processes, priority levels, clients, ... */
+  readonly names: readonly string[];
+  /** How far to lift the limit, from 2 to 10. It grows with the size of the miss. */
+  readonly factor: number;
+  /** The size of the first instance, where the scenario does not state it; otherwise NaN. */
+  readonly size: number;
+}
+
+export interface Limit {
+  /**
+   * A wait for a queue ends when the queue gets more capacity. A delay is a property of hardware or
+   * of a service, and is normal up to `usualNs`. A stop ends a process or rejects work.
+   */
+  readonly nature: 'queue' | 'delay' | 'stop';
+  readonly usualNs?: number;
+  /** Null if no setting of this scenario lifts it. */
+  lift(binding: Binding): Remedy | null;
+}
+
+/** One step of a path. It is quoted if the name has a character that paths give a meaning. */
+export function pathStep(name: string): string {
+  return /[.[\]=@]/.test(name) ? `["${name}"]` : `.${name}`;
+}
+
+/** Settings that cost nothing but load are raised generously, so that one step is enough. */
+export function generous(value: number, factor: number): number {
+  return Math.ceil(value * Math.max(5, factor));
+}
+
+/** Hardware grows in powers of two, as it is sold. */
+export function nextSize(value: number, factor: number): number {
+  return value * (factor >= 5 ? 4 : 2);
+}
+
+/** The scenario section of each component's flags. */
+const SECTIONS = {
+  etcd: 'etcd',
+  'kube-apiserver': 'kubernetes.kubeAPIServer',
+  'kube-controller-manager': 'kubernetes.kubeControllerManager',
+  'kube-scheduler': 'kubernetes.kubeScheduler',
+  'cloud-controller-manager': 'kubernetes.cloudControllerManager',
+} as const;
+
+export type FlagOwner = keyof typeof SECTIONS;
+
+/** The component of a process or a client, if a scenario can set its flags. */
+export function flagOwnerOf(name: string): FlagOwner | undefined {
+  const [component] = name.replace(/^etcd-events/, 'etcd').split('/');
+  return Object.hasOwn(SECTIONS, component) ? (component as FlagOwner) : undefined;
+}
+
+export function sectionOf(owner: FlagOwner): string {
+  return SECTIONS[owner];
+}
+
+/** Sets a component's flags. The remedy names the first, whose value now is `from`. */
+export function flagRemedy(
+  owner: FlagOwner,
+  from: number | string,
+  flags: Readonly<Record<string, number | string>>,
+  unit: Remedy['unit'] = '1',
+): Remedy {
+  const entries = Object.entries(flags);
+  const [[flag, to]] = entries;
+  const set = entries.map(([name, value]) => `${SECTIONS[owner]}.extraArgs.${name}=${value}`);
+  return { setting: `${owner} --${flag}`, from, to, unit, set };
+}
+
+/** A number of bytes as a scenario writes it, in the largest unit that divides it. */
+export function bytesValue(bytes: number): string {
+  const units = Object.entries({ GiB: 1024 * 1024 * 1024, GB: 1e9, MiB: 1024 * 1024, MB: 1e6 });
+  const [unit, size] = units.find(([, one]) => bytes % one === 0) ?? ['B', 1];
+  return `${bytes / size}${unit}`;
+}

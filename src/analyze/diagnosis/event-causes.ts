@@ -1,0 +1,147 @@
+/** Names the events that stopped work: faults, and limits that ended a process or stopped etcd. */
+import type { EventRow, Stop } from '../../../engine/metrics/index.ts';
+import type { FaultAction, Scenario } from '../../../spec/scenario/index.ts';
+import type { RunResult } from '../../run/index.ts';
+import type { BindingLimit, FaultCause, LimitCause } from './cause.ts';
+import { largestUse } from './consumers.ts';
+import { isLimitKind, LIMITS, type LimitKind } from './limits.ts';
+import { stopEvidence } from './misses.ts';
+import { causeOfPath, causesOfEvidence } from './wait-causes.ts';
+import type { WaitTracer } from './wait-tracer.ts';
+
+const FAULTS_MAX = 3;
+/** Faults that go on until they are reverted. The others are over once they have acted. */
+const LASTING: readonly FaultAction['kind'][] = [
+  'kill',
+  'pause',
+  'partition',
+  'flap',
+  'stallDisk',
+  'fullDisk',
+  'removeMember',
+];
+/** Stops after which nothing else needs explaining. The others follow from waits or faults. */
+const FINAL: readonly LimitKind[] = ['etcd-quota', 'host-memory', 'memory-limit', 'cni-memory'];
+/** An OOM kill does not show how much memory was missing. */
+const STOP_FACTOR = 8;
+
+function faultCause(row: EventRow, events: readonly EventRow[], scenario: Scenario): FaultCause {
+  const action = scenario.faults.find(({ name }) => name === row.subject)?.action;
+  // The events that a fault causes at once follow its own row.
+  const later = events.slice(events.indexOf(row) + 1).filter(({ timeNs }) => timeNs === row.timeNs);
+  const next = later.findIndex(({ kind }) => kind === 'fault');
+  const killed = later
+    .slice(0, next < 0 ? undefined : next)
+    .filter(({ kind }) => kind === 'nodeCrash').length;
+  const of = scenario.kubernetes?.nodeGroups.reduce((sum, { count }) => sum + count, 0) ?? 0;
+  const target =
+    action === undefined
+      ? ''
+      : 'target' in action
+        ? action.target
+        : 'webhook' in action
+          ? action.webhook
+          : '';
+  return {
+    kind: 'fault',
+    name: row.subject,
+    // The fault driver writes the kind of the action as the event's detail.
+    action: row.detail as FaultAction['kind'],
+    target,
+    atNs: row.timeNs,
+    nodes: killed === 0 ? null : { killed, of },
+    remedy: null,
+  };
+}
+
+/** The faults that began last before a moment, and earlier ones that still keep something down. */
+function faultsBefore(events: readonly EventRow[], atNs: number): EventRow[] {
+  const earlier = events.filter(({ timeNs }) => timeNs <= atNs);
+  const begun = earlier.filter(({ kind }) => kind === 'fault');
+  const isOver = ({ subject, timeNs }: EventRow): boolean =>
+    earlier.some(
+      (row) => row.kind === 'fault over' && row.subject === subject && row.timeNs >= timeNs,
+    );
+  const lasts = (row: EventRow): boolean =>
+    LASTING.some((kind) => kind === row.detail) && !isOver(row);
+  return begun.filter((row) => row.timeNs === begun.at(-1)?.timeNs || lasts(row));
+}
+
+/**
+ * The faults to blame for misses at `whenNs`. None is, if work missed before the first fault. If
+ * the times are not known, all faults before `untilNs` are.
+ */
+export function faultCauses(
+  runs: readonly RunResult[],
+  scenario: Scenario,
+  whenNs: readonly number[],
+  untilNs: number,
+): FaultCause[] {
+  const isFault = ({ kind }: EventRow): boolean => kind === 'fault' || kind === 'fault over';
+  const events = runs.find(({ metrics }) => metrics.events.some(isFault))?.metrics.events ?? [];
+  const faults = events.filter(isFault);
+  if (whenNs.length > 0 && faultsBefore(faults, Math.min(...whenNs)).length === 0) return [];
+  const rows =
+    whenNs.length > 0
+      ? whenNs.flatMap((atNs) => faultsBefore(faults, atNs))
+      : faults.filter(({ kind, timeNs }) => kind === 'fault' && timeNs < untilNs);
+  const first = faults
+    .filter((row) => rows.includes(row))
+    .filter((row, i, all) => all.findIndex(({ subject }) => subject === row.subject) === i);
+  return first.slice(-FAULTS_MAX).map((row) => faultCause(row, events, scenario));
+}
+
+function stopLimit(
+  { reader, scenario }: WaitTracer,
+  kind: LimitKind,
+  stops: readonly Stop[],
+): BindingLimit {
+  const names = [...new Set(stops.map(({ name }) => name))];
+  const isMemory = kind === 'host-memory' || kind === 'memory-limit';
+  const use = isMemory ? largestUse(reader.runs, names[0], 'memory') : null;
+  return {
+    kind,
+    name: names[0],
+    instances: names.length,
+    effect: 'stop',
+    seconds: 0,
+    count: stops.reduce((sum, { count }) => sum + count, 0) / reader.runs.length,
+    atNs: stops[0].atNs,
+    consumer: use && { client: use.client, use: use.use },
+    remedy: LIMITS[kind].lift({ scenario, names, factor: STOP_FACTOR, size: Number.NaN }),
+  };
+}
+
+export function isFinal({ kind }: LimitCause): boolean {
+  return FINAL.includes(kind);
+}
+
+/**
+ * The first final stop, or else the first stop that no fault explains. A restart does not explain a
+ * failed probe, because probes should allow for a start.
+ */
+export function stopCause(tracer: WaitTracer): LimitCause | null {
+  const { runs, window } = tracer.reader;
+  const stops = runs
+    .flatMap(({ metrics }) => metrics.waits?.stops ?? [])
+    // A refused pull affects only its pod, so the pods' own waits name it.
+    .filter(({ kind, atNs }) => kind !== 'pull-rate-limit' && atNs < window.toNs)
+    .sort((a, b) => a.atNs - b.atNs);
+  const first =
+    stops.find(({ kind }) => FINAL.some((final) => final === kind)) ??
+    stops.find(({ kind, atNs }) =>
+      faultCauses(runs, tracer.scenario, [atNs], atNs).every(
+        ({ action }) => kind === 'probe' && action === 'restart',
+      ),
+    );
+  if (first === undefined || !isLimitKind(first.kind)) return null;
+  const limit = stopLimit(
+    tracer,
+    first.kind,
+    stops.filter(({ kind }) => kind === first.kind),
+  );
+  const evidence = stopEvidence(tracer, first.kind, first.name);
+  const [behind] = evidence === null ? [] : causesOfEvidence(tracer, evidence);
+  if (behind === undefined || !('path' in behind)) return causeOfPath([limit], null, 1);
+  return causeOfPath([limit, ...behind.path], behind.work, 1);
+}

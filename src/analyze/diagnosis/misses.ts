@@ -1,0 +1,345 @@
+/** Finds the work behind a threshold that missed, behind lost work, and behind ill health. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import {
+  type Labels,
+  parseSelector,
+  type Selector,
+  WORK_DEADLINE_NS,
+  WORK_METRIC,
+} from '../../../engine/metrics/index.ts';
+import type { PodStage } from '../../../spec/objects/index.ts';
+import { POD_STARTUP_METRIC } from '../pods.ts';
+import { isUpper } from '../verdicts/expectation.ts';
+import type { ThresholdResult } from '../verdicts/thresholds.ts';
+import { lostWork, type WorkSummary, workOf } from '../verdicts/work.ts';
+import type { MissedWork } from './cause.ts';
+import {
+  deletionEvidence,
+  type Evidence,
+  endpointEvidence,
+  evidenceOf,
+  podEvidence,
+  requestEvidence,
+} from './evidence.ts';
+import type { HealthSignal } from './health-signal.ts';
+import type { LabelFilter } from './wait-reader.ts';
+import type { WaitTracer } from './wait-tracer.ts';
+
+/** An etcd request is overdue after 1 s (models/client/work.ts). */
+const ETCD_DEADLINE_NS = 1e9;
+const PODS: MissedWork = { kind: 'pods', load: '' };
+const API_CALLS: MissedWork = { kind: 'API calls', load: '' };
+const ETCD_REQUESTS: MissedWork = { kind: 'etcd requests', load: '' };
+
+/** The `verb` label of the API server's metrics, and that of client-go's. */
+const VERBS: Readonly<Record<string, readonly string[]>> = {
+  get: ['GET', 'GET'],
+  list: ['LIST', 'GET'],
+  create: ['POST', 'POST'],
+  update: ['PUT', 'PUT'],
+  patch: ['PATCH', 'PATCH'],
+  apply: ['APPLY', 'PATCH'],
+  delete: ['DELETE', 'DELETE'],
+  deletecollection: ['DELETE', 'DELETE'],
+};
+const OUTSIDE_SERVER = ['rate-limit', 'network', 'unavailable'];
+const OUTSIDE_SLI = [...OUTSIDE_SERVER, 'priority-level', 'max-in-flight', 'webhook'];
+
+/** The stages that a component's own metric of pods covers. */
+const POD_METRICS: readonly (readonly [RegExp, readonly PodStage[]])[] = [
+  [/^scheduler_/, ['popped', 'scheduled', 'bound']],
+  [/^kubelet_image_pull/, ['imagesPulled']],
+  [/^kubelet_runtime/, ['sandboxReady', 'containersStarted']],
+  [/^kubelet_pod_status/, ['reported']],
+  [
+    /^kubelet_pod/,
+    ['started', 'volumesMounted', 'sandboxReady', 'imagesPulled', 'containersStarted', 'ready'],
+  ],
+];
+
+/** Applies a selector to a profile, as far as `seriesOf` knows the selector's labels. */
+function selecting(selector: Selector, seriesOf: (labels: Labels) => Labels): LabelFilter {
+  return (labels) => {
+    const series = seriesOf(labels);
+    const known = selector.matchers.filter(({ label }) => label in series);
+    const text = known.map(
+      ({ label, operator, value }) => `${label}${operator}${JSON.stringify(value)}`,
+    );
+    return (
+      text.length === 0 || parseSelector(`m{${text.join()}}`).matches({ name: 'm', labels: series })
+    );
+  };
+}
+
+/** The name under which a client's calls are measured; undefined if it is not a load. */
+function loadOf({ scenario }: WaitTracer, client: string): string | undefined {
+  const load = scenario.kubernetes?.load.find(({ name }) => client === `load/${name}`);
+  return load?.measuredAs ?? load?.name;
+}
+
+/** The requests of a load or an etcd workload that failed or were overdue. */
+function loadEvidence(tracer: WaitTracer, work: MissedWork): Evidence {
+  const workload = tracer.scenario.workload.find(({ name }) => name === work.load);
+  if (workload !== undefined) {
+    const slowNs = Math.min(ETCD_DEADLINE_NS, 0.9 * workload.deadlineNs);
+    // Watchers have no requests of their own, so those of the writers stand for them.
+    const matches: LabelFilter = (labels) =>
+      workload.op === 'watch' || labels.workload === work.load;
+    return requestEvidence(tracer, work, {
+      profile: 'etcd requests',
+      matches,
+      slowNs,
+      failures: true,
+    });
+  }
+  const isLoad = tracer.scenario.kubernetes?.load.some(
+    ({ name, measuredAs = name }) => measuredAs === work.load,
+  );
+  const matches: LabelFilter = ({ client }) =>
+    isLoad
+      ? loadOf(tracer, client) === work.load
+      : work.kind !== 'polls' || client === 'readyz-poller';
+  return requestEvidence(tracer, work, {
+    profile: 'calls',
+    matches,
+    slowNs: WORK_DEADLINE_NS,
+    failures: true,
+  });
+}
+
+export function lostWorkEvidence(tracer: WaitTracer, lost: WorkSummary): Evidence {
+  const work = { kind: lost.kind, load: lost.load };
+  if (lost.kind === 'deletions') return deletionEvidence(tracer, work);
+  if (lost.kind === 'load balancers')
+    return cloudEvidence(tracer, work, 'createLoadBalancer', WORK_DEADLINE_NS);
+  if (!['pods', 'rollouts', 'jobs'].includes(lost.kind)) return loadEvidence(tracer, work);
+  const unschedulable = tracer.scenario.faults.length > 0;
+  const query = { slowNs: WORK_DEADLINE_NS, fromRequest: true, unschedulable, everyStage: false };
+  const found = podEvidence(
+    tracer,
+    work,
+    query,
+    lost.kind === 'pods' ? lost.neverAttempted : lostWork(lost),
+  );
+  return found.waits.length > 0
+    ? found
+    : podEvidence(tracer, work, { ...query, everyStage: true }, 0);
+}
+
+function cloudEvidence(
+  tracer: WaitTracer,
+  work: MissedWork,
+  call: string,
+  limitNs: number,
+): Evidence {
+  const waits = tracer.traceAll([{ kind: 'cloud call', name: call, ns: 1, meanNs: limitNs }]);
+  return { work, limitNs, waits, refusal: null, whenNs: [] };
+}
+
+function apiEvidence(
+  tracer: WaitTracer,
+  selector: Selector,
+  slowNs: number,
+  failures: boolean,
+): Evidence {
+  const { name } = selector;
+  const isOfLoad = /^wavetank_(load|kubectl)_/.test(name);
+  const isOfClient = name.startsWith('rest_client_');
+  const selects = selecting(selector, ({ client, verb, resource, subresource }): Labels => {
+    if (isOfLoad) return { load: loadOf(tracer, client) ?? '', verb, resource };
+    if (isOfClient) return { component: client.split('/')[0], verb: VERBS[verb]?.[1] };
+    return { verb: VERBS[verb]?.[0], resource, subresource };
+  });
+  const kubectl = tracer.scenario.kubernetes?.load.flatMap((load) =>
+    load.kind === 'kubectl' ? `load/${load.name}` : [],
+  );
+  const matches: LabelFilter = (labels) => {
+    if (name.startsWith('wavetank_kubectl') && !kubectl?.includes(labels.client)) return false;
+    if (name.startsWith('wavetank_readyz')) return labels.client === 'readyz-poller';
+    return (!isOfLoad || loadOf(tracer, labels.client) !== undefined) && selects(labels);
+  };
+  const without = name.includes('_sli_')
+    ? OUTSIDE_SLI
+    : name.startsWith('apiserver_')
+      ? OUTSIDE_SERVER
+      : [];
+  const load = selector.matchers.find(
+    ({ label, operator }) => label === 'load' && operator === '=',
+  )?.value;
+  const work = load === undefined ? API_CALLS : { kind: 'requests', load };
+  return requestEvidence(tracer, work, { profile: 'calls', matches, slowNs, failures, without });
+}
+
+function etcdEvidence(
+  tracer: WaitTracer,
+  selector: Selector,
+  slowNs: number,
+  failures: boolean,
+): Evidence {
+  const isDirect = selector.name.startsWith('wavetank_client_');
+  const selects = selecting(selector, ({ workload }): Labels => {
+    const op = tracer.scenario.workload.find(({ name }) => name === workload)?.op;
+    return op === undefined || !isDirect ? {} : { workload, op };
+  });
+  const matches: LabelFilter = (labels) => (!isDirect || labels.workload !== '') && selects(labels);
+  const load = selector.matchers.find(
+    ({ label, operator }) => label === 'workload' && operator === '=',
+  )?.value;
+  const work = load === undefined || !isDirect ? ETCD_REQUESTS : { kind: 'requests', load };
+  return requestEvidence(tracer, work, { profile: 'etcd requests', matches, slowNs, failures });
+}
+
+/** The work that a metric measures, of at least `slowNs`; null if it measures none that waits. */
+export function metricEvidence(
+  tracer: WaitTracer,
+  selector: Selector,
+  slowNs: number,
+  failures: boolean,
+): Evidence | null {
+  const { name } = selector;
+  if (/^(apiserver_|rest_client_|wavetank_(api|load|kubectl|readyz)_)/.test(name)) {
+    return apiEvidence(tracer, selector, slowNs, failures);
+  }
+  if (/^(etcd_|grpc_|wavetank_(client|watch|request)_)/.test(name))
+    return etcdEvidence(tracer, selector, slowNs, failures);
+  if (/^(kubeproxy_|wavetank_service_endpoints)/.test(name))
+    return endpointEvidence(tracer, slowNs);
+  if (name.startsWith('wavetank_service_address')) {
+    return cloudEvidence(
+      tracer,
+      { kind: 'load balancers', load: '' },
+      'createLoadBalancer',
+      slowNs,
+    );
+  }
+  if (name.startsWith('wavetank_namespace_deletion'))
+    return deletionEvidence(tracer, { kind: 'deletions', load: '' });
+  if (name.startsWith('workqueue_')) {
+    const keys = tracer.reader.selectNear(
+      'keys',
+      selecting(selector, (labels) => labels),
+      slowNs,
+    );
+    return evidenceOf(tracer, { kind: 'syncs', load: '' }, slowNs, keys);
+  }
+  const [, stages] = POD_METRICS.find(([pattern]) => pattern.test(name)) ?? [];
+  if (stages === undefined && !/^wavetank_(pod_startup|schedulable_pod|pods_)/.test(name))
+    return null;
+  const everyStage = !name.startsWith('wavetank_schedulable');
+  const unschedulable = everyStage && (stages === undefined || stages.includes('popped'));
+  const isRate = slowNs === 0;
+  const query = {
+    slowNs: slowNs || WORK_DEADLINE_NS / 2,
+    fromRequest: isRate,
+    unschedulable,
+    everyStage,
+    stages,
+  };
+  const lost = failures ? workOf(tracer.reader.runs, { window: tracer.reader.window }) : [];
+  return podEvidence(
+    tracer,
+    PODS,
+    query,
+    lost.find(({ kind }) => kind === 'pods')?.neverAttempted ?? 0,
+  );
+}
+
+export function selectorOf({ metric }: Pick<ThresholdResult, 'metric'>): Selector {
+  return parseSelector(metric.replace(/ each\([^)]*\)$/, ''));
+}
+
+/** `tracer` covers the threshold's window. */
+export function thresholdEvidence(tracer: WaitTracer, threshold: ThresholdResult): Evidence | null {
+  const selector = selectorOf(threshold);
+  const { runs, window } = tracer.reader;
+  const { unit, operator, statistic, limit, reason } = threshold;
+  const isLatency = unit === 's' && isUpper(operator);
+  if (selector.name === WORK_METRIC || (reason === 'lost-work' && !isLatency)) {
+    const [worst] = workOf(runs, { window, belongs: selector.matches });
+    return worst === undefined || lostWork(worst) === 0 ? null : lostWorkEvidence(tracer, worst);
+  }
+  // A mean is too high because of all the work, not only of the work beyond the limit.
+  if (isLatency) {
+    const found = metricEvidence(
+      tracer,
+      selector,
+      limit * NS_PER_S * (statistic === 'mean' ? 0.5 : 1),
+      reason === 'lost-work',
+    );
+    return found && { ...found, limitNs: limit * NS_PER_S };
+  }
+  if (unit === 's') return null;
+  // Too few results or too many errors: all the work counts, in proportion to its time.
+  const wantsMore = statistic !== 'availability' && !isUpper(operator);
+  const slowNs = wantsMore
+    ? 0
+    : tracer.scenario.kubernetes === null
+      ? ETCD_DEADLINE_NS
+      : WORK_DEADLINE_NS;
+  return metricEvidence(tracer, selector, slowNs, true);
+}
+
+export function healthEvidence(
+  tracer: WaitTracer,
+  { kind, subject }: HealthSignal,
+): Evidence | null {
+  switch (kind) {
+    case 'requests':
+      return loadEvidence(tracer, { kind: 'requests', load: subject });
+    case 'pods': {
+      const selector = parseSelector(POD_STARTUP_METRIC);
+      const lost = workOf(tracer.reader.runs).find(
+        (work) => work.kind === 'pods' && lostWork(work) > 0,
+      );
+      return lost
+        ? lostWorkEvidence(tracer, lost)
+        : metricEvidence(tracer, selector, WORK_DEADLINE_NS, true);
+    }
+    case 'endpoints':
+      return endpointEvidence(tracer, WORK_DEADLINE_NS);
+    case 'nodes':
+      return requestEvidence(
+        tracer,
+        { kind: 'node heartbeats', load: '' },
+        {
+          profile: 'calls',
+          matches: ({ client, resource }) => client === 'kubelet' && resource === 'leases',
+          slowNs: WORK_DEADLINE_NS,
+          failures: true,
+        },
+      );
+    case 'etcd':
+      return stopEvidence(tracer, 'election-timeout', '');
+    default:
+      return null;
+  }
+}
+
+/** The waits that can have led to a lost lease, a failed probe or an election. */
+export function stopEvidence(tracer: WaitTracer, kind: string, process: string): Evidence | null {
+  const { etcd } = tracer.scenario;
+  if (kind === 'leader-lease') {
+    const client = `${process.split('/')[0]}/leader-election`;
+    const query = {
+      matches: (labels: Labels) => labels.client === client,
+      slowNs: ETCD_DEADLINE_NS,
+      failures: true,
+    };
+    return requestEvidence(
+      tracer,
+      { kind: 'lease renewals', load: '' },
+      { profile: 'calls', ...query },
+    );
+  }
+  if (kind !== 'election-timeout' && kind !== 'probe') return null;
+  const slowNs = kind === 'probe' ? ETCD_DEADLINE_NS : etcd.electionTimeoutNs / 2;
+  const profile = process.startsWith('kube-apiserver') ? 'calls' : 'etcd requests';
+  const work = profile === 'calls' ? API_CALLS : ETCD_REQUESTS;
+  return requestEvidence(tracer, work, {
+    profile,
+    matches: () => true,
+    slowNs,
+    failures: false,
+    without: OUTSIDE_SERVER,
+  });
+}

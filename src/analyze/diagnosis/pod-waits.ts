@@ -1,0 +1,115 @@
+/** Finds where the pods waited that started late or not at all, from the times of their stages. */
+import { type PodStage, podStages } from '../../../spec/objects/index.ts';
+import type { PodReport } from '../../run/index.ts';
+import { filterReason } from '../pods.ts';
+import { APPLICATION } from './node-waits.ts';
+import { merged, type Wait, type WaitReader } from './wait-reader.ts';
+
+/** The kubelet relists its containers every second. */
+const RELIST_NS = 1e9;
+/** Work accounts excuse this much time for volumes and pulls (models/workload/accounts). */
+const EXCUSED_NS = 120e9;
+
+/** The place of the time before each stage, as `WaitTracer` knows it, and that place's name. */
+const PLACES: Readonly<Record<PodStage, readonly [kind: string, name?: string]>> = {
+  requested: ['controllers'],
+  created: ['controllers'],
+  queued: ['watch delivery'],
+  popped: ['scheduler queue'],
+  scheduled: ['scheduler queue'],
+  bound: ['binding'],
+  received: ['watch delivery'],
+  started: ['calls', 'kubelet'],
+  volumesMounted: ['volumes'],
+  sandboxReady: ['sandbox'],
+  imagesPulled: ['pull'],
+  containersStarted: ['containers'],
+  ready: [APPLICATION],
+  reported: ['calls', 'kubelet'],
+  observed: ['watch delivery'],
+};
+
+export interface PodQuery {
+  readonly slowNs: number;
+  /** Whether the time from a workload's creation to that of its pod counts. */
+  readonly fromRequest: boolean;
+  /** Whether a pod counts that fits on no node. */
+  readonly unschedulable: boolean;
+  /** Whether pulls, volumes and the application's own start count in full. */
+  readonly everyStage: boolean;
+  /** The stages that count; all if absent. */
+  readonly stages?: readonly PodStage[];
+}
+
+export interface SlowPods {
+  readonly waits: readonly Wait[];
+  readonly count: number;
+  /** When the first pod became overdue; empty if none did. */
+  readonly whenNs: readonly number[];
+}
+
+function waitsBefore(
+  stage: PodStage,
+  ns: number,
+  pod: PodReport,
+  isOpen: boolean,
+  query: PodQuery,
+): Wait[] {
+  const wait = (kind: string, name = '', tookNs = ns): Wait => ({
+    kind,
+    name,
+    ns: tookNs,
+    meanNs: tookNs,
+  });
+  const [kind, name] = PLACES[stage];
+  const isUnfit = isOpen ? pod.last?.nodeName === '' : pod.attempts > 1;
+  if (kind === 'scheduler queue' && isUnfit) {
+    return query.unschedulable ? [wait('node-capacity', isOpen ? filterReason(pod) : '')] : [];
+  }
+  if (kind === 'controllers') return query.fromRequest ? [wait(kind)] : [];
+  if (kind === 'pull' && pod.reason !== '' && isOpen) return [wait('failed pull')];
+  if (stage === 'ready') {
+    const relistNs = Math.min(ns, RELIST_NS);
+    const ownNs = query.everyStage ? ns - relistNs : 0;
+    return [wait('pleg-relist', '', relistNs), wait(kind, '', ownNs)];
+  }
+  const isExcused =
+    !query.everyStage && (kind === 'pull' || kind === 'volumes') && ns <= EXCUSED_NS;
+  return isExcused ? [] : [wait(kind, name)];
+}
+
+/** The waits of one pod. One that has not started waits for its next stage until `endNs`. */
+function waitsOf(pod: PodReport, endNs: number, query: PodQuery): Wait[] {
+  const waits: Wait[] = [];
+  const last = pod.stagesNs.findLastIndex((atNs) => atNs !== null);
+  let beforeNs: number | null = null;
+  podStages.forEach((stage, i) => {
+    const isOpen = i === last + 1;
+    const atNs = isOpen ? (pod.deletedNs ?? endNs) : pod.stagesNs[i];
+    if (atNs === null) return;
+    if (beforeNs !== null && atNs > beforeNs && (query.stages?.includes(stage) ?? true)) {
+      waits.push(...waitsBefore(stage, atNs - beforeNs, pod, isOpen, query));
+    }
+    beforeNs = Math.max(beforeNs ?? 0, atNs);
+  });
+  return waits;
+}
+
+export function slowPods({ runs, window }: WaitReader, query: PodQuery): SlowPods {
+  const waits: Wait[] = [];
+  let [count, firstNs] = [0, Infinity];
+  for (const { timeline, simulatedNs, metrics } of runs) {
+    const fromNs = Math.max(window.fromNs, metrics.segments[0]?.fromNs ?? 0);
+    for (const pod of timeline?.pods ?? []) {
+      const beganNs = pod.stagesNs.find((atNs) => atNs !== null) ?? 0;
+      const endNs = pod.stagesNs.at(-1) ?? pod.deletedNs ?? simulatedNs;
+      if (endNs < fromNs || beganNs > window.toNs || endNs - beganNs < query.slowNs) continue;
+      const own = waitsOf(pod, simulatedNs, query);
+      if (own.reduce((sum, { ns }) => sum + ns, 0) < query.slowNs) continue;
+      waits.push(...own);
+      count++;
+      firstNs = Math.min(firstNs, beganNs + query.slowNs);
+    }
+  }
+  return { waits: merged(waits), count, whenNs: count === 0 ? [] : [firstNs] };
+}

@@ -1,0 +1,145 @@
+/**
+ * Finds what held up work inside a process: its CPU, the disks of an etcd member, or its links.
+ *
+ * These resources block each other, so a request's stage does not tell which one was slow. Their
+ * own delays do. If work waited a mean time w, only delays of at least w / 8 count. The resource
+ * whose such delays add up to the most time is the cause, provided that they are frequent enough to
+ * have hit that much work.
+ */
+import { processOf } from '../../../models/machine/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { largestFirst, type Wait, type WaitReader } from './wait-reader.ts';
+
+/** A request passes a resource several times, and waits for the operations of others. */
+export const PASSES_MAX = 8;
+/** The delays must cover this share of the time, for each share of the work that was slow. */
+const COVERAGE_MIN = 0.05;
+/** A process that uses this much of a core can have a serial loop that is saturated. */
+const BUSY_CORES = 0.4;
+/** A retransmission timeout is at least 200 ms, but a fast retransmit takes a few round trips. */
+const LOSS_NS_MIN = 20e6;
+
+const WAIT = 'wavetank_resource_wait_seconds';
+const SERVICE = 'wavetank_resource_service_seconds';
+const CPU_USED = 'wavetank_cpu_used_nanoseconds_total';
+const CPU_WAITED = 'wavetank_cpu_waited_nanoseconds_total';
+
+export class ProcessWaits {
+  readonly #reader: WaitReader;
+  readonly #scenario: Scenario;
+
+  constructor(reader: WaitReader, scenario: Scenario) {
+    this.#reader = reader;
+    this.#scenario = scenario;
+  }
+
+  /** Explains a wait in any of `processes`. `slowShare` of all work waited that long. */
+  explain(processes: readonly string[], wait: Wait, slowShare: number): Wait | null {
+    const leastNs = wait.meanNs / PASSES_MAX;
+    const suspects = processes.flatMap((process) => [
+      this.#cpu(process, leastNs),
+      ...this.#disks(process, leastNs),
+      ...this.#links(this.#hostOf(process), leastNs),
+    ]);
+    const found = this.#strongest(suspects, wait, slowShare) ?? this.#loss(wait);
+    const busy = processes.find((process) => this.#worksLong(process, leastNs));
+    return found ?? (busy === undefined ? null : { ...wait, kind: 'cpu-speed', name: busy });
+  }
+
+  /** Explains a wait on the way between a client and a server, other than by distance. */
+  explainNetwork(wait: Wait, slowShare: number): Wait | null {
+    const links = this.#links('', wait.meanNs / PASSES_MAX);
+    return this.#strongest(links, wait, slowShare) ?? this.#loss(wait);
+  }
+
+  #strongest(suspects: readonly Wait[], wait: Wait, slowShare: number): Wait | null {
+    const [first] = largestFirst(suspects);
+    const isEnough = first?.ns > COVERAGE_MIN * slowShare * this.#reader.measuredNs;
+    return isEnough ? { ...wait, kind: first.kind, name: first.name } : null;
+  }
+
+  #loss(wait: Wait): Wait | null {
+    const { network } = this.#scenario;
+    const isLossy = [network, ...network.pairs].some(({ lossProbability }) => lossProbability > 0);
+    return isLossy && wait.meanNs >= LOSS_NS_MIN
+      ? { ...wait, kind: 'packet-loss', name: '' }
+      : null;
+  }
+
+  /** The time of a resource's long delays. */
+  #delays(resource: string, leastNs: number, metrics: readonly string[] = [WAIT, SERVICE]): number {
+    const isOwn = (labels: Readonly<Record<string, string>>): boolean =>
+      labels.resource === resource;
+    return metrics.reduce((sum, name) => sum + this.#reader.sampled(name, isOwn, leastNs).ns, 0);
+  }
+
+  #hostOf(process: string): string {
+    const counter = this.#reader.runs[0].metrics.counters.find(
+      ({ name, labels }) => name === CPU_USED && labels.process === process,
+    );
+    return (
+      counter?.labels.cpu.replace(/\/cpu$/, '') ??
+      processOf(this.#scenario, process)?.host ??
+      process
+    );
+  }
+
+  #cores(metric: string, process: string): number {
+    return (
+      this.#reader.counted(metric, (labels) => labels.process === process) / this.#reader.measuredNs
+    );
+  }
+
+  #cpu(process: string, leastNs: number): Wait {
+    const host = this.#hostOf(process);
+    // The histogram covers all processes of the host, so this process must have waited too.
+    const ownNs = this.#cores(CPU_WAITED, process) * this.#reader.measuredNs;
+    const ns = Math.min(ownNs, this.#delays(`${host}/cpu`, leastNs, [WAIT]));
+    const cores = this.#scenario.hosts.find(({ name }) => name === host)?.cores ?? Infinity;
+    const quota = processOf(this.#scenario, process)?.cpuQuotaCores ?? Infinity;
+    const hostUse =
+      this.#reader.counted(CPU_USED, ({ cpu }) => cpu === `${host}/cpu`) / this.#reader.measuredNs;
+    const isThrottled = quota < cores && this.#cores(CPU_USED, process) / quota >= hostUse / cores;
+    return { kind: isThrottled ? 'cpu-quota' : 'cpu', name: process, ns, meanNs: 0 };
+  }
+
+  #worksLong(process: string, leastNs: number): boolean {
+    if (this.#cores(CPU_USED, process) >= BUSY_CORES) return true;
+    const ownNs = this.#cores(CPU_USED, process) * this.#reader.measuredNs;
+    return (
+      Math.min(ownNs, this.#delays(`${this.#hostOf(process)}/cpu`, leastNs, [SERVICE])) >= leastNs
+    );
+  }
+
+  /** A disk's own delays include those of its IOPS and bandwidth limits. */
+  #disks(process: string, leastNs: number): Wait[] {
+    const own = processOf(this.#scenario, process);
+    const member = this.#scenario.etcd.members.find((one) => one === own);
+    if (member === undefined) return [];
+    return [...new Set([member.walDisk, member.backendDisk])].map((disk) => {
+      const name = `${member.host}/disk/${disk}`;
+      const ns = this.#delays(name, leastNs);
+      const [limited] = largestFirst(
+        ['disk-iops', 'disk-bandwidth'].flatMap((kind) =>
+          this.#suspects(kind, (limit) => limit === name, leastNs),
+        ),
+      );
+      return { kind: limited?.ns > ns / 3 ? limited.kind : 'fsync', name, ns, meanNs: 0 };
+    });
+  }
+
+  /** `host` is '' for all links. */
+  #links(host: string, leastNs: number): Wait[] {
+    const isOwn = (link: string): boolean => link.startsWith(host) || link.endsWith('/wire');
+    return this.#suspects('network-bandwidth', isOwn, leastNs);
+  }
+
+  #suspects(kind: string, matches: (limit: string) => boolean, leastNs: number): Wait[] {
+    const resources = this.#reader.resources(kind).filter(({ limit }) => matches(limit.name));
+    return [...new Map(resources.map(({ name, limit }) => [name, limit]))].map(([name, limit]) => ({
+      ...limit,
+      ns: this.#delays(name, leastNs),
+      meanNs: 0,
+    }));
+  }
+}

@@ -1,0 +1,137 @@
+/** Turns the evidence about work that missed into causes, each with its remedy. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import type { BindingLimit, Cause, Consumer, LimitCause } from './cause.ts';
+import { largestUse } from './consumers.ts';
+import type { Evidence } from './evidence.ts';
+import { isLimitKind, LIMITS, type LimitKind } from './limits.ts';
+import { APPLICATION } from './node-waits.ts';
+import { largestFirst, totalNs, type Wait } from './wait-reader.ts';
+import type { WaitTracer } from './wait-tracer.ts';
+
+/** A limit with a smaller share of the time is not named. */
+const SHARE_MIN = 0.25;
+/** A limit with this share is the only cause. */
+const SHARE_ALONE = 0.65;
+const PATH_MAX = 3;
+const FACTOR_MIN = 2;
+const FACTOR_MAX = 10;
+/** Each instance of these kinds is a limit of its own. Those of other kinds are alike. */
+const SEPARATE = ['priority-level', 'max-in-flight', 'workers', 'resource-quota'];
+
+/** The instances of one kind of limit. `name` is the worst. */
+interface Group extends Wait {
+  readonly names: readonly string[];
+  readonly share: number;
+}
+
+function grouped(waits: readonly Wait[]): Group[] {
+  const groups = new Map<string, Wait[]>();
+  for (const wait of largestFirst(waits)) {
+    // The clients of a component share a flag, and its replicas a kind of host.
+    const owner =
+      /^(rate-limit|cpu)/.test(wait.kind) && !wait.name.startsWith('load/')
+        ? wait.name.split('/')[0]
+        : '';
+    const isSeparate = SEPARATE.includes(wait.kind) || wait.name.startsWith('load/');
+    const key = `${wait.kind} ${isSeparate ? wait.name : wait.kind === 'cpu' ? '' : owner}`;
+    groups.set(key, [...(groups.get(key) ?? []), wait]);
+  }
+  return largestFirst(
+    [...groups.values()].map((all) => ({
+      ...all[0],
+      ns: totalNs(all),
+      names: all.filter(({ ns }) => ns >= all[0].ns / 10).map(({ name }) => name),
+      share: totalNs(all) / totalNs(waits),
+    })),
+  );
+}
+
+/** Whether a limit is a problem in itself: a queue, or a delay that is longer than usual. */
+export function isAbnormal({ kind, seconds, effect }: BindingLimit): boolean {
+  const { nature, usualNs = 0 } = LIMITS[kind];
+  return effect !== 'wait' || nature !== 'delay' || seconds * NS_PER_S > usualNs;
+}
+
+function consumerOf(tracer: WaitTracer, wait: Wait): Consumer | null {
+  const client = tracer.holderOf(wait);
+  if (client !== '') return { client, use: '' };
+  const found = wait.kind.startsWith('cpu')
+    ? largestUse(tracer.reader.runs, wait.name, 'cpu')
+    : null;
+  return found && { client: found.client, use: found.use };
+}
+
+function limitOf(tracer: WaitTracer, group: Group, kind: LimitKind, factor: number): BindingLimit {
+  const { name, names, meanNs } = group;
+  return {
+    kind,
+    name,
+    instances: names.length,
+    effect: 'wait',
+    seconds: meanNs / NS_PER_S,
+    count: 0,
+    atNs: null,
+    consumer: consumerOf(tracer, group),
+    remedy: LIMITS[kind].lift({
+      scenario: tracer.scenario,
+      names,
+      factor,
+      size: tracer.sizeOf(group),
+    }),
+  };
+}
+
+/**
+ * Follows a limit to what it waits for, as long as one limit takes most of that time. Returns null
+ * for a queue that is full only because its occupants wait for something unexplained.
+ */
+function pathOf(tracer: WaitTracer, first: Group, factor: number): BindingLimit[] | null {
+  const path: BindingLimit[] = [];
+  let group: Group | undefined = first;
+  while (group !== undefined && path.length < PATH_MAX) {
+    const { kind }: Group = group;
+    if (!isLimitKind(kind)) return null;
+    path.push(limitOf(tracer, group, kind, factor));
+    const [next]: Group[] = grouped(tracer.behind(group));
+    group = next?.share >= 0.5 ? next : undefined;
+  }
+  return path;
+}
+
+/** The last limit on a path that is a problem in itself explains those before it. */
+export function causeOfPath(
+  path: readonly BindingLimit[],
+  work: LimitCause['work'],
+  share: number,
+): LimitCause {
+  return { ...(path.findLast(isAbnormal) ?? path[0]), work, share, path };
+}
+
+function refusalCause(tracer: WaitTracer, { work, refusal }: Evidence): LimitCause | null {
+  if (refusal === null) return null;
+  const group = { ...refusal, ns: 1, meanNs: 0, names: [refusal.name], share: 1 };
+  const [first, ...rest] = pathOf(tracer, group, FACTOR_MAX) ?? [];
+  if (first === undefined) return null;
+  const count = refusal.count / tracer.reader.runs.length;
+  return causeOfPath([{ ...first, effect: 'refusal', count }, ...rest], work, 1);
+}
+
+/** Returns one cause, two if the evidence is mixed, or none if no limit explains the time. */
+export function causesOfEvidence(tracer: WaitTracer, evidence: Evidence): Cause[] {
+  const refused = refusalCause(tracer, evidence);
+  if (refused !== null) return [refused];
+  const groups = grouped(evidence.waits);
+  const leading = groups
+    .slice(0, groups[0]?.share >= SHARE_ALONE ? 1 : 2)
+    .filter(({ share }) => share >= SHARE_MIN);
+  return leading.flatMap((group): Cause[] => {
+    if (group.kind === APPLICATION) {
+      return [{ kind: APPLICATION, name: '', seconds: group.meanNs / NS_PER_S, remedy: null }];
+    }
+    // Four times the ratio: twice to remove the wait, and twice for room.
+    const ratio = evidence.limitNs > 0 ? group.meanNs / evidence.limitNs : 1;
+    const factor = Math.min(FACTOR_MAX, Math.max(FACTOR_MIN, Math.ceil(4 * ratio)));
+    const path = pathOf(tracer, group, factor);
+    return path === null ? [] : [causeOfPath(path, evidence.work, group.share)];
+  });
+}

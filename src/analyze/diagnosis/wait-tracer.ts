@@ -1,0 +1,205 @@
+/**
+ * Follows waits to the limits behind them.
+ *
+ * `trace` divides the time at a place among the limits that it stands for. Time in etcd, for
+ * example, is divided as that of the etcd requests which were as slow. `behind` then goes one step
+ * further from a queue: to what the holders of its seats, or its workers, wait for.
+ */
+import { mean } from '../../../engine/dist/index.ts';
+import { clientOfQueue } from '../../../models/controllers/index.ts';
+import type { Scenario } from '../../../spec/scenario/index.ts';
+import { NodeWaits } from './node-waits.ts';
+import { PASSES_MAX, ProcessWaits } from './process-waits.ts';
+import {
+  type LabelFilter,
+  merged,
+  type Selection,
+  totalNs,
+  type Wait,
+  type WaitReader,
+} from './wait-reader.ts';
+
+/** The kind of a wait that no limit explains, such as one for a server that is down. */
+export const UNEXPLAINED = 'unexplained';
+
+/** Places that a call passes before it gets its seats, or after it has released them. */
+const WITHOUT_SEATS = ['rate-limit', 'priority-level', 'max-in-flight', 'network', 'unavailable'];
+
+/** The calls that a client's work waits for. It does not wait for the Events that it sends. */
+export function callsOf(client: string): LabelFilter {
+  return (labels) => labels.client === client && labels.resource !== 'events';
+}
+
+/** Gives `parts` the total time of `wait`. */
+export function dividing(wait: Wait, parts: readonly Wait[]): Wait[] {
+  const sumNs = totalNs(parts);
+  if (!(sumNs > 0)) return [{ ...wait, kind: UNEXPLAINED, name: '' }];
+  return parts.map((part) => ({ ...part, ns: (part.ns / sumNs) * wait.ns }));
+}
+
+export class WaitTracer {
+  readonly reader: WaitReader;
+  readonly scenario: Scenario;
+  readonly #processes: ProcessWaits;
+  readonly #nodes: NodeWaits;
+
+  constructor(reader: WaitReader, scenario: Scenario) {
+    this.reader = reader;
+    this.scenario = scenario;
+    this.#processes = new ProcessWaits(reader, scenario);
+    this.#nodes = new NodeWaits(reader, scenario);
+  }
+
+  /** Returns waits whose kinds are those of limits, largest first. Their total time is the same. */
+  trace({ waits, count, total }: Pick<Selection, 'waits' | 'count' | 'total'>): Wait[] {
+    // Small waits cannot become the cause, and tracing them takes time.
+    const leastNs = totalNs(waits) / 100;
+    return merged(
+      waits.flatMap((wait) =>
+        wait.ns < leastNs
+          ? { ...wait, kind: UNEXPLAINED, name: '' }
+          : this.#divide(wait, count / total),
+      ),
+    );
+  }
+
+  /** Traces waits that are not a selection, and so stand for most of their work. */
+  traceAll(waits: readonly Wait[]): Wait[] {
+    return this.trace({ waits, count: 1, total: 2 });
+  }
+
+  /** The client that holds most of a level's seats; '' if the wait is not for seats. */
+  holderOf({ kind, name }: Wait): string {
+    if (kind !== 'priority-level' && kind !== 'max-in-flight') return '';
+    return this.reader.select('seats', (labels) => labels.name === name).waits[0]?.name ?? '';
+  }
+
+  /** What those who occupy a queue wait for; empty for other limits. */
+  behind(wait: Wait): Wait[] {
+    const holder = this.holderOf(wait);
+    if (holder !== '') {
+      const calls = this.reader.select('calls', ({ client }) => client === holder);
+      return this.trace({
+        ...calls,
+        waits: calls.waits.filter(({ kind }) => !WITHOUT_SEATS.includes(kind)),
+      });
+    }
+    if (wait.kind === 'workers') return merged(this.#sync({ ...wait, kind: 'sync' }));
+    if (wait.kind === 'image-pulls') return this.#nodes.downloads();
+    if (wait.kind !== 'scheduling-cycle') return [];
+    const { ns, count } = this.#schedulingCycles();
+    const cycle = { ...wait, meanNs: ns / count };
+    return [this.#processes.explain([wait.name], cycle, 1) ?? { ...cycle, kind: 'cpu-speed' }];
+  }
+
+  /** The number of workers of a queue; NaN for other limits. */
+  sizeOf({ kind, name }: Wait): number {
+    if (kind !== 'workers') return Number.NaN;
+    return Number(this.reader.labels('keys', (labels) => labels.name === name)?.workers);
+  }
+
+  #divide(wait: Wait, slowShare: number): Wait[] {
+    const one = (found: Wait | null): Wait[] => dividing(wait, found === null ? [] : [found]);
+    const { etcd, kubernetes } = this.scenario;
+    const names = (all: readonly { readonly name: string }[] = []): string[] =>
+      all.map(({ name }) => name);
+    switch (wait.kind) {
+      case 'process':
+        return one(this.#processes.explain([wait.name], wait, slowShare));
+      case 'followers':
+        return one(
+          this.#processes.explain(names(etcd.members), wait, slowShare) ??
+            this.#distance(wait, 'peer-latency'),
+        );
+      case 'watch delivery':
+        return one(this.#processes.explain(names(kubernetes?.apiServer.replicas), wait, slowShare));
+      case 'network':
+        return one(
+          this.#processes.explainNetwork(wait, slowShare) ?? this.#distance(wait, 'client-latency'),
+        );
+      case 'etcd':
+        return this.#etcd(wait);
+      case 'watch cache': {
+        // A consistent read asks etcd for its revision, and then waits for the cache.
+        const found = this.#processes.explain([wait.name], wait, slowShare);
+        const reads = this.#etcdRequests('read', wait.meanNs / 2);
+        return reads.count > 0 && found?.kind !== 'cpu'
+          ? dividing(wait, this.trace(reads))
+          : one(found);
+      }
+      case 'sync':
+        return this.#sync(wait);
+      case 'scheduler queue':
+        return one(
+          this.#schedulingCycles().ns < wait.meanNs / 2
+            ? null
+            : { ...wait, kind: 'scheduling-cycle', name: this.#scheduler() },
+        );
+      case 'calls':
+        return this.#calls(wait, wait.name) ?? one(null);
+      case 'binding':
+        return (
+          this.#calls(wait, 'kube-scheduler') ??
+          dividing(wait, this.#nodes.cloudCalls('createVolume'))
+        );
+      case 'volumes': {
+        const attaching = this.#nodes.cloudCalls('attachVolume');
+        return attaching.length > 0
+          ? dividing(wait, attaching)
+          : (this.#calls(wait, 'kubelet') ?? one(null));
+      }
+      default:
+        return dividing(wait, this.#nodes.divide(wait) ?? [wait]);
+    }
+  }
+
+  /** Blames distance only if a configured round trip can explain the wait. */
+  #distance(wait: Wait, kind: string): Wait | null {
+    const { peerRtt, clientRtt, pairs } = this.scenario.network;
+    const longestNs = Math.max(...[peerRtt, clientRtt, ...pairs.map(({ rtt }) => rtt)].map(mean));
+    return longestNs * PASSES_MAX >= wait.meanNs ? { ...wait, kind, name: '' } : null;
+  }
+
+  #etcdRequests(op: string, slowNs: number): Selection {
+    return this.reader.select(
+      'etcd requests',
+      (labels) => labels.workload === '' && labels.op === op,
+      slowNs,
+    );
+  }
+
+  #etcd(wait: Wait): Wait[] {
+    const slow = this.#etcdRequests(wait.name, wait.meanNs / 2);
+    // A call can make many requests, as a list does for its pages.
+    return dividing(wait, this.trace(slow.count > 0 ? slow : this.#etcdRequests(wait.name, 0)));
+  }
+
+  /** Divides a wait as a client's calls; null if they are too fast to explain it. */
+  #calls(wait: Wait, client: string): Wait[] | null {
+    const calls = this.reader.select('calls', callsOf(client), wait.meanNs / PASSES_MAX);
+    return calls.count === 0 ? null : dividing(wait, this.trace(calls));
+  }
+
+  /** A sync waits for its controller's calls, and otherwise for the CPU. */
+  #sync(wait: Wait): Wait[] {
+    const isOwn: LabelFilter = ({ name }) => name === wait.name;
+    const syncs = this.reader.select('keys', isOwn).waits.find(({ kind }) => kind === 'sync');
+    const calls = this.reader.select('calls', callsOf(clientOfQueue(wait.name)));
+    if (syncs === undefined || totalNs(calls.waits) >= syncs.ns / 2)
+      return dividing(wait, this.trace(calls));
+    const name = this.reader.labels('keys', isOwn)?.component ?? '';
+    return this.#divide({ ...wait, kind: 'process', name, meanNs: syncs.meanNs }, 1);
+  }
+
+  #schedulingCycles(component?: string): { ns: number; count: number } {
+    const isOwn: LabelFilter = (labels) => (component ?? labels.component) === labels.component;
+    return this.reader.sampled('scheduler_scheduling_algorithm_duration_seconds', isOwn);
+  }
+
+  /** The replica that scheduled most. */
+  #scheduler(): string {
+    const replicas = this.scenario.kubernetes?.scheduler.replicas ?? [];
+    const busyNs = ({ name }: { readonly name: string }): number => this.#schedulingCycles(name).ns;
+    return [...replicas].sort((a, b) => busyNs(b) - busyNs(a))[0]?.name ?? '';
+  }
+}

@@ -1,0 +1,59 @@
+/** Says what a fault did. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import type { FaultCause } from '../../analyze/index.ts';
+import { formatSeconds } from '../format.ts';
+
+/** `*` stands for the target. */
+const DEEDS: Readonly<Record<FaultCause['action'], string>> = {
+  kill: 'killed *',
+  restart: 'restarted *',
+  pause: 'paused *',
+  stallDisk: 'stalled the disk of *',
+  slowDisk: 'slowed the disk of *',
+  fullDisk: 'filled the disk of *',
+  partition: 'partitioned the network',
+  flap: 'made the network flap',
+  delay: 'added network delay',
+  loss: 'added packet loss',
+  clockStep: 'stepped the clock of *',
+  clockDrift: 'made the clock of * drift',
+  ntp: 'changed the time source of *',
+  expireCertificate: 'expired the certificate of *',
+  fillQuota: "filled etcd's database",
+  compact: 'compacted etcd',
+  defrag: 'defragmented *',
+  disarm: "disarmed etcd's alarms",
+  snapshotSave: 'saved a snapshot of *',
+  moveLeader: 'moved the etcd leader to *',
+  addMember: 'added the member *',
+  promoteMember: 'promoted the member *',
+  removeMember: 'removed the member *',
+  webhook: 'disturbed the webhook *',
+  registry: 'disturbed the registry',
+  cloudApi: "disturbed the cloud's API",
+  metricsServer: 'stopped metrics-server',
+  dns: 'broke DNS',
+  deadBackend: 'left * in the load balancer',
+  hangRuntime: 'hung the container runtime of *',
+  cniDown: 'stopped the network plugin of *',
+  pressure: 'put * under pressure',
+  crashLoop: 'made pods crash',
+  eventStorm: 'made * send a storm of Events',
+  cordon: 'cordoned *',
+  uncordon: 'uncordoned *',
+  drain: 'drained *',
+  restoreSnapshot: 'restored etcd from a snapshot',
+  replaceMember: 'replaced the member *',
+  upgradeEtcd: 'upgraded etcd',
+  noisyNeighbour: 'started a noisy neighbour on *',
+  leakMemory: 'made * leak memory',
+  oomKill: 'OOM-killed *',
+};
+
+/** A sentence without a capital or a full stop. */
+export function faultText({ name, action, target, nodes, atNs }: FaultCause): string {
+  const named = target || 'its target';
+  const object =
+    nodes === null ? named : `${nodes.killed} of ${nodes.of} nodes${target && ` (${target})`}`;
+  return `the fault "${name}" ${DEEDS[action].replace('*', () => object)} at ${formatSeconds(atNs / NS_PER_S)}`;
+}

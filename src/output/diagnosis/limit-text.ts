@@ -1,0 +1,106 @@
+/** The user's names for the limits that the models declare. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import type { BindingLimit, Consumer, LimitKind } from '../../analyze/index.ts';
+import { formatCount, formatSeconds } from '../format.ts';
+
+/** 'the job controller' for 'kube-controller-manager/job'; a load or agent by its own name. */
+export function clientName(client: string): string {
+  const [component, part] = client.split('/');
+  if (component === 'load' || component === 'agent')
+    return `"${client.slice(component.length + 1)}"`;
+  if (component === 'kube-controller-manager' && part !== undefined)
+    return `the ${part} controller`;
+  return /^(kube|cloud-|cluster-)/.test(component) ? component : `"${client}"`;
+}
+
+export function consumerText({ client, use }: Consumer): string {
+  const what = use === 'baseline' ? 'the idle process' : use;
+  return client === '' ? what : `the ${what} of ${clientName(client)}`;
+}
+
+const ofGroup = ({ name, instances }: BindingLimit): string =>
+  name === '' || instances > 1 ? 'their nodes' : `the nodes "${name}"`;
+const diskOf = ({ name, instances }: BindingLimit): string =>
+  instances > 1 ? "etcd's disks" : `the disk of ${name.slice(0, name.lastIndexOf('/disk/'))}`;
+/** One replica by its name, and several by their component. */
+const processOf = ({ name, instances }: BindingLimit): string =>
+  instances > 1 ? name.split('/')[0] : name;
+const queueOf = (name: string): string =>
+  name.startsWith('garbage_collector') ? 'garbage collector' : `${name} controller`;
+
+/** Completes "wait for". The stops that only `stopText` describes have their plain name. */
+const NAMES: Readonly<Record<LimitKind, (limit: BindingLimit) => string>> = {
+  cpu: (limit) => `a free core on the host of ${processOf(limit)}`,
+  'cpu-quota': (limit) => `the CPU limit of ${processOf(limit)}`,
+  'cpu-speed': (limit) => `CPU work in ${processOf(limit)} that more cores do not speed up`,
+  'host-memory': () => "the host's memory",
+  'memory-limit': () => 'its memory limit',
+  probe: () => 'its probes',
+  fsync: (limit) => `fsync on ${diskOf(limit)}`,
+  'disk-iops': (limit) => `the IOPS limit of ${diskOf(limit)}`,
+  'disk-bandwidth': (limit) => `the bandwidth limit of ${diskOf(limit)}`,
+  'peer-latency': () => 'the network between etcd members',
+  'client-latency': () => 'the network between clients and servers',
+  'network-bandwidth': ({ name }) =>
+    `the network bandwidth of ${name.replace(/\/(nic\/\w+|wire)$/, '')}`,
+  'packet-loss': () => 'retransmissions of lost packets',
+  'etcd-quota': () => "etcd's quota",
+  'etcd-request-size': () => "etcd's limit on the size of a request",
+  'election-timeout': () => 'an etcd leader',
+  'priority-level': ({ name }) => `the priority level "${name}"`,
+  'max-in-flight': ({ name }) => `the limit on ${name} requests in flight`,
+  webhook: ({ name }) => `the webhook "${name}"`,
+  'resource-quota': ({ name }) => `the ResourceQuota "${name}"`,
+  'audit-log': () => 'the blocking audit log',
+  kms: () => 'the KMS v1 plugin',
+  'rate-limit': ({ name }) => `the client rate limit of ${clientName(name)}`,
+  'leader-lease': () => 'its leader lease',
+  workers: ({ name }) => `a worker of the ${queueOf(name)}`,
+  'endpoint-batching': () => "the EndpointSlice controller's batch period",
+  'scheduling-cycle': () => 'the scheduler, which places one pod at a time',
+  'node-capacity': ({ name }) =>
+    `a node that fits${name && ` (${name.slice(name.indexOf(' ') + 1)})`}`,
+  'runtime-slots': (limit) => `other operations of the container runtime on ${ofGroup(limit)}`,
+  'runtime-latency': (limit) => `the container runtime on ${ofGroup(limit)}`,
+  'image-pulls': (limit) => `other image pulls on ${ofGroup(limit)}`,
+  'image-download': () => 'the download of their images',
+  'pull-rate-limit': () => "image pulls that the kubelet's rate limit refused",
+  registry: () => 'the bandwidth of the registry',
+  'cni-rate-limit': (limit) => `the rate limit of the network plugin on ${ofGroup(limit)}`,
+  'cni-addresses': (limit) => `a free IP address on ${ofGroup(limit)}`,
+  'cni-memory': () => 'its memory limit',
+  'pleg-relist': () => "the kubelet's next relist of containers",
+  'proxy-sync': () => 'the next sync of kube-proxy',
+  'cloud-rate-limit': ({ name }) => `the rate limit of the cloud's ${name}`,
+  'cloud-latency': ({ name }) => `the cloud's ${name}`,
+};
+
+/** Completes "refused by" if `refuses`, and otherwise "wait for". */
+export function limitText(limit: BindingLimit, refuses: boolean): string {
+  const text = NAMES[limit.kind](limit);
+  return limit.kind === 'priority-level' && !refuses ? `a seat in ${text}` : text;
+}
+
+/** A sentence without a capital or a full stop. */
+export function stopText(limit: BindingLimit): string {
+  const { kind, count, consumer } = limit;
+  const at = `at ${formatSeconds((limit.atNs ?? 0) / NS_PER_S)}`;
+  const when = count > 1 ? `${formatCount(count)} times, first ${at}` : at;
+  switch (kind) {
+    case 'etcd-quota':
+      return `etcd reached its quota (NOSPACE) ${at}, and rejects writes`;
+    case 'election-timeout':
+      return `etcd elected a new leader ${when}, because heartbeats were late`;
+    case 'leader-lease':
+      return `${processOf(limit)} lost its leader lease and exited ${when}`;
+    case 'probe':
+      return `the kubelet killed ${processOf(limit)} after failed probes ${when}`;
+    default: {
+      const process = kind === 'cni-memory' ? 'the network plugin' : processOf(limit);
+      const why =
+        kind === 'host-memory' ? 'its host was out of memory' : 'it exceeded its memory limit';
+      const use = consumer === null ? '' : `. The largest use was ${consumerText(consumer)}`;
+      return `${process} was OOM-killed ${when}, as ${why}${use}`;
+    }
+  }
+}
