@@ -19,8 +19,9 @@ import { latencyByStage } from './stages.ts';
 import { independentOf } from './statistics/antithetic-pairs.ts';
 import { type Estimate, estimate } from './statistics/estimate.ts';
 import { comparePaired, type PairedComparison } from './statistics/paired.ts';
-import { isUpper, judge, readExpectation } from './verdicts/expectation.ts';
+import { isUpper, readExpectation } from './verdicts/expectation.ts';
 import { match, valuesIn } from './verdicts/matched-series.ts';
+import { judgeChange, valuePairs } from './verdicts/regression.ts';
 import { MORE_SEEDS, type ThresholdResult, unitOf, type Verdict } from './verdicts/thresholds.ts';
 import { selectSegments } from './verdicts/window.ts';
 import { LOST_SHARE_MAX, lostShare, lostWorkText, workOf } from './verdicts/work.ts';
@@ -214,50 +215,45 @@ function newLoss({ metric }: Gate, pairs: readonly RunPair[], windows: Windows):
   return lostShare(...after) > lostShare(...before) + LOST_SHARE_MAX ? lostWorkText(after[0]) : '';
 }
 
-/**
- * Evaluates a gate. A relative gate tests the mean of after - (1 + limit) before against zero with
- * a Student interval. This includes the variance of both sides and avoids a ratio of means. A
- * single pair has no interval and is judged by its value. Each side uses its own window times,
- * because a fault may have moved.
- */
+export interface GateOptions {
+  /** Advice for an inconclusive gate. */
+  readonly moreRuns?: string;
+  /** The indifference zone (regression.ts). By default, the whole interval must meet the limit. */
+  readonly zone?: number;
+}
+
+/** Evaluates a gate. Each side uses its own window times, because a fault may have moved. */
 export function evaluateGate(
   gate: Gate,
   pairs: readonly RunPair[],
   windows: Windows = {},
-  moreRuns = MORE_SEEDS,
+  { moreRuns = MORE_SEEDS, zone = 1 }: GateOptions = {},
 ): GateResult {
   const { before, after, unit } = sidesOf(gate, pairs, windows);
-  const differences: number[] = [];
-  const beyond: number[] = [];
-  before.forEach((a, i) => {
-    const b = after[i];
-    if (a === null || b === null) return;
-    differences.push(b - a);
-    beyond.push(gate.relative ? b - (1 + gate.limit) * a : b - a - gate.limit);
-  });
-  const e = estimate(beyond);
+  const values = valuePairs(before, after);
+  const limitOf = (value: number): number => (gate.relative ? gate.limit * value : gate.limit);
+  const verdict = judgeChange(values, gate.operator, limitOf, zone);
   const result = {
     gate,
     unit,
     before: estimate(before)?.mean ?? null,
     after: estimate(after)?.mean ?? null,
-    difference: estimate(differences),
+    difference: estimate(values.map(([a, b]) => b - a)),
   };
   const loss = unit === 's' && isUpper(gate.operator) ? newLoss(gate, pairs, windows) : '';
   if (loss !== '') return { ...result, verdict: 'fail', note: loss };
-  if (e === null) {
+  if (verdict === null) {
     const note = `no pair of runs has enough samples for ${gate.word}; raise the horizon or the load`;
     return { ...result, verdict: 'no-data', note };
   }
-  const verdict = judge(e.low ?? e.mean, e.high ?? e.mean, gate.operator, 0);
   const lost = before.filter((a, i) => a !== null && after[i] === null).length;
   if (verdict === 'pass' && lost > 0) {
     const note = `${lost} of ${before.length} seeds have ${gate.word} only before the change`;
     return { ...result, verdict: 'inconclusive', note };
   }
   const notes = {
-    pass: e.low === null ? 'one seed gives no interval' : '',
-    fail: e.low === null ? 'one seed gives no interval' : '',
+    pass: values.length === 1 ? 'one seed gives no interval' : '',
+    fail: values.length === 1 ? 'one seed gives no interval' : '',
     inconclusive: `the interval includes the limit; ${moreRuns}`,
   };
   return { ...result, verdict, note: notes[verdict] };
@@ -282,7 +278,7 @@ export function parseSelectorOrNull(
 }
 
 /** Parses logfmt text into labels. */
-function readLogfmt(text: string): Labels {
+export function readLogfmt(text: string): Labels {
   const labels: Record<string, string> = {};
   for (const [, name, quoted, plain] of text.matchAll(/(\w+)=(?:("(?:[^"\\]|\\.)*")|(\S*))/g)) {
     labels[name] = quoted === undefined ? plain : (JSON.parse(quoted) as string);

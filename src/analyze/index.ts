@@ -51,6 +51,7 @@ export {
   parseGate,
   parseSelectorOrNull,
   type RunPair,
+  readLogfmt,
   type StageComparison,
 } from './compare.ts';
 export {
@@ -68,6 +69,7 @@ export type {
   Remedy,
 } from './diagnosis/cause.ts';
 export { causesOfChange } from './diagnosis/change-causes.ts';
+export { type ChangeDiagnosis, diagnoseChange } from './diagnosis/change-diagnosis.ts';
 export type { HealthKind, HealthSignal, HealthState } from './diagnosis/health-signal.ts';
 export { LIMITS, type LimitKind } from './diagnosis/limits.ts';
 export { remediesOf } from './diagnosis/remedies.ts';
@@ -242,6 +244,8 @@ export {
 } from './summary.ts';
 export { type TimerRule, timerRules } from './timers.ts';
 export { isUpper, judge } from './verdicts/expectation.ts';
+export { type HealthChange, hasHealth, healthChanges } from './verdicts/health-changes.ts';
+export { BASELINE_ZONE, type Tolerance } from './verdicts/regression.ts';
 export {
   type ExitStatus,
   evaluateThreshold,
@@ -251,6 +255,8 @@ export {
   type ThresholdResult,
   type Verdict,
 } from './verdicts/thresholds.ts';
+export { DEFAULT_TOLERANCES, type Tolerances, withTolerances } from './verdicts/tolerances.ts';
+export { type UseChange, useChanges } from './verdicts/use-changes.ts';
 export { VERDICT_ORDER, worstFirst } from './verdicts/verdict-order.ts';
 export { selectSegments, WHOLE_RUN, type WindowSelection } from './verdicts/window.ts';
 export {

@@ -202,9 +202,21 @@ function addCheck(program: Command, io: Io, finish: Finish): void {
     )
     .argument('<results>', 'result directory of a run or a sweep')
     .option('--thresholds <file>', 'use the thresholds of this scenario')
-    .option('--baseline <dir>', 'earlier results; fail if a metric is worse or work is lost')
+    .option('--baseline <dir>', 'earlier results; fail if latency, health, CPU or memory is worse')
     .option('--allow-missing-baseline', 'a missing baseline is inconclusive, not an error')
-    .option('--max-change <percent>', 'allowed regression from the baseline', percentOf, 5)
+    .option(
+      '--max-change <percent>',
+      'allowed regression from the baseline',
+      percentOf,
+      STUDY_DEFAULTS.maxChange,
+    )
+    .option(
+      '--tolerance <list>',
+      'allowed harm, such as cpu=50%,memory=1GiB,health=10s,redundancy=any; without it, 20 % ' +
+        'or 100m, 128MiB and 1s, and no redundancy',
+      collect,
+      [],
+    )
     .option('--rerun', 'simulate the baseline again if it is from another version', false)
     .addOption(detailsOption())
     .option('--junit <file>', 'verdicts as JUnit XML')

@@ -1,5 +1,4 @@
 /** The one-screen answer of a command: labelled paragraphs and small tables, verdict first. */
-import { VERDICT_ORDER, type Verdict } from '../analyze/index.ts';
 import { briefLines } from './brief-text.ts';
 import type { Colors } from './colors.ts';
 import { type Block, lines, span, type Tone } from './report.ts';
@@ -40,24 +39,6 @@ export function counted(count: number, noun: string): string {
 export function firstOf(texts: readonly string[], items: number): string[] {
   if (texts.length <= items) return [...texts];
   return [...texts.slice(0, items - 1), `${texts[items - 1]} (+${texts.length - items} more)`];
-}
-
-/** The overall verdict of several checks, with the exit code that it causes. */
-export function verdictParagraph(verdicts: readonly Verdict[], noun: string): Paragraphs {
-  const count = (verdict: Verdict): number => verdicts.filter((one) => one === verdict).length;
-  if (verdicts.length === 0) return paragraphs('Verdict', [`None: there are no ${noun}s.`]);
-  const passed = `${count('pass')} of ${counted(verdicts.length, noun)} passed`;
-  if (count('pass') === verdicts.length) {
-    return paragraphs('Verdict', [`Pass: ${passed}.`], 'good');
-  }
-  const words = { fail: 'failed', 'no-data': 'without data' } as Record<string, string>;
-  const others = VERDICT_ORDER.filter((verdict) => verdict !== 'pass' && count(verdict) > 0).map(
-    (verdict) => `${count(verdict)} ${words[verdict] ?? verdict}`,
-  );
-  const counts = `${[passed, ...others].join(', ')}.`;
-  return count('fail') > 0
-    ? paragraphs('Verdict', [`Fail (exit 99): ${counts}`], 'bad')
-    : paragraphs('Verdict', [`Inconclusive (exit 98): ${counts}`], 'warn');
 }
 
 export function hiddenRows(count: number, noun: string): Block[] {

@@ -3,16 +3,40 @@
  * Metric Format. All are pure functions of the checked thresholds.
  */
 
-import { isUpper, type ThresholdResult } from '../analyze/index.ts';
+import {
+  type Cause,
+  type HealthChange,
+  isUpper,
+  type Summary,
+  type ThresholdResult,
+  type UseChange,
+} from '../analyze/index.ts';
 import { sloTitle } from '../scenario/index.ts';
 import { thresholdValue } from './figures.ts';
 import { formatValue } from './format.ts';
+import { changeText } from './gate/change-text.ts';
+import { causeOf, type GateCheck, gateChecks, gateLead } from './gate/gate-brief.ts';
+import { briefMarkdown } from './markdown.ts';
 import { markdownTable } from './markdown-table.ts';
 
 export interface Checked {
   /** Axes of the point; '' for a single scenario. */
   readonly axes: string;
   readonly threshold: ThresholdResult;
+}
+
+/** The statistic of a threshold. */
+interface FigureFacts extends Pick<ThresholdResult, 'metric' | 'statistic' | 'window'> {
+  readonly kind: 'figure';
+  readonly limit: string;
+  /** Where the added time went, if the check does not pass. */
+  readonly causes?: readonly Cause[];
+}
+
+interface WorkFacts {
+  readonly kind: 'work';
+  readonly name: string;
+  readonly limit: string;
 }
 
 /** A change from the baseline, with its verdict. */
@@ -24,6 +48,8 @@ export interface CheckedChange {
   readonly after: number | null;
   readonly unit: ThresholdResult['unit'];
   readonly note: string;
+  /** What was compared. */
+  readonly facts?: FigureFacts | WorkFacts | UseChange | HealthChange;
 }
 
 export interface CheckReport {
@@ -34,6 +60,10 @@ export interface CheckReport {
   readonly incomplete?: readonly string[];
   /** Why the results were not compared with the baseline that was asked for. */
   readonly uncompared?: string;
+  /** What the comparison had to leave out, one sentence each. */
+  readonly skipped?: readonly string[];
+  /** The summary of the results, for their diagnosis and notes. */
+  readonly summary?: Summary;
 }
 
 /** Escapes XML's five special characters, and replaces those invalid in XML 1.0 with U+FFFD. */
@@ -67,8 +97,9 @@ function found(threshold: ThresholdResult): string {
 }
 
 function changeFound(change: CheckedChange): string {
-  const { verdict, before, after, unit, note } = change;
-  const text = `${verdict}: ${formatValue(before, unit)} before, ${formatValue(after, unit)} now`;
+  const { verdict, note } = change;
+  const { before, after } = changeText(change);
+  const text = `${verdict}: ${before} before, ${after} now`;
   return note === '' ? text : `${text}, ${note}`;
 }
 
@@ -77,9 +108,19 @@ interface Case {
   readonly name: string;
   readonly verdict: string;
   readonly message: string;
+  /** The cause and the remedy of a failure. */
+  readonly explanation?: string;
 }
 
-function casesOf({ name, thresholds, changes, incomplete = [], uncompared }: CheckReport): Case[] {
+function explanationOf(check: GateCheck): string {
+  if (check.verdict !== 'fail') return '';
+  const { cause, remedy } = causeOf(check);
+  return [cause && `Cause: ${cause}`, remedy && `Try: ${remedy}`].filter(Boolean).join('\n');
+}
+
+/** The cases that do not pass come first. */
+function casesOf(report: CheckReport): Case[] {
+  const { name, incomplete = [], uncompared } = report;
   const suite = (axes: string, kind: string) => `${name}${axes === '' ? '' : ` ${axes}`}${kind}`;
   return [
     ...(uncompared === undefined
@@ -98,17 +139,20 @@ function casesOf({ name, thresholds, changes, incomplete = [], uncompared }: Che
       verdict: 'incomplete',
       message,
     })),
-    ...thresholds.map(({ axes, threshold }) => ({
-      suite: suite(axes, ''),
-      name: thresholdName(threshold),
-      verdict: threshold.verdict,
-      message: found(threshold),
-    })),
-    ...changes.map((change) => ({
-      suite: suite(change.axes, ' against the baseline'),
-      name: change.text,
-      verdict: change.verdict,
-      message: changeFound(change),
+    ...gateChecks(report).map((check) => ({
+      verdict: check.verdict,
+      explanation: explanationOf(check),
+      ...(check.change === undefined
+        ? {
+            suite: suite(check.axes, ''),
+            name: thresholdName(check.threshold),
+            message: found(check.threshold),
+          }
+        : {
+            suite: suite(check.axes, ' against the baseline'),
+            name: check.change.text,
+            message: changeFound(check.change),
+          }),
     })),
   ];
 }
@@ -126,7 +170,7 @@ export function junitXml(report: CheckReport): string {
   for (const suite of new Set(cases.map((c) => c.suite))) {
     const own = cases.filter((c) => c.suite === suite);
     lines.push(`  <testsuite name="${xml(suite)}" ${counts(own)}>`);
-    for (const { name, verdict, message } of own) {
+    for (const { name, verdict, message, explanation } of own) {
       const head = `    <testcase classname="${xml(suite)}" name="${xml(name)}"`;
       if (verdict === 'pass') {
         lines.push(`${head}/>`);
@@ -134,7 +178,8 @@ export function junitXml(report: CheckReport): string {
       }
       const tag = verdict === 'fail' ? 'failure' : 'error';
       const text = `message="${xml(message)}" type="${xml(verdict)}"`;
-      lines.push(`${head}>`, `      <${tag} ${text}/>`, '    </testcase>');
+      const end = explanation ? `>${xml(explanation)}</${tag}>` : '/>';
+      lines.push(`${head}>`, `      <${tag} ${text}${end}`, '    </testcase>');
     }
     lines.push('  </testsuite>');
   }
@@ -163,7 +208,14 @@ export function checkMarkdown(report: CheckReport): string {
   const bad = cases.filter((c) => c.verdict !== 'pass').length;
   const head = bad === 0 ? 'all thresholds pass' : `${bad} of ${cases.length} do not pass`;
   const table = rows.length === 0 ? ['No thresholds.'] : markdownTable(columns, rows);
-  return [`### wavetank: ${plain(report.name)}: ${head}`, '', ...table, '', ''].join('\n');
+  return [
+    `### wavetank: ${plain(report.name)}: ${head}`,
+    '',
+    ...briefMarkdown(gateLead(report)),
+    ...table,
+    '',
+    '',
+  ].join('\n');
 }
 
 function benchmarkName({ axes, threshold }: Checked): string {

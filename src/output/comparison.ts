@@ -16,7 +16,6 @@ import {
   type Block,
   left,
   lines,
-  type Report,
   right,
   type Section,
   type Span,
@@ -25,6 +24,7 @@ import {
   table,
 } from './report.ts';
 import {
+  type ComparedDiagnosis,
   comparisonTable,
   type MetricComparisonRow,
   type StageComparisonRow,
@@ -39,6 +39,8 @@ export interface ComparisonFindings {
   readonly gates: readonly GateResult[];
   /** Explanations that apply to the whole comparison. */
   readonly notes?: readonly string[];
+  /** One for each setting and point; absent in results of earlier versions. */
+  readonly diagnosis?: readonly ComparedDiagnosis[];
 }
 
 /**
@@ -51,9 +53,12 @@ export interface ComparisonOptions {
 
 type Unit = Parameters<typeof formatValue>[1];
 
-const HEADLINES = [POD_STARTUP_METRIC, REQUEST_METRIC];
+export const KUBECTL_METRIC = 'wavetank_kubectl_duration_seconds';
+export const LOAD_METRIC = 'wavetank_load_request_duration_seconds';
+/** The user's own loads come first. */
+const HEADLINES = [REQUEST_METRIC, KUBECTL_METRIC, LOAD_METRIC, POD_STARTUP_METRIC];
 const HEADLINE_FIGURES = ['rate', 'mean', 'p50', 'p99'];
-const API_LATENCY_METRIC = 'apiserver_request_duration_seconds';
+export const API_LATENCY_METRIC = 'apiserver_request_duration_seconds';
 const API_CALLS_MAX = 8;
 const ROWS_MAX = 60;
 const STAGES_MAX = 6;
@@ -116,7 +121,11 @@ export function shownMetrics(
   const headlines = HEADLINES.flatMap((metric) =>
     rows.filter(({ paired, ...row }) => {
       const happened = paired.before.mean !== 0 || paired.after.mean !== 0;
-      return row.metric === metric && HEADLINE_FIGURES.includes(row.figure) && happened;
+      const isGivenRate =
+        row.figure === 'rate' && paired.verdict === 'same' && metric !== REQUEST_METRIC;
+      return (
+        row.metric === metric && HEADLINE_FIGURES.includes(row.figure) && happened && !isGivenRate
+      );
     }),
   );
   return [...rows.filter(isGrownUse), ...headlines, ...movedCalls(rows)];
@@ -178,10 +187,10 @@ function metricBlocks(metrics: readonly MetricComparisonRow[]): Block[] {
   return [table([left('metric'), left(''), ...heads], rows.map(plain)), ...more];
 }
 
-export function comparisonReport(
+export function comparisonSections(
   comparison: ComparisonFindings,
   options: ComparisonOptions,
-): Report {
+): Section[] {
   const { first, metrics, stages, gates } = comparison;
   const groups = new Map<string, { against: string; axes: string }>();
   for (const { against, axes } of metrics) groups.set(`${against} ${axes}`, { against, axes });
@@ -194,14 +203,7 @@ export function comparisonReport(
     const blocks = [lines([span(`${seeds} seeds`, 'dim')]), ...metricBlocks(some)];
     return [{ title, blocks }, ...stageSection(stages.filter(here), groups.size > 1 ? title : '')];
   });
-  return {
-    title: 'Effect of the change',
-    facts: [
-      '~ means no significant difference (95 % confidence). All metrics are in comparison.csv.',
-      ...(comparison.notes ?? []),
-    ],
-    sections: [...gateSection(gates), ...sections],
-  };
+  return [...gateSection(gates), ...sections];
 }
 
 function stageSection(stages: readonly StageComparisonRow[], of: string): Section[] {

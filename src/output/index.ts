@@ -3,7 +3,7 @@ export { type Advice, adviceReport } from './advice.ts';
 export { availabilityCsv, renderAvailability } from './availability.ts';
 export { type BriefOf, briefText } from './brief.ts';
 export { runBrief, sweepBrief } from './brief-run.ts';
-export { adviceBrief, comparisonBrief, gateBrief, reviewBrief } from './brief-studies.ts';
+export { adviceBrief, reviewBrief } from './brief-studies.ts';
 export { buildReport, type ReportOptions } from './build-report.ts';
 export {
   type CapacityAnswer,
@@ -27,11 +27,12 @@ export {
 } from './ci.ts';
 export { clusterText } from './cluster-lines.ts';
 export { type Colors, noColors, paintVerdict } from './colors.ts';
+export { comparisonBrief } from './compare/comparison-brief.ts';
+export { comparisonReport } from './compare/comparison-report.ts';
 export {
   type ComparisonFindings,
   type ComparisonOptions,
   comparisonFiles,
-  comparisonReport,
 } from './comparison.ts';
 export { type CellTable, csvOf } from './csv.ts';
 export { type CsvFile, csvFiles, csvText, runsCsv, tables } from './csv-files.ts';
@@ -41,6 +42,9 @@ export { type OpenMetricsOptions, openMetrics } from './export/open-metrics.ts';
 export { perfettoTrace } from './export/perfetto.ts';
 export { thresholdValue } from './figures.ts';
 export { type FormatUnit, formatSeconds, formatShare, formatValue } from './format.ts';
+export { harmText } from './gate/change-text.ts';
+export { gateBrief, obstacleOf } from './gate/gate-brief.ts';
+export { gateDetails } from './gate/gate-details.ts';
 export { causeBars } from './html/cause-bars.ts';
 export { findingsHtml, reportHtml } from './html/document.ts';
 export { type FrontierRow, frontierPicture } from './html/frontier.ts';
@@ -66,7 +70,11 @@ export { sequenceDiagram } from './sequence.ts';
 export { type SizeFindings, sizeEstimateLine, sizeFile, sizeReport } from './size.ts';
 export type { AvailabilityReport } from './tables/availability.ts';
 export type { CapacityRow } from './tables/capacity.ts';
-export type { MetricComparisonRow, StageComparisonRow } from './tables/comparison.ts';
+export type {
+  ComparedDiagnosis,
+  MetricComparisonRow,
+  StageComparisonRow,
+} from './tables/comparison.ts';
 export { type ObservedRow, observedCsv } from './tables/observed.ts';
 export { PART_SEPARATOR } from './tables/pods.ts';
 export { streamedRuns } from './tables/runs.ts';

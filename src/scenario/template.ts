@@ -76,9 +76,9 @@ const ci = `# A CI gate: keep this file beside your cluster configuration.
 apiVersion: ${API_VERSION}
 kind: Scenario
 metadata: { name: my-gate }
-horizon: 25s
-warmup: 5s
-replications: 6
+horizon: 20s
+warmup: 3s
+replications: 5
 
 etcd:
   version: "3.6"
@@ -93,15 +93,23 @@ kubernetes:
     extraArgs: { kube-api-qps: "20", kube-api-burst: "30" }
   nodeGroups:
     - { name: worker, count: 10, cpu: 8, memory: 32Gi }
+  objects:
+    - { kind: Deployment, name: web, replicas: 10 }
+  # The gate sees only what the load exercises: here, pods are created, updated and deleted.
   load:
     - { name: churn, churn: { pods: 5/s, replicas: 5, lifetime: 60s } }
+    - { name: updates, requests: { verb: patch, resource: pods, rate: 4/s } }
+    - { name: deletes, requests: { verb: delete, resource: pods, rate: 4/s } }
 
 slos: [healthy]
 
 # A comparison with a baseline needs 60 samples per run for a p50, and 3,000 for a p99.
 thresholds:
   - { metric: 'apiserver_request_sli_duration_seconds{verb="POST"}', expect: p50 < 100ms }
-  - { metric: wavetank_pod_startup_duration_seconds, expect: p50 < 5s }
+  # Unlike the SLI, this includes webhooks. A mean also shows a slow call that is rare.
+  - metric: 'apiserver_request_duration_seconds{verb=~"POST|PUT|PATCH|DELETE"}'
+    expect: mean < 100ms
+  - { metric: wavetank_pod_startup_duration_seconds, expect: mean < 5s }
   - { metric: etcd_server_leader_changes_seen_total, expect: count < 1 }
   # Failed, stuck and never created pods and requests count against this one.
   - { metric: wavetank_offered_work, expect: availability >= 99% }

@@ -1,15 +1,33 @@
 /** The checks of `wavetank gate`: thresholds, and changes from a baseline. */
 import {
+  BASELINE_ZONE,
+  DEFAULT_TOLERANCES,
+  type ExitStatus,
   evaluateGate,
   evaluateThreshold,
+  exitStatusOf,
   findOverload,
+  type HealthChange,
+  hasHealth,
+  healthChanges,
   logfmt,
   pairBySeed,
   parseGate,
+  type RunPair,
+  type Tolerances,
+  type UseChange,
+  useChanges,
   WHOLE_RUN,
   workChanges,
 } from '../analyze/index.ts';
-import { type Checked, type CheckedChange, inWindow } from '../output/index.ts';
+import {
+  type Checked,
+  type CheckedChange,
+  type CheckReport,
+  harmText,
+  inWindow,
+  obstacleOf,
+} from '../output/index.ts';
 import {
   ALL_WORK_DONE,
   isHealthThreshold,
@@ -18,23 +36,39 @@ import {
   type ThresholdScenario,
   type WindowScenario,
 } from '../scenario/index.ts';
-import type { ResultSet } from './result-set.ts';
+import { STUDY_DEFAULTS } from './defaults.ts';
+import type { ResultPoint, ResultSet } from './result-set.ts';
 
 /** `--seeds` is a flag of `run`, not of `gate`. */
 const MORE_RUNS = 'raise `replications` in the scenario';
+const NO_PAIRS = 'the baseline has no run with this point and seed';
 
-export function checkedThresholds(
-  set: ResultSet,
-  given: readonly ThresholdScenario[] | null,
-): Checked[] {
+export interface GateOptions {
+  /** Replaces the thresholds of the results. */
+  readonly thresholds?: readonly ThresholdScenario[];
+  /** The baseline, or the reason why it cannot be compared. */
+  readonly baseline?: ResultSet | string;
+  /** Allowed regression of a threshold's statistic, in percent. */
+  readonly maxChange?: number;
+  readonly tolerances?: Tolerances;
+}
+
+/** One point, and its runs paired with those of the baseline. */
+interface Paired {
+  readonly point: ResultPoint;
+  readonly other: ResultPoint | undefined;
+  readonly pairs: readonly RunPair[];
+}
+
+type Change = Omit<CheckedChange, 'axes'>;
+
+function checkedThresholds(set: ResultSet, given?: readonly ThresholdScenario[]): Checked[] {
   return set.points.flatMap(({ axes, scenario, runs }) => {
     const overload = findOverload(runs);
-    return (given ?? scenario.thresholds).map((threshold) => {
-      return {
-        axes: logfmt(axes),
-        threshold: evaluateThreshold(threshold, runs, overload, MORE_RUNS),
-      };
-    });
+    return (given ?? scenario.thresholds).map((threshold) => ({
+      axes: logfmt(axes),
+      threshold: evaluateThreshold(threshold, runs, overload, MORE_RUNS),
+    }));
   });
 }
 
@@ -44,41 +78,98 @@ function windowIn(scenario: Scenario, window: WindowScenario): WindowScenario | 
   return scenario.thresholds.find((t) => t.window.text === window.text)?.window;
 }
 
-/** Compares each threshold's statistic, and each kind of work, with the baseline. */
-export function baselineChanges(
-  set: ResultSet,
-  baseline: ResultSet,
-  maxChange: number,
-): CheckedChange[] {
-  const others = new Map(baseline.points.map((point) => [logfmt(point.axes), point]));
-  return set.points.flatMap(({ axes, scenario, runs }) => {
-    const text = logfmt(axes);
-    const other = others.get(text);
-    const pairs = pairBySeed(other?.runs ?? [], runs);
-    const work = workChanges(pairs, maxChange).map((change) => ({ axes: text, ...change }));
-    const figures = scenario.thresholds.flatMap(({ metric, expect, window }) => {
-      if (isHealthThreshold({ metric })) return [];
-      const [, word, operator] = /^\s*([\w.]+)\s*([<>]=?)/.exec(expect) ?? [];
-      if (operator === undefined || (metric.startsWith(ALL_WORK_DONE.metric) && pairs.length > 0))
-        return [];
-      const worse = operator.startsWith('<') ? `<= +${maxChange}%` : `>= -${maxChange}%`;
-      const gate = parseGate(`${metric} ${word} ${worse}`);
-      if (gate === null) return [];
-      const name = `${sloTitle(metric)} ${word} ${worse}${inWindow(window.text)}`;
-      const earlier = other === undefined ? undefined : windowIn(other.scenario, window);
-      const comparable = earlier === undefined ? [] : pairs;
-      const windows = { before: earlier, after: window };
-      const { verdict, before, after, unit, note } = evaluateGate(
-        gate,
-        comparable,
-        windows,
-        MORE_RUNS,
-      );
-      let why = note;
-      if (pairs.length === 0) why = 'the baseline has no run with this point and seed';
-      else if (earlier === undefined) why = 'no baseline threshold uses this window';
-      return [{ axes: text, text: name, verdict, before, after, unit, note: why }];
-    });
-    return [...figures, ...work];
+/** Compares the statistic of each threshold. */
+function figureChanges({ point, other, pairs }: Paired, maxChange: number): Change[] {
+  return point.scenario.thresholds.flatMap(({ metric, expect, window }): Change[] => {
+    // Health and work have their own comparisons.
+    if (isHealthThreshold({ metric })) return [];
+    const [, statistic, operator] = /^\s*([\w.]+)\s*([<>]=?)/.exec(expect) ?? [];
+    if (operator === undefined || (metric.startsWith(ALL_WORK_DONE.metric) && pairs.length > 0))
+      return [];
+    const limit = operator.startsWith('<') ? `<= +${maxChange}%` : `>= -${maxChange}%`;
+    const gate = parseGate(`${metric} ${statistic} ${limit}`);
+    if (gate === null) return [];
+    const text = `${sloTitle(metric)} ${statistic} ${limit}${inWindow(window.text)}`;
+    const earlier = other === undefined ? undefined : windowIn(other.scenario, window);
+    const { verdict, before, after, unit, note } = evaluateGate(
+      gate,
+      earlier === undefined ? [] : pairs,
+      { before: earlier, after: window },
+      { moreRuns: `${MORE_RUNS}, also for the baseline`, zone: BASELINE_ZONE },
+    );
+    let why = note;
+    if (pairs.length === 0) why = NO_PAIRS;
+    else if (earlier === undefined) why = 'no baseline threshold uses this window';
+    const facts = { kind: 'figure', metric, statistic, window: window.text, limit } as const;
+    return [{ text, verdict, before, after, unit, note: why, facts }];
   });
+}
+
+function harmChange(facts: UseChange | HealthChange): Change {
+  const { verdict, before, after } = facts;
+  const { name, limit } = harmText(facts);
+  const units = {
+    outage: 's',
+    ill: 's',
+    missing: 'ratio',
+    spare: '1',
+    cpu: '1',
+    memory: 'bytes',
+  } as const;
+  const unit = units[facts.kind === 'health' ? facts.measure : facts.kind];
+  return { text: `${name} ${limit}`, verdict, before, after, unit, note: '', facts };
+}
+
+function changesOf(paired: Paired, options: GateOptions): Change[] {
+  const { maxChange = STUDY_DEFAULTS.maxChange, tolerances = DEFAULT_TOLERANCES } = options;
+  const { pairs } = paired;
+  const figures = figureChanges(paired, maxChange);
+  if (pairs.length === 0) {
+    const unknown = { verdict: 'no-data', before: null, after: null, unit: '1' } as const;
+    return [...figures, { ...unknown, text: 'the use of CPU and memory', note: NO_PAIRS }];
+  }
+  return [
+    ...figures,
+    ...workChanges(pairs, maxChange).map(({ name, limit, ...change }): Change => {
+      return { ...change, text: `${name} ${limit}`, facts: { kind: 'work', name, limit } };
+    }),
+    ...[...healthChanges(pairs, tolerances), ...useChanges(pairs, tolerances)].map(harmChange),
+  ];
+}
+
+function compared(set: ResultSet, baseline: ResultSet, options: GateOptions) {
+  const others = new Map(baseline.points.map((point) => [logfmt(point.axes), point]));
+  const all = set.points.map((point): Paired => {
+    const other = others.get(logfmt(point.axes));
+    return { point, other, pairs: pairBySeed(other?.runs ?? [], point.runs) };
+  });
+  const changes = all.flatMap((paired) =>
+    changesOf(paired, options).map((change) => ({ axes: logfmt(paired.point.axes), ...change })),
+  );
+  const skipped = all.every(({ pairs }) => hasHealth(pairs))
+    ? []
+    : ['Health and redundancy were not compared: an earlier version did not record them.'];
+  return { changes, skipped };
+}
+
+export function checkResults(set: ResultSet, options: GateOptions): CheckReport {
+  const { baseline } = options;
+  const report = {
+    name: set.name,
+    thresholds: checkedThresholds(set, options.thresholds),
+    changes: [],
+    incomplete: set.incomplete ? [set.incomplete] : [],
+  };
+  if (baseline === undefined) return report;
+  if (typeof baseline === 'string') {
+    return { ...report, uncompared: `${baseline}, so nothing was compared` };
+  }
+  if (baseline.incomplete) report.incomplete.push(`Baseline: ${baseline.incomplete}`);
+  return { ...report, ...compared(set, baseline, options) };
+}
+
+export function gateStatus(report: CheckReport): ExitStatus {
+  const checks = [...report.thresholds.map(({ threshold }) => threshold), ...report.changes];
+  const verdicts = checks.map(({ verdict }) => verdict);
+  return exitStatusOf(obstacleOf(report) === '' ? verdicts : [...verdicts, 'inconclusive']);
 }

@@ -2,6 +2,7 @@
 import {
   compareMetrics,
   compareStages,
+  diagnoseChange,
   evaluateGate,
   type Gate,
   type GateResult,
@@ -12,7 +13,11 @@ import {
   type RunPair,
 } from '../analyze/index.ts';
 import { UserError } from '../host/user-error.ts';
-import type { MetricComparisonRow, StageComparisonRow } from '../output/index.ts';
+import type {
+  ComparedDiagnosis,
+  MetricComparisonRow,
+  StageComparisonRow,
+} from '../output/index.ts';
 import { clockWarnings, otherLeaders, type RunResult, withLeader } from '../run/index.ts';
 import { constantSamples, decidingConstant, runUnderConstants } from './constants.ts';
 import type { ResultPoint, ResultSet } from './result-set.ts';
@@ -24,6 +29,7 @@ export interface Compared {
   readonly gates: GateResult[];
   /** Explanations that apply to the whole comparison. */
   readonly notes?: string[];
+  readonly diagnosis?: ComparedDiagnosis[];
 }
 
 export interface CompareOptions {
@@ -105,7 +111,7 @@ export async function compareSets(
   for (const point of commonPoints(a, b))
     points.push(...(rerun === undefined ? [point] : await byLeader(point, rerun)));
   const notes = notesOn(points, rerun !== undefined);
-  const compared: Compared = { metrics: [], stages: [], gates: [], notes };
+  const compared: Compared = { metrics: [], stages: [], gates: [], notes, diagnosis: [] };
   for (const point of points) {
     const { axes, pairs } = point;
     const of = { against: b.name, axes };
@@ -117,6 +123,10 @@ export async function compareSets(
       compared.metrics.push({ ...row, ...of, underConstants });
     }
     for (const row of compareStages(pairs)) compared.stages.push({ ...row, ...of });
+    const [before, after] = point.sides.map(({ scenario }) => scenario);
+    if (pairs.length > 0) {
+      compared.diagnosis?.push({ ...of, ...diagnoseChange(pairs, { before, after }) });
+    }
     for (const loss of newLosses(pairs)) {
       if (gates.length > 0) compared.gates.push(loss);
       else notes.push(`${`${b.name} ${axes}`.trim()}: ${loss.note}. Latencies omit them.`);

@@ -9,4 +9,6 @@ export const STUDY_DEFAULTS = {
   headroom: 30,
   adviceSeeds: 5,
   recoveryTimeNs: 30 * 60 * 1e9,
+  /** Percent by which `gate` lets the statistic of a threshold worsen. */
+  maxChange: 5,
 } as const;

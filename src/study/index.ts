@@ -1,7 +1,7 @@
 /** Studies that need many runs: capacity, sizing, comparison, review, advice and availability. */
 export { adviseOn, candidatesOf } from './advise.ts';
 export { AvailabilityStudy } from './availability.ts';
-export { baselineChanges, checkedThresholds } from './baseline.ts';
+export { checkResults, gateStatus } from './baseline.ts';
 export { answer, type Tried } from './capacity.ts';
 export { type CapacityQuery, capacityQuestions, growthRange } from './capacity-questions.ts';
 export { type Compared, compareSets } from './compare.ts';

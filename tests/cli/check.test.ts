@@ -37,7 +37,7 @@ test.after(remove);
 test('re-evaluates thresholds from stored runs', async () => {
   const printed = await check(at('a'));
   assert.equal(printed.code, 0, printed.err);
-  assert.match(printed.out, /pass .*mean < 1s/);
+  assert.match(printed.out, /✓ .*mean .* < 1 s/);
   const strict = write('strict.yaml', 'mean < 100us');
   assert.equal((await check(at('a'), '--thresholds', strict)).code, 99);
 });
@@ -46,8 +46,8 @@ test('fails against a baseline only if a regression exceeds --max-change', async
   assert.equal((await check(at('a'), '--baseline', at('a'))).code, 0);
   const slower = await check(at('slow'), '--baseline', at('a'));
   assert.equal(slower.code, 99);
-  assert.match(slower.out, /^Verdict: +Fail \(exit 99\): 3 of 4 checks passed/m);
-  assert.match(slower.out, /fail .*mean <= \+5%/);
+  assert.match(slower.out, /^Fail \(exit 99\): mean of etcd latency \(put\) rises from 3/);
+  assert.match(slower.out, /✗ .*mean .* <= \+5%[\s\S]*7 of 8 checks passed/);
   assert.equal((await check(at('slow'), '--baseline', at('a'), '--max-change', '9000%')).code, 0);
   assert.equal((await check(at('a'), '--baseline', at('slow'))).code, 0);
 });
@@ -64,7 +64,7 @@ test('compares a windowed threshold with the baseline in that window, and names 
   };
   const short = await run(stalled('short.yaml', '1ms', ['before(stall)']), 'short');
   const long = await run(stalled('long.yaml', '300ms', ['before(stall)']), 'long');
-  const same = await check(long, '--baseline', short);
+  const same = await check(long, '--baseline', short, '--details');
   assert.equal(same.code, 0, same.out);
   assert.match(same.out, /pass .*mean < 1s in before\(stall\)/);
   assert.match(same.out, /pass .*mean <= \+5% in before\(stall\)/);
@@ -93,7 +93,7 @@ test('writes JUnit, github-action-benchmark, Bencher and Markdown reports', asyn
   const argv = ['--junit', at('j.xml'), '--benchmark', at('b.json'), '--bencher', at('m.json')];
   await check(at('slow'), '--baseline', at('a'), ...argv, '--markdown', at('s.md'));
   const xml = readFileSync(at('j.xml'), 'utf8');
-  assert.match(xml, /<testsuites name="wavetank" tests="4" failures="1" errors="0">/);
+  assert.match(xml, /<testsuites name="wavetank" tests="8" failures="1" errors="0">/);
   assert.match(
     xml,
     /name="wavetank_client_request_duration_seconds\{op=&quot;put&quot;\} mean &lt; 1s"\/>/,
@@ -107,7 +107,7 @@ test('writes JUnit, github-action-benchmark, Bencher and Markdown reports', asyn
   );
   assert.match(name, / mean$/);
   assert.equal(Math.round(measures.latency.value), Math.round(entry.value * 1e9));
-  assert.match(readFileSync(at('s.md'), 'utf8'), /^### wavetank: .*: 1 of 4 do not pass/);
+  assert.match(readFileSync(at('s.md'), 'utf8'), /^### wavetank: .*: 1 of 8 do not pass/);
 });
 
 test('rejects a directory without results and a truncated manifest', async () => {

@@ -22,8 +22,8 @@ test('reports the effect of a slower disk with its interval and causes', async (
   const printed = await compare(file, SLOW, '--seeds', '3', '--details');
   assert.equal(printed.code, 0, printed.err);
   const brief = await compare(file, SLOW, '--seeds', '3');
-  assert.match(brief.out, /^Cause: +put: \S+ % of the change is in the stage "WAL fsync"/m);
-  assert.match(brief.out, /^p99: +Not shown/m);
+  assert.match(brief.out, /^ +Cause: +put: \S+ % of the change is in the stage "WAL fsync"/m);
+  assert.match(brief.out, /^ +p99: +Not shown/m);
   assert.match(printed.out, /mean +\S+ ms +\S+ ms +\+\S+ ms +\+\S+ ms \.\. \+\S+ ms +\+\d/);
   assert.match(printed.out, /Change by stage[\s\S]*WAL fsync/);
   const stages = readFileSync(join(folder, 'out', 'stage-comparison.csv'), 'utf8');

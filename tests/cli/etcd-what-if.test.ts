@@ -86,7 +86,7 @@ test('run and compare explain why a clock offset changes nothing', async () => {
   assert.match((await wavetank('run', file, '-s', offset)).out, /monotonic clock/);
   assert.match(
     (await wavetank('compare', file, `${file}@${offset}`)).out,
-    /0 of .*monotonic clock/,
+    /^No change: .*monotonic clock/,
   );
 });
 

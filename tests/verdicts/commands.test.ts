@@ -16,6 +16,7 @@ const IN_PROCESS = ['--executor', 'in-process'];
 const FLAGS = 'kubernetes.kubeControllerManager.extraArgs';
 /** Without the threshold on offered work, so that only the gate's own checks can find an outage. */
 const CI = initTemplate('ci').replace(/.*wavetank_offered_work.*\n/, '');
+const RUNS = 'replications=2';
 const SLOS = `${HEAD}horizon: 30s
 warmup: 5s
 replications: 1
@@ -39,7 +40,7 @@ function run(name: string, text: string, ...settings: string[]): Promise<Printed
 }
 
 async function gated(name: string, ...settings: string[]): Promise<Printed> {
-  await run(name, CI, ...settings);
+  await run(name, CI, RUNS, ...settings);
   return call(['gate', at(name), '--baseline', at('main')]);
 }
 
@@ -76,17 +77,27 @@ test('the gate fails a QPS limit that loses pods', async () => {
   const { code, out } = await gated('qps', `${FLAGS}.kube-api-qps=5`, `${FLAGS}.kube-api-burst=10`);
   assert.equal(code, 99);
   assert.match(out, /pods never created/);
-  assert.match(out, /fail +wavetank_pod_startup_duration_seconds p50 <= \+5%/);
+  assert.match(out, /✗ +pod start-up, mean .* <= \+5%/);
 });
 
 test('the gate fails API servers that crash near the end', async () => {
-  const { code, out } = await gated('crash', 'faults=[{ at: 19s, kill: kube-apiserver/all }]');
+  const { code, out } = await gated('crash', 'faults=[{ at: 14s, kill: kube-apiserver/all }]');
   assert.equal(code, 99);
-  assert.match(out, /fail +requests of churn failed or overdue/);
+  assert.match(out, /^Fail \(exit 99\): .*(was|has been) down|^Fail \(exit 99\): no request of/);
 });
 
+for (const verb of ['create', 'update', 'delete']) {
+  test(`the gate fails a slow webhook on the verb ${verb}`, async () => {
+    const hook = `[{ name: policy, resources: [pods], verbs: [${verb}], latency: 100ms }]`;
+    const { code, out } = await gated(verb, `kubernetes.kubeAPIServer.webhooks=${hook}`);
+    assert.equal(code, 99, out);
+    assert.match(out, /✗ +API latency with queues and webhooks/);
+  });
+}
+
 test('the gate passes one more node', async () => {
-  const { code, out } = await gated('node', 'kubernetes.nodeGroups.worker.count=11');
+  await run('node', CI, 'kubernetes.nodeGroups.worker.count=11');
+  const { code, out } = await call(['gate', at('node'), '--baseline', at('main')]);
   assert.equal(code, 0, out);
 });
 

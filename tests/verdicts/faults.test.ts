@@ -102,11 +102,12 @@ function onEtcd(fault: string): ReturnType<typeof judged> {
 
 /** The thresholds of the capacity template and of the preset, which judge the same run. */
 const CAPACITY = initTemplate('capacity').split('\nthresholds:\n')[1];
-const CI_COUNT = 4;
+const CI_COUNT = 5;
 const CAPACITY_COUNT = 3;
 
 function onCluster(fault: string, settings: readonly string[] = []) {
   const { thresholds } = judged(`${initTemplate('ci')}${CAPACITY}`, [
+    'horizon=25s',
     'seriesInterval=5s',
     'slos=[sig-scalability]',
     'kubernetes.nodeGroups.worker.count=3',

@@ -2,46 +2,66 @@
  * Measures how often the CI template's gate fails a harmless change and catches a regression.
  * A trial is a whole gate with its own scenario seed. Both changes share the trial's baseline.
  *
- *     npx tsx validation/gate/measure.ts [TRIALS]
+ *     npx tsx validation/gate/measure.ts [TRIALS] [CACHE]
  *
  * It adds the missing trials to trials.csv, then writes counts.csv and a part of docs/accuracy.md.
- * Delete trials.csv to measure again.
+ * Delete trials.csv to measure again. The directory CACHE keeps the runs, so that a changed gate
+ * can judge them again. Empty it after a change to the template or the models.
  */
-import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import { withPart } from '../../scripts/page-part.ts';
-import { exitStatusOf } from '../../src/analyze/index.ts';
-import { MODEL_REVISION, planRuns, runToEnd, startRun, VERSION } from '../../src/run/index.ts';
+import {
+  decodeRun,
+  encodeRun,
+  MODEL_REVISION,
+  planRuns,
+  type RunPlan,
+  type RunResult,
+  runToEnd,
+  startRun,
+  VERSION,
+} from '../../src/run/index.ts';
 import { initTemplate, parseScenario } from '../../src/scenario/index.ts';
-import { baselineChanges, checkedThresholds } from '../../src/study/baseline.ts';
-import type { ResultSet } from '../../src/study/index.ts';
+import { checkResults, gateStatus, type ResultSet } from '../../src/study/index.ts';
 
 const TRIALS = 'validation/gate/trials.csv';
 const COUNTS = 'validation/gate/counts.csv';
 const PAGE = 'docs/accuracy.md';
-/** The default of `gate --max-change`. */
-const PERCENT_MAX = 5;
+const CACHE = process.argv[3];
 const CHANGES: Readonly<Record<string, string>> = {
   'one more node': 'kubernetes.nodeGroups.worker.count=11',
   'slower disk': 'etcd.disk.fsync={ lognormal: { p50: 1.41ms, p99: 5.64ms } }',
 };
 
-function simulate(seed: number, ...settings: string[]): ResultSet {
+function cachedRun(name: string, plan: RunPlan): RunResult {
+  if (CACHE === undefined) return runToEnd(startRun(plan));
+  const path = join(CACHE, `${name}-${plan.replication}.gz`);
+  const read = existsSync(path) ? decodeRun(gunzipSync(readFileSync(path)).toString()) : null;
+  if (read !== null && 'result' in read) return read.result;
+  const run = runToEnd(startRun(plan));
+  mkdirSync(CACHE, { recursive: true });
+  writeFileSync(path, gzipSync(encodeRun(run), { level: 1 }));
+  return run;
+}
+
+function simulate(name: string, seed: number, ...settings: string[]): ResultSet {
   const overrides = [`seed=gate-${seed}`, ...settings];
   const { scenario, problems } = parseScenario(initTemplate('ci'), { file: 'ci.yaml', overrides });
   if (scenario === null) throw new Error(problems[0].message);
-  const runs = planRuns([scenario]).map((plan) => runToEnd(startRun(plan)));
+  const runs = planRuns([scenario]).map((plan) => cachedRun(`${name}-${seed}`, plan));
   const points = [{ axes: {}, scenario, runs }];
   return { name: 'ci', command: '', version: VERSION, modelRevision: MODEL_REVISION, points };
 }
 
 function trial(seed: number): string {
-  const baseline = simulate(seed);
+  const baseline = simulate('baseline', seed);
   const rows = Object.entries(CHANGES).map(([name, setting]) => {
-    const changed = simulate(seed, setting);
-    const changes = baselineChanges(changed, baseline, PERCENT_MAX);
-    const checks = [...checkedThresholds(changed, null).map((one) => one.threshold), ...changes];
-    const status = exitStatusOf(checks.map(({ verdict }) => verdict));
-    const ratio = Number(changes[0].after) / Number(changes[0].before);
+    const report = checkResults(simulate(name, seed, setting), { baseline });
+    const status = gateStatus(report);
+    const [{ before, after }] = report.changes;
+    const ratio = Number(after) / Number(before);
     return `${seed},${name},${status},${ratio.toFixed(4)}\n`;
   });
   return rows.join('');

@@ -19,7 +19,9 @@ import {
 const EDGE_UNITS = 5;
 
 export interface WorkChange {
-  readonly text: string;
+  readonly name: string;
+  /** The allowed change, such as '>= -5%'. */
+  readonly limit: string;
   readonly verdict: Verdict;
   readonly before: number | null;
   readonly after: number;
@@ -72,7 +74,8 @@ export function workChanges(pairs: readonly RunPair[], percentMax: number): Work
     const isCertain = (before ?? 0) <= LOST_SHARE_MAX || moves('higher', lostShare, pairs, now);
     const unknown = isKnown ? '' : '; the baseline is from a version that did not count this';
     const lost: WorkChange = {
-      text: `${workName(now)} failed or overdue <= +${LOST_SHARE_MAX * 100} point`,
+      name: `${workName(now)} failed or overdue`,
+      limit: `<= +${LOST_SHARE_MAX * 100} point`,
       verdict: !isWorse ? 'pass' : isKnown && isCertain ? 'fail' : 'inconclusive',
       before,
       after: lostShare(now),
@@ -90,8 +93,13 @@ export function newLosses(pairs: readonly RunPair[]): GateResult[] {
   const limit = { operator: '>=', limit: -LOST_SHARE_MAX, relative: false } as const;
   return workChanges(pairs, 100)
     .filter(({ verdict }) => verdict === 'fail')
-    .map(({ text, ...change }) => {
-      const gate = { text, metric: WORK_METRIC, word: 'availability', ...limit };
+    .map(({ name, limit: allowed, ...change }) => {
+      const gate = {
+        text: `${name} ${allowed}`,
+        metric: WORK_METRIC,
+        word: 'availability',
+        ...limit,
+      };
       return { ...change, gate, difference: null };
     });
 }
@@ -103,8 +111,8 @@ function completedChange(
   percentMax: number,
 ): WorkChange {
   const [before, after] = [completedShare(earlier), completedShare(now)];
-  const text = `${workName(now)} completed >= -${percentMax}%`;
-  const change = { text, before, after, unit: 'ratio' } as const;
+  const [name, limit] = [`${workName(now)} completed`, `>= -${percentMax}%`];
+  const change = { name, limit, before, after, unit: 'ratio' } as const;
   const fewer = (before - after) * offeredWork(now);
   if (after >= before * (1 - percentMax / 100) || fewer * pairs.length <= EDGE_UNITS) {
     return { ...change, verdict: 'pass', note: '' };

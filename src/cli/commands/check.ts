@@ -3,27 +3,28 @@
 import { appendFileSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isAntitheticSeed } from '../../../engine/core/index.ts';
-import { exitStatusOf } from '../../analyze/index.ts';
+import {
+  DEFAULT_TOLERANCES,
+  type Summary,
+  summarize,
+  type Tolerances,
+  withTolerances,
+} from '../../analyze/index.ts';
 import { UserError } from '../../host/index.ts';
 import {
   bencherJson,
   briefText,
-  type CheckedChange,
   type CheckReport,
   checkMarkdown,
-  columnsOf,
-  formatValue,
   gateBrief,
+  gateDetails,
   githubBenchmark,
   junitXml,
-  paintVerdict,
-  textTable,
-  thresholdName,
-  thresholdValue,
+  obstacleOf,
 } from '../../output/index.ts';
 import { MODEL_REVISION } from '../../run/index.ts';
 import type { ThresholdScenario } from '../../scenario/index.ts';
-import { baselineChanges, checkedThresholds, type ResultSet } from '../../study/index.ts';
+import { checkResults, gateStatus, type ResultSet } from '../../study/index.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { loadScenario } from '../load.ts';
@@ -35,6 +36,7 @@ export interface CheckCommandOptions {
   readonly baseline?: string;
   /** Allowed regression of a threshold's statistic from the baseline, in percent. */
   readonly maxChange: number;
+  readonly tolerance?: readonly string[];
   readonly details: boolean;
   readonly allowMissingBaseline?: boolean;
   readonly rerun: boolean;
@@ -119,27 +121,25 @@ function writeReports(report: CheckReport, options: CheckCommandOptions): void {
   }
 }
 
-function screen({ thresholds, changes }: CheckReport, io: Io): string {
-  const colors = io.outColors;
-  const rows = [
-    ...thresholds.map(({ axes, threshold: t }) => [
-      { text: t.verdict, paint: paintVerdict(t.verdict, colors) },
-      axes,
-      thresholdName(t),
-      thresholdValue(t),
-      t.note,
-    ]),
-    ...changes.map((change) => [
-      { text: change.verdict, paint: paintVerdict(change.verdict, colors) },
-      change.axes,
-      change.text,
-      `${formatValue(change.before, change.unit)} → ${formatValue(change.after, change.unit)}`,
-      change.note,
-    ]),
-  ];
-  if (rows.length === 0) return 'The results have no thresholds.\n';
-  const columns = columnsOf('left', 'verdict', 'point', 'expected', 'found', '');
-  return `${textTable(columns, rows, colors.dim).join('\n')}\n`;
+/** Summarizes the results for their diagnosis, under the thresholds that the gate judges. */
+function summaryOf(set: ResultSet, thresholds?: readonly ThresholdScenario[]): Summary {
+  const points = set.points.map(({ axes, scenario }) => ({
+    axes,
+    scenario: thresholds === undefined ? scenario : { ...scenario, thresholds },
+  }));
+  const runs = set.points.flatMap(({ runs }, point) => runs.map((run) => ({ ...run, point })));
+  return summarize(runs, points, { version: set.version, modelRevision: set.modelRevision });
+}
+
+function readTolerances(earlier: Tolerances, text: string): Tolerances {
+  const tolerances = withTolerances(earlier, text);
+  if (tolerances !== null) return tolerances;
+  throw new UserError({
+    code: 'WT8038',
+    message: `--tolerance: cannot read '${text}'`,
+    path: '',
+    hint: 'example: cpu=50%,memory=1GiB,health=10s,redundancy=any',
+  });
 }
 
 export async function checkCommand(
@@ -147,42 +147,25 @@ export async function checkCommand(
   options: CheckCommandOptions,
   io: Io,
 ): Promise<number> {
+  const tolerances = (options.tolerance ?? []).reduce(readTolerances, DEFAULT_TOLERANCES);
   const set = readResults(folder, io);
   for (const [path, kind] of reportFiles(options)) checkReplaceable(path, kind);
-  const incomplete = set.incomplete ? [set.incomplete] : [];
-  let given: readonly ThresholdScenario[] | null = null;
+  let thresholds: readonly ThresholdScenario[] | undefined;
   if (options.thresholds !== undefined) {
     const loaded = loadScenario(options.thresholds, { set: [] }, io);
     if (loaded === null) return EXIT.invalidScenario;
-    given = loaded.points[0].scenario.thresholds;
+    thresholds = loaded.points[0].scenario.thresholds;
   }
-  let changes: CheckedChange[] = [];
-  let uncompared: string | undefined;
-  if (options.baseline !== undefined) {
-    const baseline = await baselineFor(set, options, io);
-    if (baseline === EXIT.interrupted) return EXIT.interrupted;
-    if (typeof baseline === 'string') uncompared = `${baseline}, so nothing was compared`;
-    else {
-      changes = baselineChanges(set, baseline, options.maxChange);
-      if (baseline.incomplete) incomplete.push(`Baseline: ${baseline.incomplete}`);
-    }
-  }
-  const obstacle = incomplete.length > 0 ? 'the results are incomplete' : (uncompared ?? '');
+  const baseline = options.baseline === undefined ? undefined : await baselineFor(set, options, io);
+  if (baseline === EXIT.interrupted) return EXIT.interrupted;
+  const { maxChange } = options;
   const report = {
+    ...checkResults(set, { thresholds, baseline, maxChange, tolerances }),
     name: folder,
-    thresholds: checkedThresholds(set, given),
-    changes,
-    incomplete,
-    uncompared,
+    ...(set.points.length > 0 && { summary: summaryOf(set, thresholds) }),
   };
   writeReports(report, options);
-  if (options.details) {
-    io.out(screen(report, io));
-    if (incomplete.length > 0) io.out('Incomplete results: the check cannot pass.\n');
-  } else io.out(briefText(gateBrief(report, obstacle), io.outColors));
-  const verdicts = [...report.thresholds.map((t) => t.threshold), ...changes].map((r) => r.verdict);
-  // The one-screen verdict names only one reason.
-  const isUnsaid = options.details || verdicts.includes('fail') || obstacle !== uncompared;
-  if (uncompared !== undefined && isUnsaid) io.out(`Warning:    ${uncompared}.\n`);
-  return Math.max(obstacle === '' ? EXIT.good : EXIT.inconclusive, exitStatusOf(verdicts));
+  if (options.details) io.out(gateDetails(report, io.outColors));
+  else io.out(briefText(gateBrief(report, obstacleOf(report)), io.outColors));
+  return gateStatus(report);
 }

@@ -163,6 +163,7 @@ async function tell(
     stages: compared.flatMap((c) => c.stages),
     gates: compared.flatMap((c) => c.gates),
     notes: [...new Set(compared.flatMap((c) => c.notes ?? []))],
+    diagnosis: compared.flatMap((c) => c.diagnosis ?? []),
   };
   const tables = comparisonFiles(found);
   writeStudyFiles(

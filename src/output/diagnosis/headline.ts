@@ -76,12 +76,15 @@ export function leadingMiss(point: PointSummary): ThresholdResult | undefined {
 }
 
 /** Whether the threshold judges the work that `point.work` accounts for, and some is lost. */
-export function isAllWork({ metric, window }: ThresholdResult, { work }: PointSummary): boolean {
+export function isAllWork(
+  { metric, window }: ThresholdResult,
+  { work }: Pick<PointSummary, 'work'>,
+): boolean {
   return metric === WORK_METRIC && window === 'all' && lostShare(...(work ?? [])) > 0;
 }
 
 /** What a threshold that does not pass found, without a capital or a full stop. */
-export function missClause(threshold: ThresholdResult, point: PointSummary): string {
+export function missClause(threshold: ThresholdResult, point: Pick<PointSummary, 'work'>): string {
   const [work] = point.work ?? [];
   if (isAllWork(threshold, point)) return lostWorkText(work);
   const label = thresholdSubject(threshold);
@@ -98,13 +101,13 @@ export function missClause(threshold: ThresholdResult, point: PointSummary): str
   }
 }
 
-function illClause(points: readonly PointSummary[]): string {
+export function illClause(points: readonly PointSummary[]): string {
   const point = illPoint(points);
   if (point === undefined) return '';
   return `${healthClause(illHealth(point)[0])}${placeOf(point, points)}`;
 }
 
-function hasOutage(points: readonly PointSummary[]): boolean {
+export function hasOutage(points: readonly PointSummary[]): boolean {
   return points.some((point) => illHealth(point)[0]?.state === 'outage');
 }
 

@@ -100,7 +100,11 @@ export function thresholdLabel({ metric, statistic, window, reason }: ThresholdR
 }
 
 /** The label as the subject of a sentence: 'p99 of API latency'. */
-export function thresholdSubject({ metric, statistic, window }: ThresholdResult): string {
+export function thresholdSubject({
+  metric,
+  statistic,
+  window,
+}: Pick<ThresholdResult, 'metric' | 'statistic' | 'window'>): string {
   const isTitled = statistic === 'availability' && sloTitle(metric) !== metric;
   const word = statistic === 'availability' ? 'success rate' : statistic;
   return `${isTitled ? '' : `${word} of `}${metricLabel(metric)}${inWindow(window)}`;

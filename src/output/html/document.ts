@@ -86,13 +86,14 @@ function unequalFacts({ summary: { version, seed, points }, results }: ReportInp
  * Renders the page header. A study shows no overall verdict, as it tries failing cases by design.
  */
 function header(input: ReportInput, facts: readonly string[], lead?: Brief): Markup {
+  const answer = input.findings === undefined ? lead : input.findings.report.lead;
   const all = [...(input.findings?.report.facts ?? []), ...facts];
   return el(
     'header',
     {},
     el('h1', {}, titleOf(input)),
     input.incomplete ? el('p', {}, el('strong', {}, `Incomplete: ${input.incomplete}`)) : null,
-    lead && input.findings === undefined && !input.incomplete ? answerMarkup(lead) : null,
+    answer && !input.incomplete ? answerMarkup(answer) : null,
     all.map((fact) => el('p', { class: 'soft' }, fact)),
   );
 }

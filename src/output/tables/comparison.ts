@@ -1,5 +1,10 @@
 /** comparison.csv and stage-comparison.csv: changes between two configurations, paired by seed. */
-import type { MetricComparison, PairedComparison, StageComparison } from '../../analyze/index.ts';
+import type {
+  ChangeDiagnosis,
+  MetricComparison,
+  PairedComparison,
+  StageComparison,
+} from '../../analyze/index.ts';
 import { type Column, column, type Table } from '../csv.ts';
 
 export interface ComparedRow {
@@ -11,6 +16,7 @@ export interface MetricComparisonRow extends MetricComparison, ComparedRow {
   /** Smallest and largest difference over samples of the constants; null without any. */
   readonly underConstants: { readonly low: number; readonly high: number } | null;
 }
+export type ComparedDiagnosis = ChangeDiagnosis & Pick<ComparedRow, 'against' | 'axes'>;
 export type StageComparisonRow = StageComparison & ComparedRow;
 
 function sides<Row extends ComparedRow>(): Column<Row>[] {

@@ -1,0 +1,127 @@
+/** Compares the health and the redundancy of paired runs. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import type { HealthRecord } from '../../../engine/metrics/index.ts';
+import type { RunResult } from '../../run/index.ts';
+import type { RunPair } from '../compare.ts';
+import { healthOf } from '../diagnosis/health.ts';
+import type { HealthSignal } from '../diagnosis/health-signal.ts';
+import { mean } from '../simple-statistics.ts';
+import { independentOf } from '../statistics/antithetic-pairs.ts';
+import { judgeGrowth, type Tolerance, valuePairs } from './regression.ts';
+import type { Verdict } from './thresholds.ts';
+import type { Tolerances } from './tolerances.ts';
+import { worstFirst } from './verdict-order.ts';
+
+/**
+ * 'outage' and 'ill' are seconds. 'missing' is the share that did not serve at the worst time.
+ * 'spare' is the number of failures that the cluster tolerates when all is well.
+ */
+export type HealthMeasure = 'outage' | 'ill' | 'missing' | 'spare';
+
+export interface HealthChange {
+  readonly kind: 'health';
+  readonly verdict: Verdict;
+  /** The signal after the change. */
+  readonly signal: HealthSignal;
+  /** The measure that has the worst verdict. `before` and `after` are its means. */
+  readonly measure: HealthMeasure;
+  readonly before: number;
+  readonly after: number;
+  readonly tolerance: Tolerance;
+  /** For 'spare': the components that have fewer replicas. */
+  readonly fewer?: readonly { name: string; before: number; after: number }[];
+}
+
+type Timed = Exclude<HealthMeasure, 'spare'>;
+type Identity = Pick<HealthRecord, 'kind' | 'subject'>;
+
+/** The missing share may grow by this much, which is one more node of twenty. */
+const MISSING_SHARE_MAX = 0.05;
+
+const MEASURES: Readonly<Record<Timed, (record: HealthRecord) => number>> = {
+  outage: ({ outage }) => (outage?.durationNs ?? 0) / NS_PER_S,
+  ill: ({ durationNs }) => durationNs / NS_PER_S,
+  missing: ({ worst, wanted }) => (wanted > 0 ? 1 - worst / wanted : 0),
+};
+
+function find<Found extends Identity>(all: readonly Found[], { kind, subject }: Identity) {
+  return all.find((one) => one.kind === kind && one.subject === subject);
+}
+
+/** A run names only its worst workloads, so one that it omits is known only if all are healthy. */
+function measured({ health = [] }: RunResult, signal: Identity, measure: Timed): number | null {
+  const record = find(health, signal);
+  if (record !== undefined) return MEASURES[measure](record);
+  const all = signal.kind === 'pods' ? find(health, { kind: 'pods', subject: '' }) : undefined;
+  const named = health.filter(({ kind, subject }) => kind === 'pods' && subject !== '');
+  return (all?.affected ?? 0) > named.length ? null : 0;
+}
+
+function timedChange(
+  pairs: readonly RunPair[],
+  signal: HealthSignal,
+  time: Tolerance,
+): HealthChange[] {
+  const independent = independentOf(pairs.map(({ before }) => before));
+  const changes = (['outage', 'ill', 'missing'] as const).flatMap((measure) => {
+    const valuesOf = (side: keyof RunPair) =>
+      independent(pairs.map((pair) => measured(pair[side], signal, measure)));
+    const values = valuePairs(valuesOf('before'), valuesOf('after'));
+    if (values.length === 0) return [];
+    const [before, after] = [0, 1].map((side) => mean(values.map((pair) => pair[side])));
+    const tolerance = measure === 'missing' ? { ...time, absolute: MISSING_SHARE_MAX } : time;
+    // An outage that the baseline never has is harm, even if only some runs have it.
+    const isNew = measure === 'outage' && before === 0 && after > time.absolute;
+    const verdict: Verdict = isNew ? 'fail' : judgeGrowth(values, tolerance);
+    return { kind: 'health' as const, verdict, signal, measure, before, after, tolerance };
+  });
+  const ill = changes.find(({ measure }) => measure === 'ill');
+  // Depth counts only for ill health that both sides have, and that lasts long enough to count.
+  const isDeep = ill !== undefined && ill.before > 0 && ill.after > time.absolute;
+  const counted = changes.filter(({ measure, before, after }) =>
+    measure === 'missing' ? isDeep : measure === 'ill' || before + after > 0,
+  );
+  return worstFirst(counted).slice(0, 1);
+}
+
+function spareChange(
+  signal: HealthSignal,
+  [earlier, now]: readonly HealthSignal[][],
+  tolerance: Tolerance,
+): HealthChange[] {
+  const before = find(earlier, signal)?.wanted;
+  if (before === undefined) return [];
+  const after = signal.wanted;
+  const verdict = judgeGrowth([[before, 2 * before - after]], tolerance);
+  const fewer = now
+    .filter(({ kind }) => kind === 'processes')
+    .map((one) => ({
+      name: one.subject,
+      before: find(earlier, one)?.wanted ?? 0,
+      after: one.wanted,
+    }))
+    .filter((replicas) => replicas.after < replicas.before);
+  return [{ kind: 'health', verdict, signal, measure: 'spare', before, after, tolerance, fewer }];
+}
+
+/** Whether all runs are from a version that records health. */
+export function hasHealth(pairs: readonly RunPair[]): boolean {
+  return pairs.every(({ before, after }) => before.health && after.health);
+}
+
+/** One change for each kind of redundancy, and for each signal that is ill on either side. */
+export function healthChanges(pairs: readonly RunPair[], tolerances: Tolerances): HealthChange[] {
+  if (!hasHealth(pairs)) return [];
+  const sides = (['before', 'after'] as const).map((side) =>
+    healthOf(pairs.map((pair) => pair[side])),
+  );
+  const isIll = (signal?: HealthSignal): boolean => (signal?.state ?? 'healthy') !== 'healthy';
+  const [earlier, now] = sides;
+  // The loss of a host includes that of its etcd member, so hosts come first.
+  const hosts = now.filter(({ kind, subject }) => kind === 'redundancy' && subject === 'hosts');
+  return [...new Set([...hosts, ...now])].flatMap((signal) => {
+    if (signal.kind === 'redundancy') return spareChange(signal, sides, tolerances.redundancy);
+    const isCompared = isIll(signal) || isIll(find(earlier, signal));
+    return isCompared ? timedChange(pairs, signal, tolerances.health) : [];
+  });
+}

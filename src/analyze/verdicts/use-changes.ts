@@ -1,0 +1,73 @@
+/** Compares the CPU and the peak memory of each component in paired runs. */
+import type { RunResult } from '../../run/index.ts';
+import { COMPONENTS, type ControlPlaneComponent } from '../../scenario/index.ts';
+import type { RunPair } from '../compare.ts';
+import { componentCauses } from '../planning/causes.ts';
+import { mean } from '../simple-statistics.ts';
+import { independentOf } from '../statistics/antithetic-pairs.ts';
+import { readExpectation } from './expectation.ts';
+import { match, valuesIn } from './matched-series.ts';
+import { judgeGrowth, type Tolerance, valuePairs } from './regression.ts';
+import type { Verdict } from './thresholds.ts';
+import type { Tolerances } from './tolerances.ts';
+
+type Resource = 'cpu' | 'memory';
+
+/** The use of a component's busiest replica, in cores or bytes. */
+export interface UseChange {
+  readonly kind: Resource;
+  readonly component: ControlPlaneComponent;
+  readonly verdict: Verdict;
+  readonly before: number;
+  readonly after: number;
+  readonly tolerance: Tolerance;
+  /** The cause that grew most; null if none grew, or if the runs have no causes. */
+  readonly grown: { readonly name: string; readonly amount: number } | null;
+}
+
+const FIGURES = {
+  cpu: { metric: 'process_cpu_seconds_total', expect: 'rate < 0' },
+  memory: { metric: 'process_resident_memory_bytes', expect: 'max < 0' },
+} as const;
+/** It is proportional to the live heap, so it grows with the real cause. */
+const FOLLOWS_OTHERS = 'GC headroom';
+
+function busiest({ metrics }: RunResult, component: string, kind: Resource): number | null {
+  const { metric, expect } = FIGURES[kind];
+  const replicas = [...metrics.counters, ...metrics.levels]
+    .filter(({ name, labels }) => name === metric && labels.component === component)
+    .map((series) => match(metrics, (other) => other === series));
+  const values = valuesIn(replicas, readExpectation(expect)).filter((value) => value !== null);
+  return values.length === 0 ? null : Math.max(...values);
+}
+
+function grownMost(pairs: readonly RunPair[], name: string, kind: Resource): UseChange['grown'] {
+  const [before, after] = (['before', 'after'] as const).map((side) =>
+    componentCauses(pairs.map((pair) => pair[side])).find(({ component }) => component === name),
+  );
+  if (before === undefined || after === undefined) return null;
+  const earlier = new Map(before[kind].causes.map((cause) => [cause.name, cause.amount]));
+  const grown = after[kind].causes
+    .map((cause) => ({ name: cause.name, amount: cause.amount - (earlier.get(cause.name) ?? 0) }))
+    .filter(({ amount }) => amount > 0)
+    .sort((a, b) => b.amount - a.amount);
+  return grown.find((cause) => cause.name !== FOLLOWS_OTHERS) ?? grown[0] ?? null;
+}
+
+/** A component that one side does not have is left out. */
+export function useChanges(pairs: readonly RunPair[], tolerances: Tolerances): UseChange[] {
+  const independent = independentOf(pairs.map(({ before }) => before));
+  return COMPONENTS.flatMap((component) =>
+    (['memory', 'cpu'] as const).flatMap((kind) => {
+      const valuesOf = (side: keyof RunPair) =>
+        independent(pairs.map((pair) => busiest(pair[side], component, kind)));
+      const values = valuePairs(valuesOf('before'), valuesOf('after'));
+      if (values.length === 0) return [];
+      const [before, after] = [0, 1].map((side) => mean(values.map((pair) => pair[side])));
+      const tolerance = tolerances[kind];
+      const verdict = judgeGrowth(values, tolerance);
+      const grown = grownMost(pairs, component, kind);
+      return { kind, component, verdict, before, after, tolerance, grown };
+    }),
+  );
+}

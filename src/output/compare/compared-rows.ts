@@ -1,0 +1,83 @@
+/** Chooses, orders and names the values on the one screen of `compare`. */
+import {
+  comparedName,
+  POD_STARTUP_METRIC,
+  REQUEST_METRIC,
+  readLogfmt,
+} from '../../analyze/index.ts';
+import {
+  API_LATENCY_METRIC,
+  type ComparisonFindings,
+  type ComparisonOptions,
+  KUBECTL_METRIC,
+  LOAD_METRIC,
+  shownMetrics,
+} from '../comparison.ts';
+import type { MetricComparisonRow as Row } from '../tables/comparison.ts';
+
+/** Loads that are listed before everything else although they did not change significantly. */
+const UNCHANGED_LOADS_MAX = 2;
+
+export function differs({ paired }: Pick<Row, 'paired'>): boolean {
+  return paired.verdict === 'higher' || paired.verdict === 'lower';
+}
+
+export function isUse({ metric }: Row): boolean {
+  return metric.startsWith('process_');
+}
+
+/** Returns a short name, such as 'put writers', for the metrics that are shown by default. */
+export function shortName(row: Row): string {
+  const { op, workload, load, verb, resource, subresource, scope, instance, ...rest } = readLogfmt(
+    row.labels,
+  );
+  switch (row.metric) {
+    case REQUEST_METRIC:
+      return `${op} ${workload}`;
+    case KUBECTL_METRIC:
+      return load === 'kubectl' ? load : `kubectl (${load})`;
+    case LOAD_METRIC:
+      return `${verb} ${resource} (${load})`;
+    case POD_STARTUP_METRIC:
+      return ['pod start-up', ...Object.values(rest)].join(', ');
+    case API_LATENCY_METRIC: {
+      const where = verb === 'LIST' ? ` (${scope})` : '';
+      return `API ${verb} ${[resource, subresource].filter(Boolean).join('/')}${where}`;
+    }
+    case 'process_cpu_seconds_total':
+      return `${instance} CPU seconds`;
+    case 'process_resident_memory_bytes':
+      return `${instance} memory`;
+    default:
+      return comparedName(row);
+  }
+}
+
+/**
+ * Returns one group for each value, with a row for each setting. The user's own loads come first,
+ * and then what changed significantly.
+ */
+export function comparedGroups(found: ComparisonFindings, options: ComparisonOptions): Row[][] {
+  const keyOf = (row: Row): string => `${comparedName(row)} ${row.figure}`;
+  const byKey = new Map(
+    shownMetrics(found.metrics, options).map((row) => [keyOf(row), [] as Row[]]),
+  );
+  for (const row of found.metrics) byKey.get(keyOf(row))?.push(row);
+  const groups = [...byKey.values()];
+  const changed = groups.filter((group) => group.some(differs));
+  const own = groups.filter(([{ metric }]) =>
+    [REQUEST_METRIC, KUBECTL_METRIC, LOAD_METRIC].includes(metric),
+  );
+  const isRate = ([{ figure }]: Row[]): boolean => figure === 'rate';
+  const unchanged = own.filter((group) => !changed.includes(group) && group[0].figure === 'mean');
+  return [
+    ...new Set([
+      ...groups.filter(([row]) => isUse(row)),
+      ...own.filter((group) => changed.includes(group) && !isRate(group)),
+      ...own.filter((group) => changed.includes(group)),
+      ...unchanged.slice(0, UNCHANGED_LOADS_MAX),
+      ...changed,
+      ...groups,
+    ]),
+  ];
+}

@@ -1,0 +1,269 @@
+/** The answer of `compare`: whether the change is better or worse, why, and the values. */
+import { compareText } from '../../../engine/core/index.ts';
+import { type HealthChange, type UseChange, worstFirst } from '../../analyze/index.ts';
+import {
+  type Brief,
+  type BriefOf,
+  counted,
+  firstOf,
+  hiddenRows,
+  type Paragraphs,
+  paragraphs,
+} from '../brief.ts';
+import {
+  type ComparisonFindings,
+  type ComparisonOptions,
+  changeOf,
+  intervalText,
+} from '../comparison.ts';
+import { causeText, remedyText } from '../diagnosis/cause-text.ts';
+import type { Headline } from '../diagnosis/headline.ts';
+import { formatShare, formatValue } from '../format.ts';
+import { harmCause, harmText } from '../gate/change-text.ts';
+import { left, right, type Span, span, table } from '../report.ts';
+import type { ComparedDiagnosis, MetricComparisonRow } from '../tables/comparison.ts';
+import { comparedGroups, differs, isUse, shortName } from './compared-rows.ts';
+
+type Place = Pick<MetricComparisonRow, 'against' | 'axes'>;
+
+/** One significant change. */
+interface Effect extends Place {
+  readonly isWorse: boolean;
+  readonly clause: string;
+  readonly harm?: HealthChange | UseChange;
+}
+
+/** Of many values, some differ significantly by chance. Those changes are small. */
+const EFFECT_MIN = 0.05;
+const NO_P99 = 'Not shown: it needs 3,000 samples per run. Raise `horizon`.';
+/** Descriptions of the request stages whose names are not self-explanatory. */
+const STAGE_TEXTS: Readonly<Record<string, string>> = {
+  follower: "the wait for a follower's fsync and reply",
+  'peer network': 'the network between the members',
+  'network in': 'the network from the client',
+  response: 'the network back to the client',
+  'raft loop wait': 'the wait for the previous Raft batch and its fsync',
+  'next Ready': 'the wait for the next Raft batch',
+};
+
+function othersOf({ metrics }: ComparisonFindings): string[] {
+  return [...new Set(metrics.map(({ against }) => against))];
+}
+
+/** Names a setting by what tells it from the others; '' if it is the only one. */
+function settingOf({ against, axes }: Place, found: ComparisonFindings): string {
+  const isOnly = found.metrics.every((row) => row.against === against);
+  return `${isOnly ? '' : against} ${axes}`.trim();
+}
+
+function harmEffects({ diagnosis = [] }: ComparisonFindings): Effect[] {
+  const effects = diagnosis.flatMap(({ against, axes, changes }) =>
+    changes.map((harm) => {
+      const isSpare = harm.kind === 'health' && harm.measure === 'spare';
+      const isWorse = isSpare ? harm.after < harm.before : harm.after > harm.before;
+      return { against, axes, harm, isWorse, clause: harmText(harm).clause };
+    }),
+  );
+  return [...effects.filter(({ isWorse }) => isWorse), ...effects.filter((one) => !one.isWorse)];
+}
+
+function rowEffect(row: MetricComparisonRow): Effect {
+  const { against, axes, figure, paired, unit } = row;
+  const [before, after] = [paired.before, paired.after].map(({ mean }) => formatValue(mean, unit));
+  const isUp = paired.verdict === 'higher';
+  const subject = `${figure}${figure !== 'rate' && unit === 's' ? ' time' : ''} of ${shortName(row)}`;
+  const clause = `${subject} ${isUp ? 'rises' : 'falls'} from ${before} to ${after}`;
+  return { against, axes, clause, isWorse: figure === 'rate' && !isUse(row) ? !isUp : isUp };
+}
+
+/** A rate that rises follows the load, which is neither better nor worse. */
+function isEffect({ figure, paired }: MetricComparisonRow): boolean {
+  const isLarge = Math.abs(paired.relativeChange ?? 1) >= EFFECT_MIN;
+  return differs({ paired }) && isLarge && (figure !== 'rate' || paired.verdict === 'lower');
+}
+
+/** Health, then the values in the order of the table, each at the setting where it moved most. */
+function effectsOf(found: ComparisonFindings, groups: readonly MetricComparisonRow[][]): Effect[] {
+  const size = ({ paired }: MetricComparisonRow): number => Math.abs(paired.difference.mean);
+  const harms = harmEffects(found);
+  const isHealth = ({ harm }: Effect): boolean => harm?.kind === 'health';
+  const isFirst = (one: Effect): boolean => isHealth(one) || one.harm?.verdict === 'fail';
+  const rows = groups
+    .map((group) => group.filter(isEffect))
+    .flatMap((group) => group.sort((a, b) => size(b) - size(a)).map(rowEffect));
+  return [...harms.filter(isFirst), ...rows, ...harms.filter((one) => !isFirst(one))];
+}
+
+function gateHeadline({ gates }: ComparisonFindings): Headline {
+  const [{ verdict, gate, before, after, unit }] = worstFirst(gates);
+  if (verdict === 'pass') {
+    return {
+      text: `Pass: ${gates.length} of ${counted(gates.length, 'gate')} passed.`,
+      tone: 'good',
+    };
+  }
+  const found = `${gate.text}: ${formatValue(before, unit)} → ${formatValue(after, unit)}.`;
+  return verdict === 'fail'
+    ? { text: `Fail (exit 99): ${found}`, tone: 'bad' }
+    : { text: `Inconclusive (exit 98): ${found}`, tone: 'warn' };
+}
+
+function effectHeadline(found: ComparisonFindings, effects: readonly Effect[]): Headline {
+  if (effects.length === 0) {
+    const isSame = found.metrics.every(({ paired }) => paired.verdict === 'same');
+    const isAlone = found.metrics.every(({ paired }) => paired.pairs < 2);
+    const open = isAlone
+      ? 'Undecided: one seed cannot tell a change from noise. Add --seeds 5.'
+      : `No significant change of ${EFFECT_MIN * 100} % or more in latency, and none in health.`;
+    return { text: isSame ? 'No change: every value is the same.' : open, tone: 'plain' };
+  }
+  const clause = (effect: Effect): string => {
+    const setting = settingOf(effect, found);
+    return `${effect.clause}${setting && ` with ${setting}`}`;
+  };
+  const [first] = effects;
+  const contrary = effects.find(({ isWorse }) => isWorse !== first.isWorse);
+  if (contrary !== undefined) {
+    return { text: `Mixed: ${clause(first)}, but ${clause(contrary)}.`, tone: 'warn' };
+  }
+  return first.isWorse
+    ? { text: `Worse: ${clause(first)}.`, tone: 'bad' }
+    : { text: `Better: ${clause(first)}.`, tone: 'good' };
+}
+
+/** Names the stage that changed most for each operation, in the setting where it changed most. */
+function stageTexts(found: ComparisonFindings): string[] {
+  const size = ({ paired }: Pick<MetricComparisonRow, 'paired'>): number =>
+    Math.abs(paired.difference.mean);
+  return found.stages
+    .filter(differs)
+    .sort((a, b) => compareText(a.op, b.op) || size(b) - size(a))
+    .filter((row, i, moved) => moved.findIndex(({ op }) => op === row.op) === i)
+    .flatMap((row) => {
+      const { op, stage, shareOfChange: share } = row;
+      if (share === null) return [];
+      const setting = settingOf(row, found);
+      const where = STAGE_TEXTS[stage] ?? `the stage "${stage}"`;
+      // The share exceeds 1 if other stages changed in the opposite direction.
+      const part = share >= 1 ? 'all' : formatShare(share);
+      return [`${op}${setting && ` (${setting})`}: ${part} of the change is in ${where}.`];
+    });
+}
+
+function explanationOf(found: ComparisonFindings, effects: readonly Effect[], items: number) {
+  const [first] = effects;
+  const at = found.diagnosis?.find(
+    ({ against, axes }) => against === first?.against && axes === first.axes,
+  );
+  const harm = first?.isWorse && first.harm !== undefined ? harmCause(first.harm) : '';
+  if (harm !== '') return [paragraphs('Cause', [harm])];
+  if (first?.isWorse && at !== undefined && at.after.causes.length > 0) {
+    const remedy = remedyText(at.after);
+    return [paragraphs('Cause', [causeText(at.after)]), paragraphs('Try', remedy ? [remedy] : [])];
+  }
+  const stages = first === undefined ? [] : stageTexts(found);
+  return [paragraphs('Cause', firstOf(stages, Math.ceil(items / 6)))];
+}
+
+/** The verdict of the scenario's own thresholds, where the change turns it. */
+function turnedTexts(found: ComparisonFindings): string[] {
+  const isTurned = ({ before, after }: ComparedDiagnosis): boolean =>
+    before.verdict !== after.verdict && [before, after].some(({ verdict }) => verdict === 'fail');
+  return (found.diagnosis ?? []).filter(isTurned).map((one) => {
+    const [before, after] = [one.before, one.after].map(({ verdict }) => verdict ?? 'none');
+    const setting = settingOf(one, found);
+    return `The verdict of the thresholds goes from ${before} to ${after}${setting && ` with ${setting}`}.`;
+  });
+}
+
+function openingOf(
+  found: ComparisonFindings,
+  effects: readonly Effect[],
+  items: number,
+): Required<Brief> {
+  const effect = effectHeadline(found, effects);
+  const isGated = found.gates.length > 0;
+  const { text: title, tone } = isGated ? gateHeadline(found) : effect;
+  const [worst, ...others] = worstFirst(found.gates).filter(({ verdict }) => verdict !== 'pass');
+  const more = others.map(
+    ({ gate, verdict, note }) => `${gate.text}: ${verdict}${note && ` (${note})`}`,
+  );
+  const parts: Paragraphs[] = [
+    ...explanationOf(found, effects, items),
+    paragraphs('Detail', [...(worst?.note ? [`${worst.note}.`] : []), ...firstOf(more, 1)]),
+    paragraphs('Effect', isGated && worst === undefined ? [effect.text] : []),
+    paragraphs('SLOs', firstOf(turnedTexts(found), 1)),
+  ];
+  return { title, tone, parts };
+}
+
+/** The answer above the full report, with every change of health, CPU and memory. */
+export function comparisonLead(found: ComparisonFindings): Required<Brief> {
+  const effects = effectsOf(found, comparedGroups(found, { metric: [], all: false }));
+  const opening = openingOf(found, effects, Infinity);
+  const rows = harmEffects(found).map((effect) => {
+    const { name, before, after } = harmText(effect.harm!);
+    const setting = settingOf(effect, found);
+    return [`${setting && `${setting}: `}${name}`, before, after].map((text) => span(text));
+  });
+  const heads = [left('health and resources'), right('before'), right('after')];
+  return {
+    ...opening,
+    parts: [...opening.parts, ...(rows.length > 0 ? [table(heads, rows)] : [])],
+  };
+}
+
+function valueCells({ paired, unit, ...row }: MetricComparisonRow): Span[] {
+  return [
+    span(shortName({ ...row, paired, unit })),
+    span(row.figure),
+    span(formatValue(paired.before.mean, unit)),
+    span(formatValue(paired.after.mean, unit)),
+    span(changeOf(paired), differs({ paired }) ? 'strong' : 'dim'),
+    span(intervalText(paired.difference, unit), 'dim'),
+  ];
+}
+
+function harmCells({ harm }: Effect): Span[] {
+  const { name, before, after } = harmText(harm!);
+  return [name, '', before, after, '', ''].map((text) => span(text));
+}
+
+export function comparisonBrief(found: ComparisonFindings, options: ComparisonOptions): BriefOf {
+  const groups = comparedGroups(found, options);
+  const effects = effectsOf(found, groups);
+  const values = groups.flat();
+  const harms = harmEffects(found).filter(
+    ({ harm }) => harm?.kind === 'health' || !values.some(isUse),
+  );
+  const several = [...harms, ...values].some((row) => settingOf(row, found) !== '');
+  const placed = (place: Place, cells: Span[]) =>
+    several ? [span(settingOf(place, found)), ...cells] : cells;
+  const heads = [
+    ...[...(several ? ['setting'] : []), 'metric', ''].map(left),
+    ...['before', 'after', 'change', '95 % CI'].map(right),
+  ];
+  const has = (figure: string): boolean => values.some((row) => row.figure === figure);
+  const changed = `${harms.length + values.filter(differs).length} of ${counted(harms.length + values.length, 'value')} changed`;
+  const names = `${found.first} → ${othersOf(found).join(', ')}`;
+  return (items) => {
+    const opening = openingOf(found, effects, items);
+    const rows = harms.slice(0, Math.ceil(items / 2)).map((one) => placed(one, harmCells(one)));
+    // A value is shown for all its settings or for none, unless they alone overflow the screen.
+    for (const [i, group] of groups.entries()) {
+      if (i > 0 && rows.length + group.length > items) break;
+      rows.push(...group.slice(0, Math.max(2, items)).map((row) => placed(row, valueCells(row))));
+    }
+    return {
+      ...opening,
+      parts: [
+        ...opening.parts,
+        ...(rows.length > 0 ? [table(heads, rows)] : []),
+        ...hiddenRows(harms.length + values.length - rows.length, 'value'),
+        paragraphs('Note', found.notes ?? []),
+        paragraphs('p99', has('p50') && !has('p99') ? [NO_P99] : []),
+        paragraphs('', [`${names}: ${changed}; ~ is within noise. More: --details`], 'dim'),
+      ],
+    };
+  };
+}
