@@ -257,13 +257,14 @@ export class LeaderElector {
 
   #setLeader(leads: boolean): void {
     const { nowNs } = this.#library.ctx.sim;
-    if (leads !== this.isLeader) {
+    const changes = leads !== this.isLeader;
+    if (changes) {
       if (leads) this.#leadership.begin(nowNs);
       else this.#leadership.end(nowNs);
     }
     this.isLeader = leads;
     this.#status.set(nowNs, leads ? 1 : 0);
-    this.#library.ctx.metrics.health.check(nowNs);
+    if (changes) this.#library.ctx.metrics.health.check(nowNs);
   }
 
   #sleepNs(localNs: number): number {

@@ -74,6 +74,10 @@ function combined(
   return all;
 }
 
+function zerosOfCluster(run: RunResult): Values {
+  return run.timeline === null ? null : new Float64Array(rowsOf(run));
+}
+
 function scaled(values: Values | undefined, divisor: number): Values {
   return values?.map((value) => value / divisor) ?? null;
 }
@@ -89,7 +93,9 @@ function errorsOf(run: RunResult, { name, errors }: Operation): Float64Array {
 
 function operationFigures(operation: Operation): Figure[] {
   const { name, what, unit, latencies, errorsAre } = operation;
-  const count = (run: RunResult): Values => combined(run, latencies, 'count', 'sum');
+  // A cluster has no series for a kind of call that it never made.
+  const count = (run: RunResult): Values =>
+    combined(run, latencies, 'count', 'sum') ?? zerosOfCluster(run);
   const percentile = (word: string): Figure => ({
     name: `${name}_${word}_${unit}`,
     unit,
@@ -146,9 +152,7 @@ const FIGURES: readonly Figure[] = [
     name: 'pods_serving',
     unit: '',
     description: 'Pods that really run and are ready at the end of the interval.',
-    of: (run) =>
-      combined(run, ['wavetank_pods_serving'], 'value', 'sum') ??
-      (run.timeline && new Float64Array(rowsOf(run))),
+    of: (run) => combined(run, ['wavetank_pods_serving'], 'value', 'sum') ?? zerosOfCluster(run),
   },
   {
     name: 'nodes_ready',
