@@ -30,7 +30,9 @@ function counted(count: number, one: string, many = `${one}s`): string {
 }
 
 function ofWanted(count: number, { wanted }: HealthSignal): string {
-  return `${formatCount(count)} of ${formatCount(wanted)}`;
+  const [part, whole] = [count, wanted].map(formatCount);
+  // Rounding must not hide a difference.
+  return part === whole && count !== wanted ? `${count} of ${wanted}` : `${part} of ${whole}`;
 }
 
 /** The name in a table: 'pods serving (web)'. */
