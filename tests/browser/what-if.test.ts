@@ -91,7 +91,7 @@ if (!hasChromium) {
     assert.equal(yaml, scenarioText(readState(HASH)));
     assert.equal(await page.locator('#digest').textContent(), digestHere(yaml));
     assert.match(await page.innerText('#verdict'), /^Fail: /);
-    assert.match(await page.innerText('#diagnosis'), /etcd latency, p99\s+[\d.]+ m?s\s+< 100 ms/);
+    assert.match(await page.innerText('#diagnosis'), /etcd latency, p99\s+≈ [\d.]+ ms\s+< 100 ms/);
     assert.deepEqual(said, []);
     const outside = asked.filter((url) => url !== `file://${file}` && !url.startsWith('blob:'));
     assert.deepEqual(outside, []);

@@ -34,7 +34,7 @@ async function replay(
 test('the rate of a steady log is not lowered by idle time', async () => {
   const out = await replay('list', Array(800).fill('pods'), 25);
   // 40 per second, and about 4 of the idle cluster.
-  assert.match(out, /API: +4[0-5]\.\d calls per second/);
+  assert.match(out, /API calls +4[0-5]\.\d\/s/);
   assert.match(out, /800 calls accepted/);
 });
 
