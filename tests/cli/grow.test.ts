@@ -70,7 +70,7 @@ test('capacity grows the cluster by default, and its report counts all runs', as
 });
 
 test('run and compare print the size of the grown cluster', async () => {
-  assert.match((await wavetank('run', '--grow', '0.5')).out, /own, 1 node and 2 pods/);
+  assert.match((await wavetank('run', '--grow', '0.5')).out, /Cluster: 1 node and 2 pods/);
   const { out, err } = await wavetank('compare', '--grow', '3');
   assert.match(err, /2 nodes and 4 pods with 6 nodes and 12 pods/);
   assert.match(out, /kube-apiserver\/0 memory +max +1\.\d+ GiB +3\.\d+ GiB/);

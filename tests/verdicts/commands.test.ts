@@ -70,7 +70,7 @@ test('a run in which every request fails is reported as failed, not untested', a
   const { code, out } = await run('down', ETCD, 'faults=[{ at: 1s, kill: etcd/all }]');
   assert.equal(code, 99);
   assert.match(out, /requests of writers failed/);
-  assert.doesNotMatch(out, /Untested/);
+  assert.doesNotMatch(out, /no samples/);
 });
 
 test('the gate fails a QPS limit that loses pods', async () => {

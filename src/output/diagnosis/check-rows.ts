@@ -55,7 +55,7 @@ function whenText(signal: HealthSignal, runs: number): string {
   const { sinceNs, durationNs, recovered } = signal.outage ?? signal;
   if (sinceNs === null) return '';
   const [since, length] = [sinceNs, durationNs].map((ns) => formatSeconds(ns / NS_PER_S));
-  const share = runs > 1 ? `, in ${signal.runsAffected} of ${runs} runs` : '';
+  const share = signal.runsAffected < runs ? `, in ${signal.runsAffected} of ${runs} runs` : '';
   if (!recovered) return `from ${since}, not recovered${share}`;
   // The value of these signals is their duration.
   const hasLength = signal.kind === 'etcd' || signal.kind === 'leaders';

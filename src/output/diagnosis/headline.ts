@@ -89,15 +89,18 @@ export function missClause(threshold: ThresholdResult, point: Pick<PointSummary,
   if (isAllWork(threshold, point)) return lostWorkText(work);
   const label = thresholdSubject(threshold);
   const limit = thresholdLimit(threshold);
+  // Lost work is named only if it decided the verdict, or if there is no other value.
+  const isMinor = threshold.reason !== 'lost-work' && threshold.value !== null;
+  const value = thresholdValue(isMinor ? { ...threshold, unfinished: undefined } : threshold);
   switch (threshold.verdict) {
     case 'no-data':
       return `there is no data for ${thresholdLabel(threshold)}`;
     case 'overloaded':
       return `the load is too high for a steady value of ${label}`;
     case 'inconclusive':
-      return `${label} is ${thresholdValue(threshold)}, and may miss the limit (${limit})`;
+      return `${label} is ${value}, and may miss the limit (${limit})`;
     default:
-      return `${label} is ${thresholdValue(threshold)} (expected ${limit})`;
+      return `${label} is ${value} (expected ${limit})`;
   }
 }
 
