@@ -26,9 +26,17 @@ function asList(block: Block): Block {
   if (block.kind !== 'table' || block.columns.some(({ head }) => head !== '')) return block;
   const line = (row: readonly Span[]): Span[] => {
     const [mark, ...cells] = row.map(({ text }) => text).filter((text) => text !== '');
-    return [span(`${mark} ${cells.join(' · ')}`)];
+    return [span(`- ${mark} ${cells.join(' · ')}`)];
   };
   return lines(...block.rows.map(line));
+}
+
+/** Escapes text, but keeps its `code` spans, in which Markdown interprets nothing. */
+function withCode(text: string): string {
+  return text
+    .split(/(?<!`)(`[^`\r\n]+`)(?!`)/)
+    .map((part, i) => (i % 2 === 1 ? part : escaped(part)))
+    .join('');
 }
 
 /** The lines of a brief that leads with its answer. They end with an empty line. */
@@ -36,7 +44,7 @@ export function briefMarkdown({ title, parts }: Brief): string[] {
   const body = parts.flatMap((part) => {
     if (part.kind !== 'paragraphs') return [...blockLines(asList(part)), ''];
     const label = part.label === '' ? '' : `**${escaped(part.label)}:** `;
-    return part.texts.flatMap((text) => [`${label}${escaped(text)}`, '']);
+    return part.texts.flatMap((text) => [`${label}${withCode(text)}`, '']);
   });
   return [`**${escaped(title)}**`, '', ...body];
 }

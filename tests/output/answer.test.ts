@@ -1,6 +1,7 @@
 /** Tests the answer that every format leads with, on constructed diagnoses. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { HEALTH_METRIC } from '../../engine/metrics/index.ts';
 import {
   type Diagnosis,
   type Headroom,
@@ -93,7 +94,16 @@ test('a failure names its exit code and the threshold, after any outage', () => 
   );
   const both = screen(summaryOf([FAILS], { health: [WEB_DOWN] }));
   assert.match(both, /^Fail \(exit 99\): web has been down .*; p50 of pod start-up/);
-  assert.doesNotMatch(both, /slos: \[healthy\]/);
+});
+
+test('a failed threshold on health is told by the ill health, without a hint to add it', () => {
+  const healthy = { ...FAILS, metric: HEALTH_METRIC, statistic: 'max', note: 'affected: pods' };
+  const text = screen(summaryOf([healthy], { health: [WEB_DOWN] }));
+  assert.match(
+    text,
+    /^Fail \(exit 99\): web has been down since [\d.]+ s and did not recover\.\n\n/,
+  );
+  assert.doesNotMatch(text, /slos: \[healthy\]/);
 });
 
 test('an inconclusive threshold gives exit code 98 and the way to decide it', () => {

@@ -3,6 +3,7 @@
  * the cause and the remedy, the table, and the notes.
  */
 import type { Note, PointSummary, Summary } from '../../analyze/index.ts';
+import { isHealthThreshold } from '../../scenario/index.ts';
 import { type Brief, hiddenRows, type Paragraphs, paragraphs } from '../brief.ts';
 import { type CheckRow, checkRows, checkTable, isGood } from './check-rows.ts';
 import { explanation } from './explanation.ts';
@@ -38,10 +39,10 @@ export function firstNotes(all: readonly Note[], count: number): Note[] {
   return all.filter((note, i) => i < count || note === optimistic);
 }
 
-/** Tells how to make ill health fail the run; '' if a threshold fails anyway, or all is well. */
+/** Tells how to make ill health fail the run; '' if a threshold judges it, or all is well. */
 export function healthHint(points: readonly PointSummary[]): string {
   const isUnjudged = (point: PointSummary): boolean =>
-    illHealth(point).length > 0 && point.thresholds.every(({ verdict }) => verdict !== 'fail');
+    illHealth(point).length > 0 && !point.thresholds.some(isHealthThreshold);
   return points.some(isUnjudged) ? 'To fail on this, add `slos: [healthy]`.' : '';
 }
 

@@ -5,6 +5,7 @@ import {
   QUEUE_MEAN_MIN,
   UTILIZATION_HIGH,
 } from '../../analyze/index.ts';
+import { isHealthThreshold } from '../../scenario/index.ts';
 import { resourceText } from '../answer-lines.ts';
 import { type Paragraphs, paragraphs } from '../brief.ts';
 import { formatShare } from '../format.ts';
@@ -43,7 +44,8 @@ function roomParagraphs(point: PointSummary, place: string): Paragraphs[] {
 function detailOf(point: PointSummary): string {
   const miss = leadingMiss(point);
   if (miss === undefined || isAllWork(miss, point)) return '';
-  if (illHealth(point)[0]?.state === 'outage') return '';
+  const [ill] = illHealth(point);
+  if (ill !== undefined && (ill.state === 'outage' || isHealthThreshold(miss))) return '';
   // The note of a threshold with `each` names the worst series.
   const isClear = miss.reason === 'few-samples' && !miss.metric.includes(' each(');
   return miss.verdict === 'fail' && isClear ? '' : miss.note;

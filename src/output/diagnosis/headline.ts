@@ -12,12 +12,16 @@ import {
   type ThresholdResult,
   worstFirst,
 } from '../../analyze/index.ts';
+import { isHealthThreshold } from '../../scenario/index.ts';
 import { counted } from '../brief.ts';
 import { SCREEN_COLUMNS } from '../brief-text.ts';
 import { thresholdValue } from '../figures.ts';
 import type { Tone } from '../report.ts';
 import { healthClause } from './health-text.ts';
 import { thresholdLabel, thresholdLimit, thresholdSubject } from './threshold-label.ts';
+
+/** Two lines, so that the first six lines of a screen still hold the cause and the remedy. */
+const HEADLINE_LENGTH_MAX = 190;
 
 export interface Headline {
   readonly text: string;
@@ -72,7 +76,8 @@ export function placeOf(point: PointSummary, points: readonly PointSummary[]): s
 export function leadingMiss(point: PointSummary): ThresholdResult | undefined {
   const missed = missedThresholds(point);
   const worst = missed.filter(({ verdict }) => verdict === missed[0].verdict);
-  return worst.find((one) => isAllWork(one, point)) ?? worst[0];
+  const others = worst.filter((one) => !isHealthThreshold(one));
+  return others.find((one) => isAllWork(one, point)) ?? others[0] ?? worst[0];
 }
 
 /** Whether the threshold judges the work that `point.work` accounts for, and some is lost. */
@@ -114,6 +119,23 @@ export function hasOutage(points: readonly PointSummary[]): boolean {
   return points.some((point) => illHealth(point)[0]?.state === 'outage');
 }
 
+/** What missed. A threshold on health is told by the ill health itself. */
+function foundClauses(
+  miss: ThresholdResult,
+  point: PointSummary,
+  points: readonly PointSummary[],
+): string[] {
+  const place = placeOf(point, points);
+  const [worst, next] = illHealth(point);
+  const isOfHealth = isHealthThreshold(miss) && miss.verdict === 'fail' && worst !== undefined;
+  const found = isOfHealth ? healthClause(worst) : missClause(miss, point);
+  if (worst?.state !== 'outage') {
+    return [...(hasOutage(points) ? [illClause(points)] : []), `${found}${place}`];
+  }
+  const more = !isOfHealth ? [found] : next?.state === 'outage' ? [healthClause(next)] : [];
+  return [`${healthClause(worst)}${place}`, ...more];
+}
+
 function missedHeadline(points: readonly PointSummary[], options: HeadlineOptions): Headline {
   const point = leadingPoint(points);
   const miss = leadingMiss(point)!;
@@ -122,16 +144,17 @@ function missedHeadline(points: readonly PointSummary[], options: HeadlineOption
   const code = options.exitCode === false ? '' : ` (exit ${status})`;
   const alike = points.filter((one) => missedThresholds(one)[0]?.verdict === miss.verdict);
   const share = points.length > 1 ? ` at ${alike.length} of ${points.length} points` : '';
-  const found = `${missClause(miss, point)}${placeOf(point, points)}`;
   const isBad = miss.verdict === 'fail' || hasOutage(points);
   // Before a failure, an unused setting would read as its cause.
-  const first = hasOutage(points) ? illClause(points) : isBad ? '' : options.unused;
-  const clauses = first ? [first, found] : [found];
-  const unused = isBad && options.unused ? ` Also, ${options.unused}.` : '';
-  return {
-    text: `${word}${code}${share}: ${clauses.join('; ')}.${unused}`,
-    tone: isBad ? 'bad' : 'warn',
-  };
+  const { unused } = options;
+  const clauses = [...(unused && !isBad ? [unused] : []), ...foundClauses(miss, point, points)];
+  const also = unused && isBad ? ` Also, ${unused}.` : '';
+  const textOf = (some: readonly string[]) => `${word}${code}${share}: ${some.join('; ')}.${also}`;
+  // The table has the clause for which the headline has no room.
+  const text = textOf(
+    textOf(clauses).length <= HEADLINE_LENGTH_MAX ? clauses : clauses.slice(0, 1),
+  );
+  return { text, tone: isBad ? 'bad' : 'warn' };
 }
 
 /** Work that was lost although no threshold judges it. */

@@ -7,6 +7,7 @@ import {
   type ThresholdResult,
   worstFirst,
 } from '../../analyze/index.ts';
+import { isHealthThreshold } from '../../scenario/index.ts';
 import { hiddenRows } from '../brief.ts';
 import { figureSpan, metricsNamed, requestKinds, requestSpan, thresholdValue } from '../figures.ts';
 import { formatCount, NONE } from '../format.ts';
@@ -76,7 +77,10 @@ function thresholdColumns(thresholds: readonly ThresholdResult[]): BriefColumn[]
 
 /** The columns that show every judged value; null if they would be too many. */
 function columnsFor(summary: Summary): readonly BriefColumn[] | null {
-  const thresholds = summary.points.flatMap((point) => point.thresholds);
+  // Ill health has a column of its own.
+  const thresholds = summary.points
+    .flatMap((point) => point.thresholds)
+    .filter((one) => !isHealthThreshold(one));
   const defaults = defaultColumns(summary);
   const others = thresholds.filter((one) => !defaults.some(({ shows }) => shows(one)));
   const choices = [[...defaults, ...thresholdColumns(others)], thresholdColumns(thresholds)];

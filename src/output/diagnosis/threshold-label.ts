@@ -1,7 +1,7 @@
 /** Names thresholds and statistics in a user's words: 'API latency (POST), p99'. */
 import { parseSelector } from '../../../engine/metrics/index.ts';
 import type { ThresholdResult } from '../../analyze/index.ts';
-import { sloTitle } from '../../scenario/index.ts';
+import { isHealthThreshold, sloTitle } from '../../scenario/index.ts';
 import { formatValue } from '../format.ts';
 
 const METRIC_NAMES = new Map(
@@ -34,6 +34,7 @@ const METRIC_NAMES = new Map(
     wavetank_client_request_duration_seconds: 'etcd latency',
     wavetank_client_requests: 'etcd requests',
     wavetank_etcd_keys_lost_total: 'etcd keys lost',
+    wavetank_ill_health_seconds: 'time in ill health',
     wavetank_kubectl_duration_seconds: 'kubectl command',
     wavetank_kubectl_failures: 'kubectl failures',
     wavetank_kubectl_result_seconds: 'time to a kubectl result',
@@ -88,6 +89,7 @@ export function metricLabel(metric: string): string {
 /** `statistic` is written as in a threshold: 'p99', 'rate', 'availability'. */
 export function figureLabel(metric: string, statistic: string): string {
   const label = metricLabel(metric);
+  if (isHealthThreshold({ metric })) return label;
   if (statistic !== 'availability') return `${label}, ${statistic}`;
   return sloTitle(metric) === metric ? `${label}, succeeded` : label;
 }
