@@ -10,7 +10,12 @@ import {
 } from '../analyze/index.ts';
 import type { SensitivityRow } from '../output/index.ts';
 import type { RunResult } from '../run/index.ts';
-import { parseExpectation, parseUnitValue, type Scenario } from '../scenario/index.ts';
+import {
+  isHealthThreshold,
+  parseExpectation,
+  parseUnitValue,
+  type Scenario,
+} from '../scenario/index.ts';
 
 /** A statistic of a metric: `SELECTOR p99`. */
 export interface Figure {
@@ -22,7 +27,7 @@ export interface Figure {
 export function figuresOf(scenarios: readonly Scenario[]): Figure[] {
   const figures = new Map<string, Figure>();
   for (const { thresholds } of scenarios) {
-    for (const { metric, expect } of thresholds) {
+    for (const { metric, expect } of thresholds.filter((one) => !isHealthThreshold(one))) {
       const word = /^\s*([\w.]+)/.exec(expect)?.[1] ?? '';
       if ('value' in parseExpectation(expect)) figures.set(`${metric} ${word}`, { metric, word });
     }
