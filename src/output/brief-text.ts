@@ -14,7 +14,7 @@ const CELL_WIDTH_MIN = 8;
 
 export function briefLines({ title, tone, parts }: Brief, colors: Colors): string[] {
   const paint = paintOf(tone ?? 'plain', colors);
-  const out = wrapped(title, SCREEN_COLUMNS).map((line) => colors.bold(paint(line)));
+  const out = titleLines(title).map((line) => colors.bold(paint(line)));
   const isAnswer = tone !== undefined;
   let inTable = false;
   for (const part of parts) {
@@ -30,6 +30,13 @@ export function briefLines({ title, tone, parts }: Brief, colors: Colors): strin
     out.push(...own);
   }
   return out;
+}
+
+/** A title of two lines breaks between its clauses, if both fit. */
+function titleLines(title: string): string[] {
+  const filled = wrapped(title, SCREEN_COLUMNS);
+  const clauses = title.split(/(?<=;) /).flatMap((clause) => wrapped(clause, SCREEN_COLUMNS));
+  return clauses.length === filled.length ? clauses : filled;
 }
 
 function paragraphLines({ label, texts, tone }: Paragraphs, isAnswer: boolean, colors: Colors) {

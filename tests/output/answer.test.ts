@@ -93,7 +93,7 @@ test('a failure names its exit code and the threshold, after any outage', () => 
     /^Fail \(exit 99\): p50 of pod start-up is 7.00 s \(expected < 5 s\)\.\n\n +✗/,
   );
   const both = screen(summaryOf([FAILS], { health: [WEB_DOWN] }));
-  assert.match(both, /^Fail \(exit 99\): web has been down .*; p50 of pod start-up/);
+  assert.match(both, /^Fail \(exit 99\): web has been down .*;\np50 of pod start-up/);
 });
 
 test('a failed threshold on health is told by the ill health, without a hint to add it', () => {

@@ -180,7 +180,7 @@ test('a counter that a run lacks counts as zero in the estimates', async () => {
 test('the etcd template prints its failures beside its latency', async () => {
   const { code, out } = await run('template', initTemplate('etcd'));
   assert.equal(code, 0);
-  assert.match(out, /writers.* % failed or stuck, p50 .*p99/);
+  assert.match(out, /requests served \(writers\) +\d+ of \d+ .*etcd latency \(put\), p99/s);
 });
 
 test("a gauge is judged by its worst series, and its sum is the host's memory", () => {

@@ -7,7 +7,7 @@ import { isHealthThreshold } from '../../scenario/index.ts';
 import { type Brief, hiddenRows, type Paragraphs, paragraphs } from '../brief.ts';
 import { type CheckRow, checkRows, checkTable, isGood } from './check-rows.ts';
 import { explanation } from './explanation.ts';
-import { type HeadlineOptions, headline, illHealth } from './headline.ts';
+import { diagnosisOf, type HeadlineOptions, headline, illHealth } from './headline.ts';
 import { noteParagraph, prominentNotes, unusedClause } from './note-text.ts';
 
 /** The most rows and notes in the answer with which a report begins. */
@@ -43,7 +43,9 @@ export function firstNotes(all: readonly Note[], count: number): Note[] {
 export function healthHint(points: readonly PointSummary[]): string {
   const isUnjudged = (point: PointSummary): boolean =>
     illHealth(point).length > 0 && !point.thresholds.some(isHealthThreshold);
-  return points.some(isUnjudged) ? 'To fail on this, add `slos: [healthy]`.' : '';
+  if (!points.some(isUnjudged)) return '';
+  const fails = points.some((point) => diagnosisOf(point).verdict === 'fail');
+  return `${fails ? 'To judge health too' : 'To fail on this'}, add \`slos: [healthy]\`.`;
 }
 
 /** The answer above a report, whose sections list the checks that pass and the other notes. */

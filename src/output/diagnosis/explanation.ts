@@ -44,6 +44,7 @@ function roomParagraphs(point: PointSummary, place: string): Paragraphs[] {
 function detailOf(point: PointSummary): string {
   const miss = leadingMiss(point);
   if (miss === undefined || isAllWork(miss, point)) return '';
+  if (miss.reason === 'lost-work') return miss.note;
   const [ill] = illHealth(point);
   if (ill !== undefined && (ill.state === 'outage' || isHealthThreshold(miss))) return '';
   // The note of a threshold with `each` names the worst series.

@@ -16,6 +16,7 @@ import { isHealthThreshold } from '../../scenario/index.ts';
 import { counted } from '../brief.ts';
 import { SCREEN_COLUMNS } from '../brief-text.ts';
 import { thresholdValue } from '../figures.ts';
+import { formatShare } from '../format.ts';
 import type { Tone } from '../report.ts';
 import { healthClause } from './health-text.ts';
 import { thresholdLabel, thresholdLimit, thresholdSubject } from './threshold-label.ts';
@@ -94,10 +95,14 @@ export function missClause(threshold: ThresholdResult, point: Pick<PointSummary,
   if (isAllWork(threshold, point)) return lostWorkText(work);
   const label = thresholdSubject(threshold);
   const limit = thresholdLimit(threshold);
-  // Lost work is named only if it decided the verdict, or if there is no other value.
-  const isMinor = threshold.reason !== 'lost-work' && threshold.value !== null;
-  const value = thresholdValue(isMinor ? { ...threshold, unfinished: undefined } : threshold);
-  switch (threshold.verdict) {
+  const { reason, unfinished, verdict } = threshold;
+  if (reason === 'lost-work' && unfinished !== undefined) {
+    const verb = verdict === 'fail' ? 'misses' : 'may miss';
+    return `${label} ${verb} ${limit}, as ${formatShare(unfinished)} of the work was not done`;
+  }
+  // Lost work that did not decide the verdict is left to the table.
+  const value = thresholdValue({ ...threshold, unfinished: undefined });
+  switch (verdict) {
     case 'no-data':
       return `there is no data for ${thresholdLabel(threshold)}`;
     case 'overloaded':
