@@ -51,9 +51,9 @@ function paragraphLines({ label, texts, tone }: Paragraphs, isAnswer: boolean, c
     .map((line, i) => (i === 0 ? head : ' '.repeat(head.length)) + paint(line));
 }
 
-/** Wraps text at spaces, but not between a number and its unit. */
+/** Wraps text at spaces, but not between a number and its unit, or after the option `-s`. */
 function wrapped(text: string, width: number): string[] {
-  const words = text.trim().split(/\s+(?!(?:%|[µmn]?s|min|[KMG]iB)(?:[\s.,;:)]|$))/);
+  const words = text.trim().split(/(?<![ (]-s)\s+(?!(?:%|[µmn]?s|min|[KMG]iB)(?:[\s.,;:)]|$))/);
   const out: string[] = [];
   for (const word of words.map(printable)) {
     const last = out.length - 1;

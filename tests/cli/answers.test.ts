@@ -119,9 +119,11 @@ test('a dead node pool is in the first line, and the report draws it as down', a
     out,
     /^Thresholds pass \(1 of 1\), but web has been down since 2(.00)? s and did not/,
   );
+  assert.match(out.split('\n')[1], /^ {2}Cause: the fault "cut" killed 2 of 3 nodes/);
   assert.match(out, /✗ +pods serving \(web\) +0 of 4 .*\n +! +nodes Ready +1 of 3 /);
   assert.doesNotMatch(out, /Bottleneck|without a success/);
   const html = readFileSync(at('out/report.html'), 'utf8');
+  assert.match(html, /<dt>Cause<\/dt><dd><p>the fault &quot;cut&quot; killed.*<\/header>/);
   assert.match(html, /<p class="verdict bad">Thresholds pass \(1 of 1\), but web has been down/);
   assert.match(
     html,

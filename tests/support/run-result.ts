@@ -188,8 +188,8 @@ function stallScript(replication: number, slower: number): Script {
         stage('apply', slow).record(restNs);
       }
     }
-    m.event(6 * S, 'fault', 'etcd/0', 'stallDisk, "stall"');
-    m.event(7 * S, 'fault ends', 'etcd/0', 'stallDisk');
+    m.event(6 * S, 'fault', 'stall', 'stallDisk');
+    m.event(7 * S, 'fault ends', 'etcd/0', 'stallDisk, "stall"');
   };
 }
 
