@@ -75,7 +75,7 @@ export function relativeSpread(
 }
 
 /** Whether a threshold passed only because its metric had no samples. */
-export function isUntested({ value, sparse, verdict }: ThresholdResult): boolean {
+function isUntested({ value, sparse, verdict }: ThresholdResult): boolean {
   return verdict === 'pass' && value === null && sparse === undefined;
 }
 

@@ -13,7 +13,7 @@ const COLUMNS = [
 ] as const;
 
 /** One sentence for each point and kind of work that lost some, worst first. */
-export function lostWorkTexts(points: readonly PointSummary[]): string[] {
+function lostWorkTexts(points: readonly PointSummary[]): string[] {
   return points
     .flatMap(({ work = [], axes }) => work.map((one) => ({ one, where: logfmt(axes) })))
     .filter(({ one }) => lostShare(one) > 0)

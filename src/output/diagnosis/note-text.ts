@@ -42,7 +42,8 @@ export function unusedClause(summary: Summary): string | undefined {
 
 /** The message as a sentence, with the points that it applies to unless it applies to all. */
 export function noteMessage(summary: Summary, { message, points }: Note): string {
-  const here = summary.points.filter(({ point }) => points.includes(point));
+  const affected = new Set(points);
+  const here = summary.points.filter(({ point }) => affected.has(point));
   const isLocal = here.length > 0 && here.length < summary.points.length;
   return `${message.replace(/\.$/, '')}${isLocal ? ` (${placesText(summary, here)})` : ''}.`;
 }
