@@ -165,11 +165,13 @@ export function junitXml(report: CheckReport): string {
     of.filter((c) => c.verdict !== 'fail' && c.verdict !== 'pass').length;
   const counts = (of: readonly Case[]) =>
     `tests="${of.length}" failures="${failed(of)}" errors="${undecided(of)}"`;
+  const answer = xml(gateLead(report).title);
   const lines = ['<?xml version="1.0" encoding="UTF-8"?>'];
   lines.push(`<testsuites name="wavetank" ${counts(cases)}>`);
   for (const suite of new Set(cases.map((c) => c.suite))) {
     const own = cases.filter((c) => c.suite === suite);
     lines.push(`  <testsuite name="${xml(suite)}" ${counts(own)}>`);
+    lines.push(`    <properties><property name="answer" value="${answer}"/></properties>`);
     for (const { name, verdict, message, explanation } of own) {
       const head = `    <testcase classname="${xml(suite)}" name="${xml(name)}"`;
       if (verdict === 'pass') {

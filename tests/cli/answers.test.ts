@@ -122,6 +122,8 @@ test('a dead node pool is in the first line, and the report draws it as down', a
   assert.match(out.split('\n')[1], /^ {2}Cause: the fault "cut" killed 2 of 3 nodes/);
   assert.match(out, /✗ +pods serving \(web\) +0 of 4 .*\n +! +nodes Ready +1 of 3 /);
   assert.doesNotMatch(out, /Bottleneck|without a success/);
+  await call(['gate', at('out'), '--junit', at('junit.xml')]);
+  assert.match(readFileSync(at('junit.xml'), 'utf8'), /name="answer" value=".*web has been down/);
   const html = readFileSync(at('out/report.html'), 'utf8');
   assert.match(html, /<dt>Cause<\/dt><dd><p>the fault &quot;cut&quot; killed.*<\/header>/);
   assert.match(html, /<p class="verdict bad">Thresholds pass \(1 of 1\), but web has been down/);
