@@ -29,7 +29,7 @@ export interface Checked {
 interface FigureFacts extends Pick<ThresholdResult, 'metric' | 'statistic' | 'window'> {
   readonly kind: 'figure';
   readonly limit: string;
-  /** Where the added time went, if the check does not pass. */
+  /** Where the added time went, if a latency fails. */
   readonly causes?: readonly Cause[];
 }
 

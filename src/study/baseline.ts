@@ -1,6 +1,7 @@
 /** The checks of `wavetank gate`: thresholds, and changes from a baseline. */
 import {
   BASELINE_ZONE,
+  causesOfChange,
   DEFAULT_TOLERANCES,
   type ExitStatus,
   evaluateGate,
@@ -100,7 +101,20 @@ function figureChanges({ point, other, pairs }: Paired, maxChange: number): Chan
     let why = note;
     if (pairs.length === 0) why = NO_PAIRS;
     else if (earlier === undefined) why = 'no baseline threshold uses this window';
-    const facts = { kind: 'figure', metric, statistic, window: window.text, limit } as const;
+    const isSlower = verdict === 'fail' && unit === 's' && operator.startsWith('<');
+    const [baselineRuns, runs] = [
+      pairs.map((pair) => pair.before),
+      pairs.map((pair) => pair.after),
+    ];
+    const causes = isSlower ? causesOfChange(baselineRuns, runs, point.scenario, metric) : [];
+    const facts = {
+      kind: 'figure',
+      metric,
+      statistic,
+      window: window.text,
+      limit,
+      causes,
+    } as const;
     return [{ text, verdict, before, after, unit, note: why, facts }];
   });
 }

@@ -14,8 +14,8 @@ test.after(folder.remove);
 
 const IN_PROCESS = ['--executor', 'in-process'];
 const FLAGS = 'kubernetes.kubeControllerManager.extraArgs';
-/** Without the threshold on offered work, so that only the gate's own checks can find an outage. */
-const CI = initTemplate('ci').replace(/.*wavetank_offered_work.*\n/, '');
+/** Without the thresholds on work and health, so that only the gate's own checks find an outage. */
+const CI = initTemplate('ci').replace(/.*(wavetank_offered_work|slos:).*\n/g, '');
 const RUNS = 'replications=2';
 const SLOS = `${HEAD}horizon: 30s
 warmup: 5s
@@ -92,6 +92,7 @@ for (const verb of ['create', 'update', 'delete']) {
     const { code, out } = await gated(verb, `kubernetes.kubeAPIServer.webhooks=${hook}`);
     assert.equal(code, 99, out);
     assert.match(out, /✗ +API latency with queues and webhooks/);
+    assert.match(out, /Cause: [^✗]*webhook\s+"policy"/);
   });
 }
 

@@ -5,11 +5,15 @@ import { summarize } from '../summary.ts';
 import { type HealthChange, healthChanges } from '../verdicts/health-changes.ts';
 import { DEFAULT_TOLERANCES } from '../verdicts/tolerances.ts';
 import { type UseChange, useChanges } from '../verdicts/use-changes.ts';
+import type { Cause } from './cause.ts';
+import { causesOfChange } from './change-causes.ts';
 import type { Diagnosis } from './types.ts';
 
 export interface ChangeDiagnosis {
   readonly before: Diagnosis;
   readonly after: Diagnosis;
+  /** Where requests wait longer than before, significantly or not. */
+  readonly causes: readonly Cause[];
   /** What moved by more than the default tolerance of `gate`, in either direction. */
   readonly changes: readonly (HealthChange | UseChange)[];
 }
@@ -33,5 +37,7 @@ export function diagnoseChange(
     ...healthChanges(pairs, DEFAULT_TOLERANCES),
     ...useChanges(pairs, DEFAULT_TOLERANCES),
   ];
-  return { before, after, changes: changes.filter(isLarge) };
+  const [earlier, later] = [pairs.map((pair) => pair.before), pairs.map((pair) => pair.after)];
+  const causes = causesOfChange(earlier, later, scenarios.after);
+  return { before, after, causes, changes: changes.filter(isLarge) };
 }

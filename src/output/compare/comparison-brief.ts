@@ -1,6 +1,13 @@
 /** The answer of `compare`: whether the change is better or worse, why, and the values. */
 import { compareText } from '../../../engine/core/index.ts';
-import { type HealthChange, type UseChange, worstFirst } from '../../analyze/index.ts';
+import {
+  type Cause,
+  type HealthChange,
+  POD_STARTUP_METRIC,
+  REQUEST_METRIC,
+  type UseChange,
+  worstFirst,
+} from '../../analyze/index.ts';
 import {
   type Brief,
   type BriefOf,
@@ -31,6 +38,8 @@ interface Effect extends Place {
   readonly isWorse: boolean;
   readonly clause: string;
   readonly harm?: HealthChange | UseChange;
+  /** The metric of a value that changed. */
+  readonly metric?: string;
 }
 
 /** Of many values, some differ significantly by chance. Those changes are small. */
@@ -68,12 +77,18 @@ function harmEffects({ diagnosis = [] }: ComparisonFindings): Effect[] {
 }
 
 function rowEffect(row: MetricComparisonRow): Effect {
-  const { against, axes, figure, paired, unit } = row;
+  const { against, axes, metric, figure, paired, unit } = row;
   const [before, after] = [paired.before, paired.after].map(({ mean }) => formatValue(mean, unit));
   const isUp = paired.verdict === 'higher';
   const subject = `${figure}${figure !== 'rate' && unit === 's' ? ' time' : ''} of ${shortName(row)}`;
   const clause = `${subject} ${isUp ? 'rises' : 'falls'} from ${before} to ${after}`;
-  return { against, axes, clause, isWorse: figure === 'rate' && !isUse(row) ? !isUp : isUp };
+  return {
+    against,
+    axes,
+    metric,
+    clause,
+    isWorse: figure === 'rate' && !isUse(row) ? !isUp : isUp,
+  };
 }
 
 /** A rate that rises follows the load, which is neither better nor worse. */
@@ -150,19 +165,30 @@ function stageTexts(found: ComparisonFindings): string[] {
     });
 }
 
-function explanationOf(found: ComparisonFindings, effects: readonly Effect[], items: number) {
-  const [first] = effects;
-  const at = found.diagnosis?.find(
-    ({ against, axes }) => against === first?.against && axes === first.axes,
+/** Why the change does harm: the diagnosis of what misses now, or else where requests wait more. */
+function causesOf({ diagnosis = [] }: ComparisonFindings, effect: Effect): readonly Cause[] {
+  const at = diagnosis.find(
+    ({ against, axes }) => against === effect.against && axes === effect.axes,
   );
-  const harm = first?.isWorse && first.harm !== undefined ? harmCause(first.harm) : '';
+  if (at === undefined || !effect.isWorse) return [];
+  const isRequest = effect.metric !== undefined && effect.metric !== POD_STARTUP_METRIC;
+  const isNewMiss = at.after.causes.length > 0 && at.before.causes.length === 0;
+  return isRequest && !isNewMiss ? at.causes : at.after.causes;
+}
+
+function explanationOf(found: ComparisonFindings, [first]: readonly Effect[], items: number) {
+  if (first === undefined) return [];
+  const harm = first.isWorse && first.harm !== undefined ? harmCause(first.harm) : '';
   if (harm !== '') return [paragraphs('Cause', [harm])];
-  if (first?.isWorse && at !== undefined && at.after.causes.length > 0) {
-    const remedy = remedyText(at.after);
-    return [paragraphs('Cause', [causeText(at.after)]), paragraphs('Try', remedy ? [remedy] : [])];
-  }
-  const stages = first === undefined ? [] : stageTexts(found);
-  return [paragraphs('Cause', firstOf(stages, Math.ceil(items / 6)))];
+  const causes = causesOf(found, first);
+  const stages = firstOf(stageTexts(found), Math.ceil(items / 6));
+  // The stages of an etcd request add up to its latency, so they account for the change exactly.
+  const isByStage = causes.length === 0 || (first.metric === REQUEST_METRIC && stages.length > 0);
+  const remedy = remedyText({ causes });
+  return [
+    paragraphs('Cause', isByStage ? stages : [causeText({ causes })]),
+    paragraphs('Try', remedy === '' ? [] : [remedy]),
+  ];
 }
 
 /** The verdict of the scenario's own thresholds, where the change turns it. */

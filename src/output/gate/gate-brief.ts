@@ -1,5 +1,6 @@
 /** The answer of `gate`: the verdict, its cause, and the checks with the failures first. */
 import { logfmt, type PointSummary, type Verdict, worstFirst } from '../../analyze/index.ts';
+import { isHealthThreshold } from '../../scenario/index.ts';
 import {
   type Brief,
   type BriefOf,
@@ -16,9 +17,11 @@ import {
   type Headline,
   hasOutage,
   illClause,
+  illHealth,
   isAllWork,
   missClause,
 } from '../diagnosis/headline.ts';
+import { healthClause } from '../diagnosis/health-text.ts';
 import { noteParagraph, prominentNotes, unusedClause } from '../diagnosis/note-text.ts';
 import { changeText, harmCause } from './change-text.ts';
 
@@ -55,15 +58,24 @@ function thresholdCheck({ axes, threshold }: Checked, report: CheckReport): Gate
   const point = pointAt(report, axes);
   const isWork = isAllWork(threshold, point ?? {});
   const { verdict } = threshold;
+  const [ill] = point && verdict === 'fail' && isHealthThreshold(threshold) ? illHealth(point) : [];
+  const kind =
+    ill === undefined
+      ? isWork
+        ? 'work'
+        : 'threshold'
+      : ill.state === 'outage'
+        ? 'outage'
+        : 'health';
   return {
     verdict,
     axes,
     point,
     threshold,
     row: thresholdRow(threshold),
-    clause: missClause(threshold, point ?? {}),
-    note: isWork ? '' : threshold.note,
-    weight: [verdict === 'pass' ? 0 : WEIGHTS[isWork ? 'work' : 'threshold'], 1],
+    clause: ill === undefined ? missClause(threshold, point ?? {}) : healthClause(ill),
+    note: isWork || ill !== undefined ? '' : threshold.note,
+    weight: [verdict === 'pass' ? 0 : WEIGHTS[kind], 1],
   };
 }
 
