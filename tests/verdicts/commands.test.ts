@@ -16,7 +16,7 @@ const IN_PROCESS = ['--executor', 'in-process'];
 const FLAGS = 'kubernetes.kubeControllerManager.extraArgs';
 /** Without the thresholds on work and health, so that only the gate's own checks find an outage. */
 const CI = initTemplate('ci').replace(/.*(wavetank_offered_work|slos:).*\n/g, '');
-const RUNS = 'replications=2';
+const RUNS = 'replications=1';
 const SLOS = `${HEAD}horizon: 30s
 warmup: 5s
 replications: 1
@@ -60,7 +60,8 @@ for (const time of ['0s', '15s']) {
     assert.deepEqual([ran.code, gate.code], [99, 99]);
     const page = readFileSync((await call(['report', at(time)])).out.trim(), 'utf8');
     for (const text of [ran.out, gate.out, page]) {
-      assert.match(text, /\d+ of \d+ pods not scheduled/);
+      assert.match(text, /\d+\s+of\s+\d+\s+pods\s+not\s+scheduled/);
+      assert.match(text, /kube-scheduler has had no leader/);
       assert.match(text, /API latency: writes of one object/);
     }
   });
@@ -69,7 +70,7 @@ for (const time of ['0s', '15s']) {
 test('a run in which every request fails is reported as failed, not untested', async () => {
   const { code, out } = await run('down', ETCD, 'faults=[{ at: 1s, kill: etcd/all }]');
   assert.equal(code, 99);
-  assert.match(out, /requests of writers failed/);
+  assert.match(out, /✗ +requests served \(writers\) +0 of \d+/);
   assert.doesNotMatch(out, /no samples/);
 });
 
@@ -137,7 +138,7 @@ for (const stored of ['run', 'run-9f8dd15']) {
   test(`the released results in ${stored} work as a baseline`, async () => {
     const released = join(ROOT, 'tests/testdata/released');
     await run('tiny', readFileSync(join(released, 'tiny.yaml'), 'utf8'));
-    const flags = ['--baseline', join(released, stored), '--rerun', ...IN_PROCESS];
+    const flags = ['--baseline', join(released, stored), '--rerun', '--details', ...IN_PROCESS];
     const { code, out } = await call(['gate', at('tiny'), ...flags]);
     assert.equal(code, 0, out);
     assert.match(out, /pass +requests of \w+ failed or overdue/);

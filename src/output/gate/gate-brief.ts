@@ -135,7 +135,10 @@ function headlineOf(report: CheckReport, checks: readonly GateCheck[], obstacle:
     return { text: `Inconclusive (exit 98): ${obstacle}.`, tone: 'warn' };
   }
   if (first === undefined || first.verdict === 'pass') return passedHeadline(report, checks.length);
-  const found = `${first.clause}${first.axes && ` at ${first.axes}`}`;
+  const points = report.summary?.points ?? [];
+  const isSaid = first.weight[0] === WEIGHTS.outage;
+  const outage = hasOutage(points) && !isSaid ? `${illClause(points)}; ` : '';
+  const found = `${outage}${first.clause}${first.axes && ` at ${first.axes}`}`;
   if (isFailed) return { text: `Fail (exit 99): ${found}.`, tone: 'bad' };
   const isNear = first.verdict === 'inconclusive' && first.change?.facts?.kind !== 'work';
   const doubt = isNear && first.change ? `, not certainly ${first.row.remark}` : '';
