@@ -72,7 +72,7 @@ export { causesOfChange } from './diagnosis/change-causes.ts';
 export { type ChangeDiagnosis, diagnoseChange } from './diagnosis/change-diagnosis.ts';
 export type { HealthKind, HealthSignal, HealthState } from './diagnosis/health-signal.ts';
 export { LIMITS, type LimitKind } from './diagnosis/limits.ts';
-export { remediesOf } from './diagnosis/remedies.ts';
+export { isResolved, type RemedyTrial, remediesOf } from './diagnosis/remedies.ts';
 export type { Diagnosis } from './diagnosis/types.ts';
 export {
   type Comparison,

@@ -22,7 +22,8 @@ function addAdvise(program: Command, io: Io, finish: Finish): void {
     .command('advise')
     .summary('Rank configuration changes by how much they improve the SLOs')
     .description(
-      'Tries common changes one at a time and ranks them by their effect, with confidence ' +
+      'If the scenario misses, first tries the remedy that its diagnosis names. Then ' +
+        'tries common changes one at a time and ranks them by their effect, with confidence ' +
         'intervals. The changes are: a faster or slower disk, two more or fewer etcd members, ' +
         'other timeouts, a separate etcd for events, one more API server, and higher QPS ' +
         'limits.',

@@ -7,7 +7,9 @@ import {
   type Effect,
   type Goal,
   type GoalAdvice,
+  type RemedyTrial,
 } from '../analyze/index.ts';
+import { remedyBrief } from './diagnosis/remedy-trial.ts';
 import { formatBytes, formatSeconds, formatValue, NONE } from './format.ts';
 import {
   left,
@@ -27,6 +29,8 @@ export interface Advice {
   readonly seeds: number;
   /** Number of samples of the constants. */
   readonly samples: number;
+  /** The remedy of the diagnosis, which is also the first change of each goal. */
+  readonly remedy?: RemedyTrial | null;
   readonly goals: readonly GoalAdvice[];
   /** Changes that do not apply to the scenario, with the reasons. */
   readonly impossible: readonly { readonly name: string; readonly reason: string }[];
@@ -153,6 +157,14 @@ function isMoved({ effects }: GoalAdvice): boolean {
   return effects.some(({ verdict }) => verdict !== 'none');
 }
 
+function remedySection(trial: RemedyTrial): Section {
+  const { title, parts } = remedyBrief(trial);
+  const texts = parts.flatMap((part) =>
+    part.kind === 'paragraphs' ? part.texts.map((text) => `${part.label}: ${text}`) : [],
+  );
+  return { title: 'Remedy', blocks: [lines(...[title, ...texts].map((text) => [span(text)]))] };
+}
+
 export function adviceReport(advice: Advice): Report {
   const { name, seeds, samples, goals, impossible } = advice;
   const still = goals.filter((goal) => !isMoved(goal)).map(({ goal }) => goalText(goal));
@@ -167,6 +179,7 @@ export function adviceReport(advice: Advice): Report {
     title: `${name}: recommended changes`,
     facts: [`${seedText}${constants}`],
     sections: [
+      ...(advice.remedy ? [remedySection(advice.remedy)] : []),
       ...sections,
       ...(rest.length === 0
         ? []

@@ -37,6 +37,7 @@ export {
 export { type CellTable, csvOf } from './csv.ts';
 export { type CsvFile, csvFiles, csvText, runsCsv, tables } from './csv-files.ts';
 export { validationBrief } from './diagnosis/note-text.ts';
+export { remedyBrief, remedyName } from './diagnosis/remedy-trial.ts';
 export { figureLabel } from './diagnosis/threshold-label.ts';
 export { type OpenMetricsOptions, openMetrics } from './export/open-metrics.ts';
 export { perfettoTrace } from './export/perfetto.ts';

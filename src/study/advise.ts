@@ -9,12 +9,14 @@ import {
   type Goal,
   type GoalAdvice,
   goalsOf,
+  type RemedyTrial,
   rankEffects,
   relativeChange,
   standardWhatIfs,
   type WhatIf,
 } from '../analyze/index.ts';
 import { profilesByName } from '../import/index.ts';
+import { remedyName } from '../output/index.ts';
 import type { RunResult } from '../run/index.ts';
 import type { ParseResult, Scenario } from '../scenario/index.ts';
 import { constantSamples, decidingConstant, runUnderConstants } from './constants.ts';
@@ -30,14 +32,26 @@ export interface Candidates {
   readonly impossible: readonly { readonly name: string; readonly reason: string }[];
 }
 
-/** The standard changes, split by whether the scenario accepts them. */
+/** The remedy that was tried, then the standard changes, split by whether they can be applied. */
 export function candidatesOf(
   scenario: Scenario,
   parse: (set: readonly string[]) => ParseResult,
+  remedy: RemedyTrial | null = null,
 ): Candidates {
   const possible: Candidate[] = [];
   const impossible: { name: string; reason: string }[] = [];
-  for (const change of standardWhatIfs(scenario, profilesByName)) {
+  const first =
+    remedy === null
+      ? []
+      : [
+          {
+            name: remedyName(remedy),
+            set: remedy.remedies.flatMap(({ set }) => set),
+            but: '',
+            lessSafe: false,
+          },
+        ];
+  for (const change of [...first, ...standardWhatIfs(scenario, profilesByName)]) {
     const changed = parse(change.set);
     if (changed.scenario !== null) possible.push({ change, scenario: changed.scenario });
     else impossible.push({ name: change.name, reason: changed.problems[0].message });

@@ -7,6 +7,7 @@ export { type CapacityQuery, capacityQuestions, growthRange } from './capacity-q
 export { type Compared, compareSets } from './compare.ts';
 export { readGates } from './gates.ts';
 export * from './library.ts';
+export { tryRemedies } from './remedy.ts';
 export type { ResultSet } from './result-set.ts';
 export { type ReadWith, type Reviewed, review } from './review.ts';
 export {

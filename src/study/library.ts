@@ -17,6 +17,7 @@ import { type CapacityQuery, capacityQuestions, growthRange } from './capacity-q
 import { type Compared, compareSets } from './compare.ts';
 import { STUDY_DEFAULTS } from './defaults.ts';
 import { readGates } from './gates.ts';
+import { tryRemedies } from './remedy.ts';
 import type { ResultSet } from './result-set.ts';
 import { type Reviewed, review } from './review.ts';
 import { findSize } from './size.ts';
@@ -156,6 +157,7 @@ export async function adviseScenario(
   const { study = localStudy(), uncertainty = STUDY_DEFAULTS.uncertainty } = options;
   const seeded = { ...options, seeds: options.seeds ?? STUDY_DEFAULTS.adviceSeeds };
   const scenario = readScenario(text, seeded);
-  const { possible } = candidatesOf(scenario, (set) => parse(text, seeded, set));
+  const read = (set: readonly string[]): ParseResult => parse(text, seeded, set);
+  const { possible } = candidatesOf(scenario, read, await tryRemedies(scenario, read, study));
   return adviseOn(scenario, possible, uncertainty, study);
 }

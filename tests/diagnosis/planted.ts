@@ -42,7 +42,7 @@ const CLAIMS = [
 const ENDPOINTS = [
   'horizon=45s',
   'kubernetes.objects.web.service=ClusterIP',
-  `${LOAD}={name: deploy, start: 3s, rollout: {target: web}}`,
+  `${LOAD}={name: deploy, rollouts: {pods: 1/s}}`,
   'slos=[healthy]',
 ];
 

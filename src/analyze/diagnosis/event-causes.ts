@@ -6,7 +6,7 @@ import type { BindingLimit, FaultCause, LimitCause } from './cause.ts';
 import { largestUse } from './consumers.ts';
 import { isLimitKind, LIMITS, type LimitKind } from './limits.ts';
 import { stopEvidence } from './misses.ts';
-import { causeOfPath, causesOfEvidence } from './wait-causes.ts';
+import { causeOfPath, causesOfEvidence, isAbnormal } from './wait-causes.ts';
 import type { WaitTracer } from './wait-tracer.ts';
 
 const FAULTS_MAX = 3;
@@ -142,6 +142,7 @@ export function stopCause(tracer: WaitTracer): LimitCause | null {
   );
   const evidence = stopEvidence(tracer, first.kind, first.name);
   const [behind] = evidence === null ? [] : causesOfEvidence(tracer, evidence);
-  if (behind === undefined || !('path' in behind)) return causeOfPath([limit], null, 1);
+  if (behind === undefined || !('path' in behind) || !isAbnormal(behind))
+    return causeOfPath([limit], null, 1);
   return causeOfPath([limit, ...behind.path], behind.work, 1);
 }

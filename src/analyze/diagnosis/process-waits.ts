@@ -14,6 +14,8 @@ import { largestFirst, type Wait, type WaitReader } from './wait-reader.ts';
 export const PASSES_MAX = 8;
 /** The delays must cover this share of the time, for each share of the work that was slow. */
 const COVERAGE_MIN = 0.05;
+/** The same for long CPU jobs. It is lower, because such a job delays its own request. */
+const LONG_JOBS_MIN = 0.001;
 /** A process that uses this much of a core can have a serial loop that is saturated. */
 const BUSY_CORES = 0.4;
 /** A retransmission timeout is at least 200 ms, but a fast retransmit takes a few round trips. */
@@ -42,7 +44,7 @@ export class ProcessWaits {
       ...this.#links(this.#hostOf(process), leastNs),
     ]);
     const found = this.#strongest(suspects, wait, slowShare) ?? this.#loss(wait);
-    const busy = processes.find((process) => this.#worksLong(process, leastNs));
+    const busy = processes.find((process) => this.#worksLong(process, leastNs, slowShare));
     return found ?? (busy === undefined ? null : { ...wait, kind: 'cpu-speed', name: busy });
   }
 
@@ -103,11 +105,13 @@ export class ProcessWaits {
     return { kind: isThrottled ? 'cpu-quota' : 'cpu', name: process, ns, meanNs: 0 };
   }
 
-  #worksLong(process: string, leastNs: number): boolean {
-    if (this.#cores(CPU_USED, process) >= BUSY_CORES) return true;
-    const ownNs = this.#cores(CPU_USED, process) * this.#reader.measuredNs;
+  /** Whether a serial loop can be saturated, or single jobs are long enough and frequent enough. */
+  #worksLong(process: string, leastNs: number, slowShare: number): boolean {
+    const cores = this.#cores(CPU_USED, process);
+    const longNs = this.#delays(`${this.#hostOf(process)}/cpu`, leastNs, [SERVICE]);
     return (
-      Math.min(ownNs, this.#delays(`${this.#hostOf(process)}/cpu`, leastNs, [SERVICE])) >= leastNs
+      cores >= BUSY_CORES ||
+      Math.min(cores, longNs / this.#reader.measuredNs) > LONG_JOBS_MIN * slowShare
     );
   }
 

@@ -5,10 +5,12 @@ import {
   adviceReport,
   briefText,
   type ReportFormat,
+  remedyBrief,
   renderReport,
 } from '../../output/index.ts';
 import { knownConstants } from '../../run/index.ts';
-import { adviseOn, candidatesOf } from '../../study/index.ts';
+import type { ParseResult } from '../../scenario/index.ts';
+import { adviseOn, candidatesOf, tryRemedies } from '../../study/index.ts';
 import { quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
@@ -47,9 +49,13 @@ export function adviseCommand(
     const load = { set: options.set, seed: options.seed, replications: options.seeds };
     const scenario = loadOne('advise', file, load, io);
     warnOfOtherLeaders(scenario, io);
-    const { possible, impossible } = candidatesOf(scenario, (set) =>
-      parseFile(file, { ...load, set: [...load.set, ...set] }),
-    );
+    const parse = (set: readonly string[]): ParseResult =>
+      parseFile(file, { ...load, set: [...load.set, ...set] });
+    const brief = options.output === 'text' && !options.details;
+    const remedy = await tryRemedies(scenario, parse, study);
+    // The ranking takes many more runs, so the remedy is printed as soon as it is known.
+    if (remedy !== null && brief) io.out(`${briefText(() => remedyBrief(remedy), io.outColors)}\n`);
+    const { possible, impossible } = candidatesOf(scenario, parse, remedy);
     const goals = await adviseOn(scenario, possible, options.uncertainty, study);
     const repeats = possible.map(({ change }) => [
       change.name,
@@ -62,6 +68,7 @@ export function adviseCommand(
       command: quoteCommand([...argv, '--uncertainty', `${options.uncertainty}`]),
       seeds: options.seeds,
       samples: options.uncertainty,
+      remedy,
       goals,
       impossible,
       repeats: Object.fromEntries(repeats),
@@ -72,7 +79,6 @@ export function adviseCommand(
     const report = adviceReport(advice);
     const text = (format: ReportFormat) => renderReport(report, whole, format, io.outColors);
     writeStudyFiles(options.out, [{ name: 'advice.json', text: text('json') }]);
-    const brief = options.output === 'text' && !options.details;
     io.out(brief ? briefText(adviceBrief(advice), io.outColors) : text(options.output));
     return EXIT.good;
   });

@@ -14,7 +14,9 @@ import { clientName, consumerText, limitText, stopText } from './limit-text.ts';
 
 const REMEDIES_MAX = 2;
 /** Longer assignments would fill the screen. The JSON output has them, and `advise` tries them. */
-const ASSIGNMENTS_LENGTH_MAX = 90;
+const ASSIGNMENTS_LENGTH_MAX = 88;
+/** Three lines, so that the remedy is within the first six of an answer. */
+const CAUSE_LENGTH_MAX = 255;
 
 function capitalized(text: string): string {
   // Names of programs keep their spelling.
@@ -35,10 +37,8 @@ function behindText(queue: BindingLimit, next: BindingLimit | undefined): string
   const holder =
     queue.consumer?.use === '' ? `${clientName(queue.consumer.client)} holds the seats` : '';
   if (next === undefined) {
-    return (
-      holder ||
-      (queue.consumer === null ? '' : `its largest use is ${consumerText(queue.consumer)}`)
-    );
+    const { consumer } = queue;
+    return holder || (consumer?.client ? `most CPU time goes to ${consumerText(consumer)}` : '');
   }
   if (holder !== '') return `${holder} while it ${effectText(next, false)}`;
   const subject = { workers: 'their calls', 'image-pulls': 'the pulls' }[queue.kind as string];
@@ -94,7 +94,11 @@ export function causeText({ causes }: Pick<Diagnosis, 'causes'>): string {
       `the evidence is mixed: ${workName(part.work!)} spend their time waiting for ${parts.join(' and for ')}`,
     ];
   });
-  return sentences.map((text, i) => `${i === 0 ? text : capitalized(text)}.`).join(' ');
+  const texts = sentences.map((text, i) => `${i === 0 ? text : capitalized(text)}.`);
+  const fit = texts.findLastIndex(
+    (_, i) => texts.slice(0, i + 1).join(' ').length <= CAUSE_LENGTH_MAX,
+  );
+  return texts.slice(0, Math.max(1, fit + 1)).join(' ');
 }
 
 function valueText(value: number | string, unit: Remedy['unit']): string {
@@ -118,10 +122,15 @@ export function changeText({ setting, from, to, unit }: Remedy): string {
 export function remedyText({ causes }: Pick<Diagnosis, 'causes'>): string {
   const remedies = remediesOf(causes).slice(0, REMEDIES_MAX);
   if (remedies.length === 0) return '';
+  const flags = assignmentsText(remedies[0].set);
+  const how = flags.length <= ASSIGNMENTS_LENGTH_MAX ? ` (${flags})` : '';
+  const [first, ...rest] = remedies.map(changeText);
+  return `${[`${first}${how}`, ...rest].join(', or ')}.`;
+}
+
+/** The flags that apply assignments, quoted for a shell. No line break can split one. */
+export function assignmentsText(set: readonly string[]): string {
   const quoted = (text: string): string =>
     /^[\w./=+%-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
-  const flags = remedies[0].set.map((text) => `-s ${quoted(text)}`).join(' ');
-  const [first, ...rest] = remedies.map(changeText);
-  const how = flags.length <= ASSIGNMENTS_LENGTH_MAX ? ` (${flags})` : '';
-  return `${[`${first}${how}`, ...rest].join(', or ')}.`;
+  return set.map((text) => `--set=${quoted(text)}`).join(' ');
 }
