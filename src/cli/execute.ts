@@ -1,6 +1,7 @@
 /** Runs a plan with a progress line; an aborted signal (Ctrl-C) ends it early. */
 import {
   createExecutor,
+  expectedWork,
   NO_STORE,
   type RunListener,
   type RunStore,
@@ -8,7 +9,6 @@ import {
   type SweepExecutor,
 } from '../executor/index.ts';
 import type { RunFailure, RunPlan, RunProgress, RunResult } from '../run/index.ts';
-import type { Scenario } from '../scenario/index.ts';
 import type { Io } from './io.ts';
 import { Progress } from './progress.ts';
 
@@ -40,17 +40,6 @@ export interface Executed {
   readonly finished: number;
   /** With `keepGoing`, the first crashed run in plan order. */
   readonly failure: RunFailure | null;
-}
-
-/** Estimates a run's relative cost from heartbeats, rates and clients, for the progress line. */
-export function expectedWork(scenario: Scenario): number {
-  const IDLE_PER_SECOND = 100;
-  const PER_CLIENT_PER_SECOND = 200;
-  let perSecond = IDLE_PER_SECOND;
-  for (const { ratePerSecond, clients } of scenario.workload) {
-    perSecond += ratePerSecond + clients * PER_CLIENT_PER_SECOND;
-  }
-  return scenario.horizonNs * perSecond;
 }
 
 /** Abbreviates a count: 1234567 becomes '1.2 M'. */

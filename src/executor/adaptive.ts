@@ -1,24 +1,31 @@
-/**
- * Runs short work in-process and switches to threads for longer work. A new thread needs seconds of
- * CPU time to load and optimize the simulator, which is more than many studies take in total.
- */
+/** Runs plans in this process, and hands them to threads once those would finish sooner. */
 import type { RunPlan } from '../run/index.ts';
 import type { RunListener, SweepExecutor } from './executor.ts';
+import { expectedWork } from './expected-work.ts';
 import { buildsSlowly, InProcessExecutor } from './in-process.ts';
+import { threadsPay, WARM_UP_MS } from './thread-choice.ts';
 
-/** Switch to threads after this much CPU time, which unlike wall time ignores machine load. */
-const ALONE_MS = 2000;
+/** The speed is measured over this share of a thread's warm-up. */
+const SAMPLE_SHARE = 0.1;
+
+function cpuMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
+}
 
 export class AdaptiveExecutor implements SweepExecutor {
   readonly #threads: SweepExecutor;
-  readonly #aloneMs: number;
-  /** CPU time spent in-process while other runs were waiting, over all calls. */
+  readonly #warmUpMs: number;
+  readonly #jobs: number;
+  /** As in `WorkAhead`, for the calls that have ended. */
   #spentMs = 0;
+  #forgoneMs = 0;
   #grown = false;
 
-  constructor(threads: SweepExecutor, aloneMs = ALONE_MS) {
+  constructor(threads: SweepExecutor, warmUpMs = WARM_UP_MS, jobs = 2) {
     this.#threads = threads;
-    this.#aloneMs = aloneMs;
+    this.#warmUpMs = warmUpMs;
+    this.#jobs = jobs;
   }
 
   get name(): string {
@@ -49,9 +56,8 @@ export class AdaptiveExecutor implements SweepExecutor {
   }
 
   /**
-   * Runs plans in-process until the CPU budget is spent, and returns the unfinished ones. The
-   * interrupted run restarts in a thread, so progress is reported only for runs that will finish
-   * here.
+   * Runs plans in-process until threads pay, and returns the unfinished ones. The interrupted run
+   * restarts in a thread.
    */
   async #runAlone(
     plans: readonly RunPlan[],
@@ -60,38 +66,57 @@ export class AdaptiveExecutor implements SweepExecutor {
   ): Promise<number[]> {
     const open = new Set(plans.keys());
     const enough = new AbortController();
-    let last = process.cpuUsage();
-    const look = (): void => {
-      const { user, system } = process.cpuUsage(last);
-      last = process.cpuUsage();
-      if (open.size < 2) return;
-      this.#spentMs += (user + system) / 1000;
-      if (this.#spentMs > this.#aloneMs) enough.abort();
+    const work = plans.map(({ scenario }) => expectedWork(scenario));
+    const startMs = cpuMs();
+    let openWork = work.reduce((sum, one) => sum + one, 0);
+    let sample = { atMs: startMs, left: openWork };
+    let runStartMs = startMs;
+    /** `left` is the work that remains. */
+    const look = (left: number): void => {
+      const nowMs = cpuMs();
+      if (nowMs - sample.atMs < SAMPLE_SHARE * this.#warmUpMs || left >= sample.left) return;
+      const ahead = {
+        threads: Math.min(this.#jobs, open.size),
+        remainingMs: (left * (nowMs - sample.atMs)) / (sample.left - left),
+        currentMs: nowMs - runStartMs,
+        spentMs: this.#spentMs + nowMs - startMs,
+        forgoneMs: this.#forgoneMs,
+      };
+      sample = { atMs: nowMs, left };
+      if (threadsPay(ahead, this.#warmUpMs)) enough.abort();
+    };
+    const end = (index: number): void => {
+      open.delete(index);
+      openWork -= work[index];
+      runStartMs = cpuMs();
+      look(openWork);
     };
     await new InProcessExecutor().run(
       plans,
       {
         progress: (index, progress) => {
-          look();
-          const stays = open.size === 1 || this.#aloneMs === Infinity;
+          look(openWork - (work[index] * progress.nowNs) / progress.horizonNs);
+          // Progress must not go back, so a run that may restart reports only its end.
+          const stays = open.size === 1 || this.#warmUpMs === Infinity;
           if (stays || progress.nowNs >= progress.horizonNs) listener.progress(index, progress);
         },
         done: (index, result) => {
           if (result.interrupted && !signal.aborted) return;
-          open.delete(index);
           listener.done(index, result);
-          look();
+          end(index);
         },
         failed: (index, failure) => {
-          open.delete(index);
           listener.failed(index, failure);
-          look();
+          end(index);
         },
         note: (text) => listener.note(text),
         workers: (texts) => listener.workers(texts),
       },
       AbortSignal.any([signal, enough.signal]),
     );
+    const tookMs = cpuMs() - startMs;
+    this.#spentMs += tookMs;
+    this.#forgoneMs += tookMs * (1 - 1 / Math.max(1, Math.min(this.#jobs, plans.length)));
     return [...open];
   }
 }

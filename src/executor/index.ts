@@ -8,6 +8,7 @@ import { coreCount, ThreadExecutor } from './threads.ts';
 
 export { AdaptiveExecutor } from './adaptive.ts';
 export type { RunListener, SweepExecutor } from './executor.ts';
+export { expectedWork } from './expected-work.ts';
 export { InProcessExecutor } from './in-process.ts';
 export { NO_STORE, type RunStore, type Stored, StoredExecutor } from './stored.ts';
 export { coreCount, ThreadExecutor, type ThreadOptions } from './threads.ts';
@@ -20,7 +21,7 @@ export interface ExecutorOptions {
   readonly jobs?: number;
   /**
    * 'in-process', 'threads' or a Redis URL. The default runs in this process and switches to
-   * threads after two seconds, unless there is only one job or run. Large clusters use a thread.
+   * threads if they would finish sooner. Large clusters use a thread.
    */
   readonly executor?: string;
   /** Total number of runs. If absent, threads are kept between calls until `close`. */
@@ -39,5 +40,5 @@ export async function createExecutor(options: ExecutorOptions): Promise<SweepExe
   if (name === 'in-process') return new InProcessExecutor();
   const threads = new ThreadExecutor({ jobs: Math.max(1, jobs), keep: runs === Infinity });
   if (name !== 'growing') return threads;
-  return new AdaptiveExecutor(threads, jobs > 1 ? undefined : Infinity);
+  return new AdaptiveExecutor(threads, jobs > 1 ? undefined : Infinity, jobs);
 }
