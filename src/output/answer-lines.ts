@@ -14,6 +14,7 @@ const KINDS: Readonly<Record<HeadroomKind, string>> = {
   bandwidth: 'Bandwidth of disk',
   seats: 'API Priority and Fairness seats of',
   qps: 'Client rate limit (--kube-api-qps) of',
+  workers: 'Workers of the controller',
   'etcd size': 'etcd',
 };
 

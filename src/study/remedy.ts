@@ -17,7 +17,7 @@ async function diagnosisOf(scenario: Scenario, label: string, study: Study): Pro
   return summarize(runs, [{ scenario: one }], about).points[0].diagnosis!;
 }
 
-/** Returns null if nothing misses, or if no setting lifts the cause. */
+/** Returns null if nothing misses or is nearly full, or if no setting lifts the cause. */
 export async function tryRemedies(
   scenario: Scenario,
   parse: (set: readonly string[]) => ParseResult,
@@ -26,7 +26,7 @@ export async function tryRemedies(
   const before = await diagnosisOf(scenario, 'diagnosis', study);
   let trial: RemedyTrial = { before, remedies: [], after: before };
   for (let round = 0; round < ROUNDS_MAX; round++) {
-    const [next] = remediesOf(trial.after.causes);
+    const [next = trial.after.room?.remedy] = remediesOf(trial.after.causes);
     if (next === undefined) break;
     // A setting that is raised again is reported once, from its first value.
     const earlier = trial.remedies.find(({ setting }) => setting === next.setting);

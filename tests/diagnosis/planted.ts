@@ -301,8 +301,8 @@ export const PLANTED: readonly Planted[] = [
     cluster: kubernetes,
     set: () => [
       ...ENDPOINTS,
-      `${NODES}.kubeProxy={minSyncPeriod: 2m, syncPeriod: 5m}`,
-      'kubernetes.version=1.35',
+      `${NODES}.kubeProxy.minSyncPeriod=15s`,
+      'thresholds.0={metric: kubeproxy_network_programming_duration_seconds, expect: mean < 4s}',
     ],
   },
   {
@@ -347,7 +347,7 @@ export const PLANTED: readonly Planted[] = [
   {
     kind: 'image-download',
     cluster: kubernetes,
-    set: () => [...pulling(1, '200MB'), `${CHURN}.pods=0.1/s`],
+    set: () => [...pulling(1, '200MB'), `${NODES}.count=8`, `${CHURN}.pods=0.1/s`],
   },
   {
     kind: 'pull-rate-limit',

@@ -1,11 +1,11 @@
 /** Computes the diagnosis of one point. */
 import type { RunResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
-import { bottlenecksOf } from '../planning/headroom.ts';
 import type { PointSummary } from '../summary.ts';
 import { worstFirst } from '../verdicts/verdict-order.ts';
 import { causesOf } from './causes.ts';
 import { healthOf } from './health.ts';
+import { roomOf } from './room.ts';
 import type { Diagnosis } from './types.ts';
 
 export function diagnose(
@@ -17,6 +17,6 @@ export function diagnose(
   const health = healthOf(runs);
   const causes = causesOf(summary, health, scenario, runs);
   const hasMissed = verdict === 'fail' || causes.length > 0;
-  const room = hasMissed ? null : (bottlenecksOf(summary, scenario)[0] ?? null);
+  const room = hasMissed ? null : roomOf(summary, scenario, runs);
   return { verdict, health, causes, room };
 }

@@ -2,10 +2,10 @@
  * The diagnosis of one point: what broke, why, and what to change. It is plain data, computed once
  * with the summary. Every command and format renders it, and none derives its own.
  */
-import type { Headroom } from '../planning/headroom.ts';
 import type { Verdict } from '../verdicts/thresholds.ts';
 import type { Cause } from './cause.ts';
 import type { HealthSignal } from './health-signal.ts';
+import type { Room } from './room.ts';
 
 export interface Diagnosis {
   /** The worst verdict of the thresholds; null without thresholds. */
@@ -18,5 +18,5 @@ export interface Diagnosis {
    */
   readonly causes: readonly Cause[];
   /** The fullest bounded resource; null if something missed. */
-  readonly room: Headroom | null;
+  readonly room: Room | null;
 }

@@ -14,6 +14,8 @@ export type HeadroomKind =
   | 'bandwidth'
   | 'seats'
   | 'qps'
+  /** Only in the room of a diagnosis. */
+  | 'workers'
   | 'etcd size';
 
 export interface Headroom {

@@ -120,7 +120,11 @@ export function changeText({ setting, from, to, unit }: Remedy): string {
 
 /** The text after "Try:"; '' if no setting helps. */
 export function remedyText({ causes }: Pick<Diagnosis, 'causes'>): string {
-  const remedies = remediesOf(causes).slice(0, REMEDIES_MAX);
+  return tryText(remediesOf(causes).slice(0, REMEDIES_MAX));
+}
+
+/** Offers remedies as alternatives, with the flags of the first. */
+export function tryText(remedies: readonly Remedy[]): string {
   if (remedies.length === 0) return '';
   const flags = assignmentsText(remedies[0].set);
   const how = flags.length <= ASSIGNMENTS_LENGTH_MAX ? ` (${flags})` : '';

@@ -9,7 +9,7 @@ import { isHealthThreshold } from '../../scenario/index.ts';
 import { resourceText } from '../answer-lines.ts';
 import { type Paragraphs, paragraphs } from '../brief.ts';
 import { formatShare } from '../format.ts';
-import { causeText, remedyText } from './cause-text.ts';
+import { causeText, remedyText, tryText } from './cause-text.ts';
 import {
   diagnosisOf,
   illHealth,
@@ -33,7 +33,10 @@ function roomParagraphs(point: PointSummary, place: string): Paragraphs[] {
   const isWell = causes.length + illHealth(point).length === 0 && lostClause([point]) === '';
   if (room === null || !isWell || (verdict ?? 'pass') !== 'pass') return [];
   const text = `${resourceText(room)}${place}.`;
-  if (isBottleneck(room, point)) return [paragraphs('Bottleneck', [text], 'warn')];
+  if (isBottleneck(room, point)) {
+    const remedy = room.remedy === undefined ? '' : tryText([room.remedy]);
+    return [paragraphs('Bottleneck', [text], 'warn'), paragraphs('Try', [remedy])];
+  }
   if (room.used > UTILIZATION_HIGH) {
     return [paragraphs('Fullest', [`${text} Writes are batched, and none queue.`])];
   }

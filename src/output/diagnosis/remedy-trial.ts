@@ -1,5 +1,6 @@
 /** What `advise` found when it tried the remedy of a diagnosis. */
 import { isResolved, type RemedyTrial } from '../../analyze/index.ts';
+import { resourceText } from '../answer-lines.ts';
 import { type Brief, paragraphs } from '../brief.ts';
 import { assignmentsText, causeText, changeText } from './cause-text.ts';
 
@@ -15,7 +16,9 @@ export function remedyBrief(trial: RemedyTrial): Required<Brief> {
     title: `Try first: ${remedyName(trial)}. ${outcome} (one run).`,
     tone: resolved ? 'good' : 'warn',
     parts: [
-      paragraphs('Cause', [causeText(before)]),
+      paragraphs('Cause', [
+        before.room === null ? causeText(before) : `${resourceText(before.room)}.`,
+      ]),
       paragraphs('Set', [assignmentsText(remedies.flatMap(({ set }) => set))]),
       paragraphs('Next', resolved || after.causes.length === 0 ? [] : [causeText(after)]),
     ],

@@ -1,0 +1,56 @@
+/** Finds how much room is left when nothing missed. */
+import type { RunResult } from '../../run/index.ts';
+import type { Scenario } from '../../scenario/index.ts';
+import { UTILIZATION_HIGH } from '../notes/run-notes.ts';
+import { bottlenecksOf, type Headroom } from '../planning/headroom.ts';
+import type { PointSummary } from '../summary.ts';
+import type { Remedy } from './cause.ts';
+import { LIMITS, type LimitKind } from './limits.ts';
+import { WaitReader } from './wait-reader.ts';
+
+export interface Room extends Headroom {
+  /** Set if a setting makes more room, and less than a tenth is left. */
+  readonly remedy?: Remedy;
+}
+
+/** The limits that settings lift, by the kind of their headroom. */
+const LIFTED: Partial<Record<Headroom['kind'], LimitKind>> = {
+  workers: 'workers',
+  qps: 'rate-limit',
+  'etcd size': 'etcd-quota',
+};
+
+/** The share of the time for which the workers of each queue were in a sync. */
+function workers(reader: WaitReader): (Headroom & { readonly size: number })[] {
+  return reader
+    .select('keys', () => true)
+    .waits.flatMap(({ kind, name, ns }) => {
+      if (kind !== 'sync') return [];
+      const size = Number(reader.labels('keys', (labels) => labels.name === name)?.workers);
+      return [
+        {
+          kind: 'workers',
+          name,
+          used: Math.min(1, ns / size / reader.measuredNs),
+          atMost: false,
+          size,
+        },
+      ];
+    });
+}
+
+export function roomOf(
+  summary: PointSummary,
+  scenario: Scenario,
+  runs: readonly RunResult[],
+): Room | null {
+  const all: (Headroom & { readonly size?: number })[] = [
+    ...bottlenecksOf(summary, scenario),
+    ...workers(new WaitReader(runs)),
+  ];
+  if (all.length === 0) return null;
+  const { size = Number.NaN, ...fullest } = all.reduce((a, b) => (b.used > a.used ? b : a));
+  const kind = fullest.used > UTILIZATION_HIGH ? LIFTED[fullest.kind] : undefined;
+  const remedy = kind && LIMITS[kind].lift({ scenario, names: [fullest.name], factor: 2, size });
+  return remedy ? { ...fullest, remedy } : fullest;
+}

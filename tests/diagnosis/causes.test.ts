@@ -1,0 +1,185 @@
+/** Checks how the diagnosis follows waits, names events, and words its answer. */
+import * as assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { suite } from 'uvu';
+import { causesOfChange, type Effect, summarize } from '../../src/analyze/index.ts';
+import { causeText } from '../../src/output/diagnosis/cause-text.ts';
+import { call, temporaryFolder } from '../cli/support.ts';
+import { etcdCluster, kubernetesCluster, picker, simulate } from './clusters.ts';
+
+const test = suite('diagnosis: causes');
+const { path: folder, remove } = temporaryFolder();
+const caseFile = (name: string) => fileURLToPath(new URL(`cases/${name}.yaml`, import.meta.url));
+const etcd = (...set: string[]) => simulate(etcdCluster(picker('causes')), set);
+const kubernetes = (...set: string[]) => simulate(kubernetesCluster(picker('causes')), set);
+const kinds = ({ diagnosis }: ReturnType<typeof simulate>) =>
+  diagnosis.causes.map(({ kind }) => kind);
+
+/** The first six lines of a failing run, as one line. */
+async function opening(name: string): Promise<string> {
+  const { code, out } = await call([
+    'run',
+    caseFile(name),
+    '--minimal',
+    '--out',
+    join(folder, name),
+  ]);
+  assert.equal(code, 99);
+  return out.split('\n').slice(0, 6).join(' ').replace(/\s+/g, ' ');
+}
+
+test.after(remove);
+
+test('a starved priority level is named with its holder, its webhook and its remedy', async () => {
+  const text = await opening('apf-starved');
+  // 40 clients share 3 seats that each take 0.5 s: 37 / 3 x 0.5 s = 6.2 s.
+  assert.match(text, /wait (5\.[7-9]|6\.[0-4])\d s for a seat in the priority level "tenants"/);
+  assert.match(text, /"noisy" holds the seats while it waits \d+ ms for the webhook "policy"/);
+  assert.match(text, /Try: raise nominalConcurrencyShares of "tenants"/);
+  assert.doesNotMatch(text, /Bottleneck|CPU/);
+});
+
+test('a full database is named with the time without writes and the quota flag', async () => {
+  const text = await opening('quota');
+  assert.match(text, /no writes for 20\.0 s/);
+  assert.match(text, /Cause: the fault "full".*NOSPACE.*Try: raise etcd --quota-backend-bytes/);
+});
+
+test('OOM kills are counted, and blamed on the lists of the agent', () => {
+  const { diagnosis } = kubernetes(
+    'kubernetes.version=1.30',
+    'horizon=12s',
+    'etcd.members=1',
+    'kubernetes.controlPlane={replicas: 1, cores: 16, memory: 2Gi}',
+    'kubernetes.nodeGroups.worker.count=100',
+    'kubernetes.objects.web={kind: Deployment, name: web, copies: 30, replicas: 60, template: {size: 20KB, cpu: 10m}}',
+    'kubernetes.agents=[{name: telemetry, kind: daemon, lists: [pods], restartAt: 5s}]',
+  );
+  assert.match(causeText(diagnosis), /OOM-killed.*The largest use was the lists of "telemetry"/);
+});
+
+test('two faults at the same time are both named', () => {
+  const { diagnosis } = etcd(
+    'faults=[{name: one, at: 3s, kill: etcd/0, for: 1h}, {name: two, at: 3s, kill: etcd/1, for: 1h}]',
+  );
+  assert.match(
+    causeText(diagnosis),
+    /"one" killed etcd\/0 at 3\.00 s.*"two" killed etcd\/1 at 3\.00 s/,
+  );
+});
+
+test('a fault that kills nodes is named with their number', () => {
+  const { diagnosis } = kubernetes(
+    'kubernetes.nodeGroups.worker.count=4',
+    'horizon=12s',
+    'faults=[{name: cut, at: 3s, kill: nodes/worker}]',
+  );
+  assert.match(causeText(diagnosis), /^the fault "cut" killed 4 of 4 nodes/);
+});
+
+test('a harmless fault is not blamed for work that missed before it', () => {
+  const found = etcd('etcd.disk.fsync=40ms', 'faults=[{name: tidy, at: 4s, compact: 0}]');
+  assert.deepEqual(kinds(found), ['fsync']);
+});
+
+test('a stalled disk is followed from the fault to fsync, without advice to buy a disk', () => {
+  const found = etcd('faults=[{name: stall, at: 3s, stallDisk: etcd/all, for: 900ms}]');
+  assert.deepEqual(kinds(found), ['fault', 'fsync']);
+  assert.ok(found.diagnosis.causes.every(({ remedy }) => remedy === null));
+});
+
+test('a missed p99 is blamed on rare stalls, although the network takes most of the time', () => {
+  const found = etcd(
+    'horizon=30s',
+    'network.peerRtt=8ms',
+    'etcd.members=1',
+    'network.clientRtt=15ms',
+    'etcd.disk.fsync={mixture: {body: 1ms, stall: {startPerSecond: 0.3, length: 150ms}}}',
+    'thresholds.0.expect=p99 < 40ms',
+  );
+  assert.deepEqual(kinds(found), ['fsync']);
+});
+
+test('two limits with about equal shares are reported as mixed evidence', () => {
+  const { diagnosis } = etcd('etcd.members=1', 'etcd.disk.fsync=15ms', 'network.clientRtt=25ms');
+  assert.deepEqual(diagnosis.causes.map(({ kind }) => kind).sort(), ['client-latency', 'fsync']);
+  assert.match(
+    causeText(diagnosis),
+    /^the evidence is mixed: .*\(\d+\.\d %\) and for .*\(\d+\.\d %\)/,
+  );
+});
+
+test('pods that wait for their own readiness are not blamed on the cluster', () => {
+  assert.deepEqual(
+    kinds(kubernetes('kubernetes.load.churn.churn.template={readyAfter: 6s, readinessProbe: 1s}')),
+    ['application'],
+  );
+});
+
+test('a missed limit on memory names its largest use', () => {
+  const { diagnosis } = kubernetes(
+    'horizon=6s',
+    'kubernetes.crds=[{name: many, count: 300}]',
+    `thresholds=[{metric: 'process_resident_memory_bytes{component="kube-apiserver"}', expect: max < 500MB}]`,
+  );
+  assert.match(causeText(diagnosis), /% of the memory of kube-apiserver is for CRDs/);
+});
+
+test('workers that are nearly all busy are the room that is left, with their flag', () => {
+  const { diagnosis } = kubernetes(
+    'kubernetes.kubeControllerManager.extraArgs.concurrent-job-syncs=1',
+    'kubernetes.kubeAPIServer.webhooks=[{name: policy, resources: [pods], latency: 225ms}]',
+    'kubernetes.load.churn.churn={kind: Job, pods: 2.4/s, replicas: 1, lifetime: 60s, template: {runsFor: 1s}}',
+  );
+  assert.deepEqual(
+    [diagnosis.causes, diagnosis.room?.kind, diagnosis.room?.name],
+    [[], 'workers', 'job'],
+  );
+  assert.match(diagnosis.room!.remedy!.setting, /--concurrent-job-syncs/);
+});
+
+test('a change that misses nothing is blamed on the wait that grew', () => {
+  const before = etcd('network.peerRtt=6ms');
+  const after = etcd('network.peerRtt=6ms', 'etcd.disk.fsync=2.5ms');
+  assert.equal(causesOfChange(before.runs, after.runs, after.scenario)[0].kind, 'fsync');
+});
+
+test('runs of an earlier version, without waits, get no invented cause', () => {
+  const { runs, scenario } = etcd('etcd.disk.fsync=40ms');
+  const old = runs.map(({ metrics: { waits: _, ...metrics }, ...run }) => ({ ...run, metrics }));
+  const [{ diagnosis }] = summarize(old, [{ scenario }], { version: '', modelRevision: 0 }).points;
+  assert.deepEqual([diagnosis?.verdict, diagnosis?.causes], ['fail', []]);
+});
+
+test('advise tries the remedy first, and ranks it with the other changes', async () => {
+  const out = join(folder, 'advice');
+  const flags = ['-s', 'horizon=2s', '--seeds', '2', '--uncertainty', '0', '--out', out];
+  const printed = await call(['advise', caseFile('far-members'), ...flags]);
+  assert.match(
+    printed.out,
+    /^Try first: lower the round trip between etcd members.*nothing\s+misses/s,
+  );
+  const { remedy, goals } = JSON.parse(readFileSync(join(out, 'advice.json'), 'utf8'));
+  assert.deepEqual(remedy.remedies[0].set, ['network.peerRtt=1ms']);
+  const effect = goals[0].effects.find(
+    ({ change }: Effect) => change.set[0] === 'network.peerRtt=1ms',
+  );
+  assert.equal(effect.verdict, 'better');
+});
+
+test('a remedy can name a host whether or not the scenario lists it', () => {
+  const { hosts } = etcd(
+    'horizon=2s',
+    'hosts.+etcd/1.cores=2',
+    'hosts.+etcd/1.memory=8GiB',
+  ).scenario;
+  const changed = hosts.filter(({ name }) => name === 'etcd/1');
+  assert.deepEqual(
+    changed.map(({ cores, memoryBytes }) => [cores, memoryBytes]),
+    [[2, 8 * 1024 * 1024 * 1024]],
+  );
+});
+
+test.run();
