@@ -145,15 +145,16 @@ for (const stored of ['run', 'run-9f8dd15']) {
   });
 }
 
-test('--minimal writes two tables and under 300 kB per run', () => {
+test('--minimal writes three tables and under 300 kB per run', () => {
   assert.deepEqual(readdirSync(at('main')).sort(), [
     'manifest.json',
     'runs',
     'summary.csv',
     'thresholds.csv',
+    'timeline.csv',
   ]);
   const sizes = readdirSync(at('main/runs')).map((name) => statSync(at(`main/runs/${name}`)).size);
-  assert.equal(sizes.filter((bytes) => bytes < 300e3).length, 6);
+  assert.equal(sizes.filter((bytes) => bytes < 300e3).length, 5);
 });
 
 test('a counter that a run lacks counts as zero in the estimates', async () => {
