@@ -9,7 +9,7 @@ export interface Operation {
   readonly unit: 'ms' | 's';
   /** Selectors of its latency histograms. */
   readonly latencies: readonly string[];
-  /** Selectors of its error counters. The models may add to the column `NAME_errors`. */
+  /** Selectors of its error counters. Models count others in the intervals, as `NAME/errors`. */
   readonly errors: readonly string[];
   readonly errorsAre: string;
 }

@@ -1,10 +1,16 @@
 /** Checks each health signal, its text and `slos: [healthy]` on clusters with known faults. */
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { type HealthKind, type HealthSignal, summarize } from '../../src/analyze/index.ts';
+import {
+  type HealthKind,
+  type HealthSignal,
+  recoveryThresholds,
+  summarize,
+} from '../../src/analyze/index.ts';
 import { healthClause, healthName, healthValue } from '../../src/output/diagnosis/health-text.ts';
 import { createRun, decodeRun, encodeRun, type RunResult } from '../../src/run/index.ts';
-import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import { isHealthThreshold, parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import { impliedSlos } from '../../src/study/implied-slos.ts';
 import { clusterOf, type Value } from './kubernetes-support.ts';
 
 const test = suite('run: health');
@@ -330,6 +336,19 @@ test('a point has the worst run of each signal, and ignores the warm-up', () => 
   assert.deepEqual(judged(crash('1s'), [early]).clauses, []);
   const both = judged(crash('1s'), [early, { ...late, replication: 1 }]).of('processes', 'etcd');
   assert.deepEqual([both.sinceNs, both.runsAffected], [12e9, 1]);
+});
+
+test('studies add the Kubernetes SLOs to the preset, and leave it out of their failovers', () => {
+  const alone = clusterOf({}, { warmup: '5s', horizon: '35s', slos: ['healthy'] });
+  assert.deepEqual(impliedSlos(alone), ['slos=[sig-scalability, healthy]']);
+  assert.deepEqual(impliedSlos(clusterOf({})), ['slos=[sig-scalability]']);
+  const both = clusterOf(
+    {},
+    { warmup: '5s', horizon: '35s', slos: ['sig-scalability', 'healthy'] },
+  );
+  assert.deepEqual(impliedSlos(both), []);
+  assert.equal(both.thresholds.filter(isHealthThreshold).length, 1);
+  assert.deepEqual(recoveryThresholds(both).filter(isHealthThreshold), []);
 });
 
 test.run();

@@ -411,7 +411,7 @@ export class EtcdClient implements PortClients {
     const { requests } = this;
     requests.outcome[slot] = outcome;
     if (outcome !== Outcome.ok && outcome !== Outcome.notFound)
-      this.#ctx.metrics.intervals.count('etcd_request_errors');
+      this.#ctx.metrics.intervals.count('etcd_request/errors');
     this.#waits.record(slot, outcome, this.#kmsNs(slot));
     call.onAnswer(outcome, slot);
     requests.value[slot] = null;

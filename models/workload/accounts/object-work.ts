@@ -167,7 +167,7 @@ export class ObjectWork {
       this.#starts.begin(after, nowNs, false);
     }
     const hasFailed = this.#starts.changed(uid, after, nowNs);
-    if (hasFailed) this.#ctx.metrics.intervals.count('pod_startup_errors');
+    if (hasFailed) this.#ctx.metrics.intervals.count('pod_startup/errors');
     const earlier = this.#ownerOf(before);
     const owner = this.#ownerOf(after);
     if (earlier !== owner) earlier?.podChanged(before, null, nowNs);

@@ -84,7 +84,7 @@ function scaled(values: Values | undefined, divisor: number): Values {
 
 function errorsOf(run: RunResult, { name, errors }: Operation): Float64Array {
   const rates = combined(run, errors, 'rate', 'sum');
-  const counted = run.metrics.intervals?.[`${name}_errors`];
+  const counted = run.metrics.intervals?.[`${name}/errors`];
   return Float64Array.from(
     { length: rowsOf(run) },
     (_, row) => Math.round((rates?.[row] ?? 0) * secondsOf(run, row)) + (counted?.[row] ?? 0),
