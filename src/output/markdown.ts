@@ -34,7 +34,7 @@ function asList(block: Block): Block {
 /** Escapes text, but keeps its `code` spans, in which Markdown interprets nothing. */
 function withCode(text: string): string {
   return text
-    .split(/(?<!`)(`[^`\r\n]+`)(?!`)/)
+    .split(/(?<!`)(`[^`<\r\n]+`)(?!`)/)
     .map((part, i) => (i % 2 === 1 ? part : escaped(part)))
     .join('');
 }
@@ -46,7 +46,10 @@ export function briefMarkdown({ title, parts }: Brief): string[] {
     const label = part.label === '' ? '' : `**${escaped(part.label)}:** `;
     return part.texts.flatMap((text) => [`${label}${withCode(text)}`, '']);
   });
-  return [`**${escaped(title)}**`, '', ...body];
+  // Job summaries go to renderers that do not all honour a backslash before a tag.
+  return [`**${escaped(title)}**`, '', ...body].map((line) =>
+    line.replace(/\\<(?=[^\s=])/g, '&lt;'),
+  );
 }
 
 function blockLines(block: Block): string[] {
