@@ -3,7 +3,7 @@ export { controllerConstants } from './constants.ts';
 export { ControllerManager, type ControllerManagerOptions } from './controller-manager.ts';
 export { type ControllerHooks, controllerNames } from './controllers.ts';
 export { type SettleOptions, settledObjects } from './initial-state/settled.ts';
-export { clientOfQueue, controllerLimits } from './limits.ts';
+export { clientOfQueue, controllerLimits, disabledController } from './limits.ts';
 export { type VolumeProvisioner, volumeOf } from './persistent-volume.ts';
 export { type ScanningController, scanCostNs } from './scan-costs.ts';
 export type { CpuUsage } from './workloads/hpa.ts';

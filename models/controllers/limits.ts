@@ -22,6 +22,12 @@ export function clientOfQueue(queue: string): string {
   return `${OWNER}/${QUEUES[queue]?.client ?? queue}`;
 }
 
+/** The name of a queue's controller if `--controllers` disables it. */
+export function disabledController(disabled: readonly string[], queue: string): string | undefined {
+  const plain = (name: string): string => name.replace(/[-_]/g, '');
+  return disabled.find((name) => plain(queue).startsWith(plain(name).replace(/controller$/, '')));
+}
+
 export const controllerLimits = {
   /** `names` has work queues, and `size` the workers of the first. */
   workers: {
@@ -30,6 +36,17 @@ export const controllerLimits = {
       const flag = SYNC_FLAGS[QUEUES[queue]?.workers ?? queue];
       // A busy controller merges updates, so its backlog understates the workers that it needs.
       return flag === undefined ? null : flagRemedy(OWNER, size, { [flag]: 10 * size });
+    },
+  },
+  /** `names` has controllers, as `--controllers` names them. */
+  'disabled-controller': {
+    nature: 'stop',
+    lift: ({ scenario, names }) => {
+      const { disabledControllers } = scenario.kubernetes!.controllerManager;
+      const listOf = (off: readonly string[]): string =>
+        ['*', ...off.map((name) => `-${name}`)].join();
+      const to = listOf(disabledControllers.filter((name) => !names.includes(name)));
+      return { ...flagRemedy(OWNER, '', { controllers: `"${to}"` }), from: null, to };
     },
   },
   'endpoint-batching': {

@@ -292,6 +292,12 @@ export const PLANTED: readonly Planted[] = [
     ],
   },
   {
+    kind: 'disabled-controller',
+    name: 'replicaset-controller',
+    cluster: kubernetes,
+    set: () => [`${MANAGER}.controllers="*,-replicaset,-ttl"`],
+  },
+  {
     kind: 'endpoint-batching',
     cluster: kubernetes,
     set: () => [...ENDPOINTS, `${MANAGER}.endpointslice-updates-batch-period=2m`],
@@ -301,8 +307,8 @@ export const PLANTED: readonly Planted[] = [
     cluster: kubernetes,
     set: () => [
       ...ENDPOINTS,
-      `${NODES}.kubeProxy.minSyncPeriod=15s`,
-      'thresholds.0={metric: kubeproxy_network_programming_duration_seconds, expect: mean < 4s}',
+      `${NODES}.kubeProxy.minSyncPeriod=2m`,
+      `${NODES}.kubeProxy.syncPeriod=5m`,
     ],
   },
   {

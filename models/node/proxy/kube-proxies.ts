@@ -35,6 +35,7 @@ import type { CpuContention } from './cpu-contention.ts';
 import { KilledProxies } from './killed-proxies.ts';
 import { KnownEndpoints } from './known-endpoints.ts';
 import { ProxyCosts, type SyncScope } from './proxy-costs.ts';
+import { watchProxies } from './proxy-health.ts';
 import { proxied, ServiceTable } from './proxy-tables.ts';
 
 const STRATA_MAX = 32;
@@ -123,6 +124,7 @@ export class KubeProxies {
     // Half of the variance is between nodes, and half between syncs.
     this.#spread = constants.get('kubeproxy.spread') * Math.sqrt(0.5);
     this.#strata = this.#makeStrata(nodes);
+    watchProxies(metrics, this.table, this.#strata);
     const clientOptions = {
       name: `kube-proxy/${name}`,
       user: PROXY,

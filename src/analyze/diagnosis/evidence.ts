@@ -1,6 +1,6 @@
 /** Collects the waits and refusals of one kind of work that missed, traced to limits. */
 import { WORK_DEADLINE_NS } from '../../../engine/metrics/index.ts';
-import { clientOfQueue } from '../../../models/controllers/index.ts';
+import { clientOfQueue, disabledController } from '../../../models/controllers/index.ts';
 import type { MissedWork } from './cause.ts';
 import { type PodQuery, slowPods } from './pod-waits.ts';
 import {
@@ -87,6 +87,13 @@ export function requestEvidence(
   return evidenceOf(tracer, work, slowNs, { ...found, waits, refusals: failures ? refusals : [] });
 }
 
+/** A disabled controller has no waits. It explains missing work if nothing else does. */
+function waitsForDisabled({ scenario }: WaitTracer, queues: readonly string[], ns: number): Wait[] {
+  const disabled = scenario.kubernetes?.controllerManager.disabledControllers ?? [];
+  const names = queues.flatMap((queue) => disabledController(disabled, queue) ?? []);
+  return names.map((name) => ({ kind: 'disabled-controller', name, ns, meanNs: ns }));
+}
+
 /** What keeps controllers, and the loads that create their objects, from acting in time. */
 export function controllerEvidence(
   tracer: WaitTracer,
@@ -108,7 +115,9 @@ export function controllerEvidence(
   const [refusal = null] = writes.refusals;
   const waits = [...tracer.trace(keys), ...tracer.trace(sent)];
   const whenNs = [...keys.whenNs, ...sent.whenNs, ...writes.whenNs];
-  return { work, limitNs: WORK_DEADLINE_NS, waits: merged(waits), refusal, whenNs };
+  const found =
+    waits.length > 0 ? merged(waits) : waitsForDisabled(tracer, queues, WORK_DEADLINE_NS);
+  return { work, limitNs: WORK_DEADLINE_NS, waits: found, refusal, whenNs };
 }
 
 /** `missing` pods per run were never created, so they have no stages. */
@@ -166,6 +175,7 @@ export function endpointEvidence(tracer: WaitTracer, limitNs: number): Evidence 
   const periodNs = Math.max(...nodeGroups.map(({ kubeProxy }) => kubeProxy.minSyncPeriodNs));
   const keys = reader.select('keys', ({ name }) => name === 'endpointslice', SLOW_STEP_NS);
   const steps = [
+    ...waitsForDisabled(tracer, ['endpointslice'], 10 * limitNs),
     step('endpoint-batching', controllerManager.endpointUpdatesBatchPeriodNs),
     step('proxy-sync', periodNs / 2 + (syncs.ns / syncs.count || 0)),
     ...keys.waits.map((wait) => ({ ...wait, ns: wait.meanNs })),

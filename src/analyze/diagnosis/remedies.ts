@@ -1,5 +1,6 @@
 /** Lists the remedies of a diagnosis in the order in which to try them. */
 import type { Cause, Remedy } from './cause.ts';
+import { LIMITS } from './limits.ts';
 import type { Diagnosis } from './types.ts';
 
 /** The diagnoses of a scenario without and with its remedies. */
@@ -14,15 +15,16 @@ export function isResolved({ verdict, causes }: Diagnosis): boolean {
   return verdict !== 'fail' && verdict !== 'overloaded' && causes.length === 0;
 }
 
-/** Each cause's own remedy, then those of the limits that its occupants wait for. */
+/** Each cause's own remedy, then those of the other limits on its path. */
 export function remediesOf(causes: readonly Cause[]): Remedy[] {
   const behind = causes.flatMap((cause) => {
     if (!('path' in cause)) return [];
-    // Lifting a queue in front of the cause would only move the wait. A faster CPU helps
-    // everything a little, so it is no remedy unless it is the cause.
+    // A queue in front of a delay passes more work if it is wider. In front of another queue, that
+    // only moves the wait. A faster CPU helps everything a little, so it must be the cause itself.
     const at = cause.path.findIndex(({ kind }) => kind === cause.kind);
+    const isDelay = LIMITS[cause.kind].nature === 'delay';
     return cause.path.filter(
-      ({ kind, effect }, i) => (i > at && kind !== 'cpu-speed') || effect === 'stop',
+      ({ kind, effect }, i) => effect === 'stop' || (kind !== 'cpu-speed' && (i > at || isDelay)),
     );
   });
   const all = [...causes, ...behind].flatMap(({ remedy }) => remedy ?? []);

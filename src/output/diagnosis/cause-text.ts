@@ -26,10 +26,10 @@ function capitalized(text: string): string {
 }
 
 function effectText(limit: BindingLimit, isPlural: boolean): string {
-  const s = isPlural ? '' : 's';
-  return limit.effect === 'refusal'
-    ? `${isPlural ? 'are' : 'is'} refused by ${limitText(limit, true)}`
-    : `wait${s} ${formatSeconds(limit.seconds)} for ${limitText(limit, false)}`;
+  if (limit.effect === 'refusal')
+    return `${isPlural ? 'are' : 'is'} refused by ${limitText(limit, true)}`;
+  const time = limit.kind === 'disabled-controller' ? '' : ` ${formatSeconds(limit.seconds)}`;
+  return `${isPlural ? 'wait' : 'waits'}${time} for ${limitText(limit, false)}`;
 }
 
 /** What the occupants of `queue` wait for. */

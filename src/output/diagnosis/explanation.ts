@@ -31,12 +31,13 @@ function isBottleneck({ kind, name, used }: Headroom, { bottlenecks }: PointSumm
 function roomParagraphs(point: PointSummary, place: string): Paragraphs[] {
   const { room, causes, verdict } = diagnosisOf(point);
   const isWell = causes.length + illHealth(point).length === 0 && lostClause([point]) === '';
-  if (room === null || !isWell || (verdict ?? 'pass') !== 'pass') return [];
+  if (room === null || !isWell) return [];
   const text = `${resourceText(room)}${place}.`;
   if (isBottleneck(room, point)) {
     const remedy = room.remedy === undefined ? '' : tryText([room.remedy]);
     return [paragraphs('Bottleneck', [text], 'warn'), paragraphs('Try', [remedy])];
   }
+  if ((verdict ?? 'pass') !== 'pass') return [];
   if (room.used > UTILIZATION_HIGH) {
     return [paragraphs('Fullest', [`${text} Writes are batched, and none queue.`])];
   }

@@ -91,6 +91,9 @@ function podsClause(signal: HealthSignal): string {
 
 function endpointsClause(signal: HealthSignal): string {
   const { worst, wanted, outage, affected = 0 } = signal;
+  if (signal.subject !== '') {
+    return `the Service rules of ${ofWanted(wanted - worst, signal)} nodes were out of date ${during(signal)}`;
+  }
   const isOver = outage?.recovered ?? signal.recovered;
   const gone = counted(wanted - worst, 'endpoint that is gone', 'endpoints that are gone');
   const routes = `the nodes ${isOver ? 'routed' : 'route'} to ${gone}`;

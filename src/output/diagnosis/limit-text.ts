@@ -56,6 +56,7 @@ const NAMES: Readonly<Record<LimitKind, (limit: BindingLimit) => string>> = {
   'rate-limit': ({ name }) => `the client rate limit of ${clientName(name)}`,
   'leader-lease': () => 'its leader lease',
   workers: ({ name }) => `a worker of the ${queueOf(name)}`,
+  'disabled-controller': ({ name }) => `the ${name}, which is disabled`,
   'endpoint-batching': () => "the EndpointSlice controller's batch period",
   'scheduling-cycle': () => 'the scheduler, which places one pod at a time',
   'node-capacity': ({ name }) =>
