@@ -108,10 +108,12 @@ const CAPACITY_COUNT = 3;
 function onCluster(fault: string, settings: readonly string[] = []) {
   const { thresholds } = judged(`${initTemplate('ci')}${CAPACITY}`, [
     'horizon=25s',
+    'warmup=5s',
     'seriesInterval=5s',
     'slos=[sig-scalability]',
     'kubernetes.nodeGroups.worker.count=3',
-    'kubernetes.load.churn.churn={ pods: 2/s, replicas: 1, lifetime: 60s }',
+    'kubernetes.objects=[]',
+    'kubernetes.load=[{ name: churn, churn: { pods: 2/s, replicas: 1, lifetime: 60s } }]',
     `faults=[{ name: outage, at: 16.6s, ${fault} }]`,
     ...settings,
   ]).point;
