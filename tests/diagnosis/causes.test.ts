@@ -36,6 +36,7 @@ test('a starved priority level is named with its holder, its webhook and its rem
   const text = await opening('apf-starved');
   // 40 clients share 3 seats that each take 0.5 s: 37 / 3 x 0.5 s = 6.2 s.
   assert.match(text, /wait (5\.[7-9]|6\.[0-4])\d s for a seat in the priority level "tenants"/);
+  assert.match(text, /requests of "noisy" and "quiet" wait/);
   assert.match(text, /"noisy" holds the seats while it waits \d+ ms for the webhook "policy"/);
   assert.match(text, /Try: raise nominalConcurrencyShares of "tenants"/);
   assert.doesNotMatch(text, /Bottleneck|CPU/);

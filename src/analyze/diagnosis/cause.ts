@@ -40,6 +40,8 @@ export interface MissedWork {
 export interface LimitCause extends BindingLimit {
   /** null if the limit stopped a process or etcd, and so all work. */
   readonly work: MissedWork | null;
+  /** Other loads whose requests wait as long for the same seats. */
+  readonly bystanders?: readonly string[];
   /** This limit's share of the time of the work that missed, 0..1. */
   readonly share: number;
   /** Where the work waited, then what that waited for, and so on. It includes this limit. */

@@ -132,6 +132,12 @@ export function causesOfEvidence(tracer: WaitTracer, evidence: Evidence): Cause[
     const ratio = evidence.limitNs > 0 ? group.meanNs / evidence.limitNs : 1;
     const factor = Math.min(FACTOR_MAX, Math.max(FACTOR_MIN, Math.ceil(4 * ratio)));
     const path = pathOf(tracer, group, factor);
-    return path === null ? [] : [causeOfPath(path, evidence.work, group.share)];
+    if (path === null) return [];
+    const { work } = evidence;
+    const bystanders =
+      work.load === '' ? [] : tracer.loadsWaitingFor(group).filter((load) => load !== work.load);
+    return [
+      { ...causeOfPath(path, work, group.share), ...(bystanders.length > 0 && { bystanders }) },
+    ];
   });
 }

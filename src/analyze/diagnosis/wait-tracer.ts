@@ -74,6 +74,16 @@ export class WaitTracer {
     return this.reader.select('seats', (labels) => labels.name === name).waits[0]?.name ?? '';
   }
 
+  /** The loads with requests that wait about as long for the same seats. */
+  loadsWaitingFor(wait: Wait): string[] {
+    if (this.holderOf(wait) === '') return [];
+    const waitsThere = ({ name }: { readonly name: string }): boolean => {
+      const [first] = this.reader.select('calls', callsOf(`load/${name}`), wait.meanNs / 2).waits;
+      return first?.kind === wait.kind && first.name === wait.name;
+    };
+    return (this.scenario.kubernetes?.load ?? []).filter(waitsThere).map(({ name }) => name);
+  }
+
   /** What those who occupy a queue wait for; empty for other limits. */
   behind(wait: Wait): Wait[] {
     const holder = this.holderOf(wait);

@@ -47,11 +47,12 @@ function behindText(queue: BindingLimit, next: BindingLimit | undefined): string
     : `${subject} ${effectText(next, true)}`;
 }
 
-function limitSentences({ path, work }: LimitCause): string[] {
+function limitSentences({ path, work, bystanders = [] }: LimitCause): string[] {
   const stops = path.filter(({ effect }) => effect === 'stop').map(stopText);
   const waits = path.filter(({ effect }) => effect !== 'stop');
   if (waits.length === 0 || work === null) return stops;
-  const who = workName({ kind: work.kind, load: work.load && `"${work.load}"` });
+  const loads = [work.load, ...bystanders.slice(0, 2)].map((load) => `"${load}"`);
+  const who = workName({ kind: work.kind, load: work.load && loads.join(' and ') });
   const behind = waits.map((limit, i) => behindText(limit, waits[i + 1])).filter(Boolean);
   return [...stops, `${who} ${effectText(waits[0], true)}`, ...behind];
 }
