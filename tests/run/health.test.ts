@@ -8,9 +8,11 @@ import {
   summarize,
 } from '../../src/analyze/index.ts';
 import { healthClause, healthName, healthValue } from '../../src/output/diagnosis/health-text.ts';
-import { createRun, decodeRun, encodeRun, type RunResult } from '../../src/run/index.ts';
+import { createRun, decodeRun, encodeRun, planRuns, type RunResult } from '../../src/run/index.ts';
 import { isHealthThreshold, parseScenario, type Scenario } from '../../src/scenario/index.ts';
 import { impliedSlos } from '../../src/study/implied-slos.ts';
+import { CONTROLS } from '../../web/controls.ts';
+import { scenarioText } from '../../web/state.ts';
 import { clusterOf, type Value } from './kubernetes-support.ts';
 
 const test = suite('run: health');
@@ -28,8 +30,8 @@ function judged(scenario: Scenario, runs: readonly RunResult[]) {
   return { health, ill, clauses: ill.map(healthClause), of, thresholds, exit: summary.exitStatus };
 }
 
-function runOf(scenario: Scenario): RunResult {
-  const run = createRun(scenario, { seed: '1' });
+function runOf(scenario: Scenario, seed = '1'): RunResult {
+  const run = createRun(scenario, { seed });
   run.advance(Number.MAX_SAFE_INTEGER);
   return run.finish();
 }
@@ -137,6 +139,19 @@ test('the loss of the etcd leader is an outage as long as the election', () => {
     assert.equal(healthValue(of('redundancy', 'etcd members')), '0 of 1');
     if (fault === 'partition') assert.match(clauses[1], /the slowest took 7\.00 s/);
   }
+});
+
+test("the page's crash of the etcd leader has the outage and the API calls that hang", () => {
+  const values = Object.fromEntries(CONTROLS.map(({ id, initial }) => [id, initial]));
+  const text = scenarioText({ mode: 'cluster', values, faults: ['leader-dies'], own: null });
+  const { scenario } = parseScenario(text, { file: 'page.yaml' });
+  assert.ok(scenario);
+  const { clauses, of, exit } = judged(scenario, [runOf(scenario, planRuns([scenario])[0].seed)]);
+  assert.match(clauses[0], /^etcd accepted no writes for 1\.\d\d s from 8\.00 s on \(no leader\)$/);
+  // etcd gives up after 5 s and two election timeouts.
+  near(of('requests').longestNs, 7, 7.1);
+  assert.match(healthClause(of('requests')), /API requests failed or were late.*took 7\.0\d s/);
+  assert.equal(exit, 99);
 });
 
 test('etcd without a quorum, or with stalled disks, accepts no writes', () => {

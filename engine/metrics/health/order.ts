@@ -10,11 +10,13 @@ export function worstHealthFirst(a: HealthRecord, b: HealthRecord): number {
     Number(outage?.recovered ?? recovered);
   const lastedNs = ({ outage, durationNs }: HealthRecord): number =>
     outage?.durationNs ?? durationNs;
+  // A user's own load says more than the requests of all clients.
+  const wholeFirst = a.kind === 'requests' ? -1 : 1;
   return (
     STATES.indexOf(a.state) - STATES.indexOf(b.state) ||
     (a.state === 'outage' ? isOver(a) - isOver(b) : 0) ||
     HEALTH_KINDS.indexOf(a.kind) - HEALTH_KINDS.indexOf(b.kind) ||
-    Number(b.subject === '') - Number(a.subject === '') ||
+    wholeFirst * (Number(b.subject === '') - Number(a.subject === '')) ||
     isOver(a) - isOver(b) ||
     (a.state === 'outage' ? 0 : shareOf(a) - shareOf(b)) ||
     lastedNs(b) - lastedNs(a) ||

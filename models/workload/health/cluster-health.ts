@@ -2,16 +2,19 @@
 import type { ModelContext } from '../../../engine/resource/index.ts';
 import { isBeingDeleted, type Pod } from '../../../spec/objects/index.ts';
 import type { ObjectWork } from '../accounts/object-work.ts';
+import { ApiHealth } from './api-health.ts';
 import { EndpointHealth } from './endpoint-health.ts';
 import { NodeHealth } from './node-health.ts';
 import type { StopCause } from './pod-health.ts';
 
 export class ClusterHealth {
+  readonly api: ApiHealth;
   readonly nodes: NodeHealth;
   readonly #endpoints: EndpointHealth;
   readonly #work: ObjectWork;
 
   constructor(ctx: ModelContext, work: ObjectWork) {
+    this.api = new ApiHealth(ctx);
     this.nodes = new NodeHealth(ctx);
     this.#endpoints = new EndpointHealth(ctx);
     this.#work = work;

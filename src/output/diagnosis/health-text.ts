@@ -37,6 +37,7 @@ function ofWanted(count: number, { wanted }: HealthSignal): string {
 
 /** The name in a table: 'pods serving (web)'. */
 export function healthName({ kind, subject }: HealthSignal): string {
+  if (kind === 'requests' && subject === '') return 'API requests served';
   return subject === '' ? NAMES[kind] : `${NAMES[kind]} (${subject})`;
 }
 
@@ -68,11 +69,15 @@ function requestsClause(signal: HealthSignal): string {
   if (signal.reason === 'noWatch') {
     return `${ofWanted(lost, signal)} watches of "${subject}" were not open ${during(signal)}`;
   }
+  const [one, many] =
+    subject === ''
+      ? ['API request', 'API requests']
+      : [`request of "${subject}"`, `requests of "${subject}"`];
   const hung = longestNs >= 1e9 ? ` (the slowest took ${seconds(longestNs)})` : '';
   if (outage !== undefined) {
-    return `no request of "${subject}" succeeded ${during(outage)}${hung}`;
+    return `no ${one} succeeded ${during(outage)}${hung}`;
   }
-  const what = `${ofWanted(lost, signal)} requests of "${subject}" failed or were late`;
+  const what = `${ofWanted(lost, signal)} ${many} failed or were late`;
   return signal.durationNs < 1e9
     ? `${what} at ${seconds(signal.sinceNs)}`
     : `${what} ${during(signal)}${hung}`;

@@ -36,6 +36,8 @@ import {
   Timeline,
 } from '../../../models/workload/index.ts';
 import {
+  type ApiCall,
+  type ApiResult,
   type KubeObject,
   type Lease,
   minorVersion,
@@ -358,7 +360,7 @@ class Base {
       version,
       tls: apiServer.tls,
       credentials,
-      onResult: this.outages.onApiResult.bind(this.outages),
+      onResult: this.#onResult.bind(this),
       observer: this.timeline,
       uids: this.uids,
       preloaded: (resource) => ({
@@ -367,6 +369,11 @@ class Base {
       }),
     });
     this.invariants = this.#watchInvariants();
+  }
+
+  #onResult(call: ApiCall, result: ApiResult, sentNs: number, startNs?: number): void {
+    this.outages.onApiResult(call, result, sentNs, startNs);
+    this.health.api.ended(call, result, sentNs);
   }
 
   /** Checks invariants on each write when the first etcd member applies it. */
