@@ -36,10 +36,19 @@ test('a starved priority level is named with its holder, its webhook and its rem
   const text = await opening('apf-starved');
   // 40 clients share 3 seats that each take 0.5 s: 37 / 3 x 0.5 s = 6.2 s.
   assert.match(text, /wait (5\.[7-9]|6\.[0-4])\d s for a seat in the priority level "tenants"/);
-  assert.match(text, /requests of "noisy" and "quiet" wait/);
   assert.match(text, /"noisy" holds the seats while it waits \d+ ms for the webhook "policy"/);
   assert.match(text, /Try: raise nominalConcurrencyShares of "tenants"/);
   assert.doesNotMatch(text, /Bottleneck|CPU/);
+});
+
+test('a load that shares the seats of a noisy one is named too', () => {
+  const text = readFileSync(caseFile('apf-starved'), 'utf8');
+  const { diagnosis } = simulate(text, [
+    'horizon=20s',
+    'etcd.members=1',
+    'kubernetes.controlPlane.replicas=1',
+  ]);
+  assert.match(causeText(diagnosis), /^requests of "(noisy" and "quiet|quiet" and "noisy)" wait/);
 });
 
 test('a full database is named with the time without writes and the quota flag', async () => {
