@@ -60,7 +60,7 @@ test('a run writes every CSV, its runs and the manifest, and nothing else', asyn
   assert.ok(printed.includes(`Results: ${out}.`), 'the directory of the results');
   const manifest = JSON.parse(readFileSync(join(out, 'manifest.json'), 'utf8'));
   assert.strictEqual(manifest.runs.length, 2);
-  assert.strictEqual(manifest.files.length, 14);
+  assert.strictEqual(manifest.files.length, 15);
   for (const { name, bytes, sha256 } of manifest.files) {
     const written = readFileSync(join(out, name));
     assert.strictEqual(bytes, written.length);
