@@ -94,6 +94,16 @@ test('a harmless fault is not blamed for work that missed before it', () => {
   assert.deepEqual(kinds(found), ['fsync']);
 });
 
+test('a threshold on health does not blame a fault that came after the ill health', () => {
+  const found = kubernetes(
+    'thresholds=[]',
+    'slos=[healthy]',
+    'kubernetes.kubeScheduler.config.clientConnection={qps: 0.3, burst: 1}',
+    'faults=[{name: tidy, at: 21s, compact: 100}]',
+  );
+  assert.deepEqual(kinds(found), ['rate-limit']);
+});
+
 test('a stalled disk is followed from the fault to fsync, without advice to buy a disk', () => {
   const found = etcd('faults=[{name: stall, at: 3s, stallDisk: etcd/all, for: 900ms}]');
   assert.deepEqual(kinds(found), ['fault', 'fsync']);

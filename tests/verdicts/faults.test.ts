@@ -56,7 +56,6 @@ const CLUSTER_OUTAGES: readonly Outage[] = [
 
 /** etcd/0 is a follower after the template's disk stall. */
 const ETCD_ABSORBED = [
-  'kill: etcd/0, for: 1h',
   'slowDisk: etcd/0, factor: 10',
   'compact: 100',
   'defrag: etcd/0',
@@ -138,6 +137,16 @@ for (const fault of ETCD_ABSORBED) {
     assert.equal(exitStatus, 0, reasons);
   });
 }
+
+test('a dead follower fails only the health threshold of the etcd template', () => {
+  const missed = onEtcd('kill: etcd/0, for: 1h').point.thresholds.filter(
+    ({ verdict }) => verdict !== 'pass',
+  );
+  assert.deepEqual(
+    missed.map(({ metric }) => metric),
+    ['wavetank_ill_health_seconds'],
+  );
+});
 
 for (const [fault, cause, ...settings] of CLUSTER_OUTAGES) {
   test(`the cluster templates and the preset fail under ${fault}`, () => {

@@ -5,7 +5,12 @@
  * For each, it looks for an event that stopped the work, and for the limit where the work waited.
  * Utilization is never evidence, because an idle resource can be the busiest one.
  */
-import { LOST_SHARE_MAX, type Segment, WORK_METRIC } from '../../../engine/metrics/index.ts';
+import {
+  HEALTH_METRIC,
+  LOST_SHARE_MAX,
+  type Segment,
+  WORK_METRIC,
+} from '../../../engine/metrics/index.ts';
 import { COMPONENTS, type Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { PointSummary } from '../summary.ts';
@@ -47,12 +52,8 @@ function isMissed({ verdict, value, sparse, operator, limit, reason }: Threshold
 
 function useCause(threshold: ThresholdResult, runs: readonly RunResult[]): UseCause[] {
   const selector = selectorOf(threshold);
-  const resource = /memory/.test(selector.name)
-    ? 'memory'
-    : /cpu/.test(selector.name)
-      ? 'cpu'
-      : null;
-  if (resource === null) return [];
+  const resource = (['memory', 'cpu'] as const).find((word) => selector.name.includes(word));
+  if (resource === undefined) return [];
   const labels = selector.matchers
     .filter(({ operator }) => operator[0] === '=')
     .map(({ value }) => value);
@@ -107,7 +108,8 @@ export function causesOf(
         evidence: (tracer) => healthEvidence(tracer, signal),
       }));
   const ofThresholds = missed
-    .filter((threshold) => useCause(threshold, runs).length === 0)
+    // The signals themselves tell more than a threshold on health.
+    .filter((one) => selectorOf(one).name !== HEALTH_METRIC && useCause(one, runs).length === 0)
     .sort((a, b) => isWork(b) - isWork(a))
     .map(
       (threshold): Miss => ({

@@ -25,6 +25,11 @@ const FINAL: readonly LimitKind[] = ['etcd-quota', 'host-memory', 'memory-limit'
 /** An OOM kill does not show how much memory was missing. */
 const STOP_FACTOR = 8;
 
+function targetOf(action: FaultAction | undefined): string {
+  if (action?.kind === 'webhook') return action.webhook;
+  return action !== undefined && 'target' in action ? action.target : '';
+}
+
 function faultCause(row: EventRow, events: readonly EventRow[], scenario: Scenario): FaultCause {
   const action = scenario.faults.find(({ name }) => name === row.subject)?.action;
   // The events that a fault causes at once follow its own row.
@@ -34,20 +39,12 @@ function faultCause(row: EventRow, events: readonly EventRow[], scenario: Scenar
     .slice(0, next < 0 ? undefined : next)
     .filter(({ kind }) => kind === 'nodeCrash').length;
   const of = scenario.kubernetes?.nodeGroups.reduce((sum, { count }) => sum + count, 0) ?? 0;
-  const target =
-    action === undefined
-      ? ''
-      : 'target' in action
-        ? action.target
-        : 'webhook' in action
-          ? action.webhook
-          : '';
   return {
     kind: 'fault',
     name: row.subject,
     // The fault driver writes the kind of the action as the event's detail.
     action: row.detail as FaultAction['kind'],
-    target,
+    target: targetOf(action),
     atNs: row.timeNs,
     nodes: killed === 0 ? null : { killed, of },
     remedy: null,
@@ -56,15 +53,17 @@ function faultCause(row: EventRow, events: readonly EventRow[], scenario: Scenar
 
 /** The faults that began last before a moment, and earlier ones that still keep something down. */
 function faultsBefore(events: readonly EventRow[], atNs: number): EventRow[] {
-  const earlier = events.filter(({ timeNs }) => timeNs <= atNs);
-  const begun = earlier.filter(({ kind }) => kind === 'fault');
-  const isOver = ({ subject, timeNs }: EventRow): boolean =>
-    earlier.some(
-      (row) => row.kind === 'fault over' && row.subject === subject && row.timeNs >= timeNs,
-    );
-  const lasts = (row: EventRow): boolean =>
-    LASTING.some((kind) => kind === row.detail) && !isOver(row);
-  return begun.filter((row) => row.timeNs === begun.at(-1)?.timeNs || lasts(row));
+  const lasting = new Map<string, EventRow>();
+  let latest: EventRow[] = [];
+  for (const row of events) {
+    if (row.timeNs > atNs) break;
+    if (row.kind === 'fault over') lasting.delete(row.subject);
+    else {
+      latest = row.timeNs === latest[0]?.timeNs ? [...latest, row] : [row];
+      if (LASTING.some((kind) => kind === row.detail)) lasting.set(row.subject, row);
+    }
+  }
+  return [...lasting.values(), ...latest];
 }
 
 /**
@@ -85,10 +84,11 @@ export function faultCauses(
     whenNs.length > 0
       ? whenNs.flatMap((atNs) => faultsBefore(faults, atNs))
       : faults.filter(({ kind, timeNs }) => kind === 'fault' && timeNs < untilNs);
-  const first = faults
-    .filter((row) => rows.includes(row))
-    .filter((row, i, all) => all.findIndex(({ subject }) => subject === row.subject) === i);
-  return first.slice(-FAULTS_MAX).map((row) => faultCause(row, events, scenario));
+  const byName = new Map<string, EventRow>();
+  for (const row of rows.sort((a, b) => a.timeNs - b.timeNs)) {
+    if (!byName.has(row.subject)) byName.set(row.subject, row);
+  }
+  return [...byName.values()].slice(-FAULTS_MAX).map((row) => faultCause(row, events, scenario));
 }
 
 function stopLimit(

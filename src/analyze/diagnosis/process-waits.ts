@@ -6,6 +6,7 @@
  * whose such delays add up to the most time is the cause, provided that they are frequent enough to
  * have hit that much work.
  */
+import type { ResourceResult } from '../../../engine/metrics/index.ts';
 import { processOf } from '../../../models/machine/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import { largestFirst, type Wait, type WaitReader } from './wait-reader.ts';
@@ -20,6 +21,9 @@ const LONG_JOBS_MIN = 0.001;
 const BUSY_CORES = 0.4;
 /** A retransmission timeout is at least 200 ms, but a fast retransmit takes a few round trips. */
 const LOSS_NS_MIN = 20e6;
+
+/** Only the busiest links are examined, because a cluster can have thousands. */
+const SUSPECTS_MAX = 20;
 
 const WAIT = 'wavetank_resource_wait_seconds';
 const SERVICE = 'wavetank_resource_service_seconds';
@@ -139,7 +143,13 @@ export class ProcessWaits {
   }
 
   #suspects(kind: string, matches: (limit: string) => boolean, leastNs: number): Wait[] {
-    const resources = this.#reader.resources(kind).filter(({ limit }) => matches(limit.name));
+    const busyNs = ({ waitNsTotal, serviceNsMean, arrivals }: ResourceResult): number =>
+      waitNsTotal + serviceNsMean * arrivals;
+    const resources = this.#reader
+      .resources(kind)
+      .filter(({ limit }) => matches(limit.name))
+      .sort((a, b) => busyNs(b) - busyNs(a))
+      .slice(0, SUSPECTS_MAX);
     return [...new Map(resources.map(({ name, limit }) => [name, limit]))].map(([name, limit]) => ({
       ...limit,
       ns: this.#delays(name, leastNs),
