@@ -98,7 +98,7 @@ test('review counts a leader crash as one election', async () => {
 test('advise lists the changes whose effect is inconclusive', async () => {
   const noisy = 'etcd.disk.fsync={ lognormal: { p50: 5ms, p99: 400ms } }';
   const { out } = await wavetank('advise', file, '-s', noisy, '--seeds', '2', '--uncertainty', '0');
-  assert.match(out, /Inconclusive: .* Candidates: faster disk class: \S+ \(-\d\d %\)/);
+  assert.match(out, /Inconclusive: .* Candidates: .*faster disk class: \S+ \(-\d\d %\)/);
   assert.doesNotMatch(out, /No change improves/);
 });
 

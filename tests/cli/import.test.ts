@@ -65,7 +65,7 @@ test('an imported unschedulable pod is counted, and explain-pod gives the reason
     const out = join(path, 'out');
     assert.equal((await call(['import', manifest, '--out', scenario])).code, 0);
     const run = await call(['run', scenario, '-s', 'horizon=5s', '--replications=1', '--out', out]);
-    assert.match(run.out, /1 created, 0 started, 1 unscheduled/);
+    assert.match(run.out, /pods started +0 of 1 +1 unscheduled/);
     const explained = await call(['explain-pod', out, 'huge']);
     assert.match(explained.out, /Pending.*one attempt.*Insufficient cpu = 1 node\n/s);
     const gone = await call(['explain-pod', out, 'hugo']);

@@ -97,8 +97,10 @@ function figures({ metrics, demand }: RunResult): {
     .filter(({ component }) => component === 'kube-apiserver' || component === 'etcd')
     .flatMap(({ cpu }) => cpu)
     .reduce((sum, { amount }) => sum + amount, 0);
+  // A load that updates Leases creates its own during the warm-up.
   const asked = metrics.tallies.find(
-    ({ name }) => name === 'wavetank_load_request_duration_seconds',
+    ({ name, perSegment }) =>
+      name === 'wavetank_load_request_duration_seconds' && perSegment[0].total > 0,
   );
   const [answers] = asked!.perSegment;
   const cpuUs = (cores * MEASURED_S * 1e6) / answers.total;
