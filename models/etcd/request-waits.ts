@@ -75,8 +75,11 @@ export class EtcdWaits {
     const { lengths } = this.stages;
     this.stages.measure(slot, shared.sim.nowNs);
     const member = requests.member[slot];
-    let [leaderNs, memberNs] = [0, 0];
-    for (const one of stagesOf(requests.op[slot])) {
+    const stages = stagesOf(requests.op[slot]);
+    let leaderNs = 0;
+    let memberNs = 0;
+    for (let i = 0; i < stages.length; i++) {
+      const one = stages[i];
       if (one === RAFT_LOOP || one === WAL_FSYNC) leaderNs += lengths[one];
       else if (one === FOLLOWER) trail.add(this.#followers, lengths[one]);
       else if (one !== CLIENT_QUEUE && one !== RESPONSE && one !== PEER_NETWORK) {

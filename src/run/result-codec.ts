@@ -46,12 +46,22 @@ function numbersText(values: Float64Array): string {
   return texts.join();
 }
 
+/** Whether `JSON.stringify`, which is several times faster, writes the value exactly. */
+function isPlain(value: unknown): boolean {
+  if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0);
+  if (value === null || typeof value !== 'object') return true;
+  if (Array.isArray(value)) return value.every(isPlain);
+  return !ArrayBuffer.isView(value) && Object.values(value).every(isPlain);
+}
+
 /** Writes JSON text directly, because allocating objects for millions of numbers is slow. */
 function encode(value: unknown): string {
   if (typeof value === 'number') return numberText(value);
   if (value === null || typeof value !== 'object') return JSON.stringify(value);
   if (value instanceof Int32Array) return `{"${MARK}":"i32","v":[${value.join()}]}`;
-  if (Array.isArray(value)) return `[${value.map(encode).join()}]`;
+  if (Array.isArray(value)) {
+    return isPlain(value) ? JSON.stringify(value) : `[${value.map(encode).join()}]`;
+  }
   if (value instanceof Float64Array) return `{"${MARK}":"f64","v":[${numbersText(value)}]}`;
   const texts: string[] = [];
   for (const [key, inner] of Object.entries(value)) {

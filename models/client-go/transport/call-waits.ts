@@ -47,7 +47,9 @@ export class CallWaits {
   }
 
   #profileOf({ verb, resource, subresource }: ApiCall): WaitProfile {
-    for (const { call, profile } of this.#routes) {
+    const routes = this.#routes;
+    for (let i = 0; i < routes.length; i++) {
+      const { call, profile } = routes[i];
       if (call.verb === verb && call.resource === resource && call.subresource === subresource) {
         return profile;
       }
