@@ -1,10 +1,6 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import {
-  cautionsOf,
-  conditionsOf,
-  valueWithMargin,
-} from '../../src/analyze/index.ts';
+import { cautionsOf, conditionsOf, valueWithMargin } from '../../src/analyze/index.ts';
 import { initTemplate } from '../../src/scenario/index.ts';
 import { scenarioOf } from '../support/reports.ts';
 
