@@ -2,3 +2,4 @@
 export { type ClientObserver, EtcdClients } from './etcd-client.ts';
 export { LeaseHolders } from './lease-holders.ts';
 export { EtcdWatchers } from './watchers.ts';
+export { DEADLINE_NS as ETCD_DEADLINE_NS } from './work.ts';

@@ -5,7 +5,7 @@ import type { WorkloadScenario } from '../../spec/scenario/index.ts';
 import type { Cohort, EtcdCluster, WatchHistory } from '../etcd/index.ts';
 
 /** An etcd request is overdue after 1 s, the SIG Scalability limit for a whole API call. */
-const DEADLINE_NS = 1e9;
+export const DEADLINE_NS = 1e9;
 
 /** The mean time between the requests of a closed-loop client; Infinity for an open loop. */
 export function pauseOf({ ratePerSecond, thinkTime }: WorkloadScenario): number {

@@ -1,6 +1,7 @@
 /** Models a cluster's workload (objects, churn, requests, agents) and pod startup time by stage. */
 
 export { ObjectWork } from './accounts/object-work.ts';
+export { RELIST_NS, SLOW_STEP_NS } from './accounts/pod-starts.ts';
 export { Agent } from './agents.ts';
 export { ClusterHealth } from './health/cluster-health.ts';
 export { InitialState, namespacesOf, type Settle } from './initial.ts';

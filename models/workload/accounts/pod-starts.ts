@@ -17,9 +17,9 @@ import { type ObjectAccounts, stateAfter } from './accounts.ts';
 import type { LostNodes } from './lost-nodes.ts';
 
 /** Time allowed for volumes or an image pull: the kubelet's timeout for attaching and mounting. */
-const SLOW_STEP_NS = 120e9;
+export const SLOW_STEP_NS = 120e9;
 /** The kubelet notices the end of an init container at its next relist. */
-const RELIST_NS = 1e9;
+export const RELIST_NS = 1e9;
 
 interface Start {
   pod: Pod;

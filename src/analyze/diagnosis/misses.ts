@@ -7,6 +7,7 @@ import {
   WORK_DEADLINE_NS,
   WORK_METRIC,
 } from '../../../engine/metrics/index.ts';
+import { ETCD_DEADLINE_NS } from '../../../models/client/index.ts';
 import type { PodStage } from '../../../spec/objects/index.ts';
 import { POD_STARTUP_METRIC } from '../pods.ts';
 import { isUpper } from '../verdicts/expectation.ts';
@@ -25,8 +26,6 @@ import type { HealthSignal } from './health-signal.ts';
 import type { LabelFilter } from './wait-reader.ts';
 import type { WaitTracer } from './wait-tracer.ts';
 
-/** An etcd request is overdue after 1 s (models/client/work.ts). */
-const ETCD_DEADLINE_NS = 1e9;
 const PODS: MissedWork = { kind: 'pods', load: '' };
 const API_CALLS: MissedWork = { kind: 'API calls', load: '' };
 const ETCD_REQUESTS: MissedWork = { kind: 'etcd requests', load: '' };

@@ -1,14 +1,10 @@
 /** Finds where the pods waited that started late or not at all, from the times of their stages. */
+import { RELIST_NS, SLOW_STEP_NS } from '../../../models/workload/index.ts';
 import { type PodStage, podStages } from '../../../spec/objects/index.ts';
 import type { PodReport } from '../../run/index.ts';
 import { filterReason } from '../pods.ts';
 import { APPLICATION } from './node-waits.ts';
 import { merged, type Wait, type WaitReader } from './wait-reader.ts';
-
-/** The kubelet relists its containers every second. */
-const RELIST_NS = 1e9;
-/** Work accounts excuse this much time for volumes and pulls (models/workload/accounts). */
-const EXCUSED_NS = 120e9;
 
 /** The place of the time before each stage, as `WaitTracer` knows it, and that place's name. */
 const PLACES: Readonly<Record<PodStage, readonly [kind: string, name?: string]>> = {
@@ -74,7 +70,7 @@ function waitsBefore(
     return [wait('pleg-relist', '', relistNs), wait(kind, '', ownNs)];
   }
   const isExcused =
-    !query.everyStage && (kind === 'pull' || kind === 'volumes') && ns <= EXCUSED_NS;
+    !query.everyStage && (kind === 'pull' || kind === 'volumes') && ns <= SLOW_STEP_NS;
   return isExcused ? [] : [wait(kind, name)];
 }
 
