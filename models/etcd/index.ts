@@ -42,7 +42,7 @@ export {
   type StoredValue,
 } from './storage/contents.ts';
 export { revisionFileBytes, walEntryBytes } from './storage/pages.ts';
-export { addPastWrites } from './storage/past-writes.ts';
+export { addPastWrites, compactionOf, objectFileBytes } from './storage/past-writes.ts';
 export { TimeoutRing } from './timeout-ring.ts';
 export { type TlsCosts, tlsCostsOf } from './tls.ts';
 export { ResponseKind, type WatchChunk } from './watch/watch-chunks.ts';

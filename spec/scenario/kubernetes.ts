@@ -43,6 +43,7 @@ export interface KubernetesScenario {
   readonly hasNodesWithoutLoad?: boolean;
   /** How long the cluster has run before time 0; absent or 0: a cold start. */
   readonly uptimeNs?: number;
+  readonly accumulation?: readonly AccumulationScenario[];
   readonly calibration?: CalibrationScenario;
   /** Absent if there is none. */
   readonly gaps?: readonly CaptureGap[];
@@ -378,6 +379,16 @@ export interface ObjectSetScenario {
   readonly nodes: readonly string[];
   /** Number of pods that start unscheduled, or claims that start unbound: the set's last ones. */
   readonly pending: number;
+}
+
+/** The stated growth of one kind of object. */
+export interface AccumulationScenario {
+  readonly name: string;
+  readonly resource: ResourceName;
+  readonly perSecond: number;
+  readonly bytes: number;
+  readonly lifetimeNs: number;
+  readonly evidence: string;
 }
 
 export interface PodTemplateScenario {

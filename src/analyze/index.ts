@@ -159,6 +159,7 @@ export {
   scaleLoad,
   workloadSettings,
 } from './planning/scale-load.ts';
+export type { StoreForecast, StoreLimit } from './planning/store-forecast.ts';
 export { type StoreGrowth, storeGrowth } from './planning/store-growth.ts';
 export {
   API_REQUESTS_METRIC,

@@ -27,6 +27,7 @@ import { noteLists, type SummaryWarning } from './notes/notes.ts';
 import { REQUEST_METRIC } from './outcome.ts';
 import { findOverload, type Overload } from './overload.ts';
 import { type ComponentCauses, componentCauses } from './planning/causes.ts';
+import type { StoreForecast } from './planning/store-forecast.ts';
 import { type PodSummary, podsOf } from './pods.ts';
 import { backWithin } from './recovery-time.ts';
 import { latencyByStage, type OperationStages } from './stages.ts';
@@ -127,6 +128,8 @@ export interface PointSummary {
   readonly work?: readonly WorkSummary[];
   /** What broke, why, and what to change; absent in summaries of earlier versions. */
   readonly diagnosis?: Diagnosis;
+  /** When etcd is full, and of what; absent in summaries of earlier versions. */
+  readonly store?: StoreForecast;
 }
 
 export interface Summary {

@@ -25,10 +25,17 @@ export interface PastWrite {
 
 export interface Past {
   readonly writes: readonly PastWrite[];
+  /** Keys that stay for the whole run. */
+  readonly retained?: readonly { readonly count: number; readonly valueBytes: number }[];
   readonly uptimeNs: number;
   readonly ttlNs: number;
   /** 0 if no client compacts. */
   readonly compactionIntervalNs: number;
+}
+
+/** The bytes that one revision of a Kubernetes object takes in the database file. */
+export function objectFileBytes(valueBytes: number): number {
+  return revisionFileBytes(KEY_BYTES, valueBytes);
 }
 
 function totalOf(writes: readonly PastWrite[], forNs: number, bytesOf = revisionFileBytes) {
@@ -43,10 +50,13 @@ function totalOf(writes: readonly PastWrite[], forNs: number, bytesOf = revision
 }
 
 /** Returns the compaction's retention and period, both in ns. */
-function compactionOf({ shared }: EtcdCluster, past: Past): readonly [number, number] {
+export function compactionOf(
+  etcd: EtcdCluster['shared']['scenario'],
+  past: Omit<Past, 'ttlNs'>,
+): readonly [number, number] {
   const { compactionIntervalNs, uptimeNs, writes } = past;
   if (compactionIntervalNs > 0) return [compactionIntervalNs, compactionIntervalNs];
-  const { autoCompactionMode: mode, autoCompactionRetention: retention } = shared.scenario;
+  const { autoCompactionMode: mode, autoCompactionRetention: retention } = etcd;
   if (mode === 'off') return [uptimeNs, 0];
   if (mode === 'periodic') return [retention, Math.min(retention, HOUR_NS)];
   const gapNs = uptimeNs / Math.max(1, totalOf(writes, uptimeNs).count);
@@ -61,8 +71,11 @@ function addExpiringKeys({ name, shared }: EtcdCluster, { writes, uptimeNs, ttlN
   const { count, bytes } = totalOf(expiring, forNs);
   if (count === 0) return 0;
   keys.addUnnamed(count, KEY_BYTES, bytes / count);
+  let left = count;
   const type = sim.eventType(`${name}/pastKeys/expire`, () => {
-    const left = keys.expireUnnamed(Math.ceil((count * EXPIRY_STEP_NS) / forNs), bytes / count);
+    const expired = Math.min(left, Math.ceil((count * EXPIRY_STEP_NS) / forNs));
+    keys.expireUnnamed(expired, bytes / count);
+    left -= expired;
     if (left > 0) sim.schedule(EXPIRY_STEP_NS, type);
   });
   if (ttlNs > 0) sim.schedule(ttlNs - forNs + EXPIRY_STEP_NS / 2, type);
@@ -72,19 +85,23 @@ function addExpiringKeys({ name, shared }: EtcdCluster, { writes, uptimeNs, ttlN
 /** Call it once, after the cluster has started. */
 export function addPastWrites(cluster: EtcdCluster, past: Past): void {
   const { writes, uptimeNs, ttlNs } = past;
-  const [keptNs, untilNextNs] = compactionOf(cluster, past);
+  const [keptNs, untilNextNs] = compactionOf(cluster.shared.scenario, past);
   const haveExpired = ttlNs > 0 && uptimeNs > ttlNs;
   const superseding = writes.filter(({ expires }) => haveExpired || !expires);
   const kept = totalOf(superseding, Math.min(uptimeNs, keptNs));
   const peak = totalOf(superseding, Math.min(uptimeNs, keptNs + untilNextNs));
   const { keys } = cluster.shared;
-  const expiringBytes = addExpiringKeys(cluster, past);
+  let liveBytes = addExpiringKeys(cluster, past);
+  for (const { count, valueBytes } of past.retained ?? []) {
+    keys.addUnnamed(count, KEY_BYTES, objectFileBytes(valueBytes));
+    liveBytes += count * objectFileBytes(valueBytes);
+  }
   const revisions = keys.revisions + peak.count;
   keys.addSuperseded(kept.count, kept.bytes);
   const log = totalOf(writes, uptimeNs, walEntryBytes);
   for (const { inCluster, backend, memory } of cluster.members) {
     if (!inCluster) continue;
-    backend.grow(expiringBytes + peak.bytes);
+    backend.grow(liveBytes + peak.bytes);
     backend.free(peak.bytes - kept.bytes);
     memory.past = { revisions, entries: log.count, entryBytes: log.bytes / Math.max(1, log.count) };
   }

@@ -5,6 +5,7 @@ import { MANAGED_PROVIDERS } from '../../../spec/scenario/index.ts';
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
 import * as need from '../need.ts';
+import { accumulation } from './accumulation.ts';
 import { calibration } from './calibration.ts';
 import { cpuSpeed } from './cpu-speed.ts';
 import { crds } from './crds.ts';
@@ -508,10 +509,11 @@ export const kubernetesFields = {
   uptime: field.duration({
     description:
       'How long the cluster has had its steady load before time 0. Memory and database size ' +
-      'then include old revisions, Events, Raft logs and watch histories. 0s is a cold start.',
+      'then include retained objects, old revisions and other history. 0s is a cold start.',
     defaultNote: '168h with `production`, `size` or `capacity`, unless calibrated; otherwise 0s',
     example: '168h',
   }),
+  accumulation,
   calibration,
   gaps,
   etcdPod,

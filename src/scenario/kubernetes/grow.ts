@@ -70,6 +70,12 @@ export function grown(
   const result: KubernetesScenario = {
     ...cluster,
     grow: factor,
+    ...(cluster.accumulation && {
+      accumulation: cluster.accumulation.map((one) => ({
+        ...one,
+        perSecond: one.perSecond * factor,
+      })),
+    }),
     nodeGroups: grownGroups(nodeGroups, factor),
     autoscaler: autoscaler && {
       ...autoscaler,

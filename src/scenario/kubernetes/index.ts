@@ -33,7 +33,7 @@ import { objectSetOf } from './pods.ts';
 import { type ProbeValues, probesOf } from './probes.ts';
 import { withProduction } from './production.ts';
 import { profilesOf } from './scheduler-profiles.ts';
-import { uptimeOf } from './uptime.ts';
+import { accumulationOf, uptimeOf } from './uptime.ts';
 import { writtenOf } from './written.ts';
 
 const S = 1e9;
@@ -126,6 +126,7 @@ export function kubernetesOf(
     ),
     ...(distribution === 'kubeadm' ? {} : { distribution }),
     ...uptimeOf(value, checker),
+    ...(value.accumulation.length > 0 && { accumulation: accumulationOf(value, checker) }),
     ...(value.calibration && { calibration: calibrationOf(value.calibration, nodes) }),
     ...(value.provider !== undefined && { provider: value.provider }),
     ...(value.gaps.length > 0 && { gaps: value.gaps }),

@@ -1,7 +1,10 @@
-/** Resolves `kubernetes.uptime`. */
+/** Resolves `kubernetes.uptime` and `kubernetes.accumulation`. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
+import { resourceInfo } from '../../../spec/objects/index.ts';
+import type { AccumulationScenario } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import type { KubernetesValue } from '../fields/kubernetes.ts';
+import { resourceOf } from './requests.ts';
 
 const WEEK_NS = 7 * 86_400 * NS_PER_S;
 
@@ -21,4 +24,21 @@ export function uptimeOf(
     });
   }
   return { uptimeNs: uptime };
+}
+
+export function accumulationOf(
+  { accumulation }: KubernetesValue,
+  checker: Checker,
+): AccumulationScenario[] {
+  const path = 'kubernetes.accumulation';
+  checker.duplicates(
+    path,
+    accumulation.map(({ name }) => name),
+    'kind',
+  );
+  return accumulation.map(({ name, rate, size, lifetime, evidence = '', ...entry }, i) => {
+    const resource = resourceOf(entry.resource, `${path}[${i}].resource`, checker);
+    const bytes = size ?? resourceInfo(resource).typicalBytes;
+    return { name, resource, perSecond: rate, bytes, lifetimeNs: lifetime, evidence };
+  });
 }

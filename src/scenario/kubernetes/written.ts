@@ -26,8 +26,9 @@ export function writtenOf(value: KubernetesValue, reader: Reader): Written {
   };
   const ofNodes = value.production ? { objectSize: value.production.nodeSize } : {};
   const gaps = value.gaps.length > 0 ? value.gaps : undefined;
+  const accumulation = value.accumulation.length > 0 ? value.accumulation : undefined;
   return {
-    ...groupNode(kubernetesGroup, { ...value, gaps, nodeGroups: [], objects: [] }),
+    ...groupNode(kubernetesGroup, { ...value, gaps, accumulation, nodeGroups: [], objects: [] }),
     nodeGroups: list(nodeGroupGroup, value.nodeGroups, ofNodes),
     objects: list(objectSetGroup, value.objects),
   };
