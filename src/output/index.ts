@@ -63,6 +63,7 @@ export {
   headroomTable,
 } from './plan/capacity-report.ts';
 export { sizeBrief } from './plan/size-brief.ts';
+export { failsAsWritten } from './plan/size-failure.ts';
 export {
   type SizeFindings,
   sizeEstimateLine,

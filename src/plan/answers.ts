@@ -66,7 +66,9 @@ export interface SizeAnswer extends Sizing {
   readonly estimate?: SizeEstimate;
   /** Why the cluster has no estimate. */
   readonly declined?: string;
-  readonly plan?: HostPlan;
+  readonly plan?: HostPlan & Partial<SizeEstimate>;
+  /** The settings of the scenario with which it cannot work on any host. The plan raises them. */
+  readonly exceeded?: readonly ConfiguredLimit[];
   /** The answer for a managed control plane. `size` and `plan` are then the simulated hosts. */
   readonly managed?: ManagedPlan;
   /** The profile of `kubernetes.production`. */

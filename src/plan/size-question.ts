@@ -21,6 +21,8 @@ export type Profile = (typeof PROFILES)[number];
 export interface SizeOptions extends PlanOptions {
   /** The number of hosts. By default it is three, or five if three are not enough. */
   readonly hosts?: number;
+  /** The scenario is a built-in profile, so its settings are not the user's. */
+  readonly isProfile?: boolean;
 }
 
 export interface SizeQuestion extends HostChoices {
@@ -28,6 +30,8 @@ export interface SizeQuestion extends HostChoices {
   /** The scenario as written, with the thresholds that apply. */
   readonly goal: Scenario;
   readonly managed?: ManagedProvider;
+  /** Whether the user chose the quota, rate limits and container limits. */
+  readonly ownsSettings: boolean;
 }
 
 const GROW_MIN = 0.0001;
@@ -79,7 +83,15 @@ export function sizeQuestion(written: ReadScenario, options: SizeOptions): SizeQ
     kubernetes?.apiServer.replicas.length === 1 &&
     etcd.members.length === 1;
   const { hosts = isSingle ? 1 : undefined, headroom } = options;
-  return { read, goal, headroom, ...provider, hostCounts: hosts ? [hosts] : HOST_SIZES.hosts };
+  const ownsSettings = !options.isProfile && provider.managed === undefined;
+  return {
+    read,
+    goal,
+    headroom,
+    ownsSettings,
+    ...provider,
+    hostCounts: hosts ? [hosts] : HOST_SIZES.hosts,
+  };
 }
 
 /** Hosts that are large enough to show the demand. */

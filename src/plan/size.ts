@@ -88,14 +88,20 @@ function unconfirmed({ demand, raised: _, ...plan }: Candidate, basis: Basis): S
   const verdict = !fits ? 'bad' : model && basis.declined ? 'undecided' : 'good';
   const scenario = scenarioOn(plan, basis, [], size.hosts);
   const growth = model && new Growth(model, { ...basis, scenario, tier: managed?.tier }, nodes);
+  const estimate = model && {
+    ...plan,
+    nodes,
+    pods,
+    fromNodes: [model.small.nodes, model.large.nodes],
+  };
   return {
     ...{ name: goal.name, verdict, isEstimate: true, headroom, size, use },
-    ...{ causes, forecast, plan, managed, declined: basis.declined },
+    ...{ causes, forecast, plan: estimate ?? plan, managed, declined: basis.declined },
     ...{ fullest: null, missed: [], missingPods: 0, seeds: 0, seconds: 0 },
     ...sizeNotes(basis, plan),
     cluster: goal.kubernetes ? { nodes, pods, grow: goal.kubernetes.grow ?? 1 } : undefined,
     rows: [{ size, run: 'estimate', verdict: 'undecided', use, chosen: fits, nodes }],
-    estimate: model && { ...plan, nodes, pods, fromNodes: [model.small.nodes, model.large.nodes] },
+    estimate,
     growth: growth?.curve([
       { label: 'this cluster', nodes },
       {
@@ -159,9 +165,16 @@ function settled(plan: Candidate, demand: ClusterDemand, basis: Basis): Candidat
   };
 }
 
+/** Too few workers only delay work, as does a rate limit that creates and deletes stay within. */
+function exceededBy({ limits }: Candidate, { ownsSettings }: Basis): SizeAnswer['exceeded'] {
+  return limits.filter(
+    ({ kind, required, value }) => ownsSettings && kind !== 'workers' && required > value,
+  );
+}
+
 function confirmed(attempts: readonly Attempt<Candidate>[], basis: Basis): SizeAnswer {
   const last = attempts[attempts.length - 1];
-  const { failovers, diagnosis } = last;
+  const { failovers = [], diagnosis } = last;
   const { summary, scenario } = last.judged!;
   const plan =
     last.verdict === 'good' ? settled(last.plan, demandOf(last.judged!), basis) : last.plan;
@@ -176,6 +189,7 @@ function confirmed(attempts: readonly Attempt<Candidate>[], basis: Basis): SizeA
     ...found,
     ...{ verdict, isEstimate: undefined, rows, use: rows[rows.length - 1].use },
     ...{ failovers, diagnosis, forecast: forecastOf(summary, scenario), causes: summary.causes },
+    exceeded: exceededBy(plan, basis),
     fullest: bottlenecksOf(summary, scenario)[0] ?? null,
     missed: summary.thresholds.filter((threshold) => threshold.verdict !== 'pass'),
     missingPods: missingPods(summary),
@@ -211,7 +225,7 @@ export async function findSize(
   const estimate = unconfirmed(first, basis);
   if (estimate.verdict === 'bad' || (model && options.estimate)) return estimate;
   if (!first.fits || (model && first.demand.pods > CONFIRMED_PODS_MAX))
-    return { ...estimate, verdict: 'undecided' };
+    return { ...estimate, verdict: 'undecided', exceeded: exceededBy(first, basis) };
   if (model) onEstimate?.(estimate);
   const revise = (failed: Attempt<Candidate>) => revised(failed, basis.scenario, basis);
   // What failed on large hosts would fail again on smaller ones.

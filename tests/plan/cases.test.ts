@@ -27,6 +27,32 @@ test('Job churn needs more workers on small hosts, and one full run', async () =
   assert.equal(rows.length, 1);
 });
 
+test('a file that overflows its quota gets a plan and exit code 99', async () => {
+  const { code, out: text } = await size('needs-setting', '--failover', 'estimate');
+  assert.equal(code, 99);
+  assert.match(
+    text,
+    /^Needs a setting \(exit 99\): 3 hosts.*\n +Cause: +etcd --quota-backend-bytes is 4/,
+  );
+  const json = await size('needs-setting', '--failover', 'estimate', '-o', 'json');
+  const { verdict, failovers, exceeded } = JSON.parse(json.out);
+  assert.deepEqual([json.code, verdict, failovers, exceeded.length], [99, 'good', [], 1]);
+  assert.equal((await size('needs-setting', '--estimate')).code, 0);
+});
+
+test('a quota that lacks only the margin is raised with exit code 0', async () => {
+  const { plan } = JSON.parse((await size('needs-setting', '--estimate', '-o', 'json')).out);
+  const quota = `etcd.extraArgs.quota-backend-bytes=${Math.round(1.2 * plan.limits[0].demand)}`;
+  const { code, out: text } = await size('needs-setting', '--failover', 'estimate', '-s', quota);
+  assert.equal(code, 0);
+  assert.match(text, /Set: +etcd --quota-backend-bytes/);
+});
+
+test('the plan of an estimate has its nodes, pods and simulated sizes', async () => {
+  const { plan } = JSON.parse((await size('tiny', '--estimate', '-o', 'json')).out);
+  assert.deepEqual([plan.nodes, plan.pods, plan.fromNodes], [3, 3, [3, 9]]);
+});
+
 test('large Services get no estimate, and the reason comes before any run', async () => {
   const text = readFileSync(fileOf('big-services'), 'utf8');
   const study: Study = { simulate: () => assert.fail('no run is needed') };

@@ -5,6 +5,7 @@ import { UserError } from '../../host/index.ts';
 import {
   briefText,
   causeBars,
+  failsAsWritten,
   growthPictures,
   renderReport,
   type SizeFindings,
@@ -110,7 +111,11 @@ function sizeCommand(
   }
   return studyIn(options, io, async (study) => {
     const command = repeatOf(file, options);
-    const plan = { ...planOptions(options, study), hosts: Number(options.hosts) || undefined };
+    const plan = {
+      ...planOptions(options, study),
+      hosts: Number(options.hosts) || undefined,
+      isProfile: file === undefined,
+    };
     const all: SizeFindings[] = [];
     for (const read of readersOf(file, options, io)) {
       const found = await findSize(read, plan, estimatePrinter(sizeEstimateLine, io));
@@ -129,7 +134,7 @@ function sizeCommand(
         io,
       );
     }
-    return PLAN_EXITS[worstVerdict(all)];
+    return PLAN_EXITS[all.some(failsAsWritten) ? 'bad' : worstVerdict(all)];
   });
 }
 

@@ -19,7 +19,7 @@ import {
   tierParts,
   tierText,
 } from './plan-text.ts';
-import { failureLines, tryLines } from './size-failure.ts';
+import { failsAsWritten, failureLines, tryLines } from './size-failure.ts';
 
 function subjectOf({ cluster, profile, name }: SizeAnswer): string {
   if (cluster === undefined) return name;
@@ -34,6 +34,7 @@ function offerOf({ managed, size }: SizeAnswer): string {
 export function sizeHeadline(answer: SizeAnswer): string {
   const { verdict, managed, plan } = answer;
   const found = `${offerOf(answer)} for ${subjectOf(answer)}`;
+  if (failsAsWritten(answer)) return `Needs a setting (exit 99): ${found}`;
   if (verdict === 'good') return found;
   if (verdict === 'undecided') return `Inconclusive (exit 98): ${found}, but no run confirms it`;
   const provider = managed?.provider ?? plan?.order?.provider;
@@ -120,7 +121,7 @@ export function sizeBrief(answer: SizeAnswer): BriefOf {
   const warnings = warningsOf(answer);
   return (items) => ({
     title: sizeHeadline(answer),
-    tone: TONES[verdict],
+    tone: TONES[failsAsWritten(answer) ? 'bad' : verdict],
     parts: [
       paragraphs('Cause', failureLines(answer)),
       paragraphs('Try', tryLines(answer)),

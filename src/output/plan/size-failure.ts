@@ -4,6 +4,7 @@ import { resourceText, thresholdText } from '../answer-lines.ts';
 import { tryText } from '../diagnosis/cause-text.ts';
 import { formatCount } from '../format.ts';
 import {
+  amountText,
   amountTexts,
   diagnosisText,
   failoverText,
@@ -34,8 +35,21 @@ function exceededTier({ limits: [limit], provider }: ManagedPlan): string {
   return `${limit.name}: the cluster has ${used}${margin}, and ${providerName(provider)} allows ${value}${condition}.`;
 }
 
-/** What failed, with the diagnosis first. */
+/** There is a plan, but the scenario cannot work without its settings. */
+export function failsAsWritten({ verdict, exceeded = [] }: SizeAnswer): boolean {
+  return verdict !== 'bad' && exceeded.length > 0;
+}
+
 export function failureLines(answer: SizeAnswer): string[] {
+  const settings = (answer.exceeded ?? []).map((limit) => {
+    const [value, required] = [limit.value, limit.required].map((one) => amountText(one, limit));
+    return `${limit.component} ${limit.setting} is ${value}, and the cluster needs ${required}.`;
+  });
+  return [...(failsAsWritten(answer) ? settings : []), ...planFailures(answer)];
+}
+
+/** What failed, with the diagnosis first. */
+function planFailures(answer: SizeAnswer): string[] {
   const { verdict, managed, plan, failovers = [], missed, missingPods, fullest, declined } = answer;
   if (verdict === 'good') return [];
   if (managed?.fits === false) return [exceededTier(managed)];

@@ -12,7 +12,7 @@ import {
   unknownLines,
 } from './plan-text.ts';
 import { diskFigures, marginLine, warningsOf } from './size-brief.ts';
-import { failureLines } from './size-failure.ts';
+import { failsAsWritten, failureLines } from './size-failure.ts';
 
 export function worstVerdict(answers: readonly SizeAnswer[]): CapacityVerdict {
   const has = (verdict: CapacityVerdict): boolean => answers.some((one) => one.verdict === verdict);
@@ -44,7 +44,9 @@ function titleOf(answers: readonly SizeAnswer[]): string {
     bad: `; ${count} without a plan (exit 99)`,
     undecided: `; ${count} inconclusive (exit 98)`,
   };
-  return `${what} for ${answers.length} cluster sizes${profile ? ` (${profile} profile)` : ''}${ends[verdict]}`;
+  const failing = verdict === 'bad' ? 0 : answers.filter(failsAsWritten).length;
+  const end = failing > 0 ? `; ${failing} only with a setting (exit 99)` : ends[verdict];
+  return `${what} for ${answers.length} cluster sizes${profile ? ` (${profile} profile)` : ''}${end}`;
 }
 
 export function sizesBrief(answers: readonly SizeAnswer[]): BriefOf {
@@ -71,7 +73,7 @@ export function sizesBrief(answers: readonly SizeAnswer[]): BriefOf {
   const evidence = isEstimate ? 'Estimates; drop --estimate to confirm them.' : '';
   return (items) => ({
     title: titleOf(answers),
-    tone: TONES[worstVerdict(answers)],
+    tone: TONES[answers.some(failsAsWritten) ? 'bad' : worstVerdict(answers)],
     parts: [
       table([right('nodes'), right('pods'), ...heads.map(left)], rows),
       paragraphs(
