@@ -5,7 +5,6 @@ export * from './changes.ts';
 export * from './claims.ts';
 export * from './defaults.ts';
 export * from './kubectl-arguments.ts';
-export { shellWords } from './kubectl-flags.ts';
 export * from './kubectl-resources.ts';
 export * from './node-labels.ts';
 export * from './object-cache.ts';

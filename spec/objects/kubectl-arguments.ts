@@ -1,9 +1,16 @@
 /**
- * Interprets a kubectl command line. A command either runs as kubectl would run it, or has a
- * problem, or lists its approximations.
+ * Interprets a kubectl command line. A command either runs as kubectl would run it, or lists its
+ * approximations. A problem is an error only if the command also lacks the outline of one.
  */
 import type { ApiCall, FieldSelector } from './api.ts';
-import { type CommandLine, commandLineOf, flagDurationNs, IGNORED_FLAGS } from './kubectl-flags.ts';
+import {
+  type CommandLine,
+  commandLineOf,
+  flagDurationNs,
+  IGNORED_FLAGS,
+  shellWords,
+} from './kubectl-flags.ts';
+import { hasKubectlOutline } from './kubectl-outline.ts';
 import { rawRequestOf } from './kubectl-raw.ts';
 import { resourcesOf } from './kubectl-resources.ts';
 import type { ResourceName } from './resources.ts';
@@ -54,7 +61,9 @@ export interface KubectlCommand extends KubectlArguments {
   /** delete: whether it waits until the objects are gone. */
   readonly waits: boolean;
   readonly propagation: ApiCall['propagation'];
-  /** Why kubectl or the model refuses the command. */
+  /** It is unclear what the command would change, so it only reads its targets. */
+  readonly onlyReads: boolean;
+  /** What kubectl refuses, or what the model lacks. */
   readonly problems: readonly string[];
   /** How the simulated requests differ from the real ones. */
   readonly approximations: readonly string[];
@@ -101,10 +110,11 @@ const CASCADES = new Map<string, ApiCall['propagation']>([
   ['orphan', 'Orphan'],
   ['false', 'Orphan'],
 ]);
+const DRY_RUN = /^--dry-run(?!=none|=false)/;
 const OUTPUT = /^(|wide|name|json|k?yaml|(jsonpath|custom-columns|(go-)?template)[\w-]*(=.*)?)$/;
 
-/** Parses 'pods a b', 'pod/a svc/b' or 'deploy,svc'. Returns a problem if it cannot. */
-function targetsOf([verb, ...words]: readonly string[]): KubectlTarget[] | string {
+/** Parses 'pods a b', 'pod/a svc/b' or 'deploy,svc'. Adds what it cannot parse to `problems`. */
+function targetsOf([verb, ...words]: readonly string[], problems: string[]): KubectlTarget[] {
   const only = RESOURCES[verb];
   if (!WITH_TYPE.includes(verb) && only === undefined) return [];
   // A second word after `logs` is a container, and after `exec` a program.
@@ -117,14 +127,16 @@ function targetsOf([verb, ...words]: readonly string[]): KubectlTarget[] | strin
     const parts = word.split('/');
     const [type, name] = parts.length === 1 ? [common, word] : parts;
     if (type === null || (parts.length > 1 && (hasType || parts.length > 2 || name === ''))) {
-      return `kubectl ${verb} takes either TYPE NAME or TYPE/NAME, not '${word}'`;
+      problems.push(`kubectl ${verb} takes either TYPE NAME or TYPE/NAME, not '${word}'`);
+      continue;
     }
     const resources = resourcesOf(type);
-    if (resources === null) return `kubectl ${verb}: '${type}' is no resource`;
-    if (only !== undefined && !resources.every((resource) => only.includes(resource))) {
-      return `kubectl ${verb} is modelled only for ${only.join(', ')}`;
+    if (resources === null) problems.push(`kubectl ${verb}: '${type}' is no resource`);
+    else if (only !== undefined && !resources.every((resource) => only.includes(resource))) {
+      problems.push(`kubectl ${verb} is modelled only for ${only.join(', ')}`);
     }
-    targets.push(...resources.map((resource) => ({ resource, name })));
+    for (const resource of resources ?? ['customresources' as const])
+      targets.push({ resource, name });
   }
   return targets;
 }
@@ -238,7 +250,7 @@ function argumentsOf(line: CommandLine): KubectlArguments {
     raw: flags.get('raw') ?? '',
     output: flags.get('output') ?? '',
     replicas: Number(flags.get('replicas') ?? 1),
-    chunkSize: Number(flags.get('chunk-size') ?? 500),
+    chunkSize: Math.max(0, Number(flags.get('chunk-size') ?? 500)),
     graceNs: graceNsOf(line),
     force: flags.get('force') === 'true',
     ignoreDaemonSets: flags.get('ignore-daemonsets') === 'true',
@@ -255,9 +267,21 @@ export function kubectlCommandOf(command: readonly string[]): KubectlCommand {
   const isText = (found: unknown): found is string => typeof found === 'string';
   const ofVerb = verbProblem(words);
   const raw = flags.has('raw') ? rawRequestOf(args.raw) : undefined;
-  const found = ofVerb === null && raw === undefined ? targetsOf(words) : [];
-  const targets = isText(found) ? [] : found;
+  const ofTargets: string[] = [];
+  const isKnown = KUBECTL_VERBS.includes(args.verb);
+  const targets = isKnown && raw === undefined ? targetsOf(words, ofTargets) : [];
   const request = isText(raw) ? undefined : raw;
+  const ofRequests = [
+    raw,
+    raw !== undefined && words.length > 1 && '--raw takes no resource or name',
+    ...ofTargets,
+    ...valueProblems(line),
+    targets.length > 0 && choiceProblem(line, targets),
+  ];
+  const isDry = line.problems.length > 0 && command.some((word) => DRY_RUN.test(word));
+  const [unclear] = [ofVerb, ...ofRequests, isDry && 'this is a dry run'].filter(isText);
+  const read = [...new Set(targets.map(({ resource }) => resource))].join(', ');
+  const instead = read || request ? `only reads ${read || args.raw}` : 'is one health check';
   return {
     ...args,
     targets,
@@ -273,18 +297,19 @@ export function kubectlCommandOf(command: readonly string[]): KubectlCommand {
     showsEvents: flags.get('show-events') !== 'false',
     waits: flags.get('wait') !== 'false',
     propagation: CASCADES.get(flags.get('cascade') || 'true'),
+    onlyReads: unclear !== undefined,
     problems: [
       // The value of an unknown flag may have been taken for the verb.
       ...(command.at(command[0] === 'kubectl' ? 1 : 0)?.startsWith('-') ? line.problems : []),
       ofVerb,
       ...line.problems,
-      raw,
-      raw !== undefined && words.length > 1 && '--raw takes no resource or name',
-      found,
-      ...valueProblems(line),
-      targets.length > 0 && choiceProblem(line, targets),
+      ...ofRequests,
     ].filter(isText),
-    approximations: request?.approximations ?? approximationsOf(line, targets).filter(isText),
+    approximations: [
+      unclear !== undefined && `the command ${instead} (${unclear})`,
+      ...line.problems.map((problem) => `a flag is ignored (${problem})`),
+      ...(request?.approximations ?? approximationsOf(line, targets)),
+    ].filter(isText),
   };
 }
 
@@ -295,5 +320,16 @@ export function parseKubectl(command: readonly string[]): KubectlArguments {
 
 /** Returns the error in a kubectl command, or null if it is valid. */
 export function kubectlProblem(command: readonly string[]): string | null {
-  return kubectlCommandOf(command).problems[0] ?? null;
+  return hasKubectlOutline(command) ? null : (kubectlCommandOf(command).problems[0] ?? null);
+}
+
+/** Reads the `kubectl` field of a load. */
+export function readKubectl(text: string): {
+  command: string[];
+  problem: string | null;
+  notes: string[];
+} {
+  const { words: command, notes } = shellWords(text);
+  const problem = hasKubectlOutline(text.trim().split(/\s+/)) ? null : kubectlProblem(command);
+  return { command, problem, notes: [...notes, ...kubectlCommandOf(command).approximations] };
 }

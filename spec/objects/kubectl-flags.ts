@@ -82,6 +82,7 @@ export const IGNORED_FLAGS = [
   ...flags('drain', 'integer', 'skip-wait-for-delete-timeout'),
   ...flags('scale', 'integer', 'current-replicas'),
   ...flags('scale', 'string', 'resource-version'),
+  ...flags('scale', 'boolean', 'record'),
   ...flags('rollout', 'integer', 'revision'),
   ...flags('logs', 'boolean', 'all-containers all-pods ignore-errors'),
   ...flags('logs', 'integer', 'max-log-requests'),
@@ -115,17 +116,22 @@ export function flagDurationNs(text: string): number {
   return /^\d+$/.test(text) ? Number(text) * 1e9 : Math.round(parseGoDuration(text));
 }
 
-/** Splits at spaces outside quotes. Returns a problem for any other shell syntax. */
-export function shellWords(text: string): string[] | { readonly problem: string } {
+/** The words of the first command of a shell line, and notes on the rest of the line. */
+export function shellWords(text: string): { words: string[]; notes: string[] } {
   const quoted = /'([^']*)'|"([^"]*)"|\\(.)/g;
-  const bare = text.replace(quoted, '');
-  if (/['"]/.test(bare)) return { problem: 'a quote is not closed' };
-  const syntax = /[|;&<>$`]/.exec(bare.replace(/--raw[ =]\S+/, ''));
-  if (syntax !== null) {
-    return { problem: `no shell reads \`${syntax[0]}\` here; write one plain kubectl command` };
-  }
-  const words = text.match(/(?:'[^']*'|"[^"]*"|\\.|[^\s'"])+/g) ?? [];
-  return words.map((word) => word.replace(quoted, '$1$2$3'));
+  const masked = (found: string) => '_'.repeat(found.length);
+  const bare = text.replace(quoted, masked).replace(/--raw[ =]\S+/, masked);
+  const end = bare.search(/\s\d[<>]|\s#|[|;&<>]|$/);
+  const words = text.slice(0, end).match(/(?:'[^']*'|"[^"]*"|\\.|[^\s'"])+/g) ?? [];
+  const notes = [
+    end < text.length && `\`${text.slice(end).trim()}\` is ignored, as no shell runs`,
+    /[$`]/.test(bare.slice(0, end)) && 'variables and subcommands are not expanded',
+    /['"]/.test(bare.slice(0, end)) && 'a quote that is not closed is ignored',
+  ];
+  return {
+    words: words.map((word) => word.replace(quoted, '$1$2$3')),
+    notes: notes.filter((note) => note !== false),
+  };
 }
 
 /** `written` is `--name` or `-n`. Before the verb is known, the flags of all verbs match. */
@@ -188,7 +194,9 @@ export function commandLineOf(command: readonly string[]): CommandLine {
   }
   for (const name of line.flags.keys()) {
     const [verb] = line.words;
-    if (flagOf(`--${name}`, verb) === undefined) line.problems.push(unknownFlag(`--${name}`, verb));
+    if (flagOf(`--${name}`, verb) !== undefined) continue;
+    line.problems.push(unknownFlag(`--${name}`, verb));
+    line.flags.delete(name);
   }
   return line;
 }

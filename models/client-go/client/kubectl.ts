@@ -95,7 +95,7 @@ class Kubectl {
   constructor(sim: Simulation, client: ApiClient, args: KubectlCommand, outcome: KubectlOutcome) {
     this.#sim = sim;
     this.#client = client;
-    this.#args = args;
+    this.#args = args.onlyReads ? { ...args, verb: 'get' } : args;
     this.#outcome = outcome;
   }
 

@@ -1,6 +1,6 @@
 /** Fields of the load on a cluster. */
 
-import { kubectlCommandOf, shellWords } from '../../../spec/objects/index.ts';
+import { readKubectl } from '../../../spec/objects/index.ts';
 import type { Group, ValueOf } from '../field.ts';
 import * as field from '../field.ts';
 import * as need from '../need.ts';
@@ -132,10 +132,7 @@ export const loadVerbs = {
   kubectl: field.string({
     description: 'Sends the requests of a kubectl command, such as get, describe, top or drain.',
     example: 'get pods -A',
-    approximations: ({ value }) => {
-      const words = shellWords(String(value));
-      return 'problem' in words ? [] : kubectlCommandOf(words).approximations;
-    },
+    approximations: ({ value }) => readKubectl(String(value)).notes,
   }),
 };
 

@@ -1,11 +1,6 @@
 /** Converts parsed loads to model input. */
 
-import {
-  clusterAdmin,
-  kubectlProblem,
-  shellWords,
-  type User,
-} from '../../../spec/objects/index.ts';
+import { clusterAdmin, readKubectl, type User } from '../../../spec/objects/index.ts';
 import type { LoadScenario } from '../../../spec/scenario/index.ts';
 import type { Checker } from '../checker.ts';
 import type { LoadValue } from '../fields/kubernetes-load.ts';
@@ -90,9 +85,7 @@ export function loadOf(
   const change = changeOf(value, path, checker, priorities);
   if (change !== null) return { ...base, ...change };
   if (value.kubectl !== undefined) {
-    const words = shellWords(value.kubectl);
-    const command = 'problem' in words ? [] : words;
-    const problem = 'problem' in words ? words.problem : kubectlProblem(command);
+    const { command, problem } = readKubectl(value.kubectl);
     if (problem !== null) checker.at(`${path}.kubectl`, 'WT1006', problem);
     return { ...base, kind: 'kubectl', command, everyNs: value.every };
   }

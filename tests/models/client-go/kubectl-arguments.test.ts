@@ -1,15 +1,10 @@
 import assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { kubectlCommandOf, matches, shellWords } from '../../../spec/objects/index.ts';
+import { kubectlCommandOf, matches, readKubectl } from '../../../spec/objects/index.ts';
 
 const test = suite('kubectl: command lines');
 
-function read(text: string) {
-  const words = shellWords(text);
-  return 'problem' in words
-    ? { ...kubectlCommandOf([]), problems: [words.problem] }
-    : kubectlCommandOf(words);
-}
+const read = (text: string) => kubectlCommandOf(readKubectl(text).command);
 
 test('label selectors select what they select in Kubernetes', () => {
   const objects = { web: { app: 'web' }, db: { app: 'db', 'a.io/n': '3' }, bare: {} };
@@ -61,7 +56,7 @@ test('only --force deletes without a grace period', () => {
   assert.deepEqual(flags.map(seconds), [Number.NaN, 1, 1, 7, 0]);
 });
 
-test('refuses what kubectl refuses, and what is not modelled', () => {
+test('finds what kubectl refuses, and what is not modelled', () => {
   const refused = {
     'scale deploy web --replicas=abc': /--replicas takes a whole number/,
     'scale deploy web --replicas=-1': /0 or more/,
@@ -80,8 +75,6 @@ test('refuses what kubectl refuses, and what is not modelled', () => {
     'get pods -l a=b=c': /no label selector/,
     'get pods -l a=b,': /no label selector/,
     'get pods -l app in (a,b)': /name cannot be combined with a selector/,
-    "get pods -l 'app": /quote/,
-    'get pods | wc -l': /no shell/,
     'get pods a -A': /-A/,
     'get pods pod/a': /TYPE NAME/,
     'get constructor': /no resource/,
@@ -109,6 +102,38 @@ test('lists what it approximates', () => {
   const { rawCall, approximations } = read('get --raw /api/v1/pods?labelSelector=app%21%3Dweb');
   assert.deepEqual(approximations, []);
   assert.equal(rawCall?.labelSelector?.requirements[0].operator, 'NotIn');
+});
+
+test('a command with a verb, a resource and a name opens, with a note on the rest', () => {
+  const noted = {
+    'get pods -A > /dev/null': /`> \/dev\/null` is ignored/,
+    'get pods -A 2>&1': /`2>&1` is ignored/,
+    'get pods -A --no-headers | wc -l': /`\| wc -l` is ignored/,
+    'get pods -n $NS': /not expanded/,
+    "get pods -l 'app": /quote/,
+    'logs deployment/web --tail=10': /only reads deployments/,
+    'scale deployment web --replicas=5 --record': /--record is ignored/,
+    'get pods --all-namespace': /ignored .*--all-namespace/,
+    'get nodes.longhorn.io': /only reads customresources/,
+    'get --raw /debug/pprof': /one health check/,
+  };
+  for (const [text, note] of Object.entries(noted)) {
+    assert.equal(readKubectl(text).problem, null, text);
+    assert.match(readKubectl(text).notes[0], note);
+  }
+  assert.deepEqual(readKubectl('get pods -A 2>&1 | wc -l').command, ['get', 'pods', '-A']);
+});
+
+test('a command changes nothing if it is unclear what it would change', () => {
+  for (const text of [
+    'delete pod a --dry-run=server',
+    'delete pods --context prod',
+    'delete pods -l a=b=c > log',
+    'scale deploy web --replicas=$N',
+  ]) {
+    assert.deepEqual([readKubectl(text).problem, read(text).onlyReads], [null, true], text);
+  }
+  assert.equal(read('scale deploy web --replicas=5 --record > log').onlyReads, false);
 });
 
 test.run();
