@@ -26,6 +26,10 @@ const MIB = 1024 * 1024;
 const read = (title: string, url: string): Source => ({ title, url, readOn: '2026-12-30' });
 
 const EC2_GUIDE = 'https://github.com/awsdocs/amazon-ec2-user-guide/blob/0992ede/doc_source';
+const EBS_LIMITS = read(
+  'EC2 User Guide of May 2023, EBS-optimized instances',
+  `${EC2_GUIDE}/ebs-optimized.md`,
+);
 /** The family, its GiB per vCPU, and its page. */
 const AWS_FAMILIES = [
   ['c6i', 2, 'compute-optimized'],
@@ -59,7 +63,7 @@ function awsInstances(): Instance[] {
       diskIops,
       diskBytesPerSecond: megabytes * MB,
       source,
-      diskSource: source,
+      diskSource: EBS_LIMITS,
     }));
   });
 }
