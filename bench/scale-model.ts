@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { stringify } from 'csv-stringify/sync';
 import { markdownTable } from '../src/output/index.ts';
-import { estimateSize, findSize, type SizeRow } from '../src/plan/index.ts';
+import { declineText, estimateSize, findSize, isDecline, type SizeRow } from '../src/plan/index.ts';
 import { localStudy, readScenario, type Study } from '../src/study/index.ts';
 import { generatedCluster } from './cluster-generator.ts';
 
@@ -35,7 +35,7 @@ export async function estimateAndRun(
   const read = (more: readonly string[]) => readScenario(text, { set: SETTINGS }, more);
   const options = { study, headroom: 0.3, seedsMax: 1, failover: 'estimate' } as const;
   const estimate = await estimateSize(read, options);
-  if (typeof estimate === 'string') return estimate;
+  if (isDecline(estimate)) return declineText(estimate);
   const { rows } = await findSize(read, options);
   return { estimate: useOf(estimate), full: useOf(rows[rows.length - 1]) };
 }

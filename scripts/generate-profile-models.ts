@@ -1,6 +1,6 @@
 /** Simulates the scale models of the built-in profiles, so that `size --nodes` needs no run. */
 import { writeFileSync } from 'node:fs';
-import { whyWorkloadsDiffer } from '../src/plan/demand/declines.ts';
+import { isDecline, whyWorkloadsDiffer } from '../src/plan/demand/declines.ts';
 import type { ClusterDemand } from '../src/plan/demand/demand.ts';
 import { modelKey, shrunkRuns, simulatedModel } from '../src/plan/demand/estimate.ts';
 import {
@@ -24,8 +24,8 @@ export async function profileModel(profile: Profile): Promise<[string, ClusterDe
   const read = (more: readonly string[]) => readScenario(initTemplate('capacity'), { set }, more);
   const question = sizeQuestion(read, { study, headroom: 0, seedsMax: 1 });
   const runs = shrunkRuns(smallForms(question, NODES[profile]));
-  const model = whyWorkloadsDiffer(question.goal, runs[1]) || (await simulatedModel(runs, study));
-  if (typeof model === 'string') throw new Error(`the ${profile} profile has no model: ${model}`);
+  const model = whyWorkloadsDiffer(question.goal, runs[1]) ?? (await simulatedModel(runs, study));
+  if (isDecline(model)) throw new Error(`the ${profile} profile has no model: ${model.reason}`);
   return [modelKey(shrunkRuns(smallForms(question))), [model.small, model.large]];
 }
 

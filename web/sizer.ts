@@ -2,7 +2,13 @@
 import { nodeCount } from '../src/analyze/index.ts';
 import { profilesByName } from '../src/import/index.ts';
 import { sizingAnswer } from '../src/output/index.ts';
-import { estimateSize, grownTo, profileSettings } from '../src/plan/index.ts';
+import {
+  declineText,
+  estimateSize,
+  grownTo,
+  isDecline,
+  profileSettings,
+} from '../src/plan/index.ts';
 import { knownConstants } from '../src/run/index.ts';
 import {
   type FileReader,
@@ -82,8 +88,8 @@ export async function sized(cluster: Cluster, inputs: SizingInputs, study: Study
     nodes: isAsWritten ? undefined : nodes,
     provider: provider === 'none' && named === undefined ? undefined : provider,
   });
-  if (typeof found === 'string')
-    return { kind: 'declined', reason: found, nodes, provider, command };
+  if (isDecline(found))
+    return { kind: 'declined', reason: declineText(found), nodes, provider, command };
   const answer = sizingAnswer(found);
   return { kind: 'estimate', ...answer, nodes, provider, command: `${command} --estimate` };
 }

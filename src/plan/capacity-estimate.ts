@@ -1,4 +1,5 @@
 /** Estimates at which value of the varied field a growing cluster reaches each limit. */
+
 import { isNodeCount, nodeCount, SATURATED } from '../analyze/index.ts';
 import { GROW_PATH, podCount, type Range, type Scenario, valueText } from '../scenario/index.ts';
 import { constantSamples } from '../trial/index.ts';
@@ -6,7 +7,7 @@ import type { CapacityStep } from './answers.ts';
 import { type ConstantsInterval, NO_INTERVAL } from './capacity-interval.ts';
 import type { Question } from './capacity-questions.ts';
 import { NOISE } from './confirm.ts';
-import { whyNotShrunk } from './demand/declines.ts';
+import { type Decline, whyNotShrunk } from './demand/declines.ts';
 import type { ClusterDemand } from './demand/demand.ts';
 import { diskSettings, SHRUNK_NODES, shrunkRuns } from './demand/estimate.ts';
 import { underConstants } from './demand/prices.ts';
@@ -14,6 +15,7 @@ import { demandAt, type ScaleModel } from './demand/scale-model.ts';
 import { diskOf } from './disk.ts';
 import { distinct, Growth, isAlike, peakOn, type Supply } from './growth.ts';
 import { asHeadroom, holds, type Limit } from './limits.ts';
+import { clusterOf } from './lookups.ts';
 import type { Capacity } from './search/bisection.ts';
 import type { SearchHint } from './search/predicted-search.ts';
 import { shrinkFactor } from './size-question.ts';
@@ -41,10 +43,11 @@ function nodeLine({ range, scenarioAt }: Question): { atZero: number; slope: num
 }
 
 /** The same small runs as `size` makes, or the reason why there are none. */
-export function shrunkRunsOf(question: Question): Scenario[] | string {
+export function shrunkRunsOf(question: Question): Scenario[] | Decline {
   const { path, range, scenarioAt, scaleWorkload } = question;
   const [lowest, highest] = [range.low, range.high].map((value) => scenarioAt(value));
-  if (whyNotShrunk(highest) !== '') return whyNotShrunk(highest);
+  const decline = whyNotShrunk(highest);
+  if (decline) return decline;
   const today = path === GROW_PATH ? scenarioAt(1) : undefined;
   const { slope } = nodeLine(question);
   const large = today ? shrinkFactor(today, SHRUNK_NODES[1]) : SHRUNK_NODES[1] / slope;
@@ -53,13 +56,12 @@ export function shrunkRunsOf(question: Question): Scenario[] | string {
   const values = (large > range.high ? [range.high * share, range.high] : [small, large]).map(
     (value) => (today ? value : Math.ceil(value)),
   );
-  const [few, many] = [lowest, highest].map(({ kubernetes }) => podCount(kubernetes!));
+  const [few, many] = [lowest, highest].map((one) => podCount(clusterOf(one)));
   const fewest = few - ((many - few) * (range.low - values[0])) / (range.high - range.low);
-  const hasNames = lowest.kubernetes!.nodeGroups.some(({ names }) => names.length > 0);
+  const hasNames = clusterOf(lowest).nodeGroups.some(({ names }) => names.length > 0);
   const isCrowded =
     fewest > PODS_PER_NODE_MAX * (nodeCount(lowest) + slope * (values[0] - range.low));
-  if (!today && (hasNames || (isCrowded && !scaleWorkload)))
-    return 'the pods do not shrink with this node count';
+  if (!today && (hasNames || (isCrowded && !scaleWorkload))) return { reason: 'fixed pods' };
   // A disk that is slower than any that `size` offers stays, because it changes the demand.
   const disk = diskOf(lowest).fsyncP99Seconds <= FSYNC_P99_SECONDS_MAX ? diskSettings('gp3') : [];
   return shrunkRuns(values.map((value) => scenarioAt(value, [...disk, `${path}=${value}`])));

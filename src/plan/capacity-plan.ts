@@ -1,14 +1,16 @@
 /** Finds and confirms the value that `wavetank capacity` tells the user to plan for. */
+
 import { hasFaults, SATURATED } from '../analyze/index.ts';
-import { GROW_PATH, valueText } from '../scenario/index.ts';
-import type { CapacityAnswer } from './answers.ts';
-import { type CapacityEstimate, growsCluster, rounded } from './capacity-estimate.ts';
+import type { Judged } from '../trial/index.ts';
+import { type CapacityEstimate, rounded } from './capacity-estimate.ts';
 import type { Searched } from './capacity-interval.ts';
 import type { Question } from './capacity-questions.ts';
 import {
+  type Attempt,
   CLUSTER_EVENTS_MAX,
   CONFIRMED_PODS_MAX,
   confirm,
+  failoverOutcome,
   NOISE,
   type Outcome,
   type PlanOptions,
@@ -16,86 +18,60 @@ import {
 } from './confirm.ts';
 import { type ClusterDemand, demandOf } from './demand/demand.ts';
 import { withoutLimits } from './demand/estimate.ts';
-import { withSimulatedPeak } from './failover.ts';
+import { simulatesFailover } from './failover.ts';
 import { limitsOn, peakOn, type Supply } from './growth.ts';
-import { asHeadroom, configuredLimits, holds, hostLimits } from './limits.ts';
-import { planTier } from './managed.ts';
-import { GIB, MODEL_ERROR, marginSummary, valueWithMargin } from './margin.ts';
-import { replicasOf } from './peak.ts';
+import type { HostSize } from './hosts.ts';
+import { asHeadroom, holds, hostLimits } from './limits.ts';
+import { GIB, MODEL_ERROR, valueWithMargin } from './margin.ts';
+import { type Peak, replicasOf } from './peak.ts';
 
-type Planned = Partial<CapacityAnswer>;
-
-/** The value to try first, and the limit that it stays below. */
-interface Start extends Pick<CapacityAnswer, 'limits'> {
-  /** Null if no value has the margin. Undefined if no value passes. */
-  readonly value?: number | null;
-  readonly limit?: number;
-  readonly descending?: boolean;
+export interface UntriedPlan {
+  readonly kind: 'untried';
+  /** Null if no value has the margin. */
+  readonly value: number | null;
+  /** The last value that passes. */
+  readonly limit: number;
+  readonly descending: boolean;
+  readonly supply: Supply;
   readonly estimate?: CapacityEstimate;
 }
+
+type PlanOutcome = Outcome & { readonly demand: ClusterDemand };
+
+export interface TriedPlan extends Omit<UntriedPlan, 'kind'> {
+  readonly kind: 'tried';
+  readonly attempts: readonly Attempt<number, PlanOutcome>[];
+}
+
+/** `none`: no value passes. */
+export type Planned = { readonly kind: 'none' } | UntriedPlan | TriedPlan;
 
 /** After a failure, the next attempt has this many times less load. */
 const STEP = 1.5;
 
-function hostsOf({ scenario }: Supply): CapacityAnswer['hosts'] {
+export function hostsOf({ scenario }: Supply): Omit<HostSize, 'disk'> {
   const replicas = replicasOf(scenario, scenario.kubernetes ? 'kube-apiserver' : 'etcd');
   const hosts = scenario.hosts.filter(({ name }) => replicas.some(({ host }) => host === name));
   const least = (of: 'cores' | 'memoryBytes'): number => Math.min(...hosts.map((one) => one[of]));
   return { hosts: hosts.length, cores: least('cores'), memoryGiB: least('memoryBytes') / GIB };
 }
 
-function planAt(
-  demand: ClusterDemand,
-  supply: Supply,
-  { failovers = [] }: Partial<Outcome>,
-): Planned {
-  const { scenario, headroom, managed } = supply;
-  const { steady, peak, needed, ...rest } = peakOn(demand, supply);
-  const margins = marginSummary(scenario, demand);
-  const recoverySeconds = rest.recoverySeconds(hostsOf(supply)!.cores);
-  const use = { steady, peak: withSimulatedPeak(peak, failovers), needed, headroom };
-  return {
-    margin: margins.margin,
-    plan: { ...use, ...margins, recoverySeconds, failovers },
-    managed: managed && planTier(managed, demand, scenario, supply),
-  };
-}
-
-/** `value` is null if no value is left to plan for. */
-function recommending(
-  question: Question,
-  supply: Supply,
-  { value = null, limit, estimate }: Start,
-  demand = estimate?.demandAt(value ?? question.range.low),
-  outcome: Partial<Outcome> = {},
-): Planned {
-  const { range, path } = question;
-  const { nodes = 0, pods = 0 } = demand ?? {};
-  const grow = path === GROW_PATH ? (value ?? 1) : (supply.scenario.kubernetes?.grow ?? 1);
-  const end = limit ?? Math.max(range.low, Math.min(range.high, estimate?.limit ?? 0));
-  const label = end < range.high ? 'limit' : 'end of the range';
-  return {
-    ...(demand && planAt(demand, supply, outcome)),
-    recommended: value === null ? '' : valueText(range, value),
-    recommendedCluster:
-      value && demand && growsCluster(question) ? { nodes, pods, grow } : undefined,
-    hosts: supply.managed ? undefined : hostsOf(supply),
-    steps: estimate?.steps(),
-    growth: estimate?.growth.curve([
-      ...(value === null ? [] : [{ label: 'plan for', nodes }]),
-      { label, nodes: estimate.nodesAt(end), isLimit: end < range.high },
-    ]),
-  };
-}
-
-export function estimatedPlan(
-  question: Question,
-  estimate: CapacityEstimate,
-  limit: number,
-): Planned {
+export function estimatedPlan({ range }: Question, estimate: CapacityEstimate): UntriedPlan {
+  const limit = Math.max(range.low, Math.min(range.high, estimate.limit));
   const value = Math.min(limit, estimate.largest(holds));
-  const start = { value: value > 0 ? value : null, limit, estimate };
-  return recommending(question, estimate.growth.supply, start);
+  const { supply } = estimate.growth;
+  return {
+    kind: 'untried',
+    value: value > 0 ? value : null,
+    limit,
+    descending: false,
+    supply,
+    estimate,
+  };
+}
+
+export function peakIn(run: Judged, supply: Supply): Peak {
+  return peakOn(demandOf(run), { ...supply, scenario: run.scenario });
 }
 
 /**
@@ -108,14 +84,10 @@ export function plannedValue(
   supply: Supply,
   { capacity: { good, bad, descending }, judged }: Searched,
   estimate?: CapacityEstimate,
-): Start {
-  const at = judged.get(good ?? bad ?? Number.NaN);
-  if (at === undefined) return {};
-  const peakAt = (run: typeof at) => peakOn(demandOf(run), { ...supply, scenario: run.scenario });
-  const limits = configuredLimits(demandOf(at), peakAt(at), at.scenario).filter(
-    (one) => !holds(one),
-  );
-  if (good === null) return { limits };
+): Planned {
+  const at = judged.get(good ?? Number.NaN);
+  if (good === null || at === undefined) return { kind: 'none' };
+  const plan = { kind: 'untried', limit: good, descending, supply } as const;
   const round = (value: number): number =>
     rounded(range, value, descending ? Math.ceil : Math.floor);
   if (estimate !== undefined && !descending) {
@@ -126,38 +98,48 @@ export function plannedValue(
       estimate.largest(holds),
       isExplained ? good : round(good / MODEL_ERROR.cpu),
     );
-    return { value: value > 0 ? value : null, limit: good, estimate, limits };
+    return { ...plan, value: value > 0 ? value : null, estimate };
   }
   const [limit, easiest] = [[good, at] as const, [...judged][0]].map(([value, run]) => {
-    return { value, headroom: asHeadroom(hostLimits(peakAt(run), run.scenario), 'withMargin') };
+    return {
+      value,
+      headroom: asHeadroom(hostLimits(peakIn(run, supply), run.scenario), 'withMargin'),
+    };
   });
   const isMemoryBound = (judged.get(bad ?? Number.NaN)?.oomKilled ?? '') !== '';
   const question = { limit, easiest, descending, isMemoryBound, includesMargin: true };
   const value = valueWithMargin({ ...question, osShare: () => 0 });
-  return { value: value === null ? null : round(value), descending, limits };
+  return { ...plan, value: round(value ?? 0) || null };
 }
 
 /** A scenario with its own faults is judged on those, and gets no further failover. */
 export async function confirmedPlan(
   question: Question,
-  supply: Supply,
-  start: Start,
+  start: Planned,
   options: PlanOptions,
 ): Promise<Planned> {
   const { range, scenarioAt } = question;
-  const { value: first, descending, estimate, limits } = start;
-  if (first === undefined) return { limits };
+  if (start.kind !== 'untried') return start;
+  const { value: first, descending, estimate, supply } = start;
   const { scenario: today, managed } = supply;
-  const isLarge = first && managed && estimate!.demandAt(first).pods > CONFIRMED_PODS_MAX;
-  if (!first || isLarge || today.kubernetes === null || (hasFaults(today) && !managed))
-    return { ...recommending(question, supply, { ...start, value: first || null }), limits };
+  if (first === null || today.kubernetes === null || (hasFaults(today) && !managed)) return start;
+  if (managed && estimate && estimate.demandAt(first).pods > CONFIRMED_PODS_MAX) return start;
   // Outside its range a field may be invalid, so the end of the range stands in for it.
   const inRange = (value: number): number =>
     estimate ? value : Math.max(range.low, Math.min(range.high, value));
   const supplyAt = (value: number): Supply =>
     estimate?.growth.supply ?? { ...supply, scenario: scenarioAt(inRange(value)) };
-  const attempt = (value: number): Promise<Outcome> => {
+  const attempt = async (value: number): Promise<PlanOutcome> => {
     const on = supplyAt(value);
+    const whole = (set: readonly string[]) => scenarioAt(inRange(value), set);
+    const recoverySeconds = (demand: ClusterDemand): number =>
+      peakOn(demand, on).recoverySeconds(hostsOf(on).cores);
+    const demand = estimate?.demandAt(value);
+    // The search has already passed a steady run with more load.
+    if (demand && !managed) {
+      if (!simulatesFailover(whole([]), options.failover)) return { verdict: 'good', demand };
+      return { ...(await failoverOutcome(whole, recoverySeconds(demand), options)), demand };
+    }
     const steady = {
       scenario: managed ? withoutLimits(scenarioAt(value)) : on.scenario,
       length: managed ? ('full' as const) : ('probe' as const),
@@ -166,13 +148,13 @@ export async function confirmedPlan(
       limitsOf: (demand: ClusterDemand) =>
         managed ? limitsOn(demand, on) : hostLimits(peakOn(demand, on), on.scenario),
     };
-    const subject = {
-      steady: estimate && !managed ? undefined : steady,
-      whole: managed ? undefined : (set: readonly string[]) => scenarioAt(inRange(value), set),
-      recoverySeconds: (demand = estimate!.demandAt(value)) =>
-        peakOn(demand, on).recoverySeconds(hostsOf(on)!.cores),
-    };
-    return simulatePlan(subject, { ...options, seeds: 1, eventsMax: CLUSTER_EVENTS_MAX });
+    const subject = { steady, whole: managed ? undefined : whole, recoverySeconds };
+    const ran = await simulatePlan(subject, {
+      ...options,
+      seeds: 1,
+      eventsMax: CLUSTER_EVENTS_MAX,
+    });
+    return { ...ran, demand: demand ?? demandOf(ran.judged) };
   };
   const attempts = await confirm(first, attempt, ({ plan, verdict, overruling }) => {
     const next = descending ? rounded(range, plan * STEP, Math.ceil) : rounded(range, plan / STEP);
@@ -182,9 +164,5 @@ export async function confirmedPlan(
   });
   const last = attempts[attempts.length - 1];
   const value = last.verdict === 'bad' || last.overruling ? null : last.plan;
-  const demand = estimate?.demandAt(last.plan) ?? demandOf(last.judged!);
-  const found = recommending(question, supplyAt(last.plan), { ...start, value }, demand, last);
-  const failed = attempts.findLast(({ diagnosis }) => diagnosis !== undefined);
-  const lowered = failed && { value: valueText(range, failed.plan), diagnosis: failed.diagnosis! };
-  return { ...found, limits, lowered, isConfirmed: last.verdict === 'good' };
+  return { ...start, kind: 'tried', value, supply: supplyAt(last.plan), attempts };
 }

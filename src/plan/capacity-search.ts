@@ -1,16 +1,6 @@
-/** Finds the limit of `wavetank capacity` by full runs, and describes what they show. */
-import { NS_PER_S } from '../../engine/core/index.ts';
-import {
-  bottlenecksOf,
-  clusterSize,
-  forecastOf,
-  growthAfter,
-  type Headroom,
-  headroomOf,
-  isNodeCount,
-  missingPods,
-} from '../analyze/index.ts';
-import { GROW_PATH, hasProduction, type Scenario, valueText } from '../scenario/index.ts';
+/** Finds the limit of `wavetank capacity` by full runs. */
+import { headroomOf } from '../analyze/index.ts';
+import { GROW_PATH, valueText } from '../scenario/index.ts';
 import {
   eventsOf,
   type Judged,
@@ -18,11 +8,9 @@ import {
   type SearchOptions,
   usualSeeds,
 } from '../trial/index.ts';
-import type { CapacityAnswer, CapacityRow } from './answers.ts';
-import type { ConstantsInterval, Searched } from './capacity-interval.ts';
+import type { Searched } from './capacity-interval.ts';
 import type { Question } from './capacity-questions.ts';
 import { CLUSTER_EVENTS_MAX } from './confirm.ts';
-import { type Notes, notesOn, when } from './notes.ts';
 import { type CapacityRange, searchCapacity } from './search/bisection.ts';
 import { type SearchHint, searchByPrediction, type Trial } from './search/predicted-search.ts';
 
@@ -30,7 +18,6 @@ import { type SearchHint, searchByPrediction, type Trial } from './search/predic
 const SEARCH_EVENTS_MAX = 100e6;
 /** The same for a search over `kubernetes.grow`. */
 const GROWTH_EVENTS_MAX = 20e6;
-const FIXED_LOAD = 'Pods and load do not grow with the nodes. Omit --vary to grow them together.';
 
 export async function searchLimit(
   question: Question,
@@ -76,126 +63,4 @@ export async function searchLimit(
 
 export function undecidedOf({ judged }: Searched): Judged[] {
   return [...judged.values()].filter(({ verdict, final }) => final && verdict === 'undecided');
-}
-
-/** The most utilized resource of each kind just below or above the limit, highest first. */
-function bottlenecksAt(good: Judged | undefined, bad: Judged | undefined): Headroom[] {
-  const of = (side: Judged | undefined): Headroom[] =>
-    side === undefined ? [] : bottlenecksOf(side.summary, side.scenario);
-  // After an OOM kill the other resources show the restart, not the load.
-  const killed = bad !== undefined && bad.oomKilled !== '';
-  const all = killed
-    ? of(good ?? bad)
-    : [...of(good), ...of(bad).map((one) => ({ ...one, used: Math.min(1, one.used) }))];
-  // Of several full resources, the one that was already full below the limit stays first.
-  const first = ({ kind }: Headroom): number => (killed && kind === 'memory' ? 1 : 0);
-  all.sort((a, b) => first(b) - first(a) || b.used - a.used);
-  return all.filter(({ kind }, i) => all.findIndex((other) => other.kind === kind) === i);
-}
-
-/** Utilization counts as constant if it grows by less than this up to the limit. */
-const GROWTH_MIN = 0.02;
-/** Between values that differ by a smaller share, even a growing utilization looks constant. */
-const SPREAD_MIN = 0.2;
-
-/** Whether utilization ignores the parameter, like a slow disk when round-trip time is varied. */
-function isConstant(fullest: Headroom | undefined, { capacity, judged }: Searched): boolean {
-  const values = [...judged.keys()];
-  const easiest = capacity.descending ? values.at(-1) : values[0];
-  const { good } = capacity;
-  if (fullest === undefined || easiest === undefined || good === null) return false;
-  if (Math.abs(good - easiest) <= SPREAD_MIN * Math.max(good, easiest)) return false;
-  const at = judged.get(easiest)!;
-  const before = bottlenecksOf(at.summary, at.scenario).find(
-    ({ kind, name }) => kind === fullest.kind && name === fullest.name,
-  );
-  return before !== undefined && fullest.used - before.used < GROWTH_MIN;
-}
-
-export function notesAt(question: Question, scenario: Scenario, own: readonly string[]): Notes {
-  if (!isNodeCount(question.path)) return notesOn(scenario, own);
-  const grows = question.scaleWorkload || hasProduction(scenario.kubernetes);
-  return notesOn(scenario, [...when(!grows, FIXED_LOAD), ...own], ['nodes-without-load']);
-}
-
-function searchNotes(question: Question, searched: Searched, sampled: boolean): Notes {
-  const { path, range, uncertainty, tolerance, scenarioAt } = question;
-  const { good, bad, descending } = searched.capacity;
-  const atGood = searched.judged.get(good ?? Number.NaN);
-  if (good === null || atGood === undefined) return notesAt(question, scenarioAt(range.low), []);
-  const end = bad ?? range.high;
-  const rest = [good, end].map((value) => valueText(range, value)).join('..');
-  const [lower] =
-    [...searched.judged].findLast(([at, { verdict }]) => at < good && verdict === 'bad') ?? [];
-  const { cautions, warnings } = notesAt(question, atGood.scenario, [
-    ...when(
-      !descending && end > good * (1 + 2 * tolerance) + (range.whole ? 1 : 0),
-      `The limit may be higher. To search on, add --vary ${path}=${rest}`,
-    ),
-    ...(descending || lower === undefined
-      ? []
-      : [`A smaller value fails too: ${valueText(range, lower)}.`]),
-  ]);
-  const noInterval =
-    'No interval over the model constants was computed; --search bisect does that.';
-  return { warnings, cautions: [...cautions, ...when(uncertainty > 0 && !sampled, noInterval)] };
-}
-
-export function described(
-  question: Question,
-  searched: Searched,
-  { limits, decidedBy }: ConstantsInterval,
-): CapacityAnswer {
-  const { path, range, also } = question;
-  const { capacity, judged } = searched;
-  const text = (value: number | null): string => (value === null ? '' : valueText(range, value));
-  const [atGood, atBad] = [capacity.good, capacity.bad].map((at) => judged.get(at ?? Number.NaN));
-  const goods = limits.flatMap(({ good }) => (good === null ? [] : [good]));
-  const ends = [...goods, ...limits.flatMap(({ bad }) => (bad === null ? [] : [bad]))];
-  const bottlenecks = bottlenecksAt(atGood, atBad);
-  const [bottleneck = '', next = ''] = bottlenecks.map(({ kind, name }) => `${name} (${kind})`);
-  const row: CapacityRow = {
-    also,
-    path,
-    good: text(capacity.good),
-    bad: text(capacity.bad),
-    low: goods.length < limits.length || goods.length === 0 ? '' : text(Math.min(...goods)),
-    high: ends.length === 0 ? '' : text(Math.max(...ends)),
-    samples: limits.length,
-    bottleneck,
-    next,
-    decidedBy: decidedBy?.name ?? '',
-  };
-  const undecided = undecidedOf(searched);
-  const open = atGood === undefined ? (undecided[0]?.summary.thresholds ?? []) : [];
-  const { good, bad } = capacity;
-  const failing = ['fail', 'overloaded'];
-  const shown = atGood ?? atBad ?? undecided[0];
-  return {
-    row,
-    verdict: good !== null ? 'good' : bad === null || undecided.length > 0 ? 'undecided' : 'bad',
-    diagnosis: atBad?.summary.diagnosis,
-    cluster: shown && clusterSize(shown.scenario),
-    thenGrownBy: shown && growthAfter(row.path, shown.scenario),
-    causes: atGood?.summary.causes,
-    forecast: atGood && forecastOf(atGood.summary, atGood.scenario),
-    descending: capacity.descending,
-    undecided: undecided.length,
-    samplesWithout: limits.length - goods.length,
-    ends: (atBad?.summary.thresholds ?? []).filter(({ verdict }) => failing.includes(verdict)),
-    missingPods: atBad === undefined ? 0 : missingPods(atBad.summary),
-    margins: atGood?.summary.thresholds ?? [],
-    headroom: atGood === undefined ? [] : headroomOf(atGood.summary, atGood.scenario),
-    decidedBy,
-    bottlenecks,
-    fullestIsConstant: isConstant(bottlenecks[0], searched),
-    oomKilled: atBad?.oomKilled ?? '',
-    open: open.filter(({ verdict }) => verdict !== 'pass'),
-    evidence: atGood && {
-      seeds: atGood.scenario.replications,
-      seconds: atGood.scenario.horizonNs / NS_PER_S,
-      values: judged.size,
-    },
-    ...searchNotes(question, searched, limits.length > 0),
-  };
 }

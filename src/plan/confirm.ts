@@ -26,8 +26,6 @@ export interface PlanOptions extends SearchOptions {
 
 export interface Outcome {
   readonly verdict: CapacityVerdict;
-  /** The steady run. */
-  readonly judged?: Judged;
   /** The demand of a run that passed, but overrules the plan. */
   readonly overruling?: ClusterDemand;
   readonly failovers?: readonly Failover[];
@@ -35,9 +33,11 @@ export interface Outcome {
   readonly diagnosis?: Diagnosis;
 }
 
-export interface Attempt<Plan> extends Outcome {
-  readonly plan: Plan;
+export interface SteadyOutcome extends Outcome {
+  readonly judged: Judged;
 }
+
+export type Attempt<Plan, Result extends Outcome = Outcome> = Result & { readonly plan: Plan };
 
 export const NOISE = 1.1;
 const ATTEMPTS_MAX = 6;
@@ -47,14 +47,14 @@ export const CONFIRMED_PODS_MAX = 500_000;
 export const CLUSTER_EVENTS_MAX = 5e6;
 
 /** Returns all attempts. The last one has the verdict. `revise` returns null to give up. */
-export async function confirm<Plan>(
+export async function confirm<Plan, Result extends Outcome = Outcome>(
   first: Plan,
-  attempt: (plan: Plan) => Promise<Outcome>,
+  attempt: (plan: Plan) => Promise<Result>,
   revise: (failed: Attempt<Plan>) => Plan | null,
-): Promise<Attempt<Plan>[]> {
-  const attempts: Attempt<Plan>[] = [];
+): Promise<Attempt<Plan, Result>[]> {
+  const attempts: Attempt<Plan, Result>[] = [];
   for (let plan: Plan | null = first; plan !== null && attempts.length < ATTEMPTS_MAX; ) {
-    const done: Attempt<Plan> = { ...(await attempt(plan)), plan };
+    const done: Attempt<Plan, Result> = { ...(await attempt(plan)), plan };
     attempts.push(done);
     plan = done.verdict === 'good' ? null : revise(done);
   }
@@ -62,8 +62,7 @@ export async function confirm<Plan>(
 }
 
 export interface Subject {
-  /** Absent if a run with more load has passed already. */
-  readonly steady?: {
+  readonly steady: {
     readonly scenario: Scenario;
     readonly label: string;
     readonly length: 'probe' | 'full';
@@ -73,24 +72,31 @@ export interface Subject {
   };
   /** The scenario with all hosts up. Absent if the failovers do not apply. */
   readonly whole?: ReadScenario;
-  recoverySeconds(demand?: ClusterDemand): number;
+  recoverySeconds(demand: ClusterDemand): number;
 }
 
 export async function simulatePlan(
   { steady, whole, recoverySeconds }: Subject,
   options: PlanOptions,
-): Promise<Outcome> {
-  const judged =
-    steady && (await judgeTrial(steady.scenario, steady.length, steady.label, options));
+): Promise<SteadyOutcome> {
+  const judged = await judgeTrial(steady.scenario, steady.length, steady.label, options);
   // A probe is too short to decide a percentile.
-  if (judged && (judged.final ? judged.verdict !== 'good' : judged.verdict === 'bad'))
+  if (judged.final ? judged.verdict !== 'good' : judged.verdict === 'bad')
     return { verdict: judged.verdict, judged, diagnosis: judged.summary.diagnosis };
-  const demand = judged && demandOf(judged);
-  const exceeds = ({ withMargin, value }: Limit): boolean => withMargin > steady!.tolerance * value;
-  if (demand && steady.limitsOf(demand).some(exceeds))
+  const demand = demandOf(judged);
+  const exceeds = ({ withMargin, value }: Limit): boolean => withMargin > steady.tolerance * value;
+  if (steady.limitsOf(demand).some(exceeds))
     return { verdict: 'undecided', judged, overruling: demand };
-  if (whole === undefined || !simulatesFailover(judged?.scenario ?? whole([]), options.failover))
+  if (whole === undefined || !simulatesFailover(judged.scenario, options.failover))
     return { verdict: 'good', judged };
-  const found = await simulateFailovers(whole, recoverySeconds(demand), options.study);
-  return { verdict: found.diagnosis === undefined ? 'good' : 'bad', judged, ...found };
+  return { ...(await failoverOutcome(whole, recoverySeconds(demand), options)), judged };
+}
+
+export async function failoverOutcome(
+  whole: ReadScenario,
+  recoverySeconds: number,
+  { study }: PlanOptions,
+): Promise<Outcome> {
+  const found = await simulateFailovers(whole, recoverySeconds, study);
+  return { verdict: found.diagnosis === undefined ? 'good' : 'bad', ...found };
 }

@@ -1,8 +1,10 @@
 /** Follows a scale model along the node count, against fixed limits. */
+
 import type { Scenario } from '../scenario/index.ts';
 import type { ClusterDemand } from './demand/demand.ts';
 import { demandAt, type ScaleModel } from './demand/scale-model.ts';
 import { configuredLimits, diskLimit, hostLimits, type Limit } from './limits.ts';
+import { hostOf } from './lookups.ts';
 import { planTier } from './managed.ts';
 import { GIB, OS_GIB } from './margin.ts';
 import { type Peak, peakOf, replicasOf } from './peak.ts';
@@ -73,9 +75,9 @@ export class Growth {
   }
 
   limitsAt(nodes: number): readonly Limit[] {
-    if (!this.#limits.has(nodes))
-      this.#limits.set(nodes, limitsOn(demandAt(this.model, nodes), this.supply));
-    return this.#limits.get(nodes)!;
+    const limits = this.#limits.get(nodes) ?? limitsOn(demandAt(this.model, nodes), this.supply);
+    this.#limits.set(nodes, limits);
+    return limits;
   }
 
   /**
@@ -98,7 +100,7 @@ export class Growth {
   curve(marks: GrowthCurve['marks']): GrowthCurve {
     const { scenario } = this.supply;
     const [{ host }] = replicasOf(scenario, 'kube-apiserver');
-    const { cores, memoryBytes } = scenario.hosts.find(({ name }) => name === host)!;
+    const { cores, memoryBytes } = hostOf(scenario, host);
     const end = BEYOND * Math.max(1, ...marks.map(({ nodes }) => nodes));
     const even = Array.from({ length: POINTS + 1 }, (_, i) => Math.ceil((end * i) / POINTS) || 1);
     const counts = [...new Set(even)];

@@ -1,4 +1,5 @@
 /** Chooses the smallest hosts that hold a peak: generic sizes, or a cloud's instance types. */
+import { assert } from '../../engine/core/index.ts';
 import type { CapacityVerdict, Headroom, HeadroomKind, Remedy } from '../analyze/index.ts';
 import { profilesByName } from '../import/index.ts';
 import { parseScenario, type Scenario } from '../scenario/index.ts';
@@ -96,7 +97,9 @@ function diskOfProfile(profile: string): Disk {
   const etcd = { disk: { fsync: profile } };
   const file = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'disk' } };
   const options = { file: '', profiles: profilesByName };
-  return diskOf(parseScenario(JSON.stringify({ ...file, etcd }), options).scenario!);
+  const { scenario } = parseScenario(JSON.stringify({ ...file, etcd }), options);
+  assert(scenario !== null, `there is no disk profile ${profile}`);
+  return diskOf(scenario);
 }
 
 /** The profiles of the disks on offer, slowest first. */
@@ -134,7 +137,8 @@ function planFor(
   const { steady, peak, needed, isRecoveryBound, causes, forecast } = found;
   const limits = configuredLimits(demand, found, scenario).filter((limit) => !holds(limit));
   const on =
-    disks.find((one) => holds(diskLimit(demand, scenario, headroom, one))) ?? disks.at(-1)!;
+    disks.find((one) => holds(diskLimit(demand, scenario, headroom, one))) ??
+    disks[disks.length - 1];
   const { iops, bytesPerSecond } = diskUse(demand, on, scenario);
   const quota = limits.find(({ kind }) => kind === 'etcd size')?.needed;
   const factor = MODEL_ERROR.disk / (1 - headroom);

@@ -13,11 +13,13 @@
  *
  * `size` fixes the cluster and looks for the smallest limits that hold. `capacity` fixes the limits
  * and looks for the largest cluster. Steps 1 to 4 are the same functions in both, so they agree.
+ *
+ * Each kind of result has its own type. Only released/ builds the flat answers of answers.ts.
  */
 export type * from './answers.ts';
-export { answer, type Tried } from './capacity.ts';
 export { type CapacityQuery, capacityQuestions, growthRange } from './capacity-questions.ts';
 export { confirm, type PlanOptions } from './confirm.ts';
+export { type Decline, isDecline } from './demand/declines.ts';
 export { ESTIMATE_ERROR } from './demand/error.ts';
 export type { GrowthCurve } from './growth.ts';
 export {
@@ -33,6 +35,9 @@ export type { ManagedLimit, ManagedPlan } from './managed.ts';
 export { type FleetMargin, GIB, MODEL_ERROR, OS_GIB, valueWithMargin } from './margin.ts';
 export { type HostLoad, RECOVERY_SECONDS_MAX } from './peak.ts';
 export { PROVIDERS, type Provider } from './provider.ts';
+export { answer, type Tried } from './released/capacity.ts';
+export { declineText } from './released/declined.ts';
+export { estimateSize, findSize } from './released/size.ts';
 export { type Capacity, type CapacityRange, searchCapacity } from './search/bisection.ts';
 export { searchByPrediction, type Trial, type TrialResult } from './search/predicted-search.ts';
 export {
@@ -42,5 +47,4 @@ export {
   predictLimit,
   type Usage,
 } from './search/service-demands.ts';
-export { estimateSize, findSize } from './size.ts';
 export { grownTo, PROFILES, type Profile, profileSettings } from './size-question.ts';

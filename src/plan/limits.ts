@@ -1,10 +1,12 @@
 /** The list of limits with which a peak is compared: hosts, etcd's disk and settings. */
+
 import { bytesValue, flagRemedy, sectionOf } from '../../spec/limits/index.ts';
 import { type Headroom, LIMITS, type Remedy } from '../analyze/index.ts';
 import type { ControlPlaneComponent, Scenario } from '../scenario/index.ts';
 import { countsBy } from './demand/counts.ts';
 import { type ClusterDemand, qpsOf } from './demand/demand.ts';
 import { diskOf, diskShare } from './disk.ts';
+import { hostOf } from './lookups.ts';
 import { GIB, MODEL_ERROR, marginOf } from './margin.ts';
 import { mappedBytesOf, type Peak, replicasOf } from './peak.ts';
 
@@ -62,7 +64,7 @@ export function limitOf(
 
 export function hostLimits(peak: Peak, scenario: Scenario): Limit[] {
   return peak.hosts.flatMap(({ host: name, cores, bytes, mappedBytes, needed }) => {
-    const host = scenario.hosts.find((one) => one.name === name)!;
+    const host = hostOf(scenario, name);
     const resident = bytes - mappedBytes;
     return [
       limitOf({ kind: 'cpu', name, unit: 'cores' }, host.cores, cores, needed.cores),

@@ -1,9 +1,11 @@
 /** Compares a cluster's demand with the published limits of a managed control plane. */
+
 import { UserError } from '../host/user-error.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { countOf, countsBy } from './demand/counts.ts';
 import type { ClusterDemand } from './demand/demand.ts';
 import { holds, type Limit, limitOf } from './limits.ts';
+import { clusterOf } from './lookups.ts';
 import { MODEL_ERROR, marginOf } from './margin.ts';
 import {
   BEYOND_TIERS,
@@ -81,7 +83,9 @@ function planOn(
   const limits = tier.limits.flatMap((own): ManagedLimit[] => {
     const { quantity, label: name, unit } = own;
     const above = larger.flatMap(({ name: tierName, limits }) =>
-      limits.flatMap((one) => (one.quantity === quantity && one.value ? { tierName, ...one } : [])),
+      limits.flatMap((one) =>
+        one.quantity === quantity && one.value ? { tierName, ...one, value: one.value } : [],
+      ),
     );
     // A tier that publishes no figure cannot hold more than a larger tier that does.
     const { value, reduce, condition, source } = own.value === null ? (above[0] ?? own) : own;
@@ -93,7 +97,7 @@ function planOn(
       {
         ...limitOf({ kind: 'published', name, unit }, value, used, used * factor),
         ...{ reduce, condition, source },
-        liftedBy: above.find((one) => one.value! > value)?.tierName,
+        liftedBy: above.find((one) => one.value > value)?.tierName,
         boundedBy: own.value === null ? above[0].tierName : undefined,
       },
     ];
@@ -112,7 +116,7 @@ export function planTier(
   scenario: Scenario,
   { headroom, tier }: { readonly headroom: number; readonly tier?: string },
 ): ManagedPlan {
-  const tiers = tiersOf(provider, { version: scenario.kubernetes!.version, nodes: demand.nodes });
+  const tiers = tiersOf(provider, { version: clusterOf(scenario).version, nodes: demand.nodes });
   const plans = tiers.map((_, i) => planOn(tiers.slice(i), demand, scenario, headroom));
   const found =
     tier === undefined

@@ -2,7 +2,6 @@
 import { cautionsWithout, hasFaults, type NoteCode } from '../analyze/index.ts';
 import { hasProduction, type Scenario } from '../scenario/index.ts';
 import { startupCautions } from '../trial/index.ts';
-import type { SizeAnswer } from './answers.ts';
 import type { HostPlan } from './hosts.ts';
 import { OS_GIB } from './margin.ts';
 import type { SizeQuestion } from './size-question.ts';
@@ -38,7 +37,7 @@ export const when = (applies: unknown, text: string): string[] => (applies ? [te
 export function sizeNotes(
   { goal, managed }: SizeQuestion,
   { size, use }: HostPlan,
-): Pick<SizeAnswer, 'cautions' | 'warnings' | 'profile'> {
+): Notes & { readonly profile?: string } {
   const { etcd, kubernetes } = goal;
   const isOwn = managed === undefined;
   const own = [

@@ -67,7 +67,9 @@ function fixOf(
     'path' in cause ? [cause, ...cause.path].map((limit) => ({ cause, limit })) : [],
   );
   for (const remedy of remediesOf(causes)) {
-    const { cause, limit } = paths.find((one) => one.limit.remedy === remedy)!;
+    const path = paths.find((one) => one.limit.remedy === remedy);
+    if (path === undefined) continue;
+    const { cause, limit } = path;
     if (SETTINGS.includes(limit.kind) && isOpen(remedy)) return remedy;
     // A queue can be slow because of a resource behind it. A delay is its own cause.
     const isCause = limit === cause || LIMITS[cause.kind].nature !== 'delay';

@@ -1,4 +1,5 @@
 /** What `size` simulates: the scenario on given hosts, and its two small forms. */
+
 import { hasObservedHosts, nodeCount } from '../analyze/index.ts';
 import { UserError } from '../host/user-error.ts';
 import { GROW_PATH, growthTo, hasProduction, type Scenario } from '../scenario/index.ts';
@@ -11,6 +12,7 @@ import {
 import type { PlanOptions } from './confirm.ts';
 import { diskSettings, forPlanning, LARGE_HOST, SHRUNK_NODES } from './demand/estimate.ts';
 import { HOST_SIZES, type HostChoices, type HostPlan } from './hosts.ts';
+import { clusterOf } from './lookups.ts';
 import { GIB } from './margin.ts';
 import { providerOf } from './provider.ts';
 import type { ManagedProvider } from './providers/index.ts';
@@ -156,7 +158,7 @@ export function smallForms(
     scenarioOn(hosts, question, [setting], hosts.size.hosts);
   if (followsNodes(goal))
     return sizes.map((count) => formOf(`kubernetes.nodeGroups[0].count=${count}`));
-  const [nodes, { grow = 1 }] = [nodeCount(goal), goal.kubernetes!];
+  const [nodes, { grow = 1 }] = [nodeCount(goal), clusterOf(goal)];
   const counts = nodes < sizes[0] ? [nodes, 3 * nodes] : sizes;
   const today = grow === 1 ? goal : question.read([`${GROW_PATH}=1`]);
   return counts.map((count) => formOf(`${GROW_PATH}=${shrinkFactor(today, count)}`));
@@ -164,5 +166,5 @@ export function smallForms(
 
 /** The `kubernetes.grow` that gives a cluster about this many nodes. */
 export function shrinkFactor(today: Scenario, nodes: number): number {
-  return Math.max(GROW_MIN, growthTo(today.kubernetes!, nodes) ?? nodes / nodeCount(today));
+  return Math.max(GROW_MIN, growthTo(clusterOf(today), nodes) ?? nodes / nodeCount(today));
 }

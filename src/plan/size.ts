@@ -1,38 +1,28 @@
 /** `wavetank size`: the smallest hosts, or the smallest tier, that hold a cluster. */
-import { NS_PER_S } from '../../engine/core/index.ts';
-import {
-  atTopOfForecast,
-  bottlenecksOf,
-  forecastOf,
-  headroomOf,
-  missingPods,
-  nodeCount,
-  type Remedy,
-} from '../analyze/index.ts';
+
+import { nodeCount, type Remedy } from '../analyze/index.ts';
 import { podCount, type Scenario } from '../scenario/index.ts';
 import { type Judged, measureOnce, type ReadScenario } from '../trial/index.ts';
-import type { SizeAnswer, SizeRow } from './answers.ts';
 import {
   type Attempt,
   CLUSTER_EVENTS_MAX,
   CONFIRMED_PODS_MAX,
   confirm,
   NOISE,
-  type Outcome,
+  type SteadyOutcome,
   simulatePlan,
 } from './confirm.ts';
-import { whyNotScaled, whyNotShrunk } from './demand/declines.ts';
+import { type Decline, isDecline, whyNotScaled, whyNotShrunk } from './demand/declines.ts';
 import { type ClusterDemand, demandOf } from './demand/demand.ts';
 import { scaleModelOf, shrunkRuns, withoutQuotas } from './demand/estimate.ts';
 import { demandAt, type ScaleModel } from './demand/scale-model.ts';
 import { withSimulatedPeak } from './failover.ts';
-import { Growth, limitsOn } from './growth.ts';
-import { diskProfiles, type HostSize, hostUse, planHosts } from './hosts.ts';
-import { holds, type Limit } from './limits.ts';
-import { planTier } from './managed.ts';
-import { GIB, OS_GIB } from './margin.ts';
-import { sizeNotes, when } from './notes.ts';
-import { type Candidate, controlPlaneHosts, revised } from './revise.ts';
+import { limitsOn } from './growth.ts';
+import { diskProfiles, type HostSize, planHosts } from './hosts.ts';
+import type { Limit } from './limits.ts';
+import { clusterOf } from './lookups.ts';
+import { type ManagedPlan, planTier } from './managed.ts';
+import { type Candidate, revised } from './revise.ts';
 import {
   largeHosts,
   type SizeOptions,
@@ -42,75 +32,57 @@ import {
   smallForms,
 } from './size-question.ts';
 
-/** A question, its scenario on large hosts that are all up, and its scale model if it has one. */
-interface Basis extends SizeQuestion {
-  readonly scenario: Scenario;
-  readonly model?: ScaleModel;
-  readonly declined?: string;
+/** Where the demand comes from. */
+type Source =
+  | { readonly source: 'model'; readonly model: ScaleModel }
+  /** The model is too low, but the cluster is too large to run. */
+  | { readonly source: 'lower bound'; readonly model: ScaleModel; readonly decline: Decline }
+  | { readonly source: 'run'; readonly decline: Decline };
+
+/** `scenario` is on large hosts that are all up. */
+export type Basis = SizeQuestion & Source & { readonly scenario: Scenario };
+
+export interface UnconfirmedSize {
+  /** `too large`: a confirmation was asked for, but the cluster cannot be simulated. */
+  readonly kind: 'estimate' | 'too large';
+  readonly basis: Basis;
+  readonly plan: Candidate;
 }
 
-async function basisOf(read: ReadScenario, options: SizeOptions): Promise<Basis> {
+export interface SimulatedSize {
+  readonly kind: 'simulated';
+  readonly basis: Basis;
+  readonly plan: Candidate;
+  /** The plan before the attempts, and the runs that gave its demand if no model did. */
+  readonly first: Candidate;
+  readonly probes: readonly Judged[];
+  readonly attempts: readonly Attempt<Candidate, SteadyOutcome>[];
+}
+
+export type Sized = UnconfirmedSize | SimulatedSize;
+
+export async function basisOf(read: ReadScenario, options: SizeOptions): Promise<Basis> {
   const question = sizeQuestion(read, options);
   const hosts = largeHosts(question);
   const scenario = scenarioOn(hosts, question, [], hosts.size.hosts);
-  const without = (declined: string): Basis => ({ ...question, scenario, declined });
-  if (whyNotShrunk(scenario) !== '') return without(whyNotShrunk(scenario));
-  const model = await scaleModelOf(shrunkRuns(smallForms(question)), scenario, options.study);
-  if (typeof model === 'string') return without(model);
-  const declined = whyNotScaled(model, scenario);
-  if (declined === '') return { ...question, scenario, model };
-  // Such an estimate is too low. For a cluster that is too large to run, it is still a lower bound.
-  const isRunnable = podCount(scenario.kubernetes!) <= CONFIRMED_PODS_MAX;
-  return isRunnable ? without(declined) : { ...without(declined), model };
+  const asked = { ...question, scenario };
+  const model =
+    whyNotShrunk(scenario) ??
+    (await scaleModelOf(shrunkRuns(smallForms(question)), scenario, options.study));
+  if (isDecline(model)) return { ...asked, source: 'run', decline: model };
+  const decline = whyNotScaled(model, scenario);
+  if (decline === undefined) return { ...asked, source: 'model', model };
+  return podCount(clusterOf(scenario)) <= CONFIRMED_PODS_MAX
+    ? { ...asked, source: 'run', decline }
+    : { ...asked, source: 'lower bound', model, decline };
+}
+
+export function tierOf({ demand }: Candidate, basis: Basis): ManagedPlan | undefined {
+  return basis.managed && planTier(basis.managed, demand, basis.scenario, basis);
 }
 
 function candidateFor(demand: ClusterDemand, basis: Basis, least?: HostSize): Candidate {
   return { ...planHosts(demand, basis.scenario, basis, least), demand, raised: [] };
-}
-
-function rowOf(judged: Judged, size: HostSize, run: SizeRow['run']): SizeRow {
-  const { verdict, summary, scenario } = judged;
-  const hosts = [...controlPlaneHosts(scenario)];
-  const all = atTopOfForecast(headroomOf(summary, scenario), forecastOf(summary, scenario));
-  const headroom = all.filter(({ name }) => hosts.some((one) => `${name}/`.startsWith(`${one}/`)));
-  const reservedGiB = OS_GIB + demandOf(judged).databaseBytes / GIB;
-  const use = hostUse({ verdict, headroom, reservedGiB, outOfMemory: false }, size);
-  return { size, run, verdict, use, chosen: false, nodes: nodeCount(scenario) };
-}
-
-/** The answer before any run has confirmed it. */
-function unconfirmed({ demand, raised: _, ...plan }: Candidate, basis: Basis): SizeAnswer {
-  const { goal, headroom, model } = basis;
-  const { size, use, causes, forecast } = plan;
-  const { nodes, pods } = demand;
-  const managed = basis.managed && planTier(basis.managed, demand, basis.scenario, basis);
-  const { fits } = managed ?? plan;
-  const verdict = !fits ? 'bad' : model && basis.declined ? 'undecided' : 'good';
-  const scenario = scenarioOn(plan, basis, [], size.hosts);
-  const growth = model && new Growth(model, { ...basis, scenario, tier: managed?.tier }, nodes);
-  const estimate = model && {
-    ...plan,
-    nodes,
-    pods,
-    fromNodes: [model.small.nodes, model.large.nodes],
-  };
-  return {
-    ...{ name: goal.name, verdict, isEstimate: true, headroom, size, use },
-    ...{ causes, forecast, plan: estimate ?? plan, managed, declined: basis.declined },
-    ...{ fullest: null, missed: [], missingPods: 0, seeds: 0, seconds: 0 },
-    ...sizeNotes(basis, plan),
-    cluster: goal.kubernetes ? { nodes, pods, grow: goal.kubernetes.grow ?? 1 } : undefined,
-    rows: [{ size, run: 'estimate', verdict: 'undecided', use, chosen: fits, nodes }],
-    estimate,
-    growth: growth?.curve([
-      { label: 'this cluster', nodes },
-      {
-        label: 'limit with margin',
-        nodes: growth.largest((limit) => limit.remedy !== undefined || holds(limit)),
-        isLimit: true,
-      },
-    ]),
-  };
 }
 
 function isRaised({ settings = [] }: Candidate, remedy: Remedy): boolean {
@@ -130,7 +102,7 @@ function overrulingLimits(demand: ClusterDemand, plan: Candidate, basis: Basis):
   });
 }
 
-function attemptOn(plan: Candidate, basis: Basis, options: SizeOptions): Promise<Outcome> {
+function attemptOn(plan: Candidate, basis: Basis, options: SizeOptions): Promise<SteadyOutcome> {
   const { hosts, cores, memoryGiB, disk } = plan.size;
   const whole: ReadScenario = (set) => scenarioOn(plan, basis, set, hosts);
   const isCluster = basis.goal.kubernetes !== null;
@@ -139,7 +111,7 @@ function attemptOn(plan: Candidate, basis: Basis, options: SizeOptions): Promise
     scenario: scenarioOn(plan, basis),
     label: `confirm, ${hosts} x ${cores} cores, ${memoryGiB} GiB, ${disk}`,
     length: 'full' as const,
-    tolerance: basis.model ? NOISE : 1,
+    tolerance: basis.source === 'run' ? 1 : NOISE,
     limitsOf: (demand: ClusterDemand) => overrulingLimits(demand, plan, { ...basis, scenario }),
   };
   // A provider runs the hosts of a managed control plane, and their failovers.
@@ -156,88 +128,65 @@ function attemptOn(plan: Candidate, basis: Basis, options: SizeOptions): Promise
 function settled(plan: Candidate, demand: ClusterDemand, basis: Basis): Candidate {
   const measured = candidateFor(demand, basis, plan.size);
   const near = measured.limits.filter(
-    ({ remedy, withMargin, value }) => withMargin > NOISE * value && !isRaised(plan, remedy!),
+    ({ remedy, withMargin, value }) =>
+      withMargin > NOISE * value && remedy && !isRaised(plan, remedy),
   );
   return {
-    ...(basis.model ? plan : measured),
+    ...(basis.source === 'run' ? measured : plan),
     limits: [...plan.limits, ...near],
-    settings: [...plan.settings!, ...near.map(({ remedy }) => remedy!)],
+    settings: [...(plan.settings ?? []), ...near.flatMap(({ remedy }) => remedy ?? [])],
   };
 }
 
-/** Too few workers only delay work, as does a rate limit that creates and deletes stay within. */
-function exceededBy({ limits }: Candidate, { ownsSettings }: Basis): SizeAnswer['exceeded'] {
-  return limits.filter(
-    ({ kind, required, value }) => ownsSettings && kind !== 'workers' && required > value,
-  );
-}
-
-function confirmed(attempts: readonly Attempt<Candidate>[], basis: Basis): SizeAnswer {
-  const last = attempts[attempts.length - 1];
-  const { failovers = [], diagnosis } = last;
-  const { summary, scenario } = last.judged!;
-  const plan =
-    last.verdict === 'good' ? settled(last.plan, demandOf(last.judged!), basis) : last.plan;
-  const found = unconfirmed({ ...plan, peak: withSimulatedPeak(plan.peak, failovers) }, basis);
-  const verdict = found.verdict === 'bad' ? 'bad' : last.verdict;
-  const rows = attempts.map((one) => ({
-    ...rowOf(one.judged!, one.plan.size, 'full'),
-    ...(one.verdict === 'bad' && { verdict: one.verdict }),
-    chosen: one === last && verdict === 'good',
-  }));
+export function estimatedSize(basis: Basis, model: ScaleModel): UnconfirmedSize {
   return {
-    ...found,
-    ...{ verdict, isEstimate: undefined, rows, use: rows[rows.length - 1].use },
-    ...{ failovers, diagnosis, forecast: forecastOf(summary, scenario), causes: summary.causes },
-    exceeded: exceededBy(plan, basis),
-    fullest: bottlenecksOf(summary, scenario)[0] ?? null,
-    missed: summary.thresholds.filter((threshold) => threshold.verdict !== 'pass'),
-    missingPods: missingPods(summary),
-    seeds: scenario.replications,
-    seconds: scenario.horizonNs / NS_PER_S,
+    kind: 'estimate',
+    basis,
+    plan: candidateFor(demandAt(model, nodeCount(basis.goal)), basis),
   };
 }
 
-/** The estimate, or the reason why the cluster has none. It makes no run at full size. */
-export async function estimateSize(
-  read: ReadScenario,
+async function simulatedSize(
+  first: Candidate,
+  probes: readonly Judged[],
+  basis: Basis,
   options: SizeOptions,
-): Promise<SizeAnswer | string> {
-  const basis = await basisOf(read, options);
-  const demand = basis.model && demandAt(basis.model, nodeCount(basis.goal));
-  return demand ? unconfirmed(candidateFor(demand, basis), basis) : basis.declined!;
-}
-
-/** `onEstimate` gets the estimate, or the reason why a cluster has none, before the full runs. */
-export async function findSize(
-  read: ReadScenario,
-  options: SizeOptions,
-  onEstimate?: (estimate: SizeAnswer | string) => void,
-): Promise<SizeAnswer> {
-  const basis = await basisOf(read, options);
-  const { model, goal, declined } = basis;
-  if (declined && !model && (goal.kubernetes !== null || options.estimate)) onEstimate?.(declined);
-  const large = largeHosts(basis);
-  const probe = model
-    ? undefined
-    : await measureOnce(withoutQuotas(scenarioOn(large, basis)), options);
-  const first = candidateFor(probe ? demandOf(probe) : demandAt(model!, nodeCount(goal)), basis);
-  const estimate = unconfirmed(first, basis);
-  if (estimate.verdict === 'bad' || (model && options.estimate)) return estimate;
-  if (!first.fits || (model && first.demand.pods > CONFIRMED_PODS_MAX))
-    return { ...estimate, verdict: 'undecided', exceeded: exceededBy(first, basis) };
-  if (model) onEstimate?.(estimate);
+): Promise<SimulatedSize> {
   const revise = (failed: Attempt<Candidate>) => revised(failed, basis.scenario, basis);
   // What failed on large hosts would fail again on smaller ones.
+  const failed = probes.find(({ verdict }) => verdict === 'bad');
   const start =
-    probe?.verdict === 'bad' &&
-    revise({ plan: first, ...probe, diagnosis: probe.summary.diagnosis });
+    failed && revise({ plan: first, verdict: 'bad', diagnosis: failed.summary.diagnosis });
   const isSetting = start && start.size === first.size;
   const attempt = (plan: Candidate) => attemptOn(plan, basis, options);
   const attempts = await confirm(isSetting ? start : first, attempt, revise);
-  const found = confirmed(attempts, basis);
-  const measured = probe ? [rowOf(probe, large.size, 'probe')] : [];
-  const asked = when(options.estimate, `No estimate: ${declined}.`);
-  const warnings = [...asked, ...(found.warnings ?? [])];
-  return { ...found, warnings, estimate: estimate.estimate, rows: [...measured, ...found.rows] };
+  const last = attempts[attempts.length - 1];
+  const found =
+    last.verdict === 'good' ? settled(last.plan, demandOf(last.judged), basis) : last.plan;
+  const plan = { ...found, peak: withSimulatedPeak(found.peak, last.failovers) };
+  return { kind: 'simulated', basis, plan, first, probes, attempts };
+}
+
+/** `onEstimate` gets the estimate before the full runs. */
+export async function sizeOn(
+  basis: Basis,
+  options: SizeOptions,
+  onEstimate: (estimate: UnconfirmedSize) => void,
+): Promise<Sized> {
+  const fits = (plan: Candidate): boolean => (tierOf(plan, basis) ?? plan).fits;
+  if (basis.source === 'run') {
+    const probe = await measureOnce(withoutQuotas(scenarioOn(largeHosts(basis), basis)), options);
+    const plan = candidateFor(demandOf(probe), basis);
+    if (!fits(plan)) return { kind: 'estimate', basis, plan };
+    return plan.fits
+      ? simulatedSize(plan, [probe], basis, options)
+      : { kind: 'too large', basis, plan };
+  }
+  const estimate = estimatedSize(basis, basis.model);
+  const { plan } = estimate;
+  if (!fits(plan) || options.estimate) return estimate;
+  if (!plan.fits || plan.demand.pods > CONFIRMED_PODS_MAX)
+    return { ...estimate, kind: 'too large' };
+  onEstimate(estimate);
+  return simulatedSize(plan, [], basis, options);
 }

@@ -58,7 +58,7 @@ test('large Services get no estimate, and the reason comes before any run', asyn
   const study: Study = { simulate: () => assert.fail('no run is needed') };
   const options = { study, headroom: 0.3, seedsMax: 1 };
   const found = await estimateSize((set) => readScenario(text, {}, set), options);
-  assert.match(`${found}`, /"deploys" have 2000 pods/);
+  assert.deepEqual(found, { reason: 'large workloads', load: 'deploys', pods: 2000 });
 });
 
 test('a rollout that a rate limit holds up gets the flag, and one verdict', async () => {

@@ -1,4 +1,5 @@
 /** Checks the scaling rules and the choice of hosts on constructed accounts. */
+
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { whyQueuesFill, whyWorkloadsDiffer } from '../../src/plan/demand/declines.ts';
@@ -8,12 +9,14 @@ import { demandAt } from '../../src/plan/demand/scale-model.ts';
 import { fsyncsPerSecond } from '../../src/plan/disk.ts';
 import { limitsOn } from '../../src/plan/growth.ts';
 import { planHosts } from '../../src/plan/hosts.ts';
+import { type Decline, declineText } from '../../src/plan/index.ts';
 import { GIB, MODEL_ERROR, marginOf } from '../../src/plan/margin.ts';
 import { peakOf } from '../../src/plan/peak.ts';
 import { COMPONENTS } from '../../src/scenario/index.ts';
 import { readScenario } from '../../src/study/library.ts';
 import { cause, choices, cluster, constants, model, scenario, TEXT } from './constructed.ts';
 
+const textOf = (decline?: Decline): string => (decline ? declineText(decline) : '');
 const test = suite('plan: scale model, peak and margin');
 const USE = '{ cpu: 1, memory: 1GiB }';
 const OTHERS = `etcd: ${USE}, kubeScheduler: ${USE}, kubeControllerManager: ${USE}`;
@@ -152,7 +155,7 @@ test('the estimate declines for large workloads, and for rollouts that a small r
         `kubernetes.grow=${grow}`,
       ]),
     );
-    return whyWorkloadsDiffer(full, shrunk);
+    return textOf(whyWorkloadsDiffer(full, shrunk));
   };
   assert.match(reasonFor(2000, 4, '5/s'), /"deploys" have 2000 pods/);
   assert.match(reasonFor(50, 200, '2/s'), /too few workloads/);
@@ -169,7 +172,7 @@ test('the estimate declines for frequent lists of a namespace that shrinking cut
         `kubernetes.grow=${grow}`,
       ]),
     );
-    return whyWorkloadsDiffer(full, shrunk);
+    return textOf(whyWorkloadsDiffer(full, shrunk));
   };
   assert.match(reasonFor(2), /"ui" lists namespaces of 4000 pods/);
   assert.equal(reasonFor(100), '');
@@ -183,9 +186,12 @@ test('the estimate declines if seats may fill at full size, or workers are full 
     }));
     return { ...model, small, large };
   };
-  assert.equal(whyQueuesFill(withCount('seats', 'workload-high', 98), 1000), '');
-  assert.match(whyQueuesFill(withCount('seats', 'workload-high', 98), 2000), /"workload-high"/);
-  assert.match(whyQueuesFill(withCount('workers', 'job', 5), 1000), /controller job/);
+  assert.equal(textOf(whyQueuesFill(withCount('seats', 'workload-high', 98), 1000)), '');
+  assert.match(
+    textOf(whyQueuesFill(withCount('seats', 'workload-high', 98), 2000)),
+    /"workload-high"/,
+  );
+  assert.match(textOf(whyQueuesFill(withCount('workers', 'job', 5), 1000)), /controller job/);
 });
 
 test('a model constant scales only its own costs, and PRICES names only known constants', () => {

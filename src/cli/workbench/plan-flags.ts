@@ -1,7 +1,13 @@
 /** The flags and exit codes that `size` and `capacity` share. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { ReportFormat } from '../../output/index.ts';
-import { type PlanOptions, PROVIDERS } from '../../plan/index.ts';
+import {
+  type Decline,
+  declineText,
+  isDecline,
+  type PlanOptions,
+  PROVIDERS,
+} from '../../plan/index.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import type { Study } from '../../study/index.ts';
 import { EXIT } from '../exit-codes.ts';
@@ -96,14 +102,14 @@ export function planFlags(flags: PlanFlags): string[] {
 }
 
 /** Prints an estimate, or the reason for none, to standard error, so that the answer is first. */
-export function estimatePrinter<T>(
+export function estimatePrinter<T extends object>(
   lineOf: (estimate: T) => string,
   io: Io,
-): (estimate: T | string) => void {
+): (estimate: T | Decline) => void {
   return (estimate) =>
     io.err(
-      typeof estimate === 'string'
-        ? `No estimate: ${estimate}. Simulating in full.\n`
+      isDecline(estimate)
+        ? `No estimate: ${declineText(estimate)}. Simulating in full.\n`
         : `${lineOf(estimate)}\nConfirming at full size; --estimate skips this.\n`,
     );
 }

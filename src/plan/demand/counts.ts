@@ -1,5 +1,5 @@
 /** Reads from a run the quantities besides CPU and memory that have a limit. All scale linearly. */
-import { NS_PER_S } from '../../../engine/core/index.ts';
+import { assert, NS_PER_S } from '../../../engine/core/index.ts';
 import { crdCost } from '../../../models/apiserver/index.ts';
 import { decodedBytes, type ResourceName, resourceInfo } from '../../../spec/objects/index.ts';
 import { busyWorkers, type PointSummary } from '../../analyze/index.ts';
@@ -80,7 +80,11 @@ export function countsOf(
   const transferred = metricValues(summary, 'wavetank_disk_transferred_bytes_total', 'rate');
   const disk = counted('disk bytes', Math.max(0, ...transferred));
   if (kubernetes === null) return [disk];
-  const get = (name: string): number => run.constants.find((one) => one.name === name)!.value;
+  const get = (name: string): number => {
+    const constant = run.constants.find((one) => one.name === name);
+    assert(constant !== undefined, `the run has no constant ${name}`);
+    return constant.value;
+  };
   const types = memory
     .filter(({ cause }) => cause === 'objects')
     .map((one) => stored(one, get('apiserver.cacheMemoryRatio')));

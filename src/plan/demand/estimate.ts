@@ -3,6 +3,7 @@
  * runs use the same hosts, disk and limits whatever the file says, so `size` and `capacity` get the
  * same model. Those of the built-in profiles are shipped in profile-models.json.
  */
+
 import { hashText, NS_PER_S } from '../../../engine/core/index.ts';
 import {
   bottlenecksOf,
@@ -14,9 +15,10 @@ import {
 import { constantsOf, MODEL_REVISION } from '../../run/index.ts';
 import { canonicalScenario, type Scenario } from '../../scenario/index.ts';
 import { judgeRuns, type ReadScenario, type Study, withTimes } from '../../trial/index.ts';
+import { clusterOf } from '../lookups.ts';
 import { GIB } from '../margin.ts';
 import type { Replica } from '../peak.ts';
-import { WORKLOADS_MIN, whyWorkloadsDiffer } from './declines.ts';
+import { type Decline, WORKLOADS_MIN, whyWorkloadsDiffer } from './declines.ts';
 import { type ClusterDemand, demandOf } from './demand.ts';
 import { podLoads } from './pod-loads.ts';
 import type { ScaleModel } from './scale-model.ts';
@@ -73,7 +75,7 @@ export function withoutQuotas(scenario: Scenario): Scenario {
 /** Also removes small hosts and rate limits. */
 export function withoutLimits(given: Scenario, cores: number = LARGE_HOST.cores): Scenario {
   const scenario = withoutQuotas(given);
-  const { scheduler, controllerManager, ...rest } = scenario.kubernetes!;
+  const { scheduler, controllerManager, ...rest } = clusterOf(scenario);
   const rate = { qps: QPS, burst: QPS };
   return {
     ...scenario,
@@ -88,12 +90,13 @@ export function withoutLimits(given: Scenario, cores: number = LARGE_HOST.cores)
 
 /** Evenly spaced arrivals keep the noise of few requests out of the model. */
 function smallRun(form: Scenario): Scenario {
-  const { kubernetes, thresholds, ...rest } = withoutLimits(form, SMALL_RUN_CORES);
-  const load = kubernetes!.load.map((one) =>
+  const scenario = withoutLimits(form, SMALL_RUN_CORES);
+  const kubernetes = clusterOf(scenario);
+  const load = kubernetes.load.map((one) =>
     'arrivals' in one ? { ...one, arrivals: 'constant' as const } : one,
   );
-  const judged = { thresholds: thresholds.filter(isLatencyLimit), replications: 1 };
-  return { ...rest, ...judged, kubernetes: { ...kubernetes!, load } };
+  const judged = { thresholds: scenario.thresholds.filter(isLatencyLimit), replications: 1 };
+  return { ...scenario, ...judged, kubernetes: { ...kubernetes, load } };
 }
 
 /** The smaller and the larger form of a cluster, as they are simulated. */
@@ -134,34 +137,36 @@ export async function scaleModelOf(
   runs: readonly Scenario[],
   full: Scenario,
   study: Study,
-): Promise<ScaleModel | string> {
+): Promise<ScaleModel | Decline> {
   const { default: all } = await import('./profile-models.json', { with: { type: 'json' } });
   const shipped = (all as Record<string, readonly ClusterDemand[]>)[modelKey(runs)];
   if (shipped !== undefined) return modelOf(runs[0], shipped);
-  return whyWorkloadsDiffer(full, runs[1]) || simulatedModel(runs, study);
+  return whyWorkloadsDiffer(full, runs[1]) ?? simulatedModel(runs, study);
 }
 
 export async function simulatedModel(
   runs: readonly Scenario[],
   study: Study,
-): Promise<ScaleModel | string> {
-  if (nodeCount(runs[0]) >= nodeCount(runs[1])) return 'the node count does not grow';
+): Promise<ScaleModel | Decline> {
+  if (nodeCount(runs[0]) >= nodeCount(runs[1])) return { reason: 'fixed nodes' };
   const demands: ClusterDemand[] = [];
   // One after the other: a second thread would spend more on compiling than it saves.
   for (const scenario of runs) {
-    const nodes = `${nodeCount(scenario)} nodes`;
-    const judged = judgeRuns(scenario, (await study.simulate([scenario], `estimate, ${nodes}`))[0]);
+    const nodes = nodeCount(scenario);
+    const judged = judgeRuns(
+      scenario,
+      (await study.simulate([scenario], `estimate, ${nodes} nodes`))[0],
+    );
     const { summary, verdict } = judged;
     const isFull = bottlenecksOf(summary, scenario).some(
       ({ kind, used }) => kind === 'cpu' && used > SATURATED,
     );
     if (isFull || (verdict === 'bad' && missingPods(summary) > 0))
-      return `the cluster is overloaded at ${nodes}, even on large hosts`;
+      return { reason: 'overloaded', nodes };
     const isSlow = summary.thresholds.some(
       ({ unit, verdict }) => unit === 's' && verdict === 'fail',
     );
-    if (isSlow && scenario === runs[1])
-      return `latency is the limit, already at ${nodes} on large hosts`;
+    if (isSlow && scenario === runs[1]) return { reason: 'latency', nodes };
     demands.push(demandOf(judged));
   }
   return { ...modelOf(runs[0], demands), largeRun: runs[1] };

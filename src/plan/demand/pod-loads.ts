@@ -10,10 +10,11 @@ export const REPLICAS_MAX = 150;
 export function podLoads({
   kubernetes,
 }: Scenario): { name: string; rate: number; replicas: number }[] {
-  return (kubernetes?.load ?? []).flatMap((load) => {
+  if (kubernetes === null) return [];
+  return kubernetes.load.flatMap((load) => {
     if (load.kind !== 'churn' && load.kind !== 'rollouts') return [];
     const { name, podsPerSecond: rate } = load;
-    const sets = load.kind === 'churn' ? [load] : rolloutSets(kubernetes!.objects, rate, load.only);
+    const sets = load.kind === 'churn' ? [load] : rolloutSets(kubernetes.objects, rate, load.only);
     return { name, rate, replicas: sets.reduce((most, one) => Math.max(most, one.replicas), 0) };
   });
 }

@@ -1,0 +1,65 @@
+/** The fields of a `CapacityAnswer` that describe the value to plan for. */
+import { GROW_PATH, valueText } from '../../scenario/index.ts';
+import type { CapacityAnswer } from '../answers.ts';
+import { growsCluster } from '../capacity-estimate.ts';
+import { hostsOf, type Planned, type TriedPlan } from '../capacity-plan.ts';
+import type { Question } from '../capacity-questions.ts';
+import type { Outcome } from '../confirm.ts';
+import type { ClusterDemand } from '../demand/demand.ts';
+import { withSimulatedPeak } from '../failover.ts';
+import { peakOn, type Supply } from '../growth.ts';
+import { planTier } from '../managed.ts';
+import { marginSummary } from '../margin.ts';
+
+type Fields<Key extends keyof CapacityAnswer> = Pick<CapacityAnswer, Key>;
+
+function useAt(
+  demand: ClusterDemand,
+  supply: Supply,
+  failovers: Outcome['failovers'] = [],
+): Fields<'margin' | 'plan' | 'managed'> {
+  const { scenario, headroom, managed } = supply;
+  const { steady, peak, needed, ...rest } = peakOn(demand, supply);
+  const margins = marginSummary(scenario, demand);
+  const recoverySeconds = rest.recoverySeconds(hostsOf(supply).cores);
+  const use = { steady, peak: withSimulatedPeak(peak, failovers), needed, headroom };
+  return {
+    margin: margins.margin,
+    plan: { ...use, ...margins, recoverySeconds, failovers },
+    managed: managed && planTier(managed, demand, scenario, supply),
+  };
+}
+
+function ofAttempts(
+  { range }: Question,
+  { attempts }: TriedPlan,
+): Fields<'lowered' | 'isConfirmed'> {
+  const failed = attempts.flatMap(({ plan, diagnosis }) =>
+    diagnosis ? { value: valueText(range, plan), diagnosis } : [],
+  );
+  return { lowered: failed.at(-1), isConfirmed: attempts.at(-1)?.verdict === 'good' };
+}
+
+export function planFields(question: Question, planned: Planned): Partial<CapacityAnswer> {
+  if (planned.kind === 'none') return {};
+  const { range, path } = question;
+  const { value, limit, estimate, supply } = planned;
+  const last = planned.kind === 'tried' ? planned.attempts.at(-1) : undefined;
+  const demand = last?.demand ?? estimate?.demandAt(value ?? range.low);
+  const { nodes = 0, pods = 0 } = demand ?? {};
+  const grow = path === GROW_PATH ? (value ?? 1) : (supply.scenario.kubernetes?.grow ?? 1);
+  const label = limit < range.high ? 'limit' : 'end of the range';
+  return {
+    ...(demand && useAt(demand, supply, last?.failovers)),
+    ...(planned.kind === 'tried' && ofAttempts(question, planned)),
+    recommended: value === null ? '' : valueText(range, value),
+    recommendedCluster:
+      value && demand && growsCluster(question) ? { nodes, pods, grow } : undefined,
+    hosts: supply.managed ? undefined : hostsOf(supply),
+    steps: estimate?.steps(),
+    growth: estimate?.growth.curve([
+      ...(value === null ? [] : [{ label: 'plan for', nodes }]),
+      { label, nodes: estimate.nodesAt(limit), isLimit: limit < range.high },
+    ]),
+  };
+}

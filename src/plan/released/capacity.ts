@@ -1,0 +1,149 @@
+/** Builds the released `CapacityAnswer` from the planner's result. */
+import { type Axes, growthAfter } from '../../analyze/index.ts';
+import { type Scenario, valueText } from '../../scenario/index.ts';
+import type { CapacityAnswer } from '../answers.ts';
+import {
+  type CapacityOptions,
+  type CapacityResult,
+  type EstimatedCapacity,
+  findLimit,
+  type SearchedCapacity,
+} from '../capacity.ts';
+import { type CapacityEstimate, growsCluster } from '../capacity-estimate.ts';
+import { peakIn } from '../capacity-plan.ts';
+import type { Question } from '../capacity-questions.ts';
+import { type Decline, isDecline } from '../demand/declines.ts';
+import { demandOf } from '../demand/demand.ts';
+import { ESTIMATE_ERROR } from '../demand/error.ts';
+import { peakOn } from '../growth.ts';
+import { asHeadroom, configuredLimits, holds } from '../limits.ts';
+import { MANAGED_NOTE, when } from '../notes.ts';
+import { planFields } from './capacity-plan.ts';
+import { described, notesAt } from './capacity-runs.ts';
+import { declineText } from './declined.ts';
+
+/** A simulated scenario and its values of the varied parameters. */
+export interface Tried {
+  readonly axes: Axes;
+  readonly scenario: Scenario;
+}
+
+const TIER_ASSUMED = 'This is the smallest tier that holds the cluster today. --tier names yours.';
+const THROTTLED =
+  'A component throttled by --kube-api-qps can fall behind well below the estimated limit.';
+
+/** '' below the range. */
+function textIn({ range }: Question, value: number | null): string {
+  return value === null || value < range.low ? '' : valueText(range, Math.min(range.high, value));
+}
+
+function estimateField(
+  question: Question,
+  { limit, growth }: CapacityEstimate,
+): NonNullable<CapacityAnswer['estimate']> {
+  return {
+    value: textIn(question, limit),
+    fromNodes: [growth.model.small.nodes, growth.model.large.nodes],
+  };
+}
+
+function estimatedAnswer(
+  question: Question,
+  { estimate, isTierAssumed }: EstimatedCapacity,
+): CapacityAnswer {
+  const { path, range, also, scenarioAt } = question;
+  const { limit, unthrottled, growth } = estimate;
+  const { supply } = growth;
+  const text = (value: number | null): string => textIn(question, value);
+  const value = Math.max(range.low, Math.min(range.high, limit));
+  const [good, bad] = [limit < range.low ? null : value, value < range.high ? value : null];
+  const demand = estimate.demandAt(value);
+  const limits = growth.limitsAt(demand.nodes);
+  const headroom = asHeadroom(limits, 'demand');
+  const nearest = [...limits].sort((a, b) => b.required / b.value - a.required / a.value);
+  const firsts = nearest.filter(
+    (one) => one.kind === 'published' || nearest.find(({ kind }) => kind === one.kind) === one,
+  );
+  const failing = firsts.filter(({ kind }) => kind !== 'disk');
+  const [bottleneck, next = ''] = failing.map(({ kind, name }) => `${name} (${kind})`);
+  const interval = supply.managed ? undefined : estimate.intervalAround({ good, bad });
+  const sampled = interval?.limits.map((one) => one.good ?? -1) ?? [];
+  const [low, high] = [Math.min, Math.max].map((end) =>
+    text(sampled.length ? end(...sampled) : null),
+  );
+  const ends = { good: text(good), bad: text(bad), low, high, samples: sampled.length };
+  const peak = peakOn(demand, supply);
+  const settings = supply.managed ? [] : configuredLimits(demand, peak, supply.scenario);
+  const scenario = scenarioAt(value);
+  const notes = notesAt(
+    question,
+    scenario,
+    when(unthrottled < value && !supply.managed, THROTTLED),
+  );
+  const assumed = when(isTierAssumed, TIER_ASSUMED);
+  return {
+    row: { also, path, ...ends, bottleneck, next, decidedBy: '' },
+    verdict: good === null ? 'bad' : 'good',
+    ...{ descending: false, undecided: 0, ends: [], missingPods: 0, margins: [], decidedBy: null },
+    ...{ headroom, causes: peak.causes, forecast: peak.forecast, isEstimate: true },
+    bottlenecks: failing.flatMap((one) => asHeadroom([one], 'demand')),
+    cluster: { nodes: demand.nodes, pods: demand.pods, grow: scenario.kubernetes?.grow ?? 1 },
+    thenGrownBy: growthAfter(path, scenario),
+    samplesWithout: sampled.filter((one) => one < 0).length,
+    estimate: estimateField(question, estimate),
+    limits: settings.filter((one) => !holds(one)),
+    throttledAbove: unthrottled < value ? valueText(range, unthrottled) : undefined,
+    warnings: [...notes.warnings, ...assumed],
+    cautions: [...notes.cautions, ...assumed, ...when(supply.managed, MANAGED_NOTE)],
+  };
+}
+
+function searchedAnswer(question: Question, result: SearchedCapacity): CapacityAnswer {
+  const { searched, interval, estimate, supply, ignoredProvider } = result;
+  const { good, bad } = searched.capacity;
+  const ran = described(question, searched, interval);
+  const ignored = when(
+    ignoredProvider,
+    `The scenario's hosts were used: ${ignoredProvider}'s limits apply only to growth.`,
+  );
+  const at = searched.judged.get(good ?? bad ?? Number.NaN);
+  const settings = at && configuredLimits(demandOf(at), peakIn(at, supply), at.scenario);
+  const found = {
+    ...ran,
+    limits: settings?.filter((one) => !holds(one)),
+    cautions: [...ignored, ...ran.cautions],
+    warnings: [...ignored, ...ran.warnings],
+  };
+  if (isDecline(estimate))
+    return { ...found, declined: growsCluster(question) ? declineText(estimate) : undefined };
+  const error = Math.abs(Math.min(question.range.high, estimate.limit) / (good ?? Number.NaN) - 1);
+  const agrees = error <= question.tolerance + ESTIMATE_ERROR.memory;
+  return { ...found, estimate: { ...estimateField(question, estimate), agrees } };
+}
+
+function capacityAnswer(question: Question, result: CapacityResult): CapacityAnswer {
+  const found =
+    result.kind === 'estimate'
+      ? estimatedAnswer(question, result)
+      : searchedAnswer(question, result);
+  return { ...found, ...planFields(question, result.plan) };
+}
+
+/** `onEstimate` gets the estimate, or the reason why a growing cluster has none. */
+export async function answer(
+  question: Question,
+  options: CapacityOptions,
+  onEstimate?: (estimate: CapacityAnswer | Decline) => void,
+): Promise<{ answer: CapacityAnswer; tried: readonly Tried[] }> {
+  const result = await findLimit(question, options, (first) =>
+    onEstimate?.(isDecline(first) ? first : capacityAnswer(question, first)),
+  );
+  const [second, value] = question.also.split(/=(.*)/s);
+  const also = question.also === '' ? {} : { [second]: value };
+  const runs = result.kind === 'searched' ? [...result.searched.judged] : [];
+  const tried = runs.map(([at, { scenario }]) => ({
+    axes: { ...also, [question.path]: valueText(question.range, at) },
+    scenario,
+  }));
+  return { answer: capacityAnswer(question, result), tried };
+}

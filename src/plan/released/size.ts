@@ -1,0 +1,155 @@
+/** Builds the released `SizeAnswer` from the result of the planner. */
+import { NS_PER_S } from '../../../engine/core/index.ts';
+import {
+  atTopOfForecast,
+  bottlenecksOf,
+  forecastOf,
+  headroomOf,
+  missingPods,
+  nodeCount,
+} from '../../analyze/index.ts';
+import type { Judged, ReadScenario } from '../../trial/index.ts';
+import type { SizeAnswer, SizeEstimate, SizeRow } from '../answers.ts';
+import type { Decline } from '../demand/declines.ts';
+import { demandOf } from '../demand/demand.ts';
+import { Growth } from '../growth.ts';
+import { type HostSize, hostUse } from '../hosts.ts';
+import { holds } from '../limits.ts';
+import { GIB, OS_GIB } from '../margin.ts';
+import { sizeNotes, when } from '../notes.ts';
+import { type Candidate, controlPlaneHosts } from '../revise.ts';
+import {
+  type Basis,
+  basisOf,
+  estimatedSize,
+  type SimulatedSize,
+  type Sized,
+  sizeOn,
+  tierOf,
+} from '../size.ts';
+import { largeHosts, type SizeOptions, scenarioOn } from '../size-question.ts';
+import { declineText } from './declined.ts';
+
+function rowOf(judged: Judged, size: HostSize, run: SizeRow['run']): SizeRow {
+  const { verdict, summary, scenario } = judged;
+  const hosts = [...controlPlaneHosts(scenario)];
+  const all = atTopOfForecast(headroomOf(summary, scenario), forecastOf(summary, scenario));
+  const headroom = all.filter(({ name }) => hosts.some((one) => `${name}/`.startsWith(`${one}/`)));
+  const reservedGiB = OS_GIB + demandOf(judged).databaseBytes / GIB;
+  const use = hostUse({ verdict, headroom, reservedGiB, outOfMemory: false }, size);
+  return { size, run, verdict, use, chosen: false, nodes: nodeCount(scenario) };
+}
+
+/** Too few workers only delay work, as does a rate limit that creates and deletes stay within. */
+function exceededBy({ limits }: Candidate, { ownsSettings }: Basis): SizeAnswer['exceeded'] {
+  return limits.filter(
+    ({ kind, required, value }) => ownsSettings && kind !== 'workers' && required > value,
+  );
+}
+
+function estimateOf(
+  { demand, raised: _, ...plan }: Candidate,
+  basis: Basis,
+): SizeEstimate | undefined {
+  if (basis.source === 'run') return undefined;
+  const { small, large } = basis.model;
+  return { ...plan, nodes: demand.nodes, pods: demand.pods, fromNodes: [small.nodes, large.nodes] };
+}
+
+function curveOf({ plan, basis }: Sized, tier: string | undefined): SizeAnswer['growth'] {
+  if (basis.source === 'run') return undefined;
+  const { nodes } = plan.demand;
+  const scenario = scenarioOn(plan, basis, [], plan.size.hosts);
+  const growth = new Growth(basis.model, { ...basis, scenario, tier }, nodes);
+  const limit = growth.largest((one) => one.remedy !== undefined || holds(one));
+  return growth.curve([
+    { label: 'this cluster', nodes },
+    { label: 'limit with margin', nodes: limit, isLimit: true },
+  ]);
+}
+
+function verdictOf(sized: Sized, fits: boolean): SizeAnswer['verdict'] {
+  if (!fits) return 'bad';
+  if (sized.kind === 'simulated') return sized.attempts[sized.attempts.length - 1].verdict;
+  return sized.kind === 'too large' || sized.basis.source === 'lower bound' ? 'undecided' : 'good';
+}
+
+/** The fields that describe the runs. */
+type Evidence = Omit<SizeAnswer, 'name' | 'verdict' | 'size' | 'headroom' | 'cautions'>;
+
+function withoutRuns({ plan, basis }: Sized, chosen: boolean): Evidence {
+  const { size, use, causes, forecast, demand } = plan;
+  return {
+    ...{ isEstimate: true, estimate: estimateOf(plan, basis), use, causes, forecast },
+    ...{ fullest: null, missed: [], missingPods: 0, seeds: 0, seconds: 0 },
+    rows: [{ size, run: 'estimate', verdict: 'undecided', use, chosen, nodes: demand.nodes }],
+  };
+}
+
+function ofRuns({ attempts, probes, first, basis }: SimulatedSize, isGood: boolean): Evidence {
+  const last = attempts[attempts.length - 1];
+  const { failovers = [], diagnosis } = last;
+  const { summary, scenario } = last.judged;
+  const rows = attempts.map((one) => ({
+    ...rowOf(one.judged, one.plan.size, 'full'),
+    ...(one.verdict === 'bad' && { verdict: one.verdict }),
+    chosen: one === last && isGood,
+  }));
+  return {
+    ...{ failovers, diagnosis, forecast: forecastOf(summary, scenario), causes: summary.causes },
+    estimate: estimateOf(first, basis),
+    rows: [...probes.map((probe) => rowOf(probe, largeHosts(basis).size, 'probe')), ...rows],
+    use: rows[rows.length - 1].use,
+    fullest: bottlenecksOf(summary, scenario)[0] ?? null,
+    missed: summary.thresholds.filter((threshold) => threshold.verdict !== 'pass'),
+    missingPods: missingPods(summary),
+    seeds: scenario.replications,
+    seconds: scenario.horizonNs / NS_PER_S,
+  };
+}
+
+function sizeAnswer(sized: Sized, options: SizeOptions): SizeAnswer {
+  const { basis } = sized;
+  const { goal, headroom } = basis;
+  const { demand, raised: _, ...plan } = sized.plan;
+  const { nodes, pods } = demand;
+  const managed = tierOf(sized.plan, basis);
+  const { fits } = managed ?? plan;
+  const verdict = verdictOf(sized, fits);
+  const declined = basis.source === 'model' ? undefined : declineText(basis.decline);
+  const { warnings, ...notes } = sizeNotes(basis, plan);
+  const asked = when(options.estimate && sized.kind === 'simulated', `No estimate: ${declined}.`);
+  return {
+    ...{ name: goal.name, verdict, headroom, size: plan.size, managed, declined },
+    ...(sized.kind === 'simulated' ? ofRuns(sized, verdict === 'good') : withoutRuns(sized, fits)),
+    ...notes,
+    warnings: [...asked, ...warnings],
+    plan: estimateOf(sized.plan, basis) ?? plan,
+    exceeded: sized.kind === 'estimate' ? undefined : exceededBy(sized.plan, basis),
+    cluster: goal.kubernetes ? { nodes, pods, grow: goal.kubernetes.grow ?? 1 } : undefined,
+    growth: curveOf(sized, managed?.tier),
+  };
+}
+
+/** The estimate, or the reason why the cluster has none. It makes no run at full size. */
+export async function estimateSize(
+  read: ReadScenario,
+  options: SizeOptions,
+): Promise<SizeAnswer | Decline> {
+  const basis = await basisOf(read, options);
+  if (basis.source === 'run') return basis.decline;
+  return sizeAnswer(estimatedSize(basis, basis.model), options);
+}
+
+/** `onEstimate` gets the estimate, or the reason why a cluster has none, before the full runs. */
+export async function findSize(
+  read: ReadScenario,
+  options: SizeOptions,
+  onEstimate?: (estimate: SizeAnswer | Decline) => void,
+): Promise<SizeAnswer> {
+  const basis = await basisOf(read, options);
+  if (basis.source === 'run' && (basis.goal.kubernetes !== null || options.estimate))
+    onEstimate?.(basis.decline);
+  const sized = await sizeOn(basis, options, (first) => onEstimate?.(sizeAnswer(first, options)));
+  return sizeAnswer(sized, options);
+}
