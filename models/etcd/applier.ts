@@ -40,6 +40,8 @@ export interface ApplierLinks {
   onRevoke(lease: number, done: boolean): void;
   onCompact(revision: number): void;
   onConfChange(entry: number): void;
+  /** Called between two apply batches, when a waiter can take the backend's lock. */
+  beforeNextApply?(): void;
   /** Called after each apply batch, with the new applied index. */
   onApplied(index: number): void;
 }
@@ -272,6 +274,7 @@ export class Applier {
       else if (index > this.#skipTo) this.#apply(index, run[i]);
     }
     this.#backend.tryCommit();
+    this.#links.beforeNextApply?.();
     // The apply goroutine continues with the next entry before the goroutines it woke can run.
     this.kick();
     this.#links.onApplied(last);

@@ -10,6 +10,7 @@ const SINGLE = 'validation/etcd single.csv (1 member, delayed WAL sync)';
 
 const FOOTPRINT = 'validation/etcd footprint.csv (etcd 3.4.23), rows marked fit';
 const RESTART = `${FOOTPRINT}: CPU of a restart, at a cpuSpeed of 0.36`;
+const BLOCKS = 'validation/disk block-writes.csv';
 const TLS = 'validation/etcd/tls.md (etcd 3.4.23)';
 
 export const etcdConstants: readonly ConstantEntry[] = [
@@ -295,6 +296,24 @@ export const etcdConstants: readonly ConstantEntry[] = [
     10_000,
     'estimate',
     'delete of one revision in a compaction batch',
+  ),
+  entry(
+    'etcd.mapFreelistAdjacency',
+    0.25,
+    0,
+    0.5,
+    'fitted',
+    `${BLOCKS}: writes per page of a compaction`,
+    'ratio',
+  ),
+  entry(
+    'etcd.appliesPerLockTurn',
+    8,
+    3,
+    30,
+    'fitted',
+    `${BLOCKS}: put latency of 3.5.16 during a compaction`,
+    'count',
   ),
   entry(
     'client.sendNs',

@@ -304,6 +304,7 @@ export class EtcdMember {
       onRevoke: (lease, done) => this.#onRevoke(lease, done),
       onCompact: (revision) => this.maintenance.compact(revision),
       onConfChange: (entry) => this.#onRaftEntry(entry),
+      beforeNextApply: () => this.maintenance.compaction.beforeNextApply(),
       onApplied: (applied) => this.#onApplied(applied),
     });
   }

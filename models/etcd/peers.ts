@@ -13,6 +13,7 @@ import type { Connection, ConnectionOptions } from '../network/index.ts';
 import type { EtcdMember } from './member.ts';
 import type { Message, MessagePool } from './raft/index.ts';
 import { acceptsHandshake, type EtcdShared } from './shared.ts';
+import { newFileWrite } from './storage/block-writes.ts';
 import type { SnapshotFile } from './storage/maintenance.ts';
 import { type TlsCosts, tlsCostsOf } from './tls.ts';
 import type { EtcdFeatures } from './versions.ts';
@@ -108,8 +109,11 @@ export class Peers {
   /** Saves a received snapshot to disk before its message is passed to raft. */
   #onArrive(slot: number): void {
     const { isListening, process, walDisk } = this.#members[this.#pool.get(slot).to - 1];
-    const { bytes } = this.#files[slot];
-    if (!isListening || !walDisk.fsync(bytes, this.#storedType, slot, process.incarnation))
+    const { bytes, operations } = newFileWrite(this.#files[slot].bytes);
+    if (
+      !isListening ||
+      !walDisk.fsync(bytes, this.#storedType, slot, process.incarnation, operations)
+    )
       this.#drop(slot);
   }
 

@@ -16,6 +16,7 @@ import type { EtcdProcess } from './process.ts';
 import type { ProposalTable } from './proposals.ts';
 import { type Message, type Raft, Ready } from './raft/index.ts';
 import type { EtcdShared } from './shared.ts';
+import { WalTail } from './storage/block-writes.ts';
 import { CohortWrites } from './storage/cohort-writes.ts';
 import { WAL_STATE_BYTES } from './storage/pages.ts';
 
@@ -65,6 +66,7 @@ export class ReadyLoop {
   readonly #batch: Tally;
   readonly #slowHeartbeats: Counter;
   readonly #lostTicks: Counter;
+  readonly #tail = new WalTail();
   readonly #joint: CohortWrites;
 
   constructor(
@@ -221,9 +223,11 @@ export class ReadyLoop {
     }
     this.#syncStartNs = this.#shared.sim.nowNs;
     const bytes = ready.entriesBytes + WAL_STATE_BYTES;
+    const tail = this.#tail;
+    tail.append(this.#shared.proposals.hasCopies ? this.#jointBytes() + WAL_STATE_BYTES : bytes);
     const accepted =
       this.#links.appendToWal(bytes) &&
-      this.#disk.fsync(bytes, this.#syncType, 0, this.#process.incarnation);
+      this.#disk.fsync(tail.bytes, this.#syncType, 0, this.#process.incarnation, tail.operations);
     if (!accepted) this.#links.onWalFailure();
   }
 
@@ -237,7 +241,8 @@ export class ReadyLoop {
   #onEnd(): void {
     const ready = this.#ready;
     this.#raft.persist(ready);
-    if (this.#shared.proposals.hasCopies && ready.entryCount > 0) this.#countJoint();
+    if (this.#shared.proposals.hasCopies && ready.entryCount > 0)
+      this.#joint.add(this.#extraWrites());
     if (ready.entryCount > 0 && ready.state === 'leader') {
       this.#stamp(this.#shared.requests.synced, ready.entriesFrom, ready.entriesTo);
     }
@@ -250,14 +255,21 @@ export class ReadyLoop {
     return this.#raft.state === 'leader' ? this.#shared.scenario.members.length - 1 : 1;
   }
 
-  #countJoint(): void {
+  #jointBytes(): number {
+    const { entryCount, entriesBytes } = this.#ready;
+    const share = entryCount === 0 ? 1 : entryCount / (entryCount + this.#extraWrites());
+    return this.#joint.walBytes(entriesBytes, share);
+  }
+
+  /** Counts the writes that the Ready's entries represent besides themselves. */
+  #extraWrites(): number {
     const { entryCount, entriesFrom, entriesTo } = this.#ready;
     const { proposals } = this.#shared;
     let writes = 0;
     for (let index = entriesFrom; index <= entriesTo; index++) {
       writes += proposals.entriesOf(this.#raft.log.proposal(index));
     }
-    this.#joint.add(writes - entryCount);
+    return writes - entryCount;
   }
 
   #finish(): void {

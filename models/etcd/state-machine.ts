@@ -65,14 +65,21 @@ export function evaluate(shared: EtcdShared, row: number, index: number): void {
 function put(shared: EtcdShared, row: number, index: number): number {
   const { proposals, keys, leases } = shared;
   if (keys.alarmNoSpace) return Result.noSpace;
-  const key = proposals.key[row];
+  let key = proposals.key[row];
   const keyBytes = proposals.keyBytes[row];
   const valueBytes = proposals.valueBytes[row];
   const lease = proposals.lease[row];
   if (lease !== 0 && !leases.isLive(lease)) return Result.notFound;
-  keys.put(key, keyBytes, valueBytes, lease);
-  leases.attach(key, lease, keyBytes);
-  record(shared, row, index, Math.max(1, proposals.count[row]), keyBytes + valueBytes);
+  const count = Math.max(1, proposals.count[row]);
+  const { revision } = keys;
+  for (let i = 0; i < count; i++) {
+    if (i > 0) key = keys.nextKey(key);
+    // All puts of one transaction share a main revision.
+    keys.revision = revision;
+    keys.put(key, keyBytes, valueBytes, lease);
+    leases.attach(key, lease, keyBytes);
+  }
+  record(shared, row, index, count, keyBytes + valueBytes);
   return Result.done;
 }
 

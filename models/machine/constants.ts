@@ -99,6 +99,16 @@ export const machineConstants: readonly ConstantEntry[] = [
       'Amazon EBS user guide, "Amazon EBS I/O characteristics": an I/O of an SSD volume counts in units of 256 KiB',
   },
   {
+    name: 'machine.diskQueueOperations',
+    value: 128,
+    unit: 'count',
+    low: 32,
+    high: 256,
+    mark: 'measured',
+    source:
+      'small writes that are queued ahead of a new request: nr_requests of a Linux loop device',
+  },
+  {
     name: 'machine.diskQueueBytes',
     value: 1_048_576,
     unit: 'bytes',

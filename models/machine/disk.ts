@@ -13,7 +13,7 @@
  * was observed.
  *
  * Not modelled: seeks and request ordering, write amplification and garbage collection inside the
- * device (part of the distribution), file system journal commits as separate writes, readahead.
+ * device (part of the distribution), readahead.
  *
  * Source: tests/models/machine/disk.test.ts (M/G/1 at queue depth 1, worked examples of stalls).
  */
@@ -44,8 +44,10 @@ export class Disk {
   /** Limits on IOPS and bandwidth while the disk has burst credits. */
   private readonly peakOperations: RateBucket;
   private readonly peakBandwidth: RateBucket;
-  /** null where the bandwidth is unlimited. */
-  private readonly transferred: Counter | null = null;
+  private readonly transferred: Counter;
+  private readonly operationCount: Counter;
+  /** The fraction of an operation that has not been counted yet. */
+  private uncounted = 0;
   private readonly ioBytes: number;
   private readonly readNs: number;
   private readonly response: boolean;
@@ -85,17 +87,18 @@ export class Disk {
     };
     const { bandwidthBytesPerSecond, bandwidthBurstBytes, iops, iopsBurst } = o;
     this.bandwidth = bucket('bandwidth', bandwidthBytesPerSecond, bandwidthBurstBytes, queueBytes);
-    const queued = queueBytes / this.ioBytes;
+    const queued = ctx.constants.get('machine.diskQueueOperations');
     this.operations = bucket('iops', iops, iopsBurst, queued);
     const { iopsPeak = Infinity, bandwidthPeakBytesPerSecond: peak = Infinity } = o;
     this.peakOperations = bucket('iops-peak', iopsPeak, queued, queued);
     this.peakBandwidth = bucket('bandwidth-peak', peak, queueBytes, queueBytes);
     const labels = { disk: name };
-    if (this.bandwidth.limited) {
-      this.transferred = ctx.metrics.counter('wavetank_disk_transferred_bytes_total', labels, {
-        help: 'Bytes written to and read from a disk that has a bandwidth limit.',
-      });
-    }
+    this.transferred = ctx.metrics.counter('wavetank_disk_transferred_bytes_total', labels, {
+      help: 'Bytes written to and read from a disk.',
+    });
+    this.operationCount = ctx.metrics.counter('wavetank_disk_operations_total', labels, {
+      help: 'Block writes and reads of a disk, as an IOPS limit counts them.',
+    });
     this.contended = ctx.metrics.counter('wavetank_disk_beyond_observed_total', labels, {
       help: 'Syncs on a disk with a production profile that would have queued at this load.',
     });
@@ -106,12 +109,13 @@ export class Disk {
 
   /**
    * Writes `bytes` and dispatches (doneType, a, b) when they are durable. Returns false if the disk
-   * is full; then nothing is written and the event never fires.
+   * is full; then nothing is written and the event never fires. The bytes lie in `runs` separate
+   * places, and each takes an operation.
    */
-  fsync(bytes: number, doneType: number, a: number, b: number): boolean {
+  fsync(bytes: number, doneType: number, a: number, b: number, runs = 1): boolean {
     if (this.isFull) return this.refuse();
     if (this.onSync !== null) this.onSync();
-    const transferNs = this.transfer(bytes);
+    const transferNs = this.transfer(bytes, runs);
     const baseNs = this.sampler.next(this.sim.nowNs);
     this.plan.add('sync', transferNs, baseNs, Math.round(baseNs * this.factor), doneType, a, b);
     return true;
@@ -195,10 +199,13 @@ export class Disk {
     return createSampler(spec, this.stream, { stallStream: this.stallStream });
   }
 
-  private transfer(bytes: number): number {
+  private transfer(bytes: number, runs = 1): number {
     const nowNs = this.sim.nowNs;
-    const operations = Math.max(1, Math.ceil(bytes / this.ioBytes));
-    this.transferred?.add(Math.round(bytes));
+    const wanted = this.uncounted + runs + Math.max(0, Math.ceil(bytes / this.ioBytes) - 1);
+    const operations = Math.floor(wanted);
+    this.uncounted = wanted - operations;
+    this.operationCount.add(operations);
+    this.transferred.add(Math.round(bytes));
     if (!this.response) {
       return Math.max(
         this.bandwidth.take(bytes, nowNs),
@@ -209,9 +216,12 @@ export class Disk {
     }
     const debt = this.bandwidth.debt(nowNs) + this.operations.debt(nowNs);
     if (debt > 0 || this.plan.inFlight() >= this.options.queueDepth) this.contended.add(1);
-    this.operations.takeAlone(operations, nowNs);
-    const peakNs = this.peakBandwidth.takeAlone(bytes, nowNs);
-    return Math.max(peakNs, this.bandwidth.takeAlone(bytes, nowNs));
+    return Math.max(
+      this.bandwidth.takeAlone(bytes, nowNs),
+      this.operations.takeAlone(operations, nowNs),
+      this.peakBandwidth.takeAlone(bytes, nowNs),
+      this.peakOperations.takeAlone(operations, nowNs),
+    );
   }
 
   private refuse(): false {

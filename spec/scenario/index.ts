@@ -130,6 +130,12 @@ export interface EtcdScenario {
   readonly maxTxnOps: number;
   readonly backendBatchIntervalNs: number;
   readonly backendBatchLimit: number;
+  /** Absent for the version's default, like the next two. */
+  readonly freelist?: 'array' | 'map';
+  readonly compactionBatchLimit?: number;
+  readonly compactionSleepNs?: number;
+  /** When a compaction of one interval of the steady writes starts. */
+  readonly compactionAtNs?: number;
   readonly autoCompactionMode: 'periodic' | 'revision' | 'off';
   /** ns for periodic, revisions for revision. */
   readonly autoCompactionRetention: number;

@@ -26,8 +26,7 @@ export function limitsOf(value: HostDiskValue): DiskLimits {
   };
   const iops = limit('iops');
   const bandwidth = limit('bandwidth');
-  const hasSlack = value.iops === undefined && iops.baseline < Infinity;
-  const slack = hasSlack ? Math.ceil(iops.baseline * IOPS_SLACK_SECONDS) : 1;
+  const slack = iops.baseline < Infinity ? Math.ceil(iops.baseline * IOPS_SLACK_SECONDS) : 1;
   const iopsPeak = value.iopsPeak ?? peakOf(iops);
   const bandwidthPeak = value.bandwidthPeak ?? peakOf(bandwidth);
   return {

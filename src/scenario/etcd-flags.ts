@@ -227,6 +227,21 @@ export const modelledFlags: Readonly<
     value: '100ms',
   },
   'backend-batch-limit': { text: 'Operations that force a backend commit.', value: '10000' },
+  'backend-bbolt-freelist-type': {
+    text: 'map or array. The map scatters writes more.',
+    value: 'map',
+  },
+  'experimental-backend-bbolt-freelist-type': { text: 'The same in 3.4.', value: 'array' },
+  'compaction-batch-limit': {
+    text: 'Revisions that a compaction scans per commit.',
+    value: '1000',
+  },
+  'experimental-compaction-batch-limit': { text: 'The same up to 3.6.', value: '1000' },
+  'compaction-sleep-interval': {
+    text: 'Pause between the batches of a compaction.',
+    value: '10ms',
+  },
+  'experimental-compaction-sleep-interval': { text: 'The same up to 3.6.', value: '10ms' },
   'auto-compaction-mode': { text: 'periodic or revision.', value: 'periodic' },
   'auto-compaction-retention': {
     text: 'periodic: hours, or a Go duration; revision: revisions to keep; 0 is off.',

@@ -26,6 +26,9 @@ export type FlagSettings = Pick<
   | 'maxTxnOps'
   | 'backendBatchIntervalNs'
   | 'backendBatchLimit'
+  | 'freelist'
+  | 'compactionBatchLimit'
+  | 'compactionSleepNs'
   | 'autoCompactionMode'
   | 'autoCompactionRetention'
   | 'strictReconfigCheck'
@@ -191,6 +194,7 @@ function settingsOf(
     maxTxnOps: number('max-txn-ops', 128),
     ...backendBatch(args, problem),
     ...compaction(args, problem),
+    ...pageWrites(args),
     strictReconfigCheck: isTrue(args['strict-reconfig-check'], true),
     flagsWithoutEffect,
     maxLearners: number('max-learners', 1),
@@ -212,6 +216,21 @@ function backendBatch(args: Readonly<Record<string, string>>, problem: FlagProbl
   return {
     backendBatchIntervalNs: intervalNs > 0 ? intervalNs : 100 * NS_PER_MS,
     backendBatchLimit: limit > 0 ? limit : 10_000,
+  };
+}
+
+/** As in etcd, zero and an unknown freelist type select the default. */
+function pageWrites(
+  args: Readonly<Record<string, string>>,
+): Pick<FlagSettings, 'freelist' | 'compactionBatchLimit' | 'compactionSleepNs'> {
+  const given = (name: string): string => args[name] ?? args[`experimental-${name}`] ?? '0';
+  const freelist = given('backend-bbolt-freelist-type');
+  const limit = Number(given('compaction-batch-limit'));
+  const sleepNs = Math.round(parseGoDuration(given('compaction-sleep-interval')));
+  return {
+    ...((freelist === 'array' || freelist === 'map') && { freelist }),
+    ...(limit > 0 && { compactionBatchLimit: limit }),
+    ...(sleepNs > 0 && { compactionSleepNs: sleepNs }),
   };
 }
 

@@ -133,6 +133,11 @@ function extraArgsNode(etcd: EtcdScenario, learners: number): Mapping {
     'strict-reconfig-check': String(etcd.strictReconfigCheck),
     ...(learners > 1 ? { 'max-learners': String(learners) } : {}),
   };
+  const { freelist, compactionBatchLimit: limit, compactionSleepNs: sleepNs } = etcd;
+  const before = (stable: string): string => (minor < stable ? 'experimental-' : '');
+  if (freelist) args[`${before('3.5')}backend-bbolt-freelist-type`] = freelist;
+  if (limit) args[`${before('3.6')}compaction-batch-limit`] = String(limit);
+  if (sleepNs) args[`${before('3.6')}compaction-sleep-interval`] = goDuration(sleepNs);
   for (const flag of etcd.flagsWithoutEffect) {
     const equals = flag.indexOf('=');
     args[flag.slice(0, equals)] = flag.slice(equals + 1);

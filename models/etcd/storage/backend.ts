@@ -6,7 +6,7 @@
  * backend/backend.go `run`, batch_tx.go `commit`; bbolt tx.go `Commit`). The timer restarts after
  * the commit, so the period is interval + commit.
  *
- * Not modelled: contents; page rebalancing; the slowdown of a large freelist (map freelist).
+ * Not modelled: contents; the CPU time of searching a large array freelist.
  */
 
 import type { Counter, Level, Tally } from '../../../engine/metrics/index.ts';
@@ -14,14 +14,25 @@ import type { Disk } from '../../machine/index.ts';
 import { bucketsDefrag, bucketsMilliseconds } from '../metrics.ts';
 import type { EtcdProcess } from '../process.ts';
 import type { EtcdShared } from '../shared.ts';
-import { PAGE_BYTES } from './pages.ts';
+import {
+  type BlockWrite,
+  commitWrite,
+  JOURNAL,
+  META_PAGE,
+  newFileWrite,
+  scatterOf,
+  withLastLeaf,
+} from './block-writes.ts';
+import type { Batch } from './compaction-batches.ts';
+import { newLeaves, PAGE_BYTES } from './pages.ts';
 import { ReadBuffer } from './read-buffer.ts';
+import { storageSettings } from './settings.ts';
 
 /**
  * bbolt grows its file by this much beyond 16 MiB (db.go `AllocSize`), with a truncate and a sync.
  */
 const GROW_BYTES = 16 * 1024 * 1024;
-/** Branch pages, meta bucket and freelist page that each commit rewrites (estimate). */
+/** The pages besides leaves for which each commit takes CPU time (estimate). */
 const COMMIT_PAGES = 5;
 
 type Holder = 'none' | 'commit' | 'defrag' | 'compaction' | 'watch';
@@ -49,9 +60,18 @@ export class Backend {
   /** Operations since the last commit; a commit without any does nothing. */
   pending = 0;
   #pendingBytes = 0;
+  #pendingLeaves = 0;
+  /** The compaction batch in the pending transaction. */
+  #batch: Batch | null = null;
+  /** What the commit in progress writes before its meta page. */
+  #dirty: BlockWrite = META_PAGE;
+  /** The share of leaves that recent compaction batches left in place. */
+  #untouchedShare = 0;
+  readonly #adjacency: number;
   readonly #readBuffer: ReadBuffer;
   #holder: Holder = 'none';
   #commitWanted = false;
+  #timerWaits = false;
   #commitStartNs = 0;
   #afterCommit: (() => void)[] = [];
   /** Index of the last raft entry that is committed to the database file. */
@@ -107,6 +127,7 @@ export class Backend {
       if (!process.isCurrent(incarnation) || process.deferWhilePaused(this.#holdEndType, 0)) return;
       this.#holdEnd();
     });
+    this.#adjacency = storageSettings(shared.scenario, constants).adjacency;
     this.#commitNs = constants.get('etcd.commitNs');
     this.#commitEntryNs = constants.get('etcd.commitEntryNs');
     this.#commitByteNs = constants.get('etcd.commitByteNs');
@@ -154,9 +175,10 @@ export class Backend {
   start(): void {
     this.pending = 0;
     this.#readBuffer.reset();
-    this.#pendingBytes = 0;
+    this.#clearPages();
     this.#holder = 'none';
     this.#commitWanted = false;
+    this.#timerWaits = false;
     this.#afterCommit = [];
     this.#closing = false;
     this.#pinned = 0;
@@ -171,7 +193,18 @@ export class Backend {
     this.pending += operations;
     this.#readBuffer.write(operations);
     this.#pendingBytes += bytes;
+    this.#pendingLeaves += newLeaves(operations, bytes).nodes;
     if (this.pending >= this.#shared.scenario.backendBatchLimit) this.#commitWanted = true;
+  }
+
+  /** Adds a compaction batch to the pending transaction. The caller must hold the lock. */
+  rewrite(batch: Batch): void {
+    const removed = Math.round(batch.removed);
+    // From 3.5, a forced commit writes the consistent index at least (batch_tx.go `unsafeCommit`).
+    this.write(this.#shared.features.minor < 5 ? removed : Math.max(1, removed), 0);
+    if (removed === 0) return;
+    this.#batch = batch;
+    this.#untouchedShare = (this.#untouchedShare + batch.untouched / batch.revisions) / 2;
   }
 
   /** Starts `reads` read transactions and returns the CPU time of copying the read buffer. */
@@ -199,7 +232,7 @@ export class Backend {
     this.#holder = 'commit';
     this.#commitStartNs = this.#shared.sim.nowNs;
     this.#committingIndex = this.#links.appliedIndex();
-    const dirtyBytes = this.#pendingBytes + COMMIT_PAGES * PAGE_BYTES;
+    const dirtyBytes = this.#pendingBytes + (this.#batch?.bytes ?? 0) + COMMIT_PAGES * PAGE_BYTES;
     const work =
       this.#commitNs + this.pending * this.#commitEntryNs + dirtyBytes * this.#commitByteNs;
     this.pending = 0;
@@ -224,13 +257,9 @@ export class Backend {
     let left = syncs;
     this.#holdEnd = () => {
       if (left-- > 0) {
-        const accepted = this.#disk.fsync(
-          Math.max(PAGE_BYTES, Math.round(bytes / syncs)),
-          this.#holdEndType,
-          0,
-          this.#process.incarnation,
-        );
-        if (!accepted) this.#links.onFailure();
+        // Syncs alternate between new pages and the meta page.
+        const write = left % 2 === 1 ? newFileWrite((2 * bytes) / syncs) : META_PAGE;
+        this.#sync(write, this.#holdEndType, 0);
         return;
       }
       this.#closing = holder === 'defrag' && this.#pinned > 0;
@@ -238,6 +267,7 @@ export class Backend {
       then();
       if (holder === 'defrag') this.#defragTally.record(this.#shared.sim.nowNs - startNs);
       this.#unlock();
+      this.#resumeTimer();
     };
     this.#process.execute(workNs, this.#holdEndType, 0, this.#process.incarnation);
     return true;
@@ -292,11 +322,20 @@ export class Backend {
   #onTimer(incarnation: number): void {
     if (!this.#process.isCurrent(incarnation)) return;
     if (this.#process.deferWhilePaused(this.#timerType, 0)) return;
-    if (this.pending === 0) {
-      this.#armTimer();
-      return;
-    }
-    this.commitNow(() => this.#armTimer());
+    // The timer needs the lock even to see whether anything is pending (`safePending`).
+    if (this.locked) this.#timerWaits = true;
+    else this.#endInterval(this.pending > 0);
+  }
+
+  #resumeTimer(): void {
+    if (this.#timerWaits && !this.locked)
+      this.#endInterval(this.pending > 0 || this.#links.isApplying());
+  }
+
+  #endInterval(hasWrites: boolean): void {
+    this.#timerWaits = false;
+    if (hasWrites) this.commitNow(() => this.#armTimer());
+    else this.#armTimer();
   }
 
   #onStep(step: number, incarnation: number): void {
@@ -306,14 +345,14 @@ export class Backend {
       case Step.write:
         if (!this.#links.resize(this.fileBytes + Math.max(0, this.#pendingBytes - this.freeBytes)))
           this.#links.onFailure();
-        else if (this.#allocate()) this.#sync(Step.grow);
-        else this.#sync(Step.firstSync);
+        else if (this.#allocate()) this.#sync(JOURNAL, this.#stepType, Step.grow);
+        else this.#sync(this.#dirty, this.#stepType, Step.firstSync);
         return;
       case Step.grow:
-        this.#sync(Step.firstSync);
+        this.#sync(this.#dirty, this.#stepType, Step.firstSync);
         return;
       case Step.firstSync:
-        this.#sync(Step.secondSync);
+        this.#sync(META_PAGE, this.#stepType, Step.secondSync);
         return;
       default:
         this.#commitTally.record(this.#shared.sim.nowNs - this.#commitStartNs);
@@ -321,26 +360,46 @@ export class Backend {
         this.committedIndex = this.#committingIndex;
         this.#unlock();
         this.#runAfterCommit();
+        this.#resumeTimer();
     }
   }
 
-  #sync(next: number): void {
-    // Dirty pages go with the first sync of a commit, the meta page with the second.
-    const bytes =
-      next === Step.firstSync ? this.#pendingBytes + COMMIT_PAGES * PAGE_BYTES : PAGE_BYTES;
-    if (next === Step.firstSync) this.#pendingBytes = 0;
-    const accepted = this.#disk.fsync(bytes, this.#stepType, next, this.#process.incarnation);
-    if (!accepted) this.#links.onFailure();
+  #sync({ bytes, operations }: BlockWrite, doneType: number, step: number): void {
+    if (!this.#disk.fsync(bytes, doneType, step, this.#process.incarnation, operations))
+      this.#links.onFailure();
+  }
+
+  #clearPages(): void {
+    this.#pendingBytes = 0;
+    this.#pendingLeaves = 0;
+    this.#batch = null;
+  }
+
+  /** Pages at the end of the file are adjacent, but need the journal. Free pages are scattered. */
+  #dirtyPages(): BlockWrite {
+    const added = withLastLeaf({ nodes: this.#pendingLeaves, bytes: this.#pendingBytes });
+    const { nodes = 0, bytes = 0 } = this.#batch ?? {};
+    const leaves = { nodes: added.nodes + nodes, bytes: added.bytes + bytes };
+    // A batch reuses the pages that the previous one freed.
+    if (this.#batch !== null || this.freeBytes >= this.#pendingBytes)
+      return commitWrite(leaves, this.inUseBytes, scatterOf(this.#untouchedShare, this.#adjacency));
+    const pages = commitWrite(leaves, this.inUseBytes, 0);
+    return {
+      bytes: pages.bytes + JOURNAL.bytes,
+      operations: pages.operations + JOURNAL.operations,
+    };
   }
 
   /**
    * Takes the dirty pages from the freelist, then from the end of the file; true when it must grow.
    */
   #allocate(): boolean {
+    this.#dirty = this.#dirtyPages();
     const fromFree = Math.min(this.freeBytes, this.#pendingBytes);
     this.freeBytes -= fromFree;
     const before = Math.ceil(this.fileBytes / GROW_BYTES);
     this.fileBytes += this.#pendingBytes - fromFree;
+    this.#clearPages();
     this.#record();
     return Math.ceil(this.fileBytes / GROW_BYTES) > before;
   }

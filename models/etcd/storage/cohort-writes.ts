@@ -42,6 +42,9 @@ export class CohortWrites {
   #firstNs = Number.POSITIVE_INFINITY;
   #timer: EventId = NO_EVENT;
   #takenNs = 0;
+  /** The WAL bytes of the extra writes, and the share of them that the latest iteration took. */
+  #bytesLeft = 0;
+  #takenShare = 0;
 
   constructor(links: JointWritesLinks) {
     const { sim, process } = links;
@@ -56,6 +59,14 @@ export class CohortWrites {
   add(writes: number): void {
     this.#left += writes;
     if (writes > 0 && this.#firstNs > this.#links.sim.nowNs) this.#draw();
+  }
+
+  /** Returns the bytes of this sync. Of its entries' `bytes`, all but `ownShare` come later. */
+  walBytes(bytes: number, ownShare: number): number {
+    const now = bytes * ownShare + this.#bytesLeft * this.#takenShare;
+    this.#bytesLeft += bytes - now;
+    this.#takenShare = 0;
+    return now;
   }
 
   /** Whether an extra write has arrived. If not, schedules `onDue` for the next one. */
@@ -80,6 +91,7 @@ export class CohortWrites {
     process.spin((taken + messages) * process.lookingNs(idleNs) + messages * messageNs);
     process.owe(taken * entryNs + (taken - 1) * process.wakingNs(idleNs));
     this.#takenNs = sim.nowNs;
+    this.#takenShare = taken / this.#left;
     this.#left = left;
     this.#draw();
     return true;
@@ -88,6 +100,7 @@ export class CohortWrites {
   /** Drops the pending writes when the process exits. */
   reset(): void {
     this.#left = 0;
+    this.#bytesLeft = 0;
     this.#draw();
   }
 

@@ -1,12 +1,9 @@
 /**
  * Models the maintenance that blocks the backend: compaction, defragmentation and snapshots.
  *
- * Compaction scans all revisions up to its target, including live ones, and removes those that are
- * superseded. It works in batches of 1000, 10 ms apart, each under the lock and followed by a
- * forced commit (etcd mvcc/kvstore_compaction.go `scheduleCompaction`). Here all batches remove the
- * same amount. Defragmentation copies the data in use while it holds every lock (backend.go
- * `defrag`). A snapshot commits, then reads in its own transaction, which pins pages
- * (maintenance.go, snapshot_merge.go).
+ * Defragmentation copies the data in use while it holds every lock (backend.go `defrag`). A
+ * snapshot commits, then reads in its own transaction, which pins pages (maintenance.go,
+ * snapshot_merge.go).
  */
 
 import type { Tally } from '../../../engine/metrics/index.ts';
@@ -14,10 +11,9 @@ import type { EtcdMember } from '../member.ts';
 import { bucketsSnapshot } from '../metrics.ts';
 import type { Message } from '../raft/index.ts';
 import type { EtcdShared } from '../shared.ts';
-import type { CompactionPlan } from './mvcc.ts';
+import { newFileWrite } from './block-writes.ts';
+import { Compaction } from './compaction.ts';
 
-const COMPACT_BATCH = 1000;
-const COMPACT_SLEEP_NS = 10e6;
 /** Keys in one commit of a defragmentation (backend.go `defragLimit`). */
 const DEFRAG_BATCH_KEYS = 10_000;
 /**
@@ -40,15 +36,6 @@ export interface MaintenanceLinks {
   sendSnapshot(message: Message, file: SnapshotFile): void;
 }
 
-interface Compaction {
-  /** Revisions left to scan, the fraction that is removed, and bytes freed per scanned one. */
-  revisionsLeft: number;
-  readonly removedShare: number;
-  readonly bytesPerRevision: number;
-  /** The last tick that the compaction consumed, or its start time. */
-  beatNs: number;
-}
-
 export class Maintenance {
   readonly #shared: EtcdShared;
   readonly #member: EtcdMember;
@@ -56,12 +43,9 @@ export class Maintenance {
   sendingSnapshots = 0;
   /** The last snapshot file received from a leader. */
   received: SnapshotFile = { bytes: 0, freeBytes: 0 };
-  #compactions: Compaction[] = [];
-  #compactedTo = 0;
-  #compactionSleeping = false;
+  readonly compaction: Compaction;
   #defrag: (() => void) | null = null;
   #installing = -1;
-  readonly #compactType: number;
   readonly #saveType: number;
   readonly #syncType: number;
   readonly #installType: number;
@@ -75,7 +59,7 @@ export class Maintenance {
     this.#links = links;
     const { sim, metrics } = shared;
     const { name } = member;
-    this.#compactType = sim.eventType(`${name}/compact/wake`, (_, i) => this.#onCompactWake(i));
+    this.compaction = new Compaction(shared, member);
     this.#saveType = sim.eventType(`${name}/snapshot/saved`, () => this.#onSaved());
     this.#syncType = sim.eventType(`${name}/snapshot/synced`, (left, i) => this.#onSynced(left, i));
     this.#installType = sim.eventType(`${name}/snapshot/installed`, (index) =>
@@ -97,10 +81,7 @@ export class Maintenance {
 
   reset(): void {
     this.sendingSnapshots = 0;
-    if (this.#compactions.length > 0) this.#member.backend.free(this.#bytesToFree);
-    this.#compactions = [];
-    this.#compactedTo = 0;
-    this.#compactionSleeping = false;
+    this.compaction.reset();
     this.#defrag = null;
     this.#installing = -1;
     this.#saveDone.length = 0;
@@ -109,79 +90,15 @@ export class Maintenance {
   /** Retries a defrag or compaction that waited for the backend lock. */
   onStoreUnlocked(): void {
     if (this.#defrag !== null) this.#tryDefrag();
-    else this.#tryCompact();
+    else this.compaction.tryBatch();
   }
 
   onEntryApplied(): void {
-    if (this.#defrag !== null) this.#tryDefrag();
-    else if (this.#compactions.length > 0) this.#tryCompact();
+    this.onStoreUnlocked();
   }
-
-  // --- Compaction -------------------------------------------------------------------------------
 
   compact(revision: number): void {
-    const { keys, contents, sim } = this.#shared;
-    // kvstore.go `updateCompactRev`: "required revision has been compacted".
-    if (revision <= this.#compactedTo) return;
-    this.#compactedTo = revision;
-    const plan: CompactionPlan = keys.compactOnce(revision);
-    contents.onCompacted(keys.compactRevision, sim.nowNs);
-    if (plan.walked <= 0) return;
-    this.#compactions.push({
-      revisionsLeft: plan.walked,
-      removedShare: plan.revisions / plan.walked,
-      bytesPerRevision: plan.fileBytes / plan.walked,
-      beatNs: sim.nowNs,
-    });
-    this.#tryCompact();
-  }
-
-  /**
-   * Bytes that running compactions have yet to free. A restart frees them at once (kvstore.go
-   * `restore`).
-   */
-  get #bytesToFree(): number {
-    return this.#compactions.reduce(
-      (sum, job) => sum + job.revisionsLeft * job.bytesPerRevision,
-      0,
-    );
-  }
-
-  #tryCompact(): void {
-    const job = this.#compactions[0];
-    if (job === undefined || this.#compactionSleeping) return;
-    const { constants, sim } = this.#shared;
-    const { backend, process } = this.#member;
-    const batch = Math.min(COMPACT_BATCH, job.revisionsLeft);
-    const removed = Math.round(batch * job.removedShare);
-    const work = removed * constants.get('etcd.compactRevisionNs');
-    backend.hold('compaction', work, 0, () => {
-      job.revisionsLeft -= batch;
-      // A forced commit writes the consistent index at least (batch_tx.go `unsafeCommit`).
-      backend.write(Math.max(1, removed), 0);
-      if (job.revisionsLeft <= 0) this.#compactions.shift();
-      this.#compactionSleeping = true;
-      backend.commitNow(() => {
-        backend.free(batch * job.bytesPerRevision);
-        sim.schedule(this.#pauseNs(job), this.#compactType, 0, process.incarnation);
-      });
-    });
-  }
-
-  /** Returns the pause before the next batch: a fixed sleep, or the time to the next tick. */
-  #pauseNs(job: Compaction): number {
-    const { features, sim } = this.#shared;
-    const periodNs = this.#member.process.localDelay(COMPACT_SLEEP_NS);
-    if (!features.compactionTicks) return periodNs;
-    job.beatNs += Math.max(1, Math.floor((sim.nowNs - job.beatNs) / periodNs)) * periodNs;
-    return Math.max(0, job.beatNs - sim.nowNs);
-  }
-
-  #onCompactWake(incarnation: number): void {
-    if (!this.#member.process.isCurrent(incarnation)) return;
-    if (this.#member.process.deferWhilePaused(this.#compactType, 0)) return;
-    this.#compactionSleeping = false;
-    this.#tryCompact();
+    this.compaction.start(revision);
   }
 
   // --- Defragmentation --------------------------------------------------------------------------
@@ -243,7 +160,8 @@ export class Maintenance {
 
   #syncSnapshot(left: number): void {
     const { process, walDisk } = this.#member;
-    walDisk.fsync(SNAPSHOT_FILE_BYTES, this.#syncType, left - 1, process.incarnation);
+    const { bytes, operations } = newFileWrite(SNAPSHOT_FILE_BYTES);
+    walDisk.fsync(bytes, this.#syncType, left - 1, process.incarnation, operations);
   }
 
   #onSynced(left: number, incarnation: number): void {
@@ -257,7 +175,10 @@ export class Maintenance {
   send(message: Message): void {
     const startNs = this.#shared.sim.nowNs;
     const { backend } = this.#member;
-    const file = { bytes: backend.fileBytes, freeBytes: backend.freeBytes + this.#bytesToFree };
+    const file = {
+      bytes: backend.fileBytes,
+      freeBytes: backend.freeBytes + this.compaction.bytesToFree,
+    };
     this.sendingSnapshots++;
     this.#read(() => {
       this.#sendTally.record(this.#shared.sim.nowNs - startNs);
@@ -312,7 +233,7 @@ export class Maintenance {
     this.#installing = -1;
     const { applier, backend } = this.#member;
     this.#member.watches.restore(index);
-    this.#compactions = [];
+    this.compaction.cancel();
     backend.replaceFile(this.received.bytes);
     backend.free(this.received.freeBytes);
     applier.resume(index);

@@ -9,7 +9,9 @@
  */
 
 import { grown } from '../../../engine/core/index.ts';
-import { revisionFileBytes } from './pages.ts';
+import type { Stretch } from './compaction-batches.ts';
+import { elementBytes, revisionFileBytes } from './pages.ts';
+import { RevisionOrder } from './revision-order.ts';
 
 /** Revisions between samples of the superseded totals. Doubles when there are too many samples. */
 const CURVE_STRIDE = 64;
@@ -21,6 +23,8 @@ export interface CompactionPlan {
   readonly fileBytes: number;
   /** The number of revisions that the compaction scans, including those that it keeps. */
   readonly walked: number;
+  /** Where kept revisions lie among removed ones. Other revisions fill whole leaves. */
+  readonly stretches?: readonly Stretch[];
 }
 
 /** The key space as stored in a snapshot. */
@@ -56,6 +60,11 @@ export class KeySpace {
   alarmNoSpace = false;
   /** When the alarm was first raised; NaN: never. */
   outOfSpaceNs = Number.NaN;
+  /** What the first compaction finds of the writes before time 0. */
+  pastStretches: readonly Stretch[] = [];
+  #order = new RevisionOrder();
+  /** The first key and the count of each reservation of several keys. */
+  readonly #ranges: (readonly [number, number])[] = [];
   #alive = new Uint8Array(1024);
   #fileBytes = new Float64Array(1024);
   #lease = new Int32Array(1024);
@@ -78,6 +87,7 @@ export class KeySpace {
   reserve(count: number): number {
     const first = this.#keys;
     this.#keys += count;
+    if (count > 1) this.#ranges.push([first, count]);
     while (this.#alive.length < this.#keys) {
       const size = this.#alive.length * 2;
       this.#alive = grown(this.#alive, size);
@@ -86,6 +96,13 @@ export class KeySpace {
       this.#copies = grown(this.#copies, size);
     }
     return first;
+  }
+
+  /** The next of the keys that were reserved together with `key`. The first follows the last. */
+  nextKey(key: number): number {
+    for (const [first, count] of this.#ranges)
+      if (key >= first && key < first + count) return first + ((key + 1 - first) % count);
+    return key;
   }
 
   /** Keys written before the run: one revision each. */
@@ -106,6 +123,7 @@ export class KeySpace {
     this.#fileBytes[key] = bytes * copies;
     this.#copies[key] = copies;
     this.#countPreloaded(copies, keyBytes, bytes);
+    this.#order.add(key, this.revision, copies, elementBytes(keyBytes, valueBytes));
   }
 
   get meanKeyBytes(): number {
@@ -157,6 +175,7 @@ export class KeySpace {
     this.#lease[key] = lease;
     this.liveBytes += bytes;
     this.#addRevisions(copies, bytes);
+    this.#order.add(key, this.revision, copies, elementBytes(keyBytes, valueBytes));
     return bytes;
   }
 
@@ -172,6 +191,8 @@ export class KeySpace {
     this.#lease[key] = 0;
     this.liveKeys -= copies;
     this.#addRevisions(copies, bytes);
+    this.#order.add(key, this.revision, copies, elementBytes(keyBytes, 0));
+    this.#order.supersede(key, this.revision);
     return bytes;
   }
 
@@ -190,19 +211,22 @@ export class KeySpace {
     const upTo = Math.min(revision, this.revision);
     let i = this.#curveRevision.length - 1;
     while (i >= 0 && this.#curveRevision[i] > upTo) i--;
-    // Assume that each later revision changed one key.
-    const walked = Math.max(0, this.revisions - (this.revision - upTo));
-    if (upTo >= this.revision) {
-      return { revisions: this.#supersededCount, fileBytes: this.#supersededBytes, walked };
-    }
-    if (i < 0) return { revisions: 0, fileBytes: 0, walked };
-    const revisions = this.#curveCount[i];
-    return { revisions, fileBytes: this.#curveBytes[i], walked: Math.max(walked, revisions) };
+    const { stretches, later } = this.#order.scan(upTo);
+    const isAll = upTo >= this.revision;
+    const revisions = isAll ? this.#supersededCount : (this.#curveCount[i] ?? 0);
+    return {
+      revisions,
+      fileBytes: isAll ? this.#supersededBytes : (this.#curveBytes[i] ?? 0),
+      walked: Math.max(revisions, this.revisions - later),
+      stretches: [...this.pastStretches, ...stretches],
+    };
   }
 
   /** Takes the planned revisions out of the counts. */
   compact(revision: number, plan: CompactionPlan): void {
     this.compactRevision = Math.max(this.compactRevision, Math.min(revision, this.revision));
+    this.#order.compact(revision);
+    this.pastStretches = [];
     this.revisions -= plan.revisions;
     this.revisionBytes -= plan.fileBytes;
     this.#supersededCount -= plan.revisions;
@@ -304,6 +328,7 @@ export class KeySpace {
     this.#curveBytes = state.curveBytes.slice();
     this.#stride = state.stride;
     this.#plans.clear();
+    this.#order = new RevisionOrder();
     let lost = 0;
     for (let key = 0; key < before.length; key++) {
       if (before[key] > this.#alive[key]) lost += this.#copies[key];

@@ -11,12 +11,37 @@ const PAGE_FILL_BYTES = 3686;
 const ELEMENT_BYTES = 16 + 17 + 15;
 const PAGE_HEADER_BYTES = 16;
 
+/** A branch element is a 16 B header and a 17 B revision. */
+export const BRANCH_FAN_OUT = Math.floor(PAGE_FILL_BYTES / 33);
+
+/** A number of leaf nodes, and the size of their pages. A large node has several adjacent pages. */
+export interface Leaves {
+  readonly nodes: number;
+  readonly bytes: number;
+}
+
+export function elementBytes(keyBytes: number, valueBytes: number): number {
+  return ELEMENT_BYTES + keyBytes + valueBytes;
+}
+
+export function elementsPerLeaf(bytesEach: number): number {
+  return Math.max(2, Math.floor(PAGE_FILL_BYTES / bytesEach));
+}
+
+export function leafBytes(elements: number, bytesEach: number): number {
+  return PAGE_BYTES * Math.ceil((PAGE_HEADER_BYTES + elements * bytesEach) / PAGE_BYTES);
+}
+
 /** Bytes of bbolt's file that one revision takes, on average. */
 export function revisionFileBytes(keyBytes: number, valueBytes: number): number {
-  const leafBytes = ELEMENT_BYTES + keyBytes + valueBytes;
-  const perNode = Math.max(2, Math.floor(PAGE_FILL_BYTES / leafBytes));
-  const pages = Math.ceil((PAGE_HEADER_BYTES + perNode * leafBytes) / PAGE_BYTES);
-  return (pages * PAGE_BYTES) / perNode;
+  const bytes = elementBytes(keyBytes, valueBytes);
+  const perLeaf = elementsPerLeaf(bytes);
+  return leafBytes(perLeaf, bytes) / perLeaf;
+}
+
+/** The leaves of new revisions that take `bytes` of the file. */
+export function newLeaves(revisions: number, bytes: number): Leaves {
+  return { nodes: Math.min(revisions / 2, bytes / PAGE_BYTES), bytes };
 }
 
 /**

@@ -160,6 +160,32 @@ const FIGURES: readonly Figure[] = [
     description: 'Nodes that run and are Ready at the end of the interval.',
     of: (run) => run.metrics.intervals?.nodes_ready ?? null,
   },
+  {
+    name: 'disk_iops',
+    unit: '1/s',
+    description: 'Block writes and reads of the busiest disk.',
+    of: (run) => combined(run, ['wavetank_disk_operations_total'], 'rate', 'max'),
+  },
+  {
+    name: 'disk_mib_per_second',
+    unit: 'MiB/s',
+    description: 'Throughput of the busiest disk.',
+    of: (run) =>
+      scaled(combined(run, ['wavetank_disk_transferred_bytes_total'], 'rate', 'max'), MIB),
+  },
+  {
+    name: 'database_mib',
+    unit: 'MiB',
+    description: 'The largest etcd database file, which the quota limits.',
+    of: (run) => scaled(combined(run, ['etcd_mvcc_db_total_size_in_bytes'], 'value', 'max'), MIB),
+  },
+  {
+    name: 'database_in_use_mib',
+    unit: 'MiB',
+    description: 'The same without free pages.',
+    of: (run) =>
+      scaled(combined(run, ['etcd_mvcc_db_total_size_in_use_in_bytes'], 'value', 'max'), MIB),
+  },
 ];
 
 const figureColumns: Column<Row>[] = [

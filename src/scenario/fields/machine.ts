@@ -159,7 +159,7 @@ const deviceFields = {
   }),
   iopsBurst: field.number({
     description: 'Burst credit capacity, in operations.',
-    defaultNote: 'from the volume type, else 1',
+    defaultNote: 'from the volume type, else 0.1 s of `iops`',
     infinite: 'unlimited',
     min: '1',
     example: '5400000',
