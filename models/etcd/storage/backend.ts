@@ -34,6 +34,8 @@ import { storageSettings } from './settings.ts';
 const GROW_BYTES = 16 * 1024 * 1024;
 /** The pages besides leaves for which each commit takes CPU time (estimate). */
 const COMMIT_PAGES = 5;
+/** The apply worker can keep a Go mutex from a waiter for this long (`starvationThresholdNs`). */
+const STARVING_NS = 1e6;
 
 type Holder = 'none' | 'commit' | 'defrag' | 'compaction' | 'watch';
 /** Steps of a commit. */
@@ -71,7 +73,6 @@ export class Backend {
   readonly #readBuffer: ReadBuffer;
   #holder: Holder = 'none';
   #commitWanted = false;
-  #timerWaits = false;
   #commitStartNs = 0;
   #afterCommit: (() => void)[] = [];
   /** Index of the last raft entry that is committed to the database file. */
@@ -178,7 +179,6 @@ export class Backend {
     this.#clearPages();
     this.#holder = 'none';
     this.#commitWanted = false;
-    this.#timerWaits = false;
     this.#afterCommit = [];
     this.#closing = false;
     this.#pinned = 0;
@@ -267,7 +267,6 @@ export class Backend {
       then();
       if (holder === 'defrag') this.#defragTally.record(this.#shared.sim.nowNs - startNs);
       this.#unlock();
-      this.#resumeTimer();
     };
     this.#process.execute(workNs, this.#holdEndType, 0, this.#process.incarnation);
     return true;
@@ -314,8 +313,8 @@ export class Backend {
     this.replaceFile(bytes);
   }
 
-  #armTimer(): void {
-    const delay = this.#process.localDelay(this.#shared.scenario.backendBatchIntervalNs);
+  #armTimer(afterNs: number = this.#shared.scenario.backendBatchIntervalNs): void {
+    const delay = this.#process.localDelay(afterNs);
     this.#shared.sim.schedule(delay, this.#timerType, 0, this.#process.incarnation);
   }
 
@@ -323,18 +322,8 @@ export class Backend {
     if (!this.#process.isCurrent(incarnation)) return;
     if (this.#process.deferWhilePaused(this.#timerType, 0)) return;
     // The timer needs the lock even to see whether anything is pending (`safePending`).
-    if (this.locked) this.#timerWaits = true;
-    else this.#endInterval(this.pending > 0);
-  }
-
-  #resumeTimer(): void {
-    if (this.#timerWaits && !this.locked)
-      this.#endInterval(this.pending > 0 || this.#links.isApplying());
-  }
-
-  #endInterval(hasWrites: boolean): void {
-    this.#timerWaits = false;
-    if (hasWrites) this.commitNow(() => this.#armTimer());
+    if (this.pending > 0) this.commitNow(() => this.#armTimer());
+    else if (this.#holder === 'commit') this.#afterCommit.push(() => this.#armTimer(STARVING_NS));
     else this.#armTimer();
   }
 
@@ -360,7 +349,6 @@ export class Backend {
         this.committedIndex = this.#committingIndex;
         this.#unlock();
         this.#runAfterCommit();
-        this.#resumeTimer();
     }
   }
 

@@ -26,7 +26,7 @@ export class Compaction {
   #jobs: Job[] = [];
   #compactedTo = 0;
   #isSleeping = false;
-  /** The applied index when the previous batch began. */
+  /** The applied index when the batch became due. */
   #appliedIndex = 0;
 
   constructor(shared: EtcdShared, member: EtcdMember) {
@@ -82,14 +82,13 @@ export class Compaction {
     const [job] = this.#jobs;
     const batch = job.next as Batch;
     const { constants, sim } = this.#shared;
-    const { applier, backend, process } = this.#member;
+    const { backend, process } = this.#member;
     const work = Math.round(batch.removed) * constants.get('etcd.compactRevisionNs');
     backend.hold('compaction', work, 0, () => {
       job.revisionsLeft -= batch.revisions;
       job.next = job.batches.next().value;
       if (job.next === undefined) this.#jobs.shift();
       this.#isSleeping = true;
-      this.#appliedIndex = applier.appliedIndex;
       backend.rewrite(batch);
       backend.commitNow(() => {
         backend.free(batch.revisions * job.bytesPerRevision);
@@ -111,6 +110,7 @@ export class Compaction {
     const { process } = this.#member;
     if (!process.isCurrent(incarnation) || process.deferWhilePaused(this.#wakeType, 0)) return;
     this.#isSleeping = false;
+    this.#appliedIndex = this.#member.applier.appliedIndex;
     this.tryBatch();
   }
 }
