@@ -1,10 +1,12 @@
 /** Charts use against the node count, for `size`, `capacity` and the sizing view. */
+import type { StoreForecast } from '../../analyze/index.ts';
 import { grouped } from '../cluster-lines.ts';
 import { type GrowthAnswer, type GrowthLines, growthLines, markText } from '../growth-lines.ts';
 import { growthPlot } from '../growth-plot.ts';
 import type { Section } from '../report.ts';
 import { type ChartPoint, lineChart } from './line-chart.ts';
 import type { Picture } from './picture.ts';
+import { storePictures } from './store-chart.ts';
 
 function growthPicture(growth: GrowthLines, id: string, title: string): Picture {
   const { axis, nodes, lines, marks, ceiling, reference, top } = growth;
@@ -37,7 +39,7 @@ function growthPicture(growth: GrowthLines, id: string, title: string): Picture 
 }
 
 /** One chart for each answer that has a curve. Their ids are growth, growth-2 and so on. */
-export function growthPictures(answers: readonly GrowthAnswer[]): Picture[] {
+function usePictures(answers: readonly GrowthAnswer[]): Picture[] {
   return answers
     .flatMap((one) => (one.growth ? { lines: growthLines(one.growth, one), ...one.row } : []))
     .map(({ lines, also }, i) =>
@@ -49,9 +51,19 @@ export function growthPictures(answers: readonly GrowthAnswer[]): Picture[] {
     );
 }
 
-/** The same charts as text. */
+/** The charts of use, and then those of the database. */
+export function growthPictures(
+  answers: readonly (GrowthAnswer & { readonly store?: StoreForecast })[],
+): Picture[] {
+  const stores = answers.flatMap(({ store }, i) =>
+    storePictures(store, answers.length > 1 ? `plan ${i + 1}` : ''),
+  );
+  return [...usePictures(answers), ...stores];
+}
+
+/** The charts of use as text. */
 export function growthSections(answers: readonly GrowthAnswer[]): Section[] {
-  return growthPictures(answers).map(({ title, plot }) => ({
+  return usePictures(answers).map(({ title, plot }) => ({
     title,
     blocks: [{ kind: 'verbatim', lines: plot }],
   }));

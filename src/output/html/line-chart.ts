@@ -79,6 +79,8 @@ export interface LineChart {
   }[];
   /** A short text below the x axis. */
   readonly note?: string;
+  /** Draws the series as areas on top of each other. They share their x values; set `y.to`. */
+  readonly stacked?: boolean;
   /** Omits point markers, for series with many points. */
   readonly dense?: boolean;
   /** Omits the legend if there is only one series, which the title then names. */
@@ -103,13 +105,14 @@ export function lineChart(chart: LineChart): Picture {
   const frame = frameOf(chart);
   const now = chart.series.filter((one) => !one.before && one.referenceOf === undefined);
   const names = chart.keyless && now.length < 2 ? [] : now.map((one) => one.name);
-  const key = legend(names, LEFT, TOP + PLOT_HEIGHT + 46, WIDTH - LEFT - RIGHT);
+  const key = legend(names, LEFT, TOP + PLOT_HEIGHT + 46, WIDTH - LEFT - RIGHT, chart.stacked);
+  const draw = chart.stacked ? areaOf : lineOf;
   const height = TOP + PLOT_HEIGHT + 46 + key.height;
   const drawing = fragment(
     spans(chart, frame),
     axes(chart, frame),
     chart.series.map((one, i) => (one.before ? lineOf(one, i, chart, frame) : null)),
-    chart.series.map((one, i) => (one.before ? null : lineOf(one, i, chart, frame))),
+    chart.series.map((one, i) => (one.before ? null : draw(one, i, chart, frame))),
     limits(chart, frame),
     marks(chart, frame),
     key.markup,
@@ -239,6 +242,17 @@ function lineOf(series: ChartSeries, index: number, chart: LineChart, frame: Fra
     if (!chart.dense || points.length === 1) shown.push(marker(index, x, y));
   }
   return el('g', { class: series.before ? 'before' : `s${index % MARKS}` }, shown);
+}
+
+function areaOf(series: ChartSeries, index: number, chart: LineChart, frame: Frame): Markup {
+  const edge = (count: number): string[] =>
+    series.points.map(({ x }, i) => {
+      const y = chart.series.slice(0, count).reduce((sum, { points }) => sum + points[i].y, 0);
+      return `${frame.xOf(x).toFixed(1)} ${frame.yOf(y).toFixed(1)}`;
+    });
+  const d = `M${[...edge(index + 1), ...edge(index).reverse()].join('L')}Z`;
+  const area = el('path', { class: 'bar', opacity: 0.75, d }, el('title', {}, series.name));
+  return el('g', { class: `s${index % MARKS}` }, area);
 }
 
 function limits(chart: LineChart, frame: Frame): Markup {

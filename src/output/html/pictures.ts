@@ -5,6 +5,7 @@ import { type ReportInput, type ReportPoint, reportPoints } from './inputs.ts';
 import type { Picture } from './picture.ts';
 import { spectra, spreadOut } from './spectra.ts';
 import { stageBars } from './stage-bars.ts';
+import { storePictures } from './store-chart.ts';
 import { timeLines } from './time-lines.ts';
 import { topology } from './topology.ts';
 
@@ -18,7 +19,10 @@ export interface PictureGroup {
 /** The most sweep points shown in detail: the first and last, and two that do not pass. */
 const DETAILED_MAX = 4;
 
-function pictureGroups({ summary }: ReportInput, points: readonly ReportPoint[]): PictureGroup[] {
+function pictureGroups(
+  { summary, findings }: ReportInput,
+  points: readonly ReportPoint[],
+): PictureGroup[] {
   const [first] = points;
   const single = points.length === 1;
   const replications = single && first.runs.length > 1 ? ' (first replication)' : '';
@@ -26,6 +30,10 @@ function pictureGroups({ summary }: ReportInput, points: readonly ReportPoint[])
     { title: 'Results by parameter', pictures: curves(points, summary.axes) },
     { title: 'The cluster', pictures: single ? topology(first, '') : [] },
     { title: `Over time${replications}`, pictures: single ? timeLines(first, '') : [] },
+    {
+      title: 'Database forecast',
+      pictures: single && !findings ? storePictures(first.summary.store) : [],
+    },
     { title: 'Percentiles', pictures: spectra(points) },
     { title: 'Stages', beside: 'Latency by stage', pictures: stageBars(points) },
     { title: 'Resources', beside: 'Utilization', pictures: single ? busyBars(first, '') : [] },

@@ -16,6 +16,7 @@ import type { ReportPoint } from './inputs.ts';
 import type { Picture } from './picture.ts';
 import { spectra } from './spectra.ts';
 import { stageBars } from './stage-bars.ts';
+import { storePictures } from './store-chart.ts';
 import { topology } from './topology.ts';
 
 export interface HeadFigure {
@@ -93,5 +94,11 @@ export function memoryFigures(summary: PointSummary, scenario: Scenario): HeadFi
 /** Returns the detail charts for one point, or for a baseline and the run compared with it. */
 export function closerPictures(points: readonly ReportPoint[]): Picture[] {
   const now = points[points.length - 1];
-  return [...stageBars(points), ...topology(now, ''), ...spectra(points), ...busyBars(now, '')];
+  return [
+    ...stageBars(points),
+    ...topology(now, ''),
+    ...spectra(points),
+    ...busyBars(now, ''),
+    ...storePictures(now.summary.store),
+  ];
 }
