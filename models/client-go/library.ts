@@ -7,6 +7,7 @@ import type { ModelContext } from '../../engine/resource/index.ts';
 import {
   type ApiEndpoint,
   type ClusterObserver,
+  type KubeObject,
   minorVersion,
   ObjectCache,
   type ResourceName,
@@ -304,6 +305,11 @@ export class ClientLibrary {
   /** @internal Returns the objects that already exist when the run starts. */
   preloadedFor(resource: ResourceName, o: InformerOptions): PreloadedList {
     return this.#preloaded.find(resource, o);
+  }
+
+  /** @internal */
+  bundlesFor(resource: ResourceName, o: InformerOptions): readonly KubeObject[] {
+    return this.#preloaded.bundles(resource, o);
   }
 
   /** @internal Returns an empty cache that shares the index of the initial objects. */

@@ -86,6 +86,8 @@ export interface InformerOptions {
   readonly namespace?: string;
   readonly labelSelector?: LabelSelector;
   readonly fieldSelector?: FieldSelector;
+  /** Stands for a selector on `status.phase`. It leaves out only the bundles of finished pods. */
+  readonly omitsFinished?: boolean;
   /** Whether the informer requests and caches only metadata. */
   readonly metadataOnly?: boolean;
   /** Default protobuf. */
@@ -168,6 +170,7 @@ export interface EventRecorder {
 /** The objects that a preloaded informer starts with. */
 export interface Preloaded {
   readonly items: Iterable<KubeObject> | ObjectTable;
+  readonly bundles?: readonly KubeObject[];
   readonly resourceVersion: number;
 }
 
@@ -217,7 +220,12 @@ export interface ReflectorSink {
   /** Must eventually call `body.read(bytes)`. If absent, bytes are read at once. */
   read?(bytes: number, body: ResponseBody, isList: boolean): void;
   /** Receives a complete list. `preloaded` marks the state at the start of the run. */
-  replace(items: readonly KubeObject[], resourceVersion: number, preloaded: boolean): void;
+  replace(
+    items: readonly KubeObject[],
+    resourceVersion: number,
+    preloaded: boolean,
+    bundles?: readonly KubeObject[],
+  ): void;
   /** Receives changes in order, without bookmarks. */
   events(events: readonly WatchEvent[]): void;
 }

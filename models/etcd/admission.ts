@@ -164,7 +164,7 @@ export class Admission {
     requests.revision[slot] = keys.revision;
     if (read !== null) {
       read.readPage(contents, keys);
-      const count = read.to - read.from;
+      const { count } = read;
       requests.count[slot] = count;
       requests.valueBytes[slot] = count === 0 ? 0 : Math.ceil(read.bytes / count);
       return;

@@ -117,7 +117,7 @@ export class ClusterView {
     set: Set<ObjectOf<R>>,
     gone: Gone<ObjectOf<R>>,
   ): void {
-    const informer = this.#factory.informer(resource);
+    const informer = this.#factory.informer(resource, { omitsFinished: resource === 'pods' });
     informer.addHandlers({
       onAdd: (object) => {
         if (this.#state !== null) set(this.#state, object, null);

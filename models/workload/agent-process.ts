@@ -14,6 +14,7 @@ import {
   type ResourceName,
   resourceInfo,
   sentBytes,
+  sumOver,
 } from '../../spec/objects/index.ts';
 import type {
   AgentProcessScenario,
@@ -110,7 +111,8 @@ export class AgentProcess {
       if (delta !== 0) this.#active?.addMemory(delta);
     };
     return {
-      replace: (items) => hold(items.reduce((sum, item) => sum + bytesOf(item), 0)),
+      replace: (items, _version, _preloaded, bundles = []) =>
+        hold(sumOver(items, bytesOf) + sumOver(bundles, bytesOf)),
       events: (events) => {
         let bytes = held;
         for (const { type, object } of events) {

@@ -308,9 +308,9 @@ export class Agent {
     const writer = resource === 'pods' ? this.#writer : null;
     if (cache === undefined && writer === null) return sink;
     return {
-      replace: (items, version, preloaded) => {
+      replace: (items, version, preloaded, bundles) => {
         sink.replace(items, version, preloaded);
-        cache?.replace(items, version, preloaded);
+        cache?.replace(items, version, preloaded, bundles);
       },
       events: (events) => {
         sink.events(events);

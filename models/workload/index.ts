@@ -8,12 +8,14 @@ export { storedAs } from './idle-objects.ts';
 export { InitialState, namespacesOf, type Settle } from './initial.ts';
 export { LifecycleLog } from './lifecycle-log.ts';
 export { Load, type LoadWorld } from './loads.ts';
-export { copyName, copyNamespace, copyPath, objectsOf } from './objects.ts';
+export { copyName, copyNamespace, copyPath, objectsOf, resourceOf } from './objects.ts';
 export { podFinalizers } from './pod-finalizer.ts';
 export { loadHost, PodWatcher } from './pod-watcher.ts';
 export { startReadyzPoller } from './readyz-poller.ts';
 export { rolloutSets } from './rollout-order.ts';
-export { type SteadyWrite, steadyWrites } from './steady-writes.ts';
+export { cronPeriodNs, type SteadyWrite, steadyWrites } from './steady-writes.ts';
+export { bundlesOf, pastObjects } from './stock-bundles.ts';
+export { kindOf, type Retention, type Stock, stockAt, stocksOf } from './stocks.ts';
 export {
   type MessageReport,
   type PodCounts,

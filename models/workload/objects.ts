@@ -3,6 +3,7 @@
 import { assert } from '../../engine/core/index.ts';
 import {
   type CronJob,
+  DEFAULT_HISTORY,
   type Deployment,
   type HorizontalPodAutoscaler,
   type Job,
@@ -44,7 +45,6 @@ import type { ObjectSetScenario, PodTemplateScenario } from '../../spec/scenario
 const S = 1e9;
 /** apps/v1 defaults (kubernetes/pkg/apis/apps/v1/defaults.go). */
 const PROGRESS_DEADLINE_NS = 600 * S;
-const REVISION_HISTORY = 10;
 const NO_DATA: OpaqueObject['data'] = Object.freeze({});
 const QUARTER = { kind: 'fraction', value: 0.25 } as const;
 
@@ -109,7 +109,7 @@ export function newDeployment(
       maxUnavailable: spec.maxUnavailable ?? QUARTER,
       minReadyNs: spec.minReadyNs ?? 0,
       progressDeadlineNs: spec.progressDeadlineNs ?? PROGRESS_DEADLINE_NS,
-      revisionHistoryLimit: spec.revisionHistoryLimit ?? REVISION_HISTORY,
+      revisionHistoryLimit: spec.revisionHistoryLimit ?? DEFAULT_HISTORY.revisions,
       paused: spec.paused ?? false,
     },
     status: {
@@ -306,7 +306,7 @@ class CopyMaker {
 
   #deployment(): Deployment {
     const { replicas, strategy, maxSurge, maxUnavailable, bytes } = this.#set;
-    const { minReadyNs, paused, progressDeadlineNs } = this.#set;
+    const { minReadyNs, paused, progressDeadlineNs, revisionHistoryLimit } = this.#set;
     return newDeployment(this.#meta('deployments'), bytes, {
       replicas,
       selector: this.#selector(),
@@ -316,6 +316,7 @@ class CopyMaker {
       maxUnavailable,
       minReadyNs,
       paused,
+      revisionHistoryLimit,
       progressDeadlineNs,
     });
   }
@@ -388,15 +389,16 @@ class CopyMaker {
   }
 
   #cronJob(): CronJob {
+    const { phaseNs = 0, spreadNs = 0, copies } = this.#set;
     return {
       ...this.#base('cronjobs'),
       spec: {
         everyNs: this.#set.everyNs,
-        phaseNs: 0,
+        phaseNs: phaseNs + Math.floor((spreadNs * this.#copy) / copies),
         concurrencyPolicy: this.#set.concurrencyPolicy,
         suspend: this.#set.suspend,
         job: this.#jobSpec(),
-        successfulJobsHistoryLimit: 3,
+        successfulJobsHistoryLimit: this.#set.successfulJobsHistoryLimit ?? DEFAULT_HISTORY.jobs,
         failedJobsHistoryLimit: 1,
       },
       status: { lastScheduleNs: Number.NaN, active: 0 },

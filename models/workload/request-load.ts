@@ -56,6 +56,9 @@ export class RequestLoad {
   readonly #resource: Requests['resource'];
   #podSpec: PodSpec | undefined;
   #made = 0;
+  /** The objects that have a lifetime, oldest first. */
+  readonly #expiring: string[] = [];
+  #expireType: number | undefined;
   /** Trace replay position: the current interval and the next call within it. */
   #stretch = 0;
   #inStretch = 0;
@@ -146,13 +149,27 @@ export class RequestLoad {
   /** Records a new object as a target for deletes, or forgets one that could not be created. */
   #onAnswer(call: ApiCall, { code }: ApiResult): void {
     if (call.verb !== 'create' || call.object === undefined || call.dryRun) return;
-    const { verb, resource, dryRun } = this.#load;
+    const { verb, resource, dryRun, lifetimeNs } = this.#load;
     const { path } = call.object.meta;
-    if (verb === 'create' || (verb === 'delete' && !dryRun)) {
+    if (lifetimeNs !== undefined) {
+      if (code === 201) this.#deleteAfter(lifetimeNs, path);
+    } else if (verb === 'create' || (verb === 'delete' && !dryRun)) {
       if (code === 201) (this.#world.created.get(resource) ?? this.#own)?.push(path);
     } else if (code !== 201 && this.#paths.includes(path)) {
       this.#paths.splice(this.#paths.indexOf(path), 1);
     }
+  }
+
+  #deleteAfter(lifetimeNs: number, path: string): void {
+    const { sim } = this.#ctx;
+    if (sim.nowNs + lifetimeNs > sim.horizonNs) return;
+    const resource = storedAs(this.#load.resource);
+    this.#expireType ??= sim.eventType(`load/${this.#load.name}/expire`, () => {
+      const call = { verb: 'delete', resource, path: this.#expiring.shift() } as const;
+      if (this.#sender.isUp()) this.#sender.send(call, () => {});
+    });
+    this.#expiring.push(path);
+    sim.schedule(lifetimeNs, this.#expireType);
   }
 
   #call(): ApiCall {
@@ -257,9 +274,10 @@ export class RequestLoad {
   }
 
   #create(): ApiCall & { readonly object: KubeObject } {
-    const { agent, isSized, verb } = this.#load;
+    const { agent, isSized, verb, only } = this.#load;
     const resource = storedAs(this.#load.resource);
-    const name = `${this.#load.name}-${this.#made++}`;
+    const kind = verb === 'create' && only !== undefined ? `${only}-` : '';
+    const name = `${kind}${this.#load.name}-${this.#made++}`;
     const namespace = resourceInfo(resource).namespaced ? 'default' : '';
     const labels = agent === undefined ? undefined : { [LABEL_AGENT]: agent };
     const meta = metaOf(this.#world.uids, this.#ctx.sim.nowNs, { name, namespace, labels });

@@ -8,9 +8,11 @@
 import { NS_PER_S } from '../../engine/core/index.ts';
 import { isServedFromMemory, type ResourceName, resourceInfo } from '../../spec/objects/index.ts';
 import type {
+  AgentScenario,
   KubernetesScenario,
   LoadScenario,
   ObjectSetScenario,
+  PodTemplateScenario,
   RequestsScenario,
 } from '../../spec/scenario/index.ts';
 import { CHURNED_BYTES } from './loads.ts';
@@ -69,9 +71,35 @@ function jobWrites(perSecond: number, bytes: number): SteadyWrite[] {
   return [write('jobs', perSecond, [1, 4, 1], bytes), write('events', perSecond, [1, 0, 0])];
 }
 
+/** The time from a Job's creation to its end. Without `job`, its pods all run at once. */
+export function jobRunNs({ spec }: PodTemplateScenario, job?: ObjectSetScenario): number {
+  const main = spec.containers.filter(({ sidecarAfter }) => sidecarAfter === undefined);
+  const podNs = Math.max(...main.map(({ behaviour }) => behaviour.runsForNs));
+  if (job === undefined) return podNs;
+  return Math.min(job.activeDeadlineNs, podNs * Math.ceil(job.completions / job.parallelism || 1));
+}
+
+/** The time between two Jobs of a CronJob; Infinity if the set makes none. */
+export function cronPeriodNs(set: ObjectSetScenario): number {
+  if (set.kind !== 'CronJob' || set.suspend || set.template === null) return Infinity;
+  return Math.max(
+    set.everyNs,
+    set.concurrencyPolicy === 'Forbid' ? jobRunNs(set.template, set) : 0,
+  );
+}
+
+/** The replicas of an agent that send its calls. */
+export function agentMembers(
+  { kind, count, process }: AgentScenario,
+  { nodeGroups }: KubernetesScenario,
+): number {
+  if (kind === 'daemon') return nodeGroups.reduce((sum, group) => sum + group.count, 0);
+  return process?.election ? 1 : count;
+}
+
 function cronJobWrites(set: ObjectSetScenario): SteadyWrite[] {
-  if (set.kind !== 'CronJob' || set.suspend) return [];
-  const perSecond = (set.copies * NS_PER_S) / set.everyNs;
+  const perSecond = (set.copies * NS_PER_S) / cronPeriodNs(set);
+  if (perSecond === 0) return [];
   return [
     write('cronjobs', perSecond, [0, 2, 0], set.bytes),
     ...jobWrites(perSecond, set.bytes),
@@ -133,7 +161,8 @@ function requestWrites(
   if (load.stretches !== undefined || load.dryRun || isServedFromMemory(load)) return [];
   const { verb, resource, bytes } = load;
   const perSecond = senders * load.ratePerSecond;
-  if (verb === 'create') return [write(resource, perSecond, [1, 0, 0], bytes)];
+  if (verb === 'create')
+    return [write(resource, perSecond, [1, 0, load.lifetimeNs ? 1 : 0], bytes)];
   const isRewrite = verb === 'update' || verb === 'patch' || verb === 'apply';
   const updates = isRewrite ? changeShare(load) : 0;
   if (updates === 0 && verb !== 'delete') return [];
@@ -160,15 +189,14 @@ function heartbeats(kubernetes: KubernetesScenario): SteadyWrite[] {
 
 /** `podEvents` are the pods that are created or deleted per second. */
 function agentWrites(
-  { agents, nodeGroups }: KubernetesScenario,
+  kubernetes: KubernetesScenario,
   podEvents: number,
   meanBytes: MeanBytes,
 ): SteadyWrite[] {
-  const nodes = nodeGroups.reduce((sum, { count }) => sum + count, 0);
-  const running = agents.filter(({ start }) => start === undefined);
-  return running.flatMap(({ kind, count, process, writes = [], calls = [] }) => {
-    const active = process?.election ? 1 : count;
-    const members = kind === 'daemon' ? nodes : active;
+  const running = kubernetes.agents.filter(({ start }) => start === undefined);
+  return running.flatMap((agent) => {
+    const { writes = [], calls = [] } = agent;
+    const members = agentMembers(agent, kubernetes);
     const own = writes.map(({ resource, ratePerSecond, perPod, bytes }) =>
       write(resource, members * ratePerSecond + perPod * podEvents, [0, 1, 0], bytes),
     );
@@ -181,10 +209,11 @@ export function steadyWrites(
   kubernetes: KubernetesScenario,
   horizonNs: number,
   meanBytes: MeanBytes,
+  startNsMax = 0,
 ): SteadyWrite[] {
   const { load, objects } = kubernetes;
   const writes = load
-    .filter(({ startNs, stopNs }) => startNs === 0 && stopNs >= horizonNs)
+    .filter(({ startNs, stopNs }) => startNs <= startNsMax && stopNs >= horizonNs)
     .flatMap((steady) => loadWrites(steady, objects, meanBytes))
     .concat(objects.flatMap(cronJobWrites));
   const podEvents = writes

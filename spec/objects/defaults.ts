@@ -81,3 +81,6 @@ export function pendingPod(
 
 /** Requests assumed in scoring for a container that has none (scheduler/util/pod_resources.go). */
 export const SCORED_DEFAULTS = { cpuMilli: 100, memoryBytes: 200 * 1024 * 1024 } as const;
+
+/** `revisionHistoryLimit` of a Deployment, and `successfulJobsHistoryLimit` of a CronJob. */
+export const DEFAULT_HISTORY = { revisions: 10, jobs: 3 } as const;

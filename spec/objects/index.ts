@@ -1,6 +1,7 @@
 /** API objects, calls and watch events as plain data. */
 export * from './api.ts';
 export * from './build.ts';
+export * from './bundles.ts';
 export * from './changes.ts';
 export * from './claims.ts';
 export * from './defaults.ts';

@@ -47,6 +47,8 @@ export interface KubeObject {
   readonly bytes: number;
   /** etcd revision that wrote this version; 0 until it is stored. Set once, by the storage. */
   resourceVersion: number;
+  /** Only in a bundle (bundles.ts): the number of objects, each of `bytes`. */
+  readonly standsFor?: number;
 }
 
 // --- Pods ------------------------------------------------------------

@@ -241,6 +241,8 @@ export interface ControllerManagerScenario {
   readonly largeClusterSizeThreshold: number;
   readonly unhealthyZoneThreshold: number;
   readonly terminatedPodGcThreshold: number;
+  /** Whether the scenario sets that threshold. Only then does it limit the pods of the past. */
+  readonly isPodGcStated?: boolean;
   readonly endpointUpdatesBatchPeriodNs: number;
   readonly maxEndpointsPerSlice: number;
   readonly hpaSyncPeriodNs: number;
@@ -366,6 +368,11 @@ export interface ObjectSetScenario {
   readonly activeDeadlineNs: number;
   readonly ttlAfterFinishedNs: number;
   readonly suspend: boolean;
+  readonly successfulJobsHistoryLimit?: number;
+  readonly revisionHistoryLimit?: number;
+  /** The copies of a CronJob are due at even steps from `phaseNs` to `spreadNs` later. */
+  readonly spreadNs?: number;
+  readonly phaseNs?: number;
   readonly hpa: {
     /** The object set to scale. Copy n of the HPA scales copy n of this set. */
     readonly target: Pick<ObjectSetScenario, 'kind' | 'name' | 'copies'>;
@@ -500,6 +507,8 @@ export interface RequestsScenario {
   /** Share of the updates, patches and applies that change the object; absent: by the verb. */
   readonly changes?: number;
   readonly dryRun?: boolean;
+  /** create: each object is deleted this much later. */
+  readonly lifetimeNs?: number;
   /** Consecutive intervals of a replayed trace. `ratePerSecond` is then their mean rate. */
   readonly stretches?: readonly RateInterval[];
 }

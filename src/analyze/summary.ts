@@ -28,6 +28,7 @@ import { REQUEST_METRIC } from './outcome.ts';
 import { findOverload, type Overload } from './overload.ts';
 import { type ComponentCauses, componentCauses } from './planning/causes.ts';
 import type { StoreForecast } from './planning/store-forecast.ts';
+import { storeOfRun } from './planning/store-of-run.ts';
 import { type PodSummary, podsOf } from './pods.ts';
 import { backWithin } from './recovery-time.ts';
 import { latencyByStage, type OperationStages } from './stages.ts';
@@ -214,6 +215,7 @@ function summarizePoint(
   const pods = podsOf(runs);
   const work = workOf(runs);
   const partTime = partTimeRates(point.scenario, runs);
+  const store = storeOfRun(point.scenario, runs[0]);
   const summary: PointSummary = {
     point: index,
     axes: point.axes ?? {},
@@ -240,6 +242,7 @@ function summarizePoint(
     ...(pods === null ? {} : { pods }),
     ...(runs.some(({ demand }) => demand) && { causes: componentCauses(runs) }),
     ...(work.length === 0 ? {} : { work }),
+    ...(store && { store }),
   };
   return { ...summary, diagnosis: diagnose(summary, point.scenario, runs) };
 }

@@ -7,6 +7,7 @@ import { measuredRows } from './diagnosis/measured-rows.ts';
 import { noteParagraph, prominentNotes } from './diagnosis/note-text.ts';
 import { type BriefColumn, COLUMNS_MAX, sweepTable } from './diagnosis/sweep-table.ts';
 import { span } from './report.ts';
+import { storeWarning } from './store-text.ts';
 
 export interface RunBriefOptions {
   /** The command that opens the full report. It is printed if `folder` is absent. */
@@ -62,6 +63,7 @@ export function runBrief(summary: Summary, options: RunBriefOptions): BriefOf {
       paragraphs('Conclusion', conclusion ? [conclusion] : []),
       ...tableParts(summary, options, items),
       paragraphs('Columns', legend, 'dim'),
+      ...(summary.points.length === 1 ? storeWarning(summary.points[0].store) : []),
       paragraphs('Leader', leaders, 'warn'),
       ...notes.map((note) => noteParagraph(summary, note)),
       paragraphs('', [closingLine(summary, options, notes.length)], 'dim'),

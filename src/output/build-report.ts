@@ -42,6 +42,7 @@ import {
   thresholdsSection,
   utilizationSection,
 } from './sections.ts';
+import { storeSections } from './store-text.ts';
 import { workSection } from './work.ts';
 
 export interface ReportOptions {
@@ -93,6 +94,7 @@ function pointSections(point: PointSummary): Section[] {
     ...stagesSection(point),
     ...utilizationSection(point),
     ...causesSection(point.causes),
+    ...storeSections(point.store),
     ...faultsSection(point),
     ...componentsSection(point),
   ];

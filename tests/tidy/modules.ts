@@ -174,7 +174,7 @@ export const MODULES: Readonly<Record<string, Module>> = {
   },
   'src/analyze': {
     what: 'replications to verdicts',
-    // From the models, it takes the declarations of their limits.
+    // From the models, it takes the declarations of their limits, and what piles up.
     code: [
       'engine/core',
       'engine/dist',

@@ -12,7 +12,9 @@
 import { assert } from '../../../engine/core/index.ts';
 import type { Counter, Level, Tally } from '../../../engine/metrics/index.ts';
 import {
+  isBundle,
   type KubeObject,
+  NONE,
   nodeNameOf,
   type ResourceInfo,
   type ResourceName,
@@ -160,11 +162,19 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
   // --- What others see --------------------------------------------------------------------------
 
   get size(): number {
-    return this.#objects.byPath.size;
+    return this.#objects.byPath.size + (this.#isFilled ? this.#stored.past.count : 0);
   }
 
   get bytes(): number {
-    return this.#objects.bytes;
+    return this.#objects.bytes + (this.#isFilled ? this.#stored.past.bytes : 0);
+  }
+
+  get bundles(): readonly KubeObject[] {
+    return this.#isFilled ? this.#stored.past.bundles : NONE;
+  }
+
+  get #isFilled(): boolean {
+    return this.isReady && this.isCache;
   }
 
   /** Bytes of old object versions that only the event history holds. */
@@ -299,7 +309,8 @@ export class WatchCache implements Cacher, FeedReader, EtcdCall {
     this.#read = null;
     const { nowNs } = this.#shared.ctx.sim;
     this.#initTally.record(nowNs - this.#downSinceNs);
-    this.#fill(read.values as readonly KubeObject[], read.revision);
+    const objects = (read.values as readonly KubeObject[]).filter((one) => !isBundle(one));
+    this.#fill(objects, read.revision);
   }
 
   #listLater(): void {

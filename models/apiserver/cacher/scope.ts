@@ -1,6 +1,6 @@
 /** Defines the scope of a list or watch: namespace, label selector and field selector. */
 import type { FieldSelector, KubeObject, LabelSelector } from '../../../spec/objects/index.ts';
-import { fieldOf, matches } from '../../../spec/objects/index.ts';
+import { fieldOf, isBundle, matches } from '../../../spec/objects/index.ts';
 
 export interface Scope {
   /** '' = all. */
@@ -27,7 +27,10 @@ export function inRange({ namespace, only }: Scope, { meta }: KubeObject): boole
 export function inScope(scope: Scope, object: KubeObject): boolean {
   const { labelSelector, fieldSelector } = scope;
   if (!inRange(scope, object)) return false;
-  if (fieldSelector !== null && fieldOf(object, fieldSelector.field) !== fieldSelector.value) {
+  if (
+    fieldSelector !== null &&
+    (isBundle(object) || fieldOf(object, fieldSelector.field) !== fieldSelector.value)
+  ) {
     return false;
   }
   return labelSelector === null || matches(labelSelector, object.meta.labels);

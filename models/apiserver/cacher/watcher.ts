@@ -16,7 +16,7 @@ import type {
   WatchEvent,
   WatchSink,
 } from '../../../spec/objects/index.ts';
-import { NONE, sentBytes } from '../../../spec/objects/index.ts';
+import { NONE, objectsIn, sentBytes } from '../../../spec/objects/index.ts';
 import type { KeyEvent } from '../../etcd/index.ts';
 import type { Encoder } from '../request/encoder.ts';
 import { BOOKMARK_BYTES } from './cacher-costs.ts';
@@ -330,8 +330,9 @@ export class CacheWatcher implements CacheWatch {
     for (; this.#objectsAt < end && this.#sendingBytes < BATCH_BYTES; this.#objectsAt++) {
       const object = objects[this.#objectsAt];
       const bytes = this.#wireBytes(object);
-      workNs += costs.watcherBatchNs + this.#encodeNs(object) + bytes * costs.sendByteNs;
-      this.#sendingBytes += bytes;
+      const count = objectsIn(object);
+      workNs += count * (costs.watcherBatchNs + this.#encodeNs(object) + bytes * costs.sendByteNs);
+      this.#sendingBytes += count * bytes;
       sending.push(makeEvent('ADDED', object, object.resourceVersion));
     }
     if (this.#objectsAt === objects.length) {

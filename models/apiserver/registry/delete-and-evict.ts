@@ -6,6 +6,7 @@
 import type { Simulation, Stream } from '../../../engine/core/index.ts';
 import {
   isBeingDeleted,
+  isBundle,
   isTerminal,
   type KubeObject,
   matches,
@@ -88,7 +89,11 @@ export class Removal {
         this.#read(request, result);
         break;
       case STEP_LIST_BUDGETS:
-        if (result.code === 'ok') this.#listed(request, result.items ?? []);
+        if (result.code === 'ok')
+          this.#listed(
+            request,
+            (result.items ?? []).filter((item) => !isBundle(item)),
+          );
         else this.#owner.finish(request, result);
         break;
       case STEP_READ_BUDGET:

@@ -14,6 +14,7 @@
 import {
   type ClusterObserver,
   isBeingDeleted,
+  isBundle,
   type KubeObject,
   METADATA_BYTES,
   type Namespace,
@@ -254,7 +255,7 @@ export class Registry {
     }
     request.answer = result;
     const { selectsPath } = request.call;
-    const items = result.items ?? [];
+    const items = (result.items ?? []).filter((item) => !isBundle(item));
     request.rest = selectsPath ? items.filter(({ meta }) => selectsPath(meta.path)) : items;
     request.next = 0;
     this.#nextOfCollection(request);

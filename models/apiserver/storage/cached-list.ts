@@ -1,9 +1,15 @@
 /** Selects the objects of a list from the watch cache (pkg/storage/cacher/cacher.go `GetList`). */
 
-import type { KubeObject } from '../../../spec/objects/index.ts';
+import { type KubeObject, NONE, objectsIn } from '../../../spec/objects/index.ts';
 import { GroupRead } from '../../etcd/index.ts';
 import type { WatchCache } from '../cacher/cacher.ts';
-import { EVERYTHING_IN_SCOPE, inScope, isEverything, type Scope } from '../cacher/scope.ts';
+import {
+  EVERYTHING_IN_SCOPE,
+  inRange,
+  inScope,
+  isEverything,
+  type Scope,
+} from '../cacher/scope.ts';
 import type { ListOptions } from './types.ts';
 
 interface Filtered {
@@ -30,6 +36,13 @@ export function filter(cacher: WatchCache, scope: Scope, wantItems: boolean): Fi
     bytes += object.bytes;
     if (wantItems) items.push(object);
   }
+  for (const bundle of scope.fieldSelector === null ? cacher.bundles : NONE) {
+    if (inRange(scope, bundle)) examined += objectsIn(bundle);
+    if (!inScope(scope, bundle)) continue;
+    count += objectsIn(bundle);
+    bytes += objectsIn(bundle) * bundle.bytes;
+    if (wantItems) items.push(bundle);
+  }
   return { items, count, bytes, examined };
 }
 
@@ -42,8 +55,10 @@ export function firstPage(
   const values = filter(cacher, { ...EVERYTHING_IN_SCOPE, namespace: o.namespace }, true).items;
   const items: KubeObject[] = [];
   let next = 0;
-  for (; next < values.length && items.length < o.limit; next++) {
-    if (inScope(o, values[next])) items.push(values[next]);
+  for (let count = 0; next < values.length && count < o.limit; next++) {
+    if (!inScope(o, values[next])) continue;
+    items.push(values[next]);
+    count += objectsIn(values[next]);
   }
   const read = new GroupRead(group, o.limit);
   read.values = values;

@@ -321,7 +321,7 @@ export class EtcdClient implements PortClients {
   #objectsIn(slot: number): number {
     const { requests } = this;
     const read = requests.groupRead[slot] ?? null;
-    if (read !== null) return read.to - read.from;
+    if (read !== null) return read.count;
     const isRead = requests.op[slot] === Op.range || requests.matched[slot] === 0;
     return isRead && requests.value[slot] !== null ? 1 : 0;
   }
@@ -351,7 +351,7 @@ export class EtcdClient implements PortClients {
 
   /** Returns one goroutine's CPU time to decode a page. The others run as background work. */
   #decodePage(read: GroupRead, decoders: number): number {
-    const objects = read.to - read.from;
+    const objects = read.count;
     if (read.values === null || objects === 0) return 0;
     // The values of a group are objects of one resource.
     const info = resourceInfo((read.values[read.from] as KubeObject).resource);

@@ -3,7 +3,7 @@
  * selector filters out objects, it reads pages that double in size up to 10,000.
  */
 
-import type { KubeObject } from '../../../spec/objects/index.ts';
+import { type KubeObject, objectsIn } from '../../../spec/objects/index.ts';
 import { GroupRead, Outcome, type OutcomeCode } from '../../etcd/index.ts';
 import { EVERYTHING_IN_SCOPE, inRange, inScope, isEverything } from '../cacher/scope.ts';
 import type { EtcdCall } from './etcd-client.ts';
@@ -92,11 +92,11 @@ export class ListOperation implements EtcdCall {
     for (; i < read.to && (limit === 0 || this.#count < limit); i++) {
       const object = values[i];
       if (!everything && !inScope(this.#options, object)) continue;
-      this.#count++;
-      this.#bytes += object.bytes;
+      this.#count += objectsIn(object);
+      this.#bytes += objectsIn(object) * object.bytes;
       if (wantItems) this.#items.push(object);
     }
-    this.#examined += read.to - read.from;
+    this.#examined += read.count;
     read.advance(i);
     read.to = i;
   }

@@ -11,6 +11,7 @@ import {
   type ObjectTable,
   type ResourceName,
   resourceInfos,
+  sumOver,
 } from '../../../spec/objects/index.ts';
 import type { EtcdCluster } from '../../etcd/index.ts';
 import { isCompacted, type ListSession } from './list-session.ts';
@@ -33,6 +34,8 @@ export interface StoredResource {
   readonly json: boolean;
   /** The objects at the start of the run, whose index the watch caches share. */
   initial: ObjectTable;
+  /** What piled up before the run, and its totals. */
+  past: { readonly bundles: readonly KubeObject[]; readonly count: number; readonly bytes: number };
 }
 
 /** The value stored under `compact_rev_key`. */
@@ -65,6 +68,7 @@ export class ObjectStore {
         prefixBytes,
         json,
         initial: NO_OBJECTS,
+        past: { bundles: [], count: 0, bytes: 0 },
       });
     }
     for (const cluster of this.clusters) {
@@ -103,6 +107,17 @@ export class ObjectStore {
     }
   }
 
+  /** Sets the bundles that lists and caches have besides the resource's objects. */
+  setPast(name: ResourceName, bundles: readonly KubeObject[]): void {
+    const stored = this.resource(name);
+    stored.past = {
+      bundles,
+      count: sumOver(bundles),
+      bytes: sumOver(bundles, ({ bytes }) => bytes),
+    };
+    stored.cluster.shared.contents.groups[stored.group].bundles = bundles;
+  }
+
   /** Returns the ID of `compact_rev_key` in a cluster. */
   compactKey(cluster: EtcdCluster): number {
     const group = this.#compactGroups.get(cluster);
@@ -113,8 +128,8 @@ export class ObjectStore {
 
   /** Number of objects of a resource on the most up-to-date etcd member. */
   countOf(name: ResourceName): number {
-    const { cluster, group } = this.resource(name);
-    return cluster.shared.contents.groups[group].live;
+    const { cluster, group, past } = this.resource(name);
+    return cluster.shared.contents.groups[group].live + past.count;
   }
 
   // --- Continued lists --------------------------------------------------------------------------

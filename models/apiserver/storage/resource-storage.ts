@@ -8,7 +8,13 @@
  * (KEP-4988); before, all but the first come from etcd.
  */
 import type { Tally } from '../../../engine/metrics/index.ts';
-import { type KubeObject, type ResourceName, resourceInfo } from '../../../spec/objects/index.ts';
+import {
+  type KubeObject,
+  objectsIn,
+  type ResourceName,
+  resourceInfo,
+  sumOver,
+} from '../../../spec/objects/index.ts';
 import { Outcome, type OutcomeCode } from '../../etcd/index.ts';
 import type { WatchCache } from '../cacher/cacher.ts';
 import { EVERYTHING_IN_SCOPE, inScope, isEverything, type Scope } from '../cacher/scope.ts';
@@ -300,16 +306,17 @@ export class CachedResource implements ResourceStorage, OperationTarget {
   #page(session: ListSession, o: ListOptions, etcdNs: number): StoreResult {
     const { items, revision } = session;
     const all = items ?? [];
-    const to = Math.min(all.length, session.at + o.limit);
+    let to = session.at;
+    let count = 0;
+    while (to < all.length && count < o.limit) count += objectsIn(all[to++]);
     const page = all.slice(session.at, to);
-    let bytes = 0;
-    for (const object of page) bytes += object.bytes;
+    const bytes = sumOver(page, (object) => object.bytes);
     const next: ListSession = { ...session, at: to };
     return storeResult('ok', {
       items: o.wantItems ? page : null,
-      count: page.length,
+      count,
       bytes,
-      examined: page.length,
+      examined: count,
       continueAt: to < all.length || session.read !== null ? this.#links.store.addSession(next) : 0,
       resourceVersion: revision,
       fromCache: true,

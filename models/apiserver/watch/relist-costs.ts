@@ -3,7 +3,13 @@
  * connection. Initial objects are encoded separately for each watch (cacher/watcher.ts).
  */
 import { type Constants, NS_PER_S } from '../../../engine/core/index.ts';
-import { type ApiCall, matches, resourceInfo, sentBytes } from '../../../spec/objects/index.ts';
+import {
+  type ApiCall,
+  matches,
+  objectsIn,
+  resourceInfo,
+  sentBytes,
+} from '../../../spec/objects/index.ts';
 import type { CauseDemand } from '../../machine/index.ts';
 import { Encoder } from '../request/encoder.ts';
 import type { ReplicaStorage } from '../storage/types.ts';
@@ -26,11 +32,13 @@ export function relistCosts(
     if (ns !== undefined) return ns;
     ns = 0;
     const info = resourceInfo(resource);
-    for (const object of storage.of(resource).cacher?.values() ?? []) {
+    const { cacher } = storage.of(resource);
+    for (const object of [...(cacher?.values() ?? []), ...(cacher?.bundles ?? [])]) {
       if (labelSelector && !matches(labelSelector, object.meta.labels)) continue;
       const bytes = sentBytes(object, metadataOnly);
       const sendNs = byteNs * encoder.wireBytes(info, encoding, bytes);
-      ns += Math.round(objectNs + encoder.eventNs(info, encoding, bytes) + sendNs);
+      ns +=
+        objectsIn(object) * Math.round(objectNs + encoder.eventNs(info, encoding, bytes) + sendNs);
     }
     known.set(key, ns);
     return ns;

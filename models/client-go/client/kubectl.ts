@@ -23,6 +23,7 @@ import {
   type Deployment,
   type Encoding,
   type FieldSelector,
+  isBundle,
   isTerminal,
   type KubectlCommand,
   type KubectlTarget,
@@ -378,7 +379,7 @@ class Kubectl {
     };
     for (;;) {
       const result = yield* this.#ask(page);
-      for (const item of result.items ?? []) items.push(item);
+      for (const item of result.items ?? []) if (!isBundle(item)) items.push(item);
       if (!isSuccess(result) || result.continueAt === 0) return items;
       const { continueAt, resourceVersion } = result;
       page = { ...page, consistency: 'exact', continueAt, resourceVersion };

@@ -26,7 +26,8 @@ export class Factory implements InformerFactory {
   }
 
   informer<R extends ResourceName>(resource: R, options: InformerOptions = {}): Informer<R> {
-    const key = `${resource} ${JSON.stringify(options)}`;
+    // As in the scheduler, the first caller decides which pods all users of the informer get.
+    const key = `${resource} ${JSON.stringify({ ...options, omitsFinished: undefined })}`;
     const known = this.#informers.get(key);
     // The cast is safe because the key includes the resource.
     if (known !== undefined) return known as unknown as Informer<R>;

@@ -19,6 +19,7 @@ import {
   type ResourceName,
   resourceInfo,
   sentBytes,
+  sumOver,
   type WatchEvent,
 } from '../../../spec/objects/index.ts';
 import type { Account } from '../../machine/index.ts';
@@ -137,9 +138,21 @@ export class CachedInformer<R extends ResourceName> implements Informer<R>, Refl
     else this.#work(isList ? bytes * this.#costs.byteNs : 0, () => body.read(bytes));
   }
 
-  replace(items: readonly KubeObject[], resourceVersion: number, preloaded: boolean): void {
-    if (preloaded) this.#replace(items, resourceVersion);
-    else this.#work(items.length * this.#eventNs, () => this.#replace(items, resourceVersion));
+  replace(
+    items: readonly KubeObject[],
+    resourceVersion: number,
+    preloaded: boolean,
+    bundles: readonly KubeObject[] = NONE,
+  ): void {
+    const replace = (): void => {
+      if (!this.hasSynced) {
+        this.#objects?.add(0, sumOver(bundles));
+        this.#memoryBytes += sumOver(bundles, (one) => this.#decodedBytes(one));
+      }
+      this.#replace(items, resourceVersion);
+    };
+    if (preloaded) replace();
+    else this.#work((items.length + sumOver(bundles)) * this.#eventNs, replace);
   }
 
   events(events: readonly WatchEvent[]): void {

@@ -9,6 +9,7 @@ import {
   type KubeObject,
   matches,
   NO_OBJECTS,
+  NONE,
   nodeNameOf,
   ObjectTable,
   pathOf,
@@ -47,6 +48,19 @@ export class PreloadIndex {
     if (namespace) items = items.filter((object) => object.meta.namespace === namespace);
     if (labelSelector) items = items.filter((object) => matches(labelSelector, object.meta.labels));
     return { items, resourceVersion: entry.resourceVersion };
+  }
+
+  /** Bundles never change, so every list with these options returns the same ones. */
+  bundles(
+    resource: ResourceName,
+    { namespace, labelSelector, fieldSelector }: InformerOptions,
+  ): readonly KubeObject[] {
+    if (fieldSelector !== undefined) return NONE;
+    return (this.#source(resource).bundles ?? NONE).filter(
+      ({ meta }) =>
+        (!namespace || meta.namespace === namespace) &&
+        (!labelSelector || matches(labelSelector, meta.labels)),
+    );
   }
 
   /** Returns the table for a cache to share. One that selects few objects is smaller without. */

@@ -12,13 +12,15 @@
  * Sources: client-go tools/cache/reflector.go, KEP-3157.
  */
 import { assert, HORIZON_NS_MAX } from '../../../engine/core/index.ts';
-import type {
-  ApiCall,
-  ApiResult,
-  KubeObject,
-  ObjectCache,
-  ResourceName,
-  WatchEvent,
+import {
+  type ApiCall,
+  type ApiResult,
+  isBundle,
+  type KubeObject,
+  type ObjectCache,
+  type ResourceName,
+  UNFINISHED,
+  type WatchEvent,
 } from '../../../spec/objects/index.ts';
 import type { LibraryClient, OpenedWatch } from '../client/client.ts';
 import type { ClientLibrary } from '../library.ts';
@@ -206,7 +208,7 @@ export class ListWatcher implements Reflector, WatchHandler {
     this.resourceVersion = resourceVersion;
     this.hasSynced = true;
     const life = this.#life;
-    sink.replace(items, resourceVersion, true);
+    sink.replace(items, resourceVersion, true, this.#bundles);
     if (life === this.#life) this.#watch(true);
   }
 
@@ -293,7 +295,7 @@ export class ListWatcher implements Reflector, WatchHandler {
   }
 
   #collect(object: KubeObject): void {
-    if (this.#parts.sink === NO_SINK) return;
+    if (this.#parts.sink === NO_SINK || isBundle(object)) return;
     this.#items ??= this.emptyCache();
     this.#items.put(object);
   }
@@ -310,7 +312,7 @@ export class ListWatcher implements Reflector, WatchHandler {
     this.#isExpired = false;
     this.resourceVersion = resourceVersion;
     this.hasSynced = true;
-    this.#parts.sink.replace(items, resourceVersion, false);
+    this.#parts.sink.replace(items, resourceVersion, false, this.#bundles);
   }
 
   // --- Cohorts: members or watches reopened together > 1 ---------------------------------------
@@ -402,8 +404,20 @@ export class ListWatcher implements Reflector, WatchHandler {
     sim.schedule(delayNs, this.#library.reflectorType, this.#index, this.#life);
   }
 
-  #listCall(): ApiCall {
+  get #options(): InformerOptions {
     const { options } = this.#parts;
+    const isNarrowed =
+      options.omitsFinished && this.#library.bundlesFor(this.resource, options).length > 0;
+    return isNarrowed ? { ...options, labelSelector: UNFINISHED } : options;
+  }
+
+  get #bundles(): readonly KubeObject[] | undefined {
+    if (this.#parts.sink === NO_SINK) return undefined;
+    return this.#library.bundlesFor(this.resource, this.#options);
+  }
+
+  #listCall(): ApiCall {
+    const options = this.#options;
     const { namespace, labelSelector, fieldSelector, members, metadataOnly, encoding } = options;
     return {
       verb: 'list',
@@ -420,7 +434,7 @@ export class ListWatcher implements Reflector, WatchHandler {
 
   /** Sets all fields in one literal, because adding fields to a copy is slow in V8. */
   #watchCall(resourceVersion: number, timeoutNs: number): WatchCall {
-    const { options } = this.#parts;
+    const options = this.#options;
     const { namespace, labelSelector, fieldSelector, members, metadataOnly, encoding } = options;
     return {
       verb: 'watch',

@@ -19,6 +19,7 @@
 import {
   type ApiCall,
   isBeingDeleted,
+  isBundle,
   isTerminal,
   type Namespace,
   type ResourceName,
@@ -145,7 +146,7 @@ export class NamespaceController implements Controller {
   /** deleteAllContentForGroupVersionResource: a DELETE of the collection and a LIST. */
   *#deleteAll({ meta }: Namespace, resource: ResourceName): Steps<SurvivingPod> {
     const namespace = meta.name;
-    const listCall: ApiCall = { verb: 'list', resource, namespace, wantItems: false };
+    const listCall: ApiCall = { verb: 'list', resource, namespace, wantItems: true };
     let estimateNs = FINALIZERS_NS;
     if (resource === 'pods') {
       estimateNs = this.#graceOf(namespace) || FINALIZERS_NS;
@@ -155,8 +156,10 @@ export class NamespaceController implements Controller {
     if (deleted !== '') return { error: deleted, waitNs: 0, remaining: '' };
     const list = yield* send(this.#client, listCall);
     const error = errorOf(list);
-    if (error !== '' || list.count === 0) return { error, waitNs: 0, remaining: '' };
-    return { error, waitNs: estimateNs, remaining: `${resource} ${list.count};` };
+    // No request deletes a bundle, so it must not hold up its namespace.
+    const left = (list.items ?? []).filter((item) => !isBundle(item)).length;
+    if (error !== '' || left === 0) return { error, waitNs: 0, remaining: '' };
+    return { error, waitNs: estimateNs, remaining: `${resource} ${left};` };
   }
 
   /** estimateGracefulTerminationForPods: the longest grace of pods that still run. */

@@ -19,6 +19,8 @@ export interface StoredValue {
   readonly bytes: number;
   /** The etcd revision that wrote this value; 0 until the write is applied. */
   resourceVersion: number;
+  /** Only in `KeyGroup.bundles`: the number of values, each of `bytes`. */
+  readonly standsFor?: number;
 }
 
 /** A watch event: one change to one key. */
@@ -51,6 +53,8 @@ interface KeyGroup {
   keys: OverlayMap<number>;
   /** Number of live keys, including the identical keys that each represents. */
   live: number;
+  /** Values from before the run. They have no keys, and only ranges return them. */
+  bundles?: readonly StoredValue[];
 }
 
 /** A live named key in a snapshot. */
@@ -335,6 +339,8 @@ export class GroupRead {
   from = 0;
   to = 0;
   #next = 0;
+  /** The keys of the current page, and the size of their values. */
+  count = 0;
   bytes = 0;
   /** Whether the read's revision has been compacted since the previous page. */
   compacted = false;
@@ -370,16 +376,22 @@ export class GroupRead {
   /** Reads the current page on the server. A retry reads the same page again. */
   readPage(contents: KeyContents, keySpace: KeySpace): void {
     if (this.values === null) {
-      const values = contents.valuesOf(this.group);
+      const values = contents
+        .valuesOf(this.group)
+        .concat(contents.groups[this.group].bundles ?? []);
       this.values = this.#accepts === null ? values : values.filter(this.#accepts);
       this.revision = keySpace.revision;
     } else if (this.revision < keySpace.compactRevision) {
       this.compacted = true;
     }
     this.from = this.#next;
-    const left = this.values.length - this.from;
-    this.to = this.from + (this.compacted ? 0 : this.limit > 0 ? Math.min(this.limit, left) : left);
+    const most = this.compacted ? 0 : this.limit || Infinity;
+    this.count = 0;
     this.bytes = 0;
-    for (let i = this.from; i < this.to; i++) this.bytes += this.values[i].bytes;
+    for (this.to = this.from; this.to < this.values.length && this.count < most; this.to++) {
+      const { bytes, standsFor = 1 } = this.values[this.to];
+      this.count += standsFor;
+      this.bytes += standsFor * bytes;
+    }
   }
 }

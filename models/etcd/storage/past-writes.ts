@@ -15,6 +15,9 @@ const KEY_BYTES = 60;
 /** kube-apiserver attaches the keys of one minute to one lease. */
 const EXPIRY_STEP_NS = 60 * NS_PER_S;
 
+/** If the retained keys exceed the quota, the run starts at this share of it, and can still write. */
+const NEARLY_FULL = 0.9;
+
 export interface PastWrite {
   readonly perSecond: number;
   /** 0 for a delete. */
@@ -82,9 +85,9 @@ function addExpiringKeys({ name, shared }: EtcdCluster, { writes, uptimeNs, ttlN
   return bytes;
 }
 
-/** Call it once, after the cluster has started. */
-export function addPastWrites(cluster: EtcdCluster, past: Past): void {
-  const { writes, uptimeNs, ttlNs } = past;
+/** Call it once, after the cluster has started. Returns the share of `retained` that it added. */
+export function addPastWrites(cluster: EtcdCluster, past: Past): number {
+  const { writes, uptimeNs, ttlNs, retained = [] } = past;
   const [keptNs, untilNextNs] = compactionOf(cluster.shared.scenario, past);
   const haveExpired = ttlNs > 0 && uptimeNs > ttlNs;
   const superseding = writes.filter(({ expires }) => haveExpired || !expires);
@@ -92,7 +95,16 @@ export function addPastWrites(cluster: EtcdCluster, past: Past): void {
   const peak = totalOf(superseding, Math.min(uptimeNs, keptNs + untilNextNs));
   const { keys } = cluster.shared;
   let liveBytes = addExpiringKeys(cluster, past);
-  for (const { count, valueBytes } of past.retained ?? []) {
+  const quota = cluster.shared.scenario.quotaBackendBytes;
+  const used = keys.revisionBytes + peak.bytes;
+  const wanted = retained.reduce(
+    (sum, one) => sum + one.count * objectFileBytes(one.valueBytes),
+    0,
+  );
+  const fits = wanted === 0 || used + wanted <= quota;
+  const share = fits ? 1 : Math.max(0, NEARLY_FULL * quota - used) / wanted;
+  for (const { count: all, valueBytes } of retained) {
+    const count = Math.floor(all * share);
     keys.addUnnamed(count, KEY_BYTES, objectFileBytes(valueBytes));
     liveBytes += count * objectFileBytes(valueBytes);
   }
@@ -105,4 +117,5 @@ export function addPastWrites(cluster: EtcdCluster, past: Past): void {
     backend.free(peak.bytes - kept.bytes);
     memory.past = { revisions, entries: log.count, entryBytes: log.bytes / Math.max(1, log.count) };
   }
+  return share;
 }

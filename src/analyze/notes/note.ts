@@ -52,6 +52,7 @@ const CODES = {
   run: [
     'interrupted',
     'no-space',
+    'stock-over-quota',
     'message-too-large',
     'breakdown',
     'overload',

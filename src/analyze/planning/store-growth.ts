@@ -1,100 +1,194 @@
 /**
- * Predicts when etcd reaches its quota, from database growth in the second half of one run:
+ * Forecasts etcd's database: when it is full, of what, and the retention that fits. Each part grows
+ * at a steady rate until its retention ends, so the size is piecewise linear in time.
  *
- * - every write leaves a revision until compaction, so the history levels off at the writes of one
- *   to two compaction intervals;
- * - events expire after their TTL, so they level off too;
- * - objects that are created faster than they are deleted fill the quota at a steady rate.
- *
- * All writes are assumed to have the same size. Not modelled: file fragmentation.
+ * Not modelled: fragmentation beyond the free pages of one compaction interval.
  */
-import { NS_PER_S } from '../../../engine/core/index.ts';
-import type { RunResult } from '../../run/index.ts';
+import { groupsBy, NS_PER_S } from '../../../engine/core/index.ts';
+import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
+import {
+  OTHER,
+  plainBytes,
+  type StorePart,
+  sizeAt,
+  storeParts,
+  unitsAt,
+} from './store-contents.ts';
+import type { StoredKind, StoreForecast, StoreLimit } from './store-forecast.ts';
+import { retentionThatFits, underLimit } from './store-retention.ts';
 
-const SIZE = 'etcd_mvcc_db_total_size_in_use_in_bytes';
-const CALLS = 'apiserver_request_total';
-/** Compaction keeps one interval of history, so two have accumulated before the next one. */
-const INTERVALS_KEPT = 2;
+const WEEK_SECONDS = 7 * 86_400;
+/** The curve extends to a limit that is reached within this time. */
+export const FORECAST_SECONDS_MAX = 365 * 86_400;
+/** Further kinds are summed. */
+const KINDS_MAX = 7;
+const POINTS_MAX = 40;
+/** By default a retention may fill this share of a limit. */
+const SHARE = 0.7;
 
-export interface StoreGrowth {
-  readonly quotaBytes: number;
-  /** Database size at the end of the run. */
-  readonly nowBytes: number;
-  readonly writtenBytesPerSecond: number;
-  /** Size once the revision history and events reach their steady state. */
-  readonly settledBytes: number;
-  /** Growth rate from objects that are never deleted. */
-  readonly lastingBytesPerSecond: number;
-  /** Seconds until the quota is reached at this load; Infinity = never. */
-  readonly secondsToQuota: number;
+export interface StoreFacts {
+  /** The default is the scenario's quota. */
+  readonly limits?: readonly StoreLimit[];
+  /** The share of a limit that a proposed retention may fill. */
+  readonly share?: number;
+  /** The size at the end of a run. What the scenario's kinds do not explain is 'other'. */
+  readonly simulatedBytes?: number;
+  /** The requests per second that closed loops reached, by the load's name. */
+  readonly rates?: ReadonlyMap<string, number>;
 }
 
-/** Returns the mean rate of matching API requests in the second half of the run. */
-function laterRate(run: RunResult, matches: (labels: Readonly<Record<string, string>>) => boolean) {
-  let sum = 0;
-  for (const { name, field, labels, values } of run.metrics.series) {
-    if (name !== CALLS || field !== 'rate' || !matches(labels)) continue;
-    const later = values.slice(Math.floor(values.length / 2)).filter((value) => value >= 0);
-    for (const value of later) sum += value / later.length;
-  }
-  return sum;
+/** The times at which the growth changes, ascending from 0. */
+function bendsOf(parts: readonly StorePart[]): number[] {
+  const times = parts.flatMap(({ keptSeconds, finishedSeconds = 0 }) => [
+    keptSeconds,
+    finishedSeconds,
+  ]);
+  return [...new Set([0, ...times])].filter(Number.isFinite).sort((a, b) => a - b);
 }
 
-/** Projects the growth of the etcd database; null if the run has no time series of its size. */
-export function storeGrowth(scenario: Scenario, run: RunResult): StoreGrowth | null {
-  const sizes = run.metrics.series.find(({ name, field }) => name === SIZE && field === 'value');
-  const known = [...(sizes?.values ?? [])].filter((value) => value > 0);
-  const later = known.slice(Math.floor(known.length / 2));
-  if (later.length < 2) return null;
-  const stepSeconds = run.metrics.seriesIntervalNs / NS_PER_S;
-  const nowBytes = later[later.length - 1];
-  const grown = Math.max(0, nowBytes - later[0]);
-  const perSecond = grown / ((later.length - 1) * stepSeconds);
-  const { quotaBackendBytes: quotaBytes } = scenario.etcd;
-  const { history, events, lasting } = partsOf(scenario, run, perSecond);
-  const settledBytes = nowBytes + history + events;
-  const free = quotaBytes - settledBytes;
-  // History and events fill the quota first. After they level off, only undeleted objects do.
-  const secondsToQuota =
-    free <= 0
-      ? Math.max(0, quotaBytes - nowBytes) / perSecond
-      : lasting > 0
-        ? free / lasting
-        : Infinity;
+function secondsUntil(bytes: number, group: ReturnType<typeof underLimit>[number]): number {
+  if (group.sizeAt(Infinity) <= bytes) return Infinity;
+  const bends = bendsOf(group.parts);
+  const over = bends.findIndex((seconds) => group.sizeAt(seconds) > bytes);
+  if (over === 0) return 0;
+  const from = bends[(over < 0 ? bends.length : over) - 1];
+  const to = over < 0 ? from + WEEK_SECONDS : bends[over];
+  return (
+    from + ((to - from) * (bytes - group.sizeAt(from))) / (group.sizeAt(to) - group.sizeAt(from))
+  );
+}
+
+function largestFirst(parts: readonly StorePart[], by: 'kind' | 'source', seconds: number) {
+  return groupsBy(parts, (part) => part[by]).sort(
+    (a, b) => sizeAt(b, seconds) - sizeAt(a, seconds),
+  );
+}
+
+/** The cause is the kind that grows most, unless the limit is exceeded from the start. */
+function firstFull(
+  parts: readonly StorePart[],
+  limits: readonly StoreLimit[],
+  periodSeconds: number,
+): StoreForecast['full'] {
+  const [first] = limits
+    .flatMap((limit) =>
+      underLimit(parts, limit).map((group) => ({
+        limit,
+        group,
+        seconds: secondsUntil(limit.bytes, group),
+      })),
+    )
+    .filter(({ seconds }) => seconds < Infinity)
+    .sort((a, b) => a.seconds - b.seconds);
+  if (first === undefined) return null;
+  const { limit, group, seconds } = first;
+  const at = seconds && Math.max(seconds, periodSeconds);
+  const suspects = group.parts.filter(
+    (part) => (seconds === 0 ? part.initial : part.perSecond) > 0,
+  );
+  const [own] = largestFirst(largestFirst(suspects, 'kind', at)[0], 'source', at);
+  const [{ kind, source: name }] = own;
+  const kept = own.reduce((most, { keptSeconds }) => Math.max(most, keptSeconds), 0);
+  const source = { name, keptSeconds: kept < Infinity ? kept : null };
+  return { seconds: Math.round(seconds), limit, kind, ...(name !== '' && { source }) };
+}
+
+function kindsOf(
+  parts: readonly StorePart[],
+  times: readonly number[],
+  periodSeconds: number,
+): StoredKind[] {
+  const end = times[times.length - 1];
+  const named = largestFirst(parts, 'kind', end)
+    .slice(0, KINDS_MAX)
+    .map(([{ kind }]) => kind);
+  const summed = parts.map((part) =>
+    named.includes(part.kind) ? part : { ...part, kind: OTHER, bytes: 0 },
+  );
+  return largestFirst(summed, 'kind', end)
+    .filter((group) => sizeAt(group, end) > 0)
+    .map((group) => ({
+      name: group[0].kind,
+      bytes: times.map((seconds) => Math.round(sizeAt(group, seconds))),
+      objects: Math.round(
+        group.reduce((sum, part) => sum + (part.bytes && unitsAt(part, periodSeconds)), 0),
+      ),
+      objectBytes: Math.round(sizeAt(group, periodSeconds, 'bytes')),
+    }));
+}
+
+function assumptionsOf(parts: readonly StorePart[], kubernetes: KubernetesScenario): string[] {
+  const { controllerManager, accumulation = [], apiServer, load, agents } = kubernetes;
+  const finished = parts.reduce(
+    (sum, part) => sum + (part.finishedSeconds === undefined ? 0 : unitsAt(part, Infinity)),
+    0,
+  );
+  const { isPodGcStated, terminatedPodGcThreshold } = controllerManager;
+  const isUncounted = (one: { verb: string; ratePerSecond: number; stretches?: unknown }) =>
+    one.verb === 'create' && (one.ratePerSecond === 0 || one.stretches !== undefined);
+  const uncounted = [
+    ...load.filter((one) => one.kind === 'replay' || (one.kind === 'requests' && isUncounted(one))),
+    ...agents.filter(({ calls }) => calls?.some(isUncounted)),
+  ];
+  return [
+    ...(!isPodGcStated && finished > terminatedPodGcThreshold
+      ? [
+          'All finished pods are counted. Pod GC keeps only 12,500 by default: to count on it, ' +
+            'set terminated-pod-gc-threshold in the scenario.',
+        ]
+      : []),
+    ...accumulation.flatMap(({ name, evidence }) =>
+      evidence ? `Growth of ${name}: ${evidence.replace(/\.$/, '')}.` : [],
+    ),
+    ...(uncounted.length > 0
+      ? [
+          `Traces and closed loops without a known rate are not projected, such as "${uncounted[0].name}".`,
+        ]
+      : []),
+    ...(apiServer.eventsEtcd ? ['The separate etcd for Events is not projected.'] : []),
+  ];
+}
+
+export function forecastOfParts(
+  parts: readonly StorePart[],
+  { etcd, kubernetes }: Scenario,
+  facts: StoreFacts = {},
+): StoreForecast {
+  const { limits = [{ of: 'database', bytes: etcd.quotaBackendBytes }], share = SHARE } = facts;
+  const periodSeconds = (kubernetes?.uptimeNs ?? 0) / NS_PER_S || WEEK_SECONDS;
+  const full = firstFull(parts, limits, periodSeconds);
+  const end = Math.max(
+    periodSeconds,
+    Math.min(FORECAST_SECONDS_MAX, Math.ceil(1.2 * (full?.seconds ?? 0))),
+  );
+  const bends = bendsOf(parts).filter((seconds) => seconds < end);
+  const some = bends.filter((_, i) => i % Math.ceil(bends.length / POINTS_MAX) === 0);
+  const seconds = [...new Set([...some, periodSeconds, end])].sort((a, b) => a - b);
+  const lasting = parts.filter(({ keptSeconds }) => keptSeconds === Infinity);
+  const fix = full && kubernetes && retentionThatFits(parts, limits, share, kubernetes);
   return {
-    quotaBytes,
-    nowBytes,
-    writtenBytesPerSecond: perSecond,
-    settledBytes,
-    lastingBytesPerSecond: lasting,
-    secondsToQuota,
+    ...{ seconds, kinds: kindsOf(parts, seconds, periodSeconds), limits, periodSeconds },
+    periodBytes: Math.round(sizeAt(parts, periodSeconds)),
+    lastingBytesPerSecond: lasting.reduce((sum, one) => sum + one.perSecond * one.fileBytes, 0),
+    full,
+    ...(fix && { fix }),
+    assumptions: kubernetes ? assumptionsOf(parts, kubernetes) : [],
   };
 }
 
-function partsOf({ etcd, kubernetes }: Scenario, run: RunResult, perSecond: number) {
-  if (kubernetes === null) {
-    const periodic = etcd.autoCompactionMode === 'periodic' && etcd.autoCompactionRetention > 0;
-    if (!periodic) return { history: 0, events: 0, lasting: perSecond };
-    const seconds = etcd.autoCompactionRetention / NS_PER_S;
-    return { history: INTERVALS_KEPT * seconds * perSecond, events: 0, lasting: 0 };
-  }
-  const { etcdCompactionIntervalNs: interval, eventTtlNs } = kubernetes.apiServer;
-  if (interval === 0) return { history: 0, events: 0, lasting: perSecond };
-  const verbs = (wanted: string, isEvent: boolean) =>
-    laterRate(run, ({ verb, resource, subresource, scope, code }) => {
-      const isOfOne = subresource === '' && scope === 'resource';
-      const whole = verb === wanted && isOfOne && /^2/.test(code ?? '');
-      return whole && (resource === 'events') === isEvent;
-    });
-  const reads = /^(GET|LIST|WATCH|CONNECT)$/;
-  const writes = laterRate(run, ({ verb, code }) => !reads.test(verb) && /^2/.test(code ?? ''));
-  const bytes = writes === 0 ? 0 : perSecond / writes;
-  const events = verbs('POST', true);
-  const stays = Math.max(0, verbs('POST', false) - verbs('DELETE', false));
-  return {
-    history: (INTERVALS_KEPT * interval * perSecond) / NS_PER_S,
-    events: (events * bytes * eventTtlNs) / NS_PER_S,
-    lasting: stays * bytes,
-  };
+export function forecastStore(
+  given: Scenario,
+  cluster: KubernetesScenario,
+  facts: StoreFacts = {},
+): StoreForecast {
+  const load = cluster.load.map((one) => {
+    const ratePerSecond = facts.rates?.get(one.name);
+    return ratePerSecond === undefined ? one : { ...one, ratePerSecond };
+  });
+  const scenario = { ...given, kubernetes: { ...cluster, load } };
+  const parts = storeParts(scenario, scenario.kubernetes);
+  const age = ((cluster.uptimeNs ?? 0) + given.horizonNs) / NS_PER_S;
+  const unexplained = Math.max(0, (facts.simulatedBytes ?? 0) - sizeAt(parts, age));
+  return forecastOfParts([...parts, plainBytes(OTHER, unexplained)], scenario, facts);
 }

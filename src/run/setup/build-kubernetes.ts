@@ -57,6 +57,7 @@ import type {
 } from '../../../spec/scenario/index.ts';
 import { IDEAL_CLOCK } from '../../scenario/index.ts';
 import { asObject, Invariants } from '../checks/invariants.ts';
+import type { RunWarning } from '../result.ts';
 import { etcdWarnings } from '../warnings/etcd-warnings.ts';
 import { ineffectiveSettings } from '../warnings/ineffective-settings.ts';
 import { overfullWarning, unplacedWarning } from '../warnings/start-warnings.ts';
@@ -127,7 +128,7 @@ export function buildKubernetes(
     nodes,
     timeline,
     start: () => {
-      base.start();
+      base.start(scenario);
       for (const component of components) component.start(true);
       for (const { elector } of k3s) elector.start(true);
       nodes.start(true);
@@ -144,6 +145,7 @@ export function buildKubernetes(
       timeline: timeline.report(podsNotCreated(etcd)),
       warnings: [
         ...etcdWarnings(etcd, base.eventsEtcd),
+        ...base.uptimeWarnings,
         ...unplacedWarning(unplaced.length - initial.leftPending),
         ...overfullWarning(overfull),
         ...unfinishedWarnings(etcd, loads, ctx.sim.nowNs),
@@ -297,6 +299,7 @@ class Base {
   readonly lifecycleLog: LifecycleLog;
   /** API addresses that nodes and users connect to. */
   readonly apiAddresses: readonly string[];
+  uptimeWarnings: readonly RunWarning[] = [];
   readonly #ctx: ModelContext;
   readonly #thresholds: Scenario['thresholds'];
   readonly kubernetes: KubernetesScenario;
@@ -367,6 +370,7 @@ class Base {
       uids: this.uids,
       preloaded: (resource) => ({
         items: this.#preloaded.get(resource) ?? NO_OBJECTS,
+        bundles: this.#store.resource(resource).past.bundles,
         resourceVersion: this.#store.resource(resource).cluster.shared.keys.revision,
       }),
     });
@@ -504,7 +508,7 @@ class Base {
     };
   }
 
-  start(): void {
+  start(scenario: Scenario): void {
     if (this.credentials.isSkewed) this.library.tokens.watchClocks();
     this.invariants.start();
     const lists = [...this.#preloaded.values()].map(({ items }) => items);
@@ -515,7 +519,7 @@ class Base {
     this.eventsEtcd?.start();
     for (const pod of this.#etcdPods) pod.start();
     this.servers.start();
-    addUptime(this.kubernetes, this.#store, this.servers);
+    this.uptimeWarnings = addUptime(this.kubernetes, scenario, this.#store, this.servers);
     startReadyzPoller(this.library, this.apiAddresses, this.#thresholds);
   }
 }

@@ -1,14 +1,21 @@
 /** Gives a started cluster the history of `kubernetes.uptime` (docs/models/uptime.md). */
-import { NS_PER_S } from '../../../engine/core/index.ts';
+import { groupsBy, NS_PER_S } from '../../../engine/core/index.ts';
 import {
   type ApiServers,
   type ObjectStore,
   steadyHistorySize,
 } from '../../../models/apiserver/index.ts';
 import { addPastWrites } from '../../../models/etcd/index.ts';
-import { type SteadyWrite, steadyWrites } from '../../../models/workload/index.ts';
+import {
+  bundlesOf,
+  pastObjects,
+  type SteadyWrite,
+  steadyWrites,
+  stocksOf,
+} from '../../../models/workload/index.ts';
 import type { ResourceName } from '../../../spec/objects/index.ts';
-import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
+import type { KubernetesScenario, Scenario } from '../../../spec/scenario/index.ts';
+import type { RunWarning } from '../result.ts';
 
 function meanSizes(store: ObjectStore): (resource: ResourceName) => number {
   const known = new Map<ResourceName, number>();
@@ -39,17 +46,34 @@ function fillWatchCaches(servers: ApiServers, writes: SteadyWrite[], uptimeNs: n
   }
 }
 
+const OVER_QUOTA: RunWarning = {
+  code: 'stock-over-quota',
+  message: "More objects pile up than etcd's quota holds. The run has only those that fit.",
+  hint: 'A real cluster would reject all writes by now.',
+  clause: 'etcd is full before the uptime ends',
+};
+
 export function addUptime(
   kubernetes: KubernetesScenario,
+  scenario: Scenario,
   store: ObjectStore,
   servers: ApiServers,
-): void {
+): RunWarning[] {
   const { uptimeNs = 0, apiServer } = kubernetes;
-  if (uptimeNs === 0) return;
-  const writes = steadyWrites(kubernetes, store.main.shared.sim.horizonNs, meanSizes(store));
+  if (uptimeNs === 0) return [];
+  const writes = steadyWrites(kubernetes, scenario.horizonNs, meanSizes(store), scenario.warmupNs);
+  const piles = stocksOf(kubernetes, scenario, writes).map((stock) => ({
+    stock,
+    count: pastObjects(stock, uptimeNs / NS_PER_S),
+    valueBytes: stock.bytes,
+  }));
+  let fits = true;
   fillWatchCaches(servers, writes, uptimeNs);
   for (const cluster of store.clusters) {
-    addPastWrites(cluster, {
+    const own = piles.filter(({ stock }) => store.resource(stock.resource).cluster === cluster);
+    const share = addPastWrites(cluster, {
+      // The Events of the load are among the writes, so that they expire.
+      retained: own.filter(({ stock }) => stock.retention?.list !== 'kubeAPIServer'),
       uptimeNs,
       ttlNs: apiServer.eventTtlNs,
       compactionIntervalNs: apiServer.etcdCompactionIntervalNs,
@@ -61,7 +85,15 @@ export function addUptime(
           { perSecond: deletes, valueBytes: 0, expires: false },
         ]),
     });
+    fits &&= share === 1;
+    for (const group of groupsBy(own, ({ stock }) => stock.resource)) {
+      const bundles = group.flatMap(({ stock, count }) =>
+        bundlesOf(stock, Math.floor(count * share)),
+      );
+      store.setPast(group[0].stock.resource, bundles);
+    }
   }
   const pageBytes = servers.replicas[0].storage.checkedPageBytes?.() ?? 0;
   for (const { memory } of store.main.members) memory.periodicResponseBytes = pageBytes;
+  return fits ? [] : [OVER_QUOTA];
 }

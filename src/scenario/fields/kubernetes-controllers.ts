@@ -48,5 +48,23 @@ export const controllerFields = {
     example: '100',
     ...INT32,
   }),
+  successfulJobsHistoryLimit: field.integer({
+    description: 'CronJob: finished Jobs to keep, with their pods.',
+    defaultNote: '3',
+    example: '0',
+    ...INT32,
+  }),
+  revisionHistoryLimit: field.integer({
+    description: 'Deployment: old ReplicaSets to keep.',
+    defaultNote: '10',
+    example: '0',
+    ...INT32,
+  }),
+  spread: field.duration({
+    description: 'CronJob: the schedules of the copies are spread over this time, at most `every`.',
+    defaultNote: 'all are due together',
+    min: '0s',
+    example: '1h',
+  }),
   suspend: field.boolean({ description: 'CronJob: do not create Jobs.', default: 'false' }),
 };

@@ -57,6 +57,12 @@ export const requestFields = {
     default: 'false',
     flag: 'dryRun=All',
   }),
+  lifetime: field.duration({
+    description: 'create: each object is deleted after this time, as by a TTL.',
+    defaultNote: 'kept until a `delete` load takes it',
+    min: '1s',
+    example: '24h',
+  }),
   scope: field.choice(['resource', 'namespace', 'cluster'], {
     description: 'list, watch: scope of the request.',
     default: 'cluster',
@@ -88,7 +94,7 @@ export const requestFields = {
   only: field.string({
     description:
       'customresources: name of the object sets that stand for one kind. The load uses only ' +
-      'their objects, in every namespace, and a list reads no others.',
+      'their objects, in every namespace, and a list reads no others. A create adds to the kind.',
     defaultNote: 'all custom resources',
     example: 'helmreleases',
   }),

@@ -353,6 +353,7 @@ class Parts {
       largeClusterSizeThreshold: flags.number('large-cluster-size-threshold', 50),
       unhealthyZoneThreshold: flags.number('unhealthy-zone-threshold', 0.55),
       terminatedPodGcThreshold: flags.number('terminated-pod-gc-threshold', 12_500),
+      ...(flags.has('terminated-pod-gc-threshold') && { isPodGcStated: true }),
       endpointUpdatesBatchPeriodNs: flags.durationNs('endpointslice-updates-batch-period', 0),
       maxEndpointsPerSlice: flags.number('max-endpoints-per-slice', 100, 1),
       hpaSyncPeriodNs: flags.durationNs('horizontal-pod-autoscaler-sync-period', 15 * S),

@@ -276,6 +276,7 @@ function storageOf(value: ObjectSetValue, path: string, checker: Checker) {
 }
 
 function controlsOf(value: ObjectSetValue) {
+  const { successfulJobsHistoryLimit, revisionHistoryLimit, spread } = value;
   return {
     minReadyNs: value.minReadySeconds * 1e9,
     paused: value.paused,
@@ -286,6 +287,9 @@ function controlsOf(value: ObjectSetValue) {
     activeDeadlineNs: (value.activeDeadlineSeconds ?? Infinity) * 1e9,
     ttlAfterFinishedNs: (value.ttlSecondsAfterFinished ?? Infinity) * 1e9,
     suspend: value.suspend,
+    ...(successfulJobsHistoryLimit !== undefined && { successfulJobsHistoryLimit }),
+    ...(revisionHistoryLimit !== undefined && { revisionHistoryLimit }),
+    ...(spread !== undefined && { spreadNs: Math.min(spread, value.every) }),
   };
 }
 

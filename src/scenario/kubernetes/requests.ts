@@ -22,7 +22,8 @@ const REWRITES = ['update', 'patch', 'apply'];
 const VERBS_OF = [
   ['changes', REWRITES],
   ['subresource', ['get', ...REWRITES]],
-  ['only', ['get', 'list', ...REWRITES]],
+  ['lifetime', ['create']],
+  ['only', ['get', 'list', 'create', ...REWRITES]],
   ['dryRun', ['create', ...REWRITES, 'delete', 'deletecollection']],
 ] as const;
 
@@ -99,6 +100,7 @@ export function requestsOf(
     bytes: value?.size ?? DEFAULT_BYTES,
     ...(value?.size !== undefined && { isSized: true }),
     ...(value?.changes !== undefined && { changes: value.changes }),
+    ...(value?.lifetime !== undefined && { lifetimeNs: value.lifetime }),
     ...(value?.dryRun && { dryRun: true }),
   };
 }

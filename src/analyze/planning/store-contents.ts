@@ -1,0 +1,134 @@
+/** Lists what a scenario keeps in etcd: its objects, what piles up, and old revisions. */
+import { groupsBy, NS_PER_S } from '../../../engine/core/index.ts';
+import { compactionOf, objectFileBytes } from '../../../models/etcd/index.ts';
+import {
+  kindOf,
+  resourceOf,
+  type SteadyWrite,
+  type Stock,
+  steadyWrites,
+  stockAt,
+  stocksOf,
+} from '../../../models/workload/index.ts';
+import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
+import { podCount, type Scenario } from '../../scenario/index.ts';
+
+export const REVISIONS = 'old revisions';
+export const OTHER = 'other';
+
+/** `initial` units at time 0, and a stock of further ones. A part without objects counts bytes. */
+export interface StorePart extends Omit<Stock, 'resource' | 'simulatedSeconds'> {
+  readonly resource?: Stock['resource'];
+  readonly initial: number;
+  /** Of one unit. */
+  readonly fileBytes: number;
+}
+
+export function unitsAt(part: StorePart, seconds: number): number {
+  return part.initial + (part.perSecond > 0 ? stockAt(part, seconds) : 0);
+}
+
+export function sizeAt(
+  parts: readonly StorePart[],
+  seconds: number,
+  of: 'fileBytes' | 'bytes' = 'fileBytes',
+): number {
+  return parts.reduce((sum, part) => sum + (part[of] && part[of] * unitsAt(part, seconds)), 0);
+}
+
+export function plainBytes(
+  kind: string,
+  initial: number,
+  perSecond = 0,
+  keptSeconds = 0,
+): StorePart {
+  return { source: '', kind, bytes: 0, fileBytes: 1, initial, perSecond, keptSeconds };
+}
+
+function listedParts(kubernetes: KubernetesScenario): StorePart[] {
+  const part = (resource: Stock['resource'], name: string, count: number, bytes: number) => ({
+    ...plainBytes(kindOf(resource, name), count),
+    ...{ resource, bytes, fileBytes: objectFileBytes(bytes) },
+  });
+  return [
+    ...kubernetes.nodeGroups.map(({ count, objectBytes }) => part('nodes', '', count, objectBytes)),
+    ...kubernetes.objects.flatMap((set) => {
+      const { kind, name, copies, bytes, template } = set;
+      return [
+        ...(kind === 'Pod' ? [] : [part(resourceOf(set).name, name, copies, bytes)]),
+        ...(kind === 'Deployment' ? [part('replicasets', name, copies, bytes)] : []),
+        ...(template
+          ? [part('pods', name, podCount({ ...kubernetes, objects: [set] }), template.bytes)]
+          : []),
+      ];
+    }),
+  ];
+}
+
+/** One part per kind, with its mean size. An import has thousands of object sets. */
+function merged(listed: readonly StorePart[]): StorePart[] {
+  const present = listed.filter(({ initial }) => initial > 0);
+  return groupsBy(present, ({ kind }) => kind).map((parts) => {
+    const initial = parts.reduce((sum, part) => sum + part.initial, 0);
+    return {
+      ...parts[0],
+      initial,
+      bytes: sizeAt(parts, 0, 'bytes') / initial,
+      fileBytes: sizeAt(parts, 0) / initial,
+    };
+  });
+}
+
+/** How long an old revision stays in the file: the retention of compaction, and its period. */
+export function revisionSeconds({ etcd, kubernetes }: Scenario, writesPerSecond: number): number {
+  const compactionIntervalNs = kubernetes?.apiServer.etcdCompactionIntervalNs ?? 0;
+  if (compactionIntervalNs === 0 && etcd.autoCompactionMode === 'off') return Infinity;
+  const writes = [{ perSecond: writesPerSecond, valueBytes: 0, expires: false }];
+  const [keptNs, periodNs] = compactionOf(etcd, {
+    compactionIntervalNs,
+    writes,
+    uptimeNs: 3600 * NS_PER_S,
+  });
+  return (keptNs + periodNs) / NS_PER_S;
+}
+
+/** An object's first revision becomes an old one only when it is deleted. */
+function revisions(scenario: Scenario, writes: readonly SteadyWrite[]): StorePart {
+  let [count, fileBytes] = [0, 0];
+  for (const { resource, creates, updates, deletes, bytes } of writes) {
+    const ended = resource === 'events' || resource === 'replicasets' ? creates : deletes;
+    count += creates + updates + deletes;
+    fileBytes += (updates + ended) * objectFileBytes(bytes) + deletes * objectFileBytes(0);
+  }
+  return plainBytes(REVISIONS, 0, fileBytes, revisionSeconds(scenario, count));
+}
+
+/** A separate etcd for Events is left out. */
+export function storeParts(scenario: Scenario, kubernetes: KubernetesScenario): StorePart[] {
+  const listed = merged(listedParts(kubernetes));
+  const meanBytes = (wanted: Stock['resource']): number => {
+    const parts = listed.filter(({ resource }) => resource === wanted);
+    return sizeAt(parts, 0, 'bytes') / parts.reduce((sum, { initial }) => sum + initial, 0) || 0;
+  };
+  const isMain = ({ resource }: Pick<Stock, 'resource'>): boolean =>
+    resource !== 'events' || !kubernetes.apiServer.eventsEtcd;
+  const writes = steadyWrites(kubernetes, scenario.horizonNs, meanBytes, Infinity).filter(isMain);
+  const growing: StorePart[] = [
+    ...stocksOf(kubernetes, scenario, writes)
+      .filter(isMain)
+      .map((stock) => ({ ...stock, initial: 0, fileBytes: objectFileBytes(stock.bytes) })),
+    revisions(scenario, writes),
+  ];
+  const { preloadKeys, preloadValueBytes } = scenario.etcd;
+  const preloaded = preloadKeys * objectFileBytes(preloadValueBytes);
+  // An import preloads the rest of the real database, which has its Events and revisions already.
+  const isPresent = ({ kind, keptSeconds }: StorePart): boolean =>
+    kubernetes.calibration !== undefined &&
+    keptSeconds < Infinity &&
+    (kind === REVISIONS || kind === 'events');
+  const present = growing
+    .filter(isPresent)
+    .map((part) => ({ ...part, initial: unitsAt(part, Infinity), perSecond: 0 }));
+  const other = plainBytes(OTHER, Math.max(0, preloaded - sizeAt(present, 0)));
+  return [...listed, ...present, ...growing.filter((part) => !isPresent(part)), other];
+}

@@ -1,0 +1,110 @@
+/** Words the forecast of etcd's database: when it is full, of what, and what fixes it. */
+import { FORECAST_SECONDS_MAX, type StoreForecast, type StoreLimit } from '../analyze/index.ts';
+import { type Paragraphs, paragraphs } from './brief.ts';
+import { formatBytes, formatCount, formatSeconds } from './format.ts';
+import { lines, type Section, span } from './report.ts';
+
+const DAY_SECONDS = 86_400;
+const KINDS_SHOWN = 3;
+const ASSUMPTIONS_SHOWN = 2;
+
+export function spanText(seconds: number): string {
+  const days = seconds / DAY_SECONDS;
+  if (days < 2) return formatSeconds(seconds).replace(/\.0+ /, ' ');
+  return days < 730 ? `${Number(days.toPrecision(3))} days` : `${Math.round(days / 365)} years`;
+}
+
+/** Sizes are decimal, as those of objects in a scenario are. */
+function sizeText(bytes: number): string {
+  const [unit, name] = bytes >= 1e12 ? [1e12, 'TB'] : bytes >= 1e9 ? [1e9, 'GB'] : [1e6, 'MB'];
+  return `${Number((bytes / unit).toPrecision(3))} ${name}`;
+}
+
+function limitText({ of, bytes, provider }: StoreLimit): string {
+  const size = bytes % 1e6 === 0 ? sizeText(bytes) : formatBytes(bytes).replace(/\.0+ /, ' ');
+  if (provider === undefined) return `its quota of ${size}`;
+  return `${provider.toUpperCase()}'s ${size}${of === 'kind' ? ' for one type' : ''}`;
+}
+
+/** A clause such as "etcd reaches its quota of 2 GiB after 4 h". */
+export function fullClause({ full, periodBytes, periodSeconds, limits }: StoreForecast): string {
+  if (full === null) {
+    const limit = limits.find(({ of }) => of === 'database');
+    const size = `etcd holds ${sizeText(periodBytes)} after ${spanText(periodSeconds)}`;
+    return limit ? `${size}, and never reaches ${limitText(limit)}` : size;
+  }
+  const { seconds, limit, kind } = full;
+  const [subject, verbs] =
+    limit.of === 'kind' ? [kind, ['exceed', 'reach']] : ['etcd', ['exceeds', 'reaches']];
+  if (seconds === 0) return `${subject} ${verbs[0]} ${limitText(limit)} from the start`;
+  return `${subject} ${verbs[1]} ${limitText(limit)} after ${spanText(seconds)}`;
+}
+
+function contentsText({ kinds, seconds, periodSeconds }: StoreForecast, count: number): string {
+  const texts = kinds
+    .slice(0, count)
+    .map(({ name, bytes, objects, objectBytes }) =>
+      objects > 0
+        ? `${sizeText(objectBytes)} of ${name} (${formatCount(objects)})`
+        : `${sizeText(bytes[seconds.indexOf(periodSeconds)])} of ${name}`,
+    );
+  return `After ${spanText(periodSeconds)}: ${texts.join(', ')}.`;
+}
+
+function causeTexts({ full, lastingBytesPerSecond }: StoreForecast): string[] {
+  const daily = `The database grows by ${sizeText(lastingBytesPerSecond * DAY_SECONDS)} per day.`;
+  if (full?.source === undefined) return lastingBytesPerSecond > 0 ? [daily] : [];
+  const { name, keptSeconds } = full.source;
+  const what = name === full.kind ? 'objects' : full.kind;
+  if (keptSeconds === null) return [`Nothing deletes the ${what} of "${name}". ${daily}`];
+  return [`"${name}" keeps its ${what} for ${spanText(keptSeconds)}.`];
+}
+
+function fixTexts({ full, fix }: StoreForecast): string[] {
+  if (full === null) return [];
+  if (fix === undefined)
+    return [
+      'No retention is short enough. Store or write less, compact more often, or raise the limit.',
+    ];
+  const changes = fix.changes.map(
+    ({ source, field, value, ttlSeconds }) =>
+      `${ttlSeconds === undefined ? `${field}: ${value}` : `ttlSecondsAfterFinished: ${ttlSeconds}`} for "${source}"`,
+  );
+  return [
+    `${[...new Set(changes)].join(', ')}. The database then settles at ${sizeText(fix.settledBytes)}.`,
+    ...fix.changes.map(({ set }) => `-s ${set}`),
+  ];
+}
+
+/** The cause and the fix, below a title that has `fullClause`. */
+export function storeExplanation(store: StoreForecast): Paragraphs[] {
+  return [
+    paragraphs('Cause', [...causeTexts(store), contentsText(store, KINDS_SHOWN)]),
+    paragraphs('Try', fixTexts(store)),
+    paragraphs('Assumed', store.assumptions.slice(0, ASSUMPTIONS_SHOWN), 'warn'),
+  ];
+}
+
+function allTexts(store: StoreForecast, kinds: number): string[] {
+  const fix = fixTexts(store).map((text, i) => (i === 0 && store.fix ? `Try ${text}` : text));
+  return [
+    [`At this load, ${fullClause(store)}.`, ...causeTexts(store)].join(' '),
+    contentsText(store, kinds),
+    ...fix,
+  ];
+}
+
+/** For a screen whose title is about something else. It is empty unless objects fill the database. */
+export function storeWarning(store: StoreForecast | undefined): Paragraphs[] {
+  if (!store?.full || store.full.seconds > FORECAST_SECONDS_MAX) return [];
+  if (store.kinds.every(({ objects }) => objects === 0)) return [];
+  return [
+    paragraphs('etcd', [...allTexts(store, KINDS_SHOWN), ...store.assumptions.slice(0, 1)], 'warn'),
+  ];
+}
+
+export function storeSections(store: StoreForecast | undefined): Section[] {
+  if (store === undefined) return [];
+  const texts = [...allTexts(store, Infinity), ...store.assumptions];
+  return [{ title: 'Database growth', blocks: [lines(...texts.map((text) => [span(text)]))] }];
+}
