@@ -17,10 +17,10 @@ const BUNDLES_MAX = 20_000;
 
 /** The objects from before the run. With the run's own, they are the stock at the horizon. */
 export function pastObjects(stock: Stock, uptimeSeconds: number): number {
-  const { simulatedSeconds: own } = stock;
+  const { simulatedSeconds: own, initial = 0 } = stock;
   return own === Infinity
     ? 0
-    : Math.round(stockAt(stock, own + uptimeSeconds) - stockAt(stock, own));
+    : Math.round(stockAt(stock, own + uptimeSeconds) - stockAt(stock, own) + initial);
 }
 
 export function bundlesOf(stock: Stock, count: number): KubeObject[] {

@@ -43,6 +43,8 @@ export interface Stock {
   readonly kind: string;
   readonly bytes: number;
   readonly perSecond: number;
+  /** The objects that exist when the load begins. */
+  readonly initial?: number;
   /** The age at which an object is deleted; Infinity = never. */
   readonly keptSeconds: number;
   /** Only for finished pods: the age at which they finish. */
@@ -68,11 +70,13 @@ export function kindOf(resource: ResourceName, name: string): string {
 
 /** The number of objects after the load has run for this long. */
 export function stockAt(
-  stock: Pick<Stock, 'perSecond' | 'keptSeconds' | 'finishedSeconds'>,
+  stock: Pick<Stock, 'initial' | 'perSecond' | 'keptSeconds' | 'finishedSeconds'>,
   seconds: number,
 ): number {
-  const { perSecond, keptSeconds, finishedSeconds = 0 } = stock;
-  return perSecond * Math.max(0, Math.min(seconds, keptSeconds) - finishedSeconds);
+  const { perSecond, keptSeconds, finishedSeconds = 0, initial = 0 } = stock;
+  if (!(perSecond > 0)) return initial;
+  const made = (age: number): number => perSecond * Math.max(0, age - finishedSeconds);
+  return Math.min(initial + made(seconds), Math.max(initial, made(keptSeconds)));
 }
 
 function stock(flow: Flow, resource: ResourceName, bytes: number, name = flow.source): Stock {
@@ -282,7 +286,7 @@ function eventStock(
 /** The pod garbage collector deletes the oldest finished pods beyond its threshold. */
 function withPodCollection(stocks: Stock[], threshold: number): Stock[] {
   const spanOf = (one: Stock): number => one.keptSeconds - (one.finishedSeconds ?? 0);
-  const finished = stocks.filter((one) => one.finishedSeconds !== undefined);
+  const finished = stocks.filter((one) => one.finishedSeconds !== undefined && one.perSecond > 0);
   let perSecond = finished.reduce((sum, one) => sum + one.perSecond, 0);
   let left = threshold;
   for (const shortest of finished.sort((a, b) => spanOf(a) - spanOf(b))) {
@@ -295,7 +299,7 @@ function withPodCollection(stocks: Stock[], threshold: number): Stock[] {
         ),
       }));
     }
-    left -= stockAt(shortest, Infinity);
+    left -= shortest.perSecond * spanOf(shortest);
     perSecond -= shortest.perSecond;
   }
   return stocks;
@@ -307,11 +311,19 @@ export function stocksOf(
   writes: readonly SteadyWrite[],
 ): Stock[] {
   const { load, objects, accumulation = [], controllerManager } = kubernetes;
-  const stated = accumulation.map(({ name, resource, perSecond, bytes, lifetimeNs }) => {
+  const stated = accumulation.map(({ name, resource, perSecond, stored, bytes, lifetimeNs }) => {
     const retention = { list: 'accumulation', field: 'lifetime', activeSeconds: 0 } as const;
     const keptSeconds = lifetimeNs / NS_PER_S;
     return stock(
-      { source: name, perSecond, keptSeconds, simulatedSeconds: 0, retention },
+      {
+        source: name,
+        initial: stored,
+        perSecond,
+        keptSeconds,
+        simulatedSeconds: 0,
+        retention,
+        ...(resource === 'pods' && { finishedSeconds: 0 }),
+      },
       resource,
       bytes,
     );

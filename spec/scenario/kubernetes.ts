@@ -395,6 +395,7 @@ export interface AccumulationScenario {
   readonly perSecond: number;
   readonly bytes: number;
   readonly lifetimeNs: number;
+  readonly stored: number;
   readonly evidence: string;
 }
 

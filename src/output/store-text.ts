@@ -94,7 +94,7 @@ function allTexts(store: StoreForecast, kinds: number): string[] {
   ];
 }
 
-/** For a screen whose title is about something else. It is empty unless objects fill the database. */
+/** For a screen with another title. It is empty unless objects fill the database. */
 export function storeWarning(store: StoreForecast | undefined): Paragraphs[] {
   if (!store?.full || store.full.seconds > FORECAST_SECONDS_MAX) return [];
   if (store.kinds.every(({ objects }) => objects === 0)) return [];

@@ -15,7 +15,7 @@ const KEY_BYTES = 60;
 /** kube-apiserver attaches the keys of one minute to one lease. */
 const EXPIRY_STEP_NS = 60 * NS_PER_S;
 
-/** If the retained keys exceed the quota, the run starts at this share of it, and can still write. */
+/** If the retained keys exceed the quota, the run starts at this share, and can still write. */
 const NEARLY_FULL = 0.9;
 
 export interface PastWrite {

@@ -24,16 +24,12 @@ export interface StorePart extends Omit<Stock, 'resource' | 'simulatedSeconds'> 
   readonly fileBytes: number;
 }
 
-export function unitsAt(part: StorePart, seconds: number): number {
-  return part.initial + (part.perSecond > 0 ? stockAt(part, seconds) : 0);
-}
-
 export function sizeAt(
   parts: readonly StorePart[],
   seconds: number,
   of: 'fileBytes' | 'bytes' = 'fileBytes',
 ): number {
-  return parts.reduce((sum, part) => sum + (part[of] && part[of] * unitsAt(part, seconds)), 0);
+  return parts.reduce((sum, part) => sum + (part[of] && part[of] * stockAt(part, seconds)), 0);
 }
 
 export function plainBytes(
@@ -116,7 +112,11 @@ export function storeParts(scenario: Scenario, kubernetes: KubernetesScenario): 
   const growing: StorePart[] = [
     ...stocksOf(kubernetes, scenario, writes)
       .filter(isMain)
-      .map((stock) => ({ ...stock, initial: 0, fileBytes: objectFileBytes(stock.bytes) })),
+      .map((stock) => ({
+        ...stock,
+        initial: stock.initial ?? 0,
+        fileBytes: objectFileBytes(stock.bytes),
+      })),
     revisions(scenario, writes),
   ];
   const { preloadKeys, preloadValueBytes } = scenario.etcd;
@@ -128,7 +128,7 @@ export function storeParts(scenario: Scenario, kubernetes: KubernetesScenario): 
     (kind === REVISIONS || kind === 'events');
   const present = growing
     .filter(isPresent)
-    .map((part) => ({ ...part, initial: unitsAt(part, Infinity), perSecond: 0 }));
+    .map((part) => ({ ...part, initial: stockAt(part, Infinity), perSecond: 0 }));
   const other = plainBytes(OTHER, Math.max(0, preloaded - sizeAt(present, 0)));
   return [...listed, ...present, ...growing.filter((part) => !isPresent(part)), other];
 }

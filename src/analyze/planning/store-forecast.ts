@@ -5,7 +5,7 @@ export interface StoredKind {
   readonly name: string;
   /** Its part of the database file at each of `StoreForecast.seconds`. */
   readonly bytes: readonly number[];
-  /** The objects and their encoded size at `StoreForecast.periodSeconds`; 0 if it has no objects. */
+  /** The objects and their encoded size at `StoreForecast.periodSeconds`; 0 without objects. */
   readonly objects: number;
   readonly objectBytes: number;
 }
@@ -50,7 +50,7 @@ export interface StoreForecast {
     /** The load or object set that adds most of that kind. Null `keptSeconds` is forever. */
     readonly source?: { readonly name: string; readonly keptSeconds: number | null };
   } | null;
-  /** The changes with which no limit is reached, and the size at which the database then settles. */
+  /** The changes with which no limit is reached, and the size at which it then settles. */
   readonly fix?: { readonly changes: readonly RetentionChange[]; readonly settledBytes: number };
   /** What the forecast assumes, one sentence each. */
   readonly assumptions: readonly string[];

@@ -5,16 +5,10 @@
  * Not modelled: fragmentation beyond the free pages of one compaction interval.
  */
 import { groupsBy, NS_PER_S } from '../../../engine/core/index.ts';
+import { stockAt } from '../../../models/workload/index.ts';
 import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
-import {
-  OTHER,
-  plainBytes,
-  type StorePart,
-  sizeAt,
-  storeParts,
-  unitsAt,
-} from './store-contents.ts';
+import { OTHER, plainBytes, type StorePart, sizeAt, storeParts } from './store-contents.ts';
 import type { StoredKind, StoreForecast, StoreLimit } from './store-forecast.ts';
 import { retentionThatFits, underLimit } from './store-retention.ts';
 
@@ -40,8 +34,8 @@ export interface StoreFacts {
 
 /** The times at which the growth changes, ascending from 0. */
 function bendsOf(parts: readonly StorePart[]): number[] {
-  const times = parts.flatMap(({ keptSeconds, finishedSeconds = 0 }) => [
-    keptSeconds,
+  const times = parts.flatMap(({ keptSeconds, initial, perSecond, finishedSeconds = 0 }) => [
+    Math.max(0, keptSeconds - initial / perSecond),
     finishedSeconds,
   ]);
   return [...new Set([0, ...times])].filter(Number.isFinite).sort((a, b) => a - b);
@@ -112,7 +106,7 @@ function kindsOf(
       name: group[0].kind,
       bytes: times.map((seconds) => Math.round(sizeAt(group, seconds))),
       objects: Math.round(
-        group.reduce((sum, part) => sum + (part.bytes && unitsAt(part, periodSeconds)), 0),
+        group.reduce((sum, part) => sum + (part.bytes && stockAt(part, periodSeconds)), 0),
       ),
       objectBytes: Math.round(sizeAt(group, periodSeconds, 'bytes')),
     }));
@@ -121,7 +115,7 @@ function kindsOf(
 function assumptionsOf(parts: readonly StorePart[], kubernetes: KubernetesScenario): string[] {
   const { controllerManager, accumulation = [], apiServer, load, agents } = kubernetes;
   const finished = parts.reduce(
-    (sum, part) => sum + (part.finishedSeconds === undefined ? 0 : unitsAt(part, Infinity)),
+    (sum, part) => sum + (part.finishedSeconds === undefined ? 0 : stockAt(part, Infinity)),
     0,
   );
   const { isPodGcStated, terminatedPodGcThreshold } = controllerManager;

@@ -65,10 +65,18 @@ function changesOf(
     kept % 3600 === 0 ? `${kept / 3600}h` : kept % 60 === 0 ? `${kept / 60}m` : `${kept}s`;
   const value = stepSeconds === undefined ? duration : String(Math.floor(seconds / stepSeconds));
   const isTtl = stepSeconds === undefined && parts.some(({ resource }) => resource === 'jobs');
-  return pathsOf(source, kubernetes).map((path) => ({
+  const changes = pathsOf(source, kubernetes).map((path) => ({
     ...{ source: name, field: field.replace(/.*\./, ''), value, set: `${path}=${value}` },
     ...(isTtl && { ttlSeconds: seconds }),
   }));
+  const stored = Math.floor(parts[0].perSecond * kept);
+  if (parts[0].initial <= stored) return changes;
+  // The older objects must be deleted too.
+  const [path] = pathsOf({ ...source, field: 'stored' }, kubernetes);
+  return [
+    ...changes,
+    { source: name, field: 'stored', value: `${stored}`, set: `${path}=${stored}` },
+  ];
 }
 
 /** Objects that are now deleted also leave old revisions. */
@@ -85,7 +93,10 @@ function shortened(
     const keptSeconds = kept.get(part) ?? Infinity;
     if (keptSeconds >= part.keptSeconds) return part;
     const deleted = part.keptSeconds === Infinity ? part.perSecond * part.fileBytes : 0;
-    return [{ ...part, keptSeconds }, plainBytes(REVISIONS, 0, deleted, history)];
+    return [
+      { ...part, keptSeconds, initial: Math.min(part.initial, part.perSecond * keptSeconds) },
+      plainBytes(REVISIONS, 0, deleted, history),
+    ];
   });
 }
 

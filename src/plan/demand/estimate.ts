@@ -33,7 +33,8 @@ const PERIODS_MAX = 4;
 const QPS = 5000;
 /** A host that is large enough to show the demand of any cluster that can be simulated. */
 export const LARGE_HOST = { cores: 96, memoryGiB: 1536 } as const;
-const MEMORY_BYTES = LARGE_HOST.memoryGiB * GIB;
+/** More than can pile up in any cluster. */
+const MEMORY_BYTES = 1e6 * GIB;
 const SMALL_RUN_CORES = 16;
 
 /** The settings that put etcd on one disk of this profile. */

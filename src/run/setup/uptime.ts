@@ -59,8 +59,8 @@ export function addUptime(
   store: ObjectStore,
   servers: ApiServers,
 ): RunWarning[] {
-  const { uptimeNs = 0, apiServer } = kubernetes;
-  if (uptimeNs === 0) return [];
+  const { uptimeNs = 0, apiServer, accumulation = [] } = kubernetes;
+  if (uptimeNs === 0 && accumulation.every(({ stored }) => stored === 0)) return [];
   const writes = steadyWrites(kubernetes, scenario.horizonNs, meanSizes(store), scenario.warmupNs);
   const piles = stocksOf(kubernetes, scenario, writes).map((stock) => ({
     stock,

@@ -9,11 +9,17 @@ const fields = {
   }),
   resource: field.string({ description: 'Plural resource name.', default: 'customresources' }),
   rate: field.rate({
-    description: 'Objects added per second, beyond those of `objects`.',
+    description: 'Objects added per second.',
     required: true,
     min: '0/s',
     max: '100000/s',
     example: '0.1/s',
+  }),
+  stored: field.integer({
+    description: 'Objects that exist already, beyond those of `objects`. They need no `uptime`.',
+    default: '0',
+    min: '0',
+    max: '1000000000',
   }),
   size: field.bytes({
     description: 'Bytes of one object.',

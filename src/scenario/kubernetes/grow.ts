@@ -74,6 +74,7 @@ export function grown(
       accumulation: cluster.accumulation.map((one) => ({
         ...one,
         perSecond: one.perSecond * factor,
+        stored: Math.round(one.stored * factor),
       })),
     }),
     nodeGroups: grownGroups(nodeGroups, factor),

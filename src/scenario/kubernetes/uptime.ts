@@ -36,9 +36,9 @@ export function accumulationOf(
     accumulation.map(({ name }) => name),
     'kind',
   );
-  return accumulation.map(({ name, rate, size, lifetime, evidence = '', ...entry }, i) => {
+  return accumulation.map(({ name, rate, stored, size, lifetime, evidence = '', ...entry }, i) => {
     const resource = resourceOf(entry.resource, `${path}[${i}].resource`, checker);
     const bytes = size ?? resourceInfo(resource).typicalBytes;
-    return { name, resource, perSecond: rate, bytes, lifetimeNs: lifetime, evidence };
+    return { name, resource, perSecond: rate, stored, bytes, lifetimeNs: lifetime, evidence };
   });
 }
