@@ -309,14 +309,15 @@ export class Load {
     const labels = { ...load.template.labels, [LABEL_COPY]: name };
     const meta = metaOf(this.#world.uids, sim.nowNs, { name, namespace, labels });
     const { replicas } = load;
-    const template = podTemplate(load.template, labels, 'v1');
+    const simulated = load.simulated ?? load;
+    const template = podTemplate(simulated.template, labels, 'v1');
     const selector = selectorOf({ [LABEL_COPY]: name });
     const workload = load.asJobs
       ? newJob(meta, CHURNED_BYTES, replicas, template)
       : newDeployment(meta, CHURNED_BYTES, { replicas, selector, template });
     this.#createObject(workload);
     this.#alive.push({ resource: workload.resource, path: meta.path });
-    sim.schedule(load.lifetimeNs, this.#endType, index);
+    sim.schedule(simulated.lifetimeNs, this.#endType, index);
     sim.schedule(this.#gapNs(load.podsPerSecond / load.replicas, load.arrivals), this.#nextType);
   }
 

@@ -198,7 +198,8 @@ function loadStocks(load: LoadScenario, { objects }: KubernetesScenario, times: 
   const { template, replicas, namespaces, asJobs } = load;
   const activeSeconds = asJobs ? jobRunNs(template) / NS_PER_S : 0;
   const flow: Flow = {
-    ...{ source, namespace: load.name, namespaces, simulatedSeconds },
+    ...{ source, namespace: load.name, namespaces },
+    simulatedSeconds: load.simulated ? load.simulated.lifetimeNs / NS_PER_S : simulatedSeconds,
     perSecond: load.podsPerSecond / replicas,
     keptSeconds: Math.min(load.lifetimeNs, lastsNs) / NS_PER_S,
     retention: { list: 'load', field: 'churn.lifetime', activeSeconds },

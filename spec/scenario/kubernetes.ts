@@ -439,6 +439,8 @@ export type LoadScenario = {
       readonly podsPerSecond: number;
       readonly replicas: number;
       readonly lifetimeNs: number;
+      /** Replaces these two for the run's own workloads, but not for what piles up. */
+      readonly simulated?: { readonly template: PodTemplateScenario; readonly lifetimeNs: number };
       readonly namespaces: number;
       readonly arrivals: 'poisson' | 'constant';
     }

@@ -1,21 +1,32 @@
 /** Reads from a run the quantities besides CPU and memory that have a limit. All scale linearly. */
-import { assert, NS_PER_S } from '../../../engine/core/index.ts';
+import { assert, groupsBy, NS_PER_S } from '../../../engine/core/index.ts';
 import { crdCost } from '../../../models/apiserver/index.ts';
 import { decodedBytes, type ResourceName, resourceInfo } from '../../../spec/objects/index.ts';
-import { busyWorkers, type PointSummary } from '../../analyze/index.ts';
+import {
+  busyWorkers,
+  closedLoopRates,
+  type PointSummary,
+  sizeAt,
+  storeParts,
+} from '../../analyze/index.ts';
 import { podCount, type Scenario } from '../../scenario/index.ts';
 import { type Judged, podsPerSecondOf } from '../../trial/index.ts';
+import { cronLoadOf, meanShare } from './cron-bursts.ts';
 import type { Cause, ClusterDemand } from './demand.ts';
 
 export type Counted =
   /** By resource: the bytes in etcd. `count` has the objects. */
   | 'stored'
+  /** By name: the bytes of one kind among the 'stored' customresources. */
+  | 'custom kind'
   /** By work queue: the mean of busy workers. `count` has the configured workers. */
   | 'workers'
   /** By priority level: the mean of seats in use. `count` has the level's seats on one server. */
   | 'seats'
   /** CPU seconds for the start of an API server. */
   | 'start'
+  /** By load: the requests per second of a closed loop. */
+  | 'closed loop'
   | 'disk bytes'
   | 'pod rate'
   | 'endpoints';
@@ -52,6 +63,24 @@ function stored({ detail, amount, count }: Cause, ratio: number): Cause {
   return counted('stored', bytes, detail, count);
 }
 
+function customKinds(scenario: Scenario, kubernetes: NonNullable<Scenario['kubernetes']>): Cause[] {
+  const parts = storeParts(scenario, kubernetes).filter(
+    ({ resource }) => resource === 'customresources',
+  );
+  const age = ((kubernetes.uptimeNs ?? 0) + scenario.horizonNs) / NS_PER_S;
+  return groupsBy(parts, ({ kind }) => kind).map((own) =>
+    counted('custom kind', sizeAt(own, age, 'bytes'), own[0].kind),
+  );
+}
+
+/** Each custom kind is a type of its own. Custom resources of no known kind count as one more. */
+export function largestTypeBytes(demand: Pick<ClusterDemand, 'counts'>): number {
+  const types = countsBy(demand, 'stored').map(({ detail, amount }) =>
+    detail === 'customresources' ? amount - countOf(demand, 'custom kind') : amount,
+  );
+  return Math.max(0, ...types, ...countsBy(demand, 'custom kind').map(({ amount }) => amount));
+}
+
 function seats(summary: PointSummary): Cause[] {
   const levels = new Set(summary.metrics.flatMap(({ labels }) => labels.priority_level ?? []));
   return [...levels].map((level) => {
@@ -73,10 +102,11 @@ function endpoints(kubernetes: NonNullable<Scenario['kubernetes']>): number {
 
 /** `memory` has the causes of the API server's memory. */
 export function countsOf(
-  { scenario: { kubernetes }, summary, run }: Judged,
+  { scenario, summary, run }: Judged,
   memory: readonly Cause[],
   isSteady: boolean,
 ): Cause[] {
+  const { kubernetes } = scenario;
   const transferred = metricValues(summary, 'wavetank_disk_transferred_bytes_total', 'rate');
   const disk = counted('disk bytes', Math.max(0, ...transferred));
   if (kubernetes === null) return [disk];
@@ -93,14 +123,18 @@ export function countsOf(
     crdCost({ get }, kubernetes.apiServer, 'StartNs') +
     get('storage.decodeByteNs') * countOf({ counts: types }, 'stored');
   const podRate = isSteady
-    ? podsPerSecondOf({ kubernetes })
+    ? podsPerSecondOf(scenario) + cronLoadOf(scenario).meanPodsPerSecond
     : Math.max(0, ...metricValues(summary, 'wavetank_pods_started_total', 'rate'));
   return [
     disk,
     ...types,
+    ...[...closedLoopRates(scenario, run)].map(([name, rate]) =>
+      counted('closed loop', rate, name),
+    ),
+    ...customKinds(scenario, kubernetes),
     ...seats(summary),
     ...busyWorkers(isSteady ? [run] : []).map(({ name, used, size }) =>
-      counted('workers', used * size, name, size),
+      counted('workers', used * size * meanShare(scenario, name), name, size),
     ),
     counted('start', startNs / NS_PER_S),
     counted('pod rate', podRate),

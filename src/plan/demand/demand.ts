@@ -5,6 +5,7 @@ import type { CauseDemand, ReplicaDemand } from '../../run/result.ts';
 import { COMPONENTS, type ControlPlaneComponent, type Scenario } from '../../scenario/index.ts';
 import type { Judged } from '../../trial/index.ts';
 import { countsOf, metricValues } from './counts.ts';
+import { meanShare } from './cron-bursts.ts';
 import { hasBursts } from './pod-loads.ts';
 
 export interface Cause extends Omit<CauseDemand, 'counted'> {
@@ -125,7 +126,10 @@ export function demandOf(judged: Judged): ClusterDemand {
     return {
       cpu: causesOf(replicas, 'cpu'),
       memory: causesOf(replicas, 'memory'),
-      rateLimits: limiters.map((one) => ({ ...one, amount: one.amount * qps || 0 })),
+      rateLimits: limiters.map((one) => ({
+        ...one,
+        amount: one.amount * qps * meanShare(scenario, one.detail) || 0,
+      })),
     };
   });
   const most = (name: string, statistic: 'max' | 'rate'): number =>

@@ -18,9 +18,10 @@ import { judgeRuns, type ReadScenario, type Study, withTimes } from '../../trial
 import { clusterOf } from '../lookups.ts';
 import { GIB } from '../margin.ts';
 import type { Replica } from '../peak.ts';
+import { withCronBurst } from './cron-bursts.ts';
 import { type Decline, WORKLOADS_MIN, whyWorkloadsDiffer } from './declines.ts';
 import { type ClusterDemand, demandOf } from './demand.ts';
-import { podLoads } from './pod-loads.ts';
+import { podLoads, withEarlyEnds } from './pod-loads.ts';
 import type { ScaleModel } from './scale-model.ts';
 
 export const SHRUNK_NODES = [20, 100] as const;
@@ -44,12 +45,18 @@ export function diskSettings(profile: string): string[] {
   return [disk, 'etcd.walDisk=null', 'etcd.backendDisk=null'];
 }
 
-/** Defaults the uptime to a week, unless a calibration already includes the cluster's history. */
+/**
+ * Defaults the uptime to a week, unless a calibration already includes the cluster's history. Adds
+ * the burst of CronJobs, except to the failovers that a plan injects.
+ */
 export function forPlanning(read: ReadScenario): ReadScenario {
-  const { kubernetes } = read([]);
-  if (kubernetes === null || (kubernetes.uptimeNs ?? kubernetes.calibration) !== undefined)
-    return read;
-  return (more) => read(['kubernetes.uptime=168h', ...more]);
+  const { kubernetes, faults } = read([]);
+  if (kubernetes === null) return read;
+  const hasHistory = (kubernetes.uptimeNs ?? kubernetes.calibration) !== undefined;
+  return (more) => {
+    const scenario = read(hasHistory ? more : ['kubernetes.uptime=168h', ...more]);
+    return scenario.faults.length > faults.length ? scenario : withCronBurst(scenario);
+  };
 }
 
 /** Removes what would stop a run before it shows the demand: etcd's quota and container limits. */
@@ -115,7 +122,9 @@ export function shrunkRuns(forms: readonly Scenario[]): Scenario[] {
   const starts = [...workload, ...loads].map(({ startNs }) => startNs);
   const warmupNs = Math.max(0, ...starts) + WARMUP_S * NS_PER_S;
   const horizonNs = warmupNs + periods * PERIOD_S * NS_PER_S;
-  return forms.map((form) => withTimes(smallRun(form), warmupNs, horizonNs));
+  return forms.map((form) =>
+    withCronBurst(withEarlyEnds(withTimes(smallRun(form), warmupNs, horizonNs))),
+  );
 }
 
 /** Identifies everything that the runs depend on. */
