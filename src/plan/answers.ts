@@ -12,7 +12,7 @@ import type {
 } from '../analyze/index.ts';
 import type { GrowthCurve } from './growth.ts';
 import type { HostPlan, HostSize, HostUse } from './hosts.ts';
-import type { ConfiguredLimit, Limit } from './limits.ts';
+import type { ConfiguredLimit, Fit, Limit } from './limits.ts';
 import type { ManagedLimit, ManagedPlan } from './managed.ts';
 import type { FleetMargin, MarginSummary } from './margin.ts';
 import type { HostLoad, Load } from './peak.ts';
@@ -41,6 +41,8 @@ export interface SizeEstimate extends HostPlan {
 
 export interface SizeAnswer extends Sizing {
   readonly name: string;
+  /** Absent if the verdict is `undecided`. */
+  readonly fit?: Fit;
   /** The fraction of CPU, memory and disk that must stay free. */
   readonly headroom: number;
   /** This field and the following ones describe the run at `size`. */
@@ -97,6 +99,8 @@ export interface CapacityAnswer {
   readonly row: CapacityRow;
   /** `good` if some value passes, and `bad` if all fail. */
   readonly verdict?: CapacityVerdict;
+  /** Of the easiest value in the range, such as today's cluster. Absent if that is not known. */
+  readonly fit?: Fit;
   /** The value to plan for, with margin and headroom; '' if no value has them. */
   readonly recommended?: string;
   /** The cluster at `recommended`, if the search grows it. */

@@ -78,8 +78,9 @@ async function estimateOf(
   const model = isDecline(runs) ? runs : await scaleModelOf(runs, supply.scenario, options.study);
   if (supply.managed !== undefined) {
     const found = isDecline(model) ? await measuredModel(question, options) : model;
-    const today = new CapacityEstimate(question, found, supply).demandAt(range.low);
-    const { tier } = planTier(supply.managed, today, supply.scenario, supply);
+    const onAny = new CapacityEstimate(question, found, supply);
+    const choice = { ...supply, nodesMax: onAny.nodesAt(range.high) };
+    const { tier } = planTier(supply.managed, onAny.demandAt(range.low), supply.scenario, choice);
     return new CapacityEstimate(question, found, { ...supply, tier });
   }
   if (isDecline(model)) return model;

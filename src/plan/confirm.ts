@@ -40,7 +40,7 @@ export interface SteadyOutcome extends Outcome {
 export type Attempt<Plan, Result extends Outcome = Outcome> = Result & { readonly plan: Plan };
 
 export const NOISE = 1.1;
-const ATTEMPTS_MAX = 6;
+export const ATTEMPTS_MAX = 6;
 /** A cluster of more pods needs more memory than a workstation has. */
 export const CONFIRMED_PODS_MAX = 500_000;
 /** The runs of one cluster size stay inconclusive after this many events. */

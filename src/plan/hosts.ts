@@ -5,9 +5,9 @@ import { profilesByName } from '../import/index.ts';
 import { parseScenario, type Scenario } from '../scenario/index.ts';
 import type { ClusterDemand } from './demand/demand.ts';
 import { type Disk, diskOf, diskShare, diskUse } from './disk.ts';
-import { type ConfiguredLimit, configuredLimits, diskLimit, holds } from './limits.ts';
+import { type ConfiguredLimit, configuredLimits, diskLimit, type Fit, holds } from './limits.ts';
 import { GIB, type MarginSummary, MODEL_ERROR, marginSummary, OS_GIB } from './margin.ts';
-import { type Peak, peakOf } from './peak.ts';
+import { type Load, type Peak, peakOf } from './peak.ts';
 import {
   type CloudProvider,
   type DiskNeed,
@@ -58,6 +58,7 @@ export interface HostPlan
   readonly size: HostSize;
   /** False if even the largest hosts, which `size` then names, are too small. */
   readonly fits: boolean;
+  readonly fit?: Fit;
   /** With one host down. */
   readonly use: HostUse;
   /** After a host crash; on a single host, after a restart of the API server. */
@@ -150,16 +151,20 @@ function planFor(
       Math.ceil((DATABASE_COPIES * (quota ?? scenario.etcd.quotaBackendBytes)) / GIB) + WAL_GIB,
   };
   const offers = offersOf(cloud, disk);
-  const smallest = offers.find(
-    ({ cores, memoryGiB, order }) =>
-      cores >= Math.max(needed.cores, least?.cores ?? 0) &&
-      memoryGiB >= Math.max(needed.bytes / GIB, least?.memoryGiB ?? 0) &&
-      order?.exceeds === undefined,
-  );
-  const { cores, memoryGiB, order } = smallest ?? offers[offers.length - 1];
+  const holding = (load: Load): Offer[] =>
+    offers.filter(
+      ({ cores, memoryGiB, order }) =>
+        cores >= Math.max(load.cores, least?.cores ?? 0) &&
+        memoryGiB >= Math.max(load.bytes / GIB, least?.memoryGiB ?? 0) &&
+        order?.exceeds === undefined,
+    );
+  const smallest = holding(needed).at(0);
+  const chosen = smallest ?? holding({ ...peak, bytes: peak.bytes + OS_GIB * GIB }).at(-1);
+  const { cores, memoryGiB, order } = chosen ?? offers[offers.length - 1];
   return {
     size: { hosts, cores, memoryGiB, disk: on.profile },
-    fits: smallest !== undefined,
+    fits: chosen !== undefined,
+    fit: smallest ? 'fits' : chosen ? 'tight' : 'exceeds',
     use: {
       cpu: steady.cores / cores,
       memory: (steady.bytes / GIB + OS_GIB) / memoryGiB,
@@ -186,5 +191,5 @@ export function planHosts(
   const plans = choices.hostCounts
     .filter((hosts) => hosts >= (least?.hosts ?? 0))
     .map((hosts) => planFor(hosts, demand, scenario, { ...choices, disks }, least));
-  return plans.find(({ fits }) => fits) ?? plans[plans.length - 1];
+  return plans.find(({ fit }) => fit === 'fits') ?? plans[plans.length - 1];
 }

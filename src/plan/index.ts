@@ -21,6 +21,8 @@ export { type CapacityQuery, capacityQuestions, growthRange } from './capacity-q
 export { confirm, type PlanOptions } from './confirm.ts';
 export { type Decline, isDecline } from './demand/declines.ts';
 export { ESTIMATE_ERROR } from './demand/error.ts';
+export type { NoEstimate } from './duration.ts';
+export { FLEET_COVERAGE } from './fleet-margin.ts';
 export type { GrowthCurve } from './growth.ts';
 export {
   HOST_SIZES,
@@ -30,10 +32,18 @@ export {
   hostUse,
   type SizeResult,
 } from './hosts.ts';
-export type { ConfiguredLimit, Limit } from './limits.ts';
+export { type ConfiguredLimit, holds, type Limit } from './limits.ts';
 export type { ManagedLimit, ManagedPlan } from './managed.ts';
-export { type FleetMargin, GIB, MODEL_ERROR, OS_GIB, valueWithMargin } from './margin.ts';
+export {
+  type FleetMargin,
+  GIB,
+  MODEL_ERROR,
+  OS_GIB,
+  PUBLISHED_PODS_PER_NODE,
+  valueWithMargin,
+} from './margin.ts';
 export { type HostLoad, RECOVERY_SECONDS_MAX } from './peak.ts';
+export { nodesFor, type PodCount, withPods } from './pod-count.ts';
 export { PROVIDERS, type Provider } from './provider.ts';
 export { answer, type Tried } from './released/capacity.ts';
 export { declineText } from './released/declined.ts';

@@ -7,7 +7,7 @@ import { countsBy } from './demand/counts.ts';
 import { type ClusterDemand, qpsOf } from './demand/demand.ts';
 import { diskOf, diskShare } from './disk.ts';
 import { hostOf } from './lookups.ts';
-import { GIB, MODEL_ERROR, marginOf } from './margin.ts';
+import { GIB, MODEL_ERROR, marginOf, sizeMargin } from './margin.ts';
 import { mappedBytesOf, type Peak, replicasOf } from './peak.ts';
 
 export interface Limit {
@@ -40,6 +40,18 @@ export interface ConfiguredLimit extends Limit {
 
 export function holds({ withMargin, value }: Limit): boolean {
   return withMargin <= value;
+}
+
+/** `tight`: the simulated use fits, but not with its margin and headroom. */
+export type Fit = 'fits' | 'tight' | 'exceeds';
+
+export function isExceeded({ required, value }: Limit): boolean {
+  return required > value;
+}
+
+export function fitOf(limits: readonly Limit[]): Fit {
+  if (limits.some(isExceeded)) return 'exceeds';
+  return limits.every(holds) ? 'fits' : 'tight';
 }
 
 export function asHeadroom(
@@ -119,7 +131,7 @@ function remedyOf(limit: ConfiguredLimit, scenario: Scenario): Remedy | undefine
  */
 export function configuredLimits(
   demand: ClusterDemand,
-  { peakCauses }: Peak,
+  { peakCauses, headroom }: Peak,
   scenario: Scenario,
 ): ConfiguredLimit[] {
   return peakCauses.flatMap(({ component, cpu, memory }) => {
@@ -149,7 +161,12 @@ export function configuredLimits(
     const resident = memory.total - mappedBytesOf(memory);
     const size = [quota, demand.databaseBytes];
     return [
-      ...limit('--quota-backend-bytes', size, MODEL_ERROR.memory, 'backend quota'),
+      ...limit(
+        '--quota-backend-bytes',
+        size,
+        sizeMargin(scenario, demand) / (1 - headroom),
+        'backend quota',
+      ),
       ...limit('--kube-api-qps', [qpsOf(scenario, component), ...calls], MODEL_ERROR.cpu),
       ...limit('memoryLimit', [least('memoryLimitBytes'), resident], margin.memory),
       ...limit('cpuQuota', [least('cpuQuotaCores'), cpu.total], MODEL_ERROR.cpu),

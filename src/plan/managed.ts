@@ -1,12 +1,15 @@
 /** Compares a cluster's demand with the published limits of a managed control plane. */
 
+import { groupsBy } from '../../engine/core/index.ts';
+import { nodeCount } from '../analyze/index.ts';
 import { UserError } from '../host/user-error.ts';
-import type { Scenario } from '../scenario/index.ts';
+import { hasProduction, type Scenario } from '../scenario/index.ts';
+import { podsPerSecondOf } from '../trial/index.ts';
 import { countOf, countsBy } from './demand/counts.ts';
-import type { ClusterDemand } from './demand/demand.ts';
-import { holds, type Limit, limitOf } from './limits.ts';
+import { type ClusterDemand, totalOf } from './demand/demand.ts';
+import { type Fit, fitOf, holds, isExceeded, type Limit, limitOf } from './limits.ts';
 import { clusterOf } from './lookups.ts';
-import { MODEL_ERROR, marginOf } from './margin.ts';
+import { MODEL_ERROR, marginOf, sizeMargin } from './margin.ts';
 import {
   BEYOND_TIERS,
   type ManagedProvider,
@@ -23,6 +26,8 @@ export interface ManagedLimit
   readonly liftedBy?: string;
   /** Set if this tier publishes no figure. `value` is then that of this larger tier. */
   readonly boundedBy?: string;
+  /** What the simulated use rests on. */
+  readonly assumption?: string;
 }
 
 export interface ManagedPlan {
@@ -31,7 +36,10 @@ export interface ManagedPlan {
   readonly note?: string;
   /** False if the cluster exceeds this tier. Unless a tier was given, it is then the largest. */
   readonly fits: boolean;
-  /** Fullest first. */
+  readonly fit?: Fit;
+  /** A larger tier that has the headroom that this one lacks, or a smaller one that lacks it. */
+  readonly alternative?: Pick<ManagedPlan, 'tier' | 'note' | 'fit' | 'limits'>;
+  /** Exceeded limits first, and then the fullest. */
   readonly limits: readonly ManagedLimit[];
   /** The quantities for which this tier publishes no limit, with the cluster's use. */
   readonly unknown: readonly Pick<Limit, 'name' | 'unit' | 'demand'>[];
@@ -52,13 +60,43 @@ const COUNTED: readonly (keyof ManagedUse)[] = [
   'endpoints',
 ];
 
-function useOf(demand: ClusterDemand): Required<ManagedUse> {
+/** Each partition has its objects' share of the file. The rest, such as Events, may be in one. */
+function largestPartition(demand: ClusterDemand, { partitions = [] }: Tier): number {
+  const types = countsBy(demand, 'stored');
+  const groups = groupsBy(types, ({ detail }) => (partitions.includes(detail) ? detail : ''));
+  const share = Math.max(0, ...groups.map(totalOf)) / Math.max(1, totalOf(types));
+  return Math.max(share * demand.databaseBytes, demand.databaseBytes - totalOf(types));
+}
+
+const BURST_WAITS =
+  "a one-time load can wait for the provider's pod rate. No run includes that wait.";
+
+/** Without one-time loads, which a limit on the pod rate only delays. */
+function lastingPodRate(rate: number, { nodes }: ClusterDemand, scenario: Scenario): number {
+  const kinds = clusterOf(scenario).load.map(({ kind }) => kind);
+  const isOnce = kinds.some((kind) => ['create', 'scale', 'rollout'].includes(kind));
+  if (!isOnce || kinds.includes('replay')) return rate;
+  return Math.min(rate, (podsPerSecondOf(scenario) * nodes) / Math.max(1, nodeCount(scenario)));
+}
+
+function assumptionOn(quantity: keyof ManagedUse, scenario: Scenario): string | undefined {
+  if (quantity === 'partitionBytes')
+    return 'the database is divided among the partitions as its objects are.';
+  if (quantity !== 'watches') return undefined;
+  const rule = 'a kubelet watches each Secret and ConfigMap that its pods mount.';
+  if (!hasProduction(scenario.kubernetes)) return rule;
+  const { mounts } = Object(clusterOf(scenario).written.production);
+  return `${rule} Each application pod mounts ${mounts} of each (kubernetes.production.mounts).`;
+}
+
+function useOf(demand: ClusterDemand, tier: Tier): Required<ManagedUse> {
   const types = countsBy(demand, 'stored');
   const objects = (type: string): number => types.find(({ detail }) => detail === type)?.count ?? 0;
   const { memory } = demand.components['kube-apiserver'];
   const seats = countOf(demand, 'seats') + DEVIATIONS * Math.sqrt(countOf(demand, 'seats'));
   return {
     ...{ nodes: demand.nodes, pods: demand.pods, databaseBytes: demand.databaseBytes },
+    partitionBytes: largestPartition(demand, tier),
     largestTypeBytes: Math.max(0, ...types.map(({ amount }) => amount)),
     watches: memory.find(({ cause }) => cause === 'watches')?.count ?? 0,
     // Each request in flight holds at least one seat.
@@ -70,16 +108,17 @@ function useOf(demand: ClusterDemand): Required<ManagedUse> {
   };
 }
 
+type TierPlan = Omit<ManagedPlan, 'provider' | 'beyond'>;
+
 function planOn(
   [tier, ...larger]: readonly Tier[],
   demand: ClusterDemand,
   scenario: Scenario,
   headroom: number,
-): Omit<ManagedPlan, 'provider' | 'beyond'> {
-  const use = useOf(demand);
-  // Published clusters say nothing on these sizes, so only an import's gap widens their margin.
-  const { hasGap, memory } = marginOf('kube-apiserver', scenario, demand);
-  const sizeMargin = hasGap ? memory : MODEL_ERROR.memory;
+): TierPlan {
+  const use = useOf(demand, tier);
+  const { hasGap } = marginOf('kube-apiserver', scenario, demand);
+  const ofSizes = sizeMargin(scenario, demand);
   const limits = tier.limits.flatMap((own): ManagedLimit[] => {
     const { quantity, label: name, unit } = own;
     const above = larger.flatMap(({ name: tierName, limits }) =>
@@ -90,39 +129,91 @@ function planOn(
     // A tier that publishes no figure cannot hold more than a larger tier that does.
     const { value, reduce, condition, source } = own.value === null ? (above[0] ?? own) : own;
     if (value === null) return [];
-    const margin = unit === 'bytes' || quantity === 'watches' ? sizeMargin : MODEL_ERROR.cpu;
+    const margin = unit === 'bytes' || quantity === 'watches' ? ofSizes : MODEL_ERROR.cpu;
     const factor = COUNTED.includes(quantity) ? 1 : margin / (1 - headroom);
+    const partitioned = larger.find(({ partitions }) => partitions && quantity === 'databaseBytes');
     const used = use[quantity];
+    const required = unit === 'perSecond' ? lastingPodRate(used, demand, scenario) : used;
     return [
       {
         ...limitOf({ kind: 'published', name, unit }, value, used, used * factor),
-        ...{ reduce, condition, source },
-        liftedBy: above.find((one) => one.value > value)?.tierName,
+        ...{ required, reduce, condition, source },
+        liftedBy: above.find((one) => one.value > value)?.tierName ?? partitioned?.name,
+        assumption: required < used ? BURST_WAITS : assumptionOn(quantity, scenario),
         boundedBy: own.value === null ? above[0].tierName : undefined,
       },
     ];
   });
-  limits.sort((a, b) => b.withMargin / b.value - a.withMargin / a.value);
+  limits.sort(
+    (a, b) =>
+      Number(isExceeded(b)) - Number(isExceeded(a)) ||
+      b.withMargin / b.value - a.withMargin / a.value,
+  );
   const unknown = tier.limits.flatMap(({ value, label: name, unit, quantity }) =>
     value === null ? { name, unit, demand: use[quantity] } : [],
   );
-  return { tier: tier.name, note: tier.note, fits: limits.every(holds), limits, unknown, hasGap };
+  const fit = fitOf(limits);
+  return {
+    tier: tier.name,
+    note: tier.note,
+    fit,
+    fits: fit !== 'exceeds',
+    limits,
+    unknown,
+    hasGap,
+  };
 }
 
-/** Plans on the named tier, or else on the smallest that holds the demand. */
+/**
+ * The smallest tier that holds the use with the error of the models, or else with the fewest limits
+ * within that error. Headroom alone is no reason for a larger tier, which is only named.
+ */
+function smallestOf(
+  tiers: readonly Tier[],
+  demand: ClusterDemand,
+  scenario: Scenario,
+  headroom: number,
+): TierPlan {
+  const [plans, bare] = [headroom, 0].map((free) =>
+    tiers.map((_, i) => planOn(tiers.slice(i), demand, scenario, free)),
+  );
+  const risks = bare.map(({ fits, limits }) =>
+    fits ? limits.filter((limit) => !holds(limit)).length : Infinity,
+  );
+  const plan = plans[risks.indexOf(Math.min(...risks))];
+  if (!plan.fits) return plans[plans.length - 1];
+  const other = plans.find(({ fit }) => fit === (plan.fit === 'tight' ? 'fits' : 'tight'));
+  return {
+    ...plan,
+    alternative: other && {
+      tier: other.tier,
+      note: other.note,
+      fit: other.fit,
+      limits: other.limits,
+    },
+  };
+}
+
+interface TierChoice {
+  readonly headroom: number;
+  readonly tier?: string;
+  /** The node count that the cluster may grow to. */
+  readonly nodesMax?: number;
+}
+
+/** Plans on the named tier, or else on the smallest that the provider advises. */
 export function planTier(
   provider: ManagedProvider,
   demand: ClusterDemand,
   scenario: Scenario,
-  { headroom, tier }: { readonly headroom: number; readonly tier?: string },
+  { headroom, tier, nodesMax = demand.nodes }: TierChoice,
 ): ManagedPlan {
   const tiers = tiersOf(provider, { version: clusterOf(scenario).version, nodes: demand.nodes });
-  const plans = tiers.map((_, i) => planOn(tiers.slice(i), demand, scenario, headroom));
-  const found =
-    tier === undefined
-      ? (plans.find(({ fits }) => fits) ?? plans.at(-1))
-      : plans.find((plan) => plan.tier.toLowerCase() === tier.toLowerCase());
-  if (found !== undefined) return { provider, ...found, beyond: BEYOND_TIERS[provider] };
+  const about = { provider, beyond: BEYOND_TIERS[provider] };
+  const advised = tiers.filter(({ advisedBelowNodes = Infinity }) => nodesMax < advisedBelowNodes);
+  if (tier === undefined) return { ...about, ...smallestOf(advised, demand, scenario, headroom) };
+  const named = tiers.findIndex(({ name }) => name.toLowerCase() === tier.toLowerCase());
+  if (named >= 0) return { ...about, ...planOn(tiers.slice(named), demand, scenario, headroom) };
   throw new UserError({
     code: 'WT8041',
     message: `--tier: ${provider} has no tier '${tier}' for this Kubernetes version`,

@@ -41,8 +41,8 @@ type Size = Pick<ClusterSize, 'nodes' | 'pods'>;
 
 /**
  * An API server's extra CPU grows with the nodes, whose agents send requests. Agents are pods, so
- * nodes that are emptier than the published ones count in proportion. The other components cache
- * the same objects, so they get the same factor on memory. They serve none of that traffic.
+ * nodes that are emptier than the published ones are assumed to count in proportion. The other
+ * components cache the same objects, so they get the same factor on memory, but no extra CPU.
  */
 export function marginOf(component: ControlPlaneComponent, scenario: Scenario, size: Size): Margin {
   const { kubernetes } = scenario;
@@ -63,17 +63,30 @@ export function marginOf(component: ControlPlaneComponent, scenario: Scenario, s
   };
 }
 
+/**
+ * The factor on stored bytes and watches, for etcd's quota and a provider's limits alike. Published
+ * clusters say nothing on these, so only an import's gap widens it.
+ */
+export function sizeMargin(scenario: Scenario, size: Size): number {
+  const { hasGap, memory } = marginOf('kube-apiserver', scenario, size);
+  return hasGap ? memory : MODEL_ERROR.memory;
+}
+
 /** The margin as an answer reports it. */
 export interface MarginSummary {
   /** The API server's margin, if it is the wide one. */
   readonly margin?: FleetMargin;
+  /** The cores that `margin` omits, because the nodes have few pods. */
+  readonly omittedCores?: number;
   /** The components that have the wide margin. */
   readonly unmeasured?: readonly ControlPlaneComponent[];
 }
 
 export function marginSummary(scenario: Scenario, size: Size): MarginSummary {
   const { memory, cores, isWide } = marginOf('kube-apiserver', scenario, size);
+  const full = marginOf('kube-apiserver', scenario, { nodes: size.nodes, pods: Infinity });
   return {
+    omittedCores: full.cores - cores,
     margin: isWide ? { memory, cores } : undefined,
     unmeasured: COMPONENTS.filter((component) => marginOf(component, scenario, size).isWide),
   };

@@ -61,6 +61,7 @@ export interface Peak extends Pick<PlacedDemand, 'causes' | 'forecast'> {
   readonly peak: HostLoad;
   /** Each host's use with all hosts up, and its need with margin, headroom and operating system. */
   readonly hosts: readonly (HostLoad & { readonly host: string; readonly needed: Load })[];
+  readonly headroom: number;
   /** The most that any host needs. */
   readonly needed: Load;
   /** True if the recovery from a crash, and not the other states, sets the cores. */
@@ -211,6 +212,7 @@ export function peakOf(
     steady: busiest(steady),
     peak: busiest(restart, crash),
     hosts,
+    headroom,
     needed: { cores: most('cores'), bytes: most('bytes') },
     isRecoveryBound: hosts.every((_, i) => needOf(i, 'cores', restart) < most('cores')),
     peakCauses: restart.causes,

@@ -103,16 +103,22 @@ function overrulingLimits(demand: ClusterDemand, plan: Candidate, basis: Basis):
 }
 
 function attemptOn(plan: Candidate, basis: Basis, options: SizeOptions): Promise<SteadyOutcome> {
-  const { hosts, cores, memoryGiB, disk } = plan.size;
+  const { hosts, cores, memoryGiB } = plan.size;
+  const tier = tierOf(plan, basis);
+  const isTight = (tier ?? plan).fit === 'tight';
   const whole: ReadScenario = (set) => scenarioOn(plan, basis, set, hosts);
   const isCluster = basis.goal.kubernetes !== null;
   const scenario = whole([]);
   const steady = {
     scenario: scenarioOn(plan, basis),
-    label: `confirm, ${hosts} x ${cores} cores, ${memoryGiB} GiB, ${disk}`,
+    label: `confirm, ${tier ? `${tier.provider.toUpperCase()} (${tier.tier})` : `${hosts} x ${cores} cores, ${memoryGiB} GiB`}`,
     length: 'full' as const,
-    tolerance: basis.source === 'run' ? 1 : NOISE,
-    limitsOf: (demand: ClusterDemand) => overrulingLimits(demand, plan, { ...basis, scenario }),
+    tolerance: basis.source === 'run' || isTight ? 1 : NOISE,
+    // A tight plan is known to lack the margin, so only the use itself can overrule it.
+    limitsOf: (demand: ClusterDemand) =>
+      overrulingLimits(demand, plan, { ...basis, scenario }).map((limit) =>
+        isTight ? { ...limit, withMargin: limit.required } : limit,
+      ),
   };
   // A provider runs the hosts of a managed control plane, and their failovers.
   const faults = isCluster && basis.managed === undefined ? { whole } : {};

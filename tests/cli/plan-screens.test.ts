@@ -3,6 +3,8 @@ import * as assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
+import { sizingAnswer } from '../../src/output/index.ts';
+import type { Limit } from '../../src/plan/index.ts';
 import { initTemplate } from '../../src/scenario/index.ts';
 import { call, type Printed, temporaryFolder } from './support.ts';
 
@@ -83,7 +85,7 @@ test('a cluster beyond the largest offer gets the limit, and one verdict', async
 test('a managed control plane gets the smallest tier, and its unknown limits are named', async () => {
   const [small, large] = [
     await size('--nodes 200 --provider eks'),
-    await size('--nodes 3000 --provider eks'),
+    await size('--nodes 4000 --provider eks'),
   ];
   assert.match(small.out, /^EKS \(Standard\) for 200 nodes/);
   assert.match(small.out, /Unknown: EKS publishes no limit for: .*open watches/);
@@ -94,8 +96,100 @@ test('a managed control plane gets the smallest tier, and its unknown limits are
 
 test("a scenario's provider is the default, and --provider none plans hosts", async () => {
   const managed = `${template} -s kubernetes.provider=aks`;
-  assert.match((await size(managed)).out, /^AKS \(Free\)[\s\S]*no uptime SLA/);
+  assert.match((await size(managed)).out, /^AKS \(Standard\)/);
   assert.match((await size(`${managed} --provider none`)).out, /^3 hosts/);
+});
+
+const sized = async (flags: string) => JSON.parse((await size(`${flags} -o json`)).out);
+const limitNamed = (limits: Limit[], name: string) => limits.find((one) => one.name === name)!;
+
+test('the Free tier of AKS is chosen only below 10 nodes', async () => {
+  assert.match((await size('--nodes 9 --provider aks')).out, /^AKS \(Free\)[\s\S]*no uptime SLA/);
+  assert.match((await size('--nodes 1000 --provider aks')).out, /^AKS \(Standard\)/);
+  assert.match((await capacity('--provider aks --tier free')).out, /on AKS \(Free\)/);
+});
+
+test('AKS Hyperscale limits each of six partitions, and not the whole database', async () => {
+  const { code, out } = await size('--nodes 2500 --provider aks');
+  assert.equal(code, 0);
+  assert.match(out, /Hyperscale H2 has the full headroom. It has six etcd partitions/);
+  const { verdict, managed, plan } = await sized('--nodes 5000 --provider aks');
+  assert.deepEqual([verdict, managed.tier], ['good', 'Hyperscale H2']);
+  const { value } = limitNamed(managed.limits, 'largest etcd partition');
+  assert.ok(limitNamed(plan.limits, 'backend quota').demand > value);
+  assert.match((await capacity('--provider aks')).out, /database size at 8 GB.*"Hyperscale H2"/);
+});
+
+test('a cluster that lacks only the margin fits with little headroom', async () => {
+  for (const [flags, reason] of [
+    ['--nodes 1100 --provider gke', /watches at 5\d %.*Assumed: a kubelet.*mounts 1 of each/s],
+    ['--nodes 300 --provider gke --profile heavy', /Assumed: a kubelet.*mounts 4 of each/s],
+    ['--nodes 6000 --provider gcp', /Room: +the largest hosts hold the simulated peak/],
+  ] as const) {
+    const report = join(folder, 'tight.html');
+    const { code, out } = await size(`${flags} --out report=${report}`);
+    const answer = await sized(flags);
+    assert.deepEqual([code, answer.verdict, answer.fit], [0, 'good', 'tight']);
+    assert.match(out, reason);
+    const page = sizingAnswer(answer);
+    assert.equal(page.tone, 'warn');
+    for (const text of [out, readFileSync(report, 'utf8'), page.headline + page.briefHtml]) {
+      assert.match(text, /fits\s+with\s+little\s+headroom/);
+      assert.doesNotMatch(text, /split the cluster/i);
+    }
+  }
+});
+
+test('size and capacity give the same of the three answers', async () => {
+  for (const [nodes, fit, code] of [
+    [800, 'fits', 0],
+    [1100, 'tight', 0],
+    [2500, 'exceeds', 99],
+  ]) {
+    const found = await capacity(`--vary ${NODES}=${nodes}..5000 --provider gke -o json`);
+    assert.deepEqual([JSON.parse(found.out).answers[0].fit, found.code], [fit, code]);
+    assert.equal((await sized(`--nodes ${nodes} --provider gke`)).fit, fit);
+  }
+});
+
+test('a database needs the same room on a tier as on own hosts, and both tiers are named', async () => {
+  const { managed } = await sized('--nodes 5000 --provider eks');
+  const { plan } = await sized('--nodes 5000');
+  assert.equal(
+    limitNamed(managed.limits, 'database size').withMargin,
+    limitNamed(plan.limits, 'backend quota').withMargin,
+  );
+  assert.match(
+    (await size('--nodes 5000 --provider eks')).out,
+    /^EKS \(XL\).*of 16 GB, which leaves [\d.]+ GB.\s+4XL has the full headroom/s,
+  );
+  assert.match((await size('--nodes 3700 --provider eks')).out, /Standard may be too small/);
+});
+
+test('GKE limits the pods of a cluster', async () => {
+  const { managed } = await sized('--nodes 7000 --provider gke');
+  const { demand, value } = limitNamed(managed.limits, 'pods');
+  assert.deepEqual([demand, value], [210_000, 200_000]);
+});
+
+test('--pods sets the total or the pods per node, or else chooses the node count', async () => {
+  for (const [flags, nodes, pods] of [
+    ['--nodes 200 --pods 1900', 200, 2000],
+    ['--nodes 300 --pods 10/node', 300, 3000],
+    ['--pods 9000', 300, 9000],
+  ] as const) {
+    const { cluster, command } = await sized(flags);
+    assert.deepEqual([cluster.nodes, cluster.pods], [nodes, pods]);
+    assert.ok(command.includes(flags), command);
+  }
+  assert.match((await size('--nodes 1000 --pods 60')).err, /too few.*--pods 60\/node/s);
+  assert.match((await size('--nodes 10 --pods 9000')).err, /more than 250 per node/);
+});
+
+test('the smaller margin of nodes with few pods is called an assumption', async () => {
+  const empty = '--nodes 1000 -s kubernetes.production=false -s kubernetes.load=[]';
+  assert.match((await size(empty)).out, /Assumed: nodes with under 20 pods.*7.0 more.*5 of 6/s);
+  assert.doesNotMatch((await size('--nodes 1000')).out, /Assumed/);
 });
 
 test('capacity prints one cluster size, and then what happens beyond it', async () => {

@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { median } from 'simple-statistics';
 import { suite } from 'uvu';
-import { FLEET_MARGIN } from '../../src/plan/fleet-margin.ts';
+import { FLEET_COVERAGE, FLEET_MARGIN } from '../../src/plan/fleet-margin.ts';
 import { MODEL_ERROR, PUBLISHED_PODS_PER_NODE } from '../../src/plan/margin.ts';
 import { cpuMargin, memoryMargin } from '../../validation/fleet/margin.ts';
 import { type MeasuredRow, measuredRows } from '../support/measured.ts';
@@ -21,6 +21,13 @@ test('the margin is the one that leaving out each cluster gives', () => {
   const { cores, coresPer1000 } = cpuMargin(table('current'), 'nodes').margin;
   const memory = memoryMargin(table('current')).margin;
   assert.deepEqual(FLEET_MARGIN, { memory, cores, coresPer1000Nodes: coresPer1000 });
+});
+
+test('plans report the coverage of the clusters that were left out', () => {
+  const [cpu, memory] = [cpuMargin(table('current'), 'nodes'), memoryMargin(table('current'))].map(
+    ({ leftOut }) => [[...leftOut.values()].filter((ratio) => ratio >= 1).length, leftOut.size],
+  );
+  assert.deepEqual(FLEET_COVERAGE, { cpu, memory });
 });
 
 test('the margin covers 90 % of published clusters', () => {

@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { nodeCount } from '../../src/analyze/index.ts';
 import { simulateFailovers } from '../../src/plan/failover.ts';
-import { estimateSize, findSize } from '../../src/plan/index.ts';
+import { estimateSize, findSize, isDecline } from '../../src/plan/index.ts';
 import {
   findCapacity,
   localStudy,
@@ -124,14 +124,14 @@ test('an idle cluster of three nodes fits 2 cores and 4 GiB, and survives both f
 
 test('a burst has no estimate, and is simulated in full', async () => {
   const burst = cluster(5, 'load: [{ name: burst, create: { name: app, replicas: 20 } }]');
-  const reasons: unknown[] = [];
+  const reasons: string[] = [];
   const options = { study: cache, seedsMax: 1, estimate: true, failover: 'estimate' } as const;
   const found = await findSize(
     (set) => readScenario(burst, {}, set),
     { ...options, headroom: 0.3 },
-    (one) => reasons.push(one),
+    (one) => reasons.push(isDecline(one) ? one.reason : 'an estimate'),
   );
-  assert.match(`${reasons}`, /one-time loads/);
+  assert.deepEqual(reasons, ['not steady']);
   assert.deepEqual([found.isEstimate, found.verdict], [undefined, 'good']);
 });
 

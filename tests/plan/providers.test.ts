@@ -55,13 +55,19 @@ function assertSourced({ title, url, readOn }: Source): void {
   assert.notEqual(title, '');
   assert.match(
     url,
-    /^https:\/\/((docs\.)?aws\.amazon\.com|github\.com\/aws(docs)?|docs\.cloud\.google\.com|learn\.microsoft\.com)\//,
+    /^https:\/\/((docs\.)?aws\.amazon\.com|github\.com\/aws(docs)?|(docs\.)?cloud\.google\.com|learn\.microsoft\.com)\//,
   );
   assert.match(readOn, /^\d{4}-\d\d-\d\d$/);
 }
 
 test("every tier lists the five kinds of limit once, each with the provider's own page", () => {
-  const kinds = [/databaseBytes/, /largestTypeBytes/, /watches/, /seats|InFlight/, /PerSecond/];
+  const kinds = [
+    /(database|partition)Bytes/,
+    /largestTypeBytes/,
+    /watches/,
+    /seats|InFlight/,
+    /PerSecond/,
+  ];
   for (const provider of MANAGED_PROVIDERS) {
     for (const { name, limits } of tiersOf(provider, { version: '1.35', nodes: 100 })) {
       const quantities = limits.map(({ quantity }) => quantity);

@@ -18,7 +18,16 @@ import {
   useBars,
   worstVerdict,
 } from '../../output/index.ts';
-import { findSize, grownTo, PROFILES, type Profile, profileSettings } from '../../plan/index.ts';
+import {
+  findSize,
+  grownTo,
+  nodesFor,
+  type PodCount,
+  PROFILES,
+  type Profile,
+  profileSettings,
+  withPods,
+} from '../../plan/index.ts';
 import { initTemplate } from '../../scenario/index.ts';
 import type { ReadScenario } from '../../study/index.ts';
 import { quoteCommand } from '../errors.ts';
@@ -47,13 +56,15 @@ import { type StudyOptions, scenarioReader, studyIn } from '../workbench/study.t
 export interface SizeCommandOptions extends StudyOptions, PlanFlags, ExtraOutputs {
   /** Total node counts to grow to. Without a file, they apply to a production profile. */
   readonly nodes?: readonly number[];
+  readonly pods?: PodCount;
   readonly profile?: Profile;
   readonly hosts?: string;
 }
 
 function repeatOf(file: string | undefined, options: SizeCommandOptions): string {
   const { nodes, profile, hosts } = options;
-  const own = flagsOf({ nodes: nodes?.join(), profile, hosts });
+  const pods = options.pods && `${options.pods.count}${options.pods.isPerNode ? '/node' : ''}`;
+  const own = flagsOf({ nodes: nodes?.join(), pods, profile, hosts });
   return quoteCommand([
     'size',
     ...(file === undefined ? [] : [file]),
@@ -64,17 +75,20 @@ function repeatOf(file: string | undefined, options: SizeCommandOptions): string
 
 /** One reader for each cluster size. */
 function readersOf(file: string | undefined, options: SizeCommandOptions, io: Io): ReadScenario[] {
-  const { nodes, profile, set } = options;
+  const { nodes, pods, profile, set } = options;
+  const filled = (read: ReadScenario) => (pods ? withPods(pods, read, file === undefined) : read);
   if (file !== undefined) {
     const own = profile === undefined ? [] : [`kubernetes.production.profile=${profile}`];
     const read = scenarioReader('size', file, { ...options, set: [...own, ...set] }, io);
-    return nodes?.map((count) => grownTo(count, read)) ?? [read];
+    return (nodes?.map((count) => grownTo(count, read)) ?? [read]).map(filled);
   }
   const source = { text: initTemplate('capacity'), files: {} };
-  return (nodes ?? []).map((count) => {
+  const ofProfile = (count: number): ReadScenario => {
     const input = { ...options, source, set: [...profileSettings(count, profile), ...set] };
     return scenarioReader('size', 'the capacity template', input, io);
-  });
+  };
+  if (nodes !== undefined) return nodes.map(ofProfile).map(filled);
+  return pods ? [ofProfile(nodesFor(pods.count, ofProfile(SAMPLE_NODES)))] : [];
 }
 
 function print(
@@ -101,7 +115,7 @@ function sizeCommand(
   options: SizeCommandOptions,
   io: Io,
 ): Promise<number> {
-  if (file === undefined && options.nodes === undefined) {
+  if (file === undefined && options.nodes === undefined && options.pods?.isPerNode !== false) {
     throw new UserError({
       code: 'WT8041',
       message: 'size needs a scenario file or --nodes',
@@ -140,6 +154,14 @@ function sizeCommand(
 
 const SIZE_FOLDER = 'results/size';
 const NODES_MAX = 100_000;
+const PODS_MAX = 1_500_000;
+/** The size at which a profile's pods per node are counted. */
+const SAMPLE_NODES = 100;
+
+function podsOf(text: string): PodCount {
+  const count = text.replace(/\/node$/, '');
+  return { count: integerBetween(1, PODS_MAX)(count), isPerNode: count !== text };
+}
 
 function nodeCounts(text: string): number[] {
   if (/(^|,)\s*\d{1,3},0\d\d(,|$)/.test(text))
@@ -159,6 +181,11 @@ export function define(command: Command, io: Io, finish: Finish): void {
       '--nodes <n>',
       'total nodes to grow the cluster to, or a list such as 50,250,1000; needs no file',
       nodeCounts,
+    )
+    .option(
+      '--pods <n>',
+      'total pods, or pods per node such as 60/node; includes DaemonSets',
+      podsOf,
     )
     .addOption(
       new Option(
@@ -180,6 +207,7 @@ export function define(command: Command, io: Io, finish: Finish): void {
         ['size --nodes 200', 'hosts for a typical production cluster'],
         ['size --nodes 50,250,1000 --provider aws --estimate', 'instance types, at once'],
         ['size --nodes 2000 --provider eks', 'the smallest tier of EKS'],
+        ['size --nodes 200 --pods 12000', 'hosts for fuller nodes'],
         ['size my.yaml', 'hosts for the cluster as written'],
         ['size my.yaml --grow 3 --headroom 50%', 'hosts for three times the cluster'],
       ]),

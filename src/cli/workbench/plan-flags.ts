@@ -2,9 +2,9 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { ReportFormat } from '../../output/index.ts';
 import {
-  type Decline,
   declineText,
   isDecline,
+  type NoEstimate,
   type PlanOptions,
   PROVIDERS,
 } from '../../plan/index.ts';
@@ -105,11 +105,19 @@ export function planFlags(flags: PlanFlags): string[] {
 export function estimatePrinter<T extends object>(
   lineOf: (estimate: T) => string,
   io: Io,
-): (estimate: T | Decline) => void {
+): (estimate: T | NoEstimate) => void {
   return (estimate) =>
     io.err(
       isDecline(estimate)
-        ? `No estimate: ${declineText(estimate)}. Simulating in full.\n`
+        ? `No estimate: ${declineText(estimate)}.\n${fullRunsText(estimate)}\n`
         : `${lineOf(estimate)}\nConfirming at full size; --estimate skips this.\n`,
     );
+}
+
+function fullRunsText({ seconds }: NoEstimate): string {
+  if (seconds === undefined) return 'Simulating in full.';
+  const [from, to] = seconds.map((one) =>
+    one < 90 ? `${5 * Math.ceil(one / 5)} s` : `${Math.ceil(one / 60)} min`,
+  );
+  return `Simulating in full, which takes roughly ${from} to ${to}.`;
 }

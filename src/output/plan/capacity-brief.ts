@@ -6,6 +6,7 @@ import { resourceText, thresholdText } from '../answer-lines.ts';
 import { type BriefOf, counted, paragraphs } from '../brief.ts';
 import { grouped } from '../cluster-lines.ts';
 import { stepsTable, valueText } from './capacity-table.ts';
+import { assumedPart } from './headroom-text.ts';
 import {
   closingParts,
   diagnosisText,
@@ -25,6 +26,10 @@ function limitsText({ managed, hosts, cluster, row }: CapacityAnswer): string {
 }
 
 export function capacityHeadline(answer: CapacityAnswer): string {
+  return `${answer.fit === 'tight' ? 'Fits with little headroom. ' : ''}${planText(answer)}`;
+}
+
+function planText(answer: CapacityAnswer): string {
   const { row, recommended, recommendedCluster: cluster, descending, undecided } = answer;
   const { path, good, bad } = row;
   const on = limitsText(answer);
@@ -90,11 +95,14 @@ export function capacityBrief(answer: CapacityAnswer): BriefOf {
     : plan && marginText(plan, plan.headroom);
   return (items) => ({
     title: capacityHeadline(answer),
-    tone: TONES[verdict === 'good' && !recommended ? 'undecided' : verdict],
+    tone: TONES[
+      verdict === 'good' && (!recommended || answer.fit === 'tight') ? 'undecided' : verdict
+    ],
     parts: [
       ...stepsTable(answer),
       paragraphs('Cause', causeLines(answer)),
       ...(managed ? tierParts(managed) : []),
+      assumedPart(answer, answer.steps?.[0]?.limit.name),
       paragraphs('', margin ? [margin] : []),
       ...closingParts(evidenceText(answer), warnings, cautions, items),
     ],

@@ -8,6 +8,7 @@ import {
 } from '../../analyze/index.ts';
 import {
   ESTIMATE_ERROR,
+  FLEET_COVERAGE,
   GIB,
   type HostLoad,
   type HostPlan,
@@ -161,7 +162,8 @@ export function marginLines({ margin, unmeasured = [] }: Margins): string[] {
     return unmeasured.length === 0 ? [model] : [model, marginText({ unmeasured })];
   return [
     `${model} API servers get ${margin.memory}x the memory`,
-    `and ${margin.cores.toFixed(1)} more cores, to cover nine in ten published clusters.`,
+    `and ${margin.cores.toFixed(1)} more cores. With each published cluster left out in turn,`,
+    `the margin covers ${FLEET_COVERAGE.cpu.join(' of ')} on CPU and ${FLEET_COVERAGE.memory.join(' of ')} on memory.`,
     marginText({ unmeasured: unmeasured.length === 0 ? COMPONENTS : unmeasured }),
   ];
 }
@@ -214,7 +216,10 @@ export function sourceLines({ limits, unknown }: ManagedPlan): string[] {
     (one) => `Unknown limit on ${one.name}; the cluster uses ${amountText(one.demand, one)}.`,
   );
   const sources = limits.map(({ source }) => `${source.url} (read on ${source.readOn})`);
-  return [...notes, ...used, ...new Set(sources)];
+  const assumed = limits.flatMap(({ name, assumption }) =>
+    assumption ? `Assumed for ${name}: ${assumption}` : [],
+  );
+  return [...notes, ...assumed, ...used, ...new Set(sources)];
 }
 
 /** The cause of a failure as `run` prints it; '' if the diagnosis has none. */

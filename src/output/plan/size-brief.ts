@@ -2,6 +2,8 @@
 import { GIB, type HostPlan, OS_GIB, type SizeAnswer } from '../../plan/index.ts';
 import { type Brief, type BriefOf, counted, paragraphs } from '../brief.ts';
 import { clusterText, grouped } from '../cluster-lines.ts';
+import type { Tone } from '../report.ts';
+import { assumedPart, roomLines } from './headroom-text.ts';
 import {
   closingParts,
   hostsText,
@@ -35,7 +37,8 @@ export function sizeHeadline(answer: SizeAnswer): string {
   const { verdict, managed, plan } = answer;
   const found = `${offerOf(answer)} for ${subjectOf(answer)}`;
   if (failsAsWritten(answer)) return `Needs a setting (exit 99): ${found}`;
-  if (verdict === 'good') return found;
+  if (verdict === 'good')
+    return answer.fit === 'tight' ? `${found}: fits with little headroom` : found;
   if (verdict === 'undecided') return `Inconclusive (exit 98): ${found}, but no run confirms it`;
   const provider = managed?.provider ?? plan?.order?.provider;
   const what = `${provider ? `${providerName(provider)} ` : ''}${managed ? 'tier' : 'size'}`;
@@ -116,18 +119,25 @@ export function marginLine({ managed, plan, headroom }: SizeAnswer): string[] {
   return plan ? [marginText(plan, headroom)] : [];
 }
 
+export function sizeTone(answer: SizeAnswer): Tone {
+  if (failsAsWritten(answer)) return 'bad';
+  return answer.fit === 'tight' ? 'warn' : TONES[answer.verdict];
+}
+
 export function sizeBrief(answer: SizeAnswer): BriefOf {
-  const { managed, cautions, verdict } = answer;
+  const { managed, cautions } = answer;
   const warnings = warningsOf(answer);
   return (items) => ({
     title: sizeHeadline(answer),
-    tone: TONES[failsAsWritten(answer) ? 'bad' : verdict],
+    tone: sizeTone(answer),
     parts: [
       paragraphs('Cause', failureLines(answer)),
       paragraphs('Try', tryLines(answer)),
+      paragraphs('Room', roomLines(answer)),
       ...(managed
         ? [publishedTable(managed, Math.max(3, items - 6)), ...tierParts(managed)]
         : hostParts(answer)),
+      assumedPart(answer),
       paragraphs('', marginLine(answer)),
       ...closingParts(evidenceText(answer), warnings, cautions, items),
     ],

@@ -1,5 +1,5 @@
 /** Why `wavetank size` has no confirmed plan, and what to try. */
-import { GIB, type HostPlan, type ManagedPlan, type SizeAnswer } from '../../plan/index.ts';
+import { GIB, type HostPlan, type ManagedPlan, OS_GIB, type SizeAnswer } from '../../plan/index.ts';
 import { resourceText, thresholdText } from '../answer-lines.ts';
 import { tryText } from '../diagnosis/cause-text.ts';
 import { formatCount } from '../format.ts';
@@ -14,13 +14,13 @@ import {
 } from './plan-text.ts';
 
 /** The limit of the largest offer that the cluster exceeds. */
-function exceededText({ size, needed, order, isRecoveryBound }: HostPlan): string {
+function exceededText({ size, peak, order, isRecoveryBound }: HostPlan): string {
   const largest = order
     ? `the largest instance in our table, ${order.instance},`
     : 'the largest size';
   const needs = [
-    [needed.cores, size.cores, `vCPUs${isRecoveryBound ? ' to recover from a crash in time' : ''}`],
-    [needed.bytes / GIB, size.memoryGiB, 'GiB'],
+    [peak.cores, size.cores, `vCPUs${isRecoveryBound ? ' to recover from a crash in time' : ''}`],
+    [peak.bytes / GIB + OS_GIB, size.memoryGiB, 'GiB'],
   ] as const;
   const exceeded = needs.find(([need, most]) => need > most);
   if (exceeded === undefined) return `etcd's disk needs more than ${order?.exceeds}.`;

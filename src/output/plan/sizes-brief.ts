@@ -3,15 +3,9 @@ import type { CapacityVerdict } from '../../analyze/index.ts';
 import type { SizeAnswer } from '../../plan/index.ts';
 import { type BriefOf, paragraphs } from '../brief.ts';
 import { left, right, span, table } from '../report.ts';
-import {
-  closingParts,
-  numberText,
-  providerName,
-  settingText,
-  TONES,
-  unknownLines,
-} from './plan-text.ts';
-import { diskFigures, marginLine, warningsOf } from './size-brief.ts';
+import { assumedPart, roomLines } from './headroom-text.ts';
+import { closingParts, numberText, providerName, settingText, unknownLines } from './plan-text.ts';
+import { diskFigures, marginLine, sizeTone, warningsOf } from './size-brief.ts';
 import { failsAsWritten, failureLines } from './size-failure.ts';
 
 export function worstVerdict(answers: readonly SizeAnswer[]): CapacityVerdict {
@@ -20,9 +14,10 @@ export function worstVerdict(answers: readonly SizeAnswer[]): CapacityVerdict {
 }
 
 /** The hosts and the disk, or the tier and its fullest limit. */
-function offerCells({ verdict, size, plan, managed }: SizeAnswer): string[] {
+function offerCells({ verdict, fit, size, plan, managed }: SizeAnswer): string[] {
   if (verdict === 'bad') return ['none is enough', ''];
-  const open = verdict === 'undecided' ? ' (not confirmed)' : '';
+  const open =
+    verdict === 'undecided' ? ' (not confirmed)' : fit === 'tight' ? ' (little headroom)' : '';
   if (managed) {
     const [{ name, withMargin, value }] = managed.limits;
     return [`${managed.tier}${open}`, `${name}, ${Math.round((100 * withMargin) / value)} %`];
@@ -73,7 +68,7 @@ export function sizesBrief(answers: readonly SizeAnswer[]): BriefOf {
   const evidence = isEstimate ? 'Estimates; drop --estimate to confirm them.' : '';
   return (items) => ({
     title: titleOf(answers),
-    tone: TONES[answers.some(failsAsWritten) ? 'bad' : worstVerdict(answers)],
+    tone: (['bad', 'warn'] as const).find((tone) => answers.map(sizeTone).includes(tone)) ?? 'good',
     parts: [
       table([right('nodes'), right('pods'), ...heads.map(left)], rows),
       paragraphs(
@@ -84,8 +79,13 @@ export function sizesBrief(answers: readonly SizeAnswer[]): BriefOf {
         'Set',
         each(last.managed ? [] : planned, (one) => one.plan!.settings!.map(settingText)),
       ),
+      paragraphs(
+        'Room',
+        each(planned, (one) => roomLines(one).slice(0, 1)),
+      ),
       paragraphs('Tier', [...new Set(tiers)]),
       paragraphs('Unknown', last.managed ? unknownLines(last.managed) : []),
+      assumedPart(last),
       paragraphs('', marginLine(last)),
       ...closingParts(evidence, warnings, cautions, items),
     ],

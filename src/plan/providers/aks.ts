@@ -35,6 +35,7 @@ const STANDARD_SIZE = [
 
 const FREE: Tier = {
   name: 'Free',
+  advisedBelowNodes: 10,
   note: 'It has no uptime SLA. Azure advises it below 10 nodes, and Standard for production.',
   limits: [
     limit('nodes', 1000, PRICING_TIERS),
@@ -58,13 +59,13 @@ const STANDARD: Tier = {
 
 /** A hyperscale cluster is in the Standard or Premium tier, and its page lifts no node limit. */
 function hyperscale(size: string, seats: number, podsPerSecond: number): Tier {
-  const partitions = 'for each of six partitions; compared here with the whole database';
   return {
     name: `Hyperscale ${size}`,
-    note: 'In preview, and only for new clusters.',
+    note: 'It has six etcd partitions of 8 GiB. It is in preview, and only for new clusters.',
+    partitions: ['events', 'leases', 'nodes', 'pods', 'secrets'],
     limits: [
       ...STANDARD_SIZE,
-      limit('databaseBytes', 8 * 1024 * 1024 * 1024, HYPERSCALE, partitions),
+      limit('partitionBytes', 8 * 1024 * 1024 * 1024, HYPERSCALE, 'each of six'),
       limit('largestTypeBytes', null, HYPERSCALE),
       limit('watches', null, HYPERSCALE),
       limit('seats', seats, HYPERSCALE, 'published as executing requests'),

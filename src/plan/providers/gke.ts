@@ -10,6 +10,11 @@ const LARGE_CLUSTERS: Source = {
   url: 'https://docs.cloud.google.com/kubernetes-engine/docs/concepts/planning-large-clusters',
   readOn: '2026-12-30',
 };
+const QUOTAS: Source = {
+  title: 'GKE quotas and limits',
+  url: 'https://cloud.google.com/kubernetes-engine/quotas',
+  readOn: '2026-12-30',
+};
 
 export function gkeTiers(cluster: ManagedCluster): Tier[] {
   const podsCreated =
@@ -21,6 +26,7 @@ export function gkeTiers(cluster: ManagedCluster): Tier[] {
     ...(note !== undefined && { note }),
     limits: [
       limit('nodes', nodes, LARGE_CLUSTERS),
+      limit('pods', 200_000, QUOTAS, 'Standard mode'),
       limit('databaseBytes', 6e9, LARGE_CLUSTERS),
       limit('largestTypeBytes', 800e6, LARGE_CLUSTERS),
       limit('watches', 200_000, LARGE_CLUSTERS),

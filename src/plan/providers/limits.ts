@@ -6,6 +6,8 @@ export interface ManagedUse {
   readonly nodes?: number;
   readonly pods?: number;
   readonly databaseBytes?: number;
+  /** The fullest part of a database that is split by resource type. */
+  readonly partitionBytes?: number;
   /** The stored size of all objects of the largest resource type. */
   readonly largestTypeBytes?: number;
   readonly watches?: number;
@@ -39,6 +41,10 @@ export interface Tier {
   readonly name: string;
   /** What else decides whether the tier can be chosen. */
   readonly note?: string;
+  /** From this node count, the provider advises against the tier. */
+  readonly advisedBelowNodes?: number;
+  /** The resources that have an etcd of their own. All others share one more. */
+  readonly partitions?: readonly string[];
   readonly limits: readonly PublishedLimit[];
 }
 
@@ -52,11 +58,16 @@ type Quantity = Pick<PublishedLimit, 'label' | 'unit' | 'reduce'>;
 
 const QUANTITIES: Readonly<Record<keyof ManagedUse, Quantity>> = {
   nodes: { label: 'nodes', unit: 'count', reduce: 'use fewer, larger nodes' },
-  pods: { label: 'pods', unit: 'count', reduce: 'split the cluster' },
+  pods: { label: 'pods', unit: 'count', reduce: 'run fewer pods' },
   databaseBytes: {
     label: 'database size',
     unit: 'bytes',
     reduce: 'store fewer or smaller objects',
+  },
+  partitionBytes: {
+    label: 'largest etcd partition',
+    unit: 'bytes',
+    reduce: 'store less of the largest type',
   },
   largestTypeBytes: {
     label: 'objects of one type',

@@ -121,12 +121,26 @@ function searchedAnswer(question: Question, result: SearchedCapacity): CapacityA
   return { ...found, estimate: { ...estimateField(question, estimate), agrees } };
 }
 
+function fitAtStart(
+  { range }: Question,
+  { plan }: CapacityResult,
+  { verdict, lowered, row }: CapacityAnswer,
+): CapacityAnswer['fit'] {
+  if (verdict === 'bad') return 'exceeds';
+  if (plan.kind === 'none') return undefined;
+  const { value, descending, estimate } = plan;
+  if (value !== null && (descending ? value <= range.high : value >= range.low)) return 'fits';
+  // A failed run is more than a lack of headroom, and a range without a failure shows no limit.
+  return lowered || (value !== null && !estimate && row.bad === '') ? undefined : 'tight';
+}
+
 function capacityAnswer(question: Question, result: CapacityResult): CapacityAnswer {
   const found =
     result.kind === 'estimate'
       ? estimatedAnswer(question, result)
       : searchedAnswer(question, result);
-  return { ...found, ...planFields(question, result.plan) };
+  const whole = { ...found, ...planFields(question, result.plan) };
+  return { ...whole, fit: fitAtStart(question, result, whole) };
 }
 
 /** `onEstimate` gets the estimate, or the reason why a growing cluster has none. */

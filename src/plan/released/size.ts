@@ -1,4 +1,5 @@
 /** Builds the released `SizeAnswer` from the result of the planner. */
+
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import {
   atTopOfForecast,
@@ -12,9 +13,10 @@ import type { Judged, ReadScenario } from '../../trial/index.ts';
 import type { SizeAnswer, SizeEstimate, SizeRow } from '../answers.ts';
 import type { Decline } from '../demand/declines.ts';
 import { demandOf } from '../demand/demand.ts';
+import { expectedSeconds, type NoEstimate } from '../duration.ts';
 import { Growth } from '../growth.ts';
 import { type HostSize, hostUse } from '../hosts.ts';
-import { holds } from '../limits.ts';
+import { holds, isExceeded } from '../limits.ts';
 import { GIB, OS_GIB } from '../margin.ts';
 import { sizeNotes, when } from '../notes.ts';
 import { type Candidate, controlPlaneHosts } from '../revise.ts';
@@ -42,9 +44,7 @@ function rowOf(judged: Judged, size: HostSize, run: SizeRow['run']): SizeRow {
 
 /** Too few workers only delay work, as does a rate limit that creates and deletes stay within. */
 function exceededBy({ limits }: Candidate, { ownsSettings }: Basis): SizeAnswer['exceeded'] {
-  return limits.filter(
-    ({ kind, required, value }) => ownsSettings && kind !== 'workers' && required > value,
-  );
+  return limits.filter((limit) => ownsSettings && limit.kind !== 'workers' && isExceeded(limit));
 }
 
 function estimateOf(
@@ -114,7 +114,7 @@ function sizeAnswer(sized: Sized, options: SizeOptions): SizeAnswer {
   const { demand, raised: _, ...plan } = sized.plan;
   const { nodes, pods } = demand;
   const managed = tierOf(sized.plan, basis);
-  const { fits } = managed ?? plan;
+  const { fits, fit } = managed ?? plan;
   const verdict = verdictOf(sized, fits);
   const declined = basis.source === 'model' ? undefined : declineText(basis.decline);
   const { warnings, ...notes } = sizeNotes(basis, plan);
@@ -122,6 +122,7 @@ function sizeAnswer(sized: Sized, options: SizeOptions): SizeAnswer {
   return {
     ...{ name: goal.name, verdict, headroom, size: plan.size, managed, declined },
     ...(sized.kind === 'simulated' ? ofRuns(sized, verdict === 'good') : withoutRuns(sized, fits)),
+    fit: verdict === 'bad' ? 'exceeds' : verdict === 'good' ? fit : undefined,
     ...notes,
     warnings: [...asked, ...warnings],
     plan: estimateOf(sized.plan, basis) ?? plan,
@@ -145,11 +146,11 @@ export async function estimateSize(
 export async function findSize(
   read: ReadScenario,
   options: SizeOptions,
-  onEstimate?: (estimate: SizeAnswer | Decline) => void,
+  onEstimate?: (estimate: SizeAnswer | NoEstimate) => void,
 ): Promise<SizeAnswer> {
   const basis = await basisOf(read, options);
   if (basis.source === 'run' && (basis.goal.kubernetes !== null || options.estimate))
-    onEstimate?.(basis.decline);
+    onEstimate?.({ ...basis.decline, seconds: expectedSeconds(basis, options) });
   const sized = await sizeOn(basis, options, (first) => onEstimate?.(sizeAnswer(first, options)));
   return sizeAnswer(sized, options);
 }
