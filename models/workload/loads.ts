@@ -268,8 +268,7 @@ export class Load {
     assert(this.#client !== null, 'this kind of load sends its own requests');
     this.#meter.send(this.#client, call, this.#ctx.sim.nowNs, (result) => {
       const isOutage = result.code === 0 || result.code === 429 || result.code >= 500;
-      if (isOutage && this.scenario.kind === 'churn' && this.scenario.retries)
-        this.#retryLater(call);
+      if (isOutage && this.scenario.retries) this.#retryLater(call);
       else if (!isSuccess(result)) this.hasFailed = true;
     });
   }

@@ -420,6 +420,8 @@ export type LoadScenario = {
   readonly burst: number;
   /** Whether the load stays as it is when the cluster is scaled. */
   readonly isFixed?: boolean;
+  /** A write of a workload that met an outage is sent again. */
+  readonly retries?: boolean;
 } & (
   | {
       /** Creates object sets: `kubectl apply`, a load test. */
@@ -433,8 +435,6 @@ export type LoadScenario = {
       readonly kind: 'churn';
       /** Jobs instead of Deployments. */
       readonly asJobs?: boolean;
-      /** A write that met an outage is sent again. */
-      readonly retries?: boolean;
       readonly template: PodTemplateScenario;
       readonly podsPerSecond: number;
       readonly replicas: number;

@@ -43,9 +43,7 @@ function hostToCrash(scenario: Scenario): string | null {
 function withRetries(scenario: Scenario): Scenario {
   const { kubernetes } = scenario;
   if (kubernetes === null) return scenario;
-  const load = kubernetes.load.map((one) =>
-    one.kind === 'churn' ? { ...one, retries: true } : one,
-  );
+  const load = kubernetes.load.map((one) => ({ ...one, retries: true }));
   return { ...scenario, kubernetes: { ...kubernetes, load } };
 }
 

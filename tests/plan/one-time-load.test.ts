@@ -1,0 +1,55 @@
+/** Plans for a cluster whose load is one large Job, which has no estimate. */
+import * as assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { suite } from 'uvu';
+import { findSize } from '../../src/plan/index.ts';
+import { localStudy, readScenario, type Study } from '../../src/study/index.ts';
+import { call, ROOT, temporaryFolder } from '../cli/support.ts';
+
+const test = suite('plan: one-time loads');
+const { path: out, remove } = temporaryFolder();
+const FILE = join(ROOT, 'tests/plan/cases/gpu-job.yaml');
+const SMALLER = [
+  'kubernetes.nodeGroups.gpu.count=64',
+  'kubernetes.load.train.create.replicas=512',
+  'horizon=30s',
+];
+
+test.after(remove);
+
+test('a Job that is created during the rolling restart gets a plan, after a time estimate', async () => {
+  const small = [
+    ...SMALLER,
+    'kubernetes.nodeGroups.gpu.count=4',
+    'kubernetes.load.train.create.replicas=32',
+    'thresholds=[{ metric: wavetank_pod_startup_duration_seconds, expect: p50 < 10s }]',
+  ];
+  const flags = [...small.flatMap((one) => ['-s', one]), '--out', out, '--jobs', '1'];
+  const printed = await call(['size', FILE, '--estimate', ...flags]);
+  assert.match(
+    printed.err,
+    /^No estimate: .*\nSimulating in full, which takes roughly \d+ s to \d/,
+  );
+  assert.match(printed.out, /^3 hosts of .*with failovers/s);
+  assert.equal(printed.code, 0);
+});
+
+test("a burst above a provider's pod rate waits, and the progress names the provider", async () => {
+  const [local, labels] = [localStudy(), new Set<string>()];
+  const study: Study = {
+    simulate: (scenarios, label) => {
+      labels.add(label);
+      return local.simulate(scenarios, label);
+    },
+  };
+  const { fit, managed } = await findSize(
+    (more) => readScenario(readFileSync(FILE, 'utf8'), { set: SMALLER }, more),
+    { study, headroom: 0.3, seedsMax: 1, provider: 'gke' },
+  );
+  const [{ name, demand, value }] = managed!.limits;
+  assert.deepEqual([fit, name, demand > value], ['tight', 'pods created', true]);
+  assert.deepEqual([...labels], ['measure', 'confirm, GKE (Zonal or regional)']);
+});
+
+test.run();
