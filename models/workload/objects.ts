@@ -389,12 +389,13 @@ class CopyMaker {
   }
 
   #cronJob(): CronJob {
-    const { phaseNs = 0, spreadNs = 0, copies } = this.#set;
+    const { due, copies } = this.#set;
+    const { spreadNs = 0 } = due ?? this.#set;
     return {
       ...this.#base('cronjobs'),
       spec: {
         everyNs: this.#set.everyNs,
-        phaseNs: phaseNs + Math.floor((spreadNs * this.#copy) / copies),
+        phaseNs: (due?.phaseNs ?? 0) + Math.floor((spreadNs * this.#copy) / copies),
         concurrencyPolicy: this.#set.concurrencyPolicy,
         suspend: this.#set.suspend,
         job: this.#jobSpec(),

@@ -117,12 +117,15 @@ function cronJobStocks(set: ObjectSetScenario, { horizonNs }: RunTimes): Stock[]
   const active = isReplaced ? 1 : Math.max(1, Math.ceil(runNs / periodNs));
   const history = isReplaced ? 0 : (set.successfulJobsHistoryLimit ?? DEFAULT_HISTORY.jobs);
   const kept = Math.min(active + history, Math.ceil((runNs + set.ttlAfterFinishedNs) / periodNs));
+  const { spreadNs = 0 } = set.due ?? set;
+  const firedShare = Math.max(0, horizonNs - (set.due?.phaseNs ?? 0)) / Math.max(1, spreadNs);
   const field = 'successfulJobsHistoryLimit';
   const flow: Flow = {
     ...placeOf(set),
     perSecond: set.copies / stepSeconds,
     keptSeconds: kept * stepSeconds,
-    simulatedSeconds: Math.max(1, Math.floor(horizonNs / periodNs)) * stepSeconds,
+    simulatedSeconds:
+      Math.max(Math.min(1, firedShare), Math.floor(horizonNs / periodNs)) * stepSeconds,
     retention: {
       list: 'objects',
       setKind: set.kind,

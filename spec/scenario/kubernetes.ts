@@ -370,9 +370,10 @@ export interface ObjectSetScenario {
   readonly suspend: boolean;
   readonly successfulJobsHistoryLimit?: number;
   readonly revisionHistoryLimit?: number;
-  /** The copies of a CronJob are due at even steps from `phaseNs` to `spreadNs` later. */
+  /** The copies of a CronJob are due at even steps over this time. */
   readonly spreadNs?: number;
-  readonly phaseNs?: number;
+  /** A plan's own schedule: when the first copy is due, and the spread. */
+  readonly due?: { readonly phaseNs: number; readonly spreadNs: number };
   readonly hpa: {
     /** The object set to scale. Copy n of the HPA scales copy n of this set. */
     readonly target: Pick<ObjectSetScenario, 'kind' | 'name' | 'copies'>;

@@ -159,7 +159,7 @@ export {
   scaleLoad,
   workloadSettings,
 } from './planning/scale-load.ts';
-export { sizeAt, storeParts } from './planning/store-contents.ts';
+export { partsAhead, sizeAt, storeParts, uptimeSeconds } from './planning/store-contents.ts';
 export type { StoreForecast, StoreLimit } from './planning/store-forecast.ts';
 export { FORECAST_SECONDS_MAX, forecastStore } from './planning/store-growth.ts';
 export { closedLoopRates, type StoreGrowth, storeGrowth } from './planning/store-of-run.ts';

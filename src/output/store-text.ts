@@ -6,9 +6,8 @@ import { lines, type Section, span } from './report.ts';
 
 const DAY_SECONDS = 86_400;
 const KINDS_SHOWN = 3;
-const ASSUMPTIONS_SHOWN = 2;
 
-export function spanText(seconds: number): string {
+function spanText(seconds: number): string {
   const days = seconds / DAY_SECONDS;
   if (days < 2) return formatSeconds(seconds).replace(/\.0+ /, ' ');
   return days < 730 ? `${Number(days.toPrecision(3))} days` : `${Math.round(days / 365)} years`;
@@ -20,10 +19,11 @@ function sizeText(bytes: number): string {
   return `${Number((bytes / unit).toPrecision(3))} ${name}`;
 }
 
-function limitText({ of, bytes, provider }: StoreLimit): string {
+function limitText({ of, bytes, provider, tier }: StoreLimit): string {
   const size = bytes % 1e6 === 0 ? sizeText(bytes) : formatBytes(bytes).replace(/\.0+ /, ' ');
   if (provider === undefined) return `its quota of ${size}`;
-  return `${provider.toUpperCase()}'s ${size}${of === 'kind' ? ' for one type' : ''}`;
+  const scope = { kind: 'for one type', partition: 'for one partition', database: `(${tier})` };
+  return `${provider.toUpperCase()}'s ${size} ${scope[of]}`;
 }
 
 /** A clause such as "etcd reaches its quota of 2 GiB after 4 h". */
@@ -81,14 +81,14 @@ export function storeExplanation(store: StoreForecast): Paragraphs[] {
   return [
     paragraphs('Cause', [...causeTexts(store), contentsText(store, KINDS_SHOWN)]),
     paragraphs('Try', fixTexts(store)),
-    paragraphs('Assumed', store.assumptions.slice(0, ASSUMPTIONS_SHOWN), 'warn'),
   ];
 }
 
 function allTexts(store: StoreForecast, kinds: number): string[] {
   const fix = fixTexts(store).map((text, i) => (i === 0 && store.fix ? `Try ${text}` : text));
   return [
-    [`At this load, ${fullClause(store)}.`, ...causeTexts(store)].join(' '),
+    `At this load, ${fullClause(store)}.`,
+    ...causeTexts(store),
     contentsText(store, kinds),
     ...fix,
   ];

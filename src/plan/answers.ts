@@ -8,8 +8,10 @@ import type {
   Diagnosis,
   Failover,
   Headroom,
+  StoreForecast,
   ThresholdResult,
 } from '../analyze/index.ts';
+import type { CronJobs } from './demand/cron-bursts.ts';
 import type { GrowthCurve } from './growth.ts';
 import type { HostPlan, HostSize, HostUse } from './hosts.ts';
 import type { ConfiguredLimit, Fit, Limit } from './limits.ts';
@@ -75,6 +77,9 @@ export interface SizeAnswer extends Sizing {
   readonly managed?: ManagedPlan;
   /** The profile of `kubernetes.production`. */
   readonly profile?: string;
+  /** When etcd is full, of what, and what fixes it. Kubernetes only. */
+  readonly store?: StoreForecast;
+  readonly cronJobs?: CronJobs;
   readonly growth?: GrowthCurve;
 }
 
@@ -155,6 +160,9 @@ export interface CapacityAnswer {
   /** Settings that the cluster has nearly used up at the limit. */
   readonly limits?: readonly ConfiguredLimit[];
   readonly growth?: GrowthCurve;
+  /** The database and the CronJobs at `recommended`, or else at the start of the range. */
+  readonly store?: StoreForecast;
+  readonly cronJobs?: CronJobs;
   /** Why the first failing value fails. */
   readonly diagnosis?: Diagnosis;
   /** A larger value to plan for that was tried and failed, such as in a failover. */

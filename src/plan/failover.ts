@@ -10,6 +10,7 @@ import {
 } from '../analyze/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { judgeRuns, type ReadScenario, type Study, withTimes } from '../trial/index.ts';
+import { withoutCronBurst } from './demand/cron-bursts.ts';
 import { DETECTION_SECONDS, type HostLoad, RECOVERY_SECONDS_MAX, replicasOf } from './peak.ts';
 
 /** Whether a host crash and a rolling restart are simulated. `auto` does for small clusters. */
@@ -56,7 +57,7 @@ export async function simulateFailovers(
   expectedSeconds: number,
   study: Study,
 ): Promise<{ failovers: Failover[]; diagnosis?: Diagnosis }> {
-  const steady = withRetries(read([]));
+  const steady = withRetries(withoutCronBurst(read([])));
   const host = hostToCrash(steady);
   const restartS = RESTART_S * replicasOf(steady, 'kube-apiserver').length;
   const faults = [

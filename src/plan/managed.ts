@@ -5,7 +5,7 @@ import { nodeCount } from '../analyze/index.ts';
 import { UserError } from '../host/user-error.ts';
 import { hasProduction, type Scenario } from '../scenario/index.ts';
 import { podsPerSecondOf } from '../trial/index.ts';
-import { countOf, countsBy } from './demand/counts.ts';
+import { countOf, countsBy, largestTypeBytes } from './demand/counts.ts';
 import { type ClusterDemand, totalOf } from './demand/demand.ts';
 import { type Fit, fitOf, holds, isExceeded, type Limit, limitOf } from './limits.ts';
 import { clusterOf } from './lookups.ts';
@@ -97,7 +97,7 @@ function useOf(demand: ClusterDemand, tier: Tier): Required<ManagedUse> {
   return {
     ...{ nodes: demand.nodes, pods: demand.pods, databaseBytes: demand.databaseBytes },
     partitionBytes: largestPartition(demand, tier),
-    largestTypeBytes: Math.max(0, ...types.map(({ amount }) => amount)),
+    largestTypeBytes: largestTypeBytes(demand),
     watches: memory.find(({ cause }) => cause === 'watches')?.count ?? 0,
     // Each request in flight holds at least one seat.
     ...{ seats, mutatingInFlight: seats, readOnlyInFlight: seats },

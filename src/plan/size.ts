@@ -1,6 +1,6 @@
 /** `wavetank size`: the smallest hosts, or the smallest tier, that hold a cluster. */
 
-import { nodeCount, type Remedy } from '../analyze/index.ts';
+import { nodeCount, type Remedy, type StoreForecast } from '../analyze/index.ts';
 import { podCount, type Scenario } from '../scenario/index.ts';
 import { type Judged, measureOnce, type ReadScenario } from '../trial/index.ts';
 import {
@@ -31,6 +31,7 @@ import {
   sizeQuestion,
   smallForms,
 } from './size-question.ts';
+import { storeOn } from './store.ts';
 
 /** Where the demand comes from. */
 type Source =
@@ -79,6 +80,15 @@ export async function basisOf(read: ReadScenario, options: SizeOptions): Promise
 
 export function tierOf({ demand }: Candidate, basis: Basis): ManagedPlan | undefined {
   return basis.managed && planTier(basis.managed, demand, basis.scenario, basis);
+}
+
+/** The forecast has the plan's quota, unless retained objects fill the scenario's own. */
+export function storeOf({ demand, limits }: Candidate, basis: Basis): StoreForecast | undefined {
+  const written = storeOn(demand, basis);
+  const raised = limits.find(({ kind }) => kind === 'etcd size');
+  if (written?.full?.isPiledUp || raised === undefined || basis.managed) return written;
+  const etcd = { ...basis.scenario.etcd, quotaBackendBytes: raised.needed };
+  return storeOn(demand, { ...basis, scenario: { ...basis.scenario, etcd } });
 }
 
 function candidateFor(demand: ClusterDemand, basis: Basis, least?: HostSize): Candidate {
@@ -179,7 +189,8 @@ export async function sizeOn(
   options: SizeOptions,
   onEstimate: (estimate: UnconfirmedSize) => void,
 ): Promise<Sized> {
-  const fits = (plan: Candidate): boolean => (tierOf(plan, basis) ?? plan).fits;
+  const fits = (plan: Candidate): boolean =>
+    (tierOf(plan, basis) ?? plan).fits && !storeOn(plan.demand, basis)?.full?.isPiledUp;
   if (basis.source === 'run') {
     const probe = await measureOnce(withoutQuotas(scenarioOn(largeHosts(basis), basis)), options);
     const plan = candidateFor(demandOf(probe), basis);
@@ -190,7 +201,7 @@ export async function sizeOn(
   }
   const estimate = estimatedSize(basis, basis.model);
   const { plan } = estimate;
-  if (!fits(plan) || options.estimate) return estimate;
+  if (options.estimate || !fits(plan)) return estimate;
   if (!plan.fits || plan.demand.pods > CONFIRMED_PODS_MAX)
     return { ...estimate, kind: 'too large' };
   onEstimate(estimate);

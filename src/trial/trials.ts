@@ -125,6 +125,12 @@ async function judgeFully(
   return judged;
 }
 
+/** A run can pass although its load fills etcd within the uptime. A plan cannot. */
+function withStoreJudged(judged: Judged): Judged {
+  const isFull = judged.scenario.kubernetes !== null && judged.summary.store?.full?.isPiledUp;
+  return isFull ? { ...judged, verdict: 'bad', final: true } : judged;
+}
+
 /** The scenario at the given length; at full length where a short run would not represent it. */
 export async function judgeTrial(
   scenario: Scenario,
@@ -133,14 +139,15 @@ export async function judgeTrial(
   options: SearchOptions,
 ): Promise<Judged> {
   const probeNs = probeHorizonNs(scenario);
-  if (length === 'full' || probeNs === null) return judgeFully(scenario, label, options);
+  if (length === 'full' || probeNs === null)
+    return withStoreJudged(await judgeFully(scenario, label, options));
   const isStart = length === 'start' && probeNs > START_NS;
   const warmupNs = isStart ? Math.min(START_WARMUP_NS, scenario.warmupNs) : scenario.warmupNs;
   const horizonNs = isStart ? START_NS : probeNs;
   const short = { ...withTimes(scenario, warmupNs, horizonNs), replications: 1 };
   const judged = await judgeOnce(short, `${label} (probe)`, options.study);
   const overloaded = !isStart && isOverloaded(judged.summary);
-  return { ...judged, final: judged.oomKilled !== '' || overloaded };
+  return withStoreJudged({ ...judged, final: judged.oomKilled !== '' || overloaded });
 }
 
 export function checkThresholds(scenario: Scenario, command = 'capacity'): void {

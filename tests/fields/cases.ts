@@ -65,6 +65,8 @@ export const WITHOUT_EFFECT: Table = {
   'etcd.gaps.kind': GAP,
   'etcd.gaps.text': GAP,
   'etcd.gaps.affects': GAP,
+  'kubernetes.accumulation.name': 'names the kind in the forecast',
+  'kubernetes.accumulation.evidence': LABEL,
   'kubernetes.gaps.kind': GAP,
   'kubernetes.gaps.text': GAP,
   'kubernetes.gaps.affects': GAP,

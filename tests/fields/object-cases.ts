@@ -39,6 +39,8 @@ const OUTAGE = fault('pause: kube-apiserver/0, for: 5s');
 const LATE_CHURN = 'horizon=10s; .podLifetime=1m';
 
 export const OBJECT_SCENES: Table = {
+  'kubernetes.accumulation':
+    'kubernetes.uptime=1h; kubernetes.accumulation=[{name: runs, rate: 1/s}]',
   'kubernetes.production': `${LOAD}=[]; horizon=500ms; kubernetes.production={podsPerNode: 4, daemonSets: 1, crds: 2, agents: false}`,
   'kubernetes.crds': 'kubernetes.crds=[{count: 2}]',
   [`${OBJECTS}.hard`]: QUOTA,
@@ -52,6 +54,7 @@ export const OBJECT_SCENES: Table = {
 };
 
 export const OBJECT_CASES: Table = {
+  'kubernetes.accumulation.resource': 'secrets',
   ...under('kubernetes.production', {
     agents: 'true',
     operators: '1',
@@ -100,6 +103,9 @@ export const OBJECT_CASES: Table = {
     activeDeadlineSeconds: `1; ${JOB}; .template.runsFor=1m`,
     ttlSecondsAfterFinished: `1; ${JOB}`,
     suspend: `; ${CRON}`,
+    spread: `1m; ${CRON}; .copies=2`,
+    successfulJobsHistoryLimit: `0; ${CRON}; .every=20s; .template.runsFor=1s`,
+    revisionHistoryLimit: `0; ${ROLLOUT}; horizon=20s`,
     target: `other; ${HPA}`,
     maxReplicas: `2; ${HPA}`,
     targetCpuUtilization: `400%; ${HPA}`,
@@ -156,6 +162,7 @@ export const OBJECT_CASES: Table = {
     'requests.resource': 'pods',
     'requests.subresource': '; .verb=patch',
     'requests.changes': '; .verb=patch',
+    'requests.lifetime': '1s; .verb=create; horizon=3s',
     'requests.dryRun': '; .verb=create',
     fixed: `; kubernetes.grow=2; ${load('requests: {verb: get, resource: pods, rate: 5/s}')}`,
     'requests.limit': '5',

@@ -62,6 +62,10 @@ export function requestsOf({ metrics }: RunResult, outcome: string): number {
 
 /** Runs a scenario once without warm-up, given its YAML fields without the header. */
 export function runFields(fields: string, overrides: readonly string[] = []): RunResult {
+  return runOnce(scenarioOfFields(fields, overrides));
+}
+
+export function scenarioOfFields(fields: string, overrides: readonly string[] = []): Scenario {
   const head = 'apiVersion: wavetank/v1alpha1\nkind: Scenario\nmetadata: { name: test }';
-  return runOnce(scenarioOf(`${head}\nwarmup: 0s\n${fields}`, overrides));
+  return scenarioOf(`${head}\nwarmup: 0s\n${fields}`, overrides);
 }

@@ -104,7 +104,9 @@ function stopLimit(
 ): BindingLimit {
   const names = [...new Set(stops.map(({ name }) => name))];
   const isMemory = kind === 'host-memory' || kind === 'memory-limit';
-  const use = isMemory ? largestUse(reader.runs, names[0], 'memory') : null;
+  const found = isMemory ? largestUse(reader.runs, names[0], 'memory') : null;
+  // The accounts start after the warm-up. A process killed before may never fill its caches again.
+  const use = found?.use === 'baseline' && stops[0].atNs < scenario.warmupNs ? null : found;
   return {
     kind,
     name: names[0],

@@ -108,7 +108,11 @@ function scaleConditions(
     },
     {
       code: 'idle-cluster',
-      applies: isPlan && kubernetes.load.length === 0 && workload.length === 0,
+      applies:
+        isPlan &&
+        kubernetes.load.length === 0 &&
+        workload.length === 0 &&
+        kubernetes.objects.every(({ kind, suspend }) => kind !== 'CronJob' || suspend),
       bias: 'optimistic',
       text: 'The scenario has no `kubernetes.load`. A cluster that is not idle costs more.',
     },

@@ -15,10 +15,12 @@ import { podCount, type Scenario } from '../../scenario/index.ts';
 
 export const REVISIONS = 'old revisions';
 export const OTHER = 'other';
+export const WEEK_SECONDS = 7 * 86_400;
 
 /** `initial` units at time 0, and a stock of further ones. A part without objects counts bytes. */
 export interface StorePart extends Omit<Stock, 'resource' | 'simulatedSeconds'> {
   readonly resource?: Stock['resource'];
+  readonly simulatedSeconds?: number;
   readonly initial: number;
   /** Of one unit. */
   readonly fileBytes: number;
@@ -131,4 +133,21 @@ export function storeParts(scenario: Scenario, kubernetes: KubernetesScenario): 
     .map((part) => ({ ...part, initial: stockAt(part, Infinity), perSecond: 0 }));
   const other = plainBytes(OTHER, Math.max(0, preloaded - sizeAt(present, 0)));
   return [...listed, ...present, ...growing.filter((part) => !isPresent(part)), other];
+}
+
+/** The time for which the database must last. */
+export function uptimeSeconds({ kubernetes }: Scenario): number {
+  return kubernetes?.uptimeNs === undefined ? WEEK_SECONDS : kubernetes.uptimeNs / NS_PER_S;
+}
+
+/** What piles up in that time, but is missing from a run: it has no uptime, or the load no past. */
+export function partsAhead(scenario: Scenario): StorePart[] {
+  const { kubernetes, horizonNs } = scenario;
+  if (kubernetes === null) return [];
+  return storeParts(scenario, kubernetes)
+    .filter((part) => kubernetes.uptimeNs === undefined || part.simulatedSeconds === Infinity)
+    .map((part) => {
+      const missing = stockAt(part, uptimeSeconds(scenario)) - stockAt(part, horizonNs / NS_PER_S);
+      return { ...part, initial: Math.max(0, missing), perSecond: 0 };
+    });
 }

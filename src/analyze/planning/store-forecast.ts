@@ -11,14 +11,17 @@ export interface StoredKind {
 }
 
 export interface StoreLimit {
-  /** Whether it limits the database file, or the encoded objects of each kind. */
-  readonly of: 'database' | 'kind';
+  /** It limits the database file, each partition's file, or the encoded objects of each kind. */
+  readonly of: 'database' | 'partition' | 'kind';
   readonly bytes: number;
   /** The provider that sets it; absent for etcd's own quota. */
   readonly provider?: string;
+  readonly tier?: string;
+  /** The resources that have a partition of their own. All others share one. */
+  readonly partitions?: readonly string[];
 }
 
-/** A shorter retention for one source of objects. */
+/** A shorter retention for one source of objects, or a larger quota. */
 export interface RetentionChange {
   /** The name of the load or object set. */
   readonly source: string;
@@ -47,6 +50,8 @@ export interface StoreForecast {
     readonly seconds: number;
     readonly limit: StoreLimit;
     readonly kind: string;
+    /** It is reached within the uptime, and what the load retains is a main cause. A plan fails. */
+    readonly isPiledUp: boolean;
     /** The load or object set that adds most of that kind. Null `keptSeconds` is forever. */
     readonly source?: { readonly name: string; readonly keptSeconds: number | null };
   } | null;

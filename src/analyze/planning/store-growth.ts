@@ -8,11 +8,18 @@ import { groupsBy, NS_PER_S } from '../../../engine/core/index.ts';
 import { stockAt } from '../../../models/workload/index.ts';
 import type { KubernetesScenario } from '../../../spec/scenario/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
-import { OTHER, plainBytes, type StorePart, sizeAt, storeParts } from './store-contents.ts';
+import {
+  OTHER,
+  plainBytes,
+  type StorePart,
+  sizeAt,
+  storeParts,
+  uptimeSeconds,
+  WEEK_SECONDS,
+} from './store-contents.ts';
 import type { StoredKind, StoreForecast, StoreLimit } from './store-forecast.ts';
 import { retentionThatFits, underLimit } from './store-retention.ts';
 
-const WEEK_SECONDS = 7 * 86_400;
 /** The curve extends to a limit that is reached within this time. */
 export const FORECAST_SECONDS_MAX = 365 * 86_400;
 /** Further kinds are summed. */
@@ -20,6 +27,10 @@ const KINDS_MAX = 7;
 const POINTS_MAX = 40;
 /** By default a retention may fill this share of a limit. */
 const SHARE = 0.7;
+/** Retained objects are a main cause of a full database if they take this share of the limit. */
+const PILED_SHARE = 0.1;
+/** etcd warns of a quota above 8 GiB. */
+const QUOTAS = [4, 8].map((gib) => gib * 1024 * 1024 * 1024);
 
 export interface StoreFacts {
   /** The default is the scenario's quota. */
@@ -85,7 +96,12 @@ function firstFull(
   const [{ kind, source: name }] = own;
   const kept = own.reduce((most, { keptSeconds }) => Math.max(most, keptSeconds), 0);
   const source = { name, keptSeconds: kept < Infinity ? kept : null };
-  return { seconds: Math.round(seconds), limit, kind, ...(name !== '' && { source }) };
+  const piles = group.parts.filter(
+    (part) => part.keptSeconds === Infinity || (part.retention && part.kind !== 'events'),
+  );
+  const isPiledUp =
+    seconds < periodSeconds && sizeAt(piles, periodSeconds) > PILED_SHARE * limit.bytes;
+  return { seconds: Math.round(seconds), limit, kind, isPiledUp, ...(name !== '' && { source }) };
 }
 
 function kindsOf(
@@ -140,18 +156,51 @@ function assumptionsOf(parts: readonly StorePart[], kubernetes: KubernetesScenar
           `Traces and closed loops without a known rate are not projected, such as "${uncounted[0].name}".`,
         ]
       : []),
+    ...(kubernetes.uptimeNs === undefined && kubernetes.calibration
+      ? ['Times count from the import. Only the database is projected, not memory or CPU.']
+      : []),
+    ...(kubernetes.uptimeNs &&
+    parts.some(
+      (part) => part.kind === 'pods' && part.keptSeconds > (part.simulatedSeconds ?? Infinity),
+    )
+      ? ['Pods from before the run take no room on nodes, and kubelets do not see them.']
+      : []),
     ...(apiServer.eventsEtcd ? ['The separate etcd for Events is not projected.'] : []),
   ];
 }
 
+/** If no retention fits etcd's own quota, the quota is raised too. */
+function fixOf(
+  parts: readonly StorePart[],
+  limits: readonly StoreLimit[],
+  share: number,
+  kubernetes: KubernetesScenario,
+): StoreForecast['fix'] {
+  const fix = retentionThatFits(parts, limits, share, kubernetes);
+  if (fix !== undefined || limits[0].provider !== undefined) return fix;
+  for (const bytes of QUOTAS.filter((quota) => quota > limits[0].bytes)) {
+    const found = retentionThatFits(parts, [{ of: 'database', bytes }], share, kubernetes);
+    const field = 'quota-backend-bytes';
+    const quota = {
+      source: 'etcd',
+      field,
+      value: `${bytes}`,
+      set: `etcd.extraArgs.${field}=${bytes}`,
+    };
+    if (found !== undefined) return { ...found, changes: [quota, ...found.changes] };
+  }
+  return undefined;
+}
+
 export function forecastOfParts(
   parts: readonly StorePart[],
-  { etcd, kubernetes }: Scenario,
+  scenario: Scenario,
   facts: StoreFacts = {},
 ): StoreForecast {
+  const { etcd, kubernetes } = scenario;
   const { limits = [{ of: 'database', bytes: etcd.quotaBackendBytes }], share = SHARE } = facts;
-  const periodSeconds = (kubernetes?.uptimeNs ?? 0) / NS_PER_S || WEEK_SECONDS;
-  const full = firstFull(parts, limits, periodSeconds);
+  const periodSeconds = uptimeSeconds(scenario) || WEEK_SECONDS;
+  const full = firstFull(parts, limits, uptimeSeconds(scenario));
   const end = Math.max(
     periodSeconds,
     Math.min(FORECAST_SECONDS_MAX, Math.ceil(1.2 * (full?.seconds ?? 0))),
@@ -160,7 +209,7 @@ export function forecastOfParts(
   const some = bends.filter((_, i) => i % Math.ceil(bends.length / POINTS_MAX) === 0);
   const seconds = [...new Set([...some, periodSeconds, end])].sort((a, b) => a - b);
   const lasting = parts.filter(({ keptSeconds }) => keptSeconds === Infinity);
-  const fix = full && kubernetes && retentionThatFits(parts, limits, share, kubernetes);
+  const fix = full && kubernetes && fixOf(parts, limits, share, kubernetes);
   return {
     ...{ seconds, kinds: kindsOf(parts, seconds, periodSeconds), limits, periodSeconds },
     periodBytes: Math.round(sizeAt(parts, periodSeconds)),

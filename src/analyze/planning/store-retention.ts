@@ -23,11 +23,13 @@ interface Source extends Retention {
 }
 
 /** The parts that count against a limit together, and the size in which it is stated. */
-export function underLimit(parts: readonly StorePart[], { of }: StoreLimit) {
-  const groups = of === 'database' ? [parts] : groupsBy(parts, ({ kind }) => kind);
+export function underLimit(parts: readonly StorePart[], { of, partitions = [] }: StoreLimit) {
+  const groups = groupsBy(parts, ({ kind }) =>
+    of === 'kind' || partitions.includes(kind) ? kind : '',
+  );
   return groups.map((group) => ({
     parts: group,
-    sizeAt: (seconds: number) => sizeAt(group, seconds, of === 'database' ? 'fileBytes' : 'bytes'),
+    sizeAt: (seconds: number) => sizeAt(group, seconds, of === 'kind' ? 'bytes' : 'fileBytes'),
   }));
 }
 

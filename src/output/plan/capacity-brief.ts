@@ -5,6 +5,7 @@ import { GROW_PATH } from '../../scenario/index.ts';
 import { resourceText, thresholdText } from '../answer-lines.ts';
 import { type BriefOf, counted, paragraphs } from '../brief.ts';
 import { grouped } from '../cluster-lines.ts';
+import { storeWarning } from '../store-text.ts';
 import { stepsTable, valueText } from './capacity-table.ts';
 import { assumedPart } from './headroom-text.ts';
 import {
@@ -18,6 +19,7 @@ import {
   tierParts,
   tierText,
 } from './plan-text.ts';
+import { cronParts, piledUpBrief, piledUpHeadline } from './store-brief.ts';
 
 /** ' on 3 hosts of 4 vCPUs and 16 GiB', and the value of the second parameter. */
 function limitsText({ managed, hosts, cluster, row }: CapacityAnswer): string {
@@ -40,6 +42,7 @@ function planText(answer: CapacityAnswer): string {
   };
   if (good === '' && (bad === '' || undecided > 0))
     return `Inconclusive (exit 98): no value is proven to pass${on}.`;
+  if (good === '' && answer.store?.full?.isPiledUp) return piledUpHeadline(answer.store);
   if (good === '') return `No capacity (exit 99): ${named(bad)} already fails${on}.`;
   if (!recommended) return `No value leaves the margin${on}, although ${named(good)} passes.`;
   if (cluster === undefined)
@@ -89,6 +92,8 @@ export function warningsOf(answer: CapacityAnswer): string[] {
 
 export function capacityBrief(answer: CapacityAnswer): BriefOf {
   const { managed, plan, recommended, cautions = [], verdict = 'good' } = answer;
+  const { store } = answer;
+  if (verdict === 'bad' && store?.full?.isPiledUp) return () => piledUpBrief({}, store);
   const warnings = warningsOf(answer);
   const margin = managed
     ? tierMarginText(managed, plan?.headroom)
@@ -103,6 +108,8 @@ export function capacityBrief(answer: CapacityAnswer): BriefOf {
       paragraphs('Cause', causeLines(answer)),
       ...(managed ? tierParts(managed) : []),
       assumedPart(answer, answer.steps?.[0]?.limit.name),
+      ...storeWarning(store),
+      ...cronParts(answer),
       paragraphs('', margin ? [margin] : []),
       ...closingParts(evidenceText(answer), warnings, cautions, items),
     ],

@@ -32,6 +32,7 @@ import {
   span,
   table,
 } from '../report.ts';
+import { storeSections } from '../store-text.ts';
 import { capacityTable } from '../tables/capacity.ts';
 import { capacityBrief, capacityHeadline, warningsOf } from './capacity-brief.ts';
 import { valueText } from './capacity-table.ts';
@@ -238,7 +239,11 @@ export function capacityReport(findings: CapacityFindings): Report {
     ];
     const title = `${answer.isEstimate ? 'Estimate' : 'Capacity'}: ${headline(answer)}`;
     const blocks = [answerLines(answer, findings), ...(briefFor === undefined ? details : [])];
-    return [...planSection(answer), { title, blocks }];
+    return [
+      ...planSection(answer),
+      { title, blocks },
+      ...(briefFor === undefined ? storeSections(answer.store) : []),
+    ];
   });
   if (briefFor === undefined) sections.push(...growthSections(answers));
   if (plot.length > 0) {

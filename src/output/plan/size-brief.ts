@@ -3,6 +3,7 @@ import { GIB, type HostPlan, OS_GIB, type SizeAnswer } from '../../plan/index.ts
 import { type Brief, type BriefOf, counted, paragraphs } from '../brief.ts';
 import { clusterText, grouped } from '../cluster-lines.ts';
 import type { Tone } from '../report.ts';
+import { storeWarning } from '../store-text.ts';
 import { assumedPart, roomLines } from './headroom-text.ts';
 import {
   closingParts,
@@ -22,6 +23,7 @@ import {
   tierText,
 } from './plan-text.ts';
 import { failsAsWritten, failureLines, tryLines } from './size-failure.ts';
+import { cronParts, piledUpBrief, piledUpHeadline } from './store-brief.ts';
 
 function subjectOf({ cluster, profile, name }: SizeAnswer): string {
   if (cluster === undefined) return name;
@@ -34,6 +36,7 @@ function offerOf({ managed, size }: SizeAnswer): string {
 }
 
 export function sizeHeadline(answer: SizeAnswer): string {
+  if (answer.store?.full?.isPiledUp) return piledUpHeadline(answer.store);
   const { verdict, managed, plan } = answer;
   const found = `${offerOf(answer)} for ${subjectOf(answer)}`;
   if (failsAsWritten(answer)) return `Needs a setting (exit 99): ${found}`;
@@ -125,6 +128,8 @@ export function sizeTone(answer: SizeAnswer): Tone {
 }
 
 export function sizeBrief(answer: SizeAnswer): BriefOf {
+  const { store } = answer;
+  if (store?.full?.isPiledUp) return () => piledUpBrief(answer, store);
   const { managed, cautions } = answer;
   const warnings = warningsOf(answer);
   return (items) => ({
@@ -138,6 +143,8 @@ export function sizeBrief(answer: SizeAnswer): BriefOf {
         ? [publishedTable(managed, Math.max(3, items - 6)), ...tierParts(managed)]
         : hostParts(answer)),
       assumedPart(answer),
+      ...storeWarning(store),
+      ...cronParts(answer),
       paragraphs('', marginLine(answer)),
       ...closingParts(evidenceText(answer), warnings, cautions, items),
     ],

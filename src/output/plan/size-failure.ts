@@ -3,6 +3,7 @@ import { GIB, type HostPlan, type ManagedPlan, OS_GIB, type SizeAnswer } from '.
 import { resourceText, thresholdText } from '../answer-lines.ts';
 import { tryText } from '../diagnosis/cause-text.ts';
 import { formatCount } from '../format.ts';
+import { fullClause } from '../store-text.ts';
 import {
   amountText,
   amountTexts,
@@ -52,6 +53,7 @@ export function failureLines(answer: SizeAnswer): string[] {
 function planFailures(answer: SizeAnswer): string[] {
   const { verdict, managed, plan, failovers = [], missed, missingPods, fullest, declined } = answer;
   if (verdict === 'good') return [];
+  if (answer.store?.full?.isPiledUp) return [`${fullClause(answer.store)}.`];
   if (managed?.fits === false) return [exceededTier(managed)];
   if (answer.isEstimate && verdict === 'undecided')
     return [`the cluster is too large to simulate${declined ? `, and ${declined}` : ''}.`];

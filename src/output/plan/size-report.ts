@@ -8,6 +8,7 @@ import { type CsvFile, csvFile } from '../csv-files.ts';
 import { formatShare } from '../format.ts';
 import { growthSections } from '../html/growth.ts';
 import type { Block, Report, Section } from '../report.ts';
+import { storeSections } from '../store-text.ts';
 import { sizeTable, THRESHOLDS_WORD } from '../tables/size.ts';
 import {
   detailNotes,
@@ -116,6 +117,7 @@ export function sizeReport(findings: SizeFindings, briefFor?: string): Report {
     facts: [],
     sections: [
       details,
+      ...(isWhole ? storeSections(findings.store) : []),
       ...(isWhole ? [...causesSection(causes), ...growthSections([findings])] : []),
       closingSection(command, briefFor),
     ],

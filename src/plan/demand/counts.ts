@@ -6,8 +6,10 @@ import {
   busyWorkers,
   closedLoopRates,
   type PointSummary,
+  partsAhead,
   sizeAt,
   storeParts,
+  uptimeSeconds,
 } from '../../analyze/index.ts';
 import { podCount, type Scenario } from '../../scenario/index.ts';
 import { type Judged, podsPerSecondOf } from '../../trial/index.ts';
@@ -67,7 +69,7 @@ function customKinds(scenario: Scenario, kubernetes: NonNullable<Scenario['kuber
   const parts = storeParts(scenario, kubernetes).filter(
     ({ resource }) => resource === 'customresources',
   );
-  const age = ((kubernetes.uptimeNs ?? 0) + scenario.horizonNs) / NS_PER_S;
+  const age = uptimeSeconds(scenario) + scenario.horizonNs / NS_PER_S;
   return groupsBy(parts, ({ kind }) => kind).map((own) =>
     counted('custom kind', sizeAt(own, age, 'bytes'), own[0].kind),
   );
@@ -118,6 +120,7 @@ export function countsOf(
   const types = memory
     .filter(({ cause }) => cause === 'objects')
     .map((one) => stored(one, get('apiserver.cacheMemoryRatio')));
+  const ahead = partsAhead(scenario);
   const startNs =
     get('apiserver.startCpuNs') +
     crdCost({ get }, kubernetes.apiServer, 'StartNs') +
@@ -127,7 +130,16 @@ export function countsOf(
     : Math.max(0, ...metricValues(summary, 'wavetank_pods_started_total', 'rate'));
   return [
     disk,
-    ...types,
+    ...types.map((one) => ({
+      ...one,
+      amount:
+        one.amount +
+        sizeAt(
+          ahead.filter(({ resource }) => resource === one.detail),
+          0,
+          'bytes',
+        ),
+    })),
     ...[...closedLoopRates(scenario, run)].map(([name, rate]) =>
       counted('closed loop', rate, name),
     ),

@@ -1,20 +1,53 @@
 /** Makes a plan's runs contain the moment at which all CronJobs are due, such as the full hour. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
-import { cronPeriodNs } from '../../../models/workload/index.ts';
-import type { ObjectSetScenario } from '../../../spec/scenario/index.ts';
+import { cronPeriodNs, stockAt, stocksOf } from '../../../models/workload/index.ts';
+import type { KubernetesScenario, ObjectSetScenario } from '../../../spec/scenario/index.ts';
+import { uptimeSeconds } from '../../analyze/index.ts';
 import { podsPerCopy, type Scenario } from '../../scenario/index.ts';
 import { podsPerSecondOf } from '../../trial/index.ts';
 
-export interface CronLoad {
+interface CronLoad {
   readonly meanPodsPerSecond: number;
   /** The pods that are due within one minute, the finest step of a schedule. */
   readonly burstPods: number;
 }
 
 const MINUTE_NS = 60 * NS_PER_S;
+/** The Job controller's writes: statuses and their retries; a pod's creation and its finalizer. */
+const CALLS = { perJob: 5, perPod: 2 } as const;
+const AT_ONCE_SECONDS = 10;
+/** However busy the Job controller is, a burst gets this share of its rate limit. */
+const SPARE_MIN = 0.25;
 
 function isBursty(set: ObjectSetScenario): boolean {
   return cronPeriodNs(set) < Infinity && (set.spreadNs ?? 0) < set.everyNs;
+}
+
+function callsOf({ copies, completions }: ObjectSetScenario): number {
+  return copies * (CALLS.perJob + CALLS.perPod * completions);
+}
+
+/** The Job controller's rate limit, less what other Jobs and frequent schedules take. */
+function spareQps({ controllerManager: { qps }, load, objects }: KubernetesScenario): number {
+  const used = [
+    ...load.map((one) =>
+      one.kind === 'churn' && one.asJobs
+        ? one.podsPerSecond * (CALLS.perJob / one.replicas + CALLS.perPod)
+        : 0,
+    ),
+    ...objects.map((set) =>
+      isBursty(set) && set.everyNs > MINUTE_NS ? 0 : (callsOf(set) * NS_PER_S) / cronPeriodNs(set),
+    ),
+  ];
+  return Math.max(
+    SPARE_MIN * qps,
+    used.reduce((left, calls) => left - calls, qps),
+  );
+}
+
+function burstSeconds(kubernetes: KubernetesScenario): number {
+  const calls = kubernetes.objects.filter(isBursty).reduce((sum, set) => sum + callsOf(set), 0);
+  return calls / kubernetes.controllerManager.qps;
 }
 
 export function cronLoadOf({ kubernetes }: Pick<Scenario, 'kubernetes'>): CronLoad {
@@ -28,13 +61,53 @@ export function cronLoadOf({ kubernetes }: Pick<Scenario, 'kubernetes'>): CronLo
   return { meanPodsPerSecond, burstPods };
 }
 
-/** Moves the schedules, so that they are due one second after the warm-up. */
+export interface CronJobs extends CronLoad {
+  /** Running Jobs, and the finished ones of their history. */
+  readonly keptJobs: number;
+  /** The least time that the burst takes at the scenario's --kube-api-qps, which is `qps`. */
+  readonly burstSeconds: number;
+  readonly qps: number;
+}
+
+export function cronJobsOf(scenario: Scenario): CronJobs | undefined {
+  const load = cronLoadOf(scenario);
+  if (scenario.kubernetes === null || load.meanPodsPerSecond === 0) return undefined;
+  const kept = stocksOf(scenario.kubernetes, scenario, [])
+    .filter(({ resource, retention }) => resource === 'jobs' && retention?.setKind === 'CronJob')
+    .reduce((sum, stock) => sum + stockAt(stock, uptimeSeconds(scenario)), 0);
+  return {
+    ...load,
+    keptJobs: Math.round(kept),
+    burstSeconds: burstSeconds(scenario.kubernetes),
+    qps: scenario.kubernetes.controllerManager.qps,
+  };
+}
+
+/**
+ * Moves the schedules, so that the burst begins one second after the warm-up. A burst that takes
+ * the Job controller longer is released at that controller's pace. The load is the same as behind
+ * its rate limit, and Jobs that only wait their turn do not count as overdue.
+ */
 export function withCronBurst(scenario: Scenario): Scenario {
   const { kubernetes, warmupNs } = scenario;
   if (!kubernetes?.objects.some(isBursty)) return scenario;
-  const objects = kubernetes.objects.map((set) =>
-    isBursty(set) ? { ...set, phaseNs: (warmupNs + NS_PER_S) % set.everyNs } : set,
-  );
+  const callNs = burstSeconds(kubernetes) > AT_ONCE_SECONDS ? NS_PER_S / spareQps(kubernetes) : 0;
+  let nextNs = warmupNs + NS_PER_S;
+  const objects = kubernetes.objects.map((set) => {
+    if (!isBursty(set)) return set;
+    const phaseNs = nextNs % set.everyNs;
+    const pacedNs = Math.min(set.everyNs, Math.round(callsOf(set) * callNs));
+    nextNs += pacedNs;
+    return { ...set, due: { phaseNs, spreadNs: Math.max(set.spreadNs ?? 0, pacedNs) } };
+  });
+  return { ...scenario, kubernetes: { ...kubernetes, objects } };
+}
+
+/** A plan does not assume that a host fails during the burst. */
+export function withoutCronBurst(scenario: Scenario): Scenario {
+  const { kubernetes } = scenario;
+  if (!kubernetes?.objects.some(isBursty)) return scenario;
+  const objects = kubernetes.objects.map(({ due: _, ...set }) => set);
   return { ...scenario, kubernetes: { ...kubernetes, objects } };
 }
 
@@ -54,8 +127,11 @@ export function meanShare(scenario: Scenario, name: string): number {
     podsPerSecondOf({ kubernetes: { ...kubernetes, load } }) +
     cronLoadOf(scenario).meanPodsPerSecond;
   const measuredNs = horizonNs - warmupNs;
-  const objects = kubernetes.objects.filter((set) => isBursty(set) && set.everyNs > measuredNs);
-  const rare = cronLoadOf({ kubernetes: { ...kubernetes, objects } });
-  const excess = (rare.burstPods * NS_PER_S) / measuredNs - rare.meanPodsPerSecond;
+  let excess = 0;
+  for (const { due, everyNs, copies, completions } of kubernetes.objects) {
+    if (due === undefined || everyNs <= measuredNs) continue;
+    const fired = Math.max(0, Math.min(1, (horizonNs - due.phaseNs) / Math.max(1, due.spreadNs)));
+    excess += copies * completions * NS_PER_S * (fired / measuredNs - 1 / everyNs);
+  }
   return excess > 0 ? mean / (mean + excess) : 1;
 }

@@ -6,7 +6,6 @@ import { podsPerCopy, type Scenario } from '../../scenario/index.ts';
 import { clusterOf } from '../lookups.ts';
 import { MODEL_ERROR } from '../margin.ts';
 import { countsBy } from './counts.ts';
-import { cronLoadOf } from './cron-bursts.ts';
 import { podLoads, REPLICAS_MAX } from './pod-loads.ts';
 import { demandAt, type ScaleModel } from './scale-model.ts';
 
@@ -29,8 +28,6 @@ export function isDecline(found: object): found is Decline {
 
 /** A shrunk run must see this many workloads replaced, if they matter at full size. */
 export const WORKLOADS_MIN = 4;
-/** A larger burst of CronJobs takes longer than a small run lasts. */
-const BURST_PODS_MAX = 1000;
 const PODS_PER_SECOND_MIN = 1;
 /** Lists that return this many pods per second take about 0.05 cores. */
 const LISTED_PER_SECOND_MIN = 500;
@@ -53,7 +50,6 @@ function listedPods(scenario: Scenario, prefix = ''): number {
 
 /** Compares the workloads at full size with those of the larger shrunk run. */
 export function whyWorkloadsDiffer(full: Scenario, shrunk: Scenario): Decline | undefined {
-  if (cronLoadOf(shrunk).burstPods > BURST_PODS_MAX) return { reason: 'not steady' };
   const seconds = (shrunk.horizonNs - shrunk.warmupNs) / NS_PER_S;
   for (const { name, rate, replicas } of podLoads(full)) {
     const small = podLoads(shrunk).find((one) => one.name === name);

@@ -1,6 +1,6 @@
 /** Reduces a run's accounts to the demand of the cluster, whatever hosts it ran on. */
 import { groupsBy } from '../../../engine/core/index.ts';
-import { clusterSize } from '../../analyze/index.ts';
+import { clusterSize, partsAhead, sizeAt } from '../../analyze/index.ts';
 import type { CauseDemand, ReplicaDemand } from '../../run/result.ts';
 import { COMPONENTS, type ControlPlaneComponent, type Scenario } from '../../scenario/index.ts';
 import type { Judged } from '../../trial/index.ts';
@@ -144,7 +144,8 @@ export function demandOf(judged: Judged): ClusterDemand {
       () => true,
     ),
     counts: countsOf(judged, components['kube-apiserver'].memory, isSteady),
-    databaseBytes: most('etcd_mvcc_db_total_size_in_bytes', 'max'),
+    databaseBytes:
+      most('etcd_mvcc_db_total_size_in_bytes', 'max') + sizeAt(partsAhead(scenario), 0),
     writesPerSecond: most('etcd_server_proposals_applied_total', 'rate'),
   };
 }

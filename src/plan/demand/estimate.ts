@@ -47,16 +47,13 @@ export function diskSettings(profile: string): string[] {
 
 /**
  * Defaults the uptime to a week, unless a calibration already includes the cluster's history. Adds
- * the burst of CronJobs, except to the failovers that a plan injects.
+ * the burst of CronJobs.
  */
 export function forPlanning(read: ReadScenario): ReadScenario {
-  const { kubernetes, faults } = read([]);
+  const { kubernetes } = read([]);
   if (kubernetes === null) return read;
   const hasHistory = (kubernetes.uptimeNs ?? kubernetes.calibration) !== undefined;
-  return (more) => {
-    const scenario = read(hasHistory ? more : ['kubernetes.uptime=168h', ...more]);
-    return scenario.faults.length > faults.length ? scenario : withCronBurst(scenario);
-  };
+  return (more) => withCronBurst(read(hasHistory ? more : ['kubernetes.uptime=168h', ...more]));
 }
 
 /** Removes what would stop a run before it shows the demand: etcd's quota and container limits. */
@@ -123,7 +120,7 @@ export function shrunkRuns(forms: readonly Scenario[]): Scenario[] {
   const warmupNs = Math.max(0, ...starts) + WARMUP_S * NS_PER_S;
   const horizonNs = warmupNs + periods * PERIOD_S * NS_PER_S;
   return forms.map((form) =>
-    withCronBurst(withEarlyEnds(withTimes(smallRun(form), warmupNs, horizonNs))),
+    smallRun(withCronBurst(withEarlyEnds(withTimes(form, warmupNs, horizonNs)))),
   );
 }
 

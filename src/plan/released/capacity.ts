@@ -20,6 +20,7 @@ import { asHeadroom, configuredLimits, holds } from '../limits.ts';
 import { MANAGED_NOTE, when } from '../notes.ts';
 import { planFields } from './capacity-plan.ts';
 import { described, notesAt } from './capacity-runs.ts';
+import { storeFields } from './capacity-store.ts';
 import { declineText } from './declined.ts';
 
 /** A simulated scenario and its values of the varied parameters. */
@@ -140,7 +141,7 @@ function capacityAnswer(question: Question, result: CapacityResult): CapacityAns
       ? estimatedAnswer(question, result)
       : searchedAnswer(question, result);
   const whole = { ...found, ...planFields(question, result.plan) };
-  return { ...whole, fit: fitAtStart(question, result, whole) };
+  return { ...whole, ...storeFields(question, result), fit: fitAtStart(question, result, whole) };
 }
 
 /** `onEstimate` gets the estimate, or the reason why a growing cluster has none. */

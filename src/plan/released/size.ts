@@ -11,6 +11,7 @@ import {
 } from '../../analyze/index.ts';
 import type { Judged, ReadScenario } from '../../trial/index.ts';
 import type { SizeAnswer, SizeEstimate, SizeRow } from '../answers.ts';
+import { cronJobsOf } from '../demand/cron-bursts.ts';
 import type { Decline } from '../demand/declines.ts';
 import { demandOf } from '../demand/demand.ts';
 import { expectedSeconds, type NoEstimate } from '../duration.ts';
@@ -27,6 +28,7 @@ import {
   type SimulatedSize,
   type Sized,
   sizeOn,
+  storeOf,
   tierOf,
 } from '../size.ts';
 import { largeHosts, type SizeOptions, scenarioOn } from '../size-question.ts';
@@ -114,7 +116,9 @@ function sizeAnswer(sized: Sized, options: SizeOptions): SizeAnswer {
   const { demand, raised: _, ...plan } = sized.plan;
   const { nodes, pods } = demand;
   const managed = tierOf(sized.plan, basis);
-  const { fits, fit } = managed ?? plan;
+  const store = storeOf(sized.plan, basis);
+  const { fit } = managed ?? plan;
+  const fits = (managed ?? plan).fits && !store?.full?.isPiledUp;
   const verdict = verdictOf(sized, fits);
   const declined = basis.source === 'model' ? undefined : declineText(basis.decline);
   const { warnings, ...notes } = sizeNotes(basis, plan);
@@ -128,6 +132,8 @@ function sizeAnswer(sized: Sized, options: SizeOptions): SizeAnswer {
     plan: estimateOf(sized.plan, basis) ?? plan,
     exceeded: sized.kind === 'estimate' ? undefined : exceededBy(sized.plan, basis),
     cluster: goal.kubernetes ? { nodes, pods, grow: goal.kubernetes.grow ?? 1 } : undefined,
+    store,
+    cronJobs: cronJobsOf(goal),
     growth: curveOf(sized, managed?.tier),
   };
 }

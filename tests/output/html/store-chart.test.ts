@@ -29,7 +29,9 @@ function forecast(sizes: Record<string, number>, more: Partial<StoreForecast> = 
 
 test('stacks the kinds, and marks where they reach the quota', () => {
   const full = { seconds: 5 * DAY, limit: quota, kind: 'pods' };
-  const [{ drawing, table }] = storePictures(forecast({ pods: 3e9, '<b>': 1e9 }, { full }));
+  const [{ drawing, table }] = storePictures(
+    forecast({ pods: 3e9, '<b>': 1e9 }, { full: { ...full, isPiledUp: true } }),
+  );
   assert.deepEqual(table.heads, ['days', 'pods', '<b>']);
   // 5 GB are 190 px above y = 216, so the second area ends between 4 GB (64) and 3 GB (102).
   assert.match(drawing.markup, /L460.0 64.0L460.0 102.0/);

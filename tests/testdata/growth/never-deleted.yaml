@@ -1,0 +1,8 @@
+apiVersion: wavetank/v1alpha1
+kind: Scenario
+metadata: { name: argo }
+kubernetes:
+  provider: eks
+  nodeGroups: [{ name: worker, count: 20 }]
+  load:
+    - { name: runs, requests: { verb: create, resource: customresources, size: 50KB, rate: 1/s } }
