@@ -1,7 +1,8 @@
 /** Words the forecast of etcd's database: when it is full, of what, and what fixes it. */
 import { FORECAST_SECONDS_MAX, type StoreForecast, type StoreLimit } from '../analyze/index.ts';
 import { type Paragraphs, paragraphs } from './brief.ts';
-import { formatBytes, formatCount, formatSeconds } from './format.ts';
+import { grouped } from './cluster-lines.ts';
+import { formatBytes, formatSeconds } from './format.ts';
 import { lines, type Section, span } from './report.ts';
 
 const DAY_SECONDS = 86_400;
@@ -45,7 +46,7 @@ function contentsText({ kinds, seconds, periodSeconds }: StoreForecast, count: n
     .slice(0, count)
     .map(({ name, bytes, objects, objectBytes }) =>
       objects > 0
-        ? `${sizeText(objectBytes)} of ${name} (${formatCount(objects)})`
+        ? `${sizeText(objectBytes)} of ${name} (${grouped(String(objects))})`
         : `${sizeText(bytes[seconds.indexOf(periodSeconds)])} of ${name}`,
     );
   return `After ${spanText(periodSeconds)}: ${texts.join(', ')}.`;
@@ -97,6 +98,8 @@ function allTexts(store: StoreForecast, kinds: number): string[] {
 /** For a screen with another title. It is empty unless objects fill the database. */
 export function storeWarning(store: StoreForecast | undefined): Paragraphs[] {
   if (!store?.full || store.full.seconds > FORECAST_SECONDS_MAX) return [];
+  // A limit that the listed objects alone exceed is on every screen already.
+  if (!store.fix && !store.full.isPiledUp && store.lastingBytesPerSecond === 0) return [];
   if (store.kinds.every(({ objects }) => objects === 0)) return [];
   return [
     paragraphs('etcd', [...allTexts(store, KINDS_SHOWN), ...store.assumptions.slice(0, 1)], 'warn'),
