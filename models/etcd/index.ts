@@ -34,6 +34,7 @@ export {
 } from './requests.ts';
 export { SerialWork, type WorkProcess } from './serial-work.ts';
 export type { EtcdShared } from './shared.ts';
+export { type BlockWrite, meanCommitWrite, meanWalWrite } from './storage/block-writes.ts';
 export {
   type ContentsListener,
   GroupRead,
@@ -41,8 +42,11 @@ export {
   KeyEvent,
   type StoredValue,
 } from './storage/contents.ts';
+export { type DiskLoad, diskLoadOf } from './storage/disk-load.ts';
 export { revisionFileBytes, walEntryBytes } from './storage/pages.ts';
 export { addPastWrites, compactionOf, objectFileBytes } from './storage/past-writes.ts';
+export { compactionPacing, compactionPeriodNs } from './storage/settings.ts';
+export { type RevisionFlow, steadyStretches } from './storage/steady-compaction.ts';
 export { TimeoutRing } from './timeout-ring.ts';
 export { type TlsCosts, tlsCostsOf } from './tls.ts';
 export { ResponseKind, type WatchChunk } from './watch/watch-chunks.ts';

@@ -12,6 +12,7 @@ export { copyName, copyNamespace, copyPath, objectsOf, resourceOf } from './obje
 export { podFinalizers } from './pod-finalizer.ts';
 export { loadHost, PodWatcher } from './pod-watcher.ts';
 export { startReadyzPoller } from './readyz-poller.ts';
+export { revisionLifetimes } from './revision-lifetimes.ts';
 export { rolloutSets } from './rollout-order.ts';
 export { cronPeriodNs, type SteadyWrite, steadyWrites } from './steady-writes.ts';
 export { bundlesOf, pastObjects } from './stock-bundles.ts';

@@ -26,6 +26,8 @@ export interface SteadyWrite {
   readonly creates: number;
   readonly updates: number;
   readonly deletes: number;
+  /** The objects that these creates and updates go to. */
+  readonly objects: number;
 }
 
 type MeanBytes = (resource: ResourceName) => number;
@@ -45,7 +47,14 @@ function write(
   bytes = resourceInfo(resource).typicalBytes,
 ): SteadyWrite {
   const [creates, updates, deletes] = counts.map((count) => count * perSecond);
-  return { resource, bytes, creates, updates, deletes };
+  return {
+    resource,
+    bytes,
+    creates,
+    updates,
+    deletes,
+    objects: Math.min(perSecond, creates + updates),
+  };
 }
 
 /** A pod that is killed has one more status, and a Killing event for each container. */
@@ -126,14 +135,14 @@ function rolloutWrites(
   meanBytes: MeanBytes,
 ): SteadyWrite[] {
   const steps = Math.min(ROLLOUT_STEPS_MAX, replicas);
-  const served = service === null ? 0 : perSecond * replicas;
+  const served = service === null ? 0 : replicas;
   return [
     ...podWrites(template, perSecond * replicas, true),
     write('deployments', perSecond, [0, 3 + 4 * steps, 0], bytes),
     write('replicasets', perSecond, [1, 7 * steps, 0], bytes),
     write('events', perSecond, [replicas + 2 * steps, 0, 0]),
-    write('endpointslices', served, [0, 3.2, 0], meanBytes('endpointslices')),
-    write('endpoints', served, [0, 2.2, 0], meanBytes('endpoints')),
+    write('endpointslices', perSecond, [0, 3.2 * served, 0], meanBytes('endpointslices')),
+    write('endpoints', perSecond, [0, 2.2 * served, 0], meanBytes('endpoints')),
   ];
 }
 
@@ -178,7 +187,7 @@ function heartbeats(kubernetes: KubernetesScenario): SteadyWrite[] {
   ];
   return [
     ...nodeGroups.flatMap(({ count, kubelet, objectBytes }) => [
-      write('leases', (count * NS_PER_S) / kubelet.leaseDurationNs, [0, RENEWALS, 0]),
+      write('leases', (RENEWALS * count * NS_PER_S) / kubelet.leaseDurationNs, [0, 1, 0]),
       write('nodes', (count * NS_PER_S) / kubelet.nodeStatusReportNs, [0, 1, 0], objectBytes),
     ]),
     ...elections.flatMap((election) =>

@@ -120,6 +120,15 @@ export { cautionsOf, cautionsWithout } from './planning/cautions.ts';
 export { type ClusterSize, clusterSize } from './planning/cluster-size.ts';
 export { type ComponentUse, componentUse, type ReplicaUse } from './planning/component-use.ts';
 export {
+  type Disk,
+  type DiskRates,
+  diskFrom,
+  diskRates,
+  fsyncsPerSecond,
+  memberDisks,
+  toleratedStallSeconds,
+} from './planning/disk-use.ts';
+export {
   type Failover,
   isLatencyLimit,
   judgeFailover,

@@ -11,6 +11,7 @@ import {
 import type { Searched } from './capacity-interval.ts';
 import type { Question } from './capacity-questions.ts';
 import { CLUSTER_EVENTS_MAX } from './confirm.ts';
+import { withCompaction } from './disk.ts';
 import { type CapacityRange, searchCapacity } from './search/bisection.ts';
 import { type SearchHint, searchByPrediction, type Trial } from './search/predicted-search.ts';
 
@@ -24,7 +25,8 @@ export async function searchLimit(
   options: SearchOptions,
   hint?: SearchHint,
 ): Promise<Searched> {
-  const { scenarioAt, path, tolerance, method } = question;
+  const { path, tolerance, method } = question;
+  const scenarioAt: Searched['scenarioAt'] = (value) => withCompaction(question.scenarioAt(value));
   const { low, high, scale, whole } = question.range;
   const climbs = path === GROW_PATH;
   const range: CapacityRange = { low, high, scale, whole, tolerance, climbs };

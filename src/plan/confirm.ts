@@ -10,6 +10,7 @@ import type { CapacityVerdict, Diagnosis, Failover } from '../analyze/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { type Judged, judgeTrial, type ReadScenario, type SearchOptions } from '../trial/index.ts';
 import { type ClusterDemand, demandOf } from './demand/demand.ts';
+import { withCompaction } from './disk.ts';
 import { type FailoverMode, simulateFailovers, simulatesFailover } from './failover.ts';
 import type { Limit } from './limits.ts';
 import type { Provider } from './provider.ts';
@@ -79,7 +80,12 @@ export async function simulatePlan(
   { steady, whole, recoverySeconds }: Subject,
   options: PlanOptions,
 ): Promise<SteadyOutcome> {
-  const judged = await judgeTrial(steady.scenario, steady.length, steady.label, options);
+  const judged = await judgeTrial(
+    withCompaction(steady.scenario),
+    steady.length,
+    steady.label,
+    options,
+  );
   // A probe is too short to decide a percentile.
   if (judged.final ? judged.verdict !== 'good' : judged.verdict === 'bad')
     return { verdict: judged.verdict, judged, diagnosis: judged.summary.diagnosis };

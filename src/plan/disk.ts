@@ -1,65 +1,71 @@
-/** Estimates what etcd needs from its disk at a write rate. */
-import { exp, NS_PER_S } from '../../engine/core/index.ts';
-import { mean, quantile } from '../../engine/dist/index.ts';
+/** What a plan asks of etcd's disk: enough for the steady writes and a compaction together. */
+import { NS_PER_S } from '../../engine/core/index.ts';
+import {
+  type Disk,
+  type DiskRates,
+  diskFrom,
+  diskRates,
+  fsyncsPerSecond,
+  memberDisks,
+  toleratedStallSeconds,
+} from '../analyze/index.ts';
 import type { Scenario } from '../scenario/index.ts';
-import { countOf } from './demand/counts.ts';
 import type { ClusterDemand } from './demand/demand.ts';
 
 /** bbolt syncs its pages, and then its meta page. */
 const FSYNCS_PER_COMMIT = 2;
+/** The mean fsync of the network SSDs that plans order. Estimates are simulated on such a disk. */
+const NETWORK_SSD_SECONDS = 0.8e-3;
 
-/** Group commit with Poisson arrivals: the writes that arrive during an fsync share the next. */
-export function fsyncsPerSecond(writesPerSecond: number, fsyncSeconds: number): number {
-  const during = writesPerSecond * fsyncSeconds;
-  return writesPerSecond / (during + exp(-during));
+/** The WAL disk of the first member. */
+export function diskOf(scenario: Scenario): Disk {
+  return diskFrom(memberDisks(scenario, 'walDisk')[0]);
 }
 
-export interface Disk {
-  readonly fsyncSeconds: number;
-  readonly fsyncP99Seconds: number;
-  readonly iops: number;
-  readonly bytesPerSecond: number;
+/** Starts a compaction as the warm-up ends, unless the scenario has chosen the time. */
+export function withCompaction(scenario: Scenario): Scenario {
+  const { etcd, warmupNs, horizonNs } = scenario;
+  // The rate of a closed loop is known only after it has run.
+  const { compactionAtNs = warmupNs || Math.round(horizonNs / 10) } = etcd;
+  return { ...scenario, etcd: { ...etcd, compactionAtNs } };
 }
 
-/** The WAL disk of the first member, between its stalls. */
-export function diskOf({ etcd, hosts }: Scenario): Disk {
-  const [{ host, walDisk }] = etcd.members;
-  const disks = hosts.find(({ name }) => name === host)!.disks;
-  const disk = disks.find(({ name }) => name === walDisk)!;
-  const fsync = disk.fsync.kind === 'mixture' ? disk.fsync.body : disk.fsync;
-  return {
-    fsyncSeconds: mean(fsync) / NS_PER_S,
-    fsyncP99Seconds: quantile(fsync, 0.99) / NS_PER_S,
-    iops: disk.iops,
-    bytesPerSecond: disk.bandwidthBytesPerSecond,
-  };
+function peakRates(
+  { disk, writesPerSecond, databaseBytes }: ClusterDemand,
+  fsyncSeconds: number,
+  scenario: Scenario,
+): DiskRates {
+  return diskRates(
+    { ...disk, writesPerSecond, databaseBytes },
+    fsyncSeconds,
+    scenario,
+    toleratedStallSeconds(scenario),
+  );
 }
 
-export interface DiskUse extends Pick<Disk, 'iops' | 'bytesPerSecond'> {
-  /** The share of time in which the WAL or the backend waits for an fsync. */
-  readonly busy: number;
+/** A faster disk syncs more often, so the need also covers a network SSD in place of `disk`. */
+export function diskNeed(demand: ClusterDemand, disk: Disk, scenario: Scenario): DiskRates {
+  return peakRates(demand, Math.min(disk.fsyncSeconds, NETWORK_SSD_SECONDS), scenario);
 }
 
-/** Besides the fsyncs, each write dirties about one page of the backend, which is one operation. */
-export function diskUse(
-  demand: ClusterDemand,
-  { fsyncSeconds }: Disk,
-  { etcd }: Scenario,
-): DiskUse {
-  const { writesPerSecond } = demand;
-  const walSyncs = fsyncsPerSecond(writesPerSecond, fsyncSeconds);
-  const backendSyncs =
-    FSYNCS_PER_COMMIT * fsyncsPerSecond(writesPerSecond, etcd.backendBatchIntervalNs / NS_PER_S);
-  const [wal, backend] = [walSyncs, backendSyncs].map((rate) => Math.min(1, rate * fsyncSeconds));
-  return {
-    busy: wal + backend - wal * backend,
-    iops: walSyncs + backendSyncs + writesPerSecond,
-    bytesPerSecond: countOf(demand, 'disk bytes'),
-  };
+/**
+ * The share of time that the WAL or the backend waits longer than on a network SSD. Group commit
+ * keeps any disk busy, so the whole time in fsyncs would say little about the room that is left.
+ */
+function slowShare({ writesPerSecond }: ClusterDemand, disk: Disk, { etcd }: Scenario): number {
+  const seconds = Math.max(0, disk.fsyncSeconds - NETWORK_SSD_SECONDS);
+  const commits = fsyncsPerSecond(writesPerSecond, etcd.backendBatchIntervalNs / NS_PER_S);
+  const syncs = [fsyncsPerSecond(writesPerSecond, seconds), FSYNCS_PER_COMMIT * commits];
+  const [wal, backend] = syncs.map((rate) => Math.min(1, rate * seconds));
+  return wal + backend - wal * backend;
 }
 
 /** The utilization of whichever of a disk's limits is nearest. */
 export function diskShare(demand: ClusterDemand, disk: Disk, scenario: Scenario): number {
-  const { busy, iops, bytesPerSecond } = diskUse(demand, disk, scenario);
-  return Math.max(busy, iops / disk.iops, bytesPerSecond / disk.bytesPerSecond);
+  const { iops, bytesPerSecond } = peakRates(demand, disk.fsyncSeconds, scenario);
+  return Math.max(
+    slowShare(demand, disk, scenario),
+    iops / disk.iops,
+    bytesPerSecond / disk.bytesPerSecond,
+  );
 }

@@ -1,10 +1,17 @@
 /** Chooses the smallest hosts that hold a peak: generic sizes, or a cloud's instance types. */
 import { assert } from '../../engine/core/index.ts';
-import type { CapacityVerdict, Headroom, HeadroomKind, Remedy } from '../analyze/index.ts';
+import type {
+  CapacityVerdict,
+  Disk,
+  DiskRates,
+  Headroom,
+  HeadroomKind,
+  Remedy,
+} from '../analyze/index.ts';
 import { profilesByName } from '../import/index.ts';
 import { parseScenario, type Scenario } from '../scenario/index.ts';
 import type { ClusterDemand } from './demand/demand.ts';
-import { type Disk, diskOf, diskShare, diskUse } from './disk.ts';
+import { diskNeed, diskOf, diskShare } from './disk.ts';
 import { type ConfiguredLimit, configuredLimits, diskLimit, type Fit, holds } from './limits.ts';
 import { GIB, type MarginSummary, MODEL_ERROR, marginSummary, OS_GIB } from './margin.ts';
 import { type Load, type Peak, peakOf } from './peak.ts';
@@ -37,6 +44,16 @@ export const HOST_SIZES = {
 /** The disk holds the database, its copy during a defragmentation, a snapshot, and the WAL. */
 const DATABASE_COPIES = 3;
 const WAL_GIB = 2;
+/** The latencies that a plan can require. The second is that of the slowest cloud volume on offer. */
+const LATENCY_CLASSES = ['azure-premium', 'hyperdisk-balanced', 'local-ssd', 'nvme-plp'];
+const MIB = 1024 * 1024;
+/** etcd reads its whole database after a reboot, and writes it in a defragmentation. */
+const MIB_PER_SECOND_MIN = 100;
+
+/** The least that a revised plan must have. */
+export interface Least extends HostSize {
+  readonly rates?: DiskRates;
+}
 
 export interface HostChoices {
   readonly hostCounts: readonly number[];
@@ -103,9 +120,9 @@ function diskOfProfile(profile: string): Disk {
   return diskOf(scenario);
 }
 
-/** The profiles of the disks on offer, slowest first. */
+/** The profiles among which a plan can choose, slowest first. A cloud has one volume type. */
 export function diskProfiles({ cloud }: Pick<HostChoices, 'cloud'>): string[] {
-  return cloud === undefined ? HOST_SIZES.disks : [VOLUME_TYPES[cloud].profile];
+  return cloud === undefined ? LATENCY_CLASSES : [];
 }
 
 type OfferedDisk = Disk & { readonly profile: string };
@@ -126,13 +143,22 @@ function offersOf(provider: CloudProvider | undefined, need: DiskNeed): Offer[] 
     .sort((a, b) => a.cores - b.cores || a.memoryGiB - b.memoryGiB);
 }
 
-/** Group commit keeps a busy disk working, so the fastest disk on offer is never refused. */
+/** The rates of the disk that a plan names. */
+export function namedRates({
+  disk,
+  order,
+}: Pick<HostPlan, 'disk' | 'order'>): DiskRates | undefined {
+  const { volume } = order ?? {};
+  return volume ? { iops: volume.iops, bytesPerSecond: volume.mibPerSecond * MIB } : disk;
+}
+
+/** The requirement on the disk is the same with and without a cloud. */
 function planFor(
   hosts: number,
   demand: ClusterDemand,
   scenario: Scenario,
   { headroom, cloud, disks }: HostChoices & { readonly disks: readonly OfferedDisk[] },
-  least?: HostSize,
+  least?: Least,
 ): HostPlan {
   const found = peakOf(demand, scenario, hosts, headroom);
   const { steady, peak, needed, isRecoveryBound, causes, forecast } = found;
@@ -140,13 +166,18 @@ function planFor(
   const on =
     disks.find((one) => holds(diskLimit(demand, scenario, headroom, one))) ??
     disks[disks.length - 1];
-  const { iops, bytesPerSecond } = diskUse(demand, on, scenario);
+  const { iops, bytesPerSecond } = diskNeed(demand, on, scenario);
   const quota = limits.find(({ kind }) => kind === 'etcd size')?.needed;
   const factor = MODEL_ERROR.disk / (1 - headroom);
   const disk = {
     fsyncP99Seconds: on.fsyncP99Seconds,
-    iops: 100 * Math.ceil((iops * factor + 1) / 100),
-    bytesPerSecond: bytesPerSecond * factor,
+    iops: 100 * Math.ceil(Math.max(iops * factor + 1, least?.rates?.iops ?? 0) / 100),
+    bytesPerSecond:
+      MIB *
+      Math.max(
+        MIB_PER_SECOND_MIN,
+        Math.ceil(Math.max(bytesPerSecond * factor, least?.rates?.bytesPerSecond ?? 0) / MIB),
+      ),
     sizeGiB:
       Math.ceil((DATABASE_COPIES * (quota ?? scenario.etcd.quotaBackendBytes)) / GIB) + WAL_GIB,
   };
@@ -161,14 +192,16 @@ function planFor(
   const smallest = holding(needed).at(0);
   const chosen = smallest ?? holding({ ...peak, bytes: peak.bytes + OS_GIB * GIB }).at(-1);
   const { cores, memoryGiB, order } = chosen ?? offers[offers.length - 1];
+  const profile = cloud ? VOLUME_TYPES[cloud].profile : on.profile;
+  const named = { ...(cloud ? diskOfProfile(profile) : on), ...namedRates({ disk, order }) };
   return {
-    size: { hosts, cores, memoryGiB, disk: on.profile },
+    size: { hosts, cores, memoryGiB, disk: profile },
     fits: chosen !== undefined,
     fit: smallest ? 'fits' : chosen ? 'tight' : 'exceeds',
     use: {
       cpu: steady.cores / cores,
       memory: (steady.bytes / GIB + OS_GIB) / memoryGiB,
-      disk: diskShare(demand, on, scenario),
+      disk: diskShare(demand, named, scenario),
     },
     recoverySeconds: found.recoverySeconds(cores),
     settings: limits.flatMap(({ remedy }) => remedy ?? []),
@@ -182,12 +215,16 @@ export function planHosts(
   demand: ClusterDemand,
   scenario: Scenario,
   choices: HostChoices,
-  least?: HostSize,
+  least?: Least,
 ): HostPlan {
-  const profiles = diskProfiles(choices);
-  const disks = profiles
-    .slice(Math.max(0, profiles.indexOf(least?.disk ?? '')))
-    .map((profile) => ({ ...diskOfProfile(profile), profile }));
+  const disks = LATENCY_CLASSES.slice(
+    Math.max(0, diskProfiles(choices).indexOf(least?.disk ?? '')),
+  ).map((profile) => ({
+    ...diskOfProfile(profile),
+    profile,
+    iops: Infinity,
+    bytesPerSecond: Infinity,
+  }));
   const plans = choices.hostCounts
     .filter((hosts) => hosts >= (least?.hosts ?? 0))
     .map((hosts) => planFor(hosts, demand, scenario, { ...choices, disks }, least));

@@ -6,9 +6,6 @@ import type { HostPlan } from './hosts.ts';
 import { OS_GIB } from './margin.ts';
 import type { SizeQuestion } from './size-question.ts';
 
-/** etcd's write latency doubles as its disk approaches this share of busy time. */
-const DISK_BUSY = 0.8;
-
 export const MANAGED_NOTE =
   "The provider's hosts and flags are not published, so they are not checked.";
 
@@ -36,7 +33,7 @@ export const when = (applies: unknown, text: string): string[] => (applies ? [te
 
 export function sizeNotes(
   { goal, managed }: SizeQuestion,
-  { size, use }: HostPlan,
+  { size }: HostPlan,
 ): Notes & { readonly profile?: string } {
   const { etcd, kubernetes } = goal;
   const isOwn = managed === undefined;
@@ -44,10 +41,6 @@ export function sizeNotes(
     ...when(
       isOwn && size.hosts > 1 && (kubernetes?.apiServer.replicas ?? etcd.members).length === 1,
       `The scenario has one host. The plan has ${size.hosts}, to survive a crash; --hosts 1 sizes one.`,
-    ),
-    ...when(
-      isOwn && use.disk > DISK_BUSY,
-      "etcd's disk is nearly always busy, so writes wait for each other's fsyncs.",
     ),
     ...when(hasFaults(goal), "The scenario's faults and the thresholds on them are left out."),
   ];
@@ -57,6 +50,7 @@ export function sizeNotes(
       etcd.members.some(({ walDisk, backendDisk }) => walDisk !== backendDisk),
       "One disk replaces the scenario's `walDisk` and `backendDisk`.",
     ),
+    "The disk's IOPS and throughput cover the steady writes and a compaction of a full interval.",
     `Memory includes ${OS_GIB} GiB for the OS, plus the etcd database file.`,
     `${omitted} are not simulated; \`wavetank review\` covers them.`,
   ];

@@ -19,7 +19,8 @@ import {
   diskProfiles,
   type HostChoices,
   type HostPlan,
-  type HostSize,
+  type Least,
+  namedRates,
   planHosts,
 } from './hosts.ts';
 import { replicasOf } from './peak.ts';
@@ -30,7 +31,7 @@ export interface Candidate extends HostPlan {
   readonly raised: readonly string[];
 }
 
-type Resource = 'cores' | 'memoryGiB' | 'disk';
+type Resource = 'cores' | 'memoryGiB' | 'disk' | 'iops' | 'bytesPerSecond';
 
 const SETTINGS: readonly LimitKind[] = [
   ...(['workers', 'rate-limit', 'endpoint-batching', 'scheduling-cycle', 'image-pulls'] as const),
@@ -41,11 +42,12 @@ const RESOURCES: Partial<Record<LimitKind, Resource>> = {
   cpu: 'cores',
   'host-memory': 'memoryGiB',
   fsync: 'disk',
-  'disk-iops': 'disk',
-  'disk-bandwidth': 'disk',
+  'disk-iops': 'iops',
+  'disk-bandwidth': 'bytesPerSecond',
 };
 const RAISES_MAX = 2;
 const HOST_STEP = 1.5;
+const DISK_STEP = 2;
 
 export function controlPlaneHosts(scenario: Scenario): Set<string> {
   return new Set(COMPONENTS.flatMap((one) => replicasOf(scenario, one)).map(({ host }) => host));
@@ -95,8 +97,8 @@ export function revised(
   choices: HostChoices,
 ): Candidate | null {
   const { size, settings = [], raised } = plan;
-  const replanned = (least: HostSize, demand = plan.demand): Candidate => {
-    const next = planHosts(demand, scenario, choices, least);
+  const replanned = (least: Least, demand = plan.demand): Candidate => {
+    const next = planHosts(demand, scenario, choices, { rates: plan.disk, ...least });
     return { ...next, demand, raised, settings: merged([...settings, ...(next.settings ?? [])]) };
   };
   if (overruling !== undefined) return replanned(size, overruling);
@@ -104,6 +106,11 @@ export function revised(
   if (fix === undefined) return null;
   if (typeof fix !== 'string')
     return { ...plan, settings: merged([...settings, fix]), raised: [...raised, fix.setting] };
+  if (fix === 'iops' || fix === 'bytesPerSecond') {
+    const more = DISK_STEP * (namedRates(plan)?.[fix] ?? 0);
+    const next = replanned({ ...size, rates: plan.disk && { ...plan.disk, [fix]: more } });
+    return next.fits ? next : null;
+  }
   const disks = diskProfiles(choices);
   const more = fix === 'disk' ? disks[disks.indexOf(size.disk) + 1] : size[fix] * HOST_STEP;
   const next = more === undefined ? null : replanned({ ...size, [fix]: more });

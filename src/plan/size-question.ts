@@ -11,7 +11,7 @@ import {
 } from '../trial/index.ts';
 import type { PlanOptions } from './confirm.ts';
 import { diskSettings, forPlanning, LARGE_HOST, SHRUNK_NODES } from './demand/estimate.ts';
-import { HOST_SIZES, type HostChoices, type HostPlan } from './hosts.ts';
+import { HOST_SIZES, type HostChoices, type HostPlan, namedRates } from './hosts.ts';
 import { clusterOf } from './lookups.ts';
 import { GIB } from './margin.ts';
 import { providerOf } from './provider.ts';
@@ -106,7 +106,7 @@ export function largeHosts({ hostCounts: [hosts] }: SizeQuestion): Pick<HostPlan
  * of three members need both, and four of five need three. A single host stays up.
  */
 export function scenarioOn(
-  { size, settings = [], order }: Pick<HostPlan, 'size' | 'settings' | 'order'>,
+  { size, settings = [], order, disk }: Pick<HostPlan, 'size' | 'settings' | 'order' | 'disk'>,
   { goal, read }: SizeQuestion,
   set: readonly string[] = [],
   up: number = Math.max(1, size.hosts - 1),
@@ -117,12 +117,12 @@ export function scenarioOn(
     `kubernetes.controlPlane.cores=${size.cores}`,
     `kubernetes.controlPlane.memory=${size.memoryGiB}GiB`,
   ];
-  const { iops, mibPerSecond = 0 } = order?.volume ?? {};
+  const { iops, bytesPerSecond = 0 } = namedRates({ order, disk }) ?? {};
   const scenario = read([
     ...['faults=[]', 'randomFaults=[]', 'thresholds=[]', 'slos=[]', 'etcd.overrides={}'],
     ...[`etcd.members=${up}`, ...diskSettings(size.disk)],
     ...(iops
-      ? [`etcd.disk.iops=${iops}/s`, `etcd.disk.bandwidth=${Math.ceil(mibPerSecond)}MiB/s`]
+      ? [`etcd.disk.iops=${iops}/s`, `etcd.disk.bandwidth=${Math.ceil(bytesPerSecond)}B/s`]
       : []),
     ...(goal.kubernetes === null ? [] : cluster),
     ...settings.flatMap((remedy) => remedy.set),

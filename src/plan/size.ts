@@ -18,7 +18,7 @@ import { scaleModelOf, shrunkRuns, withoutQuotas } from './demand/estimate.ts';
 import { demandAt, type ScaleModel } from './demand/scale-model.ts';
 import { withSimulatedPeak } from './failover.ts';
 import { limitsOn } from './growth.ts';
-import { diskProfiles, type HostSize, planHosts } from './hosts.ts';
+import { type Least, planHosts } from './hosts.ts';
 import type { Limit } from './limits.ts';
 import { clusterOf } from './lookups.ts';
 import { type ManagedPlan, planTier } from './managed.ts';
@@ -91,7 +91,7 @@ export function storeOf({ demand, limits }: Candidate, basis: Basis): StoreForec
   return storeOn(demand, { ...basis, scenario: { ...basis.scenario, etcd } });
 }
 
-function candidateFor(demand: ClusterDemand, basis: Basis, least?: HostSize): Candidate {
+function candidateFor(demand: ClusterDemand, basis: Basis, least?: Least): Candidate {
   return { ...planHosts(demand, basis.scenario, basis, least), demand, raised: [] };
 }
 
@@ -107,7 +107,6 @@ function overrulingLimits(demand: ClusterDemand, plan: Candidate, basis: Basis):
     return fits ? limitsOn(demand, { ...basis, tier }) : [];
   }
   return limitsOn(demand, { scenario, headroom }).filter(({ kind, remedy }) => {
-    if (kind === 'disk') return plan.size.disk !== diskProfiles(basis).at(-1);
     return remedy === undefined || (kind === 'qps' && !isRaised(plan, remedy));
   });
 }
@@ -142,7 +141,7 @@ function attemptOn(plan: Candidate, basis: Basis, options: SizeOptions): Promise
  * Without an estimate, that run is also the best measure of the demand.
  */
 function settled(plan: Candidate, demand: ClusterDemand, basis: Basis): Candidate {
-  const measured = candidateFor(demand, basis, plan.size);
+  const measured = candidateFor(demand, basis, { ...plan.size, rates: plan.disk });
   const near = measured.limits.filter(
     ({ remedy, withMargin, value }) =>
       withMargin > NOISE * value && remedy && !isRaised(plan, remedy),

@@ -191,6 +191,7 @@ class ClusterRun implements Run {
       outages: end.outages,
       timeline: end.timeline ?? null,
       demand: end.demand ?? [],
+      ...(end.diskLoad && { diskLoad: end.diskLoad }),
       constants: [...this.#constants.entries()],
       warnings: [
         ...end.warnings,

@@ -2,6 +2,7 @@
 
 import type { ConstantEntry } from '../../engine/core/index.ts';
 import type { MetricsResult, RunHealth } from '../../engine/metrics/index.ts';
+import type { DiskLoad } from '../../models/etcd/index.ts';
 import type { OutageResult } from '../../models/faults/index.ts';
 import type { ReplicaDemand } from '../../models/machine/index.ts';
 import type { TimelineReport } from '../../models/workload/index.ts';
@@ -45,6 +46,8 @@ export interface RunResult {
   readonly timeline: TimelineReport | null;
   /** CPU and memory by cause. Results of earlier versions do not have it. */
   readonly demand?: readonly ReplicaDemand[];
+  /** What etcd's writes ask of a disk. Results of earlier versions do not have it. */
+  readonly diskLoad?: DiskLoad;
   readonly constants: readonly ConstantEntry[];
   readonly warnings: readonly RunWarning[];
 }

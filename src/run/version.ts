@@ -5,4 +5,4 @@
 export const VERSION = '0.3.0';
 
 /** Changes whenever the numbers of an unchanged scenario may change. Part of every content key. */
-export const MODEL_REVISION = 28;
+export const MODEL_REVISION = 29;

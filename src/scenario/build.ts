@@ -228,6 +228,7 @@ function clusterOf(input: BuildInput, checker: Checker): Cluster {
       joining: members.slice(count),
       ...flags,
       ...firstLeaderOf(etcd.firstLeader, all.slice(0, etcd.members), checker),
+      ...(etcd.compactionAt !== undefined && { compactionAtNs: etcd.compactionAt }),
       timers: etcd.timers,
       tls: etcd.tls,
       preloadKeys: etcd.preload.keys,

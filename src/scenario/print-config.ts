@@ -79,6 +79,7 @@ function etcdNode(etcd: EtcdScenario): Mapping {
     version: etcd.version,
     members: etcd.members.length - learners,
     learners,
+    ...(etcd.compactionAtNs === undefined ? {} : { compactionAt: duration(etcd.compactionAtNs) }),
     ...(etcd.firstLeader === undefined ? {} : { firstLeader: etcd.members[etcd.firstLeader].name }),
     placement: 'separate',
     extraArgs: extraArgsNode(etcd, learners),

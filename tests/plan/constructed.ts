@@ -56,6 +56,11 @@ export function cluster(nodes: number): ClusterDemand {
     counts: [cause('start', 6), cause('workers', nodes / 1000, 5, 'job')],
     databaseBytes: 1e6 * nodes,
     writesPerSecond: nodes / 5,
+    disk: {
+      ...{ walBytes: 1000, revisions: 1, fileBytes: 1365, scatter: 0.75 },
+      compaction: { operations: 3 * nodes, bytes: 15e3 * nodes },
+      batch: { operations: 50, bytes: 250e3 },
+    },
   };
 }
 

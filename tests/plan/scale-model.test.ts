@@ -2,11 +2,11 @@
 
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
+import { fsyncsPerSecond } from '../../src/analyze/index.ts';
 import { whyQueuesFill, whyWorkloadsDiffer } from '../../src/plan/demand/declines.ts';
 import type { ClusterDemand } from '../../src/plan/demand/demand.ts';
 import { PRICES, underConstants } from '../../src/plan/demand/prices.ts';
 import { demandAt } from '../../src/plan/demand/scale-model.ts';
-import { fsyncsPerSecond } from '../../src/plan/disk.ts';
 import { limitsOn } from '../../src/plan/growth.ts';
 import { planHosts } from '../../src/plan/hosts.ts';
 import { type Decline, declineText } from '../../src/plan/index.ts';

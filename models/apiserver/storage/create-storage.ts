@@ -7,6 +7,8 @@ import type { ReplicaStorage } from './types.ts';
 
 export interface EtcdStorageOptions {
   readonly store: ObjectStore;
+  /** The default is a random time within the first interval. */
+  readonly firstCompactionNs?: number;
   /** Returns a replica's network node, given its name ('kube-apiserver/0') and host. */
   networkHostOf(name: string, hostName: string): string;
 }
@@ -27,6 +29,7 @@ export function etcdStorage(o: EtcdStorageOptions): (r: ReplicaStorageOptions) =
       cores: host.cpu.cores,
       cpu,
       store: o.store,
+      firstCompactionNs: o.firstCompactionNs,
       members: configured.length > 0 ? configured : all,
       eventMembers: events === null ? [] : events.members.map((m) => m.name),
       version,

@@ -67,6 +67,7 @@ export interface EtcdReplicaStorageOptions {
     'watchCache' | 'eventTtlNs' | 'etcdCompactionIntervalNs'
   >;
   readonly transformer: Transformer | null;
+  readonly firstCompactionNs?: number;
 }
 
 /** This replica's clients of one etcd cluster. */
@@ -245,7 +246,9 @@ export class EtcdReplicaStorage implements ReplicaStorage {
       health.start(preloaded);
       if (intervalNs <= 0) continue;
       // Already running replicas get a random phase. A new process waits a full interval.
-      const phaseNs = preloaded ? Math.floor(this.#phase.uniform() * intervalNs) : intervalNs;
+      const phaseNs = preloaded
+        ? (this.#options.firstCompactionNs ?? Math.floor(this.#phase.uniform() * intervalNs))
+        : intervalNs;
       compactor.start(phaseNs, preloaded);
     }
     // Every resource except events is watched from startup, even without a watch cache.

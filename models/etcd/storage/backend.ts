@@ -21,6 +21,7 @@ import {
   META_PAGE,
   newFileWrite,
   scatterOf,
+  sumOf,
   withLastLeaf,
 } from './block-writes.ts';
 import type { Batch } from './compaction-batches.ts';
@@ -371,11 +372,7 @@ export class Backend {
     // A batch reuses the pages that the previous one freed.
     if (this.#batch !== null || this.freeBytes >= this.#pendingBytes)
       return commitWrite(leaves, this.inUseBytes, scatterOf(this.#untouchedShare, this.#adjacency));
-    const pages = commitWrite(leaves, this.inUseBytes, 0);
-    return {
-      bytes: pages.bytes + JOURNAL.bytes,
-      operations: pages.operations + JOURNAL.operations,
-    };
+    return sumOf(commitWrite(leaves, this.inUseBytes, 0), JOURNAL);
   }
 
   /**

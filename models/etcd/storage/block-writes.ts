@@ -2,7 +2,7 @@
  * Computes what a WAL sync and a backend commit write to the block device. A device counts each
  * run of adjacent pages as one operation. docs/models/etcd-disk.md explains the formulas.
  */
-import { BRANCH_FAN_OUT, type Leaves, PAGE_BYTES } from './pages.ts';
+import { BRANCH_FAN_OUT, type Leaves, newLeaves, PAGE_BYTES } from './pages.ts';
 
 export interface BlockWrite {
   readonly bytes: number;
@@ -17,9 +17,13 @@ export interface BlockWrite {
 export const JOURNAL: BlockWrite = { bytes: 3 * PAGE_BYTES, operations: 2 };
 export const META_PAGE: BlockWrite = { bytes: PAGE_BYTES, operations: 1 };
 
+export function sumOf(a: BlockWrite, b: BlockWrite): BlockWrite {
+  return { bytes: a.bytes + b.bytes, operations: a.operations + b.operations };
+}
+
 /** A sequential write to new blocks. */
 export function newFileWrite(bytes: number): BlockWrite {
-  return { bytes: bytes + JOURNAL.bytes, operations: 1 + JOURNAL.operations };
+  return sumOf({ bytes, operations: 1 }, JOURNAL);
 }
 
 /** The write of the latest WAL sync. It rewrites the last page, and adds whole pages. */
@@ -69,6 +73,17 @@ export function commitWrite(leaves: Leaves, inUseBytes: number, scatter: number)
     bytes: leaves.bytes + (branches + 1) * PAGE_BYTES,
     operations: Math.min(nodes, 2 + (nodes - 2) * scatter),
   };
+}
+
+/** Both syncs of a commit of new revisions, which take `bytes` of the file. */
+export function meanCommitWrite(
+  revisions: number,
+  bytes: number,
+  inUseBytes: number,
+  scatter: number,
+): BlockWrite {
+  const pages = commitWrite(withLastLeaf(newLeaves(revisions, bytes)), inUseBytes, scatter);
+  return sumOf(pages, META_PAGE);
 }
 
 /**

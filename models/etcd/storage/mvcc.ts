@@ -62,6 +62,9 @@ export class KeySpace {
   outOfSpaceNs = Number.NaN;
   /** What the first compaction finds of the writes before time 0. */
   pastStretches: readonly Stretch[] = [];
+  /** Totals since time 0. */
+  readonly written = { entries: 0, revisions: 0, elementBytes: 0, fileBytes: 0 };
+  #lastWritten = 0;
   #order = new RevisionOrder();
   /** The first key and the count of each reservation of several keys. */
   readonly #ranges: (readonly [number, number])[] = [];
@@ -174,8 +177,7 @@ export class KeySpace {
     this.#fileBytes[key] = oneBytes * this.#copies[key];
     this.#lease[key] = lease;
     this.liveBytes += bytes;
-    this.#addRevisions(copies, bytes);
-    this.#order.add(key, this.revision, copies, elementBytes(keyBytes, valueBytes));
+    this.#addRevisions(key, copies, bytes, elementBytes(keyBytes, valueBytes));
     return bytes;
   }
 
@@ -190,8 +192,7 @@ export class KeySpace {
     this.#alive[key] = 0;
     this.#lease[key] = 0;
     this.liveKeys -= copies;
-    this.#addRevisions(copies, bytes);
-    this.#order.add(key, this.revision, copies, elementBytes(keyBytes, 0));
+    this.#addRevisions(key, copies, bytes, elementBytes(keyBytes, 0));
     this.#order.supersede(key, this.revision);
     return bytes;
   }
@@ -336,10 +337,17 @@ export class KeySpace {
     return lost;
   }
 
-  #addRevisions(count: number, bytes: number): void {
+  #addRevisions(key: number, count: number, bytes: number, bytesEach: number): void {
     this.revision += count;
     this.revisions += count;
     this.revisionBytes += bytes;
+    this.#order.add(key, this.revision, count, bytesEach);
+    const { written } = this;
+    if (this.revision !== this.#lastWritten) written.entries += count;
+    this.#lastWritten = this.revision;
+    written.revisions += count;
+    written.elementBytes += count * bytesEach;
+    written.fileBytes += bytes;
   }
 
   #supersede(bytes: number, revisions: number): void {

@@ -11,7 +11,7 @@ import { HOUR_NS, REVISION_INTERVAL_NS } from './auto-compactor.ts';
 import { revisionFileBytes, walEntryBytes } from './pages.ts';
 
 /** A typical length of /registry/RESOURCE/NAMESPACE/NAME. */
-const KEY_BYTES = 60;
+export const KEY_BYTES = 60;
 /** kube-apiserver attaches the keys of one minute to one lease. */
 const EXPIRY_STEP_NS = 60 * NS_PER_S;
 

@@ -1,6 +1,7 @@
 /** Resolves what decides etcd's block writes from its version, its flags and the constants. */
-import type { EtcdScenario } from '../../../spec/scenario/index.ts';
+import type { EtcdScenario, Scenario } from '../../../spec/scenario/index.ts';
 import { etcdFeatures } from '../versions.ts';
+import { HOUR_NS, REVISION_INTERVAL_NS } from './auto-compactor.ts';
 import { PAGE_BYTES } from './pages.ts';
 
 export interface StorageSettings {
@@ -15,6 +16,24 @@ export interface StorageSettings {
   readonly appliesPerTurn: number;
 }
 
+/** `pauses` is false for the versions that skip the sleep after a long batch. */
+export function compactionPacing(etcd: EtcdScenario): {
+  readonly sleepNs: number;
+  readonly pauses: boolean;
+} {
+  return {
+    sleepNs: etcd.compactionSleepNs ?? 10e6,
+    pauses: !etcdFeatures(etcd.version).compactionTicks,
+  };
+}
+
+/** The time between compactions. If nothing compacts, it is the usual 5 minutes. */
+export function compactionPeriodNs({ etcd, kubernetes }: Scenario): number {
+  const isPeriodic = etcd.autoCompactionMode === 'periodic';
+  const ownNs = isPeriodic ? Math.min(etcd.autoCompactionRetention, HOUR_NS) : REVISION_INTERVAL_NS;
+  return kubernetes?.apiServer.etcdCompactionIntervalNs || ownNs;
+}
+
 export function storageSettings(
   etcd: EtcdScenario,
   constants: { get(name: string): number },
@@ -23,7 +42,7 @@ export function storageSettings(
   const { freelist = minor < 5 ? 'array' : 'map' } = etcd;
   return {
     batchLimit: etcd.compactionBatchLimit ?? 1000,
-    sleepNs: etcd.compactionSleepNs ?? 10e6,
+    sleepNs: compactionPacing(etcd).sleepNs,
     // bbolt 1.4 merges below half the fill percent, which a put in the same commit sets to 0.9.
     mergeBytes: (minor < 6 ? 0.25 : 0.45) * PAGE_BYTES,
     // The array takes the lowest free pages. The map takes a run of the exact size, or any other.

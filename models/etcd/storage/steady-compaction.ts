@@ -8,10 +8,12 @@
 import { exp } from '../../../engine/core/index.ts';
 import type { Stretch } from './compaction-batches.ts';
 import { elementBytes } from './pages.ts';
+import { KEY_BYTES } from './past-writes.ts';
 
 export interface RevisionFlow {
   readonly perSecond: number;
-  readonly keyBytes: number;
+  /** The default is that of a Kubernetes object. */
+  readonly keyBytes?: number;
   readonly valueBytes: number;
   /** The mean time until a revision is superseded; may be 0 or Infinity. */
   readonly liveSeconds: number;
@@ -50,7 +52,7 @@ export function steadyStretches(
     for (const flow of flows) {
       const live = (ago: number): number =>
         liveUpTo(flow, to - ago) - liveUpTo(flow, ages[i] - ago);
-      const bytes = elementBytes(flow.keyBytes, flow.valueBytes);
+      const bytes = elementBytes(flow.keyBytes ?? KEY_BYTES, flow.valueBytes);
       stretch.revisions += live(intervalSeconds);
       stretch.bytes += live(intervalSeconds) * bytes;
       stretch.kept += live(0);

@@ -61,6 +61,7 @@ const CODES = {
     'coordinated-omission',
     'utilization',
     'burst-credits',
+    'no-compaction',
     'etcd-memory',
     // Every code that is not listed, such as those of unfinished work.
     'other',

@@ -12,6 +12,7 @@ import { REQUEST_METRIC } from '../outcome.ts';
 import { unsettledSeries } from '../statistics/warm-up.ts';
 import type { PointSummary } from '../summary.ts';
 import { exceededLimits } from '../supported-limits.ts';
+import { compactionFindings } from './compaction-note.ts';
 import type { Finding } from './note.ts';
 
 export const UTILIZATION_HIGH = 0.9;
@@ -41,6 +42,7 @@ export function runFindings(
     ...omission(summary, scenario),
     ...fewSamples(summary, scenario),
     ...disks(summary, scenario, profiles),
+    ...compactionFindings(summary.point, scenario, runs),
     ...limits(summary, scenario),
     ...warmUp(summary, scenario, runs),
     ...ofModels(summary, runs),

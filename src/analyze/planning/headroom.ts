@@ -49,6 +49,7 @@ function hosts(summary: PointSummary, scenario: Scenario): Headroom[] {
     resident.set(labels.memory, bytes + (estimates.max?.mean ?? 0));
   }
   const transferred = named(summary, 'wavetank_disk_transferred_bytes_total');
+  const operations = named(summary, 'wavetank_disk_operations_total');
   const ranks = new Map(summary.bottlenecks.ranking.map((rank) => [rank.name, rank]));
   const seconds = (summary.runs.length * (scenario.horizonNs - scenario.warmupNs)) / NS_PER_S;
   return scenario.hosts.flatMap(({ name, memoryBytes, disks }) => {
@@ -64,12 +65,17 @@ function hosts(summary: PointSummary, scenario: Scenario): Headroom[] {
       const rank = ranks.get(`${name}/disk/${disk.name}`);
       const of = `${name}/${disk.name}`;
       add('disk', rank?.utilization.mean, of);
-      if (disk.iops < Infinity && rank !== undefined) {
-        add('iops', rank.arrivals / seconds / disk.iops, of);
+      for (const [kind, counters, limit] of [
+        ['iops', operations, disk.iops],
+        ['bandwidth', transferred, disk.bandwidthBytesPerSecond],
+      ] as const) {
+        const own = counters.find(({ labels }) => labels.disk === `${name}/disk/${disk.name}`);
+        // Results of earlier versions count only syncs.
+        const rate =
+          own?.estimates.rate?.mean ??
+          (kind === 'iops' ? rank && rank.arrivals / seconds : undefined);
+        if (rate !== undefined && limit < Infinity) add(kind, rate / limit, of);
       }
-      const moved = transferred.find(({ labels }) => labels.disk === `${name}/disk/${disk.name}`);
-      const rate = moved?.estimates.rate?.mean;
-      if (rate !== undefined) add('bandwidth', rate / disk.bandwidthBytesPerSecond, of);
     }
     return found;
   });

@@ -19,7 +19,7 @@ const USED_UP = 'margin and headroom are used up';
 const HARDWARE: Partial<Record<Limit['kind'], readonly [what: string, lift: string]>> = {
   cpu: ['the CPU is saturated', 'more vCPUs'],
   memory: ['out of memory', 'more memory'],
-  disk: ["etcd's disk is always busy", 'a faster disk'],
+  disk: ["etcd's disk is at its limit", 'a faster disk, or more IOPS'],
 };
 
 /** Formats a value of the varied field; '' stays ''. */

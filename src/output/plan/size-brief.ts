@@ -49,7 +49,7 @@ export function sizeHeadline(answer: SizeAnswer): string {
   return `No ${offers} is enough (exit 99) for ${subjectOf(answer)}`;
 }
 
-/** What to order: size, IOPS, and the volume's throughput or else the fsync latency. */
+/** What to order: size, IOPS, throughput, and without a volume type the fsync latency. */
 export function diskFigures({ order, disk }: HostPlan): string[] {
   if (order?.volume) {
     const { sizeGiB, iops, throughput } = order.volume;
@@ -57,7 +57,12 @@ export function diskFigures({ order, disk }: HostPlan): string[] {
   }
   if (disk === undefined) return [];
   const latency = `p99 fsync at most ${Number((1e3 * disk.fsyncP99Seconds).toPrecision(2))} ms`;
-  return [`${disk.sizeGiB} GiB`, `${numberText(disk.iops)} IOPS`, latency];
+  return [
+    `${disk.sizeGiB} GiB`,
+    `${numberText(disk.iops)} IOPS`,
+    `${numberText(Math.ceil(disk.bytesPerSecond / 1024 / 1024))} MiB/s`,
+    latency,
+  ];
 }
 
 function hostParts({ plan, size, verdict }: SizeAnswer): Brief['parts'] {

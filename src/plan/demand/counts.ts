@@ -29,7 +29,6 @@ export type Counted =
   | 'start'
   /** By load: the requests per second of a closed loop. */
   | 'closed loop'
-  | 'disk bytes'
   | 'pod rate'
   | 'endpoints';
 
@@ -109,9 +108,7 @@ export function countsOf(
   isSteady: boolean,
 ): Cause[] {
   const { kubernetes } = scenario;
-  const transferred = metricValues(summary, 'wavetank_disk_transferred_bytes_total', 'rate');
-  const disk = counted('disk bytes', Math.max(0, ...transferred));
-  if (kubernetes === null) return [disk];
+  if (kubernetes === null) return [];
   const get = (name: string): number => {
     const constant = run.constants.find((one) => one.name === name);
     assert(constant !== undefined, `the run has no constant ${name}`);
@@ -129,7 +126,6 @@ export function countsOf(
     ? podsPerSecondOf(scenario) + cronLoadOf(scenario).meanPodsPerSecond
     : Math.max(0, ...metricValues(summary, 'wavetank_pods_started_total', 'rate'));
   return [
-    disk,
     ...types.map((one) => ({
       ...one,
       amount:

@@ -1,5 +1,6 @@
 /** Reduces a run's accounts to the demand of the cluster, whatever hosts it ran on. */
-import { groupsBy } from '../../../engine/core/index.ts';
+import { assert, groupsBy } from '../../../engine/core/index.ts';
+import type { DiskLoad } from '../../../models/etcd/index.ts';
 import { clusterSize, partsAhead, sizeAt } from '../../analyze/index.ts';
 import type { CauseDemand, ReplicaDemand } from '../../run/result.ts';
 import { COMPONENTS, type ControlPlaneComponent, type Scenario } from '../../scenario/index.ts';
@@ -34,6 +35,7 @@ export interface ClusterDemand {
   readonly counts: readonly Cause[];
   readonly databaseBytes: number;
   readonly writesPerSecond: number;
+  readonly disk: Omit<DiskLoad, 'writesPerSecond' | 'databaseBytes'>;
 }
 
 /** An API server has these costs for its own clients only. */
@@ -113,7 +115,8 @@ export function qpsOf({ kubernetes }: Scenario, component: ControlPlaneComponent
 
 export function demandOf(judged: Judged): ClusterDemand {
   const { scenario, run, summary } = judged;
-  const { demand = [] } = run;
+  const { demand = [], diskLoad: disk } = run;
+  assert(disk !== undefined, 'a run of this version has a disk load');
   // A burst fills any rate limit and any number of workers. That matters only if a run fails.
   const isSteady = !hasBursts(scenario);
   const components = byComponent((component) => {
@@ -147,5 +150,6 @@ export function demandOf(judged: Judged): ClusterDemand {
     databaseBytes:
       most('etcd_mvcc_db_total_size_in_bytes', 'max') + sizeAt(partsAhead(scenario), 0),
     writesPerSecond: most('etcd_server_proposals_applied_total', 'rate'),
+    disk,
   };
 }

@@ -13,8 +13,9 @@ import {
 import { logEntriesMax } from '../../../models/etcd/index.ts';
 import { nodesToFind } from '../../../models/scheduler/index.ts';
 import type { ConstantValues } from '../../analyze/index.ts';
+import { fsyncsPerSecond } from '../../analyze/index.ts';
 import type { ControlPlaneComponent, Scenario } from '../../scenario/index.ts';
-import { diskOf, fsyncsPerSecond } from '../disk.ts';
+import { diskOf } from '../disk.ts';
 import { byComponent, type Cause, type ClusterDemand, totalOf } from './demand.ts';
 import { scaledWakeUps } from './wake-ups.ts';
 
@@ -72,6 +73,20 @@ class Scaling {
     const slope = (atLarge - atSmall) / (large.nodes - small.nodes);
     const perNode = Math.max(0, Math.min(slope, atLarge / large.nodes));
     return atLarge + perNode * (this.#nodes - large.nodes);
+  }
+
+  /** Means per write and per batch stay those of the nearer run. */
+  disk(): ClusterDemand['disk'] {
+    const { small, large } = this.#model;
+    const line = (of: (load: ClusterDemand['disk']) => number): number =>
+      Math.max(0, this.line(of(small.disk), of(large.disk)));
+    return {
+      ...(2 * this.#nodes < small.nodes + large.nodes ? small : large).disk,
+      compaction: {
+        operations: line(({ compaction }) => compaction.operations),
+        bytes: line(({ compaction }) => compaction.bytes),
+      },
+    };
   }
 
   linear<T extends Measured>(small: Measured, large: T): T {
@@ -264,5 +279,6 @@ export function demandAt(model: ScaleModel, nodes: number): ClusterDemand {
     ),
     databaseBytes: scaling.line(small.databaseBytes, large.databaseBytes),
     writesPerSecond: scaling.line(small.writesPerSecond, large.writesPerSecond),
+    disk: scaling.disk(),
   };
 }

@@ -14,6 +14,7 @@ import type { SizeAnswer, SizeEstimate, SizeRow } from '../answers.ts';
 import { cronJobsOf } from '../demand/cron-bursts.ts';
 import type { Decline } from '../demand/declines.ts';
 import { demandOf } from '../demand/demand.ts';
+import { diskOf, diskShare } from '../disk.ts';
 import { expectedSeconds, type NoEstimate } from '../duration.ts';
 import { Growth } from '../growth.ts';
 import { type HostSize, hostUse } from '../hosts.ts';
@@ -39,8 +40,12 @@ function rowOf(judged: Judged, size: HostSize, run: SizeRow['run']): SizeRow {
   const hosts = [...controlPlaneHosts(scenario)];
   const all = atTopOfForecast(headroomOf(summary, scenario), forecastOf(summary, scenario));
   const headroom = all.filter(({ name }) => hosts.some((one) => `${name}/`.startsWith(`${one}/`)));
-  const reservedGiB = OS_GIB + demandOf(judged).databaseBytes / GIB;
-  const use = hostUse({ verdict, headroom, reservedGiB, outOfMemory: false }, size);
+  const demand = demandOf(judged);
+  const reservedGiB = OS_GIB + demand.databaseBytes / GIB;
+  const use = {
+    ...hostUse({ verdict, headroom, reservedGiB, outOfMemory: false }, size),
+    disk: diskShare(demand, diskOf(scenario), scenario),
+  };
   return { size, run, verdict, use, chosen: false, nodes: nodeCount(scenario) };
 }
 

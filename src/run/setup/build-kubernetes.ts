@@ -11,7 +11,7 @@ import {
   VolumeDriver,
 } from '../../../models/cloud/index.ts';
 import { ControllerManager } from '../../../models/controllers/index.ts';
-import { EtcdCluster, StaticPod } from '../../../models/etcd/index.ts';
+import { type DiskLoad, EtcdCluster, StaticPod } from '../../../models/etcd/index.ts';
 import {
   type FaultComponent,
   FaultDriver,
@@ -70,11 +70,12 @@ import {
   type OwnComponent,
   type StartedComponent,
 } from './custom-components.ts';
+import { firstCompactionNs } from './interval-compaction.ts';
 import { machineInterfaces, networkHosts } from './network-hosts.ts';
 import { NodeInterfaces } from './node-interfaces.ts';
 import { joinProcesses, type K3sCandidate, k3sCandidates } from './single-process.ts';
 import { Snapshot, type SnapshotCache } from './snapshot.ts';
-import { addUptime } from './uptime.ts';
+import { addCompactions, addUptime } from './uptime.ts';
 
 /** kubeadm sets --watch-progress-notify-interval=5s (kubernetes cmd/kubeadm/app/phases/etcd). */
 const PROGRESS_NOTIFY_NS = 5e9;
@@ -141,6 +142,7 @@ export function buildKubernetes(
     },
     finish: () => ({
       demand: [...base.hosts.values()].flatMap((host) => host.demand()),
+      diskLoad: base.diskLoad?.(),
       outages: outages.results(ctx.metrics.eventRows),
       timeline: timeline.report(podsNotCreated(etcd)),
       warnings: [
@@ -299,6 +301,7 @@ class Base {
   readonly lifecycleLog: LifecycleLog;
   /** API addresses that nodes and users connect to. */
   readonly apiAddresses: readonly string[];
+  diskLoad?: () => DiskLoad;
   uptimeWarnings: readonly RunWarning[] = [];
   readonly #ctx: ModelContext;
   readonly #thresholds: Scenario['thresholds'];
@@ -347,6 +350,7 @@ class Base {
       createStorage: etcdStorage({
         store: this.#store,
         networkHostOf: (_, host) => host,
+        firstCompactionNs: firstCompactionNs(scenario),
       }),
     });
     this.apiAddresses =
@@ -520,6 +524,7 @@ class Base {
     for (const pod of this.#etcdPods) pod.start();
     this.servers.start();
     this.uptimeWarnings = addUptime(this.kubernetes, scenario, this.#store, this.servers);
+    this.diskLoad = addCompactions(this.kubernetes, scenario, this.#store);
     startReadyzPoller(this.library, this.apiAddresses, this.#thresholds);
   }
 }

@@ -7,7 +7,7 @@ import {
   EtcdWatchers,
   LeaseHolders,
 } from '../../../models/client/index.ts';
-import { EtcdCluster } from '../../../models/etcd/index.ts';
+import { type DiskLoad, EtcdCluster } from '../../../models/etcd/index.ts';
 import { FaultDriver, faultsOfRun, OutageTracker } from '../../../models/faults/index.ts';
 import { Credentials, Host } from '../../../models/machine/index.ts';
 import { Network } from '../../../models/network/index.ts';
@@ -15,6 +15,7 @@ import type { Scenario } from '../../../spec/scenario/index.ts';
 import { etcdWarnings } from '../warnings/etcd-warnings.ts';
 import type { Cluster } from './cluster.ts';
 import { watchControlPlane } from './control-plane-health.ts';
+import { addIntervalCompaction } from './interval-compaction.ts';
 import { keyRanges, watchedRanges } from './key-ranges.ts';
 import { machineInterfaces, networkHosts } from './network-hosts.ts';
 
@@ -53,6 +54,7 @@ export function buildCluster(ctx: ModelContext, scenario: Scenario): EtcdRunClus
   };
   const faults = new FaultDriver(world, faultsOfRun(scenario, ctx.sim));
   watchControlPlane(ctx.metrics, [etcd]);
+  let diskLoad: (() => DiskLoad) | undefined;
   return {
     network,
     etcd,
@@ -61,12 +63,14 @@ export function buildCluster(ctx: ModelContext, scenario: Scenario): EtcdRunClus
     outages,
     start: () => {
       etcd.start();
+      diskLoad = addIntervalCompaction(scenario, etcd);
       for (const c of clients) c.start();
       for (const w of watchers) w.start();
       faults.start();
     },
     finish: () => ({
       demand: [...hosts.values()].flatMap((host) => host.demand()),
+      diskLoad: diskLoad?.(),
       outages: outages.results(ctx.metrics.eventRows),
       warnings: etcdWarnings(etcd, null),
     }),

@@ -1,6 +1,7 @@
 /** Defines the interface between a run and its cluster. */
 
 import type { ModelContext } from '../../../engine/resource/index.ts';
+import type { DiskLoad } from '../../../models/etcd/index.ts';
 import type { ReplicaDemand } from '../../../models/machine/index.ts';
 import type { Scenario } from '../../../spec/scenario/index.ts';
 import type { OutageResult, RunWarning, TimelineReport } from '../result.ts';
@@ -9,6 +10,7 @@ export interface ClusterEnd {
   readonly outages: readonly OutageResult[];
   readonly timeline?: TimelineReport;
   readonly demand?: readonly ReplicaDemand[];
+  readonly diskLoad?: DiskLoad;
   readonly warnings: readonly RunWarning[];
 }
 

@@ -5,10 +5,11 @@ import {
   type ObjectStore,
   steadyHistorySize,
 } from '../../../models/apiserver/index.ts';
-import { addPastWrites } from '../../../models/etcd/index.ts';
+import { addPastWrites, type DiskLoad } from '../../../models/etcd/index.ts';
 import {
   bundlesOf,
   pastObjects,
+  revisionLifetimes,
   type SteadyWrite,
   steadyWrites,
   stocksOf,
@@ -16,6 +17,7 @@ import {
 import type { ResourceName } from '../../../spec/objects/index.ts';
 import type { KubernetesScenario, Scenario } from '../../../spec/scenario/index.ts';
 import type { RunWarning } from '../result.ts';
+import { addIntervalCompaction } from './interval-compaction.ts';
 
 function meanSizes(store: ObjectStore): (resource: ResourceName) => number {
   const known = new Map<ResourceName, number>();
@@ -52,6 +54,27 @@ const OVER_QUOTA: RunWarning = {
   hint: 'A real cluster would reject all writes by now.',
   clause: 'etcd is full before the uptime ends',
 };
+
+/** Returns a function that gives the load on the main etcd's disk at the end of the run. */
+export function addCompactions(
+  kubernetes: KubernetesScenario,
+  scenario: Scenario,
+  store: ObjectStore,
+): () => DiskLoad {
+  const writes = steadyWrites(kubernetes, scenario.horizonNs, meanSizes(store), scenario.warmupNs);
+  const flows = revisionLifetimes(writes, stocksOf(kubernetes, scenario, writes), (resource) => {
+    const { cluster, group } = store.resource(resource);
+    return cluster.shared.contents.groups[group].live;
+  });
+  const [ofMain] = store.clusters.map((cluster) =>
+    addIntervalCompaction(
+      scenario,
+      cluster,
+      flows.filter(({ resource }) => store.resource(resource).cluster === cluster),
+    ),
+  );
+  return ofMain;
+}
 
 export function addUptime(
   kubernetes: KubernetesScenario,

@@ -103,6 +103,12 @@ export const etcdFields = {
     defaultNote: 'etcd/0; if members differ, `run` and `compare` also try the others',
     example: 'etcd/2',
   }),
+  compactionAt: field.duration({
+    description:
+      'Starts a compaction of one full interval of the steady writes, so that a short run has one.',
+    defaultNote: 'none; in `size` and `capacity`, the end of the warm-up',
+    example: '10s',
+  }),
   placement: field.choice(['separate', 'shared'], {
     description: 'separate: one host per member. shared: all members and clients on host/0.',
     default: 'separate',

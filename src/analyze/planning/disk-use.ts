@@ -1,0 +1,98 @@
+/** Estimates what etcd needs from its disk for its steady writes and a compaction. */
+import { exp, NS_PER_S } from '../../../engine/core/index.ts';
+import { mean, quantile } from '../../../engine/dist/index.ts';
+import {
+  type BlockWrite,
+  compactionPacing,
+  compactionPeriodNs,
+  type DiskLoad,
+  meanCommitWrite,
+  meanWalWrite,
+} from '../../../models/etcd/index.ts';
+import type { DiskScenario } from '../../../spec/scenario/index.ts';
+import type { Scenario } from '../../scenario/index.ts';
+import { readExpectation } from '../verdicts/expectation.ts';
+import { isLatencyLimit } from './failover.ts';
+
+/** A write can wait for a batch in the previous WAL sync, in its own, and at the backend's lock. */
+const BATCHES_WAITED = 3;
+
+export interface DiskRates {
+  readonly iops: number;
+  readonly bytesPerSecond: number;
+}
+
+export interface Disk extends DiskRates {
+  readonly fsyncSeconds: number;
+  readonly fsyncP99Seconds: number;
+}
+
+/** The disk of each member's WAL or database. */
+export function memberDisks(
+  { etcd, hosts }: Scenario,
+  role: 'walDisk' | 'backendDisk',
+): DiskScenario[] {
+  return etcd.members.flatMap((member) =>
+    hosts.flatMap(({ name, disks }) =>
+      name === member.host ? disks.filter((disk) => disk.name === member[role]) : [],
+    ),
+  );
+}
+
+/** A disk between its stalls, and without burst credits. */
+export function diskFrom(disk: DiskScenario): Disk {
+  const fsync = disk.fsync.kind === 'mixture' ? disk.fsync.body : disk.fsync;
+  return {
+    fsyncSeconds: mean(fsync) / NS_PER_S,
+    fsyncP99Seconds: quantile(fsync, 0.99) / NS_PER_S,
+    iops: disk.iops,
+    bytesPerSecond: disk.bandwidthBytesPerSecond,
+  };
+}
+
+/** Group commit with Poisson arrivals: the writes that arrive during an fsync share the next. */
+export function fsyncsPerSecond(writesPerSecond: number, fsyncSeconds: number): number {
+  const during = writesPerSecond * fsyncSeconds;
+  return writesPerSecond / (during + exp(-during));
+}
+
+/** How long a compaction may hold up a request: the lowest threshold on a tail latency. */
+export function toleratedStallSeconds({ thresholds, etcd }: Scenario): number {
+  const limits = thresholds.filter(isLatencyLimit).flatMap(({ expect }) => {
+    const { statistic, quantile: rank, limit } = readExpectation(expect);
+    return statistic === 'max' || (rank ?? 0) >= 0.9 ? limit / NS_PER_S : [];
+  });
+  return Math.min(etcd.electionTimeoutNs / NS_PER_S, ...limits);
+}
+
+/** The rates at which a compaction holds up no request for more than `stallSeconds`. */
+export function diskRates(
+  load: DiskLoad,
+  fsyncSeconds: number,
+  scenario: Scenario,
+  stallSeconds: number,
+): DiskRates {
+  const { writesPerSecond: writes, compaction, batch } = load;
+  const syncs = fsyncsPerSecond(writes, fsyncSeconds);
+  const commits = fsyncsPerSecond(writes, scenario.etcd.backendBatchIntervalNs / NS_PER_S);
+  const wal = meanWalWrite(load.walBytes * (writes / syncs || 0));
+  const perCommit = writes / commits || 0;
+  const commit = meanCommitWrite(
+    perCommit * load.revisions,
+    perCommit * load.fileBytes,
+    load.databaseBytes,
+    load.scatter,
+  );
+  const { sleepNs, pauses } = compactionPacing(scenario.etcd);
+  const steady = (of: keyof BlockWrite): number => syncs * wal[of] + commits * commit[of];
+  const compacting = (of: keyof BlockWrite): number => {
+    const waited = pauses ? Math.min(compaction[of], BATCHES_WAITED * batch[of]) : compaction[of];
+    const unthrottled = (batch[of] * NS_PER_S) / sleepNs;
+    const keepingUp = (compaction[of] * NS_PER_S) / compactionPeriodNs(scenario);
+    return Math.max(keepingUp, Math.min(unthrottled, waited / stallSeconds));
+  };
+  return {
+    iops: steady('operations') + compacting('operations'),
+    bytesPerSecond: steady('bytes') + compacting('bytes'),
+  };
+}
