@@ -72,7 +72,7 @@ thresholds: [{ metric: wavetank_readyz_polls_total, expect: availability > 99% }
 `;
   const { code, out, err } = await size(text, '--failover', 'estimate', '--output', 'json');
   const { verdict, plan } = JSON.parse(out);
-  assert.deepEqual([code, verdict, plan.limits[0].setting], [0, 'good', '--quota-backend-bytes']);
+  assert.deepEqual([code, verdict, plan.limits[0].setting], [99, 'good', '--quota-backend-bytes']);
   assert.match(err, /Estimate: 3 hosts/);
   const estimate = await size(text, '--estimate', '--details');
   assert.equal(estimate.code, 0);

@@ -44,7 +44,7 @@ test('on own hosts and cloud instances, for every profile and headroom', async (
       const sizeOf = (count: number) =>
         sizeControlPlane(TEMPLATE, { ...options, set: profileSettings(count, profile) });
       const first = await sizeOf(nodes);
-      fc.pre(first.verdict === 'good' && first.size.hosts === 3);
+      fc.pre(first.fit === 'fits' && first.size.hosts === 3);
       const set = [...profileSettings(20, profile), ...following(first)];
       const search = { ...options, set, vary: `${NODES}=1..20000`, uncertainty: 0 };
       const [{ recommended }] = await findCapacity(TEMPLATE, search);
@@ -61,12 +61,13 @@ test('on the tiers of managed control planes', async () => {
       const options = { ...rest, study: NO_RUNS, estimate: true };
       const sizeOf = (count: number) =>
         sizeControlPlane(TEMPLATE, { ...options, set: profileSettings(count, profile) });
-      const { tier, fits } = (await sizeOf(nodes)).managed!;
+      const { tier, fits, fit } = (await sizeOf(nodes)).managed!;
       fc.pre(fits);
       const set = profileSettings(20, profile);
       const search = { ...options, set, tier, vary: `${NODES}=${nodes}..20000` };
-      const [{ recommended }] = await findCapacity(TEMPLATE, search);
-      assert.ok(Number(recommended) >= nodes, `plans for ${recommended}`);
+      const [{ recommended, ...found }] = await findCapacity(TEMPLATE, search);
+      assert.deepEqual([found.fit, Number(recommended) >= nodes], [fit, fit === 'fits']);
+      if (fit === 'tight') return;
       assert.equal((await sizeOf(Number(recommended))).managed!.tier, tier);
     }),
     { seed: 1, numRuns: 8, endOnFailure: true, includeErrorInReport: true },

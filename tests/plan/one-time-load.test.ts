@@ -26,13 +26,16 @@ test('a Job that is created during the rolling restart gets a plan, after a time
     'thresholds=[{ metric: wavetank_pod_startup_duration_seconds, expect: p50 < 10s }]',
   ];
   const flags = [...small.flatMap((one) => ['-s', one]), '--out', out, '--jobs', '1'];
-  const printed = await call(['size', FILE, '--estimate', ...flags]);
+  const printed = await call(['size', FILE, ...flags]);
   assert.match(
     printed.err,
     /^No estimate: .*\nSimulating in full, which takes roughly \d+ s to \d/,
   );
   assert.match(printed.out, /^3 hosts of .*with failovers/s);
   assert.equal(printed.code, 0);
+  const quick = await call(['size', FILE, '--estimate', '-o', 'json', ...flags]);
+  assert.match(quick.err, /takes roughly/);
+  assert.deepEqual([quick.code, JSON.parse(quick.out).failovers], [0, []]);
 });
 
 test("a burst above a provider's pod rate waits, and the progress names the provider", async () => {

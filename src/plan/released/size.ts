@@ -156,9 +156,12 @@ export async function estimateSize(
 /** `onEstimate` gets the estimate, or the reason why a cluster has none, before the full runs. */
 export async function findSize(
   read: ReadScenario,
-  options: SizeOptions,
+  given: SizeOptions,
   onEstimate?: (estimate: SizeAnswer | NoEstimate) => void,
 ): Promise<SizeAnswer> {
+  // A cluster without an estimate is simulated even so, but its failovers can still be estimated.
+  const isQuick = given.estimate && given.failover !== 'simulate';
+  const options: SizeOptions = isQuick ? { ...given, failover: 'estimate' } : given;
   const basis = await basisOf(read, options);
   if (basis.source === 'run' && (basis.goal.kubernetes !== null || options.estimate))
     onEstimate?.({ ...basis.decline, seconds: expectedSeconds(basis, options) });
