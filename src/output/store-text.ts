@@ -15,12 +15,12 @@ function spanText(seconds: number): string {
 }
 
 /** Sizes are decimal, as those of objects in a scenario are. */
-function sizeText(bytes: number): string {
+export function sizeText(bytes: number): string {
   const [unit, name] = bytes >= 1e12 ? [1e12, 'TB'] : bytes >= 1e9 ? [1e9, 'GB'] : [1e6, 'MB'];
   return `${Number((bytes / unit).toPrecision(3))} ${name}`;
 }
 
-function limitText({ of, bytes, provider, tier }: StoreLimit): string {
+export function limitText({ of, bytes, provider, tier }: StoreLimit): string {
   const size = bytes % 1e6 === 0 ? sizeText(bytes) : formatBytes(bytes).replace(/\.0+ /, ' ');
   if (provider === undefined) return `its quota of ${size}`;
   const scope = { kind: 'for one type', partition: 'for one partition', database: `(${tier})` };

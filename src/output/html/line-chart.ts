@@ -63,6 +63,7 @@ export interface LineChart {
     readonly label: string;
     readonly unit: FormatUnit;
     readonly kind: 'linear' | 'log';
+    readonly textOf?: (value: number) => string;
     /** The top of a linear axis. A line ends where it first leaves the chart. */
     readonly to?: number;
   };
@@ -129,6 +130,10 @@ export function lineChart(chart: LineChart): Picture {
   };
 }
 
+function yText({ y }: LineChart, value: number | undefined): string {
+  return value !== undefined && y.textOf ? y.textOf(value) : formatValue(value, y.unit);
+}
+
 function frameOf(chart: LineChart): Frame {
   const points = chart.series.flatMap((one) => one.points);
   const drawn = points.filter((point) => !Number.isNaN(point.y));
@@ -170,7 +175,7 @@ function axes(chart: LineChart, frame: Frame): Markup {
     const y = frame.yOf(tick);
     return fragment(
       el('path', { class: 'grid', d: `M${LEFT} ${y.toFixed(1)}H${WIDTH - RIGHT}` }),
-      el('text', { class: 'soft end', x: LEFT - 6, y: y + 4 }, formatValue(tick, chart.y.unit)),
+      el('text', { class: 'soft end', x: LEFT - 6, y: y + 4 }, yText(chart, tick)),
     );
   });
   let free = -Infinity;
@@ -327,7 +332,7 @@ function describe(chart: LineChart): string {
     if (known.length === 0) return `${one.name}: no values`;
     const low = known.reduce((a, b) => (b.y < a.y ? b : a));
     const high = known.reduce((a, b) => (b.y > a.y ? b : a));
-    const text = (value: number): string => formatValue(value, chart.y.unit);
+    const text = (value: number): string => yText(chart, value);
     return `${one.name}: ${text(low.y)} to ${text(high.y)}`;
   });
   const faults = (chart.spans ?? []).map((span) => span.label);
@@ -353,7 +358,7 @@ function tableOf(chart: LineChart): Picture['table'] {
   for (const x of [...new Set(xs)].sort((a, b) => a - b)) places.set(x, [nameOf(x)]);
   for (const { points } of chart.series) {
     const known = new Map(points.map((point) => [point.x, point.y]));
-    for (const [x, row] of places) row.push(formatValue(known.get(x), chart.y.unit));
+    for (const [x, row] of places) row.push(yText(chart, known.get(x)));
   }
   return {
     heads: [chart.x.label, ...chart.series.map((one) => one.name)],
@@ -362,7 +367,7 @@ function tableOf(chart: LineChart): Picture['table'] {
 }
 
 function terminalPlot(chart: LineChart): string[] {
-  const format = (value: number): string => formatValue(value, chart.y.unit);
+  const format = (value: number): string => yText(chart, value);
   const lines = chart.series.filter(({ scattered }) => !scattered);
   const nameOf = placeNames(chart);
   return lines.flatMap(({ name, points }) => {

@@ -1,6 +1,6 @@
 /** Charts the forecast of etcd's database: its size over time, by kind, against its limits. */
 import type { StoreForecast, StoreLimit } from '../../analyze/index.ts';
-import { formatValue } from '../format.ts';
+import { limitText, sizeText } from '../store-text.ts';
 import { type ChartSeries, type LineChart, lineChart } from './line-chart.ts';
 import { type Picture, slug } from './picture.ts';
 
@@ -56,8 +56,7 @@ function chartOf(
   );
   const peak = Math.max(...times.map((time) => valueAt(seconds, sizes, time)));
   const isNear = limitBytes <= LIMIT_RATIO_MAX * peak;
-  const owner = limit?.provider === undefined ? 'quota' : `${limit.provider} limit`;
-  const label = limit === undefined ? '' : `${owner} ${formatValue(limitBytes, 'bytes')}`;
+  const label = limit === undefined ? '' : limitText(limit);
   const isFull = full !== null && full.limit.of === of && full.seconds <= end;
   return {
     x: { label: unit, kind: 'linear', unit: '1', from: 0, to: end / unitS },
@@ -65,13 +64,14 @@ function chartOf(
       label: of === 'kind' ? 'size of the objects' : 'size of the database',
       kind: 'linear',
       unit: 'bytes',
+      textOf: sizeText,
       to: TOP_FACTOR * Math.max(peak, isNear ? limitBytes : 0),
     },
     series,
     stacked: of === 'database',
     limits: isNear ? [{ label, y: limitBytes, fromX: 0, toX: end / unitS }] : [],
     marks: isFull ? [{ label: 'full', x: full.seconds / unitS, isLimit: true }] : [],
-    note: isNear || limit === undefined ? undefined : `${label}: above the chart`,
+    note: isNear || limit === undefined ? undefined : `far below ${label}`,
   };
 }
 

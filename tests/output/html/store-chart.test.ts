@@ -49,7 +49,7 @@ test('names a distant quota, and merges the smallest kinds', () => {
   const [{ drawing, table }] = storePictures(
     forecast(Object.fromEntries([...'abcdefgh'].map((name) => [name, 1e6]))),
   );
-  assert.match(drawing.markup, /quota 2 GB: above the chart/);
+  assert.match(drawing.markup, /far below its quota of 2 GB/);
   assert.deepEqual([table.heads.at(-1), table.rows[1].at(-1)], ['3 more kinds', '3 MB']);
 });
 
@@ -57,7 +57,7 @@ test('compares the encoded objects with a limit for each kind', () => {
   const limits = [quota, { of: 'kind', bytes: 8e8, provider: 'GKE' } as const];
   const [, { table, description }] = storePictures(forecast({ pods: 1e9 }, { limits }));
   assert.equal(table.rows[1][1], '500 MB');
-  assert.match(description, /GKE limit 800 MB/);
+  assert.match(description, /GKE's 800 MB/);
 });
 
 test.run();
