@@ -2,8 +2,10 @@
  * Converts measured fsync latencies to disk profiles, cluster dumps to scenarios, and traces to
  * load. Browser-safe.
  */
+
 export { calibrate } from './calibrate.ts';
 export { type Diagnostic, Diagnostics } from './diagnostics.ts';
+export { growthLines } from './growth/trend.ts';
 export { harmlessFlag } from './kubernetes/allow-list.ts';
 export {
   type ClusterImport,

@@ -178,8 +178,12 @@ function reportOf(
       .join('\n');
   }
   const { kinds = [], notes = [] } = dump ?? {};
-  const { draft: { assumptions = [], gaps = [] } = {}, cautions = [], figures = [] } = fitted ?? {};
-  return `${JSON.stringify({ kinds, notes, gaps, assumptions, cautions, figures }, null, 2)}\n`;
+  const {
+    draft: { assumptions = [], gaps = [], growth = [] } = {},
+    cautions = [],
+    figures = [],
+  } = fitted ?? {};
+  return `${JSON.stringify({ kinds, notes, gaps, assumptions, cautions, figures, growth }, null, 2)}\n`;
 }
 
 export async function importCommand(

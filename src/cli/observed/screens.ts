@@ -1,5 +1,7 @@
 /** Prints how a scenario compares with its real cluster: after a fit, and in `compare-cluster`. */
+
 import { unitOfName } from '../../analyze/index.ts';
+import { growthLines } from '../../import/index.ts';
 import type { ClusterComparison, ComparedMetric, KeyFigure } from '../../observed/index.ts';
 import {
   briefText,
@@ -62,6 +64,10 @@ export function fitText({ draft, figures, cautions }: FittedCluster, colors: Col
     labelled(
       title,
       {
+        Growth:
+          draft.nodes === 0 && draft.growth.length === 0
+            ? []
+            : growthLines(draft.growth).map(printable),
         Gaps: draft.gaps.map(({ text }) => text),
         Assumed: draft.assumptions.map(printable),
         Caution: cautions,

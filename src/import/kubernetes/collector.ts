@@ -2,6 +2,7 @@
 
 import { resourceInfos } from '../../../spec/objects/index.ts';
 import { NOWHERE, type Place } from '../diagnostics.ts';
+import { CreationTimes } from '../growth/creation-times.ts';
 import { Configuration } from './configuration.ts';
 import { CrdCollector } from './crds.ts';
 import type { DumpSink, ParseFailure } from './documents.ts';
@@ -87,6 +88,7 @@ export class Collector implements DumpSink {
   readonly priorityLevels: JsonMap[] = [];
   readonly leases = new LeaseCollector(this.tally);
   readonly crds = new CrdCollector();
+  readonly creationTimes = new CreationTimes();
   /** Workloads are added last, because their PriorityClasses may come later in the dump. */
   readonly #waiting: (() => void)[] = [];
   readonly #seen = new Map<string, string>();
@@ -205,6 +207,7 @@ export class Collector implements DumpSink {
 
   #named(kind: string, object: NamedObject): void {
     const { value, name, place } = object;
+    this.creationTimes.add(kind, object);
     if (kind === 'Node') this.provider.addNode(value);
     if (kind === 'Node') this.nodes.add(value, name, place);
     else if (kind === 'CSINode') this.nodes.addDrivers(value, name);

@@ -2,6 +2,7 @@
 
 import { type CaptureGap, printable } from '../../scenario/index.ts';
 import type { Diagnostic } from '../diagnostics.ts';
+import type { KindGrowth } from '../growth/trend.ts';
 import { Collector } from './collector.ts';
 import { type ImportInput, readObjects } from './documents.ts';
 import type { Json } from './json.ts';
@@ -21,6 +22,8 @@ export interface ClusterImport {
   readonly customKinds: ReadonlySet<string>;
   /** Whether the dump has control-plane nodes or a kube-apiserver. */
   readonly hasOwnControlPlane?: boolean;
+  /** What the creation times show. `ClusterDraft` adds it to the scenario. */
+  readonly growth?: readonly KindGrowth[];
   readonly notes: readonly Diagnostic[];
   readonly gaps: readonly CaptureGap[];
   /** The comments of the assumed values, by path. */
@@ -40,7 +43,8 @@ export function importCluster(
   for (const input of inputs) readObjects(input, collector, options.partial);
   const broke = collector.broke && !options.partial;
   const { yaml = null, value = null } = scenarioOf(collector, options) ?? {};
-  recordOmissions(collector.tally);
+  const growth = collector.creationTimes.finish();
+  recordOmissions(collector.tally, growth);
   const { kinds, customKinds, list: notes, gaps, assumptions } = collector.tally;
   const used = kinds.some((kind) => kind.used > 0);
   const { hasOwnControlPlane } = collector.provider;
@@ -50,6 +54,7 @@ export function importCluster(
     kinds,
     customKinds,
     hasOwnControlPlane,
+    growth,
     notes,
     gaps,
     assumptions,

@@ -1,6 +1,8 @@
 /** Turns what the import of a dump left out into gaps, with one sentence for each kind of gap. */
 import { COMPONENTS, type ControlPlaneComponent } from '../../scenario/index.ts';
+import type { KindGrowth } from '../growth/trend.ts';
 import { listed } from '../listed.ts';
+import { setNameOf } from './other-objects.ts';
 import type { Tally } from './tally.ts';
 
 /** A part of the cluster that the scenario lacks. */
@@ -40,7 +42,7 @@ export function partlyRead(what: string): Omission {
   return { kind: 'partial-input', what, affects: COMPONENTS };
 }
 
-function ofCounts({ kinds, lost }: Tally): Omission[] {
+function ofCounts({ kinds, lost }: Tally, growth: readonly KindGrowth[]): Omission[] {
   const counts = kinds.map((one) => ({ refused: 0, unstored: 0, ...one, ...lost.get(one.kind) }));
   const omissions = counts.flatMap(({ kind, read, refused }): Omission[] => {
     const matters = OF_THE_SIZE.test(kind) && refused >= REFUSED_SHARE_MIN * read;
@@ -49,9 +51,17 @@ function ofCounts({ kinds, lost }: Tally): Omission[] {
       ? [{ kind: 'skipped-objects', what, affects: matters ? COMPONENTS : [] }]
       : [];
   });
+  const accumulated = (kind: string): number =>
+    growth.reduce(
+      (sum, { resource, stored = 0 }) => sum + (resource === setNameOf(kind) ? stored : 0),
+      0,
+    );
   const unstored = counts
     .filter((one) => one.unstored > 0)
-    .map((one) => ({ kind: one.kind, bytes: (one.bytes * one.unstored) / one.read }))
+    .map((one) => ({
+      kind: one.kind,
+      bytes: (one.bytes * (one.unstored - accumulated(one.kind))) / one.read,
+    }))
     .sort((a, b) => b.bytes - a.bytes);
   const sum = (all: readonly { bytes: number }[]) => all.reduce((a, { bytes }) => a + bytes, 0);
   const share = sum(unstored) / sum(kinds);
@@ -61,8 +71,8 @@ function ofCounts({ kinds, lost }: Tally): Omission[] {
 }
 
 /** Call it after the last object has been counted. */
-export function recordOmissions(tally: Tally): void {
-  const all = [...tally.omissions, ...ofCounts(tally)];
+export function recordOmissions(tally: Tally, growth: readonly KindGrowth[]): void {
+  const all = [...tally.omissions, ...ofCounts(tally, growth)];
   for (const kind of new Set(all.map((one) => one.kind))) {
     const own = all.filter((one) => one.kind === kind);
     const affects = COMPONENTS.filter((name) => own.some((one) => one.affects.includes(name)));

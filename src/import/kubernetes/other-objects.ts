@@ -168,6 +168,9 @@ function mountedKeys(workloads: Iterable<Workload>): Set<string> {
   return keys;
 }
 
+/** The name of the sets into which the objects of a kind are merged. */
+export const setNameOf = (kind: string): string => kind.toLowerCase().replace(/\.|$/, 's$&');
+
 /** Groups non-workload objects into object sets. `workloads` resolves autoscaler targets. */
 export function otherSets(
   others: readonly OtherObject[],
@@ -195,7 +198,7 @@ export function otherSets(
       mounted.has(pathKey(kind, other.namespace, other.name)) &&
       !/^(secrets|configmaps)(-\d+)?$/.test(other.name);
     const named = other.fields !== null || isMounted;
-    const name = named ? other.name : other.kind.toLowerCase().replace(/\.|$/, 's$&');
+    const name = named ? other.name : setNameOf(other.kind);
     const namespace = many && !named ? 'imported' : other.namespace;
     const key = keyOf([kind, other.kind, namespace, named ? name : '', fields]);
     const bucket: Bucket = buckets.get(key) ?? {

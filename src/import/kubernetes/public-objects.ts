@@ -72,7 +72,8 @@ const WORKLOAD = {
   spec: {
     ...JOB_SPEC,
     ...keys(`replicas minReadySeconds strategy updateStrategy paused progressDeadlineSeconds
-      podManagementPolicy schedule concurrencyPolicy startingDeadlineSeconds`),
+      podManagementPolicy schedule concurrencyPolicy startingDeadlineSeconds revisionHistoryLimit
+      successfulJobsHistoryLimit`),
     jobTemplate: { spec: JOB_SPEC },
     volumeClaimTemplates: CLAIM,
   },

@@ -23,6 +23,7 @@ export function fieldsOf(kind: string, value: JsonMap): JsonMap | null {
         maxSurge: unless('25%', amount(at(rolling, 'maxSurge'))),
         maxUnavailable: unless('25%', amount(at(rolling, 'maxUnavailable'))),
         minReadySeconds,
+        revisionHistoryLimit: unless(10, spec.revisionHistoryLimit),
         paused: unless(false, spec.paused),
         progressDeadlineSeconds: unless(600, spec.progressDeadlineSeconds),
       });
@@ -54,7 +55,13 @@ export function fieldsOf(kind: string, value: JsonMap): JsonMap | null {
       const every = formatUnit('duration', Math.round(seconds) * 1e9);
       const concurrencyPolicy = ['Forbid', 'Replace'].find((one) => one === spec.concurrencyPolicy);
       const job = jobFields(mapOf(at(spec, 'jobTemplate', 'spec')));
-      return compact({ every, concurrencyPolicy, suspend: unless(false, spec.suspend), ...job });
+      return compact({
+        every,
+        concurrencyPolicy,
+        suspend: unless(false, spec.suspend),
+        successfulJobsHistoryLimit: unless(3, spec.successfulJobsHistoryLimit),
+        ...job,
+      });
     }
     case 'Pod':
       return {};

@@ -154,8 +154,7 @@ export class WorkloadCollector {
 
   addPod(object: NamedObject): void {
     const { value, namespace, bytes } = object;
-    const phase = textOf(at(value, 'status', 'phase'));
-    if (phase === 'Succeeded' || phase === 'Failed') {
+    if (hasEnded('Pod', value)) {
       this.#tally.unstored('Pod', 'it has ended');
       return;
     }
@@ -399,15 +398,20 @@ function addNode({ kind, fields, nodes }: Workload, node: string, ordinal: numbe
   } else nodes.push(node);
 }
 
-/** Returns why a Job creates no pods, or '' for an active Job or another kind. */
-function whyIdle(kind: string, value: JsonMap): string {
-  if (kind !== 'Job') return '';
-  const ended = listOf(at(value, 'status', 'conditions')).some(
+/** Whether a pod or a Job has finished. */
+export function hasEnded(kind: string, { status }: JsonMap): boolean {
+  if (kind === 'Pod') return ['Succeeded', 'Failed'].includes(textOf(at(status, 'phase')));
+  return listOf(at(status, 'conditions')).some(
     (condition) =>
       ['Complete', 'Failed'].includes(textOf(at(condition, 'type'))) &&
       at(condition, 'status') === 'True',
   );
-  if (ended) return 'it has ended';
+}
+
+/** Returns why a Job creates no pods, or '' for an active Job or another kind. */
+function whyIdle(kind: string, value: JsonMap): string {
+  if (kind !== 'Job') return '';
+  if (hasEnded(kind, value)) return 'it has ended';
   const isPaused = at(value, 'spec', 'suspend') === true || at(value, 'spec', 'parallelism') === 0;
   return isPaused ? 'it is suspended' : '';
 }

@@ -44,7 +44,7 @@ export const isWorthALoad = ({ verb, rate }: Pick<CallGroup, 'verb' | 'rate'>): 
   verb !== '' && rate > (/^(list|openapi|scrape)/.test(verb) ? HEAVY_RATE_MIN : RATE_MIN);
 
 /** Maps a real custom resource to its object sets, which a dump names after the kind. */
-function setNamer(draft: Draft): (labels: Labels) => string {
+export function setNamer(draft: Draft): (labels: Labels) => string {
   const stem = (name: string): string => name.replace(/[iyes]*(?=\.|$)/, '');
   const names = new Map(
     setsOf(draft, 'customresources').map(({ name }) => [stem(textOf(name)), textOf(name)]),

@@ -5,6 +5,8 @@
 
 import { type CaptureGap, COMPONENTS, type YamlValue } from '../../scenario/index.ts';
 import { type Diagnostic, Diagnostics } from '../diagnostics.ts';
+import { putGrowth } from '../growth/accumulation.ts';
+import type { KindGrowth } from '../growth/trend.ts';
 import type { ClusterImport } from '../kubernetes/index.ts';
 import { numberOf } from '../kubernetes/json.ts';
 import { addCalibration } from './calibration.ts';
@@ -57,6 +59,8 @@ export class ClusterDraft {
   /** Size of the simulated database without added keys. */
   #unfilledBytes = 0;
   #cautions: readonly string[] = [];
+  readonly #dumpedGrowth: readonly KindGrowth[];
+  #growth: readonly KindGrowth[] = [];
   readonly steps: readonly FitStep[] = [];
 
   constructor(observation: Observation | null, options: ClusterOptions) {
@@ -67,6 +71,7 @@ export class ClusterDraft {
     const ask = new Questions(observation ?? NOTHING, notes);
     this.#draft = draft;
     this.#ask = ask;
+    this.#dumpedGrowth = dump?.growth ?? [];
     for (const [path, text] of dump?.assumptions ?? []) draft.comment(path, text);
     for (const gap of [...gaps, ...(dump?.gaps ?? []), ...(observation?.gaps ?? [])])
       this.addGap(gap);
@@ -105,6 +110,7 @@ export class ClusterDraft {
         draft.put('etcd.disk', {}, 'Assumed: a fast SSD. Measure yours with `wavetank calibrate`.');
     }
     addRolloutHistory(draft, ask, dump?.kinds ?? []);
+    this.#growth = putGrowth(draft, ask, this.#dumpedGrowth);
     addThresholds(draft);
   }
 
@@ -123,6 +129,10 @@ export class ClusterDraft {
   /** What the metrics show and the scenario leaves out. */
   get cautions(): readonly string[] {
     return this.#cautions;
+  }
+
+  get growth(): readonly KindGrowth[] {
+    return this.#growth;
   }
 
   get nodes(): number {
@@ -181,6 +191,7 @@ export class ClusterDraft {
     const load = [
       step('fitting requests', (run) => {
         this.#cautions = addRequests(draft, servers, run, this.#notes);
+        this.#growth = putGrowth(draft, this.#ask, this.#dumpedGrowth);
         this.#fitDatabase(run);
       }),
       step('fitting watches', (run) => {

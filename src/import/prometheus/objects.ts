@@ -12,7 +12,7 @@ import { resourceKey, resourceOf, UNMODELLED } from './resources.ts';
 import { type Labels, levelOf } from './series.ts';
 import { copiesOf, nodesOf, podsOf, setsOf, sumOf } from './sets.ts';
 
-const OBJECTS = 'apiserver_storage_objects';
+export const OBJECTS = 'apiserver_storage_objects';
 /** Object counts that were scraped within this many seconds are treated as simultaneous. */
 const SAME_TIME_SECONDS = 60;
 const PODS_PER_NODE = 110;

@@ -158,7 +158,7 @@ export function addRequests(
       requests: {
         verb,
         ...(resource !== '' && { resource }),
-        ...(only !== '' && verb !== 'create' && { only }),
+        ...(only !== '' && { only }),
         rate: `${significant(rate)}/s`,
         ...fieldsOf(draft, servers, group, name, assumed),
       },
