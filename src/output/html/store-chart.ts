@@ -1,4 +1,5 @@
 /** Charts the forecast of etcd's database: its size over time, by kind, against its limits. */
+import { groupsBy } from '../../../engine/core/index.ts';
 import type { StoreForecast, StoreLimit } from '../../analyze/index.ts';
 import { limitText, sizeText } from '../store-text.ts';
 import { type ChartSeries, type LineChart, lineChart } from './line-chart.ts';
@@ -6,7 +7,7 @@ import { type Picture, slug } from './picture.ts';
 
 const HOUR_S = 3600;
 const DAY_S = 86_400;
-const KINDS_MAX = 6;
+const KINDS_MAX = 5;
 /** The chart ends at this multiple of the limit, so that the crossing can be seen. */
 const OVERSHOOT_MAX = 6;
 /** A limit beyond this multiple of the size is only named, so that the kinds can be seen. */
@@ -61,7 +62,7 @@ function chartOf(
   return {
     x: { label: unit, kind: 'linear', unit: '1', from: 0, to: end / unitS },
     y: {
-      label: of === 'kind' ? 'size of the objects' : 'size of the database',
+      label: of === 'kind' ? 'size of the objects' : `size of the ${of}`,
       kind: 'linear',
       unit: 'bytes',
       textOf: sizeText,
@@ -75,10 +76,27 @@ function chartOf(
   };
 }
 
-/** The database, and each kind if a provider limits them. `which` tells several forecasts apart. */
+/** The parts that each count against a provider's limit for one kind or one partition. */
+function partsUnder({ of, partitions = [] }: StoreLimit, store: StoreForecast): Curve[] {
+  const { kinds, seconds, periodSeconds } = store;
+  if (of === 'partition') {
+    const nameOf = ({ name }: Curve): string => (partitions.includes(name) ? name : 'all others');
+    return groupsBy(kinds, nameOf).map((some) => ({ name: nameOf(some[0]), bytes: sumOf(some) }));
+  }
+  // The limit of one kind counts its encoded objects, without the overhead of the file.
+  return kinds
+    .filter(({ objectBytes }) => objectBytes > 0)
+    .slice(0, KINDS_MAX)
+    .map(({ name, bytes, objectBytes }) => {
+      const share = objectBytes / valueAt(seconds, bytes, periodSeconds);
+      return { name, bytes: bytes.map((one) => one * share) };
+    });
+}
+
+/** The database, and its parts if a provider limits them. `which` tells several forecasts apart. */
 export function storePictures(store: StoreForecast | undefined, which = ''): Picture[] {
   if (store === undefined || store.kinds.length === 0) return [];
-  const { kinds, limits, seconds, periodSeconds } = store;
+  const { kinds, limits, seconds } = store;
   const named = (id: string, title: string) => ({
     id: slug(`${id} ${which}`),
     title: which === '' ? title : `${title}: ${which}`,
@@ -87,16 +105,10 @@ export function storePictures(store: StoreForecast | undefined, which = ''): Pic
     ...named('database', 'Database size by kind'),
     ...chartOf(store, 'database', largest(kinds), sumOf(kinds)),
   });
-  // The limit of one kind counts its encoded objects, without the overhead of the file.
-  const encoded = kinds
-    .filter(({ objectBytes }) => objectBytes > 0)
-    .map(({ name, bytes, objectBytes }) => {
-      const share = objectBytes / valueAt(seconds, bytes, periodSeconds);
-      return { name, bytes: bytes.map((one) => one * share) };
-    })
-    .slice(0, KINDS_MAX);
-  if (encoded.length === 0 || limits.every(({ of }) => of !== 'kind')) return [whole];
-  const highest = seconds.map((_, i) => Math.max(...encoded.map(({ bytes }) => bytes[i])));
-  const each = chartOf(store, 'kind', encoded, highest);
-  return [whole, lineChart({ ...named('kinds', 'Size of each kind'), ...each })];
+  const limit = limits.find(({ of }) => of !== 'database');
+  const parts = limit === undefined ? [] : partsUnder(limit, store);
+  if (limit === undefined || parts.length === 0) return [whole];
+  const highest = seconds.map((_, i) => Math.max(...parts.map(({ bytes }) => bytes[i])));
+  const each = chartOf(store, limit.of, parts, highest);
+  return [whole, lineChart({ ...named(`${limit.of}s`, `Size of each ${limit.of}`), ...each })];
 }

@@ -28,7 +28,7 @@ function forecast(sizes: Record<string, number>, more: Partial<StoreForecast> = 
 }
 
 test('stacks the kinds, and marks where they reach the quota', () => {
-  const full = { seconds: 5 * DAY, limit: quota, kind: 'pods' };
+  const full = { seconds: 5 * DAY, limit: quota, kind: 'pods', isPiledUp: true };
   const [{ drawing, table }] = storePictures(
     forecast({ pods: 3e9, '<b>': 1e9 }, { full: { ...full, isPiledUp: true } }),
   );
@@ -50,7 +50,7 @@ test('names a distant quota, and merges the smallest kinds', () => {
     forecast(Object.fromEntries([...'abcdefgh'].map((name) => [name, 1e6]))),
   );
   assert.match(drawing.markup, /far below its quota of 2 GB/);
-  assert.deepEqual([table.heads.at(-1), table.rows[1].at(-1)], ['3 more kinds', '3 MB']);
+  assert.deepEqual([table.heads.at(-1), table.rows[1].at(-1)], ['4 more kinds', '4 MB']);
 });
 
 test('compares the encoded objects with a limit for each kind', () => {
@@ -58,6 +58,12 @@ test('compares the encoded objects with a limit for each kind', () => {
   const [, { table, description }] = storePictures(forecast({ pods: 1e9 }, { limits }));
   assert.equal(table.rows[1][1], '500 MB');
   assert.match(description, /GKE's 800 MB/);
+});
+
+test('adds up the kinds that share a partition', () => {
+  const limits = [{ of: 'partition', bytes: 8e9, provider: 'aks', partitions: ['pods'] } as const];
+  const [, { table }] = storePictures(forecast({ pods: 4e9, jobs: 2e9, a: 1e9 }, { limits }));
+  assert.deepEqual(table.rows[1], ['10', '4 GB', '3 GB']);
 });
 
 test.run();
