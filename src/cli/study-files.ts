@@ -55,7 +55,7 @@ function isEarlierVersion(path: string, next: Buffer): boolean {
     case '.json':
       return same(/"kind": "wavetank\/[^"]+"/);
     case '.svg':
-      return same(/<style>[^<]+/);
+      return same(/ role="img" aria-labelledby="[^"]+"><title id=/);
     case '.png':
       return old !== '' && pngShape(readFileSync(path)) === pngShape(next);
     case '.parquet':
