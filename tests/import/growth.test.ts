@@ -51,7 +51,7 @@ const NODES = [100, 0].map((days) => ({
   metadata: { name: `n${days}`, creationTimestamp: stamp(days) },
 }));
 
-/** The metrics of a cluster that creates one workflow per second, and has `countAt(day)` of them. */
+/** Metrics of a cluster that creates one workflow per second, and has `countAt(day)` of them. */
 function metrics(days: number, countAt: (day: number) => number) {
   const at = [...ages(200, 0, days), days];
   const times = at.map((day) => NOW + day * DAY);
