@@ -1,0 +1,155 @@
+/**
+ * Builds released commits and records what tests/cli/releases.test.ts holds the current code to.
+ * Usage: npx tsx scripts/record-release.ts COMMIT...
+ */
+import { execFileSync, spawnSync } from 'node:child_process';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { gzipSync } from 'node:zlib';
+import { ROOT } from './build.mjs';
+import { CAPTURE, COMMANDS, STORING } from './releases/commands.ts';
+import {
+  copyInputs,
+  FIXTURES,
+  filesIn,
+  type Outcome,
+  outcomeOf,
+  type Release,
+  type Run,
+} from './releases/outcome.ts';
+
+const OUTPUT_BYTES_MAX = 1 << 30;
+const KEPT = /^stored\/|^confirmed\/[^/]+$|\.yaml$|^experiments.*\.csv$/;
+/** Tables that no command reads, and the cached runs of studies. */
+const LARGE = [
+  /\/(timeseries|histograms|metrics|summary|constants)\.csv$/,
+  /^stored\/(?!run|cluster|shard).*\/runs\//,
+];
+const NOT_IN_RELEASE =
+  /required option|unknown (command|option '--(?!no-such))|argument '\d+,\d+' is invalid/;
+
+const NODES = ['a', 'b'].map((name) => ({
+  metadata: { name },
+  status: { capacity: { cpu: '4', memory: '8Gi' } },
+}));
+/** A kubectl that prints two nodes and connects to nothing. */
+const KUBECTL = `#!/bin/sh
+[ "$2" = config ] && { printf https://127.0.0.1:6443; exit; }
+case "$5" in
+*/metrics) echo 'Error from server (NotFound): no' >&2; exit 1 ;;
+*/nodes*) echo '${JSON.stringify({ kind: 'NodeList', apiVersion: 'v1', items: NODES })}' ;;
+*) echo '{}' ;;
+esac
+`;
+
+/** Uses the installed packages, and installs those that only the release has. */
+async function buildIn(temporary: string, commit: string): Promise<string> {
+  const source = join(temporary, 'source');
+  mkdirSync(source);
+  const input = execFileSync('git', ['archive', commit], {
+    cwd: ROOT,
+    maxBuffer: OUTPUT_BYTES_MAX,
+  });
+  execFileSync('tar', ['-x', '-C', source], { input });
+  symlinkSync(join(ROOT, 'node_modules'), join(source, 'node_modules'));
+  const { dependencies } = JSON.parse(readFileSync(join(source, 'package.json'), 'utf8'));
+  const missing = Object.keys(dependencies)
+    .filter((name) => !existsSync(join(ROOT, 'node_modules', name)))
+    .map((name) => `${name}@${dependencies[name]}`);
+  if (missing.length > 0) execFileSync('npm', ['install', '--prefix', temporary, ...missing]);
+  await (await import(pathToFileURL(join(source, 'scripts/build.mjs')).href)).build();
+  return source;
+}
+
+async function flagsOf(run: Run): Promise<Release['flags']> {
+  const flags: Record<string, string[]> = {};
+  for (const command of (await run(['--help'])).out.match(/(?<=^ {2})(?!help)[a-z][a-z-]+/gm) ??
+    []) {
+    flags[command] =
+      (await run([command, '--help'])).out.match(/(?<=^ {2}(-\w, )?)-[\w-]+/gm) ?? [];
+  }
+  return flags;
+}
+
+/** The release's examples and experiments, what it generated, and the variants of the fixtures. */
+async function acceptedIn(folder: string, source: string, run: Run): Promise<string[]> {
+  for (const name of ['examples', 'experiments', 'tests/testdata/reference']) {
+    cpSync(join(source, name), join(folder, name), { recursive: true });
+  }
+  for (const name of ['tiny', 'cluster', 'imported']) {
+    const { out } = await run(['run', `${name}.yaml`, '--print-config']);
+    writeFileSync(join(folder, `printed-${name}.yaml`), out);
+  }
+  const base = readFileSync(join(folder, 'cluster.yaml'), 'utf8');
+  const commands = readFileSync(join(ROOT, FIXTURES, 'kubectl.txt'), 'utf8')
+    .trim()
+    .split('\n');
+  for (const [i, kubectl] of commands.entries()) {
+    const load = `  load: [${JSON.stringify({ name: 'command', start: '3s', kubectl })}]\n`;
+    writeFileSync(join(folder, `kubectl-${i}.yaml`), base + load);
+  }
+  const paths = filesIn(folder).filter((path) => path.endsWith('.yaml'));
+  const { out } = await run(['validate', ...paths]);
+  const refused: string[] = out.match(/^\S+(?=: \d+ (error|mistake)s?$)/gm) ?? [];
+  return paths.filter((path) => out.includes(`${path}:`) && !refused.includes(path));
+}
+
+async function record(temporary: string, commit: string): Promise<Release> {
+  const source = await buildIn(temporary, commit);
+  const folder = join(temporary, 'work');
+  copyInputs(ROOT, folder);
+  writeFileSync(join(temporary, 'kubectl'), KUBECTL, { mode: 0o755 });
+  const env = { ...process.env, PATH: `${temporary}:${process.env.PATH}` };
+  let err = '';
+  const run: Run = async (argv) => {
+    const options = { cwd: folder, env, encoding: 'utf8', maxBuffer: OUTPUT_BYTES_MAX } as const;
+    const done = spawnSync(process.execPath, [join(source, 'build/cli.mjs'), ...argv], options);
+    err = done.stderr;
+    return { code: done.status ?? -1, out: done.stdout };
+  };
+  const outcomes: Record<string, Outcome> = {};
+  const answers: string[] = [];
+  for (const line of COMMANDS) {
+    const { out, ...outcome } = await outcomeOf(line, folder, run);
+    if (NOT_IN_RELEASE.test(err)) continue;
+    console.log(commit, outcome.code, line, out === '' ? `\n    ${err.split('\n')[0]}` : '');
+    outcomes[line] = outcome;
+    if (STORING.includes(line) && out.startsWith('{')) answers.push(out);
+  }
+  await run(CAPTURE.split(' '));
+  const accepted = await acceptedIn(folder, source, run);
+  const kept = filesIn(folder).filter(
+    (path) => KEPT.test(path) && !LARGE.some((one) => one.test(path)),
+  );
+  return {
+    outcomes,
+    exports: Object.keys(await import(pathToFileURL(join(source, 'build/index.mjs')).href)),
+    flags: await flagsOf(run),
+    answers,
+    accepted,
+    files: Object.fromEntries(
+      kept.map((path) => [path, readFileSync(join(folder, path), 'latin1')]),
+    ),
+  };
+}
+
+for (const commit of process.argv.slice(2)) {
+  const temporary = mkdtempSync(join(tmpdir(), 'wavetank-release-'));
+  try {
+    const text = JSON.stringify(await record(temporary, commit), null, 1);
+    writeFileSync(join(ROOT, FIXTURES, `${commit}.json.gz`), gzipSync(text, { level: 9 }));
+  } finally {
+    rmSync(temporary, { recursive: true, force: true });
+  }
+}

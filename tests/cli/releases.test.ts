@@ -1,0 +1,155 @@
+/** Holds the command and the library to what scripts/record-release.ts recorded of each release. */
+import * as assert from 'node:assert/strict';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { suite } from 'uvu';
+import { COMMANDS, OPENING, STORING } from '../../scripts/releases/commands.ts';
+import {
+  copyInputs,
+  FIXTURES,
+  type Outcome,
+  outcomeOf,
+  type Release,
+} from '../../scripts/releases/outcome.ts';
+import { createProgram } from '../../src/cli/program.ts';
+import * as library from '../../src/index.ts';
+import { call, ROOT, temporaryFolder, testIo } from './support.ts';
+
+const test = suite('cli: what releases promised');
+const { path, remove } = temporaryFolder();
+const start = process.cwd();
+const now = new Map<string, Outcome>();
+
+const RELEASES = readdirSync(join(ROOT, FIXTURES))
+  .filter((name) => /^[0-9a-f]{7}\.json\.gz$/.test(name))
+  .map((name): [string, Release] => [
+    name.slice(0, 7),
+    JSON.parse(gunzipSync(readFileSync(join(ROOT, FIXTURES, name))).toString()),
+  ]);
+
+/** Wrong verdicts of a release, which the changelog lists: the start of the line, and the code. */
+const CORRECTED: readonly (readonly [commit: string, line: string, code: number])[] = [
+  ['6b08443', 'size needs-setting.yaml', 99],
+];
+
+/** Makes a new working directory with the inputs and `files`. */
+function enter(name: string, files: Release['files'] = {}): string {
+  const folder = join(path, name);
+  copyInputs(ROOT, folder);
+  process.chdir(folder);
+  for (const [file, text] of Object.entries(files)) {
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, text, 'latin1');
+  }
+  return folder;
+}
+
+/** Renders the JSON that a command printed, as a program does with a stored answer. */
+function rendered(text: string): unknown {
+  const answer = { plot: [], constants: library.knownConstants(), ...JSON.parse(text) };
+  const readers: Record<string, () => unknown> = {
+    summary: () => library.renderText(answer),
+    comparison: () => library.comparisonFiles(answer).map((file) => [...file.chunks()]),
+    capacity: () => library.capacityReport(answer),
+    advice: () => library.adviceReport(answer),
+    review: () => library.reviewReport(answer),
+    size: () => library.sizeReport(answer),
+    sizes: () => answer.sizes.map((one: library.SizeFindings) => library.sizeReport(one)),
+  };
+  return readers[answer.kind.split('/')[1]]();
+}
+
+test.before(async () => {
+  const folder = enter('now');
+  for (const line of COMMANDS) now.set(line, await outcomeOf(line, folder, call));
+});
+
+test.after(() => {
+  process.chdir(start);
+  remove();
+});
+
+for (const [commit, { outcomes, exports, flags, answers, accepted, files }] of RELEASES) {
+  test(`${commit}: each command has its exit code, JSON keys, files and columns`, () => {
+    const lost = Object.entries(outcomes).flatMap(([line, then]) => {
+      const { code, names } = now.get(line) ?? assert.fail(`not run: ${line}`);
+      const corrected = CORRECTED.find(([of, head]) => of === commit && line.startsWith(head));
+      const expected = corrected?.[2] ?? then.code;
+      const kept = new Set(names);
+      const missing = then.names.filter((name) => !kept.has(name));
+      if (code !== expected) missing.unshift(`exit ${expected}, not ${code}`);
+      return missing.length === 0 ? [] : [`${line}\n    ${missing.join(', ')}`];
+    });
+    assert.ok(lost.length === 0, lost.join('\n'));
+  });
+
+  test(`${commit}: each export, command and flag exists`, async () => {
+    assert.deepEqual(
+      exports.filter((name) => !(name in library)),
+      [],
+    );
+    const io = testIo({ out: () => undefined, signal: new AbortController().signal });
+    const { commands } = await createProgram(io, async () => undefined);
+    for (const [name, released] of Object.entries(flags)) {
+      assert.ok(
+        Object.keys(outcomes).some((line) => line.split(' ')[0] === name),
+        `no line for ${name}`,
+      );
+      const command = commands.find((one) => [one.name(), ...one.aliases()].includes(name));
+      const known = command?.options
+        .flatMap(({ short, long }) => [short, long])
+        .concat('-h', '--help');
+      assert.deepEqual(
+        released.filter((flag) => !known?.includes(flag)),
+        [],
+        name,
+      );
+    }
+  });
+
+  test(`${commit}: the scenarios that it accepted are valid`, async () => {
+    enter(`${commit}-scenarios`, files);
+    const { code, err } = await call(['validate', ...accepted]);
+    assert.equal(code, 0, err);
+  });
+
+  test(`${commit}: its stored results open, and a new result can replace them`, async () => {
+    enter(`${commit}-stored`, files);
+    // With the current runs at hand, the studies need not simulate again.
+    for (const line of STORING.filter((one) => !/^(run|sweep) /.test(one))) {
+      const runs = `${line.split(' ').at(-1)}/runs`;
+      const current = join(path, 'now', runs);
+      if (existsSync(current)) cpSync(current, runs, { recursive: true });
+    }
+    const capture = 'stored/capture/capture.json' in files ? ['import stored/capture'] : [];
+    const failed: string[] = [];
+    for (const line of [...OPENING, ...capture, ...STORING.filter((one) => one in outcomes)]) {
+      const { code, err } = await call(line.split(' '));
+      if (code !== (now.get(line)?.code ?? 0)) failed.push(`${line}: exit ${code}\n${err}`);
+    }
+    assert.ok(failed.length === 0, failed.join('\n'));
+  });
+
+  for (const text of answers) {
+    test(`${commit}: the library renders its ${JSON.parse(text).kind}`, () => {
+      const shown = JSON.stringify(rendered(text));
+      assert.match(shown, /\d/);
+      assert.doesNotMatch(shown, /undefined|NaN/);
+    });
+  }
+}
+
+test('every kubectl load that a release accepted also runs', async () => {
+  enter('kubectl');
+  const commands = readFileSync(join(ROOT, FIXTURES, 'kubectl.txt'), 'utf8')
+    .trim()
+    .split('\n');
+  const load = commands.map((kubectl, i) => ({ name: `load-${i}`, start: '3s', kubectl }));
+  writeFileSync('cluster.yaml', `  load: ${JSON.stringify(load)}\n`, { flag: 'a' });
+  const { code, out, err } = await call(['run', 'cluster.yaml', '--jobs', '1', '--details']);
+  assert.equal(code, 0, out + err);
+  assert.match(out, /--record is ignored/);
+});
+
+test.run();
