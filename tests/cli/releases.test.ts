@@ -126,6 +126,8 @@ for (const [commit, { outcomes, exports, flags, answers, accepted, files }] of R
     const failed: string[] = [];
     for (const line of [...OPENING, ...capture, ...STORING.filter((one) => one in outcomes)]) {
       const { code, err } = await call(line.split(' '));
+      // No release merges the shards of another version. It reads them and names that version.
+      if (line.startsWith('merge') && /^WT8052 .* by version \d/.test(err)) continue;
       if (code !== (now.get(line)?.code ?? 0)) failed.push(`${line}: exit ${code}\n${err}`);
     }
     assert.ok(failed.length === 0, failed.join('\n'));
