@@ -27,6 +27,7 @@ import { holds } from './limits.ts';
 import { planTier } from './managed.ts';
 import { checkTier, providerOf } from './provider.ts';
 import type { ManagedProvider } from './providers/index.ts';
+import { storeOn } from './store.ts';
 
 export interface CapacityOptions extends PlanOptions {
   /** A managed provider's tier. The default is the smallest that holds the start of the range. */
@@ -112,7 +113,12 @@ export async function findLimit(
   const first: EstimatedCapacity | Decline = isDecline(found)
     ? found
     : { kind: 'estimate', estimate: found, plan: estimatedPlan(question, found), isTierAssumed };
-  if (!isDecline(first) && options.estimate) return first;
+  // No run can pass if retained objects fill etcd in the smallest cluster already.
+  const isFull =
+    estimate &&
+    estimate.limit < range.low &&
+    storeOn(estimate.demandAt(range.low), estimate.growth.supply)?.full?.isPiledUp;
+  if (!isDecline(first) && (options.estimate || isFull)) return first;
   if ((growsCluster(question) && method === 'predict') || options.estimate) onEstimate(first);
   if (!isDecline(first) && supply.managed)
     return { ...first, plan: await confirmedPlan(question, first.plan, options) };

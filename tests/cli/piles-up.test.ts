@@ -39,6 +39,12 @@ for (const command of ['size', 'capacity']) {
   });
 }
 
+test('capacity needs no full run to find that own hosts fill up', async () => {
+  const { code, out } = await wavetank('capacity retained-jobs -o json');
+  const [{ isEstimate, store }] = JSON.parse(out).answers;
+  assert.deepEqual([code, isEstimate, store.full.limit.bytes], [99, true, 2 ** 31]);
+});
+
 test('run prints when etcd is full', async () => {
   const { code, out } = await wavetank('run never-deleted -s replications=1');
   assert.equal(code, 0);
