@@ -33,7 +33,7 @@ test('without a provider, a disk is described by size, IOPS and latency', async 
   const { code, out } = await size('--nodes 1000');
   assert.equal(code, 0);
   assert.match(out, /^3 hosts of \d+ vCPUs and \d+ GiB for 1,000 nodes and 30,000 pods \(typical/);
-  assert.match(out, /Disk: +for etcd: \d+ GiB, [\d,]+ IOPS, p99 fsync at most \d ms\n/);
+  assert.match(out, /Disk: +for etcd: \d+ GiB, [\d,]+ IOPS, \d+ MiB\/s, p99 fsync at most \d ms\n/);
   assert.match(
     out,
     /Set: +etcd --quota-backend-bytes=\d+\n +kube-controller-manager --kube-api-qps=/,

@@ -22,7 +22,7 @@ test('a tight latency threshold needs a faster disk than a loose one', async () 
   assert.match(loose.out, /^3 hosts of 2 vCPUs and 2 GiB[\s\S]*p99 fsync at most 8 ms/);
   // The mean fsync of azure-premium alone is 3 ms.
   const tight = await size(withThreshold('p50 < 3ms'));
-  assert.match(tight.out, /p99 fsync at most 2 ms/);
+  assert.match(tight.out, /p99 fsync at most 2\.4 ms/);
   const rows = readFileSync(join(folder, 'out', 'size.csv'), 'utf8')
     .trimEnd()
     .split('\n');

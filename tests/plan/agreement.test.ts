@@ -67,7 +67,8 @@ test('on the tiers of managed control planes', async () => {
       const search = { ...options, set, tier, vary: `${NODES}=${nodes}..20000` };
       const [{ recommended, ...found }] = await findCapacity(TEMPLATE, search);
       assert.deepEqual([found.fit, Number(recommended) >= nodes], [fit, fit === 'fits']);
-      if (fit === 'tight') return;
+      // AKS Free holds more nodes than `size` chooses it for.
+      if (fit === 'tight' || tier === 'Free') return;
       assert.equal((await sizeOf(Number(recommended))).managed!.tier, tier);
     }),
     { seed: 1, numRuns: 8, endOnFailure: true, includeErrorInReport: true },
