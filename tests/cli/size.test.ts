@@ -27,7 +27,7 @@ test('a tight latency threshold needs a faster disk than a loose one', async () 
     .trimEnd()
     .split('\n');
   assert.match(rows[2], /^3,2,2,azure-premium,full,fail,.*,0,0$/);
-  assert.match(rows[rows.length - 1], /^3,2,2,gp3,full,pass,.*,1,0$/);
+  assert.match(rows[rows.length - 1], /^3,2,2,hyperdisk-balanced,full,pass,.*,1,0$/);
 });
 
 test('a threshold that no hardware meets is named, with exit code 99', async () => {
