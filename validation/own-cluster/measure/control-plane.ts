@@ -23,6 +23,7 @@ export async function until(what: string, isDone: () => Promise<boolean> | boole
 interface Options {
   /** A command that runs the API server, such as `taskset -c 0`. */
   readonly apiServerCommand?: readonly string[];
+  readonly etcdDirectory?: string;
 }
 
 export class ControlPlane {
@@ -50,7 +51,8 @@ export class ControlPlane {
     const [etcd, peer] = [3, 4].map((offset) => `http://127.0.0.1:${port + offset}`);
     this.#spawn(
       'etcd',
-      `--data-dir=data --listen-client-urls=${etcd} --advertise-client-urls=${etcd}
+      `--data-dir=${this.#options.etcdDirectory ?? 'data'}
+      --listen-client-urls=${etcd} --advertise-client-urls=${etcd}
       --listen-peer-urls=${peer} --initial-advertise-peer-urls=${peer}
       --initial-cluster=default=${peer}`,
     );
