@@ -1,4 +1,4 @@
-/** Computes how long the revisions of steady writes stay live, which decides a compaction's cost. */
+/** Computes how long the revisions of steady writes stay live. */
 import { groupsBy } from '../../engine/core/index.ts';
 import type { ResourceName } from '../../spec/objects/index.ts';
 import type { SteadyWrite } from './steady-writes.ts';

@@ -44,7 +44,7 @@ export const HOST_SIZES = {
 /** The disk holds the database, its copy during a defragmentation, a snapshot, and the WAL. */
 const DATABASE_COPIES = 3;
 const WAL_GIB = 2;
-/** The latencies that a plan can require. The second is that of the slowest cloud volume on offer. */
+/** The latencies that a plan can require. The second is that of the slowest cloud volume. */
 const LATENCY_CLASSES = ['azure-premium', 'hyperdisk-balanced', 'local-ssd', 'nvme-plp'];
 const MIB = 1024 * 1024;
 /** etcd reads its whole database after a reboot, and writes it in a defragmentation. */

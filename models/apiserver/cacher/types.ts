@@ -20,9 +20,9 @@ export interface Cacher {
   interestedWatchers(object: KubeObject): number;
   /** Returns the cached object without charging CPU time. */
   get(path: string): KubeObject | undefined;
-  /** Objects in insertion order. */
   /** What piled up before the run. It counts in `size` and `bytes`, but is not in `values`. */
   readonly bundles?: readonly KubeObject[];
+  /** Objects in insertion order. */
   values(): Iterable<KubeObject>;
   /** Returns a superset of the objects in the scope. */
   candidates(scope: Scope): Iterable<KubeObject>;
