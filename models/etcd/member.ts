@@ -289,6 +289,7 @@ export class EtcdMember {
         onUnlock: () => this.#onUnlock(),
         isApplying: () => this.applier.applying,
         appliedIndex: () => this.applier.appliedIndex,
+        waitingEntries: () => this.applier.handedIndex - this.applier.appliedIndex,
         resize: (bytes) => this.space.resizeDatabase(bytes),
         onFailure: () => this.#links.onExit(this.index),
       },

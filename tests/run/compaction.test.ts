@@ -19,10 +19,12 @@ thresholds: [{ metric: 'wavetank_client_request_duration_seconds{op="put"}', exp
 `;
 const read = (set) => readScenario(TEXT, {}, set);
 const run = (...set) => judgeOnce(read(set), '', localStudy());
-const figure = ({ summary }, name, statistic) => summary.metrics.find((one) => one.name === name).estimates[statistic].mean;
+const figure = ({ summary }, name, statistic) =>
+  summary.metrics.find((one) => one.name === name).estimates[statistic].mean;
 const operations = (judged) => figure(judged, 'wavetank_disk_operations_total', 'count');
 const notes = (judged) => compactionFindings(0, judged.scenario, [judged.run]);
-const near = (value, expected, share) => assert.ok(Math.abs(value / expected - 1) <= share, `${value} is not ${expected}`);
+const near = (value, expected, share) =>
+  assert.ok(Math.abs(value / expected - 1) <= share, `${value} is not ${expected}`);
 
 test('a short run on a slow volume names the setting that shows its compaction', async () => {
   const short = await run();
@@ -34,14 +36,21 @@ test('a short run on a slow volume names the setting that shows its compaction',
 });
 
 test('smaller batches and the array freelist shorten the stall', async () => {
-  const p99 = async (flags) => (await run('etcd.compactionAt=2s', `etcd.extraArgs={ ${flags} }`)).summary.thresholds[0].value;
+  const p99 = async (flags) =>
+    (await run('etcd.compactionAt=2s', `etcd.extraArgs={ ${flags} }`)).summary.thresholds[0].value;
   const usual = await p99('');
   assert.ok((await p99('compaction-batch-limit: "100"')) < usual / 2);
   assert.ok((await p99('backend-bbolt-freelist-type: array')) < usual);
 });
 
 test('the derived compaction and the estimated IOPS match a run of several intervals', async () => {
-  const aged = (from) => run('etcd.disk.iops=50000/s', 'etcd.extraArgs.auto-compaction-retention=5m', `warmup=${from}s`, `horizon=${from + 40}s`);
+  const aged = (from) =>
+    run(
+      'etcd.disk.iops=50000/s',
+      'etcd.extraArgs.auto-compaction-retention=5m',
+      `warmup=${from}s`,
+      `horizon=${from + 40}s`,
+    );
   const [before, during] = [await aged(1450), await aged(1495)];
   const { diskLoad } = before.run;
   near(diskLoad.compaction.operations, operations(during) - operations(before), 0.15);
@@ -52,14 +61,28 @@ test('the derived compaction and the estimated IOPS match a run of several inter
 test('a compaction frees what transactions of many keys wrote, as it does for puts', async () => {
   const inUse = async (load) => {
     const workload = `workload=[{ name: w, ${load}, stop: 30s, keySpace: 3000, valueSize: 2000 }]`;
-    const judged = await run(workload, 'thresholds=[]', 'etcd.disk={}', 'warmup=40s', 'faults=[{ name: c, at: 31s, compact: 0 }]');
+    const judged = await run(
+      workload,
+      'thresholds=[]',
+      'etcd.disk={}',
+      'warmup=40s',
+      'faults=[{ name: c, at: 31s, compact: 0 }]',
+    );
     return figure(judged, 'etcd_mvcc_db_total_size_in_use_in_bytes', 'max');
   };
-  near(await inUse('op: txn, keysPerRequest: 50, rate: 10/s'), await inUse('op: put, rate: 500/s'), 0.05);
+  near(
+    await inUse('op: txn, keysPerRequest: 50, rate: 10/s'),
+    await inUse('op: put, rate: 500/s'),
+    0.05,
+  );
 });
 
 test('the disk that a plan names meets the threshold through a compaction', async () => {
-  const { verdict, size, plan } = await findSize(read, { study: localStudy(), headroom: 0.3, seedsMax: 4 });
+  const { verdict, size, plan } = await findSize(read, {
+    study: localStudy(),
+    headroom: 0.3,
+    seedsMax: 4,
+  });
   assert.equal(verdict, 'good');
   const on = async (iops) => {
     const disk = `etcd.disk={ fsync: ${size.disk}, assumedStalls: false, iops: ${iops}/s }`;

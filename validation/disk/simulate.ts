@@ -35,7 +35,8 @@ async function figuresOf(text: string, latency: string, ...wanted: string[]): Pr
       0,
     );
   const writes = summary.metrics.find(
-    ({ name, labels }) => name === latency && wanted.every((one) => Object.values(labels).includes(one)),
+    ({ name, labels }) =>
+      name === latency && wanted.every((one) => Object.values(labels).includes(one)),
   );
   return {
     block_writes: total('wavetank_disk_operations_total'),

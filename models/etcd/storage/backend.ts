@@ -27,7 +27,7 @@ import {
 import type { Batch } from './compaction-batches.ts';
 import { newLeaves, PAGE_BYTES } from './pages.ts';
 import { ReadBuffer } from './read-buffer.ts';
-import { storageSettings } from './settings.ts';
+import { type StorageSettings, storageSettings } from './settings.ts';
 
 /**
  * bbolt grows its file by this much beyond 16 MiB (db.go `AllocSize`), with a truncate and a sync.
@@ -35,8 +35,6 @@ import { storageSettings } from './settings.ts';
 const GROW_BYTES = 16 * 1024 * 1024;
 /** The pages besides leaves for which each commit takes CPU time (estimate). */
 const COMMIT_PAGES = 5;
-/** The apply worker can keep a Go mutex from a waiter for this long (`starvationThresholdNs`). */
-const STARVING_NS = 1e6;
 
 type Holder = 'none' | 'commit' | 'defrag' | 'compaction' | 'watch';
 /** Steps of a commit. */
@@ -53,6 +51,8 @@ export interface BackendLinks {
   resize(bytes: number): boolean;
   /** Index of the last entry whose effects are in the pending transaction. */
   appliedIndex(): number;
+  /** Committed entries that are not applied yet. */
+  waitingEntries?(): number;
 }
 
 export class Backend {
@@ -70,7 +70,10 @@ export class Backend {
   #dirty: BlockWrite = META_PAGE;
   /** The share of leaves that recent compaction batches left in place. */
   #untouchedShare = 0;
-  readonly #adjacency: number;
+  #isRewriting = false;
+  /** The applied index at which the waiting timer gets the lock; 0 if it does not wait. */
+  #timerIndex = 0;
+  readonly #settings: StorageSettings;
   readonly #readBuffer: ReadBuffer;
   #holder: Holder = 'none';
   #commitWanted = false;
@@ -129,7 +132,7 @@ export class Backend {
       if (!process.isCurrent(incarnation) || process.deferWhilePaused(this.#holdEndType, 0)) return;
       this.#holdEnd();
     });
-    this.#adjacency = storageSettings(shared.scenario, constants).adjacency;
+    this.#settings = storageSettings(shared.scenario, constants);
     this.#commitNs = constants.get('etcd.commitNs');
     this.#commitEntryNs = constants.get('etcd.commitEntryNs');
     this.#commitByteNs = constants.get('etcd.commitByteNs');
@@ -181,6 +184,8 @@ export class Backend {
     this.#holder = 'none';
     this.#commitWanted = false;
     this.#afterCommit = [];
+    this.#isRewriting = false;
+    this.#timerIndex = 0;
     this.#closing = false;
     this.#pinned = 0;
     this.freeBytes += this.#pinnedFree;
@@ -205,6 +210,7 @@ export class Backend {
     this.write(this.#shared.features.minor < 5 ? removed : Math.max(1, removed), 0);
     if (removed === 0) return;
     this.#batch = batch;
+    this.#isRewriting = true;
     this.#untouchedShare = (this.#untouchedShare + batch.untouched / batch.revisions) / 2;
   }
 
@@ -224,6 +230,11 @@ export class Backend {
 
   /** Called whenever an apply has ended: a commit that waits for the lock takes it. */
   tryCommit(): void {
+    if (this.#timerIndex > 0 && this.#links.appliedIndex() >= this.#timerIndex) {
+      this.#timerIndex = 0;
+      this.#commitWanted = true;
+      this.#afterCommit.push(() => this.#armTimer());
+    }
     if (!this.#commitWanted || this.#holder !== 'none' || this.#links.isApplying()) return;
     this.#commitWanted = false;
     if (this.pending === 0) {
@@ -314,17 +325,31 @@ export class Backend {
     this.replaceFile(bytes);
   }
 
-  #armTimer(afterNs: number = this.#shared.scenario.backendBatchIntervalNs): void {
-    const delay = this.#process.localDelay(afterNs);
+  #armTimer(): void {
+    const delay = this.#process.localDelay(this.#shared.scenario.backendBatchIntervalNs);
     this.#shared.sim.schedule(delay, this.#timerType, 0, this.#process.incarnation);
   }
 
   #onTimer(incarnation: number): void {
     if (!this.#process.isCurrent(incarnation)) return;
     if (this.#process.deferWhilePaused(this.#timerType, 0)) return;
-    // The timer needs the lock even to see whether anything is pending (`safePending`).
     if (this.pending > 0) this.commitNow(() => this.#armTimer());
-    else if (this.#holder === 'commit') this.#afterCommit.push(() => this.#armTimer(STARVING_NS));
+    else if (this.#isRewriting) this.#afterCommit.push(() => this.#queueTimer());
+    else this.#armTimer();
+  }
+
+  /**
+   * The timer has waited for the lock behind a compaction batch, and now takes turns with the apply
+   * worker: once to check for writes (`safePending`), and once to commit them. If a batch commits
+   * twice, the check is over by then. On a slow disk, this commit fills the compaction's pause.
+   */
+  #queueTimer(): void {
+    const turns = this.#shared.features.revokeCommits ? 1 : 2;
+    const entries = Math.min(
+      turns * this.#settings.appliesPerTurn,
+      this.#links.waitingEntries?.() ?? 0,
+    );
+    if (entries > 0) this.#timerIndex = this.#links.appliedIndex() + entries;
     else this.#armTimer();
   }
 
@@ -347,6 +372,7 @@ export class Backend {
       default:
         this.#commitTally.record(this.#shared.sim.nowNs - this.#commitStartNs);
         this.#commits.add();
+        this.#isRewriting = false;
         this.committedIndex = this.#committingIndex;
         this.#unlock();
         this.#runAfterCommit();
@@ -371,7 +397,11 @@ export class Backend {
     const leaves = { nodes: added.nodes + nodes, bytes: added.bytes + bytes };
     // A batch reuses the pages that the previous one freed.
     if (this.#batch !== null || this.freeBytes >= this.#pendingBytes)
-      return commitWrite(leaves, this.inUseBytes, scatterOf(this.#untouchedShare, this.#adjacency));
+      return commitWrite(
+        leaves,
+        this.inUseBytes,
+        scatterOf(this.#untouchedShare, this.#settings.adjacency),
+      );
     return sumOf(commitWrite(leaves, this.inUseBytes, 0), JOURNAL);
   }
 

@@ -14,6 +14,8 @@ export interface DiskLoad {
   readonly fileBytes: number;
   /** The share of written leaves that are an operation of their own. */
   readonly scatter: number;
+  /** Entries that are applied before a waiter gets the backend's lock. */
+  readonly appliesPerTurn: number;
   /** One compaction of a full interval, and its largest batch. */
   readonly compaction: BlockWrite;
   readonly batch: BlockWrite;
@@ -24,7 +26,10 @@ export function diskLoadOf(
   { scenario, constants, keys, sim }: EtcdShared,
   stretches: readonly Stretch[],
 ): DiskLoad {
-  const { batchLimit, mergeBytes, adjacency } = storageSettings(scenario, constants);
+  const { batchLimit, mergeBytes, adjacency, appliesPerTurn } = storageSettings(
+    scenario,
+    constants,
+  );
   const [compaction, largest] = [0, 1].map(() => ({ bytes: 0, operations: 0 }));
   let [removed, untouched] = [0, 0];
   for (const batch of batchesOf(stretches, batchLimit, mergeBytes)) {
@@ -46,6 +51,7 @@ export function diskLoadOf(
     revisions: written.revisions / entries,
     fileBytes: written.fileBytes / entries,
     scatter: scatterOf(untouched / Math.max(1, removed), adjacency),
+    appliesPerTurn,
     compaction,
     batch: largest,
   };

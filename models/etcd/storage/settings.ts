@@ -12,7 +12,7 @@ export interface StorageSettings {
   readonly mergeBytes: number;
   /** The chance that the freelist continues in the free run that it used last. */
   readonly adjacency: number;
-  /** Entries that are applied between two batches if there is no pause. */
+  /** Entries that are applied before a waiter gets the backend's lock. */
   readonly appliesPerTurn: number;
 }
 

@@ -84,15 +84,23 @@ export function diskRates(
     load.scatter,
   );
   const { sleepNs, pauses } = compactionPacing(scenario.etcd);
-  const steady = (of: keyof BlockWrite): number => syncs * wal[of] + commits * commit[of];
-  const compacting = (of: keyof BlockWrite): number => {
-    const waited = pauses ? Math.min(compaction[of], BATCHES_WAITED * batch[of]) : compaction[of];
+  // Writes back up if more arrive during a batch than are applied after it. A pause ends that,
+  // unless each batch outlasts the commit timer, whose commit then fills the pause.
+  const turns = writes / load.appliesPerTurn;
+  const batchesPerSecond = pauses
+    ? Math.min(turns / 2, NS_PER_S / scenario.etcd.backendBatchIntervalNs)
+    : turns;
+  const rate = (of: keyof BlockWrite): number => {
+    const steady = syncs * wal[of] + commits * commit[of];
+    const brief = Math.max(
+      (BATCHES_WAITED * batch[of]) / stallSeconds,
+      batchesPerSecond * batch[of] - steady,
+    );
     const unthrottled = (batch[of] * NS_PER_S) / sleepNs;
     const keepingUp = (compaction[of] * NS_PER_S) / compactionPeriodNs(scenario);
-    return Math.max(keepingUp, Math.min(unthrottled, waited / stallSeconds));
+    return (
+      steady + Math.max(keepingUp, Math.min(brief, unthrottled, compaction[of] / stallSeconds))
+    );
   };
-  return {
-    iops: steady('operations') + compacting('operations'),
-    bytesPerSecond: steady('bytes') + compacting('bytes'),
-  };
+  return { iops: rate('operations'), bytesPerSecond: rate('bytes') };
 }

@@ -6,8 +6,14 @@ import { RevisionOrder } from '../../../models/etcd/storage/revision-order.ts';
 import { steadyStretches } from '../../../models/etcd/storage/steady-compaction.ts';
 
 const sum = (rows, key) => rows.reduce((total, row) => total + row[key], 0);
-const near = (value, expected, share = 0.01) => assert.ok(Math.abs(value / expected - 1) <= share, `${value} is not ${expected}`);
-const stretch = (revisions, kept, each) => ({ revisions, kept, bytes: revisions * each, keptBytes: kept * each });
+const near = (value, expected, share = 0.01) =>
+  assert.ok(Math.abs(value / expected - 1) <= share, `${value} is not ${expected}`);
+const stretch = (revisions, kept, each) => ({
+  revisions,
+  kept,
+  bytes: revisions * each,
+  keptBytes: kept * each,
+});
 
 test('a WAL sync writes whole pages, and the journal when it enters a new one', () => {
   const tail = new WalTail();
@@ -15,8 +21,14 @@ test('a WAL sync writes whole pages, and the journal when it enters a new one', 
     tail.append(1024);
     return { ...tail };
   });
-  assert.deepEqual(writes.map(({ operations }) => operations), [1, 1, 1, 3]);
-  assert.deepEqual(writes.map(({ bytes }) => bytes / 4096), [1, 1, 1, 5]);
+  assert.deepEqual(
+    writes.map(({ operations }) => operations),
+    [1, 1, 1, 3],
+  );
+  assert.deepEqual(
+    writes.map(({ bytes }) => bytes / 4096),
+    [1, 1, 1, 5],
+  );
   assert.deepEqual(meanWalWrite(1024), { bytes: 2 * 4096, operations: 1.5 });
 });
 
@@ -29,7 +41,10 @@ test('a compaction rewrites only leaves that lose one revision and keep another'
 
 test('batches have the limit as their size, across stretches', () => {
   const batches = [...batchesOf([stretch(700, 100, 500), stretch(1800, 900, 500)], 1000, 1024)];
-  assert.deepEqual(batches.map(({ revisions }) => revisions), [1000, 1000, 500]);
+  assert.deepEqual(
+    batches.map(({ revisions }) => revisions),
+    [1000, 1000, 500],
+  );
   near(sum(batches, 'removed'), 1500);
 });
 
@@ -49,7 +64,11 @@ test('a revision that is superseded after the target is kept, also in a sample',
 test('in steady state, a compaction removes the writes of one interval', () => {
   for (const liveSeconds of [0, 10, 3600]) {
     for (const isRandom of [false, true]) {
-      const all = steadyStretches([{ perSecond: 50, valueBytes: 700, liveSeconds, isRandom }], 300, 604_800);
+      const all = steadyStretches(
+        [{ perSecond: 50, valueBytes: 700, liveSeconds, isRandom }],
+        300,
+        604_800,
+      );
       near(sum(all, 'revisions') - sum(all, 'kept'), 15_000);
     }
   }
