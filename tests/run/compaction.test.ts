@@ -5,7 +5,7 @@ import { compactionFindings } from '../../src/analyze/notes/compaction-note.ts';
 import { findSize } from '../../src/plan/index.ts';
 import { localStudy } from '../../src/study/index.ts';
 import { readScenario } from '../../src/study/library.ts';
-import { judgeOnce } from '../../src/trial/index.ts';
+import { type Judged, judgeOnce } from '../../src/trial/index.ts';
 
 const TEXT = `apiVersion: wavetank/v1alpha1
 kind: Scenario
@@ -17,34 +17,34 @@ etcd: { members: 1, disk: { fsync: 0.6ms, iops: 600/s } }
 workload: [{ name: puts, op: put, rate: 100/s, keySpace: 20000, valueSize: 2000 }]
 thresholds: [{ metric: 'wavetank_client_request_duration_seconds{op="put"}', expect: p99 < 150ms }]
 `;
-const read = (set) => readScenario(TEXT, {}, set);
-const run = (...set) => judgeOnce(read(set), '', localStudy());
-const figure = ({ summary }, name, statistic) =>
-  summary.metrics.find((one) => one.name === name).estimates[statistic].mean;
-const operations = (judged) => figure(judged, 'wavetank_disk_operations_total', 'count');
-const notes = (judged) => compactionFindings(0, judged.scenario, [judged.run]);
-const near = (value, expected, share) =>
+const read = (set: readonly string[]) => readScenario(TEXT, {}, set);
+const run = (...set: string[]) => judgeOnce(read(set), '', localStudy());
+const figure = ({ summary }: Judged, name: string, statistic: 'count' | 'max') =>
+  summary.metrics.find((one) => one.name === name)!.estimates[statistic]!.mean;
+const operations = (judged: Judged) => figure(judged, 'wavetank_disk_operations_total', 'count');
+const notes = (judged: Judged) => compactionFindings(0, judged.scenario, [judged.run]);
+const near = (value: number, expected: number, share: number) =>
   assert.ok(Math.abs(value / expected - 1) <= share, `${value} is not ${expected}`);
 
 test('a short run on a slow volume names the setting that shows its compaction', async () => {
   const short = await run();
   assert.equal(short.verdict, 'good');
-  const included = await run(/-s (\S+)\.$/.exec(notes(short)[0].hint)[1]);
+  const included = await run(/-s (\S+)\.$/.exec(notes(short)[0].hint)![1]);
   assert.equal(included.verdict, 'bad');
   assert.deepEqual(notes(included), []);
   assert.deepEqual(notes(await run('etcd.disk.iops=16000/s')), []);
 });
 
 test('smaller batches and the array freelist shorten the stall', async () => {
-  const p99 = async (flags) =>
-    (await run('etcd.compactionAt=2s', `etcd.extraArgs={ ${flags} }`)).summary.thresholds[0].value;
+  const p99 = async (flags: string) =>
+    (await run('etcd.compactionAt=2s', `etcd.extraArgs={ ${flags} }`)).summary.thresholds[0].value!;
   const usual = await p99('');
   assert.ok((await p99('compaction-batch-limit: "100"')) < usual / 2);
   assert.ok((await p99('backend-bbolt-freelist-type: array')) < usual);
 });
 
 test('the derived compaction and the estimated IOPS match a run of several intervals', async () => {
-  const aged = (from) =>
+  const aged = (from: number) =>
     run(
       'etcd.disk.iops=50000/s',
       'etcd.extraArgs.auto-compaction-retention=5m',
@@ -52,14 +52,14 @@ test('the derived compaction and the estimated IOPS match a run of several inter
       `horizon=${from + 40}s`,
     );
   const [before, during] = [await aged(1450), await aged(1495)];
-  const { diskLoad } = before.run;
+  const diskLoad = before.run.diskLoad!;
   near(diskLoad.compaction.operations, operations(during) - operations(before), 0.15);
   const steady = { ...diskLoad, compaction: { operations: 0, bytes: 0 } };
   near(diskRates(steady, 0.6e-3, before.scenario, 1).iops, operations(before) / 40, 0.1);
 });
 
 test('a compaction frees what transactions of many keys wrote, as it does for puts', async () => {
-  const inUse = async (load) => {
+  const inUse = async (load: string) => {
     const workload = `workload=[{ name: w, ${load}, stop: 30s, keySpace: 3000, valueSize: 2000 }]`;
     const judged = await run(
       workload,
@@ -84,11 +84,11 @@ test('the disk that a plan names meets the threshold through a compaction', asyn
     seedsMax: 4,
   });
   assert.equal(verdict, 'good');
-  const on = async (iops) => {
+  const on = async (iops: number) => {
     const disk = `etcd.disk={ fsync: ${size.disk}, assumedStalls: false, iops: ${iops}/s }`;
     return (await run(disk, 'etcd.compactionAt=2s')).verdict;
   };
-  assert.deepEqual([await on(plan.disk.iops), await on(plan.disk.iops / 10)], ['good', 'bad']);
+  assert.deepEqual([await on(plan!.disk!.iops), await on(plan!.disk!.iops / 10)], ['good', 'bad']);
 });
 
 test.run();

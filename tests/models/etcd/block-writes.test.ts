@@ -5,10 +5,11 @@ import { batchesOf, rewriteOf } from '../../../models/etcd/storage/compaction-ba
 import { RevisionOrder } from '../../../models/etcd/storage/revision-order.ts';
 import { steadyStretches } from '../../../models/etcd/storage/steady-compaction.ts';
 
-const sum = (rows, key) => rows.reduce((total, row) => total + row[key], 0);
-const near = (value, expected, share = 0.01) =>
+const sum = <K extends string>(rows: Record<K, number>[], key: K) =>
+  rows.reduce((total, row) => total + row[key], 0);
+const near = (value: number, expected: number, share = 0.01) =>
   assert.ok(Math.abs(value / expected - 1) <= share, `${value} is not ${expected}`);
-const stretch = (revisions, kept, each) => ({
+const stretch = (revisions: number, kept: number, each: number) => ({
   revisions,
   kept,
   bytes: revisions * each,
