@@ -48,7 +48,7 @@ const WAL_GIB = 2;
 const LATENCY_CLASSES = ['azure-premium', 'hyperdisk-balanced', 'local-ssd', 'nvme-plp'];
 const MIB = 1024 * 1024;
 /** etcd reads its whole database after a reboot, and writes it in a defragmentation. */
-const MIB_PER_SECOND_MIN = 100;
+const MIB_PER_SECOND_MIN = 50;
 
 /** The least that a revised plan must have. */
 export interface Least extends HostSize {

@@ -6,9 +6,11 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import type { BindingLimit, Diagnosis, LimitKind, Remedy } from '../../src/analyze/index.ts';
 import { confirm, type Outcome } from '../../src/plan/confirm.ts';
+import { diskOf } from '../../src/plan/disk.ts';
 import { type HostChoices, planHosts } from '../../src/plan/hosts.ts';
 import { type Candidate, revised } from '../../src/plan/revise.ts';
-import { choices, cluster, scenario } from './constructed.ts';
+import { readScenario } from '../../src/study/library.ts';
+import { choices, cluster, scenario, TEXT } from './constructed.ts';
 
 const test = suite('plan: scripted confirmation');
 const HOST = 'control-plane/1';
@@ -76,7 +78,12 @@ const CASES: [name: string, script: Outcome[], tried: string[]][] = [
       fails(limit('fsync', `${HOST}/disk/disk`)),
       PASS,
     ],
-    [`${FIRST}: bad`, '4/4 azure-premium: bad', '4/8 azure-premium: bad', '4/8 gp3: good'],
+    [
+      `${FIRST}: bad`,
+      '4/4 azure-premium: bad',
+      '4/8 azure-premium: bad',
+      '4/8 hyperdisk-balanced: good',
+    ],
   ],
   [
     'the CPU behind a queue grows after the queue was widened twice',
@@ -115,6 +122,32 @@ test('the search ends after six attempts', async () => {
 test("the search ends when a cloud's only volume type is too slow", async () => {
   const script = [fails(limit('fsync', `${HOST}/disk/disk`))];
   assert.deepEqual(await search(script, { ...choices, cloud: 'aws' }), ['2/4 gp3: bad']);
+});
+
+test('a run that waits for IOPS gets a volume with twice as many, on the same latency', () => {
+  const [demand, offers] = [cluster(20), { ...choices, cloud: 'aws' as const }];
+  const plan = { ...planHosts(demand, scenario, offers), demand, raised: [] };
+  const next = revised(
+    { ...fails(limit('disk-iops', `${HOST}/disk/disk`)), plan },
+    scenario,
+    offers,
+  );
+  assert.deepEqual(
+    [plan, next].map((one) => one?.order?.volume?.iops),
+    [3000, 6000],
+  );
+});
+
+test("every cloud's volume meets the requirement of the plan without a cloud", () => {
+  const { disk } = planHosts(cluster(5000), scenario, choices);
+  for (const cloud of ['aws', 'gcp', 'azure'] as const) {
+    const plan = planHosts(cluster(5000), scenario, { ...choices, cloud });
+    const volume = diskOf(readScenario(TEXT, {}, [`etcd.disk.fsync=${plan.size.disk}`]));
+    assert.deepEqual(plan.disk, disk);
+    assert.ok(volume.fsyncP99Seconds <= disk!.fsyncP99Seconds, cloud);
+    assert.ok(plan.order!.volume!.iops >= disk!.iops, cloud);
+    assert.ok(plan.use.disk <= 1 - choices.headroom, cloud);
+  }
 });
 
 test.run();

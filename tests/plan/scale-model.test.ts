@@ -74,7 +74,7 @@ test('recommends a sufficient etcd quota, --kube-api-qps and number of workers',
   assert.deepEqual(planHosts(cluster(100), scenario, choices).settings, []);
   const { settings } = planHosts(cluster(3500), scenario, choices);
   assert.deepEqual(settings!.map(({ setting, to }) => `${setting}=${to}`).sort(), [
-    `etcd --quota-backend-bytes=${5 * GIB}`,
+    `etcd --quota-backend-bytes=${7 * GIB}`,
     'kube-controller-manager --concurrent-job-syncs=50',
     'kube-controller-manager --kube-api-qps=150',
     'kube-scheduler --kube-api-qps=150',
