@@ -127,12 +127,14 @@ export class ProcessWaits {
     return [...new Set([member.walDisk, member.backendDisk])].map((disk) => {
       const name = `${member.host}/disk/${disk}`;
       const ns = this.#delays(name, leastNs);
+      // A limit records a delay in two parts, for others and for itself. One is at least half.
       const [limited] = largestFirst(
         ['disk-iops', 'disk-bandwidth'].flatMap((kind) =>
-          this.#suspects(kind, (limit) => limit === name, leastNs),
+          this.#suspects(kind, (limit) => limit === name, leastNs / 2),
         ),
       );
-      return { kind: limited?.ns > ns / 3 ? limited.kind : 'fsync', name, ns, meanNs: 0 };
+      const limitedNs = Math.min(limited?.ns ?? 0, ns - this.#delays(name, leastNs, [SERVICE]));
+      return { kind: limitedNs > ns / 3 ? limited.kind : 'fsync', name, ns, meanNs: 0 };
     });
   }
 
