@@ -28,6 +28,7 @@ export const ETCD_SCENES: Table = {
 export const ETCD_CASES: Table = {
   horizon: '1s',
   warmup: '100ms',
+  'etcd.compactionAt': '100ms',
   fidelity: `exact; ${CLUSTER}; ${NODES}.count=3000; horizon=100ms`,
   'thresholds.window': '100ms..300ms',
   'thresholds.metric': 'etcd_server_is_leader',

@@ -50,7 +50,7 @@ test('etcd alone makes the measured block writes, and stalls as long in a compac
 
 test('a cluster makes the measured block writes, with and without a compaction', async () => {
   const settings = (name: string): Repeated[] =>
-    repeated(rowsOf(name), ({ etcd, phase }) => etcd + phase);
+    repeated(rowsOf(name), ({ etcd, nodes, phase }) => etcd + nodes + phase);
   const predicted = settings('cluster-predicted');
   const table = [
     line('cluster', '30 s', 'block writes, first run', 'now', 'write p99 in ms, first run', 'now'),

@@ -22,7 +22,10 @@ test('Job churn needs more workers on small hosts, and one full run', async () =
   const { code, out: text } = await size('job-churn');
   assert.equal(code, 0);
   assert.match(text, /^3 hosts of 4 vCPUs and 16 GiB for 700 nodes\n/);
-  assert.match(text, /Set: +kube-controller-manager --concurrent-job-syncs=50\n/);
+  assert.match(
+    text,
+    /Set: +etcd --quota-backend-bytes=\d+\n +kube-controller-manager --concurrent-job-syncs=50\n/,
+  );
   const { rows } = JSON.parse((await size('job-churn', '-o', 'json')).out);
   assert.equal(rows.length, 1);
 });
@@ -78,7 +81,10 @@ test('a rollout that a rate limit holds up gets the flag, and one verdict', asyn
   const { verdict, size: hosts, rows } = JSON.parse(json.out);
   assert.deepEqual([code, json.code, verdict], [0, 0, 'good']);
   assert.ok(text.startsWith(`3 hosts of ${hosts.cores} vCPUs and ${hosts.memoryGiB} GiB`), text);
-  assert.match(text, /Set: +kube-controller-manager --kube-api-qps=[\s\S]*No estimate: /);
+  assert.match(
+    text,
+    /Set: +etcd --quota-backend-bytes=\d+\n +kube-controller-manager --kube-api-qps=[\s\S]*No estimate: /,
+  );
   assert.deepEqual([rows[0].verdict, rows.at(-1).chosen, rows.at(-1).size], ['bad', true, hosts]);
 });
 

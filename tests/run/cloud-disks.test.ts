@@ -62,18 +62,22 @@ test('a run on burst credits warns how long they last', () => {
   const warnings = (disk: string) => runOnce(withDisk(`fsync: gp2, ${disk}`)).warnings;
   const [{ code, message }] = warnings('capacity: 8GiB');
   assert.equal(code, 'burst-credits');
-  // 220 fsyncs per second exceed the 100 IOPS baseline by 120, so 5.4e6 credits last 750 min.
+  // Per second, 200 WAL syncs, 18 journal commits of 2 writes, and 10 backend commits of 5 writes
+  // exceed the 100 IOPS baseline by 186, so 5.4e6 credits last 484 min.
   const minutes = Number(/about (\d+) min/.exec(message)?.[1]);
-  assert.ok(minutes > 700 && minutes < 850, message);
+  assert.ok(minutes > 450 && minutes < 520, message);
   assert.deepEqual(warnings('capacity: 100GiB'), []);
   assert.deepEqual(warnings('capacity: 8GiB, burstCredits: false'), []);
 });
 
-test('a put uses disk bandwidth twice: in the WAL and in the backend', () => {
+test('a put uses disk bandwidth in the WAL, in the backend, and again in the last leaf', () => {
   const scenario = withDisk('fsync: gp3', 'rate: 20/s, valueSize: 1MiB');
-  const headroom = headroomOf(summaryOf(scenario).points[0], scenario);
+  const [point] = summaryOf(scenario).points;
+  const headroom = headroomOf(point, scenario);
+  const commits = point.metrics.find(({ name }) => name === 'wavetank_etcd_backend_commits_total');
+  const mebibytes = 2 * 20 + 3 * commits!.estimates.rate!.mean;
   const used = headroom.find(({ kind }) => kind === 'bandwidth')?.used ?? 0;
-  assert.ok(Math.abs(used - (2 * 20) / 125) < 0.02, `${used}`);
+  assert.ok(Math.abs(used - mebibytes / 125) < 0.02, `${used}`);
 });
 
 test('puts of 1 MB on gp3 are as slow as etcd-druid reported', () => {
