@@ -88,10 +88,16 @@ export function readFlags(
       problem(name, 'WT1203', `\`${text}\` is not a valid value for ${name}`, {
         expected: complaint,
       });
-    } else if (Object.hasOwn(modelledFlags, name)) good[name] = text;
+    } else if (hasEffect(name, text)) good[name] = text;
     else withoutEffect.push(`${name}=${text}`);
   }
   return settingsOf(good, minor, withoutEffect, problem);
+}
+
+/** etcd ignores an unknown freelist type. */
+function hasEffect(name: string, text: string): boolean {
+  if (name.endsWith('freelist-type')) return text === 'array' || text === 'map';
+  return Object.hasOwn(modelledFlags, name);
 }
 
 function isKnown(name: string, minor: EtcdMinor, version: string, problem: FlagProblem): boolean {
@@ -219,7 +225,7 @@ function backendBatch(args: Readonly<Record<string, string>>, problem: FlagProbl
   };
 }
 
-/** As in etcd, zero and an unknown freelist type select the default. */
+/** As in etcd, zero selects the default. */
 function pageWrites(
   args: Readonly<Record<string, string>>,
 ): Pick<FlagSettings, 'freelist' | 'compactionBatchLimit' | 'compactionSleepNs'> {

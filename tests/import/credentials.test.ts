@@ -288,7 +288,17 @@ test('a password of digits is dropped as well', () => {
 });
 
 test('every flag that a model reads is allowed', () => {
-  const VALUES = ['1', '1s', 'true', '*', 'PodSecurity', 'WatchList=true', 'periodic', 'batch'];
+  const VALUES = [
+    '1',
+    '1s',
+    'true',
+    '*',
+    'PodSecurity',
+    'WatchList=true',
+    'periodic',
+    'batch',
+    'map',
+  ];
   const isAllowed = (name: string) => VALUES.some((value) => harmlessFlag(name, value) === value);
   assert.deepEqual(
     Object.keys(modelledFlags).filter((name) => !isAllowed(name)),

@@ -128,10 +128,14 @@ function fitForKind({ labels, ...all }: { kind?: string; labels?: Plain }): Plai
 type Call = Readonly<Record<string, Plain>> & { readonly verb: string };
 
 /** Gives a random request a resource if its verb takes one, and drops the fields of other verbs. */
-function fitForVerb({ resource: _, subresource, changes, dryRun, ...call }: Call): Plain {
+function fitForVerb({ resource: _, subresource, changes, dryRun, lifetime, ...call }: Call): Plain {
   if (/review|discovery|openapi|scrape/.test(call.verb)) return call;
   const isRewrite = /update|patch|apply/.test(call.verb);
-  const own = isRewrite ? { subresource, changes, dryRun } : {};
+  const own = isRewrite
+    ? { subresource, changes, dryRun }
+    : call.verb === 'create'
+      ? { lifetime }
+      : {};
   return { ...call, ...own, resource: 'configmaps' };
 }
 
@@ -148,7 +152,7 @@ function withoutRivals({ instead }: Group, values: fc.Arbitrary<Plain>): fc.Arbi
   });
 }
 
-const { nodeGroups, objects, load } = kubernetesGroup.fields;
+const { nodeGroups, objects, load, accumulation } = kubernetesGroup.fields;
 
 const withNames = (items: readonly unknown[], prefix: string): Plain[] =>
   items.map((item, i) => ({ ...(item as object), name: `${prefix}${i}` }));
@@ -177,8 +181,9 @@ export const kubernetesValue: fc.Arbitrary<Plain> = fc
     named(nodeGroups, 'pool', 1),
     named(objects, 'set', 1),
     named(load, 'load', 0),
+    named(accumulation, 'kind', 0),
   )
-  .map(([value, groups, sets, loads]) => ({
+  .map(([value, groups, sets, loads, kinds]) => ({
     // The cluster autoscaler requires a cloud provider.
     ...('clusterAutoscaler' in (value as object) ? { cloudControllerManager: {} } : {}),
     ...withWebhookNames(value as WithWebhooks),
@@ -191,4 +196,5 @@ export const kubernetesValue: fc.Arbitrary<Plain> = fc
       { kind: 'DaemonSet', name: 'cni' },
     ],
     load: loads,
+    accumulation: kinds,
   }));

@@ -68,7 +68,7 @@ export function growthLines(all: readonly KindGrowth[]): string[] {
   const lines = all.slice(0, LINES_MAX).map(growthText);
   if (all.length > LINES_MAX)
     lines.push(`${all.length - LINES_MAX} more in kubernetes.accumulation.`);
-  if (all.length === 0) lines.push('The input shows no kind that grows.');
+  if (all.length === 0) lines.push('None found. A short capture or a young cluster can hide it.');
   if (all.every(({ confidence }) => confidence !== 'low')) return lines;
   return [...lines, 'For more confidence, import with --from-prometheus URL --last 7d.'];
 }
