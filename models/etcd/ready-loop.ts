@@ -16,7 +16,7 @@ import type { EtcdProcess } from './process.ts';
 import type { ProposalTable } from './proposals.ts';
 import { type Message, type Raft, Ready } from './raft/index.ts';
 import type { EtcdShared } from './shared.ts';
-import { WalTail } from './storage/block-writes.ts';
+import { JOURNAL, WalTail } from './storage/block-writes.ts';
 import { CohortWrites } from './storage/cohort-writes.ts';
 import { WAL_STATE_BYTES } from './storage/pages.ts';
 
@@ -87,8 +87,8 @@ export class ReadyLoop {
     const name = process.name;
     const labels = { member: name };
     this.#turnType = sim.eventType(`${name}/raft/turn`, () => this.#onTurn());
-    this.#syncType = sim.eventType(`${name}/raft/syncEnd`, (_, incarnation) =>
-      this.#onSyncEnd(incarnation),
+    this.#syncType = sim.eventType(`${name}/raft/syncEnd`, (left, incarnation) =>
+      this.#onWritten(left, incarnation),
     );
     this.#endType = sim.eventType(`${name}/raft/turnEnd`, () => this.#onEnd());
     this.#loopNs = constants.get('etcd.loopNs');
@@ -223,16 +223,35 @@ export class ReadyLoop {
     }
     this.#syncStartNs = this.#shared.sim.nowNs;
     const bytes = ready.entriesBytes + WAL_STATE_BYTES;
-    const tail = this.#tail;
-    tail.append(this.#shared.proposals.hasCopies ? this.#jointBytes() + WAL_STATE_BYTES : bytes);
-    const accepted =
-      this.#links.appendToWal(bytes) &&
-      this.#disk.fsync(tail.bytes, this.#syncType, 0, this.#process.incarnation, tail.operations);
-    if (!accepted) this.#links.onWalFailure();
+    this.#tail.append(
+      this.#shared.proposals.hasCopies ? this.#jointBytes() + WAL_STATE_BYTES : bytes,
+    );
+    if (!this.#links.appendToWal(bytes) || !this.#startSync()) this.#links.onWalFailure();
   }
 
-  #onSyncEnd(incarnation: number): void {
+  /** Data, journal and commit block are written in turn. At the IOPS limit, each queues anew. */
+  #startSync(): boolean {
+    const { bytes, operations } = this.#tail;
+    const { incarnation } = this.#process;
+    if (operations > 1 && this.#disk.isThrottled)
+      return this.#disk.write(
+        bytes - JOURNAL.bytes,
+        this.#syncType,
+        JOURNAL.operations,
+        incarnation,
+      );
+    return this.#disk.fsync(bytes, this.#syncType, 0, incarnation, operations);
+  }
+
+  #onWritten(writesLeft: number, incarnation: number): void {
     if (!this.#process.isCurrent(incarnation)) return;
+    if (writesLeft > 0) {
+      const bytes = JOURNAL.bytes / JOURNAL.operations;
+      const step = writesLeft > 1 ? 'write' : 'fsync';
+      if (!this.#disk[step](bytes, this.#syncType, writesLeft - 1, incarnation))
+        this.#links.onWalFailure();
+      return;
+    }
     if (this.#process.deferWhilePaused(this.#syncType, 0)) return;
     this.#fsync.record(this.#shared.sim.nowNs - this.#syncStartNs);
     this.#process.execute(this.#loopNs / 3, this.#endType, 0, 0);

@@ -177,6 +177,12 @@ export class Disk {
     return this.options.capacityBytes - this.usedBytes;
   }
 
+  /** Whether requests wait at the IOPS limit. */
+  get isThrottled(): boolean {
+    const { nowNs } = this.sim;
+    return !this.response && this.operations.debt(nowNs) + this.peakOperations.debt(nowNs) > 0;
+  }
+
   get stalledUntilNs(): number {
     return this.plan.stalledUntilNs;
   }
