@@ -50,7 +50,8 @@ export function sizeNotes(
       etcd.members.some(({ walDisk, backendDisk }) => walDisk !== backendDisk),
       "One disk replaces the scenario's `walDisk` and `backendDisk`.",
     ),
-    "The disk's IOPS and throughput cover the steady writes and a compaction of a full interval.",
+    "The disk's IOPS and throughput cover the steady writes and a compaction of a full interval. " +
+      'On volumes with too few IOPS, real compactions delayed writes up to four times as long as simulated.',
     `Memory includes ${OS_GIB} GiB for the OS, plus the etcd database file.`,
     `${omitted} are not simulated; \`wavetank review\` covers them.`,
   ];

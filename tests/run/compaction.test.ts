@@ -91,4 +91,20 @@ test('the disk that a plan names meets the threshold through a compaction', asyn
   assert.deepEqual([await on(plan!.disk!.iops), await on(plan!.disk!.iops / 10)], ['good', 'bad']);
 });
 
+test('a cluster that compacts on a slow volume is warned that real stalls are longer', async () => {
+  const cluster =
+    'kubernetes={ nodeGroups: [{ name: node, count: 10 }], load: [{ name: churn, churn: { pods: 3/s } }] }';
+  const judged = await run(
+    cluster,
+    'workload=[]',
+    'thresholds=[]',
+    'horizon=5s',
+    'etcd.compactionAt=2s',
+  );
+  assert.deepEqual(
+    notes(judged).map(({ code, bias }) => [code, bias]),
+    [['slow-compaction', 'optimistic']],
+  );
+});
+
 test.run();

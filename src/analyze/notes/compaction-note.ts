@@ -1,4 +1,4 @@
-/** Notes that a run is too short for a compaction that its disk would make slow. */
+/** Notes a compaction that the disk makes slow: a run lacks it, or may underestimate it. */
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import { compactionPeriodNs } from '../../../models/etcd/index.ts';
 import type { RunResult } from '../../run/index.ts';
@@ -27,7 +27,8 @@ export function compactionFindings(
   [run]: readonly RunResult[],
 ): Finding[] {
   const load = run?.diskLoad;
-  if (load === undefined || hasCompaction(scenario)) return [];
+  const isIncluded = hasCompaction(scenario);
+  if (load === undefined || (isIncluded && scenario.kubernetes === null)) return [];
   const stall = Math.min(SLOW_SECONDS, toleratedStallSeconds(scenario));
   const { operations, bytes } = load.compaction;
   const isThrottled = memberDisks(scenario, 'backendDisk').some((disk) => {
@@ -42,10 +43,17 @@ export function compactionFindings(
     return exceeds(operations, peak.iops, iops) || exceeds(bytes, peak.bytesPerSecond, bandwidth);
   });
   if (!isThrottled) return [];
+  const about = { subject: '', point, weight: operations };
+  if (isIncluded) {
+    const message =
+      "The compaction reaches the disk's limits. Real clusters then had up to four times the simulated write p99.";
+    return [{ ...about, code: 'slow-compaction', bias: 'optimistic', message, hint: '' }];
+  }
   const atSeconds = Math.max(1, Math.ceil(scenario.warmupNs / NS_PER_S));
   return [
     {
-      ...{ code: 'no-compaction', subject: '', point, weight: operations },
+      ...about,
+      code: 'no-compaction',
       message: `The run contains no compaction. On this disk, each one can delay writes by over ${Number((1e3 * stall).toPrecision(3))} ms.`,
       hint: `Include one with -s etcd.compactionAt=${atSeconds}s.`,
     },

@@ -84,6 +84,7 @@ const CODES = {
     'slow-fsync',
     'variable-fsync',
     'disk-queue',
+    'slow-compaction',
     'full-credits',
     'distant-members',
     'packet-loss',
