@@ -11,6 +11,7 @@ import type {
 import { profilesByName } from '../import/index.ts';
 import { parseScenario, type Scenario } from '../scenario/index.ts';
 import type { ClusterDemand } from './demand/demand.ts';
+import { hasBursts } from './demand/pod-loads.ts';
 import { diskNeed, diskOf, diskShare } from './disk.ts';
 import { type ConfiguredLimit, configuredLimits, diskLimit, type Fit, holds } from './limits.ts';
 import { GIB, type MarginSummary, MODEL_ERROR, marginSummary, OS_GIB } from './margin.ts';
@@ -49,6 +50,8 @@ const LATENCY_CLASSES = ['azure-premium', 'hyperdisk-balanced', 'local-ssd', 'nv
 const MIB = 1024 * 1024;
 /** etcd reads its whole database after a reboot, and writes it in a defragmentation. */
 const MIB_PER_SECOND_MIN = 50;
+/** A mean write rate understates a burst. It gets the IOPS of the disk it was measured on. */
+const BURST_IOPS = 3000;
 
 /** The least that a revised plan must have. */
 export interface Least extends HostSize {
@@ -169,9 +172,10 @@ function planFor(
   const { iops, bytesPerSecond } = diskNeed(demand, on, scenario);
   const quota = limits.find(({ kind }) => kind === 'etcd size')?.needed;
   const factor = MODEL_ERROR.disk / (1 - headroom);
+  const iopsMin = Math.max(least?.rates?.iops ?? 0, hasBursts(scenario) ? BURST_IOPS : 0);
   const disk = {
     fsyncP99Seconds: on.fsyncP99Seconds,
-    iops: 100 * Math.ceil(Math.max(iops * factor + 1, least?.rates?.iops ?? 0) / 100),
+    iops: 100 * Math.ceil(Math.max(iops * factor + 1, iopsMin) / 100),
     bytesPerSecond:
       MIB *
       Math.max(

@@ -46,12 +46,14 @@ test("a burst above a provider's pod rate waits, and the progress names the prov
       return local.simulate(scenarios, label);
     },
   };
-  const { fit, managed } = await findSize(
+  const { fit, managed, plan } = await findSize(
     (more) => readScenario(readFileSync(FILE, 'utf8'), { set: SMALLER }, more),
-    { study, headroom: 0.3, seedsMax: 1, provider: 'gke' },
+    // One run of 512 pods does not always decide a p99.
+    { study, headroom: 0.3, seedsMax: 8, provider: 'gke' },
   );
   const [{ name, demand, value }] = managed!.limits;
   assert.deepEqual([fit, name, demand > value], ['tight', 'pods created', true]);
+  assert.equal(plan?.disk?.iops, 3000);
   assert.deepEqual([...labels], ['measure', 'confirm, GKE (Zonal or regional)']);
 });
 
