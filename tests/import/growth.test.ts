@@ -10,7 +10,13 @@ const test = suite('import: growth');
 const DAY = 86_400;
 const NOW = 1_790_000_000;
 
-const stamp = (days: number) => new Date((NOW - days * DAY) * 1000).toISOString();
+// This locale writes dates as ISO 8601 does.
+const UTC = new Intl.DateTimeFormat('sv-SE', {
+  dateStyle: 'short',
+  timeStyle: 'medium',
+  timeZone: 'UTC',
+});
+const stamp = (days: number) => `${UTC.format((NOW - days * DAY) * 1000).replace(' ', 'T')}Z`;
 const meta = (name: string, days: number, more = {}) => ({
   name,
   namespace: 'a',
