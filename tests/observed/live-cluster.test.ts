@@ -33,7 +33,8 @@ async function planned(command: string, flags: string) {
   const files = [join(cwd, 'cluster.yaml'), '--out', join(cwd, command)];
   const { code, out, err } = await call([command, ...files, ...flags.split(' ')]);
   assert.equal(code, 0, out + err);
-  return out;
+  // A long first line is wrapped, without an indent.
+  return out.replaceAll(/\n(?=\S)/g, ' ');
 }
 
 const textsOf = (directory: string) =>
@@ -145,7 +146,7 @@ if (BIN === '') {
     const host = '-s kubernetes.controlPlane.memory=3GiB -s kubernetes.controlPlane.cores=8';
     assert.match(
       await planned('capacity', `--uncertainty 0 --tolerance 30% --failover estimate ${host}`),
-      /^(Plan for [\d,]+ nodes? .*|(Fits with little headroom\. )?No value leaves the margin) on 1 host of 8 vCPUs and 3 GiB/,
+      /^(Fits with little headroom\. )?(Plan for [\d,]+ nodes? .*|No value leaves the margin) on 1 host of 8 vCPUs and 3 GiB/,
     );
   });
 }
