@@ -24,6 +24,8 @@ export interface Binding {
   readonly factor: number;
   /** The size of the first instance, where the scenario does not state it; otherwise NaN. */
   readonly size: number;
+  /** The client and the kind of work that use most of the resource, if they are known. */
+  readonly consumer?: { readonly client: string; readonly use: string } | null;
 }
 
 export interface Limit {

@@ -29,6 +29,8 @@ export interface BindingLimit {
   readonly atNs: number | null;
   readonly consumer: Consumer | null;
   readonly remedy: Remedy | null;
+  /** Further remedies, in the order in which to try them if `remedy` does not help. */
+  readonly alternatives?: readonly Remedy[];
 }
 
 /** Work, named as in `WorkSummary`. */

@@ -4,7 +4,7 @@ import type { FaultAction, Scenario } from '../../../spec/scenario/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { BindingLimit, FaultCause, LimitCause } from './cause.ts';
 import { largestUse } from './consumers.ts';
-import { isLimitKind, LIMITS, type LimitKind } from './limits.ts';
+import { isLimitKind, type LimitKind, remediesFor } from './limits.ts';
 import { stopEvidence } from './misses.ts';
 import { causeOfPath, causesOfEvidence, isAbnormal } from './wait-causes.ts';
 import type { WaitTracer } from './wait-tracer.ts';
@@ -116,7 +116,7 @@ function stopLimit(
     count: stops.reduce((sum, { count }) => sum + count, 0) / reader.runs.length,
     atNs: stops[0].atNs,
     consumer: use && { client: use.client, use: use.use },
-    remedy: LIMITS[kind].lift({ scenario, names, factor: STOP_FACTOR, size: Number.NaN }),
+    ...remediesFor(kind, { scenario, names, factor: STOP_FACTOR, size: Number.NaN, consumer: use }),
   };
 }
 

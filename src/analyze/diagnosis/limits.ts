@@ -8,7 +8,7 @@ import { machineLimits } from '../../../models/machine/index.ts';
 import { networkLimits } from '../../../models/network/index.ts';
 import { nodeLimits } from '../../../models/node/index.ts';
 import { schedulerLimits } from '../../../models/scheduler/index.ts';
-import type { Limit } from '../../../spec/limits/index.ts';
+import type { Binding, Limit, Remedy } from '../../../spec/limits/index.ts';
 
 const declared = {
   ...machineLimits,
@@ -28,4 +28,12 @@ export const LIMITS: Readonly<Record<LimitKind, Limit>> = declared;
 
 export function isLimitKind(kind: string): kind is LimitKind {
   return Object.hasOwn(LIMITS, kind);
+}
+
+/** The remedies for a limit that binds, best first. */
+export function remediesFor(
+  kind: LimitKind,
+  binding: Binding,
+): { readonly remedy: Remedy | null; readonly alternatives?: readonly Remedy[] } {
+  return { remedy: LIMITS[kind].lift(binding) };
 }

@@ -3,7 +3,7 @@ import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { BindingLimit, Cause, Consumer, LimitCause } from './cause.ts';
 import { largestUse } from './consumers.ts';
 import type { Evidence } from './evidence.ts';
-import { isLimitKind, LIMITS, type LimitKind } from './limits.ts';
+import { isLimitKind, LIMITS, type LimitKind, remediesFor } from './limits.ts';
 import { APPLICATION } from './node-waits.ts';
 import { largestFirst, totalNs, type Wait } from './wait-reader.ts';
 import type { WaitTracer } from './wait-tracer.ts';
@@ -63,6 +63,7 @@ function consumerOf(tracer: WaitTracer, wait: Wait): Consumer | null {
 
 function limitOf(tracer: WaitTracer, group: Group, kind: LimitKind, factor: number): BindingLimit {
   const { name, names, meanNs } = group;
+  const consumer = consumerOf(tracer, group);
   return {
     kind,
     name,
@@ -71,12 +72,13 @@ function limitOf(tracer: WaitTracer, group: Group, kind: LimitKind, factor: numb
     seconds: meanNs / NS_PER_S,
     count: 0,
     atNs: null,
-    consumer: consumerOf(tracer, group),
-    remedy: LIMITS[kind].lift({
+    consumer,
+    ...remediesFor(kind, {
       scenario: tracer.scenario,
       names,
       factor,
       size: tracer.sizeOf(group),
+      consumer,
     }),
   };
 }

@@ -8,9 +8,10 @@ import {
   remediesOf,
   workName,
 } from '../../analyze/index.ts';
-import { formatBytes, formatSeconds, formatShare } from '../format.ts';
+import { formatSeconds, formatShare } from '../format.ts';
 import { faultText } from './fault-text.ts';
 import { clientName, consumerText, limitText, stopText } from './limit-text.ts';
+import { assignmentsText, changeText } from './remedy-text.ts';
 
 const REMEDIES_MAX = 2;
 /** Longer assignments would fill the screen. The JSON output has them, and `advise` tries them. */
@@ -102,23 +103,6 @@ export function causeText({ causes }: Pick<Diagnosis, 'causes'>): string {
   return texts.slice(0, Math.max(1, fit + 1)).join(' ');
 }
 
-function valueText(value: number | string, unit: Remedy['unit']): string {
-  if (typeof value === 'string') return value;
-  if (unit === 's') return formatSeconds(value);
-  if (unit === 'bytes') return formatBytes(value);
-  const short = (number: number): number =>
-    Number.isInteger(number) ? number : Number(number.toPrecision(3));
-  if (unit === 'bytes/s') return `${short(value / 1e6)} MB/s`;
-  return `${short(value)}${unit === '1/s' ? '/s' : ''}`;
-}
-
-/** 'raise etcd --quota-backend-bytes from 2 GiB to 4 GiB'. */
-export function changeText({ setting, from, to, unit }: Remedy): string {
-  const isNumeric = typeof from === 'number' && typeof to === 'number';
-  const verb = !isNumeric ? 'change' : to > from ? 'raise' : 'lower';
-  return `${verb} ${setting}${from === null ? '' : ` from ${valueText(from, unit)}`} to ${valueText(to, unit)}`;
-}
-
 /** The text after "Try:"; '' if no setting helps. */
 export function remedyText({ causes }: Pick<Diagnosis, 'causes'>): string {
   return tryText(remediesOf(causes).slice(0, REMEDIES_MAX));
@@ -131,11 +115,4 @@ export function tryText(remedies: readonly Remedy[]): string {
   const how = flags.length <= ASSIGNMENTS_LENGTH_MAX ? ` (${flags})` : '';
   const [first, ...rest] = remedies.map(changeText);
   return `${[`${first}${how}`, ...rest].join(', or ')}.`;
-}
-
-/** The flags that apply assignments, quoted for a shell. No line break can split one. */
-export function assignmentsText(set: readonly string[]): string {
-  const quoted = (text: string): string =>
-    /^[\w./=+%-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
-  return set.map((text) => `--set=${quoted(text)}`).join(' ');
 }

@@ -2,7 +2,8 @@
 import { isResolved, type RemedyTrial } from '../../analyze/index.ts';
 import { resourceText } from '../answer-lines.ts';
 import { type Brief, paragraphs } from '../brief.ts';
-import { assignmentsText, causeText, changeText } from './cause-text.ts';
+import { causeText } from './cause-text.ts';
+import { assignmentsText, changeText } from './remedy-text.ts';
 
 export function remedyName({ remedies }: RemedyTrial): string {
   return remedies.map(changeText).join(', and ');

@@ -21,7 +21,8 @@ import {
 import { COMPONENTS } from '../../scenario/index.ts';
 import { counted, type Paragraphs, paragraphs } from '../brief.ts';
 import { formatCores, grouped } from '../cluster-lines.ts';
-import { causeText, changeText } from '../diagnosis/cause-text.ts';
+import { causeText } from '../diagnosis/cause-text.ts';
+import { changeText } from '../diagnosis/remedy-text.ts';
 import { formatBytes } from '../format.ts';
 import { type Block, left, right, span, type Tone, table } from '../report.ts';
 
