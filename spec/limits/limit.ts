@@ -4,6 +4,15 @@
  */
 import type { Scenario } from '../scenario/index.ts';
 
+/** A flag or a field of a configuration file, as the real component takes it. */
+export interface RealSetting {
+  readonly component: FlagOwner | 'kubelet' | 'kube-proxy';
+  readonly place: 'flag' | 'config';
+  /** A flag without its dashes, or the path of a field, such as 'clientConnection.qps'. */
+  readonly name: string;
+  readonly value: string;
+}
+
 export interface Remedy {
   /** The real flag or field, such as 'kube-controller-manager --concurrent-job-syncs'. */
   readonly setting: string;
@@ -13,6 +22,12 @@ export interface Remedy {
   readonly unit: '1' | 's' | 'bytes' | '1/s' | 'bytes/s';
   /** `path=value` assignments that apply it to the scenario, as `--set` takes them. */
   readonly set: readonly string[];
+  /** The real flags and fields that change together. The first is `setting`. */
+  readonly real?: readonly RealSetting[];
+  /** What to do on the real cluster besides the change, in order. Each is a sentence. */
+  readonly steps?: readonly string[];
+  /** A sentence on why the change is a risk. Such a remedy is the last resort. */
+  readonly caveat?: string;
 }
 
 /** What the diagnosis knows about a limit that binds. */

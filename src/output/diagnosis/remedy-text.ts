@@ -19,6 +19,11 @@ export function changeText({ setting, from, to, unit }: Remedy): string {
   return `${verb} ${setting}${from === null ? '' : ` from ${valueText(from, unit)}`} to ${valueText(to, unit)}`;
 }
 
+/** The sentences that follow a change: its steps, then its caveat. */
+export function followUpTexts({ steps = [], caveat }: Remedy): string[] {
+  return caveat === undefined ? [...steps] : [...steps, caveat];
+}
+
 /** The flags that apply assignments, quoted for a shell. No line break can split one. */
 export function assignmentsText(set: readonly string[]): string {
   const quoted = (text: string): string =>
