@@ -205,7 +205,7 @@ export class Scheduler {
       get nowNs() {
         return sim.nowNs;
       },
-      onQueued: (pod) => this.#o.observer.podStage(pod.meta.uid, 'queued', sim.nowNs),
+      onQueued: (pod) => this.#o.observer.podStage(pod.meta.uid, 'queued', sim.nowNs, pod),
       onChange: () => this.#loop.kick(),
     });
   }

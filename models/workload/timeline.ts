@@ -303,7 +303,10 @@ export class Timeline implements ClusterObserver {
     return length;
   }
 
-  podStage(uid: number, stage: PodStage, atNs: number): void {
+  podStage(uid: number, stage: PodStage, atNs: number, seen?: Pod): void {
+    // The API server that creates a pod can get etcd's response after another server has sent the
+    // watch event, or never.
+    if (seen !== undefined && isNew(seen) && !this.#rows.has(uid)) this.created(seen, atNs);
     const row = this.#rows.get(uid);
     if (row === undefined) return;
     const at = row * STAGES + stageIndex[stage];
@@ -470,6 +473,11 @@ export class Timeline implements ClusterObserver {
       before = Number.isNaN(before) ? t : Math.max(before, t);
     }
   }
+}
+
+/** Whether a pod was created during the run and has not started. */
+function isNew({ meta, status }: Pod): boolean {
+  return meta.createdNs > 0 && status.phase === 'Pending';
 }
 
 /** Whether a pod's start-up is reported with kind="stateless". */

@@ -42,8 +42,11 @@ export interface ClusterObserver {
    * request for the DaemonSet.
    */
   fulfilled(uid: number): void;
-  /** Records a stage. The first timestamp counts, except for 'popped', where the last one does. */
-  podStage(uid: number, stage: PodStage, atNs: number): void;
+  /**
+   * Records a stage. The first timestamp counts, except for 'popped', where the last one does.
+   * A watcher passes the pod that it has `seen`: its event can come before the call of `created`.
+   */
+  podStage(uid: number, stage: PodStage, atNs: number, seen?: Pod): void;
   /**
    * Records time spent on an image pull or init container, which is excluded from start-up time.
    */

@@ -204,7 +204,7 @@ export class PodWorkers {
   #add(member: number, pod: Pod): void {
     const { nowNs } = this.#sim;
     const worker = this.#make(member, pod);
-    this.links.observer.podStage(pod.meta.uid, 'received', nowNs);
+    this.links.observer.podStage(pod.meta.uid, 'received', nowNs, pod);
     if (isTerminal(pod) || isBeingDeleted(pod)) {
       // The pod has no containers here, but its deletion still needs the kubelet's final DELETE.
       worker.state = 'finished';
