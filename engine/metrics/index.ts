@@ -73,6 +73,8 @@ export {
 } from './waits.ts';
 export {
   LOST_SHARE_MAX,
+  STEP_METRIC,
+  STEP_WORK,
   WORK_DEADLINE_NS,
   WORK_METRIC,
   type WorkAccount,

@@ -360,10 +360,10 @@ export class Metrics {
 
   #closeSegment(): void {
     if (!this.#measuring) return;
+    for (const report of this.#workReporters) report(this.#nowNs);
     for (const counter of this.#counters) counter.segmentEnd();
     for (const level of this.#levels) level.segmentEnd(this.#nowNs);
     for (const tally of this.#tallies) tally.segmentEnd();
-    for (const report of this.#workReporters) report(this.#nowNs);
     for (const account of this.#accounts) account.segmentEnd();
     this.#segments.push({ fromNs: this.#segmentFromNs, toNs: this.#nowNs });
   }

@@ -8,6 +8,9 @@ import type { HistogramData, Labels } from './result.ts';
 
 /** The metric name that thresholds use to check that offered work gets done. */
 export const WORK_METRIC = 'wavetank_offered_work';
+/** The duration of a load that ends by itself, and the kind of its account. */
+export const STEP_METRIC = 'wavetank_step_duration_seconds';
+export const STEP_WORK = 'steps';
 /** The default deadline: the SIG Scalability limit for pod start-up. */
 export const WORK_DEADLINE_NS = 5e9;
 /** Default limit on the share of each kind of work that may fail or be overdue. */

@@ -5,29 +5,37 @@
 
 import type { Counter, Tally } from '../../engine/metrics/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
-import { parseKubectl } from '../../spec/objects/index.ts';
+import { parseKubectl, shiftedLoad } from '../../spec/objects/index.ts';
 import type { LoadScenario } from '../../spec/scenario/index.ts';
 import { type ApiClient, kubectl } from '../client-go/index.ts';
 import { LIST_NS_MAX, OpenCalls } from './accounts/open-calls.ts';
+import type { LoadWorld } from './loads.ts';
+import type { PartEnd } from './steps.ts';
 
 type Command = Extract<LoadScenario, { readonly command: readonly string[] }>;
+type World = Pick<LoadWorld, 'steps' | 'library'>;
 
 /** These commands wait for pods, which have their own accounts. */
-const WAITING_VERBS = ['drain', 'delete', 'rollout'];
+const WAITING_VERBS = ['drain', 'delete', 'rollout', 'wait'];
 const WAITING_NS_MAX = 300e9;
 
 export class KubectlLoad {
   readonly #ctx: ModelContext;
-  readonly #load: Command;
+  #load: Command;
   readonly #client: ApiClient;
   readonly #durations: Tally;
   readonly #requests: Counter;
   readonly #failures: Counter;
   readonly #nextType: number;
   readonly #commands: OpenCalls;
+  readonly #world: World;
+  /** Ends the step of a single command. */
+  readonly #ended: PartEnd | undefined;
   #startNs = 0;
 
-  constructor(ctx: ModelContext, load: Command, client: ApiClient) {
+  constructor(ctx: ModelContext, load: Command, client: ApiClient, world: World) {
+    this.#world = world;
+    if (load.everyNs === 0) this.#ended = world.steps.of(load).part('kubectl is still running');
     this.#ctx = ctx;
     this.#load = load;
     this.#client = client;
@@ -52,7 +60,8 @@ export class KubectlLoad {
     this.#nextType = ctx.sim.eventType(`load/${load.name}/kubectl`, () => this.#run());
   }
 
-  start(): void {
+  start(originNs: number): void {
+    this.#load = shiftedLoad(this.#load, originNs);
     const { sim } = this.#ctx;
     const { startNs } = this.#load;
     if (startNs >= sim.horizonNs) return;
@@ -65,18 +74,26 @@ export class KubectlLoad {
     const { command, name, stopNs } = this.#load;
     if (sim.nowNs >= stopNs) return;
     this.#startNs = sim.nowNs;
+    this.#world.steps.of(this.#load).begin();
     const open = this.#commands.begin(sim.nowNs);
     sim.spawn(
       `load/${name}`,
-      kubectl(sim, this.#client, command, ({ requests, failures, failed }) => {
-        const durationNs = sim.nowNs - this.#startNs;
-        this.#durations.record(durationNs);
-        this.#resultsOf(failed === '' ? 'ok' : failed).record(durationNs);
-        this.#requests.add(requests);
-        this.#failures.add(failures);
-        this.#commands.end(open, sim.nowNs, failed);
-        this.#again();
-      }),
+      kubectl(
+        sim,
+        this.#client,
+        command,
+        ({ requests, failures, failed, error }) => {
+          const durationNs = sim.nowNs - this.#startNs;
+          this.#durations.record(durationNs);
+          this.#resultsOf(failed === '' ? 'ok' : failed).record(durationNs);
+          this.#requests.add(requests);
+          this.#failures.add(failures);
+          this.#commands.end(open, sim.nowNs, failed);
+          this.#ended?.(error);
+          this.#again();
+        },
+        this.#world.library,
+      ),
     );
   }
 

@@ -12,6 +12,7 @@ import {
   type ApiCall,
   type ApiResult,
   type Deployment,
+  isStep,
   type Job,
   type KubeObject,
   LABEL_COPY,
@@ -19,7 +20,9 @@ import {
   type Pod,
   pendingPod,
   type ResourceName,
+  resourceInfo,
   selectorOf,
+  shiftedLoad,
   subjectOf,
   type Uids,
   withSpec,
@@ -36,6 +39,7 @@ import {
   type ClientOptions,
   isSuccess,
 } from '../client-go/index.ts';
+import type { Goal, GoalKind } from './accounts/object-goals.ts';
 import type { ObjectWork } from './accounts/object-work.ts';
 import { LIST_NS_MAX, OpenCalls } from './accounts/open-calls.ts';
 import { KubectlLoad } from './kubectl-load.ts';
@@ -50,6 +54,7 @@ import {
 } from './objects.ts';
 import { RequestLoad, type RequestSender } from './request-load.ts';
 import { type RolloutTarget, rolloutOrder } from './rollout-order.ts';
+import type { PartEnd, Steps } from './steps.ts';
 import type { Timeline } from './timeline.ts';
 import { WatchLoad } from './watch-load.ts';
 
@@ -60,6 +65,7 @@ export interface LoadWorld {
   readonly uids: Uids;
   readonly timeline: Timeline;
   readonly work: ObjectWork;
+  readonly steps: Steps;
   /** Initial object sets and those of `create` loads, by name. */
   readonly sets: ReadonlyMap<string, ObjectSetScenario>;
   readonly initialSets: readonly ObjectSetScenario[];
@@ -173,7 +179,8 @@ function errorOf({ verb }: ApiCall, result: ApiResult): string {
 const RETRY_NS = 5e9;
 
 export class Load {
-  readonly scenario: LoadScenario;
+  /** Its times are absolute once the load has started. */
+  scenario: LoadScenario;
   /** Whether any write failed and was not retried. */
   hasFailed = false;
   readonly #ctx: ModelContext;
@@ -186,12 +193,16 @@ export class Load {
   readonly #endType: number;
   readonly #changeType: number;
   /** The implementation of a kubectl, watch or request load. */
-  readonly #other: { start(): void } | null = null;
+  readonly #other: { start(originNs: number): void } | null = null;
+  /** Ends the part of a step that sends its writes; null for other loads. */
+  readonly #sentAll: PartEnd | null = null;
+  /** Copies that a change has yet to reach. */
+  #toChange = 0;
   /** Index of the next item to create: an object copy, a Deployment or a pod from a trace. */
   #next = 0;
   /** Workloads created by a churn load, in order, for later deletion. */
   readonly #alive: Pick<ApiCall, 'resource' | 'path'>[] = [];
-  readonly #toRetry: ApiCall[] = [];
+  readonly #toRetry: (readonly [ApiCall, Goal | undefined])[] = [];
   #retryType: number | undefined;
   #rolloutOrder: readonly RolloutTarget[] | undefined;
 
@@ -211,11 +222,14 @@ export class Load {
       }
     });
     const client = () => world.library.client(options);
-    if (scenario.kind === 'kubectl') this.#other = new KubectlLoad(ctx, scenario, client());
+    if (scenario.kind === 'kubectl') this.#other = new KubectlLoad(ctx, scenario, client(), world);
     else if (scenario.kind !== 'requests' && scenario.kind !== 'watches') this.#client = client();
     else if (scenario.kind === 'watches' || scenario.verb === 'watch') {
       this.#other = new WatchLoad(ctx, scenario, options, world, this.#meter);
     } else this.#other = new RequestLoad(ctx, scenario, this.#senderOf(client()), world);
+    if (this.#other === null && isStep(scenario)) {
+      this.#sentAll = world.steps.of(scenario).part('not all requests are sent');
+    }
   }
 
   #senderOf(client: ApiClient): RequestSender {
@@ -225,16 +239,21 @@ export class Load {
     };
   }
 
-  start(): void {
+  start(originNs: number): void {
     const { sim } = this.#ctx;
+    this.scenario = shiftedLoad(this.scenario, originNs);
     const { scenario } = this;
-    if (this.#other !== null) this.#other.start();
+    if (this.#other !== null) this.#other.start(originNs);
     else if (scenario.startNs < sim.horizonNs) sim.scheduleAt(scenario.startNs, this.#nextType);
   }
 
   #step(): void {
     const { scenario } = this;
-    if (this.#ctx.sim.nowNs >= scenario.stopNs) return;
+    if (this.#sentAll !== null) this.#world.steps.of(scenario).begin();
+    if (this.#ctx.sim.nowNs >= scenario.stopNs) {
+      this.#sentAll?.('');
+      return;
+    }
     switch (scenario.kind) {
       case 'create':
         this.#create(scenario);
@@ -264,28 +283,50 @@ export class Load {
     return Math.max(1, Math.round(gapNs));
   }
 
-  #send(call: ApiCall): void {
+  /** Sends a write. In a step, the step then waits until the object has reached the goal. */
+  #write(call: ApiCall, path: string, kind: GoalKind): void {
+    if (this.#sentAll === null) {
+      this.#send(call);
+      return;
+    }
+    const { resource } = call;
+    const name = `${resourceInfo(resource).kind} ${path}`;
+    const awaited = resource === 'jobs' && kind === 'ready' ? 'complete' : kind;
+    const end = this.#world.steps.of(this.scenario).part(`${name} is not ${awaited}`);
+    const ended = (failure: string): void => end(failure && `${name} ${failure}`);
+    const goal = { kind, resource, path, ended, isAnswered: false };
+    this.#world.work.goals.follow(goal);
+    this.#send(call, goal);
+  }
+
+  #send(call: ApiCall, goal?: Goal): void {
     assert(this.#client !== null, 'this kind of load sends its own requests');
     this.#meter.send(this.#client, call, this.#ctx.sim.nowNs, (result) => {
       const isOutage = result.code === 0 || result.code === 429 || result.code >= 500;
-      if (isOutage && this.scenario.retries) this.#retryLater(call);
-      else if (!isSuccess(result)) this.hasFailed = true;
+      const { goals } = this.#world.work;
+      if (isOutage && this.scenario.retries) this.#retryLater(call, goal);
+      else if (!isSuccess(result)) {
+        this.hasFailed = true;
+        const status = result.code === 0 ? result.reason : `HTTP ${result.code}`;
+        if (goal) goals.end(goal, `got ${status} on ${call.verb}`);
+      } else if (goal) goals.answered(goal, result.object);
     });
   }
 
-  #retryLater(call: ApiCall): void {
+  #retryLater(call: ApiCall, goal?: Goal): void {
     const { sim } = this.#ctx;
     this.#retryType ??= sim.eventType(`load/${this.scenario.name}/retry`, () => {
-      for (const failed of this.#toRetry.splice(0)) this.#send(failed);
+      for (const failed of this.#toRetry.splice(0)) this.#send(...failed);
     });
-    if (this.#toRetry.push(call) === 1) sim.schedule(RETRY_NS, this.#retryType);
+    if (this.#toRetry.push([call, goal]) === 1) sim.schedule(RETRY_NS, this.#retryType);
   }
 
   #createObject(object: KubeObject): void {
     const { resource, meta } = object;
     this.#world.work.requested(object);
     this.#world.timeline.requested(object, this.#ctx.sim.nowNs);
-    this.#send({ verb: 'create', resource, namespace: meta.namespace, object, aboutUid: meta.uid });
+    const { namespace, uid: aboutUid, path } = meta;
+    this.#write({ verb: 'create', resource, namespace, object, aboutUid }, path, 'ready');
   }
 
   #create(load: Of<'create'>): void {
@@ -293,10 +334,14 @@ export class Load {
     const all = load.ratePerSecond === Infinity;
     do {
       const copy = this.#next++;
-      if (copy >= load.set.copies) return;
+      if (copy >= load.set.copies) {
+        this.#sentAll?.('');
+        return;
+      }
       const objects = objectsOf(load.set, copy, this.#world.uids, sim.nowNs);
       for (const object of objects) this.#createObject(object);
     } while (all);
+    if (this.#next === load.set.copies) this.#sentAll?.('');
     sim.schedule(this.#gapNs(load.ratePerSecond, 'constant'), this.#nextType);
   }
 
@@ -338,6 +383,8 @@ export class Load {
   #change(load: Changing): void {
     const set = this.#world.sets.get(load.target);
     if (set === undefined) return;
+    this.#toChange = set.copies;
+    if (set.copies === 0) this.#sentAll?.('');
     for (let copy = 0; copy < set.copies; copy++) {
       if (load.overNs === 0) this.#changeCopy(load, copy);
       else {
@@ -348,21 +395,28 @@ export class Load {
   }
 
   #changeCopy(load: Changing, copy: number): void {
-    const { nowNs } = this.#ctx.sim;
     const set = this.#world.sets.get(load.target);
-    if (set === undefined || nowNs >= load.stopNs) return;
+    const isDue = set !== undefined && this.#ctx.sim.nowNs < this.scenario.stopNs;
+    if (isDue) this.#sendChange(load, set, copy);
+    if (--this.#toChange === 0) this.#sentAll?.('');
+  }
+
+  #sendChange(load: Changing, set: ObjectSetScenario, copy: number): void {
+    const { nowNs } = this.#ctx.sim;
     const { name: resource } = resourceOf(set);
     const path = copyPath(set, copy);
     if (load.kind === 'delete') {
-      this.#send({ verb: 'delete', resource, path, propagation: 'Background' });
-      if (hasOwnService(set)) this.#send({ verb: 'delete', resource: 'services', path });
+      this.#write({ verb: 'delete', resource, path, propagation: 'Background' }, path, 'gone');
+      if (hasOwnService(set))
+        this.#write({ verb: 'delete', resource: 'services', path }, path, 'gone');
       return;
     }
     const mutate =
       load.kind === 'scale'
         ? scaledTo(this.#replicas(load), set.kind)
         : rolledOut(templateHash(load.name, nowNs), load.template);
-    this.#send({ verb: 'patch', resource, path, mutate, bodyBytes: 500 });
+    const goal = load.kind === 'scale' ? 'scaled' : 'ready';
+    this.#write({ verb: 'patch', resource, path, mutate, bodyBytes: 500 }, path, goal);
   }
 
   #replicas({ replicas, replicasMax }: Changing): number {

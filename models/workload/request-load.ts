@@ -17,6 +17,7 @@ import {
   type Pod,
   type PodSpec,
   resourceInfo,
+  shiftedLoad,
 } from '../../spec/objects/index.ts';
 import type { RateInterval } from '../../spec/scenario/index.ts';
 import { type InformerOptions, isSuccess } from '../client-go/index.ts';
@@ -41,7 +42,7 @@ export interface RequestSender {
 
 export class RequestLoad {
   readonly #ctx: ModelContext;
-  readonly #load: Requests;
+  #load: Requests;
   readonly #sender: RequestSender;
   readonly #world: LoadWorld;
   readonly #arrivals: Stream;
@@ -83,7 +84,8 @@ export class RequestLoad {
     if (load.verb === 'create' && isStored) world.created.set(load.resource, []);
   }
 
-  start(): void {
+  start(originNs = 0): void {
+    this.#load = shiftedLoad(this.#load, originNs);
     const { sim } = this.#ctx;
     const { startNs, ratePerSecond } = this.#load;
     if (startNs >= sim.horizonNs) return;

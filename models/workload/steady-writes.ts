@@ -5,8 +5,14 @@
  *
  * Not counted: closed loops, traces, kubectl, autoscalers and volumes.
  */
+
 import { NS_PER_S } from '../../engine/core/index.ts';
-import { isServedFromMemory, type ResourceName, resourceInfo } from '../../spec/objects/index.ts';
+import {
+  isServedFromMemory,
+  type ResourceName,
+  resourceInfo,
+  runsThroughout,
+} from '../../spec/objects/index.ts';
 import type {
   AgentScenario,
   KubernetesScenario,
@@ -222,7 +228,7 @@ export function steadyWrites(
 ): SteadyWrite[] {
   const { load, objects } = kubernetes;
   const writes = load
-    .filter(({ startNs, stopNs }) => startNs <= startNsMax && stopNs >= horizonNs)
+    .filter((one) => runsThroughout(one, startNsMax, horizonNs))
     .flatMap((steady) => loadWrites(steady, objects, meanBytes))
     .concat(objects.flatMap(cronJobWrites));
   const podEvents = writes

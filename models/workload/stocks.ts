@@ -2,12 +2,14 @@
  * Computes what piles up under a cluster's load, by Little's law: the objects of a source are its
  * rate times the time for which each is kept. docs/models/uptime.md lists the sources.
  */
+
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {
   DEFAULT_HISTORY,
   isServedFromMemory,
   type Labels,
   type ResourceName,
+  runsThroughout,
 } from '../../spec/objects/index.ts';
 import type {
   KubernetesScenario,
@@ -166,9 +168,9 @@ function oldReplicaSets(
 }
 
 /** A load that starts after the warm-up, or that stops, has no past. */
-function simulatedSecondsOf({ startNs, stopNs }: LoadScenario, times: RunTimes): number {
-  const isSteady = startNs <= times.warmupNs && stopNs >= times.horizonNs;
-  return isSteady ? (times.horizonNs - startNs) / NS_PER_S : Infinity;
+function simulatedSecondsOf(load: LoadScenario, times: RunTimes): number {
+  const isSteady = runsThroughout(load, times.warmupNs, times.horizonNs);
+  return isSteady ? (times.horizonNs - load.startNs) / NS_PER_S : Infinity;
 }
 
 function loadStocks(load: LoadScenario, { objects }: KubernetesScenario, times: RunTimes): Stock[] {

@@ -9,6 +9,7 @@
 
 import type { Simulation } from '../../engine/core/index.ts';
 import type { ModelContext } from '../../engine/resource/index.ts';
+import { shiftedLoad } from '../../spec/objects/index.ts';
 import type { LoadScenario } from '../../spec/scenario/index.ts';
 import {
   type ClientOptions,
@@ -54,9 +55,13 @@ export function informersOf(
   return { count, ...scopeAround(path, selects < 1 ? 'resource' : scope), encoding };
 }
 
+function startsSynced({ startNs, after }: Watches): boolean {
+  return startNs === 0 && after === undefined;
+}
+
 export class WatchLoad {
   readonly #sim: Simulation;
-  readonly #load: Watches;
+  #load: Watches;
   /** One reflector per API server. */
   readonly #reflectors: readonly Reflector[];
 
@@ -70,13 +75,17 @@ export class WatchLoad {
     const { sim } = ctx;
     this.#sim = sim;
     this.#load = load;
-    const { name, resource, startNs } = load;
+    const { name, resource } = load;
     const { count, ...what } = informersOf(load, world, sim);
     const watches = (count === 0 ? [] : world.library.cohort(options, count)).map(
       ({ client, members }) => {
         const synced = () =>
-          meter.record({ verb: 'watch', resource, members }, SYNCED, sim.nowNs - startNs);
-        const sink = startNs === 0 ? NO_SINK : new DecodingSink(ctx, client.name, synced);
+          meter.record(
+            { verb: 'watch', resource, members },
+            SYNCED,
+            sim.nowNs - this.#load.startNs,
+          );
+        const sink = startsSynced(load) ? NO_SINK : new DecodingSink(ctx, client.name, synced);
         const informer = { ...what, members };
         return { reflector: world.library.reflector(client, resource, informer, sink), members };
       },
@@ -85,7 +94,8 @@ export class WatchLoad {
     accountForWatches(ctx.metrics, load.measuredAs ?? name, resource, watches);
   }
 
-  start(): void {
+  start(originNs: number): void {
+    this.#load = shiftedLoad(this.#load, originNs);
     const sim = this.#sim;
     const { name, startNs, stopNs } = this.#load;
     if (startNs >= Math.min(stopNs, sim.horizonNs)) return;
@@ -93,7 +103,7 @@ export class WatchLoad {
       const type = sim.eventType(`load/${name}/${what}`, () => this.#reflectors.forEach(act));
       sim.scheduleAt(atNs, type);
     };
-    if (startNs > 0) at(startNs, 'list', (reflector) => reflector.start(false));
+    if (!startsSynced(this.#load)) at(startNs, 'list', (reflector) => reflector.start(false));
     else for (const reflector of this.#reflectors) reflector.start(true);
     if (stopNs < sim.horizonNs) at(stopNs, 'stop', (reflector) => reflector.end());
   }

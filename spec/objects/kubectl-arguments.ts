@@ -3,6 +3,7 @@
  * approximations. A problem is an error only if the command also lacks the outline of one.
  */
 import type { ApiCall, FieldSelector } from './api.ts';
+import { waitConditionOf } from './kubectl-conditions.ts';
 import {
   type CommandLine,
   commandLineOf,
@@ -38,7 +39,7 @@ export interface KubectlArguments {
   readonly ignoreDaemonSets: boolean;
   /** drain: deletes pods instead of evicting them, ignoring disruption budgets. */
   readonly disableEviction: boolean;
-  /** drain: timeout in ns; Infinity = none. */
+  /** `--timeout` in ns; Infinity = none. */
   readonly timeoutNs: number;
 }
 
@@ -58,8 +59,11 @@ export interface KubectlCommand extends KubectlArguments {
   /** get: whether the server sends a Table instead of whole objects. */
   readonly asTable: boolean;
   readonly showsEvents: boolean;
-  /** delete: whether it waits until the objects are gone. */
+  /** delete, rollout status: whether it waits until the objects are gone or rolled out. */
   readonly waits: boolean;
+  /** wait: the value of `--for`. */
+  readonly waitsFor: string;
+  readonly ignoresNotFound: boolean;
   readonly propagation: ApiCall['propagation'];
   /** It is unclear what the command would change, so it only reads its targets. */
   readonly onlyReads: boolean;
@@ -84,12 +88,13 @@ export const KUBECTL_VERBS: readonly string[] = [
   'cluster-info',
   'version',
   'api-resources',
+  'wait',
 ];
 
 /** Unsupported verbs: they read manifest files, which a scenario does not have. */
 const MAKERS = ['apply', 'create', 'replace'];
 
-const WITH_TYPE = ['get', 'describe', 'top', 'delete', 'scale', 'rollout'];
+const WITH_TYPE = ['get', 'describe', 'top', 'delete', 'scale', 'rollout', 'wait'];
 const OF_NODES = ['drain', 'cordon', 'uncordon'];
 const ROLLOUTS = ['restart', 'status', 'history'];
 /** The resources of the verbs that do not take every resource. */
@@ -169,7 +174,7 @@ function choiceProblem({ words, flags }: CommandLine, targets: readonly KubectlT
   if (selects || isAll) return null;
   if (verb === 'exec') return 'kubectl exec takes one name';
   if (OF_NODES.includes(verb) || verb === 'logs') return `kubectl ${verb} takes one name, or -l`;
-  const needsName = verb === 'delete' || verb === 'scale';
+  const needsName = ['delete', 'scale', 'wait'].includes(verb);
   return needsName ? `kubectl ${verb} takes a resource and a name, -l or --all` : null;
 }
 
@@ -207,10 +212,7 @@ function approximationsOf({ words, flags }: CommandLine, targets: readonly Kubec
   const isSet = (name: string) => flags.get(name) === 'true';
   const fields = flags.get('field-selector') ?? '';
   const ignored = verb === 'top' && fields ? [fields] : parseFieldSelector(fields)?.ignored;
-  const watches =
-    verb === 'rollout'
-      ? first === 'status' && flags.get('watch') !== 'false'
-      : isSet('watch') || isSet('watch-only') || isSet('follow');
+  const watches = verb !== 'rollout' && ['watch', 'watch-only', 'follow'].some(isSet);
   return [
     ...(ignored ?? []).map((term) => `the list ignores ${term}`),
     ...IGNORED_FLAGS.map(({ name }) => flags.has(name) && `--${name} is ignored`),
@@ -229,6 +231,13 @@ function graceNsOf({ words: [verb], flags }: CommandLine): number {
   if (verb === 'delete' && flags.get('force') === 'true') return Math.max(0, seconds) * 1e9;
   if (seconds < 0) return Number.NaN;
   return (verb === 'delete' ? Math.max(1, seconds) : seconds) * 1e9;
+}
+
+/** `kubectl wait` gives up after 30 s by default, checks once with 0, and waits a week below 0. */
+function timeoutNsOf({ words: [verb], flags }: CommandLine): number {
+  const timeoutNs = flagDurationNs(flags.get('timeout') ?? (verb === 'wait' ? '30s' : '0'));
+  if (verb !== 'wait') return timeoutNs || Number.POSITIVE_INFINITY;
+  return timeoutNs < 0 ? 168 * 3600e9 : timeoutNs;
 }
 
 function selectorIn(text = ''): LabelSelector | undefined {
@@ -255,7 +264,7 @@ function argumentsOf(line: CommandLine): KubectlArguments {
     force: flags.get('force') === 'true',
     ignoreDaemonSets: flags.get('ignore-daemonsets') === 'true',
     disableEviction: flags.get('disable-eviction') === 'true',
-    timeoutNs: flagDurationNs(flags.get('timeout') ?? '0') || Number.POSITIVE_INFINITY,
+    timeoutNs: timeoutNsOf(line),
   };
 }
 
@@ -276,6 +285,9 @@ export function kubectlCommandOf(command: readonly string[]): KubectlCommand {
     raw !== undefined && words.length > 1 && '--raw takes no resource or name',
     ...ofTargets,
     ...valueProblems(line),
+    ...(args.verb === 'wait' ? targets : []).map(({ resource }) =>
+      waitConditionOf(flags.get('for') ?? '', resource),
+    ),
     targets.length > 0 && choiceProblem(line, targets),
   ];
   const isDry = line.problems.length > 0 && command.some((word) => DRY_RUN.test(word));
@@ -295,7 +307,9 @@ export function kubectlCommandOf(command: readonly string[]): KubectlCommand {
       !flags.has('sort-by') &&
       flags.get('server-print') !== 'false',
     showsEvents: flags.get('show-events') !== 'false',
-    waits: flags.get('wait') !== 'false',
+    waits: flags.get(args.verb === 'rollout' ? 'watch' : 'wait') !== 'false',
+    waitsFor: flags.get('for') ?? '',
+    ignoresNotFound: flags.get('ignore-not-found') === 'true',
     propagation: CASCADES.get(flags.get('cascade') || 'true'),
     onlyReads: unclear !== undefined,
     problems: [

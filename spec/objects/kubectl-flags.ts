@@ -20,28 +20,34 @@ function flags(verbs: string, type: FlagType, names: string): Flag[] {
   });
 }
 
-const SELECTING = 'get describe top delete drain cordon uncordon scale rollout logs';
+const SELECTING = 'get describe top delete drain cordon uncordon scale rollout logs wait';
 
 /** The flags that the model reads, or that it reports as approximated. */
 const READ = [
   ...flags('', 'string', 'namespace/n'),
   ...flags('', 'duration', 'request-timeout'),
   ...flags(SELECTING, 'string', 'selector/l'),
-  ...flags('get describe top delete cluster-info', 'boolean', 'all-namespaces/A'),
-  ...flags('get top delete', 'string', 'field-selector'),
+  ...flags('get describe top delete cluster-info wait', 'boolean', 'all-namespaces/A'),
+  ...flags('get top delete wait', 'string', 'field-selector'),
   ...flags('get describe drain', 'integer', 'chunk-size'),
-  ...flags('get delete scale rollout cluster-info version api-resources', 'string', 'output/o'),
+  ...flags(
+    'get delete scale rollout wait cluster-info version api-resources',
+    'string',
+    'output/o',
+  ),
   ...flags('get', 'string', 'raw'),
   ...flags('get top api-resources', 'string', 'sort-by'),
   ...flags('get', 'boolean', 'server-print watch-only'),
   ...flags('get rollout', 'boolean', 'watch/w'),
   ...flags('describe', 'boolean', 'show-events'),
-  ...flags('delete scale', 'boolean', 'all'),
+  ...flags('delete scale wait', 'boolean', 'all'),
   ...flags('delete', 'boolean', 'now wait'),
   ...flags('delete', 'optional', 'cascade'),
   ...flags('delete drain', 'boolean', 'force'),
   ...flags('delete drain', 'integer', 'grace-period'),
-  ...flags('delete drain scale rollout', 'duration', 'timeout'),
+  ...flags('delete drain scale rollout wait', 'duration', 'timeout'),
+  ...flags('wait', 'string', 'for'),
+  ...flags('get delete', 'boolean', 'ignore-not-found'),
   ...flags('drain', 'boolean', 'ignore-daemonsets disable-eviction'),
   ...flags('drain', 'string', 'pod-selector'),
   ...flags('scale', 'integer', 'replicas'),
@@ -57,7 +63,6 @@ const HARMLESS = [
   ...flags('get top api-resources', 'boolean', 'no-headers'),
   ...flags('get', 'boolean', 'show-labels show-kind show-managed-fields output-watch-events'),
   ...flags('get', 'string', 'label-columns/L template'),
-  ...flags('get delete', 'boolean', 'ignore-not-found'),
   ...flags('top', 'boolean', 'containers sum show-capacity use-protocol-buffers'),
   ...flags('drain', 'boolean', 'delete-emptydir-data delete-local-data'),
   ...flags('logs exec', 'string', 'container/c'),

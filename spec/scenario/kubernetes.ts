@@ -413,6 +413,10 @@ export type LoadScenario = {
   readonly name: string;
   /** Overrides the `load` metric label, so that several loads can share series. */
   readonly measuredAs?: string;
+  /** Loads that must finish first. `startNs` and `stopNs` count from the end of the last one. */
+  readonly after?: readonly string[];
+  /** The run fails if the load has not finished by the horizon. */
+  readonly mustFinish?: boolean;
   readonly startNs: number;
   readonly stopNs: number;
   /** The user that sends the requests. */

@@ -1,5 +1,6 @@
 /** Analyzes results: intervals, verdicts, bottlenecks, stages, comparisons and warnings. */
 
+export { STEP_METRIC } from '../../engine/metrics/index.ts';
 export { type ActiveRate, activeRates } from './active-rate.ts';
 export {
   agrees,
@@ -114,7 +115,7 @@ export {
 } from './notes/run-notes.ts';
 export { settingWarnings } from './notes/unused-settings.ts';
 export { isAvailable, isSuccess, REQUEST_METRIC, REQUESTS_METRIC } from './outcome.ts';
-export { findOverload, type Overload, overloadedSince } from './overload.ts';
+export { findOverload, NO_OVERLOAD, type Overload, overloadedSince } from './overload.ts';
 export { type ComponentCauses, componentCauses, type RankedCauses } from './planning/causes.ts';
 export { cautionsOf, cautionsWithout } from './planning/cautions.ts';
 export { type ClusterSize, clusterSize } from './planning/cluster-size.ts';
@@ -232,6 +233,13 @@ export { type TimerRule, timerRules } from './timers.ts';
 export { isUpper, judge } from './verdicts/expectation.ts';
 export { type HealthChange, hasHealth, healthChanges } from './verdicts/health-changes.ts';
 export { BASELINE_ZONE, type Tolerance } from './verdicts/regression.ts';
+export {
+  STEP_SLACK_SECONDS,
+  type StepChange,
+  stepChanges,
+  stepSelector,
+  stepsOf,
+} from './verdicts/step-changes.ts';
 export {
   type ExitStatus,
   evaluateThreshold,

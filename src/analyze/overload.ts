@@ -223,3 +223,11 @@ function droppedOf(metrics: MetricsResult): number {
   }
   return dropped;
 }
+
+export const NO_OVERLOAD: Overload = {
+  overloaded: false,
+  sinceNs: Infinity,
+  growing: [],
+  kinds: [],
+  dropped: 0,
+};

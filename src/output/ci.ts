@@ -56,6 +56,8 @@ export interface CheckReport {
   readonly name: string;
   readonly thresholds: readonly Checked[];
   readonly changes: readonly CheckedChange[];
+  /** The durations of the steps. They have no limit, and go only into benchmark files. */
+  readonly durations?: readonly Checked[];
   /** What is missing from the results or the baseline. Each entry is a case that cannot pass. */
   readonly incomplete?: readonly string[];
   /** Why the results were not compared with the baseline that was asked for. */
@@ -225,6 +227,10 @@ function benchmarkName({ axes, threshold }: Checked): string {
   return `${axes === '' ? '' : `${axes} `}${metric} ${statistic}${inWindow(window)}`;
 }
 
+function benchmarked({ thresholds, durations = [] }: CheckReport): Checked[] {
+  return [...thresholds, ...durations];
+}
+
 /** Whether smaller values are better for this threshold. */
 function wantsSmall({ threshold }: Checked): boolean {
   return isUpper(threshold.operator);
@@ -236,13 +242,21 @@ function wantsSmall({ threshold }: Checked): boolean {
  */
 export function githubBenchmark(report: CheckReport, smallerIsBetter: boolean): string {
   const seen = new Set<string>();
-  const entries = report.thresholds.flatMap((checked) => {
+  const entries = benchmarked(report).flatMap((checked) => {
     const { value, low, high, unit, expect, verdict } = checked.threshold;
     const name = benchmarkName(checked);
     if (value === null || wantsSmall(checked) !== smallerIsBetter || seen.has(name)) return [];
     seen.add(name);
     const range = low === null || high === null ? {} : { range: `± ${(high - low) / 2}` };
-    return [{ name, unit, value, ...range, extra: `${expect}: ${verdict}` }];
+    return [
+      {
+        name,
+        unit,
+        value,
+        ...range,
+        extra: report.thresholds.includes(checked) ? `${expect}: ${verdict}` : 'no limit',
+      },
+    ];
   });
   return `${JSON.stringify(entries, null, 2)}\n`;
 }
@@ -257,7 +271,7 @@ function measureOf({ unit, statistic }: ThresholdResult): string {
 /** Bencher Metric Format, latency in ns: { name: { measure: { value, bounds } } }. */
 export function bencherJson(report: CheckReport): string {
   const result: Record<string, Record<string, object>> = {};
-  for (const checked of report.thresholds) {
+  for (const checked of benchmarked(report)) {
     const { value, low, high, unit } = checked.threshold;
     if (value === null) continue;
     const scale = unit === 's' ? 1e9 : 1;

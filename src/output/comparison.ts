@@ -1,6 +1,7 @@
 /**
  * Reports a comparison: gates, changed statistics, and the request stages that caused the change.
  */
+import { STEP_METRIC } from '../../engine/metrics/index.ts';
 import {
   comparedName,
   type Estimate,
@@ -9,6 +10,7 @@ import {
   POD_STARTUP_METRIC,
   parseSelectorOrNull,
   REQUEST_METRIC,
+  type StepChange,
 } from '../analyze/index.ts';
 import { type CsvFile, csvFile } from './csv-files.ts';
 import { formatValue } from './format.ts';
@@ -31,6 +33,8 @@ import {
   stageComparisonTable,
 } from './tables/comparison.ts';
 
+export type StepRow = StepChange & Pick<MetricComparisonRow, 'against' | 'axes'>;
+
 export interface ComparisonFindings {
   /** The setting that the others are compared with. */
   readonly first: string;
@@ -41,6 +45,7 @@ export interface ComparisonFindings {
   readonly notes?: readonly string[];
   /** One for each setting and point; absent in results of earlier versions. */
   readonly diagnosis?: readonly ComparedDiagnosis[];
+  readonly steps?: readonly StepRow[];
 }
 
 /**
@@ -128,7 +133,8 @@ export function shownMetrics(
       );
     }),
   );
-  return [...rows.filter(isGrownUse), ...headlines, ...movedCalls(rows)];
+  const steps = rows.filter(({ metric, figure }) => metric === STEP_METRIC && figure === 'mean');
+  return [...steps, ...rows.filter(isGrownUse), ...headlines, ...movedCalls(rows)];
 }
 
 /** CPU or peak memory of a component's first replica, in a comparison with a grown cluster. */

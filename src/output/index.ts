@@ -20,6 +20,7 @@ export { clusterText } from './cluster-lines.ts';
 export { type Colors, noColors, paintVerdict } from './colors.ts';
 export { comparisonBrief } from './compare/comparison-brief.ts';
 export { comparisonReport } from './compare/comparison-report.ts';
+export type { StepRow } from './comparison.ts';
 export {
   type ComparisonFindings,
   type ComparisonOptions,

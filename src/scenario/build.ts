@@ -26,6 +26,7 @@ import { withGrownPreload } from './kubernetes/grow.ts';
 import { withHeartbeatCohort } from './kubernetes/heartbeat-cohort.ts';
 import { controlPlaneHost, kubernetesOf } from './kubernetes/index.ts';
 import { withPresets } from './kubernetes/presets.ts';
+import { withRequiredSteps } from './kubernetes/steps.ts';
 import { availabilityOf, randomFaultsOf } from './random-faults.ts';
 import { sloThresholds } from './slos.ts';
 import { thresholdsOf } from './thresholds.ts';
@@ -110,7 +111,7 @@ export function buildScenario(given: BuildInput, checker: Checker): Scenario {
     constants: constantsOf(base, checker),
   };
   const replications = base.replications ?? (hasChance(scenario) ? 5 : 1);
-  const grown = withGrownPreload({ ...scenario, replications });
+  const grown = withGrownPreload(withRequiredSteps({ ...scenario, replications }));
   const built = withHeartbeatCohort(grown, base.kubernetes?.heartbeatCohort);
   return withFieldNotes(built, input.node, base, checker.reader);
 }

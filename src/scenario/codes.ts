@@ -97,6 +97,11 @@ export const problemCodes = {
     text: 'A run can cover at most 100 days of simulated time.',
   },
   WT1111: { title: 'unknown constant', text: 'No model constant has this name.' },
+  WT1112: { title: 'cycle of loads', text: 'Loads wait for each other through `after`.' },
+  WT1113: {
+    title: 'load without an end',
+    text: '`after` names a continuous load that has no `stop`.',
+  },
   WT1201: { title: 'unknown flag', text: 'etcd has no such flag in any version from 3.4 to 3.7.' },
   WT1202: {
     title: 'flag from another version',

@@ -34,6 +34,8 @@ export function typeWords(field: Field): string {
       return `${unitWords[field.unit ?? 'duration']}, or a distribution`;
     case 'pair':
       return 'a list of two names';
+    case 'names':
+      return 'a name, or a list of names';
     case 'groups':
       return 'lists of names, such as [[etcd/0], [etcd/1, etcd/2]], or one name';
     case 'flags':

@@ -17,6 +17,7 @@ export type FieldType =
   | UnitKind
   | 'distribution'
   | 'pair'
+  | 'names'
   | 'groups'
   | 'flags'
   | 'constants'
@@ -158,6 +159,9 @@ export const distribution = <const O extends Options>(unit: 'duration' | 'bytes'
 /** Defines a field that holds exactly two names. */
 export const pair = <const O extends Options>(options: O) =>
   make<Given<O, readonly [string, string]>>('pair', options);
+/** Defines a field that holds a list of names, or a single name. */
+export const names = <const O extends Options>(options: O) =>
+  make<Given<O, readonly string[]>>('names', options);
 /** Defines a field that holds lists of names, or a single name. */
 export const groups = <const O extends Options>(options: O) =>
   make<Given<O, readonly (readonly string[])[]>>('groups', options);

@@ -19,7 +19,7 @@ import { parseSweep, type SweepOptions } from './sweep-file.ts';
 
 export { IDEAL_CLOCK } from './build.ts';
 export { hasProduction } from './kubernetes/added-nodes.ts';
-export { ALL_WORK_DONE, HEALTHY, isHealthThreshold, sloTitle } from './slos.ts';
+export { ALL_STEPS_DONE, ALL_WORK_DONE, HEALTHY, isHealthThreshold, sloTitle } from './slos.ts';
 export interface ParseOptions {
   /** Name of the file, for messages. */
   readonly file: string;
@@ -173,7 +173,7 @@ function readScenario(
   };
 }
 
-export { resourceNames } from '../../spec/objects/index.ts';
+export { resourceNames, stepName } from '../../spec/objects/index.ts';
 export type * from '../../spec/scenario/index.ts';
 export {
   COMPONENT_FIELDS,

@@ -90,6 +90,8 @@ function fieldSchema(field: Field, definitions: Definitions): JsonSchema {
       return { enum: [...(field.values ?? [])] };
     case 'pair':
       return { type: 'array', items: text, minItems: 2, maxItems: 2 };
+    case 'names':
+      return { anyOf: [text, { type: 'array', items: text }] };
     case 'groups':
       return {
         anyOf: [text, { type: 'array', items: { anyOf: [text, { type: 'array', items: text }] } }],

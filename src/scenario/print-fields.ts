@@ -48,6 +48,7 @@ function valueNode(field: Field, value: unknown): WrittenValue {
     case 'string':
     case 'boolean':
     case 'enum':
+    case 'names':
     case 'any':
       return value as WrittenValue;
     case 'pair':

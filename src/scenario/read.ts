@@ -197,6 +197,8 @@ export class Reader {
         });
         return undefined;
       }
+      case 'names':
+        return node.kind === 'scalar' ? [node.text] : this.names(node, path, field);
       case 'groups':
         return this.#groups(field, node, path);
       default:

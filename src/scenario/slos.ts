@@ -14,7 +14,7 @@
  * healthy allows no ill health of any kind (docs/guide/health.md).
  */
 
-import { HEALTH_METRIC, WORK_METRIC } from '../../engine/metrics/index.ts';
+import { HEALTH_METRIC, STEP_WORK, WORK_METRIC } from '../../engine/metrics/index.ts';
 import type { ThresholdScenario } from '../../spec/scenario/index.ts';
 import type { Checker } from './checker.ts';
 import type { BaseValue } from './fields/scenario.ts';
@@ -33,6 +33,12 @@ interface Slo extends Omit<ThresholdScenario, 'window'> {
 
 /** Requires that each kind of offered work gets done. */
 export const ALL_WORK_DONE = { metric: WORK_METRIC, expect: 'availability >= 99%' } as const;
+
+/** Requires that the steps finish. A scenario with such steps has it without asking. */
+export const ALL_STEPS_DONE = {
+  metric: `${WORK_METRIC}{kind="${STEP_WORK}"}`,
+  expect: 'availability >= 100%',
+} as const;
 
 /** Allows no ill health. */
 export const HEALTHY = { metric: HEALTH_METRIC, expect: 'max <= 0s' } as const;
@@ -83,7 +89,7 @@ export function isHealthThreshold({ metric }: { readonly metric: string }): bool
 
 /** The title of the SLO whose result has this `metric`, or else `metric` itself. */
 export function sloTitle(metric: string): string {
-  const slos = Object.values(PROFILES).flat();
+  const slos = [...Object.values(PROFILES).flat(), { title: 'Steps finished', ...ALL_STEPS_DONE }];
   return slos.find((slo) => metric.split(' each(')[0] === slo.metric)?.title ?? metric;
 }
 

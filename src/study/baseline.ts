@@ -12,9 +12,16 @@ import {
   hasHealth,
   healthChanges,
   logfmt,
+  NO_OVERLOAD,
   pairBySeed,
   parseGate,
   type RunPair,
+  STEP_METRIC,
+  STEP_SLACK_SECONDS,
+  type StepChange,
+  stepChanges,
+  stepSelector,
+  stepsOf,
   type Tolerances,
   type UseChange,
   useChanges,
@@ -25,6 +32,7 @@ import {
   type Checked,
   type CheckedChange,
   type CheckReport,
+  formatValue,
   harmText,
   inWindow,
   obstacleOf,
@@ -34,6 +42,7 @@ import {
   isHealthThreshold,
   type Scenario,
   sloTitle,
+  stepName,
   type ThresholdScenario,
   type WindowScenario,
 } from '../scenario/index.ts';
@@ -73,6 +82,16 @@ function checkedThresholds(set: ResultSet, given?: readonly ThresholdScenario[])
   });
 }
 
+function checkedDurations({ points }: ResultSet): Checked[] {
+  return points.flatMap(({ axes, scenario: { warmupNs, horizonNs }, runs }) =>
+    stepsOf(runs).map((load) => {
+      const window = { text: WHOLE_RUN, fromNs: warmupNs, toNs: horizonNs };
+      const limit = { metric: stepSelector(load), expect: `mean <= ${horizonNs}ns`, window };
+      return { axes: logfmt(axes), threshold: evaluateThreshold(limit, runs, NO_OVERLOAD) };
+    }),
+  );
+}
+
 /** Finds the matching window. Runs store separate metrics only for their thresholds' windows. */
 function windowIn(scenario: Scenario, window: WindowScenario): WindowScenario | undefined {
   if (window.text === WHOLE_RUN) return window;
@@ -82,8 +101,9 @@ function windowIn(scenario: Scenario, window: WindowScenario): WindowScenario | 
 /** Compares the statistic of each threshold. */
 function figureChanges({ point, other, pairs }: Paired, maxChange: number): Change[] {
   return point.scenario.thresholds.flatMap(({ metric, expect, window }): Change[] => {
-    // Health and work have their own comparisons.
-    if (isHealthThreshold({ metric })) return [];
+    // Health, work and steps have their own comparisons.
+    const isStep = metric.startsWith(STEP_METRIC) && pairs.length > 0;
+    if (isHealthThreshold({ metric }) || isStep) return [];
     const [, statistic, operator] = /^\s*([\w.]+)\s*([<>]=?)/.exec(expect) ?? [];
     if (operator === undefined || (metric.startsWith(ALL_WORK_DONE.metric) && pairs.length > 0))
       return [];
@@ -119,6 +139,47 @@ function figureChanges({ point, other, pairs }: Paired, maxChange: number): Chan
   });
 }
 
+/** Whether the scenario makes the load a step that counts, by `after` or by a threshold. */
+function isJudged({ scenario }: ResultPoint, { load }: StepChange): boolean {
+  return scenario.kubernetes?.load.some((one) => one.mustFinish && stepName(one) === load) ?? false;
+}
+
+/** Compares the duration of each step. One that no longer finishes is among the lost work. */
+function durationChanges({ point, pairs }: Paired, maxChange: number): Change[] {
+  const limit = `<= +${maxChange}% or +${STEP_SLACK_SECONDS} s`;
+  const [earlier, runs] = [pairs.map(({ before }) => before), pairs.map(({ after }) => after)];
+  return stepChanges(pairs, maxChange)
+    .filter((change) => isJudged(point, change) && change.after !== null && change.before !== null)
+    .map(({ load, verdict, before, after }): Change => {
+      const metric = stepSelector(load);
+      const causes =
+        verdict === 'fail' ? causesOfChange(earlier, runs, point.scenario, metric) : [];
+      const figure = { metric, statistic: 'mean', window: WHOLE_RUN, limit, causes };
+      const note =
+        verdict === 'inconclusive' ? `the interval includes the limit; ${MORE_RUNS}` : '';
+      const text = `${metric} mean ${limit}`;
+      return {
+        text,
+        verdict,
+        before,
+        after,
+        unit: 's',
+        note,
+        facts: { kind: 'figure', ...figure },
+      };
+    });
+}
+
+function unjudgedSteps({ point, pairs }: Paired, maxChange: number): string[] {
+  return stepChanges(pairs, maxChange)
+    .filter((change) => change.verdict === 'fail' && !isJudged(point, change))
+    .map(({ load, before, after, unfinished }) => {
+      const times = `takes ${formatValue(after, 's')} instead of ${formatValue(before, 's')}`;
+      const found = `The load "${load}" ${unfinished > 0 ? 'no longer finishes' : times}.`;
+      return `${found} To fail on this, add a threshold on ${stepSelector(load)}.`;
+    });
+}
+
 function harmChange(facts: UseChange | HealthChange): Change {
   const { verdict, before, after } = facts;
   const { name, limit } = harmText(facts);
@@ -144,6 +205,7 @@ function changesOf(paired: Paired, options: GateOptions): Change[] {
   }
   return [
     ...figures,
+    ...durationChanges(paired, maxChange),
     ...workChanges(pairs, maxChange).map(({ name, limit, ...change }): Change => {
       return { ...change, text: `${name} ${limit}`, facts: { kind: 'work', name, limit } };
     }),
@@ -163,7 +225,8 @@ function compared(set: ResultSet, baseline: ResultSet, options: GateOptions) {
   const skipped = all.every(({ pairs }) => hasHealth(pairs))
     ? []
     : ['Health and redundancy were not compared: an earlier version did not record them.'];
-  return { changes, skipped };
+  const { maxChange = STUDY_DEFAULTS.maxChange } = options;
+  return { changes, skipped: [...all.flatMap((one) => unjudgedSteps(one, maxChange)), ...skipped] };
 }
 
 export function checkResults(set: ResultSet, options: GateOptions): CheckReport {
@@ -172,6 +235,7 @@ export function checkResults(set: ResultSet, options: GateOptions): CheckReport 
     name: set.name,
     thresholds: checkedThresholds(set, options.thresholds),
     changes: [],
+    durations: checkedDurations(set),
     incomplete: set.incomplete ? [set.incomplete] : [],
   };
   if (baseline === undefined) return report;

@@ -11,16 +11,19 @@ import {
   newLosses,
   pairBySeed,
   type RunPair,
+  stepChanges,
 } from '../analyze/index.ts';
 import { UserError } from '../host/user-error.ts';
 import type {
   ComparedDiagnosis,
   MetricComparisonRow,
   StageComparisonRow,
+  StepRow,
 } from '../output/index.ts';
 import { clockWarnings, otherLeaders, type RunResult, withLeader } from '../run/index.ts';
 import type { Study } from '../trial/index.ts';
 import { constantSamples, decidingConstant, runUnderConstants } from '../trial/index.ts';
+import { STUDY_DEFAULTS } from './defaults.ts';
 import type { ResultPoint, ResultSet } from './result-set.ts';
 
 export interface Compared {
@@ -30,6 +33,7 @@ export interface Compared {
   /** Explanations that apply to the whole comparison. */
   readonly notes?: string[];
   readonly diagnosis?: ComparedDiagnosis[];
+  readonly steps?: StepRow[];
 }
 
 export interface CompareOptions {
@@ -111,7 +115,14 @@ export async function compareSets(
   for (const point of commonPoints(a, b))
     points.push(...(rerun === undefined ? [point] : await byLeader(point, rerun)));
   const notes = notesOn(points, rerun !== undefined);
-  const compared: Compared = { metrics: [], stages: [], gates: [], notes, diagnosis: [] };
+  const compared: Compared = {
+    metrics: [],
+    stages: [],
+    gates: [],
+    notes,
+    diagnosis: [],
+    steps: [],
+  };
   for (const point of points) {
     const { axes, pairs } = point;
     const of = { against: b.name, axes };
@@ -123,6 +134,8 @@ export async function compareSets(
       compared.metrics.push({ ...row, ...of, underConstants });
     }
     for (const row of compareStages(pairs)) compared.stages.push({ ...row, ...of });
+    for (const step of stepChanges(pairs, STUDY_DEFAULTS.maxChange))
+      compared.steps?.push({ ...step, ...of });
     const [before, after] = point.sides.map(({ scenario }) => scenario);
     if (pairs.length > 0) {
       compared.diagnosis?.push({ ...of, ...diagnoseChange(pairs, { before, after }) });

@@ -3,6 +3,7 @@ import {
   type Axes,
   evaluateThreshold,
   figureValues,
+  NO_OVERLOAD,
   POD_STARTUP_METRIC,
   REQUEST_METRIC,
   type Sensitivity,
@@ -51,8 +52,6 @@ export function meanFigure({ metric, word }: Figure, runs: readonly RunResult[])
   }
   return n === 0 ? pooled : sum / n;
 }
-
-const NO_OVERLOAD = { overloaded: false, sinceNs: Infinity, growing: [], kinds: [], dropped: 0 };
 
 /** Estimates a percentile that has too few samples for `meanFigure`, as a threshold does. */
 export function sparseFigure({ metric, word }: Figure, runs: readonly RunResult[]): number | null {

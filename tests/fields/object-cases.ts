@@ -150,6 +150,8 @@ export const OBJECT_CASES: Table = {
     name: 'other',
     stop: '1s; .={name: one, kubectl: get pods, every: 500ms}',
     kubectl: `; ${load('kubectl: get nodes')}`,
+    after: 'b; .={name: a, kubectl: get nodes}; kubernetes.load[1]={name: b, kubectl: get pods}',
+    perNode: `; ${load('create: {name: app}')}`,
     rate: `2/s; ${load('create: {copies: 3}')}`,
     every: `; ${load('kubectl: get nodes')}`,
     qps: `1; .burst=1; ${load('create: {copies: 3}, burst: 1')}`,

@@ -1,6 +1,6 @@
 /**
  * Models kubectl commands as sequences of requests, including pagination, rejected evictions and
- * waiting for deletions.
+ * waiting for deletions, rollouts and conditions.
  *
  * Each command is a new process: it dials, and its token bucket (5/s, burst 10) is full. Lists are
  * consistent (no resourceVersion) and use chunks of 500 (`--chunk-size`). `get` requests a Table,
@@ -14,7 +14,12 @@
  * Sources: kubernetes/kubectl pkg/cmd (get, describe, drain, scale, rollout), cli-runtime
  * resource.Builder, client-go rest/config.go (default QPS; 50 and 300 apply only to discovery).
  */
-import type { Process, Simulation, Waitable } from '../../../engine/core/index.ts';
+import {
+  assert,
+  type Process,
+  type Simulation,
+  type Waitable,
+} from '../../../engine/core/index.ts';
 import {
   type ApiCall,
   type ApiResult,
@@ -24,6 +29,7 @@ import {
   type Encoding,
   type FieldSelector,
   isBundle,
+  isRolloutComplete,
   isTerminal,
   type KubectlCommand,
   type KubectlTarget,
@@ -37,9 +43,13 @@ import {
   type ResourceName,
   resourceInfo,
   type User,
+  type WaitCondition,
+  waitConditionOf,
 } from '../../../spec/objects/index.ts';
+import type { ClientLibrary } from '../library.ts';
 import { isSuccess } from '../transport/local-results.ts';
 import type { ApiClient, ClientOptions, PendingCall } from '../types.ts';
+import { ObjectWait } from './object-wait.ts';
 
 const QPS = 5;
 const BURST = 10;
@@ -67,22 +77,27 @@ export interface KubectlOutcome {
   failures: number;
   /** HTTP status or client error of the last failed request; '' if none. */
   failed: string;
+  /** Why kubectl exits with an error; '' if it succeeds. A retried eviction is no error. */
+  error: string;
   /** Total size of all responses. */
   bytes: number;
 }
 
 type Step<T = void> = Generator<number | Waitable, T, void>;
 
-/** Runs one command over a new connection, and passes the outcome to `done`. */
+type Watches = Pick<ClientLibrary, 'reflector'>;
+
+/** Runs one command over a new connection. Only commands that watch need the `library`. */
 export function* kubectl(
   sim: Simulation,
   client: ApiClient,
   command: readonly string[],
   done: (outcome: KubectlOutcome) => void = () => {},
+  library?: Watches,
 ): Process {
-  const outcome: KubectlOutcome = { requests: 0, failures: 0, failed: '', bytes: 0 };
+  const outcome: KubectlOutcome = { requests: 0, failures: 0, failed: '', error: '', bytes: 0 };
   client.restart();
-  yield* new Kubectl(sim, client, kubectlCommandOf(command), outcome).run();
+  yield* new Kubectl(sim, client, kubectlCommandOf(command), outcome, library).run();
   client.stop();
   done(outcome);
 }
@@ -92,8 +107,16 @@ class Kubectl {
   readonly #client: ApiClient;
   readonly #args: KubectlCommand;
   readonly #outcome: KubectlOutcome;
+  readonly #library: Watches | undefined;
 
-  constructor(sim: Simulation, client: ApiClient, args: KubectlCommand, outcome: KubectlOutcome) {
+  constructor(
+    sim: Simulation,
+    client: ApiClient,
+    args: KubectlCommand,
+    outcome: KubectlOutcome,
+    library?: Watches,
+  ) {
+    this.#library = library;
     this.#sim = sim;
     this.#client = client;
     this.#args = args.onlyReads ? { ...args, verb: 'get' } : args;
@@ -104,6 +127,9 @@ class Kubectl {
     const { verb, rawCall, words, targets } = this.#args;
     if (rawCall !== undefined) yield* this.#ask(rawCall);
     else if (verb === 'delete') yield* this.#delete();
+    else if (verb === 'wait') yield* this.#wait();
+    else if (verb === 'rollout' && words[0] === 'status' && this.#args.waits)
+      yield* this.#rolloutStatus();
     else if (verb === 'drain') yield* this.#drain();
     else if (verb === 'cluster-info') yield* this.#clusterInfo(words[0] === 'dump');
     else if (targets.length === 0) yield* this.#ask(READYZ);
@@ -120,7 +146,7 @@ class Kubectl {
       if (verb === 'cordon' || verb === 'uncordon') yield* this.#cordon(path, verb === 'cordon');
       else if (verb === 'scale') yield* this.#scale(resource, path);
       else {
-        const { object } = yield* this.#ask({ verb: 'get', resource, path });
+        const object = yield* this.#get(resource, path);
         if (verb === 'describe' && object !== null) yield* this.#describeOne(object);
         else if (verb === 'logs')
           yield* this.#ask({ verb: 'get', resource, subresource: 'log', path });
@@ -130,6 +156,100 @@ class Kubectl {
           yield* this.#patch(resource, path, restarted);
       }
     }
+  }
+
+  /** Reads an object that must exist. */
+  *#get(resource: ResourceName, path: string): Step<KubeObject | null> {
+    return this.#found(yield* this.#ask({ verb: 'get', resource, path }), resource, path);
+  }
+
+  #found({ code, object }: ApiResult, resource: ResourceName, path: string): KubeObject | null {
+    if (code === 404 && !this.#args.ignoresNotFound) {
+      this.#outcome.error ||= `kubectl found no ${resourceInfo(resource).kind} ${path}`;
+    }
+    return object;
+  }
+
+  /** `failed` labels the command's result; '' keeps that of its last failed request. */
+  #giveUp(error: string, failed = ''): void {
+    this.#outcome.failures++;
+    this.#outcome.failed = failed || this.#outcome.failed;
+    this.#outcome.error ||= error;
+  }
+
+  /** Finds all objects first, and then waits for one after the other within one timeout. */
+  *#wait(): Step {
+    const { targets, waitsFor, timeoutNs } = this.#args;
+    const untilNs = this.#sim.nowNs + timeoutNs;
+    const mayBeMissing = /^(create|delete)$/i.test(waitsFor);
+    for (const target of targets) {
+      const { resource } = target;
+      const condition = waitConditionOf(waitsFor, resource) as WaitCondition;
+      let paths = yield* this.#paths(target);
+      while (paths.length === 0 && !condition(null)) {
+        if (!mayBeMissing) return this.#giveUp(`kubectl found no matching ${resource}`, '404');
+        if (this.#sim.nowNs >= untilNs) return this.#timedOut(resource);
+        yield POLL_NS / 2;
+        paths = yield* this.#paths(target);
+      }
+      for (const path of paths) {
+        if (target.name !== '' || timeoutNs === 0) {
+          const result = yield* this.#ask({ verb: 'get', resource, path });
+          if (!mayBeMissing) this.#found(result, resource, path);
+          if (this.#outcome.error !== '') return;
+          if (condition(result.object)) continue;
+        }
+        if (!(yield* this.#watchUntil(resource, path, condition, untilNs))) return;
+      }
+    }
+  }
+
+  /** Ends with an error if the workload is deleted, or has passed its progress deadline. */
+  *#rolloutStatus(): Step {
+    for (const target of this.#args.targets) {
+      const { resource } = target;
+      for (const path of yield* this.#paths(target)) {
+        if (target.name !== '' && (yield* this.#get(resource, path)) === null) return;
+        let error = '';
+        const hasEnded: WaitCondition = (object) => {
+          if (object !== null && isRolloutComplete(object)) return true;
+          if (object === null) error = 'was deleted';
+          else if (isPastDeadline(object, this.#sim.nowNs))
+            error = 'exceeded its progress deadline';
+          return error !== '';
+        };
+        const untilNs = this.#sim.nowNs + this.#args.timeoutNs;
+        if (!(yield* this.#watchUntil(resource, path, hasEnded, untilNs))) return;
+        const { kind } = resourceInfo(resource);
+        if (error !== '') return this.#giveUp(`${kind} ${path} ${error}`, 'RolloutFailed');
+      }
+    }
+  }
+
+  /** Returns whether the condition came to hold in time. */
+  *#watchUntil(
+    resource: ResourceName,
+    path: string,
+    condition: WaitCondition,
+    untilNs: number,
+  ): Step<boolean> {
+    assert(this.#library !== undefined, 'a command that watches needs the client library');
+    const slash = path.indexOf('/');
+    const fieldSelector: FieldSelector = { field: 'metadata.name', value: path.slice(slash + 1) };
+    const namespace = path.slice(0, Math.max(0, slash));
+    const wait = new ObjectWait(this.#sim, condition, untilNs);
+    const options = { namespace, fieldSelector, encoding: 'json' } as const;
+    const reflector = this.#library.reflector(this.#client, resource, options, wait);
+    reflector.start(false);
+    this.#outcome.requests += 2;
+    yield wait;
+    reflector.end();
+    if (!wait.isMet) this.#timedOut(`${resourceInfo(resource).kind} ${path}`);
+    return wait.isMet;
+  }
+
+  #timedOut(awaited: string): void {
+    this.#giveUp(`kubectl timed out waiting for ${awaited}`, 'ClientTimeout');
   }
 
   /** The path of a named target, or those of the objects that a list with the selectors finds. */
@@ -174,22 +294,15 @@ class Kubectl {
     for (const target of targets) {
       const { resource } = target;
       for (const path of yield* this.#paths(target)) {
-        const { object } = yield* this.#ask({
-          verb: 'delete',
-          resource,
-          path,
-          propagation,
-          ...grace,
-        });
+        const result = yield* this.#ask({ verb: 'delete', resource, path, propagation, ...grace });
+        const object = target.name === '' ? result.object : this.#found(result, resource, path);
         if (object !== null && waits) deleted.push(object);
       }
     }
     const untilNs = this.#sim.nowNs + Math.min(timeoutNs, DELETION_WAIT_NS);
     for (const object of deleted) {
       if (yield* this.#untilGone(object, untilNs)) continue;
-      this.#outcome.failures++;
-      this.#outcome.failed = 'ClientTimeout';
-      return;
+      return this.#timedOut(`the deletion of ${object.meta.path}`);
     }
   }
 
@@ -225,10 +338,10 @@ class Kubectl {
       if (isDaemon ? !ignoreDaemonSets : owner === null && !force && !done) refused++;
     }
     if (refused > 0) {
-      this.#outcome.failures++;
-      return;
+      return this.#giveUp(`the drain of ${node} needs --ignore-daemonsets or --force`);
     }
     if (yield* this.#empty(evicted)) return;
+    this.#outcome.error ||= `the drain left pods on ${node}`;
     // After a failure, `deleteOrEvictPodsSimple` lists the remaining pods.
     yield* this.#pages(list);
   }
@@ -310,9 +423,9 @@ class Kubectl {
 
   /** Returns whether the node exists. `RunCordonOrUncordon` ignores a failed patch. */
   *#cordon(path: string, unschedulable: boolean): Step<boolean> {
-    const found = yield* this.#ask({ verb: 'get', resource: 'nodes', path });
-    if (found.object === null) return false;
-    if ((found.object as Node).spec.unschedulable === unschedulable) return true;
+    const found = yield* this.#get('nodes', path);
+    if (found === null) return false;
+    if ((found as Node).spec.unschedulable === unschedulable) return true;
     yield* this.#patch('nodes', path, (current) => {
       const node = current as Node;
       if (node.spec.unschedulable === unschedulable) return node;
@@ -392,11 +505,16 @@ class Kubectl {
     mutate: NonNullable<ApiCall['mutate']>,
     subresource: 'scale' | '' = '',
   ): Step {
-    yield* this.#ask({ verb: 'patch', resource, subresource, path, mutate, bodyBytes: 200 });
+    const call = { verb: 'patch', resource, subresource, path, mutate, bodyBytes: 200 } as const;
+    this.#found(yield* this.#ask(call), resource, path);
   }
 
   *#ask(call: ApiCall): Step<ApiResult> {
-    return yield* this.#result(this.#client.start({ ...call, encoding: this.#encoding }));
+    const result = yield* this.#result(this.#client.start({ ...call, encoding: this.#encoding }));
+    if (!isSuccess(result) && result.code !== 404) {
+      this.#outcome.error ||= `kubectl got ${this.#outcome.failed} on ${call.verb} ${call.resource}`;
+    }
+    return result;
   }
 
   get #encoding(): Encoding {
@@ -422,6 +540,13 @@ class Kubectl {
     const { allNamespaces, namespace } = this.#args;
     return allNamespaces || !resourceInfo(resource).namespaced ? '' : namespace;
   }
+}
+
+function isPastDeadline(object: KubeObject, nowNs: number): boolean {
+  if (object.resource !== 'deployments') return false;
+  const { meta, spec, status } = object as Deployment;
+  const idleNs = nowNs - (status.progressedNs ?? nowNs);
+  return status.observedGeneration >= meta.generation && idleNs > spec.progressDeadlineNs;
 }
 
 /** Changes the pod template's hash, as the annotation of `kubectl rollout restart` does. */

@@ -12,6 +12,7 @@ import {
   claimOf,
   type DaemonSet,
   type Deployment,
+  fenceposts,
   type KubeObject,
   metaOf,
   type ObjectMeta,
@@ -29,7 +30,6 @@ import {
 import { daemonPods } from '../workloads/daemonset.ts';
 import { daemonSpec } from '../workloads/daemonset-nodes.ts';
 import { podOf } from '../workloads/pod-control.ts';
-import { fenceposts } from '../workloads/rolling-update.ts';
 import { HASH_LABEL, hashedSelector } from '../workloads/rollout.ts';
 import { claimsOf, statefulPod } from '../workloads/statefulset.ts';
 import { settledPolicies } from './settled-policies.ts';

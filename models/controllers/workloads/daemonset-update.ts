@@ -9,9 +9,9 @@ import {
   isBeingDeleted,
   LABEL_REVISION,
   type Pod,
+  scaled,
 } from '../../../spec/objects/index.ts';
 import { isAvailable } from './pod-ranking.ts';
-import { scaled } from './rolling-update.ts';
 
 /** Old pods that are not available count against maxUnavailable (kubernetes#123233). */
 const COUNTS_BROKEN_SINCE = 31;

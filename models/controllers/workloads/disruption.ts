@@ -14,6 +14,7 @@ import {
   isTerminal,
   type Pod,
   type PodDisruptionBudget,
+  scaled,
 } from '../../../spec/objects/index.ts';
 import type { ApiClient, Informer, WorkQueue } from '../../client-go/index.ts';
 import { cost } from '../constants.ts';
@@ -27,7 +28,6 @@ import {
 } from '../environment.ts';
 import { selectorScanNs } from '../scan-costs.ts';
 import { SelectedPods } from '../selected-pods.ts';
-import { scaled } from './rolling-update.ts';
 
 /** An evicted pod that is not deleted within this time counts as healthy (`DeletionTimeout`). */
 const DELETION_TIMEOUT_NS = 120e9;

@@ -4,29 +4,7 @@
  * Follows kubernetes/pkg/controller/deployment/util/deployment_util.go and
  * kubernetes/pkg/controller/deployment/{rolling.go,sync.go}.
  */
-import type { Deployment, IntOrFraction, ReplicaSet } from '../../../spec/objects/index.ts';
-
-/** Resolves a number or a percentage of `total` (`intstr.GetScaledValueFromIntOrPercent`). */
-export function scaled(value: IntOrFraction, total: number, roundUp: boolean): number {
-  if (value.kind === 'number') return value.value;
-  // Percentages are integers in the API: 0.07 * 100 must not become 7.000000000000001.
-  const percent = Math.round(value.value * 100);
-  return roundUp ? Math.ceil((percent * total) / 100) : Math.floor((percent * total) / 100);
-}
-
-export interface Fenceposts {
-  readonly maxSurge: number;
-  readonly maxUnavailable: number;
-}
-
-/** Resolves maxSurge and maxUnavailable to pod counts (`ResolveFenceposts`, `MaxUnavailable`). */
-export function fenceposts(spec: Deployment['spec']): Fenceposts {
-  const maxSurge = scaled(spec.maxSurge, spec.replicas, true);
-  let maxUnavailable = scaled(spec.maxUnavailable, spec.replicas, false);
-  // Rounding can make both 0, which would stall the rollout.
-  if (maxSurge === 0 && maxUnavailable === 0) maxUnavailable = 1;
-  return { maxSurge, maxUnavailable: Math.min(maxUnavailable, spec.replicas) };
-}
+import { type Deployment, fenceposts, type ReplicaSet } from '../../../spec/objects/index.ts';
 
 export function sumReplicas(sets: readonly ReplicaSet[]): number {
   let sum = 0;

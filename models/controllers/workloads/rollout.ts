@@ -8,6 +8,7 @@
 import {
   changed,
   type Deployment,
+  fenceposts,
   type LabelSelector,
   metaOf,
   ownedBy,
@@ -28,7 +29,6 @@ import {
   withStatus,
 } from '../environment.ts';
 import {
-  fenceposts,
   isComplete,
   newSetReplicas,
   proportionalSizes,

@@ -26,6 +26,7 @@ import { ObjectAccounts, stateAfter } from './accounts.ts';
 import { hasWorkload, isWorkload, missedSchedulesNs, type Workload } from './desired-state.ts';
 import { LoadBalancers } from './load-balancers.ts';
 import { LostNodes } from './lost-nodes.ts';
+import { ObjectGoals } from './object-goals.ts';
 import { PodStarts } from './pod-starts.ts';
 import { NEVER_CREATED, WorkloadProgress } from './workload-progress.ts';
 
@@ -42,6 +43,7 @@ interface Deletion {
 
 export class ObjectWork {
   readonly health: PodHealth;
+  readonly goals = new ObjectGoals();
   readonly #ctx: ModelContext;
   readonly #bare = new BarePods();
   readonly #accounts: ObjectAccounts;
@@ -115,13 +117,19 @@ export class ObjectWork {
   /** A load sends this object. Its pods are wanted from now on, even if the request fails. */
   requested(object: KubeObject): void {
     if (object.resource === 'pods') this.#sentPods.set(object.meta.uid, object as Pod);
-    else if (isWorkload(object)) this.changed(null, object);
+    else if (isWorkload(object)) this.#account(object, null, object);
   }
 
   /** Takes a write that etcd has applied. */
   changed(before: KubeObject | null, after: KubeObject | null): void {
     const object = after ?? before;
     if (object === null || !this.#hasStarted) return;
+    const workload = isWorkload(object) ? this.#workloads.get(object.meta.uid) : undefined;
+    this.#account(object, before, after);
+    this.goals.written(object, after === null, workload);
+  }
+
+  #account(object: KubeObject, before: KubeObject | null, after: KubeObject | null): void {
     const { resource, meta } = object;
     if (resource === 'pods' && isIdlePod((object as Pod).spec)) return;
     if (resource === 'pods') this.#podChanged(meta.uid, before as Pod | null, after as Pod | null);
@@ -178,6 +186,7 @@ export class ObjectWork {
     if (owner === undefined) this.#countBare(after, 1);
     this.health.changed(owner ?? earlier ?? this.#bare);
     this.#forgetIfGone(earlier);
+    this.goals.podsChanged(owner ?? earlier);
     if (after === null) this.#trackDeletion(before, null, 0);
     else if (isBeingDeleted(after)) {
       // A pod evicted from a failed node stays Terminating, so only its replacement is tracked.

@@ -43,6 +43,15 @@ export class WorkloadProgress implements PodOwner {
     return this.#isRemoved && this.#active + this.#terminating === 0;
   }
 
+  /** Whether it has exactly the pods that it wants, and all are ready. */
+  get isScaled(): boolean {
+    return this.missing === 0 && this.#unready + this.#terminating === 0;
+  }
+
+  get path(): string {
+    return this.#object.meta.path;
+  }
+
   get namespace(): string {
     return this.#object.meta.namespace;
   }

@@ -1,4 +1,5 @@
 /** Judges whether a cluster survived a fault at the end of its warm-up, and how soon. */
+
 import { NS_PER_S } from '../../../engine/core/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import {
@@ -9,6 +10,7 @@ import {
   sloTitle,
   type ThresholdScenario,
 } from '../../scenario/index.ts';
+import { NO_OVERLOAD } from '../overload.ts';
 import { isUpper, readExpectation } from '../verdicts/expectation.ts';
 import { evaluateThreshold, figureValues } from '../verdicts/thresholds.ts';
 
@@ -27,7 +29,6 @@ export const RECOVERY_WINDOW_NS = 15 * NS_PER_S;
 /** A leader exits when it loses its lease, which can happen once for each restarted server. */
 const EXITS_MAX = 3;
 /** Disables overload detection, because queues are expected to grow during the fault. */
-const NO_OVERLOAD = { overloaded: false, sinceNs: Infinity, growing: [], kinds: [], dropped: 0 };
 const API_CALLS = { metric: 'rest_client_requests_total', expect: 'availability >= 90%' };
 
 export function isLatencyLimit(threshold: ThresholdScenario): boolean {

@@ -1,8 +1,9 @@
 /** Judges one simulated point of a capacity or sizing study, and finds why it is inconclusive. */
 
 import { NS_PER_S } from '../../../engine/core/index.ts';
+import { runsThroughout } from '../../../spec/objects/index.ts';
 import type { RunResult } from '../../run/index.ts';
-import { ALL_WORK_DONE, type Scenario } from '../../scenario/index.ts';
+import { ALL_STEPS_DONE, ALL_WORK_DONE, type Scenario } from '../../scenario/index.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
 import { MISSING_PODS_MAX } from '../notes/run-notes.ts';
 import type { PointSummary } from '../summary.ts';
@@ -60,7 +61,9 @@ function withWorkThreshold(
   runs: readonly RunResult[],
 ): PointSummary {
   const { thresholds, warmupNs, horizonNs } = scenario;
-  const limited = thresholds.filter(({ expect }) => /^\s*availability/.test(expect));
+  const limited = thresholds.filter(
+    ({ metric, expect }) => /^\s*availability/.test(expect) && metric !== ALL_STEPS_DONE.metric,
+  );
   if (limited.some(({ metric }) => metric.startsWith(ALL_WORK_DONE.metric))) return summary;
   const metric = `${ALL_WORK_DONE.metric}${limited.length > 0 ? '{kind!~"requests|polls"}' : ''}`;
   const windows = hasFaults(scenario)
@@ -118,9 +121,7 @@ export function isStationary(scenario: Scenario): boolean {
         (load.kind === 'requests' && !load.stretches),
     ) &&
     (kubernetes?.agents ?? []).every(({ start }) => start === undefined) &&
-    [...workload, ...loads].every(
-      ({ startNs, stopNs }) => startNs <= warmupNs && stopNs >= horizonNs,
-    )
+    [...workload, ...loads].every((load) => runsThroughout(load, warmupNs, horizonNs))
   );
 }
 

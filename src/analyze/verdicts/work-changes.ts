@@ -1,5 +1,5 @@
 /** Compares the completed and the lost work of paired runs. */
-import { WORK_METRIC } from '../../../engine/metrics/index.ts';
+import { STEP_WORK, WORK_METRIC } from '../../../engine/metrics/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { GateResult, RunPair } from '../compare.ts';
 import { independentOf } from '../statistics/antithetic-pairs.ts';
@@ -82,6 +82,8 @@ export function workChanges(pairs: readonly RunPair[], percentMax: number): Work
       unit: 'ratio',
       note: isWorse ? `${lostWorkText(now)}${unknown}` : '',
     };
+    // A step is one unit of work, which step-changes.ts compares.
+    if (now.kind === STEP_WORK) return isWorse ? [lost] : [];
     return earlier === undefined
       ? [lost]
       : [lost, completedChange(pairs, earlier, now, percentMax)];

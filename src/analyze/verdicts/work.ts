@@ -3,6 +3,7 @@ import { compareText } from '../../../engine/core/index.ts';
 import {
   countBelow,
   type MetricsResult,
+  STEP_WORK,
   WORK_METRIC,
   type WorkGroup,
   type WorkResult,
@@ -98,7 +99,13 @@ export function workOf(
   return [...all.values()]
     .map((totals) => meanPerRun(totals, runs.length))
     .filter((work) => offeredWork(work) > 0)
-    .sort((a, b) => lostShare(b) - lostShare(a) || compareText(workName(a), workName(b)));
+    .sort((a, b) => lostShare(b) - lostShare(a) || compareText(sortName(a), sortName(b)));
+}
+
+/** A step that never started comes after the step that held it up. */
+function sortName(work: WorkSummary): string {
+  const isHeldUp = work.kind === STEP_WORK && work.neverAttempted > 0;
+  return workName(isHeldUp ? { ...work, kind: `${STEP_WORK}~` } : work);
 }
 
 function meanPerRun(totals: Totals, runs: number): WorkSummary {
@@ -142,6 +149,7 @@ export function countText(count: number): string {
 /** '557 of 1,050 pods not scheduled'. */
 export function lostWorkText(work: WorkSummary): string {
   const causes = work.causes.slice(0, CAUSES_MAX);
+  if (work.kind === STEP_WORK && causes.length > 0) return `step "${work.load}" ${causes[0].cause}`;
   const whole = `${countText(lostWork(work))} of ${countText(offeredWork(work))} ${workName(work)}`;
   if (causes.length === 1) return `${whole} ${causes[0].cause}`;
   return `${whole} not done: ${causes.map((c) => `${countText(c.count)} ${c.cause}`).join(', ')}`;

@@ -180,6 +180,7 @@ async function tell(
     gates: compared.flatMap((c) => c.gates),
     notes: [...new Set(compared.flatMap((c) => c.notes ?? []))],
     diagnosis: compared.flatMap((c) => c.diagnosis ?? []),
+    steps: compared.flatMap((c) => c.steps ?? []),
   };
   const tables = comparisonFiles(found);
   writeStudyFiles(

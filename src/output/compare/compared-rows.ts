@@ -1,4 +1,5 @@
 /** Chooses, orders and names the values on the one screen of `compare`. */
+import { STEP_METRIC } from '../../../engine/metrics/index.ts';
 import {
   comparedName,
   POD_STARTUP_METRIC,
@@ -34,6 +35,8 @@ export function shortName(row: Row): string {
   switch (row.metric) {
     case REQUEST_METRIC:
       return `${op} ${workload}`;
+    case STEP_METRIC:
+      return `step "${load}"`;
     case KUBECTL_METRIC:
       return load === 'kubectl' ? load : `kubectl (${load})`;
     case LOAD_METRIC:
@@ -66,12 +69,13 @@ export function comparedGroups(found: ComparisonFindings, options: ComparisonOpt
   const groups = [...byKey.values()];
   const changed = groups.filter((group) => group.some(differs));
   const own = groups.filter(([{ metric }]) =>
-    [REQUEST_METRIC, KUBECTL_METRIC, LOAD_METRIC].includes(metric),
+    [STEP_METRIC, REQUEST_METRIC, KUBECTL_METRIC, LOAD_METRIC].includes(metric),
   );
   const isRate = ([{ figure }]: Row[]): boolean => figure === 'rate';
   const unchanged = own.filter((group) => !changed.includes(group) && group[0].figure === 'mean');
   return [
     ...new Set([
+      ...changed.filter(([row]) => row.metric === STEP_METRIC),
       ...groups.filter(([row]) => isUse(row)),
       ...own.filter((group) => changed.includes(group) && !isRate(group)),
       ...own.filter((group) => changed.includes(group)),

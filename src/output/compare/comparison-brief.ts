@@ -1,5 +1,6 @@
 /** The answer of `compare`: whether the change is better or worse, why, and the values. */
 import { compareText } from '../../../engine/core/index.ts';
+import { STEP_METRIC } from '../../../engine/metrics/index.ts';
 import {
   type Cause,
   type HealthChange,
@@ -22,6 +23,7 @@ import {
   type ComparisonOptions,
   changeOf,
   intervalText,
+  type StepRow,
 } from '../comparison.ts';
 import { causeText, remedyText } from '../diagnosis/cause-text.ts';
 import type { Headline } from '../diagnosis/headline.ts';
@@ -97,16 +99,38 @@ function isEffect({ figure, paired }: MetricComparisonRow): boolean {
   return differs({ paired }) && isLarge && (figure !== 'rate' || paired.verdict === 'lower');
 }
 
-/** Health, then the values in the order of the table, each at the setting where it moved most. */
+/** The steps that finish on one side only or take another time, the largest change first. */
+function stepEffects({ steps = [] }: ComparisonFindings): Effect[] {
+  const size = ({ before, after, unfinished }: StepRow): number =>
+    unfinished !== 0 ? Number.MAX_VALUE : Math.abs((after ?? 0) - (before ?? 0));
+  return steps
+    .filter(({ direction }) => direction !== 'same')
+    .sort((a, b) => size(b) - size(a))
+    .map(({ against, axes, load, before, after, unfinished, direction }) => {
+      const isWorse = direction === 'slower';
+      const times = `takes ${formatValue(after, 's')} instead of ${formatValue(before, 's')}`;
+      const end = isWorse ? 'no longer finishes' : 'now finishes';
+      const clause = `step "${load}" ${unfinished === 0 ? times : end}`;
+      return { against, axes, metric: STEP_METRIC, isWorse, clause };
+    });
+}
+
+/** Steps, health, then the values in the order of the table, each where it moved most. */
 function effectsOf(found: ComparisonFindings, groups: readonly MetricComparisonRow[][]): Effect[] {
   const size = ({ paired }: MetricComparisonRow): number => Math.abs(paired.difference.mean);
   const harms = harmEffects(found);
   const isHealth = ({ harm }: Effect): boolean => harm?.kind === 'health';
   const isFirst = (one: Effect): boolean => isHealth(one) || one.harm?.verdict === 'fail';
   const rows = groups
+    .filter(([{ metric }]) => metric !== STEP_METRIC)
     .map((group) => group.filter(isEffect))
     .flatMap((group) => group.sort((a, b) => size(b) - size(a)).map(rowEffect));
-  return [...harms.filter(isFirst), ...rows, ...harms.filter((one) => !isFirst(one))];
+  return [
+    ...stepEffects(found),
+    ...harms.filter(isFirst),
+    ...rows,
+    ...harms.filter((one) => !isFirst(one)),
+  ];
 }
 
 function gateHeadline({ gates }: ComparisonFindings): Headline {

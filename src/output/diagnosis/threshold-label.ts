@@ -56,6 +56,7 @@ const METRIC_NAMES = new Map(
     wavetank_readyz_polls_total: '/readyz polls',
     wavetank_schedulable_pod_startup_duration_seconds: 'start-up of schedulable pods',
     wavetank_service_endpoints: 'Service endpoints',
+    wavetank_step_duration_seconds: 'step duration',
     workqueue_depth: 'work queue depth',
     workqueue_queue_duration_seconds: 'wait in a work queue',
   }),

@@ -33,6 +33,7 @@ import {
   ObjectWork,
   PodWatcher,
   podFinalizers,
+  Steps,
   startReadyzPoller,
   Timeline,
 } from '../../../models/workload/index.ts';
@@ -116,7 +117,8 @@ export function buildKubernetes(
   base.preload(initial, cloud.drivers.length === 0 ? objects : initialVolumes(objects));
   const { unplaced, overfull } = initial;
   for (const pod of unplaced) timeline.pendingAtStart(pod);
-  const loads = base.createLoads(agents);
+  const steps = new Steps(ctx, kubernetes.load);
+  const loads = base.createLoads(agents, steps);
   const watcher = new PodWatcher(base.library, timeline, base.apiAddresses);
   const finalizers = podFinalizers(kubernetes, base.library, base.apiAddresses);
   const added = createOwn(ctx, scenario, base, own);
@@ -137,7 +139,8 @@ export function buildKubernetes(
       for (const driver of cloud.drivers) driver.start(true);
       watcher.start();
       for (const component of added) component.start(true);
-      for (const client of [...loads, ...agents, ...finalizers]) client.start();
+      for (const load of loads) steps.start(load);
+      for (const client of [...agents, ...finalizers]) client.start();
       faults.start();
     },
     finish: () => ({
@@ -463,13 +466,14 @@ class Base {
     for (const object of objects) this.#store.preload(object);
   }
 
-  createLoads(agents: readonly Agent[]): Load[] {
+  createLoads(agents: readonly Agent[], steps: Steps): Load[] {
     const { load, objects } = this.kubernetes;
     const creates = load.flatMap((entry) => (entry.kind === 'create' ? [entry.set] : []));
     const world = {
       uids: this.uids,
       timeline: this.timeline,
       work: this.#work,
+      steps,
       sets: setsByTarget([...objects, ...creates]),
       initialSets: this.kubernetes.objects,
       created: new Map(),

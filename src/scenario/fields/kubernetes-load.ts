@@ -130,7 +130,7 @@ export const loadVerbs = {
   rollout: group('rollout', 'Changes the template of workloads.', rolloutFields),
   delete: group('delete', 'Deletes workloads and their services.', targetFields),
   kubectl: field.string({
-    description: 'Sends the requests of a kubectl command, such as get, describe, top or drain.',
+    description: 'Sends the requests of a kubectl command, such as get, drain, wait or rollout.',
     example: 'get pods -A',
     approximations: ({ value }) => readKubectl(String(value)).notes,
   }),
@@ -141,6 +141,12 @@ export const loadFields = {
     description: 'Unique name of the load, used as a metric label.',
     required: true,
     example: 'churn',
+  }),
+  after: field.names({
+    description:
+      'Loads that must finish first. `start` and `stop` then count from the end of the last one. ' +
+      'The run fails if any of them, or this load, does not finish.',
+    example: 'fill',
   }),
   start: field.duration({ description: 'Start time.', default: '0s', min: '0s' }),
   stop: field.duration({
@@ -160,6 +166,13 @@ export const loadFields = {
     default: 'unlimited',
     infinite: 'unlimited',
     min: '0.0001/s',
+    only: ['create'],
+  }),
+  perNode: field.number({
+    description: 'create: copies per worker node, instead of `copies`.',
+    min: '0.0001',
+    max: '10000',
+    example: '3',
     only: ['create'],
   }),
   over: field.duration({

@@ -21,10 +21,11 @@ import { agentsOf } from './agents.ts';
 import { calibrationOf } from './calibration.ts';
 import { cloudApiOf } from './cloud-api.ts';
 import { disabledControllersOf } from './controller-names.ts';
+import { totalNodes } from './counts.ts';
 import { installedCrdsOf } from './crds.ts';
 import { type ComponentName, FlagReader } from './flags.ts';
 import { grown } from './grow.ts';
-import { grownCounts } from './grow-nodes.ts';
+import { grownCounts, workerGroups } from './grow-nodes.ts';
 import { isWithinLimits } from './limits.ts';
 import { loadOf } from './load.ts';
 import { checkNames, checkTargets, withReferences } from './names.ts';
@@ -33,6 +34,7 @@ import { objectSetOf } from './pods.ts';
 import { type ProbeValues, probesOf } from './probes.ts';
 import { withProduction } from './production.ts';
 import { profilesOf } from './scheduler-profiles.ts';
+import { checkSteps } from './steps.ts';
 import { accumulationOf, uptimeOf } from './uptime.ts';
 import { writtenOf } from './written.ts';
 
@@ -93,11 +95,11 @@ export function kubernetesOf(
   }
   const parts = new Parts(value, context, checker);
   checkDuplicates(value, checker);
-  const priorities = new Map(
-    value.objects.flatMap((set) =>
-      set.kind === 'PriorityClass' && set.name !== undefined ? [[set.name, set.value]] : [],
-    ),
+  const priorities = prioritiesOf(value);
+  const nodeGroups = value.nodeGroups.map((group, i) =>
+    nodeGroupOf(group, value.version, `${path}.nodeGroups[${i}]`, checker),
   );
+  const workers = totalNodes(workerGroups(nodeGroups));
   const scenario: KubernetesScenario = {
     version: `1.${minor}`,
     etcdProbes: {
@@ -110,14 +112,14 @@ export function kubernetesOf(
     cloud: parts.cloud(),
     storageArray: cloudApiOf(checker.reader.group(cloudGroup, undefined, path)),
     autoscaler: autoscalerOf(value, checker),
-    nodeGroups: value.nodeGroups.map((group, i) =>
-      nodeGroupOf(group, value.version, `${path}.nodeGroups[${i}]`, checker),
-    ),
+    nodeGroups,
     objects: value.objects.map((set, i) =>
       objectSetOf(set, `${path}.objects[${i}]`, checker, priorities),
     ),
     initialPlacement: value.initialPlacement,
-    load: value.load.map((load, i) => loadOf(load, `${path}.load[${i}]`, checker, priorities)),
+    load: value.load.map((load, i) =>
+      loadOf(load, `${path}.load[${i}]`, checker, priorities, workers),
+    ),
     agents: agentsOf(value.agents, installedCrdsOf(value.crds).crds?.count ?? 0, checker),
     flagsWithoutEffect: [],
     written: writtenOf(
@@ -135,6 +137,7 @@ export function kubernetesOf(
   if (!isWithinLimits(scenario, context.horizonNs, checker)) return scenario;
   checkNames(scenario, checker);
   checkTargets(scenario, checker);
+  checkSteps(scenario.load, checker);
   const resolved = { ...scenario, ...withReferences(scenario, checker) };
   const cluster = grown(resolved, given, context.horizonNs, checker);
   return {
@@ -142,6 +145,14 @@ export function kubernetesOf(
     nodeGroups: withImages(cluster).map((group) => autoscaled(group, cluster)),
     flagsWithoutEffect: parts.withoutEffect,
   };
+}
+
+function prioritiesOf({ objects }: KubernetesValue): Map<string, number> {
+  return new Map(
+    objects.flatMap((set) =>
+      set.kind === 'PriorityClass' && set.name !== undefined ? [[set.name, set.value]] : [],
+    ),
+  );
 }
 
 function checkDuplicates(value: KubernetesValue, checker: Checker): void {

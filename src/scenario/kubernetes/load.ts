@@ -37,9 +37,11 @@ export function loadOf(
   path: string,
   checker: Checker,
   priorities: ReadonlyMap<string, number>,
+  workers: number,
 ): LoadScenario {
   const base = {
     name: value.name,
+    ...(value.after?.length ? { after: value.after } : {}),
     startNs: value.start,
     stopNs: value.stop,
     user: loadUserOf(value),
@@ -48,8 +50,15 @@ export function loadOf(
     ...(value.fixed && { isFixed: true }),
   };
   if (value.create !== undefined) {
+    const { perNode } = value;
+    if (perNode !== undefined && value.create.copies !== 1) {
+      const hint = 'remove one of them';
+      checker.at(`${path}.perNode`, 'WT1109', '`perNode` and `copies` are both set', { hint });
+    }
+    const copies =
+      perNode === undefined ? value.create.copies : Math.max(1, Math.round(perNode * workers));
     const set = objectSetOf(
-      { ...value.create, name: value.create.name ?? value.name },
+      { ...value.create, copies, name: value.create.name ?? value.name },
       `${path}.create`,
       checker,
       priorities,

@@ -96,7 +96,7 @@ test('lists what it approximates', () => {
   const fields = read('get pods --field-selector status.phase=Running,spec.nodeName=n');
   assert.deepEqual(fields.fieldSelector, { field: 'spec.nodeName', value: 'n' });
   assert.deepEqual(fields.approximations, ['the list ignores status.phase=Running']);
-  for (const text of ['get po -w', 'logs -f a', 'rollout status deploy/a', 'get --raw /apis']) {
+  for (const text of ['get po -w', 'logs -f a', 'get --raw /apis']) {
     assert.deepEqual([read(text).problems.length, read(text).approximations.length], [0, 1], text);
   }
   const { rawCall, approximations } = read('get --raw /api/v1/pods?labelSelector=app%21%3Dweb');

@@ -3,13 +3,13 @@ import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import {
-  fenceposts,
   isComplete,
   newSetReplicas,
   proportionalSizes,
   scaleDownOld,
 } from '../../../models/controllers/workloads/rolling-update.ts';
 import type { Deployment, IntOrFraction, ReplicaSet } from '../../../spec/objects/index.ts';
+import { fenceposts } from '../../../spec/objects/index.ts';
 import { deployment, replicaSet, uids } from './objects.ts';
 
 const test = suite('controllers/rolling-update');

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { KubectlLoad } from '../../../models/workload/kubectl-load.ts';
+import { Steps } from '../../../models/workload/steps.ts';
 import type { LoadScenario } from '../../../spec/scenario/index.ts';
 import { ADMIN, fakeCluster } from '../../support/fake-cluster.ts';
 
@@ -24,7 +25,10 @@ function running(command: string, changes: Partial<Command> = {}) {
   };
   const client = c.library.client(c.clientOptions('load/get'));
   const times: number[] = [];
-  new KubectlLoad(c.ctx, load, client).start();
+  new KubectlLoad(c.ctx, load, client, {
+    steps: new Steps(c.ctx, [load]),
+    library: c.library,
+  }).start(0);
   const { handle } = c.endpoint;
   c.endpoint.handle = (request) => {
     times.push(Math.round(c.sim.nowNs / S));

@@ -1,0 +1,157 @@
+/**
+ * Measures how long each load with an end takes, and starts the loads that come `after` it.
+ *
+ * A step sees the writes in etcd, so it neither polls nor adds requests, unlike the waits of
+ * ClusterLoader2 and kube-burner. The copies of a load in a grown cluster are one step.
+ */
+import { STEP_METRIC, STEP_WORK, WORK_DEADLINE_NS } from '../../engine/metrics/index.ts';
+import type { ModelContext } from '../../engine/resource/index.ts';
+import { isStep, stepName } from '../../spec/objects/index.ts';
+import type { LoadScenario } from '../../spec/scenario/index.ts';
+
+/** What a step needs of a load. */
+export interface Startable {
+  readonly scenario: LoadScenario;
+  /** `originNs` is the time from which the load's `start` and `stop` count. */
+  start(originNs: number): void;
+}
+
+/** Ends one part of a step. `failure` is '' for a success. */
+export type PartEnd = (failure: string) => void;
+
+export class Step {
+  readonly name: string;
+  /** When the first load began; NaN before that. */
+  beganNs = Number.NaN;
+  /** NaN until every part has succeeded. */
+  endedNs = Number.NaN;
+  failure = '';
+  readonly #ctx: ModelContext;
+  /** Describes each unfinished part, oldest first. */
+  readonly #open = new Set<{ readonly text: string }>();
+  readonly #onEnd: () => void;
+
+  constructor(ctx: ModelContext, name: string, onEnd: () => void) {
+    this.#ctx = ctx;
+    this.name = name;
+    this.#onEnd = onEnd;
+  }
+
+  get isFinished(): boolean {
+    return !Number.isNaN(this.endedNs);
+  }
+
+  begin(): void {
+    if (Number.isNaN(this.beganNs)) this.beganNs = this.#ctx.sim.nowNs;
+  }
+
+  /** Adds a part that the step waits for. `text` states that it is unfinished. */
+  part(text: string): PartEnd {
+    const part = { text };
+    this.#open.add(part);
+    return (failure) => {
+      this.failure ||= failure;
+      if (!this.#open.delete(part) || this.#open.size > 0 || this.failure !== '') return;
+      this.endedNs = this.#ctx.sim.nowNs;
+      this.#onEnd();
+    };
+  }
+
+  /** Why the step has not finished. */
+  get obstacle(): string {
+    if (this.failure !== '') return `failed: ${this.failure}`;
+    const [first] = this.#open;
+    const more = this.#open.size > 1 ? ` (and ${this.#open.size - 1} more)` : '';
+    return `did not finish by the horizon: ${first.text}${more}`;
+  }
+}
+
+export class Steps {
+  readonly #ctx: ModelContext;
+  readonly #steps = new Map<string, Step>();
+  readonly #awaited: ReadonlySet<string>;
+  #waiting: Startable[] = [];
+
+  constructor(ctx: ModelContext, loads: readonly LoadScenario[]) {
+    this.#ctx = ctx;
+    this.#awaited = new Set(loads.flatMap(({ after = [] }) => after));
+    for (const load of loads) {
+      const name = stepName(load);
+      if (this.#steps.has(name)) continue;
+      const step = new Step(ctx, name, () => this.#release());
+      this.#steps.set(name, step);
+      if (isStep(load) || load.mustFinish) this.#account(step, load);
+    }
+  }
+
+  of(load: LoadScenario): Step {
+    return this.#steps.get(stepName(load))!;
+  }
+
+  /** Starts the load now, or once the loads in its `after` have finished. */
+  start(load: Startable): void {
+    if (this.#blocker(load.scenario) === undefined) this.#launch(load);
+    else this.#waiting.push(load);
+  }
+
+  #blocker({ after = [] }: LoadScenario): string | undefined {
+    return after.find((name) => this.#steps.get(name)?.isFinished === false);
+  }
+
+  #release(): void {
+    const due = this.#waiting.filter(({ scenario }) => this.#blocker(scenario) === undefined);
+    this.#waiting = this.#waiting.filter((load) => !due.includes(load));
+    for (const load of due) this.#launch(load);
+  }
+
+  #launch(load: Startable): void {
+    const { sim } = this.#ctx;
+    const { scenario } = load;
+    load.start(sim.nowNs);
+    if (isStep(scenario) || !scenario.mustFinish) return;
+    // A continuous load ends at its `stop`. If nothing waits for that, it only has to start.
+    const step = this.of(scenario);
+    const { name, startNs, stopNs } = scenario;
+    const end = step.part('its `stop` has not come');
+    const at = (delayNs: number, what: string, act: () => void): void => {
+      if (sim.nowNs + delayNs > sim.horizonNs) return;
+      sim.schedule(delayNs, sim.eventType(`load/${name}/${what}`, act));
+    };
+    at(startNs, 'began', () => step.begin());
+    at(this.#awaited.has(step.name) ? stopNs : startNs, 'ended', () => end(''));
+  }
+
+  /** A step that ends in the warm-up is reported with the first measured segment. */
+  #account(step: Step, load: LoadScenario): void {
+    const { metrics, sim } = this.#ctx;
+    const labels = { load: step.name };
+    const help =
+      'Time from the start of a create, scale, rollout, delete or single kubectl command until ' +
+      'its pods are ready or gone, its Jobs are complete, or the command has succeeded.';
+    const durations = isStep(load)
+      ? metrics.tally(STEP_METRIC, labels, { help, series: false })
+      : null;
+    const account = metrics.work({
+      labels: { kind: STEP_WORK, ...labels },
+      deadlineNs: WORK_DEADLINE_NS,
+      series: [{ name: STEP_METRIC, labels, countsAll: true }],
+    });
+    let isReported = false;
+    metrics.onOpenWork((nowNs) => {
+      if (isReported) return;
+      const waitedNs = (step.endedNs || nowNs) - step.beganNs || 0;
+      if (step.isFinished) {
+        isReported = true;
+        durations?.record(waitedNs);
+        account.succeeded();
+        return;
+      }
+      const isLost = load.mustFinish && (step.failure !== '' || nowNs >= sim.horizonNs);
+      const blocker = this.#blocker(load);
+      const late = blocker === undefined ? 'its `start` is too late' : `it waits for "${blocker}"`;
+      const cause = Number.isNaN(step.beganNs) ? `never started: ${late}` : step.obstacle;
+      const lost = blocker === undefined ? 'failed' : 'skipped';
+      account.open.add(isLost ? lost : 'excused', cause, waitedNs);
+    });
+  }
+}

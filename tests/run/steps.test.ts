@@ -1,0 +1,246 @@
+/** Runs loads in steps: their order, their durations, and steps that do not finish. */
+import * as assert from 'node:assert/strict';
+import pc from 'picocolors';
+import { suite } from 'uvu';
+import { stringify } from 'yaml';
+import { figureValues, stepSelector, summarize } from '../../src/analyze/index.ts';
+import {
+  bencherJson,
+  briefText,
+  comparisonBrief,
+  githubBenchmark,
+} from '../../src/output/index.ts';
+import { createRun, planRuns, type RunResult, runToEnd } from '../../src/run/index.ts';
+import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
+import { checkResults, compareSets, gateStatus, type ResultSet } from '../../src/study/index.ts';
+import type { Study } from '../../src/trial/index.ts';
+import { clusterOf, simulate, type Value } from './kubernetes-support.ts';
+
+const test = suite('run: steps');
+
+const WEB = { kind: 'Deployment', name: 'web', replicas: 8 };
+const FILL = { name: 'fill', create: WEB };
+const ROLL = { name: 'roll', after: 'fill', rollout: { target: 'web' } };
+const SLOW = { readinessProbe: '1s', readyAfter: '6s' };
+const TOO_LARGE = { ...WEB, template: { cpu: 1000 } };
+
+function ran(load: readonly Value[], kubernetes: Value = {}, rest: Value = {}) {
+  const scenario = clusterOf({ load, ...kubernetes }, { horizon: '25s', ...rest });
+  const { result, objects } = simulate(scenario);
+  const summary = summarize([result], [{ scenario }], { version: '', modelRevision: 0 });
+  const figure = (metric: string, word: string) => figureValues(metric, word, [result]).values[0];
+  return {
+    objects,
+    figure,
+    exit: summary.exitStatus,
+    notes: summary.points[0].thresholds.map(({ note }) => note).join('\n'),
+    seconds: (name: string): number => figure(stepSelector(name), 'max') ?? Number.NaN,
+  };
+}
+
+function problemsOf(load: readonly Value[]): string[] {
+  const head = { apiVersion: 'wavetank/v1alpha1', kind: 'Scenario', metadata: { name: 'a' } };
+  const kubernetes = { nodeGroups: [{ name: 'worker', count: 2 }], load };
+  const { problems } = parseScenario(stringify({ ...head, kubernetes }), { file: 'a.yaml' });
+  return problems.map(({ code, message }) => `${code} ${message}`);
+}
+
+function within(value: number | null, low: number, high: number): void {
+  assert.ok(value !== null && value >= low && value <= high, `${value} in ${low}..${high}`);
+}
+
+test('creates, rolls out, scales and deletes in turn, and times each step', () => {
+  const run = ran(
+    [
+      { name: 'empty', after: ['grow', 'batch'], delete: { target: 'web' } },
+      { name: 'fill', create: { ...WEB, template: { stopsAfter: '3s' } } },
+      ROLL,
+      { name: 'grow', after: 'roll', scale: { target: 'web', replicas: 12 } },
+      { name: 'batch', after: 'fill', create: { kind: 'Job', template: { runsFor: '5s' } } },
+    ],
+    {},
+    { horizon: '30s' },
+  );
+  assert.equal(run.exit, 0);
+  for (const name of ['fill', 'grow']) within(run.seconds(name), 0.3, 4);
+  assert.ok(run.seconds('roll') > run.seconds('fill'));
+  within(run.seconds('batch'), 5, 10);
+  within(run.seconds('empty'), 3, 7);
+  assert.deepEqual(run.objects('deployments'), []);
+});
+
+test('a step that ends in the warm-up keeps its duration', () => {
+  within(ran([FILL], {}, { warmup: '10s' }).seconds('fill'), 0.3, 4);
+});
+
+test('`start` and `stop` count from the end of the earlier step', () => {
+  const requests = { verb: 'get', resource: 'pods', rate: '100/s' };
+  const run = ran([
+    { name: 'fill', create: { ...WEB, template: SLOW } },
+    { name: 'reads', after: 'fill', start: '1s', stop: '4s', requests },
+    { name: 'watch', after: 'fill', watches: { resource: 'pods', count: 2 } },
+    { name: 'last', after: 'reads', create: { kind: 'ConfigMap' } },
+  ]);
+  assert.equal(run.exit, 0);
+  // 3 s at 100/s, with a standard deviation of 17.
+  within(run.figure('wavetank_load_requests{load="reads"}', 'count'), 245, 355);
+  assert.equal(run.figure('wavetank_load_requests{load="watch"}', 'count'), 2);
+  const made = run.objects('configmaps').find(({ meta }) => meta.name === 'last');
+  within(made!.meta.createdNs / 1e9 - run.seconds('fill'), 3.99, 4.01);
+});
+
+test('names the step that never finishes before the one that never starts', () => {
+  const run = ran([
+    { ...ROLL, name: 'a-roll' },
+    { name: 'fill', create: TOO_LARGE },
+  ]);
+  assert.equal(run.exit, 99);
+  assert.equal(
+    run.notes,
+    'step "fill" did not finish by the horizon: Deployment default/web is not ready; ' +
+      'step "a-roll" never started: it waits for "fill"',
+  );
+});
+
+test('a failed Job, a failed write and a late start each fail their step', () => {
+  const job = { kind: 'Job', backoffLimit: 0, template: { runsFor: '1s', exitCode: 1 } };
+  const next = { name: 'next', after: 'first', create: { kind: 'ConfigMap' } };
+  for (const [first, note] of [
+    [{ create: job }, /"first" failed: Job default\/first failed \(BackoffLimitExceeded\)/],
+    [{ create: WEB }, /"first" failed: Deployment default\/web got HTTP 409 on create/],
+    [{ create: job, start: '1h' }, /"first" never started: its `start` is too late/],
+  ] as const) {
+    const run = ran([{ name: 'first', ...first }, next], { objects: [WEB] }, { horizon: '10s' });
+    assert.equal(run.exit, 99);
+    assert.match(run.notes, note);
+  }
+});
+
+test('an unfinished load outside of steps fails only with a threshold on its duration', () => {
+  const load = [{ name: 'fill', create: TOO_LARGE }];
+  const exitWith = (metric: string, expect: string) =>
+    ran(load, {}, { horizon: '8s', thresholds: [{ metric, expect }] }).exit;
+  assert.equal(exitWith('wavetank_offered_work', 'availability >= 99%'), 0);
+  assert.equal(exitWith(stepSelector('fill'), 'mean < 1m'), 99);
+});
+
+test('the load follows the node count, and the copies of a grown load are one step', () => {
+  const load = [{ name: 'fill', perNode: 2, create: { ...WEB, replicas: 1 } }, ROLL];
+  const run = ran(load, { grow: 2.5 }, { horizon: '15s' });
+  assert.equal(run.exit, 0);
+  assert.equal(run.objects('deployments').length, 2 * 4 * 2.5);
+  assert.equal(run.figure(stepSelector('roll'), 'count'), 1);
+});
+
+test('kubectl rollout status and wait last until their condition holds', () => {
+  const commands = {
+    status: 'rollout status deployment/web',
+    available: 'wait --for=condition=Available deployment/web',
+    ready: 'wait --for=condition=ready pod --all',
+    count: "wait --for=jsonpath='{.status.readyReplicas}'=8 deploy web",
+  };
+  const run = ran([
+    { name: 'fill', create: { ...WEB, template: SLOW } },
+    ...Object.entries(commands).map(([name, kubectl]) => ({ name, start: '1s', kubectl })),
+    { name: 'once', start: '1s', kubectl: 'rollout status deployment/web --watch=false' },
+    { name: 'gone', after: 'fill', kubectl: 'wait --for=delete deployment/web' },
+    { name: 'empty', after: 'fill', start: '3s', delete: { target: 'web' } },
+  ]);
+  assert.equal(run.exit, 0);
+  within(run.seconds('status') + 1 - run.seconds('fill'), 0, 0.2);
+  for (const name of Object.keys(commands)) within(run.seconds(name), 5, run.seconds('fill'));
+  within(run.seconds('once'), 0, 0.2);
+  within(run.seconds('gone'), 3, 3.2);
+});
+
+test('kubectl wait fails at its timeout, and at once without its object', () => {
+  for (const [target, note] of [
+    ['deploy/web --timeout=3s', /"wait" failed: kubectl timed out waiting for Deployment/],
+    ['deploy/other', /"wait" failed: kubectl found no Deployment default\/other/],
+  ] as const) {
+    const wait = { name: 'wait', start: '1s', kubectl: `wait --for=condition=available ${target}` };
+    const run = ran([{ name: 'fill', create: TOO_LARGE }, wait], {}, { horizon: '6s' });
+    assert.equal(run.exit, 99);
+    assert.match(run.notes, note);
+  }
+});
+
+test('a drain lasts until its pods are gone, and one that a budget blocks does not finish', () => {
+  const web = { ...WEB, template: { stopsAfter: '4s' } };
+  const load = [
+    { name: 'drain', kubectl: 'drain worker-0' },
+    { name: 'back', after: 'drain', kubectl: 'uncordon worker-0' },
+  ];
+  within(ran(load, { objects: [web] }).seconds('drain'), 4, 8);
+  const budget = { kind: 'PodDisruptionBudget', name: 'web', minAvailable: '100%' };
+  assert.match(ran(load, { objects: [web, budget] }).notes, /step "drain" did not finish/);
+});
+
+test('rejects a cycle, an unknown name, an endless load and an unknown condition', () => {
+  assert.deepEqual(problemsOf([{ ...FILL, after: 'roll' }, ROLL]), [
+    'WT1112 the loads wait for each other: fill after roll after fill',
+  ]);
+  assert.match(problemsOf([{ ...FILL, after: 'fill' }])[0], /^WT1112 /);
+  assert.deepEqual(problemsOf([{ ...FILL, after: ['x'] }]), ['WT1101 there is no load named x']);
+  const churn = { name: 'churn', churn: { pods: '1/s' } };
+  assert.match(problemsOf([churn, { ...FILL, after: 'churn' }])[0], /^WT1113 .* churn never ends/);
+  const wait = { name: 'wait', kubectl: 'wait --for=condition=Ready deploy/web' };
+  assert.match(problemsOf([wait])[0], /^WT1006 .*condition=available/);
+  const both = { ...FILL, perNode: 1, create: { ...WEB, copies: 2 } };
+  assert.match(problemsOf([both])[0], /^WT1109 /);
+});
+
+function resultsOf(scenario: Scenario): ResultSet {
+  const runs = planRuns([scenario]).map(
+    ({ seed }): RunResult => runToEnd(createRun(scenario, { seed })),
+  );
+  return {
+    name: scenario.name,
+    points: [{ axes: {}, scenario, runs }],
+    modelRevision: 0,
+    version: '',
+    command: '',
+  };
+}
+
+function rollout(maxSurge: string, after?: string, replications = 3): ResultSet {
+  const template = { readinessProbe: '1s', readyAfter: '2s' };
+  const objects = [{ ...WEB, maxSurge, maxUnavailable: '0', template }];
+  const load = [
+    { name: 'fill', create: { kind: 'ConfigMap' } },
+    { ...ROLL, after },
+  ];
+  return resultsOf(clusterOf({ objects, load }, { horizon: '60s', replications }));
+}
+
+test('compare leads with the duration of a slower rollout, also with one seed', async () => {
+  for (const seeds of [3, 1]) {
+    const [a, b] = ['4', '2'].map((surge) => rollout(surge, undefined, seeds));
+    const compared = await compareSets(a, b, { gates: [], uncertainty: 0 }, {} as Study);
+    const brief = comparisonBrief({ first: 'a', ...compared }, { metric: [], all: false });
+    assert.match(
+      briefText(brief, pc.createColors(false)),
+      /^\w+: step "roll" takes [\d.]+ s instead of [\d.]+ s/,
+    );
+  }
+});
+
+test('gate fails a slower step, only reports a slower load, and exports durations', () => {
+  const [fast, slow] = ['4', '2'].map((surge) => rollout(surge, 'fill'));
+  assert.equal(gateStatus(checkResults(fast, { baseline: slow })), 0);
+  const report = checkResults(slow, { baseline: fast });
+  const failed = report.changes.filter(({ verdict }) => verdict === 'fail');
+  assert.deepEqual(
+    failed.map(({ text }) => text),
+    [`${stepSelector('roll')} mean <= +5% or +1 s`],
+  );
+  const name = `${stepSelector('roll')} mean`;
+  const entries: { name: string; value: number }[] = JSON.parse(githubBenchmark(report, true));
+  assert.equal(entries.find((entry) => entry.name === name)?.value, failed[0].after);
+  assert.ok(name in JSON.parse(bencherJson(report)));
+  const loose = checkResults(rollout('2'), { baseline: fast });
+  assert.equal(gateStatus(loose), 0);
+  assert.match(loose.skipped?.[0] ?? '', /^The load "roll" takes /);
+});
+
+test.run();
