@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { parse } from 'yaml';
 import { COMPLETED_CODES, EXIT } from '../src/cli/exit-codes.ts';
-import { type Io, nodeIo } from '../src/cli/io.ts';
+import { nodeIo, type Streams } from '../src/cli/io.ts';
 import { main } from '../src/cli/main.ts';
 import { experimentNames, loadExperiment } from './generate-claims.ts';
 import { resultTable } from './golden/result-table.ts';
@@ -80,7 +80,7 @@ interface Options {
 
 /** Runs an experiment and returns whether it completed. */
 async function simulate(file: string, out: string, options: Options): Promise<boolean> {
-  const io: Io = { ...nodeIo(), out: () => undefined };
+  const io: Streams = { ...nodeIo(), out: () => undefined };
   const argv = ['run', file, '--out', out, '--files', TABLES.join(',')];
   if (options.jobs !== '') argv.push('--jobs', options.jobs);
   if (options.size === 'quick') argv.push('--quick');

@@ -1,7 +1,7 @@
 /** The pages that generate-reference.ts writes: scenario, commands, metrics and providers. */
 import type { Argument, Command, Option } from 'commander';
 import { EXIT_TEXT } from '../src/cli/exit-codes.ts';
-import type { Io } from '../src/cli/io.ts';
+import type { CommandIo } from '../src/cli/io.ts';
 import { metricCatalog } from '../src/cli/metric-catalog.ts';
 import { createProgram } from '../src/cli/program.ts';
 import { markdownTable } from '../src/output/index.ts';
@@ -43,8 +43,8 @@ function commandSection(command: Command): string {
   ].join('\n\n');
 }
 
-// An empty Io is enough, because no command is run.
-const { commands } = await createProgram({} as Io, async () => undefined);
+// An empty CommandIo is enough, because no command is run.
+const { commands } = await createProgram({} as CommandIo, async () => undefined);
 
 function commandsPage(): string[] {
   return [

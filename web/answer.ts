@@ -15,9 +15,9 @@ interface Difference {
 
 const SAME: Difference = { words: 'as before', tone: 'same', weight: 0 };
 
-function wordsFor({ text }: HeadFigure): readonly string[] {
-  if (text.endsWith('B')) return ['much', 'more', 'less'];
-  return text.endsWith('/s') ? ['many', 'more', 'fewer'] : ['long', 'longer', 'shorter'];
+function wordsFor({ unit }: HeadFigure): readonly string[] {
+  if (unit === 'bytes') return ['much', 'more', 'less'];
+  return unit === '1/s' ? ['many', 'more', 'fewer'] : ['long', 'longer', 'shorter'];
 }
 
 /** Compares percentages in percentage points, and other values as a ratio. */
@@ -25,7 +25,7 @@ export function differenceOf(now: HeadFigure, before: HeadFigure | undefined): D
   if (before === undefined || now.value === null || before.value === null) return null;
   const rises = now.value > before.value;
   const tone = rises === (now.better === 'higher') ? 'better' : 'worse';
-  if (now.text.endsWith('%')) {
+  if (now.unit === 'ratio') {
     const points = Math.abs(now.value - before.value) * 100;
     if (points < 0.05) return SAME;
     const text = points >= 9.95 ? points.toFixed(0) : points.toFixed(1);

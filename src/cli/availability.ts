@@ -8,7 +8,7 @@ import {
   type StudiedPeriod,
   summarize,
 } from '../analyze/index.ts';
-import { type AvailabilityReport, availabilityCsv, renderAvailability } from '../output/index.ts';
+import { type AvailabilityReport, availabilityAnswer, availabilityCsv } from '../output/index.ts';
 import { MODEL_REVISION, type RunPlan, type RunResult, VERSION } from '../run/index.ts';
 import { AvailabilityStudy } from '../study/index.ts';
 import { replaceResults } from './earlier-results.ts';
@@ -16,7 +16,8 @@ import { type ExecuteOptions, execute } from './execute.ts';
 import { EXIT } from './exit-codes.ts';
 import type { Io } from './io.ts';
 import type { Loaded } from './load.ts';
-import { chosenFiles, verdictLine, withManifest } from './results.ts';
+import type { Reply } from './reply.ts';
+import { chosenFiles, conclusionOf, withManifest } from './results.ts';
 
 export interface AvailabilityJob {
   readonly loaded: Loaded;
@@ -30,13 +31,13 @@ export function asksForAvailability(loaded: Loaded): boolean {
   return loaded.points.some(({ scenario }) => scenario.availability !== undefined);
 }
 
-/** Runs an availability study and returns the exit code. Only complete periods are written. */
+/** Runs an availability study. Only complete periods are written. */
 export async function runAvailability(
   job: AvailabilityJob,
   options: Omit<ExecuteOptions, 'label'>,
   signal: AbortSignal,
   io: Io,
-): Promise<number> {
+): Promise<Reply> {
   const { loaded, folder } = job;
   const startMs = io.nowMs();
   const study = new AvailabilityStudy(loaded.points);
@@ -44,7 +45,7 @@ export async function runAvailability(
   const periods = study.results();
   if (periods.length === 0) {
     io.err('wavetank: interrupted before the first period finished; nothing was written\n');
-    return EXIT.interrupted;
+    return { code: EXIT.interrupted };
   }
   const estimates = estimateAvailability(loaded.points, periods);
   const points = judgedPoints(loaded, estimates, periods);
@@ -57,15 +58,13 @@ export async function runAvailability(
   const verdicts = points.flatMap(({ thresholds }) => thresholds.map(({ verdict }) => verdict));
   const exitStatus = exitStatusOf(verdicts);
   replaceResults(folder, filesOf(report, job, interrupted, exitStatus, io.nowMs() - startMs));
-  io.out(renderAvailability(report, io.outColors));
-  io.out(`\nFiles and command\n  ${folder}\n  ${job.command}\n`);
-  if (!interrupted) {
-    io.out(verdictLine({ interrupted, exitStatus }, loaded));
-    return exitStatus;
-  }
+  const conclusion = conclusionOf({ interrupted, exitStatus }, loaded);
+  const about = { interrupted, conclusion, files: folder, command: job.command };
+  const reply = { answers: [availabilityAnswer(report, about)], isDetailed: true };
+  if (!interrupted) return { ...reply, code: exitStatus };
   const count = `${periods.length} of ${study.periodCount} periods`;
   io.err(`wavetank: interrupted after ${count}; partial results were written to ${folder}\n`);
-  return EXIT.interrupted;
+  return { ...reply, code: EXIT.interrupted };
 }
 
 /** Evaluates the thresholds of every point that has a complete period of the base case. */

@@ -3,7 +3,7 @@
  * flags and its code. Only the file of the command that is called is loaded.
  */
 import type { Command } from 'commander';
-import type { Io } from './io.ts';
+import type { CommandIo } from './io.ts';
 import type { Finish } from './options.ts';
 
 export interface ListedCommand {
@@ -11,7 +11,7 @@ export interface ListedCommand {
   /** A released name that still works. */
   readonly earlierName?: string;
   readonly summary: string;
-  readonly load: () => Promise<{ define(command: Command, io: Io, finish: Finish): void }>;
+  readonly load: () => Promise<{ define(command: Command, io: CommandIo, finish: Finish): void }>;
 }
 
 export const COMMAND_GROUPS: Readonly<Record<string, readonly ListedCommand[]>> = {

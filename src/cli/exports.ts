@@ -4,17 +4,17 @@ import { assert } from '../../engine/core/index.ts';
 import { sortRuns, summarize } from '../analyze/index.ts';
 import { type OutputFile, UserError } from '../host/index.ts';
 import {
+  type Answer,
+  answerPage,
   type CsvFile,
   csvFiles,
-  type Findings,
-  findingsHtml,
   openMetrics,
+  type PageInput,
   type Picture,
   perfettoTrace,
   pictureLayout,
-  type ReportInput,
-  reportHtml,
   reportPictures,
+  resultsPage,
   svgFile,
 } from '../output/index.ts';
 import { knownConstants, type RunResult } from '../run/index.ts';
@@ -42,17 +42,19 @@ export interface ExportedRun {
 
 const FIRST_RUN: ExportedRun = { point: 0, replication: 0, start: START_DEFAULT_S };
 
-/** A study's report, charts and tables, exported along with the results of its runs. */
-export interface StudyFindings extends Findings {
+/** A study's answer, charts and tables, exported along with the results of its runs. */
+export interface StudyFindings {
+  readonly answer: Answer;
+  readonly pictures: readonly Picture[];
   readonly tables: readonly CsvFile[];
 }
 
-interface ExportInput extends ReportInput {
+interface ExportInput extends PageInput {
   readonly findings?: StudyFindings;
 }
 
 /** Rebuilds the summary and other report inputs from stored results. */
-export function reportInput(set: ResultSet): Omit<ReportInput, 'findings'> {
+export function reportInput(set: ResultSet): Omit<PageInput, 'findings'> {
   const { points, version, modelRevision, command } = set;
   const results = sortRuns(points.flatMap(({ runs }) => runs));
   const whole = summarize(results, points, { version, modelRevision, command });
@@ -90,7 +92,7 @@ interface Content {
 
 function contentOf(set: ResultSet, input: ExportInput, which: ExportedRun): Content {
   return {
-    html: () => reportHtml(input),
+    html: () => resultsPage(input, input.findings?.answer),
     pictures: () => reportPictures(input),
     tables: () => [...(input.findings?.tables ?? []), ...csvFiles(input)],
     single: { run: () => runOf(set, which), startSeconds: which.start },
@@ -162,7 +164,7 @@ function runOf({ name, points }: ResultSet, { point, replication }: ExportedRun)
 }
 
 /** Renders the report's charts as terminal text, except the per-point charts of a sweep. */
-export function plots(input: ReportInput): string {
+export function plots(input: PageInput): string {
   const { groups } = pictureLayout(input);
   return [{ pictures: input.findings?.pictures ?? [] }, ...groups]
     .flatMap(({ pictures }) => pictures)
@@ -170,41 +172,36 @@ export function plots(input: ReportInput): string {
     .join('');
 }
 
-/** Writes the extra exports and prints the plots requested for a run or a sweep. */
-export async function writeExtraOutputs(folder: string, also: ExtraOutputs, io: Io): Promise<void> {
+/** Writes the extra exports of a run or a sweep. Returns the plots, if they were requested. */
+export async function exportRuns(folder: string, also: ExtraOutputs, io: Io): Promise<string> {
   for (const place of await exportResults(folder, io, also.exports ?? []))
     io.err(`also: ${place}\n`);
-  if (also.plot) io.out(`\n${plots(reportInput(readResults(folder, io)))}`);
+  return also.plot ? plots(reportInput(readResults(folder, io))) : '';
 }
 
-/** Like `writeExtraOutputs`, but for a study, whose runs are not listed in a manifest. */
-export async function showStudy(
-  set: ResultSet,
+/** Like `exportRuns`, but for a study, with the results of its runs if there is a `set`. */
+export async function exportStudy(
   findings: StudyFindings,
+  set: ResultSet | null,
   also: ExtraOutputs & { readonly out: string },
   io: Io,
-): Promise<void> {
-  const points = set.points.map(({ runs, ...point }, index) => ({
+): Promise<string> {
+  const { answer, pictures, tables } = findings;
+  const points = (set?.points ?? []).map(({ runs, ...point }, index) => ({
     ...point,
     runs: runs.map((run) => ({ ...run, point: index })),
   }));
-  const input = { ...reportInput({ ...set, points }), findings };
-  const places = await writeAll(contentOf(set, input, FIRST_RUN), also.out, also.exports ?? []);
-  for (const place of places) io.err(`also: ${place}\n`);
-  if (also.plot) io.out(`\n${plots(input)}`);
-}
-
-/** Like `showStudy`, but exports only the answer, without the results of runs. */
-export async function showFindings(
-  findings: StudyFindings,
-  command: string,
-  also: ExtraOutputs & { readonly out: string },
-  io: Io,
-): Promise<void> {
-  const { pictures, tables } = findings;
-  const html = (): string => findingsHtml(findings, command);
-  const content = { html, pictures: () => pictures, tables: () => tables };
+  const input = set && { ...reportInput({ ...set, points }), findings };
+  const content =
+    set && input
+      ? contentOf(set, input, FIRST_RUN)
+      : {
+          html: () => answerPage(answer, pictures),
+          pictures: () => pictures,
+          tables: () => tables,
+        };
   for (const place of await writeAll(content, also.out, also.exports ?? []))
     io.err(`also: ${place}\n`);
-  if (also.plot) io.out(`\n${pictures.flatMap(({ plot }) => plot).join('\n')}\n`);
+  if (!also.plot) return '';
+  return input ? plots(input) : `${pictures.flatMap(({ plot }) => plot).join('\n')}\n`;
 }

@@ -5,24 +5,37 @@ import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import pc from 'picocolors';
 import { type Interrupts, watchInterrupts } from '../host/index.ts';
+import type { Answer } from '../output/index.ts';
 import { EXIT } from './exit-codes.ts';
 
 export type Colors = ReturnType<typeof pc.createColors>;
 
 export interface Io {
-  /** Writes results to stdout. */
-  readonly out: (text: string) => void;
   /** Writes progress, warnings and errors to stderr. */
   readonly err: (text: string) => void;
   /** Terminal width of stderr; 0 if it is not a terminal. */
   readonly errColumns: number;
-  readonly outColors: Colors;
   readonly errColors: Colors;
   readonly nowMs: () => number;
   readonly sleep: (ms: number) => Promise<void>;
   readonly interrupts: (onFirst: () => void) => Interrupts;
   /** The directory of package.json, used to find bundled experiments, examples and data. */
   readonly packageRoot: string;
+}
+
+/** What the process gives to `main`. Only the `Printer` uses standard output. */
+export interface Streams extends Io {
+  readonly out: (text: string) => void;
+  readonly outColors: Colors;
+}
+
+/** What a command gets. It returns its result, and cannot print it. */
+export interface CommandIo extends Io {
+  /**
+   * Shows the start of the answer, or raw text, before slow work. A terminal does not repeat it
+   * when the answer follows. With another --output, it goes to standard error.
+   */
+  readonly early: (start: Pick<Answer, 'verdict' | 'diagnosis'> | string) => void;
 }
 
 /** Whether to use colour. NO_COLOR (no-color.org) and FORCE_COLOR override terminal detection. */
@@ -41,7 +54,7 @@ export function findPackageRoot(): string {
   return folder;
 }
 
-export function nodeIo(): Io {
+export function nodeIo(): Streams {
   const { stdout, stderr, env } = process;
   return {
     out: (text) => void stdout.write(text),

@@ -2,18 +2,29 @@
 import { CommanderError } from 'commander';
 import { hidingPasswords, reportError } from './errors.ts';
 import { EXIT } from './exit-codes.ts';
-import type { Io } from './io.ts';
+import type { CommandIo, Streams } from './io.ts';
 import type { Finish } from './options.ts';
 import { createProgram } from './program.ts';
+import type { Printer } from './reply.ts';
 
-export async function main(argv: readonly string[], given: Io): Promise<number> {
+export async function main(argv: readonly string[], given: Streams): Promise<number> {
   const io = hidingPasswords(given, argv);
+  let printer: Printer | undefined;
+  const early: CommandIo['early'] = (start) => printer?.early(start);
   let exitCode: number = EXIT.good;
-  const finish: Finish = async (code) => {
-    exitCode = await code;
+  const finish: Finish = async (pending) => {
+    const outcome = await pending;
+    const reply = typeof outcome === 'number' ? { code: outcome } : outcome;
+    printer?.print(reply);
+    if (reply.failure) throw reply.failure;
+    exitCode = reply.code ?? EXIT.good;
   };
   try {
-    const program = await createProgram(io, finish, argv);
+    const program = await createProgram({ ...io, early }, finish, argv, io.out);
+    // Help needs no renderer, so they load only when a command runs.
+    program.hook('preAction', async (_, command) => {
+      printer = new (await import('./reply.ts')).Printer(io, command.opts());
+    });
     if (argv.length === 0) {
       io.err(program.helpInformation());
       io.err("\nwavetank: no command given; see 'wavetank --help'\n");

@@ -9,6 +9,7 @@ import {
   type ExtraOutputs,
   exportOf,
 } from './export-kinds.ts';
+import type { Outcome } from './reply.ts';
 import type { StoppingRule } from './workbench/stopping-rule.ts';
 
 const REDIS = /^rediss?:\/\/./;
@@ -18,8 +19,8 @@ const GROW_MAX = 100_000;
 export const JOBS_MAX = 256;
 export const SEEDS_MAX = 10_000;
 
-/** Runs the command and remembers its exit code. */
-export type Finish = (code: Promise<number>) => Promise<void>;
+/** Waits for the command, prints its reply and remembers its exit code. */
+export type Finish = (outcome: Outcome | Promise<Outcome>) => Promise<void>;
 
 export function integerBetween(min: number, max: number): (text: string) => number {
   return (text) => {

@@ -3,21 +3,22 @@ import { Command } from 'commander';
 import { VERSION } from '../run/version.ts';
 import { COMMAND_GROUPS } from './command-list.ts';
 import { EXIT_TEXT } from './exit-codes.ts';
-import type { Io } from './io.ts';
+import type { CommandIo } from './io.ts';
 import { addFidelityFlag, addGrowFlag, addSeedsAliases, examples, type Finish } from './options.ts';
 
 /** With `argv`, only the command that it names gets its flags. Without, every command does. */
 export async function createProgram(
-  io: Io,
+  io: CommandIo,
   finish: Finish,
   argv?: readonly string[],
+  writeHelp: (text: string) => void = io.err,
 ): Promise<Command> {
   const program = new Command('wavetank')
     .description('A deterministic performance simulator for Kubernetes control planes.')
     .version(VERSION, '-V, --version')
     .exitOverride()
     .showHelpAfterError('(wavetank --help, or wavetank COMMAND --help)')
-    .configureOutput({ writeOut: io.out, writeErr: io.err })
+    .configureOutput({ writeOut: writeHelp, writeErr: io.err })
     .addHelpText(
       'after',
       () =>

@@ -3,7 +3,7 @@ import { NS_PER_S } from '../../engine/core/index.ts';
 import { countOf } from '../../engine/metrics/index.ts';
 import { API_REQUESTS_METRIC } from '../analyze/index.ts';
 import type { Trace } from '../import/index.ts';
-import { formatValue } from '../output/index.ts';
+import { type Block, formatValue, lines } from '../output/index.ts';
 import type { RunResult } from '../run/index.ts';
 import type { RateInterval, Scenario } from '../scenario/index.ts';
 
@@ -51,13 +51,13 @@ function rateLines({ metrics, simulatedNs }: RunResult, { spanNs }: Trace): stri
     for (const value of values.slice(first, last + 1)) sum += value || 0;
   }
   return [
-    `  API calls during the trace: ${formatValue(sum / (last + 1 - first), '1/s')}. The averages ` +
+    `API calls during the trace: ${formatValue(sum / (last + 1 - first), '1/s')}. The averages ` +
       `above include ${Math.round(idleNs / NS_PER_S)} s after its end.`,
   ];
 }
 
 /** What became of the trace's pods and requests. */
-export function outcomeText(result: RunResult, trace: Trace): string {
+export function replayOutcome(result: RunResult, trace: Trace): Block {
   const counters = result.metrics.counters.filter(
     ({ name, labels }) => name === CALLS && /^(replay|audit-)/.test(labels.load ?? ''),
   );
@@ -68,20 +68,20 @@ export function outcomeText(result: RunResult, trace: Trace): string {
     .map((code) => `${code}: ${countOf(counters, CALLS, ({ outcome }) => outcome === code)}`);
   const why = rejected === 0 ? '' : ` (${codes.join(', ')})`;
   const counts = result.timeline?.counts;
-  const lines = [
-    `\nReplay ${result.replication}: ${accepted} calls accepted, ${rejected} rejected${why}`,
+  const texts = [
+    `Replay ${result.replication}: ${accepted} calls accepted, ${rejected} rejected${why}`,
   ];
   if (counters.some(({ labels }) => labels.outcome === '404')) {
-    lines.push(
-      '  404 does not mean overload: the scenario lacks these objects. Import them and pass ' +
+    texts.push(
+      '404 does not mean overload: the scenario lacks these objects. Import them and pass ' +
         '--scenario.',
     );
   }
   if (counts !== undefined && counts.created > 0) {
     const { created, unscheduled, deletedEarly, started, failed } = counts;
     const placed = created - unscheduled - deletedEarly;
-    lines.push(
-      `  ${created} pods created: ${placed} placed, ${unscheduled} unscheduled, ` +
+    texts.push(
+      `${created} pods created: ${placed} placed, ${unscheduled} unscheduled, ` +
         `${started} started, ${failed} failed, ${deletedEarly} deleted before they started`,
     );
   }
@@ -90,9 +90,7 @@ export function outcomeText(result: RunResult, trace: Trace): string {
     const horizonS = Math.ceil(
       (result.metrics.segments[0].fromNs + trace.spanNs + LONG_TAIL_NS) / NS_PER_S,
     );
-    lines.push(
-      `  ${open} calls had not finished at the end. To wait, add -s horizon=${horizonS}s.`,
-    );
+    texts.push(`${open} calls had not finished at the end. To wait, add -s horizon=${horizonS}s.`);
   }
   const created = countOf(
     counters,
@@ -100,10 +98,10 @@ export function outcomeText(result: RunResult, trace: Trace): string {
     ({ load = '', outcome }) => outcome === '201' && /-(update|patch)-/.test(load),
   );
   if (created > 0) {
-    lines.push(
-      `  ${created} updates were replayed as creations, because the scenario lacks their objects.`,
+    texts.push(
+      `${created} updates were replayed as creations, because the scenario lacks their objects.`,
     );
   }
-  lines.push(...rateLines(result, trace));
-  return `${lines.join('\n')}\n`;
+  texts.push(...rateLines(result, trace));
+  return lines(...texts);
 }

@@ -1,34 +1,23 @@
-/** Writes results to a directory and prints their summary. */
+/** The files of a result directory. */
 import { createHash } from 'node:crypto';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { assert } from '../../engine/core/index.ts';
-import { clusterSize, type Summary } from '../analyze/index.ts';
+import type { Summary } from '../analyze/index.ts';
 import type { OutputFile } from '../host/index.ts';
 import {
-  briefText,
   type CsvFile,
-  clusterText,
   csvFiles,
   type FileEntry,
   manifest,
   type OutputInput,
-  renderJson,
-  renderMarkdown,
-  renderText,
-  runBrief,
-  runsCsv,
   sequenceDiagram,
 } from '../output/index.ts';
 import { knownConstants } from '../run/index.ts';
 import { printConfig } from '../scenario/index.ts';
-import { quoteCommand } from './errors.ts';
 import type { Executed } from './execute.ts';
 import { EXIT } from './exit-codes.ts';
-import type { Io } from './io.ts';
 import type { Loaded } from './load.ts';
-
-export type OutputFormat = 'text' | 'json' | 'csv' | 'markdown';
 
 /** Returns results/<name>, replacing characters that are unsafe in file names. */
 export function defaultFolder(name: string): string {
@@ -115,52 +104,12 @@ export function withManifest(
   ];
 }
 
-export function render(
-  input: OutputInput,
-  folder: string,
-  names: readonly string[],
-  output: OutputFormat,
-  io: Io,
-): string {
-  switch (output) {
-    case 'json':
-      return renderJson(input.summary);
-    case 'csv':
-      return runsCsv(input);
-    case 'markdown':
-      return renderMarkdown(input.summary, { folder, files: names });
-    case 'text':
-      return renderText(input.summary, { folder, files: names, colors: io.outColors });
-  }
-}
-
-/** What the one-screen summaries of `run` and `sweep` need besides the results. */
-export function briefOptions(folder: string): { report: string; folder: string } {
-  return { report: quoteCommand(['report', folder]), folder };
-}
-
-/** The one-screen summary of a run. */
-export function renderBrief(
-  summary: Summary,
-  loaded: Loaded,
-  folder: string,
-  io: Io,
-  leaders: readonly string[] = [],
-): string {
-  const conclusion = verdictLine(summary, loaded).trim();
-  const size = loaded.points.length === 1 ? clusterSize(loaded.points[0].scenario) : undefined;
-  const cluster = size && size.grow !== 1 ? clusterText(size) : undefined;
-  const options = { ...briefOptions(folder), conclusion, leaders, cluster };
-  return briefText(runBrief(summary, options), io.outColors);
-}
-
 /** Returns the conclusion that the experiment file gives for this verdict; '' if there is none. */
-export function verdictLine(
+export function conclusionOf(
   summary: Pick<Summary, 'interrupted' | 'exitStatus'>,
   loaded: Loaded,
 ): string {
   const verdict = loaded.experiment?.verdict;
   if (verdict === undefined || summary.interrupted) return '';
-  const text = summary.exitStatus === EXIT.good ? verdict.good : verdict.bad;
-  return text === '' ? '' : `\n${text}\n`;
+  return (summary.exitStatus === EXIT.good ? verdict.good : verdict.bad).trim();
 }

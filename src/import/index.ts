@@ -9,7 +9,6 @@ export { growthLines } from './growth/trend.ts';
 export { harmlessFlag } from './kubernetes/allow-list.ts';
 export {
   type ClusterImport,
-  clusterImportText,
   type ImportInput,
   importCluster,
   type KindCount,

@@ -1,4 +1,4 @@
-/** Reports the ranked changes of `wavetank advise` as text, Markdown or JSON. */
+/** The answer of `wavetank advise`: the changes that were tried, ranked for each goal. */
 
 import type { ConstantEntry } from '../../engine/core/index.ts';
 import {
@@ -9,19 +9,24 @@ import {
   type GoalAdvice,
   type RemedyTrial,
 } from '../analyze/index.ts';
-import { remedyBrief } from './diagnosis/remedy-trial.ts';
-import { formatBytes, formatSeconds, formatValue, NONE } from './format.ts';
 import {
-  left,
+  type Answer,
+  type Block,
+  firstOf,
+  hiddenRows,
   lines,
-  type Report,
+  paragraphs,
   right,
   type Section,
   type Span,
+  screenOnly,
+  section,
   span,
-  type Tone,
   table,
-} from './report.ts';
+  verbatim,
+} from './answer.ts';
+import { remedyAnswer } from './diagnosis/remedy-trial.ts';
+import { counted, formatBytes, formatSeconds, formatValue, NONE } from './format.ts';
 
 export interface Advice {
   readonly name: string;
@@ -40,9 +45,7 @@ export interface Advice {
   readonly constants: Readonly<Record<string, ConstantEntry>>;
 }
 
-export const EFFECT_VERDICTS: Readonly<
-  Record<Effect['verdict'], { readonly text: string; readonly tone: Tone }>
-> = {
+const EFFECT_VERDICTS: Readonly<Record<Effect['verdict'], Span>> = {
   better: { text: '✓ better', tone: 'good' },
   undecided: { text: '? undecided', tone: 'warn' },
   none: { text: '~ no difference', tone: 'dim' },
@@ -100,7 +103,7 @@ export function goalText({ threshold, word }: Goal): string {
 const CANDIDATES_MAX = 3;
 
 /** Describes changes that may beat the best one but need more seeds, or says that none helps. */
-export function unconfirmedTexts({ goal, effects }: GoalAdvice, { seeds }: Advice): string[] {
+function unconfirmedTexts({ goal, effects }: GoalAdvice, { seeds }: Advice): string[] {
   const best = bestOf(effects);
   const open = effects
     .slice(0, best === null ? effects.length : effects.indexOf(best))
@@ -116,78 +119,82 @@ export function unconfirmedTexts({ goal, effects }: GoalAdvice, { seeds }: Advic
   return [`Inconclusive: the runs vary too much.${named} Repeat with --seeds ${4 * seeds}.`];
 }
 
-function sentence({ goal, effects }: GoalAdvice, advice: Advice): Span[][] {
-  const open = unconfirmedTexts({ goal, effects }, advice).map((text) => [span(text)]);
-  const first = bestOf(effects);
-  if (first === null) return open;
-  const { change, paired, decidedBy, verdict } = first;
-  const { before, after } = paired!;
-  const figures = `${formatValue(before.mean, goal.unit)} → ${formatValue(after.mean, goal.unit)}`;
-  const found = [
-    [span('Best change: '), span(change.name, 'strong'), span(`, ${figures}`)],
-    [span(advice.repeats[change.name], 'dim')],
-    ...open,
-  ];
-  if (verdict !== 'undecided') return found;
+/** The best change, and what would decide it. */
+function bestTexts(of: GoalAdvice, advice: Advice): string[] {
+  const best = bestOf(of.effects);
+  if (!best?.paired) return unconfirmedTexts(of, advice);
+  const { change, paired, decidedBy, verdict } = best;
+  const [from, to] = [paired.before, paired.after].map(({ mean }) =>
+    formatValue(mean, of.goal.unit),
+  );
   const why =
     decidedBy === null
       ? 'the results vary across seeds and constants; add runs with --seeds first'
       : measurement(decidedBy, advice.constants);
-  return [...found, [span('Undecided: ', 'warn'), span(why)]];
+  const found = `${change.name}, ${from} → ${to}`;
+  const texts = verdict === 'undecided' ? [`${found} (inconclusive)`, why] : [found];
+  return [...texts, ...unconfirmedTexts(of, advice)];
+}
+
+function effectsTable({ goal, effects }: GoalAdvice, hasRanges: boolean): Block {
+  const rows = effects.map((effect) => [
+    effect.change.name,
+    formatValue(effect.paired?.after.mean, goal.unit),
+    percentChange(effect.paired?.relativeChange),
+    ...(hasRanges ? [span(seedRange(effect), 'dim'), span(constantsRange(effect), 'dim')] : []),
+    EFFECT_VERDICTS[effect.verdict],
+    span(effect.change.but, effect.change.lessSafe ? 'warn' : 'dim'),
+  ]);
+  const heads = ['result', 'effect', ...(hasRanges ? ['95 % CI', 'range over constants'] : [])];
+  return table(['change', ...heads.map(right), '', 'trade-off'], rows);
+}
+
+function goalBlocks(of: GoalAdvice, advice: Advice, items: number): Block[] {
+  const effects = of.effects.filter(({ verdict }) => verdict !== 'none').slice(0, items);
+  return [
+    paragraphs('Goal', [goalText(of.goal)]),
+    paragraphs('Best', bestTexts(of, advice)),
+    effectsTable({ ...of, effects }, false),
+  ];
 }
 
 function goalSection(of: GoalAdvice, advice: Advice): Section {
-  const { goal, effects } = of;
-  const rows = effects.map((effect) => [
-    span(effect.change.name),
-    span(formatValue(effect.paired?.after.mean, goal.unit)),
-    span(percentChange(effect.paired?.relativeChange)),
-    span(seedRange(effect), 'dim'),
-    span(constantsRange(effect), 'dim'),
-    span(EFFECT_VERDICTS[effect.verdict].text, EFFECT_VERDICTS[effect.verdict].tone),
-    span(effect.change.but, effect.change.lessSafe ? 'warn' : 'dim'),
-  ]);
-  const heads = ['result', 'effect', '95 % CI', 'range over constants'];
-  const columns = [left('change'), ...heads.map(right), left(''), left('trade-off')];
-  return { title: goalText(goal), blocks: [lines(...sentence(of, advice)), table(columns, rows)] };
-}
-
-/** Whether any change affects the goal. Unaffected goals get no table. */
-function isMoved({ effects }: GoalAdvice): boolean {
-  return effects.some(({ verdict }) => verdict !== 'none');
-}
-
-function remedySection(trial: RemedyTrial): Section {
-  const { title, parts } = remedyBrief(trial);
-  const texts = parts.flatMap((part) =>
-    part.kind === 'paragraphs' ? part.texts.map((text) => `${part.label}: ${text}`) : [],
+  const best = bestOf(of.effects);
+  return section(
+    goalText(of.goal),
+    paragraphs('Best', bestTexts(of, advice)),
+    verbatim(best === null ? [] : [advice.repeats[best.change.name]]),
+    effectsTable(of, true),
   );
-  return { title: 'Remedy', blocks: [lines(...[title, ...texts].map((text) => [span(text)]))] };
 }
 
-export function adviceReport(advice: Advice): Report {
-  const { name, seeds, samples, goals, impossible } = advice;
-  const still = goals.filter((goal) => !isMoved(goal)).map(({ goal }) => goalText(goal));
-  const sections = goals.filter(isMoved).map((goal) => goalSection(goal, advice));
-  const rest = [
+/** The remedy of the diagnosis leads, if one was tried. */
+export function adviceAnswer(advice: Advice): Answer {
+  const { name, seeds, samples, goals, impossible, remedy, command } = advice;
+  const moved = goals.filter(({ effects }) => effects.some(({ verdict }) => verdict !== 'none'));
+  const still = goals.filter((goal) => !moved.includes(goal)).map(({ goal }) => goalText(goal));
+  const title = `${name}: recommended changes`;
+  const constants = samples === 0 ? '' : ` · ${samples} samples of the model constants`;
+  const rest = lines(
     ...still.map((text) => `No change affects the ${text}.`),
     ...impossible.map(({ name, reason }) => `Not applicable: ${name} (${reason}).`),
-  ];
-  const seedText = `${seeds} seed${seeds === 1 ? '' : 's'} per change`;
-  const constants = samples === 0 ? '' : ` · ${samples} samples of the model constants`;
+  );
+  const ranking = screenOnly((items) => [
+    ...moved.slice(0, items).flatMap((goal) => goalBlocks(goal, advice, items)),
+    hiddenRows(moved.length - items, 'goal'),
+    paragraphs('Unaffected', firstOf(still, 1)),
+  ]);
   return {
-    title: `${name}: recommended changes`,
-    facts: [`${seedText}${constants}`],
-    sections: [
-      ...(advice.remedy ? [remedySection(advice.remedy)] : []),
-      ...sections,
-      ...(rest.length === 0
-        ? []
-        : [{ title: 'Other results', blocks: [lines(...rest.map((text) => [span(text)]))] }]),
-      {
-        title: 'Repeat with',
-        blocks: [{ kind: 'verbatim', lines: [advice.command] }],
-      },
-    ],
+    ...(remedy ? remedyAnswer(remedy) : { verdict: span(title) }),
+    blocks: [ranking],
+    footer: `${counted(seeds, 'seed')} per change.`,
+    more: 'Every change, with confidence intervals and commands',
+    screenLines: remedy ? 30 : 24,
+    details: () => ({
+      title,
+      facts: [`${counted(seeds, 'seed')} per change${constants}`],
+      sections: [...moved.map((goal) => goalSection(goal, advice)), section('Other results', rest)],
+      command,
+    }),
   };
 }

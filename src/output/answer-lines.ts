@@ -1,11 +1,9 @@
-/** The labelled lines in which `capacity` and `size` print their answer. */
+/** Describes a resource, a threshold or a number of runs in a few words. */
 
 import type { Headroom, HeadroomKind, ThresholdResult } from '../analyze/index.ts';
 import { thresholdValue } from './figures.ts';
-import { formatSeconds, formatShare } from './format.ts';
-import { type Block, lines, type Section, span } from './report.ts';
+import { counted, formatSeconds, formatShare } from './format.ts';
 
-const LABEL_WIDTH = 12;
 const KINDS: Readonly<Record<HeadroomKind, string>> = {
   cpu: 'CPU of',
   memory: 'Memory of',
@@ -17,20 +15,6 @@ const KINDS: Readonly<Record<HeadroomKind, string>> = {
   workers: 'Workers of the controller',
   'etcd size': 'etcd',
 };
-
-/** Formats `Label: sentence` lines, omitting labels that have no sentences. */
-export function labelled(rows: readonly (readonly [string, readonly string[]])[]): Block {
-  const all = rows.flatMap(([label, sentences]) =>
-    sentences.map((text, i) => [
-      span(
-        (i === 0 ? `${label}:` : '').padEnd(LABEL_WIDTH),
-        label === 'Caution' ? 'warn' : 'plain',
-      ),
-      span(text),
-    ]),
-  );
-  return lines(...all);
-}
 
 export function resourceText({ kind, name, used }: Headroom): string {
   return `${KINDS[kind]} ${name}, ${formatShare(used)} used`;
@@ -61,14 +45,5 @@ export function thresholdText(threshold: ThresholdResult): string {
 }
 
 export function runsText(seeds: number, seconds: number): string {
-  return `${seeds} run${seeds === 1 ? '' : 's'} of ${formatSeconds(seconds)}`;
-}
-
-/** Returns a report's last section: the CSV path if the report is brief, or else the command. */
-export function closingSection(command: string, csvPath: string | undefined): Section {
-  if (csvPath === undefined) {
-    return { title: 'Repeat with', blocks: [{ kind: 'verbatim', lines: [command] }] };
-  }
-  const text = `${csvPath}; the same command with --details prints more from the stored runs.`;
-  return { title: 'Details', blocks: [lines([span(text)])] };
+  return `${counted(seeds, 'run')} of ${formatSeconds(seconds)}`;
 }

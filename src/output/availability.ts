@@ -1,8 +1,22 @@
-/** Builds the files and console output of an availability study. */
+/** The files and the answer of an availability study. */
 import { NS_PER_S } from '../../engine/core/index.ts';
-import type { Colors } from './colors.ts';
+import { exitStatusOf, worstFirst } from '../analyze/index.ts';
+import {
+  type Answer,
+  type Details,
+  lines,
+  paragraphs,
+  right,
+  type Section,
+  type Span,
+  section,
+  span,
+  table,
+} from './answer.ts';
 import { type CsvFile, csvFile } from './csv-files.ts';
-import { formatSeconds, formatValue, NONE } from './format.ts';
+import { verdictTone } from './diagnosis/check-rows.ts';
+import { headline, missClause } from './diagnosis/headline.ts';
+import { counted, formatSeconds, formatValue, NONE } from './format.ts';
 import {
   type AvailabilityReport,
   availabilityEstimateRows,
@@ -14,7 +28,12 @@ import {
 } from './tables/availability.ts';
 import { axesText } from './tables/shared.ts';
 import { thresholdsRows, thresholdsTable } from './tables/thresholds.ts';
-import { columnsOf, textTable } from './text-table.ts';
+
+const LEGEND = [
+  'Time outside these windows counts as up. Downtime is per period.',
+  'A service is up in each time-series interval with at least one success.',
+  'The last three columns are elasticities: the relative change in downtime per relative change.',
+];
 
 export function availabilityCsv(report: AvailabilityReport): CsvFile[] {
   return [
@@ -30,7 +49,7 @@ function nines(ratio: number | null): string {
   return ratio === null ? NONE : `${(100 * ratio).toFixed(5)} %`;
 }
 
-export function renderAvailability(report: AvailabilityReport, colors: Colors): string {
+function estimatesSection(report: AvailabilityReport): Section {
   const base = report.periods.filter((period) => period.variant === '');
   const faults = base.reduce((sum, period) => sum + period.faults, 0);
   const windows = base.reduce((sum, period) => sum + period.windows.length, 0);
@@ -52,35 +71,60 @@ export function renderAvailability(report: AvailabilityReport, colors: Colors): 
       value === null ? NONE : value.toFixed(2),
     ),
   ]);
-  const columns = [
-    ...columnsOf('left', 'point', 'service'),
-    ...columnsOf('right', ...heads, 'MTBF', 'MTTR', 'common cause'),
-  ];
-  return [
-    colors.bold('Availability'),
-    ...textTable(columns, rows, colors.dim),
-    `  ${base.length} periods, ${formatSeconds(wholeNs / NS_PER_S)} in total, with ${faults} ` +
-      `faults. Simulated ${windows} windows around the faults, ` +
-      `${formatSeconds(simulatedNs / NS_PER_S)} in total.`,
-    '  Time outside these windows counts as up. A service is up in each time-series interval with',
-    '  at least one success. Downtime is per period. The last three columns are elasticities: the',
-    '  relative change in downtime per relative change in MTBF, MTTR and common-cause share.',
-    '',
-    ...thresholdLines(report, colors),
-  ].join('\n');
+  const columns = [...heads, 'MTBF', 'MTTR', 'common cause'].map(right);
+  return section(
+    'Availability',
+    table(['point', 'service', ...columns], rows),
+    lines(
+      `${base.length} periods, ${formatSeconds(wholeNs / NS_PER_S)} in total, with ${faults} ` +
+        `faults. Simulated ${windows} windows around the faults, ` +
+        `${formatSeconds(simulatedNs / NS_PER_S)} in total.`,
+      ...LEGEND,
+    ),
+  );
 }
 
-function thresholdLines({ points }: AvailabilityReport, colors: Colors): string[] {
-  const judged = points.flatMap(({ axes, thresholds }) =>
+function availabilityVerdict({ points, estimates }: AvailabilityReport): Span {
+  const thresholds = points.flatMap((point) => point.thresholds);
+  const [worst] = worstFirst(thresholds);
+  if (worst !== undefined && worst.verdict !== 'pass') {
+    const word = worst.verdict === 'fail' ? 'Fail' : 'Inconclusive';
+    const text = `${word} (exit ${exitStatusOf([worst.verdict])}): ${missClause(worst, {})}.`;
+    return span(text, verdictTone(worst.verdict));
+  }
+  const lowest = `availability is ${nines(Math.min(1, ...estimates.map((e) => e.availability.mean)))}`;
+  if (worst === undefined) return span(`No thresholds are set. The lowest ${lowest}.`);
+  const passed = `${thresholds.length} of ${counted(thresholds.length, 'threshold')} passed`;
+  return span(`Pass: ${passed}. The lowest ${lowest}.`, 'good');
+}
+
+export interface AvailabilityOptions extends Pick<Details, 'files' | 'command'> {
+  readonly interrupted?: boolean;
+  /** An experiment's own interpretation of its verdict. */
+  readonly conclusion?: string;
+}
+
+export function availabilityAnswer(
+  report: AvailabilityReport,
+  options: AvailabilityOptions = {},
+): Answer {
+  const { interrupted, conclusion = '', files, command } = options;
+  const judged = report.points.flatMap(({ axes, thresholds }) =>
     thresholds.map((t) => [
       t.verdict,
       axesText(axes),
       t.metric,
       t.expect,
-      t.value === null ? NONE : formatValue(t.value, t.unit),
+      formatValue(t.value, t.unit),
     ]),
   );
-  if (judged.length === 0) return [];
-  const columns = columnsOf('left', 'verdict', 'point', 'metric', 'expected', 'value');
-  return [colors.bold('Thresholds'), ...textTable(columns, judged, colors.dim), ''];
+  const sections = [
+    estimatesSection(report),
+    section('Thresholds', table(['verdict', 'point', 'metric', 'expected', 'value'], judged)),
+  ];
+  return {
+    verdict: interrupted ? headline([], { interrupted }) : availabilityVerdict(report),
+    blocks: [paragraphs('Conclusion', [conclusion])],
+    details: () => ({ title: '', sections, files, command }),
+  };
 }

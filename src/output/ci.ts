@@ -11,13 +11,9 @@ import {
   type ThresholdResult,
   type UseChange,
 } from '../analyze/index.ts';
-import { sloTitle } from '../scenario/index.ts';
-import { thresholdValue } from './figures.ts';
-import { formatValue } from './format.ts';
-import { changeText } from './gate/change-text.ts';
-import { causeOf, type GateCheck, gateChecks, gateLead } from './gate/gate-brief.ts';
-import { briefMarkdown } from './markdown.ts';
-import { markdownTable } from './markdown-table.ts';
+import { type Case, casesOf, inWindow } from './gate/cases.ts';
+import { gateAnswer } from './gate/gate-answer.ts';
+import { markdownText } from './render/markdown.ts';
 
 export interface Checked {
   /** Axes of the point; '' for a single scenario. */
@@ -80,85 +76,6 @@ function xml(text: string): string {
     .replace(/'/g, '&apos;');
 }
 
-/** Returns a suffix that distinguishes thresholds by window; '' for the whole measured time. */
-export function inWindow(window: string): string {
-  return window === 'all' ? '' : ` in ${window}`;
-}
-
-export function thresholdName({ metric, expect, window }: ThresholdResult): string {
-  return `${sloTitle(metric)} ${expect}${inWindow(window)}`;
-}
-
-function found(threshold: ThresholdResult): string {
-  const { low, high, unit, note, verdict } = threshold;
-  const interval =
-    low === null || high === null || low === high
-      ? ''
-      : ` (${formatValue(low, unit)} .. ${formatValue(high, unit)})`;
-  return `${verdict}: ${thresholdValue(threshold)}${interval}${note === '' ? '' : `, ${note}`}`;
-}
-
-function changeFound(change: CheckedChange): string {
-  const { verdict, note } = change;
-  const { before, after } = changeText(change);
-  const text = `${verdict}: ${before} before, ${after} now`;
-  return note === '' ? text : `${text}, ${note}`;
-}
-
-interface Case {
-  readonly suite: string;
-  readonly name: string;
-  readonly verdict: string;
-  readonly message: string;
-  /** The cause and the remedy of a failure. */
-  readonly explanation?: string;
-}
-
-function explanationOf(check: GateCheck): string {
-  if (check.verdict !== 'fail') return '';
-  const { cause, remedy } = causeOf(check);
-  return [cause && `Cause: ${cause}`, remedy && `Try: ${remedy}`].filter(Boolean).join('\n');
-}
-
-/** The cases that do not pass come first. */
-function casesOf(report: CheckReport): Case[] {
-  const { name, incomplete = [], uncompared } = report;
-  const suite = (axes: string, kind: string) => `${name}${axes === '' ? '' : ` ${axes}`}${kind}`;
-  return [
-    ...(uncompared === undefined
-      ? []
-      : [
-          {
-            suite: name,
-            name: 'the results are compared with a baseline',
-            verdict: 'inconclusive',
-            message: uncompared,
-          },
-        ]),
-    ...incomplete.map((message) => ({
-      suite: name,
-      name: 'the results are complete',
-      verdict: 'incomplete',
-      message,
-    })),
-    ...gateChecks(report).map((check) => ({
-      verdict: check.verdict,
-      explanation: explanationOf(check),
-      ...(check.change === undefined
-        ? {
-            suite: suite(check.axes, ''),
-            name: thresholdName(check.threshold),
-            message: found(check.threshold),
-          }
-        : {
-            suite: suite(check.axes, ' against the baseline'),
-            name: check.change.text,
-            message: changeFound(check.change),
-          }),
-    })),
-  ];
-}
-
 /** Renders JUnit XML. A failed check is a failure and an inconclusive one is an error. */
 export function junitXml(report: CheckReport): string {
   const cases = casesOf(report);
@@ -167,13 +84,16 @@ export function junitXml(report: CheckReport): string {
     of.filter((c) => c.verdict !== 'fail' && c.verdict !== 'pass').length;
   const counts = (of: readonly Case[]) =>
     `tests="${of.length}" failures="${failed(of)}" errors="${undecided(of)}"`;
-  const answer = xml(gateLead(report).title);
+  const { verdict, notes = [] } = gateAnswer(report);
+  const properties = [{ label: 'answer', text: verdict.text }, ...notes]
+    .map(({ label, text }) => `<property name="${label.toLowerCase()}" value="${xml(text)}"/>`)
+    .join('');
   const lines = ['<?xml version="1.0" encoding="UTF-8"?>'];
   lines.push(`<testsuites name="wavetank" ${counts(cases)}>`);
   for (const suite of new Set(cases.map((c) => c.suite))) {
     const own = cases.filter((c) => c.suite === suite);
     lines.push(`  <testsuite name="${xml(suite)}" ${counts(own)}>`);
-    lines.push(`    <properties><property name="answer" value="${answer}"/></properties>`);
+    lines.push(`    <properties>${properties}</properties>`);
     for (const { name, verdict, message, explanation } of own) {
       const head = `    <testcase classname="${xml(suite)}" name="${xml(name)}"`;
       if (verdict === 'pass') {
@@ -191,35 +111,9 @@ export function junitXml(report: CheckReport): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** Escapes scenario text so that it is not interpreted as Markdown or HTML. */
-function plain(text: string): string {
-  return text
-    .replace(/&/g, '&amp;')
-    .replace(/</g, '&lt;')
-    .replace(/([\\`*_[\]|~#])/g, '\\$1');
-}
-
-/** Renders the report as Markdown for a pull request or GITHUB_STEP_SUMMARY. */
+/** Renders the report as Markdown for a pull request, or to append to GITHUB_STEP_SUMMARY. */
 export function checkMarkdown(report: CheckReport): string {
-  const cases = casesOf(report);
-  const rows = cases.map((c) => [
-    plain(c.verdict),
-    plain(c.suite),
-    plain(c.name),
-    plain(c.message),
-  ]);
-  const columns = ['verdict', 'of', 'expected', 'found'];
-  const bad = cases.filter((c) => c.verdict !== 'pass').length;
-  const head = bad === 0 ? 'all thresholds pass' : `${bad} of ${cases.length} do not pass`;
-  const table = rows.length === 0 ? ['No thresholds.'] : markdownTable(columns, rows);
-  return [
-    `### wavetank: ${plain(report.name)}: ${head}`,
-    '',
-    ...briefMarkdown(gateLead(report)),
-    ...table,
-    '',
-    '',
-  ].join('\n');
+  return `${markdownText(gateAnswer(report), 3)}\n`;
 }
 
 function benchmarkName({ axes, threshold }: Checked): string {

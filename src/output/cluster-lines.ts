@@ -1,7 +1,8 @@
 /** Prints the size of a cluster and the use of its control-plane components. */
 
 import type { ClusterSize, ComponentForecast, ForecastRange } from '../analyze/index.ts';
-import { formatBytes } from './format.ts';
+import { type Block, lines, right, table } from './answer.ts';
+import { counted, formatBytes } from './format.ts';
 
 /** 18500 -> 18,500; the unit stays. */
 export function grouped(value: string): string {
@@ -9,9 +10,7 @@ export function grouped(value: string): string {
 }
 
 export function clusterText({ nodes, pods }: ClusterSize): string {
-  const counted = (count: number, noun: string): string =>
-    `${grouped(`${count}`)} ${noun}${count === 1 ? '' : 's'}`;
-  return `${counted(nodes, 'node')} and ${counted(pods, 'pod')}`;
+  return `${grouped(counted(nodes, 'node'))} and ${grouped(counted(pods, 'pod'))}`;
 }
 
 export function formatCores(cores: number): string {
@@ -22,20 +21,16 @@ function rangeText({ low, high }: ForecastRange, format: (value: number) => stri
   return format(low) === format(high) ? format(high) : `${format(low)} to ${format(high)}`;
 }
 
-/** One aligned line per component. */
-export function forecastLines(forecast: readonly ComponentForecast[] = []): string[] {
+/** The use of each component. */
+export function forecastBlocks(forecast: readonly ComponentForecast[] = []): Block[] {
   const rows = forecast.map(({ component, cores, bytes }) => [
     component,
-    `${rangeText(cores, formatCores)} cores,`,
+    rangeText(cores, formatCores),
     rangeText(bytes, formatBytes),
   ]);
-  const width = (column: number): number => Math.max(...rows.map((row) => row[column].length));
-  const lines = rows.map(
-    ([name, cores, bytes]) => `${name.padEnd(width(0))}  ${cores.padEnd(width(1))}  ${bytes}`,
-  );
   const hasRange = forecast.some(
     ({ cores, bytes }) => cores.low < cores.high || bytes.low < bytes.high,
   );
   const note = 'Unexplained use may stay fixed or grow. The plan covers the top of each range.';
-  return hasRange ? [...lines, note] : lines;
+  return [table(['component', right('cores'), right('memory')], rows), lines(hasRange ? note : '')];
 }

@@ -8,12 +8,6 @@ export interface Colors {
   readonly cyan: (text: string) => string;
 }
 
-/** Returns the colour function for a verdict. Inconclusive is shown as neither pass nor fail. */
-export function paintVerdict(verdict: string, colors: Colors): (text: string) => string {
-  if (verdict === 'pass') return colors.green;
-  return verdict === 'fail' ? colors.red : colors.yellow;
-}
-
 const same = (text: string): string => text;
 
 export const noColors: Colors = {

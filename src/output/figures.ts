@@ -10,8 +10,8 @@ import {
   type Summary,
   type ThresholdResult,
 } from '../analyze/index.ts';
+import { type Span, span } from './answer.ts';
 import { type FormatUnit, formatShare, formatValue, NONE } from './format.ts';
-import { type Span, span } from './report.ts';
 
 /**
  * Returns a statistic's mean over replications if all have it. Otherwise uses the pooled samples,

@@ -76,3 +76,7 @@ function digits(value: number): string {
   if (size >= 0.9995) return value.toFixed(2);
   return value.toFixed(3);
 }
+
+export function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
+}

@@ -1,10 +1,24 @@
 /** Renders results: console text, Markdown, JSON, CSV, the HTML report, and exports. */
-export { type Advice, adviceReport } from './advice.ts';
-export { availabilityCsv, renderAvailability } from './availability.ts';
-export { type BriefOf, briefText, counted } from './brief.ts';
-export { runBrief, sweepBrief } from './brief-run.ts';
-export { adviceBrief, reviewBrief } from './brief-studies.ts';
-export { buildReport, type ReportOptions } from './build-report.ts';
+export { type Advice, adviceAnswer } from './advice.ts';
+export {
+  type Answer,
+  type Block,
+  type Cell,
+  type Column,
+  fitted,
+  lines,
+  type Paragraphs,
+  paragraphs,
+  right,
+  type Section,
+  type Span,
+  section,
+  span,
+  type Tone,
+  table,
+  verbatim,
+} from './answer.ts';
+export { availabilityAnswer, availabilityCsv } from './availability.ts';
 export {
   bencherJson,
   type Checked,
@@ -12,37 +26,36 @@ export {
   type CheckReport,
   checkMarkdown,
   githubBenchmark,
-  inWindow,
   junitXml,
-  thresholdName,
 } from './ci.ts';
 export { clusterText } from './cluster-lines.ts';
-export { type Colors, noColors, paintVerdict } from './colors.ts';
-export { comparisonBrief } from './compare/comparison-brief.ts';
-export { comparisonReport } from './compare/comparison-report.ts';
-export type { StepRow } from './comparison.ts';
+export { type Colors, noColors } from './colors.ts';
+export { comparisonAnswer } from './compare/comparison-answer.ts';
 export {
   type ComparisonFindings,
   type ComparisonOptions,
   comparisonFiles,
-} from './comparison.ts';
+  type StepRow,
+} from './compare/comparison-details.ts';
 export { type CellTable, csvOf } from './csv.ts';
 export { type CsvFile, csvFiles, csvText, runsCsv, tables } from './csv-files.ts';
-export { validationBrief } from './diagnosis/note-text.ts';
-export { remedyBrief, remedyName } from './diagnosis/remedy-trial.ts';
+export { markOf, verdictTone } from './diagnosis/check-rows.ts';
+export { headline } from './diagnosis/headline.ts';
+export { answerNotes, validAnswer } from './diagnosis/note-text.ts';
+export { remedyAnswer, remedyName } from './diagnosis/remedy-trial.ts';
 export { figureLabel } from './diagnosis/threshold-label.ts';
 export { type OpenMetricsOptions, openMetrics } from './export/open-metrics.ts';
 export { perfettoTrace } from './export/perfetto.ts';
 export { thresholdValue } from './figures.ts';
-export { type FormatUnit, formatSeconds, formatShare, formatValue } from './format.ts';
+export { counted, type FormatUnit, formatSeconds, formatShare, formatValue } from './format.ts';
+export { inWindow, thresholdName } from './gate/cases.ts';
 export { harmText } from './gate/change-text.ts';
-export { gateBrief, obstacleOf } from './gate/gate-brief.ts';
-export { gateDetails } from './gate/gate-details.ts';
+export { gateAnswer, obstacleOf } from './gate/gate-answer.ts';
 export { causeBars } from './html/cause-bars.ts';
-export { findingsHtml, reportHtml } from './html/document.ts';
+export { answerPage, resultsPage } from './html/document.ts';
 export { type FrontierRow, frontierPicture } from './html/frontier.ts';
 export { growthPictures } from './html/growth.ts';
-export type { Findings, ReportInput, ReportPoint } from './html/inputs.ts';
+export type { PageInput, ReportPoint } from './html/inputs.ts';
 export { LIVE_METRICS, type LiveView, liveLines } from './html/live-lines.ts';
 export { type Picture, svgFile, svgOf } from './html/picture.ts';
 export { pictureLayout, reportPictures } from './html/pictures.ts';
@@ -51,34 +64,33 @@ export { useBars } from './html/use-bars.ts';
 export { closerPictures, type HeadFigure, headFigures, memoryFigures } from './html/what-if.ts';
 export { inlineScript, type WhatIfScripts, whatIfPage } from './html/what-if-page.ts';
 export { type RunVerdict, runVerdict } from './html/what-if-verdict.ts';
-export { renderJson } from './json.ts';
+export {
+  adviceJson,
+  capacityJson,
+  comparisonJson,
+  jsonText,
+  renderJson,
+  reviewJson,
+  sizesJson,
+} from './json.ts';
 export { type FileEntry, type ManifestInput, manifest } from './manifest.ts';
-export { renderMarkdown } from './markdown.ts';
-export { type MarkdownColumn, markdownTable } from './markdown-table.ts';
-export { capacityBrief } from './plan/capacity-brief.ts';
-export {
-  type CapacityFindings,
-  capacityEstimateLine,
-  capacityFile,
-  capacityReport,
-  headroomTable,
-} from './plan/capacity-report.ts';
-export { sizeBrief } from './plan/size-brief.ts';
+export { capacityAnswer, capacityEstimateLine, capacityVerdict } from './plan/capacity-answer.ts';
+export { type CapacityFindings, capacityFile, headroomTable } from './plan/capacity-details.ts';
+export { sizeEstimateLine } from './plan/size-answer.ts';
+export { type SizeFindings, sizeFile } from './plan/size-details.ts';
 export { failsAsWritten } from './plan/size-failure.ts';
-export {
-  type SizeFindings,
-  sizeEstimateLine,
-  sizeFile,
-  sizeReport,
-  sizesReport,
-} from './plan/size-report.ts';
-export { sizesBrief, worstVerdict } from './plan/sizes-brief.ts';
+export { sizesAnswer, worstVerdict } from './plan/sizes-answer.ts';
 export { type PlotOptions, plot } from './plot.ts';
 export { outputsReference } from './reference.ts';
-export { type ReportFormat, renderReport } from './render-report.ts';
-export type { Block, Report, ReportColumn, Section, Span, Tone } from './report.ts';
-export { type ReviewFindings, reviewReport } from './review.ts';
+export { markdownText } from './render/markdown.ts';
+export { type MarkdownColumn, markdownTable } from './render/markdown-table.ts';
+export { detailsText, paintOf, screenText } from './render/terminal.ts';
+export { textTable } from './render/text-table.ts';
+export { fullView, noteSections, screenBlocks, textSections } from './render/views.ts';
+export { type ReviewFindings, reviewAnswer } from './review.ts';
+export { figureColumns, type RunAnswerOptions, runAnswer } from './run-answer.ts';
 export { sequenceDiagram } from './sequence.ts';
+export { sweepAnswer } from './sweep-answer.ts';
 export type { AvailabilityReport } from './tables/availability.ts';
 export type {
   ComparedDiagnosis,
@@ -90,5 +102,3 @@ export { PART_SEPARATOR } from './tables/pods.ts';
 export { streamedRuns } from './tables/runs.ts';
 export { type SensitivityRow, sensitivityCsv, sensitivityTable } from './tables/sensitivity.ts';
 export type { OutputInput } from './tables/shared.ts';
-export { leadText, notesText, renderText, type TextOptions } from './text.ts';
-export { columnsOf, textTable } from './text-table.ts';

@@ -11,6 +11,7 @@ import {
   type PodSummary,
   type PointSummary,
 } from '../analyze/index.ts';
+import { type Block, lines, right, type Section, type Span, span, table } from './answer.ts';
 import { figureSpan, figureValue, metricsNamed } from './figures.ts';
 import {
   formatBytes,
@@ -20,7 +21,6 @@ import {
   formatValue,
   NONE,
 } from './format.ts';
-import { type Block, left, lines, right, type Section, type Span, span, table } from './report.ts';
 
 const CALLS_METRIC = 'apiserver_request_sli_duration_seconds';
 const CALL_STAGES_METRIC = 'wavetank_api_request_stage_duration_seconds';
@@ -103,7 +103,7 @@ function podsSection(point: PointSummary, pods: PodSummary): Section {
         `${formatCount(pods.bindingsPerSecondMax)} at the peak.`,
     );
   }
-  if (texts.length > 0) blocks.push(lines(...texts.map((text) => [span(text)])));
+  if (texts.length > 0) blocks.push(lines(...texts));
   const each = point.runs.length > 1 ? 'Pods (mean per run)' : 'Pods';
   return { title: each, blocks };
 }
@@ -146,7 +146,7 @@ function startupSection(point: PointSummary): Section[] {
   }
   if (rows.length === 0) return [];
   const heads = ['mean', 'p50', 'p99', 'max', 'share of total'];
-  return [{ title: 'Pod start-up', blocks: [table([left('stage'), ...heads.map(right)], rows)] }];
+  return [{ title: 'Pod start-up', blocks: [table(['stage', ...heads.map(right)], rows)] }];
 }
 
 /** Tabulates the API call types with the highest p99, followed by errors and APF rejections. */
@@ -164,14 +164,14 @@ function callsSection(point: PointSummary): Section[] {
     span(mostly(point, metric), 'dim'),
   ]);
   const heads = ['rate', 'mean', 'p50', 'p99', 'max'];
-  const columns = [left('call'), left('scope'), ...heads.map(right), left('main stage')];
+  const columns = ['call', 'scope', ...heads.map(right), 'main stage'];
   const more = kinds.length - worst.length;
   const texts = [
     ...(more > 0 ? [`${more} faster call types are not shown.`] : []),
     answers(point),
     ...rejections(point),
   ];
-  const blocks = [table(columns, rows), lines(...texts.map((text) => [span(text)]))];
+  const blocks = [table(columns, rows), lines(...texts)];
   return [{ title: 'API calls, slowest first (excluding webhook and queue time)', blocks }];
 }
 
@@ -251,10 +251,10 @@ function limitersSection(point: PointSummary): Section[] {
     figureSpan(metric, 'max', runs),
   ]);
   const heads = ['rate', 'mean wait', 'p99', 'longest'];
-  const columns = [left('component'), left('verb'), ...heads.map(right)];
+  const columns = ['component', 'verb', ...heads.map(right)];
   const text =
     "These calls wait for the client's own QPS limit, so server metrics do not show the delay.";
-  const blocks = [table(columns, rows), lines([span(text)])];
+  const blocks = [table(columns, rows), lines(span(text))];
   return [{ title: 'Client-side throttling', blocks }];
 }
 
@@ -285,7 +285,7 @@ function hostsSection(point: PointSummary): Section[] {
     const host = hosts.get(name) ?? { cpu: 0, disk: 0, memory: 0 };
     return [span(name), share(host.cpu), share(host.disk), span(formatBytes(host.memory))];
   });
-  const columns = [left('host'), ...['CPU busy', 'disk busy', 'peak memory'].map(right)];
+  const columns = ['host', ...['CPU busy', 'disk busy', 'peak memory'].map(right)];
   return [{ title: 'Control plane', blocks: [table(columns, rows)] }];
 }
 

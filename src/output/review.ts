@@ -1,5 +1,6 @@
-/** Reports the result of `wavetank review` as text, Markdown or JSON. */
+/** The answer of `wavetank review`. */
 import type {
+  Diagnosis,
   FaultCost,
   Headroom,
   ReviewFault,
@@ -7,9 +8,25 @@ import type {
   ThresholdResult,
   TimerRule,
 } from '../analyze/index.ts';
-import { formatBytes, formatSeconds, formatShare, formatValue } from './format.ts';
-import { headroomTable } from './plan/capacity-report.ts';
-import { left, lines, type Report, right, type Section, type Span, span, table } from './report.ts';
+import {
+  type Answer,
+  firstOf,
+  fitted,
+  lines,
+  type Paragraphs,
+  paragraphs,
+  right,
+  type Section,
+  type Span,
+  section,
+  span,
+  table,
+  verbatim,
+} from './answer.ts';
+import { causeText, remedyText } from './diagnosis/cause-text.ts';
+import { markOf } from './diagnosis/check-rows.ts';
+import { counted, formatBytes, formatSeconds, formatShare, formatValue } from './format.ts';
+import { headroomTable } from './plan/capacity-details.ts';
 
 export interface ReviewedFault {
   readonly fault: ReviewFault;
@@ -33,6 +50,8 @@ export interface ReviewFindings {
       readonly factor: number;
       readonly holds: boolean;
       readonly crossed: readonly ThresholdResult[];
+      /** Why the step does not hold. */
+      readonly diagnosis?: Diagnosis;
     }>;
     readonly headroom: readonly Headroom[];
   } | null;
@@ -48,129 +67,135 @@ const SECONDS_MIN = 0.5;
 const HEADROOM_ROWS = 6;
 const SECONDS_A_DAY = 86_400;
 
-function sentence(text: string, tone: Span['tone'] = 'plain'): Span[] {
-  return [span(text, tone)];
+/** etcd's quota is a finding if the database reaches it sooner. */
+const QUOTA_DAYS_MIN = 90;
+
+function marked(isGood: boolean, text: string): string {
+  return `${isGood ? '✓' : '✗'} ${text}`;
 }
 
-function singlePoints({ faults }: ReviewFindings): Section {
-  const found = faults.filter(({ fault, cost }) => fault.single && cost.lostAtEnd >= AWAY);
-  const text = found.map(({ fault, cost }) => {
-    const lost = `${formatShare(cost.lostAtEnd)} of ${cost.service} fail until the fault is repaired`;
-    return sentence(`✗ ${fault.name}: ${lost}`, 'bad');
-  });
-  const none = sentence('✓ none: every service recovers without a repair', 'good');
-  return {
-    title: 'Single points of failure',
-    blocks: [lines(...(text.length > 0 ? text : [none]))],
-  };
+function loadName(factor: number): string {
+  return factor === 1 ? 'the current load' : `${factor} times the load`;
 }
 
-function fewerSection({ fewer }: ReviewFindings): Section {
-  const title = 'With one host down';
-  if (fewer === null) {
-    return { title, blocks: [lines(sentence('✗ there is only one host', 'bad'))] };
-  }
-  const { steps, what, repeat, headroom } = fewer;
-  const held = steps.filter(({ holds }) => holds).at(-1);
+/** How much load the other hosts can handle, and what fails beyond it. */
+function hostDownTexts({ fewer }: ReviewFindings): string[] {
+  if (fewer === null) return [marked(false, 'there is only one host')];
+  const { steps, what } = fewer;
+  const held = steps.findLast(({ holds }) => holds);
   const failed = steps.find(({ holds }) => !holds);
-  const times = (factor: number) =>
-    factor === 1 ? 'the current load' : `${factor} times the load`;
-  const found: Span[][] = [];
-  if (held === undefined) found.push(sentence(`✗ ${what} cannot handle the current load`, 'bad'));
-  else {
-    const most = failed === undefined ? ' (the highest load tested)' : '';
-    found.push(sentence(`✓ ${what} can handle ${times(held.factor)}${most}`, 'good'));
-  }
-  for (const { metric, expect, value, unit } of failed?.crossed ?? []) {
-    const at = times(failed?.factor ?? 1);
-    found.push(sentence(`at ${at}: ${metric} is ${formatValue(value, unit)}, expected ${expect}`));
-  }
-  const fullest = headroom.slice(0, HEADROOM_ROWS);
-  return { title, blocks: [lines(...found, sentence(repeat, 'dim')), headroomTable(fullest)] };
+  const most = failed === undefined ? ' (the highest load tested)' : '';
+  const can = `${held ? 'can' : 'cannot'} handle ${loadName(held?.factor ?? 1)}${held ? most : ''}`;
+  const misses = (failed?.crossed ?? []).map(
+    ({ metric, expect, value, unit }) =>
+      `at ${loadName(failed?.factor ?? 1)}: ${metric} is ${formatValue(value, unit)}, expected ${expect}`,
+  );
+  return [marked(held !== undefined, `${what} ${can}`), ...misses];
 }
 
-function storeSection({ store }: ReviewFindings): Section[] {
-  if (store === null) return [];
-  const { quotaBytes, nowBytes, settledBytes, secondsToQuota, writtenBytesPerSecond } = store;
-  const written = `${formatBytes(nowBytes)} now, ${formatBytes(writtenBytesPerSecond)}/s written`;
+/** Why the other hosts fail at the first load that they cannot handle. */
+function hostDownCause({ fewer }: ReviewFindings): Paragraphs[] {
+  const { factor = 1, diagnosis } = fewer?.steps.find(({ holds }) => !holds) ?? {};
+  if (diagnosis === undefined) return [];
+  const cause = causeText(diagnosis);
+  return [
+    paragraphs('Cause', [cause && `with one host down at ${loadName(factor)}, ${cause}`]),
+    paragraphs('Try', [remedyText(diagnosis)]),
+  ];
+}
+
+function quotaText({ quotaBytes, settledBytes, secondsToQuota }: StoreGrowth): string {
   const quota = formatBytes(quotaBytes);
+  if (secondsToQuota === Infinity) {
+    const settled = `${formatBytes(settledBytes)} of ${quota}`;
+    return marked(true, `never full at this load: the database levels off near ${settled}`);
+  }
   const days = secondsToQuota / SECONDS_A_DAY;
   const when = days >= 2 ? `${days.toFixed(0)} days` : formatSeconds(secondsToQuota);
-  const verdict =
-    secondsToQuota === Infinity
-      ? sentence(
-          '✓ never full at this load: the database levels off near ' +
-            `${formatBytes(settledBytes)} of ${quota}`,
-          'good',
-        )
-      : sentence(
-          `${days < 90 ? '✗' : '✓'} full after about ${when} (${quota})`,
-          days < 90 ? 'bad' : 'good',
-        );
-  return [{ title: 'etcd quota', blocks: [lines(verdict, sentence(written))] }];
+  return marked(days >= QUOTA_DAYS_MIN, `full after about ${when} (${quota})`);
 }
 
-function timersSection({ timers }: ReviewFindings): Section[] {
-  if (timers.length === 0) return [];
-  const rows = timers.map((rule) => [
-    span(rule.holds ? '✓' : '✗', rule.holds ? 'good' : 'bad'),
-    span(`${rule.left} ${formatSeconds(rule.leftNs / 1e9)}`),
+function timerTexts({ timers }: ReviewFindings): string[] {
+  const broken = timers.filter(({ holds }) => !holds);
+  if (broken.length === 0) return timers.length > 0 ? [marked(true, 'consistent')] : [];
+  return broken.map((rule) =>
+    marked(false, `${rule.left} should be ${rule.relation} ${rule.right}: ${rule.otherwise}`),
+  );
+}
+
+function reviewSections(findings: ReviewFindings, worst: readonly ReviewedFault[]): Section[] {
+  const { fewer, store, timers } = findings;
+  const timerRows = timers.map((rule) => [
+    markOf(rule.holds ? 'pass' : 'fail'),
+    `${rule.left} ${formatSeconds(rule.leftNs / 1e9)}`,
     span(rule.relation, 'dim'),
-    span(`${rule.right} ${formatSeconds(rule.rightNs / 1e9)}`),
+    `${rule.right} ${formatSeconds(rule.rightNs / 1e9)}`,
     span(rule.holds ? '' : rule.otherwise, 'bad'),
   ]);
-  return [{ title: 'Timeouts', blocks: [table(['', '', '', '', ''].map(left), rows)] }];
+  const written =
+    store &&
+    `${formatBytes(store.nowBytes)} now, ${formatBytes(store.writtenBytesPerSecond)}/s written`;
+  return [
+    section(
+      'With one host down',
+      headroomTable(fewer?.headroom.slice(0, HEADROOM_ROWS) ?? []),
+      verbatim(fewer ? [fewer.repeat] : []),
+    ),
+    section('etcd quota', lines(written ?? '')),
+    section('Timeouts', table(['', 'setting', 'should be', 'limit', ''], timerRows)),
+    section(
+      'Repeat the worst faults',
+      ...worst.flatMap(({ fault, repeat }) => [lines(fault.name), verbatim([repeat])]),
+    ),
+  ];
 }
 
-export function worstFaults({ faults }: ReviewFindings): ReviewedFault[] {
-  return faults.filter((fault) => fault.lostSeconds >= SECONDS_MIN).slice(0, WORST);
+function reviewVerdict({ fewer }: ReviewFindings, singles: number): Span {
+  const found = `${singles === 0 ? 'No' : singles} single point${singles === 1 ? '' : 's'} of failure`;
+  const isOverloaded = fewer?.steps[0]?.holds === false;
+  const load = `, ${singles === 0 ? 'but' : 'and'} ${fewer?.what} cannot handle the current load`;
+  return span(`${found}${isOverloaded ? load : ''}.`, singles > 0 || isOverloaded ? 'bad' : 'good');
 }
 
-function worstSection(findings: ReviewFindings): Section {
-  const worst = worstFaults(findings);
-  const title = `Worst faults (recovery time ${formatSeconds(findings.mendedSeconds)})`;
-  if (worst.length === 0) {
-    return {
-      title,
-      blocks: [lines(sentence('✓ no tested fault causes a second of downtime', 'good'))],
-    };
-  }
-  const rows = worst.map(({ fault, cost, lostSeconds }, i) => [
-    span(`${i + 1}`),
-    span(fault.name),
+export function reviewAnswer(findings: ReviewFindings): Answer {
+  const { name, faults, store, mendedSeconds, command } = findings;
+  const singles = faults
+    .filter(({ fault, cost }) => fault.single && cost.lostAtEnd >= AWAY)
+    .map(({ fault, cost: { lostAtEnd, service } }) =>
+      marked(
+        false,
+        `${fault.name}: ${formatShare(lostAtEnd)} of ${service} fail until the fault is repaired`,
+      ),
+    );
+  const worst = faults.filter(({ lostSeconds }) => lostSeconds >= SECONDS_MIN).slice(0, WORST);
+  const rows = worst.map(({ fault, cost, lostSeconds }) => [
+    fault.name,
     span(formatSeconds(lostSeconds), 'strong'),
-    span(cost.service),
+    cost.service,
   ]);
-  const columns = [right(''), left('fault'), right('downtime'), left('service')];
-  const commands = worst.map(({ repeat }, i) => `${i + 1}  ${repeat}`);
-  return { title, blocks: [table(columns, rows), { kind: 'verbatim', lines: commands }] };
-}
-
-/** The sections whose sentences the one-screen answer repeats. */
-export function reviewSections(findings: ReviewFindings): {
-  single: Section;
-  fewer: Section;
-  store: Section[];
-} {
+  const harmless = marked(true, 'no tested fault causes a second of downtime');
   return {
-    single: singlePoints(findings),
-    fewer: fewerSection(findings),
-    store: storeSection(findings),
-  };
-}
-
-export function reviewReport(findings: ReviewFindings): Report {
-  const repeat = { kind: 'verbatim', lines: [findings.command] } as const;
-  return {
-    title: `${findings.name}: review`,
-    facts: [`${findings.faults.length} faults, one run each`],
-    sections: [
-      singlePoints(findings),
-      fewerSection(findings),
-      ...storeSection(findings),
-      ...timersSection(findings),
-      worstSection(findings),
-      { title: 'Repeat with', blocks: [repeat] },
+    verdict: reviewVerdict(findings, singles.length),
+    diagnosis: [
+      fitted((items) => [
+        paragraphs('', firstOf(singles, items), 'bad'),
+        paragraphs('Host down', firstOf(hostDownTexts(findings), items)),
+      ]),
+      ...hostDownCause(findings),
     ],
+    blocks: [
+      paragraphs('etcd quota', store ? [quotaText(store)] : []),
+      fitted((items) => [paragraphs('Timeouts', firstOf(timerTexts(findings), items))]),
+      table(['worst faults', right('downtime'), 'service'], rows),
+      paragraphs('Faults', worst.length === 0 ? [harmless] : []),
+    ],
+    footer: `${counted(faults.length, 'fault')}, one run each, recovery time ${formatSeconds(mendedSeconds)}.`,
+    more: 'Headroom, timeouts and commands',
+    screenLines: 24,
+    details: () => ({
+      title: `${name}: review`,
+      sections: reviewSections(findings, worst),
+      command,
+    }),
   };
 }

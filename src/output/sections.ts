@@ -18,6 +18,16 @@ import {
   type Verdict,
   worstFirst,
 } from '../analyze/index.ts';
+import {
+  type Block,
+  lines,
+  right,
+  type Section,
+  type Span,
+  span,
+  type Tone,
+  table,
+} from './answer.ts';
 import { metricLabel } from './diagnosis/threshold-label.ts';
 import {
   availabilityOf,
@@ -39,17 +49,6 @@ import {
   NONE,
 } from './format.ts';
 import { isKubernetesComponent } from './kubernetes-sections.ts';
-import {
-  type Block,
-  left,
-  lines,
-  right,
-  type Section,
-  type Span,
-  span,
-  type Tone,
-  table,
-} from './report.ts';
 
 /** Number of resources shown in the utilization ranking. resources.csv has all of them. */
 const RANKING_ROWS = 5;
@@ -90,14 +89,10 @@ export function thresholdsSection(thresholds: readonly ThresholdResult[]): Secti
     span(metricLabel(t.metric), 'dim'),
   ]);
   const interval = thresholds.some((t) => t.ofOneRun !== undefined) ? ONE_RUN : '95 % CI';
-  const columns = [
-    ...['verdict', 'expected'].map(left),
-    ...['value', interval].map(right),
-    ...['window', 'metric'].map(left),
-  ];
+  const columns = ['verdict', 'expected', ...['value', interval].map(right), 'window', 'metric'];
   const notes = thresholds
     .filter((t) => t.note !== '')
-    .map((t) => [span(`${t.expect} (${t.window}): ${t.note}.`, 'dim')]);
+    .map((t) => span(`${t.expect} (${t.window}): ${t.note}.`, 'dim'));
   return [
     {
       title: 'Thresholds',
@@ -133,8 +128,8 @@ export function requestsSection(point: PointSummary): Section[] {
   const alone = metricsNamed(point, REQUEST_METRIC).some((m) => m.p99OfOneRun !== undefined);
   const interval = alone ? ONE_RUN : '95 % CI';
   const heads = ['rate', 'succeeded', 'p50', 'p90', 'p99', interval, 'p99.9', 'max'];
-  const blocks = [table([left('request'), ...heads.map(right)], rows)];
-  if (notes.length > 0) blocks.push(lines(...notes.map((text) => [span(text)])));
+  const blocks: Block[] = [table(['request', ...heads.map(right)], rows)];
+  if (notes.length > 0) blocks.push(lines(...notes));
   return [{ title: 'Requests', blocks }];
 }
 
@@ -187,7 +182,7 @@ export function componentsSection(point: PointSummary): Section[] {
   });
   if (rows.length === 0) return [];
   const heads = ['count', 'p50', 'p90', 'p99', 'p99.9', 'max'];
-  const columns = [left('metric'), left('labels'), ...heads.map(right)];
+  const columns = ['metric', 'labels', ...heads.map(right)];
   return [{ title: 'Components', blocks: [table(columns, rows)] }];
 }
 
@@ -221,10 +216,10 @@ export function stagesSection(point: PointSummary): Section[] {
       ),
     ]);
     const heads = ['mean', 'p50', 'p99', 'share of total', 'mean in the tail', 'share of the tail'];
-    blocks.push(table([left(operation.op), ...heads.map(right)], rows));
+    blocks.push(table([operation.op, ...heads.map(right)], rows));
     if (operation.slowBecauseOf.length > 0) {
       const reasons = operation.slowBecauseOf.join(', then ');
-      blocks.push(lines([span(`Tail latency of ${operation.op} comes from: ${reasons}.`)]));
+      blocks.push(lines(span(`Tail latency of ${operation.op} comes from: ${reasons}.`)));
     }
   }
   return blocks.length === 0 ? [] : [{ title: 'Latency by stage', blocks }];
@@ -254,8 +249,8 @@ export function utilizationSection(point: PointSummary): Section[] {
     {
       title: 'Utilization',
       blocks: [
-        table([left('resource'), ...heads.map(right)], rows),
-        lines([span(`Busiest: ${busiest}${next}. ${most}`)]),
+        table(['resource', ...heads.map(right)], rows),
+        lines(span(`Busiest: ${busiest}${next}. ${most}`)),
       ],
     },
   ];
@@ -265,7 +260,7 @@ export function utilizationSection(point: PointSummary): Section[] {
 export function faultsSection(point: PointSummary): Section[] {
   const groups = groupBy(point.outages, ({ fault }) => fault);
   const changes = point.leaderChanges;
-  const elections = lines([span(`Leader changes after warm-up: ${formatCount(changes)}.`)]);
+  const elections = lines(span(`Leader changes after warm-up: ${formatCount(changes)}.`));
   if (groups.size === 0) {
     return changes > 0 ? [{ title: 'Leadership', blocks: [elections] }] : [];
   }
@@ -306,7 +301,7 @@ export function faultsSection(point: PointSummary): Section[] {
     'restarts',
     'lost',
   ];
-  const faults = table([left('fault'), ...heads.map(right)], rows);
+  const faults = table(['fault', ...heads.map(right)], rows);
   return [{ title: 'Faults', blocks: changes > 0 ? [faults, elections] : [faults] }];
 }
 

@@ -1,9 +1,8 @@
 /** Words the forecast of etcd's database: when it is full, of what, and what fixes it. */
 import { FORECAST_SECONDS_MAX, type StoreForecast, type StoreLimit } from '../analyze/index.ts';
-import { type Paragraphs, paragraphs } from './brief.ts';
+import { lines, type Paragraphs, paragraphs, type Section } from './answer.ts';
 import { grouped } from './cluster-lines.ts';
 import { formatBytes, formatSeconds } from './format.ts';
-import { lines, type Section, span } from './report.ts';
 
 const DAY_SECONDS = 86_400;
 const KINDS_SHOWN = 3;
@@ -109,5 +108,5 @@ export function storeWarning(store: StoreForecast | undefined): Paragraphs[] {
 export function storeSections(store: StoreForecast | undefined): Section[] {
   if (store === undefined) return [];
   const texts = [...allTexts(store, Infinity), ...store.assumptions];
-  return [{ title: 'Database growth', blocks: [lines(...texts.map((text) => [span(text)]))] }];
+  return [{ title: 'Database growth', blocks: [lines(...texts)] }];
 }

@@ -1,7 +1,7 @@
 /** Shows what became of the offered work. */
 import { logfmt, lostShare, lostWorkText, type PointSummary, workName } from '../analyze/index.ts';
+import { lines, right, type Section, span, table } from './answer.ts';
 import { formatCount } from './format.ts';
-import { left, lines, right, type Section, span, table } from './report.ts';
 
 const COLUMNS = [
   ['succeeded', 'succeeded'],
@@ -27,8 +27,8 @@ export function workSection(points: readonly PointSummary[]): Section[] {
     span(workName(one), 'strong'),
     ...COLUMNS.map(([count]) => span(formatCount(one[count]))),
   ]);
-  const columns = [left('per run'), ...COLUMNS.map(([, head]) => right(head))];
-  const lost = lostWorkTexts(points).map((text) => [span(text, 'warn')]);
+  const columns = ['per run', ...COLUMNS.map(([, head]) => right(head))];
+  const lost = lostWorkTexts(points).map((text) => span(text, 'warn'));
   const blocks = [
     ...(rows.length > 0 ? [table(columns, rows)] : []),
     ...(lost.length > 0 ? [lines(...lost)] : []),

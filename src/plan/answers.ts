@@ -131,7 +131,7 @@ export interface CapacityAnswer {
   readonly margins: readonly ThresholdResult[];
   readonly headroom: readonly Headroom[];
   readonly decidedBy: DecidingConstant | null;
-  /** The most utilized resource of each kind at the limit, highest first. */
+  /** The most utilized resource of each kind at the limit: the cause, then the highest. */
   readonly bottlenecks?: readonly Headroom[];
   /** True if the most utilized resource was just as busy at the easiest value tried. */
   readonly fullestIsConstant?: boolean;

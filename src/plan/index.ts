@@ -46,6 +46,7 @@ export { type HostLoad, RECOVERY_SECONDS_MAX } from './peak.ts';
 export { nodesFor, type PodCount, withPods } from './pod-count.ts';
 export { PROVIDERS, type Provider } from './provider.ts';
 export { answer, type Tried } from './released/capacity.ts';
+export { isUseOf, limitingCause } from './released/capacity-cause.ts';
 export { declineText } from './released/declined.ts';
 export { estimateSize, findSize } from './released/size.ts';
 export { type Capacity, type CapacityRange, searchCapacity } from './search/bisection.ts';

@@ -1,6 +1,7 @@
 /** Runs `wavetank review`: one fault at a time, and the load with one host down. */
 import { NS_PER_S } from '../../engine/core/index.ts';
 import {
+  type Diagnosis,
   type FaultCost,
   faultCost,
   type Headroom,
@@ -59,6 +60,8 @@ export interface FewerMachines {
     readonly factor: number;
     readonly holds: boolean;
     readonly crossed: readonly ThresholdResult[];
+    /** Why the step does not hold. */
+    readonly diagnosis?: Diagnosis;
   }>;
   /** Resource headroom at the scenario's unscaled load. */
   readonly headroom: readonly Headroom[];
@@ -209,7 +212,7 @@ async function withoutOne(
     if (factor === 1) headroom = headroomOf(summary, loaded);
     const holds = verdict !== 'bad';
     const crossed = summary.thresholds.filter((t) => ['fail', 'overloaded'].includes(t.verdict));
-    steps.push({ factor, holds, crossed });
+    steps.push({ factor, holds, crossed, ...(holds ? {} : { diagnosis: summary.diagnosis }) });
     if (!holds) break;
   }
   return { set, what: fewer.what, steps, headroom };

@@ -41,7 +41,7 @@ test('advise recommends a faster disk, and notes the risk of fewer etcd members'
   assert.equal(faster.verdict, 'better');
   assert.equal(faster.underConstants.length, 2);
   assert.ok(faster.underConstants.every((change) => change < 0));
-  assert.match(printed.out, /^Best: +faster disk class/m);
+  assert.match(printed.out, /^ +Best: +faster disk class/m);
   const details = await advise(file, '--seeds', '2', '--uncertainty', '2', '--details');
   assert.match(details.out, /two fewer etcd members: 1 .* no member may fail/);
   // The printed `compare` command applies this change.

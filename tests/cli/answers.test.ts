@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { suite } from 'uvu';
 import type { Summary } from '../../src/analyze/index.ts';
-import { renderMarkdown, renderText } from '../../src/output/index.ts';
+import { renderMarkdown, renderText } from '../../src/compat/index.ts';
 import { call, ROOT, temporaryFolder } from './support.ts';
 
 const test = suite('cli: answers');

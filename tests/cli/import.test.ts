@@ -14,7 +14,10 @@ test('import writes a valid scenario and counts used and skipped objects', async
     const files = [example('cluster.json'), example('kubeadm.yaml')];
     const imported = await call(['import', ...files, '--out', out]);
     assert.equal(imported.code, 0, imported.err);
-    assert.match(imported.out, /^20 objects read, 18 used, 2 skipped\n/);
+    assert.match(
+      imported.out,
+      /^The scenario has 5 nodes\.\n {2}20 objects read, 18 used, 2 skipped\n/,
+    );
     assert.match(imported.out, /object 16 \(Voucher\): unknown kind/);
     assert.equal((await call(['validate', out])).code, 0);
     const run = await call(['run', out, '--out', join(path, 'results')]);
@@ -300,13 +303,13 @@ test('the import summary merges the smaller custom resource kinds into one row',
     const argv = ['import', dump, '--out', join(path, 'things.yaml')];
     const { out } = await call(argv);
     assert.equal(
-      out.match(/^Thing\d+ /gm)?.join(''),
+      out.match(/(?<=^ {2})Thing\d+ /gm)?.join(''),
       items
         .slice(20)
         .map(({ kind }) => `${kind} `)
         .join(''),
     );
-    assert.match(out, /^30 objects read.*\n20 smaller custom kinds +20 +20 +0 .*--output json/s);
+    assert.match(out, / 30 objects read.*\n +20 smaller custom kinds +20 +20 +0 .*--output json/s);
     assert.equal(JSON.parse((await call([...argv, '--output', 'json'])).out).kinds.length, 30);
   } finally {
     remove();

@@ -81,7 +81,7 @@ faults: [{ name: "=2+2", at: 500ms, stallDisk: etcd/leader, for: 100ms }]`;
   assert.equal(code, 0, err);
   assert.match(tables, /,'=2\+2,/);
   assert.doesNotMatch(tables, /(^|,)"?=/m);
-  assert.ok(out.includes('[a]\\(b)\\|\\<i>'));
+  assert.ok(out.includes('[a]\\(b)\\|&lt;i>'));
 });
 
 test('markup in names stays text in HTML, JUnit, OpenMetrics and a job summary', async () => {
@@ -105,7 +105,7 @@ thresholds: [{ metric: '${metric}', expect: p50 < 1us }]`,
       assert.doesNotMatch(read(name), /<img/, name);
     }
     assert.ok(read('j.xml').includes('!=&quot;&lt;img src=x&gt;&amp;|[a](b)&quot;}'));
-    assert.ok(read('m.md').includes(String.raw`&amp;\|\[a\](b)`));
+    assert.ok(read('m.md').includes(String.raw`x>&\|[a]\(b)`));
     assert.ok(read('r/openmetrics.txt').includes(String.raw`workload="<img src=x>\"\\"`));
   } finally {
     remove();

@@ -90,7 +90,10 @@ for (const [commit, { outcomes, exports, flags, answers, accepted, files }] of R
       [],
     );
     const io = testIo({ out: () => undefined, signal: new AbortController().signal });
-    const { commands } = await createProgram(io, async () => undefined);
+    const { commands } = await createProgram(
+      { ...io, early: () => undefined },
+      async () => undefined,
+    );
     for (const [name, released] of Object.entries(flags)) {
       assert.ok(
         Object.keys(outcomes).some((line) => line.split(' ')[0] === name),

@@ -36,16 +36,13 @@ test('one etcd member is a single point of failure, and three survive a leader c
   assert.match(killed?.repeat, /^npx wavetank run .*kill: etcd\/leader/);
   assert.ok(fewer?.steps[0].holds);
   const one = await review('-s', 'etcd.members=1', '--mended', '1h');
-  assert.match(
-    one.out,
-    /recovery time (1\.00 h|60\.0 min)\nVerdict: +\d+ single points? of failure/,
-  );
+  assert.match(one.out, /^\d+ single points? of failure.*recovery time (1\.00 h|60\.0 min)/s);
   assert.match(
     one.out,
     /✗ etcd leader crashes: 100 % of requests fail until the fault is repaired/,
   );
-  assert.match(one.out, /^Host down: +✗ there is only one host/m);
-  assert.match(one.out, /^etcd quota: /m);
+  assert.match(one.out, /^ +Host down: +✗ there is only one host/m);
+  assert.match(one.out, /^ +etcd quota: /m);
 });
 
 test.run();

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import pc from 'picocolors';
-import type { Io } from '../../src/cli/io.ts';
+import type { Streams } from '../../src/cli/io.ts';
 import { main } from '../../src/cli/main.ts';
 
 export const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
@@ -25,13 +25,13 @@ export interface CallOptions {
   readonly onSleep?: (ms: number) => void;
 }
 
-/** Returns an `Io` for tests. Aborting `signal` simulates Ctrl-C. */
+/** Returns an `Streams` for tests. Aborting `signal` simulates Ctrl-C. */
 export function testIo(given: {
   readonly out: (text: string) => void;
   readonly err?: (text: string) => void;
   readonly signal: AbortSignal;
   readonly nowMs?: () => number;
-}): Io {
+}): Streams {
   const { out, err = () => undefined, signal, nowMs = () => 0 } = given;
   return {
     out,
@@ -64,7 +64,7 @@ export async function call(argv: readonly string[], options: CallOptions = {}): 
     signal: controller.signal,
     nowMs: options.nowMs,
   });
-  const io: Io = {
+  const io: Streams = {
     ...given,
     sleep: async (ms) => options.onSleep?.(ms),
     interrupts: (onFirst) => {

@@ -147,7 +147,7 @@ test('an object that is given twice counts once', async () => {
   assert.equal(importText(moved).kinds[0].used, 1);
   const path = casePath('one-host.yaml');
   const { err } = await call(['import', path, path, '--out', '-']);
-  assert.match(err, /^1 object read/);
+  assert.match(err, /^ {2}1 object read/m);
 });
 
 test('a version outside the supported range becomes the nearest one', () => {

@@ -1,6 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
-import { capacityReport, noColors, renderReport } from '../../src/output/index.ts';
+import { capacityReport, renderReport } from '../../src/compat/index.ts';
+import { noColors } from '../../src/output/index.ts';
 import type { CapacityAnswer } from '../../src/plan/index.ts';
 
 const test = suite('output: capacity');

@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import pc from 'picocolors';
 import { suite } from 'uvu';
 import { comparePaired, type FigureName } from '../../src/analyze/index.ts';
-import { comparisonReport, renderReport } from '../../src/output/index.ts';
+import { comparisonReport, renderReport } from '../../src/compat/index.ts';
 
 const test = suite('output: comparison');
 

@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import pc from 'picocolors';
 import { suite } from 'uvu';
 import { type Summary, summarize } from '../../src/analyze/index.ts';
+import { renderMarkdown, renderText } from '../../src/compat/index.ts';
 import {
   formatBytes,
   formatCount,
@@ -13,9 +14,9 @@ import {
   formatShare,
   formatValue,
 } from '../../src/output/format.ts';
-import { renderJson, renderMarkdown, renderText } from '../../src/output/index.ts';
+import { renderJson } from '../../src/output/index.ts';
 import { plot } from '../../src/output/plot.ts';
-import { textTable } from '../../src/output/text-table.ts';
+import { textTable } from '../../src/output/render/text-table.ts';
 import { matchesGolden } from '../support/golden.ts';
 import {
   buildRun,

@@ -2,7 +2,7 @@
 import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { summarize } from '../../src/analyze/index.ts';
-import { renderText } from '../../src/output/index.ts';
+import { renderText } from '../../src/compat/index.ts';
 import { clusterOf, simulate, type Value } from './kubernetes-support.ts';
 
 const test = suite('run: preemption');

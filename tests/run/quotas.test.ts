@@ -3,7 +3,7 @@ import * as assert from 'node:assert/strict';
 import { suite } from 'uvu';
 import { isBeingDeleted, type ResourceQuota } from '../../spec/objects/index.ts';
 import { summarize } from '../../src/analyze/index.ts';
-import { renderText } from '../../src/output/index.ts';
+import { renderText } from '../../src/compat/index.ts';
 import { clusterOf, pods, simulate } from './kubernetes-support.ts';
 
 const test = suite('run: quotas');

@@ -6,9 +6,9 @@ import { stringify } from 'yaml';
 import { figureValues, stepSelector, summarize } from '../../src/analyze/index.ts';
 import {
   bencherJson,
-  briefText,
-  comparisonBrief,
+  comparisonAnswer,
   githubBenchmark,
+  screenText,
 } from '../../src/output/index.ts';
 import { createRun, planRuns, type RunResult, runToEnd } from '../../src/run/index.ts';
 import { parseScenario, type Scenario } from '../../src/scenario/index.ts';
@@ -217,9 +217,9 @@ test('compare leads with the duration of a slower rollout, also with one seed', 
   for (const seeds of [3, 1]) {
     const [a, b] = ['4', '2'].map((surge) => rollout(surge, undefined, seeds));
     const compared = await compareSets(a, b, { gates: [], uncertainty: 0 }, {} as Study);
-    const brief = comparisonBrief({ first: 'a', ...compared }, { metric: [], all: false });
+    const answer = comparisonAnswer({ first: 'a', ...compared }, { metric: [], all: false });
     assert.match(
-      briefText(brief, pc.createColors(false)),
+      screenText(answer, pc.createColors(false)),
       /^\w+: step "roll" takes [\d.]+ s instead of [\d.]+ s/,
     );
   }

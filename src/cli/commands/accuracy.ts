@@ -5,7 +5,16 @@ import { basename, dirname, join, relative } from 'node:path';
 import { type Command, Option } from 'commander';
 import { Constants } from '../../../engine/core/index.ts';
 import { DATA_BYTES_MAX, readTextFile, UserError } from '../../host/index.ts';
-import { columnsOf, textTable } from '../../output/index.ts';
+import {
+  type Answer,
+  counted,
+  headline,
+  lines,
+  type Span,
+  section,
+  span,
+  table,
+} from '../../output/index.ts';
 import { etcdRunConstants } from '../../run/index.ts';
 import {
   type DataFile,
@@ -16,11 +25,11 @@ import {
   validationMarkdown,
   validationSections,
 } from '../../validation/index.ts';
-import { reportError } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { durationNs, examples, type Finish, integerBetween } from '../options.ts';
 import { Progress } from '../progress.ts';
+import type { Reply } from '../reply.ts';
 import { writeStudyFiles } from '../study-files.ts';
 
 export interface AccuracyCommandOptions {
@@ -34,16 +43,7 @@ export interface AccuracyCommandOptions {
   readonly quick: boolean;
 }
 
-async function accuracyCommand(options: AccuracyCommandOptions, io: Io): Promise<number> {
-  try {
-    return await validate(options, io);
-  } catch (error) {
-    if (!(error instanceof UserError)) throw error;
-    return reportError(error, ['accuracy'], io);
-  }
-}
-
-async function validate(options: AccuracyCommandOptions, io: Io): Promise<number> {
+async function accuracyCommand(options: AccuracyCommandOptions, io: Io): Promise<Reply> {
   const own = options.data === undefined;
   const files = readFolder(options.data ?? join(io.packageRoot, 'validation/etcd/data'));
   const published = join(io.packageRoot, 'validation/etcd/published.yaml');
@@ -80,10 +80,16 @@ async function validate(options: AccuracyCommandOptions, io: Io): Promise<number
     interrupts.dispose();
   }
   const report = step.value;
-  print(report, io);
-  if (report.interrupted !== null) return interruptedAfter(report, options, io);
-  if (!options.quick || options.out !== undefined) write(report, options, own, io);
-  return report.goals.every((goal) => goal.met) ? EXIT.good : EXIT.thresholdFailed;
+  const code = report.goals.every((goal) => goal.met) ? EXIT.good : EXIT.thresholdFailed;
+  const reply = { code, answers: [accuracyAnswer(report)], isDetailed: true };
+  try {
+    if (report.interrupted !== null)
+      return { ...reply, code: interruptedAfter(report, options, io) };
+    if (!options.quick || options.out !== undefined) write(report, options, own, io);
+    return reply;
+  } catch (failure) {
+    return { ...reply, failure };
+  }
 }
 
 /** Writes partial results. By default they go to a separate directory, to keep complete ones. */
@@ -132,25 +138,37 @@ function readFolder(folder: string): DataFile[] {
   }));
 }
 
-/** Prints the tables, the excluded rows, and then the goals that determine the exit code. */
-function print(report: ValidationReport, io: Io): void {
-  for (const section of validationSections(report, etcdRunConstants())) {
-    if (section.rows.length === 0 || section.title === 'Goals') continue;
-    const columns = columnsOf('left', ...section.head);
-    const lines = textTable(columns, section.rows, io.outColors.dim);
-    io.out(`${section.title}\n${lines.join('\n')}\n\n`);
-  }
-  const excluded = report.rows.filter((row) => !row.counted);
-  io.out(
-    `${excluded.length} figures excluded from the goals (saturated CPU), ${report.problems.length} rows not simulated:\n`,
-  );
-  for (const p of report.problems)
-    io.out(`  ${p.file}.csv:${p.line} ${p.experiment}: ${p.reason}\n`);
-  io.out('\nGoals\n');
-  for (const g of report.goals) {
-    const [value, limit] = [g.value, g.limit].map((v) => `${(100 * v).toFixed(1)} %`);
-    io.out(`  ${g.met ? '✓ pass' : '✗ fail'} ${g.name}: ${value} (limit ${limit}, n = ${g.n})\n`);
-  }
+function accuracyVerdict({ goals, interrupted }: ValidationReport): Span {
+  if (interrupted !== null) return headline([], { interrupted: true });
+  const met = goals.filter((goal) => goal.met).length;
+  const text = `${met} of ${counted(goals.length, 'goal')} passed.`;
+  return met === goals.length
+    ? span(`Pass: ${text}`, 'good')
+    : span(`Fail (exit 99): ${text}`, 'bad');
+}
+
+/** The tables, the excluded rows, and then the goals that determine the exit code. */
+function accuracyAnswer(report: ValidationReport): Answer {
+  const { rows, problems, goals } = report;
+  const excluded = rows.filter((row) => !row.counted).length;
+  const goalTexts = goals.map(({ met, name, value, limit, n }) => {
+    const [found, most] = [value, limit].map((share) => `${(100 * share).toFixed(1)} %`);
+    return `${met ? '✓ pass' : '✗ fail'} ${name}: ${found} (limit ${most}, n = ${n})`;
+  });
+  const sections = [
+    ...validationSections(report, etcdRunConstants())
+      .filter(({ title }) => title !== 'Goals')
+      .map(({ title, head, rows }) => section(title, table(head, rows))),
+    section(
+      'Left out',
+      lines(
+        `${excluded} figures excluded from the goals (saturated CPU), ${problems.length} rows not simulated:`,
+        ...problems.map((p) => `${p.file}.csv:${p.line} ${p.experiment}: ${p.reason}`),
+      ),
+    ),
+    section('Goals', lines(...goalTexts)),
+  ];
+  return { verdict: accuracyVerdict(report), details: () => ({ title: '', sections }) };
 }
 
 function write(

@@ -1,21 +1,13 @@
 /** `wavetank advise`: tries common changes to a scenario and ranks them by effect. */
 
 import type { Command } from 'commander';
-import {
-  adviceBrief,
-  adviceReport,
-  briefText,
-  type ReportFormat,
-  remedyBrief,
-  renderReport,
-} from '../../output/index.ts';
+import { adviceAnswer, adviceJson, remedyAnswer } from '../../output/index.ts';
 import { knownConstants } from '../../run/index.ts';
 import type { ParseResult } from '../../scenario/index.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import { adviseOn, candidatesOf, tryRemedies } from '../../study/index.ts';
 import { quoteCommand } from '../errors.ts';
-import { EXIT } from '../exit-codes.ts';
-import type { Io } from '../io.ts';
+import type { CommandIo } from '../io.ts';
 import { parseFile } from '../load.ts';
 import {
   detailsOption,
@@ -29,6 +21,7 @@ import {
   withExecutor,
 } from '../options.ts';
 import { warnOfOtherLeaders } from '../other-leaders.ts';
+import type { Outcome } from '../reply.ts';
 import { writeStudyFiles } from '../study-files.ts';
 import { loadOne, studyIn } from '../workbench/study.ts';
 
@@ -38,8 +31,6 @@ export interface AdviseCommandOptions {
   readonly seed?: string;
   /** Number of samples of the model constants; 0 turns sampling off. */
   readonly uncertainty: number;
-  readonly details: boolean;
-  readonly output: ReportFormat;
   readonly out: string;
   readonly jobs?: number;
   readonly executor?: string;
@@ -53,17 +44,20 @@ function repeatOf(file: string, set: readonly string[], options: AdviseCommandOp
   return quoteCommand(['compare', setting, changed, '--seeds', `${options.seeds}`, ...seed]);
 }
 
-function adviseCommand(file: string, options: AdviseCommandOptions, io: Io): Promise<number> {
+function adviseCommand(
+  file: string,
+  options: AdviseCommandOptions,
+  io: CommandIo,
+): Promise<Outcome> {
   return studyIn(options, io, async (study) => {
     const load = { set: options.set, seed: options.seed, replications: options.seeds };
     const scenario = loadOne('advise', file, load, io);
     warnOfOtherLeaders(scenario, io);
     const parse = (set: readonly string[]): ParseResult =>
       parseFile(file, { ...load, set: [...load.set, ...set] });
-    const brief = options.output === 'text' && !options.details;
     const remedy = await tryRemedies(scenario, parse, study);
     // The ranking takes many more runs, so the remedy is printed as soon as it is known.
-    if (remedy !== null && brief) io.out(`${briefText(() => remedyBrief(remedy), io.outColors)}\n`);
+    if (remedy !== null) io.early(remedyAnswer(remedy));
     const { possible, impossible } = candidatesOf(scenario, parse, remedy);
     const goals = await adviseOn(scenario, possible, options.uncertainty, study);
     const repeats = possible.map(({ change }) => [
@@ -83,19 +77,15 @@ function adviseCommand(file: string, options: AdviseCommandOptions, io: Io): Pro
       repeats: Object.fromEntries(repeats),
       constants: knownConstants(),
     };
-    const { constants: _, ...data } = advice;
-    const whole = { kind: 'wavetank/advice/v1', ...data };
-    const report = adviceReport(advice);
-    const text = (format: ReportFormat) => renderReport(report, whole, format, io.outColors);
-    writeStudyFiles(options.out, [{ name: 'advice.json', text: text('json') }]);
-    io.out(brief ? briefText(adviceBrief(advice), io.outColors) : text(options.output));
-    return EXIT.good;
+    const json = adviceJson(advice);
+    writeStudyFiles(options.out, [{ name: 'advice.json', text: json }]);
+    return { answers: [adviceAnswer(advice)], json: () => json };
   });
 }
 
 const SAMPLES_MAX = 1000;
 
-export function define(command: Command, io: Io, finish: Finish): void {
+export function define(command: Command, io: CommandIo, finish: Finish): void {
   command
     .description(
       'If the scenario misses, first tries the remedy that its diagnosis names. Then ' +

@@ -10,12 +10,14 @@ import {
   profileYaml,
   type TimeUnit,
 } from '../../import/index.ts';
+import { jsonText } from '../../output/index.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import type { SourceOptions } from '../observed/load.ts';
 import { withSource } from '../observed/source-options.ts';
 import { durationNs, examples, type Finish } from '../options.ts';
 import { refuseOtherFiles, writeWithBackup } from '../replaceable.ts';
+import type { Outcome } from '../reply.ts';
 
 export interface CalibrateCommandOptions extends SourceOptions {
   /**
@@ -60,7 +62,7 @@ async function calibrateCommand(
   files: readonly string[],
   options: CalibrateCommandOptions,
   io: Io,
-): Promise<number> {
+): Promise<Outcome> {
   if (options.fromPrometheus !== undefined) {
     const { importCommand } = await import('./import.ts');
     const out = options.out ?? `${options.name ?? 'cluster'}.yaml`;
@@ -75,30 +77,26 @@ async function calibrateCommand(
   const inputs = files.map((name) => ({ name, text: readTextFile(name, read) }));
   const calibration = calibrate(inputs, libraryOptions(options));
   const { profile } = calibration;
+  const json = (): string => jsonText(calibration);
+  const report = calibrationText(calibration);
   if (profile === null) {
-    if (options.output === 'json') io.out(`${JSON.stringify(calibration, null, 2)}\n`);
-    io.err(calibrationText(calibration));
-    return EXIT.invalidScenario;
+    io.err(report);
+    return { code: EXIT.invalidScenario, json };
   }
   const yaml = profileYaml(profile, calibration);
   if (options.out === '-') {
-    // The profile goes to stdout, so the report goes to stderr.
-    io.out(yaml);
-    io.err(calibrationText(calibration));
-    return EXIT.good;
+    io.err(report);
+    return { raw: yaml };
   }
   const path = options.out ?? `${profile.name.replace(/[^A-Za-z0-9._-]+/g, '-')}.yaml`;
   refuseOtherFiles(path, 'DiskProfile');
   writeWithBackup(path, yaml, io);
-  if (options.output === 'json') {
-    io.out(`${JSON.stringify(calibration, null, 2)}\n`);
-    return EXIT.good;
-  }
-  io.out(calibrationText(calibration));
+  if (options.output === 'json') return { json };
   const relative = /^[./]/.test(path) ? path : `./${path}`;
   const named = /^[\w./-]+$/.test(relative) ? relative : JSON.stringify(relative);
-  io.out(`\nWrote ${path}. To use it in a scenario: disk: { fsync: { profile: ${named} } }\n`);
-  return EXIT.good;
+  return {
+    raw: `${report}\nWrote ${path}. To use it in a scenario: disk: { fsync: { profile: ${named} } }\n`,
+  };
 }
 
 const TIME_UNITS = ['ns', 'us', 'ms', 's'];

@@ -2,14 +2,13 @@
 
 import { type Command, Option } from 'commander';
 import {
-  briefText,
-  capacityBrief,
+  capacityAnswer,
   capacityEstimateLine,
   capacityFile,
-  capacityReport,
+  capacityJson,
+  capacityVerdict,
   frontierPicture,
   growthPictures,
-  renderReport,
 } from '../../output/index.ts';
 import {
   answer,
@@ -24,7 +23,8 @@ import { valueText } from '../../scenario/index.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import type { ResultSet, Study } from '../../study/index.ts';
 import { quoteCommand } from '../errors.ts';
-import { type ExtraOutputs, STUDY_KINDS, wantsExtraOutputs } from '../export-kinds.ts';
+import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
+import { withExtras } from '../extra-outputs.ts';
 import type { Io } from '../io.ts';
 import {
   examples,
@@ -35,6 +35,7 @@ import {
   withExecutor,
   withPlaces,
 } from '../options.ts';
+import type { Outcome } from '../reply.ts';
 import { writeAnswerFiles } from '../workbench/answer-files.ts';
 import {
   estimatePrinter,
@@ -65,12 +66,6 @@ function repeatOf(file: string, options: CapacityCommandOptions): string {
   return quoteCommand(['capacity', file, ...own, ...planFlags(options)]);
 }
 
-/** Inconclusive if any search is, and bad if none found a passing value. */
-function verdictOf(answers: readonly CapacityAnswer[]): keyof typeof PLAN_EXITS {
-  if (answers.some(({ verdict }) => verdict === 'undecided')) return 'undecided';
-  return answers.every(({ verdict }) => verdict === 'bad') ? 'bad' : 'good';
-}
-
 /** Collects the results of all tried values. The runs are stored, so none is simulated again. */
 async function resultsOf(
   tried: readonly Tried[],
@@ -84,7 +79,7 @@ async function resultsOf(
   return { name, points, modelRevision: MODEL_REVISION, version: VERSION, command };
 }
 
-function capacityCommand(file: string, options: CapacityCommandOptions, io: Io): Promise<number> {
+function capacityCommand(file: string, options: CapacityCommandOptions, io: Io): Promise<Outcome> {
   return studyIn(options, io, async (study) => {
     const search = { ...planOptions(options, study), tier: options.tier };
     const read = scenarioReader('capacity', file, options, io);
@@ -104,24 +99,16 @@ function capacityCommand(file: string, options: CapacityCommandOptions, io: Io):
     const pictures = [...growthPictures(answers), ...(picture === null ? [] : [picture])];
     const files = writeAnswerFiles(options.out, csv, pictures);
     const { name } = scenarioAt(range.low);
-    const found = { name, command: repeatOf(file, options), verdict: verdictOf(answers), answers };
-    const findings = { ...found, plot: picture?.plot ?? [], constants: knownConstants() };
-    const report = capacityReport(findings);
-    const brief = capacityReport({ ...findings, briefFor: files });
-    const data = { kind: 'wavetank/capacity/v1', ...found };
-    if (options.output === 'text' && !options.details) {
-      const screens = answers.map((one) => briefText(capacityBrief(one), io.outColors));
-      io.out([...screens, ...(picture ? [`${picture.plot.join('\n')}\n`] : [])].join('\n'));
-    } else {
-      io.out(renderReport(options.details ? report : brief, data, options.output, io.outColors));
-    }
-    if (wantsExtraOutputs(options)) {
-      const { showFindings, showStudy } = await import('../exports.ts');
-      const whole = { report, pictures, tables: [csv] };
-      if (tried.length === 0) await showFindings(whole, found.command, options, io);
-      else await showStudy(await resultsOf(tried, found.command, study), whole, options, io);
-    }
-    return PLAN_EXITS[found.verdict];
+    const command = repeatOf(file, options);
+    const plot = picture?.plot ?? [];
+    const findings = { name, command, answers, plot, constants: knownConstants(), briefFor: files };
+    const whole = { answer: capacityAnswer(findings), pictures, tables: [csv] };
+    const code = PLAN_EXITS[capacityVerdict(answers)];
+    const reply = { code, answers: [whole.answer], json: () => capacityJson(findings) };
+    return withExtras(reply, options, async ({ exportStudy }) => {
+      const set = tried.length === 0 ? null : await resultsOf(tried, command, study);
+      return exportStudy(whole, set, options, io);
+    });
   });
 }
 

@@ -3,14 +3,14 @@
 import { type Command, Option } from 'commander';
 import { isDirectory } from '../../host/index.ts';
 import { type ClusterComparisonVerdict, compareWithCluster } from '../../observed/index.ts';
-import { observedCsv } from '../../output/index.ts';
+import { jsonText, observedCsv } from '../../output/index.ts';
 import { planRuns, type RunResult } from '../../run/index.ts';
 import { type ExecuteOptions, execute } from '../execute.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { loadScenario } from '../load.ts';
+import { clusterAnswer } from '../observed/cluster-answer.ts';
 import { loadObservation, type SourceOptions } from '../observed/load.ts';
-import { comparisonText } from '../observed/screens.ts';
 import { withSource } from '../observed/source-options.ts';
 import {
   detailsOption,
@@ -21,6 +21,7 @@ import {
   setOption,
   withExecutor,
 } from '../options.ts';
+import type { Outcome } from '../reply.ts';
 import { readResults } from '../workbench/result-set.ts';
 
 export interface CompareClusterOptions extends SourceOptions {
@@ -31,7 +32,6 @@ export interface CompareClusterOptions extends SourceOptions {
   readonly executor?: ExecuteOptions['executor'];
   readonly all: boolean;
   readonly details: boolean;
-  readonly output: 'text' | 'csv' | 'json';
 }
 
 const CODES: Readonly<Record<ClusterComparisonVerdict, ExitCode>> = {
@@ -45,16 +45,19 @@ async function compareClusterCommand(
   sources: readonly string[],
   options: CompareClusterOptions,
   io: Io,
-): Promise<number> {
+): Promise<Outcome> {
   const observation = await loadObservation(sources, options, io);
   if (observation === null) return EXIT.invalidScenario;
   const runs = await runsOf(scenario, options, io);
   if (typeof runs === 'number') return runs;
   const against = compareWithCluster(runs, observation);
-  if (options.output === 'csv') io.out(observedCsv(against.rows));
-  else if (options.output === 'json') io.out(`${JSON.stringify(against, null, 2)}\n`);
-  else io.out(comparisonText(against, options, io.outColors));
-  return CODES[against.verdict];
+  return {
+    code: CODES[against.verdict],
+    answers: [clusterAnswer(against, options.all)],
+    isDetailed: options.details || options.all,
+    json: () => jsonText(against),
+    csv: () => observedCsv(against.rows),
+  };
 }
 
 /** Returns the first point's runs, read from a result directory or simulated from a scenario. */

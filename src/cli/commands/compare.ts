@@ -9,20 +9,24 @@ import {
 } from '../../analyze/index.ts';
 import { UserError } from '../../host/index.ts';
 import {
-  briefText,
   type ComparisonFindings,
   clusterText,
-  comparisonBrief,
+  comparisonAnswer,
   comparisonFiles,
-  comparisonReport,
-  type ReportFormat,
-  renderReport,
+  comparisonJson,
 } from '../../output/index.ts';
-import type { ResultSet, Study } from '../../study/index.ts';
-import { type Compared, compareSets, readGates, WarmUps } from '../../study/index.ts';
+import {
+  type Compared,
+  compareSets,
+  type ResultSet,
+  readGates,
+  type Study,
+  WarmUps,
+} from '../../study/index.ts';
 import { quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
-import { type ExtraOutputs, STUDY_KINDS, wantsExtraOutputs } from '../export-kinds.ts';
+import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
+import { withExtras } from '../extra-outputs.ts';
 import type { Io } from '../io.ts';
 import {
   antitheticOption,
@@ -39,6 +43,7 @@ import {
   withExecutor,
   withPlaces,
 } from '../options.ts';
+import type { Outcome } from '../reply.ts';
 import { writeStudyFiles } from '../study-files.ts';
 import { allOf, readSetting, resultsOf, simulatePoints } from '../workbench/result-set.ts';
 import { Interrupted, studyIn } from '../workbench/study.ts';
@@ -57,7 +62,6 @@ export interface CompareCommandOptions extends ExtraOutputs {
   /** Number of samples of the model constants; 0 turns sampling off. */
   readonly uncertainty: number;
   readonly details: boolean;
-  readonly output: ReportFormat;
 }
 
 function checkSelectors(texts: readonly string[]): void {
@@ -105,7 +109,7 @@ async function compareCommand(
   names: readonly string[],
   options: CompareCommandOptions,
   io: Io,
-): Promise<number> {
+): Promise<Outcome> {
   if (names.length < 2) {
     throw new UserError({
       code: 'WT8037',
@@ -165,7 +169,7 @@ async function tell(
   compared: readonly Compared[],
   options: CompareCommandOptions,
   io: Io,
-): Promise<number> {
+): Promise<Outcome> {
   tellRevisions(sets, io);
   reportSizes(sets, io);
   const warmUps = new WarmUps();
@@ -187,22 +191,21 @@ async function tell(
     options.out,
     tables.map((csv) => ({ name: csv.name, text: csv.chunks() })),
   );
-  const report = comparisonReport(found, options);
-  const data = { kind: 'wavetank/comparison/v1', ...found };
-  // These options ask for rows or columns that only the full table has.
-  const full =
-    options.details || options.all || options.metric.length > 0 || options.uncertainty > 0;
-  if (full || options.output !== 'text')
-    io.out(renderReport(report, data, options.output, io.outColors));
-  else io.out(briefText(comparisonBrief(found, options), io.outColors));
-  if (wantsExtraOutputs(options)) {
-    const { showStudy } = await import('../exports.ts');
-    const set = { ...allOf(sets), command: repeatOf(names, options) };
-    await showStudy(set, { report, pictures: [], tables }, options, io);
-  }
+  const answer = comparisonAnswer(found, options);
   const status = exitStatusOf(found.gates.map(({ verdict }) => verdict));
   const undecided = found.gates.length > 0 && sets.some((set) => set.incomplete);
-  return undecided ? Math.max(status, EXIT.inconclusive) : status;
+  const reply = {
+    code: undecided ? Math.max(status, EXIT.inconclusive) : status,
+    answers: [answer],
+    // These options ask for rows or columns that only the full table has.
+    isDetailed:
+      options.details || options.all || options.metric.length > 0 || options.uncertainty > 0,
+    json: () => comparisonJson(found),
+  };
+  return withExtras(reply, options, ({ exportStudy }) => {
+    const set = { ...allOf(sets), command: repeatOf(names, options) };
+    return exportStudy({ answer, pictures: [], tables }, set, options, io);
+  });
 }
 
 const COMPARE_FOLDER = 'results/compare';

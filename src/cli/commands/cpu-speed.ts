@@ -4,9 +4,9 @@
  */
 import { gzipSync } from 'node:zlib';
 import type { Command } from 'commander';
-import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish } from '../options.ts';
+import type { Reply } from '../reply.ts';
 
 /** CPU time of one round at `cpuSpeed: 1`. docs/models/machine.md says how it was calibrated. */
 const REFERENCE_ROUND_US = 14_000;
@@ -39,13 +39,12 @@ export function speedReport(roundsUs: readonly number[]): string {
   );
 }
 
-async function cpuSpeedCommand(io: Io): Promise<number> {
+function cpuSpeedCommand(): Reply {
   const text = podList();
-  io.out(speedReport(Array.from({ length: ROUNDS }, () => roundUs(text))));
-  return EXIT.good;
+  return { raw: speedReport(Array.from({ length: ROUNDS }, () => roundUs(text))) };
 }
 
-export function define(command: Command, io: Io, finish: Finish): void {
+export function define(command: Command, _: Io, finish: Finish): void {
   command
     .description(
       'Measures one core for about a second and prints the cpuSpeed line of a scenario. Run it ' +
@@ -53,6 +52,6 @@ export function define(command: Command, io: Io, finish: Finish): void {
     )
     .addHelpText('after', examples([['cpu-speed', 'prints a line such as cpuSpeed: 1.4']]))
     .action(async () => {
-      await finish(cpuSpeedCommand(io));
+      await finish(cpuSpeedCommand());
     });
 }

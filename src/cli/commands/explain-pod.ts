@@ -7,11 +7,20 @@ import type { Command } from 'commander';
 import { parse } from 'csv-parse/sync';
 import { readTextChunks, UserError } from '../../host/index.ts';
 import { linesOfChunks } from '../../import/index.ts';
-import { PART_SEPARATOR } from '../../output/index.ts';
+import {
+  type Answer,
+  type Cell,
+  lines,
+  PART_SEPARATOR,
+  right,
+  span,
+  table,
+} from '../../output/index.ts';
 import { nearestName } from '../../scenario/index.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish, integerBetween } from '../options.ts';
+import type { Outcome } from '../reply.ts';
 
 type PodRow = Readonly<Record<string, string>>;
 
@@ -47,7 +56,7 @@ async function explainPodCommand(
   pod: string,
   options: ExplainPodOptions,
   io: Io,
-): Promise<number> {
+): Promise<Outcome> {
   const file = join(folder, 'pods.csv');
   if (existsSync(folder) && !existsSync(file)) {
     throw new UserError({
@@ -80,11 +89,7 @@ async function explainPodCommand(
     io.err(`  ${WHICH}\n  ${NOT_THERE}\n`);
     return EXIT.usage;
   }
-  found.forEach((row, i) => {
-    if (i > 0) io.out('\n');
-    io.out(explainRow(row, io));
-  });
-  return EXIT.good;
+  return { answers: found.map(podAnswer) };
 }
 
 /**
@@ -92,8 +97,8 @@ async function explainPodCommand(
  * Other rows are not parsed, because a sweep's file can have hundreds of megabytes.
  */
 function readRows(file: string, run: string, pod: string) {
-  const lines = linesOfChunks(readTextChunks(file, 'table of pods'));
-  const kept = [lines.next().value ?? ''];
+  const read = linesOfChunks(readTextChunks(file, 'table of pods'));
+  const kept = [read.next().value ?? ''];
   if (!kept[0].split(',').includes('removed')) {
     throw new UserError({
       code: 'WT8004',
@@ -103,7 +108,7 @@ function readRows(file: string, run: string, pod: string) {
     });
   }
   let elsewhere = '';
-  for (const line of lines) {
+  for (const line of read) {
     const [point, replication, path = ''] = line.split(',', 3);
     if (line.startsWith(run)) kept.push(line);
     else if (elsewhere === '' && matchesName(path, pod)) {
@@ -129,30 +134,30 @@ function matchesName(path: string, asked: string): boolean {
   return path === asked || name === asked || `pod/${name}` === asked;
 }
 
-function explainRow(row: PodRow, io: Io): string {
-  const { bold, dim } = io.outColors;
-  const lines = [bold(row.pod), `  ${outcomeOf(row)}`];
-  const attempts = Number(row.attempts);
-  if (row.attempt_s !== '') {
-    const times = attempts === 1 ? 'one attempt' : `${attempts} attempts, the last`;
-    lines.push(
-      `  ${times} at ${row.attempt_s} s: ${row.examined} of ${row.nodes} nodes examined, ` +
-        `${row.feasible} feasible`,
-    );
-    if (row.feasible !== '0' && row.examined !== row.nodes) lines.push(`    ${UNEXAMINED}`);
-    for (const part of parts(row.removed))
-      lines.push(`    removed  ${part} ${part.endsWith(' = 1') ? 'node' : 'nodes'}`);
-    const top = parts(row.top);
-    for (const part of top) lines.push(`    score    ${part}`);
-    if (top.length > 1 && scoreOf(top[0]) === scoreOf(top[1]))
-      lines.push('    chosen at random among the nodes with the best score');
-    if (row.preemption !== '') lines.push(`    preemption: ${row.preemption}`);
-  } else {
-    lines.push('  no scheduling attempt was made');
-    if (row.node === '' && !row.reason) lines.push(`    ${UNTRIED}`);
-  }
-  lines.push('', ...stageLines(row, dim));
-  return `${lines.join('\n')}\n`;
+function podAnswer(row: PodRow): Answer {
+  const stages = table(['stage', right('at'), right('after the previous')], stageRows(row));
+  return {
+    verdict: span(`${row.pod} ${outcomeOf(row)}`),
+    blocks: [lines(...attemptTexts(row)), stages],
+  };
+}
+
+function attemptTexts(row: PodRow): string[] {
+  if (row.attempt_s === '')
+    return ['no scheduling attempt was made', row.node === '' && !row.reason ? UNTRIED : ''];
+  const times = row.attempts === '1' ? 'one attempt' : `${row.attempts} attempts, the last`;
+  const top = parts(row.top);
+  const isTie = top.length > 1 && numberOf(top[0]) === numberOf(top[1]);
+  return [
+    `${times} at ${row.attempt_s} s: ${row.examined} of ${row.nodes} nodes examined, ${row.feasible} feasible`,
+    row.feasible !== '0' && row.examined !== row.nodes ? UNEXAMINED : '',
+    ...parts(row.removed).map(
+      (part) => `removed  ${part} ${numberOf(part) === '1' ? 'node' : 'nodes'}`,
+    ),
+    ...top.map((part) => `score    ${part}`),
+    isTie ? 'chosen at random among the nodes with the best score' : '',
+    row.preemption && `preemption: ${row.preemption}`,
+  ];
 }
 
 function outcomeOf(row: PodRow): string {
@@ -180,13 +185,13 @@ function parts(text: string): string[] {
   return text === '' ? [] : text.split(PART_SEPARATOR);
 }
 
-/** Extracts the score from text such as 'worker-3 = 697'. */
-function scoreOf(part: string): string {
+/** Extracts the number from text such as 'worker-3 = 697'. */
+function numberOf(part: string): string {
   return part.replace(/^.* = /, '');
 }
 
-function stageLines(row: PodRow, dim: (text: string) => string): string[] {
-  const lines: string[] = [];
+function stageRows(row: PodRow): Cell[][] {
+  const rows: Cell[][] = [];
   let before = Number.NaN;
   for (const [name, cell] of Object.entries(row)) {
     const stage = STAGE_COLUMN.exec(name)?.[1];
@@ -194,10 +199,10 @@ function stageLines(row: PodRow, dim: (text: string) => string): string[] {
     const at = Number(cell);
     const tookMs = Math.round((at - before) * 1e4) / 10;
     const took = Number.isNaN(before) ? '' : `${tookMs < 0 ? '' : '+'}${tookMs.toFixed(1)} ms`;
-    lines.push(`  ${stage.padEnd(18)} ${at.toFixed(4).padStart(10)} s  ${dim(took)}`);
+    rows.push([stage, `${at.toFixed(4)} s`, span(took, 'dim')]);
     before = at;
   }
-  return lines;
+  return rows;
 }
 
 export function define(command: Command, io: Io, finish: Finish): void {

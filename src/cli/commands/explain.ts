@@ -6,6 +6,7 @@ import { explain } from '../../scenario/index.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish } from '../options.ts';
+import type { Outcome } from '../reply.ts';
 
 /** Generic explanations, by code prefix, for errors whose message already has the details. */
 const FAMILIES: readonly (readonly [string, string])[] = [
@@ -32,18 +33,12 @@ function codeText(code: string): string {
   return family === undefined ? '' : `${code}  ${family[1]}`;
 }
 
-async function explainCommand(given: string, io: Io): Promise<number> {
+function explainCommand(given: string, io: Io): Outcome {
   const path = /^wt\d{4}$/i.test(given) ? given.toUpperCase() : given;
   const text = codeText(path);
-  if (text !== '') {
-    io.out(`${text}\n`);
-    return EXIT.good;
-  }
+  if (text !== '') return { raw: `${text}\n` };
   const explanation = explain(path);
-  if (explanation.found) {
-    io.out(`${explanation.text}\n`);
-    return EXIT.good;
-  }
+  if (explanation.found) return { raw: `${explanation.text}\n` };
   io.err(`${explanation.message}\n`);
   if (explanation.nearest !== '') io.err(`  did you mean ${explanation.nearest}?\n`);
   io.err('  hint: wavetank explain lists the top-level fields\n');

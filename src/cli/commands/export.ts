@@ -2,11 +2,11 @@
 
 import { type Command, InvalidArgumentError } from 'commander';
 import { UserError } from '../../host/index.ts';
-import { EXIT } from '../exit-codes.ts';
 import { EXPORT_KINDS, type Export, exportOf, START_DEFAULT_S } from '../export-kinds.ts';
 import { type ExportedRun, exportResults } from '../exports.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish, integerBetween } from '../options.ts';
+import type { Reply } from '../reply.ts';
 
 export interface ExportCommandOptions extends ExportedRun {
   readonly out: readonly Export[];
@@ -16,7 +16,7 @@ async function exportCommand(
   folder: string,
   options: ExportCommandOptions,
   io: Io,
-): Promise<number> {
+): Promise<Reply> {
   if (options.out.length === 0) {
     const hint = `Pass --out KIND or --out KIND=PATH (repeatable). Kinds: ${EXPORT_KINDS.join(', ')}`;
     throw new UserError({
@@ -26,8 +26,8 @@ async function exportCommand(
       hint,
     });
   }
-  for (const place of await exportResults(folder, io, options.out, options)) io.out(`${place}\n`);
-  return EXIT.good;
+  const places = await exportResults(folder, io, options.out, options);
+  return { raw: `${places.join('\n')}\n` };
 }
 
 function collectExport(text: string, earlier: readonly Export[]): Export[] {

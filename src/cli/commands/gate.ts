@@ -14,14 +14,11 @@ import {
 import { UserError } from '../../host/index.ts';
 import {
   bencherJson,
-  briefText,
   type CheckReport,
   checkMarkdown,
-  gateBrief,
-  gateDetails,
+  gateAnswer,
   githubBenchmark,
   junitXml,
-  obstacleOf,
 } from '../../output/index.ts';
 import { MODEL_REVISION } from '../../run/index.ts';
 import type { ThresholdScenario } from '../../scenario/index.ts';
@@ -39,6 +36,7 @@ import {
   withExecutor,
 } from '../options.ts';
 import { checkReplaceable, type OutputKind, writeStudyFile } from '../replaceable.ts';
+import type { Outcome } from '../reply.ts';
 import { readResults, simulatePoints } from '../workbench/result-set.ts';
 
 export interface GateCommandOptions {
@@ -47,7 +45,6 @@ export interface GateCommandOptions {
   /** Allowed regression of a threshold's statistic from the baseline, in percent. */
   readonly maxChange: number;
   readonly tolerance?: readonly string[];
-  readonly details: boolean;
   readonly allowMissingBaseline?: boolean;
   readonly rerun: boolean;
   readonly junit?: string;
@@ -152,7 +149,7 @@ function readTolerances(earlier: Tolerances, text: string): Tolerances {
   });
 }
 
-async function gateCommand(folder: string, options: GateCommandOptions, io: Io): Promise<number> {
+async function gateCommand(folder: string, options: GateCommandOptions, io: Io): Promise<Outcome> {
   const tolerances = (options.tolerance ?? []).reduce(readTolerances, DEFAULT_TOLERANCES);
   const set = readResults(folder, io);
   for (const [path, kind] of reportFiles(options)) checkReplaceable(path, kind);
@@ -171,9 +168,7 @@ async function gateCommand(folder: string, options: GateCommandOptions, io: Io):
     ...(set.points.length > 0 && { summary: summaryOf(set, thresholds) }),
   };
   writeReports(report, options);
-  if (options.details) io.out(gateDetails(report, io.outColors));
-  else io.out(briefText(gateBrief(report, obstacleOf(report)), io.outColors));
-  return gateStatus(report);
+  return { code: gateStatus(report), answers: [gateAnswer(report)] };
 }
 
 export function define(command: Command, io: Io, finish: Finish): void {

@@ -3,14 +3,12 @@ import { basename, relative } from 'node:path';
 import { type Command, Option } from 'commander';
 import {
   type ClusterImport,
-  clusterImportText,
   type Diagnostic,
   type ImportInput,
   importCluster,
   listed,
 } from '../../import/index.ts';
 import { printable } from '../../scenario/index.ts';
-import type { FittedCluster } from '../../study/index.ts';
 import { quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import { inputsOf, manifestFiles } from '../inputs.ts';
@@ -22,6 +20,7 @@ import { type Capture, checkSavable, saveCapture, savedCaptures } from '../live/
 import { printNotes } from '../notes.ts';
 import { isAddress } from '../observed/address.ts';
 import { withoutMetrics } from '../observed/capture-files.ts';
+import { importReply } from '../observed/import-answer.ts';
 import {
   type Fetched,
   fetchSources,
@@ -30,10 +29,10 @@ import {
   sourceWords,
 } from '../observed/load.ts';
 import { runFit } from '../observed/run-fit.ts';
-import { fitText } from '../observed/screens.ts';
 import { withSource } from '../observed/source-options.ts';
 import { durationNs, examples, type Finish } from '../options.ts';
 import { refuseOtherFiles, writeWithBackup } from '../replaceable.ts';
+import type { Outcome } from '../reply.ts';
 
 export interface ImportCommandOptions extends SourceOptions {
   readonly out: string;
@@ -166,31 +165,11 @@ async function readInputs(
 const isWithin = (argument: string, path: string): boolean =>
   !relative(argument, path).startsWith('..');
 
-function reportOf(
-  dump: ClusterImport | undefined,
-  fitted: FittedCluster | null,
-  { output }: ImportCommandOptions,
-  io: Io,
-): string {
-  if (output === 'text') {
-    return [dump && clusterImportText(dump), fitted && fitText(fitted, io.outColors)]
-      .filter(Boolean)
-      .join('\n');
-  }
-  const { kinds = [], notes = [] } = dump ?? {};
-  const {
-    draft: { assumptions = [], gaps = [], growth = [] } = {},
-    cautions = [],
-    figures = [],
-  } = fitted ?? {};
-  return `${JSON.stringify({ kinds, notes, gaps, assumptions, cautions, figures, growth }, null, 2)}\n`;
-}
-
 export async function importCommand(
   files: readonly string[],
   options: ImportCommandOptions,
   io: Io,
-): Promise<number> {
+): Promise<Outcome> {
   const { out, fromPrometheus = [] } = options;
   if (out !== '-') refuseOtherFiles(out, 'Scenario');
   const name = options.name ?? (basename(out).replace(/\.ya?ml$|^-$/, '') || 'imported');
@@ -201,11 +180,10 @@ export async function importCommand(
     return EXIT.invalidScenario;
   };
   if (dump?.yaml === null) {
-    io.err(reportOf(dump, null, options, io));
     if (dump.notes.every(({ level }) => level !== 'error') && options.output === 'text') {
       printNotes([NOTHING_USABLE], io);
     }
-    return refuse();
+    return { ...importReply(dump, null), isAside: true, code: refuse() };
   }
   const metricsFiles = fromPrometheus.filter((source) => !isAddress(source));
   const hasMetrics = metrics.inputs.length + metricsFiles.length > 0;
@@ -221,20 +199,14 @@ export async function importCommand(
     io,
   ).finally(() => interrupts.dispose());
   if (fitted === null) return interrupts.signal.aborted ? EXIT.interrupted : refuse();
-  const report = reportOf(dump, fitted, options, io);
-  if (out === '-') {
-    io.out(fitted.text);
-    io.err(report);
-    return EXIT.good;
-  }
+  if (out === '-') return { ...importReply(dump, fitted), raw: fitted.text, isAside: true };
   writeWithBackup(out, fitted.text, io);
-  io.out(report);
   const next = fitted.draft.nodes > 0 ? ['size', out, '--grow', '3'] : ['run', out];
-  if (options.output === 'json') return EXIT.good;
-  io.out(`\nWrote ${out}. Next: ${quoteCommand(next)}\n`);
   const compare = quoteCommand(['compare-cluster', out, ...sourceWords(fromPrometheus, options)]);
-  if (fromPrometheus.length > 0) io.out(`To check its accuracy: ${compare}\n`);
-  return EXIT.good;
+  return importReply(dump, fitted, [
+    `Wrote ${out}. Next: ${quoteCommand(next)}`,
+    fromPrometheus.length > 0 ? `To check its accuracy: ${compare}` : '',
+  ]);
 }
 
 export function define(command: Command, io: Io, finish: Finish): void {

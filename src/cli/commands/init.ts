@@ -2,23 +2,20 @@
 
 import { type Command, Option } from 'commander';
 import { createTextFile } from '../../host/index.ts';
+import { span } from '../../output/index.ts';
 import { initTemplate, type TemplateName } from '../../scenario/index.ts';
 import { quoteCommand } from '../errors.ts';
-import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish } from '../options.ts';
+import type { Reply } from '../reply.ts';
 
-async function initCommand(file: string, template: TemplateName, io: Io): Promise<number> {
-  if (file === '-') {
-    io.out(initTemplate(template));
-    return EXIT.good;
-  }
+function initCommand(file: string, template: TemplateName): Reply {
+  if (file === '-') return { raw: initTemplate(template) };
   createTextFile(file, initTemplate(template));
-  io.out(`Wrote ${file}. Next: ${quoteCommand(['run', file])}\n`);
-  return EXIT.good;
+  return { answers: [{ verdict: span(`Wrote ${file}. Next: ${quoteCommand(['run', file])}`) }] };
 }
 
-export function define(command: Command, io: Io, finish: Finish): void {
+export function define(command: Command, _: Io, finish: Finish): void {
   command
     .description('Writes a commented starter scenario. Never overwrites a file.')
     .argument('[file]', 'output file', 'scenario.yaml')
@@ -35,6 +32,6 @@ export function define(command: Command, io: Io, finish: Finish): void {
       ]),
     )
     .action(async (file: string, { template }) => {
-      await finish(initCommand(file, template, io));
+      await finish(initCommand(file, template));
     });
 }

@@ -3,12 +3,14 @@ import { existsSync, readFileSync } from 'node:fs';
 import type { Command } from 'commander';
 import { quantile } from '../../../engine/dist/index.ts';
 import { formatNs, namedProfiles } from '../../import/index.ts';
+import { section, span, table } from '../../output/index.ts';
 import { exampleFiles, experimentFile, experimentNames } from '../bundled.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { type Entry, faultKinds, workloadKinds } from '../library.ts';
 import { metricCatalog } from '../metric-catalog.ts';
 import { examples, type Finish } from '../options.ts';
+import type { Outcome } from '../reply.ts';
 
 const SECTIONS: Readonly<Record<string, { title: string; entries: (io: Io) => Entry[] }>> = {
   experiments: {
@@ -62,27 +64,21 @@ function profiles(): Entry[] {
   });
 }
 
-function print(title: string, entries: readonly Entry[], io: Io): void {
-  io.out(`${io.outColors.bold(title)}\n`);
-  const width = Math.max(0, ...entries.map((entry) => entry.name.length));
-  for (const { name, text } of entries) {
-    io.out(`  ${io.outColors.cyan(name.padEnd(width))}  ${text}\n`.trimEnd());
-    io.out('\n');
-  }
-}
-
-async function listCommand(what: string, io: Io): Promise<number> {
+function listCommand(what: string, io: Io): Outcome {
   if (what !== '' && !Object.hasOwn(SECTIONS, what)) {
     io.err(`cannot list '${what}': unknown category\n`);
     io.err(`  expected: one of ${Object.keys(SECTIONS).join(', ')}\n`);
     return EXIT.usage;
   }
   const names = what === '' ? Object.keys(SECTIONS) : [what];
-  names.forEach((name, i) => {
-    if (i > 0) io.out('\n');
-    print(SECTIONS[name].title, SECTIONS[name].entries(io), io);
+  const sections = names.map((one) => {
+    const rows = SECTIONS[one].entries(io).map(({ name, text }) => [span(name, 'strong'), text]);
+    return section(SECTIONS[one].title, table(['', ''], rows));
   });
-  return EXIT.good;
+  return {
+    answers: [{ verdict: span(''), details: () => ({ title: '', sections }) }],
+    isDetailed: true,
+  };
 }
 
 export function define(command: Command, io: Io, finish: Finish): void {

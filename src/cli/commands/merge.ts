@@ -5,7 +5,8 @@ import { UserError } from '../../host/index.ts';
 import { encodeRun, type RunResult } from '../../run/index.ts';
 import { claimResults } from '../earlier-results.ts';
 import { EXIT } from '../exit-codes.ts';
-import { type ExtraOutputs, wantsExtraOutputs } from '../export-kinds.ts';
+import type { ExtraOutputs } from '../export-kinds.ts';
+import { withExtras } from '../extra-outputs.ts';
 import type { Io } from '../io.ts';
 import { plansOf } from '../load.ts';
 import {
@@ -17,6 +18,7 @@ import {
   withPlaces,
 } from '../options.ts';
 import { Progress } from '../progress.ts';
+import type { Outcome } from '../reply.ts';
 import { defaultFolder } from '../results.ts';
 import { DirectoryStore } from '../workbench/run-store.ts';
 import {
@@ -32,7 +34,6 @@ import { finishSweep } from '../workbench/sweep-results.ts';
 import { checkFileNames } from './run.ts';
 
 export interface MergeCommandOptions extends ExtraOutputs {
-  readonly details: boolean;
   readonly out?: string;
   readonly files?: readonly string[];
 }
@@ -95,7 +96,7 @@ async function mergeCommand(
   folders: readonly string[],
   options: MergeCommandOptions,
   io: Io,
-): Promise<number> {
+): Promise<Outcome> {
   checkFileNames(options.files ?? []);
   const first = readShards(folders);
   const loaded = loadSweep(first.file, first.plan, io, first.source);
@@ -121,15 +122,8 @@ async function mergeCommand(
     if (missing.length > 0) tellHoles(missing, distinct, first);
     const command = sweepCommandLine(first.file, first.plan);
     const given = { loaded, folder, store, command, interrupted: false };
-    const code = finishSweep(
-      { ...given, details: options.details, files: options.files, wallMs: progress.elapsedMs() },
-      io,
-    );
-    if (wantsExtraOutputs(options)) {
-      const { writeExtraOutputs } = await import('../exports.ts');
-      await writeExtraOutputs(folder, options, io);
-    }
-    return code;
+    const reply = finishSweep({ ...given, files: options.files, wallMs: progress.elapsedMs() }, io);
+    return await withExtras(reply, options, ({ exportRuns }) => exportRuns(folder, options, io));
   } finally {
     progress.stop();
     unlock();

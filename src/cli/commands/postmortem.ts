@@ -20,7 +20,19 @@ import {
   type Timeline,
   type Trial,
 } from '../../observed/index.ts';
-import { columnsOf, formatShare, formatValue, textTable } from '../../output/index.ts';
+import {
+  type Answer,
+  type Block,
+  formatShare,
+  formatValue,
+  jsonText,
+  lines,
+  right,
+  section,
+  span,
+  table,
+  verbatim,
+} from '../../output/index.ts';
 import { planRuns, type RunResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
 import { quoteCommand } from '../errors.ts';
@@ -33,6 +45,7 @@ import { runFit } from '../observed/run-fit.ts';
 import { unixSeconds, withSource } from '../observed/source-options.ts';
 import { examples, type Finish, seedText, setOption, withExecutor } from '../options.ts';
 import { refuseOtherFiles, writeWithBackup } from '../replaceable.ts';
+import type { Outcome } from '../reply.ts';
 
 export interface PostmortemOptions extends SourceOptions {
   readonly fromPrometheus: readonly string[];
@@ -43,7 +56,6 @@ export interface PostmortemOptions extends SourceOptions {
   readonly seed?: string;
   readonly jobs?: number;
   readonly executor?: ExecuteOptions['executor'];
-  readonly output: 'text' | 'json';
   /** Tries only faults whose name contains one of these strings; all faults if empty. */
   readonly fault: readonly string[];
 }
@@ -52,6 +64,11 @@ export interface PostmortemOptions extends SourceOptions {
 const FINER = 3;
 const FINER_ROUNDS = 2;
 const RANKED = 8;
+const CODES = {
+  found: EXIT.good,
+  'none fits': EXIT.thresholdFailed,
+  'nothing happened': EXIT.inconclusive,
+};
 /** A metric is shown only if the absolute log ratio of its change exceeds this. */
 const SHOWN_LOG = 0.4;
 
@@ -59,7 +76,7 @@ async function postmortemCommand(
   given: string | undefined,
   options: PostmortemOptions,
   io: Io,
-): Promise<number> {
+): Promise<Outcome> {
   if (given === undefined) refuseOtherFiles(options.out, 'Scenario');
   const observation = await loadObservation(
     options.fromPrometheus,
@@ -70,8 +87,8 @@ async function postmortemCommand(
   const timeline = observedTimeline(observation);
   const incident = incidentOf(observation, options) ?? findIncident(timeline);
   if (incident === null) {
-    io.out('No incident found in this time range: no metric doubled or halved.\n');
-    return EXIT.inconclusive;
+    const text = 'No incident found in this time range: no metric doubled or halved.';
+    return { code: EXIT.inconclusive, answers: [{ verdict: span(text, 'warn') }] };
   }
   checkTimeBefore(incident, timeline);
   const interrupts = io.interrupts(() => undefined);
@@ -82,14 +99,20 @@ async function postmortemCommand(
     const simulator = new Simulator(file, schedule, options, interrupts.signal, io);
     const found = await search(simulator, changesOf(timeline, incident), options.fault);
     if (typeof found === 'number') return found;
-    if (options.output === 'json') io.out(json(found, incident, observation));
-    else io.out(screen(found, incident, observation, file, simulator, io));
-    const codes = {
-      found: EXIT.good,
-      'none fits': EXIT.thresholdFailed,
-      'nothing happened': EXIT.inconclusive,
+    const times = {
+      from: clock(observation.from + incident.from),
+      to: clock(observation.from + incident.to),
     };
-    return codes[found.verdict];
+    const when = `${times.from} to ${times.to}, ${Math.round(incident.to - incident.from)} s`;
+    const repeat = (fit: Fit): string =>
+      quoteCommand(['run', file, ...simulator.settings(fit).flatMap((setting) => ['-s', setting])]);
+    return {
+      code: CODES[found.verdict],
+      answers: [postmortemAnswer(found, when, repeat)],
+      isDetailed: true,
+      json: () =>
+        jsonText({ incident: times, verdict: found.verdict, candidates: candidatesIn(found) }),
+    };
   } finally {
     interrupts.dispose();
   }
@@ -223,69 +246,62 @@ function clock(seconds: number): string {
   return `${new Date(seconds * 1000).toISOString().slice(0, 19)}Z`;
 }
 
-function json(postmortem: Postmortem, incident: Incident, { from }: Observation): string {
-  const { verdict, ranking } = postmortem;
-  const candidates = ranking.map(({ candidate, magnitude, explained }) => ({
+function candidatesIn({
+  ranking,
+}: Postmortem): { fault: string; magnitude: string; explained: number }[] {
+  return ranking.map(({ candidate, magnitude, explained }) => ({
     fault: candidate.name,
     magnitude: candidate.text(magnitude),
     explained,
   }));
-  const times = { from: clock(from + incident.from), to: clock(from + incident.to) };
-  return `${JSON.stringify({ incident: times, verdict, candidates }, null, 2)}\n`;
 }
 
-function screen(
-  postmortem: Postmortem,
-  incident: Incident,
-  { from }: Observation,
-  file: string,
-  simulator: Simulator,
-  io: Io,
-): string {
-  const { dim } = io.outColors;
-  const { ranking, verdict, observed } = postmortem;
+function findingOf({ ranking, verdict }: Postmortem, repeat: (fit: Fit) => string): Answer {
   const best = ranking.at(0);
-  const length = Math.round(incident.to - incident.from);
-  const lines = [
-    `Incident: ${clock(from + incident.from)} to ${clock(from + incident.to)}, ${length} s`,
-    '',
-    ...changesTable(observed, best, dim),
-  ];
-  if (best === undefined) {
-    return `${[...lines, '', 'No fault is needed to explain this: runs without a fault vary as much.'].join('\n')}\n`;
-  }
-  const rows = ranking
-    .slice(0, RANKED)
-    .map(({ candidate, magnitude, explained }) => [
-      formatShare(Math.max(0, explained)),
-      candidate.name,
-      candidate.text(magnitude),
-    ]);
-  const columns = columnsOf('right', 'explained').concat(columnsOf('left', 'fault', 'magnitude'));
-  lines.push('', ...textTable(columns, rows, dim), '');
+  if (best === undefined)
+    return {
+      verdict: span(
+        'No fault is needed to explain this: runs without a fault vary as much.',
+        'warn',
+      ),
+    };
   if (verdict === 'none fits') {
     const least = formatShare(EXPLAINED_MIN);
-    lines.push(`No fault fits: the best one explains less than ${least} of the change.`);
-    lines.push(
-      'The cause may be another fault, several faults at once, or something missing from the ' +
-        'scenario.',
-    );
-    return `${lines.join('\n')}\n`;
+    return {
+      verdict: span(
+        `No fault fits: the best one explains less than ${least} of the change.`,
+        'bad',
+      ),
+      footer:
+        'The cause may be another fault, several faults at once, or something missing from the scenario.',
+    };
   }
-  lines.push(
-    `Best match: ${best.candidate.name}, ${best.candidate.text(best.magnitude)}. To simulate it:`,
-  );
-  const settings = simulator.settings(best).flatMap((setting) => ['-s', setting]);
-  lines.push(`  ${quoteCommand(['run', file, ...settings])}`);
-  return `${lines.join('\n')}\n`;
+  return {
+    verdict: span(
+      `Best match: ${best.candidate.name}, ${best.candidate.text(best.magnitude)}.`,
+      'good',
+    ),
+    diagnosis: [lines('To simulate it:'), verbatim([repeat(best)])],
+  };
+}
+
+function postmortemAnswer(found: Postmortem, when: string, repeat: (fit: Fit) => string): Answer {
+  const rows = candidatesIn(found)
+    .slice(0, RANKED)
+    .map(({ fault, magnitude, explained }) => [
+      formatShare(Math.max(0, explained)),
+      fault,
+      magnitude,
+    ]);
+  const sections = [
+    section('Candidates', table([right('explained'), 'fault', 'magnitude'], rows)),
+    section('Changes', changesTable(found.observed, found.ranking.at(0))),
+  ];
+  return { ...findingOf(found, repeat), details: () => ({ title: `Incident: ${when}`, sections }) };
 }
 
 /** Tabulates the metrics that changed in the incident or in the best-fitting simulation. */
-function changesTable(
-  observed: ReadonlyMap<string, Change>,
-  best: Fit | undefined,
-  dim: (text: string) => string,
-): string[] {
+function changesTable(observed: ReadonlyMap<string, Change>, best: Fit | undefined): Block {
   const shown = [...observed.values()].filter(({ key, logDuring }) => {
     const simulated = best?.changes.get(key)?.logDuring ?? 0;
     return Math.abs(logDuring) > SHOWN_LOG || Math.abs(simulated) > SHOWN_LOG;
@@ -296,10 +312,8 @@ function changesTable(
     const values = [before, during, after, run?.before, run?.during, run?.after];
     return [track.name, track.aspect, ...values.map((value) => formatValue(value, unit))];
   });
-  const columns = columnsOf('left', 'observed, then simulated', '').concat(
-    columnsOf('right', 'before', 'during', 'after', 'before', 'during', 'after'),
-  );
-  return textTable(columns, rows, dim);
+  const times = ['before', 'during', 'after'].map(right);
+  return table(['observed, then simulated', '', ...times, ...times], rows);
 }
 
 /** Parses a range such as '2025-01-01T12:03:00Z..2025-01-01T12:05:00Z' into Unix seconds. */

@@ -24,11 +24,12 @@ import {
 import { quoteCommand } from '../errors.ts';
 import { EXIT } from '../exit-codes.ts';
 import { inputsOf } from '../inputs.ts';
-import type { Io } from '../io.ts';
+import type { CommandIo, Io } from '../io.ts';
 import { type Loaded, loadScenario, printProblems } from '../load.ts';
 import { printNotes } from '../notes.ts';
 import { durationNs, examples, type Finish, factorUpTo, placesOf } from '../options.ts';
-import { LONG_TAIL_NS, needsLongTail, outcomeText, SHORT_TAIL_NS } from '../replay-outcome.ts';
+import { LONG_TAIL_NS, needsLongTail, replayOutcome, SHORT_TAIL_NS } from '../replay-outcome.ts';
+import type { Outcome } from '../reply.ts';
 import { checkFileNames, type RunCommandOptions, runLoaded, withRunOptions } from './run.ts';
 
 export interface ReplayCommandOptions extends RunCommandOptions {
@@ -61,8 +62,8 @@ const READING = { label: 'replay', what: 'trace', next: 'building the load' };
 async function replayCommand(
   given: string | undefined,
   options: ReplayCommandOptions,
-  io: Io,
-): Promise<number> {
+  io: CommandIo,
+): Promise<Outcome> {
   checkFileNames(options.files ?? []);
   const files = filesOf(given, options);
   const [input] = inputsOf([files.trace], READING, io);
@@ -98,10 +99,14 @@ async function replayCommand(
   if (late > 0) io.err(`  ${late} pods arrive after the horizon and are not created\n`);
   const command = repeatCommand(given ?? files.trace, options);
   const ran = await runLoaded(withTrace(loaded, trace), command, options, io);
-  if (options.output === 'text') {
-    for (const result of ran.results) io.out(outcomeText(result, trace));
-  }
-  return ran.code;
+  const outcomes = (ran.results ?? []).map((result) => replayOutcome(result, trace));
+  const answers = ran.answers?.map((answer) => ({
+    ...answer,
+    blocks: [...(answer.blocks ?? []), ...outcomes],
+    // The outcomes do not shorten the tables above them.
+    screenLines: Infinity,
+  }));
+  return { ...ran, answers };
 }
 
 function filesOf(given: string | undefined, { nodes }: ReplayCommandOptions) {
@@ -261,7 +266,7 @@ function windowNs(text: string): [number, number] {
   throw new InvalidArgumentError('Expected a time range that starts before it ends.');
 }
 
-export function define(command: Command, io: Io, finish: Finish): void {
+export function define(command: Command, io: CommandIo, finish: Finish): void {
   const factor = factorUpTo(1e9);
   command
     .description(

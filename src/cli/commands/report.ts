@@ -1,11 +1,11 @@
 /** `wavetank report`: renders a results directory as an HTML page, charts or terminal text. */
 
 import type { Command } from 'commander';
-import { EXIT } from '../exit-codes.ts';
 import type { Export } from '../export-kinds.ts';
 import { exportResults, plots, reportInput } from '../exports.ts';
 import type { Io } from '../io.ts';
 import { examples, type Finish } from '../options.ts';
+import type { Reply } from '../reply.ts';
 import { readResults } from '../workbench/result-set.ts';
 
 export interface ReportCommandOptions {
@@ -19,7 +19,7 @@ async function reportCommand(
   folder: string,
   { out = '', svg, png, plot }: ReportCommandOptions,
   io: Io,
-): Promise<number> {
+): Promise<Reply> {
   const pictures = Object.entries({ svg, png }) as [Export['kind'], string | undefined][];
   const asked = pictures.flatMap(([kind, path]) => (path === undefined ? [] : [{ kind, path }]));
   const [page, ...others] = await exportResults(folder, io, [
@@ -27,8 +27,7 @@ async function reportCommand(
     ...asked,
   ]);
   for (const place of others) io.err(`pictures in ${place}\n`);
-  io.out(plot ? plots(reportInput(readResults(folder, io))) : `${page}\n`);
-  return EXIT.good;
+  return { raw: plot ? plots(reportInput(readResults(folder, io))) : `${page}\n` };
 }
 
 export function define(command: Command, io: Io, finish: Finish): void {

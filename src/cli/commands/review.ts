@@ -1,17 +1,10 @@
 /** `wavetank review`: writes a one-page design review of a scenario. */
 
 import { type Command, Option } from 'commander';
-import {
-  briefText,
-  type ReportFormat,
-  renderReport,
-  reviewBrief,
-  reviewReport,
-} from '../../output/index.ts';
+import { reviewAnswer, reviewJson } from '../../output/index.ts';
 import { STUDY_DEFAULTS } from '../../study/defaults.ts';
 import { type ReadWith, review } from '../../study/index.ts';
 import { quoteCommand } from '../errors.ts';
-import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { parseFile } from '../load.ts';
 import {
@@ -25,6 +18,7 @@ import {
   withExecutor,
 } from '../options.ts';
 import { warnOfOtherLeaders } from '../other-leaders.ts';
+import type { Outcome } from '../reply.ts';
 import { writeStudyFiles } from '../study-files.ts';
 import { loadOne, studyIn } from '../workbench/study.ts';
 
@@ -33,8 +27,6 @@ export interface ReviewCommandOptions {
   readonly seed?: string;
   /** Time until a lasting failure is repaired, in ns. */
   readonly recoveryTimeNs: number;
-  readonly details: boolean;
-  readonly output: ReportFormat;
   readonly out: string;
   readonly jobs?: number;
   readonly executor?: string;
@@ -46,7 +38,7 @@ function lastOfEach(set: readonly string[]): string[] {
   return set.filter((text, i) => !set.slice(i + 1).some((later) => pathOf(later) === pathOf(text)));
 }
 
-function reviewCommand(file: string, options: ReviewCommandOptions, io: Io): Promise<number> {
+function reviewCommand(file: string, options: ReviewCommandOptions, io: Io): Promise<Outcome> {
   return studyIn(options, io, async (study) => {
     const seed = options.seed === undefined ? [] : ['--seed', options.seed];
     const settings = (set: readonly string[]) =>
@@ -71,13 +63,9 @@ function reviewCommand(file: string, options: ReviewCommandOptions, io: Io): Pro
       fewer: fewer === null ? null : { ...fewer, repeat: repeat(fewer.set) },
       ...rest,
     };
-    const data = { kind: 'wavetank/review/v1', ...findings };
-    const text = (format: ReportFormat) =>
-      renderReport(reviewReport(findings), data, format, io.outColors);
-    writeStudyFiles(options.out, [{ name: 'review.json', text: text('json') }]);
-    const brief = options.output === 'text' && !options.details;
-    io.out(brief ? briefText(reviewBrief(findings), io.outColors) : text(options.output));
-    return EXIT.good;
+    const json = reviewJson(findings);
+    writeStudyFiles(options.out, [{ name: 'review.json', text: json }]);
+    return { answers: [reviewAnswer(findings)], json: () => json };
   });
 }
 

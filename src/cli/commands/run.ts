@@ -1,9 +1,17 @@
 /** `wavetank run`: simulate, write CSV, print a summary; the exit code is the verdict. */
 
 import { type Command, Option } from 'commander';
-import { sortRuns, summarize } from '../../analyze/index.ts';
+import { clusterSize, sortRuns, summarize } from '../../analyze/index.ts';
 import { type OutputFile, UserError } from '../../host/index.ts';
-import { type OutputInput, tables } from '../../output/index.ts';
+import {
+  clusterText,
+  type OutputInput,
+  type RunAnswerOptions,
+  renderJson,
+  runAnswer,
+  runsCsv,
+  tables,
+} from '../../output/index.ts';
 import { MODEL_REVISION, type QueueName, type RunResult, VERSION } from '../../run/index.ts';
 import { asksForAvailability, runAvailability } from '../availability.ts';
 import { claimResults, listedRuns, replaceResults } from '../earlier-results.ts';
@@ -11,7 +19,8 @@ import { quoteCommand } from '../errors.ts';
 import { execute } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
 import { type ExtraOutputs, wantsExtraOutputs } from '../export-kinds.ts';
-import type { Io } from '../io.ts';
+import { withExtras } from '../extra-outputs.ts';
+import type { CommandIo, Io } from '../io.ts';
 import { type Loaded, loadScenario, plansOf } from '../load.ts';
 import {
   antitheticOption,
@@ -28,15 +37,8 @@ import {
   withUntil,
 } from '../options.ts';
 import { leaderLines } from '../other-leaders.ts';
-import {
-  defaultFolder,
-  type OutputFormat,
-  outputFiles,
-  printedConfig,
-  render,
-  renderBrief,
-  verdictLine,
-} from '../results.ts';
+import type { Outcome, OutputFormat, Reply } from '../reply.ts';
+import { conclusionOf, defaultFolder, outputFiles, printedConfig } from '../results.ts';
 import { DirectoryStore } from '../workbench/run-store.ts';
 import { type UntilOptions, untilArguments, untilDecided } from '../workbench/stopping-rule.ts';
 
@@ -56,7 +58,6 @@ export interface RunCommandOptions extends UntilOptions, ExtraOutputs {
   /** Write MINIMAL_FILES, any `files`, and the compressed runs. */
   readonly minimal?: boolean;
   readonly output: OutputFormat;
-  readonly details: boolean;
   readonly verify: boolean;
   readonly printConfig: boolean;
   readonly queue: QueueName;
@@ -146,8 +147,8 @@ async function simulate(
   command: string,
   options: RunCommandOptions,
   signal: AbortSignal,
-  io: Io,
-): Promise<CompletedRuns> {
+  io: CommandIo,
+): Promise<RunReply> {
   // Store the runs of --until, so that they are not simulated twice.
   const store = options.until && new DirectoryStore(folder);
   const shared = { ...options, label: asked.name, keepGoing: true, store };
@@ -158,7 +159,7 @@ async function simulate(
   if (failure !== null && executed.results.length === 0) throw failure;
   if (executed.results.length === 0) {
     io.err('wavetank: interrupted before anything was measured; nothing was written\n');
-    return { code: EXIT.interrupted, results: [] };
+    return { code: EXIT.interrupted };
   }
   if (executed.wallMs > LONG_RUN_MS) io.err(`${asked.name}: writing results to ${folder}\n`);
   const results = sortRuns(executed.results);
@@ -177,37 +178,45 @@ async function simulate(
   const files = outputFiles(input, loaded, executed, fileNamesOf(options), !options.minimal);
   const keepsRuns = options.files === undefined || options.minimal || wantsExtraOutputs(options);
   writeResults(folder, files, keepsRuns ? results : []);
-  const names = files.map((output) => output.name);
   const isWhole =
     options.output === 'text' && points.length === 1 && !summary.interrupted && !failure;
   const leaders = isWhole
     ? await leaderLines(points[0].scenario, results, options, signal, io)
     : [];
-  if (options.output !== 'text') io.out(render(input, folder, names, options.output, io));
-  else if (!options.details) io.out(renderBrief(summary, loaded, folder, io, leaders));
-  else io.out(render(input, folder, names, 'text', io) + verdictLine(summary, loaded));
-  if (options.details) for (const line of leaders) io.out(`${line}\n`);
-  if (failure !== null) throw failure;
+  const reply = runReply(input, loaded, { folder, files: files.map(({ name }) => name), leaders });
+  if (failure !== null) return { ...reply, results, failure };
   if (executed.interrupted) {
     const cut = results.filter((result) => result.interrupted).length;
     const count = `${results.length - cut} of ${plans.length} runs complete, ${cut} partial`;
     io.err(`wavetank: interrupted with ${count}; partial results were written to ${folder}\n`);
-    return { code: EXIT.interrupted, results };
-  }
-  if (wantsExtraOutputs(options)) {
-    const { writeExtraOutputs } = await import('../exports.ts');
-    await writeExtraOutputs(folder, options, io);
+    return { ...reply, results, code: EXIT.interrupted };
   }
   if (options.verify)
     io.err('wavetank: verified: every run was repeated and the digests are equal\n');
-  return { code: summary.exitStatus, results };
+  const exported = await withExtras(reply, options, ({ exportRuns }) =>
+    exportRuns(folder, options, io),
+  );
+  return { ...exported, results };
+}
+
+function runReply(input: OutputInput, loaded: Loaded, options: RunAnswerOptions): Reply {
+  const { summary } = input;
+  const size = loaded.points.length === 1 ? clusterSize(loaded.points[0].scenario) : undefined;
+  const cluster = size && size.grow !== 1 ? clusterText(size) : undefined;
+  const conclusion = conclusionOf(summary, loaded);
+  return {
+    code: summary.exitStatus,
+    answers: [runAnswer(summary, { ...options, conclusion, cluster })],
+    json: () => renderJson(summary),
+    csv: () => runsCsv(input),
+  };
 }
 
 async function runCommand(
   file: string | undefined,
   options: RunCommandOptions,
-  io: Io,
-): Promise<number> {
+  io: CommandIo,
+): Promise<Outcome> {
   if (file === undefined) return withoutFile(io);
   checkFileNames(options.files ?? []);
   const loaded = loadScenario(file, options, io);
@@ -224,25 +233,21 @@ async function runCommand(
     });
   }
   const command = repeatCommand(file, options);
-  return (await runLoaded(loaded, command, options, io)).code;
+  return runLoaded(loaded, command, options, io);
 }
 
-export interface CompletedRuns {
-  readonly code: number;
-  readonly results: readonly RunResult[];
+export interface RunReply extends Reply {
+  readonly results?: readonly RunResult[];
 }
 
-/** Runs a loaded scenario, then writes and prints the results. `command` reproduces the run. */
+/** Runs a loaded scenario, and writes the results. `command` reproduces the run. */
 export async function runLoaded(
   loaded: Loaded,
   command: string,
   options: RunCommandOptions,
-  io: Io,
-): Promise<CompletedRuns> {
-  if (options.printConfig) {
-    io.out(printedConfig(loaded));
-    return { code: EXIT.good, results: [] };
-  }
+  io: CommandIo,
+): Promise<RunReply> {
+  if (options.printConfig) return { raw: printedConfig(loaded) };
   const folder = options.out ?? defaultFolder(loaded.name);
   const unlock = await claimResults(folder, 'run', options);
   // Handle Ctrl-C until the files are written, so that it cannot stop a write halfway.
@@ -255,8 +260,7 @@ export async function runLoaded(
         command,
         files: fileNamesOf(options, 'availability-estimates'),
       };
-      const code = await runAvailability(job, options, interrupts.signal, io);
-      return { code, results: [] };
+      return await runAvailability(job, options, interrupts.signal, io);
     }
     return await simulate(loaded, folder, command, options, interrupts.signal, io);
   } finally {
@@ -299,7 +303,7 @@ export function withRunOptions(command: Command): Command {
   );
 }
 
-export function define(command: Command, io: Io, finish: Finish): void {
+export function define(command: Command, io: CommandIo, finish: Finish): void {
   command
     .description(
       'Simulates a scenario or an experiment, writes CSV files, and prints the verdict and ' +

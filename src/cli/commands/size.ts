@@ -3,18 +3,14 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { UserError } from '../../host/index.ts';
 import {
-  briefText,
   causeBars,
   failsAsWritten,
   growthPictures,
-  renderReport,
   type SizeFindings,
-  sizeBrief,
   sizeEstimateLine,
   sizeFile,
-  sizeReport,
-  sizesBrief,
-  sizesReport,
+  sizesAnswer,
+  sizesJson,
   useBars,
   worstVerdict,
 } from '../../output/index.ts';
@@ -31,7 +27,8 @@ import {
 import { initTemplate } from '../../scenario/index.ts';
 import type { ReadScenario } from '../../study/index.ts';
 import { quoteCommand } from '../errors.ts';
-import { type ExtraOutputs, STUDY_KINDS, wantsExtraOutputs } from '../export-kinds.ts';
+import { type ExtraOutputs, STUDY_KINDS } from '../export-kinds.ts';
+import { withExtras } from '../extra-outputs.ts';
 import type { Io } from '../io.ts';
 import {
   examples,
@@ -41,6 +38,7 @@ import {
   withExecutor,
   withPlaces,
 } from '../options.ts';
+import type { Outcome } from '../reply.ts';
 import { writeAnswerFiles } from '../workbench/answer-files.ts';
 import {
   estimatePrinter,
@@ -91,30 +89,11 @@ function readersOf(file: string | undefined, options: SizeCommandOptions, io: Io
   return pods ? [ofProfile(nodesFor(pods.count, ofProfile(SAMPLE_NODES)))] : [];
 }
 
-function print(
-  all: readonly SizeFindings[],
-  files: string,
-  options: SizeCommandOptions,
-  io: Io,
-): void {
-  const { output, details } = options;
-  const kind = 'wavetank/size/v1';
-  const brief = all.length === 1 ? sizeBrief(all[0]) : sizesBrief(all);
-  const sizes = all.map((findings) => ({ kind, ...findings }));
-  const data =
-    all.length === 1 ? sizes[0] : { kind: 'wavetank/sizes/v1', verdict: worstVerdict(all), sizes };
-  const report = details || all.length > 1 ? sizesReport(all) : sizeReport(all[0], files);
-  const isBrief = output === 'text' && !details;
-  io.out(
-    isBrief ? briefText(brief, io.outColors) : renderReport(report, data, output, io.outColors),
-  );
-}
-
 function sizeCommand(
   file: string | undefined,
   options: SizeCommandOptions,
   io: Io,
-): Promise<number> {
+): Promise<Outcome> {
   if (file === undefined && options.nodes === undefined && options.pods?.isPerNode !== false) {
     throw new UserError({
       code: 'WT8041',
@@ -137,18 +116,13 @@ function sizeCommand(
     }
     const csv = sizeFile({ rows: all.flatMap(({ rows }) => rows) });
     const growth = growthPictures(all);
-    print(all, writeAnswerFiles(options.out, csv, growth), options, io);
-    if (wantsExtraOutputs(options)) {
-      const { showFindings } = await import('../exports.ts');
+    const answer = sizesAnswer(all, writeAnswerFiles(options.out, csv, growth));
+    const code = PLAN_EXITS[all.some(failsAsWritten) ? 'bad' : worstVerdict(all)];
+    const reply = { code, answers: [answer], json: () => sizesJson(all) };
+    return withExtras(reply, options, ({ exportStudy }) => {
       const pictures = [...useBars(all), ...growth, ...causeBars(all[all.length - 1].causes)];
-      await showFindings(
-        { report: sizesReport(all), pictures, tables: [csv] },
-        command,
-        options,
-        io,
-      );
-    }
-    return PLAN_EXITS[all.some(failsAsWritten) ? 'bad' : worstVerdict(all)];
+      return exportStudy({ answer, pictures, tables: [csv] }, null, options, io);
+    });
   });
 }
 

@@ -2,10 +2,12 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { killable } from '../../host/index.ts';
+import { span } from '../../output/index.ts';
 import { claimResults } from '../earlier-results.ts';
 import { type Executed, execute } from '../execute.ts';
 import { EXIT } from '../exit-codes.ts';
-import { type ExtraOutputs, wantsExtraOutputs } from '../export-kinds.ts';
+import type { ExtraOutputs } from '../export-kinds.ts';
+import { withExtras } from '../extra-outputs.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, plansOf } from '../load.ts';
 import {
@@ -23,6 +25,7 @@ import {
   withPlaces,
   withUntil,
 } from '../options.ts';
+import type { Outcome } from '../reply.ts';
 import { defaultFolder } from '../results.ts';
 import { DirectoryStore } from '../workbench/run-store.ts';
 import { assignShards, keysOf, runsHash, type Shard, writeShardFile } from '../workbench/shards.ts';
@@ -38,7 +41,6 @@ import { checkFileNames } from './run.ts';
 
 export interface SweepCommandOptions extends SweepPlan, UntilOptions, ExtraOutputs {
   readonly out?: string;
-  readonly details: boolean;
   readonly files?: readonly string[];
   readonly jobs?: number;
   readonly executor?: string;
@@ -70,7 +72,7 @@ function tellReused(reused: number, runs: number, io: Io): void {
   if (reused > 0) io.err(`wavetank: reused ${reused} of ${runs} runs\n`);
 }
 
-async function simulate({ file, loaded, folder, options, signal }: Job, io: Io): Promise<number> {
+async function simulate({ file, loaded, folder, options, signal }: Job, io: Io): Promise<Outcome> {
   const store = new DirectoryStore(folder);
   const plans = plansOf(loaded);
   const shared = { ...options, label: loaded.name, store, keepGoing: true };
@@ -90,21 +92,16 @@ async function simulate({ file, loaded, folder, options, signal }: Job, io: Io):
   }
   tellReused(ran.reused, plans.length, io);
   const command = sweepCommandLine(file, options, untilArguments(options));
-  const { details } = options;
-  const given = { loaded: { ...loaded, points }, folder, store, command, interrupted, details };
+  const given = { loaded: { ...loaded, points }, folder, store, command, interrupted };
   const finish = () => finishSweep({ ...given, files: options.files, wallMs: ran.wallMs }, io);
   // The runs are stored, so nothing is lost if a signal ends the writing of large tables.
-  const code = plans.length > MANY_RUNS && !signal.aborted ? killable(finish) : finish();
-  if (ran.failure !== null) throw ran.failure;
-  if (interrupted) return tellInterrupted(ran, plans.length, io);
-  if (wantsExtraOutputs(options)) {
-    const { writeExtraOutputs } = await import('../exports.ts');
-    await writeExtraOutputs(folder, options, io);
-  }
-  return code;
+  const reply = plans.length > MANY_RUNS && !signal.aborted ? killable(finish) : finish();
+  if (ran.failure !== null) return { ...reply, failure: ran.failure };
+  if (interrupted) return { ...reply, code: tellInterrupted(ran, plans.length, io) };
+  return withExtras(reply, options, ({ exportRuns }) => exportRuns(folder, options, io));
 }
 
-async function simulateShard(job: Job, shard: Shard, io: Io): Promise<number> {
+async function simulateShard(job: Job, shard: Shard, io: Io): Promise<Outcome> {
   const { file, loaded, folder, options, signal } = job;
   const all = plansOf(loaded);
   const keys = keysOf(all);
@@ -122,12 +119,12 @@ async function simulateShard(job: Job, shard: Shard, io: Io): Promise<number> {
   tellReused(ran.reused, plans.length, io);
   if (ran.failure !== null) throw ran.failure;
   if (ran.interrupted) return tellInterrupted(ran, plans.length, io);
-  io.out(`Shard ${shard.index} of ${shard.count}: ${plans.length} of ${all.length} runs, `);
-  io.out(`in ${folder}\nWhen all shards are done: wavetank merge DIR...\n`);
-  return EXIT.good;
+  const runs = `${plans.length} of ${all.length} runs`;
+  const verdict = span(`Shard ${shard.index} of ${shard.count}: ${runs}, in ${folder}`);
+  return { answers: [{ verdict, footer: 'When all shards are done: wavetank merge DIR...' }] };
 }
 
-async function sweepCommand(file: string, options: SweepCommandOptions, io: Io): Promise<number> {
+async function sweepCommand(file: string, options: SweepCommandOptions, io: Io): Promise<Outcome> {
   checkFileNames(options.files ?? []);
   const loaded = loadSweep(file, options, io);
   if (loaded === null) return EXIT.invalidScenario;

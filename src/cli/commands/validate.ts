@@ -3,7 +3,7 @@
 import type { Command } from 'commander';
 import { gapWarnings, settingWarnings } from '../../analyze/index.ts';
 import { UserError } from '../../host/index.ts';
-import { briefText, validationBrief } from '../../output/index.ts';
+import { counted, span, validAnswer } from '../../output/index.ts';
 import { ineffectiveSettings, type RunWarning } from '../../run/index.ts';
 import {
   expandExperiment,
@@ -12,12 +12,13 @@ import {
   type Scenario,
 } from '../../scenario/index.ts';
 import { reportError } from '../errors.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
+import { EXIT } from '../exit-codes.ts';
 import type { Io } from '../io.ts';
 import { parseFile, printProblems, type Source } from '../load.ts';
 import { type CatalogEntry, metricCatalog } from '../metric-catalog.ts';
 import { examples, type Finish, setOption } from '../options.ts';
 import { podsThatDoNotFit, unknownMetrics } from '../plausibility.ts';
+import type { Reply } from '../reply.ts';
 
 export interface ValidateCommandOptions {
   readonly set: readonly string[];
@@ -59,7 +60,7 @@ function implausible(
   });
 }
 
-function validateFile(file: string, set: readonly string[], catalog: Catalog, io: Io): ExitCode {
+function validateFile(file: string, set: readonly string[], catalog: Catalog, io: Io): Reply {
   try {
     // Also parse an experiment's --quick version, which can have errors of its own.
     const full = parseFile(file, { set });
@@ -72,34 +73,31 @@ function validateFile(file: string, set: readonly string[], catalog: Catalog, io
     ];
     if (problems.length > 0) {
       printProblems(problems, io);
-      io.out(`${file}: ${problems.length} error${problems.length === 1 ? '' : 's'}\n`);
-      return EXIT.invalidScenario;
+      const verdict = span(`${file}: ${counted(problems.length, 'error')}`, 'bad');
+      return { code: EXIT.invalidScenario, answers: [{ verdict }] };
     }
     const points = full.experiment?.points.length;
     const valid = `valid ${points === undefined ? 'scenario' : `experiment with ${points} points`}`;
     const warnings = withoutEffect(scenarios);
-    if (warnings.length === 0) io.out(`${file}: ${valid}\n`);
-    else io.out(briefText(validationBrief(file, valid, warnings), io.outColors));
-    return EXIT.good;
+    return { answers: [validAnswer(file, valid, warnings)] };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    return reportError(error, ['validate', file], io);
+    return { code: reportError(error, ['validate', file], io) };
   }
 }
 
 /** Validates all files. In the exit code, an invalid scenario outranks an unreadable file. */
-async function validateCommand(
-  files: readonly string[],
-  options: ValidateCommandOptions,
-  io: Io,
-): Promise<number> {
+function validateCommand(files: readonly string[], options: ValidateCommandOptions, io: Io): Reply {
   let entries: readonly CatalogEntry[] | undefined;
   const catalog: Catalog = () => {
     entries ??= metricCatalog();
     return entries;
   };
-  const codes = files.map((file) => validateFile(file, options.set, catalog, io));
-  return Math.max(EXIT.good, ...codes);
+  const replies = files.map((file) => validateFile(file, options.set, catalog, io));
+  return {
+    code: Math.max(...replies.map(({ code = EXIT.good }) => code)),
+    answers: replies.flatMap(({ answers = [] }) => answers),
+  };
 }
 
 export function define(command: Command, io: Io, finish: Finish): void {

@@ -6,9 +6,10 @@ import type { Command } from 'commander';
 import { openInBrowser, readTextFile, servePage, UserError } from '../../host/index.ts';
 import { inlineScript, whatIfPage } from '../../output/index.ts';
 import { EXIT } from '../exit-codes.ts';
-import type { Io } from '../io.ts';
+import type { CommandIo, Io } from '../io.ts';
 import { examples, type Finish, integerBetween } from '../options.ts';
 import { writeStudyFile } from '../replaceable.ts';
+import type { Outcome } from '../reply.ts';
 
 const SCRIPT_BYTES_MAX = 32 * 1024 * 1024;
 /** The page stores the scenario in its URL, which browsers limit to 2 MB. */
@@ -50,13 +51,12 @@ function addressOf(file: string | undefined): string {
 export async function webCommand(
   file: string | undefined,
   options: WebCommandOptions,
-  io: Io,
-): Promise<number> {
+  io: CommandIo,
+): Promise<Outcome> {
   const html = pageText(file, io);
   if (options.out !== undefined) {
     writeStudyFile(options.out, 'page', html);
-    io.out(`${options.out}\n`);
-    return EXIT.good;
+    return { raw: `${options.out}\n` };
   }
   let stop: () => void = () => undefined;
   const stopped = new Promise<void>((resolve) => {
@@ -65,7 +65,7 @@ export async function webCommand(
   const interrupts = io.interrupts(() => stop());
   try {
     const server = await servePage(html, options.port ?? 0);
-    io.out(`${server.url}\n`);
+    io.early(`${server.url}\n`);
     io.err('The page is reachable from this machine only. Press Ctrl-C to stop.\n');
     if (options.open) openInBrowser(server.url);
     await stopped;
@@ -76,7 +76,7 @@ export async function webCommand(
   }
 }
 
-export function define(command: Command, io: Io, finish: Finish): void {
+export function define(command: Command, io: CommandIo, finish: Finish): void {
   command
     .description(
       'Serves the sizing and what-if page on localhost. The simulator runs in the browser, with sliders ' +

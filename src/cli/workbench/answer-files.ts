@@ -2,7 +2,7 @@
 import { type CsvFile, type Picture, svgFile } from '../../output/index.ts';
 import { writeStudyFiles } from '../study-files.ts';
 
-/** Returns the files, as the Details line names them. */
+/** Returns the files, as the details name them. */
 export function writeAnswerFiles(
   folder: string,
   csv: CsvFile,

@@ -1,6 +1,5 @@
 /** The flags and exit codes that `size` and `capacity` share. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { ReportFormat } from '../../output/index.ts';
 import {
   declineText,
   isDecline,
@@ -24,10 +23,8 @@ import {
 export interface PlanFlags extends Omit<PlanOptions, 'study' | 'eventsMax'> {
   /** In percent. */
   readonly headroom: number;
-  readonly details: boolean;
   readonly set: readonly string[];
   readonly seed?: string;
-  readonly output: ReportFormat;
 }
 
 export const PLAN_EXITS = {

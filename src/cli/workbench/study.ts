@@ -11,6 +11,7 @@ import type { ExtraOutputs } from '../export-kinds.ts';
 import type { Io } from '../io.ts';
 import { type LoadOptions, loadScenario } from '../load.ts';
 import { warnOfOtherLeaders } from '../other-leaders.ts';
+import type { Outcome } from '../reply.ts';
 import { simulatePoints } from './result-set.ts';
 import { DirectoryStore } from './run-store.ts';
 
@@ -29,12 +30,12 @@ export interface StudyOptions {
   readonly executor?: string;
 }
 
-/** Runs a study and returns its exit code, also if it is interrupted or its scenario is invalid. */
+/** Runs a study and returns its reply, or an exit code if it is interrupted or invalid. */
 export async function studyIn(
   { out, jobs, executor, exports }: StudyOptions & ExtraOutputs,
   io: Io,
-  body: (study: CommandStudy) => Promise<number>,
-): Promise<number> {
+  body: (study: CommandStudy) => Promise<Outcome>,
+): Promise<Outcome> {
   await checkExports(out, exports);
   const unlock = lockDirectory(out);
   const interrupts = io.interrupts(() => undefined);

@@ -11,21 +11,13 @@ import {
   type PointSummary,
   type Summary,
   summarize,
-  worstFirst,
 } from '../../analyze/index.ts';
 import {
-  briefText,
-  columnsOf,
   csvFiles,
-  figureLabel,
   formatValue,
-  leadText,
-  notesText,
-  type SensitivityRow,
   sensitivityCsv,
   streamedRuns,
-  sweepBrief,
-  textTable,
+  sweepAnswer,
 } from '../../output/index.ts';
 import {
   contentKey,
@@ -46,7 +38,8 @@ import {
 import { replaceResults } from '../earlier-results.ts';
 import type { Io } from '../io.ts';
 import { type Loaded, plansOf } from '../load.ts';
-import { briefOptions, type StreamedFile, withManifest } from '../results.ts';
+import type { Reply } from '../reply.ts';
+import { type StreamedFile, withManifest } from '../results.ts';
 import type { DirectoryStore } from './run-store.ts';
 
 export interface FinishedSweep {
@@ -57,7 +50,6 @@ export interface FinishedSweep {
   readonly interrupted: boolean;
   readonly files?: readonly string[];
   readonly wallMs: number;
-  readonly details: boolean;
 }
 
 const DEFAULT_FILES = [
@@ -69,7 +61,6 @@ const DEFAULT_FILES = [
   'summary',
   'timeline',
 ];
-const POINTS_SHOWN = 30;
 
 /** Loads each sweep point's runs from the store, skipping missing runs. */
 class StoredPoints {
@@ -158,8 +149,8 @@ function* tableChunks(
   }
 }
 
-/** Writes a sweep's files, prints its summary, and returns the exit code of its verdicts. */
-export function finishSweep(given: FinishedSweep, io: Io): number {
+/** Writes a sweep's files, and returns its answer. */
+export function finishSweep(given: FinishedSweep, io: Io): Reply {
   const { loaded, folder } = given;
   const points = new StoredPoints(loaded, given.store);
   const figures = figuresOf(loaded.points.map((point) => point.scenario));
@@ -198,18 +189,13 @@ export function finishSweep(given: FinishedSweep, io: Io): number {
   const volatile = { wallSeconds: given.wallMs / 1000 };
   replaceResults(folder, withManifest(files, summary, loaded, volatile));
   io.err(warmUps.text());
-  if (given.details) {
-    io.out(`${leadText(summary, io.outColors)}\n`);
-    io.out(screen(axes, figures, digests, rows, io) + notesText(summary, io.outColors));
-    io.out(`\n${files.length + 1} files in ${folder}\n`);
-  } else {
-    const columns = figures.map((figure, i) => ({
-      name: figureLabel(figure.metric, figure.word),
-      texts: digests.map((digest) => digest.texts[i]),
-    }));
-    io.out(briefText(sweepBrief(summary, columns, briefOptions(folder)), io.outColors));
-  }
-  return summary.exitStatus;
+  const columns = figures.map((figure, i) => ({
+    ...figure,
+    texts: digests.map(({ texts }) => texts[i]),
+  }));
+  const names = [...files.map(({ name }) => name), 'manifest.json'];
+  const answer = sweepAnswer(summary, columns, rows, { folder, files: names });
+  return { code: summary.exitStatus, answers: [answer] };
 }
 
 function wholeSummary(
@@ -240,58 +226,6 @@ function wholeSummary(
     ...joinedNoteLists(digests.map(({ summary: { point }, notes }) => ({ point, notes }))),
     exitStatus: exitStatusOf(verdicts),
   };
-}
-
-function screen(
-  axes: readonly string[],
-  figures: readonly Figure[],
-  digests: readonly Digest[],
-  rows: readonly SensitivityRow[],
-  io: Io,
-): string {
-  const { dim, bold } = io.outColors;
-  const heads = figures.map(({ metric, word }) => `${word} of ${metric}`);
-  const table = textTable(
-    [
-      ...columnsOf('right', ...axes, ...heads.map((_, i) => `[${i + 1}]`)),
-      ...columnsOf('left', 'verdict'),
-    ],
-    digests
-      .slice(0, POINTS_SHOWN)
-      .map(({ summary, texts }) => [
-        ...axes.map((axis) => String(summary.axes[axis] ?? '')),
-        ...texts,
-        worstFirst(summary.thresholds)[0]?.verdict ?? '',
-      ]),
-    dim,
-  );
-  const hidden = digests.length - POINTS_SHOWN;
-  const lines = [bold('Points'), ...table];
-  if (hidden > 0) lines.push(dim(`  and ${hidden} more in runs.csv`));
-  lines.push(...heads.map((head, i) => dim(`  [${i + 1}] ${head}`)));
-  const known = rows.filter((row) => row.firstOrder !== null);
-  if (known.length > 0)
-    lines.push('', bold('Sensitivity'), ...sensitivityLines(known, figures, io));
-  return `${lines.join('\n')}\n`;
-}
-
-function sensitivityLines(rows: readonly SensitivityRow[], figures: readonly Figure[], io: Io) {
-  const number = (value: number | undefined): string =>
-    value === undefined ? '–' : value.toFixed(2);
-  const interval = (of: SensitivityRow['src']): string =>
-    of === null ? '–' : `${number(of.value)} (${number(of.low)}..${number(of.high)})`;
-  const figuresOfAxis = ['of', 'share of variance', 'regression', 'rank correlation'];
-  return textTable(
-    [...columnsOf('left', 'axis'), ...columnsOf('right', ...figuresOfAxis)],
-    rows.map((row) => [
-      row.name,
-      `[${figures.findIndex((f) => f.metric === row.metric && f.word === row.figure) + 1}]`,
-      interval(row.firstOrder),
-      interval(row.src),
-      interval(row.rank),
-    ]),
-    io.outColors.dim,
-  );
 }
 
 function unitOf({ metric, word }: Figure): 's' | 'bytes' | '1' | '1/s' | 'ratio' {

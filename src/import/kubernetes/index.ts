@@ -1,6 +1,6 @@
 /** Converts a cluster's dumps and manifests to a scenario and a report of what was read. */
 
-import { type CaptureGap, printable } from '../../scenario/index.ts';
+import type { CaptureGap } from '../../scenario/index.ts';
 import type { Diagnostic } from '../diagnostics.ts';
 import type { KindGrowth } from '../growth/trend.ts';
 import { Collector } from './collector.ts';
@@ -59,54 +59,4 @@ export function importCluster(
     gaps,
     assumptions,
   };
-}
-
-/** Maximum summary rows for custom kinds. A cluster with a few operators has hundreds of kinds. */
-const CUSTOM_ROWS_MAX = 10;
-
-/** Returns the summary rows. Small custom kinds without skipped objects are merged into one. */
-function rowsOf({ kinds, customKinds }: ClusterImport): readonly KindCount[] {
-  const small = kinds
-    .filter(({ kind, skipped }) => customKinds.has(kind) && skipped.length === 0)
-    .sort((a, b) => b.bytes - a.bytes)
-    .slice(CUSTOM_ROWS_MAX);
-  if (small.length < 2) return kinds;
-  const sum = (of: 'read' | 'used' | 'bytes') => small.reduce((all, kind) => all + kind[of], 0);
-  const kind = `${small.length} smaller custom kinds`;
-  const rest = { kind, read: sum('read'), used: sum('used'), bytes: sum('bytes'), skipped: [] };
-  const merged = new Set(small);
-  return [...kinds.filter((one) => !merged.has(one)), rest];
-}
-
-/** Formats the import summary: objects read, used and skipped per kind, then the warnings. */
-export function clusterImportText(imported: ClusterImport): string {
-  const kinds = rowsOf(imported);
-  const lines: string[] = [];
-  const sum = (of: (kind: KindCount) => number) => kinds.reduce((all, kind) => all + of(kind), 0);
-  const skippedOf = (kind: KindCount) => kind.skipped.reduce((all, { count }) => all + count, 0);
-  const read = sum((kind) => kind.read);
-  lines.push(
-    `${read} object${read === 1 ? '' : 's'} read, ${sum((kind) => kind.used)} used, ` +
-      `${sum(skippedOf)} skipped`,
-    '',
-  );
-  const width = Math.max(4, ...kinds.map(({ kind }) => kind.length));
-  const cell = (value: number | string) => String(value).padStart(9);
-  lines.push(
-    `${'kind'.padEnd(width)}${cell('read')}${cell('used')}${cell('skipped')}${cell('KB')}`,
-  );
-  for (const kind of kinds) {
-    const kilobytes = Math.round(kind.bytes / 100) / 10;
-    lines.push(
-      `${kind.kind.padEnd(width)}${cell(kind.read)}${cell(kind.used)}${cell(skippedOf(kind))}${cell(kilobytes)}`,
-    );
-    for (const { reason, count } of kind.skipped) lines.push(`  ${count} skipped: ${reason}`);
-  }
-  if (kinds.length < imported.kinds.length) lines.push('  --output json lists all of them');
-  for (const { level, file, where = '', message, hint } of imported.notes) {
-    const place = [file, where].filter((text) => text !== '').join(': ');
-    lines.push('', `${level}: ${place === '' ? '' : `${place}: `}${message}`);
-    if (hint !== '') lines.push(`  ${hint}`);
-  }
-  return printable(`${lines.join('\n')}\n`);
 }

@@ -6,6 +6,7 @@ import {
   REQUEST_METRIC,
   readLogfmt,
 } from '../../analyze/index.ts';
+import type { MetricComparisonRow as Row } from '../tables/comparison.ts';
 import {
   API_LATENCY_METRIC,
   type ComparisonFindings,
@@ -13,8 +14,7 @@ import {
   KUBECTL_METRIC,
   LOAD_METRIC,
   shownMetrics,
-} from '../comparison.ts';
-import type { MetricComparisonRow as Row } from '../tables/comparison.ts';
+} from './comparison-details.ts';
 
 /** Loads that are listed before everything else although they did not change significantly. */
 const UNCHANGED_LOADS_MAX = 2;

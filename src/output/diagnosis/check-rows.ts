@@ -7,9 +7,9 @@ import type {
   ThresholdResult,
   Verdict,
 } from '../../analyze/index.ts';
+import { type Block, type Section, type Span, span, type Tone, table } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
 import { formatSeconds } from '../format.ts';
-import { type Block, left, type Section, type Span, span, type Tone, table } from '../report.ts';
 import { diagnosisOf, illHealth, missedThresholds } from './headline.ts';
 import { healthName, healthValue } from './health-text.ts';
 import { thresholdLabel, thresholdLimit } from './threshold-label.ts';
@@ -36,6 +36,12 @@ const MARKS: Readonly<Record<Verdict | HealthState, readonly [string, Tone]>> = 
 
 export function markOf(state: CheckRow['state']): Span {
   return state === null ? span('·', 'dim') : span(...MARKS[state]);
+}
+
+/** Inconclusive is shown as neither pass nor fail. */
+export function verdictTone(verdict: string): Tone {
+  if (verdict === 'pass') return 'good';
+  return verdict === 'fail' ? 'bad' : 'warn';
 }
 
 export function isGood({ state }: Pick<CheckRow, 'state'>): boolean {
@@ -90,13 +96,13 @@ export function checkCells(row: CheckRow): Span[] {
 
 /** A table without headings; none if there are no rows. */
 export function checkTable(rows: readonly CheckRow[]): Block[] {
-  return rows.length === 0 ? [] : [table(['', '', '', ''].map(left), rows.map(checkCells))];
+  return rows.length === 0 ? [] : [table(['', '', '', ''], rows.map(checkCells))];
 }
 
 /** Every health signal, including those that stayed healthy. */
 export function healthSection(point: PointSummary): Section[] {
   const rows = diagnosisOf(point).health.map((signal) => healthRow(signal, point.runs.length));
   if (rows.length === 0) return [];
-  const columns = ['', 'signal', 'worst value', 'when'].map(left);
+  const columns = ['', 'signal', 'worst value', 'when'];
   return [{ title: 'Health', blocks: [table(columns, rows.map(checkCells))] }];
 }

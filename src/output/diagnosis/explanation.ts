@@ -6,8 +6,8 @@ import {
   UTILIZATION_HIGH,
 } from '../../analyze/index.ts';
 import { isHealthThreshold } from '../../scenario/index.ts';
+import { type Paragraphs, paragraphs } from '../answer.ts';
 import { resourceText } from '../answer-lines.ts';
-import { type Paragraphs, paragraphs } from '../brief.ts';
 import { formatShare } from '../format.ts';
 import { causeText, remedyText, tryText } from './cause-text.ts';
 import {

@@ -13,11 +13,10 @@ import {
   worstFirst,
 } from '../../analyze/index.ts';
 import { isHealthThreshold } from '../../scenario/index.ts';
-import { counted } from '../brief.ts';
-import { SCREEN_COLUMNS } from '../brief-text.ts';
+import type { Tone } from '../answer.ts';
 import { thresholdValue } from '../figures.ts';
-import { formatShare } from '../format.ts';
-import type { Tone } from '../report.ts';
+import { counted, formatShare } from '../format.ts';
+import { SCREEN_COLUMNS } from '../render/wrap.ts';
 import { healthClause } from './health-text.ts';
 import { thresholdLabel, thresholdLimit, thresholdSubject } from './threshold-label.ts';
 

@@ -8,9 +8,9 @@ import {
   REQUEST_METRIC,
   REQUESTS_METRIC,
 } from '../../analyze/index.ts';
+import type { Span } from '../answer.ts';
 import { availabilityOf, figureSpan, metricsNamed, requestSpan } from '../figures.ts';
 import { formatCount, formatPercent, formatShare, formatValue, NONE } from '../format.ts';
-import type { Span } from '../report.ts';
 import { requestName } from '../sections.ts';
 import type { CheckRow } from './check-rows.ts';
 

@@ -7,11 +7,9 @@ import {
   notesOf,
   type PointSummary,
   type Summary,
-  VALIDATED_CONDITIONS,
 } from '../../analyze/index.ts';
 import type { RunWarning } from '../../run/index.ts';
-import { type BriefOf, type Paragraphs, paragraphs } from '../brief.ts';
-import { lines, type Section, span } from '../report.ts';
+import { type Answer, type AnswerNote, paragraphs, span } from '../answer.ts';
 import { diagnosisOf } from './headline.ts';
 
 /** Notes that most files have, or that the first line covers. */
@@ -19,7 +17,7 @@ const ROUTINE: readonly NoteCode[] = ['interrupted', 'few-samples', 'stalls-assu
 /** Symptoms, which add nothing to a diagnosis that has found their cause. */
 const SYMPTOMS: readonly NoteCode[] = ['no-space', 'breakdown', 'utilization', 'missing-pods'];
 
-export const NOTE_TITLES = {
+const NOTE_TITLES = {
   file: 'Notes on your file',
   run: 'Notes on this run',
   model: 'Outside the validated range',
@@ -41,18 +39,23 @@ export function unusedClause(summary: Summary): string | undefined {
 }
 
 /** The message as a sentence, with the points that it applies to unless it applies to all. */
-export function noteMessage(summary: Summary, { message, points }: Note): string {
+function noteMessage(summary: Summary, { message, points }: Note): string {
   const affected = new Set(points);
   const here = summary.points.filter(({ point }) => affected.has(point));
   const isLocal = here.length > 0 && here.length < summary.points.length;
   return `${message.replace(/\.$/, '')}${isLocal ? ` (${placesText(summary, here)})` : ''}.`;
 }
 
-export function noteParagraph(summary: Summary, note: Note): Paragraphs {
-  const text = `${noteMessage(summary, note)} ${note.hint}`.trim();
-  return note.scope === 'model'
-    ? paragraphs('Caution', [text])
-    : paragraphs('Note', [text], 'warn');
+/** Every note of a summary, as an answer shows it. */
+export function answerNotes(summary: Summary, prominent = prominentNotes(summary)): AnswerNote[] {
+  const keyOf = ({ code, subject, message }: Note): string => `${code} ${subject} ${message}`;
+  const keys = new Set(prominent.map(keyOf));
+  return notesOf(summary).map((note) => ({
+    label: note.scope === 'model' ? 'Caution' : 'Note',
+    text: `${noteMessage(summary, note)} ${note.hint}`.trim(),
+    isProminent: keys.has(keyOf(note)),
+    heading: NOTE_TITLES[note.scope],
+  }));
 }
 
 const VALUES_LISTED = 4;
@@ -77,37 +80,16 @@ function placesText({ axes, points }: Summary, here: readonly PointSummary[]): s
   return `${here.length} points, first ${logfmt(here[0].axes)}`;
 }
 
-/** Every note, in one section for each scope. */
-export function notesSections(summary: Summary): Section[] {
-  const of = (scope: Note['scope']) => notesOf(summary).filter((note) => note.scope === scope);
-  const warnings = (['file', 'run'] as const).flatMap((scope) => {
-    const rows = of(scope).flatMap((note) => [
-      [span('! ', 'warn'), span(noteMessage(summary, note))],
-      [span(`  ${note.hint}`, 'dim')],
-    ]);
-    return rows.length === 0 ? [] : [{ title: NOTE_TITLES[scope], blocks: [lines(...rows)] }];
-  });
-  const head = [span(`Validated against: ${VALIDATED_CONDITIONS}.`, 'dim')];
-  const rows = of('model').map((note) => [span(`- ${noteMessage(summary, note)}`, 'dim')]);
-  return [...warnings, { title: NOTE_TITLES.model, blocks: [lines(head, ...rows)] }];
-}
-
-/** What `validate` prints for a valid file in which some settings can have no effect. */
-export function validationBrief(
-  file: string,
-  valid: string,
-  warnings: readonly RunWarning[],
-): BriefOf {
+/** The answer of `validate` for a valid file. Some of its settings may have no effect. */
+export function validAnswer(file: string, valid: string, warnings: readonly RunWarning[]): Answer {
+  if (warnings.length === 0) return { verdict: span(`${file}: ${valid}`, 'good') };
   const isApproximate = warnings.every((one) =>
     hasCode(one, 'approximated-field', 'approximated-load'),
   );
   const some = `some settings ${isApproximate ? 'are approximated' : 'have no effect'}`;
   const clause = warnings.find((one) => one.clause)?.clause ?? some;
-  return () => ({
-    title: `${file}: ${clause}; otherwise a ${valid}`,
-    tone: 'warn',
-    parts: warnings.map(({ message, hint }) =>
-      paragraphs('Note', [`${message} ${hint}`.trim()], 'warn'),
-    ),
-  });
+  return {
+    verdict: span(`${file}: ${clause}; otherwise a ${valid}`, 'warn'),
+    blocks: warnings.map(({ message, hint }) => paragraphs('Note', [`${message} ${hint}`], 'warn')),
+  };
 }

@@ -1,7 +1,7 @@
 /** What `advise` found when it tried the remedy of a diagnosis. */
 import { isResolved, type RemedyTrial } from '../../analyze/index.ts';
+import { type Answer, paragraphs, span } from '../answer.ts';
 import { resourceText } from '../answer-lines.ts';
-import { type Brief, paragraphs } from '../brief.ts';
 import { causeText } from './cause-text.ts';
 import { assignmentsText, changeText } from './remedy-text.ts';
 
@@ -9,14 +9,16 @@ export function remedyName({ remedies }: RemedyTrial): string {
   return remedies.map(changeText).join(', and ');
 }
 
-export function remedyBrief(trial: RemedyTrial): Required<Brief> {
+export function remedyAnswer(trial: RemedyTrial): Answer {
   const { before, remedies, after } = trial;
   const resolved = isResolved(after);
   const outcome = resolved ? 'With this change, nothing misses' : 'This is not enough';
   return {
-    title: `Try first: ${remedyName(trial)}. ${outcome} (one run).`,
-    tone: resolved ? 'good' : 'warn',
-    parts: [
+    verdict: span(
+      `Try first: ${remedyName(trial)}. ${outcome} (one run).`,
+      resolved ? 'good' : 'warn',
+    ),
+    diagnosis: [
       paragraphs('Cause', [
         before.room === null ? causeText(before) : `${resourceText(before.room)}.`,
       ]),

@@ -8,10 +8,9 @@ import {
   worstFirst,
 } from '../../analyze/index.ts';
 import { isHealthThreshold } from '../../scenario/index.ts';
-import { hiddenRows } from '../brief.ts';
+import { type Block, hiddenRows, right, type Span, span, table } from '../answer.ts';
 import { figureSpan, metricsNamed, requestKinds, requestSpan, thresholdValue } from '../figures.ts';
 import { formatCount, NONE } from '../format.ts';
-import { type Block, left, right, type Span, span, table } from '../report.ts';
 import { pointVerdict } from '../sections.ts';
 import { checkCells, markOf, thresholdRow } from './check-rows.ts';
 import { illHealth, leadingPoint } from './headline.ts';
@@ -19,12 +18,12 @@ import { healthName } from './health-text.ts';
 import { startupOf } from './measured-rows.ts';
 import { thresholdLabel } from './threshold-label.ts';
 
-export interface BriefColumn {
+export interface PointColumn {
   readonly head: string;
   readonly cell: (point: PointSummary) => Span;
 }
 
-interface DefaultColumn extends BriefColumn {
+interface DefaultColumn extends PointColumn {
   /** Whether the column already shows the value of this threshold. */
   readonly shows: (threshold: ThresholdResult) => boolean;
 }
@@ -64,7 +63,7 @@ function defaultColumns(summary: Summary): DefaultColumn[] {
 }
 
 /** One column for each value that a threshold judges. */
-function thresholdColumns(thresholds: readonly ThresholdResult[]): BriefColumn[] {
+function thresholdColumns(thresholds: readonly ThresholdResult[]): PointColumn[] {
   return [...new Set(thresholds.map(thresholdLabel))].map((head) => ({
     head,
     cell: (point) => {
@@ -76,7 +75,7 @@ function thresholdColumns(thresholds: readonly ThresholdResult[]): BriefColumn[]
 }
 
 /** The columns that show every judged value; null if they would be too many. */
-function columnsFor(summary: Summary): readonly BriefColumn[] | null {
+function columnsFor(summary: Summary): readonly PointColumn[] | null {
   // Ill health has a column of its own.
   const thresholds = summary.points
     .flatMap((point) => point.thresholds)
@@ -108,24 +107,24 @@ function healthCell(point: PointSummary): Span {
 }
 
 /** A row for each point. */
-function pointTable({ axes, points }: Summary, columns: readonly BriefColumn[], items: number) {
+function pointTable({ axes, points }: Summary, columns: readonly PointColumn[], items: number) {
   const shown = pointsShown(points, items);
   const isJudged = points.some((point) => pointVerdict(point).text !== NONE);
   const isIll = shown.some((point) => illHealth(point).length > 0);
-  const last: BriefColumn[] = [
+  const last: PointColumn[] = [
     ...(isJudged ? [{ head: 'verdict', cell: pointVerdict }] : []),
     ...(isIll ? [{ head: 'ill health', cell: healthCell }] : []),
   ];
   const heads = [
-    ...axes.map(left),
+    ...axes,
     ...columns.map(({ head }) => right(head)),
-    ...last.map(({ head }) => left(head)),
+    ...last.map(({ head }) => head),
   ];
   const rows = shown.map((point) => [
     ...axisCells(axes, point),
     ...[...columns, ...last].map(({ cell }) => cell(point)),
   ]);
-  return [table(heads, rows), ...hiddenRows(points.length - shown.length, 'point')];
+  return [table(heads, rows), hiddenRows(points.length - shown.length, 'point')];
 }
 
 /**
@@ -150,15 +149,15 @@ function thresholdTable({ axes, points }: Summary, items: number): Block[] {
     const [mark, ...cells] = checkCells(row);
     return [mark, ...axisCells(axes, point), ...cells];
   });
-  const heads = ['', ...axes, 'threshold', 'value', 'limit'].map(left);
-  return [table(heads, rows), ...hiddenRows(all.length - shown.length, 'threshold')];
+  const heads = ['', ...axes, 'threshold', 'value', 'limit'];
+  return [table(heads, rows), hiddenRows(all.length - shown.length, 'threshold')];
 }
 
 /** `columns` replace the values of the thresholds and the default columns. */
 export function sweepTable(
   summary: Summary,
   items: number,
-  columns?: readonly BriefColumn[],
+  columns?: readonly PointColumn[],
 ): Block[] {
   const chosen = columns ?? columnsFor(summary);
   return chosen === null ? thresholdTable(summary, items) : pointTable(summary, chosen, items);

@@ -1,9 +1,9 @@
 /** Charts use against the node count, for `size`, `capacity` and the sizing view. */
 import type { StoreForecast } from '../../analyze/index.ts';
+import { type Section, textPlot } from '../answer.ts';
 import { grouped } from '../cluster-lines.ts';
 import { type GrowthAnswer, type GrowthLines, growthLines, markText } from '../growth-lines.ts';
 import { growthPlot } from '../growth-plot.ts';
-import type { Section } from '../report.ts';
 import { type ChartPoint, lineChart } from './line-chart.ts';
 import type { Picture } from './picture.ts';
 import { storePictures } from './store-chart.ts';
@@ -65,6 +65,6 @@ export function growthPictures(
 export function growthSections(answers: readonly GrowthAnswer[]): Section[] {
   return usePictures(answers).map(({ title, plot }) => ({
     title,
-    blocks: [{ kind: 'verbatim', lines: plot }],
+    blocks: [textPlot(plot)],
   }));
 }

@@ -10,23 +10,17 @@ import {
 } from '../../analyze/index.ts';
 import type { RunResult } from '../../run/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
-import type { Report } from '../report.ts';
 import type { Picture } from './picture.ts';
 
-/** A study's findings, shown above the results of its runs. */
-export interface Findings {
-  readonly report: Report;
-  readonly pictures: readonly Picture[];
-}
-
-export interface ReportInput {
+export interface PageInput {
   readonly summary: Summary;
   /** Sorted by point and replication. */
   readonly results: readonly RunResult[];
   readonly points: readonly ScenarioPoint[];
   /** The first scenario with every default, as YAML. */
   readonly scenarioText: string;
-  readonly findings?: Findings;
+  /** The charts of a study, shown above the results of its runs. */
+  readonly findings?: { readonly pictures: readonly Picture[] };
   /** What is missing from the results; absent if they are complete. */
   readonly incomplete?: string;
 }
@@ -40,7 +34,7 @@ export interface ReportPoint {
 }
 
 /** Points that have results, in their order. */
-export function reportPoints(input: ReportInput): ReportPoint[] {
+export function reportPoints(input: PageInput): ReportPoint[] {
   return input.summary.points.map((summary) => ({
     name: axesName(summary.axes),
     summary,

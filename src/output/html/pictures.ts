@@ -1,7 +1,7 @@
 /** Selects a report's charts and places them next to its tables. */
 import { busyBars } from './busy-bars.ts';
 import { curves } from './curves.ts';
-import { type ReportInput, type ReportPoint, reportPoints } from './inputs.ts';
+import { type PageInput, type ReportPoint, reportPoints } from './inputs.ts';
 import type { Picture } from './picture.ts';
 import { spectra, spreadOut } from './spectra.ts';
 import { stageBars } from './stage-bars.ts';
@@ -20,7 +20,7 @@ export interface PictureGroup {
 const DETAILED_MAX = 4;
 
 function pictureGroups(
-  { summary, findings }: ReportInput,
+  { summary, findings }: PageInput,
   points: readonly ReportPoint[],
 ): PictureGroup[] {
   const [first] = points;
@@ -68,7 +68,7 @@ export interface PictureLayout {
 }
 
 /** Lays out all charts of a page. Their ids are unique. */
-export function pictureLayout(input: ReportInput): PictureLayout {
+export function pictureLayout(input: PageInput): PictureLayout {
   const points = reportPoints(input);
   const seen = new Map<string, number>();
   // Truncated ids can collide, so duplicates get a number.
@@ -84,7 +84,7 @@ export function pictureLayout(input: ReportInput): PictureLayout {
 }
 
 /** Returns every chart of a report. Their ids serve as file names. */
-export function reportPictures(input: ReportInput): Picture[] {
+export function reportPictures(input: PageInput): Picture[] {
   const { groups, detailed } = pictureLayout(input);
   const found = input.findings?.pictures ?? [];
   return [...found, ...[...groups, ...detailed].flatMap(({ pictures }) => pictures)];

@@ -1,15 +1,14 @@
 /** Renders the estimate of `wavetank size` for the page's sizing view. */
 import type { SizeAnswer } from '../../plan/index.ts';
-import { leadOf } from '../brief.ts';
-import { sizeBrief } from '../plan/size-brief.ts';
-import { sizeDetails } from '../plan/size-report.ts';
-import type { Tone } from '../report.ts';
-import { partsMarkup } from './brief-markup.ts';
+import type { Tone } from '../answer.ts';
+import { sizeScreen } from '../plan/size-answer.ts';
+import { planBlocks } from '../plan/size-details.ts';
+import { blocksMarkup } from '../render/html.ts';
+import { fullView } from '../render/views.ts';
 import { causeBars } from './cause-bars.ts';
 import { grid } from './document.ts';
 import { growthPictures } from './growth.ts';
-import { labelledList, labelledTexts } from './labelled-list.ts';
-import { fragment } from './markup.ts';
+import { el, fragment } from './markup.ts';
 import { useBars } from './use-bars.ts';
 
 export interface SizingAnswer {
@@ -21,17 +20,24 @@ export interface SizingAnswer {
 }
 
 export function sizingAnswer(answer: SizeAnswer): SizingAnswer {
-  const { title, tone, parts } = leadOf(sizeBrief(answer));
-  const table = parts.findIndex(({ kind }) => kind === 'table');
+  const screen = sizeScreen(answer);
+  // The footer names the flags of the command, which the page shows itself.
+  const { verdict, lead, sections } = fullView({ ...screen, footer: '' });
+  const table = lead.findIndex(({ kind }) => kind === 'table');
   const brief = fragment(
-    partsMarkup(parts.slice(0, table)),
+    blocksMarkup(table < 0 ? lead : lead.slice(0, table)),
     grid([...useBars([answer]), ...growthPictures([answer])]),
-    // The last part names the flags of the command, which the page shows itself.
-    partsMarkup(parts.slice(table + 1, -1)),
+    blocksMarkup(table < 0 ? [] : lead.slice(table + 1)),
   );
   const details = fragment(
-    labelledList(labelledTexts(sizeDetails(answer))),
+    blocksMarkup(planBlocks(answer)),
+    sections.map(({ title, blocks }) => [el('h3', {}, title), blocksMarkup(blocks)]),
     grid(causeBars(answer.causes)),
   );
-  return { headline: title, tone, briefHtml: brief.markup, detailsHtml: details.markup };
+  return {
+    headline: verdict.text,
+    tone: verdict.tone,
+    briefHtml: brief.markup,
+    detailsHtml: details.markup,
+  };
 }

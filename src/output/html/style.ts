@@ -91,7 +91,8 @@ h1,h2,h3,p,figcaption,code,td.wide{overflow-wrap:anywhere}
 .good,.bad,.warn,.strong{font-weight:600}
 .verdict{display:inline-block;border:2px solid currentColor;border-radius:.4rem;padding:.15rem .7rem;font-size:1.1rem}
 .diagnosis .labelled{grid-template-columns:auto minmax(0,1fr);margin:.4rem 0}
-.checks,.more{list-style:none;padding:0;margin:.4rem 0;overflow-wrap:anywhere}
+.item{margin:.4rem 0;overflow-wrap:anywhere}
+.checks{list-style:none;padding:0;margin:.4rem 0;overflow-wrap:anywhere}
 .checks{display:grid;grid-template-columns:auto auto auto 1fr;gap:0 .9rem}.checks li{display:contents}
 @media(max-width:560px){.checks{grid-template-columns:auto 3fr 2fr;column-gap:.5rem}.checks .dim{grid-column:2/-1}}
 nav ul{display:flex;flex-wrap:wrap;gap:.2rem 1rem;list-style:none;padding:0;margin:.6rem 0}
@@ -115,8 +116,8 @@ td[data-head]{border:0;min-width:0;text-align:left;white-space:normal;overflow-w
 td[data-head]::before{content:attr(data-head);display:block;color:var(--soft);font-size:.75rem}
 td[data-head]:empty,td[data-head]:has(>span:empty){display:none}}
 .labelled{display:grid;grid-template-columns:6rem minmax(0,1fr);gap:.3rem .6rem;margin:.6rem 0}
-.flag{display:inline-block}.labelled dt{font-weight:600}.labelled dd,.labelled p{margin:0}.columns{white-space:pre-wrap;font:.82rem/1.7 ui-monospace,monospace}
-@media(max-width:560px){.labelled{display:block}.labelled dd{margin-bottom:.5rem}.columns{font-size:.68rem}}
+.flag{display:inline-block}.labelled dt{font-weight:600}.labelled dd,.labelled p{margin:0}
+@media(max-width:560px){.labelled{display:block}.labelled dd{margin-bottom:.5rem}}
 details{margin:.4rem 0}summary{cursor:pointer;color:var(--soft)}
 pre{background:var(--panel);border:1px solid var(--rule);border-radius:.4rem;padding:.6rem;overflow-x:auto;font-size:.82rem;line-height:1.4}
 .skip{position:absolute;left:-99rem}.skip:focus{left:.5rem;top:.5rem;background:var(--paper);padding:.4rem}

@@ -3,9 +3,8 @@
  * headroom, and the host or the provider's limit. All bars have their limit at the same place.
  */
 import { GIB, type Limit, type SizeAnswer } from '../../plan/index.ts';
-import { leadOf } from '../brief.ts';
-import { amountText, numberText } from '../plan/plan-text.ts';
-import { sizeBrief } from '../plan/size-brief.ts';
+import { amountText, numberText, publishedTable } from '../plan/plan-text.ts';
+import { hostsTable } from '../plan/size-answer.ts';
 import { type Child, el, fragment } from './markup.ts';
 import type { Picture, PictureTable } from './picture.ts';
 
@@ -35,10 +34,10 @@ function amountsOf({ managed, plan, size }: SizeAnswer): readonly Amounts[] {
 }
 
 /** The console's table, and a row for each use whose limit is unknown. */
-function tableOf(answer: SizeAnswer): PictureTable | undefined {
-  const table = leadOf(sizeBrief(answer)).parts.find((part) => part.kind === 'table');
-  if (table === undefined) return undefined;
-  const { unknown = [], limits = [] } = answer.managed ?? {};
+function tableOf({ managed, plan, size, store }: SizeAnswer): PictureTable | undefined {
+  const table = managed ? publishedTable(managed) : plan && hostsTable(plan, size);
+  if (table === undefined || store?.full?.isPiledUp) return undefined;
+  const { unknown = [], limits = [] } = managed ?? {};
   const open = unknown
     .filter(({ name }) => !limits.some((limit) => limit.name === name))
     .map(({ name, unit, demand }) => [name, amountText(demand, { unit }), '', 'unknown']);

@@ -87,7 +87,7 @@ const PHONE = `@media(max-width:860px){main{grid-template-columns:minmax(0,1fr);
 #headline{font-size:.95rem;margin-bottom:.4rem;line-height:1.4;max-height:7rem;overflow-y:auto}#headline strong{display:block}
 .chip{font-size:.82rem;padding:0 .5rem;margin-right:.3rem}
 #diagnosis{font-size:.8rem;line-height:1.3;max-height:5.4rem;overflow-y:auto}#diagnosis .labelled{display:grid}#diagnosis dd{margin:0}
-#diagnosis :is(.checks,.more){display:none}
+#diagnosis :is(.checks,.item){display:none}
 #verdict{font-size:.9rem;line-height:1.3}#size-headline{font-size:1.05rem;min-height:3.9em}#size-settings{display:contents}#size-cluster{order:1;margin-top:1rem}
 #figures{gap:.35rem;grid-template-columns:none;grid-auto-flow:column;grid-auto-columns:29%;overflow-x:auto}.tile{padding:.3rem .4rem}.tile dt{font-size:.66rem;line-height:1.2}
 .tile .value{font-size:.95rem;white-space:nowrap}figure.wide{overflow-x:auto}figure.wide svg{min-width:560px}

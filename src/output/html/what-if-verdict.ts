@@ -1,12 +1,13 @@
 /** The answer of the what-if view. A pass that has cautions is not shown as a plain pass. */
 import { cautionsOf, type Summary } from '../../analyze/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
-import { counted, paragraphs } from '../brief.ts';
-import { firstRows, opening } from '../diagnosis/answer.ts';
+import type { Tone } from '../answer.ts';
 import { checkRows, isGood } from '../diagnosis/check-rows.ts';
-import { noteParagraph, prominentNotes } from '../diagnosis/note-text.ts';
-import type { Tone } from '../report.ts';
-import { partsMarkup } from './brief-markup.ts';
+import { answerNotes } from '../diagnosis/note-text.ts';
+import { firstRows, opening } from '../diagnosis/opening.ts';
+import { counted } from '../format.ts';
+import { blocksMarkup } from '../render/html.ts';
+import { noteBlocks } from '../render/views.ts';
 
 export interface RunVerdict {
   readonly text: string;
@@ -21,21 +22,20 @@ export interface RunVerdict {
 const ROWS_MAX = 4;
 
 export function runVerdict(summary: Summary, scenario: Scenario): RunVerdict {
-  const { title, tone, parts } = opening(summary, { exitCode: false });
+  const { verdict, diagnosis } = opening(summary, { exitCode: false });
   const missed = checkRows(summary.points[0]).filter((row) => !isGood(row));
-  const prominent = prominentNotes(summary);
   // Readers size real clusters by this page, so it also has the cautions of a plan.
   const ofPlan = cautionsOf(scenario).filter((text) => !summary.conditions.includes(text));
   const notes = [
-    ...prominent.map((note) => noteParagraph(summary, note)),
-    ...ofPlan.map((text) => paragraphs('Caution', [text])),
+    ...answerNotes(summary).filter(({ isProminent }) => isProminent),
+    ...ofPlan.map((text) => ({ label: 'Caution', text, isProminent: true }) as const),
   ];
   const rest = {
     hasOutage: missed.some(({ state }) => state === 'outage'),
-    diagnosisHtml: partsMarkup([...parts, ...firstRows(missed, ROWS_MAX)]).markup,
-    notesHtml: partsMarkup(notes).markup,
+    diagnosisHtml: blocksMarkup([...diagnosis, ...firstRows(missed, ROWS_MAX)]).markup,
+    notesHtml: blocksMarkup(noteBlocks(notes)).markup,
   };
-  if (tone !== 'good' || notes.length === 0) return { text: title, tone, ...rest };
-  const text = `${title} A real cluster can do worse: see ${counted(notes.length, 'caution')} below.`;
+  if (verdict.tone !== 'good' || notes.length === 0) return { ...verdict, ...rest };
+  const text = `${verdict.text} A real cluster can do worse: see ${counted(notes.length, 'caution')} below.`;
   return { text, tone: 'warn', ...rest };
 }

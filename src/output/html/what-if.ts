@@ -23,6 +23,7 @@ export interface HeadFigure {
   readonly name: string;
   readonly text: string;
   readonly value: number | null;
+  readonly unit?: FormatUnit;
   readonly better: 'lower' | 'higher';
   /** The value's subject if that can change (the busiest resource), or why there is no value. */
   readonly of: string;
@@ -59,7 +60,15 @@ function workFigure({ work = [] }: PointSummary, cluster: boolean): HeadFigure {
   const name = cluster ? 'Offered work done' : 'Requests succeeded';
   const of = value === null ? 'no work was offered' : '';
   const lost = value !== null && value < 1 ? { lost: lostWorkText(work[0]) } : {};
-  return { name, text: formatValue(value, 'ratio'), value, better: 'higher', of, ...lost };
+  return {
+    name,
+    text: formatValue(value, 'ratio'),
+    value,
+    unit: 'ratio',
+    better: 'higher',
+    of,
+    ...lost,
+  };
 }
 
 /** Returns the headline values. Runs of one kind get the same set, so they can be compared. */
@@ -68,7 +77,7 @@ export function headFigures(run: RunResult, summary: PointSummary, cluster: bool
     ([name, metric, word, unit, better]): HeadFigure => {
       const [value] = figureValues(metric, word, [run]).values;
       const of = value === null ? 'too few samples' : '';
-      return { name, text: formatValue(value, unit), value, better, of };
+      return { name, text: formatValue(value, unit), value, unit, better, of };
     },
   );
   figures.push(workFigure(summary, cluster));
@@ -76,7 +85,10 @@ export function headFigures(run: RunResult, summary: PointSummary, cluster: bool
   if (busiest === undefined) return figures;
   const { mean } = busiest.utilization;
   const text = formatShare(mean);
-  return [...figures, { name: 'Busiest', text, value: mean, better: 'lower', of: busiest.name }];
+  return [
+    ...figures,
+    { name: 'Busiest', text, value: mean, unit: 'ratio', better: 'lower', of: busiest.name },
+  ];
 }
 
 /** Returns the peak memory of the fullest host, if any host accounts for its memory. */
@@ -88,7 +100,16 @@ export function memoryFigures(summary: PointSummary, scenario: Scenario): HeadFi
   if (fullest === undefined) return [];
   const value = fullest.used * fullest.bytes;
   const of = `${formatShare(fullest.used)} of ${formatBytes(fullest.bytes)}`;
-  return [{ name: 'Host memory, peak', text: formatBytes(value), value, better: 'lower', of }];
+  return [
+    {
+      name: 'Host memory, peak',
+      text: formatBytes(value),
+      value,
+      unit: 'bytes',
+      better: 'lower',
+      of,
+    },
+  ];
 }
 
 /** Returns the detail charts for one point, or for a baseline and the run compared with it. */

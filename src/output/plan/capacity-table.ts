@@ -2,15 +2,16 @@
 import { isNodeCount, type Remedy, SATURATED } from '../../analyze/index.ts';
 import type { CapacityAnswer, CapacityRow, CapacityStep, Limit } from '../../plan/index.ts';
 import { GROW_PATH } from '../../scenario/index.ts';
-import { counted } from '../brief.ts';
+import { type Block, right, table } from '../answer.ts';
 import { grouped } from '../cluster-lines.ts';
-import { formatCount } from '../format.ts';
-import { type Block, left, right, span, table } from '../report.ts';
+import { counted, formatCount } from '../format.ts';
 import { amountText, firstRemedy, settingText } from './plan-text.ts';
 
 interface Row {
   readonly value: string;
   readonly nodes?: number;
+  /** True if `nodes` is the count at the last passing value. */
+  readonly isBeyond?: boolean;
   readonly what: string;
   readonly lift: string;
 }
@@ -90,7 +91,8 @@ function laterRows(answer: CapacityAnswer): Row[] {
   const slower = reached.filter(({ effect, nodes }) => effect === 'slows' && nodes < end.nodes!);
   if (row.bad === '') return [...slower.map(rowOf), searchEnd];
   const full = isEstimate ? reached.find(({ effect }) => effect === 'full') : undefined;
-  const last = full ? rowOf(full) : { ...end, ...failure(answer) };
+  const failing = { value: row.bad, nodes: end.nodes, isBeyond: row.good !== '' };
+  const last = full ? rowOf(full) : { ...failing, ...failure(answer) };
   const [low, high] = [row.low, row.high].map((value) => valueText(row, value));
   const range = low !== '' && low !== high ? ` (${low} to ${high})` : '';
   return [...slower.map(rowOf), { ...last, what: `${last.what}${range}` }];
@@ -104,9 +106,9 @@ export function stepsTable(answer: CapacityAnswer): Block[] {
   const rows = [...plannedRows(answer, later), ...later];
   if (answer.steps) rows.sort((a, b) => (a.nodes ?? 0) - (b.nodes ?? 0));
   const heads = isGrown ? ['growth', 'nodes'] : [isNodeCount(row.path) ? 'nodes' : 'value'];
-  const cells = rows.map(({ value, nodes = '', what, lift }) => {
-    const size = [valueText(row, value), ...(isGrown ? [grouped(`${nodes}`)] : [])];
-    return [...size, what, lift].map((text) => span(text));
+  const cells = rows.map(({ value, nodes = '', isBeyond, what, lift }) => {
+    const count = `${isBeyond ? '> ' : ''}${grouped(`${nodes}`)}`;
+    return [valueText(row, value), ...(isGrown ? [count] : []), what, lift];
   });
-  return [table([...heads.map(right), left('what happens'), left('what lifts it')], cells)];
+  return [table([...heads.map(right), 'what happens', 'what lifts it'], cells)];
 }

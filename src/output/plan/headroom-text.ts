@@ -8,7 +8,7 @@ import {
   PUBLISHED_PODS_PER_NODE,
   type SizeAnswer,
 } from '../../plan/index.ts';
-import { type Paragraphs, paragraphs } from '../brief.ts';
+import { type Paragraphs, paragraphs } from '../answer.ts';
 import { amountText } from './plan-text.ts';
 
 /** Fewer cores rarely change a host size. */

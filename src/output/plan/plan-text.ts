@@ -19,12 +19,19 @@ import {
   RECOVERY_SECONDS_MAX,
 } from '../../plan/index.ts';
 import { COMPONENTS } from '../../scenario/index.ts';
-import { counted, type Paragraphs, paragraphs } from '../brief.ts';
+import {
+  type AnswerNote,
+  type Paragraphs,
+  paragraphs,
+  right,
+  type Table,
+  type Tone,
+  table,
+} from '../answer.ts';
 import { formatCores, grouped } from '../cluster-lines.ts';
 import { causeText } from '../diagnosis/cause-text.ts';
 import { changeText } from '../diagnosis/remedy-text.ts';
-import { formatBytes } from '../format.ts';
-import { type Block, left, right, span, type Tone, table } from '../report.ts';
+import { counted, formatBytes } from '../format.ts';
 
 /** etcd warns at its start about a larger quota. */
 const SUGGESTED_QUOTA_BYTES = 8 * GIB;
@@ -162,9 +169,8 @@ export function marginLines({ margin, unmeasured = [] }: Margins): string[] {
   if (margin === undefined)
     return unmeasured.length === 0 ? [model] : [model, marginText({ unmeasured })];
   return [
-    `${model} API servers get ${margin.memory}x the memory`,
-    `and ${margin.cores.toFixed(1)} more cores. With each published cluster left out in turn,`,
-    `the margin covers ${FLEET_COVERAGE.cpu.join(' of ')} on CPU and ${FLEET_COVERAGE.memory.join(' of ')} on memory.`,
+    `${model} API servers get ${margin.memory}x the memory and ${margin.cores.toFixed(1)} more cores.`,
+    `With each published cluster left out in turn, the margin covers ${FLEET_COVERAGE.cpu.join(' of ')} on CPU and ${FLEET_COVERAGE.memory.join(' of ')} on memory.`,
     marginText({ unmeasured: unmeasured.length === 0 ? COMPONENTS : unmeasured }),
   ];
 }
@@ -178,21 +184,13 @@ export function estimateEvidence(fromNodes: readonly number[]): string[] {
   ];
 }
 
-export function plainTable(heads: readonly string[], rows: readonly string[][], texts = 1): Block {
-  const columns = heads.map((head, i) => (i < texts ? left(head) : right(head)));
-  return table(
-    columns,
-    rows.map((row) => row.map((text) => span(text))),
-  );
-}
-
 /** Use, use with margin and headroom, and the limit, for the fullest published limits. */
-export function publishedTable({ limits }: ManagedPlan, count = Infinity): Block {
+export function publishedTable({ limits }: ManagedPlan, count = Infinity): Table {
   const rows = limits.slice(0, count).map((limit) => {
     const [used, needed, value] = amountTexts(limit);
     return [limit.name, used, needed, limit.boundedBy ? `at most ${value}` : value];
   });
-  return plainTable(['', 'simulated', 'with margin', 'limit'], rows);
+  return table(['', ...['simulated', 'with margin', 'limit'].map(right)], rows);
 }
 
 export function tierParts(managed: ManagedPlan): Paragraphs[] {
@@ -232,27 +230,11 @@ export function firstRemedy(diagnosis: Diagnosis | undefined): Remedy | undefine
   return remediesOf(diagnosis?.causes ?? [])[0] ?? diagnosis?.room?.remedy;
 }
 
-/** The notes for the details of a report: the warnings only if its lead does not have them. */
-export function detailNotes(
-  warnings: readonly string[],
-  cautions: readonly string[],
-  hasLead: boolean,
-): string[] {
-  const others = cautions.filter((note) => !warnings.includes(note));
-  return hasLead ? others : [...warnings, ...others];
-}
-
-/** The first warnings and the evidence. On a screen, the last line counts the other notes. */
-export function closingParts(
-  evidence: string,
-  warnings: readonly string[],
-  cautions: readonly string[],
-  items: number,
-): Paragraphs[] {
-  if (items === Infinity)
-    return [paragraphs('Caution', warnings), paragraphs('', evidence === '' ? [] : [evidence])];
-  const shown = warnings.slice(0, Math.ceil(items / 4));
-  const hidden = new Set([...warnings, ...cautions]).size - shown.length;
-  const more = hidden > 0 ? counted(hidden, shown.length > 0 ? 'more note' : 'note') : 'More';
-  return [paragraphs('Caution', shown), paragraphs('', [`${evidence} ${more}: --details`], 'dim')];
+/** The warnings are about this scenario. The other cautions hold for most plans. */
+export function planNotes(warnings: readonly string[], cautions: readonly string[]): AnswerNote[] {
+  return [...new Set([...warnings, ...cautions])].map((text) =>
+    warnings.includes(text)
+      ? { label: 'Caution', text, isProminent: true }
+      : { label: 'Caution', text, isProminent: false, heading: 'Cautions' },
+  );
 }

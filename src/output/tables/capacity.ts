@@ -35,10 +35,10 @@ export const capacityTable: Table<CapacityRow> = {
     column(
       'bottleneck',
       '',
-      'The most utilized resource at `bad` (or at `good`), and its kind.',
+      'The limit that causes the failure at `bad`, or else the most utilized resource; and its kind.',
       (r) => r.bottleneck,
     ),
-    column('next', '', 'The second most utilized resource.', (r) => r.next),
+    column('next', '', 'The most utilized other resource.', (r) => r.next),
     column(
       'decided_by',
       '',

@@ -17,6 +17,7 @@ import type { ConstantsInterval, Searched } from '../capacity-interval.ts';
 import type { Question } from '../capacity-questions.ts';
 import { undecidedOf } from '../capacity-search.ts';
 import { type Notes, notesOn, when } from '../notes.ts';
+import { limitingCause, rankedLimits } from './capacity-cause.ts';
 
 const FIXED_LOAD = 'Pods and load do not grow with the nodes. Omit --vary to grow them together.';
 
@@ -92,8 +93,9 @@ export function described(
   const [atGood, atBad] = [capacity.good, capacity.bad].map((at) => judged.get(at ?? Number.NaN));
   const goods = limits.flatMap(({ good }) => (good === null ? [] : [good]));
   const ends = [...goods, ...limits.flatMap(({ bad }) => (bad === null ? [] : [bad]))];
-  const bottlenecks = bottlenecksAt(atGood, atBad);
-  const [bottleneck = '', next = ''] = bottlenecks.map(({ kind, name }) => `${name} (${kind})`);
+  const failure = { diagnosis: atBad?.summary.diagnosis, oomKilled: atBad?.oomKilled ?? '' };
+  const fullest = bottlenecksAt(atGood, atBad);
+  const { bottleneck, next, bottlenecks } = rankedLimits(limitingCause(failure), fullest);
   const row: CapacityRow = {
     also,
     path,
@@ -114,7 +116,7 @@ export function described(
   return {
     row,
     verdict: good !== null ? 'good' : bad === null || undecided.length > 0 ? 'undecided' : 'bad',
-    diagnosis: atBad?.summary.diagnosis,
+    ...failure,
     cluster: shown && clusterSize(shown.scenario),
     thenGrownBy: shown && growthAfter(row.path, shown.scenario),
     causes: atGood?.summary.causes,
@@ -129,7 +131,6 @@ export function described(
     decidedBy,
     bottlenecks,
     fullestIsConstant: isConstant(bottlenecks[0], searched),
-    oomKilled: atBad?.oomKilled ?? '',
     open: open.filter(({ verdict }) => verdict !== 'pass'),
     evidence: atGood && {
       seeds: atGood.scenario.replications,

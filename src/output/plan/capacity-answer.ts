@@ -1,34 +1,32 @@
-/** The one-screen answer of `wavetank capacity`: the plan, and what happens beyond it. */
-import { isNodeCount } from '../../analyze/index.ts';
+/** The answer of `wavetank capacity`: the plan, and what happens beyond it. */
+import { type CapacityVerdict, isNodeCount } from '../../analyze/index.ts';
 import type { CapacityAnswer } from '../../plan/index.ts';
 import { GROW_PATH } from '../../scenario/index.ts';
+import { type Answer, paragraphs, screenOnly, span, textPlot } from '../answer.ts';
 import { resourceText, thresholdText } from '../answer-lines.ts';
-import { type BriefOf, counted, paragraphs } from '../brief.ts';
 import { grouped } from '../cluster-lines.ts';
+import { counted } from '../format.ts';
 import { storeWarning } from '../store-text.ts';
+import { type CapacityFindings, capacitySections } from './capacity-details.ts';
 import { stepsTable, valueText } from './capacity-table.ts';
 import { assumedPart } from './headroom-text.ts';
 import {
-  closingParts,
   diagnosisText,
   hostsText,
   marginText,
   NO_FAILOVER,
+  planNotes,
   TONES,
   tierMarginText,
   tierParts,
   tierText,
 } from './plan-text.ts';
-import { cronParts, piledUpBrief, piledUpHeadline } from './store-brief.ts';
+import { cronParts, piledUpAnswer } from './store-answer.ts';
 
 /** ' on 3 hosts of 4 vCPUs and 16 GiB', and the value of the second parameter. */
 function limitsText({ managed, hosts, cluster, row }: CapacityAnswer): string {
   const on = managed ? tierText(managed) : cluster && hosts && hostsText(hosts);
   return `${on ? ` on ${on}` : ''}${row.also && `, with ${row.also}`}`;
-}
-
-export function capacityHeadline(answer: CapacityAnswer): string {
-  return `${answer.fit === 'tight' ? 'Fits with little headroom. ' : ''}${planText(answer)}`;
 }
 
 function planText(answer: CapacityAnswer): string {
@@ -42,7 +40,6 @@ function planText(answer: CapacityAnswer): string {
   };
   if (good === '' && (bad === '' || undecided > 0))
     return `Inconclusive (exit 98): no value is proven to pass${on}.`;
-  if (good === '' && answer.store?.full?.isPiledUp) return piledUpHeadline(answer.store);
   if (good === '') return `No capacity (exit 99): ${named(bad)} already fails${on}.`;
   if (!recommended) return `No value leaves the margin${on}, although ${named(good)} passes.`;
   if (cluster === undefined)
@@ -78,7 +75,7 @@ function evidenceText({ isEstimate, isConfirmed, managed, plan, row }: CapacityA
   return `Full runs confirm the last row${failovers}.`;
 }
 
-export function warningsOf(answer: CapacityAnswer): string[] {
+function warningsOf(answer: CapacityAnswer): string[] {
   const { row, hosts, cluster, lowered, cautions = [], warnings = cautions } = answer;
   const cause = diagnosisText(lowered?.diagnosis) || 'see --details.';
   return [
@@ -90,28 +87,87 @@ export function warningsOf(answer: CapacityAnswer): string[] {
   ];
 }
 
-export function capacityBrief(answer: CapacityAnswer): BriefOf {
-  const { managed, plan, recommended, cautions = [], verdict = 'good' } = answer;
-  const { store } = answer;
-  if (verdict === 'bad' && store?.full?.isPiledUp) return () => piledUpBrief({}, store);
-  const warnings = warningsOf(answer);
+/** The answer of one search, without its details. */
+function searchAnswer(answer: CapacityAnswer): Answer {
+  const { managed, plan, recommended, store, fit, cautions = [], verdict = 'good' } = answer;
+  const notes = planNotes(warningsOf(answer), cautions);
+  if (verdict === 'bad' && store?.full?.isPiledUp) return piledUpAnswer(store, notes);
   const margin = managed
     ? tierMarginText(managed, plan?.headroom)
     : plan && marginText(plan, plan.headroom);
-  return (items) => ({
-    title: capacityHeadline(answer),
-    tone: TONES[
-      verdict === 'good' && (!recommended || answer.fit === 'tight') ? 'undecided' : verdict
-    ],
-    parts: [
+  const tone =
+    TONES[verdict === 'good' && (!recommended || fit === 'tight') ? 'undecided' : verdict];
+  return {
+    verdict: span(
+      `${fit === 'tight' ? 'Fits with little headroom. ' : ''}${planText(answer)}`,
+      tone,
+    ),
+    blocks: [
       ...stepsTable(answer),
       paragraphs('Cause', causeLines(answer)),
       ...(managed ? tierParts(managed) : []),
       assumedPart(answer, answer.steps?.[0]?.limit.name),
       ...storeWarning(store),
       ...cronParts(answer),
-      paragraphs('', margin ? [margin] : []),
-      ...closingParts(evidenceText(answer), warnings, cautions, items),
+      paragraphs('', [margin ?? '']),
     ],
+    notes,
+    footer: evidenceText(answer),
+  };
+}
+
+/** The line that `capacity` prints before it confirms the estimate. */
+export function capacityEstimateLine(answer: CapacityAnswer): string {
+  return `Estimate: ${searchAnswer(answer).verdict.text.replace(/^Plan/, 'plan')}`;
+}
+
+/** Inconclusive if any search is, and bad if none found a passing value. */
+export function capacityVerdict(answers: readonly CapacityAnswer[]): CapacityVerdict {
+  if (answers.some(({ verdict }) => verdict === 'undecided')) return 'undecided';
+  return answers.every(({ verdict }) => verdict === 'bad') ? 'bad' : 'good';
+}
+
+const SEVERAL = {
+  good: 'Capacity for',
+  bad: 'No capacity (exit 99) for any of',
+  undecided: 'Inconclusive (exit 98) for some of',
+};
+
+/** One search for each value of the second parameter, and the plot of their limits. */
+function frontierAnswer({ answers, plot }: CapacityFindings): Answer {
+  const verdict = capacityVerdict(answers);
+  const searches = answers.flatMap((one) => {
+    const { verdict: first, diagnosis = [], blocks = [], footer = '' } = searchAnswer(one);
+    return [
+      paragraphs('', [first.text], first.tone),
+      ...diagnosis,
+      ...blocks,
+      paragraphs('', [footer], 'dim'),
+    ];
   });
+  return {
+    verdict: span(
+      `${SEVERAL[verdict]} ${answers.length} values of the second parameter.`,
+      TONES[verdict],
+    ),
+    blocks: [...searches, screenOnly(() => [textPlot(plot)])],
+    notes: planNotes(
+      answers.flatMap(warningsOf),
+      answers.flatMap(({ cautions = [] }) => cautions),
+    ),
+    screenLines: Infinity,
+  };
+}
+
+export function capacityAnswer(findings: CapacityFindings): Answer {
+  const { name, answers, command, briefFor: files } = findings;
+  return {
+    ...(answers.length === 1 ? searchAnswer(answers[0]) : frontierAnswer(findings)),
+    details: () => ({
+      title: `${name}: capacity`,
+      sections: capacitySections(findings),
+      files,
+      command,
+    }),
+  };
 }

@@ -1,18 +1,27 @@
-/** The one-screen answer of `wavetank size`. */
-import { GIB, type HostPlan, OS_GIB, type SizeAnswer } from '../../plan/index.ts';
-import { type Brief, type BriefOf, counted, paragraphs } from '../brief.ts';
+/** The answer of `wavetank size` for one cluster. */
+import { GIB, type HostPlan, type HostSize, OS_GIB, type SizeAnswer } from '../../plan/index.ts';
+import {
+  type Answer,
+  type Block,
+  fitted,
+  paragraphs,
+  right,
+  span,
+  type Table,
+  type Tone,
+  table,
+} from '../answer.ts';
 import { clusterText, grouped } from '../cluster-lines.ts';
-import type { Tone } from '../report.ts';
+import { counted } from '../format.ts';
 import { storeWarning } from '../store-text.ts';
 import { assumedPart, roomLines } from './headroom-text.ts';
 import {
-  closingParts,
   hostsText,
   loadText,
   marginText,
   NO_FAILOVER,
   numberText,
-  plainTable,
+  planNotes,
   providerName,
   publishedTable,
   quotaWarnings,
@@ -23,7 +32,7 @@ import {
   tierText,
 } from './plan-text.ts';
 import { failsAsWritten, failureLines, tryLines } from './size-failure.ts';
-import { cronParts, piledUpBrief, piledUpHeadline } from './store-brief.ts';
+import { cronParts, piledUpAnswer } from './store-answer.ts';
 
 function subjectOf({ cluster, profile, name }: SizeAnswer): string {
   if (cluster === undefined) return name;
@@ -35,8 +44,7 @@ function offerOf({ managed, size }: SizeAnswer): string {
   return managed ? tierText(managed) : hostsText(size);
 }
 
-export function sizeHeadline(answer: SizeAnswer): string {
-  if (answer.store?.full?.isPiledUp) return piledUpHeadline(answer.store);
+function sizeHeadline(answer: SizeAnswer): string {
   const { verdict, managed, plan } = answer;
   const found = `${offerOf(answer)} for ${subjectOf(answer)}`;
   if (failsAsWritten(answer)) return `Needs a setting (exit 99): ${found}`;
@@ -65,9 +73,8 @@ export function diskFigures({ order, disk }: HostPlan): string[] {
   ];
 }
 
-function hostParts({ plan, size, verdict }: SizeAnswer): Brief['parts'] {
-  if (plan === undefined) return [];
-  const { order, peak, needed, settings = [], fits } = plan;
+/** Use, use with margin and headroom, and what the hosts have. */
+export function hostsTable({ peak, needed, fits }: HostPlan, size: HostSize): Table {
   const gib = (bytes: number): string =>
     `${numberText(Number((bytes / GIB).toPrecision(bytes < 100 * GIB ? 2 : 3)))} GiB`;
   const cores = (count: number): string =>
@@ -76,6 +83,13 @@ function hostParts({ plan, size, verdict }: SizeAnswer): Brief['parts'] {
     ['vCPUs', cores(peak.cores), cores(needed.cores), `${size.cores}`],
     ['memory', gib(peak.bytes), gib(needed.bytes), `${numberText(size.memoryGiB)} GiB`],
   ];
+  const heads = ['simulated peak', 'with margin', fits ? 'host' : 'largest host'];
+  return table(['', ...heads.map(right)], rows);
+}
+
+function hostParts({ plan, size, verdict }: SizeAnswer): Block[] {
+  if (plan === undefined) return [];
+  const { order, settings = [], fits } = plan;
   const disk = diskFigures(plan).join(', ');
   const volume = `${order?.instance}, with a ${order?.volume?.name} volume for etcd: ${disk}`;
   const offer = order
@@ -88,7 +102,7 @@ function hostParts({ plan, size, verdict }: SizeAnswer): Brief['parts'] {
       'Tried',
       verdict === 'bad' && fits ? [[hostsText(size), ...settings.map(settingText)].join('; ')] : [],
     ),
-    plainTable(['', 'simulated peak', 'with margin', fits ? 'host' : 'largest host'], rows),
+    hostsTable(plan, size),
   ];
 }
 
@@ -132,26 +146,33 @@ export function sizeTone(answer: SizeAnswer): Tone {
   return answer.fit === 'tight' ? 'warn' : TONES[answer.verdict];
 }
 
-export function sizeBrief(answer: SizeAnswer): BriefOf {
-  const { store } = answer;
-  if (store?.full?.isPiledUp) return () => piledUpBrief(answer, store);
-  const { managed, cautions } = answer;
-  const warnings = warningsOf(answer);
-  return (items) => ({
-    title: sizeHeadline(answer),
-    tone: sizeTone(answer),
-    parts: [
-      paragraphs('Cause', failureLines(answer)),
-      paragraphs('Try', tryLines(answer)),
+/** The answer without its details. */
+export function sizeScreen(answer: SizeAnswer): Answer {
+  const { store, managed, cautions } = answer;
+  const notes = planNotes(warningsOf(answer), cautions);
+  if (store?.full?.isPiledUp) return piledUpAnswer(store, notes, answer);
+  return {
+    verdict: span(sizeHeadline(answer), sizeTone(answer)),
+    diagnosis: [paragraphs('Cause', failureLines(answer)), paragraphs('Try', tryLines(answer))],
+    blocks: [
       paragraphs('Room', roomLines(answer)),
       ...(managed
-        ? [publishedTable(managed, Math.max(3, items - 6)), ...tierParts(managed)]
+        ? [
+            fitted((items) => [publishedTable(managed, Math.max(3, items - 6))]),
+            ...tierParts(managed),
+          ]
         : hostParts(answer)),
       assumedPart(answer),
       ...storeWarning(store),
       ...cronParts(answer),
       paragraphs('', marginLine(answer)),
-      ...closingParts(evidenceText(answer), warnings, cautions, items),
     ],
-  });
+    notes,
+    footer: evidenceText(answer),
+  };
+}
+
+/** The line that `size` prints before it confirms the estimate. */
+export function sizeEstimateLine(answer: SizeAnswer): string {
+  return `Estimate: ${sizeScreen(answer).verdict.text}.`;
 }

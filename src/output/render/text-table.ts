@@ -2,16 +2,7 @@
  * Renders text columns without borders. cli-table3 is not used because its colours need Node's `os`
  * and `util`, and no borders or wrapping are needed here.
  */
-
-export interface TextColumn {
-  readonly head: string;
-  readonly align: 'left' | 'right';
-}
-
-/** Creates columns with these headers. */
-export function columnsOf(align: TextColumn['align'], ...heads: string[]): TextColumn[] {
-  return heads.map((head) => ({ head, align }));
-}
+import type { Column } from '../answer.ts';
 
 export type Paint = (text: string) => string;
 
@@ -22,7 +13,7 @@ const GAP = '  ';
 
 /** Renders a table as lines without trailing spaces. `head` colours the header. */
 export function textTable(
-  columns: readonly TextColumn[],
+  columns: readonly Column[],
   rows: readonly (readonly TextCell[])[],
   head: Paint,
   indent = '  ',
@@ -58,7 +49,7 @@ function lengthOf(text: string): number {
   return length;
 }
 
-function padded(cell: TextCell, width: number, align: TextColumn['align'], last: boolean): string {
+function padded(cell: TextCell, width: number, align: Column['align'], last: boolean): string {
   const text = plain(cell);
   const space = ' '.repeat(Math.max(0, width - lengthOf(text)));
   const painted = typeof cell === 'string' || text === '' ? text : cell.paint(text);

@@ -1,34 +1,32 @@
 /** The answer of a plan whose database fills up within its uptime, and the load of its CronJobs. */
 import type { StoreForecast } from '../../analyze/index.ts';
 import type { SizeAnswer } from '../../plan/index.ts';
-import { type Brief, type Paragraphs, paragraphs } from '../brief.ts';
+import { type Answer, type AnswerNote, type Paragraphs, paragraphs, span } from '../answer.ts';
 import { formatSeconds } from '../format.ts';
 import { fullClause, storeExplanation } from '../store-text.ts';
 import { hostsText, numberText, quotaWarnings, settingText } from './plan-text.ts';
 
-export function piledUpHeadline(store: StoreForecast): string {
-  return `Does not fit (exit 99): ${fullClause(store)}.`;
-}
-
-export function piledUpBrief(
-  { managed, plan }: Pick<SizeAnswer, 'managed' | 'plan'>,
+export function piledUpAnswer(
   store: StoreForecast,
-): Brief {
+  notes: readonly AnswerNote[],
+  { managed, plan }: Pick<SizeAnswer, 'managed' | 'plan'> = {},
+): Answer {
   const canKeep = !managed && plan?.fits && store.lastingBytesPerSecond === 0;
   const needs =
     plan && [hostsText(plan.size), ...(plan.settings ?? []).map(settingText)].join('; ');
   return {
-    title: piledUpHeadline(store),
-    tone: 'bad',
-    parts: [
-      ...storeExplanation(store),
+    verdict: span(`Does not fit (exit 99): ${fullClause(store)}.`, 'bad'),
+    diagnosis: storeExplanation(store),
+    blocks: [
       paragraphs(
         'Or',
         canKeep ? [`keep everything, with ${needs}.`, ...quotaWarnings(plan.limits)] : [],
       ),
       paragraphs('Note', store.assumptions.slice(0, 1), 'warn'),
-      paragraphs('', ['For a plan, repeat the command with the change. More: --details'], 'dim'),
     ],
+    // Without a plan, its cautions would only hide the cause.
+    notes: notes.map((note) => ({ ...note, isProminent: false })),
+    footer: 'For a plan, repeat the command with the change.',
   };
 }
 

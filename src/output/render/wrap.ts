@@ -1,59 +1,27 @@
-/** Lays out a brief in 100 columns. Text that is too long wraps; it is never cut. */
-import { printable } from '../scenario/index.ts';
-import type { Brief, Paragraphs } from './brief.ts';
-import type { Colors } from './colors.ts';
-import { type Block, type Span, span } from './report.ts';
-import { blockLines, paintOf } from './text-blocks.ts';
+/** Fits text and tables into 100 columns. Text that is too long wraps; it is never cut. */
+import { printable } from '../../scenario/index.ts';
+import { type Span, span, type Table } from '../answer.ts';
 
 export const SCREEN_COLUMNS = 100;
-const LABEL_WIDTH = 12;
-/** The width of 'Cause: ', to which shorter labels below an answer are padded. */
-const ANSWER_LABEL_WIDTH = 7;
 /** A column is not narrowed below this width. */
 const CELL_WIDTH_MIN = 8;
+const WORD_BREAK = /(?<![ (]-s)\s+(?!(?:%|[µmn]?s|min|[KMG]iB)(?:[\s.,;:)]|$))/;
 
-export function briefLines({ title, tone, parts }: Brief, colors: Colors): string[] {
-  const paint = paintOf(tone ?? 'plain', colors);
-  const out = titleLines(title).map((line) => colors.bold(paint(line)));
-  const isAnswer = tone !== undefined;
-  let inTable = false;
-  for (const part of parts) {
-    const own =
-      part.kind === 'paragraphs'
-        ? paragraphLines(part, isAnswer, colors)
-        : blockLines(fit(part), colors);
-    if (own.length === 0) continue;
-    // Below an answer, empty lines set a table apart from the text.
-    if (isAnswer && (part.kind === 'table' || (inTable && part.kind === 'paragraphs')))
-      out.push('');
-    if (part.kind !== 'lines') inTable = part.kind === 'table';
-    out.push(...own);
-  }
-  return out;
-}
-
-/** A title of two lines breaks between its clauses, if both fit. */
-function titleLines(title: string): string[] {
-  const filled = wrapped(title, SCREEN_COLUMNS);
-  const clauses = title.split(/(?<=;) /).flatMap((clause) => wrapped(clause, SCREEN_COLUMNS));
+/** A verdict of two lines breaks between its clauses, if both fit. */
+export function verdictLines(text: string): string[] {
+  if (text === '') return [];
+  const filled = wrapped(text, SCREEN_COLUMNS);
+  const clauses = text.split(/(?<=;) /).flatMap((clause) => wrapped(clause, SCREEN_COLUMNS));
   return clauses.length === filled.length ? clauses : filled;
 }
 
-function paragraphLines({ label, texts, tone }: Paragraphs, isAnswer: boolean, colors: Colors) {
-  const paint = paintOf(tone, colors);
-  const indented = label === '' ? '  ' : `  ${`${label}: `.padEnd(ANSWER_LABEL_WIDTH)}`;
-  const head = isAnswer ? indented : `${label}:`.padEnd(LABEL_WIDTH);
-  // A command stays on one line, so that it can be copied.
-  const linesOf = (text: string): string[] =>
-    text.startsWith('npx ') ? [text] : wrapped(text, SCREEN_COLUMNS - head.length);
-  return texts
-    .flatMap(linesOf)
-    .map((line, i) => (i === 0 ? head : ' '.repeat(head.length)) + paint(line));
-}
-
-/** Wraps text at spaces, but not between a number and its unit, or after the option `-s`. */
-function wrapped(text: string, width: number): string[] {
-  const words = text.trim().split(/(?<![ (]-s)\s+(?!(?:%|[µmn]?s|min|[KMG]iB)(?:[\s.,;:)]|$))/);
+/**
+ * Wraps text at spaces, but not between a number and its unit, or after the option `-s`. A command
+ * at the end stays on one line, so that it can be copied.
+ */
+export function wrapped(text: string, width: number): string[] {
+  const [prose, ...command] = text.trim().split(/(?:^|(?<=:) )(npx .*)/s);
+  const words = [...prose.split(WORD_BREAK), ...command].filter(Boolean);
   const out: string[] = [];
   for (const word of words.map(printable)) {
     const last = out.length - 1;
@@ -97,8 +65,7 @@ function widthsOf(heads: readonly string[], rows: readonly (readonly Span[])[]):
 }
 
 /** Continues the cells that are too wide, and their headings, on further rows. */
-function fit(block: Block): Block {
-  if (block.kind !== 'table') return block;
+export function narrowed(block: Table): Table {
   const heads = block.columns.map(({ head }) => head);
   const widths = widthsOf(heads, block.rows);
   const folded = (row: readonly Span[]): Span[][] => {

@@ -1,7 +1,5 @@
-/**
- * Reports a comparison: gates, changed statistics, and the request stages that caused the change.
- */
-import { STEP_METRIC } from '../../engine/metrics/index.ts';
+/** The details of a comparison: gates, changed statistics, and the request stages behind them. */
+import { STEP_METRIC } from '../../../engine/metrics/index.ts';
 import {
   comparedName,
   type Estimate,
@@ -11,27 +9,27 @@ import {
   parseSelectorOrNull,
   REQUEST_METRIC,
   type StepChange,
-} from '../analyze/index.ts';
-import { type CsvFile, csvFile } from './csv-files.ts';
-import { formatValue } from './format.ts';
+} from '../../analyze/index.ts';
 import {
   type Block,
-  left,
+  hiddenRows,
   lines,
   right,
   type Section,
-  type Span,
+  section,
   span,
-  type Tone,
   table,
-} from './report.ts';
+} from '../answer.ts';
+import { type CsvFile, csvFile } from '../csv-files.ts';
+import { verdictTone } from '../diagnosis/check-rows.ts';
+import { formatValue } from '../format.ts';
 import {
   type ComparedDiagnosis,
   comparisonTable,
   type MetricComparisonRow,
   type StageComparisonRow,
   stageComparisonTable,
-} from './tables/comparison.ts';
+} from '../tables/comparison.ts';
 
 export type StepRow = StepChange & Pick<MetricComparisonRow, 'against' | 'axes'>;
 
@@ -110,9 +108,6 @@ function constantsCell(
 }
 
 const HEADS = ['before', 'after', 'difference', '95 % CI', 'change'].map(right);
-const TONES: Readonly<Record<string, Tone>> = { pass: 'good', fail: 'bad' };
-
-const plain = (texts: readonly string[]): Span[] => texts.map((text) => span(text));
 
 export function shownMetrics(
   rows: readonly MetricComparisonRow[],
@@ -158,11 +153,11 @@ export function comparisonFiles({ metrics, stages }: ComparisonFindings): CsvFil
   return [csvFile(stageComparisonTable, () => stages), csvFile(comparisonTable, () => metrics)];
 }
 
-function gateSection(gates: readonly GateResult[]): Section[] {
-  if (gates.length === 0) return [];
+function gateSection(gates: readonly GateResult[]): Section {
   const rows = gates.map(({ verdict, gate, before, after, difference, unit, note }) => {
     const change = difference === null || !before ? null : difference.mean / before;
-    const texts = [
+    return [
+      span(verdict, verdictTone(verdict)),
       gate.text,
       formatValue(before, unit),
       formatValue(after, unit),
@@ -171,10 +166,8 @@ function gateSection(gates: readonly GateResult[]): Section[] {
       percentText(change),
       note,
     ];
-    return [span(verdict, TONES[verdict] ?? 'warn'), ...plain(texts)];
   });
-  const columns = [left('gate'), left(''), ...HEADS, left('')];
-  return [{ title: 'Gates', blocks: [table(columns, rows)] }];
+  return section('Gates', table(['gate', '', ...HEADS, ''], rows));
 }
 
 function metricBlocks(metrics: readonly MetricComparisonRow[]): Block[] {
@@ -188,9 +181,7 @@ function metricBlocks(metrics: readonly MetricComparisonRow[]): Block[] {
       ...cells(row.paired, row.unit),
       ...(row.underConstants === null ? [] : [constantsCell(row.underConstants, row)]),
     ]);
-  const hidden = metrics.length - ROWS_MAX;
-  const more = hidden > 0 ? [lines([span(`and ${hidden} more`, 'dim')])] : [];
-  return [table([left('metric'), left(''), ...heads], rows.map(plain)), ...more];
+  return [table(['metric', '', ...heads], rows), hiddenRows(metrics.length - ROWS_MAX, 'value')];
 }
 
 export function comparisonSections(
@@ -206,10 +197,10 @@ export function comparisonSections(
     const some = shownMetrics(metrics.filter(here), options);
     const seeds = some.reduce((most, row) => Math.max(most, row.paired.pairs), 0);
     const title = `${first} → ${against}${axes === '' ? '' : ` (${axes})`}`;
-    const blocks = [lines([span(`${seeds} seeds`, 'dim')]), ...metricBlocks(some)];
+    const blocks = [lines(span(`${seeds} seeds`, 'dim')), ...metricBlocks(some)];
     return [{ title, blocks }, ...stageSection(stages.filter(here), groups.size > 1 ? title : '')];
   });
-  return [...gateSection(gates), ...sections];
+  return [gateSection(gates), ...sections];
 }
 
 function stageSection(stages: readonly StageComparisonRow[], of: string): Section[] {
@@ -224,14 +215,7 @@ function stageSection(stages: readonly StageComparisonRow[], of: string): Sectio
     ...cells(row.paired, 's').slice(0, 4),
     share(row.shareOfChange),
   ]);
-  const heads = [left('op'), left('stage'), ...HEADS.slice(0, 4), right('share of change')];
-  return [
-    {
-      title: `Change by stage${of === '' ? '' : `: ${of}`}`,
-      blocks: [
-        lines([span('mean time per request in each stage', 'dim')]),
-        table(heads, texts.map(plain)),
-      ],
-    },
-  ];
+  const heads = ['op', 'stage', ...HEADS.slice(0, 4), right('share of change')];
+  const caption = lines(span('mean time per request in each stage', 'dim'));
+  return [section(`Change by stage${of && `: ${of}`}`, caption, table(heads, texts))];
 }

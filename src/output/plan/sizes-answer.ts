@@ -1,11 +1,11 @@
-/** The answer of `wavetank size` for several node counts, with one row for each. */
+/** The answer of `wavetank size` for all node counts. Several have one row each. */
 import type { CapacityVerdict } from '../../analyze/index.ts';
 import type { SizeAnswer } from '../../plan/index.ts';
-import { type BriefOf, paragraphs } from '../brief.ts';
-import { left, right, span, table } from '../report.ts';
+import { type Answer, paragraphs, right, type Section, section, span, table } from '../answer.ts';
 import { assumedPart, roomLines } from './headroom-text.ts';
-import { closingParts, numberText, providerName, settingText, unknownLines } from './plan-text.ts';
-import { diskFigures, marginLine, sizeTone, warningsOf } from './size-brief.ts';
+import { numberText, planNotes, providerName, settingText, unknownLines } from './plan-text.ts';
+import { diskFigures, marginLine, sizeScreen, sizeTone, warningsOf } from './size-answer.ts';
+import { planBlocks, type SizeFindings, sizeSections } from './size-details.ts';
 import { failsAsWritten, failureLines } from './size-failure.ts';
 
 export function worstVerdict(answers: readonly SizeAnswer[]): CapacityVerdict {
@@ -44,7 +44,7 @@ function titleOf(answers: readonly SizeAnswer[]): string {
   return `${what} for ${answers.length} cluster sizes${profile ? ` (${profile} profile)` : ''}${end}`;
 }
 
-export function sizesBrief(answers: readonly SizeAnswer[]): BriefOf {
+function sizesScreen(answers: readonly SizeAnswer[]): Answer {
   const planned = answers.filter(({ verdict }) => verdict !== 'bad');
   const last = planned.at(-1) ?? answers[0];
   const each = (some: readonly SizeAnswer[], lines: (one: SizeAnswer) => string[]): string[] =>
@@ -54,7 +54,7 @@ export function sizesBrief(answers: readonly SizeAnswer[]): BriefOf {
   const heads = last.managed ? ['tier', 'fullest limit, with margin'] : ['hosts', "etcd's disk"];
   const rows = answers.map((one) => {
     const { nodes, pods } = one.cluster!;
-    return [numberText(nodes), numberText(pods), ...offerCells(one)].map((text) => span(text));
+    return [numberText(nodes), numberText(pods), ...offerCells(one)];
   });
   const tiers = planned.flatMap(({ managed }) =>
     managed?.note ? `${managed.tier}: ${managed.note}` : [],
@@ -65,12 +65,11 @@ export function sizesBrief(answers: readonly SizeAnswer[]): BriefOf {
   ];
   const cautions = answers.flatMap((one) => one.cautions);
   const isEstimate = planned.some((one) => one.isEstimate);
-  const evidence = isEstimate ? 'Estimates; drop --estimate to confirm them.' : '';
-  return (items) => ({
-    title: titleOf(answers),
-    tone: (['bad', 'warn'] as const).find((tone) => answers.map(sizeTone).includes(tone)) ?? 'good',
-    parts: [
-      table([right('nodes'), right('pods'), ...heads.map(left)], rows),
+  const tone = (['bad', 'warn'] as const).find((one) => answers.map(sizeTone).includes(one));
+  return {
+    verdict: span(titleOf(answers), tone ?? 'good'),
+    blocks: [
+      table([right('nodes'), right('pods'), ...heads], rows),
       paragraphs(
         'Cause',
         each(answers, (one) => failureLines(one).slice(0, 1)),
@@ -87,7 +86,27 @@ export function sizesBrief(answers: readonly SizeAnswer[]): BriefOf {
       paragraphs('Unknown', last.managed ? unknownLines(last.managed) : []),
       assumedPart(last),
       paragraphs('', marginLine(last)),
-      ...closingParts(evidence, warnings, cautions, items),
     ],
-  });
+    notes: planNotes(warnings, [...answers.flatMap(warningsOf), ...cautions]),
+    footer: isEstimate ? 'Estimates; drop --estimate to confirm them.' : '',
+  };
+}
+
+/** `files` names the files that were written. */
+export function sizesAnswer(all: readonly SizeFindings[], files = ''): Answer {
+  const [first] = all;
+  const { name, command } = first;
+  if (all.length === 1) {
+    const title = `${name}: control-plane size`;
+    return {
+      ...sizeScreen(first),
+      details: () => ({ title, sections: sizeSections(first), files, command }),
+    };
+  }
+  const planOf = (one: SizeAnswer): Section =>
+    section(sizeScreen(one).verdict.text, ...planBlocks(one));
+  return {
+    ...sizesScreen(all),
+    details: () => ({ title: 'Control-plane sizes', sections: all.map(planOf), files, command }),
+  };
 }

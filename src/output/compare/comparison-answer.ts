@@ -10,28 +10,34 @@ import {
   worstFirst,
 } from '../../analyze/index.ts';
 import {
-  type Brief,
-  type BriefOf,
-  counted,
+  type Answer,
+  type Cell,
   firstOf,
+  fitted,
   hiddenRows,
-  type Paragraphs,
+  type Part,
   paragraphs,
-} from '../brief.ts';
+  right,
+  type Section,
+  screenOnly,
+  section,
+  span,
+  table,
+} from '../answer.ts';
+import { causeText, remedyText } from '../diagnosis/cause-text.ts';
+import type { Headline } from '../diagnosis/headline.ts';
+import { counted, formatShare, formatValue } from '../format.ts';
+import { harmCause, harmText } from '../gate/change-text.ts';
+import type { ComparedDiagnosis, MetricComparisonRow } from '../tables/comparison.ts';
+import { comparedGroups, differs, isUse, shortName } from './compared-rows.ts';
 import {
   type ComparisonFindings,
   type ComparisonOptions,
   changeOf,
+  comparisonSections,
   intervalText,
   type StepRow,
-} from '../comparison.ts';
-import { causeText, remedyText } from '../diagnosis/cause-text.ts';
-import type { Headline } from '../diagnosis/headline.ts';
-import { formatShare, formatValue } from '../format.ts';
-import { harmCause, harmText } from '../gate/change-text.ts';
-import { left, right, type Span, span, table } from '../report.ts';
-import type { ComparedDiagnosis, MetricComparisonRow } from '../tables/comparison.ts';
-import { comparedGroups, differs, isUse, shortName } from './compared-rows.ts';
+} from './comparison-details.ts';
 
 type Place = Pick<MetricComparisonRow, 'against' | 'axes'>;
 
@@ -208,10 +214,9 @@ function explanationOf(found: ComparisonFindings, [first]: readonly Effect[], it
   const stages = firstOf(stageTexts(found), Math.ceil(items / 6));
   // The stages of an etcd request add up to its latency, so they account for the change exactly.
   const isByStage = causes.length === 0 || (first.metric === REQUEST_METRIC && stages.length > 0);
-  const remedy = remedyText({ causes });
   return [
     paragraphs('Cause', isByStage ? stages : [causeText({ causes })]),
-    paragraphs('Try', remedy === '' ? [] : [remedy]),
+    paragraphs('Try', [remedyText({ causes })]),
   ];
 }
 
@@ -226,94 +231,89 @@ function turnedTexts(found: ComparisonFindings): string[] {
   });
 }
 
-function openingOf(
-  found: ComparisonFindings,
-  effects: readonly Effect[],
-  items: number,
-): Required<Brief> {
-  const effect = effectHeadline(found, effects);
-  const isGated = found.gates.length > 0;
-  const { text: title, tone } = isGated ? gateHeadline(found) : effect;
+function diagnosisParts(found: ComparisonFindings, effects: readonly Effect[]): Part[] {
   const [worst, ...others] = worstFirst(found.gates).filter(({ verdict }) => verdict !== 'pass');
   const more = others.map(
     ({ gate, verdict, note }) => `${gate.text}: ${verdict}${note && ` (${note})`}`,
   );
-  const parts: Paragraphs[] = [
-    ...explanationOf(found, effects, items),
-    paragraphs('Detail', [...(worst?.note ? [`${worst.note}.`] : []), ...firstOf(more, 1)]),
-    paragraphs('Effect', isGated && worst === undefined ? [effect.text] : []),
+  const isPassed = found.gates.length > 0 && worst === undefined;
+  return [
+    fitted((items) => explanationOf(found, effects, items)),
+    paragraphs('Detail', [worst?.note ? `${worst.note}.` : '', ...firstOf(more, 1)]),
+    paragraphs('Effect', isPassed ? [effectHeadline(found, effects).text] : []),
     paragraphs('SLOs', firstOf(turnedTexts(found), 1)),
   ];
-  return { title, tone, parts };
 }
 
-/** The answer above the full report, with every change of health, CPU and memory. */
-export function comparisonLead(found: ComparisonFindings): Required<Brief> {
-  const effects = effectsOf(found, comparedGroups(found, { metric: [], all: false }));
-  const opening = openingOf(found, effects, Infinity);
+/** Every change of health, CPU and memory. */
+function harmSection(found: ComparisonFindings): Section {
   const rows = harmEffects(found).map((effect) => {
     const { name, before, after } = harmText(effect.harm!);
     const setting = settingOf(effect, found);
-    return [`${setting && `${setting}: `}${name}`, before, after].map((text) => span(text));
+    return [`${setting && `${setting}: `}${name}`, before, after];
   });
-  const heads = [left('health and resources'), right('before'), right('after')];
-  return {
-    ...opening,
-    parts: [...opening.parts, ...(rows.length > 0 ? [table(heads, rows)] : [])],
-  };
+  return section('Health and resources', table(['', right('before'), right('after')], rows));
 }
 
-function valueCells({ paired, unit, ...row }: MetricComparisonRow): Span[] {
+function valueCells(row: MetricComparisonRow): Cell[] {
+  const { paired, unit } = row;
   return [
-    span(shortName({ ...row, paired, unit })),
-    span(row.figure),
-    span(formatValue(paired.before.mean, unit)),
-    span(formatValue(paired.after.mean, unit)),
+    shortName(row),
+    row.figure,
+    formatValue(paired.before.mean, unit),
+    formatValue(paired.after.mean, unit),
     span(changeOf(paired), differs({ paired }) ? 'strong' : 'dim'),
     span(intervalText(paired.difference, unit), 'dim'),
   ];
 }
 
-function harmCells({ harm }: Effect): Span[] {
+function harmCells({ harm }: Effect): Cell[] {
   const { name, before, after } = harmText(harm!);
-  return [name, '', before, after, '', ''].map((text) => span(text));
+  return [name, '', before, after, '', ''];
 }
 
-export function comparisonBrief(found: ComparisonFindings, options: ComparisonOptions): BriefOf {
+export function comparisonAnswer(found: ComparisonFindings, options: ComparisonOptions): Answer {
   const groups = comparedGroups(found, options);
-  const effects = effectsOf(found, groups);
+  // The verdict does not depend on the metrics that the user selects.
+  const effects = effectsOf(found, comparedGroups(found, { metric: [], all: false }));
   const values = groups.flat();
   const harms = harmEffects(found).filter(
     ({ harm }) => harm?.kind === 'health' || !values.some(isUse),
   );
   const several = [...harms, ...values].some((row) => settingOf(row, found) !== '');
-  const placed = (place: Place, cells: Span[]) =>
-    several ? [span(settingOf(place, found)), ...cells] : cells;
+  const placed = (place: Place, cells: Cell[]): Cell[] =>
+    several ? [settingOf(place, found), ...cells] : cells;
   const heads = [
-    ...[...(several ? ['setting'] : []), 'metric', ''].map(left),
+    ...[...(several ? ['setting'] : []), 'metric', ''],
     ...['before', 'after', 'change', '95 % CI'].map(right),
   ];
   const has = (figure: string): boolean => values.some((row) => row.figure === figure);
   const changed = `${harms.length + values.filter(differs).length} of ${counted(harms.length + values.length, 'value')} changed`;
   const names = `${found.first} → ${othersOf(found).join(', ')}`;
-  return (items) => {
-    const opening = openingOf(found, effects, items);
+  const valuesTable = screenOnly((items) => {
     const rows = harms.slice(0, Math.ceil(items / 2)).map((one) => placed(one, harmCells(one)));
     // A value is shown for all its settings or for none, unless they alone overflow the screen.
     for (const [i, group] of groups.entries()) {
       if (i > 0 && rows.length + group.length > items) break;
       rows.push(...group.slice(0, Math.max(2, items)).map((row) => placed(row, valueCells(row))));
     }
-    return {
-      ...opening,
-      parts: [
-        ...opening.parts,
-        ...(rows.length > 0 ? [table(heads, rows)] : []),
-        ...hiddenRows(harms.length + values.length - rows.length, 'value'),
-        paragraphs('Note', found.notes ?? []),
-        paragraphs('p99', has('p50') && !has('p99') ? [NO_P99] : []),
-        paragraphs('', [`${names}: ${changed}; ~ is within noise. More: --details`], 'dim'),
+    return [table(heads, rows), hiddenRows(harms.length + values.length - rows.length, 'value')];
+  });
+  return {
+    verdict: found.gates.length > 0 ? gateHeadline(found) : effectHeadline(found, effects),
+    diagnosis: diagnosisParts(found, effects),
+    blocks: [
+      valuesTable,
+      paragraphs('Note', found.notes ?? []),
+      paragraphs('p99', has('p50') && !has('p99') ? [NO_P99] : []),
+    ],
+    footer: `${names}: ${changed}; ~ is within noise.`,
+    details: () => ({
+      title: 'Effect of the change',
+      facts: [
+        '~ means no significant difference (95 % confidence). All metrics are in comparison.csv.',
       ],
-    };
+      sections: [harmSection(found), ...comparisonSections(found, options)],
+    }),
   };
 }

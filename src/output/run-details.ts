@@ -1,4 +1,4 @@
-/** Builds a report from a summary: one point in detail, or an experiment as a table of points. */
+/** The details of a run: one point in detail, or an experiment as a table of points. */
 
 import { isAntitheticSeed, NS_PER_S } from '../../engine/core/index.ts';
 import {
@@ -10,28 +10,16 @@ import {
   REQUESTS_METRIC,
   type Summary,
   type ThresholdResult,
+  VALIDATED_CONDITIONS,
 } from '../analyze/index.ts';
+import { type Column, right, type Section, type Span, span, table, textPlot } from './answer.ts';
 import { causesSection } from './causes.ts';
-import { leadOf } from './diagnosis/answer.ts';
 import { healthSection } from './diagnosis/check-rows.ts';
-import { notesSections } from './diagnosis/note-text.ts';
 import { metricLabel } from './diagnosis/threshold-label.ts';
 import { availabilityOf, figureValue, p99Spread, requestKinds, requestSpan } from './figures.ts';
 import { formatCount, formatPercent, formatSeconds, formatShare, NONE } from './format.ts';
 import { kubernetesSections, POD_HEADS, podSpans } from './kubernetes-sections.ts';
 import { plot } from './plot.ts';
-import {
-  type Block,
-  left,
-  lines,
-  type Report,
-  type ReportColumn,
-  right,
-  type Section,
-  type Span,
-  span,
-  table,
-} from './report.ts';
 import {
   componentsSection,
   faultsSection,
@@ -45,23 +33,16 @@ import {
 import { storeSections } from './store-text.ts';
 import { workSection } from './work.ts';
 
-export interface ReportOptions {
-  /** The directory and the names of the files that were written; none by default. */
-  readonly folder?: string;
-  readonly files?: readonly string[];
-}
-
 /** The most request kinds that get their own columns in an experiment's table. */
 const REQUESTS_SHOWN = 3;
 
-export function buildReport(summary: Summary, options: ReportOptions = {}): Report {
-  const body = summary.points.length === 1 ? pointSections(summary.points[0]) : experiment(summary);
-  return {
-    title: summary.name,
-    lead: leadOf(summary),
-    facts: [...(summary.description === '' ? [] : [summary.description]), factsOf(summary)],
-    sections: [...body, ...notesSections(summary), ...filesSection(summary, options)],
-  };
+export function runSections(summary: Summary): Section[] {
+  return summary.points.length === 1 ? pointSections(summary.points[0]) : experiment(summary);
+}
+
+export function runFacts(summary: Summary): string[] {
+  const validated = `Validated against: ${VALIDATED_CONDITIONS}.`;
+  return [summary.description, factsOf(summary), validated].filter(Boolean);
 }
 
 function factsOf(summary: Summary): string {
@@ -93,7 +74,7 @@ function pointSections(point: PointSummary): Section[] {
     ...requestsSection(point),
     ...stagesSection(point),
     ...utilizationSection(point),
-    ...causesSection(point.causes),
+    causesSection(point.causes),
     ...storeSections(point.store),
     ...faultsSection(point),
     ...componentsSection(point),
@@ -111,7 +92,7 @@ function experiment(summary: Summary): Section[] {
 
 function pointsSection(summary: Summary): Section[] {
   const kinds = requestKinds(summary).slice(0, REQUESTS_SHOWN);
-  const columns: ReportColumn[] = summary.axes.map((axis) => right(axis));
+  const columns: (Column | string)[] = summary.axes.map((axis) => right(axis));
   for (const kind of kinds) {
     const name = kinds.length > 1 ? `${requestName(kind)} ` : '';
     columns.push(right(`${name}rate`), right(`${name}succeeded`), right(`${name}p50`));
@@ -119,7 +100,7 @@ function pointsSection(summary: Summary): Section[] {
   }
   const withPods = summary.points.some((point) => point.pods !== undefined);
   if (withPods) columns.push(...POD_HEADS.map(right));
-  columns.push(left('busiest'), right('busy'), left('verdict'));
+  columns.push('busiest', right('busy'), 'verdict');
   const rows = summary.points.map((point) => [
     ...summary.axes.map((axis) => span(String(point.axes[axis] ?? NONE), 'strong')),
     ...kinds.flatMap((kind) => spansOfRequest(point, kind)),
@@ -178,7 +159,7 @@ function curveSection(summary: Summary): Section[] {
     format: formatSeconds,
   });
   if (drawn.length === 0) return [];
-  return [{ title: 'Curve', blocks: [{ kind: 'verbatim', lines: drawn }] }];
+  return [{ title: 'Curve', blocks: [textPlot(drawn)] }];
 }
 
 /** Tabulates, for each threshold, how many sweep points pass and the first that does not. */
@@ -205,18 +186,6 @@ function experimentThresholds(summary: Summary): Section[] {
       span(broken === undefined ? '' : logfmt(broken.point.axes)),
     ];
   });
-  const columns = ['passes at', 'expected', 'window', 'metric', 'first miss'].map(left);
+  const columns = ['passes at', 'expected', 'window', 'metric', 'first miss'];
   return [{ title: 'Thresholds', blocks: [table(columns, rows)] }];
-}
-
-function filesSection(summary: Summary, options: ReportOptions): Section[] {
-  const blocks: Block[] = [];
-  const { folder = '', files = [] } = options;
-  if (files.length > 0) {
-    blocks.push(lines([span(`${folder === '' ? '' : `${folder}: `}${files.join(' ')}`)]));
-  }
-  if (summary.command !== '') {
-    blocks.push({ kind: 'verbatim', lines: [summary.command] });
-  }
-  return blocks.length === 0 ? [] : [{ title: 'Files and command', blocks }];
 }

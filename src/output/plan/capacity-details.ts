@@ -6,38 +6,30 @@ import {
   SATURATED,
   type ThresholdResult,
 } from '../../analyze/index.ts';
-import type { CapacityAnswer } from '../../plan/index.ts';
+import { type CapacityAnswer, isUseOf, limitingCause } from '../../plan/index.ts';
 import { GROW_PATH, sloTitle } from '../../scenario/index.ts';
 import { measurement } from '../advice.ts';
 import {
-  closingSection,
-  labelled,
-  resourceText,
-  runsText,
-  thresholdText,
-} from '../answer-lines.ts';
-import { leadOf } from '../brief.ts';
-import { causeLines, causesSection } from '../causes.ts';
-import { clusterText, forecastLines } from '../cluster-lines.ts';
-import { type CsvFile, csvFile } from '../csv-files.ts';
-import { formatCount, formatShare, formatValue } from '../format.ts';
-import { growthSections } from '../html/growth.ts';
-import {
   type Block,
-  left,
-  type Report,
+  type Paragraphs,
+  paragraphs,
   right,
   type Section,
-  type Span,
-  span,
+  section,
   table,
-} from '../report.ts';
+  textPlot,
+} from '../answer.ts';
+import { resourceText, runsText, thresholdText } from '../answer-lines.ts';
+import { causesSection } from '../causes.ts';
+import { clusterText, forecastBlocks } from '../cluster-lines.ts';
+import { type CsvFile, csvFile } from '../csv-files.ts';
+import { limitText } from '../diagnosis/limit-text.ts';
+import { formatCount, formatShare, formatValue } from '../format.ts';
+import { growthSections } from '../html/growth.ts';
 import { storeSections } from '../store-text.ts';
 import { capacityTable } from '../tables/capacity.ts';
-import { capacityBrief, capacityHeadline, warningsOf } from './capacity-brief.ts';
 import { valueText } from './capacity-table.ts';
 import {
-  detailNotes,
   estimateEvidence,
   limitLines,
   loadText,
@@ -56,14 +48,14 @@ export interface CapacityFindings {
   readonly constants: Readonly<Record<string, ConstantEntry>>;
   /** A text plot of the frontier; [] without a second parameter. */
   readonly plot: readonly string[];
-  /** Paths of the result files. If given, the report has only the answer and points to them. */
+  /** Paths of the result files. */
   readonly briefFor?: string;
 }
 
 /** The most resources of one kind that the headroom table lists. */
 const EACH_KIND = 3;
 
-function headline(answer: CapacityAnswer): string {
+function limitTitle(answer: CapacityAnswer): string {
   const { row, descending, undecided, cluster, isEstimate, throttledAbove } = answer;
   const { path } = row;
   const [good, bad] = [row.good, row.bad].map((value) => valueText(row, value));
@@ -104,11 +96,6 @@ function failures({ row, ends, missingPods, oomKilled = '' }: CapacityAnswer): s
   return found;
 }
 
-/** The line that `capacity` prints before it confirms the estimate. */
-export function capacityEstimateLine(answer: CapacityAnswer): string {
-  return `Estimate: ${capacityHeadline(answer).replace(/^Plan/, 'plan')}`;
-}
-
 function evidenceOf(answer: CapacityAnswer): string[] {
   const { evidence, undecided, estimate, isEstimate, row, declined } = answer;
   if (isEstimate && estimate) return estimateEvidence(estimate.fromNodes);
@@ -130,21 +117,26 @@ function planSection(answer: CapacityAnswer): Section[] {
   const size =
     recommendedCluster && row.path === GROW_PATH ? `, ${clusterText(recommendedCluster)}` : '';
   const at = `${valueText(row, recommended ?? '')}${isNodeCount(row.path) ? ' nodes' : size}`;
-  const lines = labelled([
-    ['Steady', own ? [`${loadText(own.steady)} on the busiest host.`] : []],
-    ['Peak', own ? [`${loadText(own.peak)}, in a restart or after a crash.`] : []],
-    ['Needed', own?.needed ? [`${loadText(own.needed)} per host, with margin and headroom.`] : []],
-    ['Recovery', own ? recoveryLines(hosts?.hosts ?? 3, own.recoverySeconds, own.failovers) : []],
-    [
-      'Margin',
-      managed
-        ? [tierMarginText(managed, plan?.headroom)]
-        : marginLines({ ...plan, margin: answer.margin }),
-    ],
-    ['Limits', managed ? sourceLines(managed) : []],
-  ]);
-  const title = recommended ? `Plan for: ${at}` : 'Last plan that was tried';
-  return [{ title, blocks: [lines, ...(managed ? [publishedTable(managed)] : [])] }];
+  const margin = managed
+    ? [tierMarginText(managed, plan?.headroom)]
+    : marginLines({ ...plan, margin: answer.margin });
+  return [
+    section(
+      recommended ? `Plan for: ${at}` : 'Last plan that was tried',
+      paragraphs('Steady', own ? [`${loadText(own.steady)} on the busiest host.`] : []),
+      paragraphs('Peak', own ? [`${loadText(own.peak)}, in a restart or after a crash.`] : []),
+      paragraphs(
+        'Needed',
+        own?.needed ? [`${loadText(own.needed)} per host, with margin and headroom.`] : [],
+      ),
+      paragraphs(
+        'Recovery',
+        own ? recoveryLines(hosts?.hosts ?? 3, own.recoverySeconds, own.failovers) : [],
+      ),
+      paragraphs('Margin', margin),
+      ...(managed ? [paragraphs('Limits', sourceLines(managed)), publishedTable(managed)] : []),
+    ),
+  ];
 }
 
 function variedLines({ row, thenGrownBy }: CapacityAnswer): string[] {
@@ -157,36 +149,56 @@ function variedLines({ row, thenGrownBy }: CapacityAnswer): string[] {
   ];
 }
 
-function answerLines(answer: CapacityAnswer, findings: CapacityFindings): Block {
-  const { row, fullestIsConstant, open = [], cautions = [] } = answer;
-  const bottlenecks = answer.managed ? undefined : answer.bottlenecks;
-  const names = [row.bottleneck, row.next].filter((name) => name !== '');
-  const [first, next] = bottlenecks?.map(resourceText) ?? names;
-  const idle = bottlenecks !== undefined && (bottlenecks[0]?.used ?? 0) < SATURATED;
+/** The two fullest resources. The first is the bottleneck only if it explains the limit. */
+function resourceParts(answer: CapacityAnswer): Paragraphs[] {
+  const { row, fullestIsConstant, managed, isEstimate } = answer;
+  const bottlenecks = managed ? undefined : answer.bottlenecks;
+  const [first, next] =
+    bottlenecks?.map(resourceText) ?? [row.bottleneck, row.next].filter(Boolean);
+  if (first === undefined) return [];
   // After an OOM kill, memory comes first even if another resource is fuller at the passing value.
   const [firstUsed = 0, nextUsed = 0] = bottlenecks?.map(({ used }) => used) ?? [];
-  const isHarmless = row.good !== '' && !answer.isEstimate && nextUsed > firstUsed;
-  let limit = first;
-  if (idle) limit = `No measured resource is saturated. Fullest: ${first}`;
-  else if (fullestIsConstant) limit = `No resource fills up with this value. Fullest: ${first}`;
+  const isHarmless = row.good !== '' && !isEstimate && nextUsed > firstUsed;
+  const cause = limitingCause(answer);
+  let doubt = '';
+  if (bottlenecks !== undefined && firstUsed < SATURATED)
+    doubt = 'No measured resource is saturated.';
+  else if (fullestIsConstant) doubt = 'No resource fills up with this value.';
+  const isOther = cause !== undefined && !isUseOf(cause, bottlenecks?.[0]);
+  const named = isOther ? `${limitText(cause, false)}.` : '';
+  return [
+    paragraphs('Bottleneck', [
+      named,
+      doubt || isOther ? `${doubt} Fullest: ${first}.`.trim() : `${first}.`,
+    ]),
+    paragraphs(
+      'Next',
+      next === undefined ? [] : [`${next}${isHarmless ? ', but no threshold fails' : ''}.`],
+    ),
+  ];
+}
+
+function limitSection(answer: CapacityAnswer, findings: CapacityFindings): Section {
+  const { row, cluster, limits, open = [] } = answer;
   const advice = 'Raise `horizon` or --seeds-max, or check that the metric has samples.';
-  return labelled([
-    ['Varied', variedLines(answer)],
-    [
+  return section(
+    `${answer.isEstimate ? 'Estimate' : 'Capacity'}: ${limitTitle(answer)}`,
+    paragraphs('Varied', variedLines(answer)),
+    paragraphs(
       'Cluster',
-      answer.cluster && row.path !== GROW_PATH ? [`${clusterText(answer.cluster)} in total.`] : [],
-    ],
-    ['Bottleneck', first === undefined ? [] : [`${limit}.`]],
-    ['Next', next === undefined ? [] : [`${next}${isHarmless ? ', but no threshold fails' : ''}.`]],
-    ['Failure', failures(answer)],
-    ['Change', [...limitLines(answer.limits), ...quotaWarnings(answer.limits)]],
-    ['Undecided', open.length === 0 ? [] : [...open.map(thresholdText), advice]],
-    ['Use', forecastLines(answer.forecast)],
-    ['Causes', causeLines(answer.causes)],
-    ['Interval', underConstants(answer, findings)],
-    ['Evidence', evidenceOf(answer)],
-    ['Caution', detailNotes(warningsOf(answer), cautions, findings.answers.length === 1)],
-  ]);
+      cluster && row.path !== GROW_PATH ? [`${clusterText(cluster)} in total.`] : [],
+    ),
+    ...resourceParts(answer),
+    paragraphs('Failure', failures(answer)),
+    paragraphs('Change', [...limitLines(limits), ...quotaWarnings(limits)]),
+    paragraphs('Undecided', open.length === 0 ? [] : [...open.map(thresholdText), advice]),
+    paragraphs('Interval', underConstants(answer, findings)),
+    paragraphs('Evidence', evidenceOf(answer)),
+    ...forecastBlocks(answer.forecast),
+    marginsOf(answer.margins),
+    headroomTable(answer.headroom),
+    ...causesSection(answer.causes).blocks,
+  );
 }
 
 /** Tabulates each threshold's margin: |limit - value| / limit. */
@@ -199,7 +211,7 @@ function marginsOf(margins: readonly ThresholdResult[]): Block {
       formatValue(margin, 'ratio'),
     ];
   });
-  return table([left('threshold'), right('value'), right('margin')], rows.map(plain));
+  return table(['threshold', right('value'), right('margin')], rows);
 }
 
 /** Tabulates the most utilized resources of each kind, so that every kind appears. */
@@ -217,39 +229,22 @@ export function headroomTable(headroom: readonly Headroom[]): Block {
     atMost ? `≤ ${formatShare(Math.min(1, used))}` : formatShare(used),
     formatShare(Math.max(0, 1 - used)),
   ]);
-  return table([left('resource'), left(''), right('used'), right('headroom')], rows.map(plain));
-}
-
-function plain(row: readonly string[]): Span[] {
-  return row.map((text) => span(text));
+  return table(['resource', '', right('used'), right('headroom')], rows);
 }
 
 export function capacityFile(answers: readonly CapacityAnswer[]): CsvFile {
   return csvFile(capacityTable, () => answers.map(({ row }) => row));
 }
 
-export function capacityReport(findings: CapacityFindings): Report {
-  const { name, answers, plot, command, briefFor } = findings;
-  const sections = answers.flatMap((answer): Section[] => {
-    const { margins, headroom } = answer;
-    const details = [
-      ...(margins.length === 0 ? [] : [marginsOf(margins)]),
-      ...(headroom.length === 0 ? [] : [headroomTable(headroom)]),
-      ...causesSection(answer.causes).flatMap(({ blocks }) => blocks),
-    ];
-    const title = `${answer.isEstimate ? 'Estimate' : 'Capacity'}: ${headline(answer)}`;
-    const blocks = [answerLines(answer, findings), ...(briefFor === undefined ? details : [])];
-    return [
-      ...planSection(answer),
-      { title, blocks },
-      ...(briefFor === undefined ? storeSections(answer.store) : []),
-    ];
-  });
-  if (briefFor === undefined) sections.push(...growthSections(answers));
-  if (plot.length > 0) {
-    sections.push({ title: 'Frontier', blocks: [{ kind: 'verbatim', lines: plot }] });
-  }
-  sections.push(closingSection(command, briefFor));
-  const lead = answers.length === 1 ? leadOf(capacityBrief(answers[0])) : undefined;
-  return { title: `${name}: capacity`, lead, facts: [], sections };
+export function capacitySections(findings: CapacityFindings): Section[] {
+  const { answers, plot } = findings;
+  return [
+    ...answers.flatMap((one) => [
+      ...planSection(one),
+      limitSection(one, findings),
+      ...storeSections(one.store),
+    ]),
+    ...growthSections(answers),
+    section('Frontier', textPlot(plot)),
+  ];
 }

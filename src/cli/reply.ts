@@ -1,0 +1,80 @@
+/** What a command returns, and the one place that prints it. */
+import { type Answer, detailsText, markdownText, screenText } from '../output/index.ts';
+import type { Streams } from './io.ts';
+
+export type OutputFormat = 'text' | 'json' | 'csv' | 'markdown';
+
+export interface Reply {
+  /** The exit code; 0 by default. */
+  readonly code?: number;
+  /** Data in a format of its own, such as YAML or a path. It is printed as it is, first. */
+  readonly raw?: string;
+  /** One answer, or one for each file or pod. */
+  readonly answers?: readonly Answer[];
+  /** Prints the details without --details. */
+  readonly isDetailed?: boolean;
+  /** These replace the answers if --output names them. */
+  readonly json?: () => string;
+  readonly csv?: () => string;
+  /** What --plot adds. */
+  readonly plot?: string;
+  /** The reply goes to standard error, because data has standard output or the input is bad. */
+  readonly isAside?: boolean;
+  /** An error that came after the answer was known. It is reported after the answer. */
+  readonly failure?: unknown;
+}
+
+/** A command that has only reported errors returns its exit code. */
+export type Outcome = Reply | number;
+
+interface OutputFlags {
+  readonly output?: OutputFormat;
+  readonly details?: boolean;
+}
+
+/** Prints in the format that the flags of the command select. */
+export class Printer {
+  readonly #streams: Streams;
+  readonly #flags: OutputFlags;
+  #shown = '';
+
+  constructor(streams: Streams, flags: OutputFlags) {
+    this.#streams = streams;
+    this.#flags = flags;
+  }
+
+  /** Implements `CommandIo.early`. */
+  early(start: Pick<Answer, 'verdict' | 'diagnosis'> | string): void {
+    const { out, err, outColors, errColors } = this.#streams;
+    const isText = (this.#flags.output ?? 'text') === 'text';
+    const colors = isText ? outColors : errColors;
+    const text =
+      typeof start === 'string'
+        ? start
+        : screenText({ verdict: start.verdict, diagnosis: start.diagnosis }, colors);
+    if (isText) out(this.#unseen(text));
+    else err(text);
+    if (isText) this.#shown = text;
+  }
+
+  print(reply: Reply): void {
+    const { out, err, outColors, errColors } = this.#streams;
+    const { raw = '', answers = [], isAside, isDetailed = this.#flags.details, plot } = reply;
+    const { output = 'text' } = this.#flags;
+    const colors = isAside ? errColors : outColors;
+    const textOf = (answer: Answer): string => {
+      if (output === 'markdown') return markdownText(answer);
+      return isDetailed ? detailsText(answer, colors) : screenText(answer, colors);
+    };
+    const data = output === 'json' || output === 'csv' ? reply[output] : undefined;
+    const text = data?.() ?? answers.map(textOf).join('');
+    if (raw !== '') out(raw);
+    if (text !== '') (isAside ? err : out)(this.#unseen(text));
+    if (plot) out(`\n${plot}`);
+  }
+
+  /** Drops the start that `early` has printed. An answer that starts otherwise is printed whole. */
+  #unseen(text: string): string {
+    return text.startsWith(this.#shown) ? text.slice(this.#shown.length) : `\n${text}`;
+  }
+}

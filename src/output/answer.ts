@@ -1,0 +1,161 @@
+/** The one document that a command answers with. `render/` has its three renderers. */
+import { counted } from './format.ts';
+
+export type Tone = 'plain' | 'strong' | 'good' | 'bad' | 'warn' | 'dim';
+
+export interface Span {
+  readonly text: string;
+  readonly tone: Tone;
+}
+
+/** A string is text in the plain tone. */
+export type Cell = Span | string;
+
+export interface Column {
+  readonly head: string;
+  readonly align: 'left' | 'right';
+}
+
+export interface Table {
+  readonly kind: 'table';
+  readonly columns: readonly Column[];
+  readonly rows: readonly (readonly Span[])[];
+}
+
+export interface Paragraphs {
+  readonly kind: 'paragraphs';
+  /** '' for text without a label. */
+  readonly label: string;
+  /** Each text starts on a new line, and wraps. */
+  readonly texts: readonly string[];
+  readonly tone: Tone;
+}
+
+/** A block without rows or text is left out, and so is a section without blocks. */
+export type Block =
+  | Table
+  | Paragraphs
+  /** A list with one line for each item. */
+  | { readonly kind: 'lines'; readonly lines: readonly (readonly Span[])[] }
+  /** Preformatted text. A page leaves out a plot, because it has the chart. */
+  | { readonly kind: 'verbatim'; readonly lines: readonly string[]; readonly isPlot?: boolean };
+
+/** Blocks that the terminal shortens until the answer fits one screen. */
+export interface Fitted {
+  readonly kind: 'fitted';
+  /** The blocks with at most about `items` entries. Infinity asks for all. */
+  readonly blocksOf: (items: number) => readonly Block[];
+  /** True if a section of the details has the same in full. */
+  readonly isScreenOnly: boolean;
+}
+
+export type Part = Block | Fitted;
+
+export interface Section {
+  readonly title: string;
+  readonly blocks: readonly Block[];
+}
+
+/** What a reader should know besides the diagnosis. The screen counts the notes that it omits. */
+export interface AnswerNote {
+  /** A caution says that a real cluster can differ from the result. */
+  readonly label: 'Note' | 'Caution';
+  readonly text: string;
+  /** Whether it competes for a place on the screen. */
+  readonly isProminent: boolean;
+  /** The section of the details that lists it. Without one, it follows the blocks. */
+  readonly heading?: string;
+}
+
+export interface Answer {
+  /** The first line. A person who reads nothing else acts correctly. */
+  readonly verdict: Span;
+  /** The cause, and what to change. */
+  readonly diagnosis?: readonly Part[];
+  readonly blocks?: readonly Part[];
+  /** The most important first. */
+  readonly notes?: readonly AnswerNote[];
+  /** The last line. On a screen, the pointer to --details follows it. */
+  readonly footer?: string;
+  /** What --details adds, for that pointer; 'More' by default. */
+  readonly more?: string;
+  /** The height of the screen, if the default is too low for this answer. */
+  readonly screenLines?: number;
+  /** For --details, Markdown and HTML. They are built only on demand. */
+  readonly details?: () => Details;
+}
+
+export interface Details {
+  readonly title: string;
+  /** Lines below the title that describe what was run. */
+  readonly facts?: readonly string[];
+  readonly sections: readonly Section[];
+  /** The files that were written. */
+  readonly files?: string;
+  /** The command that repeats the answer. */
+  readonly command?: string;
+}
+
+export function span(text: string, tone: Tone = 'plain'): Span {
+  return { text, tone };
+}
+
+function spanOf(cell: Cell): Span {
+  return typeof cell === 'string' ? span(cell) : cell;
+}
+
+export function right(head: string): Column {
+  return { head, align: 'right' };
+}
+
+/** A string is the heading of a column that is aligned left. */
+export function table(
+  heads: readonly (Column | string)[],
+  rows: readonly (readonly Cell[])[],
+): Table {
+  const columns = heads.map(
+    (head): Column => (typeof head === 'string' ? { head, align: 'left' } : head),
+  );
+  return { kind: 'table', columns, rows: rows.map((row) => row.map(spanOf)) };
+}
+
+/** Empty texts are left out. */
+export function paragraphs(label: string, texts: readonly string[], tone?: Tone): Paragraphs {
+  return { kind: 'paragraphs', label, texts: texts.filter(Boolean), tone: tone ?? 'plain' };
+}
+
+/** Empty strings are left out. */
+export function lines(...items: readonly Cell[]): Block {
+  return { kind: 'lines', lines: items.filter(Boolean).map((item) => [spanOf(item)]) };
+}
+
+export function verbatim(texts: readonly string[]): Block {
+  return { kind: 'verbatim', lines: texts };
+}
+
+export function textPlot(texts: readonly string[]): Block {
+  return { kind: 'verbatim', lines: texts, isPlot: true };
+}
+
+export function section(title: string, ...blocks: readonly Block[]): Section {
+  return { title, blocks };
+}
+
+export function fitted(blocksOf: Fitted['blocksOf']): Fitted {
+  return { kind: 'fitted', blocksOf, isScreenOnly: false };
+}
+
+export function screenOnly(blocksOf: Fitted['blocksOf']): Fitted {
+  return { kind: 'fitted', blocksOf, isScreenOnly: true };
+}
+
+/** The first `items` texts, and a count of the rest. */
+export function firstOf(texts: readonly string[], items: number): string[] {
+  if (texts.length <= items) return [...texts];
+  return [...texts.slice(0, items - 1), `${texts[items - 1]} (+${texts.length - items} more)`];
+}
+
+/** The line below a shortened table. */
+export function hiddenRows(count: number, noun: string): Block {
+  return lines(count > 0 ? span(`and ${counted(count, `more ${noun}`)}`, 'dim') : '');
+}

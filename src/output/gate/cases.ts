@@ -1,0 +1,88 @@
+/** The checks of `gate` as test cases, for its details and for JUnit. */
+
+import type { ThresholdResult } from '../../analyze/index.ts';
+import { sloTitle } from '../../scenario/index.ts';
+import type { CheckedChange, CheckReport } from '../ci.ts';
+import { thresholdValue } from '../figures.ts';
+import { formatValue } from '../format.ts';
+import { changeText } from './change-text.ts';
+import { causeOf, type GateCheck, gateChecks } from './checks.ts';
+
+/** Returns a suffix that distinguishes thresholds by window; '' for the whole measured time. */
+export function inWindow(window: string): string {
+  return window === 'all' ? '' : ` in ${window}`;
+}
+
+export function thresholdName({ metric, expect, window }: ThresholdResult): string {
+  return `${sloTitle(metric)} ${expect}${inWindow(window)}`;
+}
+
+function found(threshold: ThresholdResult): string {
+  const { low, high, unit, note, verdict } = threshold;
+  const interval =
+    low === null || high === null || low === high
+      ? ''
+      : ` (${formatValue(low, unit)} .. ${formatValue(high, unit)})`;
+  return `${verdict}: ${thresholdValue(threshold)}${interval}${note === '' ? '' : `, ${note}`}`;
+}
+
+function changeFound(change: CheckedChange): string {
+  const { verdict, note } = change;
+  const { before, after } = changeText(change);
+  const text = `${verdict}: ${before} before, ${after} now`;
+  return note === '' ? text : `${text}, ${note}`;
+}
+
+export interface Case {
+  readonly suite: string;
+  readonly name: string;
+  readonly verdict: string;
+  readonly message: string;
+  /** The cause and the remedy of a failure. */
+  readonly explanation?: string;
+}
+
+function explanationOf(check: GateCheck): string {
+  if (check.verdict !== 'fail') return '';
+  const { cause, remedy } = causeOf(check);
+  return [cause && `Cause: ${cause}`, remedy && `Try: ${remedy}`].filter(Boolean).join('\n');
+}
+
+/** The cases that do not pass come first. */
+export function casesOf(report: CheckReport): Case[] {
+  const { name, incomplete = [], uncompared } = report;
+  const suite = (axes: string, kind: string) => `${name}${axes === '' ? '' : ` ${axes}`}${kind}`;
+  return [
+    ...(uncompared === undefined
+      ? []
+      : [
+          {
+            suite: name,
+            name: 'the results are compared with a baseline',
+            verdict: 'inconclusive',
+            message: uncompared,
+          },
+        ]),
+    ...incomplete.map((message) => ({
+      suite: name,
+      name: 'the results are complete',
+      verdict: 'incomplete',
+      message,
+    })),
+    ...gateChecks(report).map((check) => ({
+      verdict: check.verdict,
+      explanation: explanationOf(check),
+      ...(check.change === undefined
+        ? {
+            suite: suite(check.axes, ''),
+            name: thresholdName(check.threshold),
+            message: found(check.threshold),
+          }
+        : {
+            suite: suite(check.axes, ' against the baseline'),
+            name: check.change.text,
+            message: changeFound(check.change),
+          }),
+    })),
+  ];
+}

@@ -1,0 +1,92 @@
+/** The details of `wavetank size`, for `--details`, Markdown and the HTML report. */
+import type { SizeAnswer, SizeRow } from '../../plan/index.ts';
+import { type Block, paragraphs, right, type Section, section, table } from '../answer.ts';
+import { runsText } from '../answer-lines.ts';
+import { causesSection } from '../causes.ts';
+import { forecastBlocks } from '../cluster-lines.ts';
+import { type CsvFile, csvFile } from '../csv-files.ts';
+import { formatShare } from '../format.ts';
+import { growthSections } from '../html/growth.ts';
+import { storeSections } from '../store-text.ts';
+import { sizeTable, THRESHOLDS_WORD } from '../tables/size.ts';
+import {
+  estimateEvidence,
+  hostsText,
+  limitLines,
+  loadText,
+  marginLines,
+  recoveryLines,
+  sourceLines,
+} from './plan-text.ts';
+
+export interface SizeFindings extends SizeAnswer {
+  readonly command: string;
+}
+
+function evidenceOf({
+  isEstimate,
+  estimate,
+  declined,
+  size,
+  seeds,
+  seconds,
+}: SizeAnswer): string[] {
+  const none = declined === undefined ? [] : [`No estimate: ${declined}.`];
+  if (isEstimate) return estimate ? estimateEvidence(estimate.fromNodes) : none;
+  const up = size.hosts === 1 ? '' : ` with ${size.hosts - 1} of the ${size.hosts} hosts up`;
+  const runs = `${runsText(seeds, seconds)}${up}.`;
+  if (estimate === undefined) return [runs, ...none];
+  const estimated = `The estimate was ${loadText(estimate.steady)} in steady state`;
+  if (hostsText(estimate.size) === hostsText(size)) return [runs, `${estimated}.`];
+  return [runs, `${estimated}. The full runs overrule its size: ${hostsText(estimate.size)}.`];
+}
+
+/** The reasons behind the plan, as the page shows them too. */
+export function planBlocks(answer: SizeAnswer): Block[] {
+  const { size, headroom, managed, cluster, failovers, use } = answer;
+  const plan = managed ? undefined : answer.plan;
+  const down = size.hosts === 1 || managed ? '' : ', with one host down';
+  const peak = `in a restart${size.hosts === 1 ? '' : ' or after a crash'}`;
+  return [
+    paragraphs('Goal', [`Thresholds pass and ${formatShare(headroom)} stays free${down}.`]),
+    paragraphs('Steady', plan ? [`${loadText(plan.steady)} on the busiest host${down}.`] : []),
+    paragraphs('Peak', plan && cluster ? [`${loadText(plan.peak)}, ${peak}.`] : []),
+    paragraphs('Recovery', [
+      ...(plan && cluster ? recoveryLines(size.hosts, plan.recoverySeconds, failovers) : []),
+      plan?.isRecoveryBound ? 'The recovery time sets the number of cores.' : '',
+    ]),
+    paragraphs('Margin', plan ? marginLines(plan) : []),
+    paragraphs('Settings', limitLines(plan?.limits)),
+    paragraphs(
+      'Disk',
+      plan ? [`Simulated with the profile ${size.disk}, ${formatShare(use.disk)} used.`] : [],
+    ),
+    paragraphs('Limits', managed ? sourceLines(managed) : []),
+    paragraphs('Evidence', evidenceOf(answer)),
+    ...forecastBlocks(answer.forecast),
+  ];
+}
+
+function triedTable(rows: readonly SizeRow[]): Block {
+  const cells = rows.map(({ size, run, verdict, use }) => [
+    ...[hostsText(size), size.disk, run, THRESHOLDS_WORD[verdict]],
+    ...[use.cpu, use.memory, use.disk].map(formatShare),
+  ]);
+  const used = ['CPU used', 'memory used', 'disk used'].map(right);
+  return table(['tried', 'disk', 'run', 'result', ...used], cells);
+}
+
+export function sizeFile({ rows }: Pick<SizeFindings, 'rows'>): CsvFile {
+  return csvFile(sizeTable, () => rows);
+}
+
+export function sizeSections(answer: SizeAnswer): Section[] {
+  const { managed, rows, store, causes } = answer;
+  return [
+    section('Plan', ...planBlocks(answer)),
+    section('Sizes tried', triedTable(managed ? [] : rows)),
+    ...storeSections(store),
+    causesSection(causes),
+    ...growthSections([answer]),
+  ];
+}

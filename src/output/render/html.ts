@@ -1,0 +1,87 @@
+/** Renders the blocks of an answer as HTML, for the report and for the web page. */
+import type { Block, Part, Span, Table } from '../answer.ts';
+import { type Child, el, fragment, type Markup } from '../html/markup.ts';
+import { scrollingTable } from '../html/table-markup.ts';
+import { blocksOf, type View } from './views.ts';
+
+const WARNING_LABELS = ['Caution', 'Note', 'Change'];
+/** A cell of this many characters may wrap. */
+const WIDE_FROM = 34;
+
+function spanMarkup({ text, tone }: Span): Child {
+  return tone === 'plain' ? text : el('span', { class: tone }, text);
+}
+
+/** Keeps a line from breaking at the dashes of a flag. */
+function withFlags(text: string): Child {
+  const parts = text.split(/(?<= )(--[\w-]+=\S+)/);
+  return parts.map((part, i) => (i % 2 ? el('span', { class: 'flag' }, part) : part));
+}
+
+function sentence(text: string): Markup {
+  const parts = text.split(/`([^`]+)`/);
+  return el(
+    'p',
+    {},
+    parts.map((part, i) => (i % 2 ? el('code', {}, part) : withFlags(part))),
+  );
+}
+
+function tableMarkup({ columns, rows }: Table): Markup {
+  if (columns.every(({ head }) => head === '')) {
+    const cell = ({ text, tone }: Span): Child => [el('span', { class: tone }, text), ' '];
+    return el(
+      'ul',
+      { class: 'checks' },
+      rows.map((row) => el('li', {}, row.map(cell))),
+    );
+  }
+  const side = (i: number): string | undefined =>
+    columns[i].align === 'right' ? 'right' : undefined;
+  const heads = columns.map(({ head }, i) => el('th', { scope: 'col', class: side(i) }, head));
+  const body = rows.map((row) =>
+    row.map((cell, i) => {
+      const wide = cell.text.length >= WIDE_FROM ? 'wide' : undefined;
+      return el('td', { class: side(i) ?? wide, 'data-head': columns[i].head }, spanMarkup(cell));
+    }),
+  );
+  return scrollingTable(`table: ${columns[0].head || 'table'}`, heads, body);
+}
+
+function blockMarkup(block: Block): Child {
+  switch (block.kind) {
+    case 'table':
+      return tableMarkup(block);
+    case 'paragraphs': {
+      const { label, texts } = block;
+      if (label === '') return texts.map(sentence);
+      const tone = WARNING_LABELS.includes(label) ? 'warn' : undefined;
+      return [el('dt', { class: tone }, label), el('dd', {}, texts.map(sentence))];
+    }
+    case 'lines':
+      return block.lines.map((row) => el('p', { class: 'item' }, row.map(spanMarkup)));
+    case 'verbatim':
+      return block.isPlot ? null : el('pre', { tabindex: 0 }, block.lines.join('\n'));
+  }
+}
+
+/** Adjacent labelled paragraphs share one list, so that their labels align. */
+export function blocksMarkup(parts: readonly Part[]): Markup {
+  const groups: { readonly isLabelled: boolean; readonly children: Child[] }[] = [];
+  for (const block of blocksOf(parts)) {
+    const isLabelled = block.kind === 'paragraphs' && block.label !== '';
+    if (groups.at(-1)?.isLabelled !== isLabelled) groups.push({ isLabelled, children: [] });
+    groups[groups.length - 1].children.push(blockMarkup(block));
+  }
+  return fragment(
+    groups.map(({ isLabelled, children }) =>
+      isLabelled ? el('dl', { class: 'labelled' }, children) : children,
+    ),
+  );
+}
+
+/** The verdict and what follows it. */
+export function leadMarkup({ verdict, lead }: View): Markup {
+  const first = el('p', { class: `verdict ${verdict.tone}` }, verdict.text);
+  return el('div', { class: 'diagnosis' }, verdict.text && first, blocksMarkup(lead));
+}

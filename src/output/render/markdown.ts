@@ -1,0 +1,80 @@
+/** Renders an answer as Markdown: for a pull request, a wiki, a job summary. */
+import { type Answer, type Block, type Span, span, type Table } from '../answer.ts';
+import { markdownTable } from './markdown-table.ts';
+import { fullView, textSections } from './views.ts';
+
+/** `level` is that of the title's heading. */
+export function markdownText(answer: Answer, level = 2): string {
+  const view = fullView(answer);
+  const { verdict, lead, title, facts = [] } = view;
+  const heading = (depth: number, text: string): string => `${'#'.repeat(depth)} ${escaped(text)}`;
+  const pieces = [
+    title && heading(level, title),
+    cellText(span(verdict.text, 'strong')),
+    ...lead.map(blockText),
+    ...facts.map(escaped),
+    ...textSections(view).flatMap(({ title, blocks }) => [
+      heading(level + 1, title),
+      ...blocks.map(blockText),
+    ]),
+  ];
+  return `${pieces.filter(Boolean).join('\n\n')}\n`;
+}
+
+function listText(items: readonly string[]): string {
+  return items.map((item) => `- ${escaped(item)}`).join('\n');
+}
+
+function tableText({ columns, rows }: Table): string {
+  if (columns.some(({ head }) => head !== '')) {
+    const heads = columns.map(({ head, align }) => ({ head: escaped(head), align }));
+    return markdownTable(
+      heads,
+      rows.map((row) => row.map(cellText)),
+    ).join('\n');
+  }
+  // A Markdown table needs headings, so a table without any becomes a list.
+  const items = rows.map((row) => row.map(({ text }) => text).filter(Boolean));
+  return listText(items.map(([mark, ...cells]) => `${mark} ${cells.join(' · ')}`));
+}
+
+function blockText(block: Block): string {
+  switch (block.kind) {
+    case 'table':
+      return tableText(block);
+    case 'paragraphs': {
+      const label = block.label && `**${escaped(block.label)}:** `;
+      return label + block.texts.map(withCode).join('\n\n');
+    }
+    case 'lines':
+      return listText(block.lines.map((row) => row.map(({ text }) => text).join('')));
+    case 'verbatim':
+      return ['```', ...block.lines, '```'].join('\n');
+  }
+}
+
+function cellText({ text, tone }: Span): string {
+  return tone === 'strong' && text !== '' ? `**${escaped(text)}**` : escaped(text);
+}
+
+/** Escapes text, but keeps its `code` spans, in which Markdown interprets nothing. */
+function withCode(text: string): string {
+  return text
+    .split(/(?<!`)(`[^`<\r\n]+`)(?!`)/)
+    .map((part, i) => (i % 2 === 1 ? part : escaped(part)))
+    .join('');
+}
+
+/**
+ * Escapes Markdown syntax. `_` has no effect inside a word. Not every renderer of job summaries
+ * honours a backslash before a tag, so a tag's `<` becomes an entity.
+ */
+function escaped(text: string): string {
+  return text
+    .replace(
+      /[\\`*|]|<(?![^\s=])|(?<=\])\(|~(?=~)|&(?=#?\w+;)|(?<![a-z\d])_|_(?![a-z\d])/gi,
+      '\\$&',
+    )
+    .replace(/<(?=[^\s=])/g, '&lt;')
+    .replace(/\r\n?|\n/g, ' ');
+}

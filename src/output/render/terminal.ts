@@ -1,0 +1,85 @@
+/** Renders an answer for a terminal, with LF line endings and no trailing spaces. */
+import type { Answer, Block, Span, Tone } from '../answer.ts';
+import type { Colors } from '../colors.ts';
+import { type Paint, textTable } from './text-table.ts';
+import { fullView, screenBlocks, textSections } from './views.ts';
+import { narrowed, SCREEN_COLUMNS, verdictLines, wrapped } from './wrap.ts';
+
+const SCREEN_LINES = 17;
+const ITEMS_MAX = 12;
+/** Shorter labels are padded to these widths. Below the verdict, it is that of 'Cause: '. */
+const LEAD_LABEL_WIDTH = 7;
+const SECTION_LABEL_WIDTH = 12;
+const PAINTS = { strong: 'bold', good: 'green', bad: 'red', warn: 'yellow', dim: 'dim' } as const;
+
+export function paintOf(tone: Tone, colors: Colors): Paint {
+  return tone === 'plain' ? (text) => text : colors[PAINTS[tone]];
+}
+
+/** The lead is fitted to the screen. The details keep each row and sentence on one line. */
+function blockLines(block: Block, isLead: boolean, colors: Colors): string[] {
+  const painted = ({ text, tone }: Span): string => paintOf(tone, colors)(text);
+  switch (block.kind) {
+    case 'table': {
+      const { columns, rows } = isLead ? narrowed(block) : block;
+      const cells = rows.map((row) =>
+        row.map(({ text, tone }) => ({ text, paint: paintOf(tone, colors) })),
+      );
+      return textTable(columns, cells, colors.dim);
+    }
+    case 'paragraphs': {
+      const { label, texts, tone } = block;
+      const head =
+        label === ''
+          ? '  '
+          : `  ${`${label}: `.padEnd(isLead ? LEAD_LABEL_WIDTH : SECTION_LABEL_WIDTH)}`;
+      return texts
+        .flatMap((text) => wrapped(text, isLead ? SCREEN_COLUMNS - head.length : Infinity))
+        .map((text, i) => (i === 0 ? head : ' '.repeat(head.length)) + painted({ text, tone }));
+    }
+    case 'lines':
+      return block.lines.map((row) => `  ${row.map(painted).join('')}`);
+    case 'verbatim':
+      return block.lines.map((line) => `  ${line}`);
+  }
+}
+
+/** The verdict and what follows it. Empty lines set a table apart from the text. */
+function leadLines({ text, tone }: Span, blocks: readonly Block[], colors: Colors): string[] {
+  const out = verdictLines(text).map((line) => colors.bold(paintOf(tone, colors)(line)));
+  let isInTable = false;
+  for (const block of blocks) {
+    if (block.kind === 'table' || (isInTable && block.kind !== 'lines')) out.push('');
+    if (block.kind !== 'lines') isInTable = block.kind === 'table';
+    out.push(...blockLines(block, true, colors));
+  }
+  return out;
+}
+
+/** One screen. The lists are shortened until the answer fits. */
+export function screenText(answer: Answer, colors: Colors): string {
+  let out: string[] = [];
+  for (let items = ITEMS_MAX; items >= 1; items--) {
+    out = leadLines(answer.verdict, screenBlocks(answer, items), colors);
+    if (out.length <= (answer.screenLines ?? SCREEN_LINES)) break;
+  }
+  return `${out.join('\n')}\n`;
+}
+
+/** The whole answer, as --details prints it. */
+export function detailsText(answer: Answer, colors: Colors): string {
+  const view = fullView(answer);
+  const { verdict, lead, title, facts = [] } = view;
+  const groups = [
+    leadLines(verdict, lead, colors),
+    title === '' ? [] : [colors.bold(title), ...facts.map((fact) => colors.dim(fact))],
+    ...textSections(view).map(({ title, blocks }) => [
+      colors.bold(title),
+      ...blocks.flatMap((block) => blockLines(block, false, colors)),
+    ]),
+  ];
+  return groups
+    .filter(({ length }) => length > 0)
+    .map((group) => `${group.join('\n')}\n`)
+    .join('\n');
+}

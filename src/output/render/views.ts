@@ -1,0 +1,101 @@
+/** Selects what a screen and a full report show of an answer. The renderers only lay it out. */
+
+import { groupBy } from '../../../engine/core/index.ts';
+import {
+  type Answer,
+  type AnswerNote,
+  type Block,
+  type Details,
+  lines,
+  type Paragraphs,
+  type Part,
+  paragraphs,
+  type Section,
+  type Span,
+  section,
+  verbatim,
+} from '../answer.ts';
+import { counted } from '../format.ts';
+
+/** The notes above the details, which list all of them. */
+const LEAD_NOTES = 2;
+/** A screen has one note for this many entries of a list. */
+const ITEMS_PER_NOTE = 3;
+
+export interface View extends Details {
+  readonly verdict: Span;
+  /** What follows the verdict, before any details. */
+  readonly lead: readonly Block[];
+}
+
+function hasContent(block: Block): boolean {
+  if (block.kind === 'table') return block.rows.length > 0;
+  return (block.kind === 'paragraphs' ? block.texts : block.lines).length > 0;
+}
+
+/** The blocks that have content, with at most about `items` entries in each list. */
+export function blocksOf(parts: readonly Part[], items = Infinity): Block[] {
+  return parts
+    .flatMap((part) => (part.kind === 'fitted' ? part.blocksOf(items) : part))
+    .filter(hasContent);
+}
+
+/** The first prominent notes. The first caution is always among them. */
+function firstNotes(notes: readonly AnswerNote[], count: number): AnswerNote[] {
+  const prominent = notes.filter(({ isProminent }) => isProminent);
+  const caution = prominent.find(({ label }) => label === 'Caution');
+  return prominent.filter((note, i) => i < count || note === caution);
+}
+
+/** Adjacent cautions share their label. */
+export function noteBlocks(notes: readonly AnswerNote[]): Paragraphs[] {
+  const textsOf = (wanted: AnswerNote['label']): string[] =>
+    notes.filter(({ label }) => label === wanted).map(({ text }) => text);
+  return [
+    ...textsOf('Note').map((text) => paragraphs('Note', [text], 'warn')),
+    paragraphs('Caution', textsOf('Caution')),
+  ];
+}
+
+/** What follows the verdict on a screen. */
+export function screenBlocks(answer: Answer, items: number): Block[] {
+  const { diagnosis = [], blocks = [], notes = [], footer = '', more = 'More', details } = answer;
+  const shown = firstNotes(notes, Math.ceil(items / ITEMS_PER_NOTE));
+  const hidden = notes.length - shown.length;
+  const rest = hidden === 0 ? more : counted(hidden, shown.length > 0 ? 'more note' : 'note');
+  const last = details === undefined && hidden === 0 ? footer : `${footer} ${rest}: --details`;
+  return blocksOf(
+    [...diagnosis, ...blocks, ...noteBlocks(shown), paragraphs('', [last], 'dim')],
+    items,
+  );
+}
+
+export function noteSections(notes: readonly AnswerNote[]): Section[] {
+  const listed = notes.filter(({ heading }) => heading !== undefined);
+  return [...groupBy(listed, ({ heading = '' }) => heading)].map(([heading, group]) =>
+    section(heading, lines(...group.map(({ text }) => text))),
+  );
+}
+
+/** The whole answer, with no list shortened. */
+export function fullView(answer: Answer): View {
+  const { verdict, diagnosis = [], blocks = [], notes = [], footer = '' } = answer;
+  const details = answer.details?.() ?? { title: '', sections: [] };
+  const parts = [...diagnosis, ...blocks].filter(
+    (part) => part.kind !== 'fitted' || !part.isScreenOnly,
+  );
+  const first = firstNotes(notes, LEAD_NOTES);
+  const shown = notes.filter((note) => note.heading === undefined || first.includes(note));
+  const lead = blocksOf([...parts, ...noteBlocks(shown), paragraphs('', [footer], 'dim')]);
+  const sections = [...details.sections, ...noteSections(notes)]
+    .map(({ title, blocks }) => section(title, ...blocksOf(blocks)))
+    .filter(({ blocks }) => blocks.length > 0);
+  return { ...details, verdict, lead, sections };
+}
+
+/** The sections of a text, which ends with the files and the command. */
+export function textSections({ sections, files = '', command = '' }: View): readonly Section[] {
+  const blocks = blocksOf([lines(files), verbatim(command === '' ? [] : [command])]);
+  if (blocks.length === 0) return sections;
+  return [...sections, section(files === '' ? 'Repeat with' : 'Files and command', ...blocks)];
+}

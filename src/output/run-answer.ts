@@ -1,0 +1,91 @@
+/** The answer of `run`, `replay`, `sweep` and `merge`. */
+
+import { hasCode, type Summary } from '../analyze/index.ts';
+import {
+  type Answer,
+  fitted,
+  type Part,
+  paragraphs,
+  type Section,
+  screenOnly,
+  span,
+} from './answer.ts';
+import { checkRows } from './diagnosis/check-rows.ts';
+import { measuredRows } from './diagnosis/measured-rows.ts';
+import { answerNotes, prominentNotes } from './diagnosis/note-text.ts';
+import { firstRows, healthHint, opening } from './diagnosis/opening.ts';
+import { COLUMNS_MAX, type PointColumn, sweepTable } from './diagnosis/sweep-table.ts';
+import { runFacts, runSections } from './run-details.ts';
+import { storeWarning } from './store-text.ts';
+
+export interface RunAnswerOptions {
+  /** The directory with the results. */
+  readonly folder?: string;
+  /** The names of the files in it. */
+  readonly files?: readonly string[];
+  /** The size of a cluster that was grown. */
+  readonly cluster?: string;
+  /** An experiment's own interpretation of its verdict. */
+  readonly conclusion?: string;
+  /** The result for each placement of the etcd leader, if the members differ. */
+  readonly leaders?: readonly string[];
+  /** Replaces the default columns of a sweep's table. */
+  readonly columns?: readonly PointColumn[];
+  /** Replaces the default sections of the details. */
+  readonly sections?: readonly Section[];
+}
+
+/** However long the text around it is, a table keeps this many rows. */
+const ROWS_MIN = 4;
+/** The sections of the details list the other checks. */
+const ROWS_MAX = 12;
+
+function resultTable(summary: Summary, { columns }: RunAnswerOptions): Part[] {
+  const [point, other] = summary.points;
+  const count = (items: number): number => Math.max(ROWS_MIN, Math.min(ROWS_MAX, items));
+  if (point === undefined) return [];
+  if (other !== undefined || columns !== undefined)
+    return [screenOnly((items) => sweepTable(summary, count(items), columns))];
+  const rows = [...checkRows(point), ...measuredRows(point)];
+  return [fitted((items) => firstRows(rows, count(items)))];
+}
+
+export function runAnswer(summary: Summary, options: RunAnswerOptions = {}): Answer {
+  const { folder = '', files = [], cluster = '', conclusion = '', leaders = [] } = options;
+  const { name, points, command } = summary;
+  const prominent = prominentNotes(summary).filter(
+    (note) => leaders.length === 0 || !hasCode(note, 'leader-placement'),
+  );
+  // An experiment harms its cluster on purpose.
+  const hint = conclusion ? '' : healthHint(points);
+  return {
+    ...opening(summary),
+    blocks: [
+      paragraphs('Cluster', [cluster && `${cluster}.`]),
+      paragraphs('Conclusion', [conclusion]),
+      ...resultTable(summary, options),
+      screenOnly(() => (points.length === 1 ? storeWarning(points[0].store) : [])),
+      paragraphs('Leader', leaders, 'warn'),
+    ],
+    notes: answerNotes(summary, prominent),
+    footer: `${hint} ${folder && `Results: ${folder}.`}`.trim(),
+    details: () => ({
+      title: name,
+      facts: runFacts(summary),
+      sections: options.sections ?? runSections(summary),
+      files: files.length === 0 ? '' : `${folder && `${folder}: `}${files.join(' ')}`,
+      command,
+    }),
+  };
+}
+
+/** The columns of a sweep's table. Each of `figures` has one formatted value per point. */
+export function figureColumns(
+  { points }: Summary,
+  figures: readonly { readonly name: string; readonly texts: readonly string[] }[],
+): PointColumn[] {
+  return figures.slice(0, COLUMNS_MAX).map(({ name, texts }) => ({
+    head: name,
+    cell: (point) => span(texts[points.indexOf(point)]),
+  }));
+}
